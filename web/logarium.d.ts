@@ -364,45 +364,45 @@ export type AcknowledgeType = "ACCEPT" | "RELEASE" | "REJECT" | "RENEW";
 
 /**
  * The API of a request.
- * - `Metadata`: Topics, partitions and leaders.
- * - `Produce`: Record batches.
- * - `Fetch`: Records back.
- * - `CreateTopics`: New topics.
- * - `CreatePartitions`: More partitions.
- * - `DeleteTopics`: Topic deletion.
- * - `IncrementalAlterConfigs`: Settings.
- * - `DeleteRecords`: A new log start offset.
- * - `AlterPartitionReassignments`: New replicas.
- * - `ElectLeaders`: A new leader.
- * - `AlterPartition`: A leader's new in-sync set.
- * - `BrokerRegistration`: A broker joins the cluster.
- * - `BrokerHeartbeat`: A broker asks to leave the cluster.
- * - `InitProducerId`: A producer id.
- * - `ListOffsets`: Offsets by timestamp.
- * - `FindCoordinator`: The coordinator of a transactional id or a group.
- * - `AddPartitionsToTxn`: Partitions that take part in a transaction.
- * - `AddOffsetsToTxn`: A group whose offsets take part in a transaction.
- * - `EndTxn`: The end of a transaction.
- * - `WriteTxnMarkers`: Markers for the partitions of a transaction.
- * - `TxnOffsetCommit`: Offsets inside a transaction.
- * - `JoinGroup`: A member joins a classic group.
- * - `SyncGroup`: The assignment of a classic group.
- * - `Heartbeat`: A member of a classic group is alive.
- * - `LeaveGroup`: A member leaves a classic group.
- * - `OffsetCommit`: Offsets of a group.
- * - `OffsetFetch`: Offsets of a group back.
- * - `ConsumerGroupHeartbeat`: A member of the consumer protocol.
- * - `DeleteGroups`: A group is deleted.
- * - `OffsetDelete`: Offsets of a group are deleted.
- * - `ShareGroupHeartbeat`: A member of a share group.
- * - `ShareFetch`: Records that are locked for a member of a share group.
- * - `ShareAcknowledge`: What a member of a share group says of records.
- * - `InitializeShareGroupState`: A new state of a share partition.
- * - `ReadShareGroupState`: The state of a share partition.
- * - `WriteShareGroupState`: What has changed in a share partition.
- * - `DeleteShareGroupState`: A share partition is forgotten.
- * - `AlterShareGroupOffsets`: Start offsets of a share group.
- * - `DeleteShareGroupOffsets`: A share group forgets topics.
+ * - `Metadata`: Fetches topics, partitions and leaders.
+ * - `Produce`: Appends record batches.
+ * - `Fetch`: Reads record batches.
+ * - `CreateTopics`: Creates topics.
+ * - `CreatePartitions`: Adds partitions to a topic.
+ * - `DeleteTopics`: Deletes topics.
+ * - `IncrementalAlterConfigs`: Changes configs.
+ * - `DeleteRecords`: Advances a log start offset.
+ * - `AlterPartitionReassignments`: Starts or cancels partition reassignments.
+ * - `ElectLeaders`: Triggers leader elections.
+ * - `AlterPartition`: Proposes an ISR change to the controller.
+ * - `BrokerRegistration`: Registers a broker with the controller.
+ * - `BrokerHeartbeat`: Requests a controlled shutdown.
+ * - `InitProducerId`: Obtains a producer id and epoch.
+ * - `ListOffsets`: Looks up offsets by timestamp.
+ * - `FindCoordinator`: Finds the coordinator of a transactional id or group.
+ * - `AddPartitionsToTxn`: Adds partitions to a transaction.
+ * - `AddOffsetsToTxn`: Adds a group's offsets to a transaction.
+ * - `EndTxn`: Commits or aborts a transaction.
+ * - `WriteTxnMarkers`: Writes a transaction's markers to its partitions.
+ * - `TxnOffsetCommit`: Commits offsets as part of a transaction.
+ * - `JoinGroup`: Joins a classic group.
+ * - `SyncGroup`: Distributes a classic group's assignment.
+ * - `Heartbeat`: Keeps a classic group member's session alive.
+ * - `LeaveGroup`: Leaves a classic group.
+ * - `OffsetCommit`: Commits a group's offsets.
+ * - `OffsetFetch`: Fetches a group's committed offsets.
+ * - `ConsumerGroupHeartbeat`: Maintains membership and assignment in a consumer group (KIP-848).
+ * - `DeleteGroups`: Deletes groups.
+ * - `OffsetDelete`: Deletes a group's committed offsets.
+ * - `ShareGroupHeartbeat`: Maintains membership and assignment in a share group.
+ * - `ShareFetch`: Acquires records for a share group member.
+ * - `ShareAcknowledge`: Acknowledges acquired records.
+ * - `InitializeShareGroupState`: Initializes a share partition's state.
+ * - `ReadShareGroupState`: Reads a share partition's state.
+ * - `WriteShareGroupState`: Persists changes to a share partition's state.
+ * - `DeleteShareGroupState`: Deletes a share partition's state.
+ * - `AlterShareGroupOffsets`: Sets a share group's start offsets.
+ * - `DeleteShareGroupOffsets`: Deletes a share group's offsets for some topics.
  */
 export type Api =
   | "Metadata"
@@ -446,31 +446,31 @@ export type Api =
   | "DeleteShareGroupOffsets";
 
 /**
- * Why nobody gets a record any more.
- * - `rejected`: A member rejected it.
- * - `delivery_limit`: It was delivered as often as `share.delivery.count.limit` allows.
- * - `log_start_moved`: The log does not have it any more.
- * - `not_for_readers`: There is nothing to deliver at its offset: a marker, or a record of an aborted transaction.
+ * Why a record was archived.
+ * - `rejected`: A member rejected the record.
+ * - `delivery_limit`: The record reached `share.delivery.count.limit`.
+ * - `log_start_moved`: The log start offset moved past the record.
+ * - `not_for_readers`: The offset holds a transaction marker or a record of an aborted transaction.
  */
 export type ArchiveReason = "rejected" | "delivery_limit" | "log_start_moved" | "not_for_readers";
 
 /**
- * How a broker's process is.
- * - `running`: It runs.
- * - `shutting_down`: It hands over its leaderships before it stops.
- * - `paused`: It stands still.
- * - `stopped`: It is down.
+ * The state of a broker's process.
+ * - `running`: The process is running.
+ * - `shutting_down`: The broker is in controlled shutdown, handing over partition leadership.
+ * - `paused`: The process is suspended (SIGSTOP).
+ * - `stopped`: The process is not running.
  */
 export type BrokerState = "running" | "shutting_down" | "paused" | "stopped";
 
 /**
- * A call of an application that can wait.
+ * A producer method that can block.
  * - `send`: `send`.
  * - `partitions_for`: `partitionsFor`.
  * - `flush`: `flush`.
  * - `close`: `close`.
  * - `init_transactions`: `initTransactions`.
- * - `begin_transaction`: `beginTransaction`: it never waits, but other calls may wait for it in the picture.
+ * - `begin_transaction`: `beginTransaction`. It does not block by itself, but can appear in the queue of calls.
  * - `commit_transaction`: `commitTransaction`.
  * - `abort_transaction`: `abortTransaction`.
  * - `send_offsets_to_transaction`: `sendOffsetsToTransaction`.
@@ -487,19 +487,19 @@ export type Call =
   | "send_offsets_to_transaction";
 
 /**
- * A member in its own eyes: `MemberState` of the Java client for the consumer protocol, `MemberState` of `AbstractCoordinator` for the classic one.
- * - `UNSUBSCRIBED`: It subscribes to nothing, or has left.
- * - `JOINING`: It has asked to join.
- * - `PREPARING_REBALANCE`: Classic: it prepares to join again, in its callbacks.
- * - `COMPLETING_REBALANCE`: Classic: it waits for its assignment.
- * - `RECONCILING`: Consumer: its callbacks run.
- * - `ACKNOWLEDGING`: Consumer: what it owns is to be told.
- * - `STABLE`: It has what it was told to have.
- * - `FENCED`: The coordinator does not know it any more.
- * - `PREPARE_LEAVING`: Its last callbacks run.
- * - `LEAVING`: Its leave request is on its way.
- * - `STALE`: It has not polled for too long and has left.
- * - `FATAL`: An error that it cannot get over.
+ * A member's client-side state: the Java client's `MemberState` for the consumer protocol, or `AbstractCoordinator.MemberState` for the classic protocol.
+ * - `UNSUBSCRIBED`: The consumer has no subscription or has left the group.
+ * - `JOINING`: The member is joining the group.
+ * - `PREPARING_REBALANCE`: Classic protocol: the member is running its callbacks before it rejoins.
+ * - `COMPLETING_REBALANCE`: Classic protocol: the member is waiting for its assignment.
+ * - `RECONCILING`: Consumer protocol: the member is running its callbacks for a new assignment.
+ * - `ACKNOWLEDGING`: Consumer protocol: the member has yet to acknowledge its new assignment.
+ * - `STABLE`: The member owns its assigned partitions.
+ * - `FENCED`: The coordinator no longer recognizes the member.
+ * - `PREPARE_LEAVING`: The member is running its callbacks before it leaves.
+ * - `LEAVING`: The member's leave request is in flight.
+ * - `STALE`: The member left the group because it exceeded `max.poll.interval.ms`.
+ * - `FATAL`: The member hit an unrecoverable error.
  */
 export type ClientMemberState =
   | "UNSUBSCRIBED"
@@ -516,24 +516,24 @@ export type ClientMemberState =
   | "FATAL";
 
 /**
- * How a client's process is.
- * - `running`: It runs.
- * - `frozen`: It stands still.
- * - `crashed`: It died.
+ * The state of a client's process.
+ * - `running`: The process is running.
+ * - `frozen`: The process is suspended (SIGSTOP).
+ * - `crashed`: The process has crashed.
  */
 export type ClientProcess = "running" | "frozen" | "crashed";
 
 /**
- * A transaction in the eyes of its producer (`TransactionManager.State` of the Java client).
+ * The producer's state for a transaction (`TransactionManager.State` in the Java client).
  * - `UNINITIALIZED`: `initTransactions` has not been called.
- * - `INITIALIZING`: `initTransactions` waits for its answer.
+ * - `INITIALIZING`: `initTransactions` is in progress.
  * - `READY`: A transaction can begin.
  * - `IN_TRANSACTION`: A transaction has begun.
- * - `PREPARED_TRANSACTION`: The first phase of a two-phase commit is over (KIP-939).
- * - `COMMITTING_TRANSACTION`: `commitTransaction` waits.
- * - `ABORTING_TRANSACTION`: `abortTransaction` waits.
- * - `ABORTABLE_ERROR`: Something failed; only an abort helps.
- * - `FATAL_ERROR`: Something failed for good; only `close` helps.
+ * - `PREPARED_TRANSACTION`: The first phase of a two-phase commit is complete (KIP-939).
+ * - `COMMITTING_TRANSACTION`: `commitTransaction` is in progress.
+ * - `ABORTING_TRANSACTION`: `abortTransaction` is in progress.
+ * - `ABORTABLE_ERROR`: An error occurred, and the transaction must be aborted.
+ * - `FATAL_ERROR`: An unrecoverable error occurred, and the producer must be closed.
  */
 export type ClientState =
   | "UNINITIALIZED"
@@ -547,8 +547,8 @@ export type ClientState =
   | "FATAL_ERROR";
 
 /**
- * How the records of a batch are compressed.
- * - `none`: They are not.
+ * The compression codec of a batch.
+ * - `none`: No compression.
  * - `gzip`: GZIP.
  * - `snappy`: Snappy.
  * - `lz4`: LZ4.
@@ -577,7 +577,6 @@ export type Command =
   | {
       /** Adds partitions to a topic. */
       do: "create_partitions";
-      /** The topic. */
       topic: string;
       /** The new total number of partitions. */
       partitions: number;
@@ -587,7 +586,6 @@ export type Command =
   | {
       /** Deletes a topic. */
       do: "delete_topic";
-      /** The topic. */
       topic: string;
     }
   | {
@@ -615,7 +613,6 @@ export type Command =
       do: "send";
       /** The producer's name. */
       producer: string;
-      /** The topic. */
       topic: string;
       /** The headers, as pairs of name and value. */
       headers?: [string, string][];
@@ -639,7 +636,6 @@ export type Command =
       do: "partitions_for";
       /** The producer's name. */
       producer: string;
-      /** The topic. */
       topic: string;
     }
   | {
@@ -693,7 +689,6 @@ export type Command =
       do: "send_offsets_to_transaction";
       /** The producer's name. */
       producer: string;
-      /** The group. */
       group: string;
       /** Offsets by partition, such as `in-0`. */
       offsets: {
@@ -763,11 +758,9 @@ export type Command =
       request: "add_partitions_to_txn";
       /** The transactional id. */
       transactional_id: string;
-      /** The producer id. */
       producer_id: number;
       /** The producer epoch. */
       epoch: number;
-      /** The partition. */
       partition: PartitionName;
       /** The API version. */
       api_version: number;
@@ -779,7 +772,6 @@ export type Command =
       request: "end_txn";
       /** The transactional id. */
       transactional_id: string;
-      /** The producer id. */
       producer_id: number;
       /** The producer epoch. */
       epoch: number;
@@ -793,9 +785,7 @@ export type Command =
       do: "request";
       /** Produce, with one batch. Record i has the key `k<i>` and the value `<value_prefix><sequence>`. */
       request: "produce";
-      /** The partition. */
       partition: PartitionName;
-      /** The producer id. */
       producer_id: number;
       /** The producer epoch. */
       epoch: number;
@@ -819,9 +809,7 @@ export type Command =
       do: "request";
       /** WriteTxnMarkers, sent directly to a partition's leader as `kafka-transactions.sh abort` does. */
       request: "abort_partition";
-      /** The partition. */
       partition: PartitionName;
-      /** The producer id. */
       producer_id: number;
       /** The producer epoch. */
       epoch: number;
@@ -845,7 +833,6 @@ export type Command =
   | {
       /** Sets one topic config, or resets it to its default. */
       do: "alter_topic_config";
-      /** The topic. */
       topic: string;
       /** The config's name. */
       name: string;
@@ -869,9 +856,8 @@ export type Command =
   | {
       /** Deletes the oldest records of a partition by advancing its log start offset. */
       do: "delete_records";
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
       /** Records before this offset are deleted. Use -1 for the high watermark. */
       before_offset: number;
@@ -887,7 +873,6 @@ export type Command =
   | {
       /** Cancels reassignments that are in progress. */
       do: "cancel_reassignment";
-      /** The partitions. */
       partitions: PartitionName[];
     }
   | {
@@ -991,17 +976,15 @@ export type Command =
   | {
       /** Rolls the active segment on every replica of a partition, unless it is empty. */
       do: "roll_segment";
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
     }
   | {
       /** Compacts every replica of a partition now, regardless of its dirty ratio. */
       do: "clean_log";
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
     }
   | {
@@ -1009,9 +992,8 @@ export type Command =
       do: "seek";
       /** The consumer's name. */
       consumer: string;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
       /** The next offset to read. */
       offset: number;
@@ -1177,7 +1159,6 @@ export type Command =
   | {
       /** Changes a group's configs, such as `consumer.session.timeout.ms`. */
       do: "alter_group_configs";
-      /** The group. */
       group: string;
       /** The names of the configs to delete. */
       delete?: string[];
@@ -1189,7 +1170,6 @@ export type Command =
   | {
       /** Resets a consumer group's committed offsets. This fails if the group has members. */
       do: "alter_consumer_group_offsets";
-      /** The group. */
       group: string;
       /** The next offset by partition, such as `orders-0`. */
       offsets: {
@@ -1199,7 +1179,6 @@ export type Command =
   | {
       /** Deletes a consumer group's committed offsets. */
       do: "delete_consumer_group_offsets";
-      /** The group. */
       group: string;
       /** Partitions such as `orders-0`. */
       partitions: string[];
@@ -1207,13 +1186,11 @@ export type Command =
   | {
       /** Deletes a consumer group. */
       do: "delete_consumer_group";
-      /** The group. */
       group: string;
     }
   | {
       /** Removes members from a consumer group. */
       do: "remove_members";
-      /** The group. */
       group: string;
       /** The `group.instance.id` of each static member to remove. The default is all members. */
       instances?: string[];
@@ -1255,9 +1232,8 @@ export type Command =
       do: "acknowledge";
       /** The share consumer's name. */
       consumer: string;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
       /** The record's offset. */
       offset: number;
@@ -1275,7 +1251,6 @@ export type Command =
   | {
       /** Resets a share group's start offsets. This fails if the group has members. */
       do: "alter_share_group_offsets";
-      /** The share group. */
       group: string;
       /** The start offset by partition, such as `orders-0`. */
       offsets: {
@@ -1285,52 +1260,50 @@ export type Command =
   | {
       /** Deletes a share group's offsets for some topics. */
       do: "delete_share_group_offsets";
-      /** The share group. */
       group: string;
-      /** The topics. */
       topics: string[];
     };
 
 /**
- * Who committed.
+ * What triggered the offset commit.
  * - `sync`: `commitSync()`.
  * - `async`: `commitAsync()`.
  * - `auto`: `enable.auto.commit`.
- * - `in_revoked`: `commitSync()` inside a callback that revokes.
- * - `in_lost`: `commitSync()` inside a callback that tells of a loss.
+ * - `in_revoked`: `commitSync()` in `onPartitionsRevoked`.
+ * - `in_lost`: `commitSync()` in `onPartitionsLost`.
  */
 export type CommitKind = "sync" | "async" | "auto" | "in_revoked" | "in_lost";
 
-/** Why a record goes to its partition. */
+/** How the record's partition was chosen. */
 export type Decision =
   | {
-      /** The application named the partition. */
+      /** The application specified the partition. */
       rule: "explicit";
     }
   | {
-      /** The key's bytes decide. */
+      /** The partition was computed from the key. */
       rule: "hashed";
-      /** The whole arithmetic. Serialized in short: function, raw hash, sign rule, partition, sentence. */
+      /** The calculation. It is serialized as a summary: hash function, raw hash, sign rule, partition and sentence. */
       explanation: unknown;
     }
   | {
-      /** The client's rule for records without a (usable) key. */
+      /** The client used its strategy for records whose key is missing or ignored. */
       rule: "keyless";
-      /** The partition count it chose from. */
+      /** The number of partitions to choose from. */
       partitions: number;
-      /** Bytes sent to this partition since the last switch, where the rule counts bytes. */
+      /** The bytes sent to this partition since the last switch, if the strategy counts bytes. */
       produced_bytes: number;
-      /** Bytes at which it may move on, where the rule counts bytes; else 0. */
+      /** The byte count at which the producer may switch partitions, or 0 if the strategy does not count bytes. */
       threshold_bytes: number;
     };
 
 /**
  * Why a segment was deleted.
- * - `log_start`: It lies below the log start offset.
- * - `size`: The log is larger than `retention.bytes` without it.
- * - `time`: Its newest record is older than `retention.ms`.
- * - `local`: It is in remote storage, and older or further back than what stays on the local disk.
- * - `truncated`: The replica began anew at the leader's log start offset.
+ * - `log_start`: The segment is entirely below the log start offset.
+ * - `size`: The log would still reach `retention.bytes` without the segment.
+ * - `time`: The segment's newest record is older than `retention.ms`.
+ * - `local`: The segment is in remote storage and is past `local.retention.ms` or `local.retention.bytes`.
+ * - `truncated`: The replica truncated its whole log and restarted at the leader's log start offset.
  */
 export type DeleteReason = "log_start" | "size" | "time" | "local" | "truncated";
 
@@ -1341,64 +1314,59 @@ export type DeleteReason = "log_start" | "size" | "time" | "local" | "truncated"
  */
 export type ElectionKind = "preferred" | "unclean";
 
-/** One fact. */
+/** An event in the trace of a simulation. */
 export type Event = {
-  /** Simulated time. */
+  /** The simulated time since the start of the run, serialized as milliseconds. */
   time: number;
-  /** Entries processed up to and including this one. */
+  /** The number of event queue entries processed, including this one. */
   sequence: number;
-  /** Its place in the trace, from 0. */
+  /** The event's position in the trace, starting at 0. */
   index: number;
   /** The event in words. This text is stable, and lesson files match it. */
   sentence: string;
-  /** The event that led to it, if one did. */
+  /** The `index` of the event that caused this one, if any. */
   cause?: number;
   /** The event in plain English, for display. The API always sets it, and its wording may change. */
   description?: string;
 } & EventKind;
 
-/** What happened. The field `kind` says which other fields there are. */
+/** The event's data. The field `kind` determines which other fields are present. */
 export type EventKind =
   | {
       /** A broker joined the cluster. */
       kind: "broker_registered";
-      /** Its id. */
+      /** The broker id. */
       broker: number;
     }
   | {
       /** A topic was created. */
       kind: "topic_created";
-      /** Its name. */
       topic: string;
-      /** Partitions. */
+      /** The number of partitions. */
       partitions: number;
-      /** Replicas of each. */
       replication_factor: number;
     }
   | {
-      /** A topic grew. */
+      /** Partitions were added to a topic. */
       kind: "partitions_created";
-      /** The topic. */
       topic: string;
-      /** Partitions before. */
+      /** The previous partition count. */
       before: number;
-      /** Partitions now. */
+      /** The new partition count. */
       after: number;
     }
   | {
       /** A topic was deleted. */
       kind: "topic_deleted";
-      /** Its name. */
       topic: string;
     }
   | {
-      /** A partition got a leader. */
+      /** A leader was elected for a partition. */
       kind: "leader_elected";
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** The broker. */
+      /** The leader's broker id. */
       leader: number;
       /** The new epoch. */
       leader_epoch: number;
@@ -1406,461 +1374,407 @@ export type EventKind =
   | {
       /** A producer instance started. */
       kind: "producer_started";
-      /** Its name. */
       producer: string;
-      /** Its client id in the catalogue. */
+      /** The id of the client library, such as `java`. */
       client: string;
     }
   | {
       /** A producer instance was closed. */
       kind: "producer_closed";
-      /** Its name. */
       producer: string;
     }
   | {
-      /** A client took over a metadata answer. */
+      /** A client updated its metadata from a Metadata response. */
       kind: "metadata_refreshed";
-      /** Who. */
       client: Node;
-      /** Why it asked. */
       reason: RefreshReason;
-      /** Topic and its partition count, in name order. */
+      /** Pairs of topic name and partition count, sorted by name. */
       topics: [string, number][];
     }
   | {
-      /** A record got its partition and went into a batch. */
+      /** A producer chose a partition for a record and added the record to a batch. */
       kind: "record_partitioned";
-      /** The record. */
       record: KafkaRecord;
-      /** The producer. */
+      /** The producer's name. */
       producer: string;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** Why. */
       decision: Decision;
-      /** Partition count the client knew. */
+      /** The partition count in the producer's metadata. */
       partitions: number;
-      /** Whether it opened a new batch. */
+      /** Whether the record started a new batch. */
       opened_batch: boolean;
-      /** Size of its batch so far, in bytes. */
+      /** The size of the record's batch so far. */
       batch_size_bytes: number;
-      /** The partition that the same key went to before, at this producer, if it was another. */
+      /** The partition that this producer previously chose for the same key, if it was a different one. */
       moved_from?: number;
     }
   | {
-      /** The keyless rule moved on. */
+      /** A producer switched the partition that it uses for records without a key. */
       kind: "sticky_partition_switched";
-      /** The producer. */
+      /** The producer's name. */
       producer: string;
-      /** The topic. */
       topic: string;
-      /** The partition before. */
+      /** The previous partition. */
       before: number;
-      /** The partition from now on. */
+      /** The new partition. */
       after: number;
-      /** Records that went to the one before. */
+      /** The number of records sent to the previous partition. */
       records: number;
-      /** Their bytes. */
+      /** The number of bytes sent to the previous partition. */
       bytes: number;
     }
   | {
-      /** A request or response left. */
+      /** A request or response was sent. */
       kind: "message_sent";
-      /** The message. */
       message: Message;
     }
   | {
       /** A request or response arrived. */
       kind: "message_arrived";
-      /** The message. */
       message: Message;
     }
   | {
       /** A message was lost on a broken connection. */
       kind: "message_lost";
-      /** The message. */
       message: Message;
     }
   | {
       /** A leader appended a batch. */
       kind: "batch_appended";
-      /** The leader. */
+      /** The leader's broker id. */
       broker: number;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** Its records. */
       records: KafkaRecord[];
-      /** Its size in bytes. */
       size_bytes: number;
-      /** Offset of its first record. */
+      /** The offset of the batch's first record. */
       base_offset: number;
-      /** How its records are compressed. */
       codec?: Codec;
     }
   | {
-      /** A leader already had a batch and answers with its old offset; nothing is appended. */
+      /** A leader detected a duplicate batch and returned the original offset without appending it. */
       kind: "duplicate_ignored";
-      /** The leader. */
+      /** The leader's broker id. */
       broker: number;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** Its records. */
       records: KafkaRecord[];
-      /** Its size in bytes. */
       size_bytes: number;
-      /** Offset at which it had been appended. */
+      /** The offset at which the batch was originally appended. */
       base_offset: number;
-      /** How its records are compressed. */
       codec?: Codec;
     }
   | {
-      /** Everything below became readable. */
+      /** A partition's high watermark advanced, making the records below it visible to consumers. */
       kind: "high_watermark_advanced";
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
       /** The new high watermark. */
       high_watermark: number;
     }
   | {
-      /** A producer learned that its batch is written. */
+      /** A producer completed a batch successfully. */
       kind: "batch_acknowledged";
-      /** The producer. */
+      /** The producer's name. */
       producer: string;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** Its records. */
       records: KafkaRecord[];
-      /** Its size in bytes. */
       size_bytes: number;
-      /** Offset of its first record; absent with acks=0. */
+      /** The offset of the batch's first record. Null with `acks=0`. */
       base_offset: number | null;
-      /** How its records are compressed. */
       codec?: Codec;
     }
   | {
-      /** A batch goes back into the queue. */
+      /** A producer re-enqueued a batch for a retry. */
       kind: "batch_retried";
-      /** The producer. */
+      /** The producer's name. */
       producer: string;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** Its records. */
       records: KafkaRecord[];
-      /** Its size in bytes. */
       size_bytes: number;
-      /** Why. */
       error: KafkaError;
-      /** How its records are compressed. */
       codec?: Codec;
     }
   | {
-      /** Records will not be written, as far as the producer knows. */
+      /** A producer reported records as failed. They may still have been written. */
       kind: "send_failed";
-      /** The producer. */
+      /** The producer's name. */
       producer: string;
-      /** The records. */
       records: KafkaRecord[];
-      /** What the application gets. */
+      /** The error reported to the application. */
       error: KafkaError;
     }
   | {
-      /** A reader received records. */
+      /** A consumer received records. */
       kind: "records_read";
-      /** The reader. */
+      /** The consumer's name. */
       consumer: string;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** Offset of the first. */
+      /** The offset of the first record. */
       first_offset: number;
-      /** The records. */
       records: KafkaRecord[];
     }
   | {
-      /** Somebody acted. */
+      /** A command was applied. */
       kind: "command_applied";
-      /** Number of the command on this branch, from 0. */
+      /** The command's index on its branch, starting at 0. */
       number: number;
-      /** The command. */
       command: Command;
     }
   | {
-      /** A command is finished. */
+      /** A command completed or failed. */
       kind: "command_finished";
-      /** What came of it. */
       outcome: Outcome;
     }
   | {
       /** A broker's process started. */
       kind: "broker_started";
-      /** Its id. */
+      /** The broker id. */
       broker: number;
     }
   | {
       /** A broker's process ended. */
       kind: "broker_stopped";
-      /** Its id. */
+      /** The broker id. */
       broker: number;
-      /** Whether it shut down in order, with a clean-shutdown marker. */
+      /** Whether this was a clean shutdown, which leaves a clean-shutdown marker. */
       is_clean: boolean;
     }
   | {
-      /** A broker's process stands still. */
+      /** A broker's process was suspended. */
       kind: "broker_paused";
-      /** Its id. */
+      /** The broker id. */
       broker: number;
     }
   | {
-      /** A broker's process goes on. */
+      /** A suspended broker resumed. */
       kind: "broker_resumed";
-      /** Its id. */
+      /** The broker id. */
       broker: number;
     }
   | {
-      /** The controller gave a broker up: it leads nothing and is in no in-sync set. */
+      /** The controller fenced a broker, removing it from partition leadership and from ISRs. */
       kind: "broker_fenced";
-      /** Its id. */
+      /** The broker id. */
       broker: number;
     }
   | {
-      /** The controller lets a broker take part (again). */
+      /** The controller unfenced a broker. */
       kind: "broker_unfenced";
-      /** Its id. */
+      /** The broker id. */
       broker: number;
     }
   | {
-      /** Another broker's process is the active controller now. */
+      /** The active controller changed. */
       kind: "controller_elected";
-      /** Its id; absent while there is none. */
+      /** The broker id of the active controller. Null while there is none. */
       controller: number | null;
     }
   | {
-      /** A partition has no leader any more. */
+      /** A partition lost its leader and is offline. */
       kind: "leader_lost";
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
     }
   | {
-      /** The in-sync set of a partition changed, or the sets that stand in for it. */
+      /** A partition's ISR, ELR or last known ELR changed. */
       kind: "isr_changed";
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** In-sync replicas before. */
+      /** The previous in-sync replicas. */
       before: number[];
-      /** In-sync replicas now. */
+      /** The new in-sync replicas. */
       isr: number[];
-      /** Eligible leader replicas now. */
+      /** The new eligible leader replicas (KIP-966). */
       elr: number[];
-      /** The last known leader, while nobody else may lead. */
+      /** Holds the last known leader while no replica is eligible to lead. */
       last_known_elr: number[];
     }
   | {
-      /** A follower appended what it fetched. */
+      /** A follower appended batches fetched from the leader. */
       kind: "batch_replicated";
-      /** The follower. */
+      /** The follower's broker id. */
       broker: number;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** Its log end offset now. */
+      /** The follower's new log end offset. */
       log_end_offset: number;
     }
   | {
       /** A follower learned the leader's high watermark. */
       kind: "follower_high_watermark_advanced";
-      /** The follower. */
+      /** The follower's broker id. */
       broker: number;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** Its high watermark now. */
+      /** The follower's new high watermark. */
       high_watermark: number;
     }
   | {
-      /** A replica cut off its end. */
+      /** A replica truncated its log. */
       kind: "log_truncated";
-      /** The replica's broker. */
+      /** The broker id. */
       broker: number;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** Log end offset before. */
+      /** The previous log end offset. */
       before: number;
-      /** Log end offset now. */
+      /** The new log end offset. */
       log_end_offset: number;
     }
   | {
-      /** A replica opened a new segment. */
+      /** A replica rolled a new segment. */
       kind: "segment_rolled";
-      /** The replica's broker. */
+      /** The broker id. */
       broker: number;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
       /** First offset of the new segment. */
       base_offset: number;
-      /** Why. */
       reason: RollReason;
     }
   | {
       /** A replica deleted a segment. */
       kind: "segment_deleted";
-      /** The replica's broker. */
+      /** The broker id. */
       broker: number;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** Its first offset. */
+      /** The segment's base offset. */
       base_offset: number;
-      /** Why. */
       reason: DeleteReason;
     }
   | {
       /** A replica's log start offset moved. */
       kind: "log_start_moved";
-      /** The replica's broker. */
+      /** The broker id. */
       broker: number;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** The log start offset now. */
+      /** The new log start offset. */
       log_start_offset: number;
     }
   | {
-      /** The cleaner went over a replica's log. */
+      /** The log cleaner compacted a replica's log. */
       kind: "log_cleaned";
-      /** The replica's broker. */
+      /** The broker id. */
       broker: number;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** It is clean up to here. */
+      /** The first dirty offset: the log below it has been compacted. */
       clean_until: number;
-      /** Records in the cleaned part before. */
+      /** The number of records in the cleaned range before compaction. */
       before: number;
-      /** Records in it now. */
+      /** The number of records retained. */
       kept: number;
     }
   | {
       /** A segment was copied to remote storage. */
       kind: "segment_uploaded";
-      /** The leader. */
+      /** The leader's broker id. */
       broker: number;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** Its first offset. */
+      /** The segment's base offset. */
       base_offset: number;
     }
   | {
-      /** New replicas were asked for. */
+      /** A partition reassignment started. */
       kind: "reassignment_started";
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** All replicas for now. */
+      /** All replicas during the reassignment, both old and new. */
       replicas: number[];
-      /** Those to come. */
+      /** The replicas being added. */
       adding: number[];
-      /** Those to go. */
+      /** The replicas being removed. */
       removing: number[];
     }
   | {
-      /** A partition has its new replicas. */
+      /** A partition reassignment completed. */
       kind: "reassignment_completed";
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** The replicas. */
       replicas: number[];
     }
   | {
-      /** A move was taken back. */
+      /** A partition reassignment was cancelled. */
       kind: "reassignment_cancelled";
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** The replicas. */
       replicas: number[];
     }
   | {
-      /** A setting changed; without a value it is back at its default. */
+      /** A config was set, or reset to its default. */
       kind: "config_changed";
-      /** The setting. */
+      /** The config's name. */
       name: string;
-      /** Its value. */
+      /** The new value. Null if the config was reset. */
       value: string | null;
-      /** The broker, if it is one broker's; neither is the default of all brokers. */
+      /** Set for a per-broker config. A cluster-wide default has neither `topic` nor `broker`. */
       broker?: number;
-      /** The topic, if it is a topic's. */
+      /** Set for a topic config. */
       topic?: string;
     }
   | {
       /** A link between two nodes changed. */
       kind: "link_changed";
-      /** One end. */
+      /** One end of the link. */
       from: Node;
       /** The other end. */
       to: Node;
-      /** How it is now. */
       link: LinkState;
     }
   | {
-      /** A reader's position was set anew. */
+      /** A consumer's position changed because of a seek or an offset reset. */
       kind: "position_reset";
-      /** The reader. */
+      /** The consumer's name. */
       consumer: string;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** The position before. */
+      /** The previous position. */
       before: number;
-      /** The position now. */
+      /** The new position. */
       position: number;
-      /** The error that asked for it; none if the application did. */
+      /** The error that triggered the reset. Absent if the application requested it. */
       error?: KafkaError;
     }
   | {
-      /** A reader failed for good. */
+      /** A consumer stopped with a fatal error. */
       kind: "consumer_failed";
-      /** The reader. */
+      /** The consumer's name. */
       consumer: string;
-      /** What its application gets. */
+      /** The error reported to the application. */
       error: KafkaError;
     }
   | {
-      /** A client printed a warning. */
+      /** A client logged a warning. */
       kind: "warned";
-      /** Who. */
       client: Node;
       /** The text, as the library prints it. */
       text: string;
@@ -1870,283 +1784,263 @@ export type EventKind =
   | ShareEvent;
 
 /**
- * What became of a record in a transaction.
+ * The outcome of a record's transaction.
  * - `open`: No marker yet.
- * - `committed`: A COMMIT came.
- * - `aborted`: An ABORT came.
+ * - `committed`: A COMMIT marker was written.
+ * - `aborted`: An ABORT marker was written.
  */
 export type Fate = "open" | "committed" | "aborted";
 
-/** What happened to groups, at coordinators and at members. */
+/** A group event, emitted by a coordinator or a member. */
 export type GroupEvent =
   | {
-      /** A coordinator read its part of `__consumer_offsets`. */
+      /** A coordinator loaded a partition of `__consumer_offsets`. */
       kind: "groups_loaded";
-      /** The coordinator. */
+      /** The coordinator's broker id. */
       broker: number;
-      /** The partition. */
       partition: number;
-      /** How many groups are in it. */
+      /** The number of groups loaded. */
       groups: number;
     }
   | {
-      /** A group is in another state. */
+      /** A group's state changed. */
       kind: "group_state_changed";
-      /** The coordinator. */
+      /** The coordinator's broker id. */
       broker: number;
-      /** The group. */
       group: string;
-      /** Its protocol. */
       group_type: GroupType;
-      /** The state now. */
+      /** The new state. */
       state: GroupState;
       /** Generation or group epoch. */
       epoch: number;
-      /** The state before; absent for a new group. */
+      /** The previous state. Absent for a new group. */
       before?: GroupState;
     }
   | {
-      /** The coordinator has a new member. */
+      /** The coordinator added a member to a group. */
       kind: "member_joined";
-      /** The coordinator. */
+      /** The coordinator's broker id. */
       broker: number;
-      /** The group. */
       group: string;
       /** The member's id. */
       member: string;
-      /** Its `client.id`. */
+      /** The member's `client.id`. */
       client: string;
-      /** Its `group.instance.id`. */
+      /** The `group.instance.id` of a static member. */
       instance?: string;
     }
   | {
-      /** The coordinator has removed a member. */
+      /** The coordinator removed a member from a group. */
       kind: "member_removed";
-      /** The coordinator. */
+      /** The coordinator's broker id. */
       broker: number;
-      /** The group. */
       group: string;
       /** The member's id. */
       member: string;
-      /** Why. */
       reason: RemovalReason;
     }
   | {
-      /** Classic: everybody has joined, a generation begins. */
+      /** Classic protocol: the join phase completed and a new generation started. */
       kind: "generation_started";
-      /** The coordinator. */
+      /** The coordinator's broker id. */
       broker: number;
-      /** The group. */
       group: string;
-      /** The generation. */
       generation: number;
       /** The assignor that the members agreed on. */
       protocol: string;
-      /** Id of the member that assigns. */
+      /** The group leader's member id. */
       leader: string;
       /** Ids of all members. */
       members: string[];
     }
   | {
-      /** Who shall have what: the leader's assignment, or the coordinator's target. */
+      /** A new assignment was computed: by the leader of a classic group, or by the coordinator as its target assignment. */
       kind: "assignment_made";
-      /** The coordinator. */
+      /** The coordinator's broker id. */
       broker: number;
-      /** The group. */
       group: string;
       /** Generation or assignment epoch. */
       epoch: number;
-      /** The assignor. */
       assignor: string;
       /** Partitions by member id. */
       assignment: [string, TopicPartition[]][];
-      /** What members subscribe to: topics of which each partition shall have an owner. */
+      /** The subscribed topics, all of whose partitions should be assigned. */
       topics: string[];
     }
   | {
-      /** Consumer: a member is at another epoch, state or assignment. */
+      /** Consumer protocol: a member's epoch, state or assignment changed. */
       kind: "member_reconciled";
-      /** The coordinator. */
+      /** The coordinator's broker id. */
       broker: number;
-      /** The group. */
       group: string;
       /** The member's id. */
       member: string;
-      /** Its epoch. */
+      /** The member epoch. */
       epoch: number;
-      /** Its state. */
       state: MemberState;
-      /** What it may own now. */
+      /** The partitions assigned to the member. */
       assigned: TopicPartition[];
     }
   | {
-      /** A coordinator took offsets. */
+      /** A coordinator accepted an offset commit. */
       kind: "offsets_committed";
-      /** The coordinator. */
+      /** The coordinator's broker id. */
       broker: number;
-      /** The group. */
       group: string;
-      /** The next offset to read of each partition. */
+      /** The next offset to read, by partition. */
       offsets: [TopicPartition, number][];
     }
   | {
-      /** Offsets of a group are gone: expired, or deleted. */
+      /** A group's committed offsets expired or were deleted. */
       kind: "offsets_removed";
-      /** The coordinator. */
+      /** The coordinator's broker id. */
       broker: number;
-      /** The group. */
       group: string;
-      /** The partitions. */
       partitions: TopicPartition[];
     }
   | {
-      /** A member is in another state, in its own eyes. */
+      /** A member's client-side state changed. */
       kind: "client_member_state_changed";
-      /** The consumer. */
+      /** The consumer's name. */
       consumer: string;
-      /** The state before. */
+      /** The previous state. */
       before: ClientMemberState;
-      /** The state now. */
+      /** The new state. */
       state: ClientMemberState;
     }
   | {
-      /** A member learned its id. */
+      /** A consumer obtained its member id. */
       kind: "member_id_assigned";
-      /** The consumer. */
+      /** The consumer's name. */
       consumer: string;
-      /** The id. */
+      /** The member id. */
       member: string;
     }
   | {
-      /** librdkafka's main thread had an answer to its JoinGroup; the application is not told. */
+      /** librdkafka's main thread received a JoinGroup response. The application is not notified. */
       kind: "join_answered";
-      /** The consumer. */
+      /** The consumer's name. */
       consumer: string;
       /** The generation; -1 with an error. */
       generation: number;
       /** The assignor that the members agreed on; empty with an error. */
       protocol: string;
-      /** Whether it is the one that assigns. */
+      /** Whether the member is the group leader. */
       is_leader: boolean;
-      /** Members in the answer: a leader gets the list. */
+      /** The number of members in the response. Only the leader receives the member list. */
       members: number;
-      /** Why it is not in. */
+      /** The error, if the join failed. */
       error?: KafkaError;
     }
   | {
-      /** A callback began. */
+      /** A rebalance callback started. */
       kind: "callback_started";
-      /** The consumer. */
+      /** The consumer's name. */
       consumer: string;
-      /** Which. */
       callback: RebalanceCallback;
-      /** Its argument, in the order of the client. */
+      /** The callback's argument, in the order that the client passes it. */
       partitions: TopicPartition[];
-      /** `groupMetadata().generationId()` inside it. */
+      /** `groupMetadata().generationId()` during the callback. */
       generation: number;
-      /** `assignment()` inside it. */
+      /** `assignment()` during the callback. */
       owned: TopicPartition[];
-      /** It is one of librdkafka. */
+      /** True for librdkafka, false for the Java client. */
       is_librdkafka?: boolean;
     }
   | {
-      /** A callback returned. */
+      /** A rebalance callback returned. */
       kind: "callback_returned";
-      /** The consumer. */
+      /** The consumer's name. */
       consumer: string;
-      /** Which. */
       callback: RebalanceCallback;
-      /** It is one of librdkafka. */
+      /** True for librdkafka, false for the Java client. */
       is_librdkafka?: boolean;
     }
   | {
-      /** What a consumer may read has changed, after its callbacks. */
+      /** A consumer's assignment changed, after its rebalance callbacks ran. */
       kind: "assignment_changed";
-      /** The consumer. */
+      /** The consumer's name. */
       consumer: string;
-      /** What it owns now. */
+      /** The partitions that the consumer now owns. */
       owned: TopicPartition[];
     }
   | {
-      /** `poll` threw, or that of librdkafka returned an error. */
+      /** `poll` threw an exception or, with librdkafka, returned an error. */
       kind: "poll_failed";
-      /** The consumer. */
+      /** The consumer's name. */
       consumer: string;
-      /** What. */
       error: KafkaError;
-      /** It is one of librdkafka. */
+      /** True for librdkafka, false for the Java client. */
       is_librdkafka?: boolean;
     }
   | {
-      /** A commit ended at the consumer. */
+      /** A consumer's offset commit completed or failed. */
       kind: "commit_returned";
-      /** The consumer. */
+      /** The consumer's name. */
       consumer: string;
-      /** Who committed. */
+      /** What triggered the offset commit. */
       how: CommitKind;
-      /** The offsets. */
       offsets: [TopicPartition, number][];
-      /** What it threw, or what its callback was given. */
+      /** The error that the call threw or passed to its callback, if any. */
       error?: KafkaError;
-      /** It is one of librdkafka. */
+      /** True for librdkafka, false for the Java client. */
       is_librdkafka?: boolean;
     }
   | {
-      /** Records that this group has processed before were read again. */
+      /** A consumer read records that its group had already processed. */
       kind: "records_read_again";
-      /** The consumer. */
+      /** The consumer's name. */
       consumer: string;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** The first of them. */
+      /** The offset of the first record. */
       first_offset: number;
-      /** How many. */
+      /** The number of records. */
       count: number;
     }
   | {
       /** A consumer was closed. */
       kind: "consumer_closed";
-      /** The consumer. */
+      /** The consumer's name. */
       consumer: string;
     };
 
 /**
  * A group's state (`GroupState` of Kafka's Admin client).
  * - `Empty`: No members.
- * - `PreparingRebalance`: Classic: members are to join again.
- * - `CompletingRebalance`: Classic: a generation has begun, its assignment is not there yet.
- * - `Assigning`: Consumer: the target assignment is older than the group epoch.
- * - `Reconciling`: Consumer: some member is not where the target wants it.
- * - `Stable`: Everybody has what it shall have.
- * - `Dead`: It is gone.
+ * - `PreparingRebalance`: Classic protocol: the coordinator is waiting for members to rejoin.
+ * - `CompletingRebalance`: Classic protocol: a new generation is waiting for the leader's assignment.
+ * - `Assigning`: Consumer protocol: the target assignment is older than the group epoch.
+ * - `Reconciling`: Consumer protocol: at least one member has not reached its target assignment.
+ * - `Stable`: Every member has its assignment.
+ * - `Dead`: The group has been deleted.
  */
 export type GroupState =
   "Empty" | "PreparingRebalance" | "CompletingRebalance" | "Assigning" | "Reconciling" | "Stable" | "Dead";
 
 /**
  * The protocol of a group (`GroupType` of Kafka).
- * - `Classic`: JoinGroup and SyncGroup; a member assigns.
- * - `Consumer`: ConsumerGroupHeartbeat (KIP-848); the coordinator assigns.
+ * - `Classic`: JoinGroup and SyncGroup. The group leader computes the assignment.
+ * - `Consumer`: ConsumerGroupHeartbeat (KIP-848). The coordinator computes the assignment.
  * - `Share`: Share group (KIP-932).
  */
 export type GroupType = "Classic" | "Consumer" | "Share";
 
-/** How a link between two nodes is. */
+/** The state of the network link between two nodes. */
 export type LinkState =
   | {
-      /** As fast as the network. */
+      /** The link is healthy and has the normal network latency. */
       state: "whole";
     }
   | {
-      /** Nothing arrives. */
+      /** No messages are delivered. */
       state: "cut";
     }
   | {
-      /** Everything takes longer. */
+      /** Messages are delayed. */
       state: "slow";
-      /** By this much. */
+      /** The additional latency. */
       delay: string;
     };
 
@@ -2158,14 +2052,14 @@ export type LinkState =
 export type MarkerKind = "commit" | "abort";
 
 /**
- * A member of the consumer protocol as its coordinator sees it (`MemberState` of the broker).
- * - `STABLE`: It has its target.
- * - `UNREVOKED_PARTITIONS`: It has to give partitions up first.
- * - `UNRELEASED_PARTITIONS`: It waits for partitions that others still have.
+ * The coordinator's state for a member that uses the consumer protocol (the broker's `MemberState`).
+ * - `STABLE`: The member has reached its target assignment.
+ * - `UNREVOKED_PARTITIONS`: The member must revoke partitions before it can advance.
+ * - `UNRELEASED_PARTITIONS`: The member is waiting for other members to revoke partitions.
  */
 export type MemberState = "STABLE" | "UNREVOKED_PARTITIONS" | "UNRELEASED_PARTITIONS";
 
-/** Something that takes part. */
+/** A node of the simulation: the controller, a broker or a client. */
 export type Node =
   | {
       /** The active controller. */
@@ -2174,19 +2068,17 @@ export type Node =
   | {
       /** A broker. */
       node: "broker";
-      /** Its `broker.id`. */
+      /** The `broker.id`. */
       id: number;
     }
   | {
       /** A producer instance. */
       node: "producer";
-      /** Its name. */
       name: string;
     }
   | {
-      /** A reader. */
+      /** A consumer. */
       node: "consumer";
-      /** Its name. */
       name: string;
     }
   | {
@@ -2195,10 +2087,10 @@ export type Node =
     };
 
 /**
- * Whether a producer runs.
- * - `READY`: It sends.
- * - `CLOSING`: `close()` was called; batches are still on their way.
- * - `CLOSED`: It is gone.
+ * The lifecycle state of a producer.
+ * - `READY`: The producer accepts records.
+ * - `CLOSING`: `close()` was called, and batches are still pending.
+ * - `CLOSED`: The producer is closed.
  */
 export type ProducerStatus = "READY" | "CLOSING" | "CLOSED";
 
@@ -2212,480 +2104,424 @@ export type RebalanceCallback = "revoked" | "lost" | "assigned";
 
 /**
  * The state of a record in a share partition (`RecordState`). Simplified: share records never enter the ARCHIVING state, which belongs to dead-letter queues (KIP-1191).
- * - `AVAILABLE`: Somebody may get it.
- * - `ACQUIRED`: A member holds it, until it acknowledges it or its lock expires.
- * - `ACKNOWLEDGED`: It is done.
- * - `ARCHIVED`: Nobody gets it any more.
+ * - `AVAILABLE`: The record can be delivered to a member.
+ * - `ACQUIRED`: The record is locked for a member until it is acknowledged or the lock expires.
+ * - `ACKNOWLEDGED`: The record was processed successfully.
+ * - `ARCHIVED`: The record will not be delivered again.
  */
 export type RecordState = "AVAILABLE" | "ACQUIRED" | "ACKNOWLEDGED" | "ARCHIVED";
 
 /**
- * Why a client asked for metadata.
+ * Why a client refreshed its metadata.
  * - `first_use`: A topic was used for the first time.
- * - `age`: `metadata.max.age.ms` is over.
- * - `error`: An error said that the metadata is stale.
+ * - `age`: `metadata.max.age.ms` elapsed.
+ * - `error`: An error indicated that the metadata is stale.
  */
 export type RefreshReason = "first_use" | "age" | "error";
 
 /**
- * Why a member is no member any more.
- * - `left`: It left.
- * - `session_expired`: It was silent for the session timeout.
- * - `rebalance_timeout`: It did not join again in time.
- * - `revocation_timeout`: It did not give its partitions up in time.
- * - `never_synced`: It never asked for its assignment.
- * - `replaced`: Another process has its `group.instance.id`.
- * - `by_admin`: An Admin client removed it.
+ * Why a member was removed from its group.
+ * - `left`: The member left the group.
+ * - `session_expired`: The member sent no heartbeat within the session timeout.
+ * - `rebalance_timeout`: The member did not rejoin within the rebalance timeout.
+ * - `revocation_timeout`: The member did not revoke its partitions within the rebalance timeout.
+ * - `never_synced`: The member never sent SyncGroup.
+ * - `replaced`: Another consumer joined with the same `group.instance.id`.
+ * - `by_admin`: An Admin client removed the member.
  */
 export type RemovalReason =
   "left" | "session_expired" | "rebalance_timeout" | "revocation_timeout" | "never_synced" | "replaced" | "by_admin";
 
 /**
- * Why a segment was closed.
+ * Why a segment was rolled.
  * - `size`: The next batch would exceed `segment.bytes`.
  * - `time`: Record timestamps are `segment.ms` apart.
  * - `offset_index`: The offset index is full.
  * - `time_index`: The time index is full.
- * - `offsets`: Offsets inside it would not fit into 32 bits.
- * - `retention`: Retention empties the active segment.
- * - `command`: A command asked for it, or the scenario began it there.
+ * - `offsets`: A relative offset would not fit in 32 bits.
+ * - `retention`: Retention is about to delete the active segment.
+ * - `command`: A command or the scenario requested the roll.
  */
 export type RollReason = "size" | "time" | "offset_index" | "time_index" | "offsets" | "retention" | "command";
 
-/** What happened to share groups: at leaders, at share coordinators, and at members. */
+/** A share group event, emitted by a partition leader, a coordinator or a member. */
 export type ShareEvent =
   | {
-      /** A share coordinator read its part of `__share_group_state`. */
+      /** A share coordinator loaded a partition of `__share_group_state`. */
       kind: "share_coordinator_loaded";
-      /** The broker. */
+      /** The broker id. */
       broker: number;
       /** The partition of `__share_group_state`. */
       partition: number;
-      /** How many share partitions it knows. */
+      /** The number of share partitions loaded. */
       share_partitions: number;
     }
   | {
-      /** The group coordinator has had share partitions initialized: they can be assigned from now on. */
+      /** The group coordinator initialized share partitions, which can now be assigned. */
       kind: "share_partitions_initialized";
-      /** The group coordinator. */
+      /** The group coordinator's broker id. */
       broker: number;
-      /** The share group. */
       group: string;
-      /** The partitions. */
       partitions: TopicPartition[];
     }
   | {
-      /** A leader has read the state of a share partition, and delivers from now on. */
+      /** A leader loaded a share partition's state and can now deliver its records. */
       kind: "share_partition_opened";
-      /** The leader. */
+      /** The leader's broker id. */
       broker: number;
-      /** The share group. */
       group: string;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** The first offset that matters. */
+      /** The share-partition start offset (SPSO). */
       start_offset: number;
-      /** Records above it that have a state already. */
+      /** The number of records from the start offset onward that already have a state. */
       in_flight: number;
     }
   | {
-      /** Records are locked for a member and on their way to it. AVAILABLE to ACQUIRED. */
+      /** A member acquired records, which moved from AVAILABLE to ACQUIRED. */
       kind: "records_acquired";
-      /** The leader of the partition. */
+      /** The leader's broker id. */
       broker: number;
-      /** The share group. */
       group: string;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** The first offset. */
       first_offset: number;
-      /** The last offset. */
       last_offset: number;
       /** The member's id. */
       member: string;
-      /** How often they were delivered, this time included. */
+      /** The number of deliveries, including this one (`ConsumerRecord.deliveryCount`). */
       delivery_count: number;
       /** When the locks expire. */
       locked_until: number;
     }
   | {
-      /** An acknowledgement counts: it is written in `__share_group_state`; RENEW counts without being written. */
+      /** An acknowledgement took effect after being written to `__share_group_state`. RENEW takes effect without a write. */
       kind: "records_acknowledged";
-      /** The leader of the partition. */
+      /** The leader's broker id. */
       broker: number;
-      /** The share group. */
       group: string;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** The first offset. */
       first_offset: number;
-      /** The last offset. */
       last_offset: number;
       /** The member's id. */
       member: string;
-      /** What it said. */
       acknowledgement: AcknowledgeType;
     }
   | {
-      /** A member did not acknowledge in time: the records are AVAILABLE again, or ARCHIVED at the limit. */
+      /** A member did not acknowledge in time: the records are AVAILABLE again, or ARCHIVED if they reached the delivery limit. */
       kind: "locks_expired";
-      /** The leader of the partition. */
+      /** The leader's broker id. */
       broker: number;
-      /** The share group. */
       group: string;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** The first offset. */
       first_offset: number;
-      /** The last offset. */
       last_offset: number;
       /** The member's id. */
       member: string;
     }
   | {
-      /** A member's share session ended while it held records: they are AVAILABLE again, or ARCHIVED at the limit. */
+      /** A member's share session ended while it held records: they are AVAILABLE again, or ARCHIVED if they reached the delivery limit. */
       kind: "locks_released";
-      /** The leader of the partition. */
+      /** The leader's broker id. */
       broker: number;
-      /** The share group. */
       group: string;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** The first offset. */
       first_offset: number;
-      /** The last offset. */
       last_offset: number;
       /** The member's id. */
       member: string;
     }
   | {
-      /** Nobody gets these records any more. */
+      /** Records were archived and will not be delivered again. */
       kind: "records_archived";
-      /** The leader of the partition. */
+      /** The leader's broker id. */
       broker: number;
-      /** The share group. */
       group: string;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** The first offset. */
       first_offset: number;
-      /** The last offset. */
       last_offset: number;
-      /** Why. */
       reason: ArchiveReason;
     }
   | {
-      /** A share coordinator has written the state of a share partition. */
+      /** A share coordinator persisted a share partition's state. */
       kind: "share_state_written";
-      /** The share coordinator. */
+      /** The share coordinator's broker id. */
       broker: number;
-      /** The share group. */
       group: string;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** The start offset as it was when the leader wrote; it moves on afterward. */
+      /** The start offset at the time of the write. The leader advances it afterward. */
       start_offset: number;
-      /** Records above it that are done or archived. */
+      /** The number of acknowledged or archived records at or above the start offset. */
       delivery_complete_count: number;
     }
   | {
-      /** Everything below is done or archived. */
+      /** A share partition's start offset advanced. All records below it are acknowledged or archived. */
       kind: "share_start_offset_moved";
-      /** The leader. */
+      /** The leader's broker id. */
       broker: number;
-      /** The share group. */
       group: string;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** The start offset before. */
+      /** The previous start offset. */
       before: number;
-      /** The start offset now. */
+      /** The new start offset. */
       start_offset: number;
     }
   | {
       /** `poll` returned records. */
       kind: "records_polled";
-      /** The member. */
+      /** The share consumer's name. */
       consumer: string;
-      /** The records, in order; never none. */
+      /** The records in order. Never empty. */
       records: DeliveredRecord[];
     }
   | {
-      /** The application works on a record from now on. */
+      /** The application started processing a record. */
       kind: "record_work_started";
-      /** The member. */
+      /** The share consumer's name. */
       consumer: string;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** The record. */
       offset: number;
-      /** When it will be done. */
+      /** When processing will finish. */
       until: number;
     }
   | {
-      /** `acknowledge` was called, or the implicit mode accepts. It counts when `RecordsAcknowledged` tells. */
+      /** The application called `acknowledge`, or a record was accepted implicitly. A `records_acknowledged` event follows when the acknowledgement takes effect. */
       kind: "acknowledgement_chosen";
-      /** The member. */
+      /** The share consumer's name. */
       consumer: string;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
-      /** The record. */
       offset: number;
-      /** What the application says. */
       acknowledgement: AcknowledgeType;
     }
   | {
-      /** The member learned what became of its acknowledgements. */
+      /** A share consumer received the results of its acknowledgements. */
       kind: "acknowledgements_returned";
-      /** The member. */
+      /** The share consumer's name. */
       consumer: string;
-      /** By partition. */
+      /** One result per partition. */
       results: AcknowledgementResult[];
     };
 
 /**
- * How far a command has come.
- * - `pending`: The answer needs simulated time; an event will tell.
- * - `done`: Done.
- * - `failed`: Refused by Kafka; see the error.
+ * The completion status of a command.
+ * - `pending`: The command takes simulated time. A `command_finished` event reports its result.
+ * - `done`: The command succeeded.
+ * - `failed`: The command failed with the Kafka error in `error`.
  */
 export type Status = "pending" | "done" | "failed";
 
 /**
- * Where an application meets an error of a client.
+ * How a client reports an error to the application.
  * - `thrown`: The call itself throws, or returns an error.
- * - `future`: The Future fails; with librdkafka the delivery report.
+ * - `future`: The returned `Future` fails. With librdkafka, the delivery report carries the error.
  */
 export type Surface = "thrown" | "future";
 
-/** What happened to producers' ids, transactions and their markers. */
+/** An event about a producer id, a transaction or its markers. */
 export type TransactionEvent =
   | {
       /** A producer got its producer id and epoch from a broker. */
       kind: "producer_id_assigned";
-      /** The producer. */
+      /** The producer's name. */
       producer: string;
-      /** The id. */
       producer_id: number;
-      /** Its epoch. */
+      /** The producer epoch. */
       epoch: number;
     }
   | {
-      /** A producer holds a newer epoch: raised by itself, or by the end of a transaction. */
+      /** A producer's epoch was bumped, either locally or at the end of a transaction. */
       kind: "producer_epoch_raised";
-      /** The producer. */
+      /** The producer's name. */
       producer: string;
-      /** Its id. */
       producer_id: number;
-      /** The epoch now. */
+      /** The new producer epoch. */
       epoch: number;
     }
   | {
-      /** A producer's transaction manager is in another state. */
+      /** A producer's transaction manager changed state. */
       kind: "client_state_changed";
-      /** The producer. */
+      /** The producer's name. */
       producer: string;
-      /** The state before. */
+      /** The previous state. */
       before: ClientState;
-      /** The state now. */
+      /** The new state. */
       state: ClientState;
-      /** The error behind it, if one is. */
+      /** The error that caused an error state, if any. */
       error?: KafkaError;
     }
   | {
-      /** A call of the application began to wait. */
+      /** A producer call blocked. */
       kind: "call_blocked";
-      /** The producer. */
+      /** The producer's name. */
       producer: string;
-      /** The call. */
       call: Call;
-      /** What for. */
       reason: WaitReason;
-      /** When it gives up. */
+      /** When the call times out. Absent if it has no timeout. */
       deadline?: number;
     }
   | {
-      /** A call that waited returned, or threw. */
+      /** A blocked call returned or threw an exception. */
       kind: "call_returned";
-      /** The producer. */
+      /** The producer's name. */
       producer: string;
-      /** The call. */
       call: Call;
-      /** How long it waited. */
+      /** How long the call blocked. */
       waited: string;
-      /** What it threw, or what its future holds. */
+      /** The error that the call threw or that its future failed with, if any. */
       error?: KafkaError;
     }
   | {
-      /** A client's process died. */
+      /** A client's process crashed. */
       kind: "client_crashed";
-      /** The client. */
       client: Node;
     }
   | {
-      /** A client's process stands still; its connections stay open. */
+      /** A client's process was suspended. Its connections stay open. */
       kind: "client_frozen";
-      /** The client. */
       client: Node;
     }
   | {
-      /** A client's process goes on. */
+      /** A suspended client resumed. */
       kind: "client_thawed";
-      /** The client. */
       client: Node;
     }
   | {
-      /** A broker has read its part of `__transaction_state` and coordinates its ids from now on. */
+      /** A broker loaded a partition of `__transaction_state` and became the coordinator of its transactional ids. */
       kind: "coordinator_loaded";
-      /** The broker. */
+      /** The broker id. */
       broker: number;
       /** The partition of `__transaction_state`. */
       partition: number;
-      /** Transactional ids in it. */
+      /** The number of transactional ids loaded. */
       transactional_ids: number;
     }
   | {
-      /** A coordinator appended a state to its log. It does not count before it is replicated. */
+      /** A coordinator appended a state transition to its log. The transition takes effect once it is replicated. */
       kind: "transaction_state_logged";
-      /** The coordinator. */
+      /** The coordinator's broker id. */
       broker: number;
-      /** Whose. */
       transactional_id: string;
-      /** The state. */
       state: TransactionState;
-      /** The producer id. */
       producer_id: number;
-      /** The epoch in the record. */
+      /** The producer epoch. */
       epoch: number;
       /** Partitions of the transaction. */
       partitions: TopicPartition[];
-      /** Its offset in the coordinator's partition. */
+      /** The record's offset in `__transaction_state`. */
       offset: number;
     }
   | {
-      /** A state is replicated: from now on it counts, whatever crashes. */
+      /** A state transition was replicated and took effect. It now survives a coordinator failure. */
       kind: "transaction_state_changed";
-      /** The coordinator. */
+      /** The coordinator's broker id. */
       broker: number;
-      /** Whose. */
       transactional_id: string;
-      /** The state before. */
+      /** The previous state. */
       before: TransactionState;
-      /** The state now. */
+      /** The new state. */
       state: TransactionState;
-      /** The producer id. */
       producer_id: number;
-      /** The epoch now. */
+      /** The new producer epoch. */
       epoch: number;
       /** Partitions of the transaction. */
       partitions: TopicPartition[];
     }
   | {
-      /** A coordinator gives up on a transaction that was open for too long. */
+      /** A transaction exceeded its timeout, so the coordinator is aborting it. */
       kind: "transaction_timed_out";
-      /** The coordinator. */
+      /** The coordinator's broker id. */
       broker: number;
-      /** Whose. */
       transactional_id: string;
-      /** How long it has been open. */
+      /** How long the transaction has been open. */
       open_for: string;
       /** `transaction.timeout.ms`. */
       limit: string;
     }
   | {
-      /** A request of an older instance was refused. */
+      /** A request with a stale producer epoch was rejected. */
       kind: "producer_fenced";
-      /** Who refused it: the coordinator or a partition's leader. */
+      /** The broker id of the coordinator or partition leader that rejected the request. */
       broker: number;
-      /** The producer id. */
       producer_id: number;
       /** The epoch of the request. */
       epoch: number;
-      /** The epoch in force. */
+      /** The current producer epoch. */
       current: number;
-      /** Whose, where it is known. */
+      /** Absent if the broker does not know the transactional id. */
       transactional_id?: string;
     }
   | {
       /** A leader appended a marker. */
       kind: "marker_appended";
-      /** The leader. */
+      /** The leader's broker id. */
       broker: number;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
       /** Commit or abort. */
       marker: MarkerKind;
-      /** The producer id. */
       producer_id: number;
-      /** The epoch that it carries. */
+      /** The producer epoch. */
       epoch: number;
       /** The coordinator's epoch. */
       coordinator_epoch: number;
-      /** Its offset. */
       offset: number;
     }
   | {
-      /** A coordinator sends no marker to a partition that has no leader. */
+      /** A coordinator skipped the marker for a partition that has no leader. */
       kind: "marker_skipped";
-      /** The coordinator. */
+      /** The coordinator's broker id. */
       broker: number;
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
     }
   | {
-      /** Readers of committed data see everything below. */
+      /** A partition's last stable offset advanced, making the records below it visible to `read_committed` consumers. */
       kind: "last_stable_offset_advanced";
-      /** The topic. */
       topic: string;
-      /** The partition. */
+      /** The partition number. */
       partition: number;
       /** The new last stable offset. */
       last_stable_offset: number;
     }
   | {
-      /** A transactional id was not used for `transactional.id.expiration.ms` and is forgotten. */
+      /** A transactional id was removed after being unused for `transactional.id.expiration.ms`. */
       kind: "transactional_id_expired";
-      /** The coordinator. */
+      /** The coordinator's broker id. */
       broker: number;
-      /** The id. */
       transactional_id: string;
     }
   | GroupEvent;
 
 /**
- * A transaction in the eyes of its coordinator (`TransactionState` of Kafka).
- * - `Empty`: The id is known, nothing is open.
- * - `Ongoing`: Partitions take part.
- * - `PrepareCommit`: The decision to commit is written; markers are on their way.
- * - `PrepareAbort`: The decision to abort is written; markers are on their way.
- * - `CompleteCommit`: Every partition has its COMMIT.
- * - `CompleteAbort`: Every partition has its ABORT.
+ * The coordinator's state for a transaction (Kafka's `TransactionState`).
+ * - `Empty`: The transactional id exists, but no transaction is open.
+ * - `Ongoing`: A transaction is open and partitions have been added to it.
+ * - `PrepareCommit`: The decision to commit is logged, and markers are being written.
+ * - `PrepareAbort`: The decision to abort is logged, and markers are being written.
+ * - `CompleteCommit`: COMMIT markers have been written to all partitions.
+ * - `CompleteAbort`: ABORT markers have been written to all partitions.
  * - `Dead`: The id has expired. Never written to the log.
- * - `PrepareEpochFence`: A new instance has asked to end an open transaction. Never written to the log.
+ * - `PrepareEpochFence`: A new producer instance is fencing the old one and aborting its transaction. Never written to the log.
  */
 export type TransactionState =
   | "Empty"
@@ -2698,10 +2534,10 @@ export type TransactionState =
   | "PrepareEpochFence";
 
 /**
- * What a call waits for.
+ * What a blocked call is waiting for.
  * - `metadata`: The topic's metadata.
- * - `buffer`: Room in the buffer pool.
- * - `coordinator`: An answer of the transaction coordinator.
+ * - `buffer`: Free memory in the buffer pool.
+ * - `coordinator`: A response from the transaction coordinator.
  * - `batches`: Batches that are not acknowledged yet.
  */
 export type WaitReason = "metadata" | "buffer" | "coordinator" | "batches";
@@ -2740,11 +2576,9 @@ export type RawRequest =
       request: "add_partitions_to_txn";
       /** The transactional id. */
       transactional_id: string;
-      /** The producer id. */
       producer_id: number;
       /** The producer epoch. */
       epoch: number;
-      /** The partition. */
       partition: PartitionName;
       /** The API version. */
       api_version: number;
@@ -2754,7 +2588,6 @@ export type RawRequest =
       request: "end_txn";
       /** The transactional id. */
       transactional_id: string;
-      /** The producer id. */
       producer_id: number;
       /** The producer epoch. */
       epoch: number;
@@ -2766,9 +2599,7 @@ export type RawRequest =
   | {
       /** Produce, with one batch. Record i has the key `k<i>` and the value `<value_prefix><sequence>`. */
       request: "produce";
-      /** The partition. */
       partition: PartitionName;
-      /** The producer id. */
       producer_id: number;
       /** The producer epoch. */
       epoch: number;
@@ -2790,9 +2621,7 @@ export type RawRequest =
   | {
       /** WriteTxnMarkers, sent directly to a partition's leader as `kafka-transactions.sh abort` does. */
       request: "abort_partition";
-      /** The partition. */
       partition: PartitionName;
-      /** The producer id. */
       producer_id: number;
       /** The producer epoch. */
       epoch: number;
@@ -2829,25 +2658,23 @@ export type View =
 
 /** An entry of a partition's index of aborted transactions. */
 export interface AbortedTransaction {
-  /** Whose. */
   producer_id: number;
-  /** Its first record. */
+  /** The offset of the transaction's first record. */
   first_offset: number;
-  /** Its marker. */
+  /** The offset of the abort marker. */
   last_offset: number;
   /** The last stable offset when the marker was written. */
   last_stable_offset: number;
 }
 
-/** What became of the acknowledgements for one partition. */
+/** The result of the acknowledgements for one partition. */
 export interface AcknowledgementResult {
-  /** The topic. */
   topic: string;
-  /** The partition. */
+  /** The partition number. */
   partition: number;
   /** Offsets that were acknowledged, in order. */
   offsets: number[];
-  /** Why they do not count, if they do not. */
+  /** The error, if the acknowledgements failed. */
   error?: KafkaError;
 }
 
@@ -2863,75 +2690,67 @@ export interface Acknowledging {
   renew_after?: string;
 }
 
-/** A batch as it travels or lies in a log. */
+/** A record batch, in flight or in a log. */
 export interface Batch {
-  /** The topic. */
   topic: string;
-  /** The partition. */
+  /** The partition number. */
   partition: number;
-  /** Its records. */
   records: KafkaRecord[];
-  /** Its size in bytes. */
   size_bytes: number;
-  /** How its records are compressed. */
   codec?: Codec;
 }
 
-/** A batch inside a producer. */
+/** A batch in a producer's buffer. */
 export interface BatchSnapshot {
-  /** Its topic. */
   topic: string;
-  /** Its partition. */
+  /** The partition number. */
   partition: number;
-  /** Records inside. */
   record_count: number;
-  /** Bytes inside. */
   size_bytes: number;
-  /** Whether it is on its way to the broker. */
+  /** Whether the batch has been sent and is awaiting a response. */
   is_in_flight: boolean;
 }
 
-/** A future that was set aside. */
+/** A future that was saved when a command was applied in the past. */
 export interface Branch {
-  /** Its number. */
+  /** The id to pass to `open_branch`. */
   id: number;
-  /** Where it left the others. */
+  /** The moment at which it diverged. */
   forked: Moment;
   /** How far it had been run. */
   end: Moment;
-  /** Its commands after the fork. */
+  /** The number of commands after the fork. */
   command_count: number;
 }
 
 /** A broker. */
 export interface BrokerSnapshot {
-  /** Its id. */
+  /** The `broker.id`. */
   id: number;
-  /** Its rack. */
+  /** The `broker.rack`, if set. */
   rack: string | null;
-  /** Whether it is the active controller as well. */
+  /** Whether this node is also the active controller. */
   is_controller: boolean;
-  /** Partitions that it leads. */
+  /** The number of partitions that the broker leads. */
   leader_count: number;
-  /** Produce requests waiting to be worked on, the current one included. */
+  /** The number of queued Produce requests, including the one being handled. */
   queue_size: number;
-  /** How its process is. */
   state: BrokerState;
-  /** Whether the controller has given it up. */
+  /** Whether the controller has fenced the broker. */
   is_fenced: boolean;
-  /** Whether its followers fetch only when they are told to. */
+  /** Whether `hold_fetches` has stopped the broker's follower replicas from fetching. */
   fetches_held: boolean;
-  /** Its own static settings. */
+  /** The broker's static configs. */
   static_configs: {
     [k: string]: string;
   };
-  /** Its own dynamic settings. */
+  /** The broker's dynamic per-broker configs. */
   configs: {
     [k: string]: string;
   };
-  /** Time that it needs for a Produce request. */
+  /** How long the broker takes to handle one Produce request. */
   produce_time: string;
-  /** Raised with every start of the process. */
+  /** Increases each time the broker starts. */
   broker_epoch: number;
 }
 
@@ -2939,7 +2758,7 @@ export interface BrokerSnapshot {
 export interface BufferSnapshot {
   /** `buffer.memory`, or `queue.buffering.max.kbytes` in bytes. */
   total_bytes: number;
-  /** What is not handed out. */
+  /** The memory that is not allocated. */
   available_bytes: number;
   /** Size of a pooled buffer: `batch.size`; 0 for librdkafka. */
   buffer_bytes: number;
@@ -2949,43 +2768,39 @@ export interface BufferSnapshot {
   batches: [TopicPartition, number][];
 }
 
-/** A call that waits. */
+/** A blocked producer call. */
 export interface CallSnapshot {
-  /** The call. */
   call: Call;
-  /** What it waits for. */
   reason: WaitReason;
-  /** Since when. */
+  /** When the call started blocking. */
   since: number;
-  /** When it gives up. */
+  /** When the call times out. Null if it has no timeout. */
   deadline: number | null;
 }
 
-/** A reader. */
+/** A consumer. */
 export interface ConsumerSnapshot {
-  /** Its name. */
   name: string;
-  /** Its `client.rack`. */
+  /** The consumer's `client.rack`. */
   rack: string | null;
-  /** Whether it stopped polling. */
+  /** Whether the application has stopped polling. */
   is_paused: boolean;
-  /** How its process is. */
   process: ClientProcess;
-  /** What ended it, if something did. */
+  /** The fatal error that stopped the consumer, if any. */
   error: KafkaError | null;
-  /** Bytes that it read from brokers of its own rack, and from others. */
+  /** The bytes fetched from brokers in the consumer's own rack, and from other racks. */
   read_bytes: [number, number];
   /** Position per partition. */
   positions: PositionSnapshot[];
   /** Records read so far. */
   read_count: number;
-  /** Whether it reads with `isolation.level=read_committed`. */
+  /** Whether the consumer uses `isolation.level=read_committed`. */
   is_read_committed: boolean;
-  /** Records of aborted transactions that it fetched and dropped. */
+  /** The number of records from aborted transactions that were fetched and discarded. */
   skipped_count: number;
-  /** The last records that it read, oldest first: at most 64. */
+  /** The most recently consumed records (at most 64), oldest first. */
   recent: ReadRecord[];
-  /** Its membership of a group, if it has a `group.id`. */
+  /** Null without a `group.id`. */
   membership: MembershipSnapshot | null;
 }
 
@@ -2997,71 +2812,68 @@ export interface CopyTo {
   topic: string;
 }
 
-/** A record as a member got it. */
+/** A record delivered to a share consumer. */
 export interface DeliveredRecord {
-  /** The topic. */
   topic: string;
-  /** The partition. */
+  /** The partition number. */
   partition: number;
-  /** Its offset. */
   offset: number;
-  /** How often it was delivered, this time included (`ConsumerRecord.deliveryCount`). */
+  /** The number of deliveries, including this one (`ConsumerRecord.deliveryCount`). */
   delivery_count: number;
-  /** The record; absent for one without content, as scenarios may have at time 0. */
+  /** Absent for a preloaded filler record. */
   record?: KafkaRecord;
 }
 
-/** The three flags of an error of librdkafka. */
+/** The flags of a librdkafka error. */
 export interface ErrorFlags {
-  /** The client cannot go on. */
+  /** The client can no longer be used. */
   is_fatal: boolean;
-  /** The call may be made again. */
+  /** The call can be retried. */
   is_retriable: boolean;
   /** The transaction must be aborted first. */
   requires_abort: boolean;
 }
 
-/** A member. */
+/** The coordinator's state for a group member. */
 export interface GroupMemberSnapshot {
-  /** Its id. */
+  /** The member id. */
   member: string;
-  /** Its `group.instance.id`. */
+  /** The `group.instance.id` of a static member. */
   instance: string | null;
-  /** Its `client.id`. */
+  /** The member's `client.id`. */
   client: string;
-  /** Its host, such as `/127.0.0.1`. */
+  /** The client's host, such as `/127.0.0.1`. */
   host: string;
-  /** Its `client.rack`. */
+  /** The consumer's `client.rack`. */
   rack: string | null;
-  /** Consumer: whether it uses the classic protocol in a group of the consumer protocol. */
+  /** Whether the member uses the classic protocol in a group that uses the consumer protocol. */
   is_classic: boolean;
-  /** Consumer: its epoch; -2 for a static member that left for a while. Classic: the generation. */
+  /** The member epoch, or -2 for a static member that has left temporarily. In a classic group, the generation. */
   epoch: number;
-  /** Consumer: its state. */
+  /** Consumer protocol: the member's reconciliation state. */
   state: MemberState;
-  /** Topics that it subscribes to. */
+  /** The subscribed topics. */
   topics: string[];
-  /** The pattern that it subscribes by, on the broker. */
+  /** The subscription's RE2/J pattern, which the broker evaluates. */
   pattern: string | null;
-  /** What it was told to own. */
+  /** The partitions assigned to the member. */
   assigned: TopicPartition[];
-  /** Consumer: what it shall own in the end. */
+  /** Consumer protocol: the member's target assignment. */
   target: TopicPartition[];
-  /** Consumer: what it has to give up first. */
+  /** Consumer protocol: the partitions pending revocation. */
   revoking: TopicPartition[];
-  /** Classic: whether its JoinGroup waits at the coordinator. */
+  /** Classic protocol: whether the member is waiting for its JoinGroup response. */
   is_joining: boolean;
-  /** When it is removed if it stays silent. */
+  /** When the member's session expires unless it sends a heartbeat. */
   session_ends: number | null;
 }
 
 /** Committed offsets of a group. */
 export interface GroupOffsetsSnapshot {
-  /** The group. */
   group: string;
-  /** The broker that coordinates it, while one does. */
+  /** The coordinator's broker id. Null while there is no coordinator. */
   coordinator: number | null;
-  /** Its partition of `__consumer_offsets`. */
+  /** The partition of `__consumer_offsets` that stores this group. */
   partition: number;
   /** Offsets that are committed, by partition. */
   committed: [TopicPartition, number][];
@@ -3069,97 +2881,91 @@ export interface GroupOffsetsSnapshot {
   pending: [number, TopicPartition, number][];
 }
 
-/** A group. */
+/** The coordinator's state for a group. */
 export interface GroupSnapshot {
-  /** Its id. */
+  /** The group id. */
   group: string;
-  /** Its partition of `__consumer_offsets`. */
+  /** The partition of `__consumer_offsets` that stores this group. */
   partition: number;
-  /** The broker that coordinates it. */
+  /** The coordinator's broker id. Null while there is no coordinator. */
   coordinator: number | null;
-  /** Its protocol. */
   group_type: GroupType;
-  /** Its state. */
   state: GroupState;
-  /** Classic: the generation. Else the group epoch. */
+  /** The group epoch, or the generation of a classic group. */
   epoch: number;
   /** Epoch of the target assignment; the generation of a classic group. */
   assignment_epoch: number;
   /** The assignor in use; empty while there is none. */
   assignor: string;
-  /** Classic: the protocol type, such as `consumer`; empty for a group that has only offsets. */
+  /** Classic protocol: the protocol type, such as `consumer`; empty for a group that has only offsets. */
   protocol_type: string;
-  /** Classic: id of the member that assigns. */
+  /** Classic protocol: the group leader's member id. */
   leader: string | null;
   /** Members, in the coordinator's order. */
   members: GroupMemberSnapshot[];
-  /** When a timer of the group ends its present state: the initial delay, or the time for joining. */
+  /** When the initial rebalance delay or the rebalance timeout expires, if either is running. */
   due: number | null;
 }
 
-/** A record in the hands of an application. */
+/** A record that `poll` has returned to the application. */
 export interface HeldRecord {
-  /** The topic. */
   topic: string;
-  /** The partition. */
+  /** The partition number. */
   partition: number;
-  /** Its offset. */
   offset: number;
-  /** How often it was delivered, this time included. */
+  /** The number of deliveries, including this one (`ConsumerRecord.deliveryCount`). */
   delivery_count: number;
-  /** What the application says of it, once it has. */
+  /** Absent until the application acknowledges the record. */
   acknowledgement?: AcknowledgeType;
 }
 
 /** A record of a share partition. */
 export interface InFlightRecord {
-  /** Its offset. */
   offset: number;
-  /** Its state. */
   state: RecordState;
-  /** How often it was delivered. */
+  /** The number of times the record has been delivered. */
   delivery_count: number;
-  /** When its lock expires. */
+  /** When the lock expires. */
   locked_until?: number;
-  /** Id of the member that holds it. */
+  /** The id of the member that has acquired the record, if any. */
   member?: string;
 }
 
-/** An error that Kafka reports: data that travels in responses, outcomes and events. */
+/** A Kafka error, as carried by responses, outcomes and events. */
 export interface KafkaError {
   /** The protocol name, such as `INVALID_PARTITIONS`, or the library's own, such as `_QUEUE_FULL`. */
   error: string;
   /** The exception class of the Java client, without its package; empty for other libraries. */
   exception: string;
-  /** The text exactly as Kafka words it. */
+  /** The exact message that Kafka reports. */
   message: string;
-  /** The exception inside it (`getCause`), if there is one. */
+  /** The underlying exception (`getCause`), if any. */
   cause?: KafkaError;
-  /** What librdkafka says of it besides; absent for other libraries. */
+  /** librdkafka's error flags. Absent for other libraries. */
   flags?: ErrorFlags;
 }
 
-/** One record on its way or in a log, as the picture shows it. Shared, never copied. */
+/** A record, in flight or in a log. It is shared rather than copied. */
 export interface KafkaRecord {
-  /** Unique in a run: the producer's number and the record's number there. */
+  /** Unique within a run. */
   id: RecordId;
-  /** The producer instance that sent it. */
+  /** The name of the producer that sent the record. */
   producer: string;
-  /** The key's bytes, serialized in hex. A record without a key has none. */
+  /** The key's bytes, serialized as hex. Null if the record has no key. */
   key: string | null;
-  /** The key as text to show: UTF-8 if it is, else hex with `0x`. */
+  /** The key for display: as text if it is valid UTF-8, otherwise as hex prefixed with `0x`. */
   key_text: string | null;
-  /** The value as text, at most `VALUE_TEXT_BYTES_MAX` bytes of it; absent for a null value. */
+  /** The value as text, truncated to 1,024 bytes. Null for a tombstone. */
   value: string | null;
-  /** The value's real size in bytes. */
+  /** The size of the untruncated value, in bytes. */
   value_size: number;
-  /** When the application called `send`. */
+  /** When the application called `send`, in milliseconds of simulated time. */
   timestamp: number;
-  /** Its timestamp in Kafka's sense (CreateTime): milliseconds after the start of the run, negative before it. */
+  /** The Kafka timestamp (`CreateTime`), in milliseconds after the start of the run. It may be negative. */
   create_time: number;
-  /** Number of a `send` command that asked for it, if one did. */
+  /** The number of the `send` command that created the record, if any. */
   command?: number;
-  /** Its headers, in order. */
+  /** The headers in order, as pairs of name and value. */
   headers?: [string, string][];
 }
 
@@ -3173,25 +2979,22 @@ export interface KeyPattern {
   first?: number;
 }
 
-/** The record that a producer handed over last. */
+/** The record that the producer partitioned most recently. */
 export interface LastRecord {
-  /** The record. */
   record: KafkaRecord;
-  /** Its topic. */
   topic: string;
-  /** Its partition. */
+  /** The partition number. */
   partition: number;
-  /** Why it goes there. */
+  /** How the record's partition was chosen. */
   decision: Decision;
 }
 
-/** A link that is not as it should be. */
+/** A network link that is cut or slow. */
 export interface LinkSnapshot {
-  /** One end. */
+  /** One end of the link. */
   from: Node;
   /** The other end. */
   to: Node;
-  /** How it is. */
   link: LinkState;
 }
 
@@ -3211,163 +3014,153 @@ export interface Listener {
 
 /** A record in a log. */
 export interface LogRecord {
-  /** Its offset. */
   offset: number;
-  /** When the leader appended it. */
+  /** When the leader appended the record. */
   appended: Moment;
   /** The leader epoch of its batch. */
   leader_epoch: number;
-  /** Unique in a run: the producer's number and the record's number there. */
+  /** Unique within a run. */
   id: RecordId;
-  /** The producer instance that sent it. */
+  /** The name of the producer that sent the record. */
   producer: string;
-  /** The key's bytes, serialized in hex. A record without a key has none. */
+  /** The key's bytes, serialized as hex. Null if the record has no key. */
   key: string | null;
-  /** The key as text to show: UTF-8 if it is, else hex with `0x`. */
+  /** The key for display: as text if it is valid UTF-8, otherwise as hex prefixed with `0x`. */
   key_text: string | null;
-  /** The value as text, at most `VALUE_TEXT_BYTES_MAX` bytes of it; absent for a null value. */
+  /** The value as text, truncated to 1,024 bytes. Null for a tombstone. */
   value: string | null;
-  /** The value's real size in bytes. */
+  /** The size of the untruncated value, in bytes. */
   value_size: number;
-  /** When the application called `send`. */
+  /** When the application called `send`, in milliseconds of simulated time. */
   timestamp: number;
-  /** Its timestamp in Kafka's sense (CreateTime): milliseconds after the start of the run, negative before it. */
+  /** The Kafka timestamp (`CreateTime`), in milliseconds after the start of the run. It may be negative. */
   create_time: number;
   /** First and last offset of its batch. */
   batch?: [number, number];
-  /** Number of a `send` command that asked for it, if one did. */
+  /** The number of the `send` command that created the record, if any. */
   command?: number;
   /** The coordinator's epoch, in markers. */
   coordinator_epoch?: number | null;
   /** The producer epoch. */
   epoch?: number;
-  /** What became of the transaction, as the log tells it; none for records outside of transactions and for markers. */
+  /** The transaction's outcome according to this log. Null for markers and non-transactional records. */
   fate?: Fate | null;
-  /** Its headers, in order. */
+  /** The headers in order, as pairs of name and value. */
   headers?: [string, string][];
   /** Whether its batch is part of a transaction. */
   is_transactional?: boolean;
   /** Set for control records. */
   marker?: MarkerKind | null;
-  /** The producer id. */
   producer_id?: number;
-  /** The record's sequence; absent for markers. */
+  /** The record's sequence number. Null for markers. */
   sequence?: number | null;
 }
 
-/** A membership as the member sees it. */
+/** A consumer's client-side group membership. */
 export interface MembershipSnapshot {
   /** `group.id`. */
   group: string;
   /** `group.protocol`. */
   protocol: GroupType;
-  /** Its member id; empty while it has none. */
+  /** The member id. Empty until one is assigned. */
   member: string;
-  /** Its `group.instance.id`. */
+  /** The `group.instance.id` of a static member. */
   instance: string | null;
-  /** Its state. */
   state: ClientMemberState;
-  /** Generation or member epoch; -1 or 0 while it has none. */
+  /** Generation or member epoch; -1 or 0 before the consumer has joined. */
   generation: number;
-  /** What it owns: `assignment()`. */
+  /** The owned partitions, as returned by `assignment()`. */
   owned: TopicPartition[];
-  /** What it paused: `paused()`. */
+  /** The paused partitions, as returned by `paused()`. */
   paused: TopicPartition[];
-  /** What it owns but may not read at present: it is being revoked, or its callback still runs. */
+  /** Owned partitions that cannot be fetched, because they are being revoked or their callback is still running. */
   held: TopicPartition[];
-  /** Topics that it subscribes to. */
+  /** The subscribed topics. */
   topics: string[];
-  /** The callback that runs, with its partitions. */
+  /** The running rebalance callback and its partitions, if any. */
   callback: [RebalanceCallback, TopicPartition[]] | null;
-  /** Records that were fetched and not polled yet. */
+  /** The number of records fetched but not yet returned by `poll`. */
   buffered_count: number;
-  /** Until when its application works on what it polled, if it does. */
+  /** When the application will finish processing the last poll's records. Null while it is idle. */
   busy_until: number | null;
-  /** When its next heartbeat is due. */
+  /** When the next heartbeat is due. */
   heartbeat_due: number | null;
-  /** What it committed last, by partition. */
+  /** The consumer's last committed offsets, by partition. */
   committed: [TopicPartition, number][];
-  /** Records that its group had processed before. */
+  /** The number of consumed records that the group had already processed. */
   repeated_count: number;
-  /** Whether it is closed. */
   is_closed: boolean;
-  /** It is a client of librdkafka, and not of Java. */
+  /** True for librdkafka, false for the Java client. */
   is_librdkafka?: boolean;
 }
 
-/** A message between two nodes. It knows its arrival from birth. */
+/** A request or response between two nodes. Its arrival time is determined when it is sent. */
 export interface Message {
   /** Unique in a run. */
   id: number;
-  /** What it is for. */
   api: Api;
-  /** The answer to a request, or the request itself. */
+  /** True for a response, false for a request. */
   is_response: boolean;
-  /** Who sends. */
   from: Node;
-  /** Who receives. */
   to: Node;
-  /** When it was sent. */
+  /** When the message was sent. */
   sent: Moment;
-  /** When it arrives. */
+  /** When the message arrives, in milliseconds of simulated time. */
   arrives: number;
-  /** Whether it carries something worth watching; empty fetches do not. */
+  /** False for routine traffic, such as empty fetches. */
   is_notable: boolean;
   /** Batches inside a Produce request. */
   batches?: Batch[];
-  /** Which end of a transaction an EndTxn or WriteTxnMarkers request asks for. */
+  /** Whether an EndTxn or WriteTxnMarkers request commits or aborts. */
   end?: MarkerKind;
-  /** The error that an answer carries. */
+  /** The error in a response, if any. */
   error?: KafkaError;
-  /** Partitions that get a marker by this request. */
+  /** The partitions to which a WriteTxnMarkers request writes markers. */
   markers?: TopicPartition[];
-  /** The request's API version, where Kafka's answer depends on it. */
+  /** The request's API version. Set only for APIs whose behavior depends on it. */
   version?: number;
 }
 
-/** A point of a run. Many things can happen at one time; `sequence` counts the queue entries that have been processed, so it tells them apart. */
+/** A point in a run. `sequence` orders things that happen at the same simulated time. */
 export interface Moment {
-  /** Simulated time. */
+  /** The simulated time since the start of the run, serialized as milliseconds. */
   time: number;
-  /** Entries processed up to and including this one. */
+  /** The number of event queue entries processed, including this one. */
   sequence: number;
 }
 
-/** What came of a command. */
+/** The result of a command. */
 export interface Outcome {
-  /** Which command of the branch this is, from 0. */
+  /** The command's index on its branch, starting at 0. */
   command: number;
-  /** Whether it is finished. */
   status: Status;
-  /** What `share_poll` returned, in order. */
+  /** The records that `share_poll` returned, in order. */
   delivered?: DeliveredRecord[];
   /** Kafka's error, if it failed. */
   error?: KafkaError;
-  /** Producer id and epoch in the answer of a request. */
+  /** The producer id and epoch returned by a `request` command. */
   identity?: [number, number];
-  /** What it came to for each partition, for requests that name several. */
+  /** Per-partition results, for requests that cover several partitions. */
   partitions?: PartitionOutcome[];
   /** Partition and offset of a record that was sent. */
   record?: RecordMetadata;
-  /** How the error reached the application; set with `error` for calls of a producer. */
+  /** How the error reached the application. Set together with `error` for producer calls. */
   surfaced?: Surface;
 }
 
 /** A partition of a topic. */
 export interface PartitionName {
-  /** The topic. */
   topic: string;
-  /** The partition. */
+  /** The partition number. */
   partition: number;
 }
 
-/** What an Admin request came to for one partition. */
+/** The result of an Admin request for one partition. */
 export interface PartitionOutcome {
-  /** The topic. */
   topic: string;
-  /** The partition. */
+  /** The partition number. */
   partition: number;
-  /** Kafka's error, if it was refused. */
+  /** The Kafka error, if the request failed for this partition. */
   error?: KafkaError;
   /** The new log start offset, for `delete_records`. */
   low_watermark?: number;
@@ -3375,115 +3168,110 @@ export interface PartitionOutcome {
 
 /** A partition. */
 export interface PartitionState {
-  /** Its number. */
+  /** The partition number. */
   partition: number;
-  /** The leader's broker id. */
+  /** The leader's broker id. Null while the partition is offline. */
   leader: number | null;
-  /** Raised with every election. */
+  /** Incremented by every leader election. */
   leader_epoch: number;
-  /** Replicas, the preferred leader first. */
+  /** The broker ids of the replicas, preferred leader first. */
   replicas: number[];
-  /** In-sync replicas. */
+  /** The broker ids of the in-sync replicas. */
   isr: number[];
   /** First offset of the log. */
   log_start_offset: number;
-  /** Readers see everything below. */
+  /** Consumers can read the records below this offset. */
   high_watermark: number;
-  /** Below it no transaction is open. */
+  /** No transaction is open below this offset, so `read_committed` consumers read up to it. */
   last_stable_offset: number;
-  /** The next offset. */
+  /** The offset of the next record to be appended. */
   log_end_offset: number;
   /** Bytes in the log. */
   size_bytes: number;
   /** Records in the log. */
   record_count: number;
-  /** The last records, oldest first, at most as many as were asked for. */
+  /** The most recent records, oldest first, up to the requested limit. */
   records: LogRecord[];
-  /** Raised with every change of leader, replicas or in-sync set. */
+  /** Incremented by every change to the leader, replicas or ISR. */
   partition_epoch: number;
   /** Eligible leader replicas (KIP-966). */
   elr: number[];
-  /** The last known leader, while nobody else may lead. */
+  /** Holds the last known leader while no replica is eligible to lead. */
   last_known_elr: number[];
   /** Replicas that a reassignment adds. */
   adding: number[];
   /** Replicas that a reassignment removes. */
   removing: number[];
-  /** Whether an unclean election has not been settled yet. */
+  /** Whether the leader is still recovering from an unclean election. */
   is_recovering: boolean;
-  /** `min.insync.replicas` as it applies: never more than there are replicas. */
+  /** The effective `min.insync.replicas`, which is capped at the number of replicas. */
   min_isr: number;
-  /** Each replica's own log, in the order of `replicas`; without those whose broker is gone for good. */
+  /** The log of each replica, in the order of `replicas`. Replicas whose broker no longer exists are omitted. */
   logs: ReplicaSnapshot[];
-  /** What the leader knows of the producers that wrote to it, by producer id. */
+  /** The leader's producer state, sorted by producer id. */
   producers: ProducerStateSnapshot[];
   /** Aborted transactions, oldest first: the leader's `.txnindex` files. */
   aborted: AbortedTransaction[];
 }
 
-/** Where a reader stands in a partition. */
+/** A consumer's position in a partition. */
 export interface PositionSnapshot {
-  /** The topic. */
   topic: string;
-  /** The partition. */
+  /** The partition number. */
   partition: number;
   /** The next offset to read. */
   position: number;
-  /** The broker that it reads from. */
+  /** The id of the broker that the consumer fetches from. */
   read_from: number | null;
 }
 
 /** A producer instance. */
 export interface ProducerState {
-  /** Its name. */
   name: string;
-  /** Its client id in the catalogue. */
+  /** The id of the client library, such as `java`. */
   client: string;
-  /** What it is doing. */
   state: ProducerStatus;
-  /** Its producer id, once the idempotent producer has one. */
+  /** The producer id. Null until an idempotent producer has obtained one. */
   producer_id: number | null;
-  /** Its producer epoch. */
+  /** The producer epoch. Null until one has been assigned. */
   producer_epoch: number | null;
-  /** Settings that were given. */
+  /** The configs that were set explicitly. */
   configs: {
     [k: string]: string;
   };
-  /** What it knows: topic and partition count. */
+  /** The partition count of each topic in the producer's cached metadata. */
   metadata: {
     [k: string]: number;
   };
-  /** When its metadata was last refreshed. */
+  /** When the metadata was last refreshed. */
   metadata_refreshed: number | null;
-  /** When the next refresh is due by age. */
+  /** When the next periodic metadata refresh is due. */
   metadata_due: number | null;
-  /** The record that it handed over last, with its partition. */
+  /** The record that the producer partitioned most recently. */
   last: LastRecord | null;
   /** Open and waiting batches. */
   batches: BatchSnapshot[];
-  /** The keyless rule's state per topic. */
+  /** The per-topic state of the partitioning strategy for records without a key. */
   sticky: StickySnapshot[];
-  /** Records given to `send`. */
+  /** The number of records passed to `send`. */
   sent_count: number;
-  /** Records acknowledged. */
+  /** The number of records acknowledged. */
   acknowledged_count: number;
-  /** Records failed. */
+  /** The number of records that failed. */
   failed_count: number;
-  /** Records waiting for metadata. */
+  /** The number of records waiting for metadata. */
   waiting_count: number;
-  /** Its `transactional.id`. */
+  /** The `transactional.id`, if set. */
   transactional_id: string | null;
-  /** Its transaction manager's state; absent without a `transactional.id`. */
+  /** The transaction manager's state. Null without a `transactional.id`. */
   client_state: ClientState | null;
-  /** The error behind an error state. */
+  /** The error that caused an error state, if any. */
   client_error: KafkaError | null;
   /** Partitions of the open transaction, as far as the client knows. */
   transaction_partitions: TopicPartition[];
-  /** How its process is. */
   process: ClientProcess;
-  /** The application's call that waits, oldest first; later ones queue behind it. */
+  /** The application's blocked calls, oldest first. Later calls queue behind the first. */
   calls: CallSnapshot[];
-  /** Its memory. */
   buffer: BufferSnapshot;
   /** The client's metrics under their real names, in thousandths of their unit. */
   metrics: {
@@ -3491,89 +3279,83 @@ export interface ProducerState {
   };
 }
 
-/** What a partition's leader knows of one producer. */
+/** A partition leader's state for one producer id. */
 export interface ProducerStateSnapshot {
-  /** Its id. */
   producer_id: number;
-  /** The epoch that it wrote with last. */
+  /** The epoch of the producer's last write. */
   epoch: number;
-  /** Its last sequence; absent when no batch is remembered. */
+  /** The last sequence number. Null if no batch metadata is cached. */
   last_sequence: number | null;
-  /** Timestamp of its last batch or marker, in milliseconds. */
+  /** Timestamp of the producer's last batch or marker, in milliseconds. */
   last_timestamp: number;
-  /** The coordinator's epoch in its last marker. */
+  /** The coordinator's epoch in the producer's last marker. */
   coordinator_epoch: number | null;
-  /** First offset of its open transaction. */
+  /** First offset of the producer's open transaction. */
   transaction_start: number | null;
 }
 
-/** A record as a reader got it. */
+/** A record that a consumer received. */
 export interface ReadRecord {
-  /** The topic. */
   topic: string;
-  /** The partition. */
+  /** The partition number. */
   partition: number;
-  /** Its offset. */
   offset: number;
-  /** When it was read. */
+  /** When the consumer received the record. */
   read: Moment;
-  /** Unique in a run: the producer's number and the record's number there. */
+  /** Unique within a run. */
   id: RecordId;
-  /** The producer instance that sent it. */
+  /** The name of the producer that sent the record. */
   producer: string;
-  /** The key's bytes, serialized in hex. A record without a key has none. */
+  /** The key's bytes, serialized as hex. Null if the record has no key. */
   key: string | null;
-  /** The key as text to show: UTF-8 if it is, else hex with `0x`. */
+  /** The key for display: as text if it is valid UTF-8, otherwise as hex prefixed with `0x`. */
   key_text: string | null;
-  /** The value as text, at most `VALUE_TEXT_BYTES_MAX` bytes of it; absent for a null value. */
+  /** The value as text, truncated to 1,024 bytes. Null for a tombstone. */
   value: string | null;
-  /** The value's real size in bytes. */
+  /** The size of the untruncated value, in bytes. */
   value_size: number;
-  /** When the application called `send`. */
+  /** When the application called `send`, in milliseconds of simulated time. */
   timestamp: number;
-  /** Its timestamp in Kafka's sense (CreateTime): milliseconds after the start of the run, negative before it. */
+  /** The Kafka timestamp (`CreateTime`), in milliseconds after the start of the run. It may be negative. */
   create_time: number;
-  /** Number of a `send` command that asked for it, if one did. */
+  /** The number of the `send` command that created the record, if any. */
   command?: number;
-  /** Its headers, in order. */
+  /** The headers in order, as pairs of name and value. */
   headers?: [string, string][];
 }
 
 /** A partition and its new replicas. */
 export interface Reassignment {
-  /** The topic. */
   topic: string;
-  /** The partition. */
+  /** The partition number. */
   partition: number;
   /** The broker ids of the new replicas, preferred leader first. */
   replicas: number[];
 }
 
-/** The name of a record in a run. */
+/** Identifies a record within a run. */
 export interface RecordId {
-  /** Number of the producer instance, in order of creation. */
+  /** The index of the producer instance, in order of creation. */
   producer: number;
-  /** Number of the record at that instance, from 0. */
+  /** The record's index among that producer's records, starting at 0. */
   number: number;
 }
 
-/** Where a record was written, as `RecordMetadata` of the clients. */
+/** Where a record was written (`RecordMetadata` in the Java client). */
 export interface RecordMetadata {
-  /** The topic. */
   topic: string;
-  /** The partition. */
+  /** The partition number. */
   partition: number;
-  /** Its offset; absent when the broker did not tell (acks=0). */
+  /** Null if the broker returned no offset, as with `acks=0`. */
   offset: number | null;
 }
 
-/** Who wrote a record of an idempotent or transactional producer, and what became of its transaction. */
+/** The producer and transaction metadata of a record from an idempotent or transactional producer. */
 export interface RecordOrigin {
-  /** The producer id. */
   producer_id: number;
   /** The producer epoch. */
   epoch: number;
-  /** The record's sequence; absent for markers. */
+  /** The record's sequence number. Null for markers. */
   sequence: number | null;
   /** First and last offset of its batch. */
   batch: [number, number];
@@ -3583,43 +3365,39 @@ export interface RecordOrigin {
   marker: MarkerKind | null;
   /** The coordinator's epoch, in markers. */
   coordinator_epoch: number | null;
-  /** What became of the transaction, as the log tells it; none for records outside of transactions and for markers. */
+  /** The transaction's outcome according to this log. Null for markers and non-transactional records. */
   fate: Fate | null;
 }
 
-/** Records of one share partition that are next to each other and were treated alike. */
+/** An inclusive range of offsets in one share partition. */
 export interface RecordRange {
-  /** The leader of the partition. */
+  /** The leader's broker id. */
   broker: number;
-  /** The share group. */
   group: string;
-  /** The topic. */
   topic: string;
-  /** The partition. */
+  /** The partition number. */
   partition: number;
-  /** The first offset. */
   first_offset: number;
-  /** The last offset. */
   last_offset: number;
 }
 
 /** One replica's own log. */
 export interface ReplicaSnapshot {
-  /** The broker. */
+  /** The broker id. */
   broker: number;
-  /** Whether it leads, as its broker sees it. */
+  /** Whether the broker considers itself the leader. */
   is_leader: boolean;
-  /** Whether it is in the in-sync set. */
+  /** Whether the replica is in the ISR. */
   is_in_sync: boolean;
   /** First offset, remote storage included. */
   log_start_offset: number;
   /** First offset on the local disk. */
   local_log_start_offset: number;
-  /** What this replica takes for the high watermark. */
+  /** This replica's own high watermark, which may trail the leader's. */
   high_watermark: number;
   /** The high watermark in its checkpoint file. */
   checkpointed_high_watermark: number;
-  /** The next offset. */
+  /** The offset of the next record to be appended. */
   log_end_offset: number;
   /** Bytes on the local disk. */
   size_bytes: number;
@@ -3627,185 +3405,172 @@ export interface ReplicaSnapshot {
   segment_count: number;
   /** First offset of the active segment. */
   active_base_offset: number;
-  /** Everything below was compacted. */
+  /** The first dirty offset: the log below it has been compacted. */
   clean_until: number;
-  /** The last records of a follower, oldest first, at most `FOLLOWER_RECORDS_MAX`; empty at the leader, whose records are the partition's. */
+  /** A follower's most recent records (at most 64), oldest first. Empty for the leader: see the partition's `records`. */
   records: LogRecord[];
   /** Leader epochs and the offsets at which they began, as in `leader-epoch-checkpoint`. */
   epochs: [number, number][];
 }
 
-/** A share consumer as it sees itself. */
+/** The client-side state of a share consumer. */
 export interface ShareConsumerSnapshot {
-  /** Its name. */
   name: string;
   /** `group.id`. */
   group: string;
-  /** Its member id. */
+  /** The member id. */
   member: string;
-  /** Its state as a member. */
   state: ClientMemberState;
-  /** Its member epoch. */
+  /** The member epoch. */
   epoch: number;
-  /** How its process is. */
   process: ClientProcess;
-  /** Whether its application acknowledges by itself (`share.acknowledgement.mode=explicit`). */
+  /** Whether `share.acknowledgement.mode` is `explicit`. */
   is_explicit: boolean;
-  /** Whether it only does what commands say. */
+  /** Whether the consumer polls and acknowledges only on command. */
   is_manual: boolean;
-  /** Whether its application stopped polling. */
+  /** Whether the application has stopped polling. */
   is_paused: boolean;
-  /** Whether it is closed. */
   is_closed: boolean;
-  /** What ended it, if something did. */
+  /** The fatal error that stopped the consumer, if any. */
   error: KafkaError | null;
-  /** Topics that it subscribes to. */
+  /** The subscribed topics. */
   topics: string[];
-  /** Partitions that it fetches from. */
+  /** The assigned partitions. */
   assigned: TopicPartition[];
-  /** Records that `poll` returned and that are not known to be settled, in order. */
+  /** Records returned by `poll` whose acknowledgement is not yet confirmed, in order. */
   held: HeldRecord[];
-  /** The record that its application works on, and until when. */
+  /** The record being processed, if any. */
   working_on: WorkSnapshot | null;
   /** Records polled so far. */
   read_count: number;
-  /** Acknowledgements that count, by ACCEPT, RELEASE and REJECT. */
+  /** The numbers of successful ACCEPT, RELEASE and REJECT acknowledgements, in that order. */
   acknowledged_counts: [number, number, number];
-  /** The last records that it polled, oldest first: at most 64. */
+  /** The most recently consumed records (at most 64), oldest first. */
   recent: ReadRecord[];
-  /** When its next heartbeat is due. */
+  /** When the next heartbeat is due. */
   heartbeat_due: number | null;
 }
 
-/** A share partition: a partition as one share group uses it. */
+/** A share partition: one share group's state for one partition. */
 export interface SharePartitionSnapshot {
-  /** The share group. */
   group: string;
-  /** The topic. */
   topic: string;
-  /** The partition. */
+  /** The partition number. */
   partition: number;
-  /** The broker that leads the partition and delivers its records. */
+  /** The leader's broker id. Null while the partition is offline. */
   leader: number | null;
-  /** The partition of `__share_group_state` that has its state. */
+  /** The partition of `__share_group_state` that stores the state. */
   state_partition: number;
-  /** The share coordinator: the broker that leads that partition. */
+  /** The broker id of the share coordinator, which is the leader of `state_partition`. */
   coordinator: number | null;
-  /** The leader's first offset that matters (SPSO); absent while the leader has not opened it. */
+  /** The share-partition start offset (SPSO). Null until the leader has loaded the share partition. */
   start_offset: number | null;
-  /** The offset after the last one that was ever acquired (SPEO); absent while it is not open. */
+  /** The offset after the last one ever acquired (SPEO). Null until the leader has loaded the share partition. */
   end_offset: number | null;
-  /** Records from the start offset up to the end offset, in order; done ones below are gone. */
+  /** The records from the start offset up to the end offset, in order. */
   in_flight: InFlightRecord[];
-  /** The state that is written; absent while nothing was. */
+  /** The state in `__share_group_state`. Null until the first write. */
   persisted: ShareStateSnapshot | null;
 }
 
-/** What `__share_group_state` says of a share partition: what `SharePartitionOffsetInfo` and `kafka-share-groups.sh --describe` show. */
+/** A share partition's persisted state, as shown by `SharePartitionOffsetInfo` and `kafka-share-groups.sh --describe`. */
 export interface ShareStateSnapshot {
-  /** The start offset as it was written: one write behind the leader's. */
+  /** The persisted start offset, which trails the leader's by one write. */
   start_offset: number;
-  /** The leader epoch that wrote it. */
+  /** The leader epoch of the last write. */
   leader_epoch: number;
-  /** Records from there on that are done or archived. */
+  /** The number of acknowledged or archived records at or above the start offset. */
   delivery_complete_count: number;
-  /** End of the log, less the start offset, less that count; absent without a leader. */
+  /** The partition's end offset minus `start_offset` and `delivery_complete_count`. Null without a leader. */
   lag: number | null;
 }
 
 /** The whole cluster at one moment. */
 export interface Snapshot {
-  /** Simulated time. */
+  /** The simulated time since the start of the run, serialized as milliseconds. */
   time: number;
-  /** Entries processed up to and including this one. */
+  /** The number of event queue entries processed, including this one. */
   sequence: number;
   /** The Kafka version. */
   kafka: string;
-  /** The brokers, by id. */
+  /** The brokers, in the scenario's order. */
   brokers: BrokerSnapshot[];
   /** The topics, in the order of their creation. */
   topics: TopicSnapshot[];
-  /** The producers, in the order of their creation; closed ones too. */
+  /** The producers in order of creation, including closed ones. */
   producers: ProducerState[];
-  /** The readers. */
   consumers: ConsumerSnapshot[];
-  /** The broker whose process is the active controller; absent while there is none. */
+  /** The broker id of the active controller. Null while there is none. */
   controller: number | null;
   /** Links that are cut or slow. */
   links: LinkSnapshot[];
-  /** Dynamic defaults of all brokers. */
+  /** Cluster-wide dynamic broker configs. */
   broker_defaults: {
     [k: string]: string;
   };
-  /** Messages on their way. */
+  /** The requests and responses in flight. */
   in_flight: Message[];
-  /** What coordinators know of transactional ids, by id. */
+  /** The coordinators' transaction metadata, sorted by transactional id. */
   transactions: TransactionSnapshot[];
   /** Committed offsets of groups, by group. */
   group_offsets: GroupOffsetsSnapshot[];
-  /** Groups, by name, as their coordinators see them. */
+  /** The coordinators' group metadata, sorted by group id. */
   groups: GroupSnapshot[];
-  /** Members of share groups, in the order of their creation; the newest of each name. */
+  /** The share consumers in order of creation. Only the latest instance of each name is listed. */
   share_consumers: ShareConsumerSnapshot[];
-  /** What share groups know of the partitions that they may use, by group and partition. */
+  /** The share partitions, sorted by group and partition. */
   share_partitions: SharePartitionSnapshot[];
 }
 
-/** The keyless rule at one topic. */
+/** The state of the partitioning strategy for records without a key, for one topic. */
 export interface StickySnapshot {
-  /** The topic. */
   topic: string;
-  /** The current partition, once one was chosen. */
+  /** The current sticky partition. Null until one is chosen. */
   partition: number | null;
-  /** Bytes since the last switch, where the rule counts them. */
+  /** The bytes sent to this partition since the last switch, if the strategy counts bytes. */
   produced_bytes: number;
-  /** Bytes at which it may move on; 0 where the rule does not count. */
+  /** The byte count at which the producer may switch partitions, or 0 if the strategy does not count bytes. */
   threshold_bytes: number;
 }
 
 /** A partition of a topic. */
 export interface TopicPartition {
-  /** The topic. */
   topic: string;
-  /** The partition. */
+  /** The partition number. */
   partition: number;
 }
 
 /** A topic. */
 export interface TopicSnapshot {
-  /** Its name. */
   name: string;
-  /** Its id, 22 characters of URL-safe base64. */
+  /** The topic id: 22 characters of URL-safe base64. */
   topic_id: string;
-  /** Replicas of each partition. */
   replication_factor: number;
-  /** Settings that were given. */
+  /** The configs that were set explicitly. */
   configs: {
     [k: string]: string;
   };
-  /** The partitions, from 0. */
+  /** The partitions, indexed by partition number. */
   partitions: PartitionState[];
-  /** Whether it is one of Kafka's own: `__transaction_state`, `__consumer_offsets`. */
+  /** Whether this is an internal topic, such as `__consumer_offsets` or `__transaction_state`. */
   is_internal: boolean;
 }
 
 /** One record of a transactional id in `__transaction_state`. */
 export interface TransactionLogSnapshot {
-  /** Its offset. */
   offset: number;
-  /** The state; absent for a tombstone. */
+  /** Null for a tombstone. */
   state: TransactionState | null;
-  /** The producer id. */
   producer_id: number;
   /** The producer id before the last rotation, in format 1. */
   previous_producer_id: number | null;
-  /** The producer id to come, in format 1. */
+  /** The next producer id. Stored only in record format 1. */
   next_producer_id: number | null;
-  /** The epoch; absent for none. */
+  /** The producer epoch. Null until one has been assigned. */
   epoch: number | null;
   /** Partitions of the transaction. */
   partitions: TopicPartition[];
-  /** The timeout. */
+  /** The producer's `transaction.timeout.ms`. */
   timeout: string;
   /** When the transaction began, if a time is stored. */
   started: number | null;
@@ -3815,45 +3580,41 @@ export interface TransactionLogSnapshot {
   client_transaction_version: number;
 }
 
-/** A transactional id as its coordinator knows it. */
+/** The coordinator's metadata for a transactional id. */
 export interface TransactionSnapshot {
-  /** The id. */
   transactional_id: string;
-  /** Its partition of `__transaction_state`. */
+  /** The partition of `__transaction_state` that stores this id. */
   partition: number;
-  /** The broker that coordinates it, while one does. */
+  /** The coordinator's broker id. Null while there is no coordinator. */
   coordinator: number | null;
-  /** The state that counts. */
+  /** The current state, which has been replicated. */
   state: TransactionState;
-  /** The state that is on its way into the log. */
+  /** The state that is being written to the log, if any. */
   pending_state: TransactionState | null;
-  /** The producer id. */
   producer_id: number;
-  /** Its epoch; absent before the first. */
+  /** The producer epoch. Null until one has been assigned. */
   epoch: number | null;
-  /** The epoch before the last raise, if it is remembered. */
+  /** The epoch before the last bump, if the coordinator retains it. */
   last_epoch: number | null;
-  /** `transaction.timeout.ms` of its producer. */
+  /** The producer's `transaction.timeout.ms`. */
   timeout: string;
-  /** When its first partition was added. */
+  /** When the transaction's first partition was added. */
   started: number | null;
-  /** Partitions of the transaction; while markers leave, those that have none yet. */
+  /** The partitions in the transaction. While markers are being written, only those that have no marker yet. */
   partitions: TopicPartition[];
-  /** Its records in `__transaction_state`, oldest first. */
+  /** This id's records in `__transaction_state`, oldest first. */
   log: TransactionLogSnapshot[];
 }
 
-/** What an application works on. */
+/** A record that an application is processing. */
 export interface WorkSnapshot {
-  /** The topic. */
   topic: string;
-  /** The partition. */
+  /** The partition number. */
   partition: number;
-  /** The record. */
   offset: number;
-  /** Since when. */
+  /** When processing started. */
   since: number;
-  /** Until when. */
+  /** When processing will finish. */
   until: number;
 }
 
