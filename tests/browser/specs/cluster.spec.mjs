@@ -19,16 +19,16 @@ async function widget(page, host, baseURL, attributes) {
 }
 
 test("compared runs are drawn side by side, under a line that says how they differ", async ({ page, host, baseURL }) => {
-  const figure = await widget(page, host, baseURL, 'scenario="one-key-two-libraries" client="java" compare="librdkafka" t="5s"');
-  await expect(figure.locator('[data-id="broker:1"]')).toBeVisible();
-  await expect(figure.locator('[data-id="run-1/broker:1"]')).toBeVisible();
+  const figure = await widget(page, host, baseURL, 'scenario="one-key-two-libraries" client="java" compare="librdkafka" t="5"');
+  await expect(figure.locator('[data-id="broker:0"]')).toBeVisible();
+  await expect(figure.locator('[data-id="run-1/broker:0"]')).toBeVisible();
   await expect(figure.locator(".difference")).toContainText("elsewhere");
   await expect(figure.locator("[part=strip]")).toContainText(/murmur2.*crc32/);
 });
 
 test("a host's member colors reach the consumers of a group", async ({ page, host, baseURL }) => {
   const style = "--logarium-m0: rgb(1, 2, 3); --logarium-on-member: rgb(250, 251, 252)";
-  const figure = await widget(page, host, baseURL, `scenario="cooperative-rebalance" t="8s" style="${style}"`);
+  const figure = await widget(page, host, baseURL, `scenario="cooperative-rebalance" t="8" style="${style}"`);
   const fills = () => figure.locator('[data-id^="consumer:"] *').evaluateAll((parts) => parts.map((part) => getComputedStyle(part).fill));
   await expect.poll(fills).toEqual(expect.arrayContaining(["rgb(1, 2, 3)", "rgb(250, 251, 252)"]));
 });
