@@ -3,10 +3,11 @@
 //! Kafka stores the epoch in `OffsetCommitValue`. `OffsetRecord` is a released type without that field, so the batch
 //! carries it.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::Batch;
-use crate::message::LeaderEpochs;
+use crate::ids::TopicPartition;
 use crate::record::internal::InternalRecord;
 
 /// The committed leader epoch of each record in a batch, by offset delta, which compaction preserves.
@@ -15,7 +16,7 @@ pub struct CommitEpochs(Box<[Option<u32>]>);
 
 impl CommitEpochs {
     /// The epochs for a batch of `records`, or `None` if the request had none.
-    pub fn new(records: &[InternalRecord], epochs: &LeaderEpochs) -> Option<Rc<CommitEpochs>> {
+    pub fn new(records: &[InternalRecord], epochs: &BTreeMap<TopicPartition, u32>) -> Option<Rc<CommitEpochs>> {
         let epoch = |record: &InternalRecord| match record {
             InternalRecord::Offset(commit) => epochs.get(&commit.partition).copied(),
             _ => None,
