@@ -46,8 +46,8 @@ fn draw(input: &Input<'_>) -> Picture {
     let mut picture = Picture::new(input.size);
     brokers::draw(&mut picture, &model, &layout);
     tiles::draw(&mut picture, &model, &layout);
-    wires::draw(&mut picture, &model, &layout, &traffic);
-    coordinators::draw(&mut picture, &model, &layout);
+    let wires = wires::draw(&mut picture, &model, &layout, &traffic);
+    coordinators::draw(&mut picture, &model, &layout, &wires);
     clients::draw(&mut picture, &model, &layout, &traffic);
     footer::draw(&mut picture, &model, &layout, &traffic);
     input.subject.pointed.iter().for_each(|id| ring(&mut picture, "pointed", id, Tone::Ink));

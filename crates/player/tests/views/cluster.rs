@@ -272,3 +272,12 @@ fn what_lessons_of_the_first_release_point_at_gets_a_ring() {
     }
     assert!(found > 0 && missing.is_empty(), "{found} rings, and none for {missing:#?}");
 }
+
+#[test]
+fn a_rate_does_not_cover_the_wires_of_another_client() {
+    let mut player = three_racks(&["do = 'kill_broker', broker = 5", "do = 'kill_broker', broker = 6"], 24_000);
+    let picture = legible(&mut player, Size::new(1_340.0, 316.0));
+    let rate = area(&picture, "rate:consumer:consumer-2");
+    let others: Vec<_> = picture.items.iter().filter(|item| item.id.starts_with("wire:consumer:consumer-1")).collect();
+    assert!(!others.is_empty() && others.iter().all(|wire| !wire.bounds().overlaps(rate)));
+}

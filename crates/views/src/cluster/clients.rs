@@ -13,8 +13,10 @@ use crate::topic::actions;
 
 /// More partitions than this are counted instead of listed.
 const LISTED_MAX: usize = 4;
-/// The radius of a group's badge.
-const BADGE: f32 = 8.0;
+/// Half the width of a group's badge.
+const BADGE: f32 = 11.0;
+/// Groups that get a badge: one for each color.
+const BADGES_MAX: usize = 8;
 
 type Status = Option<(&'static str, Tone)>;
 
@@ -117,6 +119,9 @@ fn one(model: &Model<'_>, client: &Client<'_>, flows: &[Flow], area: Area) -> It
     if let rate @ 1.. = traffic::total(flows, Some(true)) {
         label += &format!(", {} across racks", units::byte_rate(rate));
     }
+    if client.is_producer() && status.is_none() {
+        wordings.insert(0, format!("{kind} · {}", wordings[wordings.len() - 1]));
+    }
     let parts = pill(area, name, &wordings, status.map_or(Tone::Dim, |(_, tone)| tone), has_ended(client));
     let mut item = Item::new(&client.id).with_all(parts).named(&client.id, Tone::Ink).selectable().label(label);
     let group = match client.state {
@@ -125,8 +130,8 @@ fn one(model: &Model<'_>, client: &Client<'_>, flows: &[Flow], area: Area) -> It
     };
     let badge_at = area.at(0.0, 0.5).offset(BADGE + 6.0, 0.0);
     let has_room = item.parts[1..].iter().all(|text| text.bounds().x > badge_at.x + BADGE + 6.0);
-    if let Some((index, group)) = groups(model).enumerate().find(|(_, name)| has_room && Some(*name) == group) {
-        item = item.with_all(group_badge(badge_at, index, group));
+    if let Some(index) = groups(model).position(|name| has_room && Some(name) == group) {
+        item = item.with_all(group_badge(badge_at, index));
     }
     if model.input.subject.may_adjust("commands") {
         item.menu = menu(model, client);
@@ -136,14 +141,13 @@ fn one(model: &Model<'_>, client: &Client<'_>, flows: &[Flow], area: Area) -> It
 
 /// The groups of the run, in the order of their colors.
 pub fn groups<'a>(model: &Model<'a>) -> impl Iterator<Item = &'a str> + use<'a> {
-    model.input.run().last.groups.iter().map(|group| &*group.group)
+    model.input.run().last.groups.iter().take(BADGES_MAX).map(|group| &*group.group)
 }
 
-/// A disc with a group's initial, which marks its members.
-pub fn group_badge(at: Point, index: usize, group: &str) -> [Part; 2] {
-    let initial = group.chars().find(char::is_ascii_alphanumeric).unwrap_or('g').to_ascii_uppercase();
-    let letter = text(at, initial.to_string()).size(12.0).bold().middle().tone(Tone::OnMember);
-    [Part::circle(at, BADGE).fill(Tone::Member(index as u8)), letter.into()]
+/// Marks the members of a group: "G1" for the first. A lone letter or number would be read as a rack or a broker.
+pub fn group_badge(at: Point, index: usize) -> [Part; 2] {
+    let name = text(at, format!("G{}", index + 1)).size(12.0).middle().tone(Tone::OnMember);
+    [Part::rect(Area::around(at, 2.0 * BADGE, 16.0), 5.0).fill(Tone::Member(index as u8)), name.into()]
 }
 
 fn menu(model: &Model<'_>, client: &Client<'_>) -> actions::Menu {

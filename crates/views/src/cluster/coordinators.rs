@@ -51,7 +51,7 @@ pub fn controller(model: &Model<'_>) -> Option<u32> {
     roles.is_none_or(|roles| roles.contains("controller")).then_some(host.id)
 }
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, wires: &[Area]) {
     let state = model.run.snapshot;
     let mut hosts = BTreeMap::from([((Kind::Controller, "", None), controller(model))]);
     hosts.extend(state.group_offsets.iter().map(|of| ((Kind::Group, &*of.group, None), of.coordinator)));
@@ -67,7 +67,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         }
         let tabs: Vec<Tab<'_>> = roles.iter().map(|(kind, names)| (*kind, &names[..])).collect();
         let row = Area::new(card.x, card.bottom(), card.width, layout.grid.tab).inset(3.0, 0.0);
-        for (tab, place) in tabs.iter().zip(places(&tabs, row)) {
+        for (tab, place) in tabs.iter().zip(places(&tabs, row, wires)) {
             let item = item(model, *tab, broker.state.id);
             // Without room for a tab, the role is still there for screen readers and rings.
             picture.add(if row.height > 0.0 {
@@ -79,17 +79,26 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     }
 }
 
-/// The shapes of tabs that are centered in a row, with the longest titles that fit.
-fn places(tabs: &[Tab<'_>], row: Area) -> Vec<[Part; 2]> {
+/// The shapes of tabs in a row, with the longest titles that fit. They keep clear of wires if they can, because
+/// records would seem to pass through the coordinator.
+fn places(tabs: &[Tab<'_>], row: Area, wires: &[Area]) -> Vec<[Part; 2]> {
     let title = |(kind, names): &Tab<'_>, form: usize| match names.len() {
         count @ 2.. if form < 3 => format!("{} ×{count}", kind.titles()[form]),
         _ => kind.titles()[form].to_owned(),
     };
     let width = |tab: &Tab<'_>, form| font::width(&title(tab, form), 12.0, Face::Sans) + 8.0 + GAP;
     let total = |form| tabs.iter().map(|tab| width(tab, form)).sum::<f32>();
-    let form = (0..3).find(|form| total(*form) <= row.width).unwrap_or(3);
+    let clear_of_wires = |form| {
+        let slack = row.width - total(form);
+        let areas =
+            [0.5, 0.75, 0.25, 1.0, 0.0].map(|share| Area { x: row.x + slack * share, width: total(form), ..row });
+        let area = areas.into_iter().find(|area| slack >= 0.0 && wires.iter().all(|wire| !wire.overlaps(*area)))?;
+        Some((form, area.center().x))
+    };
+    let centered = || ((0..3).find(|form| total(*form) <= row.width).unwrap_or(3), row.center().x);
+    let (form, center) = (0..2).find_map(clear_of_wires).unwrap_or_else(centered);
     let scale = (row.width / total(form)).min(1.0);
-    let mut x = row.center().x - (total(form) * scale - GAP) / 2.0;
+    let mut x = center - (total(form) * scale - GAP) / 2.0;
     let place = |tab: &Tab<'_>| {
         let area = Area { x, width: width(tab, form) * scale - GAP, ..row };
         x = area.right() + GAP;

@@ -101,13 +101,13 @@ fn legend(picture: &mut Picture, model: &Model<'_>, room: Area) {
             .with(word);
     }
     for (index, group) in super::clients::groups(model).enumerate() {
-        let badge = Area::new(x, room.y, SWATCH, room.height);
+        let badge = Area::new(x, room.y, SWATCH + 4.0, room.height);
         let word = text(badge.at(1.0, 0.5).offset(3.0, 0.0), format!("Group {group}")).size(12.0).dim();
         if word.bounds().right() + GAP > room.right() {
             break;
         }
         x = word.bounds().right() + GAP;
-        item = item.with_all(super::clients::group_badge(badge.center(), index, group)).with(word);
+        item = item.with_all(super::clients::group_badge(badge.center(), index)).with(word);
     }
     if !item.parts.is_empty() {
         picture.add(item.moved(room.right() + GAP - x, 0.0));

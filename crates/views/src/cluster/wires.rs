@@ -27,9 +27,10 @@ struct Lane {
     shift: f32,
 }
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: &Traffic) {
+/// Returns the room that the wires take.
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: &Traffic) -> Vec<Area> {
     let wired = wired_clients(model, layout);
-    let (mut labels, mut dots) = (Vec::new(), Vec::new());
+    let (mut labelled, mut dots, mut segments) = (Vec::new(), Vec::new(), Vec::new());
     for (place, &index) in layout.clients.iter().flat_map(|place| place.clients.iter().map(move |index| (place, index)))
     {
         let (client, flows) = (&model.clients[index], &traffic.flows[index]);
@@ -48,6 +49,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: 
             }
             if lane.is_some() && drawn.iter().all(|(_, other)| *other != route) {
                 picture.add(wire(model, client, flow, &route));
+                segments.extend(route.windows(2).map(|ends| (index, segment(ends[0], ends[1]))));
                 drawn.push((flow, route));
             }
         }
@@ -57,11 +59,25 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: 
             if let Some(rack) = place.rack.filter(|_| flows.iter().all(|flow| flow.crosses_racks == Some(false))) {
                 (room.x, room.width) = (layout.grid.frames[rack].x, layout.grid.frames[rack].width);
             }
-            let label = label(client, flows, &drawn, room, &labels);
-            labels.extend(label);
+            labelled.push((index, drawn, room));
         }
     }
-    dots.into_iter().chain(labels).for_each(|item| picture.add(item));
+    dots.into_iter().for_each(|item| picture.add(item));
+    let mut labels = Vec::new();
+    for (index, drawn, room) in labelled {
+        // A label on another client's wire would seem to join the two.
+        let others = segments.iter().filter(|(client, _)| *client != index).map(|(_, area)| area);
+        let taken: Vec<Area> = others.chain(&labels).copied().collect();
+        if let Some(label) = label(&model.clients[index], &traffic.flows[index], &drawn, room, &taken) {
+            labels.push(label.bounds());
+            picture.add(label);
+        }
+    }
+    segments.into_iter().map(|(_, area)| area).collect()
+}
+
+fn segment(from: Point, to: Point) -> Area {
+    Area::new(from.x.min(to.x), from.y.min(to.y), (from.x - to.x).abs(), (from.y - to.y).abs()).inset(-4.0, -1.0)
 }
 
 /// The clients that get wires, as indexes into [`Model::clients`].
@@ -140,7 +156,7 @@ fn label(
     flows: &[Flow],
     wires: &[(&Flow, Vec<Point>)],
     room: Area,
-    taken: &[Item],
+    taken: &[Area],
 ) -> Option<Item> {
     let ends = |route: &[Point]| (route[0].x, route[route.len() - 1].x);
     let spans = wires.iter().map(|(flow, route)| (flow.crosses_racks, ends(route)));
@@ -157,11 +173,12 @@ fn label(
     let (left, right) = (xs.clone().fold(from, f32::min), xs.fold(from, f32::max));
     let place = |wording: &str| {
         let width = marks::pill_width(wording, 12.0);
-        let on_wire = [0.5, 0.3, 0.7].map(|share| from + (to - from) * share - width / 2.0);
+        let on_wire = [0.5, 0.3, 0.7, 0.15, 0.85].map(|share| from + (to - from) * share - width / 2.0);
         let beside = [left - width - 6.0, right + 6.0, on_wire[0]];
-        let places = if crosses_racks == Some(false) { beside } else { on_wire }.map(|x| Area { x, width, ..room });
-        let is_free = |area: &Area| room.holds(*area) && taken.iter().all(|other| !other.bounds().overlaps(*area));
-        places.into_iter().find(is_free).filter(|_| crosses_racks == Some(false) || width < room.width / 2.0)
+        let places: &[f32] = if crosses_racks == Some(false) { &beside } else { &on_wire };
+        let mut places = places.iter().map(|&x| Area { x, width, ..room });
+        let is_free = |area: &Area| room.holds(*area) && taken.iter().all(|other| !other.overlaps(*area));
+        places.find(is_free).filter(|_| crosses_racks == Some(false) || width < room.width / 2.0)
     };
     let (wording, area) = [&title, &rate].into_iter().find_map(|wording| Some((wording, place(wording)?)))?;
     let (body, words) =
