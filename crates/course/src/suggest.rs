@@ -26,7 +26,7 @@ pub fn listed(names: &[&str]) -> String {
 }
 
 /// The closest name, if it is close enough for a typo.
-pub(crate) fn nearest<'a>(given: &str, names: &[&'a str]) -> Option<&'a str> {
+pub fn nearest<'a>(given: &str, names: &[&'a str]) -> Option<&'a str> {
     // Longer input is not a typo, and the edit distance takes quadratic time.
     if given.is_empty() || given.len() > 64 {
         return None;

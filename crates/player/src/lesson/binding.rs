@@ -75,7 +75,7 @@ impl Sources<'_> {
                 Some(value) if !value.contains(|sign: char| sign.is_whitespace() || "()\\".contains(sign)) => value,
                 _ => {
                     unbound.push(name.to_owned());
-                    String::new()
+                    format!("{{{name}}}")
                 }
             }
         })

@@ -435,6 +435,12 @@ impl LessonRunner {
             let sources =
                 Sources { picture: picture.as_deref(), snapshot: &copy.snapshot(0, 64), settings: &self.settings };
             bound = self.step().map(|step| sources.bind_step(step)).unwrap_or_default();
+            let is_as_written = self.own == self.opening.settings
+                && self.step().is_some_and(|step| step.select == player.subject().selection);
+            if self.lesson().is_own && is_as_written && picture.is_some() {
+                // An unknown name is a typo or plain text, such as `orders-{shard}`. The page reports it.
+                bound.mismatches.clone_from(&bound.false_claims);
+            }
             let label = sources.bind(&self.next_label, false, &mut bound.unbound);
             if self.step().is_some() || bound.unbound.is_empty() {
                 self.next_label = label;

@@ -112,3 +112,13 @@ fn a_file_of_the_first_release_keeps_its_panels_open() {
     assert_eq!(panels, [Panel::Counter, Panel::Terminal, Panel::Terminal, Panel::ResidueWheel, Panel::ResidueWheel]);
     assert_eq!(steps[4].view.as_deref(), Some("storage"));
 }
+
+#[test]
+fn a_caption_with_an_unknown_name_is_still_shown() {
+    let text = format!("{SHORT}caption = 'Name them orders-{{shard}}.'");
+    let (runner, player) = open(&text);
+    let page = runner.page(&player);
+    assert_eq!((&*page.text, page.has_diverged), ("Name them orders-{shard}.", false));
+    assert!(page.problem.is_some_and(|problem| problem.contains("{shard}")));
+    assert!(problems(&text)[0].2.contains("{{ and }}"), "{:?}", problems(&text));
+}

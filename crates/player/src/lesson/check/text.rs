@@ -57,7 +57,11 @@ fn binding_hint(name: &str, picture: Option<&Picture>, player: &Player) -> Strin
     let is_fact = !name.contains(['/', '"', ':']);
     let facts = picture.map(|picture| &picture.facts).filter(|facts| is_fact && !facts.is_empty());
     match (facts, near_path(name, &player.snapshot(0, 0))) {
-        (Some(facts), _) => suggest::hint(name, facts.keys().map(|fact| &**fact)),
+        (Some(facts), _) => {
+            let names: Vec<&str> = facts.keys().map(|fact| &**fact).collect();
+            let is_typo = suggest::nearest(name, &names).is_some();
+            suggest::hint(name, names) + if is_typo { "" } else { " Write {{ and }} for braces that are only text." }
+        }
         (None, Some(path)) => format!("Did you mean \"{path}\"?"),
         (None, None) => {
             "Write a path such as {topic/NAME/partitions}, or {{ and }} for braces that are only text.".to_owned()
