@@ -128,3 +128,13 @@ test("a link past the memory limit opens at the limit, says so, and can go back"
   await page.getByRole("slider").first().press("Home");
   await expect(problem).toBeHidden();
 });
+
+test("the inspector shows the bytes of a key that is selected in the topic view", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("#/play?scenario=key-to-partition&view=topic");
+  await page.locator(".picture-svg text").first().waitFor();
+  await page.getByRole("slider").press("End");
+  await page.getByRole("button", { name: "Inspector", exact: true }).click();
+  await page.locator('[data-id^="record:"][data-names~="key:cust-6"]').first().click();
+  await expect(page.getByRole("region", { name: "Inspector" })).toContainText("63 75 73 74 2d 36");
+});

@@ -56,10 +56,12 @@ pub fn Inspector(props: &InspectorProps) -> Html {
 }
 
 fn describe(session: &Session, side: usize, id: &str) -> Option<Html> {
-    let (kind, name) = id.split_once(':')?;
+    let (kind, name) = id.split_once(':').unwrap_or((id, ""));
     let snapshot = &session.snapshot(side);
     match kind {
         "record" => records::record(session, snapshot, name.split('#').next()?),
+        "key" => records::newest_of_key(session, snapshot, Some(name)),
+        "keyless" => records::newest_of_key(session, snapshot, None),
         "partition" => cluster::partition(session, side, name),
         "replica" => cluster::replica(session, side, name),
         "broker" => cluster::broker(session, side, name.split(':').next()?),
@@ -69,7 +71,7 @@ fn describe(session: &Session, side: usize, id: &str) -> Option<Html> {
         "message" => message(snapshot, name.split(':').next()?),
         "marker" => transactions::marker(snapshot, name),
         "transaction" => transactions::transaction(snapshot, name),
-        _ => None,
+        _ => Some(html! { <p class="empty">{ "The picture shows all that is known about this item." }</p> }),
     }
 }
 

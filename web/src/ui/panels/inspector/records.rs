@@ -40,6 +40,18 @@ pub(super) fn newest(session: &Session, name: &str, partition: &PartitionSnapsho
     }
 }
 
+/// A click on a record in the topic view selects its key.
+pub(super) fn newest_of_key(session: &Session, snapshot: &Snapshot, key: Option<&str>) -> Option<Html> {
+    let partitions = snapshot.topics.iter().filter(|topic| !topic.is_internal).flat_map(|topic| &topic.partitions);
+    let has_key = |held: &&LogRecord| {
+        held.record.key_text.as_deref() == key && held.origin.as_ref().is_none_or(|origin| origin.marker.is_none())
+    };
+    let newest =
+        partitions.flat_map(|partition| &partition.records).filter(has_key).max_by_key(|held| held.appended)?;
+    let details = record(session, snapshot, &format!("{}.{}", newest.record.id.producer, newest.record.id.number))?;
+    Some(html! { <><p>{ "The newest record with this key:" }</p>{ details }</> })
+}
+
 pub(super) fn record(session: &Session, snapshot: &Snapshot, name: &str) -> Option<Html> {
     let (topic, partition, held) = record_named(snapshot, name)?;
     let record = &held.record;
