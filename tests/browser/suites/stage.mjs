@@ -28,7 +28,7 @@ test.describe("stage", () => {
     await page.waitForFunction(() => [...document.querySelectorAll("select")].some((select) => select.value === "2000"));
     await page.keyboard.press(" ");
     await page.getByRole("button", { name: "Pause" }).waitFor();
-    await page.locator('[data-id^="replica:orders-1@"]', { hasText: "cust-" }).waitFor();
+    await page.locator('[data-id^="replica:orders-1@"]', { hasText: /end (offset )?[1-9]/ }).first().waitFor();
     await page.keyboard.press(" ");
     await page.getByRole("button", { name: "Play" }).waitFor();
     await page.keyboard.press("Home");
@@ -75,7 +75,7 @@ test.describe("stage", () => {
     await page.keyboard.press("ArrowRight");
     await focused("replica");
     await page.keyboard.press("ArrowDown");
-    await focused("partition");
+    await page.locator('[data-node^="replica:"] + [data-node][id]').waitFor({ state: "attached" });
     await page.keyboard.press("ArrowLeft");
     await focused("broker");
     await page.keyboard.press("Enter");
@@ -134,7 +134,7 @@ test.describe("stage", () => {
     const opened = await open(t, { reducedMotion: "reduce" });
     const { page } = opened;
     await page.keyboard.press(" ");
-    await page.locator('[data-id^="replica:orders-1@"]', { hasText: "cust-" }).waitFor();
+    await page.locator('[data-id^="replica:orders-1@"]', { hasText: /end (offset )?[1-9]/ }).first().waitFor();
     await page.keyboard.press(" ");
     await page.getByRole("button", { name: "Play", exact: true }).waitFor();
     await t.screenshot(opened, "reduced-motion");

@@ -88,9 +88,9 @@ fn playing_and_seeking_show_the_same_state() {
 }
 
 #[test]
-fn the_revision_stays_while_nothing_happens() {
+fn the_revision_stays_between_keyframes() {
     let mut player = player(&["java"]);
-    player.seek(Time::from_millis(1_600));
+    player.seek(Time::from_millis(600));
     player.play();
     let mut frames = 0;
     for _ in 0..15 {
