@@ -38,7 +38,7 @@ export async function run(t) {
     const types = await readFile(`${t.dist}/logarium.d.ts`, "utf8");
     const declared = [...types.matchAll(/^export (?:function|class) (\w+)/gm)].map(([, found]) => found);
     assert.deepEqual(Object.keys(door).sort(), ["default", ...declared].sort());
-    const simulation = types.slice(types.indexOf("export class Simulation"), types.indexOf("/** Wrong input"));
+    const simulation = types.slice(types.indexOf("export class Simulation"), types.indexOf("export class LogariumError"));
     const members = [...simulation.matchAll(/^ {2}(?:readonly )?(\w+)[(:]/gm)].map(([, found]) => found);
     for (const member of members) assert.ok(member in Simulation.prototype, member);
     assert.equal(typeof Simulation.fromLink, "function");
