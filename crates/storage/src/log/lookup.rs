@@ -37,7 +37,7 @@ impl Log {
         self.timestamp_path(millis).map(|path| path.found)
     }
 
-    /// The steps of [`Log::lookup_timestamp`].
+    /// The steps that find the first record with a timestamp of at least `millis`.
     pub fn timestamp_path(&self, millis: i64) -> Option<TimestampLookup> {
         let is_new_enough = |segment: &&Rc<Segment>| segment.largest.is_some_and(|(newest, _)| newest >= millis);
         let segment = self.segments.iter().find(is_new_enough)?;
