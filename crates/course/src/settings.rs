@@ -1,6 +1,5 @@
 //! Overrides that lesson controls and widget attributes apply to a scenario.
 
-mod protocol;
 #[cfg(feature = "schema")]
 mod schema;
 mod side;
@@ -11,9 +10,9 @@ use std::collections::BTreeMap;
 use engine::scenario::{ProducerSpec, TopicSpec, Workload};
 use engine::{Duration, InputError, Scenario};
 
-pub use protocol::Protocol;
 pub use text::NAMES;
 pub(crate) use text::is_config;
+pub use variation::Protocol;
 
 /// Overrides for a scenario. The default changes nothing. In a file they are a table with the fields [`NAMES`].
 ///

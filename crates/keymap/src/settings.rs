@@ -86,6 +86,7 @@ impl KeyMap {
                 self.selected = key.filter(|_| self.selected.as_deref() != key).map(str::to_owned);
             }
             Action::Focus(_) | Action::Run(_) | Action::SeekAlong(..) => {}
+            Action::Show(..) | Action::Skip(_) | Action::Reset | Action::Refuse(_) => {}
             Action::Seek(..) | Action::Insert(_) | Action::Drag(_) => {}
         }
         Ok(())

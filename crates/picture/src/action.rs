@@ -7,6 +7,14 @@ pub enum Action {
     Select(String),
     /// Change a setting, by name and value, such as `client` to `librdkafka`.
     Set(String, String),
+    /// Change how the run is drawn, by the name and value of an option, such as `details` to `on`.
+    Show(String, String),
+    /// Jump to just before this simulated microsecond, and play what happens then.
+    Skip(u64),
+    /// Start again from the first picture.
+    Reset,
+    /// Do nothing, and show this reason. A button with this action looks disabled.
+    Refuse(String),
     /// Make the view about this topic, partition, group or producer.
     Focus(String),
     /// Give commands now: a JSON array of the engine's commands.

@@ -170,7 +170,7 @@ mod tests {
         let lid = Part::rect(Area::new(0.0, 0.0, 50.0, 50.0), 0.0).fill(Tone::Panel);
         assert_eq!(with(Item::new("lid").with(lid)), [Rule::Covered]);
         assert_eq!(broken(Vec::new(), Vec::new(), "carol"), [Rule::Missing]);
-        let kind = ControlKind::Button(Action::Select("alice".to_owned()));
+        let kind = ControlKind::button(Action::Select("alice".to_owned()));
         let button = Control { id: "go".into(), label: "Go".into(), area: Area::new(0.0, 0.0, 60.0, 30.0), kind };
         assert_eq!(broken(Vec::new(), vec![button], "alice"), [Rule::Overlap]);
     }

@@ -4,8 +4,9 @@ use crate::action::Action;
 use crate::color::{Shade, Tone};
 use crate::font::{self, Face};
 use crate::geometry::Area;
+use crate::icon::Icon;
 use crate::item::Item;
-use crate::part::{Part, text};
+use crate::part::{Dash, Part, text};
 
 /// A control and its place.
 #[derive(Clone, Debug, PartialEq)]
@@ -24,7 +25,11 @@ pub struct Control {
 #[derive(Clone, Debug, PartialEq)]
 pub enum ControlKind {
     /// A push button.
-    Button(Action),
+    Button(Action, ButtonStyle),
+    /// A button that opens a list of choices or actions.
+    Menu(Vec<Segment>, ButtonStyle),
+    /// "More": a button that opens a search of all client libraries. Choosing one sets `setting` to its id.
+    Libraries { setting: String },
     /// One of a few, side by side.
     Segments(Vec<Segment>),
     /// A number between a minus and a plus button. A button without an action is disabled.
@@ -43,6 +48,46 @@ pub enum ControlKind {
         /// Often empty. For a list that the field appends to, the list so far with its separator.
         prefix: String,
     },
+}
+
+impl ControlKind {
+    /// A plain button that shows the control's label.
+    pub fn button(action: Action) -> ControlKind {
+        ControlKind::Button(action, ButtonStyle::default())
+    }
+}
+
+/// How a button looks.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct ButtonStyle {
+    /// Shown instead of the control's label, as "Crash" is for "Crash Consumer A". Empty for an icon alone.
+    pub text: Option<String>,
+    pub icon: Option<Icon>,
+    pub variant: ButtonVariant,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum ButtonVariant {
+    #[default]
+    Plain,
+    /// Filled with the accent color.
+    Primary,
+    /// Text in the accent color, without a border.
+    Link,
+    /// A link in a dashed outline: the place where something can be added.
+    Placeholder,
+    /// A switch that is on or off.
+    Toggle(bool),
+}
+
+impl ButtonStyle {
+    pub fn icon(icon: Icon) -> ButtonStyle {
+        ButtonStyle { text: Some(String::new()), icon: Some(icon), variant: ButtonVariant::Plain }
+    }
+
+    pub fn text(text: impl Into<String>, variant: ButtonVariant) -> ButtonStyle {
+        ButtonStyle { text: Some(text.into()), icon: None, variant }
+    }
 }
 
 /// One choice of [`ControlKind::Segments`].
@@ -64,10 +109,51 @@ fn padded(label: &str) -> f32 {
 }
 
 impl Control {
+    /// A control that has no place yet.
+    pub fn new(id: impl Into<String>, label: impl Into<String>, kind: ControlKind) -> Control {
+        Control { id: id.into(), label: label.into(), area: Area::default(), kind }
+    }
+
+    #[must_use]
+    pub fn at(self, area: Area) -> Control {
+        Control { area, ..self }
+    }
+
+    #[must_use]
+    pub fn moved(self, x: f32, y: f32) -> Control {
+        Control { area: Area { x: self.area.x + x, y: self.area.y + y, ..self.area }, ..self }
+    }
+
+    /// The text on a button, or the placeholder of a field.
+    pub fn text(&self) -> &str {
+        match &self.kind {
+            ControlKind::Button(_, style) | ControlKind::Menu(_, style) => style.text.as_ref().unwrap_or(&self.label),
+            ControlKind::Libraries { .. } => "More",
+            _ => &self.label,
+        }
+    }
+
+    /// The actions of its buttons or entries, in order.
+    pub fn actions(&self) -> Vec<&Action> {
+        match &self.kind {
+            ControlKind::Button(action, _) => vec![action],
+            ControlKind::Segments(entries) | ControlKind::Menu(entries, _) => {
+                entries.iter().map(|entry| &entry.action).collect()
+            }
+            ControlKind::Stepper { less, more, .. } => less.iter().chain(more).collect(),
+            ControlKind::Field { .. } | ControlKind::Libraries { .. } => Vec::new(),
+        }
+    }
+
     /// The width that its content needs.
     pub fn natural_width(&self) -> f32 {
+        const ICON: f32 = 16.0;
         match &self.kind {
-            ControlKind::Button(_) => padded(&self.label) + 8.0,
+            ControlKind::Button(..) | ControlKind::Menu(..) if self.text().is_empty() => 28.0,
+            ControlKind::Button(_, ButtonStyle { variant: ButtonVariant::Link, .. }) => padded(self.text()) - 12.0,
+            ControlKind::Button(_, style) => padded(self.text()) + style.icon.map_or(0.0, |_| ICON),
+            ControlKind::Menu(..) => padded(self.text()) + ICON,
+            ControlKind::Libraries { .. } => padded(self.text()),
             ControlKind::Segments(segments) => segments.iter().map(|segment| padded(&segment.label)).sum::<f32>() + 4.0,
             ControlKind::Stepper { value, .. } => padded(value).max(32.0) + 64.0,
             ControlKind::Field { .. } => padded(&self.label) + 32.0,
@@ -82,8 +168,12 @@ impl Control {
         let word = |area: Area, label: &str| text(area.center(), label).middle().fit(area.width - 4.0);
         let inner = self.area.inset(2.0, 2.0);
         match &self.kind {
-            ControlKind::Button(_) | ControlKind::Field { .. } => {
-                item.with(knob(self.area).stroke(Tone::Wire, 1.0)).with(word(self.area, &self.label).dim())
+            ControlKind::Button(action, style) => {
+                self.button_still(item, style).opacity(if matches!(action, Action::Refuse(_)) { 0.5 } else { 1.0 })
+            }
+            ControlKind::Menu(_, style) => self.button_still(item, style),
+            ControlKind::Field { .. } | ControlKind::Libraries { .. } => {
+                item.with(knob(self.area).stroke(Tone::Wire, 1.0)).with(word(self.area, self.text()).dim())
             }
             ControlKind::Stepper { value, .. } => item
                 .with(tray)
@@ -101,5 +191,24 @@ impl Control {
                 })
             }
         }
+    }
+
+    fn button_still(&self, item: Item, style: &ButtonStyle) -> Item {
+        let body = Part::rect(self.area, 7.0);
+        let (body, ink) = match style.variant {
+            ButtonVariant::Plain | ButtonVariant::Toggle(false) => {
+                (body.fill(Tone::Panel).stroke(Tone::Wire, 1.0), Tone::Ink)
+            }
+            ButtonVariant::Toggle(true) => {
+                (body.fill(Tone::Accent.shade(Shade::Wash)).stroke(Tone::Accent, 1.0), Tone::Accent)
+            }
+            ButtonVariant::Primary => (body.fill(Tone::Accent), Tone::Panel),
+            ButtonVariant::Link => (body, Tone::Accent),
+            ButtonVariant::Placeholder => (body.stroke(Tone::Dim, 1.0).dash(Dash::Dashed), Tone::Accent),
+        };
+        let center = self.area.center();
+        let word = text(center.offset(style.icon.map_or(0.0, |_| 8.0), 0.0), self.text()).middle().tone(ink);
+        let icon = style.icon.map(|icon| Part::icon(icon, center.offset(-word.width() / 2.0, 0.0), 14.0, ink));
+        item.with(body).with_all(icon).with(word.fit(self.area.width))
     }
 }

@@ -27,6 +27,14 @@ pub enum Icon {
     Pulse,
     /// Held.
     Lock,
+    /// Harm.
+    Alert,
+    /// A heartbeat on its way.
+    Heart,
+    /// Restart or reset.
+    Restart,
+    /// Three dots: a menu.
+    More,
 }
 
 const KEY_SIGNS: [&str; 6] = [
@@ -53,12 +61,16 @@ impl Icon {
             Icon::Bolt => "M9 1.5l-6 7.5h4.5l-.5 5.5 6-7.5h-4.5z",
             Icon::Clock => "M2 8a6 6 0 1 0 12 0a6 6 0 1 0-12 0M8 4.5v3.5l2.5 1.5",
             Icon::Pulse => "M1 8.5h3.5l2-5.5 3 10 2-4.5h3.5",
+            Icon::Alert => "M8 2.5v7M8 13v.5",
+            Icon::Heart => "M8 14.5l-5.8-6a3.7 3.7 0 0 1 5.8-4.6a3.7 3.7 0 0 1 5.8 4.6z",
+            Icon::Restart => "M2.5 3v3.5h3.5M2.9 6.5a5.5 5.5 0 1 1-.2 3",
+            Icon::More => "M2.5 7.5h1v1h-1zM7.5 7.5h1v1h-1zM12.5 7.5h1v1h-1z",
             Icon::Lock => "M3.5 7.5h9v6.5h-9zM5.5 7.5v-2.5a2.5 2.5 0 0 1 5 0v2.5",
         }
     }
 
     /// Whether the path is filled rather than stroked.
     pub fn is_filled(self) -> bool {
-        matches!(self, Icon::Key(_))
+        matches!(self, Icon::Key(_) | Icon::Heart)
     }
 }

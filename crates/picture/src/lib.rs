@@ -21,7 +21,7 @@ mod tween;
 
 pub use action::{Action, Handle};
 pub use color::{Color, Shade, Theme, Tone};
-pub use control::{Control, ControlKind, Segment};
+pub use control::{ButtonStyle, ButtonVariant, Control, ControlKind, Segment};
 pub use font::Face;
 pub use geometry::{Area, Point, Size, along, curve, point};
 pub use icon::Icon;

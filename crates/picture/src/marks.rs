@@ -134,7 +134,7 @@ pub fn notice(size: Size, heading: &str, detail: &str, offer: Option<(&str, Acti
         details.iter().enumerate().map(|(row, line)| text(at(headings.len() + row), line).dim().middle());
     picture.add(Item::new("notice").with_all(heading_lines).with_all(detail_lines).label(picture.summary.clone()));
     if let Some((label, action)) = offer {
-        let kind = ControlKind::Button(action);
+        let kind = ControlKind::button(action);
         let mut button = Control { id: "offer".to_owned(), label: label.to_owned(), area: Area::default(), kind };
         button.area = Area::around(at(count - 1).offset(0.0, -4.0), button.natural_width(), 34.0);
         picture.controls.extend((button.area.width <= size.width).then_some(button));

@@ -24,9 +24,10 @@ cargo xtask shots [LESSON...] [OPTIONS]    writes target/shots/LESSON.html; with
   --no-text         without any text, to see what the shapes say by themselves
   --png             also a PNG of the sheet, by way of Chromium
   --previews        instead, update the lessons' durations and thumbnails in static/lessons/previews.json
-  --scenario NAME   a shipped scenario or a file instead of a lesson, with --view ID, --at SECONDS, --focus NAME";
+  --scenario NAME   a shipped scenario or a file instead of a lesson, with --view ID, --at SECONDS, --focus NAME
+                    and --layers NAMES (or none)";
 const FLAGS: [&str; 4] = ["moving", "no-text", "png", "previews"];
-const OPTIONS: [&str; 7] = ["step", "size", "theme", "scenario", "view", "at", "focus"];
+const OPTIONS: [&str; 8] = ["layers", "step", "size", "theme", "scenario", "view", "at", "focus"];
 const GAP: f32 = 12.0;
 const CAPTION_HEIGHT: f32 = 60.0;
 
@@ -160,6 +161,8 @@ impl Arguments {
         let opening = Opening::new(Rc::new(Lesson::around(name)), [scenario(name)?].into());
         let (_, mut player) =
             LessonRunner::open(Opening { view, focus: self.get("focus").map(Into::into), ..opening })?;
+        let layers = self.get("layers").map(|names| names.split(',').map(str::to_owned).collect());
+        player.set_subject(views::Subject { layers, ..player.subject().clone() });
         player.seek(
             Time::ZERO
                 + Duration::parse(&format!("{} ms", (self.get("at").unwrap_or("5").parse::<f64>()? * 1e3).round()))?,

@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
+use actions::Starts;
 use course::slices::{pause, pause_at_entry};
 use engine::event::{MessageView, WarningReason};
 use engine::standstill::DowntimeTracker;
-use engine::{Event, MessageDetails, Moment, Snapshot, Time, Timeline};
+use engine::{Duration, Event, KafkaError, MessageDetails, Moment, Snapshot, Time, Timeline};
 use views::{KeyStyles, Run, Sample, Subject, Trace};
 
 use crate::archive::Archive;
@@ -29,6 +30,8 @@ const STEP_LAST_EVENTS: u64 = 4_000;
 /// The newest records of each partition in a snapshot: many for a small cluster, few for a large one.
 const RECORDS: (usize, usize) = (64, 8);
 const PARTITIONS_FEW: u64 = 256;
+/// For how long after a command its error is shown.
+const REFUSAL_SHOWN: Duration = Duration::from_secs(12);
 
 /// One run with its history and its near future.
 #[derive(Clone, Debug)]
@@ -41,6 +44,9 @@ pub struct LookAhead {
     last: Snapshot,
     ownership: DowntimeTracker,
     keys: KeyStyles,
+    starts: Starts,
+    /// That of the latest snapshot.
+    refusal: Option<KafkaError>,
     /// Empty unless the view is sampled.
     pub samples: Rc<[Sample]>,
     /// From when on no event is missing.
@@ -52,6 +58,13 @@ pub struct LookAhead {
 fn snapshot(timeline: &Timeline<RunStats>) -> Snapshot {
     let records = if timeline.partition_count() < PARTITIONS_FEW { RECORDS.0 } else { RECORDS.1 };
     with_share_members(timeline.snapshot(records))
+}
+
+/// Kafka's error for the latest command, if that was given a short while ago.
+fn refusal(timeline: &Timeline<RunStats>) -> Option<KafkaError> {
+    let commands = timeline.commands();
+    let number = commands.iter().rposition(|timed| timed.moment <= timeline.moment())?;
+    timeline.outcome(number as u64)?.error.filter(|_| timeline.now() <= commands[number].moment.time + REFUSAL_SHOWN)
 }
 
 /// How far to look ahead. An entry's cost grows with the number of partitions, so a large cluster gets fewer.
@@ -158,6 +171,8 @@ impl LookAhead {
             last: snapshot(&timeline),
             ownership: timeline.observer().downtime().clone(),
             keys: KeyStyles::new(timeline.scenario(), timeline.commands().iter().map(|timed| &*timed.command)),
+            starts: Starts::new(timeline.scenario(), timeline.commands()),
+            refusal: None,
             timeline,
         }
     }
@@ -179,6 +194,7 @@ impl LookAhead {
 
     pub fn snapshot_at(&mut self, side: usize, position: Position) -> Snapshot {
         position.place(side, &mut self.timeline);
+        self.refusal = refusal(&self.timeline);
         // A sampled view shows no single records.
         if self.samples.is_empty() { snapshot(&self.timeline) } else { self.timeline.snapshot(0) }
     }
@@ -188,6 +204,21 @@ impl LookAhead {
         let (past, future) = self.events.split_at(self.count_until(snapshot.moment));
         let (scenario, last, disks) = (self.timeline.scenario(), &self.last, &self.timeline);
         let (ownership, keys, samples) = (&self.ownership, &self.keys, &self.samples[..]);
-        Run { archive: self, disks, scenario, snapshot, past, future, last, ownership, keys, samples }
+        let (audit, starts, refusal) = (self.timeline.observer().audit(), &self.starts, self.refusal.as_ref());
+        Run {
+            archive: self,
+            audit,
+            starts,
+            refusal,
+            disks,
+            scenario,
+            snapshot,
+            past,
+            future,
+            last,
+            ownership,
+            keys,
+            samples,
+        }
     }
 }

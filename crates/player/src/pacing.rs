@@ -32,6 +32,8 @@ pub enum PaceMode {
     Elastic,
     /// One simulated second takes one second on screen.
     Even,
+    /// Each beat gets time to be seen, quiet periods pass in real time, and playing goes on past the time bar's end.
+    Live,
 }
 
 /// A picture that playing passes through.

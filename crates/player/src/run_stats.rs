@@ -5,6 +5,7 @@ mod tally;
 
 use std::rc::Rc;
 
+use audit::Audit;
 use engine::standstill::DowntimeTracker;
 use engine::{Event, Moment, Observer, Time};
 
@@ -19,11 +20,13 @@ pub struct RunStats {
     /// Shared between checkpoints until a group changes.
     downtime: Rc<DowntimeTracker>,
     instants: Instants,
+    audit: Audit,
 }
 
 impl Observer for RunStats {
     fn observe(&mut self, moment: Moment, events: &[Event]) {
         self.instants.observe(moment, events);
+        self.audit.observe(moment, events);
         self.event_count += events.len() as u64;
         for event in events {
             self.tally.count(&event.kind);
@@ -34,7 +37,8 @@ impl Observer for RunStats {
     }
 
     fn bytes_beyond(&self, earlier: &RunStats) -> u64 {
-        if Rc::ptr_eq(&self.downtime, &earlier.downtime) { 0 } else { self.downtime.own_bytes() }
+        let downtime = if Rc::ptr_eq(&self.downtime, &earlier.downtime) { 0 } else { self.downtime.own_bytes() };
+        downtime + self.audit.bytes_beyond(&earlier.audit)
     }
 }
 
@@ -47,6 +51,11 @@ impl RunStats {
     /// The number of events so far, which is the index of the next one.
     pub fn event_count(&self) -> u64 {
         self.event_count
+    }
+
+    /// What has happened to the data.
+    pub fn audit(&self) -> &Audit {
+        &self.audit
     }
 
     /// How often ISRs have shrunk and expanded.

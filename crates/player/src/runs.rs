@@ -113,6 +113,11 @@ impl Runs {
         self.horizon = self.horizon.max(time);
     }
 
+    /// Makes room on the time bar to see what follows from now.
+    pub(crate) fn extend(&mut self) {
+        self.extend_to(self.now + EXTENSION);
+    }
+
     /// At the end of the time bar, makes it longer. False if nothing is left to happen, or at the memory limit.
     pub(crate) fn make_room_to_play(&mut self) -> bool {
         if self.is_out_of_memory() || self.next_time().is_none() {

@@ -73,8 +73,9 @@ impl Viewport {
     }
 
     pub fn set_subject(&mut self, subject: Subject) {
-        // Beats depend on the focus and the labels.
-        if (&subject.focus, &subject.labels) == (&self.options.subject.focus, &self.options.subject.labels) {
+        // Beats depend on the focus, the labels and the layers.
+        let Subject { focus, labels, layers, options, .. } = &self.options.subject;
+        if (&subject.focus, &subject.labels, &subject.layers, &subject.options) == (focus, labels, layers, options) {
             self.redraw();
         } else {
             self.invalidate();

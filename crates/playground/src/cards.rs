@@ -6,6 +6,7 @@ mod producers;
 
 use std::mem::discriminant;
 
+use actions::{Starts, State};
 use engine::{Command, Snapshot};
 use picture::Action;
 use player::Player;
@@ -59,6 +60,13 @@ impl Offer {
         Offer { label: label.to_owned(), effect: Effect::Commands(commands.into()) }
     }
 
+    fn of_action(offer: actions::Offer) -> Offer {
+        Offer {
+            label: offer.verb.label().to_owned(),
+            effect: offer.commands.map_or(Effect::Unavailable, Effect::Commands),
+        }
+    }
+
     fn of_view((label, action): &(String, Action)) -> Offer {
         let commands = match action {
             Action::Run(json) => course::read::json(json).ok(),
@@ -97,6 +105,10 @@ impl Card {
         self
     }
 
+    fn with_actions(self, label: &'static str, offers: Vec<actions::Offer>) -> Card {
+        self.with(label, offers.into_iter().map(Offer::of_action))
+    }
+
     /// The button with this label.
     pub fn offer(&self, label: &str) -> Option<&Offer> {
         self.rows.iter().flat_map(|row| &row.offers).find(|offer| offer.label == label)
@@ -106,7 +118,7 @@ impl Card {
     fn covers(&self, other: &Offer) -> bool {
         let is_alike =
             |own: &Command| other.first_command().is_some_and(|other| discriminant(own) == discriminant(other));
-        (self.sender.is_some() && matches!(other.first_command(), Some(Command::Send { .. })))
+        (self.sender.is_some() && other.label == actions::Verb::Send.label())
             || self.offer(&other.label).is_some()
             || self.rows.iter().flat_map(|row| &row.offers).filter_map(Offer::first_command).any(is_alike)
     }
@@ -115,17 +127,22 @@ impl Card {
 /// The card of the item with this id in any view; `None` if it has none. `menu` is what the view offers for the item.
 pub fn card(player: &Player, snapshot: &Snapshot, id: &str, menu: &[(String, Action)]) -> Option<Card> {
     let (kind, name) = id.split_once(':')?;
+    let state = State { snapshot, last: snapshot, starts: &starts(player) };
     let card = match kind {
         // The cluster view has items for the parts of a broker.
-        "broker" => cluster::broker(snapshot, name.split(':').next()?.parse().ok()?),
-        "topic" => cluster::topic(snapshot, name),
-        "partition" => cluster::partition(snapshot, name),
+        "broker" => cluster::broker(state, name.split(':').next()?.parse().ok()?),
+        "topic" => cluster::topic(state, name),
+        "partition" => cluster::partition(state, name),
         "link" => cluster::link(snapshot, name),
-        "producer" => producers::card(player, snapshot, name),
-        "consumer" => consumers::consumer(player, snapshot, name),
-        "group" => consumers::group(player, snapshot, name),
+        "producer" => producers::card(state, name),
+        "consumer" => consumers::consumer(state, name),
+        "group" => consumers::group(state, name),
         _ => None,
     }?;
     let more: Vec<Offer> = menu.iter().map(Offer::of_view).filter(|offer| !card.covers(offer)).collect();
     Some(card.with("", more))
+}
+
+fn starts(player: &Player) -> Starts {
+    Starts::new(player.timeline(0).scenario(), player.timeline(0).commands())
 }

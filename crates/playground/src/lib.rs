@@ -4,7 +4,6 @@
 
 pub mod cards;
 mod change;
-pub mod clients;
 pub mod commands;
 pub mod compare;
 pub mod configs;

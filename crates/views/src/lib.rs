@@ -4,40 +4,16 @@
 //! moves the items between them. To add a view, write a module with a `DEFINITION` and list it in `registry.rs`.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
-mod beat;
-mod buffer;
-pub mod click;
-mod cluster;
-mod definition;
-mod disks;
-mod group;
-mod input;
-mod key_styles;
-mod keys;
-mod logs;
 mod no_coordinator;
-mod ownership;
 mod playground;
-mod producer;
 mod registry;
-mod replication;
-mod sample;
-mod sequence;
-mod side_by_side;
-mod storage;
-mod timeline;
-mod topic;
-mod transaction;
 
-pub use beat::{Beat, Trace};
-pub use definition::{Definition, SIZE_MIN};
-pub use disks::Disks;
-pub use group::assignments;
-pub use input::{Archive, Baseline, Cue, Input, Run, Subject};
-pub use key_styles::KeyStyles;
+pub use broker_views::storage::{QUERY, parse_query};
+pub use group_views::group::assignments;
 pub use playground::has_card;
 pub use registry::View;
-pub use sample::Sample;
-pub use side_by_side::SHOWN_RUN;
-pub use storage::{QUERY, parse_query};
-pub use topic::actions::{Menu, of_broker, of_consumer};
+pub use viewkit::side_by_side::SHOWN_RUN;
+pub use viewkit::{
+    Archive, Baseline, Beat, Cue, DETAILS, Definition, Disks, Input, KeyStyles, Run, SIZE_MIN, Sample, Subject, Trace,
+    click,
+};

@@ -2,15 +2,15 @@
 
 use std::sync::OnceLock;
 
+use broker_views::{cluster, replication, storage};
+use client_views::{buffer, keys, producer, topic};
 use engine::{Command, Scenario};
+use group_views::{group, timeline};
 use picture::{Picture, marks};
+use transaction_views::{sequence, transaction};
+use viewkit::{Definition, Input, SIZE_MIN, side_by_side};
 
-use crate::definition::{Definition, SIZE_MIN};
-use crate::input::Input;
-use crate::{
-    buffer, cluster, group, keys, no_coordinator, playground, producer, replication, sequence, side_by_side, storage,
-    timeline, topic, transaction,
-};
+use crate::{no_coordinator, playground};
 
 static INSTALLED: [OnceLock<&Definition>; View::ALL.len()] = [const { OnceLock::new() }; View::ALL.len()];
 
@@ -98,6 +98,23 @@ impl View {
             View::Storage => &storage::DEFINITION,
             View::Buffer => &buffer::DEFINITION,
             View::Cluster => &cluster::DEFINITION,
+        }
+    }
+
+    /// The names of the layers that its basic form leaves out.
+    pub fn layers(self) -> &'static [&'static str] {
+        match self {
+            View::Keys => keys::LAYERS,
+            View::Producer => producer::LAYERS,
+            View::Topic => topic::LAYERS,
+            View::Transaction => transaction::LAYERS,
+            View::Group => group::LAYERS,
+            View::Timeline => timeline::LAYERS,
+            View::Sequence => sequence::LAYERS,
+            View::Replication => replication::LAYERS,
+            View::Storage => storage::LAYERS,
+            View::Buffer => buffer::LAYERS,
+            View::Cluster => cluster::LAYERS,
         }
     }
 

@@ -48,6 +48,14 @@ impl Player {
         self.viewport().require_stop(stop);
     }
 
+    /// Jumps to just before a time, and plays what happens from then on.
+    pub(super) fn skip_to(&mut self, time: Time) {
+        self.seek(Time(time.0.saturating_sub(1)).max(self.now()));
+        self.runs.extend();
+        self.viewport().invalidate();
+        self.play();
+    }
+
     pub fn pause(&mut self) {
         self.transport.pause();
     }

@@ -110,9 +110,14 @@ impl Player {
             Action::Set(name, query) if name == views::QUERY => {
                 self.set_subject(Subject { selection: Some(views::parse_query(query)?), ..self.subject.clone() });
             }
-            Action::Set(name, run) if name == views::SHOWN_RUN => {
-                self.set_subject(Subject { shown_run: run.parse().unwrap_or_default(), ..self.subject.clone() });
+            Action::Show(name, value) => {
+                let mut subject = self.subject.clone();
+                subject.options.insert(name.clone(), value.clone());
+                self.set_subject(subject);
             }
+            Action::Skip(time) => self.skip_to(Time(*time)),
+            Action::Refuse(reason) => return Err(InputError::new("player.unavailable", reason.clone())),
+            Action::Reset => return Err(InputError::new("player.setting", "This run cannot be reset here.")),
             Action::Set(name, _) => {
                 return Err(InputError::new("player.setting", format!("\"{name}\" cannot be changed here.")));
             }

@@ -30,7 +30,7 @@ impl Runs {
                 });
             }
         }
-        self.horizon = self.horizon.max(self.now + EXTENSION);
+        self.extend();
         self.revision += 1;
         Ok(outcomes)
     }
@@ -47,7 +47,7 @@ impl Runs {
                 run.seek(now);
             }
         }
-        self.horizon = self.horizon.max(now + EXTENSION);
+        self.extend_to(now + EXTENSION);
         self.settle(now);
         results
     }

@@ -12,7 +12,7 @@ impl Runs {
     /// To a simulated time, forward or back: the state after the last event at it. It stops at the memory limit.
     pub fn seek(&mut self, time: Time) {
         let time = self.seek_within_memory(time);
-        self.horizon = self.horizon.max(time);
+        self.extend_to(time);
         self.settle(time);
     }
 
@@ -25,7 +25,7 @@ impl Runs {
                 run.seek(moment.time);
             }
         }
-        self.horizon = self.horizon.max(moment.time);
+        self.extend_to(moment.time);
         self.settle(moment.time);
     }
 
@@ -33,7 +33,7 @@ impl Runs {
     pub fn go(&mut self, position: Position) {
         let position = self.approach_within_memory(position);
         self.timelines.iter_mut().enumerate().for_each(|(index, run)| position.place(index, run));
-        self.horizon = self.horizon.max(position.time);
+        self.extend_to(position.time);
         self.settle(position.time);
     }
 

@@ -77,7 +77,7 @@ fn a_stuck_partition_takes_over_and_starting_its_leader_drains_the_pool() {
     assert_eq!(facts(&mut player, ["stuck", "healthy", "state", "out"]), ["256", "0", "blocked", "0"]);
     let picture = player.picture(LAPTOP).expect("the view draws");
     let button = picture.controls.iter().find(|control| control.label == "Start broker 4").expect("a button");
-    let ControlKind::Button(action) = &button.kind else { panic!("{button:?} is no button") };
+    let ControlKind::Button(action, _) = &button.kind else { panic!("{button:?} is no button") };
     player.perform(action).expect("the broker starts");
     player.pause();
     player.seek(Time::from_millis(105_000));

@@ -223,7 +223,7 @@ fn the_offer_of_the_empty_state_starts_a_group() {
         for view in [View::Group, View::Timeline] {
             let mut player = player_at(&course::scenario_from_text(&text).expect("it is valid"), view, 1_000);
             let picture = look(&mut player, LAPTOP);
-            let ControlKind::Button(action) = &picture.controls[0].kind else { panic!("the offer is a button") };
+            let ControlKind::Button(action, _) = &picture.controls[0].kind else { panic!("the offer is a button") };
             player.perform(action).expect("the offer is accepted");
             let picture = after(&mut player, 12);
             assert_eq!(picture.facts["group"], "my-group");

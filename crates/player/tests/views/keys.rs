@@ -118,7 +118,7 @@ fn without_keys_the_offer_adds_some() {
     for scenario in [empty, scenario("no-key-sticky")] {
         let mut player = player_at(&scenario, View::Keys, 100);
         let picture = player.picture(LAPTOP).expect("a picture");
-        let ControlKind::Button(offer) = &picture.controls[0].kind else { panic!("no offer: {}", picture.summary) };
+        let ControlKind::Button(offer, _) = &picture.controls[0].kind else { panic!("no offer: {}", picture.summary) };
         player.perform(offer).expect("the commands are accepted");
         player.pause();
         player.seek(Time::from_millis(1_000));

@@ -126,7 +126,7 @@ fn controls_change_the_client_the_count_the_serializer_and_the_key() {
             ControlKind::Segments(segments) => actions.push(segments[1].action.clone()),
             ControlKind::Stepper { more, .. } => actions.extend(more.clone()),
             ControlKind::Field { setting, .. } => assert_eq!(setting, "keys"),
-            ControlKind::Button(_) => {}
+            _ => {}
         }
     }
     actions.iter().for_each(|action| runner.perform(&mut player, action).expect("the setting fits"));

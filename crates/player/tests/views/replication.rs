@@ -135,7 +135,7 @@ fn a_consumer_with_a_rack_is_wired_to_the_replica_that_serves_it() {
 fn choose(player: &mut Player, id: &str, label: &str, seconds: u64) -> Rc<Picture> {
     let picture = player.picture(LAPTOP).expect("the view draws");
     let buttons = picture.controls.iter().filter_map(|control| match &control.kind {
-        ControlKind::Button(action) if control.id.starts_with(id) => Some((&control.label, action)),
+        ControlKind::Button(action, _) if control.id.starts_with(id) => Some((&control.label, action)),
         _ => None,
     });
     let menu = picture.item(id).into_iter().flat_map(|item| &item.menu).map(|(label, action)| (label, action));

@@ -8,7 +8,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use engine::rng::Stream;
 use engine::scenario::Scripted;
 use engine::{Command, Duration, Time};
-use picture::{Action, ControlKind, Picture, Size, check};
+use picture::{Action, Picture, Size, check};
 use player::Player;
 use views::{Subject, View};
 
@@ -96,12 +96,7 @@ fn flaws_at(player: &mut Player, view: View, time: Time, size: Size, dice: &mut 
 
 /// A click on an item or a control that changes what is shown and leaves the run as it is.
 fn navigation<'a>(picture: &'a Picture, dice: &mut Dice) -> Option<&'a Action> {
-    let controls = picture.controls.iter().flat_map(|control| match &control.kind {
-        ControlKind::Button(action) => vec![action],
-        ControlKind::Segments(segments) => segments.iter().map(|segment| &segment.action).collect(),
-        ControlKind::Stepper { less, more, .. } => less.iter().chain(more).collect(),
-        ControlKind::Field { .. } => Vec::new(),
-    });
+    let controls = picture.controls.iter().flat_map(picture::Control::actions);
     let navigates = |action: &&Action| match action {
         Action::Set(setting, _) => setting == views::QUERY,
         _ => matches!(action, Action::Select(_) | Action::Focus(_)),

@@ -58,7 +58,7 @@ fn an_arrow_shows_its_fields_and_leads_back_to_the_call_that_caused_it() {
     labelled(&picture, "transaction_result: COMMIT");
     labelled(&picture, "producer_id: 4001");
     let why = picture.controls.iter().find(|control| control.id == "why").expect("it offers the causes");
-    let ControlKind::Button(action) = &why.kind else { panic!("{why:?}") };
+    let ControlKind::Button(action, _) = &why.kind else { panic!("{why:?}") };
     player.perform(action).unwrap();
     let picture = frames(&mut player, Size::new(1_012.0, 900.0)).pop().unwrap();
     let causes: Vec<&str> = labels(&picture).into_iter().filter(|label| label.starts_with("Because")).collect();

@@ -110,7 +110,7 @@ fn the_buttons_roll_and_clean() {
     for label in ["Roll", "Clean"] {
         let picture = ask(&mut player, "compaction", LAPTOP);
         let button = picture.controls.iter().find(|control| control.label == label).map(|control| &control.kind);
-        let Some(ControlKind::Button(action)) = button else { panic!("there is no {label} button") };
+        let Some(ControlKind::Button(action, _)) = button else { panic!("there is no {label} button") };
         player.perform(action).expect("the command is valid");
         player.pause();
         player.seek(engine::Time(player.now().0 + 1_000_000));

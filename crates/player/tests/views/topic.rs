@@ -142,7 +142,9 @@ fn menus_add_clients_and_partitions_and_break_brokers() {
 fn an_empty_cluster_offers_a_topic() {
     let mut player = player_at(&Scenario::empty(3), View::Topic, 0);
     let picture = draw(&mut player, LAPTOP);
-    let picture::ControlKind::Button(action @ Action::Run(_)) = &picture.controls[0].kind else { panic!("no offer") };
+    let picture::ControlKind::Button(action @ Action::Run(_), _) = &picture.controls[0].kind else {
+        panic!("no offer")
+    };
     player.perform(action).expect("the command is valid");
     player.seek(Time::from_millis(1_000));
     frames(&mut player, LAPTOP);

@@ -225,7 +225,7 @@ fn without_transactions_the_offer_adds_a_producer_that_commits() {
     for scenario in [written(""), scenario("two-sends-one-crash")] {
         let mut player = player_at(&scenario, View::Transaction, 3_000);
         let offer = picture(&mut player, LAPTOP).controls[0].kind.clone();
-        let ControlKind::Button(action) = offer else { panic!("the offer is a button") };
+        let ControlKind::Button(action, _) = offer else { panic!("the offer is a button") };
         player.perform(&action).expect("the offer is valid");
         player.pause();
         player.seek(Time::from_millis(9_000));

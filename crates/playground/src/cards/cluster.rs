@@ -1,6 +1,6 @@
 //! The cards of brokers, topics, partitions and network links.
 
-use engine::command::{ElectionKind, PartitionName};
+use actions::{State, Verb};
 use engine::event::LinkState;
 use engine::snapshot::{BrokerState, PartitionSnapshot, TopicSnapshot};
 use engine::{Command, Duration, NodeId, Snapshot};
@@ -13,7 +13,8 @@ const NAMED_MAX: usize = 4;
 /// The delay of a link that is slowed down.
 const SLOW_MILLIS: u64 = 500;
 
-pub fn broker(snapshot: &Snapshot, id: u32) -> Option<Card> {
+pub fn broker(state: State<'_>, id: u32) -> Option<Card> {
+    let snapshot = state.snapshot;
     let broker = snapshot.brokers.iter().find(|broker| broker.id == id)?;
     let topics: Vec<_> = snapshot.topics.iter().filter(|topic| !topic.is_internal).collect();
     let led = topics.iter().flat_map(|topic| &topic.partitions).filter(|state| state.leader == Some(id));
@@ -27,26 +28,17 @@ pub fn broker(snapshot: &Snapshot, id: u32) -> Option<Card> {
         }
         BrokerState::Running => format!("Leader of {}", units::count(led.len(), "partition")),
     };
-    let freeze =
-        (broker.state == BrokerState::Running).then(|| Offer::new("Freeze", [Command::PauseBroker { broker: id }]));
-    let offers = views::of_broker(snapshot, broker);
-    Some(
-        Card::new(Entity::Broker(id), format!("Broker {id}"), detail)
-            .with("", offers.iter().map(Offer::of_view).chain(freeze)),
-    )
+    Some(Card::new(Entity::Broker(id), format!("Broker {id}"), detail).with_actions("", actions::broker(state, id)))
 }
 
-fn add_partition(topic: &TopicSnapshot) -> Option<Offer> {
-    let (name, partitions) = (topic.name.to_string(), topic.partitions.len() as i32 + 1);
-    let command = Command::CreatePartitions { topic: name, partitions, assignment: None };
-    (!topic.is_internal).then(|| Offer::new("Add a partition", [command]))
-}
-
-pub fn topic(snapshot: &Snapshot, name: &str) -> Option<Card> {
-    let topic = snapshot.topics.iter().find(|topic| &*topic.name == name)?;
+pub fn topic(state: State<'_>, name: &str) -> Option<Card> {
+    let topic = state.snapshot.topics.iter().find(|topic| &*topic.name == name)?;
     let partitions = units::count(topic.partitions.len(), "partition");
     let detail = format!("{partitions}, replication factor {}", topic.replication_factor);
-    Some(Card::new(Entity::Topic(name.to_owned()), format!("Topic {name}"), detail).with("", add_partition(topic)))
+    Some(
+        Card::new(Entity::Topic(name.to_owned()), format!("Topic {name}"), detail)
+            .with_actions("", actions::topic(state, name)),
+    )
 }
 
 /// A partition by a name such as `orders-2`.
@@ -56,35 +48,17 @@ fn find<'a>(snapshot: &'a Snapshot, name: &str) -> Option<(&'a TopicSnapshot, &'
     Some((topic, topic.partitions.get(number.parse::<usize>().ok()?)?))
 }
 
-pub fn partition(snapshot: &Snapshot, name: &str) -> Option<Card> {
-    let (whole, state) = find(snapshot, name)?;
-    let (topic, partition) = (|| whole.name.to_string(), state.partition);
-    let isr: Vec<String> = state.isr.iter().map(u32::to_string).collect();
-    let detail = match state.leader {
+pub fn partition(state: State<'_>, name: &str) -> Option<Card> {
+    let (topic, own) = find(state.snapshot, name)?;
+    let isr: Vec<String> = own.isr.iter().map(u32::to_string).collect();
+    let detail = match own.leader {
         Some(leader) => format!("Leader {leader}, ISR {}", isr.join(", ")),
         None => "No leader".to_owned(),
     };
-    let is_up =
-        |id: &u32| snapshot.brokers.iter().any(|broker| broker.id == *id && broker.state != BrokerState::Stopped);
-    let kill = state.leader.filter(is_up).map(|broker| Offer::new("Kill the leader", [Command::KillBroker { broker }]));
-    let elect = |label: &str, election: ElectionKind| {
-        let partitions = Some(vec![PartitionName { topic: topic(), partition: partition as _ }]);
-        Offer::new(label, [Command::ElectLeaders { election, partitions }])
-    };
-    let election = match state.leader {
-        None => Some(elect("Elect an unclean leader", ElectionKind::Unclean)),
-        Some(leader) if state.replicas.first() != Some(&leader) => {
-            Some(elect("Elect the preferred leader", ElectionKind::Preferred))
-        }
-        Some(_) => None,
-    };
-    let delete = Command::DeleteRecords { topic: topic(), partition, before_offset: -1 };
-    let log = [
-        Offer::new("Roll a segment", [Command::RollSegment { topic: topic(), partition }]),
-        Offer::new("Delete its records", [delete]),
-    ];
-    let offers = kill.into_iter().chain(election).chain(add_partition(whole)).chain(log);
-    Some(Card::new(Entity::Partition(topic(), partition), format!("Partition {name}"), detail).with("", offers))
+    let mut offers = actions::partition(state, &topic.name, own.partition);
+    offers.extend(actions::topic(state, &topic.name).into_iter().filter(|offer| offer.verb == Verb::AddPartition));
+    let entity = Entity::Partition(topic.name.to_string(), own.partition);
+    Some(Card::new(entity, format!("Partition {name}"), detail).with_actions("", offers))
 }
 
 /// `name` is `PARTITION:CLIENT`: the link to that partition's leader, or without a partition to all brokers.

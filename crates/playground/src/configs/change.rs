@@ -12,8 +12,8 @@ use super::owner::library;
 use super::rows::definitions;
 use super::values::brokers_only;
 use super::{Configs, Owner, When};
+use crate::Change;
 use crate::commands::{kafka_refusal, rehearse};
-use crate::{Change, clients};
 
 /// A config's new value.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -112,12 +112,14 @@ pub(super) fn running<O: Observer>(
     owner: &Owner,
 ) -> Result<(Configs, ConfigLibrary), InputError> {
     let found = match owner {
-        Owner::Producer(name) => clients::producer(timeline, name).map(|it| (it.configs, library(Some(&it.client)))),
+        Owner::Producer(name) => {
+            starts(timeline).producer(name, timeline.moment()).map(|it| (it.configs, library(Some(&it.client))))
+        }
         Owner::Consumer(name) => {
-            clients::consumer(timeline, name).map(|it| (it.configs, library(it.client.as_deref())))
+            starts(timeline).consumer(name, timeline.moment()).map(|it| (it.configs, library(it.client.as_deref())))
         }
         Owner::ShareConsumer(name) => {
-            clients::share_consumer(timeline, name).map(|it| (it.configs, ConfigLibrary::Java))
+            starts(timeline).share_consumer(name, timeline.moment()).map(|it| (it.configs, ConfigLibrary::Java))
         }
         _ => None,
     };
@@ -129,12 +131,15 @@ fn restart<O: Observer>(timeline: &Timeline<O>, owner: &Owner, configs: Configs)
     let snapshot = timeline.snapshot(0);
     let (stop, start) = match owner {
         Owner::Producer(name) => {
-            return Some(clients::restart_producer(ProducerSpec { configs, ..clients::producer(timeline, name)? }));
+            return Some(actions::restart_producer(ProducerSpec {
+                configs,
+                ..starts(timeline).producer(name, timeline.moment())?
+            }));
         }
         Owner::Consumer(name) => {
             let consumer = snapshot.consumers.iter().find(|consumer| *consumer.name == **name)?;
-            let spec = ConsumerSpec { configs, ..clients::consumer(timeline, name)? };
-            (clients::stop_consumer(consumer), Command::Consumer(spec))
+            let spec = ConsumerSpec { configs, ..starts(timeline).consumer(name, timeline.moment())? };
+            (actions::stop_consumer(consumer), Command::Consumer(spec))
         }
         Owner::ShareConsumer(name) => {
             let member = snapshot.share_consumers.iter().find(|member| *member.name == **name)?;
@@ -145,9 +150,19 @@ fn restart<O: Observer>(timeline: &Timeline<O>, owner: &Owner, configs: Configs)
                 }
                 _ => None,
             };
-            (stop, Command::ShareConsumer(ShareConsumerSpec { configs, ..clients::share_consumer(timeline, name)? }))
+            (
+                stop,
+                Command::ShareConsumer(ShareConsumerSpec {
+                    configs,
+                    ..starts(timeline).share_consumer(name, timeline.moment())?
+                }),
+            )
         }
         _ => return None,
     };
     Some(stop.into_iter().chain([start]).collect())
+}
+
+fn starts<O: Observer>(timeline: &Timeline<O>) -> actions::Starts {
+    actions::Starts::new(timeline.scenario(), timeline.commands())
 }

@@ -70,14 +70,54 @@ const RULES: &[Rule] = &[
     Rule { package: "picture", ours: &["order"], third_party: Some(&[]) },
     // The keys view can load without the simulator.
     Rule { package: "keymap", ours: &["order", "partitioner", "picture"], third_party: Some(&[]) },
+    Rule { package: "audit", ours: &["engine"], third_party: Some(&[]) },
+    Rule { package: "variation", ours: &["engine", "partitioner"], third_party: Some(&[]) },
+    Rule { package: "actions", ours: &["engine", "variation"], third_party: Some(&[]) },
     Rule {
-        package: "views",
-        ours: &["assignlab", "engine", "keymap", "partitioner", "picture"],
+        package: "viewkit",
+        ours: &["actions", "audit", "engine", "keymap", "partitioner", "picture", "variation"],
         third_party: Some(&["serde_json"]),
     },
     Rule {
+        package: "client_views",
+        ours: &["actions", "audit", "engine", "keymap", "partitioner", "picture", "viewkit"],
+        third_party: Some(&[]),
+    },
+    Rule {
+        package: "group_views",
+        ours: &["actions", "assignlab", "audit", "engine", "partitioner", "picture", "variation", "viewkit"],
+        third_party: Some(&[]),
+    },
+    Rule {
+        package: "transaction_views",
+        ours: &["actions", "audit", "engine", "picture", "viewkit"],
+        third_party: Some(&[]),
+    },
+    Rule {
+        package: "broker_views",
+        ours: &["actions", "audit", "engine", "picture", "viewkit"],
+        third_party: Some(&[]),
+    },
+    Rule {
+        package: "views",
+        ours: &["broker_views", "client_views", "engine", "group_views", "picture", "transaction_views", "viewkit"],
+        third_party: Some(&[]),
+    },
+    Rule {
         package: "player",
-        ours: &["console", "course", "engine", "keymap", "partitioner", "picture", "views", "shell"],
+        ours: &[
+            "actions",
+            "audit",
+            "variation",
+            "console",
+            "course",
+            "engine",
+            "keymap",
+            "partitioner",
+            "picture",
+            "views",
+            "shell",
+        ],
         third_party: Some(&["serde", "serde_json"]),
     },
     Rule {
@@ -87,7 +127,18 @@ const RULES: &[Rule] = &[
     },
     Rule {
         package: "playground",
-        ours: &["course", "engine", "partitioner", "picture", "player", "secrets", "views", "shell"],
+        ours: &[
+            "actions",
+            "variation",
+            "course",
+            "engine",
+            "partitioner",
+            "picture",
+            "player",
+            "secrets",
+            "views",
+            "shell",
+        ],
         third_party: Some(&["serde", "serde_json"]),
     },
     // Numbers about a reader's own keys; it needs no cluster, so it sees no engine.
@@ -110,7 +161,7 @@ const RULES: &[Rule] = &[
     Rule { package: "assignlab", ours: &["assignor"], third_party: Some(&["thiserror"]) },
     Rule {
         package: "course",
-        ours: &["decode", "engine", "partitioner", "assignlab", "secrets", "sizelab"],
+        ours: &["audit", "variation", "decode", "engine", "partitioner", "assignlab", "secrets", "sizelab"],
         third_party: Some(&[
             "base64",
             "json_comments",
@@ -132,6 +183,7 @@ const RULES: &[Rule] = &[
     Rule {
         package: "web",
         ours: &[
+            "audit",
             "address",
             "embedding",
             "allocator",

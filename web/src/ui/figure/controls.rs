@@ -28,7 +28,7 @@ pub fn ControlBox(props: &ControlBoxProps) -> Html {
     let node = use_node_ref();
     use_area(&node, *area);
     let content = match kind {
-        ControlKind::Button(_) => html! {
+        ControlKind::Button(..) | ControlKind::Menu(..) | ControlKind::Libraries { .. } => html! {
             <button type="button" class="picture-button" onclick={props.press(0)}>{ label }</button>
         },
         ControlKind::Segments(segments) => html! {
@@ -68,10 +68,10 @@ impl ControlBoxProps {
         let props = self.clone();
         Callback::from(move |_| {
             props.perform(|kind| match kind {
-                ControlKind::Button(action) => Some(action.clone()),
+                ControlKind::Button(action, _) => Some(action.clone()),
                 ControlKind::Segments(segments) => segments.get(index).map(|segment| segment.action.clone()),
                 ControlKind::Stepper { less, more, .. } => [less, more].get(index).and_then(|action| (*action).clone()),
-                ControlKind::Field { .. } => None,
+                _ => None,
             });
         })
     }

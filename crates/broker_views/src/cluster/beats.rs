@@ -1,0 +1,196 @@
+//! Which events the cluster view gives time to, and which of them move together.
+
+use engine::event::{LinkState, TopicPartition};
+use engine::group::GroupEvent;
+use engine::share::ShareEvent;
+use engine::topic_names::INTERNAL_TOPICS;
+use engine::transaction::TransactionEvent;
+use engine::{Command, Event, EventKind};
+use picture::Tone;
+use viewkit::{Beat, Subject, Trace};
+
+use super::model::focused_topic;
+
+/// Events less than this many microseconds apart can be one motion.
+pub const TOGETHER: u64 = 20_000;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Motion {
+    /// A number or a client's state changes.
+    Update,
+    Write,
+    Read,
+    Fault,
+    /// Leaders, replicas or ISRs change.
+    Metadata,
+    /// Never part of an ISR change, so that a quick reassignment is seen to start.
+    Reassign,
+}
+
+pub fn keeps(event: &Event) -> bool {
+    motion(event).is_some() && partition_of(event).is_none_or(|partition| !INTERNAL_TOPICS.contains(&&*partition.topic))
+}
+
+fn partition_of(event: &Event) -> Option<&TopicPartition> {
+    match &event.kind {
+        EventKind::BatchAppended { batch, .. } => Some(&batch.partition),
+        EventKind::RecordPartitioned { partition, .. }
+        | EventKind::RecordsRead { partition, .. }
+        | EventKind::BatchReplicated { partition, .. }
+        | EventKind::LogTruncated { partition, .. }
+        | EventKind::LeaderElected { partition, .. }
+        | EventKind::LeaderLost { partition }
+        | EventKind::IsrChanged { partition, .. }
+        | EventKind::ReassignmentStarted { partition, .. }
+        | EventKind::ReassignmentCompleted { partition, .. }
+        | EventKind::ReassignmentCancelled { partition, .. }
+        | EventKind::Transaction(TransactionEvent::MarkerAppended { partition, .. }) => Some(partition),
+        _ => None,
+    }
+}
+
+fn motion(event: &Event) -> Option<Motion> {
+    use {EventKind as Kind, GroupEvent as Group, TransactionEvent as Transaction};
+    Some(match &event.kind {
+        Kind::BatchAppended { .. } | Kind::RecordPartitioned { opened_batch: true, .. } => Motion::Write,
+        Kind::RecordsRead { .. } | Kind::Share(ShareEvent::RecordsPolled { .. }) => Motion::Read,
+        Kind::BrokerStarted { .. }
+        | Kind::BrokerStopped { .. }
+        | Kind::BrokerPaused { .. }
+        | Kind::BrokerResumed { .. }
+        | Kind::LinkChanged { .. }
+        | Kind::ControllerElected { .. }
+        | Kind::ConsumerFailed { .. }
+        | Kind::Transaction(
+            Transaction::ClientCrashed { .. } | Transaction::ClientFrozen { .. } | Transaction::ClientThawed { .. },
+        ) => Motion::Fault,
+        Kind::TopicCreated { .. }
+        | Kind::PartitionsCreated { .. }
+        | Kind::TopicDeleted { .. }
+        | Kind::BrokerFenced { .. }
+        | Kind::BrokerUnfenced { .. }
+        | Kind::LeaderElected { leader_epoch: 1.., .. }
+        | Kind::LeaderLost { .. }
+        | Kind::IsrChanged { .. }
+        | Kind::ReassignmentCompleted { .. }
+        | Kind::ReassignmentCancelled { .. } => Motion::Metadata,
+        Kind::ReassignmentStarted { .. } => Motion::Reassign,
+        Kind::CommandApplied { command, .. } if !matches!(**command, Command::Send { .. }) => Motion::Update,
+        Kind::BatchReplicated { .. }
+        | Kind::LogTruncated { .. }
+        | Kind::ProducerStarted { .. }
+        | Kind::ProducerClosed { .. }
+        | Kind::SendFailed { .. }
+        | Kind::Group(
+            Group::GroupsLoaded { .. }
+            | Group::ClientMemberStateChanged { .. }
+            | Group::AssignmentChanged { .. }
+            | Group::ConsumerClosed { .. },
+        )
+        | Kind::Transaction(
+            Transaction::CoordinatorLoaded { .. }
+            | Transaction::ClientStateChanged { .. }
+            | Transaction::CallBlocked { .. }
+            | Transaction::MarkerAppended { .. },
+        ) => Motion::Update,
+        _ => return None,
+    })
+}
+
+pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
+    let focus = focused_topic(trace.last, trace.subject);
+    let is_shown = |event: &&Event| focus.zip(partition_of(event)).is_none_or(|(topic, of)| *topic == *of.topic);
+    let mut groups: Vec<(Motion, Vec<&Event>)> = Vec::new();
+    for event in trace.events.iter().filter(is_shown) {
+        let Some(motion) = motion(event) else { continue };
+        let open = groups.last_mut().filter(|(_, events)| event.moment.time.0 < events[0].moment.time.0 + TOGETHER);
+        match open.filter(|(before, _)| motion.joins(*before)) {
+            Some((before, events)) => {
+                *before = if *before == Motion::Update { motion } else { *before };
+                events.push(event);
+            }
+            None => groups.push((motion, vec![event])),
+        }
+    }
+    let beat = |(motion, events): (Motion, Vec<&Event>)| Beat {
+        key_moment: key_moment(&events, trace.subject),
+        ..Beat::at(events[events.len() - 1], motion.millis())
+    };
+    groups.into_iter().map(beat).collect()
+}
+
+impl Motion {
+    /// In a dense stream, one write and one read stand for everything that happens within a short time.
+    fn joins(self, before: Motion) -> bool {
+        self == before
+            || self == Motion::Update
+            || before == Motion::Update
+            || (before, self) == (Motion::Read, Motion::Write)
+    }
+
+    fn millis(self) -> u32 {
+        match self {
+            Motion::Update => 200,
+            Motion::Write | Motion::Read => 350,
+            Motion::Fault => 600,
+            Motion::Metadata | Motion::Reassign => 1_000,
+        }
+    }
+}
+
+/// The most important of the events that move together, and how many more are like it.
+fn key_moment(events: &[&Event], subject: &Subject) -> Option<(String, Tone)> {
+    let all: Vec<_> = events.iter().filter_map(|event| sentence(event, subject)).collect();
+    let (rank, sentence, tone) = all.iter().min_by_key(|(rank, ..)| *rank)?;
+    Some(match all.iter().filter(|(other, ..)| other == rank).count() - 1 {
+        0 => (sentence.clone(), *tone),
+        more => (format!("{sentence} (+{more} more)"), *tone),
+    })
+}
+
+/// With its rank; 0 is the most important.
+fn sentence(event: &Event, subject: &Subject) -> Option<(u8, String, Tone)> {
+    use EventKind as Kind;
+    Some(match &event.kind {
+        Kind::BrokerStopped { broker, is_clean: true } => (0, format!("Broker {broker} shut down"), Tone::Warn),
+        Kind::BrokerStopped { broker, .. } => (0, format!("Broker {broker} crashed"), Tone::Bad),
+        Kind::BrokerStarted { broker } if event.moment.time.0 > 0 => {
+            (0, format!("Broker {broker} started"), Tone::Good)
+        }
+        Kind::BrokerPaused { broker } => (0, format!("Broker {broker} froze"), Tone::Warn),
+        Kind::BrokerResumed { broker } => (0, format!("Broker {broker} resumed"), Tone::Good),
+        Kind::LinkChanged { from, to, link } => {
+            let (verb, tone) = match link {
+                LinkState::Whole => ("restored", Tone::Good),
+                LinkState::Cut => ("cut", Tone::Bad),
+                LinkState::Slow { .. } => ("slowed", Tone::Warn),
+            };
+            (1, format!("The link from {} to {} was {verb}", from.in_commands(), to.in_commands()), tone)
+        }
+        Kind::LeaderLost { partition } => (2, format!("{partition} has no leader"), Tone::Bad),
+        Kind::ReassignmentStarted { partition, .. } => (3, format!("{partition} is being reassigned"), Tone::Accent),
+        Kind::ReassignmentCompleted { partition, .. } => (3, format!("{partition} was reassigned"), Tone::Good),
+        Kind::ReassignmentCancelled { partition, .. } => {
+            (3, format!("The reassignment of {partition} was cancelled"), Tone::Warn)
+        }
+        Kind::LeaderElected { partition, leader, .. } => {
+            (4, format!("Broker {leader} leads {partition}"), Tone::Accent)
+        }
+        Kind::IsrChanged { partition, before, isr, .. } if isr.len() != before.len() => {
+            let (verb, tone) = if isr.len() < before.len() { ("shrank", Tone::Warn) } else { ("grew", Tone::Good) };
+            (5, format!("The ISR of {partition} {verb} to {}", units::count(isr.len(), "replica")), tone)
+        }
+        Kind::BrokerFenced { broker } => (6, format!("Broker {broker} was fenced"), Tone::Warn),
+        Kind::PartitionsCreated { topic, after, .. } => {
+            (7, format!("{topic} grew to {after} partitions"), Tone::Accent)
+        }
+        Kind::TopicDeleted { topic } => (7, format!("{topic} was deleted"), Tone::Bad),
+        Kind::ConsumerFailed { consumer, .. } => (8, format!("{} failed", subject.label(consumer)), Tone::Bad),
+        Kind::CommandApplied { command, .. } => match &**command {
+            Command::Crash { client } => (8, format!("{} crashed", subject.label(client)), Tone::Bad),
+            Command::Freeze { client } => (8, format!("{} froze", subject.label(client)), Tone::Warn),
+            _ => return None,
+        },
+        _ => return None,
+    })
+}

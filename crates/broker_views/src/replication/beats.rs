@@ -1,0 +1,166 @@
+//! Which events the replication view gives time to, and which of them move together.
+
+use std::collections::BTreeMap;
+
+use engine::{Command, Event, EventKind};
+use picture::Tone;
+use viewkit::{Beat, Trace};
+
+use super::clients::{TOO_FEW, name_of};
+use super::survey::{Survey, partition_of};
+use super::wording;
+
+/// Events less than this many microseconds apart can be one motion.
+const TOGETHER: u64 = 20_000;
+/// Bars grow in this many stages over a run, but in no more than one a second.
+const SAMPLES: u64 = 24;
+
+/// What kind of motion an event is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Motion {
+    Append,
+    Replicate,
+    Watermark,
+    /// Acknowledgments and reads.
+    Deliver,
+    /// All four of them, for bars.
+    Grow,
+    Fault,
+    /// A single fetch that a command asked for.
+    Request,
+    /// Rows change places, or the configs that decide their places change.
+    Reorder,
+    Reject,
+    Truncate,
+}
+
+impl Motion {
+    fn millis(self) -> u32 {
+        match self {
+            Motion::Grow => 80,
+            Motion::Fault => 500,
+            Motion::Watermark | Motion::Deliver => 650,
+            Motion::Append | Motion::Replicate => 750,
+            Motion::Request => 1_000,
+            Motion::Reorder | Motion::Reject | Motion::Truncate => 1_300,
+        }
+    }
+}
+
+pub fn keeps(event: &Event) -> bool {
+    use EventKind as Kind;
+    match &event.kind {
+        Kind::CommandApplied { command, .. } => fetcher_of(command).is_some(),
+        Kind::ConfigChanged { name, .. } => &**name == "min.insync.replicas" || name.contains("throttled"),
+        Kind::TopicDeleted { .. } | Kind::SendFailed { .. } | Kind::LinkChanged { .. } => true,
+        _ => broker_of(event).is_some() || partition_of(event).is_some_and(|of| !of.topic.starts_with("__")),
+    }
+}
+
+/// The follower whose fetches a command holds, releases or triggers.
+fn fetcher_of(command: &Command) -> Option<u32> {
+    match command {
+        Command::HoldFetches { broker } | Command::FetchOnce { broker } | Command::ReleaseFetches { broker } => {
+            Some(*broker)
+        }
+        _ => None,
+    }
+}
+
+/// The broker whose process or fetcher an event changes.
+fn broker_of(event: &Event) -> Option<u32> {
+    match &event.kind {
+        EventKind::BrokerStarted { broker }
+        | EventKind::BrokerStopped { broker, .. }
+        | EventKind::BrokerPaused { broker }
+        | EventKind::BrokerResumed { broker } => Some(*broker),
+        EventKind::CommandApplied { command, .. } => fetcher_of(command),
+        _ => None,
+    }
+}
+
+pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
+    let Some(survey) = Survey::new(trace.events.iter(), trace.last, trace.subject) else { return Vec::new() };
+    let time_of = |event: Option<&&Event>| event.map_or(0, |event| event.moment.time.0);
+    let stride = ((time_of(survey.events.last()) - time_of(survey.events.first())) / SAMPLES).max(1_000_000);
+    let (mut beats, mut errors) = (Vec::new(), BTreeMap::new());
+    let mut current: Option<(u64, Motion)> = None;
+    for event in &survey.events {
+        let Some(motion) = motion(event, &survey, &mut errors) else { continue };
+        let time = event.moment.time.0;
+        let is_within = |gap: u64| current.is_some_and(|(start, _)| time < start + gap);
+        let is_joined = is_within(TOGETHER) && current.is_some_and(|(_, before)| before == motion);
+        if motion == Motion::Grow && is_within(stride) && !is_within(TOGETHER) {
+            continue;
+        }
+        if !is_joined {
+            current = Some((time, motion));
+        }
+        // What follows from a change at once, such as a jump of the high watermark, is worth seeing in bars too.
+        let follows_change = motion == Motion::Grow && !is_joined && beats.last().is_some_and(|(at, _)| *at == time);
+        let millis = if follows_change { Motion::Watermark.millis() } else { motion.millis() };
+        beats.push((time, Beat { key_moment: key_moment(event, trace), ..Beat::at(event, millis).joined(is_joined) }));
+    }
+    beats.into_iter().map(|(_, beat)| beat).collect()
+}
+
+/// `errors` has the errors of each producer since its last acknowledgment, so that a repeated one takes no time.
+fn motion<'a>(event: &'a Event, survey: &Survey<'_>, errors: &mut BTreeMap<&'a str, Vec<&'a str>>) -> Option<Motion> {
+    let flow = |motion: Motion| Some(if survey.is_bulk { Motion::Grow } else { motion });
+    match &event.kind {
+        EventKind::BatchAppended { .. } => flow(Motion::Append),
+        EventKind::BatchReplicated { .. } => flow(Motion::Replicate),
+        EventKind::HighWatermarkAdvanced { .. } => flow(Motion::Watermark),
+        EventKind::RecordsRead { .. } | EventKind::FollowerHighWatermarkAdvanced { .. } => flow(Motion::Deliver),
+        EventKind::BatchAcknowledged { producer, .. } => {
+            errors.remove(&**producer);
+            flow(Motion::Deliver)
+        }
+        EventKind::BatchRetried { producer, error, .. } | EventKind::SendFailed { producer, error, .. } => {
+            let seen = errors.entry(producer).or_default();
+            let is_new = survey.producers.contains(&**producer) && !seen.contains(&error.error.as_str());
+            seen.extend(is_new.then_some(error.error.as_str()));
+            let is_refusal = error.error.starts_with(TOO_FEW) || matches!(event.kind, EventKind::SendFailed { .. });
+            is_new.then_some(if is_refusal { Motion::Reject } else { Motion::Fault })
+        }
+        EventKind::CommandApplied { command, .. } if matches!(**command, Command::FetchOnce { .. }) => {
+            Some(Motion::Request)
+        }
+        EventKind::LogTruncated { .. } => Some(Motion::Truncate),
+        EventKind::LeaderElected { leader_epoch: 0, .. } => None,
+        EventKind::TopicDeleted { topic } => (*topic == survey.partition.topic).then_some(Motion::Reorder),
+        EventKind::ConfigChanged { .. } => Some(Motion::Reorder),
+        _ if partition_of(event).is_some() => Some(Motion::Reorder),
+        _ => broker_of(event).is_none_or(|broker| survey.brokers.contains(&broker)).then_some(Motion::Fault),
+    }
+}
+
+fn key_moment(event: &Event, trace: &Trace<'_>) -> Option<(String, Tone)> {
+    Some(match &event.kind {
+        EventKind::BrokerStopped { broker, is_clean: true } => (format!("Broker {broker} shut down"), Tone::Warn),
+        EventKind::BrokerStopped { broker, .. } => (format!("Broker {broker} crashed"), Tone::Bad),
+        EventKind::BrokerStarted { broker } => (format!("Broker {broker} started"), Tone::Good),
+        EventKind::BrokerPaused { broker } => (format!("Broker {broker} froze"), Tone::Warn),
+        EventKind::CommandApplied { command, .. } => match **command {
+            Command::HoldFetches { broker } => (format!("Broker {broker} stopped fetching"), Tone::Warn),
+            _ => return None,
+        },
+        EventKind::LeaderElected { leader, .. } => (format!("Broker {leader} became the leader"), Tone::Accent),
+        EventKind::LeaderLost { partition } => (format!("{partition} has no leader"), Tone::Bad),
+        EventKind::IsrChanged { before, isr, .. } if before != isr => {
+            let tone = if isr.len() < before.len() { Tone::Warn } else { Tone::Good };
+            (format!("In sync: {}", if isr.is_empty() { "none".to_owned() } else { wording::brokers(isr) }), tone)
+        }
+        EventKind::LogTruncated { broker, log_end_offset, .. } => {
+            (format!("Broker {broker} truncated its log to offset {log_end_offset}"), Tone::Bad)
+        }
+        EventKind::BatchRetried { producer, error, .. } | EventKind::SendFailed { producer, error, .. } => {
+            (format!("{} got {}", trace.subject.label(producer), name_of(error)), Tone::Bad)
+        }
+        EventKind::ReassignmentStarted { .. } => ("The reassignment started".to_owned(), Tone::Accent),
+        EventKind::ReassignmentCompleted { .. } => ("The reassignment completed".to_owned(), Tone::Good),
+        EventKind::ReassignmentCancelled { .. } => ("The reassignment was cancelled".to_owned(), Tone::Warn),
+        EventKind::TopicDeleted { topic } => (format!("{topic} was deleted"), Tone::Bad),
+        _ => return None,
+    })
+}

@@ -1,0 +1,56 @@
+//! The `storage` view: where are the bytes? It shows the log directory of one replica, by default the leader.
+//!
+//! The focus may name a topic, a partition, or a replica such as `orders-0@2` for the one on broker 2.
+//!
+//! The selection picks the picture: `files`, `retention`, `compaction`, or a
+//! lookup such as `offset:52000` or `timestamp:1767224601000`, which `/1` or `/2` stops after that step. Without one, a
+//! compacted topic opens on compaction, a topic with retention configs of its own on retention, and any other on files.
+//!
+//! Every picture has the name `partition:T-N` and the facts `picture` (`files`, `lookup`, `retention` or `compaction`),
+//! `segments` and `records`.
+//!
+//! | Picture | Names | Facts |
+//! |---|---|---|
+//! | Files | `segment:BASE`, `active`, `closed`, `index`, `timeindex`, `txnindex`, `size`, `age` | `active_base`, `age_ms` |
+//! | Lookup | `segment:BASE`, `chosen`, `search`, `entry`, `skipped`, `found` | `target`, `offset`, `segment`, `entries`, `entry_offset`, `entry_byte`, `skipped`, `byte` |
+//! | Retention | `segment:BASE`, `active`, `limit`, `newest`, `deleted`, `disk`, `remote`, `consumer:NAME` | `limit`, `oldest_ms`, `remote_segments` |
+//! | Compaction | `record:OFFSET`, `key:KEY`, `tombstone`, `gap`, `active`, `closed`, `clean`, `dirty`, `lso`, `latest`, `countdown`, `rejected`, `consumer:NAME` | `gaps`, `tombstones` |
+
+mod beats;
+mod compaction;
+mod folder;
+mod header;
+mod lookup;
+mod model;
+mod query;
+mod retention;
+mod segment;
+mod widgets;
+mod wording;
+
+use picture::Picture;
+use viewkit::{Definition, Input, logs};
+
+use model::Model;
+use query::Query;
+pub use query::{QUERY, parse_query};
+
+pub const LAYERS: &[&str] = &[];
+
+pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw };
+
+fn draw(input: &Input<'_>) -> Picture {
+    let Some(model) = Model::new(input) else { return logs::no_topic(input) };
+    let mut picture = Picture::new(input.size);
+    let body = header::draw(&mut picture, &model);
+    match model.query {
+        Query::Files => folder::draw(&mut picture, &model, body),
+        Query::Lookup(target, steps) => lookup::draw(&mut picture, &model, body, target, steps),
+        Query::Retention => retention::draw(&mut picture, &model, body),
+        Query::Compaction => compaction::draw(&mut picture, &model, body),
+    }
+    picture.fact("picture", model.query.name());
+    picture.fact("segments", model.log.segments.len());
+    picture.fact("records", model.record_count());
+    picture
+}

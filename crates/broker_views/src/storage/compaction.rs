@@ -1,0 +1,156 @@
+//! The compaction picture: records fall out of the log and leave gaps, while the latest value of each key stays.
+
+mod log;
+mod slots;
+
+use engine::EventKind;
+use picture::{Area, Face, Item, Part, Picture, Shade, Swatch, Tone, font, marks, point, text};
+use units::{count, grouped};
+use viewkit::logs;
+
+use super::model::Model;
+use super::widgets::{ACTIVE, Gauge, PIN, consumer_pin, line, note, placeholder};
+use super::wording::{elapsed, period};
+use log::Grid;
+use slots::{Content, Slot};
+
+/// Columns come in fours, so that a few more records do not shift the others.
+const COLUMNS: (u64, u64) = (12, 32);
+const HEIGHT_MAX: f32 = 400.0;
+const ZONES: f32 = 22.0;
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
+    let body = body.inset(0.0, (body.height - HEIGHT_MAX).max(0.0) / 2.0);
+    let gap = ((body.height - 220.0) / 12.0).clamp(2.0, 12.0);
+    let (status, rest) = body.split_bottom(Gauge::HEIGHT, gap);
+    let (table, rest) = rest.split_bottom(if body.height >= 280.0 { 50.0 } else { 26.0 }, gap);
+    let has_pin = model.has_consumers() && body.height >= 260.0;
+    let (pin_row, rest) = rest.split_bottom(if has_pin { PIN } else { 0.0 }, if has_pin { 9.0 } else { 0.0 });
+    let (zones, area) = rest.split_top(ZONES, 4.0);
+    let grid = grid(model, area);
+    let slots = slots::read(model, grid.first..model.log.log_end_offset);
+    draw_zones(picture, model, grid, zones);
+    log::draw_segments(picture, model, grid);
+    log::draw_slots(picture, model, grid, &slots);
+    if let Some((name, position)) = model.consumer().filter(|_| has_pin) {
+        let at = grid.chip(position.clamp(grid.first, model.log.log_end_offset)).center();
+        let label = model.input.subject.label(name);
+        picture.add(consumer_pin(name, label, position, point(at.x, area.bottom() + 1.0), pin_row).inside(model.id()));
+    }
+    draw_latest(picture, model, &slots, table);
+    draw_status(picture, model, &slots, status);
+    picture.explain(Swatch::Outline, Tone::Dim, "Removed");
+    picture.explain(Swatch::Filled, Tone::Dim, "Tombstone");
+    let log = &model.log;
+    let gaps = (log.log_end_offset - log.local_log_start_offset).saturating_sub(model.record_count());
+    picture.fact("gaps", gaps);
+    picture.fact("tombstones", slots.iter().filter(|slot| slot.is_tombstone()).count());
+    let records = count(model.record_count(), "record");
+    picture.summary = match model.has_policy("compact") {
+        true => format!("{} holds {records}. Compaction has removed {}.", model.name, grouped(gaps)),
+        false => format!("{} holds {records}. Its cleanup.policy does not include compact.", model.name),
+    };
+}
+
+/// As many of the newest offsets as fit with readable keys.
+fn grid(model: &Model<'_>, area: Area) -> Grid {
+    let topic = logs::Topic::new(model.run, &model.replica.topic.name).log(model.log.partition);
+    let keys = topic.records.iter().map(|entry| logs::key_label(logs::key_of(&entry.record)));
+    let widest = keys.map(|key| font::width(key, 12.0, Face::Bold)).fold(0.0, f32::max);
+    let fitting = (area.width / (widest * 1.36 + 3.0).clamp(23.0, 76.0)) as u64;
+    let (start, end) = (model.log.local_log_start_offset, model.log.log_end_offset);
+    let wanted = (topic.final_end.max(end) + 1 - start).next_multiple_of(4).clamp(COLUMNS.0, COLUMNS.1);
+    let columns = wanted.min(fitting).max(2);
+    Grid { area, first: (end + 1).saturating_sub(columns).max(start), columns }
+}
+
+/// A band above the log: what the cleaner has been over, what it may clean next, and what it must leave alone.
+fn draw_zones(picture: &mut Picture, model: &Model<'_>, grid: Grid, row: Area) {
+    let log = &model.log;
+    let active = log.segments.last().map_or(0, |segment| segment.base_offset);
+    let open = log.producers.iter().filter_map(|producer| producer.transaction_start).min();
+    let (clean, stable, end) =
+        (log.clean_until.min(active), open.unwrap_or(active).min(active), log.log_end_offset + 1);
+    let zones = match model.has_policy("compact") {
+        true => vec![
+            ("clean", 0, clean, Tone::Accent, ["Clean: one record per key", "Clean"]),
+            ("dirty", clean, stable.max(clean), Tone::Warn, ["Dirty: waiting for the cleaner", "Dirty"]),
+            ("lso", stable.max(clean), active, Tone::Bad, ["Past the last stable offset", "LSO"]),
+            ("untouched", active, end, ACTIVE, ["Still being written", "Active"]),
+        ],
+        false => vec![("untouched", 0, end, Tone::Dim, ["This topic is not compacted", "Not compacted"])],
+    };
+    for (name, first, end, tone, words) in zones {
+        let area = Area { y: row.y, height: row.height, ..grid.span(first, end) }.inset(2.0, 0.0);
+        let item = Item::new(format!("zone:{name}"))
+            .with(Part::rect(area, 6.0).fill(tone.shade(Shade::Tint)))
+            .with(line(area.center(), &words, 12.0, Face::Bold, area.width - 2.0).middle().tone(tone))
+            .named(name, tone);
+        let label = format!("{}, from offset {first}", words[0]);
+        picture.add(if first < end { item.label(label).inside(model.id()) } else { item });
+    }
+}
+
+/// The table that a consumer would build from the records in view.
+fn draw_latest(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], area: Area) {
+    let mut latest = std::collections::BTreeMap::new();
+    for slot in slots {
+        if let (Some(key), Content::Record { record, counts: true, .. }) = (slot.key(), &slot.content) {
+            latest.insert(key, (!slot.is_tombstone()).then(|| record.value.as_deref().unwrap_or("…")));
+        }
+    }
+    let is_tall = area.height >= 50.0;
+    let (heading, row) = if is_tall { area.split_top(18.0, 2.0) } else { area.split_left(50.0, 4.0) };
+    let title = line(heading.at(0.0, 0.5), &["Latest value of each key", "Latest"], 12.0, Face::Bold, heading.width);
+    let item = Item::new("latest").with(Part::rect(area, 8.0)).with(title).named("latest", Tone::Ink);
+    picture.add(item.label("Latest value of each key").inside(model.id()));
+    let (mut room, total, size) = (row, latest.len(), if row.width >= 560.0 { 14.0 } else { 12.0 });
+    for (place, (key, value)) in latest.into_iter().enumerate() {
+        let words = value.map_or(format!("{key} deleted"), |value| format!("{key}={value}"));
+        let tone = value.map_or(Tone::Dim, |_| model.run.keys.of(Some(key)).tone);
+        let width = (marks::pill_width(&words, size) + size * 2.0 - 28.0).min(160.0);
+        if width + if place + 1 < total { 32.0 } else { 0.0 } > room.width {
+            let more = [format!("{} more", total - place), format!("+{}", total - place)];
+            return picture.add(Item::new("latest-more").with(note(room.at(0.0, 0.5), &more, room.width)));
+        }
+        let chip;
+        (chip, room) = room.split_left(width, size / 2.0 - 2.0);
+        let item = Item::new(format!("latest:{key}")).with_all(marks::pill(chip, &words, size, tone, false));
+        picture.add(item.label(words).inside("latest"));
+    }
+}
+
+/// The last line: a refused record, else the time that the oldest tombstone has left, else what is out of view.
+fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], area: Area) {
+    let is_write = |kind: &&EventKind| matches!(kind, EventKind::SendFailed { .. } | EventKind::BatchAppended { .. });
+    if let Some(EventKind::SendFailed { error, .. }) = model.run.past.iter().rev().map(|it| &it.kind).find(is_write)
+        && error.message.contains(&model.name)
+    {
+        let name = error.exception.rsplit('.').next().unwrap_or_default();
+        let wordings = [format!("{name}: {}", error.message), format!("Refused: {name}"), name.to_owned()];
+        let words = font::first_that_fits(&wordings, 13.0, Face::Bold, area.width - 16.0);
+        let item = Item::new("rejected").with(marks::tinted_card(area, Tone::Bad));
+        let item = item.with(text(area.center(), words).bold().middle().tone(Tone::Bad)).cause();
+        return picture.add(item.named("rejected", Tone::Bad).label(&wordings[0]).inside(model.id()));
+    }
+    picture.add(placeholder("rejected", area, Tone::Bad));
+    let horizon = slots.iter().filter(|slot| slot.is_tombstone()).find_map(|slot| match slot.content {
+        Content::Record { delete_horizon, .. } => delete_horizon,
+        _ => None,
+    });
+    let hidden = slots.first().map_or(0, |slot| slot.offset - model.log.local_log_start_offset);
+    if let Some((horizon, period_ms)) = horizon.zip(model.number("delete.retention.ms")) {
+        let kept = model.now_ms().saturating_sub(horizon.saturating_sub(period_ms));
+        let gauge = Gauge {
+            id: "countdown",
+            value: [format!("Tombstone kept for {}", elapsed(kept)), elapsed(kept)],
+            limit: format!("delete.retention.ms: {}", period(period_ms)),
+            share: if period_ms > 0 { kept as f32 / period_ms as f32 } else { 1.0 },
+            tone: Tone::Dim,
+        };
+        picture.add(gauge.item(area.split_left(area.width.min(480.0), 0.0).0).inside(model.id()));
+    } else if hidden > 0 {
+        let words = [format!("Not shown: {}", count(hidden, "older offset"))];
+        picture.add(Item::new("older").with(note(area.at(0.0, 0.5), &words, area.width)).label(&words[0]));
+    }
+}

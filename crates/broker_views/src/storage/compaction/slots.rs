@@ -1,0 +1,103 @@
+//! What is, or was, at each offset of a stretch of a compacted log.
+
+use std::ops::Range;
+use std::rc::Rc;
+
+use engine::EventKind;
+use engine::event::Record;
+use engine::log_view::BatchInSegment;
+use engine::transaction::MarkerKind;
+use viewkit::logs;
+
+use crate::storage::model::Model;
+
+/// Past events that are searched for the keys of removed records.
+const EVENTS_SEARCHED_MAX: usize = 2_000;
+
+#[derive(Clone)]
+pub enum Content {
+    /// `counts` is false while its transaction is open, and after an abort.
+    Record {
+        record: Rc<Record>,
+        counts: bool,
+        delete_horizon: Option<i64>,
+    },
+    /// A record of which the simulation keeps only the size.
+    Opaque,
+    Marker(MarkerKind),
+    /// The cleaner removed it. Its key is known as long as the run's history goes back that far.
+    Gap(Option<String>),
+}
+
+#[derive(Clone)]
+pub struct Slot {
+    pub offset: u64,
+    pub content: Content,
+}
+
+impl Slot {
+    pub fn key(&self) -> Option<&str> {
+        match &self.content {
+            Content::Record { record, .. } => logs::key_of(record),
+            Content::Gap(key) => key.as_deref(),
+            Content::Opaque | Content::Marker(_) => None,
+        }
+    }
+
+    pub fn is_gap(&self) -> bool {
+        matches!(self.content, Content::Gap(_))
+    }
+
+    pub fn is_tombstone(&self) -> bool {
+        matches!(&self.content, Content::Record { record, .. } if record.value.is_none() && record.value_size == 0)
+    }
+}
+
+/// One slot for each offset of `range`, which ends at the log end offset.
+pub fn read(model: &Model<'_>, range: Range<u64>) -> Vec<Slot> {
+    let mut slots: Vec<Slot> = range.clone().map(|offset| Slot { offset, content: Content::Gap(None) }).collect();
+    let mut put = |offset: u64, content: Content| {
+        if range.contains(&offset) {
+            slots[(offset - range.start) as usize].content = content;
+        }
+    };
+    let topic = model.run.scenario.topics.iter().filter(|topic| topic.name == *model.log.topic);
+    for preload in topic.flat_map(|topic| &topic.preloads).filter(|it| it.partition == model.log.partition) {
+        let keys = range.clone().filter_map(|offset| Some((offset, preload.keys.get(usize::try_from(offset).ok()?)?)));
+        keys.for_each(|(offset, key)| put(offset, Content::Gap(Some(key.clone()))));
+    }
+    let past = model.run.past;
+    for event in &past[past.len().saturating_sub(EVENTS_SEARCHED_MAX)..] {
+        if let EventKind::BatchAppended { batch, base_offset, .. } = &event.kind
+            && model.replica.is_of(&batch.partition)
+        {
+            for (offset, record) in (*base_offset..model.log.clean_until).zip(batch.records.iter()) {
+                put(offset, Content::Gap(logs::key_of(record).map(str::to_owned)));
+            }
+        }
+    }
+    let segments = model.log.segments.iter().filter(|it| it.last_offset.is_some_and(|last| last >= range.start));
+    let batches = segments.flat_map(|segment| model.batches(segment.base_offset));
+    for batch in batches.filter(|batch| batch.last_offset >= range.start && batch.count > 0) {
+        if let Some((marker, _)) = batch.control {
+            put(batch.base_offset, Content::Marker(marker));
+        } else if batch.records.is_empty() {
+            (batch.base_offset.max(range.start)..=batch.last_offset).for_each(|offset| put(offset, Content::Opaque));
+        } else {
+            let (counts, delete_horizon) = (counts(model, &batch), batch.delete_horizon);
+            for (offset, record) in batch.records {
+                put(offset, Content::Record { record, counts, delete_horizon });
+            }
+        }
+    }
+    slots
+}
+
+fn counts(model: &Model<'_>, batch: &BatchInSegment) -> bool {
+    let partition = model.replica.partition;
+    let is_aborted = partition.aborted.iter().any(|aborted| {
+        batch.producer.is_some_and(|(id, ..)| id == aborted.producer_id)
+            && (aborted.first_offset..aborted.last_offset).contains(&batch.base_offset)
+    });
+    !batch.is_transactional || (batch.base_offset < partition.last_stable_offset && !is_aborted)
+}

@@ -1,0 +1,103 @@
+//! The heading of the storage view and its controls.
+
+use engine::Command;
+use picture::{Action, Area, Control, ControlKind, Item, Picture, Segment, Tone, text};
+use units::count;
+use viewkit::{click, logs};
+
+use super::model::Model;
+use super::query::{QUERY, Query};
+use super::widgets::note;
+
+const ROW: f32 = 30.0;
+/// From this width on, the heading and all controls share one row.
+const ONE_ROW_MIN: f32 = 900.0;
+
+/// Returns the room that is left.
+pub fn draw(picture: &mut Picture, model: &Model<'_>) -> Area {
+    let size = model.input.size;
+    let area = if size.is_narrow() { size.area().inset(8.0, 8.0) } else { size.area().inset(18.0, 12.0) };
+    let (mut heading, mut body) = area.split_top(ROW, if size.is_narrow() { 6.0 } else { 10.0 });
+    logs::place_right(picture, &mut heading, 40.0, pictures(model));
+    let tools = tools(model);
+    let needed: f32 = tools.iter().map(|tool| tool.natural_width() + 8.0).sum();
+    if size.width >= ONE_ROW_MIN || needed + 100.0 <= heading.width || tools.is_empty() {
+        tools.into_iter().for_each(|tool| logs::place_right(picture, &mut heading, 100.0, tool));
+    } else {
+        let mut row;
+        (row, body) = body.split_top(ROW, 6.0);
+        row = Area::new(row.x - 9.0, row.y, row.width + 9.0, ROW);
+        tools.into_iter().for_each(|tool| logs::place_right(picture, &mut row, 1.0, tool));
+    }
+    picture.add(title(model, heading));
+    body
+}
+
+fn title(model: &Model<'_>, area: Area) -> Item {
+    let name = text(area.at(0.0, 0.5), &model.name).size(15.0).bold().fit(area.width);
+    let rest = area.split_left(name.width(), 6.0).1;
+    let place = format!("on broker {}", model.log.broker);
+    let records = count(model.record_count(), "record");
+    let segments = count(model.log.segments.len(), "segment");
+    let whole = format!("{place}: {records} in {segments}");
+    let mut item = Item::new(model.id()).with(name).with(note(rest.at(0.0, 0.5), &[&whole, &place], rest.width));
+    // The menu repeats the controls, some of which a narrow picture has no room for.
+    item.menu = commands(model).into_iter().map(|(label, action)| (label.to_owned(), action)).collect();
+    item.menu.extend(neighbor(model, 1).map(|action| ("Next partition".to_owned(), action)));
+    item.click = (!item.menu.is_empty()).then(|| model.query.action());
+    item.named(model.id(), Tone::Ink).label(format!("Partition {} {whole}", model.name))
+}
+
+fn pictures(model: &Model<'_>) -> Control {
+    let shown = if let Query::Lookup(..) = model.query { Query::Files } else { model.query };
+    let all = [("Files", Query::Files), ("Retention", Query::Retention), ("Compaction", Query::Compaction)];
+    let segment = |(label, query): (&str, Query)| Segment {
+        label: label.to_owned(),
+        action: query.action(),
+        is_on: query == shown,
+    };
+    logs::control("picture", "Picture", ControlKind::Segments(all.map(segment).to_vec()))
+}
+
+/// The other controls, the most important first.
+fn tools(model: &Model<'_>) -> Vec<Control> {
+    let mut tools = Vec::new();
+    if matches!(model.query, Query::Files | Query::Lookup(..)) {
+        let field = ControlKind::Field { setting: QUERY.to_owned(), prefix: String::new() };
+        tools.push(logs::control("find", "Find offset or timestamp", field));
+    }
+    let button = |(label, action): (&str, Action)| logs::control(label, label, ControlKind::button(action));
+    tools.extend(commands(model).into_iter().map(button));
+    let (less, more) = (neighbor(model, -1), neighbor(model, 1));
+    if less.is_some() || more.is_some() {
+        let value = format!("P{}", model.log.partition);
+        tools.push(logs::control("partition", "Partition", ControlKind::Stepper { value, less, more }));
+    }
+    let topics = model.run.snapshot.topics.iter().filter(|topic| !topic.is_internal);
+    let names: Vec<&str> = topics.map(|topic| &*topic.name).collect();
+    if names.len() > 1 {
+        tools.push(logs::switcher("topic", &names, &model.log.topic, 160.0, model.input.subject));
+    }
+    tools
+}
+
+fn neighbor(model: &Model<'_>, step: i32) -> Option<Action> {
+    let number = model.log.partition.checked_add_signed(step)?;
+    let exists = (number as usize) < model.replica.topic.partitions.len();
+    exists.then(|| Action::Focus(format!("{}-{number}", model.log.topic)))
+}
+
+fn commands(model: &Model<'_>) -> Vec<(&'static str, Action)> {
+    if !model.input.subject.may_adjust("commands") {
+        return Vec::new();
+    }
+    let (topic, partition) = (model.log.topic.to_string(), model.log.partition);
+    let mut commands = vec![("Roll", Command::RollSegment { topic: topic.clone(), partition })];
+    if model.has_policy("compact") {
+        commands.push(("Clean", Command::CleanLog { topic, partition }));
+    } else if model.query == Query::Compaction {
+        let (name, value) = ("cleanup.policy".to_owned(), Some("compact".to_owned()));
+        commands.push(("Enable compaction", Command::AlterTopicConfig { topic, name, value }));
+    }
+    commands.into_iter().map(|(label, command)| (label, click::run(&[command]))).collect()
+}

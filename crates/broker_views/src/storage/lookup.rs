@@ -1,0 +1,163 @@
+//! The lookup picture: pick the segment, search its index, scan forward. A dot travels along the way.
+
+mod files;
+mod search;
+
+use picture::{Area, Face, Item, Part, Picture, Point, Shade, Swatch, Tone, font, marks, point, text};
+use units::count;
+use viewkit::logs;
+
+use super::model::Model;
+use super::query::{Query, STEPS, Target};
+use super::segment::{self, Role};
+use super::widgets::{SEARCH, line};
+use super::wording::offsets;
+use search::Search;
+
+/// From this width on, the headings of the steps stand beside their rows.
+const BESIDE_MIN: f32 = 760.0;
+const HEADING_WIDTH: f32 = 186.0;
+const HEIGHT_MAX: f32 = 470.0;
+
+/// The heading and the content of one step.
+#[derive(Clone, Copy)]
+struct Row {
+    heading: Area,
+    content: Area,
+    /// Where the wire from the row above runs sideways.
+    wire_y: f32,
+}
+
+fn rows(body: Area) -> [Row; 3] {
+    let (is_beside, body) = (body.width >= BESIDE_MIN, body.inset(0.0, (body.height - HEIGHT_MAX).max(0.0) / 2.0));
+    let gap = if is_beside { (body.height * 0.06).min(26.0) } else { 2.0 };
+    let total = body.height - 2.0 * gap;
+    let (first, rest) = body.split_top(total * if total >= 240.0 { 0.29 } else { 0.33 }, gap);
+    let (second, third) = rest.split_top(total * 0.335, gap);
+    [first, second, third].map(|row| match is_beside {
+        true => {
+            let (heading, content) = row.split_left(HEADING_WIDTH, 8.0);
+            Row { heading, content, wire_y: row.y - gap / 2.0 }
+        }
+        false => {
+            let (heading, content) = row.split_top(19.0, if total >= 240.0 { 7.0 } else { 1.0 });
+            Row { heading, content, wire_y: heading.bottom().midpoint(content.y) }
+        }
+    })
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area, target: Target, steps: u8) {
+    let (rows, search) = (rows(body), Search::new(model, target));
+    let chosen = draw_segments(picture, model, rows[0].content, search.as_ref());
+    let (Some(search), Some(chosen)) = (search, chosen) else {
+        picture.add(heading(model, rows[0], (1, target), None, true));
+        return draw_miss(picture, model, target, rows[1].content.union(rows[2].content));
+    };
+    for (step, row) in (1..=STEPS).zip(rows) {
+        picture.add(heading(model, row, (step, target), Some(&search), step <= steps));
+        if step > steps {
+            picture.add(logs::reserved(&format!("later:{step}"), row.content, SEARCH, true));
+        }
+    }
+    let start = chosen.at(0.5, 1.0);
+    let mut way = vec![start];
+    if steps >= 2 {
+        let entry = files::draw_index(picture, &search, rows[1].content);
+        way = wire(picture, 2, start, rows[1].wire_y, entry.at(0.5, 0.0));
+        if steps == STEPS {
+            let scan = files::draw_log(picture, &search, rows[2].content);
+            way = wire(picture, 3, entry.at(0.5, 1.0), rows[2].wire_y, scan.first().copied().unwrap_or(start));
+            way.extend(scan);
+        }
+    }
+    let dot = Part::circle(way.pop().unwrap_or(start).offset(0.0, -1.0), 4.5).fill(SEARCH).stroke(Tone::Panel, 1.5);
+    let dot = Item::new(format!("dot:{}", target.short())).with(dot);
+    picture.add(dot.enters_from(start).via(way).floating());
+    picture.explain(Swatch::Filled, SEARCH, "Read by the lookup");
+    search.describe(picture, steps);
+}
+
+/// Returns the card of the segment that the search picks.
+fn draw_segments(picture: &mut Picture, model: &Model<'_>, area: Area, search: Option<&Search<'_>>) -> Option<Area> {
+    let segments = &model.log.segments;
+    let slots = ((area.width / 250.0) as usize).clamp(3, 6).min(segments.len().max(2));
+    let shown = segment::window(segments.len(), slots, search.map(|search| search.place));
+    let slot = |place: usize| area.column(place, slots, if area.width >= 500.0 { 10.0 } else { 4.0 });
+    if shown.len() < segments.len() {
+        let place = if shown.start > 0 { 0 } else { slots - 1 };
+        picture.add(segment::more(model, segments.len() - shown.len(), slot(place)));
+    }
+    let mut chosen = None;
+    for (column, place) in (usize::from(shown.start > 0)..).zip(shown) {
+        let search = search.filter(|search| search.place == place);
+        let role = search.map_or(Role::PassedOver, |search| Role::Chosen(search.target.index()));
+        segment::draw(picture, model, &segments[place], slot(column), role);
+        chosen = chosen.or(search.map(|_| slot(column)));
+    }
+    chosen
+}
+
+fn wire(picture: &mut Picture, step: u8, from: Point, y: f32, to: Point) -> Vec<Point> {
+    let way = vec![from, point(from.x, y), point(to.x, y), to];
+    let drawn = [&way[..3], &[to.offset(0.0, -(to.y - y - 1.5).clamp(0.0, 6.0))]].concat();
+    picture.add(Item::new(format!("wire:{step}")).with(Part::arrow(drawn, SEARCH, 2.0)).cause());
+    way
+}
+
+/// A step's number, title and explanation. A click shows the lookup up to that step.
+fn heading(
+    model: &Model<'_>,
+    row: Row,
+    (step, target): (u8, Target),
+    search: Option<&Search<'_>>,
+    is_on: bool,
+) -> Item {
+    let (wanted, is_offset) = (target.short(), matches!(target, Target::Offset(_)));
+    let skipped = search.map_or(0, |search| search.found - search.first) as u64;
+    let (title, detail) = match step {
+        1 if is_offset => ("Pick the segment", format!("The last file whose name is at most {wanted}")),
+        1 => ("Pick the segment", format!("The first file with a record from {wanted} on")),
+        2 => ("Search its index", format!("A binary search finds the last entry up to {wanted}")),
+        _ => ("Scan forward", format!("From there, skip {} to reach {wanted}", count(skipped, "batch"))),
+    };
+    let (area, tone) = (row.heading, if is_on { SEARCH } else { Tone::Faint });
+    let is_beside = area.height > 40.0;
+    let (radius, size) = if is_beside { (12.0, 15.0) } else { (9.0, 13.0) };
+    let at = point(area.x + radius, area.y + if is_beside { 18.0 } else { 9.5 });
+    let left = at.offset(radius + 7.0, 0.0);
+    let mut item = Item::new(format!("step:{step}"))
+        .with(Part::circle(at, radius).fill(tone.shade(Shade::Text)))
+        .with(text(at, step.to_string()).size(12.0).bold().middle().tone(Tone::Panel))
+        .with(text(left, title).size(size).bold().tone(if is_on { Tone::Ink } else { Tone::Faint }));
+    if is_on && is_beside {
+        let lines =
+            font::wrap(&detail, 12.0, Face::Sans, area.right() - left.x, ((area.height - 32.0) / 17.0) as usize);
+        let place = |nth: usize| left.offset(0.0, 22.0 + 17.0 * nth as f32);
+        item = item.with_all(lines.iter().enumerate().map(|(nth, line)| text(place(nth), line).size(12.0).dim()));
+    } else if step == 1 {
+        let wordings = [format!("Looking for {wanted}"), wanted];
+        item = item
+            .with(line(point(area.right(), at.y), &wordings, 13.0, Face::Bold, area.width - 150.0).end().tone(SEARCH));
+    }
+    let label = if is_on { format!("{title}. {detail}") } else { title.to_owned() };
+    item.label(label).inside(model.id()).on_click(Query::Lookup(target, step).action())
+}
+
+fn draw_miss(picture: &mut Picture, model: &Model<'_>, target: Target, area: Area) {
+    let log = &model.log;
+    let missing = match target {
+        Target::Offset(offset) if (log.log_start_offset..log.local_log_start_offset).contains(&offset) => {
+            format!("Offset {} is only in remote storage.", target.short())
+        }
+        Target::Offset(_) => format!("Offset {} is not in this log.", target.short()),
+        Target::Timestamp(_) => format!("No record is as new as {}.", target.short()),
+    };
+    picture.summary = match log.log_end_offset > log.local_log_start_offset {
+        true => format!("{missing} The disk holds {}.", offsets(log.local_log_start_offset, log.log_end_offset - 1)),
+        false => format!("{missing} The disk holds no records."),
+    };
+    let lines = font::wrap(&picture.summary, 13.0, Face::Sans, area.width - 24.0, 4);
+    let at = |nth: usize| area.center().offset(0.0, (nth as f32 - (lines.len() - 1) as f32 / 2.0) * 20.0);
+    let words = lines.iter().enumerate().map(|(nth, line)| text(at(nth), line).middle());
+    picture.add(Item::new("miss").with(marks::lane(area)).with_all(words).label(picture.summary.clone()));
+}

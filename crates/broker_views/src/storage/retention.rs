@@ -1,0 +1,121 @@
+//! The retention picture: segments drift toward a limit, and one goes only when all of it is past that line.
+
+mod axis;
+mod tier;
+
+use picture::{Area, Face, Item, Part, Picture, Swatch, Tone, point};
+use units::{bytes, count, grouped};
+
+use super::model::Model;
+use super::widgets::{DATA, consumer_pin, line, note};
+use super::wording::elapsed;
+use axis::Axis;
+use tier::Tier;
+
+const RULER: f32 = 22.0;
+const FIGURES: f32 = 46.0;
+const TIER_MAX: f32 = 230.0;
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
+    let (axis, log) = (Axis::new(model), &model.log);
+    let tiers = if axis.is_tiered { 2 } else { 1 };
+    let body = body.inset(0.0, (body.height - TIER_MAX * tiers as f32 - RULER - FIGURES - 20.0).max(0.0) / 2.0);
+    let has_figures = body.height >= 90.0 * tiers as f32 + RULER + FIGURES + 20.0;
+    let (figures, rest) = if has_figures { body.split_bottom(FIGURES, body.height * 0.03) } else { (body, body) };
+    let (ruler, lanes) = rest.split_bottom(RULER, 0.0);
+    let tier = |id, place| Tier::new(id, &axis, lanes.row(place, tiers, 8.0), model.has_consumers());
+    let (disk, remote) = (tier("disk", 0), axis.is_tiered.then(|| tier("remote", 1)));
+    let title = |name: String, short: &str, tier: &Tier<'_>, total: usize| match tier.boxes.len() {
+        shown if shown < total => [format!("{name} (newest {shown} of {total})"), format!("{shown} of {total}")],
+        _ => [name, short.to_owned()],
+    };
+    disk.draw_lane(
+        picture,
+        &title(format!("Broker {}'s disk", log.broker), "Disk", &disk, log.segments.len()),
+        &model.id(),
+    );
+    let (first, local) = (log.log_start_offset, log.local_log_start_offset);
+    match &remote {
+        Some(remote) => {
+            let title = title("Remote storage".to_owned(), "Remote", remote, log.remote_segments.len());
+            remote.draw_lane(picture, &title, &model.id());
+            disk.draw_gone(picture, local.checked_sub(1).map(|last| ("Removed from the disk", 0, last)), Tone::Dim);
+            let on_disk = |base: u64| Some(disk.boxes.iter().find(|(span, _)| span.base_offset == base)?.1.center());
+            remote.draw_segments(picture, on_disk);
+        }
+        None => disk.draw_gone(picture, first.checked_sub(1).map(|last| ("Deleted", 0, last)), Tone::Bad),
+    }
+    disk.draw_segments(picture, |_| None);
+    if let Some((name, position)) = model.consumer() {
+        let tier = remote.as_ref().filter(|_| position < local).unwrap_or(&disk);
+        if let Some((at, row)) = tier.point_of(position).zip(tier.pin_row) {
+            picture.add(consumer_pin(name, model.input.subject.label(name), position, at, row).inside(tier.id));
+        }
+    }
+    picture.add(draw_ruler(&axis, &disk, ruler));
+    let oldest = axis.remote.iter().chain(&axis.local).find(|span| span.last_offset.is_some());
+    let oldest_ms = oldest.filter(|_| !axis.is_size).map(|span| span.oldest as i64);
+    if has_figures {
+        draw_figures(picture, model, &axis, oldest_ms, figures);
+    }
+    picture.explain(Swatch::Filled, DATA, "Within the limit");
+    picture.explain(Swatch::Hatched, Tone::Bad, "Past the limit");
+    describe(picture, model, &axis, oldest_ms);
+}
+
+fn draw_ruler(axis: &Axis, tier: &Tier<'_>, area: Area) -> Item {
+    let (left, now, y) = (tier.x(axis.far), tier.x(0.0), area.y + 14.0);
+    let end = line(point(now, y), &[if axis.is_size { "End" } else { "Now" }], 12.0, Face::Bold, area.width);
+    let end = if now + 20.0 <= area.right() && now >= area.x + 20.0 { end.middle() } else { end.end() };
+    let tick = |x: f32| Part::line([point(x, area.y), point(x, area.y + 5.0)], Tone::Faint, 1.5);
+    Item::new("ruler")
+        .with(note(point(left, y), &[axis.distance_words(axis.far)], now - left - 36.0))
+        .with(end)
+        .with_all([left, now].map(tick))
+}
+
+/// Three large numbers that sum the picture up.
+fn draw_figures(picture: &mut Picture, model: &Model<'_>, axis: &Axis, oldest_ms: Option<i64>, area: Area) {
+    let log = &model.log;
+    let size = ("size", ["On the disk"; 2], bytes(log.segments.iter().map(|segment| segment.size_bytes).sum()));
+    let age = |millis: Option<i64>| millis.map_or("none".to_owned(), elapsed);
+    let first = ("start", ["Log start offset", "Log start"], grouped(log.log_start_offset));
+    let newest = axis.local.first().filter(|span| span.last_offset.is_some()).map(|span| span.newest);
+    let newest = newest.filter(|age| *age < 0.0).map_or(age(newest.map(|it| it as i64)), |it| axis.distance_words(it));
+    let figures = match () {
+        () if axis.is_size => [size, ("count", ["Segments"; 2], log.segments.len().to_string()), first],
+        () if axis.is_tiered => {
+            [size, ("local", ["First offset on the disk", "Disk start"], grouped(log.local_log_start_offset)), first]
+        }
+        () => [
+            ("oldest", ["Age of the oldest record", "Oldest record"], age(oldest_ms)),
+            ("newest", ["Age of the newest record in its segment", "Newest in it"], newest),
+            first,
+        ],
+    };
+    for (place, (id, names, value)) in figures.into_iter().enumerate() {
+        let cell = area.column(place, 3, 6.0);
+        let size = if cell.width >= 150.0 { 22.0 } else { 15.0 };
+        let item = Item::new(format!("figure:{id}"))
+            .with(line(cell.at(0.5, 0.32), &[&value], size, Face::Bold, cell.width).middle())
+            .with(note(cell.at(0.5, 0.82), &names, cell.width).middle());
+        picture.add(item.label(format!("{}: {value}", names[0])).inside(model.id()).counting());
+    }
+}
+
+fn describe(picture: &mut Picture, model: &Model<'_>, axis: &Axis, oldest_ms: Option<i64>) {
+    let log = &model.log;
+    picture.fact("limit", axis.local_limit.map_or(-1, |limit| limit.value));
+    picture.fact("oldest_ms", oldest_ms.unwrap_or(0));
+    picture.fact("remote_segments", log.remote_segments.len());
+    let remote =
+        if axis.is_tiered { format!(" and {} in remote storage", log.remote_segments.len()) } else { String::new() };
+    let limit = axis.local_limit.map_or("no retention limit".to_owned(), |limit| axis.limit_words(limit));
+    let oldest = oldest_ms.map(|age| format!(", and its oldest record is {} old", elapsed(age))).unwrap_or_default();
+    picture.summary = format!(
+        "{} has {} on the disk{remote} ({limit}). The log starts at offset {}{oldest}.",
+        model.name,
+        count(log.segments.len(), "segment"),
+        grouped(log.log_start_offset),
+    );
+}

@@ -1,0 +1,98 @@
+//! The chart: how full the pool was over time, when it filled, and how long a call was blocked.
+
+use engine::Time;
+use picture::{Action, Area, Dash, Face, Item, Part, Picture, Point, Shade, Tone, font, marks, point, text};
+use viewkit::sample::Level;
+
+use super::model::Model;
+
+/// The least distance between two ticks of the time axis.
+const TICK_PITCH: f32 = 64.0;
+
+#[derive(Clone, Copy)]
+struct Plot {
+    area: Area,
+    window: (Time, Time),
+}
+
+impl Plot {
+    fn span(self) -> u64 {
+        self.window.1.since(self.window.0).0.max(1)
+    }
+
+    fn at(self, time: Time, share: f32) -> Point {
+        let x = time.0.saturating_sub(self.window.0.0) as f64 / self.span() as f64;
+        self.area.at((x as f32).min(1.0), 1.0 - share)
+    }
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
+    let (heading, rest) = area.split_top(18.0, 4.0);
+    let (ticks, rest) = rest.split_bottom(15.0, 2.0);
+    let (gutter, inner) = rest.split_left(38.0, 0.0);
+    // The chart begins with the run, even if the time bar begins later.
+    let plot = Plot { area: inner, window: (Time::ZERO, model.input.window.1) };
+    let top = text(gutter.at(1.0, 0.1).offset(-6.0, 0.0), "Full").size(12.0).dim().end();
+    let full = model.full_at().map(|time| format!("first full at {}", units::duration(time.0)));
+    let title = text(heading.at(0.0, 0.5), "Memory in use").bold().then(format!("  {}", full.as_deref().unwrap_or("")));
+    let id = model.id("chart");
+    let item = Item::new(&id)
+        .with(Part::rect(inner, 0.0))
+        .with(Part::line([inner.at(0.0, 0.0), inner.at(1.0, 0.0)], Tone::Wire, 1.0).dash(Dash::Dashed))
+        .with(Part::line([inner.at(0.0, 1.0), inner.at(1.0, 1.0)], Tone::Wire, 1.0))
+        .with_all([title.size(12.0).dim().fit(heading.width), top])
+        .with_all(tick_labels(plot, ticks))
+        .label(format!("Chart of the memory in use over time: {}", full.as_deref().unwrap_or("not full so far")));
+    picture.add(item.named(id, Tone::Accent).on_click(Action::SeekAlong(plot.window.0.0, plot.window.1.0)));
+    if model.input.shows_future {
+        let line: Vec<Point> = model.history.iter().map(|(time, level)| plot.at(*time, level.used)).collect();
+        let line = (line.len() > 1).then(|| Part::line(line, Tone::Faint, 1.5).dash(Dash::Dotted));
+        picture.add(Item::new(model.id("future")).with(Part::rect(inner, 0.0)).with_all(line));
+    }
+    picture.add(curve(model, plot, "used", Tone::Accent, |level| level.used));
+    picture.add(curve(model, plot, "held", Tone::Bad, |level| level.stuck));
+    let now = model.input.now;
+    let playhead = Part::line([plot.at(now, 1.0).offset(0.0, -3.0), plot.at(now, 0.0)], Tone::Ink, 2.0);
+    picture.add(Item::new(model.id("playhead")).with(playhead));
+    wait(model, plot).into_iter().for_each(|item| picture.add(item));
+}
+
+fn tick_labels(plot: Plot, line: Area) -> impl Iterator<Item = Part> {
+    let least = (plot.span() as f64 * f64::from(TICK_PITCH / plot.area.width)) as u64;
+    let steps = (5..18).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
+    let step = steps.into_iter().find(|step| *step >= least).unwrap_or(u64::MAX);
+    let label = move |tick: u64| {
+        let words = units::duration(tick * step).replace(".0 ", " ");
+        text(point(plot.at(Time(tick * step), 0.0).x, line.center().y), words).size(12.0).dim().middle()
+    };
+    (0..=plot.span() / step).map(label).filter(move |label| line.holds(label.bounds())).map(Part::from)
+}
+
+/// The area under a share up to now. Samples still to come wait at its end, so that it grows smoothly.
+fn curve(model: &Model<'_>, plot: Plot, name: &str, tone: Tone, share: fn(&Level) -> f32) -> Item {
+    let (now, end) = (model.input.now, plot.at(model.input.now, share(&model.level)));
+    let sampled =
+        model.history.iter().map(|(time, level)| if *time < now { plot.at(*time, share(level)) } else { end });
+    let line: Vec<Point> = sampled.chain([end, end]).collect();
+    // A doubled point keeps its corner sharp.
+    let [right, left] = [end.x, line[0].x].map(|x| point(x, plot.area.bottom()));
+    let outline = [&line[..], &[right, right, left, left]].concat();
+    let color = tone.shade(Shade::Soft);
+    let item =
+        Item::new(model.id(name)).with(Part::rect(plot.area, 0.0)).with(Part::line(outline, color, 0.0).fill(color));
+    let is_empty = model.past().all(|(_, level)| share(level) == 0.0);
+    item.with(Part::line(line, tone, 2.0).opacity(if is_empty { 0.0 } else { 1.0 })).cause()
+}
+
+/// A bar along the longest blocked call, with its duration if that fits.
+fn wait(model: &Model<'_>, plot: Plot) -> Option<Item> {
+    let (start, end) = model.longest_wait()?;
+    let (left, right) = (plot.at(start, 0.5), plot.at(end, 0.5));
+    let bar = Area::new(left.x, left.y - 10.0, (right.x - left.x - 2.0).max(1.0), 20.0);
+    let time = units::duration(end.since(start).0);
+    let wordings = [format!("The thread is blocked for {time}"), format!("Blocked {time}"), time, String::new()];
+    let words = font::first_that_fits(&wordings, 12.0, Face::Bold, bar.width - 8.0);
+    let item =
+        Item::new(model.id(&format!("wait:{}", start.0))).with_all(marks::pill(bar, &words, 12.0, Tone::Warn, true));
+    Some(item.label(&wordings[0]).inside(model.id("chart")).counting())
+}

@@ -1,0 +1,140 @@
+//! The pipes into and out of the pool, their rates, and the dots that move through them at those rates.
+
+use engine::Duration;
+use picture::{Action, Area, ControlKind, Face, Icon, Item, Part, Picture, Point, Shade, Tone, font, point, text};
+use viewkit::logs;
+
+use super::layout::{Layout, PIPE_Y};
+use super::model::{Model, State};
+
+/// In a downward layout, the width that the pipes take at the left edge.
+pub const GUTTER: f32 = 44.0;
+/// In a wide layout, the width that the branches to the brokers take.
+pub const BRANCH: f32 = 22.0;
+const DOT_PITCH: f32 = 16.0;
+/// What can be set: records per second, and microseconds that the brokers take for a batch.
+const RATES: (u64, u64) = (1, 20_000);
+const BATCH_TIMES: (u64, u64) = (500, 1_000_000);
+
+struct Pipe {
+    /// Its name, and its word.
+    name: (&'static str, &'static str),
+    tone: Tone,
+    rate: u64,
+    /// Records that have passed it.
+    total: u64,
+    /// The sign on it while it holds records back.
+    valve: Option<(Icon, Tone)>,
+    /// What makes it slower and faster, with their labels.
+    actions: Option<[Option<Action>; 2]>,
+    labels: [&'static str; 2],
+}
+
+/// Offers those of two actions that exist.
+pub fn with_menu(item: Item, labels: [&str; 2], actions: Option<[Option<Action>; 2]>) -> Item {
+    let entries = labels.into_iter().zip(actions.into_iter().flatten());
+    entries.filter_map(|(label, action)| Some((label, action?))).fold(item, |item, entry| item.offers(entry.0, entry.1))
+}
+
+fn inlet(model: &Model<'_>) -> Pipe {
+    let rate = model.workload().and_then(|workload| workload.rate);
+    Pipe {
+        name: ("in", "In"),
+        tone: Tone::Accent,
+        rate: model.rates.0,
+        total: Model::entered(&model.level),
+        valve: match model.state {
+            State::Throttled(_) | State::Blocked(_) => Some((Icon::Pause, Tone::Warn)),
+            State::Refusing => Some((Icon::Cross, Tone::Bad)),
+            _ => None,
+        },
+        actions: rate.and_then(|rate| model.scaling("rate", u64::from(rate), RATES, "")),
+        labels: ["Send half as fast", "Send twice as fast"],
+    }
+}
+
+fn outlet(model: &Model<'_>) -> Pipe {
+    let is_cut = !model.partitions.is_empty() && model.partitions.iter().all(|partition| !partition.is_reachable);
+    let scaling = |time: Duration| model.scaling("batch_time", time.0, BATCH_TIMES, " us");
+    Pipe {
+        name: ("out", "Out"),
+        tone: if is_cut { Tone::Bad } else { Tone::Good },
+        rate: model.rates.1,
+        total: model.level.acknowledged,
+        valve: is_cut.then_some((Icon::Cross, Tone::Bad)),
+        actions: model.run.scenario.cluster.batch_time.and_then(scaling).map(|[faster, slower]| [slower, faster]),
+        labels: ["Make the brokers half as fast", "Make the brokers twice as fast"],
+    }
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+    let Some([before, mut after]) = layout.pipes else { return };
+    after.width -= if layout.is_wide { BRANCH } else { 0.0 };
+    for (pipe, area) in [(inlet(model), before), (outlet(model), after)] {
+        let (id, is_inlet) = (model.id(pipe.name.0), pipe.name.0 == "in");
+        let (ends, body) = if layout.is_wide {
+            let ends = [point(area.x, area.y + PIPE_Y), point(area.right(), area.y + PIPE_Y)];
+            (ends, Area::new(area.x, area.y + PIPE_Y - 10.0, area.width, 20.0))
+        } else {
+            let (x, bottom) = (area.x + GUTTER / 2.0, if is_inlet { layout.tank.y } else { area.bottom() });
+            ([point(x, area.y), point(x, bottom)], Area::new(x - 10.0, area.y, 20.0, bottom - area.y))
+        };
+        let label = format!("{}: {} records per second", pipe.name.1, units::grouped(pipe.rate));
+        let item = Item::new(&id).with(Part::rect(body, 0.0).fill(pipe.tone.shade(Shade::Tint)));
+        let acknowledged = (!is_inlet).then(|| units::grouped(pipe.total));
+        let words = if layout.is_wide { above(&pipe, area, acknowledged) } else { beside(&pipe, area, acknowledged) };
+        let item = item.with_all(words).named(&id, pipe.tone).label(label);
+        picture.add(with_menu(item, pipe.labels, pipe.actions.clone()));
+        dots(picture, model, &pipe, ends);
+        if let Some((icon, tone)) = pipe.valve {
+            let at = ends[0].toward(ends[1], if is_inlet && layout.is_wide { 0.8 } else { 0.5 });
+            let radius = if layout.is_wide { 15.0 } else { 10.0 };
+            let disc = Item::new(format!("{id}:valve")).with(Part::circle(at, radius).fill(tone.shade(Shade::Text)));
+            picture.add(disc.with(Part::icon(icon, at, radius, Tone::Panel)).floating());
+        }
+        if let Some([less, more]) = pipe.actions.filter(|_| layout.is_wide) {
+            let name = if is_inlet { "Send rate" } else { "Speed of the brokers" };
+            let mut control = logs::control(&id, name, ControlKind::Stepper { value: "rate".to_owned(), less, more });
+            control.area = Area::around(point(area.center().x, area.y + PIPE_Y + 36.0), control.natural_width(), 28.0);
+            picture.controls.push(control);
+        }
+    }
+}
+
+fn above(pipe: &Pipe, area: Area, acknowledged: Option<String>) -> Vec<Part> {
+    let line = |y: f32, words: &str| text(point(area.center().x, area.y + y), words).size(12.0).middle();
+    let rate = line(PIPE_Y - 43.0, &units::grouped(pipe.rate)).size(20.0).bold().tone(pipe.tone).fit(area.width - 4.0);
+    let mut lines = vec![line(PIPE_Y - 63.0, pipe.name.1).dim(), rate, line(PIPE_Y - 23.0, "records/s").dim()];
+    if let Some(count) = acknowledged {
+        lines.push(line(PIPE_Y + 70.0, &count).size(15.0).bold().fit(area.width - 4.0));
+        lines.push(line(PIPE_Y + 87.0, "acknowledged").dim());
+    }
+    lines.into_iter().map(Part::from).collect()
+}
+
+fn beside(pipe: &Pipe, area: Area, acknowledged: Option<String>) -> Vec<Part> {
+    let room = area.split_left(GUTTER, 0.0).1;
+    let lead = text(room.at(0.0, 0.5), format!("{} ", pipe.name.1)).size(12.0).dim();
+    let rate = lead.then(units::grouped(pipe.rate)).size(14.0).bold().tone(pipe.tone);
+    let rate = rate.then(" records/s").size(12.0).dim().fit(room.width);
+    let total = acknowledged.map(|count| {
+        let wordings = [format!("{count} acknowledged"), format!("{count} acked"), String::new()];
+        let words = font::first_that_fits(&wordings, 12.0, Face::Bold, room.width - rate.width() - 2.0);
+        text(room.at(1.0, 0.5), words).size(12.0).bold().end()
+    });
+    [rate].into_iter().chain(total).map(Part::from).collect()
+}
+
+/// Each dot stands for a fixed number of records, so the dots move as fast as the records and stop when they do.
+fn dots(picture: &mut Picture, model: &Model<'_>, pipe: &Pipe, [start, end]: [Point; 2]) {
+    let steps =
+        model.history.windows(2).map(|pair| Model::entered(pair[1].1).saturating_sub(Model::entered(pair[0].1)));
+    let progress = pipe.total as f64 / steps.max().unwrap_or(0).max(1) as f64;
+    let count = ((start.distance(end) / DOT_PITCH) as u64).max(1);
+    let (start, end) = (start.toward(end, 4.0 / start.distance(end)), end.toward(start, 4.0 / start.distance(end)));
+    for place in (0..count).filter(|_| pipe.rate > 0) {
+        let at = start.toward(end, (place as f32 + progress.fract() as f32) / count as f32);
+        let id = model.id(&format!("{}:dot:{}", pipe.name.0, progress as i64 - place as i64));
+        picture.add(Item::new(id).with(Part::circle(at, 3.5).fill(pipe.tone)).enters_from(start).exits_along([end]));
+    }
+}

@@ -1,0 +1,173 @@
+//! The pool: a tank of cells that fills from the bottom, in the colors of the partitions that hold them.
+
+use picture::{Area, Color, ControlKind, Face, Item, Part, Picture, Shade, Swatch, Tone, font, marks, point, text};
+use viewkit::logs;
+use viewkit::sample::partitions;
+
+use super::layout::Layout;
+use super::model::Model;
+use super::pipes;
+
+/// The most cells for batches and for messages, and the least area of one. Beyond that, a cell stands for several.
+const CELLS_MAX: (u64, u64) = (2_048, 250);
+const CELL_AREA_MIN: f32 = 42.0;
+/// Partitions beyond so many share one gray band.
+const BANDS_MAX: usize = 48;
+/// What the size of the pool can be set to, in bytes.
+const MEMORY: (u64, u64) = (1 << 16, 1 << 27);
+
+struct Grid {
+    area: Area,
+    columns: u64,
+    rows: u64,
+    cells: f32,
+    /// Batches or messages in a cell.
+    scale: u64,
+}
+
+impl Grid {
+    fn new(model: &Model<'_>, area: Area) -> Grid {
+        let (most, factor) = if model.is_queue() { (CELLS_MAX.1, 10) } else { (CELLS_MAX.0, 2) };
+        let most = most.min((area.width * area.height / CELL_AREA_MIN) as u64).max(1);
+        let (capacity, mut scale) = (model.capacity().max(1), 1);
+        while capacity.div_ceil(scale) > most {
+            scale *= factor;
+        }
+        let cells = capacity.div_ceil(scale);
+        let ideal = (cells as f32 * area.height / area.width.max(1.0)).sqrt().max(1.0);
+        // Full rows look best, as long as the cells stay roughly square.
+        let even = ((ideal / 1.6).ceil() as u64..=(ideal * 1.6) as u64).filter(|rows| cells.is_multiple_of(*rows));
+        let rows = even.min_by_key(|rows| rows.abs_diff(ideal.round() as u64)).unwrap_or(ideal.round() as u64);
+        let columns = cells.div_ceil(rows);
+        Grid { area, columns, rows: cells.div_ceil(columns), cells: capacity as f32 / scale as f32, scale }
+    }
+
+    /// The first cells up to a share of all: whole rows, and part of one more. Bands are painted over each other from
+    /// the highest down, so that no gap opens between them while they grow.
+    fn fill(&self, share: f32, color: Color) -> [Part; 2] {
+        let rows = share * self.cells / self.columns as f32;
+        let (whole, pitch) = ((rows + 1e-4).floor().min(self.rows as f32 - 1.0), self.area.height / self.rows as f32);
+        let (below, above) = self.area.split_bottom(whole * pitch, 0.0);
+        let partial = Area::new(above.x, above.bottom() - pitch, above.width * (rows - whole).min(1.0), pitch);
+        [below, partial].map(|area| Part::rect(area, 0.0).fill(color))
+    }
+
+    fn lines(&self) -> impl Iterator<Item = Part> {
+        let width = (self.area.width / self.columns as f32 / 7.0).clamp(1.0, 3.0);
+        let upright = (1..self.columns).map(|column| column as f32 / self.columns as f32).map(|x| [(x, 0.0), (x, 1.0)]);
+        let level = (1..self.rows).map(|row| row as f32 / self.rows as f32).map(|y| [(0.0, y), (1.0, y)]);
+        upright.chain(level).map(move |ends| Part::line(ends.map(|(x, y)| self.area.at(x, y)), Tone::Panel, width))
+    }
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+    let tank = layout.tank;
+    let grid = Grid::new(model, if layout.is_wide { tank.inset(8.0, 8.0) } else { tank.inset(5.0, 5.0) });
+    let (id, walls) = (model.id("pool"), tank.inset(1.0, 1.0));
+    let edge = if model.is_full() { Tone::Warn } else { Tone::Dim };
+    let label = format!("{}: {} in use", noun(model), usage(model));
+    let mut item = Item::new(&id).with(Part::rect(walls, 8.0).stroke(edge, 2.5)).named(id, Tone::Ink).label(label);
+    let sizes = (!model.is_queue() && model.capacity() > 0)
+        .then(|| model.scaling("producer.buffer.memory", model.producer.buffer.total_bytes, MEMORY, ""))
+        .flatten();
+    item = pipes::with_menu(item, ["Halve buffer.memory", "Double buffer.memory"], sizes.clone());
+    picture.add(item.with_all(grid.fill(1.0, Tone::Ink.shade(Shade::Wash))));
+    let mut room = layout.header;
+    if let Some([less, more]) = sizes.filter(|_| layout.is_wide) {
+        let stepper = ControlKind::Stepper { value: model.size(), less, more };
+        logs::place_right(picture, &mut room, 200.0, logs::control("memory", "buffer.memory", stepper));
+    }
+    header(picture, model, layout, room);
+    bands(picture, model, &grid);
+    picture.add(Item::new(model.id("cells")).with_all(grid.lines()));
+    plates(picture, model, grid.area);
+    if model.side == 0 && model.capacity() > 0 && model.input.runs.len() == 1 {
+        let cell = units::count(grid.scale, model.unit());
+        picture.explain(Swatch::Filled, Tone::Series(0), format!("{cell}, colored by partition"));
+        picture.explain(Swatch::Filled, Tone::Dim, "Free memory");
+    }
+}
+
+fn noun(model: &Model<'_>) -> &'static str {
+    if model.is_queue() { "Queue" } else { "Buffer pool" }
+}
+
+/// "56 of 128 batches".
+pub fn usage(model: &Model<'_>) -> String {
+    format!("{} of {}", units::grouped(model.used()), units::count(model.capacity(), model.unit()))
+}
+
+fn header(picture: &mut Picture, model: &Model<'_>, layout: &Layout, room: Area) {
+    // In a downward layout, the inlet passes through the left end of the heading.
+    let has_pipe = !layout.is_wide && layout.pipes.is_some();
+    let room = room.split_left(if has_pipe { pipes::GUTTER } else { 0.0 }, 0.0).1;
+    let (badge, room) = room.split_right(46.0, 4.0);
+    let name = text(room.at(0.0, 0.5), noun(model)).size(if layout.is_wide { 16.0 } else { 14.0 }).bold();
+    let short = format!("{} of {}", units::grouped(model.used()), units::grouped(model.capacity()));
+    let has_size = !model.is_queue() && picture.controls.iter().all(|control| control.id != "memory");
+    let sized = if has_size { format!("{}, {}", model.size(), usage(model)) } else { usage(model) };
+    let wordings = if model.capacity() > 0 { vec![sized, usage(model), short, String::new()] } else { Vec::new() };
+    let detail = font::first_that_fits(&wordings, 12.0, Face::Sans, room.width - name.width() - 4.0);
+    let detail = text(name.at.offset(name.width() + 4.0, 0.5), detail).size(12.0).dim();
+    picture.add(Item::new(model.id("header")).with(name).with(detail));
+    let percent = format!("{}%", (model.level.used * 100.0).min(99.0).round());
+    let (word, tone) = if model.is_full() { ("Full", Tone::Warn) } else { (percent.as_str(), Tone::Dim) };
+    let pill = marks::pill(Area::around(badge.center(), badge.width, 18.0), word, 12.0, tone, model.is_full());
+    picture.add(Item::new(model.id("gauge")).with_all(pill));
+}
+
+/// Stuck partitions lie at the bottom, and the others follow in their order.
+fn bands(picture: &mut Picture, model: &Model<'_>, grid: &Grid) {
+    let (level, total) = (&model.level, model.used().max(1) as f32);
+    let mut bands = vec![("stuck".to_owned(), level.stuck, Tone::Bad)];
+    let mut top = level.stuck;
+    for partition in model.partitions.iter().take(BANDS_MAX) {
+        top += if partition.is_stuck { 0.0 } else { level.used * partition.held as f32 / total };
+        bands.push((format!("{}-{}", partition.topic, partition.number), top.min(level.used), partition.tone));
+    }
+    bands.push(("others".to_owned(), level.used, Tone::Dim));
+    let mut below = bands.iter().map(|(_, top, _)| *top).rev().skip(1);
+    for (name, top, tone) in bands.iter().rev() {
+        // An empty band would shine through the edges of the one that covers it.
+        let is_empty = *top <= below.next().unwrap_or(0.0) + 1e-5;
+        let color = if is_empty && *name != "stuck" { Tone::Ink.shade(Shade::Wash) } else { tone.shade(Shade::Strong) };
+        let body = Part::rect(grid.area, 0.0);
+        let band = Item::new(model.id(&format!("band:{name}"))).with(body).with_all(grid.fill(*top, color));
+        picture.add(band.cause());
+    }
+}
+
+/// Says how much the stuck partitions hold, and how much is left to the others.
+fn plates(picture: &mut Picture, model: &Model<'_>, area: Area) {
+    if model.capacity() == 0 {
+        let lines = font::wrap("This client's memory is not simulated", 12.0, Face::Sans, area.width - 8.0, 1);
+        let lines = lines.iter().map(|line| text(area.center(), line).size(12.0).dim().middle());
+        return picture.add(Item::new(model.id("unlimited")).with_all(lines));
+    }
+    let Some(stuck) = model.stuck_words().filter(|_| area.height >= 70.0 && model.level.stuck > 0.0) else { return };
+    let [held, rest] = [true, false].map(|is_stuck| partitions::held(&model.partitions, is_stuck));
+    let is_large = area.height >= 200.0;
+    let (size, height) = if is_large { (22.0, 62.0) } else { (14.0, 40.0) };
+    let whose = font::first_that_fits(&stuck.map(|words| format!("for {words}")), 12.0, Face::Sans, area.width - 28.0);
+    let number = units::count(held, model.unit());
+    let widest = font::width(&units::count(model.capacity(), model.unit()), size, Face::Bold);
+    let width = (font::width(&whose, 12.0, Face::Sans).max(widest) + 20.0).min(area.width - 8.0);
+    // The plate floats above the level until there is room for it below.
+    let y = if model.level.stuck < 0.5 { area.y + area.height * 0.3 } else { area.y + area.height * 0.7 };
+    let plate = Area::around(point(area.center().x, y), width, height);
+    let line = |y: f32, words: &str| text(plate.at(0.5, y), words).middle().tone(Tone::Panel);
+    let item = Item::new(model.id("plate"))
+        .with(Part::rect(plate, 10.0).fill(Tone::Bad.shade(Shade::Text)))
+        .with(line(0.33, &number).size(size).bold().fit(width - 8.0))
+        .with(line(0.74, &whose).size(12.0))
+        .named(model.id("stuck"), Tone::Bad);
+    picture.add(item.label(format!("{number} {whose}")).inside(model.id("pool")));
+    if is_large && model.level.stuck >= 0.5 {
+        let words = format!("{} for the healthy partitions", units::count(rest, model.unit()));
+        let words = font::fit(&words, 12.0, Face::Bold, area.width - 28.0);
+        let plate = Area::around(plate.at(0.5, 0.0).offset(0.0, -20.0), marks::pill_width(&words, 12.0), 26.0);
+        let item = Item::new(model.id("rest")).with(Part::rect(plate, 10.0).fill(Tone::Panel).stroke(Tone::Wire, 1.0));
+        let item = item.with(text(plate.center(), &words).size(12.0).bold().middle());
+        picture.add(item.named(model.id("healthy"), Tone::Good).label(words).inside(model.id("pool")));
+    }
+}

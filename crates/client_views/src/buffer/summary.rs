@@ -1,0 +1,77 @@
+//! The buffer view in words: the titles of runs, the summary and the facts.
+
+use picture::Picture;
+use viewkit::sample::error_name;
+use viewkit::sample::partitions;
+
+use super::model::{Model, State};
+use super::{pool, thread};
+
+fn library<'a>(model: &Model<'a>) -> &'a str {
+    if &*model.producer.client == "java" { "Java" } else { &model.producer.client }
+}
+
+/// What sets a run apart from the others, or the producer's name if there are none.
+pub fn title(model: &Model<'_>, models: &[Model<'_>]) -> String {
+    let mut choices = model.run.scenario.choices.iter();
+    let choice =
+        choices.find(|(name, value)| models.iter().any(|other| other.run.scenario.choices.get(*name) != Some(value)));
+    match choice {
+        _ if models.len() == 1 => model.input.subject.label(model.name).to_owned(),
+        _ if models.iter().any(|other| library(other) != library(model)) => library(model).to_owned(),
+        Some((name, value)) => format!("{name}: {value}"),
+        None => format!("Run {}", model.side + 1),
+    }
+}
+
+fn sentence(model: &Model<'_>, title: &str) -> String {
+    let stuck = model.stuck_words().map(|[whose, _]| {
+        format!(", {} of them for {whose}", units::grouped(partitions::held(&model.partitions, true)))
+    });
+    let memory = match model.capacity() {
+        0 => "This client's memory is not simulated".to_owned(),
+        _ => format!("It holds {}{}", pool::usage(model), stuck.unwrap_or_default()),
+    };
+    let [entering, leaving] = [model.rates.0, model.rates.1].map(units::grouped);
+    format!("{title}: {}, with {entering} records per second in and {leaving} out. {memory}.", thread::status(model).0)
+}
+
+pub fn describe(picture: &mut Picture, models: &[Model<'_>]) {
+    let sentences: Vec<String> = models.iter().map(|model| sentence(model, &title(model, models))).collect();
+    picture.summary = sentences.join(" ");
+    for model in models {
+        let mut fact = |name: &str, value: String| picture.fact(model.id(name), value);
+        let counts = [
+            ("capacity", model.capacity()),
+            ("used", model.used()),
+            ("stuck", partitions::held(&model.partitions, true)),
+            ("healthy", partitions::held(&model.partitions, false)),
+            ("partitions", model.partitions.len() as u64),
+            ("in", model.rates.0),
+            ("out", model.rates.1),
+            ("acknowledged", model.level.acknowledged),
+            ("failed", model.level.failed),
+        ];
+        counts.into_iter().for_each(|(name, count)| fact(name, units::grouped(count)));
+        let (state, deadline) = match model.state {
+            State::Absent => ("absent", None),
+            State::Stopped(_) => ("stopped", None),
+            State::Idle => ("idle", None),
+            State::Flowing => ("flowing", None),
+            State::Throttled(_) => ("throttled", None),
+            State::Blocked(call) => ("blocked", call.deadline),
+            State::Refusing => ("refusing", None),
+        };
+        fact("state", state.to_owned());
+        fact("size", model.size());
+        fact("error", model.level.error.as_deref().map_or("none", error_name).to_owned());
+        let times = [
+            ("full_at", model.full_at().map(|time| time.0)),
+            ("left", deadline.map(|deadline| deadline.0.saturating_sub(model.input.now.0))),
+            ("blocked", model.longest_wait().map(|(start, end)| end.since(start).0)),
+        ];
+        for (name, micros) in times {
+            micros.into_iter().for_each(|micros| fact(name, units::duration(micros)));
+        }
+    }
+}

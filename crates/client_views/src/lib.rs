@@ -1,0 +1,7 @@
+//! The views of what producers and consumers do.
+#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
+
+pub mod buffer;
+pub mod keys;
+pub mod producer;
+pub mod topic;

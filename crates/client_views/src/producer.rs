@@ -1,0 +1,64 @@
+//! The `producer` view: how does `send()` pick a partition?
+//!
+//! The newest record of one producer passes the stations inside it, one phase each, and travels down a pipe into its
+//! log. The focus may name the producer, or its topic.
+//!
+//! Names: `producer:NAME`, `topic:T`, `partition:T-N`, `next:T-N` (the slot of the next record), `key:K`, `keyless`,
+//! `before` (outlines of keys that a changed setting has moved), and the stations `serializer`, `hash`, `sign`, `modulo`,
+//! `batch` and `error`. `forms` names the bytes beside a key that was serialized in several ways.
+//!
+//! Facts: `producer`, `client`, `topic`, `partitions`, `used` and `empty` (partitions with and without records),
+//! `fullest` (the first partition with the most records) and `most` (their number). About the newest record: `key`,
+//! `bytes` (their number), `rule` (`hash`, `explicit`, `keyless`, `failed` or `waiting`), `partition` and `offset`;
+//! and if it was hashed `function`, `hash`, `sign_bit`, `sign_rule` (`mask` for Java's, else `other`) and `dividend`.
+//! Without a key: `batched` (records in the newest batch) and `produced` (bytes that count toward the next switch).
+
+mod batch;
+mod beats;
+mod before;
+mod forms;
+mod header;
+mod layout;
+mod model;
+mod pipes;
+mod stations;
+mod summary;
+mod switch;
+
+use picture::{Picture, marks};
+use viewkit::logs::{self, RecordIds};
+use viewkit::{Definition, Input};
+
+use layout::Layout;
+use model::{Model, Source};
+
+pub const LAYERS: &[&str] = &[];
+
+pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw };
+
+fn draw(input: &Input<'_>) -> Picture {
+    let run = input.run();
+    let Some(source) = Source::choose(run.scenario, run.last, input.subject) else { return nothing(input) };
+    let model = Model::new(input, source);
+    let layout = Layout::new(&model);
+    let (mut picture, mut ids) = (Picture::new(input.size), RecordIds::default());
+    header::draw(&mut picture, &model, &layout);
+    stations::draw(&mut picture, &model, &layout);
+    pipes::draw(&mut picture, &model, &layout, &mut ids);
+    before::draw(&mut picture, &model, &layout);
+    forms::draw(&mut picture, &model, &layout);
+    switch::draw(&mut picture, &model, &layout);
+    let batched = batch::draw(&mut picture, &model, &layout, &mut ids);
+    pipes::draw_travellers(&mut picture, &model, &layout, batched, &mut ids);
+    stations::draw_key(&mut picture, &model, &layout);
+    summary::describe(&mut picture, &model);
+    picture
+}
+
+fn nothing(input: &Input<'_>) -> Picture {
+    let run = input.run();
+    let Some(topic) = run.snapshot.topics.iter().find(|topic| !topic.is_internal) else { return logs::no_topic(input) };
+    let offer = crate::topic::add_producer(input, &topic.name);
+    let detail = "This view shows how a producer picks the partition for each record.";
+    marks::notice(input.size, "There is no producer yet", detail, offer.map(|offer| ("Add a producer", offer)))
+}

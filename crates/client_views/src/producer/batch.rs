@@ -1,0 +1,80 @@
+//! The batch that records without a key fill, and the bytes that count toward the next partition.
+
+use engine::event::{Decision, Record};
+use picture::marks::{self, Emphasis, KeyStyle};
+use picture::{Area, Color, Face, Item, Part, Picture, Shade, Tone, font, text};
+use viewkit::logs::{self, RecordIds};
+
+use super::layout::{Form, Layout};
+use super::model::Model;
+
+/// Records in one row of the batch.
+const COLUMNS: usize = 16;
+
+/// Draws the newest batch of the record's partition, and returns how many records it holds.
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) -> usize {
+    if !model.is_keyless() {
+        return 0;
+    }
+    let (area, is_row, records) = (layout.panel(), layout.form == Form::Rows, open_batch(model));
+    let inner = if is_row { area.inset(6.0, 3.0) } else { area.inset(12.0, 9.0) };
+    let (head, rest) = inner.split_top(15.0, if is_row { 2.0 } else { 8.0 });
+    let (meter, rest) = rest.split_bottom(if is_row { 4.0 } else { 7.0 }, if is_row { 3.0 } else { 2.0 });
+    let (note, grid) = if is_row { (head, rest) } else { rest.split_bottom(17.0, 4.0) };
+    let rows = if is_row { 1 } else { 2 };
+    let cell = |index: usize| grid.row(index / COLUMNS, rows, 3.0).column(index % COLUMNS, COLUMNS, 3.0);
+    let heading = model.partition().map_or("Batch".to_owned(), |partition| match is_row {
+        true => format!("Batch for P{partition}"),
+        false => format!("Batch for partition {partition}"),
+    });
+    let (size, count) = (if is_row { 12.0 } else { 13.0 }, units::count(records.len(), "record"));
+    let title = text(head.at(0.0, 0.5), &heading).size(size).bold().fit(head.width);
+    let beside = head.width - title.width() - 4.0;
+    let mut item = Item::new("batch").with(marks::card(area)).with(title).named("batch", Tone::Dim);
+    item = item.with_all((0..COLUMNS * rows).map(|index| Part::rect(cell(index), 3.0).fill(Color::LANE)));
+    let progress = match model.decision() {
+        Some(Decision::Keyless { produced_bytes, threshold_bytes, .. }) if *threshold_bytes > 0 => {
+            Some((*produced_bytes, *threshold_bytes))
+        }
+        _ => None,
+    };
+    let right = |wordings: &[String], area: Area, room: f32| {
+        text(area.at(1.0, 0.5), font::first_that_fits(wordings, 12.0, Face::Sans, room)).size(12.0).dim().end()
+    };
+    if !is_row || progress.is_none() {
+        item = item.with(right(&[count.clone(), String::new()], head, beside));
+    }
+    let mut label = format!("{heading}: {count}");
+    picture.fact("batched", records.len());
+    if let Some((bytes, threshold)) = progress {
+        picture.fact("produced", bytes);
+        let short = format!("{bytes} of {threshold} bytes");
+        let (long, short) = match bytes < threshold {
+            true => (format!("{short} until the next switch"), short),
+            false => (format!("{bytes} bytes: it switches after this batch"), format!("{bytes} bytes sent")),
+        };
+        let wordings = [long, short, format!("{bytes} B"), String::new()];
+        let filled = meter.split_left(meter.width * (bytes as f32 / threshold as f32).min(1.0), 0.0).0;
+        label += &format!(", {}", wordings[0]);
+        item = item.with(right(&wordings, note, if is_row { beside } else { note.width }));
+        item = item.with(Part::rect(meter, 3.0).fill(Tone::Ink.shade(Shade::Wash)));
+        item = item.with(Part::rect(filled, 3.0).fill(model.tone.shade(Shade::Strong)));
+    }
+    picture.add(item.label(label));
+    let pipe = layout.pipe(layout.index_of(model.partition().unwrap_or(0)));
+    for (index, record) in records.iter().take(COLUMNS * rows).enumerate() {
+        let style = KeyStyle { tone: model.tone, ..model.run.keys.of(logs::key_of(record)) };
+        let chip =
+            Item::new(ids.claim(record)).with_all(logs::record_chip(cell(index), "", style, 12.0, Emphasis::Solid));
+        picture.add(chip.enters_from(layout.key_chip().center()).exits_along(&pipe[..2]).floating());
+    }
+    records.len()
+}
+
+/// The records of the newest batch that have not landed, oldest first.
+fn open_batch<'a>(model: &Model<'a>) -> Vec<&'a Record> {
+    let bundle = model.bundles.iter().find(|bundle| Some(bundle.partition) == model.partition());
+    let records = bundle.map_or(&[][..], |bundle| &bundle.records);
+    let length = records.iter().position(|(_, opened_batch)| *opened_batch).map_or(records.len(), |first| first + 1);
+    records[..length].iter().rev().map(|(record, _)| *record).collect()
+}

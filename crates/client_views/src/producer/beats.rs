@@ -1,0 +1,90 @@
+//! The beats of the producer view: a phase for each station that a record passes, and one for its landing.
+
+use engine::event::Decision;
+use engine::transaction::TransactionEvent;
+use engine::{Event, EventKind};
+use picture::Tone;
+use viewkit::{Beat, Trace, logs};
+
+use super::model::{SendPhase, Source, error_name};
+
+/// A record that follows another within this many microseconds skips the stations.
+const BURST: u64 = 50_000;
+/// The first records pass the stations slowly, and the first few are key moments.
+const SLOW_RECORDS: usize = 2;
+const KEY_MOMENTS_MAX: usize = 12;
+
+pub fn keeps(event: &Event) -> bool {
+    match &event.kind {
+        EventKind::BatchAppended { batch, .. } => !batch.partition.topic.starts_with("__"),
+        EventKind::Transaction(TransactionEvent::MarkerAppended { partition, .. }) => {
+            !partition.topic.starts_with("__")
+        }
+        EventKind::RecordPartitioned { .. }
+        | EventKind::StickyPartitionSwitched { .. }
+        | EventKind::SendFailed { .. }
+        | EventKind::PartitionsCreated { .. } => true,
+        _ => false,
+    }
+}
+
+fn phases(decision: &Decision, is_in_burst: bool) -> &'static [(SendPhase, u32)] {
+    use SendPhase::{Bytes, Hash, Key, Pick, Sent, Sign};
+    match decision {
+        Decision::Keyless { .. } => &[(Sent, 450)],
+        _ if is_in_burst => &[(Sent, 450)],
+        Decision::Explicit => &[(Key, 300), (Bytes, 550), (Pick, 900), (Sent, 500)],
+        Decision::Hashed { .. } => &[(Key, 300), (Bytes, 600), (Hash, 650), (Sign, 650), (Pick, 650), (Sent, 500)],
+    }
+}
+
+pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
+    let Some(source) = Source::choose(trace.scenario, trace.last, trace.subject) else { return Vec::new() };
+    let is_own = |producer: &str, topic: &str| producer == &*source.producer.name && topic == source.topic;
+    let (mut beats, mut sent, mut switch) = (Vec::new(), 0, None);
+    let (mut last_sent, mut last_landed) = (None, None);
+    for event in trace.events {
+        let time = event.moment.time.0;
+        let landing = match &event.kind {
+            EventKind::RecordPartitioned { record, producer, partition, decision, .. }
+                if is_own(producer, &partition.topic) =>
+            {
+                let phases = phases(decision, last_sent.is_some_and(|last| time < last + BURST));
+                let pace = if sent < SLOW_RECORDS { 10 } else { 6 };
+                let beat = |(phase, millis): &(SendPhase, u32)| Beat::at(event, millis * pace / 10).phase(*phase as u8);
+                beats.extend(phases.iter().map(beat));
+                let placed = (phases.len() > 1 && sent < KEY_MOMENTS_MAX).then(|| {
+                    format!("{} goes to partition {}", logs::key_label(logs::key_of(record)), partition.partition)
+                });
+                if let (Some(beat), Some(sentence)) = (beats.last_mut(), switch.take().or(placed)) {
+                    beat.key_moment = Some((sentence, Tone::Accent));
+                }
+                (sent, last_sent, last_landed) = (sent + 1, Some(time), None);
+                continue;
+            }
+            EventKind::StickyPartitionSwitched { producer, topic, after, records, .. } if is_own(producer, topic) => {
+                switch = (*records > 1).then(|| format!("The producer switches to partition {after}"));
+                continue;
+            }
+            EventKind::SendFailed { producer, error, .. } if *producer == source.producer.name => {
+                Beat::at(event, 700).key_moment(format!("send() failed with {}", error_name(error)), Tone::Bad)
+            }
+            EventKind::PartitionsCreated { topic, after, .. } if &**topic == source.topic => {
+                let partitions = units::count(*after, "partition");
+                Beat::at(event, 700).key_moment(format!("{topic} grew to {partitions}"), Tone::Accent)
+            }
+            EventKind::BatchAppended { batch, .. } if &*batch.partition.topic == source.topic => {
+                Beat::at(event, if sent <= SLOW_RECORDS { 900 } else { 550 })
+            }
+            EventKind::Transaction(TransactionEvent::MarkerAppended { partition, .. })
+                if &*partition.topic == source.topic =>
+            {
+                Beat::at(event, 500)
+            }
+            _ => continue,
+        };
+        let is_joined = last_landed.replace(time) == Some(time);
+        beats.push(if is_joined { Beat { key_moment: None, ..landing.joined(true) } } else { landing });
+    }
+    beats
+}

@@ -1,0 +1,161 @@
+//! The producer's card, the call that it handles, the topic's heading, and all controls.
+
+use engine::limits::PARTITIONS_MAX;
+use partitioner::encoding::Encoding;
+use picture::{Action, Area, Color, Control, ControlKind, Face, Item, Part, Picture, Segment, Tone, font, marks, text};
+use viewkit::logs;
+
+use super::layout::{Form, Layout};
+use super::model::{Model, SendPhase};
+
+/// One client for each of the three common hash functions.
+const CLIENTS: [(&str, &str); 3] = [("java", "Java"), ("librdkafka", "librdkafka"), ("sarama", "Sarama")];
+/// Keys of a workload that are tried before an encoding is offered.
+const KEYS_TRIED_MAX: usize = 64;
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    let (subject, producer) = (model.input.subject, &*model.source.producer.name);
+    let mut room = layout.header;
+    let client_control = client_control(model, room.width - 72.0);
+    let has_client_control = client_control.is_some();
+    client_control.into_iter().for_each(|control| logs::place_right(picture, &mut room, 60.0, control));
+    let producers: Vec<&str> = model.run.snapshot.producers.iter().map(|producer| &*producer.name).collect();
+    if producers.len() > 1 {
+        let switcher = logs::switcher("producer", &producers, producer, room.width * 0.45, subject);
+        logs::place_right(picture, &mut room, 70.0, switcher);
+    }
+    let (name, client) = (subject.label(producer), model.client.map_or("", |client| client.name));
+    let size = if layout.form == Form::Rows { 13.0 } else { 14.0 };
+    let fits = font::width(&format!("Producer {name}"), size, Face::Bold) <= room.width;
+    let title = text(room.at(0.0, 0.5), if fits { "Producer " } else { "" }).size(size).dim().then(name).bold();
+    let title = title.fit(room.width);
+    let library = format!(" · {client}");
+    let is_told = !has_client_control && title.width() + font::width(&library, size, Face::Sans) <= room.width;
+    let title = title.then(if is_told { &library } else { "" }).dim();
+    let (id, call_room) = (format!("producer:{producer}"), room.split_left(title.width(), 2.0).1);
+    let card = Item::new(&id).with(marks::card(layout.card)).with(title).named(&id, Tone::Ink);
+    picture.add(card.label(format!("Producer {name}, {client}")));
+    call(model, call_room).into_iter().for_each(|call| picture.add(call.inside(&id)));
+    picture.controls.extend(key_field(model, layout));
+    draw_title(picture, model, layout.title);
+}
+
+/// The `send()` call, in the longest form that fits.
+fn call(model: &Model<'_>, room: Area) -> Option<Item> {
+    let is_number = matches!(model.encoding(), Some(Encoding::Int32 | Encoding::Int64));
+    let key = match &model.key {
+        Some(key) if is_number => key.clone(),
+        Some(key) => format!("\"{key}\""),
+        None => "null".to_owned(),
+    };
+    let key = font::fit(&key, 13.0, Face::MonoBold, 160.0);
+    let partition = model.explicit().map(|partition| format!("{partition}, ")).unwrap_or_default();
+    let start = format!("\"{}\", {partition}", model.source.topic);
+    let java = (format!("producer.send(new ProducerRecord<>({start}"), ", value))");
+    let is_java = model.client.is_some_and(|client| client.language == "Java");
+    let forms = is_java.then_some(java).into_iter().chain([(format!("send({start}"), ", value)")]);
+    let line = |(before, after): (String, &str)| {
+        let line = text(room.at(0.0, 0.5).offset(10.0, 0.0), before).size(12.0).mono();
+        line.then(&key).mono().bold().tone(model.style.tone).then(after).mono()
+    };
+    let line = forms.map(line).find(|line| line.width() + 20.0 <= room.width)?;
+    let body = Part::rect(room.inset(0.0, 1.0).split_left(line.width() + 20.0, 0.0).0, 8.0).fill(Color::LANE);
+    Some(Item::new("call").label(line.content()).with(body).with(line).cause())
+}
+
+fn client_control(model: &Model<'_>, room: f32) -> Option<Control> {
+    let name = &*model.source.producer.name;
+    let place = model.run.scenario.producers.iter().position(|spec| spec.name == name)?;
+    let settings = (place == 0).then(|| "client".to_owned()).into_iter().chain([format!("client.{name}")]);
+    let setting = { settings }.find(|setting| model.input.subject.may_adjust(setting))?;
+    let current = model.client?;
+    let mut clients = CLIENTS.to_vec();
+    if clients.iter().all(|(id, _)| *id != current.id) {
+        clients.push((current.id, current.name));
+    }
+    loop {
+        let segment = |(id, label): &(&str, &str)| Segment {
+            label: font::fit(label, 13.0, Face::Sans, 130.0),
+            action: Action::Set(setting.clone(), (*id).to_owned()),
+            is_on: *id == current.id,
+        };
+        let segments = ControlKind::Segments(clients.iter().map(segment).collect());
+        let control = logs::control(&setting, "Client library", segments);
+        if control.natural_width() <= room {
+            return Some(control);
+        }
+        let spare = clients.iter().rposition(|(id, _)| *id != current.id).filter(|_| clients.len() > 2)?;
+        clients.remove(spare);
+    }
+}
+
+fn key_field(model: &Model<'_>, layout: &Layout<'_>) -> Option<Control> {
+    model.source.workload.filter(|_| model.input.subject.may_adjust("keys"))?;
+    let (chip, station) = (layout.key_chip(), layout.station(SendPhase::Key));
+    let area = match layout.form {
+        Form::Rows => Area::new(chip.right() + 6.0, station.y + 1.0, station.right() - chip.right() - 8.0, 28.0),
+        _ => Area::new(chip.x, chip.bottom() + 8.0, chip.width, 28.0),
+    };
+    let field = |label: &str| {
+        let kind = ControlKind::Field { setting: "keys".to_owned(), prefix: String::new() };
+        Control { area, ..logs::control("keys", label, kind) }
+    };
+    ["Type a key", "Edit key", "Edit"].map(field).into_iter().find(|field| field.natural_width() <= area.width)
+}
+
+/// The encodings that every key of the workload has bytes in, with the actions that choose them.
+pub fn encodings(model: &Model<'_>) -> Vec<(Encoding, Action)> {
+    let workload = model.source.workload.filter(|_| model.input.subject.may_adjust("key_encoding"));
+    let (Some(workload), Some(key)) = (workload, &model.key) else { return Vec::new() };
+    let keys = || workload.keys.iter().take(KEYS_TRIED_MAX).chain([key]);
+    let usable = Encoding::ALL.into_iter().filter(|encoding| keys().all(|key| encoding.encode(key).is_ok()));
+    usable.map(|encoding| (encoding, Action::Set("key_encoding".to_owned(), encoding.id()))).collect()
+}
+
+/// A switch between the encoding in use and another, if it fits the area. The station's menu has the rest.
+pub fn serializer_control(model: &Model<'_>, area: Area) -> Option<Control> {
+    let (current, all) = (model.encoding()?, encodings(model));
+    let common = [Encoding::Utf8, current, Encoding::Int32, Encoding::Json];
+    let mut segments: Vec<Segment> = Vec::new();
+    for (encoding, action) in common.iter().filter_map(|wanted| all.iter().find(|(other, _)| other == wanted)) {
+        let label = encoding.name().split(' ').next().filter(|_| *encoding == Encoding::Json);
+        let label = label.unwrap_or(encoding.name()).to_owned();
+        if segments.len() < 2 && segments.iter().all(|segment| segment.action != *action) {
+            segments.push(Segment { label, action: action.clone(), is_on: *encoding == current });
+        }
+    }
+    let is_choice = segments.len() == 2;
+    let mut control = logs::control("key_encoding", "Serializer", ControlKind::Segments(segments));
+    control.area = Area::around(area.center(), control.natural_width(), area.height);
+    (is_choice && control.area.width <= area.width).then_some(control)
+}
+
+fn draw_title(picture: &mut Picture, model: &Model<'_>, mut room: Area) {
+    let (topic, count) = (&model.topic, model.topic.partition_count() as u32);
+    let first = model.run.scenario.topics.first().filter(|first| first.name == topic.name);
+    let planned = first.and_then(|first| first.partitions.or(first.assignment.as_ref().map(|all| all.len() as u32)));
+    let partitions = units::count(count, "partition");
+    let mut detail = partitions.clone();
+    if planned == Some(count) && model.input.subject.may_adjust("partitions") {
+        let set = |count: u32| Action::Set("partitions".to_owned(), count.to_string());
+        let (less, more) = ((count > 1).then(|| set(count - 1)), (count < PARTITIONS_MAX).then(|| set(count + 1)));
+        let value = if room.width >= 400.0 { partitions.clone() } else { count.to_string() };
+        let stepper = logs::control("partitions", "Partitions", ControlKind::Stepper { value, less, more });
+        logs::place_right(picture, &mut room, 80.0, stepper);
+        detail = "on the brokers".to_owned();
+    }
+    let written: Vec<&str> = model.source.producer.metadata.keys().map(|topic| &**topic).collect();
+    if written.len() > 1 {
+        let switcher = logs::switcher("topic", &written, topic.name, room.width * 0.5, model.input.subject);
+        logs::place_right(picture, &mut room, 80.0, switcher);
+    }
+    let size = if room.width >= 300.0 { 15.0 } else { 13.0 };
+    let name = text(room.at(0.0, 0.5).offset(2.0, 0.0), "Topic ").size(size).dim().then(topic.name).bold();
+    let name = name.fit(room.width - 2.0);
+    let detail = if topic.now.is_some() { &detail } else { "does not exist" };
+    let detail = font::first_that_fits(&[detail, ""], 12.0, Face::Sans, room.width - name.width() - 6.0);
+    let detail = text(name.at.offset(name.width() + 4.0, 1.0), detail).size(12.0).dim();
+    let id = format!("topic:{}", topic.name);
+    let label = format!("Topic {}: {partitions}", topic.name);
+    picture.add(Item::new(&id).with(name).with(detail).named(id, Tone::Ink).label(label));
+}

@@ -1,0 +1,248 @@
+//! The producer in view, its newest record, and how far that record has come.
+
+use engine::event::{Decision, Record};
+use engine::scenario::Workload;
+use engine::snapshot::ProducerSnapshot;
+use engine::{Event, EventKind, KafkaError, Scenario, Snapshot};
+use partitioner::encoding::Encoding;
+use partitioner::{Client, Hashed};
+use picture::Tone;
+use picture::marks::KeyStyle;
+use viewkit::logs::{self, Bundle, Topic};
+use viewkit::{Input, Run, Subject};
+
+/// The station that a record has reached. It is the phase of a beat.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum SendPhase {
+    Key,
+    Bytes,
+    Hash,
+    Sign,
+    Pick,
+    Sent,
+}
+
+const PHASES: [SendPhase; 6] =
+    [SendPhase::Key, SendPhase::Bytes, SendPhase::Hash, SendPhase::Sign, SendPhase::Pick, SendPhase::Sent];
+
+/// Failed sends that are passed over in search of the newest record.
+const SENDS_MAX: usize = 256;
+
+/// The producer and the topic that the view is about.
+#[derive(Clone, Copy)]
+pub struct Source<'a> {
+    /// At the end of the look-ahead.
+    pub producer: &'a ProducerSnapshot,
+    pub workload: Option<&'a Workload>,
+    pub topic: &'a str,
+}
+
+/// What became of a record.
+#[derive(Clone, Copy)]
+pub enum Outcome<'a> {
+    /// `send()` has not been called yet.
+    Unsent,
+    /// `send()` waits for metadata or memory.
+    Blocked,
+    Placed {
+        partition: u32,
+        decision: &'a Decision,
+    },
+    Failed(&'a KafkaError),
+}
+
+/// Everything that the view draws, without its place.
+pub struct Model<'a> {
+    pub input: Input<'a>,
+    pub run: &'a Run<'a>,
+    pub source: Source<'a>,
+    pub client: Option<&'static Client>,
+    pub topic: Topic<'a>,
+    /// `None` before `send()` has returned.
+    pub record: Option<&'a Record>,
+    pub key: Option<String>,
+    pub style: KeyStyle,
+    /// The color of the stations and the pipe that the record passes.
+    pub tone: Tone,
+    pub outcome: Outcome<'a>,
+    pub phase: SendPhase,
+    /// This producer's records on their way to the topic.
+    pub bundles: Vec<Bundle<'a>>,
+}
+
+/// The Java exception, or the code of another library.
+pub fn error_name(error: &KafkaError) -> &str {
+    if error.exception.is_empty() { &error.error } else { &error.exception }
+}
+
+/// Avro with the schema id that these bytes would have.
+pub fn avro(bytes: &[u8]) -> Option<Encoding> {
+    Some(Encoding::AvroString { schema_id: u32::from_be_bytes(*bytes.get(1..)?.first_chunk()?) })
+}
+
+impl<'a> Source<'a> {
+    /// What the focus names, or else the first producer that sends anything.
+    pub fn choose(scenario: &'a Scenario, last: &'a Snapshot, subject: &Subject) -> Option<Source<'a>> {
+        let focus = subject.focus.as_deref().unwrap_or_default();
+        let focused = logs::focused_topic(last, focus).map(|(topic, _)| topic);
+        let rank = |producer: &&ProducerSnapshot| {
+            let writes_it = focused.is_some_and(|topic| producer.metadata.contains_key(topic));
+            (&*producer.name != focus, !writes_it, producer.sent_count == 0)
+        };
+        let producer = last.producers.iter().min_by_key(rank)?;
+        let spec = scenario.producers.iter().find(|spec| spec.name == *producer.name);
+        let workload = spec.and_then(|spec| spec.workload.as_ref());
+        let topic = focused
+            .or(workload.map(|workload| workload.topic.as_str()))
+            .or(producer.last.as_ref().map(|last| &*last.topic))
+            .or(last.topics.iter().find(|topic| !topic.is_internal).map(|topic| &*topic.name))?;
+        Some(Source { producer, workload: workload.filter(|workload| workload.topic == topic), topic })
+    }
+
+    /// The record of an event, if it is one of this producer's for this topic.
+    pub fn sent(&self, event: &'a Event) -> Option<(&'a Record, Outcome<'a>)> {
+        match &event.kind {
+            EventKind::RecordPartitioned { record, producer, partition, decision, .. }
+                if *producer == self.producer.name && &*partition.topic == self.topic =>
+            {
+                Some((record, Outcome::Placed { partition: partition.partition, decision }))
+            }
+            EventKind::SendFailed { producer, records, error } if *producer == self.producer.name => {
+                Some((records.last()?, Outcome::Failed(error)))
+            }
+            _ => None,
+        }
+    }
+
+    /// The key of the workload's record with this number.
+    fn planned_key(&self, number: u64) -> Option<String> {
+        let workload = self.workload?;
+        let numbered = workload.key_pattern.as_ref().filter(|pattern| pattern.count > 0);
+        let numbered =
+            numbered.map(|keys| format!("{}{}", keys.prefix, keys.first.saturating_add(number % keys.count)));
+        numbered.or_else(|| workload.keys.get((number % workload.keys.len().max(1) as u64) as usize).cloned())
+    }
+}
+
+impl<'a> Model<'a> {
+    pub fn new(input: &Input<'a>, source: Source<'a>) -> Model<'a> {
+        let run = input.run();
+        let now = run.snapshot.producers.iter().find(|now| now.name == source.producer.name);
+        let placed = now.and_then(|now| now.last.as_ref());
+        let is_past = |event: &&Event| input.cue.is_none_or(|cue| event.index <= cue.event);
+        // A record that fails after it got its partition is not what this view is about.
+        let is_news = |(_, (record, outcome)): &(u64, (&Record, Outcome<'_>))| {
+            !matches!(outcome, Outcome::Failed(_)) || placed.is_none_or(|placed| record.id > placed.record.id)
+        };
+        let sends = run.past.iter().rev().filter(is_past).filter_map(|event| Some((event.index, source.sent(event)?)));
+        let newest = sends.take(SENDS_MAX).find(is_news);
+        let cue = input.cue.filter(|cue| newest.is_some_and(|(index, _)| index == cue.event));
+        let remembered = placed.filter(|placed| &*placed.topic == source.topic).map(|placed| {
+            (&*placed.record, Outcome::Placed { partition: placed.partition, decision: &placed.decision })
+        });
+        let is_blocked = now.is_some_and(|now| now.waiting_count > 0) && input.cue.is_none();
+        let (record, outcome) = match newest.map(|(_, sent)| sent).or(remembered) {
+            Some((record, outcome)) if !is_blocked || matches!(outcome, Outcome::Failed(_)) => (Some(record), outcome),
+            _ => (None, if is_blocked { Outcome::Blocked } else { Outcome::Unsent }),
+        };
+        let key = match record.or_else(|| run.future.iter().find_map(|event| Some(source.sent(event)?.0))) {
+            Some(record) => logs::key_of(record).map(str::to_owned),
+            None => source.planned_key(now.map_or(0, |now| now.sent_count.saturating_sub(now.waiting_count))),
+        };
+        let phase = match (outcome, cue) {
+            (Outcome::Placed { .. }, Some(cue)) => {
+                PHASES.get(usize::from(cue.phase)).copied().unwrap_or(SendPhase::Sent)
+            }
+            (Outcome::Placed { .. }, None) => SendPhase::Sent,
+            _ => SendPhase::Key,
+        };
+        let style = run.keys.of(key.as_deref());
+        let is_own = |bundle: &Bundle<'_>| bundle.producer == &*source.producer.name && bundle.topic == source.topic;
+        Model {
+            input: *input,
+            run,
+            source,
+            client: partitioner::client(&now.unwrap_or(source.producer).client),
+            topic: Topic::new(run, source.topic),
+            record,
+            style,
+            tone: if key.is_some() { style.tone } else { Tone::Accent },
+            key,
+            outcome,
+            phase,
+            bundles: logs::bundles(input).into_iter().filter(is_own).collect(),
+        }
+    }
+
+    /// What chips say for the key.
+    pub fn key_label(&self) -> &str {
+        logs::key_label(self.key.as_deref())
+    }
+
+    /// Why the record goes where it goes.
+    pub fn decision(&self) -> Option<&'a Decision> {
+        match self.outcome {
+            Outcome::Placed { decision, .. } => Some(decision),
+            _ => None,
+        }
+    }
+
+    /// The arithmetic, if the key chose the partition.
+    pub fn hashed(&self) -> Option<&'a Hashed> {
+        let Decision::Hashed { explanation } = self.decision()? else { return None };
+        match &explanation.decision {
+            partitioner::Decision::Hashed(hashed) => Some(hashed),
+            partitioner::Decision::NotHashed(_) => None,
+        }
+    }
+
+    /// Whether the client's rule for records without a key applies, or is about to.
+    pub fn is_keyless(&self) -> bool {
+        match (self.outcome, self.client) {
+            (Outcome::Placed { decision, .. }, _) => matches!(decision, Decision::Keyless { .. }),
+            (Outcome::Unsent, Some(client)) => {
+                self.explicit().is_none() && client.partition(self.key.as_deref().map(str::as_bytes), 1).is_none()
+            }
+            _ => false,
+        }
+    }
+
+    /// The partition that the application names, or is about to.
+    pub fn explicit(&self) -> Option<i64> {
+        match self.outcome {
+            Outcome::Placed { partition, decision: Decision::Explicit } => Some(i64::from(partition)),
+            Outcome::Placed { .. } => None,
+            _ => self.source.workload.and_then(|workload| workload.partition).map(i64::from),
+        }
+    }
+
+    /// The record's partition, once the record has reached the last station.
+    pub fn partition(&self) -> Option<u32> {
+        match self.outcome {
+            Outcome::Placed { partition, .. } if self.phase >= SendPhase::Pick => Some(partition),
+            _ => None,
+        }
+    }
+
+    /// The partition count that the producer used, which is not the topic's while its metadata is stale.
+    pub fn divisor(&self) -> u32 {
+        match self.decision() {
+            Some(Decision::Hashed { explanation }) => explanation.partitions,
+            _ => self.topic.partition_count() as u32,
+        }
+    }
+
+    /// The key's bytes.
+    pub fn bytes(&self) -> Option<&'a [u8]> {
+        self.record?.key.as_deref()
+    }
+
+    /// The encoding that makes the record's bytes of its key.
+    pub fn encoding(&self) -> Option<Encoding> {
+        let planned = self.source.workload.and_then(|workload| workload.key_encoding.as_deref());
+        let planned = planned.and_then(Encoding::from_id).unwrap_or(Encoding::Utf8);
+        let (Some(key), Some(bytes)) = (&self.key, self.bytes()) else { return Some(planned) };
+        let mut candidates = [planned].into_iter().chain(Encoding::ALL).chain(avro(bytes));
+        candidates.find(|encoding| encoding.encode(key).is_ok_and(|encoded| encoded == bytes))
+    }
+}

@@ -1,0 +1,113 @@
+//! The logs under the producer, the pipes that lead to them, and the records on their way.
+
+use engine::event::Record;
+use engine::snapshot::LogRecord;
+use picture::marks::{self, Emphasis, KeyStyle};
+use picture::{Color, Dash, Item, Part, Picture, Shade, Swatch, Tone, point, text};
+use viewkit::logs::{self, Lane, RecordIds};
+
+use super::layout::{Form, Layout};
+use super::model::{Model, Outcome, SendPhase};
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {
+    let (tone, chosen) = (model.tone, model.partition());
+    let width = layout.outlet_pitch.filter(|_| layout.form != Form::Rows).map_or(10.0, |pitch| (pitch * 0.4).min(13.0));
+    let pipe = |index: usize, color: Color| {
+        let [start, bend, end] = layout.pipe(index);
+        Part::line([start.offset(0.0, width / 2.0 + 1.0), bend, end.offset(-width / 2.0, 0.0)], color, width)
+    };
+    let existing = || layout.lanes.iter().enumerate().filter(|(_, lane)| lane.log.state.is_some());
+    let all = existing().map(|(index, _)| index).chain(layout.overflow.as_ref().map(|_| layout.lanes.len()));
+    picture.add(Item::new("pipes").with_all(all.map(|index| pipe(index, Tone::Ink.shade(Shade::Wash)))));
+    if let Some(partition) = chosen {
+        let lit = pipe(layout.index_of(partition), tone.shade(Shade::Soft));
+        picture.add(Item::new(format!("pipe:{partition}")).with(lit));
+    }
+    layout.lanes.iter().for_each(|lane| picture.add(background(model, lane)));
+    layout.overflow.iter().for_each(|overflow| picture.add(overflow.item(&model.topic)));
+    for (index, lane) in existing() {
+        let (number, next, [start, bend, _]) = (lane.log.number, lane.slot(lane.log.end), layout.pipe(index));
+        if chosen == Some(number) && model.bundles.iter().any(|bundle| bundle.partition == number) {
+            let way = Part::arrow([start, bend, point(next.right() + 5.0, bend.y)], tone, 2.0).dash(Dash::Dotted);
+            picture.add(Item::new(format!("way:{number}")).with(way));
+            picture
+                .add(Item { id: format!("awaited:{}@{}", lane.log.name, lane.log.end), ..lane.next_slot(Some(tone)) });
+        } else {
+            picture.add(logs::reserved(&format!("next:{}", lane.log.name), next, tone, false));
+        }
+        let has_key = |entry: &LogRecord| model.key.is_some() && logs::key_of(&entry.record) == model.key.as_deref();
+        let down_the_pipe = |item: Item, entry: &LogRecord| match entry.record.producer == model.source.producer.name {
+            true if entry.appended.time == model.input.now && entry.offset + 1 == lane.log.end => {
+                item.enters_from(start).via([bend])
+            }
+            true => item.enters_from(bend),
+            false => item,
+        };
+        lane.draw(picture, &model.input, ids, has_key, down_the_pipe);
+    }
+    picture.explain(Swatch::Outline, tone, "Next offset");
+}
+
+fn background(model: &Model<'_>, lane: &Lane<'_>) -> Item {
+    let log = &lane.log;
+    if log.state.is_none() {
+        return logs::reserved(&log.id(), lane.area, Tone::Ink, model.input.shows_future);
+    }
+    let tone = match () {
+        () if log.is_offline() => Tone::Bad,
+        () if model.partition() == Some(log.number) => model.tone,
+        () => Tone::Ink,
+    };
+    let body = marks::lane(lane.area);
+    let body =
+        if tone == Tone::Ink { body } else { body.fill(tone.shade(Shade::Wash)).stroke(tone.shade(Shade::Soft), 1.0) };
+    let room = lane.row.x - lane.area.x;
+    let (name, indent) = if room >= 90.0 { ("Partition ", 12.0) } else { ("P", 6.0) };
+    let name = text(lane.area.at(0.0, 0.5).offset(indent, 0.0), format!("{name}{}", log.number)).bold().tone(tone);
+    let name = name.size(lane.cells.font_size.min(13.0)).fit(room - indent + 2.0);
+    let item = Item::new(log.id()).with(body).with(name).named(log.id(), tone).label(log.label());
+    item.inside(format!("topic:{}", log.topic)).selectable()
+}
+
+/// Draws the record at its station, and what waits in each pipe. The batch shows the newest `batched` records.
+pub fn draw_travellers(
+    picture: &mut Picture,
+    model: &Model<'_>,
+    layout: &Layout<'_>,
+    batched: usize,
+    ids: &mut RecordIds,
+) {
+    let (mut current, mut inside) = (None, batched);
+    if let (Some(record), Outcome::Placed { partition, .. }) = (model.record, model.outcome) {
+        current = Some(partition);
+        if model.phase < SendPhase::Sent {
+            inside = 1;
+            let area = layout.passing_place(model.phase, partition);
+            let chip = logs::record_chip(area, model.key_label(), model.style, 12.0, Emphasis::Solid);
+            picture.add(Item::new(ids.claim(record)).with_all(chip).floating().cause());
+        }
+    }
+    let mut pipes: Vec<(usize, u64, Option<&Record>)> = Vec::new();
+    for bundle in &model.bundles {
+        let skipped = if current == Some(bundle.partition) { inside } else { 0 };
+        let (index, count) = (layout.index_of(bundle.partition), bundle.count.saturating_sub(skipped as u64));
+        match pipes.iter_mut().find(|(other, ..)| *other == index) {
+            Some((_, sum, _)) => *sum += count,
+            None if count == 0 || (index == layout.lanes.len() && layout.overflow.is_none()) => {}
+            None => pipes.push((index, count, bundle.records.get(skipped).map(|(record, _)| *record))),
+        }
+    }
+    for (index, count, newest) in pipes {
+        let (label, style) = match newest.filter(|_| count == 1).map(logs::key_of) {
+            Some(key) => (logs::key_label(key).to_owned(), model.run.keys.of(key)),
+            None if layout.form == Form::Rows && count > 99 => ("99+".to_owned(), KeyStyle::KEYLESS),
+            None if layout.form == Form::Rows => (count.to_string(), KeyStyle::KEYLESS),
+            None => (format!("× {count}"), KeyStyle::KEYLESS),
+        };
+        let id = newest.map_or_else(|| format!("bundle:{index}"), |record| ids.claim(record));
+        let (area, [start, ..]) = (layout.waiting_place(index), layout.pipe(index));
+        let chip = Item::new(id).with_all(logs::record_chip(area, &label, style, 12.0, Emphasis::Solid)).floating();
+        let chip = chip.enters_from(layout.key_chip().center()).via([start]);
+        picture.add(chip.label(format!("{} on the way", units::count(count, "record"))));
+    }
+}

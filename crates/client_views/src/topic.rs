@@ -1,0 +1,78 @@
+//! The `topic` view: who writes and who reads what?
+//!
+//! Records fly from producers into the leaders' logs. Each group, and each consumer without one, has a track under a
+//! log that shows its position and committed offset, and a copy of what a consumer reads flies to its card.
+//!
+//! The focus may name a topic, a partition, a group or a client. With a group or client in focus, healthy brokers are
+//! left out. The focus `T:whole` or `T-N:whole` draws the whole logs of topic T to scale.
+//!
+//! The selection `key:K` or `keyless` numbers those records and lists them in the order in which they were read.
+//! `offset:N` frames that offset in every log. A partition or a broker is highlighted together with its replicas.
+//!
+//! Names: `topic:T`, `partition:T-N`, `key:K`, `keyless`, `marker:T-N`, `next:T-N` (the slot of the next record),
+//! `deleted:T-N`, `producer:NAME`, `consumer:NAME`, `position:CONSUMER`, `committed:GROUP`, `broker:N`, `rack:NAME`,
+//! `skipped` and `duplicates` (such records); by focus or selection also `lag`, `received` and `offset:N`.
+//!
+//! Facts, about the first topic shown: `topic`, `partitions`, `records`, `log_start` and `log_end` (sums over its
+//! partitions), `in_flight`, `skipped`, `duplicates`, for each consumer `position.NAME`, `lag.NAME` and `read.NAME`,
+//! and for each producer `knows.NAME` (its partition count) and `sends_to.NAME`. About a selected key: `received`,
+//! `received.list` and `order` (`in order`, `out of order` or `duplicates`).
+//!
+//! A topic T that a consume-transform-produce application writes to has a badge with the number of its duplicates.
+//! Its name is `duplicates:T`, and the number is the fact `duplicates.T`.
+
+mod additions;
+mod beats;
+mod brokers;
+mod consumers;
+mod follow;
+mod header;
+mod incidents;
+mod lanes;
+mod layout;
+mod links;
+mod model;
+mod pipeline;
+mod producers;
+mod racks;
+mod scale;
+mod spans;
+mod summary;
+mod tracks;
+
+pub(crate) use additions::add_producer;
+use layout::Layout;
+use model::Model;
+use picture::Picture;
+use viewkit::logs::RecordIds;
+use viewkit::{Definition, Input};
+
+pub const LAYERS: &[&str] = &[];
+
+pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw };
+
+fn draw(input: &Input<'_>) -> Picture {
+    let Some(model) = Model::new(input) else { return brokers::without_topic(input) };
+    let layout = Layout::new(&model);
+    let (mut picture, mut ids) = (Picture::new(input.size), RecordIds::default());
+    header::draw(&mut picture, &model, &layout);
+    lanes::draw_backgrounds(&mut picture, &model, &layout);
+    if model.is_scaled {
+        scale::draw(&mut picture, &model, &layout);
+    } else {
+        follow::draw_offset(&mut picture, &model, &layout);
+    }
+    spans::draw(&mut picture, &model, &layout);
+    producers::draw(&mut picture, &model, &layout);
+    consumers::draw(&mut picture, &model, &layout);
+    layout.brokers.into_iter().for_each(|row| brokers::draw(&mut picture, input, &model.topics, row));
+    tracks::draw(&mut picture, &model, &layout);
+    if !model.is_scaled {
+        lanes::draw_records(&mut picture, &model, &layout, &mut ids);
+    }
+    follow::draw(&mut picture, &model, &layout);
+    producers::draw_bundles(&mut picture, &model, &layout, &mut ids);
+    consumers::draw_copies(&mut picture, &model, &layout);
+    summary::describe(&mut picture, &model);
+    picture
+}

@@ -1,0 +1,212 @@
+//! Which events the topic view gives time to, and which of them move together.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use engine::event::{RecordId, TopicPartition};
+use engine::group::GroupEvent;
+use engine::share::ShareEvent;
+use engine::transaction::TransactionEvent;
+use engine::{Command, Event, EventKind, NodeId};
+use picture::Tone;
+use viewkit::{Beat, Trace};
+
+use super::incidents;
+use super::model::topics_in_view;
+
+/// Events less than this many microseconds apart can be one motion.
+const TOGETHER: u64 = 20_000;
+/// A wait of this many microseconds gets a picture of its own.
+const WAIT: u64 = 100_000;
+
+/// What kind of motion an event is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Motion {
+    Write,
+    Read,
+    Change,
+    /// Never part of the motion before it.
+    Jump,
+}
+
+type Moment = Option<(String, Tone)>;
+
+pub fn keeps(event: &Event) -> bool {
+    use EventKind as Kind;
+    if let Some(partition) = partition_of(event) {
+        return !partition.topic.starts_with("__");
+    }
+    incidents::is_candidate(event)
+        || matches!(
+            &event.kind,
+            Kind::TopicCreated { .. }
+                | Kind::PartitionsCreated { .. }
+                | Kind::TopicDeleted { .. }
+                | Kind::ProducerStarted { .. }
+                | Kind::ProducerClosed { .. }
+                | Kind::MetadataRefreshed { client: NodeId::Producer { .. }, .. }
+                | Kind::SendFailed { .. }
+                | Kind::ConsumerFailed { .. }
+                | Kind::CommandApplied { .. }
+                | Kind::BrokerStarted { .. }
+                | Kind::BrokerStopped { .. }
+                | Kind::BrokerPaused { .. }
+                | Kind::BrokerResumed { .. }
+                | Kind::Group(
+                    GroupEvent::AssignmentChanged { .. }
+                        | GroupEvent::GroupStateChanged { .. }
+                        | GroupEvent::OffsetsCommitted { .. }
+                        | GroupEvent::ConsumerClosed { .. }
+                )
+                | Kind::Share(
+                    ShareEvent::RecordsPolled { .. }
+                        | ShareEvent::RecordsAcknowledged { .. }
+                        | ShareEvent::LocksExpired { .. }
+                        | ShareEvent::ShareStartOffsetMoved { .. }
+                )
+        )
+}
+
+fn partition_of(event: &Event) -> Option<&TopicPartition> {
+    match &event.kind {
+        EventKind::BatchAppended { batch, .. } => Some(&batch.partition),
+        EventKind::RecordPartitioned { partition, .. }
+        | EventKind::RecordsRead { partition, .. }
+        | EventKind::HighWatermarkAdvanced { partition, .. }
+        | EventKind::PositionReset { partition, .. }
+        | EventKind::LogStartMoved { partition, .. }
+        | EventKind::LogCleaned { partition, .. }
+        | EventKind::LeaderElected { partition, .. }
+        | EventKind::LeaderLost { partition }
+        | EventKind::IsrChanged { partition, .. }
+        | EventKind::ReassignmentCompleted { partition, .. }
+        | EventKind::Group(GroupEvent::RecordsReadAgain { partition, .. })
+        | EventKind::Transaction(TransactionEvent::MarkerAppended { partition, .. }) => Some(partition),
+        _ => None,
+    }
+}
+
+/// What has been seen so far, to tell changes from repeats.
+#[derive(Default)]
+struct Seen<'a> {
+    /// Records that land so soon that they fly into the log in one motion.
+    prompt: BTreeSet<RecordId>,
+    appended: BTreeMap<&'a TopicPartition, u64>,
+    /// The partition count that each producer knows of each topic.
+    known: BTreeMap<(&'a str, &'a str), u32>,
+    log_starts: BTreeMap<&'a TopicPartition, u64>,
+    committed: BTreeMap<(&'a str, &'a TopicPartition), u64>,
+}
+
+pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
+    let topics = topics_in_view(trace.scenario, trace.last, trace.subject);
+    let mut seen = Seen::default();
+    for event in trace.events {
+        if let EventKind::BatchAppended { batch, .. } = &event.kind {
+            let prompt = batch.records.iter().filter(|record| event.moment.time.0 < record.timestamp.0 + WAIT);
+            seen.prompt.extend(prompt.map(|record| record.id));
+        }
+    }
+    let mut beats = Vec::new();
+    let mut current: Option<(u64, Motion)> = None;
+    for event in trace.events {
+        if partition_of(event).is_some_and(|partition| !topics.contains(&&*partition.topic)) {
+            continue;
+        }
+        let Some((motion, key_moment)) = seen.motion(event, trace) else { continue };
+        let time = event.moment.time.0;
+        // In a dense stream, one write and one read stand for everything that happens within a short time.
+        let is_joined = current.is_some_and(|(start, before)| {
+            time < start + TOGETHER && motion != Motion::Jump && (motion == before || before == Motion::Read)
+        });
+        if !is_joined {
+            current = Some((time, motion));
+        }
+        let millis = match motion {
+            Motion::Write | Motion::Change => 600,
+            Motion::Read => 550,
+            Motion::Jump => 900,
+        };
+        beats.push(Beat { key_moment, ..Beat::at(event, millis).joined(is_joined) });
+    }
+    beats
+}
+
+impl<'a> Seen<'a> {
+    fn motion(&mut self, event: &'a Event, trace: &Trace<'_>) -> Option<(Motion, Moment)> {
+        let time = event.moment.time.0;
+        let plain = |motion: Motion, happens: bool| happens.then_some((motion, None));
+        match &event.kind {
+            EventKind::RecordPartitioned { record, .. } => plain(Motion::Write, !self.prompt.contains(&record.id)),
+            EventKind::BatchAppended { batch, .. } => {
+                self.appended.insert(&batch.partition, time);
+                plain(Motion::Write, true)
+            }
+            EventKind::Transaction(_) => plain(Motion::Write, true),
+            EventKind::HighWatermarkAdvanced { partition, .. } => {
+                plain(Motion::Change, self.appended.get(partition).is_some_and(|appended| time >= appended + WAIT))
+            }
+            EventKind::RecordsRead { .. } | EventKind::Share(ShareEvent::RecordsPolled { .. }) => {
+                plain(Motion::Read, true)
+            }
+            EventKind::PositionReset { consumer, position, before, error, .. } if before != position => {
+                let name = trace.subject.label(consumer);
+                let (how, tone) = if error.is_some() { ("was reset", Tone::Warn) } else { ("moved", Tone::Accent) };
+                Some((Motion::Jump, Some((format!("{name} {how} to offset {position}"), tone))))
+            }
+            EventKind::MetadataRefreshed { client: NodeId::Producer { name }, topics, .. } => {
+                let mut grown = None;
+                for (topic, count) in topics {
+                    let before = self.known.insert((name, topic), *count);
+                    grown = grown.or(before.filter(|before| before < count).map(|_| count));
+                }
+                let sentence = format!("{} learned of {} partitions", trace.subject.label(name), grown?);
+                Some((Motion::Jump, Some((sentence, Tone::Accent))))
+            }
+            // Only the heading of a single group shows its state.
+            EventKind::Group(GroupEvent::GroupStateChanged { .. }) if trace.last.groups.len() > 1 => None,
+            EventKind::Group(GroupEvent::RecordsReadAgain { .. }) => plain(Motion::Read, true),
+            EventKind::PositionReset { .. } | EventKind::MetadataRefreshed { .. } => None,
+            EventKind::LogStartMoved { partition, log_start_offset: start, .. } => {
+                let sentence = format!("Records below offset {start} were deleted from {partition}");
+                let is_new = self.log_starts.insert(partition, *start) != Some(*start);
+                is_new.then_some((Motion::Jump, Some((sentence, Tone::Warn))))
+            }
+            EventKind::Group(GroupEvent::OffsetsCommitted { group, offsets, .. }) => {
+                let mut is_new = false;
+                for (partition, offset) in offsets {
+                    is_new |= self.committed.insert((group, partition), *offset) != Some(*offset);
+                }
+                plain(Motion::Change, is_new)
+            }
+            EventKind::CommandApplied { command, .. } => plain(Motion::Change, is_visible(command)),
+            EventKind::Warned { .. } if incidents::of(event, trace.archive).is_none() => None,
+            // What exists from the start is in the first picture.
+            _ if time == 0 => None,
+            _ => Some((Motion::Change, key_moment(event, trace))),
+        }
+    }
+}
+
+/// Whether a command changes a card without an event of its own.
+fn is_visible(command: &Command) -> bool {
+    use Command::{Consumer, Crash, CutLink, Freeze, HealLink, ResumePoll, ShareConsumer, StopPoll, Thaw};
+    matches!(command, Consumer(_) | ShareConsumer(_) | Crash { .. } | Freeze { .. } | Thaw { .. })
+        || matches!(command, StopPoll { .. } | ResumePoll { .. } | CutLink { .. } | HealLink { .. })
+}
+
+fn key_moment(event: &Event, trace: &Trace<'_>) -> Moment {
+    Some(match &event.kind {
+        EventKind::PartitionsCreated { topic, after, .. } => {
+            (format!("{topic} grew to {}", units::count(*after, "partition")), Tone::Accent)
+        }
+        EventKind::TopicDeleted { topic } => (format!("{topic} was deleted"), Tone::Bad),
+        EventKind::BrokerStopped { broker, is_clean: true } => (format!("Broker {broker} shut down"), Tone::Warn),
+        EventKind::BrokerStopped { broker, .. } => (format!("Broker {broker} crashed"), Tone::Bad),
+        EventKind::BrokerStarted { broker } => (format!("Broker {broker} started"), Tone::Good),
+        EventKind::ConsumerFailed { consumer, .. } => (format!("{} failed", trace.subject.label(consumer)), Tone::Bad),
+        _ => {
+            let incident = incidents::of(event, trace.archive).filter(|incident| incident.tone == Tone::Bad)?;
+            (format!("{}: {}", trace.subject.label(incident.consumer), incident.wordings[0]), incident.tone)
+        }
+    })
+}

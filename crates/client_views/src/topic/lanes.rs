@@ -1,0 +1,131 @@
+//! The lanes of the topic view: their backgrounds and tiles, and the records that land in them.
+
+use engine::snapshot::LogRecord;
+use picture::marks::Emphasis;
+use picture::{Action, Area, Face, Item, Part, Picture, Shade, Tone, font, marks, text};
+use viewkit::logs::{self, Lane, RecordIds};
+
+use super::layout::Layout;
+use super::model::Model;
+use super::{brokers, follow, producers};
+
+pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    for lane in &layout.lanes {
+        let log = &lane.log;
+        if log.state.is_none() {
+            picture.add(logs::reserved(&log.id(), lane.area, Tone::Ink, model.input.shows_future));
+            continue;
+        }
+        let is_selected = log.state.is_some_and(|state| brokers::is_selected(&model.input, log.topic, state));
+        let body = match () {
+            () if log.is_offline() => marks::tinted_card(lane.area, Tone::Bad),
+            () if is_selected => marks::tinted_card(lane.area, Tone::Accent).stroke(Tone::Accent, 2.0),
+            () => marks::lane(lane.area),
+        };
+        let tone = if is_selected { Tone::Accent } else { Tone::Ink };
+        let item = Item::new(log.id()).with(body).named(log.id(), tone).label(log.label());
+        if log.start <= lane.first() {
+            picture.add(logs::reserved(&format!("deleted:{}", log.name), lane.slot(0), Tone::Dim, false));
+        }
+        let item = item.inside(format!("topic:{}", log.topic)).selectable();
+        picture.add(if layout.is_single { item } else { item.with_all(tile(model, lane)) });
+    }
+    if let Some(overflow) = &layout.overflow {
+        let topic = model.topic();
+        let shown = layout.lanes.last().map_or(0, |lane| lane.log.number);
+        let next = overflow.hidden.iter().find(|number| **number > shown).or(overflow.hidden.first());
+        let page = Action::Focus(format!("{}-{}", topic.name, next.copied().unwrap_or(0)));
+        picture.add(overflow.item(topic).on_click(page));
+    }
+    if let Some(area) = layout.note {
+        let note = format!("Positions of {} of {} groups and consumers", layout.tracks.0, model.readers.len());
+        let line = text(area.center(), &note).size(12.0).dim().middle().fit(area.width);
+        picture.add(Item::new("more-tracks").with(line).label(note));
+    }
+}
+
+/// The partition's number, in the color of its owner if only one group or consumer reads it.
+fn tile<'a>(model: &Model<'a>, lane: &Lane<'a>) -> [Part; 2] {
+    let log = &lane.log;
+    let (x, slot) = (lane.area.x + 4.0, lane.slot(0));
+    let area = Area::new(x, slot.y, lane.row.x - x - 4.0, slot.height);
+    let mut owners = model.readers_of(log).flat_map(|reader| model.owners(log, reader));
+    let fill = match (owners.next(), owners.next()) {
+        _ if log.is_offline() => Tone::Bad.shade(Shade::Strong),
+        (Some((place, _)), None) => model.consumers[place].tone.shade(Shade::Strong),
+        _ => Tone::Ink.shade(Shade::Wash),
+    };
+    let label = text(area.center(), format!("P{}", log.number)).size(lane.cells.font_size.min(13.0)).bold().middle();
+    [Part::rect(area, (area.height * 0.3).min(8.0)).fill(fill), label.fit(area.width + 4.0).into()]
+}
+
+/// While all logs stay empty and have no clients, a log's line of `kafka-topics.sh --describe`.
+fn description(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>) -> Option<Item> {
+    let is_empty = layout.lanes.iter().all(|lane| lane.log.final_end == 0);
+    let is_idle = is_empty && model.producers.is_empty() && model.consumers.is_empty();
+    let state = lane.log.state.filter(|_| is_idle)?;
+    let ids = |brokers: &[u32]| brokers.iter().map(u32::to_string).collect::<Vec<_>>().join(",");
+    let leader = state.leader.map_or("none".to_owned(), |broker| broker.to_string());
+    let fields = [
+        format!("Leader: {leader}"),
+        format!("Replicas: {}", ids(&state.replicas)),
+        format!("Isr: {}", ids(&state.isr)),
+    ];
+    let (room, size) = (lane.row.width - 8.0, if lane.row.width >= 520.0 { 15.0 } else { 12.0 });
+    let wordings = [fields.join("   "), fields.join(" "), fields[..2].join(" "), fields[0].clone()];
+    let is_selected = brokers::is_selected(&model.input, lane.log.topic, state);
+    let wording = font::first_that_fits(&wordings, size, Face::Mono, room);
+    let line = text(lane.slot(0).at(0.0, 0.5).offset(8.0, 0.0), wording).size(size).mono();
+    let line = line.tone(if is_selected { Tone::Accent } else { Tone::Dim });
+    let item = Item::new(format!("description:{}", lane.log.name)).with(line).label(fields.join(", "));
+    Some(item.named(format!("next:{}", lane.log.name), Tone::Dim).inside(lane.log.id()))
+}
+
+/// Numbers a followed record, and fades the records that the selection is not about.
+fn restyle(model: &Model<'_>, lane: &Lane<'_>, mut item: Item, entry: &LogRecord) -> Item {
+    let key = logs::key_of(&entry.record);
+    let numbered = model.followed.as_ref().and_then(|followed| Some((followed, followed.number(&entry.record)?)));
+    let is_aside = model.followed.is_some() || model.selected_offset().is_some_and(|offset| offset != entry.offset);
+    let chip = match numbered {
+        Some((followed, number)) => {
+            let style = followed.style(model.run);
+            let label = follow::label(&entry.record, number, lane.cells.font_size, lane.content(entry.offset).width);
+            item.names = vec![(follow::name(key), style.tone)];
+            item.label = item.label.map(|label| format!("{label}, sent as number {number}"));
+            lane.chip(entry.offset, &label, style, Emphasis::Edged)
+        }
+        None if is_aside => lane.chip(entry.offset, logs::key_label(key), model.run.keys.of(key), Emphasis::Quiet),
+        None => Vec::new(),
+    };
+    // The line through an aborted record follows the chip's parts.
+    item.parts.splice(..chip.len(), chip);
+    item.on_click(Action::Select(follow::name(key)))
+}
+
+pub fn draw_records(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {
+    let lanes = || layout.lanes.iter().filter(|lane| lane.log.state.is_some());
+    lanes().for_each(|lane| picture.add(description(model, layout, lane).unwrap_or_else(|| lane.next_slot(None))));
+    for lane in lanes() {
+        let newest = lane.log.records.last().map(|entry| entry.appended);
+        let is_newest = |entry: &LogRecord| Some(entry.appended) == newest && !entry.record.producer.is_empty();
+        // Older records only slide along the lane.
+        let is_landing = |entry: &LogRecord| is_newest(entry) && entry.appended.time == model.input.now;
+        let card_of = |entry: &LogRecord| {
+            let place = model.producers.iter().position(|producer| producer.name == &*entry.record.producer);
+            layout.producers.of(place?)
+        };
+        let lit = lane.log.records.last().filter(|entry| is_landing(entry)).and_then(|entry| {
+            let (id, tone) =
+                (format!("{}@{}", lane.log.name, entry.offset), model.run.keys.of(logs::key_of(&entry.record)).tone);
+            producers::lit_wire(layout, &id, card_of(entry)?, lane.slot(entry.offset), tone)
+        });
+        lit.into_iter().for_each(|lit| picture.add(lit));
+        let from_producer = |item: Item, entry: &LogRecord| {
+            let item = restyle(model, lane, item, entry);
+            let Some(card) = card_of(entry) else { return item };
+            let item = item.enters_from(producers::outlet(layout, card));
+            if is_landing(entry) { item.via(producers::route(layout, lane, card, entry.offset)) } else { item }
+        };
+        lane.draw(picture, &model.input, ids, is_newest, from_producer);
+    }
+}

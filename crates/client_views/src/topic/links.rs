@@ -1,0 +1,33 @@
+//! In the playground, a wire stands for the network link between a client and a partition's leader.
+
+use engine::NodeId;
+use engine::event::LinkState;
+use picture::{Dash, Item, Part, Tone};
+use viewkit::logs::Lane;
+
+use super::model::Model;
+
+/// The wire of a client to one lane, or else to the whole cluster. Its id is `link:PARTITION:CLIENT`, with an empty
+/// partition for the whole cluster.
+pub fn item(model: &Model<'_>, client: &NodeId, lane: Option<&Lane<'_>>, wire: Part) -> Item {
+    let leader = lane.and_then(|lane| lane.log.state?.leader);
+    let is_end = |node: &NodeId| matches!(node, NodeId::Broker { id } if lane.is_none() || leader == Some(*id));
+    let links = model.run.snapshot.links.iter();
+    let own =
+        links.filter(|link| (link.from == *client && is_end(&link.to)) || (link.to == *client && is_end(&link.from)));
+    let states: Vec<&LinkState> = own.map(|link| &link.link).collect();
+    let name = client.in_commands();
+    let id = format!("link:{}:{name}", lane.map_or("", |lane| &lane.log.name));
+    let (wire, state) = match () {
+        () if states.contains(&&LinkState::Cut) => (wire.stroke(Tone::Bad, 2.0).dash(Dash::Dashed), ", cut"),
+        () if states.iter().any(|state| matches!(state, LinkState::Slow { .. })) => {
+            (wire.stroke(Tone::Warn, 2.5).dash(Dash::Dotted), ", slow")
+        }
+        () if model.input.subject.selection.as_ref() == Some(&id) => (wire.stroke(Tone::Accent, 2.5), ""),
+        () => (wire, ""),
+    };
+    let end = lane.map_or("the brokers".to_owned(), |lane| format!("the leader of {}", lane.log.name));
+    let kind = if matches!(client, NodeId::Producer { .. }) { "producer" } else { "consumer" };
+    let label = format!("Link between {} and {end}{state}", model.input.subject.label(&name));
+    Item::new(id).with(wire).label(label).inside(format!("{kind}:{name}"))
+}

@@ -1,0 +1,211 @@
+//! The tracks under a log: how far each group or consumer has read, and what it has committed.
+
+use engine::EventKind;
+use engine::share::RecordState;
+use engine::snapshot::{InFlightRecord, SharePartitionSnapshot};
+use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Swatch, Tone, font, marks, point, text};
+use viewkit::logs::Lane;
+
+use super::layout::{Layout, TRACK_LABELLED};
+use super::model::{Model, Reader};
+use super::spans::Span;
+
+/// One reader's track under one log.
+struct Track<'a, 'b> {
+    lane: &'b Lane<'a>,
+    reader: &'b Reader<'a>,
+    /// Makes the ids of its items unique.
+    key: String,
+    area: Area,
+    tone: Tone,
+    /// Who is at which offset: a consumer's name and label, or those of a share group.
+    position: Option<(&'a str, &'a str, u64)>,
+    committed: Option<u64>,
+    share: Option<&'a SharePartitionSnapshot>,
+    /// The latest stretch that the reader skipped or repeated. A log that is drawn to scale labels that itself.
+    span: Option<&'b Span<'a>>,
+}
+
+pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
+    let (count, pitch) = layout.tracks;
+    let mut tracks = Vec::new();
+    for lane in layout.lanes.iter().filter(|lane| lane.log.state.is_some()) {
+        for (index, reader) in model.readers_of(&lane.log).take(count).enumerate() {
+            let y = lane.area.bottom() - 2.0 - pitch * (count - index) as f32;
+            tracks.push(Track::new(model, lane, reader, Area::new(lane.row.x, y, lane.row.width, pitch)));
+        }
+    }
+    // Stems pass behind the tracks above their own.
+    tracks.iter().for_each(|track| picture.add(track.bar(model)));
+    tracks.iter().filter_map(Track::stem).for_each(|stem| picture.add(stem));
+    for track in &tracks {
+        let marks = track.marks();
+        track
+            .span_label(&marks)
+            .into_iter()
+            .chain(marks)
+            .for_each(|mark| picture.add(mark.inside(track.lane.log.id())));
+    }
+    if tracks.iter().any(|track| track.position.is_some() && !track.is_labelled()) {
+        picture.explain(Swatch::Dot, Tone::Dim, "Position");
+    }
+    if tracks.iter().any(|track| track.committed.is_some() && !track.is_labelled()) {
+        picture.explain(Swatch::Filled, Tone::Ink, "Committed offset");
+    }
+}
+
+impl<'a, 'b> Track<'a, 'b> {
+    fn new(model: &'b Model<'a>, lane: &'b Lane<'a>, place: usize, area: Area) -> Track<'a, 'b> {
+        let (reader, log, subject) = (&model.readers[place], &lane.log, model.input.subject);
+        let mut shares = model.run.snapshot.share_partitions.iter().filter(|_| reader.is_group);
+        let share = shares.find(|share| log.is(&share.partition) && &*share.group == reader.name);
+        let committed = if reader.is_group { model.committed(reader.name, log) } else { None };
+        let owner = model.owner(log, place).map(|(owner, offset)| (&model.consumers[owner], offset));
+        // A new owner reports position 0 until it has fetched the committed offset.
+        let cued = model.input.cue.and_then(|cue| model.run.past.iter().rev().find(|event| event.index <= cue.event));
+        let is_assigning = cued.is_some_and(|event| matches!(event.kind, EventKind::Group(_)));
+        let (tone, position) = match (share, owner) {
+            (Some(share), _) => {
+                let start = share.start_offset.or(share.persisted.map(|state| state.start_offset));
+                (Tone::Dim, start.map(|start| (reader.name, reader.name, start)))
+            }
+            (None, Some((owner, offset))) => {
+                let offset = committed.filter(|_| offset == 0 && is_assigning).unwrap_or(offset);
+                (owner.tone, Some((owner.name, subject.label(owner.name), offset)))
+            }
+            (None, None) => (reader.tone, None),
+        };
+        let span = model.spans.iter().rfind(|span| span.reader == Some(place) && span.is_in(log) && !model.is_scaled);
+        Track { lane, reader, span, key: format!("{}:{place}", log.name), area, tone, position, committed, share }
+    }
+
+    fn is_labelled(&self) -> bool {
+        self.area.height >= TRACK_LABELLED
+    }
+
+    /// Under the middle of an offset's slot, or at the left end if that has scrolled out.
+    fn x(&self, offset: u64) -> f32 {
+        if offset < self.lane.first() { self.area.x + 4.0 } else { self.lane.slot(offset).center().x }
+    }
+
+    /// Solid up to the position, and dotted over the lag. It holds the names of the marks that are missing.
+    fn bar(&self, model: &Model<'_>) -> Item {
+        let (y, left, end) = (self.area.center().y, self.area.x + 4.0, self.x(self.lane.log.end));
+        let reached = self.position.map_or(left, |(.., offset)| self.x(offset));
+        let width = if self.is_labelled() { 5.0 } else { 3.0 };
+        let lag = Part::line([point(reached, y), point(end, y)], self.tone.shade(Shade::Vivid), 2.0).dash(Dash::Dotted);
+        let read = Part::line([point(left, y), point(reached, y)], self.tone.shade(Shade::Soft), width);
+        let opacity = if self.position.is_some() { 1.0 } else { 0.0 };
+        let mut item = Item::new(format!("track:{}", self.key)).with(Part::rect(self.area, 0.0));
+        item = item.with(lag.opacity(opacity)).with(read.opacity(opacity)).with_all(self.acquired(model));
+        if self.position.is_none() {
+            item = item.named(format!("position:{}", self.reader.name), self.tone);
+        }
+        if self.committed.is_none() {
+            item = item.named(format!("committed:{}", self.reader.name), self.tone);
+        }
+        item
+    }
+
+    /// In a share group, a bar under each record that is locked, in the color of the member that holds it.
+    fn acquired(&self, model: &Model<'_>) -> Vec<Part> {
+        let records = self.share.into_iter().flat_map(|share| &share.in_flight);
+        let visible = records.filter(|record| (self.lane.first()..self.lane.log.end).contains(&record.offset));
+        let bar = |record: &InFlightRecord| {
+            let mut members = model.run.snapshot.share_consumers.iter();
+            let holder = members.find(|member| Some(&member.member) == record.member.as_ref());
+            let holder = holder.and_then(|holder| model.consumers.iter().find(|each| each.name == &*holder.name));
+            let tone = match record.state {
+                RecordState::Available => return None,
+                RecordState::Acquired => holder.map_or(self.tone, |holder| holder.tone),
+                RecordState::Acknowledged | RecordState::Archived => Tone::Wire,
+            };
+            let slot = self.lane.slot(record.offset);
+            Some(Part::line([slot.at(0.1, 1.0).offset(0.0, 2.0), slot.at(0.9, 1.0).offset(0.0, 2.0)], tone, 3.0))
+        };
+        visible.filter_map(bar).collect()
+    }
+
+    /// The arrow from a labelled position up to the record that is read next.
+    fn stem(&self) -> Option<Item> {
+        let (.., offset) = self.position.filter(|_| self.is_labelled())?;
+        let (x, top) = (self.x(offset), self.lane.slot(offset).bottom() + 2.0);
+        let points = [point(x, self.area.center().y), point(x, top)];
+        Some(Item::new(format!("stem:{}", self.key)).with(Part::arrow(points, self.tone, 1.75)))
+    }
+
+    /// An area of this width under an offset, within the track.
+    fn place(&self, offset: u64, width: f32) -> Area {
+        let x = (self.x(offset) - width / 2.0).min(self.area.right() - width).max(self.area.x);
+        Area::around(point(x + width / 2.0, self.area.center().y), width, (self.area.height - 4.0).min(26.0))
+    }
+
+    fn marks(&self) -> Vec<Item> {
+        let (mut items, mut taken) = (Vec::new(), None);
+        let (y, size) = (self.area.center().y, if self.area.height >= 30.0 { 13.0 } else { 12.0 });
+        if let Some((name, label, offset)) = self.position {
+            let lag = self.lane.log.high_watermark.saturating_sub(offset.max(self.lane.log.start));
+            let item = Item::new(format!("position:{}", self.key)).named(format!("position:{name}"), self.tone);
+            let item = item.label(format!("{label} is at offset {offset}, lag {lag}"));
+            let room = self.area.width * 0.45 - 16.0;
+            let wordings = [format!("{label} at {offset}"), format!("at {offset}"), offset.to_string()];
+            let wording = font::first_that_fits(&wordings, size, Face::Bold, room);
+            let area = self.place(offset, marks::pill_width(&wording, size));
+            taken = Some((area, offset));
+            items.push(match self.is_labelled() {
+                true => item.with_all(marks::pill(area, &wording, size, self.tone, true)),
+                false => item.with(Part::circle(point(self.x(offset), y), 4.0).fill(self.tone)),
+            });
+        }
+        if let Some(offset) = self.committed {
+            let group = self.reader.name;
+            let item = Item::new(format!("committed:{}", self.key)).named(format!("committed:{group}"), self.tone);
+            let item = item.label(format!("Group {group} has committed offset {offset}"));
+            let tick = Part::rect(Area::around(point(self.x(offset) - 7.0, y), 2.5, 8.0), 1.0).fill(Tone::Ink);
+            let item = if self.is_labelled() { item.with_all(self.commit_tag(offset, taken)) } else { item.with(tick) };
+            items.insert(0, item.enters_from(point(self.position.map_or(self.x(offset), |at| self.x(at.2)), y)));
+        }
+        items
+    }
+
+    /// Says how many records were skipped or repeated, under them or to their left, where the other marks leave room.
+    fn span_label(&self, others: &[Item]) -> Option<Item> {
+        let span = self
+            .span
+            .filter(|span| self.is_labelled() && span.offsets.end > self.lane.first().max(self.lane.log.start))?;
+        let middle = (span.offsets.start.max(self.lane.first()) + span.offsets.end - 1) / 2;
+        let wordings = span.kind.wordings(span.count());
+        let offsets = (self.lane.first()..=middle).rev();
+        let mut places = offsets.flat_map(|offset| {
+            wordings.iter().map(move |wording| (wording, self.place(offset, marks::pill_width(wording, 12.0))))
+        });
+        let is_free = |area: Area| others.iter().all(|other| !other.bounds().inset(-3.0, 0.0).overlaps(area));
+        let (wording, area) = places.find(|(_, area)| area.width <= self.area.width && is_free(*area))?;
+        let pill = marks::pill(area, wording, 12.0, span.kind.tone(), false);
+        Some(Item::new(format!("span:{}", self.key)).with_all(pill).named(span.kind.name(), span.kind.tone()))
+    }
+
+    /// The committed offset. It steps aside where the position's label is.
+    fn commit_tag(&self, offset: u64, position: Option<(Area, u64)>) -> [Part; 3] {
+        let wordings = [format!("committed {offset}"), offset.to_string()];
+        let room = match position {
+            // Shorter words are better than the wrong side of the position.
+            Some((taken, at)) if offset < at => (taken.x - self.area.x).min(self.area.width * 0.27),
+            Some(_) => self.area.width * 0.27,
+            None => self.area.width,
+        };
+        let least = font::width(&wordings[1], 12.0, Face::Sans);
+        let wording = font::first_that_fits(&wordings, 12.0, Face::Sans, (room - 30.0).max(least));
+        let mut area = self.place(offset, font::width(&wording, 12.0, Face::Sans) + 26.0);
+        if let Some((taken, at)) = position.filter(|(taken, _)| taken.inset(-3.0, 0.0).overlaps(area)) {
+            let (left, right) = (taken.x - 3.0 - area.width, taken.right() + 3.0);
+            let goes_left = left >= self.area.x && (offset <= at || right + area.width > self.area.right());
+            area.x = if goes_left { left } else { right };
+        }
+        [
+            Part::rect(area, area.height / 2.0).fill(Tone::Panel).stroke(self.tone.shade(Shade::Vivid), 1.25),
+            Part::icon(Icon::Check, area.at(0.0, 0.5).offset(12.0, 0.0), 11.0, self.tone),
+            text(area.at(0.0, 0.5).offset(21.0, 0.0), wording).size(12.0).tone(self.tone).into(),
+        ]
+    }
+}

@@ -1,0 +1,141 @@
+//! The `group` view: who owns which partition? A tile lifts off one member, waits unowned, and lands on another.
+//!
+//! Compared runs get a lane each, and so do the groups that read a topic in focus. The focus `load:GROUP` or
+//! `protocols:GROUP` replaces the bars, and `coordinator:GROUP` the whole picture. The modules `lanes`, `load`,
+//! `protocols` and `lookup` list the names and facts that they add.
+//!
+//! Names: `consumer:NAME`, `partition:TOPIC-N` (its tile), `bar:TOPIC-N`, `coordinator`, `state`, `barrier` (classic
+//! groups), `unowned` (the partitions in transit) and `history` (the bars and their total).
+//!
+//! Facts: `group`, `state`, `epoch`, `assignor`, `count.NAME`, `split` (all counts, as "4 and 2"),
+//! `members`, `partitions`, `owned`, `unowned` (counts), `unowned.list`, `waits_for`
+//! (members that the barrier waits for), `owns.NAME` and `target.NAME` (lists such as "P2 and P5", or "nothing"),
+//! `epoch.NAME`, and for the whole axis `total`, `stopped` and `moved`. The last three also exist as `last.total`,
+//! `last.stopped` and `last.moved`, counted from the latest change of membership.
+
+pub mod assignments;
+mod barrier;
+mod cards;
+mod header;
+mod history;
+mod lanes;
+mod layout;
+mod load;
+mod lookup;
+mod member;
+mod menu;
+mod model;
+mod note;
+mod protocols;
+mod rows;
+mod status;
+mod tiles;
+mod transit;
+
+use engine::Time;
+use picture::Picture;
+use viewkit::{Beat, Definition, Input, Trace};
+
+use crate::ownership::{self, Aspect, Kind, Pace, Roster};
+use layout::Layout;
+use model::Model;
+
+const PACE: Pace = Pace { handover: 1_000, other: 450, is_key: |kind| kind != Kind::Other };
+
+pub const LAYERS: &[&str] = &[];
+
+pub const DEFINITION: Definition =
+    Definition { keeps: |event| ownership::keeps(event) || lookup::keeps(event), beats, has_clock: true, draw };
+
+fn beats(trace: &Trace<'_>) -> Vec<Beat> {
+    if Aspect::of(trace.subject) == Aspect::Coordinator { lookup::beats(trace) } else { ownership::beats(trace, PACE) }
+}
+
+fn draw(input: &Input<'_>) -> Picture {
+    let run = input.run();
+    let Some(group) = ownership::group_of(run.scenario, run.last, input.subject) else {
+        return ownership::no_group(input);
+    };
+    let aspect = Aspect::of(input.subject);
+    if aspect == Aspect::Coordinator {
+        return lookup::draw(input, group);
+    }
+    if let Some(picture) = (aspect == Aspect::Ownership).then(|| lanes::draw(input, group)).flatten() {
+        return picture;
+    }
+    let roster = Roster::new(group, [(run.scenario, run.last)], input.subject);
+    let model = Model::new(input, &roster);
+    let layout = Layout::new(input.size, &model);
+    let mut picture = Picture::new(input.size);
+    header::draw(&mut picture, &model, &layout);
+    cards::draw(&mut picture, &model, &layout);
+    match aspect {
+        Aspect::Load => load::draw(&mut picture, &model, layout.history),
+        Aspect::Protocols => protocols::draw(&mut picture, &model, layout.history),
+        Aspect::Ownership | Aspect::Coordinator => history::draw(&mut picture, &model, layout.history),
+    }
+    let slots = tiles::Slots::new(&model, &layout);
+    tiles::draw(&mut picture, &model, &layout, &slots);
+    transit::draw(&mut picture, &model, &layout, &slots);
+    let shown = model.members.iter().filter(|member| member.has_started || input.shows_future);
+    ownership::explain(&mut picture, &roster, &shown.map(|member| member.place).collect::<Vec<_>>());
+    picture.summary = summary(&model);
+    add_facts(&mut picture, &model);
+    picture
+}
+
+fn summary(model: &Model<'_>) -> String {
+    let owners: Vec<_> = model.members.iter().filter(|member| !member.held.is_empty()).collect();
+    let mut sentences = vec![format!("Group {} is {}.", model.roster.group, model.state().name())];
+    if owners.len() > 4 {
+        let owned = units::count(model.owned_count(), "partition");
+        sentences.push(format!("{} consumers share {owned}.", owners.len()));
+    } else if !owners.is_empty() {
+        let owns = |member: &&member::Member<'_>| {
+            format!("{} owns {}", model.roster.label(member.place), model.ledger.list(&member.held))
+        };
+        sentences.push(owners.iter().map(owns).collect::<Vec<_>>().join("; ") + ".");
+    }
+    let unowned = model.unowned();
+    if !unowned.is_empty() {
+        let verb = units::agree(unowned.len(), "has", "have");
+        sentences.push(format!("{} {verb} no owner.", model.ledger.list(&unowned)));
+    }
+    sentences.join(" ")
+}
+
+/// How many partitions each member has: "4 and 2".
+fn split(model: &Model<'_>) -> String {
+    let present = model.members.iter().filter(|member| member.record.is_some());
+    units::list(present.map(|member| member.held.len().to_string()))
+}
+
+fn add_facts(picture: &mut Picture, model: &Model<'_>) {
+    let list = |rows: &[usize]| if rows.is_empty() { "nothing".to_owned() } else { model.ledger.list(rows) };
+    let (unowned, now) = (model.unowned(), model.input.now);
+    picture.fact("group", model.roster.group);
+    picture.fact("state", model.state().name());
+    picture.fact("epoch", model.group.map_or(0, |group| group.epoch));
+    picture.fact("assignor", model.group.map_or("", |group| &group.assignor));
+    picture.fact("split", split(model));
+    picture.fact("members", model.group.map_or(0, |group| group.members.len()));
+    picture.fact("partitions", model.ledger.count());
+    picture.fact("owned", model.owned_count());
+    picture.fact("unowned", unowned.len());
+    picture.fact("unowned.list", list(&unowned));
+    let awaited = model.awaited();
+    picture.fact("waits_for", if awaited.is_empty() { "nobody".to_owned() } else { model.roster.list(&awaited) });
+    for member in &model.members {
+        let name = model.roster.names[member.place];
+        picture.fact(format!("owns.{name}"), list(&member.held));
+        picture.fact(format!("count.{name}"), member.held.len());
+        picture.fact(format!("target.{name}"), list(&member.target));
+        picture.fact(format!("epoch.{name}"), member.epoch().unwrap_or(0));
+    }
+    for (prefix, from) in [("", model.axis.from), ("last.", model.latest_change())] {
+        let cost = model.ledger.cost(from, Time::MAX, now);
+        picture.fact(format!("{prefix}total"), units::duration(cost.unowned));
+        picture.fact(format!("{prefix}stopped"), cost.stopped);
+        picture.fact(format!("{prefix}moved"), cost.moved);
+    }
+}

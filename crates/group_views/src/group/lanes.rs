@@ -1,0 +1,151 @@
+//! Several groups in one picture, a lane of cards each: compared runs, or the groups that read one topic.
+//!
+//! Tiles that changed owner since the latest change of membership are solid and outlined, and are counted.
+//!
+//! Names: `run:N` and `group:ID` (a lane's title) and `moved:N` (its count); cards and tiles have their usual names in
+//! every lane. Facts: those of each lane after `runN.`, and those of the first lane also without it.
+
+use std::rc::Rc;
+
+use picture::{Action, Area, Face, Item, Part, Picture, Size, Swatch, Tone, font, point, text};
+use viewkit::{Input, titles};
+
+use super::layout::{Grid, Layout};
+use super::model::Model;
+use super::{add_facts, cards, menu, rows, split, tiles};
+use crate::ownership::{self, Roster};
+
+const LANES_MAX: usize = 3;
+/// Moves that get a square each beside their count.
+const SQUARES_MAX: usize = 8;
+/// Members whose counts a lane's title lists.
+const LISTED_MAX: usize = 4;
+
+/// The run, the group and the title of each lane.
+fn choose<'a>(input: &Input<'a>, group: &'a str) -> Vec<(usize, &'a str, String)> {
+    if input.runs.len() > 1 {
+        let titles = titles::of(input.runs, group).into_iter().enumerate();
+        return titles.map(|(run, title)| (run, group, title.name)).collect();
+    }
+    let Some(topic) = input.subject.focus.as_deref() else { return Vec::new() };
+    let groups = ownership::groups_reading(input.run().scenario, input.run().last, topic);
+    groups.into_iter().map(|group| (0, group, format!("Group {group}"))).collect()
+}
+
+/// `None` if there is only one group to show, or if there are too many.
+pub fn draw<'a>(input: &Input<'a>, group: &'a str) -> Option<Picture> {
+    let lanes = Some(choose(input, group)).filter(|lanes| (2..=LANES_MAX).contains(&lanes.len()))?;
+    let inputs: Vec<_> = lanes.iter().map(|(run, ..)| Input { runs: &input.runs[*run..=*run], ..*input }).collect();
+    let roster = |group| Roster::new(group, input.runs.iter().map(|run| (run.scenario, run.last)), input.subject);
+    let mut rosters: Vec<_> = lanes.iter().map(|(_, group, _)| roster(*group)).collect();
+    for index in (1..rosters.len()).filter(|_| input.runs.len() == 1) {
+        rosters[index].tones_taken = rosters[index - 1].tones_taken + rosters[index - 1].names.len();
+    }
+    let models: Vec<_> = inputs.iter().zip(&rosters).map(|(input, roster)| Model::new(input, roster)).collect();
+    // Compared runs get tiles of one size.
+    let shared = models.iter().filter(|_| input.runs.len() > 1).map(Model::capacity).max();
+
+    let size = input.size;
+    let all = size.area().inset(if size.width < 700.0 { 12.0 } else { 20.0 }, if size.is_narrow() { 3.0 } else { 7.0 });
+    let (footer, all) = all.split_bottom(21.0, 3.0);
+    let (mut picture, mut sentences) = (Picture::new(size), Vec::new());
+    for (index, (model, (.., name))) in models.iter().zip(&lanes).enumerate() {
+        let (line, zone) = all.row(index, lanes.len(), 4.0).split_top(if size.is_narrow() { 24.0 } else { 29.0 }, 0.0);
+        let layout = Layout::lane(zone, model, shared.unwrap_or_else(|| model.capacity()), lanes.len());
+        let line = Area { y: layout.cards.first().map_or(zone.y, |card| card.y) - line.height, ..line };
+        let mut lane = Picture::new(size);
+        add_title(&mut lane, model, name, index + 1, line);
+        cards::draw(&mut lane, model, &layout);
+        tiles::draw(&mut lane, model, &layout, &tiles::Slots::new(model, &layout));
+        add_facts(&mut lane, model);
+        merge(&mut picture, lane, index + 1);
+        sentences.push(format!("{name}: {}.", outcome(model)[0].to_lowercase()));
+    }
+    let has_moves = models.iter().any(|model| moved(model) > 0);
+    let line = rows::add_clock(&mut picture, input.now, footer);
+    let note = if has_moves { "Outlined tiles changed owner".to_owned() } else { models[0].ledger.topic_list() };
+    let note =
+        font::first_that_fits(&[note.as_str(), note.trim_start_matches("Topics ")], 12.0, Face::Sans, line.width);
+    picture.add(Item::new("footer").with(text(line.at(0.0, 0.5), note).size(12.0).dim()));
+    picture.explain(Swatch::Hatched, Tone::Bad, "No owner");
+    picture.summary = sentences.join(" ");
+    Some(picture)
+}
+
+/// Adds a lane's items and facts under ids of their own.
+pub fn merge(picture: &mut Picture, lane: Picture, number: usize) {
+    let own = |id: String| format!("run{number}/{id}");
+    for item in lane.items.into_iter().map(Rc::unwrap_or_clone) {
+        let id = own(item.id);
+        let click = item.click.map(|_| Action::Select(id.clone()));
+        picture.add(Item { id, click, parent: item.parent.map(own), ..item });
+    }
+    for (name, value) in lane.facts {
+        picture.fact(format!("run{number}.{name}"), &value);
+        picture.facts.entry(name).or_insert(value);
+    }
+}
+
+fn moved(model: &Model<'_>) -> usize {
+    let since = model.latest_change();
+    (0..model.partitions.len()).filter(|&row| model.has_moved(row, since)).count()
+}
+
+/// What came of a lane's latest rebalance, in a long and a short wording.
+fn outcome(model: &Model<'_>) -> [String; 2] {
+    let partitions = |count: usize| units::count(count, "partition");
+    match (moved(model), model.owned_count(), model.unowned().len()) {
+        (0, 0, _) => ["Nothing is assigned".to_owned(), "Unassigned".to_owned()],
+        (0, _, 0) if (2..=LISTED_MAX).contains(&model.members.len()) && model.members[1].record.is_some() => {
+            [format!("{} partitions", split(model)), split(model)]
+        }
+        (0, owned, 0) => [partitions(owned), owned.to_string()],
+        (0, _, unowned) => [format!("{} without an owner", partitions(unowned)), format!("{unowned} unowned")],
+        (moved, ..) => [format!("{} moved", partitions(moved)), format!("{moved} moved")],
+    }
+}
+
+/// Lines up the partitions that are not assigned at the right end of `room`. Whether there are any, and they fit.
+fn add_unassigned(lane: &mut Picture, model: &Model<'_>, room: Area) -> bool {
+    let mut rows = model.unowned();
+    rows.retain(|&row| model.partitions[row].is_in_transit() && model.partitions[row].origin.is_none());
+    let grid = Grid::fit(room.inset(0.0, 2.0), rows.len(), Size::new(48.0, 26.0));
+    if rows.is_empty() || grid.rows > 1 || grid.tile.width < 12.0 {
+        return false;
+    }
+    let line = room.split_right(grid.size().width, 0.0).0;
+    for (index, &row) in rows.iter().enumerate() {
+        let tile = tiles::tile(model, row, grid.cell(line, index), tiles::Look::Unassigned);
+        lane.add(tile.label(format!("{}, not assigned", model.ledger.rows[row].partition)).inside("coordinator"));
+    }
+    true
+}
+
+/// The title, and beside it the outcome with a square for each move.
+fn add_title(lane: &mut Picture, model: &Model<'_>, name: &str, number: usize, line: Area) {
+    let size = if model.input.size.is_narrow() { 13.0 } else { 16.0 };
+    let title = text(line.at(0.0, 0.5), name).size(size).bold().fit(line.width * 0.6);
+    let (wordings, room) = (outcome(model), line.split_left(title.width(), 4.0).1);
+    let item = Item::new("coordinator").with(title).named(format!("run:{number}"), Tone::Ink);
+    let item = item.named(format!("group:{}", model.roster.group), Tone::Ink);
+    lane.add(menu::for_group(item.label(format!("{name}. {}", wordings[0])), model));
+
+    if add_unassigned(lane, model, room) {
+        return lane.add(Item::new("moved").with(Part::rect(room, 0.0)).named(format!("moved:{number}"), Tone::Ink));
+    }
+    lane.add(tally(room, size, &wordings, moved(model)).named(format!("moved:{number}"), Tone::Ink));
+}
+
+/// The first of the wordings that fits at the right end of `room`, and a square for each move.
+pub fn tally(room: Area, size: f32, wordings: &[String], moved: usize) -> Item {
+    let (count, pitch) = (Some(moved).filter(|count| *count <= SQUARES_MAX).unwrap_or(0), size + 3.0);
+    let count = if count as f32 * pitch <= room.width - 66.0 { count } else { 0 };
+    let wording = font::first_that_fits(wordings, size, Face::Bold, room.width - count as f32 * pitch - 2.0);
+    let end = room.at(1.0, 0.5).offset(-(count as f32) * pitch - 2.0, 0.0);
+    let figure = text(end, wording).size(size).bold().end().tone(if count > 0 { Tone::Ink } else { Tone::Dim });
+    let square = |index: usize| {
+        let center = point(room.right() - pitch * index as f32 - size / 2.0, end.y);
+        Part::rect(Area::around(center, size - 1.0, size - 1.0), 3.0).fill(Tone::Ink)
+    };
+    Item::new("moved").with(Part::rect(room, 0.0)).with(figure).with_all((0..count).map(square))
+}

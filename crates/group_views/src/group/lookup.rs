@@ -1,0 +1,213 @@
+//! How a group's coordinator is found: its id hashes to a partition of `__consumer_offsets`, whose leader it is.
+//!
+//! Names: `id`, `hash`, `modulo`, `offsets` (the topic), `slot` (the group's partition), `broker:N` and `coordinator`.
+//!
+//! Facts: `group`, `hash`, `offsets.partitions`, `offsets.partition`, `coordinator` (a broker's id, or "none") and
+//! `neighbors` (other groups in the same partition, or "none").
+
+mod brokers;
+mod strip;
+
+use engine::group::GroupEvent;
+use engine::internal_partition::{hash_of, partition_for};
+use engine::snapshot::{BrokerState, PartitionSnapshot};
+use engine::{Event, EventKind, Snapshot};
+use picture::{Area, Control, ControlKind, Face, Icon, Item, Part, Picture, Tone, font, marks, text};
+use viewkit::{Beat, Input, Trace};
+
+use super::rows;
+use crate::ownership::{self, Aspect, OFFSETS, Roster};
+
+/// The default of `offsets.topic.num.partitions`, for a run in which the topic is never created.
+const PARTITIONS_DEFAULT: usize = 50;
+
+/// How far the lookup has got. These are the phases of the beat at which the group's first member starts.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum LookupPhase {
+    Id,
+    Hash,
+    Modulo,
+    Partition,
+    Leader,
+}
+
+const PHASES: [LookupPhase; 4] = [LookupPhase::Hash, LookupPhase::Modulo, LookupPhase::Partition, LookupPhase::Leader];
+
+/// One group's way to its coordinator, now.
+struct Lookup<'a> {
+    input: &'a Input<'a>,
+    group: &'a str,
+    phase: LookupPhase,
+    /// Partitions of the offsets topic, even while it does not exist.
+    count: usize,
+    partitions: &'a [PartitionSnapshot],
+    /// The group's partition.
+    number: usize,
+}
+
+impl Lookup<'_> {
+    fn partition(&self) -> Option<&PartitionSnapshot> {
+        self.partitions.get(self.number)
+    }
+
+    fn is_up(&self, id: u32) -> bool {
+        let mut brokers = self.input.run().snapshot.brokers.iter();
+        brokers.any(|broker| broker.id == id && !matches!(broker.state, BrokerState::Stopped | BrokerState::Paused))
+    }
+
+    /// The leader of a partition, if it is there to answer.
+    fn leader(&self, number: usize) -> Option<u32> {
+        self.partitions.get(number)?.leader.filter(|id| self.is_up(*id))
+    }
+}
+
+fn partitions(snapshot: &Snapshot) -> &[PartitionSnapshot] {
+    snapshot.topics.iter().find(|topic| &*topic.name == OFFSETS).map_or(&[], |topic| &topic.partitions)
+}
+
+fn partition_count(last: &Snapshot) -> usize {
+    Some(partitions(last).len()).filter(|count| *count > 0).unwrap_or(PARTITIONS_DEFAULT)
+}
+
+pub fn keeps(event: &Event) -> bool {
+    match &event.kind {
+        EventKind::LeaderElected { partition, leader_epoch, .. } => *leader_epoch > 0 && &*partition.topic == OFFSETS,
+        EventKind::BrokerStopped { .. }
+        | EventKind::BrokerStarted { .. }
+        | EventKind::BrokerPaused { .. }
+        | EventKind::BrokerResumed { .. } => true,
+        _ => false,
+    }
+}
+
+/// The first event of any of the group's members.
+fn beginning<'a>(events: impl Iterator<Item = &'a Event>, roster: &Roster<'_>) -> Option<&'a Event> {
+    let activities = ownership::activities(events, roster);
+    activities.iter().find(|activity| activity.member.is_some()).map(|activity| activity.event)
+}
+
+pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
+    let Some(group) = ownership::group_of(trace.scenario, trace.last, trace.subject) else { return Vec::new() };
+    let roster = Roster::new(group, [(trace.scenario, trace.last)], trace.subject);
+    let first = beginning(trace.events.iter(), &roster).map(|event| event.index);
+    let number = partition_for(group, partition_count(trace.last) as u32);
+    let mut beats = Vec::new();
+    for event in trace.events {
+        let moment = |millis, sentence: String, tone| Beat::at(event, millis).key_moment(sentence, tone);
+        match &event.kind {
+            _ if Some(event.index) == first => {
+                beats.extend((0..PHASES.len() as u8).map(|phase| Beat::at(event, 1_000).phase(phase)));
+            }
+            EventKind::LeaderElected { partition, leader, .. } if partition.partition == number => {
+                beats.push(moment(1_400, format!("Broker {leader} becomes the coordinator"), Tone::Good));
+            }
+            EventKind::BrokerStopped { broker, .. } | EventKind::BrokerPaused { broker } => {
+                beats.push(moment(700, format!("Broker {broker} stops"), Tone::Bad));
+            }
+            EventKind::BrokerStarted { broker } | EventKind::BrokerResumed { broker } => {
+                beats.push(moment(700, format!("Broker {broker} is back"), Tone::Good));
+            }
+            EventKind::Group(GroupEvent::GroupStateChanged { group: own, .. }) if &**own == group => {
+                beats.push(Beat::at(event, 200));
+            }
+            _ => {}
+        }
+    }
+    beats
+}
+
+fn phase(input: &Input<'_>, group: &str) -> LookupPhase {
+    let run = input.run();
+    let roster = Roster::new(group, [(run.scenario, run.last)], input.subject);
+    match (beginning(run.past.iter(), &roster), input.cue) {
+        (Some(first), Some(cue)) if cue.event == first.index => PHASES[usize::from(cue.phase) % PHASES.len()],
+        (None, _) if run.snapshot.groups.iter().all(|known| &*known.group != group) => LookupPhase::Id,
+        _ => LookupPhase::Leader,
+    }
+}
+
+pub fn draw(input: &Input<'_>, group: &str) -> Picture {
+    let (run, size) = (input.run(), input.size);
+    let count = partition_count(run.last);
+    let number = partition_for(group, count as u32) as usize;
+    let lookup =
+        Lookup { input, group, phase: phase(input, group), count, partitions: partitions(run.snapshot), number };
+    let mut picture = Picture::new(size);
+    let all = size.area().inset(if size.width < 700.0 { 12.0 } else { 20.0 }, if size.is_narrow() { 5.0 } else { 9.0 });
+    let all = all.inset(0.0, (all.height - 560.0).max(0.0) / 2.0);
+    let (header, rest) = all.split_top(28.0, 4.0);
+    let (formula, rest) = rest.split_top((rest.height * 0.2).max(52.0), 0.0);
+    let (topic, cluster) = rest.split_top((rest.height * 0.48).max(84.0), 0.0);
+    add_header(&mut picture, &lookup, header);
+    let result = add_formula(&mut picture, &lookup, formula);
+    let slot = strip::draw(&mut picture, &lookup, topic, result);
+    brokers::draw(&mut picture, &lookup, cluster, slot);
+    describe(&mut picture, &lookup);
+    picture
+}
+
+fn add_header(picture: &mut Picture, lookup: &Lookup<'_>, line: Area) {
+    let mut line = rows::add_clock(picture, lookup.input.now, line);
+    let kind = ControlKind::button(Aspect::Ownership.show(lookup.group));
+    let mut back = Control { id: "members".to_owned(), label: "Show the members".to_owned(), area: line, kind };
+    if lookup.input.subject.may_adjust("focus") {
+        (back.area, line) = line.split_right(back.natural_width(), 8.0);
+        picture.controls.push(back);
+    }
+    let wordings = ["Which broker coordinates this group?", "Finding the coordinator", "Lookup", ""];
+    let title = text(line.at(0.0, 0.5), font::first_that_fits(&wordings, 15.0, Face::Bold, line.width));
+    picture.add(Item::new("title").with(title.size(15.0).bold()));
+}
+
+/// The id, its hash and the remainder, each value sliding out of the station before it. Returns the last station.
+fn add_formula(picture: &mut Picture, lookup: &Lookup<'_>, area: Area) -> Area {
+    let stations = [
+        ("id", 0.4, LookupPhase::Id, "group.id".to_owned(), lookup.group.to_owned()),
+        ("hash", 0.35, LookupPhase::Hash, "hashCode()".to_owned(), hash(lookup.group)),
+        ("modulo", 0.25, LookupPhase::Modulo, format!("abs % {}", lookup.count), lookup.number.to_string()),
+    ];
+    let gap = (area.width * 0.045).max(14.0);
+    let (mut rest, mut before) = (area, None::<Area>);
+    for (name, share, phase, caption, value) in stations {
+        let (card, after) = rest.split_left((area.width - gap * 2.0) * share, gap);
+        let heading = text(card.at(0.5, 0.27), &caption).size(12.0).mono().dim().middle().fit(card.width - 4.0);
+        let arrow = before.map(|_| Part::icon(Icon::Arrow, card.at(0.0, 0.5).offset(-gap / 2.0, 0.0), 13.0, Tone::Dim));
+        let item = Item::new(name).with(marks::card(card)).with(heading).with_all(arrow).named(name, Tone::Accent);
+        let is_known = lookup.phase >= phase;
+        picture.add(item.label(format!("{caption}: {}", if is_known { &value } else { "not computed yet" })));
+        if is_known {
+            let room = card.width - 6.0;
+            let size = [22.0, 17.0, 14.0].into_iter().find(|size| font::width(&value, *size, Face::Bold) <= room);
+            let figure = text(card.at(0.5, 0.67), value).size(size.unwrap_or(12.0)).bold().middle().tone(Tone::Accent);
+            let item = Item::new(format!("{name}:value")).with(figure.fit(room)).floating();
+            picture.add(item.enters_from(before.unwrap_or(card).at(0.5, 0.67)));
+        }
+        (rest, before) = (after, Some(card));
+    }
+    before.unwrap_or(area)
+}
+
+fn hash(group: &str) -> String {
+    hash_of(group).to_string().replace('-', "−")
+}
+
+fn describe(picture: &mut Picture, lookup: &Lookup<'_>) {
+    let (group, number, leader) = (lookup.group, lookup.number, lookup.leader(lookup.number));
+    let groups = lookup.input.run().snapshot.groups.iter();
+    let neighbors = groups.filter(|other| other.partition as usize == number && &*other.group != group);
+    let neighbors: Vec<&str> = neighbors.map(|other| &*other.group).collect();
+    picture.fact("group", group);
+    picture.fact("hash", hash(group));
+    picture.fact("offsets.partitions", lookup.count);
+    picture.fact("offsets.partition", number);
+    picture.fact("coordinator", leader.map_or("none".to_owned(), |id| id.to_string()));
+    picture.fact("neighbors", if neighbors.is_empty() { "none".to_owned() } else { units::list(&neighbors) });
+    let hashes = format!("Group {group} hashes to partition {number} of {OFFSETS}.");
+    picture.summary = match leader {
+        _ if lookup.phase == LookupPhase::Id => {
+            format!("No member of group {group} has looked for its coordinator yet.")
+        }
+        Some(id) => format!("{hashes} Its leader, broker {id}, is the coordinator."),
+        None => format!("{hashes} That partition has no running leader, so the group has no coordinator."),
+    };
+}

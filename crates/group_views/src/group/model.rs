@@ -1,0 +1,239 @@
+//! What the group view shows, before it has a size: the members, and where each partition is, was and will be.
+
+use std::collections::BTreeMap;
+
+use engine::Time;
+use engine::group::{Callback, ClientMemberState, GroupState, GroupType};
+use engine::order::{self, Order};
+use engine::snapshot::GroupSnapshot;
+use viewkit::Input;
+
+use super::member::{Member, clients};
+use crate::ownership::{Activity, Axis, Ledger, Roster, Row, Span, activities};
+
+/// Members beyond this many get no card.
+const CARDS_MAX: usize = 240;
+
+/// Where a partition is. Members are given by their place in the roster.
+#[derive(Clone, Default)]
+pub struct Ownership {
+    /// One at most, except in a share group.
+    pub owners: Vec<usize>,
+    /// The member whose `onPartitionsAssigned` is running for it.
+    pub loader: Option<usize>,
+    /// Since when it has had its owner, or the owner that it had last.
+    pub since: Time,
+    /// Since when somebody has been waiting for it. A partition that was never assigned is not waited for.
+    pub unowned_since: Option<Time>,
+    /// Who had it last, while it has no owner.
+    pub origin: Option<usize>,
+    /// Who is due to get it, as far as the picture may say.
+    pub destination: Option<usize>,
+}
+
+/// One group at the moment of the picture.
+pub struct Model<'a> {
+    pub input: &'a Input<'a>,
+    pub roster: &'a Roster<'a>,
+    pub ledger: Ledger,
+    pub axis: Axis,
+    /// The past and the look-ahead.
+    pub activities: Vec<Activity<'a>>,
+    /// `None` before the first member joins, and while there is no coordinator.
+    pub group: Option<&'a GroupSnapshot>,
+    /// Those that take part at some time on the axis, in the order of their cards.
+    pub members: Vec<Member<'a>>,
+    /// Members that take part but have no card.
+    pub hidden_count: usize,
+    /// By row of the ledger.
+    pub partitions: Vec<Ownership>,
+}
+
+impl Ownership {
+    /// Whether no member has it.
+    pub fn is_in_transit(&self) -> bool {
+        self.owners.is_empty() && self.loader.is_none()
+    }
+}
+
+impl<'a> Model<'a> {
+    pub fn new(input: &'a Input<'a>, roster: &'a Roster<'a>) -> Model<'a> {
+        let run = input.run();
+        let mut model = Model {
+            input,
+            roster,
+            ledger: Ledger::new(run, roster),
+            axis: Axis::new(input, roster.group),
+            activities: activities(run.events(), roster),
+            group: run.snapshot.groups.iter().find(|group| &*group.group == roster.group),
+            members: Vec::new(),
+            hidden_count: 0,
+            partitions: Vec::new(),
+        };
+        let mut members = model.all_members();
+        model.partitions = model.ledger.rows.iter().map(|row| model.locate(row, &members)).collect();
+        model.distribute(&mut members);
+        let mut takes_part = vec![false; members.len()];
+        let on_axis = model.activities.iter().filter(|activity| model.axis.holds(activity.time()));
+        on_axis.filter_map(|activity| activity.member).for_each(|member| takes_part[member] = true);
+        model.partitions.iter().filter_map(|place| place.origin).for_each(|member| takes_part[member] = true);
+        members.retain(|member| {
+            takes_part[member.place] || member.record.is_some() || (member.has_started && !member.client.has_ended())
+        });
+        model.hidden_count = members.len().saturating_sub(CARDS_MAX);
+        members.truncate(CARDS_MAX);
+        model.members = members;
+        model
+    }
+
+    fn all_members(&self) -> Vec<Member<'a>> {
+        let clients = clients(self.input.run().snapshot, self.roster.group);
+        let records = || self.group.into_iter().flat_map(|group| &group.members);
+        let by_id: BTreeMap<&str, _> = order::map(records().map(|record| (&*record.member, record)));
+        let by_client: BTreeMap<&str, _> = order::map(records().map(|record| (&*record.client, record)));
+        let member = |(place, name): (usize, &&str)| {
+            let client = clients.get(name).copied().unwrap_or_default();
+            let record = by_id.get(client.id).or(by_client.get(name)).copied();
+            let has_started = client.state != ClientMemberState::Unsubscribed
+                || client.has_ended()
+                || client.error.is_some()
+                || record.is_some();
+            Member { place, client, record, has_started, ..Member::default() }
+        };
+        let mut members: Vec<Member<'a>> = self.roster.names.iter().enumerate().map(member).collect();
+        let past = self.activities.iter().filter(|activity| activity.time() < self.input.now);
+        past.filter_map(|activity| activity.member).for_each(|member| members[member].has_started = true);
+        members
+    }
+
+    /// Spans only know times. Where several meet at this instant, the members' own state says which one is current.
+    fn locate(&self, row: &Row, members: &[Member<'_>]) -> Ownership {
+        let now = self.input.now;
+        let first = row.spans.partition_point(|span| span.to < now);
+        let touching = row.within(now, now);
+        let is_claimed = |member: usize| members[member].client.consumes(&row.partition);
+        let current = match touching {
+            [] => None,
+            [only] if only.from < now && now < only.to => Some(0),
+            spans => (spans.iter().rposition(|span| span.owner.is_some() && span.owners().all(is_claimed)))
+                .or_else(|| spans.iter().position(|span| span.owner.is_none())),
+        };
+        let Some(index) = current.map(|offset| first + offset) else { return Ownership::default() };
+        let span = &row.spans[index];
+        if span.owner.is_some() {
+            return Ownership { owners: span.owners().collect(), since: span.from, ..Ownership::default() };
+        }
+        let before = index.checked_sub(1).map(|before| &row.spans[before]);
+        let may_look_ahead = self.input.shows_future && self.protocol() != GroupType::Classic;
+        let next = row.spans.get(index + 1).filter(|next| may_look_ahead && next.from <= self.axis.to);
+        Ownership {
+            since: before.map_or(now, |before| before.from),
+            unowned_since: Some(span.from),
+            origin: before.and_then(|before| before.owner),
+            destination: next.and_then(|next| next.owner),
+            ..Ownership::default()
+        }
+    }
+
+    /// Tells each member its partitions, and each partition who is loading it and who is due to get it.
+    fn distribute(&mut self, members: &mut [Member<'_>]) {
+        for (row, place) in self.partitions.iter().enumerate() {
+            place.owners.iter().for_each(|&owner| members[owner].held.push(row));
+        }
+        let is_classic = self.protocol() == GroupType::Classic;
+        let is_decided = !is_classic || self.state() == GroupState::Stable;
+        for member in members {
+            if let Some(record) = member.record.filter(|_| is_decided) {
+                let target = if is_classic { &record.assigned } else { &record.target };
+                member.target = target.iter().filter_map(|partition| self.ledger.place(partition)).collect();
+                member.target.order();
+            }
+            for &row in member.target.iter().filter(|_| !member.client.has_ended()) {
+                if !self.partitions[row].owners.contains(&member.place) {
+                    self.partitions[row].destination = Some(member.place);
+                }
+            }
+            let Some((Callback::Assigned, given)) = member.client.callback else { continue };
+            for row in given.iter().filter_map(|partition| self.ledger.place(partition)) {
+                if self.partitions[row].is_in_transit() && !member.client.has_ended() {
+                    self.partitions[row].loader = Some(member.place);
+                    member.loading.push(row);
+                }
+            }
+        }
+    }
+
+    pub fn state(&self) -> GroupState {
+        self.group.map_or(GroupState::Empty, |group| group.state)
+    }
+
+    /// The protocol of the group, or the one that its first member will ask for.
+    pub fn protocol(&self) -> GroupType {
+        let mut own = self.input.run().last.consumers.iter().filter_map(|consumer| consumer.membership.as_ref());
+        match self.group.filter(|group| !group.members.is_empty()) {
+            Some(group) => group.group_type,
+            None if self.ledger.is_shared => GroupType::Share,
+            None => own.find(|own| &*own.group == self.roster.group).map_or(GroupType::Classic, |own| own.protocol),
+        }
+    }
+
+    /// Whether a classic group is holding its members back until all have rejoined and have an assignment.
+    pub fn is_at_barrier(&self) -> bool {
+        matches!(self.state(), GroupState::PreparingRebalance | GroupState::CompletingRebalance)
+    }
+
+    /// The members that the barrier is waiting for.
+    pub fn awaited(&self) -> Vec<usize> {
+        let is_preparing = self.state() == GroupState::PreparingRebalance;
+        let is_late = |member: &&Member<'_>| is_preparing && member.record.is_some_and(|record| !record.is_joining);
+        self.members.iter().filter(is_late).map(|member| member.place).collect()
+    }
+
+    /// The rows of the partitions that exist and that nobody is consuming.
+    pub fn unowned(&self) -> Vec<usize> {
+        let is_unowned = |row: &usize| self.ledger.rows[*row].exists && self.partitions[*row].owners.is_empty();
+        (0..self.partitions.len()).filter(is_unowned).collect()
+    }
+
+    pub fn owned_count(&self) -> usize {
+        self.partitions.iter().filter(|place| !place.owners.is_empty()).count()
+    }
+
+    /// When the set of members last changed.
+    pub fn latest_change(&self) -> Time {
+        let is_past_change = |activity: &&Activity<'_>| activity.kind.is_change() && activity.time() <= self.input.now;
+        self.activities.iter().rfind(is_past_change).map_or(Time::ZERO, Activity::time)
+    }
+
+    /// Whether a partition has another owner now than it had before `since`. Moves before the axis do not count.
+    pub fn has_moved(&self, row: usize, since: Time) -> bool {
+        let before = self.ledger.rows[row].owner_before(since.max(self.axis.from));
+        let owners = &self.partitions[row].owners;
+        before.is_some_and(|before| !owners.is_empty() && !owners.contains(&before))
+    }
+
+    /// The number of a member's card.
+    pub fn card_of(&self, member: usize) -> Option<usize> {
+        self.members.binary_search_by_key(&member, |member| member.place).ok()
+    }
+
+    /// The most slots that one card needs anywhere on the axis. A slot stays reserved until its tile lands elsewhere.
+    pub fn capacity(&self) -> usize {
+        let mut steps: Vec<(usize, Time, i32)> = Vec::new();
+        for row in &self.ledger.rows {
+            let mut spans = row.within(self.axis.from, self.axis.to).iter().peekable();
+            while let Some(span) = spans.next() {
+                let gap = spans.next_if(|next: &&Span| next.owner.is_none());
+                let to = gap.map_or(span.to, |gap| gap.to);
+                steps.extend(span.owners().flat_map(|member| [(member, span.from, 1), (member, to, -1)]));
+            }
+        }
+        steps.order();
+        let levels = steps.iter().scan(0, |level, step| {
+            *level += step.2;
+            Some((*level).max(0) as usize)
+        });
+        let now = self.members.iter().map(|member| member.held.len() + member.loading.len());
+        levels.chain(now).fold(1, usize::max)
+    }
+}

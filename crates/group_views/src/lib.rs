@@ -1,0 +1,6 @@
+//! The views of consumer groups.
+#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
+
+pub mod group;
+mod ownership;
+pub mod timeline;

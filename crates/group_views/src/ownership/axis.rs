@@ -1,0 +1,88 @@
+//! The time axis under ownership bars: where a time is, and which times get a label.
+
+use engine::Time;
+use picture::{Area, Text, point, text};
+use viewkit::Input;
+
+const SECOND: u64 = 1_000_000;
+/// Distances between ticks, in milliseconds. Beyond the last one they double.
+const STEPS: [u64; 20] = [
+    1, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 30_000, 60_000, 120_000, 300_000, 600_000,
+    1_200_000, 1_800_000, 3_600_000,
+];
+/// The least room for the label of a tick, on a short axis and on a long one.
+const TICK_PITCH: (f32, f32) = (38.0, 64.0);
+
+/// A stretch of simulated time, laid over a stretch of pixels.
+#[derive(Clone, Copy, Debug)]
+pub struct Axis {
+    pub from: Time,
+    pub to: Time,
+    left: f32,
+    width: f32,
+}
+
+impl Axis {
+    /// The time bar's window with a short lead-in, so that the first frame already shows who owns what.
+    /// The lead-in leaves out a rebalance that was over before the window began.
+    pub fn new(input: &Input<'_>, group: &str) -> Axis {
+        let (from, to) = (input.window.0.min(input.now), input.window.1.max(input.now));
+        let to = to.max(Time(from.0.saturating_add(SECOND)));
+        let lead_in = Time(from.0.saturating_sub(to.since(from).0 / 6));
+        let gaps = input.runs.iter().flat_map(|run| run.ownership.spans(group)).filter(|span| span.owner.is_none());
+        let settled = gaps.filter_map(|span| span.to).filter(|end| *end < from).map(|end| Time(end.0 + 1));
+        Axis { from: settled.fold(lead_in, Time::max), to, left: 0.0, width: 1.0 }
+    }
+
+    /// Laid over the width of `area`.
+    #[must_use]
+    pub fn over(self, area: Area) -> Axis {
+        Axis { left: area.x, width: area.width, ..self }
+    }
+
+    pub fn holds(&self, time: Time) -> bool {
+        (self.from..=self.to).contains(&time)
+    }
+
+    /// Whether a time is at the very start, where members join only to set the scene.
+    pub fn opens_with(&self, time: Time) -> bool {
+        time.since(self.from).0 < self.to.since(self.from).0 / 50
+    }
+
+    /// Where a time is. Times outside the axis are at its ends.
+    pub fn x(&self, time: Time) -> f32 {
+        let share = time.min(self.to).since(self.from).0 as f64 / self.to.since(self.from).0.max(1) as f64;
+        self.left + self.width * share as f32
+    }
+
+    /// The place and the label of each tick, on the line at `y`. Labels at the ends stay inside the axis.
+    pub fn ticks(&self, y: f32) -> Vec<(Time, Text)> {
+        let pitch = (self.width / 10.0).clamp(TICK_PITCH.0, TICK_PITCH.1);
+        let least = (self.to.since(self.from).0 as f64 * f64::from(pitch / self.width.max(1.0))) as u64;
+        let longest = STEPS[STEPS.len() - 1] * 1_000;
+        let listed = STEPS.iter().map(|millis| millis * 1_000).find(|step| *step >= least);
+        let step = listed.unwrap_or_else(|| longest.saturating_mul(least.div_ceil(longest).next_power_of_two()));
+        let mut ticks: Vec<(Time, Text)> = Vec::new();
+        for time in (self.from.0.div_ceil(step)..=self.to.0 / step).map(|number| Time(number * step)) {
+            let mut label = text(point(self.x(time), y), tick_label(time, step)).size(12.0).dim().middle();
+            label.at.x = self.keep_inside(label.at.x, label.width());
+            if ticks.last().is_none_or(|(_, before)| before.bounds().right() + 2.0 < label.bounds().x) {
+                ticks.push((time, label));
+            }
+        }
+        ticks
+    }
+
+    /// The center nearest to `x` at which something of this width lies on the axis.
+    pub fn keep_inside(&self, x: f32, width: f32) -> f32 {
+        x.max(self.left + width / 2.0).min(self.left + self.width - width / 2.0)
+    }
+}
+
+fn tick_label(time: Time, step: u64) -> String {
+    match step / 1_000 {
+        3_600_000.. => format!("{} h", time.0 / (3_600 * SECOND)),
+        60_000.. => format!("{} min", time.0 / (60 * SECOND)),
+        _ => format!("{} s", units::decimal(time.0, SECOND, 3)),
+    }
+}

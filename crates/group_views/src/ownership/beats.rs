@@ -1,0 +1,67 @@
+//! Turns what happened in a group into beats: what happens together moves together, but a lift precedes its landing.
+
+use engine::event::TopicPartition;
+use picture::Tone;
+use viewkit::{Beat, Trace};
+
+use super::{Activity, Kind, Roster, TOGETHER, activities, changes, group_of};
+
+/// How a view spends display time.
+#[derive(Clone, Copy)]
+pub struct Pace {
+    /// Milliseconds for a motion in which partitions change hands.
+    pub handover: u32,
+    /// Milliseconds for any other motion.
+    pub other: u32,
+    /// What gets a dot on the time bar.
+    pub is_key: fn(Kind) -> bool,
+}
+
+/// The beats of the group in focus.
+pub fn beats(trace: &Trace<'_>, pace: Pace) -> Vec<Beat> {
+    let Some(group) = group_of(trace.scenario, trace.last, trace.subject) else { return Vec::new() };
+    let roster = Roster::new(group, [(trace.scenario, trace.last)], trace.subject);
+    let activities = activities(trace.events.iter(), &roster);
+    let mut beats = Vec::new();
+    let mut rest = &activities[..];
+    while !rest.is_empty() {
+        let (motion, later) = rest.split_at(motion_length(rest));
+        let hands_over = motion.iter().any(|activity| activity.kind.lifts() || activity.kind == Kind::Gets);
+        let millis = if hands_over { pace.handover } else { pace.other };
+        let (first, last) = (beats.len(), beats.len() + motion.len() - 1);
+        beats.extend(motion.iter().map(|activity| Beat::at(activity.event, millis).joined(true)));
+        beats[first].is_joined = false;
+        beats[last].key_moment = key_moment(motion, &roster, pace);
+        rest = later;
+    }
+    beats
+}
+
+/// How many of the first activities make one motion.
+fn motion_length(activities: &[Activity<'_>]) -> usize {
+    let (mut lifts, mut lands, mut joins) = (false, false, false);
+    let ends = |activity: &Activity<'_>| {
+        let turns = (activity.kind.lifts() && (lands || joins)) || (activity.kind == Kind::Gets && lifts);
+        lifts |= activity.kind.lifts();
+        lands |= activity.kind == Kind::Gets;
+        joins |= activity.kind == Kind::Joins;
+        turns || activity.time().since(activities[0].time()).0 > TOGETHER
+    };
+    activities.iter().position(ends).unwrap_or(activities.len())
+}
+
+/// The first thing in a motion that is worth a label.
+fn key_moment(motion: &[Activity<'_>], roster: &Roster<'_>, pace: Pace) -> Option<(String, Tone)> {
+    let change = changes(motion, pace.is_key).into_iter().next()?;
+    let alike = motion.iter().filter(|activity| activity.kind == change.kind);
+    let partitions: Vec<&TopicPartition> = alike.flat_map(|activity| activity.partitions).collect();
+    let object = match partitions.len() {
+        0 => String::new(),
+        1..=2 => format!(" {}", units::list(partitions.iter().map(ToString::to_string))),
+        count => format!(" {count} partitions"),
+    };
+    Some(match change.members[..] {
+        [member] => (format!("{} {}{object}", roster.title(member), change.kind.verb(false)), roster.tone(member)),
+        _ => (change.sentence(roster) + &object, if change.kind.lifts() { Tone::Bad } else { Tone::Accent }),
+    })
+}

@@ -1,0 +1,5 @@
+//! The views of transactions, and of the requests behind them.
+#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
+
+pub mod sequence;
+pub mod transaction;

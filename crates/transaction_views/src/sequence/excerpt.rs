@@ -1,0 +1,138 @@
+//! The events near the playhead as rows on lifelines, and the messages between those rows.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use engine::event::{MessageView, TopicPartition};
+use engine::{Event, EventKind, Moment};
+use picture::Tone;
+use viewkit::Input;
+
+use super::notes::{self, Kind, Note};
+use super::participants::Participants;
+use super::scope::is_routine;
+
+/// What one participant does at one moment: it may receive a message, note something, and send messages.
+#[derive(Debug)]
+pub struct Row<'a> {
+    pub lane: usize,
+    pub moment: Moment,
+    /// The place of the message that ends here.
+    pub arrival: Option<usize>,
+    pub note: Option<(&'a Event, Note)>,
+}
+
+#[derive(Debug)]
+pub struct Message<'a> {
+    pub view: &'a MessageView,
+    /// The lanes of its sender and its receiver.
+    pub lanes: (usize, usize),
+    /// The event and the row at which it is sent, unless that was before the first row.
+    pub sent: Option<(&'a Event, usize)>,
+    /// The row at which it arrives or is lost.
+    pub ends: Option<usize>,
+    pub is_lost: bool,
+    /// For a response, the id of its request.
+    pub request: Option<u64>,
+    /// From the longest to the shortest.
+    pub wordings: Vec<String>,
+    pub tone: Tone,
+}
+
+#[derive(Debug, Default)]
+pub struct Excerpt<'a> {
+    pub rows: Vec<Row<'a>>,
+    pub messages: Vec<Message<'a>>,
+    /// How many rows have happened.
+    pub present: usize,
+    /// Whether the run has rows before the first and after the last.
+    pub is_cut: (bool, bool),
+    places: BTreeMap<u64, usize>,
+}
+
+impl<'a> Excerpt<'a> {
+    /// A row has up to three events, so this makes at least `rows` rows on either side if there are that many.
+    pub fn new(
+        input: &Input<'a>,
+        participants: &Participants,
+        (past, future): (&[&'a Event], &[&'a Event]),
+        rows: usize,
+    ) -> Excerpt<'a> {
+        let shown = |event: &&'a Event| Some((*event, participants.lane_of(event)?));
+        let past: Vec<_> = past.iter().rev().filter_map(shown).take(rows * 3).collect();
+        let future: Vec<_> = future.iter().filter_map(shown).take(rows * 3).collect();
+        let mut excerpt = Excerpt { is_cut: (past.len() == rows * 3, future.len() == rows * 3), ..Excerpt::default() };
+        past.into_iter().rev().for_each(|(event, lane)| excerpt.add(input, participants, event, lane));
+        excerpt.present = excerpt.rows.len();
+        future.into_iter().for_each(|(event, lane)| excerpt.add(input, participants, event, lane));
+        excerpt
+    }
+
+    fn add(&mut self, input: &Input<'a>, participants: &Participants, event: &'a Event, lane: usize) {
+        let fresh = Row { lane, moment: event.moment, arrival: None, note: None };
+        let is_open = |row: &Row<'_>| row.lane == lane && row.moment == event.moment;
+        let note = match &event.kind {
+            EventKind::MessageSent { message } if message.from == message.to => Note::to_itself(message.api),
+            EventKind::MessageSent { message } => {
+                if !self.rows.last().is_some_and(is_open) {
+                    self.rows.push(fresh);
+                }
+                let place = self.message(input, participants, message);
+                return self.messages[place].sent = Some((event, self.rows.len() - 1));
+            }
+            EventKind::MessageArrived { message } | EventKind::MessageLost { message } => {
+                let place = self.message(input, participants, message);
+                self.messages[place].ends = Some(self.rows.len());
+                self.messages[place].is_lost = matches!(event.kind, EventKind::MessageLost { .. });
+                return self.rows.push(Row { arrival: Some(place), ..fresh });
+            }
+            _ => {
+                let titled = participants.lanes[lane].only_partition().map(|(partition, _)| partition);
+                Note::of(event, input.run().keys, &|partition: &TopicPartition| titled == Some(partition))
+            }
+        };
+        match self.rows.last_mut().filter(|row| is_open(row) && row.note.is_none() && note.kind != Kind::Crash) {
+            Some(row) => row.note = Some((event, note)),
+            None => self.rows.push(Row { note: Some((event, note)), ..fresh }),
+        }
+    }
+
+    /// The place of a message, which is added if it is new.
+    fn message(&mut self, input: &Input<'a>, participants: &Participants, view: &'a Rc<MessageView>) -> usize {
+        let place = *self.places.entry(view.id).or_insert(self.messages.len());
+        if place < self.messages.len() {
+            return place;
+        }
+        let details = view.is_response.then(|| input.run().archive.details(view));
+        let (wordings, tone) = match details.as_ref().map(|details| &details.error) {
+            Some(Some(error)) => (vec![error.clone()], Tone::Bad),
+            // An empty fetch has no event, so this response is all that is seen of it.
+            Some(None) if !view.batches.is_empty() => (vec![view.api.to_string()], Tone::Dim),
+            Some(None) => (vec!["OK".to_owned()], Tone::Dim),
+            None if is_routine(view.api) => {
+                let name = view.api.to_string();
+                let short = name.rsplit("Group").next().unwrap_or_default().to_owned();
+                (vec![name, short], Tone::Dim)
+            }
+            None => (
+                vec![view.api.to_string()],
+                view.end.filter(|_| !view.markers.is_empty()).map_or(Tone::Ink, notes::tone_of),
+            ),
+        };
+        let lanes = (participants.place(&view.from).unwrap_or(0), participants.place(&view.to).unwrap_or(0));
+        let request = details.and_then(|details| details.request);
+        self.messages.push(Message { view, lanes, sent: None, ends: None, is_lost: false, request, wordings, tone });
+        place
+    }
+
+    /// The request that a response belongs to.
+    pub fn request_of(&self, response: &Message<'_>) -> Option<&Message<'a>> {
+        Some(&self.messages[*self.places.get(&response.request?)?])
+    }
+}
+
+impl Row<'_> {
+    pub fn kind(&self) -> Option<Kind> {
+        self.note.as_ref().map(|(_, note)| note.kind)
+    }
+}

@@ -1,0 +1,271 @@
+//! The events that are written on a lifeline, and their words.
+
+use engine::event::{BatchView, NodeId, TopicPartition};
+use engine::group::{Callback, GroupEvent, GroupState, RemovalReason};
+use engine::transaction::{Call, MarkerKind, TransactionEvent, TransactionState};
+use engine::{Event, EventKind, KafkaError, Time};
+use picture::Tone;
+use units::count;
+use viewkit::KeyStyles;
+
+/// On whose lifeline an event is written.
+#[derive(Debug)]
+pub enum Site<'a> {
+    Node(NodeId),
+    /// It starts, stops or halts this process.
+    Process(NodeId),
+    /// The broker that last wrote to this partition.
+    Leader(&'a TopicPartition),
+}
+
+/// How a note looks, and what it means for the lifeline.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// A write to one of Kafka's own logs, or a marker: solid.
+    Write,
+    Plain,
+    /// A line across the picture. The lifeline ends.
+    Crash,
+    Stop,
+    Start,
+}
+
+#[derive(Debug)]
+pub struct Note {
+    /// From the longest to the shortest.
+    pub wordings: Vec<String>,
+    pub tone: Tone,
+    pub kind: Kind,
+    pub names: Vec<String>,
+}
+
+pub fn site(event: &Event) -> Option<Site<'_>> {
+    let at_broker = |id: &u32| Site::Node(NodeId::Broker { id: *id });
+    let is_users = |partition: &TopicPartition| !partition.topic.starts_with("__");
+    Some(match &event.kind {
+        EventKind::BatchAppended { broker, batch, .. } | EventKind::DuplicateIgnored { broker, batch, .. } => {
+            is_users(&batch.partition).then(|| at_broker(broker))?
+        }
+        EventKind::RecordsRead { consumer, .. } | EventKind::ConsumerFailed { consumer, .. } => {
+            Site::Node(NodeId::Consumer { name: consumer.clone() })
+        }
+        EventKind::SendFailed { producer, .. } => Site::Node(NodeId::Producer { name: producer.clone() }),
+        EventKind::BrokerStopped { broker, .. }
+        | EventKind::BrokerStarted { broker }
+        | EventKind::BrokerPaused { broker }
+        | EventKind::BrokerResumed { broker }
+        | EventKind::BrokerFenced { broker } => {
+            (event.moment.time > Time::ZERO).then_some(Site::Process(NodeId::Broker { id: *broker }))?
+        }
+        EventKind::Transaction(event) => match event {
+            TransactionEvent::TransactionStateLogged { broker, .. }
+            | TransactionEvent::TransactionTimedOut { broker, .. }
+            | TransactionEvent::ProducerFenced { broker, .. }
+            | TransactionEvent::MarkerAppended { broker, .. }
+            | TransactionEvent::CoordinatorLoaded { broker, transactional_ids: 1.., .. }
+            | TransactionEvent::TransactionStateChanged {
+                broker,
+                state: TransactionState::PrepareCommit | TransactionState::PrepareAbort,
+                ..
+            } => at_broker(broker),
+            TransactionEvent::LastStableOffsetAdvanced { partition, .. } => {
+                is_users(partition).then_some(Site::Leader(partition))?
+            }
+            TransactionEvent::CallReturned { producer, call, error, .. } => {
+                let is_told = matches!(call, Call::InitTransactions | Call::CommitTransaction | Call::AbortTransaction);
+                (is_told || error.is_some()).then(|| Site::Node(NodeId::Producer { name: producer.clone() }))?
+            }
+            TransactionEvent::ClientCrashed { client }
+            | TransactionEvent::ClientFrozen { client }
+            | TransactionEvent::ClientThawed { client } => Site::Process(client.clone()),
+            _ => return None,
+        },
+        EventKind::Group(event) => match event {
+            GroupEvent::GroupStateChanged { broker, .. }
+            | GroupEvent::MemberRemoved { broker, .. }
+            | GroupEvent::GroupsLoaded { broker, groups: 1.., .. } => at_broker(broker),
+            GroupEvent::CallbackStarted { partitions, .. } if partitions.is_empty() => return None,
+            GroupEvent::CallbackStarted { consumer, .. }
+            | GroupEvent::PollFailed { consumer, .. }
+            | GroupEvent::CommitReturned { consumer, error: Some(_), .. }
+            | GroupEvent::ConsumerClosed { consumer } => Site::Node(NodeId::Consumer { name: consumer.clone() }),
+            _ => return None,
+        },
+        _ => return None,
+    })
+}
+
+/// The color of an event that gets a dot on the time bar.
+pub fn milestone(event: &Event) -> Option<Tone> {
+    let is_milestone = match &event.kind {
+        EventKind::Transaction(event) => matches!(
+            event,
+            TransactionEvent::TransactionStateLogged { .. }
+                | TransactionEvent::MarkerAppended { .. }
+                | TransactionEvent::TransactionTimedOut { .. }
+                | TransactionEvent::ClientCrashed { .. }
+        ),
+        EventKind::Group(event) => matches!(event, GroupEvent::GroupStateChanged { .. }),
+        kind => matches!(kind, EventKind::BrokerStopped { .. } | EventKind::SendFailed { .. }),
+    };
+    is_milestone.then(|| Note::of(event, &KeyStyles::default(), &|_| true).tone)
+}
+
+fn plain(wording: impl Into<String>, tone: Tone) -> Note {
+    Note { wordings: vec![wording.into()], tone, kind: Kind::Plain, names: Vec::new() }
+}
+
+fn failure(error: &KafkaError) -> Note {
+    let name = error.exception.rsplit('.').next().filter(|name| !name.is_empty()).unwrap_or(&error.error);
+    plain(name, Tone::Bad).or(name.trim_end_matches("Exception"))
+}
+
+/// The color of a decision.
+pub fn tone_of(marker: MarkerKind) -> Tone {
+    if marker == MarkerKind::Commit { Tone::Good } else { Tone::Bad }
+}
+
+/// How a transaction in this state ends, once that is decided.
+pub fn decision(state: TransactionState) -> Option<MarkerKind> {
+    match state {
+        TransactionState::PrepareCommit | TransactionState::CompleteCommit => Some(MarkerKind::Commit),
+        TransactionState::PrepareAbort | TransactionState::CompleteAbort => Some(MarkerKind::Abort),
+        _ => None,
+    }
+}
+
+/// Whether the heading of the lifeline names this partition already.
+type IsTitled<'a> = &'a dyn Fn(&TopicPartition) -> bool;
+
+impl Note {
+    pub fn of(event: &Event, keys: &KeyStyles, is_titled: IsTitled<'_>) -> Note {
+        match &event.kind {
+            EventKind::BatchAppended { batch, base_offset, .. } => {
+                let BatchView { partition, records, .. } = batch;
+                let key = records.first().and_then(|record| record.key_text.as_deref());
+                let what = match key {
+                    Some(key) if records.len() == 1 && !key.is_empty() => key.to_owned(),
+                    _ => count(records.len(), "record"),
+                };
+                let note = plain(format!("{what} at {base_offset}"), keys.of(key).tone);
+                note.within(partition, is_titled).named(format!("record:{partition}@{base_offset}"))
+            }
+            EventKind::RecordsRead { records, .. } => {
+                let tone = keys.of(records.first().and_then(|record| record.key_text.as_deref())).tone;
+                let number = count(records.len(), "record");
+                match records.first().and_then(|record| record.key_text.as_deref()) {
+                    Some(key) if records.len() == 1 && !key.is_empty() => plain(format!("Reads {key}"), tone).or(key),
+                    _ => plain(format!("Reads {number}"), tone).or(number),
+                }
+            }
+            EventKind::DuplicateIgnored { .. } => plain("Duplicate ignored", Tone::Warn).or("Duplicate"),
+            EventKind::SendFailed { error, .. } | EventKind::ConsumerFailed { error, .. } => failure(error),
+            EventKind::BrokerStopped { is_clean: false, .. } => plain("Crash", Tone::Bad).kind(Kind::Crash),
+            EventKind::BrokerStopped { .. } => plain("Stopped", Tone::Dim).kind(Kind::Stop),
+            EventKind::BrokerStarted { .. } => plain("Started", Tone::Accent).kind(Kind::Start),
+            EventKind::BrokerPaused { .. } => plain("Paused", Tone::Warn),
+            EventKind::BrokerResumed { .. } => plain("Resumed", Tone::Accent),
+            EventKind::BrokerFenced { .. } => plain("Fenced", Tone::Warn),
+            EventKind::Transaction(inner) => Note::of_transaction(inner, is_titled),
+            EventKind::Group(inner) => Note::of_group(inner),
+            other => plain(other.to_string(), Tone::Dim),
+        }
+    }
+
+    fn of_transaction(event: &TransactionEvent, is_titled: IsTitled<'_>) -> Note {
+        let tone = |state: &TransactionState| decision(*state).map_or(Tone::Dim, tone_of);
+        match event {
+            TransactionEvent::TransactionStateLogged { state, .. } => {
+                let kind = if decision(*state).is_some() { Kind::Write } else { Kind::Plain };
+                plain(state.name(), tone(state)).kind(kind).named(format!("state:{}", state.name()))
+            }
+            TransactionEvent::TransactionStateChanged { state, .. } => plain("Replicated", tone(state)),
+            TransactionEvent::MarkerAppended { partition, marker, offset, .. } => {
+                let word = if *marker == MarkerKind::Commit { "COMMIT" } else { "ABORT" };
+                let note = plain(format!("{word} at {offset}"), tone_of(*marker)).within(partition, is_titled);
+                note.kind(Kind::Write).named(format!("marker:{word}")).named(format!("marker:{partition}@{offset}"))
+            }
+            TransactionEvent::LastStableOffsetAdvanced { last_stable_offset, .. } => {
+                plain(format!("LSO {last_stable_offset}"), Tone::Accent)
+            }
+            TransactionEvent::TransactionTimedOut { .. } => plain("Timed out", Tone::Warn).named("timeout"),
+            TransactionEvent::ProducerFenced { epoch, .. } => plain(format!("Rejects epoch {epoch}"), Tone::Bad),
+            TransactionEvent::CoordinatorLoaded { .. } => takeover(),
+            TransactionEvent::CallReturned { error: Some(error), .. } => failure(error),
+            TransactionEvent::CallReturned { .. } => plain("Call returns", Tone::Accent),
+            TransactionEvent::ClientCrashed { .. } => plain("Crash", Tone::Bad).kind(Kind::Crash),
+            TransactionEvent::ClientFrozen { .. } => plain("Frozen", Tone::Warn),
+            TransactionEvent::ClientThawed { .. } => plain("Resumed", Tone::Accent),
+            other => plain(other.name(), Tone::Dim),
+        }
+    }
+
+    fn of_group(event: &GroupEvent) -> Note {
+        match event {
+            GroupEvent::GroupStateChanged { state, .. } => {
+                let tone = match state {
+                    GroupState::Stable => Tone::Good,
+                    GroupState::Empty | GroupState::Dead => Tone::Dim,
+                    _ => Tone::Warn,
+                };
+                let note = plain(state.name(), tone).or(state.name().trim_end_matches("Rebalance"));
+                note.kind(Kind::Write).named(format!("state:{}", state.name()))
+            }
+            GroupEvent::MemberRemoved { reason: RemovalReason::Left, .. } => plain("Member left", Tone::Dim),
+            GroupEvent::MemberRemoved { reason: RemovalReason::SessionExpired, .. } => {
+                plain("Session expired", Tone::Bad).named("timeout")
+            }
+            GroupEvent::MemberRemoved { .. } => plain("Member removed", Tone::Bad),
+            GroupEvent::GroupsLoaded { .. } => takeover(),
+            GroupEvent::CallbackStarted { callback, partitions, .. } => {
+                let (verb, tone) = match callback {
+                    Callback::Assigned => ("Gets", Tone::Good),
+                    Callback::Revoked => ("Revokes", Tone::Warn),
+                    Callback::Lost => ("Loses", Tone::Bad),
+                };
+                let is_one_topic = partitions.iter().all(|other| other.topic == partitions[0].topic);
+                let name =
+                    |it: &TopicPartition| if is_one_topic { format!("P{}", it.partition) } else { it.to_string() };
+                let listed: Vec<String> = partitions.iter().take(16).map(name).collect();
+                let number = partitions.len() as u64;
+                let note = plain(format!("{verb} {}", listed.join(" ")), tone);
+                note.or(format!("{verb} {}", count(number, "partition"))).or(format!("{verb} {number}"))
+            }
+            GroupEvent::PollFailed { error, .. } | GroupEvent::CommitReturned { error: Some(error), .. } => {
+                failure(error)
+            }
+            GroupEvent::ConsumerClosed { .. } => plain("Closed", Tone::Dim).kind(Kind::Stop),
+            other => plain(other.name(), Tone::Dim),
+        }
+    }
+
+    /// A request that a broker sends to itself, which has no arrow.
+    pub fn to_itself(api: engine::event::Api) -> Note {
+        plain(format!("{api} to itself"), Tone::Dim).or(api.to_string()).named(format!("request:{api}"))
+    }
+
+    fn or(mut self, shorter: impl Into<String>) -> Note {
+        self.wordings.push(shorter.into());
+        self
+    }
+
+    fn within(mut self, partition: &TopicPartition, is_titled: IsTitled<'_>) -> Note {
+        if !is_titled(partition) {
+            self.wordings.insert(0, format!("{partition}: {}", self.wordings[0]));
+        }
+        self
+    }
+
+    fn kind(self, kind: Kind) -> Note {
+        Note { kind, ..self }
+    }
+
+    fn named(mut self, name: impl Into<String>) -> Note {
+        self.names.push(name.into());
+        self
+    }
+}
+
+fn takeover() -> Note {
+    plain("Takes over as coordinator", Tone::Accent).or("Takes over").named("takeover")
+}

@@ -1,0 +1,251 @@
+//! Places rows from the top down, each as high as the order of time and the room for its words allow.
+
+use picture::{Area, Face, Point, font, point};
+use viewkit::Input;
+
+use super::excerpt::{Excerpt, Message};
+use super::frame::Frame;
+use super::notes::Kind;
+
+const CHIP_HEIGHT: f32 = 20.0;
+const TAG_HEIGHT: f32 = 16.0;
+/// The heights of what spans the whole width.
+pub const PLAYHEAD_HEIGHT: f32 = 26.0;
+const WAIT_HEIGHT: f32 = 20.0;
+/// A longer pause is written out, in microseconds.
+const WAIT_MIN: u64 = 5_000_000;
+/// A row moves down by this much, at most so many times, to make room for the name of its arrow.
+const NUDGE: (f32, usize) = (4.0, 14);
+/// Where the name of an arrow is tried, as shares of its length.
+const TAG_SHARES: [f32; 5] = [0.5, 0.36, 0.64, 0.22, 0.78];
+/// The playhead's share of the height, with and without the future below it.
+const PLAYHEAD_SHARE: (f32, f32) = (0.4, 0.72);
+
+/// The end of a run is shown only if that leaves this much of the past in sight.
+const PAST_HEIGHT_MIN: f32 = 96.0;
+
+/// Words and their box.
+pub type Label = (Area, String);
+
+#[derive(Debug)]
+pub struct Spot {
+    /// Around its note, or a small box on the lifeline.
+    pub area: Area,
+    pub words: String,
+    /// The middle and the length in microseconds of a long pause before it.
+    pub wait: Option<(f32, u64)>,
+    /// The bottom of everything up to and including it.
+    floor: f32,
+}
+
+#[derive(Clone, Debug)]
+pub struct Route {
+    pub start: Point,
+    pub end: Point,
+    /// False if it leaves the rows before it ends.
+    pub is_complete: bool,
+    pub tag: Option<Label>,
+}
+
+#[derive(Debug, Default)]
+pub struct Placement {
+    /// The first row that is seen.
+    pub first: usize,
+    pub spots: Vec<Spot>,
+    /// By the place of the message.
+    pub routes: Vec<Option<Route>>,
+    playhead: Option<f32>,
+}
+
+struct Placer<'a> {
+    frame: &'a Frame,
+    excerpt: &'a Excerpt<'a>,
+    lanes: usize,
+    placed: Placement,
+    taken: Vec<Area>,
+    /// The bottom of the last thing that spans the whole width, and that of everything.
+    barrier: f32,
+    floor: f32,
+}
+
+impl Placement {
+    /// The rows that fit: those that are pinned, the last ones if the playhead is among them, or those around it.
+    pub fn around_playhead(input: &Input<'_>, frame: &Frame, excerpt: &Excerpt<'_>, lanes: usize) -> Placement {
+        let from = |first: usize| Placer::new(frame, excerpt, lanes, first).place(Some(frame.rows.bottom() - 2.0));
+        let pinned = input.subject.top.and_then(|top| excerpt.rows.iter().position(|row| row.moment.sequence == top));
+        if let Some(placement) = pinned.map(from).filter(|placement| placement.playhead.is_some()) {
+            return placement;
+        }
+        let survey = Placer::new(frame, excerpt, lanes, 0).place(None).spots;
+        let first_within = |count: usize, room: f32| {
+            let floor = survey[..count].last().map_or(0.0, |spot| spot.floor);
+            survey[..count].iter().position(|spot| floor - spot.area.y <= room).unwrap_or(0)
+        };
+        let share = if input.shows_future { PLAYHEAD_SHARE.0 } else { PLAYHEAD_SHARE.1 };
+        let following = first_within(excerpt.present, frame.rows.height * share);
+        if input.shows_future && !excerpt.is_cut.1 {
+            let last = first_within(survey.len(), frame.rows.height - PLAYHEAD_HEIGHT);
+            let is_whole = |it: &Placement| it.playhead.is_some() && it.first + it.spots.len() == excerpt.rows.len();
+            let has_past = |it: &Placement| it.first <= following || it.playhead() - frame.rows.y >= PAST_HEIGHT_MIN;
+            if let Some(placement) = (last..=excerpt.present).take(8).map(from).find(is_whole).filter(has_past) {
+                return placement;
+            }
+        }
+        (following..=excerpt.present).map(from).find(|placement| placement.playhead.is_some()).unwrap_or_default()
+    }
+
+    pub fn playhead(&self) -> f32 {
+        self.playhead.unwrap_or_default()
+    }
+
+    pub fn spot(&self, row: usize) -> Option<&Spot> {
+        self.spots.get(row.checked_sub(self.first)?)
+    }
+}
+
+/// Where the line from the middle of a box to a point leaves that box.
+fn edge(area: Area, toward: Point) -> Point {
+    let (center, x, y) = (area.center(), area.width / 2.0 + 1.0, area.height / 2.0 + 1.0);
+    let share = (x / (toward.x - center.x).abs()).min(y / (toward.y - center.y).abs());
+    center.toward(toward, share.min(0.5))
+}
+
+impl<'a> Placer<'a> {
+    fn new(frame: &'a Frame, excerpt: &'a Excerpt<'a>, lanes: usize, first: usize) -> Placer<'a> {
+        let placed = Placement { first, routes: vec![None; excerpt.messages.len()], ..Placement::default() };
+        Placer { frame, excerpt, lanes, placed, taken: Vec::new(), barrier: frame.rows.y, floor: frame.rows.y }
+    }
+
+    /// Without a limit, it places all rows and leaves no room for the playhead.
+    fn place(mut self, limit: Option<f32>) -> Placement {
+        for index in self.placed.first..=self.excerpt.rows.len() {
+            if let Some(limit) = limit.filter(|_| index == self.excerpt.present) {
+                let band = self.band(PLAYHEAD_HEIGHT);
+                self.placed.playhead = (self.floor <= limit).then_some(band);
+            }
+            if index == self.excerpt.rows.len() || !self.add(index, limit.unwrap_or(f32::MAX)) {
+                break;
+            }
+        }
+        if let Some(limit) = limit {
+            self.add_unfinished(limit);
+        }
+        self.placed
+    }
+
+    /// Takes the whole width below everything so far, and returns the middle.
+    fn band(&mut self, height: f32) -> f32 {
+        let band = Area::new(0.0, self.floor + 1.0, self.frame.rows.width, height);
+        self.taken.push(band);
+        (self.barrier, self.floor) = (band.bottom(), band.bottom());
+        band.center().y
+    }
+
+    fn is_free(&self, area: Area) -> bool {
+        let area = area.inset(-2.0, -2.0);
+        self.taken.iter().rev().all(|other| other.bottom() <= area.y || !other.overlaps(area))
+    }
+
+    fn label(&self, wordings: &[String], at: Point, height: f32, padding: f32) -> Label {
+        let room = (self.frame.pitch(self.lanes) * 1.6).clamp(if height == TAG_HEIGHT { 205.0 } else { 135.0 }, 270.0);
+        let words = font::first_that_fits(wordings, font::SIZE_MIN, Face::Bold, room - padding);
+        (Area::around(at, font::width(&words, font::SIZE_MIN, Face::Bold) + padding, height), words)
+    }
+
+    /// Moved sideways into the room of the lanes.
+    fn inside(&self, area: Area) -> Area {
+        Area { x: area.x.min(self.frame.rows.right() - 3.0 - area.width).max(self.frame.gutter + 3.0), ..area }
+    }
+
+    /// Places a row and the message that ends there; false if there is no room left.
+    fn add(&mut self, index: usize, limit: f32) -> bool {
+        let row = &self.excerpt.rows[index];
+        let before = self.placed.spots.last().map(|spot| (spot.area.center().y, self.excerpt.rows[index - 1].moment));
+        let pause = before.map_or(0, |(_, moment)| row.moment.time.0 - moment.time.0);
+        let wait = (pause >= WAIT_MIN).then(|| (self.band(WAIT_HEIGHT), pause));
+        let at = point(self.frame.x(row.lane, self.lanes), 0.0);
+        let is_crash = row.kind() == Some(Kind::Crash);
+        let (mut area, words) = match &row.note {
+            Some((_, note)) => self.label(&note.wordings, at, CHIP_HEIGHT, if is_crash { 30.0 } else { 10.0 }),
+            None => (Area::around(at, 8.0, 4.0), String::new()),
+        };
+        area = self.inside(area);
+        if is_crash {
+            area.y = self.band(CHIP_HEIGHT + 4.0) - CHIP_HEIGHT / 2.0;
+        } else {
+            let origin = row.arrival.and_then(|place| self.origin(&self.excerpt.messages[place]));
+            let air = self.frame.air();
+            let after = before.map_or(0.0, |(y, _)| y + 5.0 + air);
+            let middle = after.max(origin.map_or(0.0, |origin| origin.center().y + 10.0 + air));
+            area.y = (middle - area.height / 2.0).max(self.barrier + 3.0);
+            // What happens later on one lifeline leaves a piece of it to be seen.
+            let gap = if pause > 0 { air * 1.5 } else { 0.0 };
+            while !self.is_free(Area { y: area.y - gap, height: area.height + gap, ..area }) {
+                area.y += 2.0;
+            }
+        }
+        let route = row.arrival.map(|place| (place, self.land(&self.excerpt.messages[place], &mut area)));
+        let tag = route.as_ref().and_then(|(_, route)| route.tag.as_ref()).map(|(tag, _)| *tag);
+        let bottom = area.bottom().max(tag.map_or(0.0, Area::bottom));
+        if bottom > limit {
+            return false;
+        }
+        self.taken.extend([area].into_iter().chain(tag));
+        // An arrow that leaves a bare lifeline needs some room to be seen above the next line.
+        self.floor = self.floor.max(if row.note.is_none() && row.arrival.is_none() { bottom + 8.0 } else { bottom });
+        if let Some((place, route)) = route {
+            self.placed.routes[place] = Some(route);
+        }
+        self.placed.spots.push(Spot { area, words, wait, floor: self.floor });
+        true
+    }
+
+    fn origin(&self, message: &Message<'_>) -> Option<Area> {
+        Some(self.placed.spot(message.sent?.1)?.area)
+    }
+
+    /// The route of a message that ends in `target`, which moves down until the name of the message has room.
+    fn land(&self, message: &Message<'_>, target: &mut Area) -> Route {
+        let origin = self.origin(message);
+        let route_to = |target: Area| {
+            let above = point(self.frame.x(message.lanes.0, self.lanes), self.frame.rows.y);
+            let from = origin.unwrap_or(Area::around(above, 0.0, 0.0));
+            let (start, end) = (edge(from, target.center()), edge(target, from.center()));
+            let end = if message.is_lost { end.toward(start, 12.0 / end.distance(start).max(24.0)) } else { end };
+            Route { start, end, is_complete: true, tag: self.tag(message, start, end, Some(target)) }
+        };
+        for nudge in 0..if origin.is_some() { NUDGE.1 } else { 0 } {
+            let lower = Area { y: target.y + NUDGE.0 * nudge as f32, ..*target };
+            if let Some(route) = self.is_free(lower).then(|| route_to(lower)).filter(|route| route.tag.is_some()) {
+                *target = lower;
+                return route;
+            }
+        }
+        route_to(*target)
+    }
+
+    fn tag(&self, message: &Message<'_>, start: Point, end: Point, target: Option<Area>) -> Option<Label> {
+        let (area, words) = self.label(&message.wordings, start, TAG_HEIGHT, 4.0);
+        let at = |share: f32| self.inside(Area::around(start.toward(end, share), area.width, area.height));
+        let fits = |area: &Area| {
+            let leaves_ends = !area.inset(-10.0, -5.0).contains(end) && !area.inset(-4.0, -2.0).contains(start);
+            let is_inside =
+                area.y >= self.frame.rows.y && (target.is_some() || area.bottom() <= self.frame.rows.bottom());
+            leaves_ends && is_inside && target.is_none_or(|target| !target.overlaps(*area)) && self.is_free(*area)
+        };
+        Some((TAG_SHARES.into_iter().map(at).find(fits)?, words))
+    }
+
+    /// Messages that are sent within the rows and end below them, or at a time that is not known yet.
+    fn add_unfinished(&mut self, limit: f32) {
+        for (place, message) in self.excerpt.messages.iter().enumerate() {
+            let Some(origin) = self.origin(message).filter(|_| self.placed.routes[place].is_none()) else { continue };
+            let below = point(self.frame.x(message.lanes.1, self.lanes), (self.floor + 44.0).min(limit));
+            let end = point(origin.center().toward(below, 0.8).x, below.y);
+            let start = edge(origin, end);
+            let tag = self.tag(message, start, end, None);
+            self.taken.extend(tag.as_ref().map(|(area, _)| *area));
+            self.placed.routes[place] = Some(Route { start, end, is_complete: false, tag });
+        }
+    }
+}

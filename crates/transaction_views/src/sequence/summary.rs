@@ -1,0 +1,176 @@
+//! What the rows amount to: the outcome of the transaction, what is left out, the summary and the facts.
+
+use std::collections::BTreeMap;
+
+use engine::transaction::{MarkerKind, TransactionEvent, TransactionState};
+use engine::{Event, EventKind, NodeId, Time};
+use picture::{
+    Action, Area, Control, ControlKind, Dash, Face, Icon, Item, Part, Picture, Segment, Shade, Swatch, Tone,
+};
+use picture::{font, point, text};
+use viewkit::Input;
+
+use super::scope::{Scope, memberships};
+use super::{Diagram, notes};
+
+/// "3.02 s", or less exactly in a long run.
+pub fn clock(time: Time) -> String {
+    if time < Time::from_millis(100_000) { units::clock(time.0 + 5_000, 2) } else { units::duration(time.0) }
+}
+
+pub fn name(input: &Input<'_>, node: &NodeId) -> String {
+    match node {
+        NodeId::Producer { name } | NodeId::Consumer { name } => input.subject.label(name).to_owned(),
+        NodeId::Broker { id } => format!("Broker {id}"),
+        NodeId::Controller => "Controller".to_owned(),
+        NodeId::Admin => "Admin client".to_owned(),
+    }
+}
+
+/// How the latest transaction ends.
+#[derive(Clone, Copy, PartialEq)]
+enum Outcome {
+    /// None has begun.
+    Nothing,
+    /// It does not end within sight.
+    Open,
+    /// It ends like this; whether it has by now.
+    Ends(MarkerKind, bool),
+}
+
+impl Outcome {
+    fn of<'a>(input: &Input<'a>, scope: &Scope) -> Option<Outcome> {
+        let Scope::Records(focus) = scope else { return None };
+        let logged = |event: &'a Event| match &event.kind {
+            EventKind::Transaction(TransactionEvent::TransactionStateLogged { transactional_id, state, .. }) => {
+                Some((transactional_id, *state)).filter(|(id, _)| focus.as_ref().is_none_or(|focus| focus == *id))
+            }
+            _ => None,
+        };
+        let run = input.run();
+        let mut past = run.past.iter().rev().filter_map(logged).peekable();
+        let id = past.peek()?.0;
+        // A new producer's `Empty` does not take back how its predecessor's transaction ended.
+        let state =
+            past.find(|(other, state)| *other == id && *state != TransactionState::Empty).map(|(_, state)| state);
+        if let Some(marker) = state.filter(|state| state.is_over()).and_then(notes::decision) {
+            return Some(Outcome::Ends(marker, true));
+        }
+        let future = run.future.iter().filter(|_| input.shows_future).filter_map(logged);
+        let mut states = future.filter(|(other, _)| *other == id).map(|(_, state)| state);
+        // A decision that was written but not replicated can be lost, so the final state counts if it is in sight.
+        let last = states.clone().filter(|state| state.is_over()).find_map(notes::decision);
+        Some(match last.or(state.and_then(notes::decision)).or_else(|| states.find_map(notes::decision)) {
+            Some(marker) => Outcome::Ends(marker, false),
+            None if state.is_some() => Outcome::Open,
+            None => Outcome::Nothing,
+        })
+    }
+
+    /// Its fact, the words on its badge, and the end of a sentence about the transaction.
+    fn words(self) -> (&'static str, &'static str, &'static str) {
+        match self {
+            Outcome::Nothing => ("none", "Nothing to decide", "has written nothing"),
+            Outcome::Open => ("open", "Still open", "is still open"),
+            Outcome::Ends(MarkerKind::Commit, true) => ("commit", "Committed", "is committed"),
+            Outcome::Ends(MarkerKind::Commit, false) => ("commit", "Will commit", "will commit"),
+            Outcome::Ends(MarkerKind::Abort, true) => ("abort", "Aborted", "is aborted"),
+            Outcome::Ends(MarkerKind::Abort, false) => ("abort", "Will abort", "will abort"),
+        }
+    }
+
+    fn badge(self, area: Area) -> Item {
+        let (tone, icon, is_over) = match self {
+            Outcome::Nothing | Outcome::Open => (Tone::Dim, Icon::Clock, false),
+            Outcome::Ends(MarkerKind::Commit, is_over) => (Tone::Good, Icon::Check, is_over),
+            Outcome::Ends(MarkerKind::Abort, is_over) => (Tone::Bad, Icon::Cross, is_over),
+        };
+        let (ground, ink) = if is_over { (Shade::Text, Tone::Panel) } else { (Shade::Tint, tone) };
+        Item::new("outcome")
+            .with(Part::rect(area, 14.0).fill(tone.shade(ground)))
+            .with(Part::icon(icon, area.at(0.0, 0.5).offset(17.0, 0.0), 13.0, ink))
+            .with(text(area.center().offset(9.0, 0.0), self.words().1).size(14.0).bold().middle().tone(ink))
+            .named("outcome", tone)
+            .label(format!("The transaction {}", self.words().2))
+    }
+}
+
+/// A switch between the group's protocol and the records, if the run has both.
+fn switch(input: &Input<'_>, scope: &Scope) -> Option<Control> {
+    let last = input.run().last;
+    let (_, group) = memberships(last).next()?;
+    let topic = last.topics.iter().find(|topic| !topic.is_internal && !last.producers.is_empty())?;
+    let is_group = matches!(scope, Scope::Group(..));
+    let segment = |label: &str, focus: &str, is_on| Segment {
+        label: label.to_owned(),
+        action: Action::Focus(focus.to_owned()),
+        is_on,
+    };
+    let kind =
+        ControlKind::Segments(vec![segment("Group", group, is_group), segment("Records", &topic.name, !is_group)]);
+    Some(Control { id: "scope".to_owned(), label: "Requests to show".to_owned(), area: Area::default(), kind })
+}
+
+pub fn footer(picture: &mut Picture, diagram: &Diagram<'_>, scope: &Scope) {
+    let Diagram { input, excerpt, placement, participants, .. } = diagram;
+    let mut rest = diagram.frame.footer.inset(6.0, 3.0);
+    if let Some(mut control) = switch(input, scope) {
+        (control.area, rest) = rest.split_right(control.natural_width(), 6.0);
+        picture.controls.push(control);
+    }
+    if let Some(outcome) = Outcome::of(input, scope) {
+        let width = font::width(outcome.words().1, 14.0, Face::Bold).max(88.0) + 36.0;
+        if width <= rest.width {
+            let area;
+            (area, rest) = rest.split_right(width, 6.0);
+            picture.add(outcome.badge(area));
+        }
+    }
+    let has_earlier = placement.first > 0 || excerpt.is_cut.0;
+    let has_later = placement.first + placement.spots.len() < excerpt.rows.len() || excerpt.is_cut.1;
+    let times: Vec<&str> =
+        [has_earlier.then_some("earlier"), has_later.then_some("later")].into_iter().flatten().collect();
+    let requests = (!times.is_empty()).then(|| format!("{} requests", units::list(&times)));
+    let others = (participants.left_out > 0).then(|| units::count(participants.left_out, "participant"));
+    let missing: Vec<&str> = [&others, &requests].into_iter().flatten().map(String::as_str).collect();
+    let said =
+        if missing.is_empty() { "Not to scale".to_owned() } else { format!("Not shown: {}", missing.join(", ")) };
+    let short = missing.first().map_or(said.clone(), |first| format!("+ {first}"));
+    let shown = font::first_that_fits(&[said.as_str(), &short, ""], 12.0, Face::Sans, rest.width - 6.0);
+    let line = text(point(rest.x + 6.0, rest.center().y), shown).size(12.0).tone(Tone::Faint);
+    picture.add(Item::new("left-out").with(line).label(said));
+    picture.explain(Swatch::Arrow(Dash::Solid), Tone::Ink, "Request");
+    picture.explain(Swatch::Arrow(Dash::Dashed), Tone::Dim, "Response");
+    picture.explain(Swatch::Outline, Tone::Dim, "Still to come");
+}
+
+pub fn facts(picture: &mut Picture, input: &Input<'_>, scope: &Scope) {
+    let mut requests = BTreeMap::new();
+    for event in input.run().past {
+        if let EventKind::MessageSent { message } = &event.kind {
+            *requests.entry(message.api).or_insert(0) += usize::from(!message.is_response);
+        }
+    }
+    requests.into_iter().for_each(|(api, count)| picture.fact(format!("requests.{api}"), count));
+    picture.fact("in_flight", input.run().snapshot.in_flight.len());
+    picture.fact("outcome", Outcome::of(input, scope).unwrap_or(Outcome::Nothing).words().0);
+}
+
+pub fn summary(input: &Input<'_>, scope: &Scope, past: &[&Event]) -> String {
+    let crash = past.iter().rev().find_map(|event| match &event.kind {
+        EventKind::Transaction(TransactionEvent::ClientCrashed { client }) => Some((client.clone(), event)),
+        EventKind::BrokerStopped { broker, is_clean: false } => Some((NodeId::Broker { id: *broker }, event)),
+        _ => None,
+    });
+    let request = past.iter().rev().find_map(|event| match &event.kind {
+        EventKind::MessageSent { message } if !message.is_response => Some(message),
+        _ => None,
+    });
+    let crash = crash.map(|(node, event)| format!("{} crashed at {}.", name(input, &node), clock(event.moment.time)));
+    let request = request.map_or("No request has been sent yet.".to_owned(), |message| {
+        let (from, to) = (name(input, &message.from), name(input, &message.to));
+        format!("The latest request is {}, from {from} to {to} at {}.", message.api, clock(message.sent.time))
+    });
+    let outcome = Outcome::of(input, scope).map(|outcome| format!("The transaction {}.", outcome.words().2));
+    [crash, Some(request), outcome].into_iter().flatten().collect::<Vec<_>>().join(" ")
+}

@@ -1,0 +1,89 @@
+//! The `transaction` view: what is written where, and who sees it.
+//!
+//! The focus may be a producer or a transactional id, which leaves out other ids, or a topic or partition, which comes
+//! first. Many producers are drawn as tiles, and a run in which a transaction times out gets a gauge at the top.
+//!
+//! Names for captions: `producer:NAME` (with dashes for spaces), `epoch:NAME`, `call:NAME` (its latest call),
+//! `coordinator`, `state:PrepareCommit` (and the other states), `partition:fares-2`, `lso:fares-2`, `key:KEY`,
+//! `record:fares-2@40`, `marker:fares-2`, `marker:COMMIT`, `marker:ABORT`, `fence`, `rejected`, `consumer:NAME`,
+//! `consumers:read_committed`, `consumers:read_uncommitted`, `producers` (all of them) and `timeout`. Consumers give way
+//! to a rejected write unless the picture is very wide.
+//!
+//! Facts: `state`, `epoch`, `decision` (`PrepareCommit` or `PrepareAbort`), `marker` (`COMMIT` or `ABORT`),
+//! `markers_due`, `markers_in_flight`, `markers_written` (around the playhead, in a long run), `rejected` (partitions
+//! whose latest write was rejected), `producers`, `fenced` (producers whose id has a newer owner),
+//! `read_committed` and `read_uncommitted` (records received), `lso.fares-2` and `exception.NAME`.
+
+mod beats;
+mod calls;
+mod chips;
+mod consumer_set;
+mod consumers;
+mod coordinator;
+mod excerpt;
+mod fleet;
+mod lane;
+mod layout;
+mod markers;
+mod model;
+mod offers;
+mod participants;
+mod partition;
+mod producers;
+mod slots;
+mod state_log;
+mod timeout;
+mod writes;
+
+use picture::{Picture, marks};
+use viewkit::{Definition, Input};
+
+use lane::Track;
+use layout::Layout;
+use model::Model;
+
+pub const LAYERS: &[&str] = &[];
+
+pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw };
+
+fn draw(input: &Input<'_>) -> Picture {
+    let model = Model::new(input);
+    if model.participants.producers.is_empty() {
+        let detail =
+            "A producer with a transactional.id can write to several partitions and commit all of its records at once.";
+        let offer = offers::add_producer(&model).map(|action| (offers::ADD_PRODUCER, action));
+        return marks::notice(input.size, "No transactional producer", detail, offer);
+    }
+    let layout = Layout::new(&model, input.size);
+    let mut picture = Picture::new(input.size);
+    if let Some((timeout, area)) = model.timeout.as_ref().zip(layout.timeout) {
+        picture.add(timeout.draw(area));
+    }
+    let cards = producers::draw(&mut picture, &model, layout.producers);
+    let origin = |producer: &str| {
+        let card = model.participants.place(producer).and_then(|place| cards[place]);
+        card.unwrap_or(layout.producers).at(0.5, 1.0)
+    };
+    let outlets = coordinator::draw(&mut picture, &model, &layout);
+    let tracks: Vec<_> = model
+        .partitions
+        .iter()
+        .zip(&layout.lanes)
+        .map(|(partition, lane)| Track::new(&model, partition, *lane))
+        .collect();
+    for track in &tracks {
+        track.draw(&mut picture, origin);
+    }
+    for track in &tracks {
+        let is_header_taken = writes::draw(&mut picture, track, origin);
+        markers::draw(&mut picture, track, &layout, &outlets, !is_header_taken);
+    }
+    if let Some(area) = layout.overflow {
+        picture.add(lane::overflow(&model, &model.partitions[tracks.len()..], area));
+    }
+    for (consumer_set, area) in model.consumer_sets.iter().zip(&layout.consumers) {
+        consumers::draw(&mut picture, &model, consumer_set, *area, &tracks);
+    }
+    model.describe(&mut picture);
+    picture
+}

@@ -1,0 +1,203 @@
+//! The events that the view keeps, and those that take display time.
+
+use std::collections::BTreeSet;
+
+use engine::event::{Api, MessageView, TopicPartition};
+use engine::transaction::{Call, TransactionEvent};
+use engine::{Event, EventKind, NodeId, Time};
+use picture::Tone;
+use viewkit::{Beat, Subject, Trace};
+
+use super::calls::{self, call_into, call_of};
+use super::chips::{marker_tone, marker_word};
+use super::participants::Participants;
+use super::partition::rejection_in;
+use super::state_log::{is_decision, marker_of};
+
+/// The phase of a rejection in which the record has hit the fence and not bounced back yet.
+pub const IMPACT: u8 = 0;
+
+/// Whether the view needs this event.
+pub fn keeps(event: &Event) -> bool {
+    match &event.kind {
+        EventKind::MessageSent { message } | EventKind::MessageLost { message } => {
+            let is_request = !message.is_response
+                && (matches!(message.api, Api::Produce | Api::WriteTxnMarkers) || is_for_coordinator(message));
+            is_request || rejection_in(message).is_some()
+        }
+        EventKind::CommandApplied { command, .. } => call_of(command).is_some(),
+        EventKind::Transaction(_)
+        | EventKind::CommandFinished { .. }
+        | EventKind::ProducerStarted { .. }
+        | EventKind::RecordPartitioned { .. }
+        | EventKind::BatchAppended { .. }
+        | EventKind::DuplicateIgnored { .. }
+        | EventKind::BatchRetried { .. }
+        | EventKind::LogCleaned { .. }
+        | EventKind::SendFailed { .. }
+        | EventKind::RecordsRead { .. }
+        | EventKind::BrokerStopped { .. }
+        | EventKind::LeaderLost { .. } => true,
+        _ => false,
+    }
+}
+
+/// Whether it is a producer's request to its transaction coordinator.
+pub fn is_for_coordinator(message: &MessageView) -> bool {
+    let is_api =
+        matches!(message.api, Api::InitProducerId | Api::AddPartitionsToTxn | Api::AddOffsetsToTxn | Api::EndTxn);
+    is_api && !message.is_response && matches!(message.from, NodeId::Producer { .. })
+}
+
+/// What takes display time.
+pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
+    let participants = Participants::new(trace.last, trace.events.iter(), trace.subject.focus.as_deref());
+    let mut picker = Picker {
+        partitions: participants.partitions.iter().collect(),
+        participants: &participants,
+        subject: trace.subject,
+        commands: BTreeSet::new(),
+    };
+    let mut beats = Vec::new();
+    let mut before: Option<&Event> = None;
+    for event in trace.events {
+        let Some(beat) = picker.beat(event) else { continue };
+        // Events of one queue entry share a state, and markers that leave together fly together.
+        let is_joined = before.is_some_and(|before| {
+            before.moment == event.moment
+                || (before.moment.time == event.moment.time && sends_markers(before) && sends_markers(event))
+        });
+        if matches!(&event.kind, EventKind::MessageSent { message } if message.is_response) {
+            beats.push(Beat::at(event, 450).phase(IMPACT));
+            beats.push(beat.phase(IMPACT + 1));
+        } else {
+            beats.push(beat.joined(is_joined));
+        }
+        before = Some(event);
+    }
+    beats
+}
+
+fn sends_markers(event: &Event) -> bool {
+    matches!(&event.kind, EventKind::MessageSent { message } if !message.markers.is_empty())
+}
+
+struct Picker<'a> {
+    participants: &'a Participants<'a>,
+    partitions: BTreeSet<&'a TopicPartition>,
+    subject: &'a Subject,
+    /// The commands that have a line on a card.
+    commands: BTreeSet<u64>,
+}
+
+impl Picker<'_> {
+    fn beat(&mut self, event: &Event) -> Option<Beat> {
+        if let Some(producer) = calls::producer_of(event) {
+            self.participants.place(producer)?;
+            return self.producer_beat(event, producer);
+        }
+        let shown = |at: &TopicPartition, millis: u32| self.partitions.contains(at).then(|| Beat::at(event, millis));
+        match &event.kind {
+            EventKind::CommandFinished { outcome } => self
+                .commands
+                .contains(&outcome.command)
+                .then(|| Beat::at(event, if outcome.error.is_some() { 500 } else { 250 })),
+            EventKind::MessageSent { message } => self.message_beat(event, message),
+            EventKind::BatchAppended { batch, .. } => shown(&batch.partition, 550),
+            EventKind::DuplicateIgnored { batch, .. } => Some(
+                shown(&batch.partition, 900)?
+                    .key_moment(format!("{} ignored a duplicate", batch.partition), Tone::Good),
+            ),
+            EventKind::LogCleaned { partition, .. } => shown(partition, 500),
+            EventKind::RecordsRead { partition, .. } => shown(partition, 650),
+            EventKind::LeaderLost { partition } => shown(partition, 400),
+            EventKind::BrokerStopped { broker, .. } => {
+                Some(Beat::at(event, 600).key_moment(format!("Broker {broker} went down"), Tone::Warn))
+            }
+            EventKind::Transaction(TransactionEvent::LastStableOffsetAdvanced { partition, .. }) => {
+                shown(partition, 550)
+            }
+            EventKind::Transaction(TransactionEvent::MarkerAppended { partition, marker, .. }) => {
+                let sentence = format!("The {} marker was written to {partition}", marker_word(*marker));
+                Some(shown(partition, 900)?.key_moment(sentence, marker_tone(*marker)))
+            }
+            EventKind::Transaction(TransactionEvent::MarkerSkipped { partition, .. }) => Some(
+                shown(partition, 600)?.key_moment(format!("{partition} has no leader and got no marker"), Tone::Warn),
+            ),
+            EventKind::Transaction(change) => self.coordinator_beat(event, change),
+            _ => None,
+        }
+    }
+
+    fn producer_beat(&mut self, event: &Event, producer: &str) -> Option<Beat> {
+        let moment = |what: &str, tone: Tone| {
+            Some(Beat::at(event, 600).key_moment(format!("{} {what}", self.subject.label(producer)), tone))
+        };
+        match &event.kind {
+            EventKind::CommandApplied { number, command } => {
+                self.commands.insert(*number);
+                let beat = Beat::at(event, 350);
+                Some(match call_of(command)? {
+                    (_, Call::Send, key) => beat.key_moment(
+                        format!("{} sent {}", self.subject.label(producer), key.unwrap_or("a record")),
+                        self.participants.tone(producer),
+                    ),
+                    _ => beat,
+                })
+            }
+            EventKind::ProducerStarted { .. } if event.moment.time > Time::ZERO => {
+                moment("started", self.participants.tone(producer))
+            }
+            EventKind::SendFailed { .. } => Some(Beat::at(event, 500)),
+            EventKind::Transaction(change) => match change {
+                TransactionEvent::ClientStateChanged { state, .. } => call_into(*state).map(|_| Beat::at(event, 350)),
+                TransactionEvent::CallReturned { call, .. } if *call != Call::Flush => Some(Beat::at(event, 350)),
+                TransactionEvent::ClientFrozen { .. } => moment("froze", Tone::Warn),
+                TransactionEvent::ClientThawed { .. } => moment("woke up", Tone::Warn),
+                TransactionEvent::ClientCrashed { .. } => moment("crashed", Tone::Bad),
+                _ => None,
+            },
+            _ => None,
+        }
+    }
+
+    fn message_beat(&self, event: &Event, message: &MessageView) -> Option<Beat> {
+        if message.markers.iter().any(|at| self.partitions.contains(at)) {
+            return Some(Beat::at(event, 900));
+        }
+        let NodeId::Producer { name } = (if message.is_response { &message.to } else { &message.from }) else {
+            return None;
+        };
+        self.participants.place(name)?;
+        match message.api {
+            Api::Produce if message.is_response => Some(
+                Beat::at(event, 600)
+                    .key_moment(format!("A write from {} was rejected", self.subject.label(name)), Tone::Bad),
+            ),
+            Api::Produce => Some(Beat::at(event, 700)),
+            _ => (self.participants.producers.len() == 1 && !self.participants.ids.is_empty())
+                .then(|| Beat::at(event, 400)),
+        }
+    }
+
+    fn coordinator_beat(&self, event: &Event, change: &TransactionEvent) -> Option<Beat> {
+        let (id, beat) = match change {
+            TransactionEvent::TransactionStateLogged { transactional_id, .. } => {
+                (transactional_id, Beat::at(event, 450))
+            }
+            TransactionEvent::TransactionStateChanged { transactional_id, state, .. } if is_decision(*state) => {
+                let sentence = format!("The coordinator wrote {}", state.name());
+                (transactional_id, Beat::at(event, 500).key_moment(sentence, marker_tone(marker_of(*state)?)))
+            }
+            TransactionEvent::TransactionTimedOut { transactional_id, .. } => {
+                (transactional_id, Beat::at(event, 2_000).key_moment("The transaction timed out", Tone::Bad))
+            }
+            TransactionEvent::ProducerFenced { transactional_id: Some(id), epoch, .. } => {
+                (id, Beat::at(event, 600).key_moment(format!("The coordinator rejected epoch {epoch}"), Tone::Bad))
+            }
+            TransactionEvent::CoordinatorLoaded { transactional_ids: 1.., .. } => return Some(Beat::at(event, 400)),
+            _ => return None,
+        };
+        self.participants.ids.contains(&**id).then_some(beat)
+    }
+}

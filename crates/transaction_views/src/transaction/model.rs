@@ -1,0 +1,209 @@
+//! Everything that the picture shows, whatever its size, and the same in words.
+
+use engine::Event;
+use engine::snapshot::ProducerSnapshot;
+use engine::transaction::{MarkerKind, TransactionState};
+use picture::{Picture, Swatch, Tone};
+use viewkit::Input;
+
+use super::calls::{self, Line};
+use super::chips::{marker_tone, marker_word};
+use super::consumer_set::{self, ConsumerSet};
+use super::participants::Participants;
+use super::partition::{self, Partition, Rejection};
+use super::state_log::{self, StateLog};
+use super::timeout::Timeout;
+use super::{excerpt, fleet};
+
+/// The state of the transactions at one moment.
+pub struct Model<'a> {
+    pub input: &'a Input<'a>,
+    /// The latest events, oldest first.
+    pub past: &'a [Event],
+    pub participants: Participants<'a>,
+    /// For each participating producer, whether another one holds a newer epoch of its id.
+    pub is_superseded: Vec<bool>,
+    /// The calls of each participating producer.
+    pub calls: Vec<Vec<Line<'a>>>,
+    pub log: StateLog<'a>,
+    pub partitions: Vec<Partition<'a>>,
+    pub consumer_sets: Vec<ConsumerSet<'a>>,
+    pub timeout: Option<Timeout>,
+}
+
+impl<'a> Model<'a> {
+    /// Reads the first run.
+    pub fn new(input: &'a Input<'a>) -> Model<'a> {
+        let run = &excerpt::near(input.run());
+        let participants = Participants::new(run.last, excerpt::events(input.run()), input.subject.focus.as_deref());
+        let partitions = partition::partitions(&participants, run, excerpt::ends(input.run()));
+        let mut running = vec![None; participants.producers.len()];
+        for producer in &run.snapshot.producers {
+            participants.place(&producer.name).into_iter().for_each(|place| running[place] = Some(producer));
+        }
+        Model {
+            input,
+            past: run.past,
+            is_superseded: fleet::superseded(&running),
+            timeout: Timeout::new(&participants, input),
+            calls: calls::lines(&participants, run.past),
+            log: StateLog::new(&participants, run),
+            consumer_sets: consumer_set::consumer_sets(&partitions, run),
+            partitions,
+            participants,
+        }
+    }
+
+    /// A producer as it is now; `None` before it starts.
+    pub fn producer(&self, name: &str) -> Option<&'a ProducerSnapshot> {
+        self.input.run().snapshot.producers.iter().rfind(|producer| &*producer.name == name)
+    }
+
+    /// Whether there are so many producers that each is drawn as a tile.
+    pub fn is_fleet(&self) -> bool {
+        self.participants.producers.len() > fleet::CARDS_MAX
+    }
+
+    fn started(&self) -> usize {
+        self.participants.producers.iter().filter(|one| self.producer(&one.name).is_some()).count()
+    }
+
+    fn fenced(&self) -> usize {
+        self.is_superseded.iter().filter(|is_superseded| **is_superseded).count()
+    }
+
+    /// Whether a partition rejects a write at any time of the run.
+    pub fn has_rejections(&self) -> bool {
+        self.partitions.iter().any(|partition| partition.ever_rejects)
+    }
+
+    /// Whether records, markers and states show their epochs.
+    pub fn shows_epochs(&self) -> bool {
+        self.participants.has_shared_id || self.has_rejections()
+    }
+
+    /// The marker that a partition is owed: the coordinator has decided, and the transaction is still open there.
+    pub fn marker_due(&self, partition: &Partition<'_>) -> Option<MarkerKind> {
+        let is_open = |producer_id: u64| {
+            let mut producers = partition.state.iter().flat_map(|state| &state.producers);
+            producers.any(|producer| producer.producer_id == producer_id && producer.transaction_start.is_some())
+        };
+        let mut decided = self.log.transactions.iter().filter(|known| state_log::is_decision(known.state));
+        let owing = decided.find(|known| known.partitions.contains(&partition.at) && is_open(known.producer_id));
+        partition.marker_in_flight.or_else(|| state_log::marker_of(owing?.state))
+    }
+
+    /// The epoch that a partition has seen last for the id of a producer.
+    pub fn epoch_at(&self, partition: &Partition<'_>, producer: &str) -> Option<u16> {
+        let producer_id = self.producer(producer)?.producer_id?;
+        partition.state?.producers.iter().find(|known| known.producer_id == producer_id).map(|known| known.epoch)
+    }
+
+    fn rejection(&self) -> Option<(&Partition<'a>, Rejection<'a>)> {
+        let all = self.partitions.iter().filter_map(|partition| Some((partition, partition.rejection?)));
+        all.max_by_key(|(_, rejection)| rejection.event)
+    }
+
+    /// Sets the summary, the facts and the legend.
+    pub fn describe(&self, picture: &mut Picture) {
+        let received = self
+            .consumer_sets
+            .iter()
+            .map(|consumer_set| format!("{} has {}", consumer_set.level(), consumer_set.tally()));
+        let received = units::list(received);
+        picture.summary = self.state_sentence();
+        if self.is_fleet() && self.fenced() > 0 {
+            let (fenced, all) = (self.fenced(), self.started());
+            picture.summary += &format!(" A newer epoch has fenced {fenced} of the {all} producers.");
+        } else if let Some((partition, rejection)) = self.rejection() {
+            let writer = self.input.subject.label(&rejection.record.producer);
+            picture.summary +=
+                &format!(" {} rejected a write from {writer} with {}.", partition.name, rejection.error.error);
+        } else if self.consumer_sets.iter().any(|consumer_set| !consumer_set.receipts.is_empty()) {
+            picture.summary += &format!(" Of the records written, {received}.");
+        }
+        self.add_facts(picture);
+        if self.participants.ids.is_empty() {
+            return picture.explain(Swatch::Filled, Tone::Dim, "Written");
+        }
+        picture.explain(Swatch::Hatched, Tone::Dim, "In an open transaction");
+        picture.explain(Swatch::Filled, Tone::Dim, "Committed");
+        for kind in [MarkerKind::Commit, MarkerKind::Abort] {
+            let is_written = |partition: &Partition<'_>| {
+                partition.markers.range(..partition.end_offset()).any(|(_, other)| *other == kind)
+            };
+            let is_decided = self.log.written().any(|entry| state_log::marker_of(entry.state) == Some(kind));
+            if kind == MarkerKind::Commit || is_decided || self.partitions.iter().any(is_written) {
+                picture.explain(Swatch::Marker, marker_tone(kind), format!("{} marker", marker_word(kind)));
+            }
+        }
+    }
+
+    fn markers_due(&self) -> u64 {
+        self.partitions.iter().filter(|partition| self.marker_due(partition).is_some()).count() as u64
+    }
+
+    fn state_sentence(&self) -> String {
+        let Some(known) = self.log.latest() else {
+            let sentence = if self.participants.ids.is_empty() {
+                "No producer has a transactional.id, so each record is written on its own."
+            } else {
+                "The coordinator has no state yet: no call to initTransactions() has succeeded."
+            };
+            return sentence.to_owned();
+        };
+        let (id, epoch) = (&known.transactional_id, known.epoch.unwrap_or(0));
+        let verb = if state_log::marker_of(known.state) == Some(MarkerKind::Commit) { "commit" } else { "abort" };
+        match known.state {
+            TransactionState::Ongoing => {
+                format!("The transaction of {id} is open in {}.", units::count(known.partitions.len(), "partition"))
+            }
+            TransactionState::PrepareCommit | TransactionState::PrepareAbort => match self.markers_due() {
+                0 => format!(
+                    "The coordinator has decided to {verb} the transaction of {id}, and its markers are being replicated."
+                ),
+                due => format!(
+                    "The coordinator has decided to {verb} the transaction of {id}, with {} still to be written.",
+                    units::count(due, "marker")
+                ),
+            },
+            TransactionState::CompleteCommit => {
+                format!("The last transaction of {id} committed, and its epoch is {epoch}.")
+            }
+            TransactionState::CompleteAbort => {
+                format!("The last transaction of {id} was aborted, and its epoch is {epoch}.")
+            }
+            _ => format!("The transactional ID {id} is at epoch {epoch}, with no open transaction."),
+        }
+    }
+
+    fn add_facts(&self, picture: &mut Picture) {
+        picture.fact("producers", self.started());
+        picture.fact("fenced", self.fenced());
+        picture.fact("markers_due", self.markers_due());
+        let in_flight = self.partitions.iter().filter(|partition| partition.marker_in_flight.is_some());
+        picture.fact("markers_in_flight", in_flight.count());
+        let written = self.partitions.iter().map(|partition| partition.markers.range(..partition.end_offset()).count());
+        picture.fact("markers_written", written.sum::<usize>());
+        picture.fact("rejected", self.partitions.iter().filter(|partition| partition.rejection.is_some()).count());
+        if let Some(known) = self.log.latest() {
+            picture.fact("state", known.state.name());
+            picture.fact("epoch", known.epoch.unwrap_or(0));
+        }
+        let decision = self.log.written().rfind(|entry| state_log::is_decision(entry.state));
+        if let Some((entry, kind)) = decision.and_then(|entry| Some((entry, state_log::marker_of(entry.state)?))) {
+            picture.fact("decision", entry.state.name());
+            picture.fact("marker", marker_word(kind));
+        }
+        for consumer_set in &self.consumer_sets {
+            picture.fact(consumer_set.level(), consumer_set.received);
+        }
+        for partition in &self.partitions {
+            picture.fact(format!("lso.{}", partition.name), partition.stable_offset());
+        }
+        for (producer, lines) in self.participants.producers.iter().zip(&self.calls) {
+            let exception = lines.iter().rev().find_map(Line::exception);
+            picture.fact(format!("exception.{}", producer.name), exception.unwrap_or("none"));
+        }
+    }
+}

@@ -1,0 +1,87 @@
+//! The gauge of `transaction.timeout.ms`, for a run in which a transaction times out.
+
+use engine::transaction::{TransactionEvent, TransactionState};
+use engine::{Event, EventKind};
+use picture::{Area, Item, Part, Shade, Tone, point, text};
+use viewkit::Input;
+
+use super::chips::first_fitting;
+use super::excerpt;
+use super::participants::Participants;
+use super::state_log::marker_of;
+
+/// Where the limit is on the gauge. The rest is for the time until the coordinator next checks.
+const LIMIT_AT: f32 = 0.8;
+
+/// How long the transaction of one id has been open, in microseconds.
+pub struct Timeout {
+    limit: u64,
+    /// `None` between transactions.
+    open_for: Option<u64>,
+    /// The coordinator has aborted it, and no other has begun.
+    has_expired: bool,
+}
+
+/// The id, how long its transaction was open, and its limit.
+fn timed_out(event: &Event) -> Option<(&str, u64, u64)> {
+    match &event.kind {
+        EventKind::Transaction(TransactionEvent::TransactionTimedOut { transactional_id, open_for, limit, .. }) => {
+            Some((transactional_id, open_for.0, limit.0))
+        }
+        _ => None,
+    }
+}
+
+impl Timeout {
+    /// Follows the first id of the participants whose transaction times out, if there is one.
+    pub fn new(participants: &Participants<'_>, input: &Input<'_>) -> Option<Timeout> {
+        let run = input.run();
+        let (id, _, limit) =
+            excerpt::events(run).filter_map(timed_out).find(|(id, ..)| participants.ids.contains(id))?;
+        let moves_on = |event: &Event| {
+            matches!(&event.kind,
+                EventKind::Transaction(TransactionEvent::TransactionStateLogged { transactional_id, state, .. })
+                    if **transactional_id == *id && marker_of(*state).is_none())
+        };
+        let latest = excerpt::near(run).past.iter().rev().take_while(|event| !moves_on(event));
+        let expired = latest.filter_map(timed_out).find(|(other, ..)| *other == id).map(|(_, open_for, _)| open_for);
+        let known = run.snapshot.transactions.iter().find(|known| *known.transactional_id == *id);
+        let started = known.filter(|known| known.state == TransactionState::Ongoing).and_then(|known| known.started);
+        let open_for = expired.or(started.map(|started| input.now.0.saturating_sub(started.0)));
+        Some(Timeout { limit, open_for, has_expired: expired.is_some() })
+    }
+
+    /// A bar that grows toward the limit and turns red beyond it, under a line of text.
+    pub fn draw(&self, area: Area) -> Item {
+        let (line, track) = area.split_top(area.height * 0.58, 0.0);
+        let size = if area.height >= 40.0 { 15.0 } else { 12.0 };
+        let share = self.open_for.unwrap_or(0) as f32 / self.limit.max(1) as f32 * LIMIT_AT;
+        let (allowed, late) = track.split_left(track.width * LIMIT_AT, 0.0);
+        let tone = if self.has_expired || share > LIMIT_AT { Tone::Bad } else { Tone::Warn };
+        let time = self.open_for.map(|open_for| format!("Open for {}", units::duration(open_for)));
+        let time = time.unwrap_or_else(|| "No open transaction".to_owned());
+        let verdict = if self.has_expired { ", aborted" } else { "" };
+        let ink = if self.open_for.is_some() { tone } else { Tone::Dim };
+        let title = text(line.at(0.0, 0.45).offset(2.0, 0.0), &time).size(size).bold().tone(ink);
+        let title = title.then(verdict).size(size).bold().tone(ink);
+        let limit = units::duration(self.limit);
+        let at = point(late.x - 6.0, title.at.y);
+        let limits = [format!("transaction.timeout.ms: {limit}"), format!("Timeout: {limit}"), limit.clone()];
+        let limits = limits.map(|wording| text(at, wording).size(size.min(13.0)).end());
+        let note = first_fitting(limits, at.x - title.bounds().right() - 6.0);
+        let radius = track.height * 0.3;
+        Item::new("timeout")
+            .with(Part::rect(track, radius).fill(Tone::Dim.shade(Shade::Wash)))
+            .with(Part::rect(late, radius).fill(Tone::Bad.shade(Shade::Wash)))
+            .with(
+                Part::rect(Area { width: track.width * share.min(1.0), ..track }, radius)
+                    .fill(tone.shade(Shade::Vivid)),
+            )
+            .with(Part::line([point(late.x, line.y + 2.0), allowed.at(1.0, 1.0)], Tone::Ink, 2.0))
+            .with(title)
+            .with_all(note)
+            .counting()
+            .named("timeout", tone)
+            .label(format!("{time}{verdict}. The transaction timeout is {limit}"))
+    }
+}

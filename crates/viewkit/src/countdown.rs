@@ -1,0 +1,80 @@
+//! A countdown on whoever is waiting: a ring, the time that is left, and "Skip ahead".
+
+use std::f32::consts::TAU;
+
+use engine::Time;
+use picture::{
+    Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, Part, Picture, Point, Shade, Tone,
+    font, text,
+};
+
+use crate::Input;
+
+const SECOND: u64 = 1_000_000;
+const ARC_POINTS: u8 = 24;
+
+/// Its name for captions is `countdown`.
+#[derive(Clone, Copy, Debug)]
+pub struct Countdown<'a> {
+    /// Unique among the picture's countdowns, such as `session:B`.
+    pub id: &'a str,
+    /// What will happen, longest wording first, such as "B's session expires". It is followed by "in 31 s".
+    pub what: &'a [&'a str],
+    pub since: Time,
+    pub until: Time,
+}
+
+impl Countdown<'_> {
+    /// Draws it from the left of an area of at least 110 x 22 px. From a height of 42 px it takes two lines. Nothing is
+    /// drawn while a prediction is open.
+    pub fn draw(&self, picture: &mut Picture, input: &Input<'_>, area: Area) {
+        if !input.shows_future {
+            return;
+        }
+        let is_stacked = area.height >= 42.0;
+        let (ring, rest) = area.split_left(if is_stacked { 32.0 } else { 18.0 }, 6.0);
+        let left = self.time_left(input.now);
+        let wordings: Vec<String> =
+            self.what.iter().map(|what| format!("{what} in {left}")).chain([left.clone()]).collect();
+        let skip = self.skip(input, if is_stacked || rest.width >= 230.0 { "Skip ahead" } else { "Skip" });
+        let width = skip.as_ref().map_or(0.0, Control::natural_width);
+        let (button, line) = match is_stacked && skip.is_some() {
+            true => Area::around(rest.center(), rest.width, 42.0).split_bottom(24.0, 0.0),
+            false => Area::around(rest.center(), rest.width, rest.height.min(26.0)).split_right(width, 2.0),
+        };
+        picture.controls.extend(skip.filter(|_| width <= rest.width).map(|skip| skip.at(Area { width, ..button })));
+        let words = font::first_that_fits(&wordings, 12.0, Face::Bold, line.width);
+        let item = Item::new(format!("countdown:{}", self.id))
+            .with_all(self.ring(input.now, ring.center(), ring.width / 2.0 - 2.0))
+            .with(text(line.at(0.0, 0.5), words).size(12.0).bold().tone(Tone::Warn));
+        picture.add(item.named("countdown", Tone::Warn).label(&wordings[0]).counting());
+    }
+
+    /// "31 s", rounded up to whole seconds.
+    pub fn time_left(&self, now: Time) -> String {
+        let left = self.until.0.saturating_sub(now.0);
+        let step = if self.until.0.saturating_sub(self.since.0) >= 2 * SECOND { SECOND } else { 1_000 };
+        units::short_duration(left.div_ceil(step) * step)
+    }
+
+    /// A ring that empties as time passes.
+    pub fn ring(&self, now: Time, center: Point, radius: f32) -> [Part; 2] {
+        let share = (self.until.0.saturating_sub(now.0) as f32
+            / self.until.0.saturating_sub(self.since.0).max(1) as f32)
+            .min(1.0);
+        let at = |index: u8| {
+            let (sin, cos) = (TAU * share * f32::from(index) / f32::from(ARC_POINTS)).sin_cos();
+            center.offset(radius * sin, -radius * cos)
+        };
+        let arc = Part::line((0..=ARC_POINTS).map(at).collect::<Vec<_>>(), Tone::Warn, 3.0);
+        [Part::circle(center, radius).stroke(Tone::Warn.shade(Shade::Tint), 3.0), arc]
+    }
+
+    /// The button that goes to its end, where the user may act.
+    pub fn skip(&self, input: &Input<'_>, text: &str) -> Option<Control> {
+        let kind = ControlKind::Button(Action::Skip(self.until.0), ButtonStyle::text(text, ButtonVariant::Link));
+        let label = format!("Skip ahead: {}", self.what.first()?);
+        (input.subject.may_adjust("commands") && input.now < self.until)
+            .then(|| Control::new(format!("skip:{}", self.id), label, kind))
+    }
+}

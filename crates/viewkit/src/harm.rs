@@ -1,0 +1,43 @@
+//! The words and the badge for each harm that the audit finds.
+
+use audit::{Audit, Harm};
+use picture::{Area, Part, Point, font, marks};
+use units::{agree, count};
+
+use crate::{Outcome, Severity};
+
+/// Processing a record again is what at-least-once delivery promises, so it is only a warning.
+pub fn severity(harm: Harm) -> Severity {
+    if harm == Harm::Reprocessed { Severity::Warning } else { Severity::Bad }
+}
+
+/// The outcome line for a harm, if any record has suffered it.
+pub fn outcome(audit: &Audit, harm: Harm) -> Option<Outcome> {
+    let number = Some(audit.count(harm)).filter(|number| *number > 0)?;
+    let (noun, what) = match harm {
+        Harm::Lost => ("acknowledged record", "lost"),
+        Harm::Duplicated => ("record", "duplicated"),
+        Harm::Reordered => ("record", "reordered"),
+        Harm::Reprocessed => ("record", "processed again"),
+        Harm::Skipped => ("record", "skipped"),
+    };
+    let headline = format!("{} {} {what}", count(number, noun), agree(number, "was", "were"));
+    Some(Outcome::harm(harm, headline).or(format!("{} {what}", count(number, "record"))))
+}
+
+/// The word on a record that has suffered a harm.
+pub fn word(harm: Harm) -> &'static str {
+    match harm {
+        Harm::Lost => "lost",
+        Harm::Duplicated | Harm::Reprocessed => "2×",
+        Harm::Reordered => "late",
+        Harm::Skipped => "skipped",
+    }
+}
+
+/// That word on a badge 16 px high, which ends at `right`. It usually sits on a record's top right corner.
+pub fn badge(harm: Harm, right: Point) -> Vec<Part> {
+    let width = marks::pill_width(word(harm), font::SIZE_MIN) - 7.0;
+    let area = Area::around(right.offset(-width / 2.0, 0.0), width, 16.0);
+    marks::pill(area, word(harm), font::SIZE_MIN, severity(harm).tone(), true)
+}

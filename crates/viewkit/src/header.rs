@@ -1,0 +1,75 @@
+//! The top of every view: the outcome line on the left, and the switches on the right.
+//!
+//! Name: `outcome`. Facts: `outcome.headline` and `outcome.severity` (`good`, `warning` or `bad`).
+
+use std::rc::Rc;
+
+use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Picture, Size};
+
+use crate::{DETAILS, Input, Outcome, switches};
+
+/// A lower picture has no room for the outcome's detail.
+const TWO_LINES_FROM: f32 = 340.0;
+/// From this height on, a narrow picture gives the switches a row of their own.
+const SWITCH_ROW_FROM: f32 = 430.0;
+const SWITCH_HEIGHT: f32 = 32.0;
+
+/// Draws a view below its header. `switches` come from [`switches`], the most important first, and `layers` are the
+/// view's. `body` gets the size that is left, which is 28 to 84 px lower.
+pub fn above(
+    input: &Input<'_>,
+    mut switches: Vec<Control>,
+    layers: &[&str],
+    body: &dyn Fn(&Input<'_>) -> (Picture, Outcome),
+) -> Picture {
+    switches.extend(details(input, layers));
+    let size = input.size;
+    let has_own_row = size.is_narrow() && size.height >= SWITCH_ROW_FROM && !switches.is_empty();
+    let (padding, lines) = match () {
+        () if size.height < TWO_LINES_FROM => (0.0, 28.0),
+        () if size.is_narrow() || size.height < SWITCH_ROW_FROM => (0.0, 44.0),
+        () => (8.0, 44.0),
+    };
+    let height = padding + lines + if has_own_row { SWITCH_HEIGHT + 6.0 } else { 0.0 };
+    let (mut picture, outcome) = body(&Input { size: Size::new(size.width, size.height - height), ..*input });
+    picture.size = size;
+    picture.items =
+        picture.items.into_iter().map(|item| Rc::new(Rc::unwrap_or_clone(item).moved(0.0, height))).collect();
+    let below = std::mem::take(&mut picture.controls);
+
+    let whole = Area::new(0.0, padding, size.width, lines).inset(if size.is_narrow() { 10.0 } else { 20.0 }, 0.0);
+    let (mut line, mut detail) = whole.split_top(28.0, 0.0);
+    let (row, keep) = match () {
+        () if has_own_row => (Area { y: whole.bottom() + 4.0, height: SWITCH_HEIGHT, ..whole }, 0.0),
+        () if size.is_narrow() || detail.height == 0.0 => {
+            (Area { y: line.y + 2.0, height: 26.0, ..line }, whole.width * 0.6)
+        }
+        () => (whole.inset(0.0, (lines - SWITCH_HEIGHT) / 2.0), (whole.width * 0.42).max(280.0)),
+    };
+    let reset = Control::new("reset", "Reset", ControlKind::Button(Action::Reset, ButtonStyle::icon(Icon::Restart)));
+    let used = switches::place(&mut picture, &switches, input.subject.has_reset.then_some(reset), row, keep);
+    for area in [&mut line, &mut detail].into_iter().filter(|area| area.overlaps(row)) {
+        area.width -= used;
+    }
+    picture.controls.extend(below.into_iter().map(|control| control.moved(0.0, height)));
+
+    let outcome = outcome.audited(input.run());
+    picture.items.insert(0, Rc::new(outcome.item("outcome", line, (detail.height > 0.0).then_some(detail))));
+    add_facts(&mut picture, &outcome);
+    picture
+}
+
+/// For a view that draws its [audited](Outcome::audited) outcome itself.
+pub fn add_facts(picture: &mut Picture, outcome: &Outcome) {
+    picture.fact("outcome.headline", &outcome.headline[0]);
+    picture.fact("outcome.severity", outcome.severity.id());
+}
+
+/// The switch that turns on all layers, if some of these are left out without it.
+pub fn details(input: &Input<'_>, layers: &[&str]) -> Option<Control> {
+    let shown = input.subject.layers.as_ref()?;
+    let is_on = input.subject.option(DETAILS) == Some("on");
+    let action = Action::Show(DETAILS.to_owned(), if is_on { "off" } else { "on" }.to_owned());
+    let kind = ControlKind::Button(action, ButtonStyle::text("Details", ButtonVariant::Toggle(is_on)));
+    layers.iter().any(|layer| shown.iter().all(|other| other != layer)).then(|| Control::new(DETAILS, "Details", kind))
+}

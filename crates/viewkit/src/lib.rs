@@ -1,0 +1,29 @@
+//! What a view is given, and the marks that all views share: the outcome line, switches, buttons and countdowns.
+#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
+
+mod beat;
+pub mod click;
+mod countdown;
+mod definition;
+mod disks;
+pub mod harm;
+pub mod header;
+mod input;
+mod key_styles;
+pub mod logs;
+mod offers;
+mod outcome;
+pub mod sample;
+pub mod side_by_side;
+pub mod switches;
+pub mod titles;
+
+pub use beat::{Beat, Trace};
+pub use countdown::Countdown;
+pub use definition::{Definition, SIZE_MIN};
+pub use disks::Disks;
+pub use input::{Archive, Baseline, Cue, DETAILS, Input, Run, Subject};
+pub use key_styles::KeyStyles;
+pub use offers::{Menu, Offers};
+pub use outcome::{Outcome, Severity};
+pub use sample::Sample;

@@ -1,0 +1,32 @@
+//! Controls that line up from the right end of a heading.
+
+use picture::{Action, Area, Control, ControlKind, Picture, Segment};
+
+use crate::Subject;
+
+/// A control that has no place yet.
+pub fn control(id: &str, label: &str, kind: ControlKind) -> Control {
+    Control { id: id.to_owned(), label: label.to_owned(), area: Area::default(), kind }
+}
+
+/// Puts a control at the right end of `room` and takes that end off, unless less than `keep` would be left.
+pub fn place_right(picture: &mut Picture, room: &mut Area, keep: f32, control: Control) {
+    let (area, rest) = room.split_right(control.natural_width(), 8.0);
+    if rest.width >= keep {
+        *room = rest;
+        picture.controls.push(Control { area, ..control });
+    }
+}
+
+/// Moves the focus between topics or producers: all of them side by side if they fit `room`, else a button.
+pub fn switcher(noun: &str, names: &[&str], current: &str, room: f32, subject: &Subject) -> Control {
+    let focus = |name: &str| Action::Focus(name.to_owned());
+    let segment =
+        |name: &&str| Segment { label: subject.label(name).to_owned(), action: focus(name), is_on: *name == current };
+    let all = control(noun, &format!("Shown {noun}"), ControlKind::Segments(names.iter().map(segment).collect()));
+    if all.natural_width() <= room {
+        return all;
+    }
+    let next = names.iter().position(|name| *name == current).map_or(0, |place| (place + 1) % names.len());
+    control(noun, &format!("Next {noun}"), ControlKind::button(focus(names.get(next).unwrap_or(&current))))
+}

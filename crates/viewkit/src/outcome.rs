@@ -1,0 +1,128 @@
+//! The outcome line: what has happened to the data, in green, amber or red.
+
+use audit::Harm;
+use picture::{Area, Face, Icon, Item, Part, Tone, font, text};
+
+use crate::{Run, harm};
+
+/// The room of the icon, before the text.
+const INDENT: f32 = 27.0;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Severity {
+    Good,
+    /// Something is waiting or at risk.
+    Warning,
+    Bad,
+}
+
+impl Severity {
+    pub fn tone(self) -> Tone {
+        [Tone::Good, Tone::Warn, Tone::Bad][self as usize]
+    }
+
+    pub(crate) fn id(self) -> &'static str {
+        ["good", "warning", "bad"][self as usize]
+    }
+}
+
+/// Both texts are lists of wordings, longest first. The first one that fits is drawn.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Outcome {
+    pub severity: Severity,
+    /// Without a full stop. The last wording should have at most 30 characters, for a phone.
+    pub headline: Vec<String>,
+    /// A sentence on the cause, or on what to try.
+    pub detail: Vec<String>,
+    /// The harms that it states.
+    pub harms: Vec<Harm>,
+}
+
+impl Outcome {
+    pub fn new(severity: Severity, headline: impl Into<String>) -> Outcome {
+        Outcome { severity, headline: vec![headline.into()], detail: Vec::new(), harms: Vec::new() }
+    }
+
+    pub fn good(headline: impl Into<String>) -> Outcome {
+        Outcome::new(Severity::Good, headline)
+    }
+
+    pub fn warning(headline: impl Into<String>) -> Outcome {
+        Outcome::new(Severity::Warning, headline)
+    }
+
+    pub fn bad(headline: impl Into<String>) -> Outcome {
+        Outcome::new(Severity::Bad, headline)
+    }
+
+    /// States a harm in the view's own words, which must include the audit's count.
+    pub fn harm(harm: Harm, headline: impl Into<String>) -> Outcome {
+        Outcome { harms: vec![harm], ..Outcome::new(harm::severity(harm), headline) }
+    }
+
+    /// Adds a shorter wording of the headline.
+    #[must_use]
+    pub fn or(mut self, headline: impl Into<String>) -> Outcome {
+        self.headline.push(headline.into());
+        self
+    }
+
+    /// Adds the detail, or a shorter wording of it.
+    #[must_use]
+    pub fn because(mut self, detail: impl Into<String>) -> Outcome {
+        self.detail.push(detail.into());
+        self
+    }
+
+    /// Adds the harms that the view has not stated, and the error of a refused action. So no view can look healthier
+    /// than the audit finds the run.
+    #[must_use]
+    pub fn audited(mut self, run: &Run<'_>) -> Outcome {
+        for harm in Harm::ALL {
+            if let Some(found) = harm::outcome(run.audit, harm).filter(|_| !self.harms.contains(&harm)) {
+                self = if found.severity > self.severity { found.and(self) } else { self.and(found) };
+            }
+        }
+        if let Some(error) = run.refusal {
+            self.detail =
+                vec![format!("Refused with {error}"), format!("Refused with {}", crate::sample::error_name(error))];
+        }
+        self
+    }
+
+    /// Mentions a less important outcome in the detail.
+    fn and(mut self, other: Outcome) -> Outcome {
+        let mention =
+            |detail: &String| other.headline.iter().map(|headline| format!("{detail} {headline}.")).collect::<Vec<_>>();
+        let mut details: Vec<String> = self.detail.iter().flat_map(mention).collect();
+        details.append(&mut self.detail);
+        details.extend(other.headline.iter().map(|headline| format!("{headline}.")));
+        self.harms.extend(other.harms);
+        Outcome { detail: details, ..self }
+    }
+
+    /// The headline and the detail in full.
+    pub fn sentence(&self) -> String {
+        format!("{}. {}", self.headline[0], self.detail.first().map_or("", String::as_str)).trim_end().to_owned()
+    }
+
+    /// Draws the icon and the headline in one area, and the detail in another.
+    pub fn item(&self, id: &str, line: Area, detail: Option<Area>) -> Item {
+        let (tone, at) = (self.severity.tone(), line.at(0.0, 0.5));
+        let (size, detail_size) = if line.width >= 420.0 { (18.0, 13.0) } else { (14.0, 12.0) };
+        let (center, ring) = (at.offset(10.0, 0.0), Part::circle(at.offset(10.0, 0.0), 8.5));
+        let icon = match self.severity {
+            Severity::Good => [ring.stroke(tone, 1.75), Part::icon(Icon::Check, center, 10.0, tone)],
+            Severity::Warning => [ring, Part::icon(Icon::Clock, center, 21.0, tone)],
+            Severity::Bad => [ring.fill(tone).stroke(tone, 1.75), Part::icon(Icon::Alert, center, 13.0, Tone::Panel)],
+        };
+        let headline = font::first_that_fits(&self.headline, size, Face::Bold, line.width - INDENT);
+        let detail = detail.filter(|_| !self.detail.is_empty()).map(|area| {
+            let indent = if area.width >= 400.0 { INDENT } else { 0.0 };
+            let words = font::first_that_fits(&self.detail, detail_size, Face::Sans, area.width - indent);
+            text(area.at(0.0, 0.5).offset(indent, 0.0), words).size(detail_size).dim()
+        });
+        let headline = text(at.offset(INDENT, 0.0), headline).size(size).bold().tone(tone);
+        Item::new(id).with_all(icon).with(headline).with_all(detail).named("outcome", tone).label(self.sentence())
+    }
+}

@@ -1,0 +1,106 @@
+//! Draws a view once for each compared run: side by side, or one at a time with a switch where that is too narrow.
+
+use std::rc::Rc;
+
+use picture::{Action, Area, Control, ControlKind, Item, Part, Picture, Segment, Shape, Size, Tone, font, marks, text};
+
+use crate::titles;
+use crate::{Input, SIZE_MIN};
+
+/// The option that chooses the run to draw where compared runs do not fit next to each other.
+pub const SHOWN_RUN: &str = "shown-run";
+/// The height of the line that names a run.
+const HEADING: f32 = 24.0;
+/// The height of the switch between runs.
+const SWITCH: f32 = 34.0;
+const NOTE_HEIGHT: f32 = 18.0;
+
+/// `height_min` is the least height that the view can be drawn at.
+pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, height_min: f32) -> Picture {
+    let one = |side: usize, size: Size| {
+        let runs = &input.runs[side..=side];
+        view(&Input { runs, size, cue: input.cue.filter(|_| side == 0), ..*input })
+    };
+    let (count, whole) = (input.runs.len(), input.size.area());
+    if count == 1 {
+        return view(input);
+    }
+    let group = input.run().last.groups.first().map_or("", |group| &group.group);
+    let titles: Vec<String> = titles::of(input.runs, group).into_iter().map(|title| title.name).collect();
+    let mut picture = Picture::new(input.size);
+    if whole.width / count as f32 >= SIZE_MIN.width && whole.height - HEADING >= height_min {
+        for (side, title) in titles.iter().enumerate() {
+            let (heading, body) = whole.column(side, count, 0.0).split_top(HEADING, 0.0);
+            let name =
+                text(heading.center().offset(0.0, 4.0), title).size(14.0).bold().middle().fit(heading.width - 16.0);
+            let divider = (side > 0).then(|| Part::line([heading.at(0.0, 0.3), body.at(0.0, 0.98)], Tone::Wire, 1.0));
+            picture.add(Item::new(format!("run:{side}")).with(name).with_all(divider).label(title));
+            insert(&mut picture, one(side, Size::new(body.width, body.height)), body, side, title);
+        }
+        return picture;
+    }
+    if whole.height - SWITCH < height_min {
+        return first_of(count, one(0, input.size));
+    }
+    let shown = input.subject.option(SHOWN_RUN).and_then(|run| run.parse().ok()).unwrap_or(0).min(count - 1);
+    let (row, body) = whole.split_top(SWITCH, 0.0);
+    insert(&mut picture, one(shown, Size::new(body.width, body.height)), body, 0, &titles[shown]);
+    picture.controls.push(switch(&titles, shown, row.inset(8.0, 2.0)));
+    picture
+}
+
+/// The first run with a note that it is the only one drawn, where there is no room for a heading or a switch.
+fn first_of(count: usize, mut picture: Picture) -> Picture {
+    let note = format!("Run 1 of {count}. Enlarge to compare.");
+    let wordings = [note.clone(), format!("Run 1 of {count}"), format!("1/{count}")];
+    let pill = wordings.iter().find_map(|wording| {
+        let area = free_area(&picture, Size::new(marks::pill_width(wording, font::SIZE_MIN), NOTE_HEIGHT))?;
+        Some(marks::pill(area, wording, font::SIZE_MIN, Tone::Warn, false))
+    });
+    picture.summary = format!("Only the first of {count} runs fits this height. {}", picture.summary);
+    picture.add(Item::new("run-note").with_all(pill.into_iter().flatten()).label(note));
+    picture
+}
+
+/// The lowest area along the right edge that hides no text and no control.
+fn free_area(picture: &Picture, size: Size) -> Option<Area> {
+    let texts = picture.items.iter().flat_map(|item| &item.parts).filter(|part| matches!(part.shape, Shape::Text(_)));
+    let taken: Vec<Area> = texts.map(Part::bounds).chain(picture.controls.iter().map(|control| control.area)).collect();
+    let tops = (0..(picture.size.height - size.height - 1.0) as u32).rev();
+    let mut areas =
+        tops.map(|top| Area::new(picture.size.width - size.width - 4.0, top as f32, size.width, size.height));
+    areas.find(|area| !taken.iter().any(|other| other.overlaps(*area)))
+}
+
+/// Adds the picture of one run. Only the first keeps its ids and controls, since commands reach all runs.
+fn insert(whole: &mut Picture, part: Picture, area: Area, side: usize, title: &str) {
+    let own = |id: String| if side == 0 { id } else { format!("run-{side}/{id}") };
+    let heading = whole.item(&format!("run:{side}")).map(|heading| heading.id.clone());
+    for item in part.items {
+        let item = Rc::unwrap_or_clone(item).moved(area.x, area.y);
+        let parent = item.parent.map(own).or_else(|| heading.clone().filter(|_| item.label.is_some()));
+        let click = item.click.filter(|action| side == 0 || matches!(action, Action::Select(_) | Action::Focus(_)));
+        let menu = if side == 0 { item.menu } else { Vec::new() };
+        whole.add(Item { id: own(item.id), parent, click, menu, ..item });
+    }
+    let summary = format!("{} {title}: {}", whole.summary, part.summary);
+    whole.summary = summary.trim_start().to_owned();
+    if side == 0 {
+        whole.controls = part.controls.into_iter().map(|control| control.moved(area.x, area.y)).collect();
+        (whole.legend, whole.facts) = (part.legend, part.facts);
+    }
+}
+
+fn switch(titles: &[String], shown: usize, area: Area) -> Control {
+    let control = |label: &dyn Fn(usize) -> String| {
+        let segment = |side: usize| Segment {
+            label: label(side),
+            action: Action::Show(SHOWN_RUN.to_owned(), side.to_string()),
+            is_on: side == shown,
+        };
+        let kind = ControlKind::Segments((0..titles.len()).map(segment).collect());
+        Control { id: SHOWN_RUN.to_owned(), label: "Run".to_owned(), area, kind }
+    };
+    let named = control(&|side| titles[side].clone());
+    if named.natural_width() <= area.width { named } else { control(&|side| format!("Run {}", side + 1)) }
+}
