@@ -24,6 +24,7 @@ mod draw;
 mod grid;
 mod header;
 mod lanes;
+pub mod libraries;
 mod map;
 mod outcome;
 mod settings;

@@ -1,6 +1,7 @@
 //! The keys view by itself, as a widget or the home page uses it.
 
 use keymap::KeyMap;
+use keymap::libraries::search;
 use picture::check::flaws;
 use picture::{Action, ControlKind, Picture, Size, tween};
 
@@ -139,5 +140,33 @@ fn bad_settings_name_the_cause_and_change_nothing() {
         let error = map.perform(&Action::Set(name.to_owned(), value.to_owned())).expect_err(value);
         assert!(error.to_string().contains(cause), "{error}");
         assert_eq!(map, KeyMap::default());
+    }
+}
+
+#[test]
+fn libraries_are_found_by_language_or_name() {
+    let cases = [
+        ("python", "confluent-kafka-python"),
+        ("Node", "KafkaJS"),
+        ("js", "KafkaJS"),
+        ("typescript", "KafkaJS"),
+        ("golang", "Sarama"),
+        ("c", "librdkafka"),
+        ("c#", "confluent-kafka-dotnet"),
+        (" .NET ", "confluent-kafka-dotnet"),
+        ("confluent_kafka", "confluent-kafka-python"),
+        ("confluent go", "confluent-kafka-go"),
+        ("segmentio/kafka-go", "kafka-go"),
+        ("spring-kafka", "Spring for Apache Kafka"),
+    ];
+    for (query, first) in cases {
+        assert_eq!(search(query).first().map(|found| &*found.name), Some(first), "{query}");
+    }
+    assert!(search("java").iter().all(|found| found.language != "JavaScript"));
+    assert_eq!(search("cobol"), []);
+    let all = search("");
+    for client in partitioner::clients() {
+        assert!(all.iter().any(|found| found.id == client.id));
+        assert_eq!(search(client.name)[0].id, client.id);
     }
 }
