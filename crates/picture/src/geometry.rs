@@ -75,6 +75,12 @@ impl Size {
     pub fn is_narrow(self) -> bool {
         self.width < 560.0
     }
+
+    /// How much a picture is magnified in a box of this size, so that its text grows on a large screen.
+    pub fn zoom(self) -> f32 {
+        let zoom = (self.width / 1_100.0).min(self.height / 540.0);
+        if zoom < 1.2 { 1.0 } else { zoom }
+    }
 }
 
 impl Area {

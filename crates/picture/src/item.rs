@@ -48,7 +48,7 @@ pub struct Motion {
     pub exit: Vec<Point>,
     /// It appears or changes as the motion starts. Other items do when the motion ends, as its effect.
     pub is_cause: bool,
-    /// Numbers with one decimal in its text, such as "1.6 s", count from one picture to the next.
+    /// Numbers in its text, such as "1.6 s" or "31 s", count from one picture to the next.
     pub counts: bool,
 }
 

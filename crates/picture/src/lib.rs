@@ -30,4 +30,4 @@ pub use mirror::Mirror;
 pub use part::{Align, Dash, Part, Shape, Span, Stroke, Text, text};
 pub use picture::{LegendEntry, Picture, Swatch};
 pub use svg::svg;
-pub use tween::{Tween, ease, tween};
+pub use tween::{ARRIVAL, Tween, ease, tween, without_easing};

@@ -8,7 +8,7 @@ use crate::part::{Part, Shape, Span};
 use crate::picture::Picture;
 
 /// Effects show from this share of the motion on, when what causes them has almost arrived.
-const ARRIVAL: f32 = 0.8;
+pub const ARRIVAL: f32 = 0.8;
 /// The share of the motion that a fade takes.
 const FADE: f32 = 0.2;
 
@@ -16,6 +16,11 @@ const FADE: f32 = 0.2;
 pub fn ease(share: f32) -> f32 {
     let share = share.clamp(0.0, 1.0);
     share * share * (3.0 - 2.0 * share)
+}
+
+/// The inverse of [`ease`]: a tween that is given this share moves at a constant speed.
+pub fn without_easing(share: f32) -> f32 {
+    if share <= 0.0 { 0.0 } else { 0.5 - ((1.0 - 2.0 * share.min(1.0)).asin() / 3.0).sin() }
 }
 
 /// The frame at `share` (0 to 1) of the way from one picture to the next. For many frames, make a [`Tween`].
@@ -171,13 +176,16 @@ fn count(span: &mut Span, goal: &Span, weight: f32) {
         && (before, after) == (goal.0, goal.2)
     {
         let tenths = mix(from as f32, goal.1 as f32, weight).round() as u32;
-        span.content = format!("{before}{}.{}{after}", tenths / 10, tenths % 10);
+        span.content = match span.content.contains('.') {
+            true => format!("{before}{}.{}{after}", tenths / 10, tenths % 10),
+            false => format!("{before}{}{after}", (tenths + 5) / 10),
+        };
     }
 }
 
-/// The text before a number with one decimal, the number in tenths, and the text after it.
+/// The text before a number with one decimal or a final number of seconds, the number in tenths, and the text after it.
 fn split_number(content: &str) -> Option<(&str, u32, &str)> {
-    let (head, tail) = content.split_once('.')?;
+    let (head, tail) = content.split_once('.').or_else(|| Some((content.strip_suffix(" s")?, "0 s")))?;
     let before = head.trim_end_matches(|sign: char| sign.is_ascii_digit());
     let (whole, tenth): (u32, u32) = (head[before.len()..].parse().ok()?, tail.get(..1)?.parse().ok()?);
     Some((before, whole.checked_mul(10)?.checked_add(tenth)?, &tail[1..]))

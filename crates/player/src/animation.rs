@@ -109,7 +109,12 @@ impl Animation {
         };
         pause().await;
         let mut keyframes = animation.unpaced(definition, subject, (start, end), &stops);
-        if definition.has_clock {
+        // Samples are evenly spaced already.
+        let is_live =
+            sampler.is_none() && (mode == PaceMode::Live || (mode == PaceMode::Elastic && subject.is_playground));
+        if is_live {
+            keyframes = pacing::with_ticks(keyframes, start.time, definition.has_clock);
+        } else if definition.has_clock {
             keyframes = pacing::with_waits(keyframes, start.time);
         }
         animation.keyframes.push(Keyframe { micros: 0, ..Keyframe::resting(start, true) });
@@ -119,7 +124,10 @@ impl Animation {
             let steps = keyframes.split_inclusive(|keyframe| keyframe.is_stop);
             animation.keyframes.extend(steps.flat_map(|step| pacing::fit(step, pacing::STEP)));
         } else {
-            let seconds = keyframes.chunk_by(pacing::in_one_second);
+            // Each of several quick actions gets the time of a whole second.
+            let is_past = |keyframe: &Keyframe| is_live && animation.rank(keyframe.position) <= animation.rank(here);
+            let (past, future) = keyframes.split_at(keyframes.partition_point(is_past));
+            let seconds = [past, future].into_iter().flat_map(|part| part.chunk_by(pacing::in_one_second));
             animation.keyframes.extend(seconds.flat_map(|second| pacing::fit(second, pacing::FREE_SECOND)));
         }
         let arrive = |sum: &mut u64, keyframe: &Keyframe| {

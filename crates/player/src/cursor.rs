@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use engine::Time;
-use picture::{Picture, Size, Tone, Tween, ease};
+use picture::{ARRIVAL, Picture, Size, Tone, Tween, ease, without_easing};
 use views::Cue;
 
 use crate::animation::{Animation, DrawOptions};
@@ -103,8 +103,16 @@ impl Cursor {
     }
 
     fn share(&self) -> f32 {
-        let micros = self.animation.keyframes.get(self.next).map_or(1, |keyframe| keyframe.micros);
-        (self.elapsed as f32 / micros as f32 / MOTION_SHARE).min(1.0)
+        let Some(next) = self.animation.keyframes.get(self.next) else { return 0.0 };
+        let share = self.elapsed as f32 / next.micros as f32;
+        if next.is_tick { without_easing(share) } else { (share / MOTION_SHARE).min(1.0) }
+    }
+
+    /// Completes the present motion if its effect is on screen already.
+    pub fn catch_up(&mut self, is_motion_reduced: bool) {
+        if self.share() >= if is_motion_reduced { 0.5 } else { ARRIVAL } {
+            self.go_to_keyframe(self.next);
+        }
     }
 
     pub fn shown_time(&self) -> Time {
@@ -141,7 +149,11 @@ impl Cursor {
     /// The nearest keyframe ahead, up to `last`, or behind. With `only_key`, the nearest key moment or stop.
     pub fn neighbor(&self, forward: bool, only_key: bool, last: usize) -> Option<usize> {
         let keyframes = &self.animation.keyframes;
-        let counts = |index: &usize| !only_key || keyframes[*index].is_stop || keyframes[*index].key_moment.is_some();
+        let counts = |index: &usize| {
+            !(only_key || keyframes[*index].is_tick)
+                || keyframes[*index].is_stop
+                || keyframes[*index].key_moment.is_some()
+        };
         if forward {
             return (self.next..=last).find(counts);
         }
@@ -181,6 +193,8 @@ impl Cursor {
             return to;
         }
         self.tween.take_if(|tween| !tween.is_between(&from, &to));
-        Rc::new(self.tween.get_or_insert_with(|| Tween::new(from, to)).at(share))
+        // A button must not offer what only the next state allows.
+        let controls = if share < ARRIVAL { &from } else { &to }.controls.clone();
+        Rc::new(Picture { controls, ..self.tween.get_or_insert_with(|| Tween::new(from, to)).at(share) })
     }
 }

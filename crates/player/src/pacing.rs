@@ -20,6 +20,12 @@ const SETTLE: u64 = 200_000;
 /// A view with a clock shows waits of at least this much simulated time.
 const WAIT_MIN: u64 = 20_000;
 
+/// In live play, a quiet period has a picture at this interval.
+const TICK: u64 = 500_000;
+/// Nobody would sit through a longer quiet period, so it is skipped.
+const LIVE_WAIT_MAX: u64 = 120 * SECOND;
+const TICKS_MAX: usize = 20_000;
+
 /// With even pacing, the picture is drawn at least this far apart in simulated time, and at most this many times.
 const EVEN_INTERVAL_MIN: u64 = 100_000;
 const EVEN_INTERVALS_MAX: u64 = 10_000;
@@ -47,11 +53,13 @@ pub struct Keyframe {
     pub key_moment: Option<(String, Tone)>,
     /// Playing can end here.
     pub is_stop: bool,
+    /// Only time has passed since the keyframe before, so things move at a constant speed.
+    pub is_tick: bool,
 }
 
 impl Keyframe {
     pub fn resting(position: Position, is_stop: bool) -> Keyframe {
-        Keyframe { position, cue: None, micros: SETTLE, key_moment: None, is_stop }
+        Keyframe { position, cue: None, micros: SETTLE, key_moment: None, is_stop, is_tick: false }
     }
 }
 
@@ -117,6 +125,28 @@ pub fn with_waits(keyframes: Vec<Keyframe>, start: Time) -> Vec<Keyframe> {
             Some(_) => {
                 paced.push(Keyframe { micros: wait, ..Keyframe::resting(Position::after(Time(time.0 - 1)), false) })
             }
+        }
+        paced.push(keyframe);
+        before = time;
+    }
+    paced
+}
+
+/// For live play: the time before each keyframe passes in real time, which leaves the user time to act. In a view
+/// without a clock, a beat's own motion covers the last part of it.
+pub fn with_ticks(keyframes: Vec<Keyframe>, start: Time, has_clock: bool) -> Vec<Keyframe> {
+    let (mut paced, mut before) = (Vec::new(), start.0);
+    for keyframe in keyframes {
+        let time = keyframe.position.time.0;
+        let end = time.saturating_sub(if has_clock { 1 } else { keyframe.micros });
+        while (WAIT_MIN..=LIVE_WAIT_MAX).contains(&end.saturating_sub(before)) && paced.len() < TICKS_MAX {
+            let next = ((before + WAIT_MIN) / TICK * TICK + TICK).min(end);
+            paced.push(Keyframe {
+                micros: next - before,
+                is_tick: true,
+                ..Keyframe::resting(Position::after(Time(next)), false)
+            });
+            before = next;
         }
         paced.push(keyframe);
         before = time;

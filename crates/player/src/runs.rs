@@ -116,6 +116,7 @@ impl Runs {
     /// Makes room on the time bar to see what follows from now.
     pub(crate) fn extend(&mut self) {
         self.extend_to(self.now + EXTENSION);
+        self.is_edited.set(true);
     }
 
     /// At the end of the time bar, makes it longer. False if nothing is left to happen, or at the memory limit.

@@ -7,6 +7,8 @@ use crate::runs::Runs;
 pub const SPEED_MIN: u32 = 100;
 /// The fastest speed in thousandths.
 pub const SPEED_MAX: u32 = 100_000;
+/// Live play stops this many microseconds after the last action, so that a forgotten tab does not fill the memory.
+const UNATTENDED_MAX: u64 = 300_000_000;
 
 /// The state of the play button and the speed picker.
 #[derive(Clone, Copy, Debug)]
@@ -14,11 +16,13 @@ pub struct Transport {
     is_playing: bool,
     speed: u32,
     stop: Option<Position>,
+    /// Real time since playing was last asked for.
+    unattended: u64,
 }
 
 impl Default for Transport {
     fn default() -> Transport {
-        Transport { is_playing: false, speed: 1_000, stop: None }
+        Transport { is_playing: false, speed: 1_000, stop: None, unattended: 0 }
     }
 }
 
@@ -55,7 +59,7 @@ impl Transport {
     pub(crate) fn play(&mut self, runs: &mut Runs) -> bool {
         let can_play = runs.make_room_to_play();
         if can_play {
-            (self.is_playing, self.stop) = (true, None);
+            (self.is_playing, self.stop, self.unattended) = (true, None, 0);
         }
         can_play
     }
@@ -66,6 +70,12 @@ impl Transport {
 
     /// Plays or pauses, and keeps the stop.
     pub(crate) fn set_playing(&mut self, is_playing: bool) {
-        self.is_playing = is_playing;
+        (self.is_playing, self.unattended) = (is_playing, 0);
+    }
+
+    /// Lets real time pass. Returns whether the user has acted recently.
+    pub(crate) fn count_time(&mut self, micros: u64) -> bool {
+        self.unattended = self.unattended.saturating_add(micros);
+        self.unattended < UNATTENDED_MAX
     }
 }

@@ -14,6 +14,8 @@ use crate::position::Position;
 
 /// How long one picture takes to turn into another after a jump or a changed setting, in microseconds.
 const BLEND: u64 = 700_000;
+/// The same after a command, whose first effect must show within 300 ms.
+const QUICK_BLEND: u64 = 250_000;
 /// The size at which a picture is drawn when only its words are needed.
 const SIZE_DEFAULT: Size = Size::new(1_012.0, 480.0);
 
@@ -42,6 +44,7 @@ pub struct Viewport {
     is_current: bool,
     /// The picture that is turning into the current one, and for how long it has.
     blend: Option<(Rc<Picture>, u64)>,
+    blend_length: u64,
 }
 
 impl ViewOptions {
@@ -137,6 +140,7 @@ impl Viewport {
     /// Lets what is on screen travel to whatever is drawn next.
     pub fn blend(&mut self) {
         self.blend = self.shown.clone().filter(|_| !self.is_motion_reduced).map(|shown| (shown, 0));
+        self.blend_length = BLEND;
         self.touch();
     }
 
@@ -157,6 +161,11 @@ impl Viewport {
         self.blend();
     }
 
+    /// Shortens the blend that has just begun.
+    pub fn shorten_blend(&mut self) {
+        self.blend_length = QUICK_BLEND;
+    }
+
     pub fn is_blending(&self) -> bool {
         self.blend.is_some()
     }
@@ -164,7 +173,7 @@ impl Viewport {
     /// Lets real time pass for the blend; whether there was one.
     pub fn tick(&mut self, micros: u64) -> bool {
         let Some((from, elapsed)) = self.blend.take() else { return false };
-        self.blend = (elapsed + micros < BLEND).then_some((from, elapsed + micros));
+        self.blend = (elapsed + micros < self.blend_length).then_some((from, elapsed + micros));
         self.touch();
         true
     }
@@ -180,7 +189,7 @@ impl Viewport {
         self.blend.take_if(|(from, _)| from.items == picture.items);
         if let Some((from, elapsed)) = &self.blend {
             // Controls and words answer at once; only the items take their time.
-            let items = tween(from, &picture, *elapsed as f32 / BLEND as f32).items;
+            let items = tween(from, &picture, *elapsed as f32 / self.blend_length as f32).items;
             picture = Rc::new(Picture { items, ..Picture::clone(&picture) });
         }
         (self.shown, self.is_current) = (Some(picture), true);

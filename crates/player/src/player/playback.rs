@@ -9,6 +9,9 @@ use crate::position::Position;
 use crate::runs::Runs;
 use crate::viewport::Viewport;
 
+/// One press of "Skip ahead" simulates at most this many queue entries, so that it cannot freeze the page.
+const SKIPPED_ENTRIES_MAX: usize = 200_000;
+
 /// What a tick changed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Changed {
@@ -50,10 +53,23 @@ impl Player {
 
     /// Jumps to just before a time, and plays what happens from then on.
     pub(super) fn skip_to(&mut self, time: Time) {
-        self.seek(Time(time.0.saturating_sub(1)).max(self.now()));
+        let target = Position::after(Time(time.0.saturating_sub(1)).max(self.now()));
+        let first = &mut self.runs.timelines_mut()[0];
+        let reached = if first.approach(target.moment(0), SKIPPED_ENTRIES_MAX) { target.time } else { first.now() };
+        self.seek(reached);
         self.runs.extend();
-        self.viewport().invalidate();
         self.play();
+    }
+
+    /// Brings the runs to the state that the picture's buttons were drawn for. Call it before giving their commands.
+    pub fn catch_up(&mut self) {
+        let now = self.now();
+        drop(self.viewport());
+        let viewport = self.viewport.get_mut();
+        if viewport.cursor().is_some_and(|cursor| cursor.position().time == now) {
+            let is_motion_reduced = viewport.is_motion_reduced;
+            viewport.move_cursor(&mut self.runs, |cursor, _| cursor.catch_up(is_motion_reduced));
+        }
     }
 
     pub fn pause(&mut self) {
@@ -132,7 +148,13 @@ impl Player {
             // A frame may have gone further, or stopped at a keyframe that looks the same.
             self.runs.go(stop);
         }
-        let finished = has_arrived || (self.is_playing() && self.runs.is_out_of_memory());
+        let is_attended = self.transport.count_time(elapsed_us);
+        let goes_on = has_arrived
+            && stop.is_none()
+            && self.mode() == PaceMode::Live
+            && is_attended
+            && self.runs.make_room_to_play();
+        let finished = (has_arrived && !goes_on) || (self.is_playing() && self.runs.is_out_of_memory());
         if finished {
             self.pause();
             self.runs.touch();

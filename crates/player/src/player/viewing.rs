@@ -10,6 +10,7 @@ use views::{Definition, Subject, View};
 
 use super::Player;
 use crate::animation::{Animation, Extent};
+use crate::cursor::Cursor;
 use crate::position::Position;
 use crate::viewport::Viewport;
 
@@ -21,6 +22,10 @@ impl Player {
     /// Shows another view of the same moment.
     pub fn set_view(&mut self, view: View) {
         if self.view() != view {
+            // Between two keyframes, the clock on screen is ahead of the runs.
+            let shown =
+                self.viewport().cursor().filter(|cursor| cursor.position().time == self.now()).map(Cursor::shown_time);
+            shown.filter(|time| *time > self.now()).into_iter().for_each(|time| self.seek(time));
             self.viewport().set_view(view);
             self.runs.touch();
         }
@@ -86,6 +91,7 @@ impl Player {
             Action::Run(json) | Action::Insert(json) => {
                 let plays = matches!(action, Action::Run(_));
                 if plays {
+                    self.catch_up();
                     self.transport.set_playing(true);
                 } else {
                     self.pause();
@@ -121,6 +127,9 @@ impl Player {
             Action::Set(name, _) => {
                 return Err(InputError::new("player.setting", format!("\"{name}\" cannot be changed here.")));
             }
+        }
+        if matches!(action, Action::Select(_) | Action::Focus(_) | Action::Set(..)) {
+            self.viewport().shorten_blend();
         }
         Ok(())
     }
@@ -159,6 +168,7 @@ impl Player {
         let mut viewport = self.viewport.borrow_mut();
         if self.runs.take_edit() {
             viewport.invalidate();
+            viewport.shorten_blend();
         }
         viewport
     }
