@@ -2,6 +2,7 @@
 
 pub mod controls;
 pub mod drawer;
+pub mod dropdown;
 pub mod export;
 pub mod figure;
 pub mod frame_loop;

@@ -47,7 +47,12 @@ impl Workbench {
     pub fn blank_player() -> Player {
         let mut player = Player::new(vec![(Scenario::empty(1), Vec::new())]).expect("an empty scenario is valid");
         let adjustable = Some(vec!["commands".to_owned(), "focus".to_owned()]);
-        player.set_subject(views::Subject { adjustable, is_playground: true, ..Default::default() });
+        player.set_subject(views::Subject {
+            adjustable,
+            is_playground: true,
+            layers: Some(Vec::new()),
+            ..Default::default()
+        });
         player
     }
 

@@ -12,6 +12,7 @@ pub mod fonts;
 mod help;
 mod keys;
 mod legend;
+mod libraries;
 mod live;
 mod menu;
 pub mod observe;
@@ -31,6 +32,7 @@ mod tree;
 
 pub use colors::tone_class;
 pub use legend::Legend;
+pub use libraries::LibraryPicker;
 pub use picture_figure::{PictureFigure, PictureFigureProps};
 pub use placed::place_beside;
 pub use savable::SavableFigure;

@@ -26,7 +26,8 @@ const SELF_CONTAINED: [&str; 12] = [
     "bindgen",
 ];
 /// Packages that hold views and what they are drawn with.
-const VIEWS: [&str; 3] = ["picture", "keymap", "views"];
+const VIEWS: [&str; 8] =
+    ["picture", "keymap", "viewkit", "views", "broker_views", "client_views", "group_views", "transaction_views"];
 /// Parts of the paths of files that the `types` stage depends on.
 const TYPED: [&str; 8] = [
     "engine/src/",
@@ -194,11 +195,13 @@ impl Plan {
             // The native tests check the layout of every view. The browser confirms that pages show the changed one.
             self.wasm.add(&["api"]);
             self.browser.add(&[SMOKE_TAG]);
-            if matches!(parts, [_, "views", "src", "cluster" | "cluster.rs", ..]) {
+            if matches!(parts, [_, "broker_views", "src", "cluster" | "cluster.rs", ..]) {
                 self.browser.add(&["suites/stage."]);
             }
             match parts {
-                [_, "views", "src", module, ..] => drop(self.views.insert(module.trim_end_matches(".rs").into())),
+                [_, _, "src", module, ..] if package.ends_with("_views") => {
+                    drop(self.views.insert(module.trim_end_matches(".rs").into()))
+                }
                 [_, "keymap", ..] => drop(self.views.insert("keys".into())),
                 _ => {}
             }
@@ -282,7 +285,7 @@ mod tests {
 
     #[test]
     fn a_view_is_checked_with_its_users_but_without_the_simulator() {
-        let mut plan = plan(&["crates/views/src/keys/layout.rs"]);
+        let mut plan = plan(&["crates/client_views/src/keys/layout.rs"]);
         plan.add_lesson_if_redrawn("grow-the-topic", "[[act]]\nview = \"keys\"");
         plan.add_lesson_if_redrawn("eager-rebalance", "[[act]]\nview = \"group\"");
         assert_eq!(Vec::from_iter(&plan.packages), ["player", "tests", "views", "web"]);

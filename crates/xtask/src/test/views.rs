@@ -1,4 +1,4 @@
-//! Which views an edit to the `views` crate can redraw.
+//! Which views an edit to their crates can redraw.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,15 +6,19 @@ use anyhow::Result;
 
 use crate::{files, workspace};
 
-/// The text of each top-level module of the crate, with that of its submodules.
+/// The text of each top-level module of those crates, with that of its submodules.
 pub struct Modules(BTreeMap<String, String>);
+
+fn module_of(file: &str) -> Option<&str> {
+    file.split_once("_views/src/")?.1.split(['/', '.']).next()
+}
 
 impl Modules {
     pub fn read() -> Result<Self> {
-        let folder = workspace::root().join("crates/views/src");
+        let folder = workspace::root().join("crates");
         let mut modules = BTreeMap::<String, String>::new();
         for file in files::relative(&folder)? {
-            let name = file.split(['/', '.']).next().unwrap_or_default();
+            let Some(name) = module_of(&file) else { continue };
             modules.entry(name.to_owned()).or_default().push_str(&files::read_text(&folder.join(&file))?);
         }
         Ok(Self(modules))
@@ -24,7 +28,7 @@ impl Modules {
     pub fn redrawn_by(&self, changed: &BTreeSet<String>) -> Option<BTreeSet<String>> {
         let is_view = |name: &str| self.0.get(name).is_some_and(|text| text.contains("const DEFINITION"));
         let view_of = |file: &str| {
-            let name = file.strip_prefix("crates/views/src/")?.split(['/', '.']).next()?;
+            let name = module_of(file)?;
             is_view(name).then(|| name.to_owned())
         };
         let mut pending: Vec<String> = changed.iter().map(|file| view_of(file)).collect::<Option<_>>()?;
@@ -51,13 +55,13 @@ mod tests {
 
     #[test]
     fn a_view_redraws_itself_and_the_views_that_borrow_from_it() {
-        assert_eq!(redrawn(&["views/src/storage/model.rs"]).unwrap(), ["storage"]);
-        assert!(redrawn(&["views/src/topic.rs"]).unwrap().contains(&"producer".to_owned()));
+        assert_eq!(redrawn(&["broker_views/src/storage/model.rs"]).unwrap(), ["storage"]);
+        assert!(redrawn(&["client_views/src/topic.rs"]).unwrap().contains(&"producer".to_owned()));
     }
 
     #[test]
     fn shared_code_can_redraw_any_view() {
-        assert_eq!(redrawn(&["views/src/storage.rs", "views/src/words.rs"]), None);
+        assert_eq!(redrawn(&["broker_views/src/storage.rs", "viewkit/src/header.rs"]), None);
         assert_eq!(redrawn(&["picture/src/tween.rs"]), None);
     }
 }

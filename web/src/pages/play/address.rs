@@ -34,7 +34,12 @@ impl Wanted {
     /// Fetches what it needs and starts opening it.
     pub async fn open(&self, playground: &Playground) -> Result<(), InputError> {
         match self {
-            Wanted::Link(link) => open_link(playground, link).await,
+            Wanted::Link(link) => {
+                // A link does not say which layers its author saw, so it shows all.
+                let details = picture::Action::Show(views::DETAILS.to_owned(), "on".to_owned());
+                playground.session().apply(|player| player.perform(&details))?;
+                open_link(playground, link).await
+            }
             Wanted::Scenario(name, view) => {
                 let opening = match Example::find(name) {
                     Some(example) => Opening::of_example(example),

@@ -8,15 +8,14 @@ use playground::cards::{self, Card, Effect, Offer, Row};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::{
-    AttrValue, Callback, Html, KeyboardEvent, NodeRef, Properties, SubmitEvent, classes, component, hook, html,
-    use_callback, use_effect, use_effect_with, use_node_ref, use_state_eq,
+    Callback, Html, KeyboardEvent, NodeRef, Properties, SubmitEvent, classes, component, hook, html, use_callback,
+    use_effect, use_effect_with, use_node_ref, use_state_eq,
 };
 
 use super::handle::Playground;
 use super::sheets::Sheet;
-use crate::ui::controls::{Choice, Select};
 use crate::ui::figure::observe::use_resize;
-use crate::ui::figure::place_beside;
+use crate::ui::figure::{LibraryPicker, place_beside};
 use crate::ui::icons::Icon;
 use crate::ui::session::{Rate, use_selector};
 
@@ -140,17 +139,15 @@ impl Clicks {
     }
 
     fn more_libraries(&self) -> Html {
-        let all = partitioner::clients().iter().map(|client| Choice::new(client.id, client.name));
-        let choices: Rc<[Choice]> = [Choice::new("", "More")].into_iter().chain(all).collect();
         let clicks = self.clone();
-        let onselect = Callback::from(move |library: AttrValue| {
-            if let Some((_, card)) = selected(&clicks.playground).filter(|_| !library.is_empty()) {
-                let commands = clicks.playground.read(|_, player| cards::switch_library(player, &card.title, &library));
-                // The card stays open: arrow keys change a closed list one entry at a time.
-                clicks.give(commands, None);
+        let onpick = Callback::from(move |library: &'static str| {
+            let Some((_, card)) = selected(&clicks.playground) else { return };
+            let commands = clicks.playground.read(|_, player| cards::switch_library(player, &card.title, library));
+            if clicks.give(commands, None) {
+                clicks.playground.session().clear_selection();
             }
         });
-        html! { <Select legend="Another library" quiet=true {choices} selected="" {onselect} /> }
+        html! { <LibraryPicker {onpick} /> }
     }
 
     fn press(&self, label: &str) {
@@ -197,30 +194,17 @@ fn use_place(props: &ActionCardProps, node: &NodeRef) {
     use_resize(&props.outer.figure_box, &on_size);
     let (props, node) = (props.clone(), node.clone());
     use_effect(move || {
-        if let (Some(card), Some(anchor)) = (node.cast(), anchor(&props)) {
+        if let (Some(card), Some(anchor)) = (node.cast(), anchor(&props, *size)) {
             place_beside(&card, anchor, *size);
         }
     });
 }
 
-/// Where the item is within the figure's box. The cluster view has no picture, only its elements.
-fn anchor(props: &ActionCardProps) -> Option<Area> {
-    if let Some(picture) = props.outer.playground.session().picture() {
-        return Some(picture.item(&props.id).map(picture::Item::bounds).unwrap_or_default());
-    }
-    let figure_box = props.outer.figure_box.cast::<Element>()?;
-    let items = figure_box.query_selector_all("[data-id]").ok()?;
-    let mut items = (0..items.length()).filter_map(|index| items.get(index)?.dyn_into::<Element>().ok());
-    let Some(item) = items.find(|item| item.get_attribute("data-id").as_deref() == Some(&props.id)) else {
-        return Some(Area::default());
-    };
-    let (outer, inner) = (figure_box.get_bounding_client_rect(), item.get_bounding_client_rect());
-    Some(Area::new(
-        (inner.x() - outer.x()) as f32,
-        (inner.y() - outer.y()) as f32,
-        inner.width() as f32,
-        inner.height() as f32,
-    ))
+/// Where the item is within the figure's box, which may magnify the picture.
+fn anchor(props: &ActionCardProps, size: Size) -> Option<Area> {
+    let picture = props.outer.playground.session().picture()?;
+    let (area, zoom) = (picture.item(&props.id)?.bounds(), size.width / picture.size.width);
+    Some(Area::new(area.x * zoom, area.y * zoom, area.width * zoom, area.height * zoom))
 }
 
 /// Moves the focus to the card's first button, and back when the card closes with the focus still in it.

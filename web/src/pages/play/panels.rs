@@ -7,6 +7,7 @@ use yew::{Callback, Html, Properties, UseReducerHandle, component, html};
 
 use super::handle::Playground;
 use super::history::History;
+use super::status::StatusLine;
 use crate::ui::drawer::{Dock, DrawerState, SessionPanel, Tab, use_inspector_for_selection};
 use crate::ui::panels::breaks::Breaks;
 use crate::ui::panels::terminal::Terminal;
@@ -14,13 +15,6 @@ use crate::ui::panels::terminal::Terminal;
 const TERMINAL: Tab = Tab::Panel(Panel::Terminal);
 const TABS: [Tab; 8] =
     [Tab::Events, TERMINAL, Tab::Code, Tab::Metrics, Tab::Inspector, Tab::Describe, Tab::Configs, Tab::History];
-
-/// The terminal is open where that leaves the picture enough room.
-pub fn first_state() -> DrawerState {
-    let query =
-        web_sys::window().and_then(|window| window.match_media("(width >= 900px) and (height >= 660px)").ok()?);
-    DrawerState::with(query.is_some_and(|query| query.matches()).then_some(TERMINAL))
-}
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct PanelsProps {
@@ -45,5 +39,6 @@ pub fn Panels(PanelsProps { playground, state, on_branch }: &PanelsProps) -> Htm
         };
         html! { <SessionPanel key={tab.name()} session={session.clone()} {tab}>{ own }</SessionPanel> }
     });
-    html! { <Dock tabs={Rc::from(TABS)} state={state.clone()}>{ panel }</Dock> }
+    let aside = html! { <StatusLine playground={playground.clone()} /> };
+    html! { <Dock tabs={Rc::from(TABS)} state={state.clone()} {aside}>{ panel }</Dock> }
 }

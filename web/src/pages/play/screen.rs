@@ -1,4 +1,4 @@
-//! Lays the playground out: toolbar, picture, status line, time bar and drawer.
+//! Lays the playground out: toolbar, picture, time bar and drawer.
 
 use picture::Action;
 use yew::{
@@ -9,21 +9,29 @@ use yew::{
 use super::card::Cards;
 use super::files;
 use super::handle::PlaygroundProps;
-use super::panels::{self, Panels};
+use super::panels::Panels;
 use super::sheets::{Sheet, SheetAction, SheetState, Sheets};
-use super::status::{Problems, StatusLine};
+use super::status::Problems;
 use super::toolbar::Toolbar;
-use crate::ui::drawer::{DrawerAction, Tab};
-use crate::ui::figure::{Figure, TimeBar};
+use crate::ui::drawer::{DrawerAction, DrawerState, Tab};
+use crate::ui::figure::{Figure, Legend, TimeBar};
+use crate::ui::session::{Rate, use_selector};
 
 /// The whole page below the site's header. A file can be dropped anywhere on it.
 #[component]
 pub fn Screen(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let session = playground.session();
-    let (sheets, drawer) = (use_reducer(SheetState::default), use_reducer_eq(panels::first_state));
+    let (sheets, drawer) = (use_reducer(SheetState::default), use_reducer_eq(DrawerState::default));
     let (is_dragged_over, figure_box) = (use_state_eq(|| false), use_node_ref());
+    let has_details = use_selector(&session, Rate::Frame, |session| {
+        session.read(|player| player.subject().option(views::DETAILS) == Some("on"))
+    });
     let on_action = use_callback(playground.clone(), |action: Action, playground| {
-        playground.update(|bench, player| bench.perform(player, &action)).map_err(|error| error.to_string())
+        let result = playground.update(|bench, player| {
+            player.catch_up();
+            bench.perform(player, &action)
+        });
+        result.map_err(|error| error.to_string())
     });
     let on_branch = use_callback(playground.clone(), |id: u64, playground| {
         playground.report(playground.update(|bench, player| bench.open_branch(player, id)));
@@ -55,7 +63,7 @@ pub fn Screen(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
                 <Cards playground={playground.clone()} {figure_box} {onsheet} {oninspect} />
                 <Problems playground={playground.clone()} />
             </div>
-            <StatusLine playground={playground.clone()} />
+            if has_details { <Legend session={session.clone()} /> }
             <TimeBar {session} page_keys=true on_branch={on_branch.clone()} />
             <Panels playground={playground.clone()} state={drawer} {on_branch} />
             <Sheets playground={playground.clone()} state={sheets} />

@@ -1,4 +1,4 @@
-//! The result of the last action: a line under the picture, or a message over it if something went wrong.
+//! The result of the last action: a line beside the drawer's tabs, or a message over the picture if something went wrong.
 
 use std::rc::Rc;
 
@@ -12,7 +12,6 @@ use super::files;
 use super::handle::{Playground, PlaygroundProps};
 use crate::ui::controls::{Choice, Select};
 use crate::ui::export::ExportMenu;
-use crate::ui::figure::Legend;
 use crate::ui::icons::Icon;
 use crate::ui::session::{Rate, use_selector};
 
@@ -29,7 +28,7 @@ fn hint(_: &Workbench, player: &Player) -> &'static str {
     if run.commands().is_empty() { Example::find(&run.scenario().name).unwrap_or(&EXAMPLES[0]).text } else { "" }
 }
 
-/// The view's focus, the report, the legend and the menu that saves the picture.
+/// The report, and the menu that saves the picture.
 #[component]
 pub fn StatusLine(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let (report, hint) =
@@ -46,9 +45,7 @@ pub fn StatusLine(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     };
     html! {
         <div class="play-status">
-            <FocusPicker playground={playground.clone()} />
             <p role="status" title={line.clone()}>{ line }</p>
-            <Legend session={playground.session()} />
             <ExportMenu {name} {svg} {embed} />
         </div>
     }
@@ -56,7 +53,7 @@ pub fn StatusLine(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
 
 /// Chooses the topic, group or producer that the view is about.
 #[component]
-fn FocusPicker(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
+pub fn FocusPicker(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let (names, focus) = use_selector(playground, Rate::Speech, |playground| {
         playground.read(|_, player| {
             (player::focus_names(player.timeline(0)), player.subject().focus.clone().unwrap_or_default())

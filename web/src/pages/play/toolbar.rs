@@ -8,15 +8,17 @@ use yew::{Callback, Html, MouseEvent, Properties, component, html, use_effect_wi
 
 use super::handle::Playground;
 use super::sheets::Sheet;
+use super::status::FocusPicker;
 use crate::ui::controls::copy;
-use crate::ui::figure::ViewTabs;
+use crate::ui::dropdown::Dropdown;
 use crate::ui::figure::observe::use_width;
+use crate::ui::figure::{Offered, ViewTabs, icon};
 use crate::ui::icons::Icon;
 use crate::ui::session::{Rate, use_selector};
 use crate::ui::share;
 
 /// Below this width the view tabs become a drop-down list.
-const TABS_WIDTH_MIN: u32 = 1_170;
+const TABS_WIDTH_MIN: u32 = 1_080;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ToolbarProps {
@@ -45,42 +47,33 @@ pub fn Toolbar(ToolbarProps { playground, onsheet }: &ToolbarProps) -> Html {
         }
     };
     let opens = |sheet: Sheet| onsheet.reform(move |_| sheet.clone());
+    let is_recording = use_selector(playground, Rate::Frame, |it| it.read(|bench, _| bench.recording.has_begun()));
+    let recorded = playground.clone();
+    let record = onsheet.reform(move |_| {
+        // The caption is about the moment at which the button was pressed.
+        recorded.record(|_, player| player.pause());
+        Sheet::Record
+    });
     html! {
         <div class="play-bar" ref={bar}>
-            <ViewTabs session={playground.session()} {compact} />
+            <ViewTabs session={playground.session()} offered={Offered::All} {compact} />
             <button type="button" class="button play-scenario" aria-haspopup="dialog" aria-label={format!("Scenario: {title}")}
-                onclick={opens(Sheet::Scenarios)}><span>{ title }</span>{ Icon::Down.html() }</button>
+                onclick={opens(Sheet::Scenarios)}><span><small>{ "Scenario" }</small>{ title }</span>{ Icon::Down.html() }</button>
             <div class="play-tools">
                 { step(Icon::Undo, "Undo", can_undo, Workbench::undo) }
                 { step(Icon::Redo, "Redo", can_redo, Workbench::redo) }
-                { tool(Icon::Compare, "Compare", compares, opens(Sheet::Compare)) }
-                { tool(Icon::Command, "Commands", false, opens(Sheet::Commands(None))) }
+                if compares { { tool(Icon::Compare, "Comparing", true, opens(Sheet::Compare)) } }
+                if is_recording { { tool(Icon::Record, "Caption", true, record.clone()) } }
                 { tool(Icon::Settings, "Settings", false, opens(Sheet::Settings(None))) }
-                <RecordButton playground={playground.clone()} onsheet={onsheet.clone()} />
+                <Dropdown label="More tools" class="play-more" icon={icon(picture::Icon::More.path())}>
+                    <button type="button" onclick={opens(Sheet::Compare)}>{ Icon::Compare.html() }{ "Compare" }</button>
+                    <button type="button" onclick={opens(Sheet::Commands(None))}>{ Icon::Command.html() }{ "Commands" }</button>
+                    if !is_recording { <button type="button" onclick={record}>{ Icon::Record.html() }{ "Record a lesson" }</button> }
+                    <FocusPicker playground={playground.clone()} />
+                </Dropdown>
                 { tool(Icon::Link, "Share", false, on_share(playground.clone(), onsheet.clone())) }
             </div>
         </div>
-    }
-}
-
-/// Pauses, so that the caption is about the moment at which the button was pressed.
-#[component]
-fn RecordButton(ToolbarProps { playground, onsheet }: &ToolbarProps) -> Html {
-    let has_begun = use_selector(playground, Rate::Frame, |it| it.read(|bench, _| bench.recording.has_begun()));
-    let playground = playground.clone();
-    let onclick = onsheet.reform(move |_| {
-        playground.record(|_, player| player.pause());
-        Sheet::Record
-    });
-    let (word, title) = if has_begun {
-        ("Caption", "Caption this moment, or export the lesson")
-    } else {
-        ("Record", "Record a lesson")
-    };
-    html! {
-        <button type="button" class={yew::classes!("button", "play-record", has_begun.then_some("active"))} aria-haspopup="dialog" {title} {onclick}>
-            { Icon::Record.html() }{ word }
-        </button>
     }
 }
 

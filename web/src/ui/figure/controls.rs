@@ -1,12 +1,16 @@
 //! The controls of a picture as real buttons and fields.
 
-use picture::{Action, Control, ControlKind};
-use web_sys::HtmlInputElement;
-use yew::{Callback, Html, KeyboardEvent, MouseEvent, Properties, TargetCast, component, html, use_node_ref};
+use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind};
+use web_sys::{Element, HtmlInputElement};
+use yew::{
+    Callback, Html, KeyboardEvent, MouseEvent, Properties, TargetCast, component, html, use_effect_with, use_node_ref,
+};
 
+use super::menu::focus;
 use super::placed::use_area;
 use super::surface::Surface;
-use super::{OnAction, aria, icon};
+use super::{LibraryPicker, OnAction, aria, icon};
+use crate::ui::icons::Icon;
 
 const MINUS: &str = "M3.5 8h9";
 const PLUS: &str = "M3.5 8h9M8 3.5v9";
@@ -17,6 +21,8 @@ pub struct ControlBoxProps {
     pub control: Control,
     /// Whether its last action was refused.
     pub is_invalid: bool,
+    /// Whether its menu is open.
+    pub is_open: bool,
     pub surface: Surface,
     pub on_action: OnAction,
 }
@@ -27,10 +33,17 @@ pub fn ControlBox(props: &ControlBoxProps) -> Html {
     let Control { id, label, area, kind } = &props.control;
     let node = use_node_ref();
     use_area(&node, *area);
+    use_effect_with(node.clone(), |node| {
+        let control = node.cast::<Element>();
+        move || _ = control.and_then(|control| hand_focus_on(&control))
+    });
     let content = match kind {
-        ControlKind::Button(..) | ControlKind::Menu(..) | ControlKind::Libraries { .. } => html! {
-            <button type="button" class="picture-button" onclick={props.press(0)}>{ label }</button>
-        },
+        ControlKind::Button(_, style) | ControlKind::Menu(_, style) => props.button(style),
+        ControlKind::Libraries { setting } => {
+            let (props, setting) = (props.clone(), setting.clone());
+            let pick = move |id: &'static str| _ = props.perform(|_| Some(Action::Set(setting.clone(), id.to_owned())));
+            html! { <LibraryPicker onpick={Callback::from(pick)} /> }
+        }
         ControlKind::Segments(segments) => html! {
             <div class="segmented" role="group" aria-label={label.clone()}>
                 { for segments.iter().enumerate().map(|(index, segment)| html! {
@@ -54,7 +67,36 @@ pub fn ControlBox(props: &ControlBoxProps) -> Html {
     html! { <div class="placed picture-control" data-control={id.clone()} ref={node}>{ content }</div> }
 }
 
+/// When a control with the keyboard focus goes away, as "Skip ahead" does, the focus stays in the picture.
+fn hand_focus_on(control: &Element) -> Option<()> {
+    control.query_selector(":focus-visible").ok()??;
+    focus(control.closest(".picture-box").ok()??.query_selector(".picture-tree").ok()?);
+    Some(())
+}
+
 impl ControlBoxProps {
+    fn button(&self, style: &ButtonStyle) -> Html {
+        let Control { id, label, kind, .. } = &self.control;
+        let (text, is_menu) = (self.control.text(), matches!(kind, ControlKind::Menu(..)));
+        let (class, is_pressed) = match style.variant {
+            ButtonVariant::Plain => ("picture-button", None),
+            ButtonVariant::Primary => ("picture-button filled", None),
+            ButtonVariant::Link => ("picture-button borderless", None),
+            ButtonVariant::Placeholder => ("picture-button dashed", None),
+            ButtonVariant::Toggle(is_on) => ("picture-button", Some(aria(is_on))),
+        };
+        let (surface, id) = (self.surface.clone(), id.clone());
+        let onclick = if is_menu { Callback::from(move |_| surface.toggle_menu(&id)) } else { self.press(0) };
+        html! {
+            <button type="button" {class} aria-label={(text != label).then(|| label.clone())} title={text.is_empty().then(|| label.clone())}
+                aria-pressed={is_pressed} aria-haspopup={is_menu.then_some("menu")} aria-expanded={is_menu.then(|| aria(self.is_open))}
+                aria-disabled={matches!(kind, ControlKind::Button(Action::Refuse(_), _)).then_some("true")} {onclick}>
+                { style.icon.map(|it| icon(it.path())) }{ text }
+                if is_menu && !text.is_empty() { { Icon::Down.html() } }
+            </button>
+        }
+    }
+
     /// Carries out what `choose` finds in the control as it is now. True if that was accepted.
     fn perform(&self, choose: impl FnOnce(&ControlKind) -> Option<Action>) -> bool {
         let picture = self.surface.picture();

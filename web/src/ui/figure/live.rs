@@ -1,4 +1,4 @@
-//! The live region of a figure: it reports the key moments that the playhead passes.
+//! The live region of a figure: it reports the key moments that the playhead passes, and the outcome after them.
 
 use std::cell::Cell;
 
@@ -28,7 +28,10 @@ pub fn Live(props: &LiveProps) -> Html {
             if before != labels.len() {
                 // After going back, the latest moment says where the playhead is.
                 let count = labels.len().saturating_sub(before).clamp(1, MOMENTS_MAX);
-                news.set(labels[labels.len().saturating_sub(count)..].join(". ").into());
+                let outcome = source.picture().and_then(|picture| picture.facts.get("outcome.headline").cloned());
+                news.set(
+                    [&labels[labels.len().saturating_sub(count)..], outcome.as_slice()].concat().join(". ").into(),
+                );
             }
         });
         move || drop(subscription)

@@ -1,10 +1,10 @@
 //! What pops up over a picture: the menu of an item, and the reason why an action was refused.
 
+use picture::Segment;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusEvent, HtmlElement, Node};
 use yew::{
-    AttrValue, Callback, Html, KeyboardEvent, NodeRef, Properties, TargetCast, component, html, use_effect_with,
-    use_node_ref,
+    Callback, Html, KeyboardEvent, NodeRef, Properties, TargetCast, component, html, use_effect_with, use_node_ref,
 };
 
 use super::OnAction;
@@ -17,7 +17,7 @@ pub struct MenuProps {
     pub menu: OpenMenu,
     pub surface: Surface,
     pub on_action: OnAction,
-    /// Takes the focus when the menu closes.
+    /// Takes the focus when an item's menu closes.
     pub opener: NodeRef,
 }
 
@@ -44,9 +44,9 @@ pub fn Menu(props: &MenuProps) -> Html {
             }
         })
     };
-    let entry = |label: &AttrValue| {
+    let entry = |Segment { label, is_on, .. }: &Segment| {
         let (props, chosen) = (props.clone(), label.clone());
-        html! { <button type="button" role="menuitem" tabindex="-1" onclick={move |_| props.choose(&chosen)}>{ label.clone() }</button> }
+        html! { <button type="button" role="menuitem" aria-current={is_on.then_some("true")} tabindex="-1" onclick={move |_| props.choose(&chosen)}>{ label.clone() }</button> }
     };
     html! {
         <div class="placed picture-menu" role="menu" aria-label={props.menu.label.clone()} ref={node} {onkeydown} {onfocusout}>
@@ -56,14 +56,18 @@ pub fn Menu(props: &MenuProps) -> Html {
 }
 
 impl MenuProps {
+    fn return_focus(&self) {
+        let tree = self.opener.cast::<Element>();
+        let button = tree
+            .as_ref()
+            .and_then(|tree| tree.parent_element()?.query_selector(".picture-button[aria-expanded=true]").ok()?);
+        focus(button.or(tree));
+    }
+
     fn choose(&self, label: &str) {
-        focus(self.opener.cast());
-        let picture = self.surface.picture();
-        let entry = picture.item(&self.menu.id).and_then(|item| item.menu.iter().find(|(own, _)| own == label));
-        match entry {
-            Some((_, action)) => {
-                _ = self.surface.perform(&self.menu.id, self.menu.anchor, action.clone(), &self.on_action)
-            }
+        self.return_focus();
+        match self.surface.overlay().menu.and_then(|menu| menu.entries.into_iter().find(|entry| entry.label == label)) {
+            Some(entry) => _ = self.surface.perform(&self.menu.id, self.menu.anchor, entry.action, &self.on_action),
             None => self.surface.dismiss(),
         }
     }
@@ -78,7 +82,7 @@ impl MenuProps {
             "Home" => focus(first()),
             "End" => focus(last()),
             "Escape" | "Tab" | "ArrowLeft" => {
-                focus(self.opener.cast());
+                self.return_focus();
                 self.surface.dismiss();
             }
             _ => return,
@@ -87,7 +91,7 @@ impl MenuProps {
     }
 }
 
-fn focus(element: Option<Element>) {
+pub fn focus(element: Option<Element>) {
     if let Some(element) = element.and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
         // It fails only for an element that has left the document.
         let _ = element.focus();

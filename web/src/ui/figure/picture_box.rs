@@ -1,10 +1,10 @@
 //! The box of a picture: the SVG that a surface paints, and the HTML that lies over it.
 
 use picture::{Action, Control, Point, Size, point};
-use web_sys::Element;
+use web_sys::{Element, HtmlElement};
 use yew::{
     AttrValue, Callback, Html, KeyboardEvent, MouseEvent, NodeRef, PointerEvent, Properties, component, html,
-    use_effect_with, use_force_update, use_node_ref,
+    use_callback, use_effect_with, use_force_update, use_node_ref,
 };
 
 use super::OnAction;
@@ -50,11 +50,18 @@ pub fn PictureBox(props: &PictureBoxProps) -> Html {
         move || surface.detach()
     });
     use_effect_with((surface.clone(), props.highlight.clone()), |(surface, name)| surface.set_highlight(name.clone()));
-    use_resize(&frame, &props.on_size);
+    let on_size = use_callback((frame.clone(), props.on_size.clone()), |size: Size, (frame, on_size)| {
+        let zoom = size.zoom();
+        // Only a computed style is read-only.
+        let _ = frame.cast::<HtmlElement>().map(|frame| frame.style().set_property("--zoom", &zoom.to_string()));
+        on_size.emit(Size::new((size.width / zoom).floor(), (size.height / zoom).floor()));
+    });
+    use_resize(&frame, &on_size);
 
     let control = |control: &Control| {
         let is_invalid = overlay.problem.as_ref().is_some_and(|problem| problem.source == control.id);
-        html! { <ControlBox key={control.id.as_str()} control={control.clone()} {is_invalid} surface={surface.clone()} on_action={on_action.clone()} /> }
+        let is_open = overlay.menu.as_ref().is_some_and(|menu| menu.id == control.id);
+        html! { <ControlBox key={control.id.as_str()} control={control.clone()} {is_invalid} {is_open} surface={surface.clone()} on_action={on_action.clone()} /> }
     };
     let onkeydown = {
         let surface = surface.clone();
@@ -68,20 +75,22 @@ pub fn PictureBox(props: &PictureBoxProps) -> Html {
     let label = if overlay.summary.is_empty() { &props.label } else { &overlay.summary };
     html! {
         <div class="picture-box" ref={frame} {onkeydown}>
-            <svg class="picture-svg" role="img" aria-label={label.clone()} ref={svg.clone()}
-                onclick={on_click(props, &svg)} onmousemove={on_hover(surface, &svg)}
-                onpointerdown={drag.clone()} onpointermove={drag.clone()} onpointerup={drag.clone()} onpointercancel={drag} />
-            <div>{ for overlay.controls.iter().map(control) }</div>
-            if !overlay.rows.is_empty() {
-                <Tree rows={overlay.rows.clone()} selected={overlay.selected.clone()} label={props.label.clone()}
-                    surface={surface.clone()} on_action={on_action.clone()} node={tree.clone()} />
-            }
-            if let Some(menu) = overlay.menu.clone() {
-                <Menu {menu} surface={surface.clone()} on_action={on_action.clone()} opener={tree} />
-            }
-            if let Some(problem) = overlay.problem.clone() {
-                <Refusal {problem} surface={surface.clone()} />
-            }
+            <div class="picture-zoom">
+                <svg class="picture-svg" role="img" aria-label={label.clone()} ref={svg.clone()}
+                    onclick={on_click(props, &svg)} onmousemove={on_hover(surface, &svg)}
+                    onpointerdown={drag.clone()} onpointermove={drag.clone()} onpointerup={drag.clone()} onpointercancel={drag} />
+                <div>{ for overlay.controls.iter().map(control) }</div>
+                if !overlay.rows.is_empty() {
+                    <Tree rows={overlay.rows.clone()} selected={overlay.selected.clone()} label={props.label.clone()}
+                        surface={surface.clone()} on_action={on_action.clone()} node={tree.clone()} />
+                }
+                if let Some(menu) = overlay.menu.clone() {
+                    <Menu {menu} surface={surface.clone()} on_action={on_action.clone()} opener={tree} />
+                }
+                if let Some(problem) = overlay.problem.clone() {
+                    <Refusal {problem} surface={surface.clone()} />
+                }
+            </div>
         </div>
     }
 }

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use picture::{Action, Area, Control, Item, Picture, Point, Size, Tone};
+use picture::{Action, Area, Control, ControlKind, Item, Picture, Point, Segment, Size, Tone};
 use yew::{AttrValue, Callback};
 
 use super::display::Display;
@@ -30,17 +30,15 @@ pub struct Overlay {
     pub problem: Option<Problem>,
 }
 
-/// The menu of an item.
+/// The menu of an item or a control.
 #[derive(Clone, Debug, PartialEq)]
 pub struct OpenMenu {
-    /// The item's id.
+    /// Its owner's id.
     pub id: String,
-    /// The item's label.
     pub label: AttrValue,
-    /// Where the item was when the menu opened. The menu does not follow it.
+    /// Where its owner was when the menu opened. The menu does not follow it.
     pub anchor: Area,
-    /// The labels of its entries.
-    pub entries: Vec<AttrValue>,
+    pub entries: Vec<Segment>,
 }
 
 /// A refused action.
@@ -168,6 +166,14 @@ impl Surface {
         self.update(|state| (state.overlay.menu, state.overlay.problem) = (None, None));
     }
 
+    /// Opens or closes the menu of a control.
+    pub fn toggle_menu(&self, id: &str) {
+        self.update(|state| {
+            let was_open = state.overlay.menu.as_ref().is_some_and(|menu| menu.id == id);
+            state.overlay.menu = OpenMenu::of(&state.picture, id).filter(|_| !was_open);
+        });
+    }
+
     /// Does what a click on an item at a point asks for, and opens or closes its menu.
     pub fn activate(&self, item: &Item, at: Point, on_action: &super::OnAction) {
         let Overlay { menu, selected, .. } = self.overlay();
@@ -186,7 +192,7 @@ impl Surface {
             None => {}
         }
         if opens {
-            self.update(|state| state.overlay.menu = Some(OpenMenu::of(item, item.bounds())));
+            self.update(|state| state.overlay.menu = OpenMenu::of(&state.picture, &item.id));
         }
     }
 
@@ -222,10 +228,16 @@ impl Overlay {
 }
 
 impl OpenMenu {
-    fn of(item: &Item, anchor: Area) -> OpenMenu {
-        let label = item.label.as_ref().unwrap_or(&item.id).clone().into();
-        let entries = item.menu.iter().map(|(label, _)| label.clone().into()).collect();
-        OpenMenu { id: item.id.clone(), label, anchor, entries }
+    fn of(picture: &Picture, id: &str) -> Option<OpenMenu> {
+        let (label, anchor, entries) = match picture.controls.iter().find(|control| control.id == id) {
+            Some(Control { label, area, kind: ControlKind::Menu(entries, _), .. }) => (label, *area, entries.clone()),
+            _ => {
+                let item = picture.item(id).filter(|item| !item.menu.is_empty())?;
+                let entries = item.menu.iter().cloned().map(|(label, action)| Segment { label, action, is_on: false });
+                (item.label.as_ref().unwrap_or(&item.id), item.bounds(), entries.collect())
+            }
+        };
+        Some(OpenMenu { id: id.to_owned(), label: label.clone().into(), anchor, entries })
     }
 }
 
@@ -246,12 +258,17 @@ impl State {
 
     fn follow_controls(&mut self) {
         if *self.overlay.controls != *self.picture.controls {
+            // The reason why a button was disabled goes when that changes.
+            let is_enabled = |old: &&Control| {
+                matches!(old.kind, ControlKind::Button(Action::Refuse(_), _)) && !self.picture.controls.contains(old)
+            };
+            let mut enabled = self.overlay.controls.iter().filter(is_enabled);
+            self.overlay.problem.take_if(|problem| enabled.any(|control| control.id == problem.source));
             self.overlay.controls = self.picture.controls.as_slice().into();
         }
-        self.overlay.menu = self.overlay.menu.take().and_then(|menu| {
-            let item = self.picture.item(&menu.id).filter(|item| !item.menu.is_empty())?;
-            Some(OpenMenu::of(item, menu.anchor))
-        });
+        let menu = self.overlay.menu.take();
+        self.overlay.menu =
+            menu.and_then(|menu| Some(OpenMenu { anchor: menu.anchor, ..OpenMenu::of(&self.picture, &menu.id)? }));
     }
 
     fn follow_outline(&mut self) {

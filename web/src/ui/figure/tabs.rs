@@ -11,9 +11,9 @@ use crate::ui::controls::{Choice, Select};
 use crate::ui::session::{Rate, Session, use_selector};
 
 /// Which views get a tab.
-#[derive(Clone, Default, PartialEq)]
+#[derive(Clone, PartialEq)]
 pub enum Offered {
-    #[default]
+    /// The six main ones, and all others under "More views".
     All,
     /// These, and no others are offered.
     Only(Rc<[View]>),
@@ -24,7 +24,6 @@ pub enum Offered {
 #[derive(Clone, PartialEq, Properties)]
 pub struct ViewTabsProps {
     pub session: Session,
-    #[prop_or_default]
     pub offered: Offered,
     /// One drop-down list instead of a row of buttons.
     #[prop_or_default]
@@ -36,10 +35,13 @@ pub struct ViewTabsProps {
 pub fn ViewTabs(props: &ViewTabsProps) -> Html {
     let (current, mut more) = use_selector(&props.session, Rate::Table, |session| session.read(suiting));
     let tabs: &[View] = match &props.offered {
-        Offered::All => &View::ALL,
+        Offered::All => {
+            more = View::ALL.into();
+            &[View::Topic, View::Keys, View::Transaction, View::Group, View::Replication, View::Cluster]
+        }
         Offered::Only(views) | Offered::First(views) => views,
     };
-    more.retain(|view| !tabs.contains(view) && (*view == current || matches!(props.offered, Offered::First(_))));
+    more.retain(|view| !tabs.contains(view) && (*view == current || !matches!(props.offered, Offered::Only(_))));
     let (session, first) = (props.session.clone(), tabs.first().copied().unwrap_or(current));
     let on_view = Callback::from(move |view| session.show_view(view));
     // The entry "More views" leads back to the tabs.
