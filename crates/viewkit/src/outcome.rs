@@ -78,25 +78,28 @@ impl Outcome {
     /// than the audit finds the run.
     #[must_use]
     pub fn audited(mut self, run: &Run<'_>) -> Outcome {
+        if let Some(error) = run.refusal {
+            self.detail =
+                vec![format!("Refused with {error}"), format!("Refused with {}", crate::sample::error_name(error))];
+        }
         for harm in Harm::ALL {
             if let Some(found) = harm::outcome(run.audit, harm).filter(|_| !self.harms.contains(&harm)) {
                 self = if found.severity > self.severity { found.and(self) } else { self.and(found) };
             }
-        }
-        if let Some(error) = run.refusal {
-            self.detail =
-                vec![format!("Refused with {error}"), format!("Refused with {}", crate::sample::error_name(error))];
         }
         self
     }
 
     /// Mentions a less important outcome in the detail.
     fn and(mut self, other: Outcome) -> Outcome {
-        let mention =
-            |detail: &String| other.headline.iter().map(|headline| format!("{detail} {headline}.")).collect::<Vec<_>>();
-        let mut details: Vec<String> = self.detail.iter().flat_map(mention).collect();
-        details.append(&mut self.detail);
-        details.extend(other.headline.iter().map(|headline| format!("{headline}.")));
+        let whole = format!("{} {}", self.detail.first().map_or("", String::as_str), other.sentence());
+        let mut details = vec![whole.trim_start().to_owned()];
+        for detail in &self.detail {
+            details.extend(other.headline.iter().map(|headline| format!("{detail} {headline}.")));
+        }
+        // Where only one fits, a harm matters more than a cause.
+        let mentions = other.headline.iter().map(|headline| format!("{headline}.")).collect();
+        details.extend(if other.harms.is_empty() { [self.detail, mentions] } else { [mentions, self.detail] }.concat());
         self.harms.extend(other.harms);
         Outcome { detail: details, ..self }
     }

@@ -79,13 +79,6 @@ pub struct DrawerState {
     is_automatic: bool,
 }
 
-impl DrawerState {
-    /// Small, with this tab open.
-    pub fn with(open: Option<Tab>) -> DrawerState {
-        DrawerState { open, ..DrawerState::default() }
-    }
-}
-
 /// A change to a [`DrawerState`].
 #[derive(Clone, Copy, Debug)]
 pub enum DrawerAction {

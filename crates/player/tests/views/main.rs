@@ -13,6 +13,7 @@ mod metrics;
 mod migration;
 mod own;
 mod predictions;
+mod presses;
 mod producer;
 mod random;
 mod released;

@@ -267,8 +267,8 @@ mod tests {
         let graph: Graph = [
             ("engine", &["serde"][..]),
             ("course", &["engine"]),
-            ("views", &["engine"]),
-            ("player", &["views", "course"]),
+            ("client_views", &["engine"]),
+            ("player", &["client_views", "course"]),
             ("web", &["player"]),
             ("tests", &["engine", "course", "player"]),
             ("conform", &["engine"]),
@@ -288,7 +288,7 @@ mod tests {
         let mut plan = plan(&["crates/client_views/src/keys/layout.rs"]);
         plan.add_lesson_if_redrawn("grow-the-topic", "[[act]]\nview = \"keys\"");
         plan.add_lesson_if_redrawn("eager-rebalance", "[[act]]\nview = \"group\"");
-        assert_eq!(Vec::from_iter(&plan.packages), ["player", "tests", "views", "web"]);
+        assert_eq!(Vec::from_iter(&plan.packages), ["client_views", "player", "tests", "web"]);
         assert_eq!(stage_names(&plan), ["format", "native", "site", "wasm", "browser", "lints", "docs"]);
         assert_eq!(plan.browser.filters().unwrap(), ["@smoke", "grow-the-topic"]);
     }
