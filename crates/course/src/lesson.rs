@@ -87,6 +87,12 @@ pub struct Act {
     /// The topic, partition, group or producer that the view is about.
     #[serde(default)]
     pub focus: Option<String>,
+    /// The layers of the view to draw, such as `epochs`. An empty list gives its basic form, and the default is all.
+    #[serde(default)]
+    pub layers: Option<Vec<String>>,
+    /// What the outcome line of the `group` and `timeline` views counts.
+    #[serde(default)]
+    pub headline: Option<Headline>,
     /// Labels to show instead of client names, by client name.
     #[serde(default)]
     pub labels: BTreeMap<String, String>,
@@ -135,6 +141,12 @@ pub struct Step {
     /// The topic, partition, group or producer to show in this step, if it differs from the lesson's or act's.
     #[serde(default)]
     pub focus: Option<String>,
+    /// The layers to draw in this step, if they differ from the lesson's or act's.
+    #[serde(default)]
+    pub layers: Option<Vec<String>>,
+    /// What the outcome line counts in this step, if it differs from the lesson's or act's.
+    #[serde(default)]
+    pub headline: Option<Headline>,
     /// The id of the item that is selected when the step begins.
     #[serde(default)]
     pub select: Option<String>,
@@ -169,6 +181,19 @@ pub struct Step {
     /// Marks the step as not available yet, and names the feature that it needs. Such a step cannot have an action.
     #[serde(default)]
     pub later: Option<String>,
+}
+
+/// A measure of what a rebalance costs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "lowercase")]
+pub enum Headline {
+    /// How many partitions stopped being read.
+    Stopped,
+    /// How many partitions changed their owner.
+    Moved,
+    /// How long partitions went unread.
+    Unread,
 }
 
 /// A multiple-choice question whose answer the author gives.
@@ -313,6 +338,17 @@ impl StepAction {
     pub fn console_line(&self, settings: &Settings) -> Option<String> {
         let grow = settings.grow.map(|count| count.to_string()).unwrap_or_default();
         self.console.as_ref().map(|line| line.replace("{grow}", &grow))
+    }
+}
+
+impl Headline {
+    /// Its name in a file, and in the options of a view.
+    pub fn id(self) -> &'static str {
+        match self {
+            Headline::Stopped => "stopped",
+            Headline::Moved => "moved",
+            Headline::Unread => "unread",
+        }
     }
 }
 

@@ -7,7 +7,7 @@ use serde::Deserialize;
 use serde::de::IgnoredAny;
 
 use super::source::dedent;
-use crate::lesson::{Act, CodeLanguage, Control, Lesson, Step};
+use crate::lesson::{Act, CodeLanguage, Control, Headline, Lesson, Step};
 use crate::panel::Panel;
 use crate::predict::Prediction;
 use crate::settings::Settings;
@@ -31,6 +31,12 @@ pub struct LessonFile {
     /// The topic, partition, group or producer that the view is about.
     #[serde(default)]
     pub focus: Option<String>,
+    /// The layers of the view to draw, such as `epochs`. An empty list gives its basic form, and the default is all.
+    #[serde(default)]
+    pub layers: Option<Vec<String>>,
+    /// What the outcome line of the `group` and `timeline` views counts.
+    #[serde(default)]
+    pub headline: Option<Headline>,
     /// Labels to show instead of client names, by client name.
     #[serde(default)]
     pub labels: BTreeMap<String, String>,
@@ -102,6 +108,8 @@ impl LessonFile {
             fill(&mut act.scenario, scenario.clone().unwrap_or_default());
             act.view = act.view.take().or(view.clone());
             act.focus = act.focus.take().or(focus.clone());
+            act.layers = act.layers.take().or(self.layers.clone());
+            act.headline = act.headline.or(self.headline);
             for step in &mut act.steps {
                 step_number += 1;
                 fill(&mut step.id, format!("step-{step_number}"));

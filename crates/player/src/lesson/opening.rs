@@ -8,6 +8,7 @@ use engine::timeline::TimedCommand;
 use engine::{InputError, Moment, Scenario};
 use views::View;
 
+use super::sandbox::Sandbox;
 use super::script::Script;
 use super::verdicts::Verdicts;
 use crate::simulated::Simulated;
@@ -28,6 +29,12 @@ pub struct Opening {
     pub view: Option<View>,
     /// Overrides the lesson's focus.
     pub focus: Option<String>,
+    /// Overrides the lesson's layers.
+    pub layers: Option<Vec<String>>,
+    /// Set by [`Sandbox::opening`].
+    pub sandbox: Option<&'static Sandbox>,
+    /// Whether the picture has a Reset button.
+    pub has_reset: bool,
     /// Overrides the lesson's settings. With `saved`, they are all the settings of that run.
     pub settings: Settings,
     /// The lesson ends with the act that it opens in.
@@ -61,6 +68,9 @@ impl Opening {
             step: None,
             view: None,
             focus: None,
+            layers: None,
+            sandbox: None,
+            has_reset: false,
             settings: Settings::default(),
             only_act: false,
             plays_past_steps: false,

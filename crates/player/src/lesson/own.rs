@@ -9,6 +9,7 @@ use engine::scenario::Workload;
 use engine::{InputError, Scenario, Time, limits};
 use views::View;
 
+use super::layers;
 use super::opening::Opening;
 use super::runner::LessonRunner;
 use super::script::{self, new_player};
@@ -24,7 +25,7 @@ impl Opening {
     /// The start of an own lesson or scenario.
     ///
     /// # Errors
-    /// The file names a scenario or a view that does not exist, its settings do not fit, or a step runs too long.
+    /// The file names an unknown scenario, view or layer, its settings do not fit, or a step runs too long.
     pub fn of_own(own: &OwnLesson, shipped: Shipped<'_>) -> Result<Opening, FileError> {
         let (mut lesson, mut scenarios) = (Lesson::clone(&own.lesson), BTreeMap::new());
         for (number, act) in lesson.acts.iter_mut().enumerate().filter(|(_, act)| act.later.is_none()) {
@@ -41,6 +42,8 @@ impl Opening {
                 let commands = act.steps.iter().flat_map(|step| &step.action).flat_map(|action| &action.commands);
                 act.view = Some(View::suiting(&scenario, commands)[0].id().to_owned());
             }
+            let view = act.view.as_deref().and_then(View::from_id).unwrap_or_else(|| View::suiting(&scenario, [])[0]);
+            layers::check_act(act, view).map_err(locate)?;
             scenarios.insert(act.scenario.clone(), scenario);
         }
         Ok(Opening::new(Rc::new(lesson), scenarios))

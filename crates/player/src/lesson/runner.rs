@@ -8,7 +8,7 @@ use course::{Act, Answer, Control, Lesson, Panel, Progress, Settings, Step};
 use engine::timeline::TimedCommand;
 use engine::{InputError, Moment, Scenario};
 use picture::Action;
-use views::{Subject, View};
+use views::View;
 
 use super::binding::{self, BoundText, Sources};
 use super::needs::Deferred;
@@ -110,6 +110,7 @@ impl LessonRunner {
         let written = runner.written_view(&player);
         runner.opening.view.take_if(|view| *view == written && saved.is_some());
         runner.update_for_place(&mut player, taken, true).await;
+        runner.set_the_scene(&mut player).await;
         if let Some((commands, moment)) = saved {
             runner.restore(&mut player, &given, &commands, moment)?;
         }
@@ -303,6 +304,7 @@ impl LessonRunner {
             Action::Set(..) | Action::Select(_) | Action::Focus(_) => {
                 player.perform(action).map(|()| at_once(self.bind_text(player, player.view())))
             }
+            Action::Reset => self.press_reset(player),
             _ => player.perform(action),
         }
     }
@@ -400,18 +402,7 @@ impl LessonRunner {
         (self.taken, self.scripted) = (taken, Some(command_signature(player)));
         (self.is_asking, self.is_reported, self.deferred) = (false, false, None);
         self.unfit_questions = self.find_unfit_questions();
-        let (act, step) = (self.act(), self.step());
-        let settings = self.controls().into_iter().map(|control| control.setting.clone());
-        let commands = act.hands_on.then(|| "commands".to_owned());
-        let written = (!act.steps.is_empty()).then(|| settings.chain(commands).collect());
-        player.set_subject(Subject {
-            focus: self.opening.focus.clone().or_else(|| step?.focus.clone()).or_else(|| act.focus.clone()),
-            selection: step.and_then(|step| step.select.clone()),
-            pointed: step.map(|step| step.point_at.clone()).unwrap_or_default(),
-            labels: act.labels.clone(),
-            adjustable: self.opening.adjustable.clone().or(written),
-            ..Subject::default()
-        });
+        player.set_subject(self.subject(player.subject()));
         player.set_hides_future(self.has_question_ahead());
         self.bind_text(player, self.opening.view.unwrap_or(self.written_view(player))).await;
     }
@@ -427,10 +418,12 @@ impl LessonRunner {
         // An introduction has only its button to bind.
         if self.step().is_some() || self.next_label.contains(['{', '}']) {
             let mut copy = player.copy_in_view(view);
+            copy.set_subject(self.subject_of_text(player.subject()));
             copy.runs.go_in_slices(self.taken.stop, None).await;
             // In the rehearsal, the end of that instant would include the commands of the next step.
             let stop = copy.runs.position();
-            let picture = (if shown == view { &*player } else { &copy }).picture_at(stop).await;
+            let is_shown = shown == view && copy.subject() == player.subject();
+            let picture = (if is_shown { &*player } else { &copy }).picture_at(stop).await;
             pause().await;
             let sources =
                 Sources { picture: picture.as_deref(), snapshot: &copy.snapshot(0, 64), settings: &self.settings };
