@@ -66,3 +66,15 @@ export async function openFile(page, file) {
   await tool(page, /^Scenario:/).click();
   await page.getByLabel("Open a file").setInputFiles(file);
 }
+
+export const moreTools = (page) => page.getByLabel("More tools");
+
+/** Presses a button of the toolbar, or of its menu. */
+export async function useTool(page, name) {
+  await moreTools(page).waitFor();
+  if (!(await tool(page, name).isVisible())) await moreTools(page).click();
+  await tool(page, name).click();
+}
+
+/** Opens the drawer on the terminal. */
+export const openTerminal = (page) => page.locator(".drawer-tabs").getByRole("button", { name: "Terminal" }).click();

@@ -1,9 +1,10 @@
 // The playground's config editor and command picker.
 import { expect, test } from "../fixtures.mjs";
+import { useTool } from "../playground_page.mjs";
 
 /** Opens one of the toolbar's dialogs. */
 async function open(page, name) {
-  await page.getByRole("button", { name, exact: true }).click();
+  await useTool(page, name);
   return page.getByRole("dialog", { name });
 }
 

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 
 import { expect, test } from "../fixtures.mjs";
 import { PHONE, openLesson } from "../lesson_page.mjs";
-import { card, clickItem, node, openPlayground, rest, tool } from "../playground_page.mjs";
+import { card, clickItem, node, openPlayground, rest, tool, moreTools, useTool } from "../playground_page.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 
@@ -27,7 +27,7 @@ test("a recording survives a reload, and its snippet plays on another site", asy
   const form = page.getByRole("form", { name: "New step" });
   await page.setViewportSize(PHONE);
   await openPlayground(page, "#/play?scenario=online-shop");
-  await tool(page, "Record").click();
+  await useTool(page, "Record");
   await expect(form.getByLabel("Heading")).toBeFocused();
   await page.keyboard.type("All is well\n");
   await clickItem(page, "broker:1");
@@ -92,6 +92,7 @@ test("the playground is embedded with its commands, view, focus and time", async
   await card(page).getByRole("button", { name: "Kill" }).click();
   await rest(page);
   await button(page, "Replication").click();
+  await moreTools(page).click();
   await page.getByRole("combobox", { name: "Focus" }).selectOption("orders-2");
   await expect(page.locator(".picture-svg")).toHaveAttribute("aria-label", /orders-2/);
   const [summary, time] = [await page.locator(".picture-svg").getAttribute("aria-label"), await page.locator(".track").getAttribute("aria-valuenow")];

@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP } from "../lesson_page.mjs";
 import { seal } from "../links.mjs";
-import { card, clickItem, fromScenarios, node, openFile, openPlayground, rest, status, tool } from "../playground_page.mjs";
+import { card, clickItem, fromScenarios, node, openFile, openPlayground, rest, status, tool, moreTools, useTool } from "../playground_page.mjs";
 
 test.use({ viewport: LAPTOP });
 
@@ -77,11 +77,11 @@ test("two runs are compared, and a branch survives an edit of the initial state"
   await page.getByRole("button", { name: "History" }).click();
   await expect(page.locator(".play-history ol")).toHaveText(/killed broker 1/);
 
-  await tool(page, "Compare").click();
+  await useTool(page, "Compare");
   await page.getByLabel("Partitions of orders").selectOption({ label: "3" });
   await axe();
   await page.keyboard.press("Escape");
-  await expect(tool(page, "Compare")).toBeFocused();
+  await expect(moreTools(page)).toBeFocused();
   await expect(node(page, "topic:orders")).toHaveAttribute("aria-label", /4 partitions/);
   await expect(node(page, "run-1/topic:orders")).toHaveAttribute("aria-label", /3 partitions/);
 });

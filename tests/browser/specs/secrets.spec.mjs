@@ -1,7 +1,7 @@
 // Secrets are dropped with a notice, and reach neither a share link nor local storage.
 import { expect, test } from "../fixtures.mjs";
 import { seal, unpack } from "../links.mjs";
-import { fromScenarios, openFile, tool } from "../playground_page.mjs";
+import { fromScenarios, openFile, tool, openTerminal } from "../playground_page.mjs";
 
 const SECRET = "hunter2";
 const CONFIGS = { "ssl.keystore.password": SECRET, "ssl.keystore.type": "PKCS12" };
@@ -56,6 +56,7 @@ test("a file, a form and the terminal drop secrets", async ({ page }) => {
   await expect(settings.getByRole("alert")).toContainText("secrets are never stored");
   await page.keyboard.press("Escape");
 
+  await openTerminal(page);
   const line = page.getByLabel("Command line");
   await line.fill(`kafka-configs.sh --bootstrap-server b:1 --alter --broker 1 --add-config sasl.jaas.config=${SECRET},num.io.threads=9`);
   await line.press("Enter");

@@ -1,7 +1,7 @@
 // Local storage: tabs that share it, saves that fail, and data that this release cannot read.
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP, advanceTo, openLesson, settled, speedUp } from "../lesson_page.mjs";
-import { card, clickItem, fromScenarios, node, openPlayground, rest, status, tool } from "../playground_page.mjs";
+import { card, clickItem, fromScenarios, node, openPlayground, rest, status, tool, useTool } from "../playground_page.mjs";
 
 const stored = (page, name) => page.evaluate((name) => JSON.parse(localStorage.getItem(`logarium.${name}`)), name);
 const button = (page, name) => page.getByRole("button", { name, exact: true });
@@ -13,7 +13,7 @@ const headings = async (page) => (await stored(page, "recording")).steps.map((st
 const newTab = async (page, stage) => (await stage.watch(await page.context().newPage())).page;
 
 async function addStep(page, text) {
-  await tool(page, /^(Record|Caption)$/).click();
+  await useTool(page, /^(Record|Caption)/);
   await heading(page).fill(text);
   await button(page, "Add step").click();
 }
@@ -112,7 +112,7 @@ test("a recording that does not fit is not reported as added, and is saved once 
   await page.setViewportSize(LAPTOP);
   await openPlayground(page);
   await fillStorage(page);
-  await tool(page, "Record").click();
+  await useTool(page, "Record");
   await heading(page).fill("One");
   await expect(page.getByRole("dialog")).toContainText("The recording could not be saved, because this browser's storage is full.");
   await stage.screenshot(log, "dialog");

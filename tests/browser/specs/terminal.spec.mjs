@@ -1,14 +1,13 @@
 // The terminal: tabs with running clients, long commands, the keyboard, and the files.
 import { expect, test } from "../fixtures.mjs";
+import { openTerminal } from "../playground_page.mjs";
 
 const SERVER = "--bootstrap-server localhost:9092";
 
 /** Opens the playground's terminal. */
 async function open(page) {
   await page.goto("#/play");
-  const toggle = page.getByRole("button", { name: "Terminal", exact: true });
-  // On a wide screen it is open already.
-  if ((await toggle.getAttribute("aria-expanded")) === "false") await toggle.click();
+  await openTerminal(page);
   const terminal = page.getByRole("region", { name: "Terminal", exact: true });
   const line = terminal.getByLabel("Command line");
   const enter = async (text) => {

@@ -9,6 +9,7 @@ mod group;
 mod group_aspects;
 mod keys;
 mod lessons;
+mod live;
 mod metrics;
 mod migration;
 mod own;

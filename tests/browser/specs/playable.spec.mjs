@@ -1,0 +1,78 @@
+// What makes every figure playable: buttons and switches in the picture, "More", Details, and room on a large screen.
+import { expect, test } from "../fixtures.mjs";
+import { LAPTOP } from "../lesson_page.mjs";
+import { card, clickItem, node, openPlayground, rest, tool } from "../playground_page.mjs";
+
+test.use({ viewport: LAPTOP });
+
+const button = (page, name) => page.locator(".picture-box").getByRole("button", { name });
+const tab = (page, name) => page.locator(".view-tabs").getByRole("button", { name });
+
+test("the playground has six tabs and a closed drawer, and a change of view keeps the time", async ({ page }) => {
+  await openPlayground(page);
+  await expect(tab(page)).toHaveText(["Topic", "Keys", "Transaction", "Group", "Replication", "Cluster"]);
+  await expect(page.locator(".drawer.open")).toHaveCount(0);
+  await rest(page);
+  const clock = page.getByText(/^t = /);
+  const time = await clock.textContent();
+  for (const title of ["Keys", "Transaction", "Group", "Replication", "Cluster"]) {
+    await tab(page, title).click();
+    await expect(page.locator(`[data-view=${title.toLowerCase()}] [role=treeitem]`).first()).toBeAttached();
+    await expect(clock).toHaveText(time);
+  }
+  await page.getByRole("combobox", { name: "More views" }).selectOption("pipeline");
+  await page.locator("[data-view=pipeline] [data-control=offer] button").click();
+  await expect(node(page, "outcome")).toBeAttached();
+});
+
+test("the playground's views have their switches, and a switch can be undone", async ({ page, axe }) => {
+  await openPlayground(page);
+  await rest(page);
+  await tab(page, "Group").click();
+  await button(page, "Cooperative").click();
+  await expect(button(page, "Cooperative")).toHaveAttribute("aria-pressed", "true");
+  await tool(page, "Undo").click();
+  await expect(button(page, "Cooperative")).toHaveAttribute("aria-pressed", "false");
+  await tab(page, "Keys").click();
+  await button(page, "Sarama").click();
+  await expect(button(page, "Sarama")).toHaveAttribute("aria-pressed", "true");
+  await tab(page, "Transaction").click();
+  await expect(button(page, /^Commit/)).toBeVisible();
+  await button(page, "Details").click();
+  await expect(page.locator(".picture-svg")).toContainText(/epoch/i);
+  await axe();
+});
+
+test("More finds a library by its language, by keyboard", async ({ page, axe }) => {
+  await page.goto("#/");
+  const more = button(page, "More client libraries");
+  await more.press("Enter");
+  const dialog = page.getByRole("dialog", { name: "Client libraries" });
+  await expect(dialog.getByRole("textbox")).toBeFocused();
+  await page.keyboard.type("python");
+  await expect(dialog.getByRole("button", { name: /^kafka-python/ })).toBeVisible();
+  await expect(dialog.getByRole("button", { name: /KafkaJS/ })).toHaveCount(0);
+  await axe();
+  await dialog.getByRole("textbox").fill("cobol");
+  await expect(dialog.getByRole("status")).toContainText("No library matches");
+  await dialog.getByRole("textbox").fill("kafkajs");
+  await page.keyboard.press("Enter");
+  await expect(button(page, /KafkaJS/)).toHaveAttribute("aria-pressed", "true");
+  await expect(more).toBeFocused();
+});
+
+test("at 1920 x 1080 no label is under 15 px, and clicks still hit", async ({ page }) => {
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  const smallest = () =>
+    page.locator(".picture-svg").evaluate((svg) => {
+      const sizes = [...svg.querySelectorAll("tspan, text:not(:has(tspan))")].map((text) => parseFloat(getComputedStyle(text).fontSize));
+      return sizes.length && (Math.min(...sizes) * svg.getBoundingClientRect().width) / svg.viewBox.baseVal.width;
+    });
+  for (const [address, root] of [["#/", ".showcase"], ["#/learn/zombie-fencing", ".lesson"], ["#/play", ".play"]]) {
+    await page.goto(address);
+    await expect(page.locator(`${root} [role=treeitem]`).first()).toBeAttached();
+    await expect.poll(smallest, address).toBeGreaterThanOrEqual(15);
+  }
+  await clickItem(page, "broker:3");
+  await expect(card(page)).toHaveAccessibleName("Broker 3");
+});
