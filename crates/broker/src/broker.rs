@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 use config::plan::{BrokerPlan, ClusterPlan};
 use config::view::ConfigView;
+use protocol::event::MessageView;
 use protocol::ids::{Name, NodeId, TopicPartition};
 use protocol::message::ClusterImage;
 use protocol::time::{Duration, Time};
@@ -120,6 +121,11 @@ impl Broker {
     /// How many Produce requests wait for its disk.
     pub fn queued_produces(&self) -> u32 {
         self.produces.size()
+    }
+
+    /// The Produce requests that it has received and not looked at yet.
+    pub fn waiting_produces(&self) -> impl Iterator<Item = &Rc<MessageView>> {
+        self.produces.waiting()
     }
 
     /// Whether the user has stopped its automatic fetching.

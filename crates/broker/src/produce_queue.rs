@@ -81,6 +81,11 @@ impl ProduceQueue {
         self.queue.len() as u32
     }
 
+    /// The requests that wait for the disk or behind a verification.
+    pub fn waiting(&self) -> impl Iterator<Item = &Rc<MessageView>> {
+        self.queue.iter().chain(self.behind.values().flatten()).map(|(message, _)| message)
+    }
+
     /// Rough size in bytes of what a checkpoint copies.
     pub fn own_bytes(&self) -> u64 {
         (self.queue.len() * 16 + self.held.len() * 160 + self.closed.len() * 16) as u64

@@ -28,6 +28,7 @@ mod fetcher;
 mod librdkafka;
 mod membership;
 mod network_client;
+mod notes;
 pub(crate) mod output;
 pub mod plan;
 mod poll_loop;

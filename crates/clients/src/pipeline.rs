@@ -124,7 +124,7 @@ impl Pipeline {
             Step::Abort => self.call(Calling::AbortTransaction, Step::BackOff, producer, outbox),
             Step::BackOff => self.back_off(Step::Rewind, outbox),
             Step::Rewind => {
-                consumer.rewind(&std::mem::take(&mut self.poll));
+                consumer.rewind(&std::mem::take(&mut self.poll), outbox);
                 self.step = Step::Poll;
                 consumer.poll_again(outbox);
             }
@@ -154,7 +154,11 @@ impl Pipeline {
         let source = (Name::from(SOURCE_HEADER), Name::from(format!("{group}:{}@{}", input.partition, input.offset)));
         let headers = input.record.headers.iter().flat_map(|headers| headers.iter());
         let headers = headers.filter(|(name, _)| &**name != SOURCE_HEADER).cloned().chain([source]);
-        Outgoing { headers: Some(headers.collect()), ..Outgoing::copy(&input.record, Rc::clone(&self.plan.topic)) }
+        let source = consumer.plan.source(&input.partition, input.offset, &input.record);
+        Outgoing {
+            headers: Some(headers.collect()),
+            ..Outgoing::copy(&input.record, Rc::clone(&self.plan.topic), source)
+        }
     }
 
     fn call(&mut self, calling: Calling, next: Step, producer: &mut Producer, outbox: &mut Outbox) {
@@ -178,7 +182,7 @@ impl Pipeline {
     fn stop(&mut self, error: KafkaError, consumer: &mut Consumer, producer: &mut Producer, outbox: &mut Outbox) {
         let text = format!("The application stops because its producer cannot continue. {error}");
         outbox.cause = Some(outbox.warn(consumer.node(), WarningReason::ProducerFailed, &text));
-        consumer.rewind(&std::mem::take(&mut self.poll));
+        consumer.rewind(&std::mem::take(&mut self.poll), outbox);
         consumer.stop(error, outbox);
         self.call(Calling::Close(None), Step::Ended, producer, outbox);
     }

@@ -6,6 +6,8 @@ mod act;
 mod client_processes;
 mod configs;
 mod drain;
+#[doc(hidden)]
+pub mod evidence;
 mod lookup;
 mod memory;
 mod pipelines;
@@ -181,7 +183,7 @@ impl Simulation {
         self.at_this_time = if time == self.moment.time { self.at_this_time + 1 } else { 0 };
         let is_crowded = self.at_this_time >= limits::ENTRIES_AT_ONCE_MAX;
         self.runtime.chain = if is_crowded { limits::CHAIN_MAX } else { entry.chain };
-        self.moment = Moment { time, sequence: self.moment.sequence + 1 };
+        self.begin_entry(time);
         let is_of_client = matches!(entry.target, Target::Producer(_) | Target::Consumer(_) | Target::Share(_));
         self.handle(entry, trace);
         self.run_pipelines(trace);
@@ -235,6 +237,12 @@ impl Simulation {
     pub fn warning_reason(&self, event: &Event) -> Option<WarningReason> {
         let is_past_warning = matches!(event.kind, EventKind::Warned { .. }) && event.index < self.runtime.events;
         if is_past_warning { self.runtime.warnings.reason(event.index) } else { None }
+    }
+
+    #[inline]
+    fn begin_entry(&mut self, time: Time) {
+        self.moment = Moment { time, sequence: self.moment.sequence + 1 };
+        self.runtime.notes.clear();
     }
 
     fn handle(&mut self, entry: Entry, trace: &mut Vec<Event>) {

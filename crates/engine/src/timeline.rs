@@ -44,6 +44,9 @@ pub trait Observer: Clone {
     /// Called after each entry with its events, which may be empty.
     fn observe(&mut self, moment: Moment, events: &[Event]);
 
+    /// Called after [`Observer::observe`] with the same events, for an observer that also reads the simulation.
+    fn inspect(&mut self, _simulation: &Simulation, _events: &[Event]) {}
+
     /// An estimate of the heap bytes that it does not share with its value at an earlier checkpoint.
     fn bytes_beyond(&self, _earlier: &Self) -> u64 {
         0
@@ -455,6 +458,7 @@ impl<O: Observer> Timeline<O> {
         let moment = self.simulation.moment();
         let events = &self.trace[first..];
         self.observer.observe(moment, events);
+        self.observer.inspect(&self.simulation, events);
         self.revision += u64::from(!events.is_empty());
         let is_new = moment.sequence > self.end.sequence;
         self.usage.add(events);

@@ -17,6 +17,7 @@ pub mod internal_partition;
 pub mod limits;
 pub mod log_view;
 pub mod message;
+pub mod note;
 pub mod pattern;
 pub mod quota;
 pub mod re2j;

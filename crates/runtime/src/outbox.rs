@@ -12,6 +12,7 @@ use protocol::event::{Api, BatchView, Event, EventKind, MessageView, WarningReas
 use protocol::ids::{Moment, Name, NodeId, Target};
 use protocol::limits::CHAIN_MAX;
 use protocol::message::{Payload, ProducerIdentity};
+use protocol::note::{Note, Source};
 use protocol::record::Record;
 use protocol::time::{Duration, Time};
 
@@ -54,6 +55,8 @@ pub struct Runtime {
     /// Records that consumers have passed to a producer in the same process, in order. The simulation delivers them
     /// immediately, without a message.
     pub copied: Vec<Copied>,
+    /// The notes of the entry that was handled last.
+    pub notes: Vec<Note>,
 }
 
 /// A consumed record that an application forwards to its producer.
@@ -62,6 +65,7 @@ pub struct Copied {
     pub producer: Name,
     pub topic: Name,
     pub record: Rc<Record>,
+    pub source: Source,
 }
 
 /// A message that is about to be sent.
@@ -170,6 +174,11 @@ impl Outbox<'_> {
         let index = self.emit(EventKind::Warned { client, text: text.into() });
         self.runtime.warnings.push(index, reason);
         index
+    }
+
+    /// Tells the audit something that no event says.
+    pub fn note(&mut self, note: Note) {
+        self.runtime.notes.push(note);
     }
 
     /// Lets later outboxes of this queue entry start from the present cause.

@@ -8,6 +8,7 @@ use protocol::error::KafkaError;
 use protocol::event::MessageView;
 use protocol::ids::{NodeId, Target};
 use protocol::message::{Acks, AdminRequest, Payload};
+use protocol::note::Note;
 use protocol::record::internal::ShareState;
 use protocol::topic_names::{CONSUMER_OFFSETS, SHARE_GROUP_STATE};
 use replication::replica_manager::Verdict;
@@ -232,6 +233,7 @@ impl Broker {
         let (produce, listeners) = (as_produce(payload), &mut Listeners { groups, shares });
         let is_accepted = replicas.append_produced(message, produce, verdict, listeners, cx, outbox);
         if !is_accepted && produce.acks == Acks::None {
+            outbox.note(Note::Discarded(Rc::clone(message)));
             produces.close_connection(message, produce.sender, cx, outbox);
         }
     }

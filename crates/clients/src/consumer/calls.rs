@@ -164,6 +164,7 @@ impl Consumer {
         let preferred = state.preferred.take();
         *state = PartitionState { position: Some(offset), preferred, ..PartitionState::default() };
         self.thread.error = None;
+        self.plan.note_position(partition, offset, true, outbox);
         outbox.emit_cause(EventKind::PositionReset {
             consumer: Rc::clone(&self.plan.name),
             partition: partition.clone(),

@@ -9,6 +9,7 @@ use std::rc::Rc;
 use protocol::error::KafkaError;
 use protocol::group::CommitKind;
 use protocol::ids::TopicPartition;
+use protocol::note::Note;
 use protocol::record::Record;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
@@ -79,7 +80,8 @@ impl Consumer {
     }
 
     /// Goes back to the committed offsets, or to the start of the poll where there is none.
-    pub(crate) fn rewind(&mut self, poll: &Poll) {
+    pub(crate) fn rewind(&mut self, poll: &Poll, outbox: &mut Outbox) {
+        self.plan.note(outbox, |consumer, _| Note::WorkEnded { consumer, is_complete: false });
         if self.thread.writes_in_transactions() {
             self.thread.work = None;
         }

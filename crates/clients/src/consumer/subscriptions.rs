@@ -82,6 +82,8 @@ pub(crate) struct PartitionState {
 /// A pending offset reset.
 #[derive(Clone, Debug)]
 pub(crate) struct PendingReset {
+    /// The application asked for it.
+    pub is_seek: bool,
     pub at: OffsetSpec,
     /// The previous position and the error that caused the reset; `None` for an initial position.
     pub lost: Option<(u64, KafkaError)>,
@@ -90,7 +92,10 @@ pub(crate) struct PendingReset {
 impl PartitionState {
     /// Starts according to the reset policy. Without a policy, the application must seek.
     pub fn new(reset: Reset, now: Time) -> PartitionState {
-        PartitionState { reset: reset.spec(now).map(|at| PendingReset { at, lost: None }), ..PartitionState::default() }
+        PartitionState {
+            reset: reset.spec(now).map(|at| PendingReset { at, lost: None, is_seek: false }),
+            ..PartitionState::default()
+        }
     }
 
     /// The position with its leader epoch, if both are known.
@@ -235,6 +240,7 @@ impl SubscriptionState {
             is_paused: state.is_paused,
             ..PartitionState::default()
         };
+        self.plan.note_position(partition, offset, true, outbox);
         outbox.emit(EventKind::PositionReset {
             consumer: Rc::clone(&self.plan.name),
             partition: partition.clone(),
@@ -268,7 +274,7 @@ impl SubscriptionState {
         for partition in missing {
             let Some(state) = self.partitions.get_mut(partition) else { continue };
             state.is_looked_up = false;
-            state.reset = at.map(|at| PendingReset { at, lost: None });
+            state.reset = at.map(|at| PendingReset { at, lost: None, is_seek: false });
         }
         if at.is_some() {
             return Ok(());

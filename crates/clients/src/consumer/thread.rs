@@ -10,6 +10,7 @@ use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::group::{Callback, GroupEvent};
 use protocol::ids::TopicPartition;
+use protocol::note::Note;
 use protocol::record::Record;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
@@ -198,6 +199,9 @@ impl ApplicationThread {
         let is_pipeline = self.plan.pipeline.is_some();
         self.is_producing = is_pipeline;
         let until = now + Duration(self.processing.0.saturating_mul(count));
+        let transactional = self.plan.pipeline.as_ref().filter(|pipeline| pipeline.is_transactional());
+        let producer = transactional.map(|pipeline| Rc::clone(&pipeline.producer.name));
+        self.plan.note(outbox, |consumer, _| Note::WorkStarted { consumer, each: self.processing, producer });
         self.work = Some(Work { started: now, until, parts });
     }
 
@@ -209,6 +213,7 @@ impl ApplicationThread {
             return;
         }
         let Some(group) = self.plan.settings.member.group.clone() else { return };
+        self.plan.note(outbox, |consumer, _| Note::WorkEnded { consumer, is_complete: work.until <= now });
         let each = self.processing.0;
         let mut done = if work.until <= now { u64::MAX } else { now.since(work.started).0 / each.max(1) };
         for (partition, first, end, count) in work.parts {

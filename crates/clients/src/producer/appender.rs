@@ -98,7 +98,7 @@ impl Appender {
         let id = RecordId { producer: self.number, number: reporter.sent_count };
         let (topic, classes) = (Rc::clone(&outgoing.topic), outgoing.classes);
         let (wanted, timestamp) = (outgoing.partition, outgoing.timestamp);
-        let record = outgoing.into_record(id, &self.plan.name, outbox.now());
+        let record = outgoing.into_record(id, &self.plan.name, outbox);
         reporter.sent_count += 1;
         if state != ProducerState::Ready {
             let text = "Cannot perform operation after producer has been closed";

@@ -166,7 +166,7 @@ impl Librdkafka {
     pub fn produce(&mut self, outgoing: Outgoing, outbox: &mut Outbox) {
         let id = RecordId { producer: self.number, number: self.sent_count };
         let (topic, wanted) = (Rc::clone(&outgoing.topic), outgoing.partition);
-        let record = outgoing.into_record(id, &self.plan.name, outbox.now());
+        let record = outgoing.into_record(id, &self.plan.name, outbox);
         self.sent_count += 1;
         let message = Message {
             wanted: wanted.filter(|partition| *partition != -1),

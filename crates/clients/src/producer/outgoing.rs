@@ -3,8 +3,9 @@
 use std::rc::Rc;
 
 use protocol::ids::Name;
+use protocol::note::{Note, Source};
 use protocol::record::{Record, RecordId};
-use protocol::time::Time;
+use runtime::outbox::Outbox;
 
 #[derive(Clone, Debug)]
 pub struct Outgoing {
@@ -19,11 +20,13 @@ pub struct Outgoing {
     pub timestamp: Option<i64>,
     pub headers: Option<Rc<[(Name, Name)]>>,
     pub command: Option<u64>,
+    /// The consumed record that it was made from.
+    pub source: Option<Rc<Source>>,
 }
 
 impl Outgoing {
     /// Copies a consumed record to another topic. The producer chooses its partition again.
-    pub fn copy(record: &Record, topic: Name) -> Outgoing {
+    pub fn copy(record: &Record, topic: Name, source: Source) -> Outgoing {
         Outgoing {
             topic,
             key: record.key.clone().zip(record.key_text.clone()),
@@ -34,11 +37,16 @@ impl Outgoing {
             timestamp: None,
             headers: record.headers.clone(),
             command: None,
+            source: Some(Rc::new(source)),
         }
     }
 
     /// The record that this becomes when `send` is called.
-    pub fn into_record(self, id: RecordId, producer: &Name, now: Time) -> Rc<Record> {
+    pub fn into_record(self, id: RecordId, producer: &Name, outbox: &mut Outbox) -> Rc<Record> {
+        if let Some(source) = self.source {
+            outbox.note(Note::Derived { output: id, topic: self.topic, source });
+        }
+        let now = outbox.now();
         let (key, key_text) = self.key.unzip();
         Rc::new(Record {
             id,

@@ -51,6 +51,7 @@ fn producer(client: &str, configs: &[(&str, &str)]) -> Harness<Producer> {
 /// Sends a value of `value_size` bytes to partition 0.
 fn send(harness: &mut Harness<Producer>, command: u64, value_size: u32) {
     let outgoing = Outgoing {
+        source: None,
         topic: "t".into(),
         key: Some((Rc::from(&b"k"[..]), "k".into())),
         classes: [None, None],

@@ -155,6 +155,7 @@ impl RunningWorkload {
             timestamp: None,
             headers: None,
             command: None,
+            source: None,
         }
     }
 

@@ -6,6 +6,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use protocol::ids::TopicPartition;
+use protocol::note::Note;
 use protocol::share::{AcknowledgeType, DeliveredRecord, ShareEvent};
 use protocol::spec::Acknowledging;
 use protocol::time::{Duration, Time};
@@ -141,6 +142,7 @@ impl ShareConsumer {
         let is_in_flight = self.held.iter().any(|held| held.is_sent && held.is_at(&work.partition, work.offset));
         if work.until <= now && !is_in_flight {
             self.application.work = None;
+            self.note_processed(&work.partition, work.offset, outbox);
             self.take_back_renewed(&work);
             if self.application.is_explicit {
                 let ack = self.application.choose_acknowledgement();
@@ -157,6 +159,10 @@ impl ShareConsumer {
             return true;
         }
         false
+    }
+
+    pub(super) fn note_processed(&self, partition: &TopicPartition, offset: u64, outbox: &mut Outbox) {
+        outbox.note(Note::ShareProcessed { group: self.plan.member.group(), partition: partition.clone(), offset });
     }
 
     /// Takes back a renewed record that is still being processed, as the next `poll` would.

@@ -273,6 +273,9 @@ impl ShareConsumer {
             chosen.push((held.record.partition.clone(), held.record.offset));
         }
         for (partition, offset) in chosen {
+            if self.plan.is_manual {
+                self.note_processed(&partition, offset, outbox);
+            }
             self.emit_chosen(partition, offset, AcknowledgeType::Accept, outbox);
         }
     }
@@ -291,7 +294,10 @@ impl ShareConsumer {
         // A renewed record can only be acknowledged again once `poll` has returned it again.
         let held = self.held.iter_mut().find(|held| !held.is_sent && !held.is_renewed && held.is_at(partition, offset));
         let Some(held) = held else { return Err(illegal_state("The record cannot be acknowledged.")) };
-        held.ack = Some(ack);
+        let is_first = held.ack.replace(ack).is_none_or(|before| before == AcknowledgeType::Renew);
+        if self.plan.is_manual && is_first && ack != AcknowledgeType::Renew {
+            self.note_processed(partition, offset, outbox);
+        }
         self.emit_chosen(partition.clone(), offset, ack, outbox);
         Ok(())
     }

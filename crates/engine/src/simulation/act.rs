@@ -10,7 +10,7 @@ use clients::producer::plan::ProducerPlan;
 use protocol::command::{Command, SCRIPT_FROM};
 use protocol::error::{InputError, KafkaError};
 use protocol::event::{Event, EventKind, LinkState};
-use protocol::ids::{Moment, NodeId, Target, TopicPartition};
+use protocol::ids::{NodeId, Target, TopicPartition};
 use protocol::order;
 use protocol::snapshot::ClientProcess;
 use runtime::outbox::Outbox;
@@ -24,7 +24,7 @@ impl Simulation {
     /// in events and in the outcome.
     pub fn act(&mut self, number: u64, command: &Command, trace: &mut Vec<Event>) -> Result<(), InputError> {
         let act = self.resolve(number, command)?;
-        self.moment = Moment { time: self.moment.time, sequence: self.moment.sequence + 1 };
+        self.begin_entry(self.moment.time);
         self.apply(number, command, act, trace);
         self.run_pipelines(trace);
         self.send_copies(trace);
@@ -147,7 +147,7 @@ impl Simulation {
     /// Reports and skips a command that a change of the scenario has made invalid.
     pub(crate) fn skip_command(&mut self, number: u64, command: &Command, trace: &mut Vec<Event>) {
         let reason = self.resolve(number, command).err().map_or_else(String::new, |error| error.to_string());
-        self.moment = Moment { time: self.moment.time, sequence: self.moment.sequence + 1 };
+        self.begin_entry(self.moment.time);
         self.refuse(number, command, reason, trace);
     }
 

@@ -91,7 +91,7 @@ impl Simulation {
         if self.runtime.copied.is_empty() {
             return;
         }
-        for Copied { producer, topic, record } in std::mem::take(&mut self.runtime.copied) {
+        for Copied { producer, topic, record, source } in std::mem::take(&mut self.runtime.copied) {
             let Some(number) = self.find_producer(&producer) else { continue };
             let producer = &mut self.producers[number as usize];
             if producer.state == ProducerState::Closed || producer.process == ClientProcess::Crashed {
@@ -100,7 +100,7 @@ impl Simulation {
             let cause = trace.last().map(|event| event.index);
             let mut outbox = self.runtime.open(self.moment, trace);
             outbox.cause = cause;
-            producer.call_send(Outgoing::copy(&record, topic), &mut outbox);
+            producer.call_send(Outgoing::copy(&record, topic, source), &mut outbox);
             producer.run(&mut outbox);
         }
     }

@@ -14,6 +14,7 @@ use broker::Broker;
 use protocol::event::{Api, Event, EventKind};
 use protocol::ids::{NodeId, Target};
 use protocol::message::Payload;
+use protocol::note::Note;
 use protocol::snapshot::BrokerState;
 use protocol::time::{Duration, Time};
 use runtime::outbox::{Outbox, OutgoingMessage};
@@ -184,7 +185,12 @@ impl Simulation {
         let process = &mut self.processes[number as usize];
         process.state = BrokerState::Stopped;
         process.is_clean = is_clean;
-        process.kept.clear();
+        let kept = process.kept.drain(..).filter_map(|entry| match entry.body {
+            Body::Message(view, _) => Some(view),
+            Body::Timer(_) => None,
+        });
+        let waiting = self.brokers[number as usize].waiting_produces().cloned();
+        self.runtime.notes.extend(waiting.chain(kept).map(Note::Discarded));
         self.runtime.queue.end_incarnation(number);
         let broker = &mut self.brokers[number as usize];
         let id = broker.id();

@@ -487,6 +487,7 @@ fn outgoing(number: u64, command: &Command) -> Result<Outgoing, InputError> {
     };
     let given_key = key.is_some();
     Ok(Outgoing {
+        source: None,
         topic: topic.as_str().into(),
         key,
         classes: [

@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::{PartitionImage, TopicImage};
+use protocol::note::Note;
 use protocol::time::Time;
 use runtime::outbox::Outbox;
 
@@ -106,6 +107,7 @@ impl ReplicaManager {
         cx: &Context,
         outbox: &mut Outbox,
     ) {
+        outbox.note(Note::Leading { broker: cx.id, partition: partition.clone() });
         if self.advance_high_watermark(partition, listener, cx, outbox) {
             self.complete_fetches(std::slice::from_ref(partition), listener, cx, outbox);
         }

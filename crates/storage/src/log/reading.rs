@@ -38,7 +38,7 @@ impl Log {
     }
 
     /// The batches starting with the one that contains `offset`, including those that are only in remote storage.
-    pub(crate) fn batches_from(&self, offset: u64) -> impl Iterator<Item = &Rc<Batch>> {
+    pub fn batches_from(&self, offset: u64) -> impl Iterator<Item = &Rc<Batch>> {
         let local_base = self.segments[0].base_offset;
         let remote = self.remote.partition_point(|segment| segment.end() <= offset);
         let remote = self.remote[remote..].iter().take_while(move |segment| segment.base_offset < local_base);

@@ -103,6 +103,7 @@ impl ConsumerCoordinator {
             Ok(Some(offset)) => {
                 if state.position.is_none() && state.reset.is_none() {
                     state.position = Some(*offset);
+                    self.plan.note_position(partition, *offset, false, outbox);
                     state.epoch = leader_epoch;
                 }
                 self.commits.known.insert(partition.clone(), *offset);

@@ -9,6 +9,7 @@ use protocol::event::EventKind;
 use protocol::group::GroupEvent;
 use protocol::ids::TopicPartition;
 use protocol::message::FetchedPartition;
+use protocol::note::{Note, PolledPart};
 use protocol::order;
 use protocol::record::Record;
 use protocol::time::Duration;
@@ -205,9 +206,14 @@ impl Fetcher {
                 });
             }
             self.emit_repeated(partition, &part, outbox);
-            self.copy(&part.records, outbox);
+            self.copy(partition, &part.records, outbox);
             thread.keep_for_output(partition, &part.records);
             returned.push((partition.clone(), part.first, part.end, part.count));
+            self.plan.note(outbox, |consumer, group| {
+                let (partition, filler_count) = (partition.clone(), part.count - part.records.len() as u64);
+                let part = PolledPart { partition, first_offset: part.first, filler_count, records: part.records };
+                Note::Polled { consumer, group, part: Rc::new(part) }
+            });
         }
         returned
     }
@@ -215,9 +221,10 @@ impl Fetcher {
     /// Forwards the records to the `copy_to` producer.
     /// Simplified: a consumer that copies records to another topic sends them as soon as it has polled them, regardless
     /// of its processing time. It skips preloaded filler records.
-    fn copy(&self, records: &[(u64, Rc<Record>)], outbox: &mut Outbox) {
+    fn copy(&self, partition: &TopicPartition, records: &[(u64, Rc<Record>)], outbox: &mut Outbox) {
         let Some((producer, topic)) = &self.plan.copy_to else { return };
-        let copies = records.iter().map(|(_, record)| Copied {
+        let copies = records.iter().map(|(offset, record)| Copied {
+            source: self.plan.source(partition, *offset, record),
             producer: Rc::clone(producer),
             topic: Rc::clone(topic),
             record: Rc::clone(record),

@@ -44,7 +44,7 @@ impl Fetcher {
             if let Some(state) = subscriptions.partitions.get_mut(partition) {
                 let is_paused = state.is_paused;
                 *state = PartitionState {
-                    reset: Some(PendingReset { at, lost: None }),
+                    reset: Some(PendingReset { at, lost: None, is_seek: true }),
                     is_paused,
                     ..PartitionState::default()
                 };
@@ -110,6 +110,7 @@ impl Fetcher {
                 Ok(offset) => {
                     let Some(pending) = state.reset.take() else { continue };
                     state.position = Some(*offset);
+                    self.plan.note_position(partition, *offset, pending.is_seek, outbox);
                     state.epoch = None;
                     state.failures = 0;
                     if let Some((before, error)) = pending.lost {
@@ -150,7 +151,7 @@ impl Fetcher {
         match at {
             Some(at) => {
                 let lost = Some((state.position.take().unwrap_or(0), error.clone()));
-                state.reset = Some(PendingReset { at, lost });
+                state.reset = Some(PendingReset { at, lost, is_seek: false });
                 Ok(())
             }
             None => {

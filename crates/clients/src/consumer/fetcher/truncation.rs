@@ -43,6 +43,7 @@ impl Fetcher {
         state.position = Some(end.offset);
         state.epoch = Some(end.epoch);
         state.stored = None;
+        self.plan.note_position(partition, end.offset, false, outbox);
 
         outbox.emit(EventKind::PositionReset {
             consumer: Rc::clone(&self.plan.name),

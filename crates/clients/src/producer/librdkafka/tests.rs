@@ -39,6 +39,7 @@ fn producer(configs: &[(&str, &str)]) -> Harness<Librdkafka> {
 /// Produces a value of `value_size` bytes to a partition.
 fn produce(harness: &mut Harness<Librdkafka>, command: u64, value_size: u32, partition: i32) {
     let outgoing = Outgoing {
+        source: None,
         topic: "t".into(),
         key: None,
         value: Some("v".into()),

@@ -37,6 +37,7 @@ fn call(harness: &mut Harness<Producer>, command: u64, calling: Calling) {
 
 fn send(harness: &mut Harness<Producer>, command: u64, partition: i32) {
     let outgoing = Outgoing {
+        source: None,
         topic: "t".into(),
         key: None,
         classes: [None, None],

@@ -1,0 +1,44 @@
+//! What the audit reads besides events: the notes of the last entry, and the replicas' logs. Not a stable API.
+
+use std::rc::Rc;
+
+pub use broker::Replica;
+pub use protocol::batch::Batch;
+pub use protocol::heap;
+use protocol::ids::{NodeId, TopicPartition};
+pub use protocol::note::{Note, PolledPart, Source};
+pub use storage::Log;
+
+use super::Simulation;
+
+/// Read access to a simulation that has just handled an entry.
+#[derive(Clone, Copy)]
+pub struct Evidence<'a>(pub &'a Simulation);
+
+impl<'a> Evidence<'a> {
+    /// The notes of that entry, in order.
+    #[inline]
+    pub fn notes(self) -> &'a [Note] {
+        &self.0.runtime.notes
+    }
+
+    /// A broker's replica, unless it is left over from a deleted topic.
+    pub fn replica(self, broker: u32, partition: &TopicPartition) -> Option<&'a Rc<Replica>> {
+        let topic = self.0.controller.image().topics.get(&partition.topic)?;
+        let replica = self.0.brokers.iter().find(|other| other.id() == broker)?.replicas().get(partition)?;
+        (replica.topic_number == topic.number).then_some(replica)
+    }
+
+    /// Whether a client has a link to a running broker.
+    pub fn reaches_a_broker(self, client: &NodeId) -> bool {
+        let mut brokers = self.0.brokers.iter().zip(&self.0.processes);
+        brokers.any(|(broker, process)| process.is_running() && !self.0.runtime.links.is_cut(client, &broker.node()))
+    }
+
+    /// Whether the producer instance with this number is neither frozen, crashed nor closed.
+    pub fn is_producer_running(self, number: u32) -> bool {
+        use protocol::snapshot::{ClientProcess, ProducerState};
+        let producer = self.0.producers.get(number as usize);
+        producer.is_some_and(|it| it.process == ClientProcess::Running && it.state != ProducerState::Closed)
+    }
+}
