@@ -15,7 +15,7 @@ import { Successor } from "./widget/element_successor.js";
 import { loadNextWhenIdle, stopWatchingNear, watchNear } from "./element_watch.js";
 import { defineNotice, isTooOld } from "./support.js";
 
-const TEXTS = ["lesson", "lesson-act", "scenario", "src", "practice", "client", "compare", "controls", "lock", "panels", "theme", "view", "keys", "topic", "steps"];
+const TEXTS = ["lesson", "lesson-act", "scenario", "src", "practice", "client", "compare", "controls", "lock", "panels", "theme", "view", "keys", "topic", "steps", "layers"];
 const NUMBERS = ["partitions", "seed", "t", "speed", "until"];
 const FLAGS = ["autoplay", "loop"];
 // These are also the names of methods.

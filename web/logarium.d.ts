@@ -259,7 +259,8 @@ export class LogariumError extends Error {
 /**
  * `<logarium-widget>`: an embeddable figure. Each property reflects the attribute of the same name, except `link`,
  * `step` and `focus`, which are methods; use `setAttribute` for those three.  `view="keys"` works without a lesson,
- * scenario or link. Every method except `reset` then throws a `LogariumError`.
+ * scenario or link. Every method except `reset` then throws a `LogariumError`. `view="transaction"` and `view="group"`
+ * by themselves open the runs of the home page.
  */
 export interface LogariumWidget extends HTMLElement {
   /** The content to show. Set one of `lesson`, `scenario` and the `link` attribute. */
@@ -295,6 +296,8 @@ export interface LogariumWidget extends HTMLElement {
   theme: "auto" | "light" | "dark" | null;
   /** By default the view that the lesson or the link names, or else the one that suits the scenario. */
   view: View | null;
+  /** The layers of the view to draw, separated by spaces: `none` for its basic form, or `all`. */
+  layers: string | null;
   /** Your own keys, separated by commas. */
   keys: string | null;
   /** Your own name for the first topic. */

@@ -17,16 +17,22 @@ export function filesAt(acts, act, step) {
 }
 
 /**
- * Makes a poster's button acknowledge a press. The returned function tells whether there was one.
- * @param {Element | null} button
+ * Makes a poster's buttons acknowledge a press. The returned function gives the one that was pressed last.
+ * @param {Element} within A button, or an element around several.
  * @param {Element | null} status
  */
-export function rememberPress(button, status) {
-  button?.addEventListener("click", () => {
+export function rememberPress(within, status) {
+  /** @type {HTMLElement | null} */
+  let pressed = null;
+  within.addEventListener("click", ({ target }) => {
+    const button = /** @type {Element} */ (target).closest("button");
+    if (!button) return;
+    pressed?.removeAttribute("aria-busy");
+    pressed = button;
     button.setAttribute("aria-busy", "true");
     status?.replaceChildren("Starting as soon as the simulation has loaded …");
   });
-  return () => Boolean(button?.hasAttribute("aria-busy"));
+  return () => pressed;
 }
 
 /**

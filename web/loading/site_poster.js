@@ -9,11 +9,11 @@ import { loadText, preload } from "../instance.js";
 import { loadSiteStyles } from "./parts.js";
 import { colorWords, filesAt, rememberPress } from "./poster.js";
 
-/** @typedef {{ width: number, height: number, svg: string }} Picture */
+/** @typedef {{ width: number, height: number, svg: string, buttons?: string }} Picture */
 
 // The app's own, as opposed to the poster's.
 const REAL = ":not(.site-poster, .site-poster *)";
-const PIECES = [".lesson-head", ".step", ".lesson-settings", ".showcase-head:has(button)"];
+const PIECES = [".lesson-head", ".step", ".lesson-settings"];
 // The poster goes this long after the real figure has appeared, even if no picture with text is drawn in it.
 const DRAWING_MS = 1000;
 const LESSON_ADDRESS = /^#\/learn\/([\w-]+)\/?(?:\?(.*))?$/;
@@ -29,7 +29,7 @@ export function showPosters(root) {
   showLesson(root);
   addEventListener("hashchange", () => showLesson(root));
   const observer = new MutationObserver((changes) => showTab(/** @type {HTMLElement} */ (changes[0].target)));
-  observer.observe(root, { subtree: true, attributeFilter: ["data-lesson"] });
+  observer.observe(root, { subtree: true, attributeFilter: ["data-sandbox"] });
 }
 
 /** @param {HTMLElement} root */
@@ -56,14 +56,14 @@ function showLesson(root) {
 /** @param {HTMLElement} panel */
 function showTab(panel) {
   dismiss();
-  const lesson = panel.dataset.lesson ?? "";
-  if (!Object.hasOwn(tabs, lesson)) return;
+  const view = panel.dataset.sandbox ?? "";
+  if (!Object.hasOwn(tabs, view)) return;
   const signal = begin();
-  loadText(`assets/posters/tab/${lesson}.json`, "high").then((json) => {
+  loadText(`assets/posters/tab/${view}.json`, "high").then((json) => {
     const { first, pictures } = JSON.parse(json);
     if (!signal.aborted) cover(panel, () => panel, first, pictures, signal);
   }, ignore);
-  preload(tabs[lesson]);
+  preload(tabs[view]);
 }
 
 /** Without its poster, a page shows its usual loading text, and any error. */
@@ -95,32 +95,36 @@ function begin() {
 function cover(watched, findParent, html, pictures, signal) {
   const holder = Object.assign(document.createElement("div"), { innerHTML: html });
   const poster = /** @type {HTMLElement} */ (holder.firstElementChild);
-  const button = poster.querySelector("button");
-  const wasPressed = rememberPress(button, poster.querySelector("[role=status]"));
+  const pressed = rememberPress(poster, poster.querySelector("[role=status]"));
   /** @param {string} selector */
   const real = (selector) => findParent()?.querySelector(selector + REAL);
+  /** @param {HTMLElement | null} button One of the poster's. */
+  const realButton = (button) =>
+    /** @type {HTMLElement | null | undefined} */ (button && real(button.dataset.for ? `[data-control="${button.dataset.for}"] button` : ".step-next"));
   colorWords(poster);
   // The poster's count is that of a first visit.
   if (hasProgress()) poster.querySelector(".act-counter")?.replaceChildren("\u00a0");
-  let hasFocus = false;
+  /** @type {HTMLElement | null} */
+  let focused = null;
+  /** @param {Event} event */
+  const noteFocus = ({ target }) => (focused = target instanceof HTMLButtonElement && poster.contains(target) ? target : null);
   // The app's start takes the poster out of the document for a moment, and with it the focus.
-  watched.ownerDocument.addEventListener("focusin", ({ target }) => (hasFocus = target === button), { signal });
+  watched.ownerDocument.addEventListener("focusin", noteFocus, { signal });
 
   const update = () => {
     if (signal.aborted) return;
     for (const selector of PIECES.filter(real)) removePiece(poster, selector);
-    const realButton = /** @type {HTMLElement | null | undefined} */ (real(":is(.step-next, .showcase-head button)"));
-    if (hasFocus) realButton?.focus({ preventScroll: true });
+    realButton(focused)?.focus({ preventScroll: true });
     const finish = () => {
       if (signal.aborted) return;
       dismiss();
-      if (wasPressed()) requestAnimationFrame(() => realButton?.click());
+      if (pressed()) requestAnimationFrame(() => realButton(pressed())?.click());
     };
-    if ((realButton && real(".figure svg text")) || real("[role=alert]:not(:empty)")) return finish();
+    if ((real(":is(.step-next, .showcase .picture-control)") && real(".figure svg text")) || real("[role=alert]:not(:empty)")) return finish();
     if (real(".figure")) setTimeout(finish, DRAWING_MS);
     if (poster.parentNode === findParent()) return;
     findParent()?.append(poster);
-    if (hasFocus) button?.focus({ preventScroll: true });
+    focused?.focus({ preventScroll: true });
   };
   const [changes, sizes] = [new MutationObserver(update), new ResizeObserver(([{ target }]) => drawClosest(target, pictures))];
   signal.addEventListener("abort", () => {
@@ -152,5 +156,6 @@ function removePiece(poster, selector) {
 function drawClosest(figure, pictures) {
   /** @param {Picture} picture */
   const misfit = ({ width, height }) => 2 * Math.abs(Math.log(width / figure.clientWidth)) + Math.abs(Math.log(height / figure.clientHeight));
-  figure.innerHTML = pictures.reduce((best, next) => (misfit(next) < misfit(best) ? next : best)).svg;
+  const { svg, buttons = "" } = pictures.reduce((best, next) => (misfit(next) < misfit(best) ? next : best));
+  figure.innerHTML = svg + buttons;
 }

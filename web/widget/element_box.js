@@ -1,10 +1,12 @@
 // The height of a widget, which is known from its attributes and reserved before anything loads.
 // @ts-check
 import { inlineLesson } from "./element_lesson.js";
+import { sandboxView } from "./element_ready.js";
 import { adoptRules } from "../sheets.js";
 
 // A picture of 400 px and the border; with the time bar; with a row of controls; with a lesson's step.
-const HEIGHTS = { picture: 402, timeBar: 452, controls: 520, step: 680 };
+// A sandbox has a picture of 480 px and the time bar.
+const HEIGHTS = { picture: 402, timeBar: 452, controls: 520, step: 680, sandbox: 532 };
 const HEIGHT_MIN = 200;
 const HEIGHT_MAX = 4000;
 
@@ -50,6 +52,7 @@ function defaultHeight(element) {
   const text = (name) => element.getAttribute(name)?.trim();
   const listsSteps = text("panels")?.split(/[\s,]+/).includes("steps") ?? true;
   if (text("practice")) return HEIGHTS.step;
+  if (sandboxView(element)) return HEIGHTS.sandbox;
   // Whether a link or a file holds a lesson is not known before it is read.
   const inline = inlineLesson(element);
   const hasLesson = text("lesson") || text("link") || text("src") || /^\s*"?title"?\s*[=:]/m.test(inline ?? "");

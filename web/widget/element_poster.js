@@ -1,9 +1,10 @@
-// A still picture and the first text of a shipped lesson, shown in its widget until the simulator has loaded.
+// A still picture and the first text of a shipped lesson or sandbox, shown in its widget until the simulator has loaded.
 // @ts-check
 import { posters } from "../build.js";
 import { adoptStyles } from "../element_styles.js";
 import { loadText, preload } from "../instance.js";
 import { colorWords, filesAt, rememberPress } from "../loading/poster.js";
+import { sandboxView } from "./element_ready.js";
 
 /**
  * `player::Poster`, as `posters.mjs` writes it.
@@ -20,7 +21,7 @@ import { colorWords, filesAt, rememberPress } from "../loading/poster.js";
  */
 
 // With one of these, the widget does not open on the lesson's first frame.
-const CHANGES = ["lesson-act", "step", "view", "focus", "client", "compare", "partitions", "seed", "keys", "topic", "t", "until", "panels"];
+const CHANGES = ["lesson-act", "step", "view", "focus", "client", "compare", "partitions", "seed", "keys", "topic", "t", "until", "panels", "layers"];
 
 export class Poster {
   /** @type {HTMLElement | null} */
@@ -46,15 +47,18 @@ export class Poster {
     /** @param {string} name */
     const text = (name) => element.getAttribute(name)?.trim() ?? "";
     const slug = ["link", "practice", "src"].some(text) ? "" : text("lesson");
-    const key = JSON.stringify([slug, ...[...CHANGES, "steps"].map(text)]);
+    const sandbox = sandboxView(element);
+    const [name, exists] = sandbox ? [`view/${sandbox}`, posters.length > 0] : [slug, posters.includes(slug)];
+    const changes = sandbox ? [...CHANGES.filter((other) => other !== "view"), "lock", "controls"] : CHANGES;
+    const key = JSON.stringify([name, ...[...changes, "steps"].map(text)]);
     if (key === this.#key) return this.#shown;
     this.remove();
     this.#key = key;
-    const loading = Promise.all(posters.includes(slug) ? [loadText(`assets/posters/${slug}.json`), adoptStyles(element.shadowRoot, loadText)] : []);
+    const loading = Promise.all(exists ? [loadText(`assets/posters/${name}.json`), adoptStyles(element.shadowRoot, loadText)] : []);
     this.#shown = loading.then(([json]) => {
       if (!json || key !== this.#key || this.#node) return;
-      const [data, width, isFirstFrame] = [JSON.parse(json), element.clientWidth, !CHANGES.some(text)];
-      this.#node = draw(data, width, isFirstFrame, text("steps") !== "none");
+      const [data, width, isFirstFrame] = [JSON.parse(json), element.clientWidth, !changes.some(text)];
+      this.#node = draw(data, width, isFirstFrame, !sandbox && text("steps") !== "none");
       this.#fallback.before(this.#node);
       this.#fallback.hidden = true;
       return data;

@@ -61,8 +61,22 @@ export class Readiness {
  * @param {Element} element
  */
 export function isKeysOnly(element) {
+  return viewByItself(element) === "keys";
+}
+
+/**
+ * The view of a widget that shows one of the home page's runs to play with, or else an empty string.
+ * @param {Element} element
+ */
+export function sandboxView(element) {
+  const view = viewByItself(element);
+  return ["transaction", "group"].includes(view) ? view : "";
+}
+
+/** @param {Element} element */
+function viewByItself(element) {
   const hasSource = SOURCES.some((name) => text(element, name)) || inlineLesson(element) !== null;
-  return text(element, "view") === "keys" && !hasSource;
+  return hasSource ? "" : text(element, "view");
 }
 
 /**
@@ -70,7 +84,7 @@ export function isKeysOnly(element) {
  * @param {Element} element
  */
 export function contentKey(element) {
-  return isKeysOnly(element) ? "keys" : JSON.stringify([inlineLesson(element), ...[...SOURCES, ...POSITIONS].map((name) => text(element, name))]);
+  return isKeysOnly(element) ? "keys" : JSON.stringify([sandboxView(element), inlineLesson(element), ...[...SOURCES, ...POSITIONS].map((name) => text(element, name))]);
 }
 
 /**

@@ -4,14 +4,15 @@ use std::collections::BTreeMap;
 
 use address::Location;
 use course::{Control, Settings};
+use player::Sandbox;
 
 use crate::options::Options;
 
 /// The lesson that the page opens with.
 const FIRST_LESSON: &str = "one-key-two-libraries";
 /// Attributes that are passed through from the page's URL, because the form has no field for them.
-const KEPT: [&str; 11] =
-    ["link", "scenario", "lesson-act", "step", "view", "focus", "t", "compare", "seed", "topic", "steps"];
+const KEPT: [&str; 12] =
+    ["link", "scenario", "lesson-act", "step", "view", "focus", "t", "compare", "seed", "topic", "steps", "layers"];
 
 /// Controls that every widget supports, with their labels. A lesson may add more.
 const CONTROLS: [(&str, &str); 9] = [
@@ -74,6 +75,18 @@ pub fn offered(lesson: &[Control]) -> Vec<Offered> {
     offered
 }
 
+/// The same for a sandbox, by the id of its view, or else for a widget without a lesson.
+pub fn offered_without_lesson(view: &str) -> Vec<Offered> {
+    let control = |name: &&str| Control {
+        setting: (*name).to_owned(),
+        label: (*name).to_owned(),
+        choices: Vec::new(),
+        all_clients: false,
+        embedded: None,
+    };
+    offered(&Vec::from_iter(Sandbox::of_view(view).iter().flat_map(|sandbox| sandbox.switches).map(control)))
+}
+
 /// The state of the form.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Choices {
@@ -119,7 +132,9 @@ impl Choices {
         let option = |name| location.option(name).unwrap_or_default().to_owned();
         let kept: Vec<_> =
             KEPT.into_iter().filter_map(|name| Some((name, location.option(name)?.to_owned()))).collect();
-        let has_source = option("view") == "keys" || kept.iter().any(|(name, _)| matches!(*name, "link" | "scenario"));
+        let has_source = option("view") == "keys"
+            || Sandbox::of_view(&option("view")).is_some()
+            || kept.iter().any(|(name, _)| matches!(*name, "link" | "scenario"));
         let lesson = location.option("lesson").unwrap_or(if has_source { "" } else { FIRST_LESSON });
         Choices {
             kept,
@@ -130,22 +145,44 @@ impl Choices {
         }
     }
 
-    /// Shows another lesson from its start.
-    pub fn set_lesson(&mut self, lesson: &str) {
-        if !lesson.is_empty() && lesson != self.lesson {
-            (self.lesson, self.kept) = (lesson.to_owned(), Vec::new());
+    /// The sandbox that is shown.
+    fn sandbox(&self) -> Option<&'static Sandbox> {
+        let (_, view) = self.kept.iter().find(|(name, _)| *name == "view")?;
+        Sandbox::of_view(view).filter(|_| !self.has_source())
+    }
+
+    /// The lesson's slug, or the id of a sandbox's view. Empty for anything else.
+    pub fn content(&self) -> &str {
+        self.sandbox().map_or(&self.lesson, |sandbox| sandbox.view.id())
+    }
+
+    /// Shows other [content](Choices::content) from its start.
+    pub fn set_content(&mut self, id: &str) {
+        if !id.is_empty() && id != self.content() {
+            (self.lesson, self.kept) = match Sandbox::of_view(id) {
+                Some(_) => (String::new(), vec![("view", id.to_owned())]),
+                None => (id.to_owned(), Vec::new()),
+            };
         }
     }
 
-    /// Shows the run of a share link, which has its own lesson, settings, view and time.
+    /// Shows the run of a share link, which has its own lesson, settings, view and time, but no layers.
     pub fn set_link(&mut self, link: String) {
-        self.kept.retain(|(name, _)| *name == "steps");
+        if let Some(sandbox) = self.sandbox().filter(|_| self.kept.iter().all(|(name, _)| *name != "layers")) {
+            self.kept
+                .push(("layers", if sandbox.layers.is_empty() { "none".to_owned() } else { sandbox.layers.join(" ") }));
+        }
+        self.kept.retain(|(name, _)| matches!(*name, "steps" | "layers"));
         self.kept.insert(0, ("link", link));
         (self.lesson, self.keys, self.client, self.partitions) = Default::default();
     }
 
     /// Whether the widget simulates, as opposed to being the keys view by itself.
     pub fn has_run(&self) -> bool {
+        self.has_source() || self.sandbox().is_some()
+    }
+
+    fn has_source(&self) -> bool {
         !self.lesson.is_empty() || self.kept.iter().any(|(name, _)| matches!(*name, "link" | "scenario"))
     }
 
@@ -232,6 +269,16 @@ mod tests {
             "<logarium-widget lesson=\"key-bytes\">",
             "https://x/frame.html?lesson=key-bytes&amp;height=fill\"",
         );
+    }
+
+    #[test]
+    fn a_sandbox_is_a_view_by_itself() {
+        check(|choices| choices.set_content("group"), "<logarium-widget view=\"group\">", "height=\"532\"");
+        let keep = |choices: &mut Choices| {
+            choices.set_content("transaction");
+            choices.set_link("abc".into());
+        };
+        check(keep, "<logarium-widget link=\"abc\" layers=\"none\">", "?link=abc&amp;layers=none");
     }
 
     #[test]

@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use course::{Panel, Settings};
 use engine::{InputError, Time};
+use player::Sandbox;
 use views::View;
 
 use self::reader::Reader;
@@ -20,7 +21,7 @@ const SETTINGS: [&str; 5] = ["client", "compare", "partitions", "seed", "keys"];
 /// Panels that every widget has.
 const PANELS: [&str; 5] = ["strip", "code", "describe", "log", "steps"];
 /// Words for several locks at once.
-const LOCK_WORDS: [&str; 2] = ["all", "cluster"];
+const LOCK_WORDS: [&str; 3] = ["all", "cluster", "commands"];
 /// Settings that change the cluster rather than its clients.
 const CLUSTER: [&str; 5] = ["partitions", "grow", "replication_factor", "topic", "commands"];
 
@@ -65,6 +66,8 @@ pub struct Options {
     pub source: Option<Source>,
     /// The id of a question or challenge, which is opened instead of a source.
     pub practice: Option<String>,
+    /// Set if a view by itself stands for a sandbox. The source is then its scenario.
+    pub sandbox: Option<&'static Sandbox>,
     /// Id of the lesson's act; the first one by default.
     pub act: Option<String>,
     /// Id of the step to open at.
@@ -77,6 +80,8 @@ pub struct Options {
     pub view: Option<View>,
     /// What the view is about.
     pub focus: Option<String>,
+    /// Overrides the layers of the lesson or the sandbox.
+    pub layers: Option<Vec<String>>,
     /// Another name for the first topic.
     pub topic: Option<String>,
     /// Overrides for the scenario.
@@ -118,6 +123,8 @@ impl Options {
             is_resumed: resume.is_some(),
             source: if practice.is_some() { None } else { reader.source(view, resume) },
             practice,
+            sandbox: reader.sandbox(),
+            layers: reader.layers(view),
             act: reader.text("lesson-act"),
             step: reader.text("step"),
             steps: reader.steps(panels.as_ref()),
@@ -174,6 +181,7 @@ impl Options {
     /// Whether both open the same place of the same files.
     pub fn opens_same(&self, other: &Options) -> bool {
         (&self.source, &self.act, &self.step, &self.topic) == (&other.source, &other.act, &other.step, &other.topic)
+            && self.sandbox == other.sandbox
     }
 
     /// The settings that differ from those before, by name. One that was removed has an empty value.
@@ -277,8 +285,26 @@ mod tests {
     fn the_keys_view_needs_no_source() {
         assert!(check("view=keys\nkeys=a,b\ntopic=orders", &[]).is_keys_only());
         assert!(!check("view=keys\nlesson=a", &[]).is_keys_only());
-        check("view=group", &["lesson"]);
+        check("view=topic", &["lesson"]);
         check("view=keys\nuntil=3", &["until"]);
+    }
+
+    #[test]
+    fn two_views_by_themselves_open_a_sandbox() {
+        let options = check("view=group\npartitions=4", &[]);
+        assert_eq!(options.source, Some(Source::Scenario("try-rebalances".into())));
+        assert_eq!(check("view=transaction\nresume=abc", &[]).sandbox, Some(&Sandbox::TRANSACTIONS));
+        assert!(!options.opens_same(&check("view=group\nscenario=try-rebalances", &[])));
+        assert_eq!(check("view=group\nlesson=a", &[]).sandbox, None);
+    }
+
+    #[test]
+    fn layers_are_those_of_the_view() {
+        assert_eq!(check("lesson=a", &[]).layers, None);
+        assert_eq!(check("lesson=a\nlayers=none", &[]).layers, Some(Vec::new()));
+        assert_eq!(check("lesson=a\nlayers=history", &[]).layers, Some(vec!["history".to_owned()]));
+        assert_eq!(check("view=group\nlayers=all", &[]).layers.unwrap(), View::Group.layers());
+        check("view=transaction\nlayers=heartbeats", &["layers"]);
     }
 
     #[test]

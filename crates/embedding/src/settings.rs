@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use course::{Choice, Control, Settings};
-use player::{LessonRunner, Opening};
+use player::{LessonRunner, Opening, Player};
 use views::View;
 
 use crate::options::Options;
@@ -12,11 +12,15 @@ use crate::options::Options;
 const COUNTS: [&str; 5] = ["3", "4", "6", "8", "12"];
 /// Settings in the row unless `controls` names more.
 const ROW_MAX: usize = 2;
-/// The views whose pictures have controls for settings.
+/// The views whose pictures have controls for all their settings.
 const VIEWS_WITH_CONTROLS: [View; 2] = [View::Keys, View::Producer];
 
 /// The settings that the picture may offer controls for; `None` leaves that to the lesson.
 pub fn adjustable(opening: &Opening, options: &Options) -> Option<Vec<String>> {
+    if let Some(sandbox) = opening.sandbox {
+        let shown = sandbox.switches.iter().copied().filter(|name| options.shows_setting(name, true));
+        return Some(shown.chain(["commands"]).filter(|name| !options.locks(name)).map(str::to_owned).collect());
+    }
     // Settings that the page names are in the row.
     if options.controls.is_some() {
         return Some(Vec::new());
@@ -37,11 +41,15 @@ pub fn adjustable(opening: &Opening, options: &Options) -> Option<Vec<String>> {
 }
 
 /// The settings in the row above the picture: those that can be changed, and those that are locked.
-pub fn rows(runner: &LessonRunner, options: &Options, view: View) -> (Rc<[Control]>, Rc<[Control]>) {
+pub fn rows(runner: &LessonRunner, player: &Player, options: &Options) -> (Rc<[Control]>, Rc<[Control]>) {
+    let view = player.view();
     let mut shown = shown(&runner.controls(), options);
     if options.controls.is_none() {
         let has_row = !VIEWS_WITH_CONTROLS.contains(&view) && !needs_full_height(runner, view);
         shown.retain(|control| has_row || options.locks(&control.setting));
+    }
+    shown.retain(|control| !LessonRunner::has_switch(player, &control.setting));
+    if options.controls.is_none() {
         shown.truncate(ROW_MAX);
     }
     let (locked, editable): (Vec<_>, Vec<_>) = shown.into_iter().partition(|control| options.locks(&control.setting));
@@ -151,8 +159,24 @@ mod tests {
                 let controls = player.picture(player::FORMATS[0].size).map(|picture| format!("{:?}", picture.controls));
                 let is_in_picture = controls.is_some_and(|controls| controls.contains("Set(\"partitions\""));
                 let is_in_row = !is_in_picture && (is_own || view != View::Topic);
-                assert_eq!(rows(&runner, &options, view).0.len(), usize::from(is_in_row), "{view:?}");
+                assert_eq!(rows(&runner, &player, &options).0.len(), usize::from(is_in_row), "{view:?}");
             }
+        }
+    }
+
+    #[test]
+    fn a_sandbox_offers_what_is_neither_locked_nor_left_out() {
+        let opening = player::Sandbox::REBALANCES.opening(engine::Scenario::empty(1));
+        for (name, value, expected) in [
+            ("lock", "", "protocol partitions commands"),
+            ("lock", "partitions", "protocol commands"),
+            ("lock", "commands", "protocol partitions"),
+            ("lock", "cluster", "protocol"),
+            ("lock", "all", ""),
+            ("controls", "play partitions", "partitions commands"),
+        ] {
+            let (options, _) = Options::read(&[(name.to_owned(), value.to_owned())].into(), |_| None);
+            assert_eq!(adjustable(&opening, &options).unwrap().join(" "), expected, "{name}={value}");
         }
     }
 

@@ -26,7 +26,6 @@ mod verdicts;
 pub use binding::shown_names;
 pub use check::{LessonReport, Problem, Severity, check_lesson, check_opened};
 pub use formats::{FORMATS, Format};
-pub use layers::check_layer;
 pub use opening::Opening;
 pub use own::Shipped;
 pub use page::Page;

@@ -33,7 +33,7 @@ pub use drag::Drag;
 pub use focus_names::focus_names;
 pub use lesson::{
     FORMATS, Format, LessonEvent, LessonReport, LessonRunner, Opening, Page, Poster, Preview, Problem, ReviewedStep,
-    Sandbox, Severity, Shipped, Verdict, Verdicts, check_layer, check_lesson, check_opened, review, shown_names,
+    Sandbox, Severity, Shipped, Verdict, Verdicts, check_lesson, check_opened, review, shown_names,
 };
 pub use pacing::PaceMode;
 pub use player::{Changed, Player};

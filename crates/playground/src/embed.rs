@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use course::Settings;
-use player::{LessonRunner, Opening, Player};
+use player::{LessonRunner, Opening, Player, Sandbox};
 
 /// The settings that a widget has an attribute for.
 const SETTINGS: [&str; 5] = ["client", "compare", "partitions", "seed", "keys"];
@@ -57,6 +57,7 @@ impl Embed {
         let has_run = ["lesson", "link", "scenario"].iter().any(|name| self.get(name).is_some());
         let has_text = self.get("steps") != Some("none") && self.get("panels").is_none_or(|all| all.contains("steps"));
         match has_run {
+            false if self.get("view").and_then(Sandbox::of_view).is_some() => 532,
             false => 402,
             true if has_text && self.get("scenario").is_none() => 680,
             true if self.get("controls").or(self.get("lock")).is_some() => 520,

@@ -6,7 +6,9 @@
 
 /**
  * @typedef {{ title: string, question: string, heading: string, text: string, step: number, steps: number, button: string | null }} Poster
- * @typedef {{ label: string, value: string, choices: string[], chosen: number | null, isRow: boolean }} Setting
+ * @typedef {{ label: string, value: string, choices: string[], chosen: number | null, isRow: boolean, isClient: boolean }} Setting
+ * @typedef {{ id: string, label: string, area: number[] }} Button
+ * @typedef {{ width: number, height: number, drawn: number[], light: string, dark: string, buttons: Button[] }} Still
  * @typedef {{ line: string, output: [boolean, string][] }} Command
  * @typedef {object} Page
  * @property {string} crumb
@@ -19,11 +21,11 @@
  * @property {Command | null} command
  */
 
-const [BACK, FORWARD, PLAY] = ["M10 3L5 8l5 5", "M3 8h10M9 4l4 4-4 4", "M4.5 2.5v11l9-5.5z"];
+const [BACK, FORWARD] = ["M10 3L5 8l5 5", "M3 8h10M9 4l4 4-4 4"];
 const [DRAWER, SETTINGS] = ["M2.5 2.5h11v11h-11zM2.5 9.5h11", "M2 5h12M2 11h12M6 3v4M10 9v4"];
 
-/** The room for a home tab's picture in windows of 375 x 700, 768 x 1024 and 1366 x 680, and in a taller one. */
-export const TAB_SIZES = [[357, 440], [718, 509], [1284, 389], [1284, 509]];
+/** The room for a home tab's picture in windows of 375 x 700, 768 x 1024, 1366 x 680, 1440 x 800 and 1920 x 950. */
+export const TAB_SIZES = [[357, 492], [718, 570], [1284, 450], [1284, 570], [1510, 720]];
 
 /**
  * The room for a lesson's picture in windows of 375 x 700, 768 x 1024, 1366 x 680 and 1920 x 950.
@@ -78,11 +80,20 @@ export function lessonPage(poster, page) {
   };
 }
 
-/** @param {{ headline: string, detail: string, button: string }} tab */
-export function tabPanel({ headline, detail, button }) {
-  const words = `<div><h2>${escape(headline)}</h2><p>${escape(detail)}</p></div>`;
-  const play = `<button type="button" class="button primary">${icon(PLAY)}${escape(button)}</button>`;
-  return `<div class="site-poster"><div class="showcase-head">${words}${play}</div><div class="poster-figure"></div>${loading("")}</div>`;
+export function tabPanel() {
+  return `<div class="site-poster"><div class="poster-figure"></div>${loading("")}</div>`;
+}
+
+/**
+ * Transparent buttons that lie over those in a picture, and scale with it.
+ * @param {Still} picture
+ */
+export function buttonLayer({ drawn, buttons }) {
+  const button = (/** @type {Button} */ { id, label, area }) => {
+    const place = ["x", "y", "width", "height"].map((name, index) => `${name}="${Math.round(area[index])}"`).join(" ");
+    return `<foreignObject ${place}><button type="button" data-for="${escape(id)}" aria-label="${escape(label)}"></button></foreignObject>`;
+  };
+  return `<svg class="poster-buttons" role="none" viewBox="0 0 ${drawn.join(" ")}">${buttons.map(button).join("")}</svg>`;
 }
 
 /**
@@ -115,16 +126,17 @@ function stepText(content) {
 }
 
 /** @param {Setting} setting */
-function setting({ label, value, choices, chosen, isRow }) {
+function setting({ label, value, choices, chosen, isRow, isClient }) {
+  const more = isClient ? '<span class="picture-button more-libraries">More</span>' : "";
   if (choices.length > 0 && isRow) {
     const segment = (/** @type {string} */ text, /** @type {number} */ index) =>
       `<label><input type="radio"${index === chosen ? " checked" : ""}><span>${escape(text)}</span></label>`;
-    return `<div class="setting"><fieldset class="segments"><legend>${escape(label)}</legend><div>${choices.map(segment).join("")}</div></fieldset></div>`;
+    return `<div class="setting"><fieldset class="segments"><legend>${escape(label)}</legend><div>${choices.map(segment).join("")}</div></fieldset>${more}</div>`;
   }
   const options = choices.map((text, index) => `<option${index === chosen ? " selected" : ""}>${escape(text)}</option>`).join("");
   const input = `<input class="mono" size="${Math.min(Math.max(value.length, 6), 18)}" value="${escape(value)}">`;
   const [tag, field] = options ? ["label", `<select>${options}</select>`] : ["span", input];
-  return `<div class="setting"><${tag} class="field inline"><span>${escape(label)}</span>${field}</${tag}></div>`;
+  return `<div class="setting"><${tag} class="field inline"><span>${escape(label)}</span>${field}</${tag}>${more}</div>`;
 }
 
 /** @param {Command} command */

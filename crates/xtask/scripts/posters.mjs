@@ -1,4 +1,4 @@
-// `posters.mjs SITE ASSETS`: prepares each lesson and draws its posters, with the site's unbundled scripts.
+// `posters.mjs SITE ASSETS`: prepares each lesson and sandbox and draws its posters, with the site's unbundled scripts.
 // Prints, as JSON, the files that each lesson page, widget and home tab needs to be live, besides the main module.
 // @ts-check
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import process from "node:process";
 import { pathToFileURL } from "node:url";
 
-import { lessonPage, pageSizes, plainWords, TAB_SIZES, tabPanel } from "./poster_markup.mjs";
+import { buttonLayer, lessonPage, pageSizes, plainWords, TAB_SIZES, tabPanel } from "./poster_markup.mjs";
 
 const [site, assets] = process.argv.slice(2);
 const script = (/** @type {string} */ name) => import(pathToFileURL(join(site, name)).href);
@@ -19,14 +19,17 @@ const [glue, { parts }] = [await (await script("instance.js")).instance(), await
  * @typedef {{ id: string, steps: string[], withConsole?: string[], parts: string[] }} Act
  */
 
+/** @typedef {import("./poster_markup.mjs").Still} Still */
+
 const COLOR = /(?<= (?:fill|stroke)=")#\w+/g;
 const INDEX = "lessons/index.json";
 // The room for the picture in a widget on a phone, in a text column, and on a wide page.
 const WIDGET_SIZES = [[341, 400], [638, 400], [958, 400]];
+const SANDBOX_SIZES = WIDGET_SIZES.map(([width]) => [width, 480]);
 
 /**
  * One picture that follows the page's color scheme. The two differ only in their colors.
- * @param {{ width: number, height: number, light: string, dark: string }} picture
+ * @param {Still} picture
  */
 function merged({ width, height, light, dark }) {
   const darkColors = [...(dark.match(COLOR) ?? [])];
@@ -36,14 +39,14 @@ function merged({ width, height, light, dark }) {
 }
 
 /**
- * What `api/poster.rs` says about a lesson, or about the home tab that plays it.
+ * What `api/poster.rs` says about a lesson.
  * @param {string} slug
  * @param {number[][]} sizes
  */
-function describe(slug, sizes, isTab = false) {
+function describe(slug, sizes) {
   const [text, index] = [`lessons/${slug}.toml`, INDEX].map((path) => readFileSync(join(site, path), "utf8"));
-  const found = JSON.parse(glue.api_poster(text, index, Uint32Array.from(sizes.flat()), isTab));
-  return found && { ...found, pictures: found.poster.pictures.map(merged) };
+  const found = JSON.parse(glue.api_poster(text, index, Uint32Array.from(sizes.flat())));
+  return { ...found, pictures: found.poster.pictures.map(merged) };
 }
 
 /**
@@ -56,16 +59,19 @@ function write(name, poster) {
   writeFileSync(path, JSON.stringify(poster));
 }
 
+/** @param {string[]} names */
+const filesOfParts = (names) => [...new Set(names.flatMap((name) => parts[name]))].map((file) => `assets/${file}`);
+
 mkdirSync(join(site, "lessons/prepared"));
-/** @type {Record<"page" | "widget" | "tab", Record<string, string[]>>} */
-const needs = { page: {}, widget: {}, tab: {} };
+/** @type {Record<"page" | "widget" | "tab" | "view", Record<string, string[]>>} */
+const needs = { page: {}, widget: {}, tab: {}, view: {} };
 for (const { slug } of api.lessons()) {
   const { acts, poster, page, pictures } = describe(slug, WIDGET_SIZES);
   const prepared = `lessons/prepared/${slug}.json`;
   writeFileSync(join(site, prepared), glue.api_prepared_lesson(readFileSync(join(site, `lessons/${slug}.toml`), "utf8")));
   const data = [INDEX, prepared];
   /** @param {string[]} names */
-  const files = (names) => [...new Set(names.flatMap((name) => parts[name]))].map((file) => `assets/${file}`).concat(data);
+  const files = (names) => filesOfParts(names).concat(data);
   /** @param {string[]} common */
   const actsWith = (...common) =>
     acts.flatMap((/** @type {Act} */ { id, steps, withConsole = [], parts }) => [
@@ -78,10 +84,17 @@ for (const { slug } of api.lessons()) {
   write(slug, { ...poster, text, question, pictures, acts: widgetActs });
   write(`page/${slug}`, { ...lessonPage({ ...poster, text, question }, { ...page, actCount: acts.length }), pictures: describe(slug, pageSizes(page)).pictures, acts: pageActs });
   [needs.widget[slug], needs.page[slug]] = [widgetActs[0].files, pageActs[0].files];
+}
 
-  const tab = describe(slug, TAB_SIZES, true);
-  if (!tab) continue;
-  write(`tab/${slug}`, { first: tabPanel(tab), pictures: tab.pictures });
-  needs.tab[slug] = files(["simulator", ...tab.parts]);
+mkdirSync(join(site, "scenarios/prepared"));
+for (const { view, name, prepared, poster } of JSON.parse(glue.api_sandboxes(Uint32Array.from([...SANDBOX_SIZES, ...TAB_SIZES].flat())))) {
+  const scenario = `scenarios/prepared/${name}.json`;
+  writeFileSync(join(site, scenario), prepared);
+  needs.tab[view] = [...filesOfParts(["simulator", view]), scenario];
+  needs.view[view] = [...filesOfParts(["widget", "lesson_widget", view]), scenario];
+  const [ofWidget, ofTab] = [poster.pictures.slice(0, SANDBOX_SIZES.length), poster.pictures.slice(SANDBOX_SIZES.length)];
+  write(`view/${view}`, { pictures: ofWidget.map(merged), acts: [{ id: "", steps: [], files: needs.view[view] }] });
+  const withButtons = (/** @type {Still} */ picture) => ({ ...merged(picture), buttons: buttonLayer(picture) });
+  write(`tab/${view}`, { first: tabPanel(), pictures: ofTab.map(withButtons) });
 }
 process.stdout.write(JSON.stringify(needs));

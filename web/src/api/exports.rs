@@ -55,7 +55,8 @@ functions! {
     fn api_check_lesson(name: &str, bytes: &[u8]) -> String = lesson::check_lesson;
     fn api_render_lesson(name: &str, bytes: &[u8], step: Option<String>, at: Option<f64>, options: &str) -> Result<String, JsValue> =
         lesson::render_lesson;
-    fn api_poster(lesson: &str, index: &str, sizes: &[u32], is_clip: bool) -> Result<String, JsValue> = poster::poster;
+    fn api_poster(lesson: &str, index: &str, sizes: &[u32]) -> Result<String, JsValue> = poster::poster;
+    fn api_sandboxes(sizes: &[u32]) -> Result<String, JsValue> = poster::sandboxes;
     fn api_prepared_lesson(lesson: &str) -> Result<String, JsValue> = poster::prepared;
     fn simulation_from_name(name: &str, seed: Option<f64>) -> Result<ApiSimulation, JsValue> =
         |name, seed| Simulation::from_name(name, seed).map(ApiSimulation::new);

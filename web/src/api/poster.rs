@@ -1,29 +1,40 @@
-//! What the build needs to know to prepare a shipped lesson and make its posters. It is not part of the public API.
+//! What the build needs to know to prepare lessons and sandboxes and make their posters. It is not public API.
 
 use std::rc::Rc;
 
 use course::{Act, Index, Lesson, Prepared};
 use engine::InputError;
 use picture::Size;
-use player::{LessonRunner, Opening, Player, Poster};
+use player::{LessonRunner, Opening, Player, Poster, Sandbox};
 use serde_json::{Value, json};
 use views::View;
 use wasm_bindgen::JsValue;
 
 use super::{catalog, error};
-use crate::pages::home::run_tab::{COMMIT, REBALANCE};
 use crate::pages::lesson::{page, sidebar};
 use crate::ui::lesson::settings;
 
 /// The poster of the lesson with this text, and what the lesson loads before it opens, as JSON.
 ///
-/// `index` is the list of lessons, and `sizes` has a width and a height for each picture. With `is_clip`, the poster
-/// is that of the home page's tab which plays this lesson, or `null` if there is none.
-pub fn poster(text: &str, index: &str, sizes: &[u32], is_clip: bool) -> Result<String, JsValue> {
-    let sizes: Vec<Size> = sizes.chunks(2).map(|pair| Size::new(pair[0] as f32, pair[1] as f32)).collect();
-    let json = opening(text)
-        .and_then(|opening| if is_clip { of_clip(opening, &sizes) } else { of_lesson(opening, index, &sizes) });
+/// `index` is the list of lessons, and `sizes` has a width and a height for each picture.
+pub fn poster(text: &str, index: &str, sizes: &[u32]) -> Result<String, JsValue> {
+    let json = opening(text).and_then(|opening| of_lesson(opening, index, &paired(sizes)));
     json.map(|json| json.to_string()).map_err(|error| error::to_js(&error))
+}
+
+/// The view, the prepared scenario and the poster of each sandbox, as JSON.
+pub fn sandboxes(sizes: &[u32]) -> Result<String, JsValue> {
+    let describe = |sandbox: &'static Sandbox| {
+        let (runner, player) = LessonRunner::open(sandbox.opening(catalog::scenario(sandbox.scenario)?))?;
+        let (poster, prepared) = (Poster::of(&runner, &player, &paired(sizes)), json!(runner.scenario()).to_string());
+        Ok(json!({ "view": sandbox.view.id(), "name": sandbox.scenario, "prepared": prepared, "poster": poster }))
+    };
+    let json: Result<Value, InputError> = Sandbox::ALL.into_iter().map(describe).collect();
+    json.map(|json| json.to_string()).map_err(|error| error::to_js(&error))
+}
+
+fn paired(sizes: &[u32]) -> Vec<Size> {
+    sizes.chunks(2).map(|pair| Size::new(pair[0] as f32, pair[1] as f32)).collect()
 }
 
 /// The prepared form of the lesson with this text.
@@ -61,8 +72,11 @@ fn of_page(runner: &LessonRunner, player: &Player, index: &Index) -> Value {
         let choices = settings::choices(control, &value);
         let labels: Vec<&str> = choices.iter().map(|choice| choice.label.as_str()).collect();
         let chosen = choices.iter().position(|choice| choice.value == value);
-        let is_row = settings::fits_in_a_row(&control.label, &choices);
-        json!({ "label": control.label, "value": value, "choices": labels, "chosen": chosen, "isRow": is_row })
+        let is_row = settings::fits_in_a_row(control, &choices);
+        json!({
+            "label": control.label, "value": value, "choices": labels, "chosen": chosen,
+            "isRow": is_row, "isClient": settings::is_client(&control.setting),
+        })
     };
     let settings: Vec<Value> = sidebar::controls(runner).0.iter().map(setting).collect();
     let views: Vec<&str> = runner.views(player).into_iter().map(View::title).collect();
@@ -76,19 +90,6 @@ fn of_page(runner: &LessonRunner, player: &Player, index: &Index) -> Value {
         "hasOpenDrawer": panel.is_some(),
         "command": player.terminal.transcript().last().map(|entry| json!({ "line": entry.line, "output": entry.output })),
     })
-}
-
-fn of_clip(opening: Opening, sizes: &[Size]) -> Result<Value, InputError> {
-    let Some(clip) = [&COMMIT, &REBALANCE].into_iter().find(|clip| clip.lesson == opening.lesson.slug) else {
-        return Ok(Value::Null);
-    };
-    let opening = clip.opening(opening);
-    let parts = parts(&opening);
-    let (runner, player) = LessonRunner::open(opening)?;
-    let poster = Poster::of(&runner, &player, sizes);
-    Ok(
-        json!({ "headline": clip.headline, "detail": clip.detail, "button": clip.finish, "parts": parts, "poster": poster }),
-    )
 }
 
 /// The names of the parts that an opening waits for, as in `split/points.rs`.

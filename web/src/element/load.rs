@@ -112,7 +112,10 @@ impl Loaded {
 
     /// Where the attributes say to start. They win over a link.
     pub fn opening(&self, options: &Options) -> Result<Opening, InputError> {
-        let mut start = Opening::new(Rc::clone(&self.lesson), self.scenarios.clone());
+        let mut start = match options.sandbox.zip(self.scenarios.values().next()) {
+            Some((sandbox, scenario)) => sandbox.opening(scenario.clone()),
+            None => Opening::new(Rc::clone(&self.lesson), self.scenarios.clone()),
+        };
         (start.act, start.step) = (options.act.clone(), options.step.clone());
         (start.view, start.focus) = (options.view, options.focus.clone());
         start.settings = options.settings.clone();

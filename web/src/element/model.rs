@@ -7,7 +7,8 @@ use course::{LinkWriter, Shared};
 use embedding::options::Options;
 use embedding::settings;
 use engine::{Command, InputError};
-use player::{Opening, Player};
+use picture::Action;
+use player::{LessonRunner, Opening, Player};
 use secrets::Dropped;
 use yew::{Callback, hook, use_effect_with, use_force_update};
 
@@ -152,9 +153,21 @@ impl Model {
         }
     }
 
-    /// Drops all that has happened, and returns to `t`, to the link's moment, to `step` or else to time 0.
+    /// Does what was asked for in the picture.
+    pub fn perform(&self, action: &Action) -> Result<(), InputError> {
+        if *action == Action::Reset { self.reset() } else { self.guide().perform(action) }
+    }
+
+    /// Drops all that has happened, and returns to `t`, to the link's moment, to `step`, to a sandbox's first
+    /// picture, or else to time 0.
     pub fn reset(&self) -> Result<(), InputError> {
         let options = self.options();
+        if options.sandbox.is_some() {
+            self.guide().apply(|runner, player| runner.reset_sandbox(player, options.settings.clone()))?;
+            self.0.writer.take();
+            self.start();
+            return Ok(());
+        }
         self.replace(LessonHandle::open(checked(self.host(), self.0.loaded.opening(&options)?, &options))?);
         self.start();
         let session = self.guide().session().clone();
@@ -171,8 +184,8 @@ impl Model {
         let before = self.0.options.replace(Rc::new(options));
         let now = self.options();
         self.notify();
-        if (before.view, &before.focus, &before.controls, &before.lock)
-            != (now.view, &now.focus, &now.controls, &now.lock)
+        if (before.view, &before.focus, &before.layers, &before.controls, &before.lock)
+            != (now.view, &now.focus, &now.layers, &now.controls, &now.lock)
         {
             self.reframe(&before)?;
         }
@@ -208,7 +221,7 @@ impl Model {
 
     /// Whether the lesson, rather than `t` or a link, decides where the playhead starts.
     fn opens_at_step(&self) -> bool {
-        !self.0.loaded.is_link() && self.options().time.is_none()
+        !self.0.loaded.is_link() && self.options().time.is_none() && self.options().sandbox.is_none()
     }
 
     /// Applies the time attributes to a newly opened lesson.
@@ -225,11 +238,12 @@ impl Model {
             None if options.autoplay => {
                 guide.apply(|runner, player| playback::autoplay(runner, player, self.opens_at_step()))
             }
+            None if options.time.is_none() => guide.apply(LessonRunner::start_sandbox),
             None => guide.apply(|_, _| ()),
         }
     }
 
-    /// Reopens the same run with the view, focus and controls of the current attributes.
+    /// Reopens the same run with the view, focus, layers and controls of the current attributes.
     fn reframe(&self, before: &Options) -> Result<(), InputError> {
         let options = self.options();
         let mut opening =
@@ -278,11 +292,13 @@ impl Model {
     }
 }
 
-/// Reports an unknown focus, and adds the settings that the attributes let the user change.
+/// Reports an unknown focus, and adds the layers and the controls that the attributes ask for.
 fn checked(host: &Host, mut opening: Opening, options: &Options) -> Opening {
     if let Some(Err(error)) = options.focus.as_ref().map(|name| opening.check_focus(name)) {
         host.problem(&error, false);
     }
+    opening.layers.clone_from(&options.layers);
+    opening.has_reset &= !options.locks("reset");
     opening.adjustable = settings::adjustable(&opening, options);
     opening
 }

@@ -48,11 +48,11 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
     let highlight = use_state_eq(|| None::<AttrValue>);
     let onhighlight = use_callback(highlight.setter(), |name, highlight| highlight.set(name));
     let on_action =
-        use_callback(model.clone(), |action, model| model.guide().perform(&action).map_err(|error| error.to_string()));
+        use_callback(model.clone(), |action, model| model.perform(&action).map_err(|error| error.to_string()));
     let on_toggle_play = use_callback(model.clone(), |(), model| model.toggle_play());
     let (session, label) = (guide.session(), label(&guide));
     let has_steps = model.loaded().slug().is_some() && options.steps == Steps::Shown;
-    let (editable, locked) = guide.read(|runner, _| settings::rows(runner, &options, state.view));
+    let (editable, locked) = guide.read(|runner, player| settings::rows(runner, player, &options));
     // The steps in the cluster view refer to their panels.
     let has_drawer = has_steps && options.panels.is_none() && state.view == View::Cluster && !state.panels.is_empty();
     let tabs: Rc<[Tab]> = state.panels.iter().copied().map(Tab::Panel).collect();
@@ -146,7 +146,7 @@ fn buttons(model: &Model, options: &Options) -> Html {
     let onundo = move |_| undo.guide().session().queue(|player| player.runs.undo(None));
     html! {
         <>
-            if offers("reset") { <button type="button" class="button" onclick={onreset}>{ "Reset" }</button> }
+            if offers("reset") && options.sandbox.is_none() { <button type="button" class="button" onclick={onreset}>{ "Reset" }</button> }
             if offers("undo") { <button type="button" class="button" onclick={onundo}>{ "Undo" }</button> }
             if options.shows("link") { <CopyLink model={model.clone()} /> }
         </>

@@ -1,6 +1,6 @@
 //! Loads the lessons and scenarios that ship with the site.
 //!
-//! The published site has each lesson in a prepared form. Everything else is read from its TOML file.
+//! The published site has each lesson and sandbox in a prepared form. Everything else is read from its TOML file.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 use course::{Index, Lesson, Prepared};
 use engine::{InputError, Scenario};
+use player::Sandbox;
 
 use super::data::{self, DataError};
 use super::rendered;
@@ -47,6 +48,10 @@ pub async fn source(slug: &str) -> Result<Rc<str>, InputError> {
 pub async fn scenario(name: &str) -> Result<Scenario, InputError> {
     if let Some(scenario) = SCENARIOS.with_borrow(|known| known.get(name).cloned()) {
         return Ok(scenario);
+    }
+    if cfg!(feature = "split") && Sandbox::ALL.iter().any(|sandbox| sandbox.scenario == name) {
+        let json = text(&format!("scenarios/prepared/{name}.json")).await?;
+        return course::read::json(&json).map_err(|refused| refused.input_error("scenario.invalid"));
     }
     if !name.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '_') {
         return Err(why_missing(name).await);

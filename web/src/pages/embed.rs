@@ -8,6 +8,7 @@ use std::rc::Rc;
 use course::Index;
 use embedding::choices::{self, Choices, LOCKS, Offered, PANELS};
 use engine::InputError;
+use player::Sandbox;
 use playground::embed::Embed;
 use wasm_bindgen::JsCast;
 use yew::virtual_dom::VTag;
@@ -29,8 +30,8 @@ type Offer = Option<Result<Rc<[Offered]>, AttrValue>>;
 #[derive(Clone)]
 struct Draft {
     choices: UseStateHandle<Choices>,
-    /// The lesson that `offer` belongs to.
-    lesson: String,
+    /// What `offer` belongs to.
+    content: String,
     offer: Offer,
 }
 
@@ -38,7 +39,7 @@ impl Draft {
     /// The latest choices, without controls that their lesson does not have.
     fn current(&self) -> Choices {
         let mut current = (*self.choices).clone();
-        if let Some(Ok(offered)) = self.offer.as_ref().filter(|_| current.lesson == self.lesson) {
+        if let Some(Ok(offered)) = self.offer.as_ref().filter(|_| current.content() == self.content) {
             current.fit(offered);
         }
         current
@@ -70,8 +71,8 @@ pub fn EmbedPage() -> Html {
             });
         });
     }
-    let offer = use_offer(&choices.lesson);
-    let draft = Draft { lesson: choices.lesson.clone(), choices, offer };
+    let offer = use_offer(choices.content());
+    let draft = Draft { content: choices.content().to_owned(), choices, offer };
     let current = draft.current();
     let preview_box = widget_box.clone();
     let onkeep =
@@ -133,8 +134,8 @@ fn use_offer(slug: &str) -> Offer {
 }
 
 async fn offered(slug: &str) -> Result<Rc<[Offered]>, InputError> {
-    if slug.is_empty() {
-        return Ok(choices::offered(&[]).into());
+    if slug.is_empty() || Sandbox::of_view(slug).is_some() {
+        return Ok(choices::offered_without_lesson(slug).into());
     }
     let opened = opening::lesson(slug).await?;
     let controls = opened.lesson.as_ref().map_or(&[][..], |lesson| &lesson.controls[..]);
@@ -157,7 +158,7 @@ fn preview(choices: &Choices) -> Html {
         tag.add_attribute(name, value);
     }
     // The key recreates the widget when the lesson changes.
-    html! { <div key={choices.lesson.clone()}>{ Html::from(tag) }</div> }
+    html! { <div key={choices.content()}>{ Html::from(tag) }</div> }
 }
 
 /// The share link of what the widget in the preview shows; `None` while it loads.
@@ -214,11 +215,12 @@ fn Snippet(props: &SnippetProps) -> Html {
 /// Everything that can be picked.
 fn form(index: &Index, draft: &Draft) -> Html {
     let current = draft.current();
-    let kept = current.lesson.is_empty().then(|| Choice::new("", "What you had on screen"));
+    let kept = current.content().is_empty().then(|| Choice::new("", "What you had on screen"));
     let lessons = index.built().map(|(_, entry)| Choice::new(entry.slug.clone(), entry.title.clone()));
-    let lessons: Rc<[Choice]> = kept.into_iter().chain(lessons).collect();
+    let sandboxes = Sandbox::ALL.map(|it| Choice::new(it.view.id(), format!("{}, as on the home page", it.title)));
+    let lessons: Rc<[Choice]> = kept.into_iter().chain(sandboxes).chain(lessons).collect();
     let onkeys = draft.change(|choices, text: AttrValue| choices.set_keys(&text));
-    let onlesson = draft.change(|choices, lesson: AttrValue| choices.set_lesson(&lesson));
+    let onlesson = draft.change(|choices, lesson: AttrValue| choices.set_content(&lesson));
     let clients = partitioner::clients().iter().map(|client| Choice::new(client.id, client.name));
     let clients: Rc<[Choice]> = std::iter::once(Choice::new("", "as the lesson says")).chain(clients).collect();
     let onclient = draft.change(|choices, id: AttrValue| choices.client = id.to_string());
@@ -228,7 +230,7 @@ fn form(index: &Index, draft: &Draft) -> Html {
     let onautoplay = draft.change(|choices, is_on: bool| choices.autoplay = is_on);
     html! {
         <form class="embed-form" onsubmit={|event: yew::SubmitEvent| event.prevent_default()}>
-            <Select legend="Lesson" choices={lessons} selected={current.lesson.clone()} onselect={onlesson} />
+            <Select legend="Lesson" choices={lessons} selected={current.content().to_owned()} onselect={onlesson} />
             <Select legend="Client library" choices={clients} selected={current.client.clone()} onselect={onclient} />
             <TextField label="Partitions" value={current.partitions.clone()} {accept} placeholder="as the lesson says" size=18 />
             <TextField label="Your keys" value={current.keys.clone()} accept={onkeys} placeholder="as the lesson says" size=18 />

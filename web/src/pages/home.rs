@@ -3,7 +3,7 @@
 pub mod cards;
 pub mod course;
 mod keys_tab;
-pub mod run_tab;
+pub mod sandbox_tab;
 mod showcase;
 
 use yew::{Callback, Html, component, html, use_effect_with, use_state, use_state_eq};

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use course::Settings;
 use engine::{InputError, Time, limits};
+use player::Sandbox;
 use views::View;
 
 use super::{SETTINGS, Source, Steps, ToNumber};
@@ -57,6 +58,7 @@ impl Reader<'_> {
             self.text("link").map(|link| Source::Link(link_text(&link))),
             self.text("lesson").map(Source::Lesson),
             self.text("scenario").map(Source::Scenario),
+            self.sandbox().map(|sandbox| Source::Scenario(sandbox.scenario.to_owned())),
         ]
         .into_iter()
         .flatten()
@@ -66,7 +68,8 @@ impl Reader<'_> {
             0 => self.refuse(
                 "lesson",
                 "This widget has nothing to show.".to_string(),
-                "Add a lesson, src, scenario, link or practice attribute, or set view=\"keys\".".to_string(),
+                "Add a lesson, src, scenario, link or practice attribute, or set view to keys, transaction or group."
+                    .to_string(),
             ),
             1 => {}
             _ => self.refuse(
@@ -76,6 +79,27 @@ impl Reader<'_> {
             ),
         }
         found.into_iter().next()
+    }
+
+    pub fn sandbox(&self) -> Option<&'static Sandbox> {
+        let has_source =
+            ["lesson", "scenario", "link", "practice", "file-name"].iter().any(|name| self.text(name).is_some());
+        Sandbox::of_view(&self.text("view")?).filter(|_| !has_source)
+    }
+
+    /// Without a `view`, it is not known yet which views will be shown, so the layers of any view are valid.
+    pub fn layers(&mut self, view: Option<View>) -> Option<Vec<String>> {
+        let mut known = vec!["none", "all"];
+        for other in View::ALL.into_iter().filter(|other| view.is_none_or(|view| view == *other)) {
+            for layer in other.layers() {
+                if !known.contains(layer) {
+                    known.push(layer);
+                }
+            }
+        }
+        let named = self.words("layers", &known)?;
+        let layers = known.into_iter().skip(2).filter(|layer| named.contains("all") || named.contains(*layer));
+        Some(layers.map(str::to_owned).collect())
     }
 
     pub fn settings(&mut self) -> (Settings, BTreeMap<&'static str, String>) {

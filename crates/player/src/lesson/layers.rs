@@ -5,7 +5,7 @@ use engine::InputError;
 use views::View;
 
 /// An error unless one of these views has the layer.
-pub fn check_layer(name: &str, views: &[View]) -> Result<(), InputError> {
+fn check_layer(name: &str, views: &[View]) -> Result<(), InputError> {
     let mut known = Vec::new();
     for layer in views.iter().flat_map(|view| view.layers()) {
         if !known.contains(layer) {

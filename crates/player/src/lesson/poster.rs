@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use picture::{Shade, Size, Theme};
+use picture::{Area, Control, ControlKind, Shade, Size, Theme};
 use serde::Serialize;
 
 use super::runner::LessonRunner;
@@ -29,18 +29,38 @@ pub struct Poster {
 struct Still {
     width: f32,
     height: f32,
+    /// The size that it is laid out for. In a large box that is less, because the picture is magnified.
+    drawn: [f32; 2],
     light: String,
     dark: String,
+    buttons: Vec<Button>,
+}
+
+/// A button in a picture, so that a press on the poster can be passed on to the real one.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+struct Button {
+    id: String,
+    label: String,
+    area: [f32; 4],
+}
+
+impl Button {
+    fn of(control: &Control) -> Option<Button> {
+        let Control { id, label, area: Area { x, y, width, height }, kind } = control.clone();
+        matches!(kind, ControlKind::Button(..)).then_some(Button { id, label, area: [x, y, width, height] })
+    }
 }
 
 impl Poster {
-    /// Draws an open lesson in each of these sizes.
+    /// Draws an open lesson for a box of each of these sizes.
     pub fn of(runner: &LessonRunner, player: &Player, sizes: &[Size]) -> Poster {
         let page = runner.page(player);
         let still = |&size: &Size| {
+            let drawn = Size::new((size.width / size.zoom()).floor(), (size.height / size.zoom()).floor());
             let mut player = player.clone();
-            let (light, dark) = (player.svg(size, Theme::Light), player.svg(size, Theme::Dark));
-            Still { width: size.width, height: size.height, light, dark }
+            let (light, dark) = (player.svg(drawn, Theme::Light), player.svg(drawn, Theme::Dark));
+            let buttons = player.picture(drawn).unwrap_or_default().controls.iter().filter_map(Button::of).collect();
+            Still { width: size.width, height: size.height, drawn: [drawn.width, drawn.height], light, dark, buttons }
         };
         Poster {
             title: runner.lesson().title.clone(),

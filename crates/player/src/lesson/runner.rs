@@ -232,7 +232,8 @@ impl LessonRunner {
         if player.is_playing() {
             player.pause();
         } else if plays_on && player.runs.has_reached(stop) || self.is_forked(player) {
-            if !player.play() {
+            // A sandbox has no start to go back to: what lies before its first picture only sets the scene.
+            if !player.play() && self.opening.sandbox.is_none() {
                 player.to_start();
                 player.play();
             }

@@ -51,6 +51,9 @@ impl LessonRunner {
 
     /// Whether the picture has a switch for this setting, in its header or in a menu.
     pub fn has_switch(player: &Player, setting: &str) -> bool {
+        if !player.subject().may_adjust(setting) {
+            return false;
+        }
         let sets = |action: &Action| matches!(action, Action::Set(name, _) if name == setting);
         let picture = course::slices::at_once(player.picture_at(player.runs.position()));
         picture.iter().flat_map(|picture| &picture.controls).any(|control| match &control.kind {

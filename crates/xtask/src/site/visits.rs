@@ -20,7 +20,8 @@ pub const POSTER: &str = "poster";
 /// A lesson or a home tab is live.
 pub const LIVE: &str = "live";
 
-/// What `posters.mjs` prints: for `page`, `widget` and `tab`, the parts and data files that each lesson waits for.
+/// What `posters.mjs` prints: the parts and data files that each lesson waits for as a `page` and as a `widget`, and
+/// each sandbox as a `tab` and as a widget with only a `view`.
 pub type Needs = BTreeMap<String, BTreeMap<String, Visit>>;
 
 /// The visits of a published site. All fonts count, although a page requests only those that it uses.
@@ -53,9 +54,14 @@ pub fn of(site: &Staged, needs: &Needs) -> Result<Visits> {
         add(LIVE, &format!("frame.html?lesson={slug}"), &(&poster | &module("widget")) | files);
         add(POSTER, &format!("frame.html?lesson={slug}"), poster);
     }
-    for (slug, files) in &needs["tab"] {
-        let tab = with(&home, &["assets/styles/all_site.css", &format!("assets/posters/tab/{slug}.json")]);
-        add(LIVE, &format!("#/ with the tab of {slug}"), &tab | files);
+    for (view, files) in &needs["view"] {
+        let poster = with(&frame, &[&format!("assets/posters/view/{view}.json")]);
+        add(LIVE, &format!("frame.html?view={view}"), &(&poster | &module("widget")) | files);
+        add(POSTER, &format!("frame.html?view={view}"), poster);
+    }
+    for (view, files) in &needs["tab"] {
+        let tab = with(&home, &["assets/styles/all_site.css", &format!("assets/posters/tab/{view}.json")]);
+        add(LIVE, &format!("#/ with the {view} tab"), &tab | files);
     }
     Ok(visits)
 }

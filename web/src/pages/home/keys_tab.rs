@@ -3,7 +3,7 @@
 use keymap::{Baseline, KeyMap, Mapping};
 use picture::{Action, Size, tween};
 use wasm_bindgen_futures::spawn_local;
-use yew::{Html, component, html, use_callback, use_mut_ref, use_state_eq};
+use yew::{Html, Properties, component, html, use_callback, use_mut_ref, use_state_eq};
 
 use crate::ui::export::Attributes;
 use crate::ui::figure::SavableFigure;
@@ -22,9 +22,14 @@ fn after_switch() -> KeyMap {
     KeyMap { mapping: Mapping { client, ..map.mapping }, baseline: Some(Baseline::Earlier(map.mapping)), ..map }
 }
 
+#[derive(PartialEq, Properties)]
+pub struct KeysTabProps {
+    pub is_open: bool,
+}
+
 /// The figure with its own controls.
 #[component]
-pub fn KeysTab() -> Html {
+pub fn KeysTab(props: &KeysTabProps) -> Html {
     // Actions change `current` at once, so that two of them between renders both count.
     let current = use_mut_ref(after_switch);
     let shown = use_state_eq(after_switch);
@@ -48,6 +53,9 @@ pub fn KeysTab() -> Html {
         spawn_local(async move { arrive.set(false) });
         tween(&before_switch().draw(size), &picture, HEAD_START)
     });
+    if !props.is_open {
+        return Html::default();
+    }
     let selected = shown.selected.as_ref().map(|key| format!("key:{key}"));
     html! { <SavableFigure {draw} {on_action} {selected} label="Keys and their partitions" name="keys" {embed} /> }
 }

@@ -1,11 +1,11 @@
-//! The card with the three live tabs. Only the open tab exists, so the others use no CPU.
+//! The card with the three live tabs. Each keeps its state, but only the open one has a figure.
 
+use player::Sandbox;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::{Callback, Html, component, html, use_state_eq};
 
 use super::keys_tab::KeysTab;
-use super::run_tab::{COMMIT, REBALANCE};
 use super::{ARROW, lesson_address};
 use crate::loading::parts::{Part, lazy};
 use crate::pages::tables;
@@ -17,7 +17,7 @@ struct Tab {
     icon: &'static str,
     lesson: &'static str,
     lesson_title: &'static str,
-    content: fn() -> Html,
+    sandbox: Option<&'static Sandbox>,
 }
 
 const TABS: [Tab; 3] = [
@@ -27,7 +27,7 @@ const TABS: [Tab; 3] = [
         icon: "M6.5 2.5l-2 11M11.5 2.5l-2 11M3 6h11M2 10h11",
         lesson: "one-key-two-libraries",
         lesson_title: "Same key, different clients",
-        content: || html! { <KeysTab /> },
+        sandbox: None,
     },
     Tab {
         id: "tab-transactions",
@@ -35,7 +35,7 @@ const TABS: [Tab; 3] = [
         icon: "M8 2l6 6-6 6-6-6z",
         lesson: "commit-in-two-phases",
         lesson_title: "How a transaction commits",
-        content: || lazy(Part::Simulator, || (tables::simulator().run_tab)(&COMMIT)),
+        sandbox: Some(&Sandbox::TRANSACTIONS),
     },
     Tab {
         id: "tab-rebalances",
@@ -43,7 +43,7 @@ const TABS: [Tab; 3] = [
         icon: "M2 5h11M10.5 2.5L13 5l-2.5 2.5M14 11H3M5.5 8.5L3 11l2.5 2.5",
         lesson: "consumer-protocol-rebalance",
         lesson_title: "Rebalancing with KIP-848",
-        content: || lazy(Part::Simulator, || (tables::simulator().run_tab)(&REBALANCE)),
+        sandbox: Some(&Sandbox::REBALANCES),
     },
 ];
 
@@ -75,11 +75,20 @@ pub fn Showcase() -> Html {
                 <div role="tablist" aria-label="Examples">{ for TABS.iter().enumerate().map(button) }</div>
                 <a href={lesson_address(tab.lesson)}>{ format!("Lesson: {}", tab.lesson_title) }{ icon(ARROW) }</a>
             </div>
-            // `site_poster.js` covers the panel with the poster of `data-lesson` until the figure is drawn.
-            <div class="showcase-panel" id="showcase-panel" role="tabpanel" aria-labelledby={tab.id} data-lesson={tab.lesson}>
-                { (tab.content)() }
+            // `site_poster.js` covers the panel with the poster of `data-sandbox` until the figure is drawn.
+            <div class="showcase-panel" id="showcase-panel" role="tabpanel" aria-labelledby={tab.id}
+                data-sandbox={tab.sandbox.map(|sandbox| sandbox.view.id())}>
+                { for TABS.iter().map(|other| content(other, other.id == tab.id)) }
             </div>
         </section>
+    }
+}
+
+fn content(tab: &Tab, is_open: bool) -> Html {
+    match tab.sandbox {
+        None => html! { <KeysTab {is_open} /> },
+        Some(_) if !is_open && !Part::Simulator.is_loaded() => Html::default(),
+        Some(sandbox) => lazy(Part::Simulator, move || (tables::simulator().sandbox_tab)(sandbox, is_open)),
     }
 }
 

@@ -1,21 +1,22 @@
 //! The table of [`crate::loading::parts::Part::Simulator`].
 
+use player::Sandbox;
 use yew::{Html, html};
 
-use crate::pages::home::run_tab::{Clip, RunTab};
+use crate::pages::home::sandbox_tab::SandboxTab;
 use crate::ui::glossary::TermDialog;
 use crate::ui::overlay::Overlay;
 use crate::ui::router::Location;
 
 /// Entry points to the simulator.
 pub struct Simulator {
-    /// A tab of the home page that plays a lesson.
-    pub run_tab: fn(&'static Clip) -> Html,
+    /// A tab of the home page, and whether it is open.
+    pub sandbox_tab: fn(&'static Sandbox, bool) -> Html,
     /// The dialog that explains a term, and the debugging counters.
     pub overlays: fn(&Location) -> Html,
 }
 
 pub(crate) static SIMULATOR: Simulator = Simulator {
-    run_tab: |clip| html! { <RunTab key={clip.lesson} {clip} /> },
+    sandbox_tab: |sandbox, is_open| html! { <SandboxTab {sandbox} {is_open} /> },
     overlays: |location| html! { <><TermDialog /><Overlay is_asked={location.option("debug").is_some()} /></> },
 };

@@ -12,11 +12,14 @@ use yew::{AttrValue, Callback, Html, Properties, component, html, use_state};
 
 use super::handle::{LessonHandle, use_lesson};
 use crate::ui::controls::{Choice, Segments, Select, TextField};
+use crate::ui::figure::LibraryPicker;
 
 /// The narrowest and the widest text field, in characters.
 const FIELD_SIZES: (usize, usize) = (6, 18);
 /// The width of a row in pixels. Choices that do not fit beside their label go into a menu.
 const ROW_WIDTH: f32 = 292.0;
+/// What the button for more client libraries takes of that.
+const MORE_WIDTH: f32 = 58.0;
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct SettingFieldsProps {
@@ -61,6 +64,7 @@ fn Row(props: &RowProps) -> Html {
         let (accept, error) = (accept.clone(), error.setter());
         Callback::from(move |value| error.set(accept.emit(value).err()))
     };
+    let onpick = onselect.reform(AttrValue::Static);
     let (label, choices) = (control.label.clone(), choices(control, value));
     let field = if *locked {
         let chosen = choices.iter().find(|choice| choice.value == *value);
@@ -68,7 +72,7 @@ fn Row(props: &RowProps) -> Html {
     } else if choices.is_empty() {
         let size = value.len().clamp(FIELD_SIZES.0, FIELD_SIZES.1) as u32;
         html! { <TextField {label} {size} {value} {accept} /> }
-    } else if fits_in_a_row(&label, &choices) {
+    } else if fits_in_a_row(control, &choices) {
         html! { <Segments legend={label} {choices} selected={value} {onselect} /> }
     } else {
         html! { <Select legend={label} {choices} selected={value} {onselect} /> }
@@ -76,14 +80,20 @@ fn Row(props: &RowProps) -> Html {
     html! {
         <div class="setting">
             { field }
+            if !locked && is_client(&control.setting) { <LibraryPicker {onpick} /> }
             if let Some(error) = &*error { <p class="field-error" role="alert">{ error }</p> }
         </div>
     }
 }
 
-pub(crate) fn fits_in_a_row(label: &str, choices: &[Choice]) -> bool {
+pub(crate) fn is_client(setting: &str) -> bool {
+    setting.split('.').next() == Some("client")
+}
+
+pub(crate) fn fits_in_a_row(control: &Control, choices: &[Choice]) -> bool {
     let padded = |text: &str| font::width(text, 13.0, Face::Sans) + 18.0;
-    padded(label) + choices.iter().map(|choice| padded(&choice.label)).sum::<f32>() <= ROW_WIDTH
+    let more = if is_client(&control.setting) { MORE_WIDTH } else { 0.0 };
+    padded(&control.label) + more + choices.iter().map(|choice| padded(&choice.label)).sum::<f32>() <= ROW_WIDTH
 }
 
 pub(crate) fn choices(control: &Control, current: &str) -> Rc<[Choice]> {
@@ -107,6 +117,9 @@ pub(crate) fn choices(control: &Control, current: &str) -> Rc<[Choice]> {
 fn label(setting: &str, value: &str) -> String {
     if value.is_empty() {
         return "none".to_owned();
+    }
+    if let Some(client) = partitioner::client(value).filter(|_| is_client(setting)) {
+        return client.name.to_owned();
     }
     let bytes = value.parse::<u64>().ok().filter(|bytes| setting.ends_with(".bytes") && *bytes > 0);
     bytes.filter(|bytes| bytes.is_multiple_of(1 << 20)).map_or_else(|| value.to_owned(), units::memory)

@@ -1,0 +1,85 @@
+//! A tab with a run to play with. It loads when it is first opened, and keeps its run while another tab is open.
+
+use engine::InputError;
+use player::{LessonRunner, Player, Sandbox};
+use wasm_bindgen_futures::spawn_local;
+use yew::{Html, Properties, component, html, use_callback, use_effect_with, use_state};
+
+use crate::loading::{prefetch, shipped};
+use crate::ui::figure::{Figure, icon};
+use crate::ui::lesson::handle::LessonHandle;
+use crate::ui::session::{Rate, use_selector};
+
+enum State {
+    Unopened,
+    Loading,
+    Running(LessonHandle),
+    Failed(InputError),
+}
+
+impl Drop for State {
+    fn drop(&mut self) {
+        if let State::Running(guide) = self {
+            guide.close();
+        }
+    }
+}
+
+async fn load(sandbox: &'static Sandbox) -> Result<LessonHandle, InputError> {
+    let opening = sandbox.opening(shipped::scenario(sandbox.scenario).await?);
+    prefetch::load_for(&opening).await?;
+    let guide = LessonHandle::open_in_slices(opening).await?;
+    guide.apply(LessonRunner::start_sandbox);
+    Ok(guide)
+}
+
+#[derive(PartialEq, Properties)]
+pub struct SandboxTabProps {
+    pub sandbox: &'static Sandbox,
+    pub is_open: bool,
+}
+
+/// A closed tab has no figure, and without a figure on screen a session stands still.
+#[component]
+pub fn SandboxTab(&SandboxTabProps { sandbox, is_open }: &SandboxTabProps) -> Html {
+    let state = use_state(|| State::Unopened);
+    let (setter, retry) = (state.setter(), state.setter());
+    use_effect_with(is_open && matches!(*state, State::Unopened), move |&is_wanted| {
+        if is_wanted {
+            setter.set(State::Loading);
+            spawn_local(async move { setter.set(load(sandbox).await.map_or_else(State::Failed, State::Running)) });
+        }
+    });
+    match &*state {
+        _ if !is_open => Html::default(),
+        State::Running(guide) => html! { <Run guide={guide.clone()} label={sandbox.title} /> },
+        State::Failed(error) => html! {
+            <div class="part-waiting" role="alert">
+                <p>{ error.to_string() }</p>
+                <button type="button" class="button" onclick={move |_| retry.set(State::Unopened)}>{ "Try again" }</button>
+            </div>
+        },
+        _ => html! { <p class="showcase-note" role="status">{ "Loading the simulation …" }</p> },
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct RunProps {
+    guide: LessonHandle,
+    label: &'static str,
+}
+
+#[component]
+fn Run(RunProps { guide, label }: &RunProps) -> Html {
+    let is_playing = use_selector(guide.session(), Rate::Frame, |session| session.read(Player::is_playing));
+    let (path, verb) = if is_playing { ("M5.5 3v10M10.5 3v10", "Pause") } else { ("M4.5 2.5v11l9-5.5z", "Play") };
+    let onclick = guide.handler(LessonRunner::toggle_play);
+    let on_action =
+        use_callback(guide.clone(), |action, guide| guide.perform(&action).map_err(|error| error.to_string()));
+    html! {
+        <>
+            <button type="button" class="showcase-play" aria-label={verb} title={verb} {onclick}>{ icon(path) }</button>
+            <Figure session={guide.session().clone()} {on_action} label={*label} />
+        </>
+    }
+}
