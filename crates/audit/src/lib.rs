@@ -1,115 +1,108 @@
-//! What has happened to the data of a run. This is the interface; nothing fills it yet.
+//! What has happened to the data of a run: which records were lost, duplicated, skipped, reordered or reprocessed.
+//!
+//! [`Audit`] observes a timeline. It judges from events, the simulator's notes and the logs, never from configs. A
+//! finding is withdrawn once it no longer holds, as when an election brings a lost record back. Retention, compaction
+//! and the deletion of a topic withdraw nothing.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
+
+mod appends;
+mod availability;
+mod collections;
+mod dispatch;
+mod duplicates;
+mod elections;
+mod findings;
+mod key_order;
+mod losses;
+mod partitions;
+mod positions;
+mod processing;
+mod producers;
+mod related;
+mod resets;
+mod work;
 
 use std::rc::Rc;
 
-use engine::event::{Name, Record, TopicPartition};
-use engine::{Event, KafkaError, Moment, Observer, Snapshot, Time};
+use engine::event::{Name, Record};
+use engine::{Command, Time};
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Harm {
-    Lost,
-    Duplicated,
-    Skipped,
-    Reordered,
-    Reprocessed,
-}
-
-impl Harm {
-    /// The worst first.
-    pub const ALL: [Harm; 5] = [Harm::Lost, Harm::Duplicated, Harm::Skipped, Harm::Reordered, Harm::Reprocessed];
-}
-
-/// A record that has suffered a harm.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Finding {
-    pub harm: Harm,
-    pub time: Time,
-    pub partition: TopicPartition,
-    /// For a duplicate, that of the extra copy. `None` for a lost record that never reached a log.
-    pub offset: Option<u64>,
-    pub record: Option<Rc<Record>>,
-    /// The group, if the harm is in its processing.
-    pub group: Option<Name>,
-}
-
-/// The sends of one producer that were reported as failed.
-#[derive(Clone, Debug, PartialEq)]
-pub struct FailedSends {
-    pub producer: Name,
-    pub count: u64,
-    pub last_error: KafkaError,
-}
-
-/// Related records, which have one key and belong in several topics, that do not count exactly once in each.
-#[derive(Clone, Debug, PartialEq)]
-pub struct UnevenWrite {
-    pub key: Name,
-    /// How many are in each topic, without aborted and open ones. 0 means partly written, and 2 repeated.
-    pub copies: Vec<(Name, u32)>,
-    /// The producer has crashed, closed or gone on to another key, so the rest is not on its way.
-    pub is_abandoned: bool,
-}
-
-/// The partitions of user topics that cannot be read or written now.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Availability {
-    pub partition_count: usize,
-    /// They have no running leader.
-    pub unreadable: Vec<TopicPartition>,
-    /// Those, and the ones with too few in-sync replicas for `acks=all`.
-    pub unwritable: Vec<TopicPartition>,
-}
-
-impl Availability {
-    pub fn of(_snapshot: &Snapshot) -> Availability {
-        Availability::default()
-    }
-}
+pub use availability::{Availability, OUTAGE_MIN, Outage};
+use collections::Table;
+use duplicates::Outputs;
+use findings::Findings;
+pub use findings::{Finding, Harm};
+use key_order::KeyOrder;
+use partitions::Partitions;
+use positions::Group;
+pub use producers::FailedSends;
+use producers::Producers;
+use related::Related;
+pub use related::UnevenWrite;
+use work::Work;
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Audit {}
-
-impl Observer for Audit {
-    fn observe(&mut self, _moment: Moment, _events: &[Event]) {}
+pub struct Audit {
+    /// The time of the last entry.
+    now: Time,
+    /// By harm.
+    found: [Findings; 5],
+    partitions: Partitions,
+    producers: Producers,
+    outputs: Outputs,
+    key_order: KeyOrder,
+    related: Related,
+    groups: Rc<Vec<Group>>,
+    works: Vec<Work>,
+    /// Commands that will change a group's offsets if they succeed, with their numbers.
+    resets: Vec<(u64, Rc<Command>)>,
+    /// The offsets that commands have sent to open transactions, by producer id, and then by group and partition.
+    sent_offsets: Table,
+    /// The producer id of each producer, by name.
+    producer_ids: Rc<Vec<(Name, u64)>>,
+    /// Until a log can hold a transaction, an append is judged without reading the log.
+    has_transactions: bool,
+    past_outages: Rc<Vec<Outage>>,
 }
 
 impl Audit {
-    /// How many records have suffered a harm so far.
-    pub fn count(&self, _harm: Harm) -> u64 {
-        0
+    /// How many records have suffered a harm so far. A record counts once, however often and in however many groups.
+    pub fn count(&self, harm: Harm) -> u64 {
+        self.found[harm as usize].count
     }
 
     /// The latest findings of a harm, oldest first.
-    pub fn findings(&self, _harm: Harm) -> Vec<Finding> {
-        Vec::new()
+    pub fn findings(&self, harm: Harm) -> Vec<Finding> {
+        self.found[harm as usize].latest.to_vec()
     }
 
     /// The worst harm to the record that the leader has at an offset. That is never `Lost`.
-    pub fn harm_at(&self, _topic: &str, _partition: u32, _offset: u64) -> Option<Harm> {
-        None
+    pub fn harm_at(&self, topic: &str, partition: u32, offset: u64) -> Option<Harm> {
+        let partition = &self.partitions[self.partitions.find(topic, partition)?];
+        Harm::ALL.into_iter().find(|harm| partition.harmed[*harm as usize].contains(offset))
     }
 
-    pub fn is_lost(&self, _record: &Record) -> bool {
-        false
+    pub fn is_lost(&self, record: &Record) -> bool {
+        self.producers.get(record.id).is_some_and(|producer| producer.lost.contains(record.id.number))
     }
 
-    /// How many records of a producer are lost.
-    pub fn lost_by(&self, _producer: &str) -> u64 {
-        0
+    /// How many records of a producer are lost, over all its restarts.
+    pub fn lost_by(&self, producer: &str) -> u64 {
+        self.producers.iter().filter(|(_, it)| &*it.name == producer).map(|(_, it)| it.lost_count).sum()
     }
 
+    /// How many records of an existing topic are lost.
+    pub fn lost_in(&self, topic: &str) -> u64 {
+        self.partitions.of_topic(topic).iter().map(|index| self.partitions[*index].lost_count).sum()
+    }
+
+    /// One entry for each producer that has had a failure.
     pub fn failed_sends(&self) -> Vec<FailedSends> {
-        Vec::new()
-    }
-
-    /// The latest keys that are not once in each of these topics, oldest first.
-    pub fn uneven_writes(&self, _topics: &[&str]) -> Vec<UnevenWrite> {
-        Vec::new()
+        self.producers.failures.to_vec()
     }
 
     /// How many records lie before the offsets at which a group started.
-    pub fn before_start(&self, _group: &str) -> u64 {
-        0
+    pub fn before_start(&self, group: &str) -> u64 {
+        self.groups.iter().find(|it| &*it.name == group).map_or(0, |it| it.before_start)
     }
 }

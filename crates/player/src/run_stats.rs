@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use audit::Audit;
 use engine::standstill::DowntimeTracker;
-use engine::{Event, Moment, Observer, Time};
+use engine::{Event, Moment, Observer, Simulation, Time};
 
 use instants::Instants;
 pub use tally::Tally;
@@ -34,6 +34,10 @@ impl Observer for RunStats {
                 Rc::make_mut(&mut self.downtime).take(event);
             }
         }
+    }
+
+    fn inspect(&mut self, simulation: &Simulation, events: &[Event]) {
+        self.audit.inspect(simulation, events);
     }
 
     fn bytes_beyond(&self, earlier: &RunStats) -> u64 {

@@ -1,0 +1,195 @@
+//! Where each group is in each partition, and the records that it has skipped on its way there.
+
+use std::rc::Rc;
+
+use engine::event::{Name, Record, TopicPartition};
+use engine::simulation::evidence::Evidence;
+
+use crate::collections::{Ranges, Span, Table, length};
+use crate::partitions::records_in;
+use crate::producers::packed_id;
+use crate::{Audit, Harm};
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Group {
+    pub name: Name,
+    /// How many partitions had been created when it formed. It is expected to read later ones from their beginning.
+    pub older_partitions: usize,
+    pub before_start: u64,
+}
+
+/// One group in one partition.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Reader {
+    pub group: usize,
+    /// The first offset that it is expected to process, once that is known.
+    pub start: Option<u64>,
+    /// Every record before this offset is processed, skipped, excused, dropped or in a member's hands.
+    pub checked: u64,
+    /// The position that a member was given last.
+    pub position: u64,
+    pub committed: u64,
+    /// Somebody has reset the group, so its next position is deliberate.
+    pub is_reset: bool,
+    /// It has processed records out of offset order.
+    pub is_unordered: bool,
+    pub processed: Ranges,
+    /// Processed, and then rewound deliberately or rolled back.
+    pub replayable: Ranges,
+    /// Passed deliberately.
+    pub excused: Ranges,
+    /// Polled by a member that did not get to process them.
+    pub dropped: Ranges,
+    pub skipped: Ranges,
+    /// Processed records that the leader does not have, by id and offset.
+    pub removed: Table,
+}
+
+impl Reader {
+    /// The offsets from `from` on will hold other records.
+    pub fn truncate(&mut self, from: u64, removed: &[(u64, Rc<Record>)]) {
+        for (offset, record) in removed.iter().filter(|it| self.processed.contains(it.0)) {
+            self.removed.insert((packed_id(record.id), *offset), 0);
+        }
+        for offsets in [&mut self.processed, &mut self.replayable, &mut self.excused, &mut self.dropped] {
+            offsets.remove((from, u64::MAX));
+        }
+        (self.checked, self.position) = (self.checked.min(from), self.position.min(from));
+        self.start = self.start.min(Some(from));
+    }
+
+    /// An election has brought a record in, which the group may have processed under an earlier leader.
+    pub fn restore(&mut self, offset: u64, record: &Record) {
+        if self.removed.remove((packed_id(record.id), offset)).is_some() {
+            self.processed.add(offset);
+        }
+    }
+
+    pub fn allow_replay(&mut self, span: Span) {
+        self.replayable.extend(&self.processed.within(span));
+    }
+
+    pub fn bytes_beyond(&self, earlier: &Reader) -> u64 {
+        self.processed.bytes_beyond(&earlier.processed)
+            + self.replayable.bytes_beyond(&earlier.replayable)
+            + self.excused.bytes_beyond(&earlier.excused)
+            + self.dropped.bytes_beyond(&earlier.dropped)
+            + self.skipped.bytes_beyond(&earlier.skipped)
+            + self.removed.bytes_beyond(&earlier.removed)
+    }
+}
+
+impl Audit {
+    /// A group's index. It forms with its first assignment, position or commit.
+    pub(crate) fn group(&mut self, name: &str) -> usize {
+        self.groups.iter().position(|group| &*group.name == name).unwrap_or_else(|| {
+            let group = Group { name: name.into(), older_partitions: self.partitions.count(), before_start: 0 };
+            Rc::make_mut(&mut self.groups).push(group);
+            self.groups.len() - 1
+        })
+    }
+
+    /// The indexes of a partition and a group.
+    pub(crate) fn locate(&mut self, partition: &TopicPartition, group: &str) -> Option<(usize, usize)> {
+        Some((self.partitions.index_of(partition)?, self.group(group)))
+    }
+
+    pub(crate) fn reader(&mut self, index: usize, group: usize) -> &mut Reader {
+        let readers = &mut self.partitions[index].readers;
+        let place = readers.iter().position(|reader| reader.group == group).unwrap_or_else(|| {
+            let start = (index >= self.groups[group].older_partitions).then_some(0);
+            readers.push(Reader { group, start, ..Reader::default() });
+            readers.len() - 1
+        });
+        &mut readers[place]
+    }
+
+    /// The group continues at `offset`.
+    pub(crate) fn positioned(
+        &mut self,
+        index: usize,
+        group: usize,
+        offset: u64,
+        is_deliberate: bool,
+        evidence: Evidence,
+    ) {
+        let Some(replica) = self.partitions.replica(index, evidence) else { return };
+        let (log_start, log_end) = (replica.log.log_start_offset, replica.log.log_end_offset);
+        let reader = self.reader(index, group);
+        let is_deliberate = is_deliberate || reader.is_reset;
+        // The reset policy completes a seek to an offset that is out of range.
+        reader.is_reset = is_deliberate && !(log_start..=log_end).contains(&offset);
+        if offset > log_end {
+            return;
+        }
+        if reader.start.is_none() {
+            (reader.start, reader.checked) = (Some(offset), offset);
+            let before = length(&self.partitions[index].holes.missing(&[(log_start, offset)]));
+            Rc::make_mut(&mut self.groups)[group].before_start += before;
+        } else if is_deliberate {
+            reader.excused.remove((offset, u64::MAX));
+            reader.excused.insert((reader.checked, offset));
+            reader.excused.extend(&reader.dropped.remove((0, offset)));
+            reader.allow_replay((offset, u64::MAX));
+        }
+        let reader = self.reader(index, group);
+        reader.position = offset;
+        let mut passed = reader.dropped.remove((0, offset));
+        passed.push((std::mem::replace(&mut reader.checked, offset), offset));
+        self.pass(index, group, &passed, evidence);
+    }
+
+    /// A member has polled the records in a span.
+    #[inline]
+    pub(crate) fn reached(&mut self, index: usize, group: usize, (first, end): Span, evidence: Evidence) {
+        let mut reader = self.reader(index, group);
+        if reader.start.is_none() || reader.is_reset {
+            self.positioned(index, group, first, false, evidence);
+            reader = self.reader(index, group);
+        }
+        let checked = reader.checked;
+        reader.checked = checked.max(end);
+        if checked < first {
+            self.pass(index, group, &[(checked, first)], evidence);
+        }
+    }
+
+    /// Dropped records are skipped once the group's offset is past them, because nobody will come back for them.
+    pub(crate) fn pass_dropped(&mut self, index: usize, group: usize, evidence: Evidence) {
+        let reader = self.reader(index, group);
+        let passed = reader.dropped.remove((0, reader.committed.max(reader.position)));
+        self.pass(index, group, &passed, evidence);
+    }
+
+    /// Reports the records in these spans that the group should have processed.
+    fn pass(&mut self, index: usize, group: usize, spans: &[Span], evidence: Evidence) {
+        let records = self.partitions[index].holes.missing(spans);
+        let reader = self.reader(index, group);
+        let (missed, start) = (reader.excused.missing(&reader.processed.missing(&records)), reader.start);
+        let Some(start) = start.filter(|_| !missed.is_empty()) else { return };
+        let Some(replica) = self.partitions.replica(index, evidence) else { return };
+        let mut exempt = self.in_hand(index, group);
+        exempt.extend(&[(0, start), (replica.log.log_end_offset, u64::MAX)]);
+        for span in exempt.missing(&missed) {
+            self.reader(index, group).skipped.insert(span);
+            self.report(Harm::Skipped, index, Some(group), span, &|span| records_in(&replica.log, span));
+        }
+    }
+
+    /// The records in a span are not skipped after all, by one group or by any.
+    pub(crate) fn withdraw_skips(&mut self, index: usize, group: Option<usize>, span: Span) {
+        let partition = &mut self.partitions[index];
+        let skipped = &mut partition.harmed[Harm::Skipped as usize];
+        let mut withdrawn = skipped.within(span);
+        for reader in &mut partition.readers {
+            if group.is_none_or(|group| group == reader.group) {
+                reader.skipped.remove(span);
+            }
+            withdrawn = reader.skipped.missing(&withdrawn);
+        }
+        for span in &withdrawn {
+            skipped.remove(*span);
+        }
+        self.found[Harm::Skipped as usize].withdraw_at(self.partitions.name(index), &withdrawn);
+    }
+}

@@ -1,0 +1,7 @@
+//! Each harm in a run that has it and a near twin that does not, and a naive recount of the fuzzer's runs.
+
+mod facts;
+mod groups;
+mod logs;
+mod pipelines;
+mod run;
