@@ -26,6 +26,7 @@ mod closing;
 mod coordinator;
 mod fetcher;
 mod librdkafka;
+mod manual_commit;
 mod membership;
 mod network_client;
 mod notes;

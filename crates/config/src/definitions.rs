@@ -75,7 +75,7 @@ pub use group::group_definitions;
 pub use members::{ConsumerValues, check_share_consumer};
 pub use parse::iso_duration;
 pub use remote::check_topic_change;
-pub(crate) use synonyms::SYNONYMS;
+pub use synonyms::SYNONYMS;
 pub use together::{Warning, check_together, check_topic_together};
 
 /// The library whose config names and error messages apply.

@@ -1,8 +1,11 @@
-//! The network's jitter and packet loss.
+//! The network's jitter, packet loss and dropped responses.
 //!
 //! They are cluster configs, because a new field on [`Network`](protocol::scenario::Network) would break programs that
 //! build one.
 
+use std::collections::BTreeMap;
+
+use protocol::command::Command;
 use protocol::decimal::Decimal;
 use protocol::error::InputError;
 use protocol::scenario::Cluster;
@@ -12,6 +15,8 @@ use protocol::time::Duration;
 pub const JITTER_MS: &str = "simulator.network.jitter.ms";
 /// The percentage of transmissions that are lost, so that TCP has to retransmit them.
 pub const LOSS_PERCENT: &str = "simulator.network.loss.percent";
+/// Set to a producer's name with `alter_configs`, it drops that producer's next Produce response. It is not stored.
+pub const DROP_RESPONSE: &str = "simulator.network.drop.response";
 
 const JITTER_MS_MAX: u64 = 60_000;
 const LOSS_PERCENT_MAX: u64 = 50;
@@ -26,6 +31,19 @@ pub struct NetworkFaults {
 /// Whether a cluster config belongs to the network, so that no broker sees it.
 pub fn is_config(name: &str) -> bool {
     name == JITTER_MS || name == LOSS_PERCENT
+}
+
+/// The command that drops a producer's next Produce response by breaking its connection.
+pub fn drop_response(producer: &str) -> Command {
+    let mut set = BTreeMap::new();
+    set.insert(DROP_RESPONSE.to_owned(), producer.to_owned());
+    Command::AlterConfigs { topic: None, broker: None, set, delete: Vec::new() }
+}
+
+/// The producer whose next response this command drops, if it does.
+pub fn response_dropped_by(command: &Command) -> Option<&str> {
+    let Command::AlterConfigs { set, .. } = command else { return None };
+    set.get(DROP_RESPONSE).map(String::as_str)
 }
 
 impl NetworkFaults {

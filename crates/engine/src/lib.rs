@@ -12,7 +12,8 @@ pub mod standstill;
 pub mod timeline;
 
 pub use config::internal_topics::{brokers_needed, replication_config};
-pub use config::pipeline;
+pub use config::network::{drop_response, response_dropped_by};
+pub use config::{application, pipeline};
 pub use controller::placement;
 pub use protocol::command::{self, Command, Outcome, RecordMetadata, Status};
 pub use protocol::error::{self, InputError, KafkaError};

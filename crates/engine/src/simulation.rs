@@ -15,6 +15,7 @@ mod processes;
 mod read;
 pub(crate) mod resolve;
 mod resolve_group;
+mod responses;
 mod shares;
 mod workloads;
 
@@ -65,6 +66,8 @@ pub struct Simulation {
     pipelines: Vec<Pipeline>,
     /// Entries held for frozen clients, in order.
     frozen: Vec<Entry>,
+    /// The producers whose next Produce response is dropped.
+    losing_response: Vec<u32>,
     admin: Admin,
     bootstrap: Bootstrap,
     pub(crate) runtime: Runtime,
@@ -121,6 +124,7 @@ impl Simulation {
             shares: Vec::new(),
             pipelines: Vec::new(),
             frozen: Vec::new(),
+            losing_response: Vec::new(),
             admin: Admin::new(&bootstrap),
             bootstrap,
             runtime,
@@ -252,6 +256,11 @@ impl Simulation {
             Body::Timer(Timer::Scripted { index }) => self.act_scripted(*index, trace),
             Body::Timer(timer) => self.wake(entry.target, *timer, trace),
             Body::Message(view, payload) => {
+                if matches!(**payload, Payload::ProduceResponse { .. })
+                    && self.drops_response(entry.target, view, trace)
+                {
+                    return;
+                }
                 let sender = producer_of(entry.target, payload);
                 let mut outbox = self.runtime.open(self.moment, trace);
                 if let Some(number) = sender.filter(|number| self.producers[*number as usize].has_lost(view)) {

@@ -402,8 +402,17 @@ impl<O: Observer> Timeline<O> {
 
     /// A timeline at time 0 for a changed scenario. Commands and branches keep their times.
     pub fn restarted(&self, scenario: Scenario) -> Result<Timeline<O>, InputError> {
-        let fresh = Timeline::with_commands(scenario, by_time(&self.commands), self.blank.clone())?;
-        Ok(Timeline { branches: self.branches.by_time(), revision: self.revision + 1, ..fresh })
+        self.restarted_with(scenario, &|commands| commands)
+    }
+
+    /// Like [`Timeline::restarted`], with the commands of each branch rewritten by `adapt`.
+    pub fn restarted_with(
+        &self,
+        scenario: Scenario,
+        adapt: &dyn Fn(Vec<TimedCommand>) -> Vec<TimedCommand>,
+    ) -> Result<Timeline<O>, InputError> {
+        let fresh = Timeline::with_commands(scenario, adapt(by_time(&self.commands)), self.blank.clone())?;
+        Ok(Timeline { branches: self.branches.by_time(adapt), revision: self.revision + 1, ..fresh })
     }
 
     /// Marks of this branch up to its end.

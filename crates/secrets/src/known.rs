@@ -3,8 +3,8 @@
 //! The names come from the tables that the engine validates with, so no second list has to be kept or downloaded.
 
 use engine::client::configs::{self, ConfigLibrary};
-use engine::pipeline;
 use engine::quota::Entity;
+use engine::{application, pipeline};
 
 /// The prefix of the cluster configs for network faults.
 const NETWORK_PREFIX: &str = "simulator.network.";
@@ -21,6 +21,7 @@ pub fn is_known(name: &str) -> bool {
         // The listener's name, and for some configs a SASL mechanism, come before the broker config.
         return rest.match_indices('.').take(2).any(|(at, _)| is_defined(&rest[at + 1..]));
     }
+    let name = name.strip_prefix(application::DISABLED_PREFIX).unwrap_or(name);
     let name = name.strip_prefix(pipeline::PRODUCER_PREFIX).unwrap_or(name);
     name.starts_with(NETWORK_PREFIX)
         || OTHER_NAMES.contains(&name)
@@ -36,6 +37,7 @@ fn is_defined(name: &str) -> bool {
         configs::broker_definitions(),
         configs::dynamic_only_definitions(),
         configs::group_definitions(),
+        application::DEFINITIONS,
         pipeline::DEFINITIONS,
     ];
     tables.into_iter().flatten().any(|definition| definition.name == name)

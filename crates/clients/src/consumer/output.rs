@@ -16,6 +16,7 @@ use runtime::outbox::Outbox;
 
 use super::Consumer;
 use super::membership::Membership;
+use super::plan::CommitOrder;
 use super::subscriptions::PartitionState;
 use crate::producer::calls::OffsetsToSend;
 
@@ -72,9 +73,9 @@ impl Consumer {
         OffsetsToSend { group: self.plan.group(), offsets: poll.offsets(), member }
     }
 
-    /// `commitSync` of a poll's offsets, unless commits are automatic.
+    /// `commitSync` of a poll's offsets, unless commits are automatic or came before the processing.
     pub(crate) fn commit_poll(&mut self, poll: &Poll, outbox: &mut Outbox) {
-        if self.plan.settings.member.auto_commit.is_none() {
+        if self.plan.settings.member.auto_commit.is_none() && self.plan.commit != Some(CommitOrder::Before) {
             self.thread.commit_sync(poll.offsets(), CommitKind::Sync, None, outbox);
         }
     }
@@ -85,11 +86,13 @@ impl Consumer {
         if self.thread.writes_in_transactions() {
             self.thread.work = None;
         }
-        for (partition, first, _) in &poll.parts {
-            if let Some(state) = self.subscriptions.partitions.get_mut(partition) {
-                let (is_paused, is_held) = (state.is_paused, state.is_held);
-                *state = PartitionState { rewound_to: Some(*first), is_paused, is_held, ..PartitionState::default() };
-            }
+        poll.parts.iter().for_each(|(partition, first, _)| self.rewind_partition(partition, *first));
+    }
+
+    pub(super) fn rewind_partition(&mut self, partition: &TopicPartition, first: u64) {
+        if let Some(state) = self.subscriptions.partitions.get_mut(partition) {
+            let (is_paused, is_held) = (state.is_paused, state.is_held);
+            *state = PartitionState { rewound_to: Some(first), is_paused, is_held, ..PartitionState::default() };
         }
     }
 

@@ -1,8 +1,10 @@
 //! A validated consumer.
 
+mod commit;
 pub mod pipeline;
 
 use assignor::client::Library;
+pub use commit::CommitOrder;
 use config::definitions::{ConfigLibrary, ConfigRefusal, ConsumerValues, Effective};
 use config::input::{check_label, refused, unknown_client};
 pub use pipeline::PipelinePlan;
@@ -39,6 +41,8 @@ pub struct ConsumerPlan {
     pub copy_to: Option<(Name, Name)>,
     /// Its consume-transform-produce application.
     pub pipeline: Option<PipelinePlan>,
+    /// When its application commits each poll.
+    pub commit: Option<CommitOrder>,
     /// When it starts.
     pub start: Duration,
     pub listener: Listener,
@@ -153,6 +157,7 @@ impl ConsumerPlan {
             subscription: topics.filter(|_| thrown.is_none()),
             behind: spec.behind.unwrap_or(0),
             client_id: settings.client_id.clone().unwrap_or_else(|| Name::clone(&name)),
+            commit: CommitOrder::new(spec, &settings.member, path)?,
             settings,
             warnings: unknown.chain(ConsumerValues::ignored(library, &configs)).collect(),
             member_id: spec.member_id.as_deref().map(Name::from),

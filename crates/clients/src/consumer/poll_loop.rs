@@ -173,11 +173,16 @@ impl Consumer {
 
     fn step_application(&mut self, outbox: &mut Outbox) -> bool {
         let now = outbox.now();
+        if let Some(parts) = self.thread.uncommitted.take() {
+            self.process_committed(parts, outbox);
+        }
         if !self.thread.is_polling {
             if self.thread.is_producing || self.thread.work.as_ref().is_some_and(|work| work.until > now) {
                 return false;
             }
-            self.thread.finish_work(now, outbox);
+            if self.finish_poll(outbox) {
+                return true;
+            }
             if let Some((call, command)) = self.thread.calls.pop_front() {
                 self.thread.leave_poll(now);
                 self.begin(call, command, outbox);
@@ -200,7 +205,7 @@ impl Consumer {
             Ok(parts) if parts.is_empty() => !self.thread.calls.is_empty(),
             Ok(parts) => {
                 self.thread.polled = now;
-                self.thread.start_work(parts, outbox);
+                self.receive_poll(parts, outbox);
                 true
             }
             Err(error) => {

@@ -48,6 +48,8 @@ pub(crate) struct ApplicationThread {
     pub is_polling: bool,
     /// The records being processed.
     pub work: Option<Work>,
+    /// The records that are processed once their offsets are committed.
+    pub uncommitted: Option<Parts>,
     /// A consume-transform-produce application is busy with its producer, and does not poll (`output.rs`).
     pub is_producing: bool,
     /// The records of the last `poll`, until that application takes them.
@@ -93,9 +95,11 @@ pub(crate) struct Running {
 pub(crate) struct Work {
     pub started: Time,
     pub until: Time,
-    /// The partition, first offset, end offset and record count, in processing order.
-    pub parts: Vec<(TopicPartition, u64, u64, u64)>,
+    pub parts: Parts,
 }
+
+/// The partition, first offset, end offset and record count of each part of a poll, in processing order.
+pub(crate) type Parts = Vec<(TopicPartition, u64, u64, u64)>;
 
 impl ApplicationThread {
     pub fn new(plan: &Rc<ConsumerPlan>) -> ApplicationThread {
@@ -111,6 +115,7 @@ impl ApplicationThread {
             callbacks: VecDeque::new(),
             is_polling: false,
             work: None,
+            uncommitted: None,
             is_producing: plan.pipeline.is_some(),
             inputs: Vec::new(),
             has_started: false,
@@ -156,7 +161,8 @@ impl ApplicationThread {
 
     /// Whether the application is in `poll`, and not in a callback.
     pub fn is_in_poll(&self, now: Time) -> bool {
-        let is_busy = self.work.is_some() || self.paused_until > now || self.is_idle || self.is_paused;
+        let has_records = self.work.is_some() || self.uncommitted.is_some();
+        let is_busy = has_records || self.paused_until > now || self.is_idle || self.is_paused;
         self.frames.is_empty() && (self.is_polling || !(is_busy || self.is_producing))
     }
 
@@ -193,7 +199,7 @@ impl ApplicationThread {
     }
 
     /// Starts processing the polled records.
-    pub fn start_work(&mut self, parts: Vec<(TopicPartition, u64, u64, u64)>, outbox: &mut Outbox) {
+    pub fn start_work(&mut self, parts: Parts, outbox: &mut Outbox) {
         let now = outbox.now();
         let count: u64 = parts.iter().map(|(.., count)| count).sum();
         let is_pipeline = self.plan.pipeline.is_some();
@@ -228,9 +234,14 @@ impl ApplicationThread {
         let continues = self.errors_left > 0;
         if continues {
             self.errors_left -= 1;
-            self.paused_until = now + ERROR_PAUSE;
+            self.pause(now);
         }
         continues
+    }
+
+    /// Delays the next `poll`.
+    pub fn pause(&mut self, now: Time) {
+        self.paused_until = now + ERROR_PAUSE;
     }
 
     /// Whether `close` runs.

@@ -5,15 +5,17 @@ mod workload;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use config::application::{self, DISABLED_TRANSACTIONAL_ID};
 use config::definitions::{ConfigRefusal, Dialect, Effective, Warning, check_together};
 use config::input::{check_label, refused, unknown_client};
 use config::view::shared_configs;
 use partitioner::Client;
 use protocol::error::InputError;
 use protocol::ids::Name;
-use protocol::spec::{ProducerSpec, Workload};
+use protocol::spec::ProducerSpec;
 use protocol::time::Duration;
 
+use super::calls::Calling;
 use super::settings::Settings;
 
 pub use workload::WorkloadPlan;
@@ -34,6 +36,8 @@ pub struct ProducerPlan {
     pub workload: Option<Rc<WorkloadPlan>>,
     pub(crate) metadata_age: Duration,
     pub(crate) random_start: Option<u32>,
+    /// Its application has transactions switched off.
+    skips_transactions: bool,
 }
 
 impl ProducerPlan {
@@ -45,7 +49,7 @@ impl ProducerPlan {
         let dialect = Dialect::of(client);
         let rejected = |refusal: ConfigRefusal| refused(&refusal, format!("{path}.configs.\"{}\"", refusal.name));
         let Effective { mut configs, ignored: mut warnings } =
-            Effective::producer(dialect.configs(), &spec.configs).map_err(rejected)?;
+            Effective::producer(dialect.configs(), &application::enabled(&spec.configs)).map_err(rejected)?;
         let used = shared_configs(&configs);
         let adjusted = check_together(dialect.configs(), &configs).map_err(rejected)?;
         configs.extend(adjusted.iter().map(|warning| (warning.name.to_string(), warning.value.clone())));
@@ -59,24 +63,43 @@ impl ProducerPlan {
             );
             return Err(InputError::new("scenario.metadata_age", text).at(format!("{path}.metadata_age")));
         }
-        let workload = |workload: &Workload| {
-            let path = format!("{path}.workload");
-            let plan = WorkloadPlan::new(workload, &path)?;
-            plan.check_producer(settings.transactional_id.is_some(), &path)?;
-            Ok(Rc::new(plan))
-        };
-        let workload = spec.workload.as_ref().map(workload).transpose()?;
-        Ok(ProducerPlan {
+        let mut plan = ProducerPlan {
             name: spec.name.as_str().into(),
             client,
             rules: client.with_configs(|name| configs.get(name).map(String::as_str)),
             dialect,
+            skips_transactions: settings.transactional_id.is_none()
+                && spec.configs.contains_key(DISABLED_TRANSACTIONAL_ID),
             settings,
             configs: used,
             warnings,
-            workload,
+            workload: None,
             metadata_age,
             random_start: spec.random_start,
-        })
+        };
+        if let Some(workload) = &spec.workload {
+            let path = format!("{path}.workload");
+            plan.workload = Some(plan.admit(WorkloadPlan::new(workload, &path)?, &path)?);
+        }
+        Ok(plan)
+    }
+
+    /// A workload as this producer runs it, or the reason why it cannot.
+    pub fn admit(&self, mut workload: WorkloadPlan, path: &str) -> Result<Rc<WorkloadPlan>, InputError> {
+        if self.skips_transactions {
+            (workload.records_per_transaction, workload.init_on_fence) = (None, false);
+        }
+        workload.check_producer(self.settings.transactional_id.is_some(), path)?;
+        Ok(Rc::new(workload))
+    }
+
+    /// Whether its application leaves this call out, because transactions are switched off.
+    pub fn skips(&self, calling: &Calling) -> bool {
+        use Calling::{AbortTransaction, BeginTransaction, CommitTransaction, InitTransactions, SendOffsets};
+        self.skips_transactions
+            && matches!(
+                calling,
+                InitTransactions | BeginTransaction | CommitTransaction | AbortTransaction | SendOffsets(_)
+            )
     }
 }

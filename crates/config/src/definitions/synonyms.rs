@@ -2,7 +2,7 @@
 
 /// Each topic config's broker synonyms in order of precedence, with the factor that converts to the topic config's
 /// unit. Follows `ServerTopicConfigSynonyms`.
-pub(crate) const SYNONYMS: [(&str, &[(&str, i64)]); 28] = [
+pub const SYNONYMS: [(&str, &[(&str, i64)]); 28] = [
     ("cleanup.policy", &[("log.cleanup.policy", 1)]),
     ("compression.gzip.level", &[("compression.gzip.level", 1)]),
     ("compression.lz4.level", &[("compression.lz4.level", 1)]),

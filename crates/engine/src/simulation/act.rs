@@ -7,7 +7,7 @@ use clients::consumer::plan::ConsumerPlan;
 use clients::producer::Producer;
 use clients::producer::calls::Calling;
 use clients::producer::plan::ProducerPlan;
-use protocol::command::{Command, SCRIPT_FROM};
+use protocol::command::{Command, Outcome, SCRIPT_FROM, Status};
 use protocol::error::{InputError, KafkaError};
 use protocol::event::{Event, EventKind, LinkState};
 use protocol::ids::{NodeId, Target, TopicPartition};
@@ -52,6 +52,10 @@ impl Simulation {
 
     fn apply(&mut self, number: u64, command: &Command, act: Act, trace: &mut Vec<Event>) {
         (self.runtime.cause, self.runtime.chain) = (None, 0);
+        if matches!(&act, Act::Call(producer, calling) if self.producers[*producer as usize].plan.skips(calling)) {
+            self.runtime.outcomes.insert(number, Outcome { status: Status::Done, ..Outcome::pending(number) });
+            return;
+        }
         let mut outbox = self.runtime.open(self.moment, trace);
         outbox.emit_cause(EventKind::CommandApplied { number, command: Rc::new(command.clone()) });
         outbox.keep_cause();
@@ -93,6 +97,7 @@ impl Simulation {
                 self.producers[producer as usize].set_workload(workload, &mut outbox);
             }
             Act::Disconnect(producer) => self.producers[producer as usize].disconnect(&mut outbox),
+            Act::DropResponse(producer) => self.losing_response.push(producer),
             Act::Purge(producer, in_flight) => self.producers[producer as usize].purge(in_flight, &mut outbox),
             Act::Poll(producer) => self.producers[producer as usize].poll(&mut outbox),
             Act::SetPolling(producer, polls) => self.producers[producer as usize].set_polling(polls, &mut outbox),

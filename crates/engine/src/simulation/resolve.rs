@@ -34,6 +34,7 @@ pub(super) enum Act {
     Call(u32, Calling),
     SetWorkload(u32, Option<Rc<WorkloadPlan>>),
     Disconnect(u32),
+    DropResponse(u32),
     Client(Target, ProcessFault),
     Purge(u32, bool),
     Poll(u32),
@@ -81,6 +82,9 @@ impl Simulation {
         }
         if let Some(act) = self.resolve_share(command) {
             return act;
+        }
+        if let Some(producer) = config::network::response_dropped_by(command) {
+            return self.resolve_drop(command, producer);
         }
         match command {
             Command::ShareConsumer(spec) => self.resolve_share_consumer(spec),
@@ -181,16 +185,10 @@ impl Simulation {
                 Act::Call(self.alive(producer)?, Calling::SendOffsets(offsets_to_send(command)?))
             }
             Command::SetWorkload { producer, workload } => {
-                let plan = workload
-                    .as_ref()
-                    .map(|workload| WorkloadPlan::new(workload, "workload").map(Rc::new))
-                    .transpose()?;
+                let plan = workload.as_ref().map(|workload| WorkloadPlan::new(workload, "workload")).transpose()?;
                 let number = self.awake(producer)?;
-                if let Some(plan) = &plan {
-                    let settings = &self.producers[number as usize].plan.settings;
-                    plan.check_producer(settings.transactional_id.is_some(), "workload")?;
-                }
-                Act::SetWorkload(number, plan)
+                let owner = &self.producers[number as usize].plan;
+                Act::SetWorkload(number, plan.map(|plan| owner.admit(plan, "workload")).transpose()?)
             }
             Command::Purge { producer, in_flight } => Act::Purge(self.polled(producer)?, in_flight.unwrap_or(true)),
             Command::Poll { producer } => Act::Poll(self.polled(producer)?),

@@ -37,11 +37,11 @@ pub(super) struct Branches {
 
 impl Branches {
     /// The same branches for a changed scenario, in which only times keep their meaning.
-    pub fn by_time(&self) -> Branches {
+    pub fn by_time(&self, adapt: &dyn Fn(Vec<TimedCommand>) -> Vec<TimedCommand>) -> Branches {
         let at = |moment: Moment| Moment { sequence: 0, ..moment };
         let unplaced = |Branch { info, commands, .. }: &Branch| Branch {
             info: BranchInfo { forked: at(info.forked), end: at(info.end), ..*info },
-            commands: by_time(commands),
+            commands: adapt(by_time(commands)),
             is_placed: false,
         };
         Branches { list: self.list.iter().map(unplaced).collect(), next_id: self.next_id }

@@ -39,6 +39,11 @@ impl Scenario {
         chosen
     }
 
+    /// Whether the current choices include an entry with this `only` list.
+    pub fn includes(&self, only: &[String]) -> bool {
+        is_in_force(only, &self.choices)
+    }
+
     /// Rejects a script that is too long, and references to unknown choices.
     pub fn check_choices(&self) -> Result<(), InputError> {
         if self.script.len() > COMMANDS_MAX {

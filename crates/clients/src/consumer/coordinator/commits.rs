@@ -39,6 +39,8 @@ pub(crate) struct Commits {
     next_auto: Option<Time>,
     /// An asynchronous commit was fenced, so every later `poll` throws (`asyncCommitFenced`).
     pub is_fenced: bool,
+    /// The last `commitSync` threw.
+    pub has_sync_failed: bool,
     /// The last committed offsets that it knows of.
     pub known: BTreeMap<TopicPartition, u64>,
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use config::application::{self, COMMIT};
 use config::input::NAME_CHARS_MAX;
 use config::pipeline::{
     OUTPUT_TOPIC, PRODUCER_PREFIX, PRODUCER_SUFFIX, TRANSACTIONAL_ID_PREFIX, is_config, producer_name,
@@ -26,11 +27,11 @@ pub struct PipelinePlan {
     pub producer: Rc<ProducerPlan>,
 }
 
-/// The configs for the client library. A pipeline disables auto-commit by default.
+/// The configs for the client library. An application that commits disables auto-commit by default.
 pub(super) fn library_configs(spec: &ConsumerSpec) -> BTreeMap<String, String> {
-    let mut configs = spec.configs.clone();
-    configs.retain(|name, _| !is_config(name));
-    if spec.configs.contains_key(OUTPUT_TOPIC) {
+    let mut configs = application::enabled(&spec.configs);
+    configs.retain(|name, _| !is_config(name) && name != COMMIT);
+    if spec.configs.contains_key(OUTPUT_TOPIC) || spec.configs.contains_key(COMMIT) {
         configs.entry(AUTO_COMMIT.to_string()).or_insert_with(|| "false".to_string());
     }
     configs

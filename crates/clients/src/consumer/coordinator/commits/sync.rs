@@ -146,6 +146,7 @@ impl ConsumerCoordinator {
             self.commits.results.remove(&request);
         }
         self.return_commits(client, subscriptions, membership, outbox);
+        self.commits.has_sync_failed = error.is_some();
         self.emit_commit(commit.how, commit.offsets, error.clone(), outbox);
         match (commit.command, error) {
             (Some(command), Some(error)) => outbox.throw(command, error),
