@@ -3,57 +3,78 @@
 //! The focus may be a producer or a transactional id, which leaves out other ids, or a topic or partition, which comes
 //! first. Many producers are drawn as tiles, and a run in which a transaction times out gets a gauge at the top.
 //!
+//! Layers: `calls` (each producer's calls and its request to the coordinator), `coordinator-log` (its entries, and the
+//! wires to their markers), `epochs`, `offsets` (the last stable offset by name, and offsets instead of words under the
+//! records), `brokers` (who leads and who coordinates), `timeout` (the gauge) and `pending` (outlines of what is still to
+//! be written or received). Without the first two, records flow from left to right.
+//!
 //! Names for captions: `producer:NAME` (with dashes for spaces), `epoch:NAME`, `call:NAME` (its latest call),
 //! `coordinator`, `state:PrepareCommit` (and the other states), `partition:fares-2`, `lso:fares-2`, `key:KEY`,
 //! `record:fares-2@40`, `marker:fares-2`, `marker:COMMIT`, `marker:ABORT`, `fence`, `rejected`, `consumer:NAME`,
-//! `consumers:read_committed`, `consumers:read_uncommitted`, `producers` (all of them) and `timeout`. Consumers give way
-//! to a rejected write unless the picture is very wide.
+//! `consumers:read_committed`, `consumers:read_uncommitted`, `producers` (all of them) and `timeout`. With `calls` or
+//! `coordinator-log`, consumers give way to a rejected write unless the picture is wide.
 //!
 //! Facts: `state`, `epoch`, `decision` (`PrepareCommit` or `PrepareAbort`), `marker` (`COMMIT` or `ABORT`),
 //! `markers_due`, `markers_in_flight`, `markers_written` (around the playhead, in a long run), `rejected` (partitions
 //! whose latest write was rejected), `producers`, `fenced` (producers whose id has a newer owner),
 //! `read_committed` and `read_uncommitted` (records received), `lso.fares-2` and `exception.NAME`.
 
+mod application;
 mod beats;
+mod call_list;
 mod calls;
+mod card;
 mod chips;
 mod consumer_set;
 mod consumers;
 mod coordinator;
+mod entries;
 mod excerpt;
 mod fleet;
+mod flow;
 mod lane;
+mod layers;
 mod layout;
 mod markers;
 mod model;
 mod offers;
+mod outcome;
+mod overflow;
 mod participants;
 mod partition;
 mod producers;
 mod slots;
+mod stable;
 mod state_log;
 mod timeout;
+mod uneven;
 mod writes;
 
 use picture::{Picture, marks};
-use viewkit::{Definition, Input};
+use viewkit::{Definition, Input, Outcome, header};
 
 use lane::Track;
 use layout::Layout;
 use model::Model;
 
-pub const LAYERS: &[&str] = &[];
+pub use layers::LAYERS;
 
 pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw };
 
 fn draw(input: &Input<'_>) -> Picture {
-    let model = Model::new(input);
-    if model.participants.producers.is_empty() {
+    if input.run().last.producers.is_empty() {
         let detail =
             "A producer with a transactional.id can write to several partitions and commit all of its records at once.";
-        let offer = offers::add_producer(&model).map(|action| (offers::ADD_PRODUCER, action));
+        let offer = offers::add_producer(input).map(|action| (offers::ADD_PRODUCER, action));
         return marks::notice(input.size, "No transactional producer", detail, offer);
     }
+    let switch = offers::switch(input);
+    let has_switch = switch.is_some();
+    header::above(input, Vec::from_iter(switch), LAYERS, &|input| body(input, has_switch))
+}
+
+fn body(input: &Input<'_>, has_switch: bool) -> (Picture, Outcome) {
+    let model = Model::new(input, has_switch);
     let layout = Layout::new(&model, input.size);
     let mut picture = Picture::new(input.size);
     if let Some((timeout, area)) = model.timeout.as_ref().zip(layout.timeout) {
@@ -62,8 +83,12 @@ fn draw(input: &Input<'_>) -> Picture {
     let cards = producers::draw(&mut picture, &model, layout.producers);
     let origin = |producer: &str| {
         let card = model.participants.place(producer).and_then(|place| cards[place]);
-        card.unwrap_or(layout.producers).at(0.5, 1.0)
+        match card {
+            Some(card) if layout.has_columns() => card.at(1.0, 0.45),
+            _ => card.unwrap_or(layout.producers).at(0.5, 1.0),
+        }
     };
+    flow::draw_wires(&mut picture, &model, &layout, &cards);
     let outlets = coordinator::draw(&mut picture, &model, &layout);
     let tracks: Vec<_> = model
         .partitions
@@ -79,11 +104,11 @@ fn draw(input: &Input<'_>) -> Picture {
         markers::draw(&mut picture, track, &layout, &outlets, !is_header_taken);
     }
     if let Some(area) = layout.overflow {
-        picture.add(lane::overflow(&model, &model.partitions[tracks.len()..], area));
+        picture.add(overflow::row(&model, &model.partitions[tracks.len()..], area));
     }
-    for (consumer_set, area) in model.consumer_sets.iter().zip(&layout.consumers) {
-        consumers::draw(&mut picture, &model, consumer_set, *area, &tracks);
+    for (consumers, &area) in model.consumer_sets.iter().zip(&layout.consumers) {
+        consumers::Card { model: &model, consumers, tracks: &tracks, area }.draw(&mut picture);
     }
     model.describe(&mut picture);
-    picture
+    (picture, outcome::outcome(&model))
 }

@@ -10,12 +10,16 @@ use viewkit::{Beat, Subject, Trace};
 
 use super::calls::{self, call_into, call_of};
 use super::chips::{marker_tone, marker_word};
+use super::layers::Layers;
 use super::participants::Participants;
 use super::partition::rejection_in;
 use super::state_log::{is_decision, marker_of};
 
 /// The phase of a rejection in which the record has hit the fence and not bounced back yet.
 pub const IMPACT: u8 = 0;
+
+/// The display time of a step of the protocol where it changes only a few words.
+const WORDS_MILLIS: u32 = 120;
 
 /// Whether the view needs this event.
 pub fn keeps(event: &Event) -> bool {
@@ -37,6 +41,7 @@ pub fn keeps(event: &Event) -> bool {
         | EventKind::SendFailed { .. }
         | EventKind::RecordsRead { .. }
         | EventKind::BrokerStopped { .. }
+        | EventKind::BrokerStarted { .. }
         | EventKind::LeaderLost { .. } => true,
         _ => false,
     }
@@ -51,20 +56,24 @@ pub fn is_for_coordinator(message: &MessageView) -> bool {
 
 /// What takes display time.
 pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
-    let participants = Participants::new(trace.last, trace.events.iter(), trace.subject.focus.as_deref());
+    let participants = Participants::new(trace.last, trace.events.iter(), trace.subject);
     let mut picker = Picker {
         partitions: participants.partitions.iter().collect(),
         participants: &participants,
         subject: trace.subject,
         commands: BTreeSet::new(),
     };
+    let has_protocol = Layers::of(trace.subject).has_protocol();
     let mut beats = Vec::new();
     let mut before: Option<&Event> = None;
     for event in trace.events {
-        let Some(beat) = picker.beat(event) else { continue };
+        let Some(mut beat) = picker.beat(event) else { continue };
+        if !has_protocol {
+            beat.millis = if is_travel(event) { beat.millis * 2 / 3 } else { WORDS_MILLIS };
+        }
         // Events of one queue entry share a state, and markers that leave together fly together.
         let is_joined = before.is_some_and(|before| {
-            before.moment == event.moment
+            (before.moment == event.moment && !is_released_by(event, before))
                 || (before.moment.time == event.moment.time && sends_markers(before) && sends_markers(event))
         });
         if matches!(&event.kind, EventKind::MessageSent { message } if message.is_response) {
@@ -76,6 +85,26 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
         before = Some(event);
     }
     beats
+}
+
+/// Whether a record, a marker or the last stable offset moves.
+fn is_travel(event: &Event) -> bool {
+    match &event.kind {
+        EventKind::MessageSent { message } => !is_for_coordinator(message),
+        EventKind::BatchAppended { .. }
+        | EventKind::RecordsRead { .. }
+        | EventKind::DuplicateIgnored { .. }
+        | EventKind::Transaction(
+            TransactionEvent::MarkerAppended { .. } | TransactionEvent::LastStableOffsetAdvanced { .. },
+        ) => true,
+        _ => false,
+    }
+}
+
+/// Whether the last stable offset advances because of a marker, which must be seen to land first.
+fn is_released_by(event: &Event, before: &Event) -> bool {
+    matches!(event.kind, EventKind::Transaction(TransactionEvent::LastStableOffsetAdvanced { .. }))
+        && matches!(before.kind, EventKind::Transaction(TransactionEvent::MarkerAppended { .. }))
 }
 
 fn sends_markers(event: &Event) -> bool {

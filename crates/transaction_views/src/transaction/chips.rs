@@ -54,11 +54,12 @@ pub fn chip(model: &Model<'_>, area: Area, record: &Record, fate: Option<Fate>) 
     let radius = (area.height.min(area.width) * 0.25).min(11.0);
     let fill = if is_open || is_aborted { Tone::Panel.into() } else { tone.shade(Shade::Tint) };
     let has_text = area.width >= 34.0 && area.height >= 15.0;
-    let value = if is_aborted { "aborted".to_owned() } else { value_of(record) };
+    let face = if model.is_flow() { Face::Sans } else { Face::Mono };
+    let value = if is_aborted && !model.labels_fates() { "aborted".to_owned() } else { value_of(record) };
     let has_value = has_text
         && area.height >= 34.0
         && !value.is_empty()
-        && font::width(&value, 12.0, Face::Mono).min(72.0) <= area.width - 8.0;
+        && font::width(&value, 12.0, face).min(72.0) <= area.width - 8.0;
     // With room for one line, a committed offset says more than the name of its group.
     let is_offset = matches!(record.internal.as_deref(), Some(InternalRecord::Offset(_))) && !is_aborted;
     let key = match () {
@@ -79,8 +80,8 @@ pub fn chip(model: &Model<'_>, area: Area, record: &Record, fate: Option<Fate>) 
     let sign_at = key_at.offset(if has_text { -half - size * 0.6 } else { 0.0 }, 0.0);
     let value = text(area.at(0.5, 0.72), if has_value { &value } else { "" })
         .size(if size >= 16.0 { 13.0 } else { 12.0 })
-        .mono()
         .middle();
+    let value = if face.is_mono() { value.mono() } else { value };
     let reach = if has_text { half } else { area.width * 0.35 };
     let stripes = tone.shade(if has_text { Shade::Tint } else { Shade::Soft });
     let shown = |is_shown: bool| if is_shown { 1.0 } else { 0.0 };
@@ -104,4 +105,10 @@ pub fn describe(record: &Record, fate: Option<Fate>) -> String {
         None => "",
     };
     format!("{} {}", key_of(record), value_of(record)).trim_end().to_owned() + state
+}
+
+pub fn capitalized(words: &str) -> String {
+    let mut words = words.to_owned();
+    words.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
+    words
 }

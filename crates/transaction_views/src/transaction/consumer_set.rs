@@ -20,8 +20,8 @@ pub struct ConsumerSet<'a> {
     pub receipts: Vec<Receipt<'a>>,
     /// How many records they have received.
     pub received: u64,
-    /// How many there are, if the run is short enough to know.
-    pub total: Option<u64>,
+    /// Whether the run is so short that `receipts` has all of its records.
+    pub is_complete: bool,
 }
 
 /// One record as a consumer set sees it.
@@ -80,7 +80,7 @@ pub fn consumer_sets<'a>(partitions: &[Partition<'a>], run: &Run<'a>) -> Vec<Con
             is_read_committed,
             names: names.into_iter().collect(),
             received: if is_complete { known } else { members.iter().map(|one| one.read_count).sum() },
-            total: is_complete.then_some(receipts.len() as u64),
+            is_complete,
             receipts,
         })
     };
@@ -121,13 +121,5 @@ impl ConsumerSet<'_> {
     /// The value of `isolation.level`.
     pub fn level(&self) -> &'static str {
         if self.is_read_committed { "read_committed" } else { "read_uncommitted" }
-    }
-
-    /// "1 of 2", or only the number received.
-    pub fn tally(&self) -> String {
-        match self.total {
-            Some(total) if total > 0 => format!("{} of {total}", self.received),
-            _ => self.received.to_string(),
-        }
     }
 }

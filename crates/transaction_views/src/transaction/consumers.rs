@@ -1,150 +1,181 @@
-//! A card for each isolation level, with the records that its consumers have and those that they wait for.
+//! A card for each isolation level, with the records that its consumers have received from each topic.
 
-use picture::{Area, Dash, Face, Item, Part, Picture, Tone, font, marks, text};
+use picture::{Area, Dash, Face, Item, Part, Picture, Tone, font, marks, point, text};
 
-use super::chips::{self, first_fitting};
+use super::chips::{self, capitalized, first_fitting};
 use super::consumer_set::{ConsumerSet, Delivery, Receipt};
 use super::lane::Track;
 use super::model::Model;
-use super::partition::fate;
 
 /// Consumers that a caption can name, at most.
 const NAMED_MAX: usize = 8;
-/// Records in a card, at most.
-const ROWS_MAX: usize = 8;
-/// The width from which two records can share a row.
-const PAIR_MIN: f32 = 160.0;
+/// Rows of records for one topic, at most.
+const ROWS_MAX: usize = 6;
+/// The height of the lowest record.
+const CHIP_MIN: f32 = 18.0;
+/// The room for the number of records that have scrolled out.
+const FOLD: f32 = 30.0;
 
-/// Draws the card of one consumer set.
-pub fn draw(
-    picture: &mut Picture,
-    model: &Model<'_>,
-    consumer_set: &ConsumerSet<'_>,
-    area: Area,
-    tracks: &[Track<'_>],
-) {
-    let id = format!("consumers:{}", consumer_set.level());
-    let tone = if consumer_set.is_read_committed { Tone::Accent } else { Tone::Ink };
-    let who = match consumer_set.names[..] {
-        [_] => "Consumer".to_owned(),
-        _ => units::count(consumer_set.names.len(), "consumer"),
-    };
-    let mut card = Item::new(&id).with(marks::card(area)).named(&id, tone);
-    card =
-        consumer_set.names.iter().take(NAMED_MAX).fold(card, |card, name| card.named(format!("consumer:{name}"), tone));
-    let line = |row: Area, word: &str, size: f32| text(row.at(0.0, 0.5), word).size(size);
-    let list;
-    if area.height >= 190.0 {
-        let inner = area.inset(10.0, 10.0);
-        let (header, rest) = inner.split_top(40.0, 6.0);
-        let (footer, rest) = rest.split_bottom(52.0, 4.0);
-        let (count, unit) = footer.split_top(34.0, 0.0);
-        card = card.with_all([
-            line(header.row(0, 2, 0.0), &who, 12.0).dim(),
-            line(header.row(1, 2, 0.0), consumer_set.level(), 13.0).bold().tone(tone),
-            line(count, &consumer_set.tally(), 26.0).bold().tone(tone).fit(inner.width),
-            line(unit, "records received", 12.0).dim(),
-        ]);
-        list = rest;
-    } else {
-        let inner = area.inset(5.0, 2.0);
-        let (header, mut rest) = inner.split_top(22.0, 0.0);
-        let title = line(header.inset(1.0, 0.0), consumer_set.level(), 12.0).bold().tone(tone);
-        let tally = |word: String| text(header.at(1.0, 0.5), word).size(12.0).bold().end().tone(tone);
-        let short = tally(consumer_set.tally().replace(" of ", "/"));
-        let title = title.fit(header.width - 2.0 - if area.height >= 100.0 { 0.0 } else { short.width() });
-        let mut count = first_fitting([tally(consumer_set.tally()), short], header.width - title.width() - 1.5);
-        if area.height >= 100.0 {
-            let (footer, above) = rest.split_bottom(24.0, 0.0);
-            let large = line(footer.inset(1.0, 0.0), &consumer_set.tally(), 15.0).bold().tone(tone);
-            count = first_fitting([large.clone().then(" received").size(12.0).dim(), large], footer.width - 2.0);
-            rest = above;
-        }
-        card = card.with(title).with_all(count);
-        list = rest.split_bottom(3.0, 0.0).1;
-    }
-    picture.add(card.label(format!("{who} with {}: {} records received", consumer_set.level(), consumer_set.tally())));
-    receipts(picture, model, consumer_set, list, tracks);
+/// The card of one consumer set.
+pub struct Card<'a> {
+    pub model: &'a Model<'a>,
+    pub consumers: &'a ConsumerSet<'a>,
+    pub tracks: &'a [Track<'a>],
+    pub area: Area,
 }
 
-/// The rows of a card: records, each with the number that it stands for. Past what fits, those that have not been
-/// received share one row for each reason, and the others stand in up to `columns` columns.
-fn rows<'a>(consumer_set: &'a ConsumerSet<'a>, room: usize, columns: usize) -> Vec<Vec<(&'a Receipt<'a>, usize)>> {
-    if consumer_set.receipts.len() <= room {
-        return consumer_set.receipts.iter().map(|receipt| vec![(receipt, 1)]).collect();
-    }
-    let with = |deliveries: &'static [Delivery]| {
-        consumer_set.receipts.iter().filter(|receipt| deliveries.contains(&receipt.delivery))
-    };
-    let reasons: [&[Delivery]; 3] =
-        [&[Delivery::AwaitsMarker, Delivery::Held], &[Delivery::Skipped], &[Delivery::NotFetched]];
-    let absent = reasons.into_iter().filter_map(|reason| Some((with(reason).next()?, with(reason).count())));
-    let absent: Vec<_> = absent.take(room.saturating_sub(usize::from(consumer_set.received > 0))).collect();
-    let received: Vec<_> = with(&[Delivery::Received]).map(|receipt| (receipt, 1)).collect();
-    let room = room - absent.len();
-    let columns = if received.len() > room { columns } else { 1 };
-    let newest = received[received.len().saturating_sub(room * columns)..].chunks(columns);
-    newest.map(<[_]>::to_vec).chain(absent.into_iter().map(|row| vec![row])).collect()
+/// Hands out cells from left to right, row by row.
+#[derive(Clone, Copy)]
+struct Cells {
+    area: Area,
+    /// What is left of the current row.
+    row: Area,
+    gap: f32,
 }
 
-fn receipts(
-    picture: &mut Picture,
-    model: &Model<'_>,
-    consumer_set: &ConsumerSet<'_>,
-    area: Area,
-    tracks: &[Track<'_>],
-) {
-    let expected: usize = model.partitions.iter().map(|partition| partition.records.len()).sum();
-    let gap = if area.height >= 100.0 && expected <= 3 { 8.0 } else { 2.0 };
-    let room = expected.clamp(2, ROWS_MAX).min(((area.height + gap) / (18.0 + gap)) as usize);
-    let height = ((area.height + gap) / room.max(1) as f32 - gap).min(56.0);
-    let rows = rows(consumer_set, room, if area.width >= PAIR_MIN { 2 } else { 1 });
-    let cells = rows.iter().enumerate().flat_map(|(index, row)| {
-        let line = Area::new(area.x, area.y + index as f32 * (height + gap), area.width, height);
-        row.iter().enumerate().map(move |(column, entry)| (line.column(column, row.len(), gap), *entry))
-    });
-    for (cell, (receipt, count)) in cells {
-        let (record, partition) = (receipt.record, &model.partitions[receipt.lane]);
-        let id = partition.item_id(&format!("{}:{:?}", consumer_set.level(), receipt.delivery), record.offset);
-        let item = if receipt.delivery == Delivery::Received {
-            let source =
-                tracks.get(receipt.lane).map(|track| track.slots.get(record.offset).unwrap_or(track.lane.cells));
-            let item = Item::new(id).with_all(chips::chip(model, cell, &record.record, fate(record))).floating();
-            let item = item.label(format!("Received {}", chips::describe(&record.record, fate(record))));
-            source.into_iter().fold(item, |item, slot| item.enters_from(slot.center()))
-        } else {
-            let wordings = reason(receipt.delivery, count, consumer_set.total.is_some());
-            let subject = if count == 1 { chips::key_of(&record.record) } else { "Records" };
-            outline(Item::new(id).label(format!("{subject}: {}", wordings[0])), &wordings, cell)
+impl Cells {
+    fn take(&mut self, width: f32) -> Option<Area> {
+        let below = Area { y: self.row.bottom() + self.gap, height: self.row.height, ..self.area };
+        let fits = |row: &Area| width <= row.width + 0.1 && row.bottom() <= self.area.bottom() + 0.1;
+        let row = [self.row, below].into_iter().find(fits)?;
+        self.row = Area { x: row.x + width + self.gap, width: row.width - width - self.gap, ..row };
+        Some(Area { width, ..row })
+    }
+
+    fn capacity(mut self, width: f32) -> usize {
+        std::iter::from_fn(|| self.take(width)).count()
+    }
+}
+
+impl Card<'_> {
+    fn id(&self) -> String {
+        format!("consumers:{}", self.consumers.level())
+    }
+
+    pub fn draw(&self, picture: &mut Picture) {
+        let (consumers, area) = (self.consumers, self.area);
+        let tone = if consumers.is_read_committed { Tone::Accent } else { Tone::Ink };
+        let who = match consumers.names[..] {
+            [_] => "consumer".to_owned(),
+            _ => units::count(consumers.names.len(), "consumer"),
         };
-        picture.add(item.inside(format!("consumers:{}", consumer_set.level())));
+        let (inner, size, title_height) = match area.height {
+            150.0.. if area.width >= 240.0 => (area.inset(14.0, 11.0), 15.0, 30.0),
+            100.0.. if area.width >= 200.0 => (area.inset(9.0, 5.0), 13.0, 22.0),
+            _ => (area.inset(5.0, 3.0), 12.0, 19.0),
+        };
+        let (header, list) = inner.split_top(title_height, 0.0);
+        let title = text(header.at(0.0, 0.45), consumers.level()).size(size).bold().tone(tone).fit(header.width);
+        let counts = [format!("{} received", consumers.received), consumers.received.to_string()];
+        let counts = counts.map(|count| text(header.at(1.0, 0.45), count).size(12.0).bold().end().tone(tone));
+        let count = first_fitting(counts, header.width - title.width() - 2.0)
+            .filter(|_| self.model.layers.pending || !consumers.is_complete);
+        let room = header.width - count.as_ref().map_or(0.0, |count| count.width() + 4.0);
+        let title =
+            first_fitting([title.clone().then(format!("\u{a0}\u{a0}{who}")).size(12.0).dim()], room).unwrap_or(title);
+        let card = Item::new(self.id()).with(marks::card(area)).with(title).with_all(count).named(self.id(), tone);
+        let card = consumers
+            .names
+            .iter()
+            .take(NAMED_MAX)
+            .fold(card, |card, name| card.named(format!("consumer:{name}"), tone));
+        let received = units::count(consumers.received, "record");
+        picture.add(card.label(format!("{} with {}: {received} received", capitalized(&who), consumers.level())));
+
+        let mut topics: Vec<&str> = Vec::new();
+        for topic in self.model.partitions.iter().map(|one| &*one.at.topic).filter(|topic| !topic.starts_with("__")) {
+            topics.extend((!topics.contains(&topic)).then_some(topic));
+        }
+        if topics.len() as f32 * (CHIP_MIN + 2.0) - 2.0 <= list.height {
+            for (index, topic) in topics.iter().enumerate() {
+                self.section(picture, Some(topic), list.row(index, topics.len(), 2.0), topics.len() > 1);
+            }
+        } else if list.height >= CHIP_MIN {
+            self.section(picture, None, list, false);
+        }
+    }
+
+    /// The records of one topic, or of all. The newest stay in sight.
+    fn section(&self, picture: &mut Picture, topic: Option<&str>, mut area: Area, needs_heading: bool) {
+        let (model, id) = (self.model, format!("{}:{}", self.consumers.level(), topic.unwrap_or_default()));
+        let is_own = |lane: usize| topic.is_none_or(|topic| *model.partitions[lane].at.topic == *topic);
+        let expected = (0..model.partitions.len()).filter(|lane| is_own(*lane));
+        let expected = expected.flat_map(|lane| model.partitions[lane].records.values());
+        let key =
+            expected.clone().map(|record| font::width(chips::key_of(record), 12.0, Face::Bold)).fold(26.0, f32::max);
+        if let Some(topic) = topic.filter(|_| needs_heading || area.height >= 100.0) {
+            area = heading(picture, &id, topic, area, key + 10.0 + FOLD);
+        }
+        let gap = if area.width >= 220.0 && area.height >= 28.0 { 6.0 } else { 2.0 };
+        let columns =
+            ((area.width + gap) / (key + if area.width >= 220.0 { 24.0 } else { 7.0 } + gap)).floor().max(1.0);
+        let needed = expected.count() + if model.layers.pending { columns as usize } else { 0 };
+        let rows = needed.div_ceil(columns as usize).min(((area.height + gap) / (CHIP_MIN + gap)) as usize);
+        let height = area.row(0, rows.clamp(1, ROWS_MAX), gap).height.min(if model.is_flow() { 32.0 } else { 44.0 });
+        let mut width = area.column(0, columns as usize, gap).width.min(key + 48.0);
+        area.height = area.height.min(ROWS_MAX as f32 * (height + gap));
+        let mut cells = Cells { area, row: Area { height, ..area }, gap };
+
+        let receipts = || self.consumers.receipts.iter().filter(|receipt| is_own(receipt.lane));
+        let received: Vec<_> = receipts().filter(|receipt| receipt.delivery == Delivery::Received).collect();
+        let mut hidden = 0;
+        if received.len() > cells.capacity(width) {
+            width = width.min(area.width - FOLD - gap);
+            let fold = cells.take(if columns >= 3.0 { width } else { FOLD }).unwrap_or(area);
+            hidden = received.len().saturating_sub(cells.capacity(width));
+            let word = if self.consumers.is_complete { format!("+{hidden}") } else { "…".to_owned() };
+            let item = Item::new(format!("earlier:{id}")).with(marks::lane(fold));
+            picture.add(item.with(text(fold.center(), word).size(12.0).dim().middle()));
+        }
+        for (index, receipt) in received.iter().enumerate().skip(hidden) {
+            let Some(cell) = cells.take(width) else { break };
+            picture.add(self.chip(receipt, cell, hidden > 0 && index + 1 < received.len()));
+        }
+        for (delivery, wordings) in REASONS.into_iter().filter(|_| model.layers.pending) {
+            let count = receipts().filter(|receipt| receipt.delivery == delivery).count();
+            let mut place = |word| Some((word, cells.take(font::width(word, 12.0, Face::Sans) + 8.0)?));
+            let Some((word, cell)) = wordings.into_iter().filter(|_| count > 0).find_map(&mut place) else { continue };
+            let outline = Part::rect(cell, cell.height * 0.25).stroke(Tone::Faint, 1.0).dash(Dash::Dashed).opacity(0.7);
+            let item = Item::new(format!("{id}:{delivery:?}")).with(outline).inside(self.id());
+            picture.add(item.with(text(cell.center(), word).size(12.0).dim().middle()).label(wordings[0]));
+        }
+    }
+
+    /// A consumer does not learn what becomes of a record's transaction, so its copy always looks the same.
+    fn chip(&self, receipt: &Receipt<'_>, cell: Area, is_scrolling: bool) -> Item {
+        let (record, partition) = (receipt.record, &self.model.partitions[receipt.lane]);
+        let item = Item::new(partition.item_id(&format!("{}:Received", self.consumers.level()), record.offset))
+            .with_all(chips::chip(self.model, cell, &record.record, None))
+            .label(format!("Received {}", chips::describe(&record.record, None)))
+            .inside(self.id())
+            .floating();
+        let Some(track) = self.tracks.get(receipt.lane).filter(|_| !is_scrolling) else { return item };
+        // It enters through the side that faces the lanes, and so never crosses the other card.
+        let gate = match self.area.x >= track.lane.band.right() {
+            true => point(self.area.x - cell.width / 2.0, cell.center().y),
+            false => point(cell.center().x, self.area.y - cell.height / 2.0),
+        };
+        item.enters_from(track.slots.get(record.offset).unwrap_or(track.lane.cells).center()).via([gate])
     }
 }
 
-/// Why records have not been received: a long wording and a short one.
-fn reason(delivery: Delivery, count: usize, is_count_exact: bool) -> [String; 2] {
-    let (several, one) = match delivery {
-        Delivery::Skipped => ("skipped", ["Aborted, so skipped", "Skipped"]),
-        Delivery::AwaitsMarker => ("held back", ["Waiting for the marker", "Waiting for marker"]),
-        Delivery::Held => ("held back", ["Waiting for the LSO", "Waiting for LSO"]),
-        Delivery::NotFetched | Delivery::Received => ("not fetched", ["Not fetched yet", "Not fetched"]),
-    };
-    match count {
-        1 => one.map(str::to_owned),
-        _ if is_count_exact => [format!("{count} records {several}"), format!("{count} {several}")],
-        _ => [format!("Others {several}"), format!("More {several}")],
-    }
-}
+/// Why records have not been received, in wordings from long to short.
+const REASONS: [(Delivery, [&str; 2]); 4] = [
+    (Delivery::AwaitsMarker, ["Waiting for the marker", "Waiting"]),
+    (Delivery::Held, ["Waiting for the LSO", "Held back"]),
+    (Delivery::Skipped, ["Aborted, so skipped", "Skipped"]),
+    (Delivery::NotFetched, ["Not fetched yet", "Not fetched"]),
+];
 
-fn outline(item: Item, wordings: &[String], cell: Area) -> Item {
-    let room = cell.width - 6.0;
-    let lines = if cell.height >= 36.0 {
-        font::wrap(&wordings[0], 12.0, Face::Sans, room.min(96.0), 2)
-    } else {
-        vec![font::first_that_fits(wordings, 12.0, Face::Sans, room)]
+/// Names a topic above its records, or else before them if that leaves `keep`. Returns the room for the records.
+fn heading(picture: &mut Picture, id: &str, topic: &str, area: Area, keep: f32) -> Area {
+    let name = capitalized(topic.rsplit(['-', '.']).next().filter(|word| word.ends_with('s')).unwrap_or(topic));
+    let (line, rest) = match () {
+        () if area.height >= CHIP_MIN + 16.0 => area.split_top((area.height * 0.4).clamp(16.0, 22.0), 0.0),
+        () if area.width - 56.0 >= keep => area.split_left(54.0, 2.0),
+        () => return area,
     };
-    let top = cell.center().offset(0.0, -8.0 * (lines.len() as f32 - 1.0));
-    let line = |(row, line): (usize, &String)| text(top.offset(0.0, 16.0 * row as f32), line).size(12.0).dim().middle();
-    item.with(Part::rect(cell, (cell.height * 0.25).min(11.0)).stroke(Tone::Faint, 1.0).dash(Dash::Dashed).opacity(0.7))
-        .with_all(lines.iter().enumerate().map(line))
+    let words = font::first_that_fits(&[format!("{name} received"), name], 12.0, Face::Sans, line.width);
+    picture.add(Item::new(format!("heading:{id}")).with(text(line.at(0.0, 0.5), words).size(12.0).dim()));
+    rest
 }

@@ -1,4 +1,4 @@
-//! The card of the transaction coordinator, with its log of states.
+//! The card of the transaction coordinator, with its state or its log, and the countdown to a timeout.
 
 use std::collections::BTreeSet;
 
@@ -7,19 +7,18 @@ use engine::order;
 use engine::transaction::{ClientState, TransactionEvent, TransactionState};
 use engine::{EventKind, NodeId};
 use picture::{
-    Area, Color, Control, ControlKind, Dash, Face, Icon, Item, Part, Picture, Point, Shade, Text, Tone, font, marks,
-    point, text,
+    Area, Control, ControlKind, Dash, Face, Icon, Item, Part, Picture, Point, Text, Tone, font, marks, point, text,
 };
 
 use super::beats::is_for_coordinator;
-use super::chips::{first_fitting, marker_tone};
+use super::chips::first_fitting;
+use super::entries::{places, state, tone_of};
 use super::layout::Layout;
 use super::model::Model;
-use super::offers;
 use super::state_log::{Entry, EntryStatus, is_decision, marker_of};
+use super::{offers, timeout};
 
-const ID: &str = "coordinator";
-const GAP: f32 = 6.0;
+pub const ID: &str = "coordinator";
 
 /// A decision in the log, from which markers leave.
 pub struct Outlet<'a> {
@@ -35,9 +34,63 @@ pub fn draw<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) ->
         without_transactions(picture, model, area);
         return Vec::new();
     }
+    if !layout.is_coordinator_below && model.layers.calls {
+        request(picture, model, layout);
+    }
+    if model.layers.coordinator_log {
+        return with_log(picture, model, layout);
+    }
+    with_state(picture, model, area);
+    Vec::new()
+}
+
+/// The state in a word, its color, and a sentence on what the coordinator is doing.
+fn activity(model: &Model<'_>) -> (&'static str, Tone, &'static str) {
+    let open = model.log.transactions.iter().copied().find(|known| known.state == TransactionState::Ongoing);
+    let known = open.or(model.log.latest());
+    let state = known.map(|known| known.pending_state.filter(|state| is_decision(*state)).unwrap_or(known.state));
+    match state.unwrap_or(TransactionState::Empty) {
+        _ if known.is_some_and(|known| known.coordinator.is_none()) => ("Down", Tone::Bad, "Waiting for a new leader"),
+        TransactionState::Ongoing => ("Ongoing", Tone::Warn, "Waiting for the producer"),
+        TransactionState::PrepareCommit => ("Committing", Tone::Good, "Sending COMMIT markers"),
+        TransactionState::PrepareAbort => ("Aborting", Tone::Bad, "Sending ABORT markers"),
+        TransactionState::CompleteCommit => ("Committed", Tone::Good, "All markers are written"),
+        TransactionState::CompleteAbort => ("Aborted", Tone::Bad, "All markers are written"),
+        _ => ("Idle", Tone::Dim, "No open transaction"),
+    }
+}
+
+/// The card without the log. In a card of one line, the countdown takes the place of the state.
+fn with_state(picture: &mut Picture, model: &Model<'_>, area: Area) {
+    let (is_tall, is_line) = (area.height >= 100.0 && area.width >= 250.0, area.height < 56.0);
+    let inner = if is_tall { area.inset(14.0, 11.0) } else { area.inset(8.0, 3.0) };
+    let (header, body) = inner.split_top(if is_line { inner.height } else { (inner.height / 2.0).min(30.0) }, 0.0);
+    let title =
+        text(header.at(0.0, 0.5).offset(20.0, 0.0), "Coordinator").size(if is_tall { 15.0 } else { 13.0 }).bold();
+    let beside = header.split_left(20.0 + title.width(), 4.0).1;
+    let ((word, tone, sentence), countdown) = (activity(model), timeout::countdown(model));
+    let mut card = Item::new(ID)
+        .with(marks::card(area))
+        .with(Part::icon(Icon::Crown, header.at(0.0, 0.5).offset(7.0, 0.0), 15.0, Tone::Warn))
+        .with(title);
+    if !is_line || countdown.is_none() {
+        let pill = beside.split_right(marks::pill_width(word, 12.0).min(beside.width), 0.0).0;
+        card = card.with_all(marks::pill(Area::around(pill.center(), pill.width, 22.0), word, 12.0, tone, false));
+    }
+    if !is_line && countdown.is_none() {
+        card = card.with(text(body.at(0.0, 0.5), sentence).dim().fit(body.width));
+    }
+    picture.add(card.cause().named(ID, Tone::Ink).label(format!("Transaction coordinator: {word}. {sentence}")));
+    if let Some(countdown) = countdown {
+        countdown.draw(picture, model.input, if is_line { beside } else { body });
+    }
+}
+
+fn with_log<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) -> Vec<Outlet<'a>> {
+    let area = layout.coordinator;
     let is_tall = area.height >= 112.0;
     let inner = area.inset(if is_tall { 11.0 } else { 5.0 }, if is_tall { 7.0 } else { 2.0 });
-    let (header, tray) = inner.split_top(if is_tall { 32.0 } else { (area.height * 0.3).clamp(19.0, 28.0) }, 0.0);
+    let (header, tray) = inner.split_top(if is_tall { 32.0 } else { (area.height * 0.3).clamp(24.0, 28.0) }, 0.0);
     let tray = tray.split_bottom(if is_tall { 4.0 } else { 3.0 }, 0.0).1;
     let (offsets, row) = match (is_tall, layout.is_coordinator_below) {
         (false, _) => (None, tray),
@@ -48,9 +101,13 @@ pub fn draw<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) ->
             (Some(offsets), row.inset(8.0, 0.0))
         }
     };
-    let titles = titles(model, header.inset(4.0, 0.0), if is_tall { 15.0 } else { 13.0 });
+    let countdown = timeout::countdown(model);
+    let width =
+        countdown.map_or(0.0, |_| (header.width - 130.0).min(if header.width >= 800.0 { 290.0 } else { 176.0 }));
+    let (clock, words) = header.inset(4.0, 0.0).split_right(width, countdown.map_or(0.0, |_| 8.0));
+    let titles = titles(model, words, if is_tall { 15.0 } else { 13.0 });
     let (size, mut places) = places(model, row);
-    places.retain(|(entry, _)| entry.status != EntryStatus::Future || model.input.shows_future);
+    places.retain(|(entry, _)| entry.status != EntryStatus::Future || model.shows_future());
     let mut card = Item::new(ID).with(marks::card(area)).with_all(is_tall.then(|| marks::lane(tray)));
     card = card
         .with(Part::icon(Icon::Crown, header.at(0.0, 0.5).offset(12.0, 0.0), 15.0, Tone::Warn))
@@ -89,32 +146,29 @@ pub fn draw<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) ->
             });
         }
     }
-    if !layout.is_coordinator_below {
-        request(picture, model, layout);
+    if let Some(countdown) = countdown {
+        countdown.draw(picture, model.input, clock);
     }
     outlets
 }
 
 fn without_transactions(picture: &mut Picture, model: &Model<'_>, area: Area) {
-    let offer = offers::add_producer(model).map(|action| Control {
-        id: "offer".to_owned(),
-        label: offers::ADD_PRODUCER.to_owned(),
-        area,
-        kind: ControlKind::button(action),
-    });
+    let offer = offers::add_producer(model.input).filter(|_| !(model.has_switch && model.is_flow()));
+    let offer = offer.map(|action| Control::new("offer", offers::ADD_PRODUCER, ControlKind::button(action)));
     let offer = offer.filter(|button| button.natural_width() <= area.width);
-    let block = Area::around(
-        area.center(),
-        area.width - 12.0,
-        if offer.is_some() { (area.height - 4.0).min(54.0) } else { 20.0 },
-    );
-    let wordings = ["No transactional.id, so no coordinator and no markers", "No transactional.id, so no markers"];
-    let sentence = font::first_that_fits(&wordings, 13.0, Face::Sans, block.width);
+    let height = if offer.is_some() { (area.height - 4.0).min(54.0) } else { 18.0 };
+    let block = Area::around(area.center(), area.width - 12.0, height);
+    let wordings =
+        ["No transactions, so nothing ties records together", "No transactions, no coordinator", "No transactions"];
+    let sentence =
+        text(block.at(0.5, 0.0).offset(0.0, 9.0), font::first_that_fits(&wordings, 13.0, Face::Sans, block.width))
+            .dim()
+            .middle();
     let outline = Part::rect(area, 12.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed);
-    let item = Item::new(ID).with(outline).with(text(block.at(0.5, 0.0).offset(0.0, 9.0), sentence).dim().middle());
+    let item = Item::new(ID).with(outline).with_all((offer.is_none() || height >= 46.0).then_some(sentence));
     picture.add(item.named(ID, Tone::Dim).label(wordings[0]));
     picture.controls.extend(offer.map(|button| Control {
-        area: Area::around(block.at(0.5, 1.0).offset(0.0, -15.0), button.natural_width(), 28.0),
+        area: Area::around(block.at(0.5, 1.0).offset(0.0, -14.0), button.natural_width(), 28.0),
         ..button
     }));
 }
@@ -174,105 +228,18 @@ fn titles(model: &Model<'_>, area: Area, size: f32) -> Vec<Text> {
     let note = |word: &String| text(area.at(1.0, 0.5), word).size(12.0).end();
     let notes = match complaint(model) {
         Some(wordings) => wordings.each_ref().map(|word| note(word).bold().tone(Tone::Bad)),
-        None => whereabouts(model).each_ref().map(|word| note(word).dim()),
+        None if model.layers.brokers => whereabouts(model).each_ref().map(|word| note(word).dim()),
+        None => [note(&String::new()), note(&String::new())],
     };
     let title = font::first_that_fits(
         &["Transaction coordinator", "Coordinator"],
         size,
         Face::Bold,
-        area.width - 30.0 - notes[1].width(),
+        (area.width - 30.0 - notes[1].width()).max(font::width("Coordinator", size, Face::Bold)),
     );
     let title = text(area.at(0.0, 0.5).offset(22.0, 0.0), title).size(size).bold();
     let note = first_fitting(notes, area.width - 29.0 - title.width());
     std::iter::once(title).chain(note).collect()
-}
-
-/// The font size, and a slot for each entry that is shown: all of the run if they fit, or else the latest.
-fn places<'a>(model: &'a Model<'a>, row: Area) -> (f32, Vec<(&'a Entry<'a>, Area)>) {
-    let entries = &model.log.entries;
-    let pitch = |entry: &Entry<'_>, size: f32| {
-        let least = match entry.state {
-            TransactionState::Ongoing if entry.partition_count >= 10 => 86.0,
-            TransactionState::Ongoing => 72.0,
-            _ if model.participants.ids.len() > 1 => 72.0,
-            _ => 52.0,
-        };
-        font::width(entry.state.name(), size, Face::Bold).max(least) + size - 4.0 + GAP
-    };
-    let span = |size: f32| entries.iter().map(|entry| pitch(entry, size)).sum::<f32>();
-    let whole = [14.0, 13.0, 12.0]
-        .into_iter()
-        .filter(|size| row.height >= 40.0 || *size <= 12.0)
-        .find(|size| span(*size) - GAP <= row.width);
-    let size = whole.unwrap_or(if row.height >= 44.0 && row.width >= 520.0 { 13.0 } else { 12.0 });
-    let scale = if whole.is_some() { ((row.width + GAP) / span(size)).min(1.3) } else { 1.0 };
-    let present = entries.iter().take_while(|entry| entry.status != EntryStatus::Future).count();
-    let mut room = row.width + GAP;
-    let fitting = entries[..present].iter().rev().take_while(|entry| {
-        room -= pitch(entry, size);
-        room >= -0.1
-    });
-    let first = present - fitting.count();
-    let mut x = row.x;
-    let slot = |entry: &'a Entry<'a>| {
-        let area = Area::new(x, row.y, pitch(entry, size) * scale - GAP, row.height);
-        x = area.right() + GAP;
-        row.holds(area).then_some((entry, area))
-    };
-    (size, entries[first..].iter().map_while(slot).collect())
-}
-
-fn tone_of(entry: &Entry<'_>) -> Tone {
-    marker_of(entry.state).map_or(Tone::Ink, marker_tone)
-}
-
-fn state(model: &Model<'_>, entry: &Entry<'_>, item: Item, slot: Area, size: f32) -> Item {
-    let (tone, name, body) = (tone_of(entry), entry.state.name(), Part::rect(slot, 9.0_f32.min(slot.height * 0.25)));
-    let item = item.named(format!("state:{name}"), tone);
-    let (body, ink, second_ink) = match (entry.status, is_decision(entry.state)) {
-        (EntryStatus::Future, _) => return item.with(body.stroke(Tone::Line, 1.0).dash(Dash::Dashed)),
-        (EntryStatus::Due, _) => (body.stroke(Tone::Faint, 1.0).dash(Dash::Dashed), Tone::Dim, Tone::Dim),
-        (EntryStatus::Replicated, true) => (body.fill(tone), Tone::Panel, Tone::Panel),
-        (EntryStatus::Appended, true) => (body.fill(tone.shade(Shade::Tint)).stroke(tone, 1.0), tone, tone),
-        _ => (
-            body.fill(Color::from(Tone::Panel)).stroke(Tone::Wire, 1.0),
-            Tone::Ink,
-            if tone == Tone::Ink { Tone::Dim } else { tone },
-        ),
-    };
-    let details = details(model, entry);
-    let lines = details.iter().map(|detail| text(slot.at(0.5, 0.72), detail).size(12.0).middle().tone(second_ink));
-    let id = (model.participants.ids.len() > 1)
-        .then(|| lines.clone().next_back().map(|line| line.fit(slot.width - 6.0)))
-        .flatten();
-    let detail = first_fitting(lines, slot.width - 4.0).or(id).filter(|_| slot.height >= 36.0);
-    let title = text(slot.at(0.5, if detail.is_some() { 0.31 } else { 0.5 }), name).size(size).middle().tone(ink);
-    let label = format!(
-        "{name} for {}, epoch {}{}",
-        entry.transactional_id,
-        entry.epoch,
-        if entry.is_written() { "" } else { ", not written yet" }
-    );
-    item.with(body)
-        .with(if is_decision(entry.state) { title.bold() } else { title })
-        .with_all(detail)
-        .label(label)
-        .inside(ID)
-}
-
-/// The second line of an entry, in wordings from long to short.
-fn details(model: &Model<'_>, entry: &Entry<'_>) -> Vec<String> {
-    let wordings: &[&str] = match entry.state {
-        _ if model.participants.ids.len() > 1 => &[entry.transactional_id],
-        _ if model.shows_epochs() => return vec![format!("Epoch {}", entry.epoch)],
-        TransactionState::Ongoing => return vec![units::count(entry.partition_count, "partition")],
-        TransactionState::Empty | TransactionState::Dead => &[],
-        _ if entry.status == EntryStatus::Due => &["After the markers", "Next"],
-        _ if !is_decision(entry.state) => &["Markers written", "Done"],
-        _ if entry.status == EntryStatus::Appended => &["Replicating"],
-        _ => &["The decision is final", "Decided"],
-    };
-    wordings.iter().map(|word| (*word).to_owned()).collect()
 }
 
 /// The producer's latest request to the coordinator, as an arrow between their cards.

@@ -1,6 +1,7 @@
 //! The events that one picture reads, so that its cost does not grow with the length of the run.
 
-use engine::Event;
+use engine::transaction::{ClientState, TransactionEvent, TransactionState};
+use engine::{Event, EventKind};
 use viewkit::Run;
 
 /// Events that are read on each side of the playhead, and at each end of the run.
@@ -24,4 +25,25 @@ pub fn ends<'a>(run: &Run<'a>) -> [&'a [Event]; 2] {
 pub fn events<'a>(run: &Run<'a>) -> impl Iterator<Item = &'a Event> + use<'a> {
     let [start, end] = ends(run);
     start.iter().chain(near(run).events()).chain(end)
+}
+
+/// The latest calls, starts and ends of transactions, oldest first. They matter however many records have followed.
+pub fn history<'a>(run: &Run<'a>) -> Vec<&'a Event> {
+    let matters = |event: &&Event| {
+        matches!(
+            event.kind,
+            EventKind::CommandApplied { .. }
+                | EventKind::ProducerStarted { .. }
+                | EventKind::BrokerStarted { .. }
+                | EventKind::Transaction(
+                    TransactionEvent::TransactionTimedOut { .. }
+                        | TransactionEvent::TransactionStateLogged { state: TransactionState::PrepareCommit, .. }
+                        | TransactionEvent::ClientStateChanged { state: ClientState::Initializing, .. }
+                        | TransactionEvent::ClientStateChanged { state: ClientState::AbortingTransaction, .. }
+                )
+        )
+    };
+    let mut events: Vec<_> = run.past.iter().rev().filter(matters).take(EVENTS_MAX).collect();
+    events.reverse();
+    events
 }

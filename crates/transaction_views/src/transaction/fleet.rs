@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 
 use engine::snapshot::ProducerSnapshot;
-use picture::{Area, Icon, Item, Part, Shade, Tone, point, text};
+use engine::transaction::ClientState;
+use picture::{Area, Face, Icon, Item, Part, Shade, Tone, font, point, text};
 
 use super::calls::Line;
-use super::chips::first_fitting;
+use super::card::condition;
+use super::chips::{capitalized, first_fitting};
 use super::model::Model;
 use super::participants::id_of;
-use super::producers::condition;
 
 /// Up to this many producers have cards with their calls.
 pub const CARDS_MAX: usize = 4;
@@ -53,7 +54,7 @@ pub fn status(model: &Model<'_>, place: usize, producer: &ProducerSnapshot) -> (
     if let Some((word, tone, icon)) = condition {
         let exception = model.calls[place].last().and_then(Line::exception).filter(|_| tone == Tone::Bad);
         let names = exception.into_iter().flat_map(|name| [name, name.trim_end_matches("Exception")]);
-        return (names.map(str::to_owned).chain([word[..1].to_uppercase() + &word[1..]]).collect(), tone, icon);
+        return (names.map(str::to_owned).chain([capitalized(word)]).collect(), tone, icon);
     }
     match producer.acknowledged_count {
         0 if id_of(producer).is_some() && producer.producer_epoch.is_none() => {
@@ -65,15 +66,29 @@ pub fn status(model: &Model<'_>, place: usize, producer: &ProducerSnapshot) -> (
 }
 
 /// The name and the epoch, the transactional id where there is room, and the status.
-pub fn tile(item: Item, model: &Model<'_>, place: usize, producer: &ProducerSnapshot, area: Area) -> Item {
-    let (wordings, tone, icon) = status(model, place, producer);
+pub fn tile(
+    item: Item,
+    model: &Model<'_>,
+    (place, producer): (usize, &ProducerSnapshot),
+    pending_call: Option<String>,
+    area: Area,
+) -> Item {
+    let (mut wordings, tone, mut icon) = status(model, place, producer);
+    if condition(producer).is_none() {
+        if let Some(call) = pending_call {
+            wordings = vec![font::fit(&call, 12.0, Face::Bold, area.width - 34.0)];
+        }
+        if producer.client_state == Some(ClientState::InTransaction) {
+            icon = Icon::Clock;
+        }
+    }
     let is_large = area.height >= 56.0 && area.width >= 130.0;
     let inner = if is_large { area.inset(9.0, (area.height - 44.0) / 4.0) } else { area.inset(4.0, 1.0) };
     let rows = if inner.height >= 49.0 { 3 } else { 2 };
     let row = |index: usize| inner.row(index, rows, 0.0);
     let label = model.input.subject.label(&producer.name);
     let name = text(row(0).at(0.0, 0.5), label).size(if is_large { 14.0 } else { 12.0 }).bold().fit(inner.width);
-    let epoch = producer.producer_epoch.filter(|_| id_of(producer).is_some());
+    let epoch = producer.producer_epoch.filter(|_| id_of(producer).is_some() && model.layers.epochs);
     let epoch = epoch.map(|epoch| text(row(0).at(1.0, 0.5), format!("Epoch {epoch}")).size(12.0).end().tone(tone));
     let epoch = first_fitting(epoch, inner.width - name.width() - 4.0);
     let id = id_of(producer).unwrap_or("no transactions");

@@ -1,14 +1,18 @@
-//! A partition's lane: its title, its records and markers, and its last stable offset.
+//! A partition's lane: its title, its records and the labels under them.
 
+use audit::Harm;
 use engine::snapshot::{ClientProcess, Fate, LogRecord, ProducerSnapshot};
 use engine::transaction::MarkerKind;
-use picture::{Action, Area, Dash, Face, Item, Part, Picture, Point, Shade, Text, Tone, font, marks, point, text};
+use picture::{Area, Dash, Item, Part, Picture, Point, Shade, Shape, Text, Tone, marks, point, text};
+use viewkit::harm;
 
+use super::application::noun;
 use super::chips::{self, first_fitting, marker_tone, marker_word};
 use super::layout::Lane;
 use super::model::Model;
 use super::partition::{Partition, fate, marker_in};
 use super::slots::Slots;
+use super::stable;
 
 /// A partition with its place in the picture.
 pub struct Track<'a> {
@@ -26,14 +30,7 @@ impl<'a> Track<'a> {
     pub fn new(model: &'a Model<'a>, partition: &'a Partition<'a>, lane: Lane) -> Track<'a> {
         let size = if lane.header.height >= 26.0 && lane.header.width >= 440.0 { 16.0 } else { 13.0 };
         let at = point(lane.header.x + 2.0, lane.header.bottom() - (lane.header.height / 2.0).min(size * 0.9));
-        let name = text(at, &partition.name).size(size).bold();
-        let leader = match partition.state.map(|state| state.leader) {
-            Some(Some(broker)) => name.clone().then(format!("\u{a0}\u{a0}on broker {broker}")).size(12.0).dim(),
-            Some(None) => name.clone().then("\u{a0}\u{a0}no leader").size(12.0).tone(Tone::Bad),
-            None => name.clone(),
-        };
-        let room = lane.header.width * 0.55;
-        let title = first_fitting([leader], room.min(lane.header.width - 210.0)).unwrap_or_else(|| name.fit(room));
+        let title = title(model, partition, at, size, lane.header.width);
         let aside = lane.header.split_left(title.width() + 2.0, 8.0).1;
         Track { model, partition, lane, slots: Slots::new(model, partition, &lane), aside, title }
     }
@@ -61,7 +58,7 @@ impl<'a> Track<'a> {
     pub fn draw(&self, picture: &mut Picture, origin: impl Fn(&str) -> Point) {
         let (partition, band) = (self.partition, self.lane.band);
         let edge = self.slots.edge(partition.stable_offset());
-        let tag = if self.has_stable_offset() { self.stable_tag(edge) } else { Area::default() };
+        let tag = if self.has_stable_offset() { stable::tag(self, edge) } else { Area::default() };
         let label = format!(
             "Partition {}, last stable offset {}, log end offset {}",
             partition.name,
@@ -83,18 +80,26 @@ impl<'a> Track<'a> {
                 Some(record) => picture.add(self.record(record, slot).enters_from(origin(&record.record.producer))),
                 None => self.placeholder(picture, offset, slot),
             }
+            if self.lane.ruler.height > 0.0 && offset < partition.end_offset() {
+                let number = text(point(slot.center().x, self.lane.ruler.center().y), offset.to_string())
+                    .size(12.0)
+                    .mono()
+                    .dim()
+                    .middle();
+                picture.add(Item::new(partition.item_id("ruler", offset)).with(number.fit(slot.width)));
+            }
             let is_due = offset == partition.next_marker_offset() && self.model.marker_due(partition).is_some();
             if let Some(line) = self
                 .footer(offset, record, slot, tag)
                 .filter(|line| (offset < partition.end_offset() || is_due) && line.bounds().x >= taken)
             {
-                taken = line.bounds().right() + 7.0;
+                taken = line.bounds().right() + if self.model.labels_fates() { 0.0 } else { 7.0 };
                 picture.add(Item::new(partition.item_id("offset", offset)).with(line));
             }
         }
         self.nothing_written().into_iter().for_each(|item| picture.add(item));
         if self.has_stable_offset() {
-            self.stable_offset(picture, edge, tag);
+            stable::draw(picture, self, edge, tag);
         }
     }
 
@@ -106,6 +111,7 @@ impl<'a> Track<'a> {
         };
         let is_idle = partition.first_offset == partition.final_offset && partition.arriving.is_empty();
         if !is_idle
+            || self.model.partitions.iter().filter(|other| other.at.topic == partition.at.topic).count() > 1
             || self.model.marker_due(partition).is_some()
             || !self.model.participants.producers.iter().any(has_crashed)
         {
@@ -127,7 +133,7 @@ impl<'a> Track<'a> {
     /// The lane stands in for records and markers that have no slot yet.
     fn with_future_names(&self, mut item: Item) -> Item {
         let partition = self.partition;
-        let has_slot = |offset: &u64| self.model.input.shows_future && self.slots.get(*offset).is_some();
+        let has_slot = |offset: &u64| self.model.shows_future() && self.slots.get(*offset).is_some();
         let is_outlined = self.model.marker_due(partition).is_some();
         if let Some((_, kind)) = partition
             .markers
@@ -154,13 +160,29 @@ impl<'a> Track<'a> {
     fn record(&self, record: &LogRecord, slot: Area) -> Item {
         let id = self.partition.item_id("record", record.offset);
         let tone = chips::tone_of(self.model, &record.record);
+        let mut parts = chips::chip(self.model, slot, &record.record, fate(record));
+        let harm = self.model.uneven.harm(self.model.input.run(), self.partition, record);
+        if harm.is_some() || self.model.uneven.missing_topic(record).is_some() {
+            parts[0] = parts[0].clone().stroke(harm.map_or(Tone::Bad, |harm| harm::severity(harm).tone()), 2.5);
+        }
+        parts.extend(harm.map(|harm| self.badge(harm, slot, &parts)).unwrap_or_default());
         Item::new(&id)
-            .with_all(chips::chip(self.model, slot, &record.record, fate(record)))
+            .with_all(parts)
             .named(format!("key:{}", chips::key_of(&record.record)), tone)
             .named(id, if fate(record) == Some(Fate::Aborted) { Tone::Dim } else { tone })
             .label(format!("Offset {}: {}", record.offset, chips::describe(&record.record, fate(record))))
             .inside(self.id())
             .floating()
+    }
+
+    /// The badge of a harm on the corner of a record, unless it would cover the record's text or the row above.
+    fn badge(&self, harm: Harm, slot: Area, chip: &[Part]) -> Vec<Part> {
+        let badge = harm::badge(harm, point(slot.right() + 3.0, (slot.y - 2.0).max(self.lane.band.y + 6.0)));
+        let number = Area::around(point(slot.center().x, self.lane.ruler.center().y), 36.0, self.lane.ruler.height);
+        let texts = chip.iter().filter(|part| matches!(part.shape, Shape::Text(_))).map(Part::bounds);
+        let is_covering =
+            texts.chain((number.height > 0.0).then_some(number)).any(|text| text.overlaps(badge[1].bounds()));
+        if is_covering || badge[0].bounds().x < slot.center().x { Vec::new() } else { badge }
     }
 
     /// A record from before the run, the gap that compaction has left, or the outline of what will be appended.
@@ -180,7 +202,7 @@ impl<'a> Track<'a> {
             picture.add(item.with(body.fill(Tone::Series(11).shade(Shade::Tint))));
         } else if let Some(kind) = due {
             picture.add(self.named_marker(item.with(diamond(marker_tone(kind))), kind));
-        } else if !self.model.input.shows_future {
+        } else if !self.model.shows_future() {
         } else if let Some(kind) = partition.markers.get(&offset) {
             picture.add(self.named_marker(item.with(diamond(Tone::Wire)).cause(), *kind));
         } else if let Some(record) = partition.records.get(&offset) {
@@ -222,6 +244,9 @@ impl<'a> Track<'a> {
     /// The offset under a slot, with its epoch where that matters, moved aside or left out for the tag.
     fn footer(&self, offset: u64, record: Option<&LogRecord>, slot: Area, tag: Area) -> Option<Text> {
         let footer = Some(self.lane.footer).filter(|footer| footer.height > 0.0)?;
+        if self.model.labels_fates() {
+            return self.fate_label(record?, slot);
+        }
         let at = point(slot.center().x, footer.center().y);
         let number = text(at, offset.to_string()).size(12.0).mono().dim().middle();
         let mut lines = Vec::new();
@@ -244,70 +269,43 @@ impl<'a> Track<'a> {
             .find(|line| footer.holds(line.bounds()))
     }
 
-    fn stable_word(&self) -> String {
-        format!("LSO {}", self.partition.stable_offset())
-    }
-
-    /// Whether the label of the last stable offset hangs below the band, with an explanation.
-    fn is_holding_back(&self) -> bool {
-        self.lane.margin.height >= 20.0 && self.partition.open_from().is_some()
-    }
-
-    fn stable_tag(&self, edge: f32) -> Area {
-        let (band, width) = (self.lane.band, font::width(&self.stable_word(), 12.0, Face::Bold) + 10.0);
-        let row = if self.is_holding_back() {
-            self.lane.margin
-        } else {
-            self.lane.footer.split_bottom(self.lane.footer.height.min(20.0), 0.0).0
+    /// What has become of a record, or the kind of a marker.
+    fn fate_label(&self, record: &LogRecord, slot: Area) -> Option<Text> {
+        let (word, tone) = match (marker_in(record), fate(record)) {
+            (Some(kind), _) if slot.width < 50.0 => (marker_word(kind).to_ascii_lowercase(), marker_tone(kind)),
+            (Some(kind), _) => (marker_word(kind).to_owned(), marker_tone(kind)),
+            (_, Some(Fate::Open)) => ("open".to_owned(), Tone::Warn),
+            (_, Some(Fate::Aborted)) => ("aborted".to_owned(), Tone::Dim),
+            _ => (format!("no {}", noun(self.model.uneven.missing_topic(record)?)), Tone::Bad),
         };
-        Area::new((edge - 1.0).min(band.right() - width).max(band.x), row.y, width, row.height)
-    }
-
-    fn stable_offset(&self, picture: &mut Picture, edge: f32, tag: Area) {
-        let name = format!("lso:{}", self.partition.name);
-        let line = Part::line(
-            [point(edge, self.lane.band.y + 1.0), point(edge, tag.center().y.max(self.lane.band.bottom() - 4.0))],
-            Tone::Accent,
-            2.0,
-        );
-        let mut item = Item::new(&name).with(line).named(&name, Tone::Accent);
-        if tag.height > 0.0 {
-            item = item
-                .with(Part::rect(tag, 5.0).fill(Tone::Accent))
-                .with(text(tag.center(), self.stable_word()).size(12.0).bold().middle().tone(Tone::Panel));
-        }
-        picture.add(item.label(format!("Last stable offset {}", self.partition.stable_offset())).inside(self.id()));
-        let hint =
-            text(tag.at(1.0, 0.5).offset(9.0, 1.0), "read_committed consumers stop here").size(12.0).tone(Tone::Accent);
-        if self.is_holding_back() && hint.bounds().right() <= self.lane.band.right() {
-            picture.add(Item::new(format!("lso-hint:{}", self.partition.name)).with(hint));
-        }
+        let line = text(point(slot.center().x, self.lane.footer.center().y), word).size(12.0).middle().tone(tone);
+        Some(if slot.height >= 44.0 { line.bold() } else { line })
+            .filter(|line| self.lane.footer.inset(-4.0, 0.0).holds(line.bounds()))
     }
 }
 
-/// One row for the partitions that have no lane: a sign for each, as far as they fit, and their number.
-pub fn overflow(model: &Model<'_>, partitions: &[Partition<'_>], area: Area) -> Item {
-    let open = partitions.iter().filter(|partition| partition.open_from().is_some()).count();
-    let more = units::count(partitions.len(), "more partition");
-    let sentence = format!("{more}, {open} in an open transaction");
-    let wordings = [&sentence, &format!("{more}, {open} open"), &more];
-    let line =
-        text(area.at(0.0, 0.5).offset(8.0, 0.0), font::first_that_fits(&wordings, 12.0, Face::Sans, area.width * 0.62))
-            .size(12.0)
-            .dim();
-    let signs = area.inset(8.0, 0.0).split_right(area.width * 0.38 - 20.0, 0.0).0;
-    let sign = |(place, partition): (usize, &Partition<'_>)| {
-        let at = point(signs.x + 7.0 + 15.0 * place as f32, signs.center().y);
-        let square = Part::rect(Area::around(at, 10.0, 10.0), 2.0);
-        match (model.marker_due(partition), partition.log().last().and_then(marker_in)) {
-            (Some(kind), _) => Part::diamond(at, 6.5).stroke(marker_tone(kind), 1.0),
-            _ if partition.open_from().is_some() => square.stroke(Tone::Dim, 1.0),
-            (_, Some(kind)) => Part::diamond(at, 6.5).fill(marker_tone(kind)),
-            _ => square.fill(Tone::Series(11).shade(Shade::Tint)),
-        }
+/// The name of a partition, then as far as they fit its leader and how much of its topic the picture has.
+fn title(model: &Model<'_>, partition: &Partition<'_>, at: Point, size: f32, width: f32) -> Text {
+    let (topic, room) = (&partition.at.topic, width * 0.55);
+    let total =
+        model.input.run().snapshot.topics.iter().find(|one| one.name == *topic).map_or(0, |one| one.partitions.len());
+    let lanes = || model.partitions.iter().filter(|other| other.at.topic == *topic);
+    let then = |title: &Text, words: &str| title.clone().then(format!("\u{a0}\u{a0}{words}")).size(12.0).dim();
+    let is_spelled_out = model.is_flow() && (total == 1 || width >= 440.0);
+    let mut title = text(at, if is_spelled_out { &**topic } else { &partition.name }).size(size).bold();
+    if is_spelled_out && width >= 440.0 {
+        title = then(&title, &format!("partition {}", partition.at.partition));
+    }
+    let leader = match partition.state.map(|state| state.leader) {
+        Some(Some(broker)) if model.layers.brokers => Some(then(&title, &format!("on broker {broker}"))),
+        Some(None) => Some(then(&title, "no leader").tone(Tone::Bad)),
+        _ => None,
     };
-    let item = Item::new("more-partitions").with(marks::lane(area)).with(line);
-    let item =
-        item.with_all(partitions.iter().enumerate().take((signs.width / 15.0) as usize).map(sign)).label(sentence);
-    partitions.first().into_iter().fold(item, |item, next| item.on_click(Action::Focus(next.name.clone())))
+    let title = first_fitting(leader, room.min(width - 210.0)).unwrap_or_else(|| title.fit(room));
+    let is_excerpt = (model.is_flow() || model.input.subject.is_playground)
+        && lanes().count() < total
+        && lanes().next().is_some_and(|first| first.at == partition.at);
+    let shares =
+        ["partitions shown", "shown"].map(|words| then(&title, &format!("({} of {total} {words})", lanes().count())));
+    first_fitting(shares, width * 0.62).filter(|_| is_excerpt).unwrap_or(title)
 }

@@ -1,16 +1,20 @@
 //! Where the producers, the coordinator, the lanes and the consumers go.
 //!
 //! One producer sits beside its coordinator, above the lanes. Several producers fill the top row, and the coordinator
-//! moves below the lanes, so that writes come from above and markers from below.
+//! moves below the lanes, so that writes come from above and markers from below. The basic form is arranged by
+//! [`flow`].
 
 use picture::{Area, Size, point};
 
+use super::flow;
 use super::model::Model;
 
 /// Wider pictures are centered.
 const WIDTH_MAX: f32 = 1400.0;
 /// The height of a lane with its title: the least, and the most.
 const PITCH: (f32, f32) = (44.0, 140.0);
+/// The most in the basic form.
+const FLOW_PITCH_MAX: f32 = 190.0;
 /// Lanes that are drawn in full, at most.
 const LANES_MAX: usize = 8;
 /// The height of the row that stands for the other partitions.
@@ -42,6 +46,8 @@ pub struct Lane {
     pub header: Area,
     /// The background of the log.
     pub band: Area,
+    /// The offsets above the records, where the footer has words; usually without height.
+    pub ruler: Area,
     /// The row of records.
     pub cells: Area,
     /// The row of offsets; without height in a flat lane.
@@ -55,20 +61,21 @@ pub struct Lane {
 impl Layout {
     /// Depends only on what stays the same during a run.
     pub fn new(model: &Model<'_>, size: Size) -> Layout {
-        let is_coordinator_below = model.participants.producers.len() > 1 || model.has_rejections();
+        let is_coordinator_below =
+            !model.is_flow() && (model.participants.producers.len() > 1 || model.has_rejections());
         let padding = if size.is_narrow() {
-            point(8.0, 8.0)
+            point(8.0, 4.0)
         } else if size.width < 860.0 {
-            point(12.0, 10.0)
+            point(12.0, 5.0)
         } else {
-            point(20.0, 14.0)
+            point(20.0, if model.is_flow() { 14.0 } else { 8.0 })
         };
         let height_max = 480.0 + PITCH.1 * model.partitions.len().saturating_sub(1) as f32;
         let area = size.area().inset(padding.x, padding.y);
         let area = Area::around(area.center(), area.width.min(WIDTH_MAX), area.height.min(height_max));
         let gauge = area.split_top(if area.height >= 420.0 { 42.0 } else { 30.0 }, area.height * 0.025);
         let (timeout, area) = match model.timeout {
-            Some(_) if area.height >= 340.0 => (Some(gauge.0), gauge.1),
+            Some(_) if area.height >= 300.0 => (Some(gauge.0), gauge.1),
             _ => (None, area),
         };
         let empty = Area::default();
@@ -83,9 +90,18 @@ impl Layout {
             consumers: Vec::new(),
             is_coordinator_below,
         };
-        let rest = if size.is_narrow() { layout.stack(model, area) } else { layout.spread(model, area) };
+        let rest = match () {
+            () if model.is_flow() => flow::arrange(&mut layout, model, area),
+            () if size.is_narrow() => layout.stack(model, area),
+            () => layout.spread(model, area),
+        };
         layout.place_lanes(model, rest, size.is_narrow());
         layout
+    }
+
+    /// Whether the producers are to the left of the lanes.
+    pub fn has_columns(&self) -> bool {
+        self.lanes.first().is_some_and(|lane| lane.band.x > self.producers.right())
     }
 
     /// The wide layout. Returns the room for the lanes and the gutter.
@@ -94,7 +110,7 @@ impl Layout {
             model.is_fleet() || model.partitions.len() > 2 || (self.is_coordinator_below && model.partitions.len() > 1);
         let top_height = match model.is_fleet() {
             true => (area.height * 0.42).min(260.0),
-            false => (area.height * if is_crowded { 0.24 } else { 0.32 }).clamp(50.0, 150.0),
+            false => (area.height * if is_crowded { 0.26 } else { 0.33 }).clamp(50.0, 150.0),
         };
         let (top, rest) = area.split_top(top_height, 0.0);
         let bus_height = if area.height < 330.0 || is_crowded { 16.0 } else { (area.height * 0.075).min(38.0) };
@@ -102,7 +118,7 @@ impl Layout {
         if self.is_coordinator_below {
             self.producers = top;
             let (coordinator, rest) =
-                rest.split_bottom((area.height * if is_crowded { 0.19 } else { 0.27 }).clamp(54.0, 130.0), 0.0);
+                rest.split_bottom((area.height * if is_crowded { 0.19 } else { 0.22 }).clamp(54.0, 130.0), 0.0);
             let (bus, rest) = rest.split_bottom(
                 if model.partitions.len() == 1 { (area.height * 0.09).clamp(28.0, 44.0) } else { 16.0 },
                 0.0,
@@ -110,24 +126,16 @@ impl Layout {
             (self.coordinator, self.bus, middle) = (coordinator, bus, rest.split_top(8.0, 0.0).1);
         } else {
             let gap = if area.width >= 860.0 { 84.0 } else { 28.0 };
-            (self.producers, self.coordinator) = top.split_left((area.width * 0.29).clamp(212.0, 340.0), gap);
+            (self.producers, self.coordinator) = top.split_left((area.width * 0.35).clamp(232.0, 360.0), gap);
             (self.bus, middle) = rest.split_top(bus_height, 0.0);
         }
         let count = model.consumer_sets.len();
-        if count == 0 || (model.has_rejections() && area.width < 1200.0) {
+        if count == 0 || (model.has_rejections() && area.width < 900.0) {
             return middle;
         }
-        let is_side_by_side = area.width >= 900.0;
-        let width = if is_side_by_side {
-            (area.width * 0.15).clamp(150.0, 180.0) * count as f32 + 12.0 * (count - 1) as f32
-        } else {
-            160.0
-        };
-        let (column, lanes) = middle.split_right(width, 0.0);
-        let card = |place: usize| {
-            if is_side_by_side { column.column(place, count, 12.0) } else { column.row(place, count, 8.0) }
-        };
-        self.consumers = (0..count).map(card).collect();
+        let width = if area.width >= 900.0 && !model.has_rejections() { (area.width * 0.29).min(340.0) } else { 164.0 };
+        let (column, lanes) = middle.split_right(width, if model.has_rejections() { 8.0 } else { 0.0 });
+        self.consumers = (0..count).map(|place| column.row(place, count, 6.0)).collect();
         lanes
     }
 
@@ -138,11 +146,11 @@ impl Layout {
         let spare = (area.height - 384.0).max(0.0);
         if count > 0 {
             let height = match area.height {
-                360.0.. => 74.0 + spare * 0.15,
-                310.0.. => 50.0,
+                330.0.. => 66.0 + spare * 0.15,
+                280.0.. => 46.0,
                 _ => 26.0,
             };
-            let (row, rest) = area.split_bottom(height, 8.0);
+            let (row, rest) = area.split_bottom(height, 4.0);
             self.consumers = (0..count).map(|place| row.column(place, count, 6.0)).collect();
             area = rest;
         }
@@ -151,14 +159,15 @@ impl Layout {
             _ if model.is_fleet() => area.height * 0.41,
             1 if is_roomy => 84.0,
             2.. if is_roomy || area.height >= 360.0 => 102.0,
-            _ => 46.0,
+            1 if area.height >= 265.0 => 76.0,
+            _ => 48.0,
         };
         let coordinator_height = if model.is_fleet() {
             52.0
-        } else if area.height >= 340.0 {
+        } else if area.height >= 360.0 {
             76.0
-        } else if area.height >= 270.0 {
-            64.0
+        } else if area.height >= 290.0 {
+            66.0
         } else {
             52.0
         };
@@ -182,6 +191,7 @@ impl Layout {
         let has_own_route = self.is_coordinator_below && total == 1;
         let has_side = has_own_route && model.has_rejections() && area.width >= 600.0;
         let gutter_width = match () {
+            () if model.is_flow() => 0.0,
             () if has_side => (area.width * 0.3).clamp(190.0, 300.0),
             () if has_own_route => {
                 if self.consumers.is_empty() || is_narrow {
@@ -201,12 +211,16 @@ impl Layout {
             (self.overflow, rest) = (Some(overflow), above);
             count = ((rest.height / PITCH.0) as usize).clamp(1, LANES_MAX.min(total - 1));
         }
-        let pitch = (rest.height / count.max(1) as f32).min(PITCH.1);
+        let pitch = (rest.height / count.max(1) as f32).min(if model.is_flow() { FLOW_PITCH_MAX } else { PITCH.1 });
         let rows = Area::around(rest.center(), rest.width, pitch * count as f32);
         let lane = |place: usize| {
-            let bounces_off_top = model.partitions[place].ever_rejects && !has_side;
-            let lane =
-                Lane::new(rows.row(place, count, 0.0), bounces_off_top, !self.is_coordinator_below && !is_narrow);
+            let bounces_off_top = model.partitions[place].ever_rejects && !has_side && !model.is_flow();
+            let lane = Lane::new(
+                model,
+                rows.row(place, count, 0.0),
+                bounces_off_top,
+                !self.is_coordinator_below && !is_narrow,
+            );
             Lane {
                 side: has_side
                     .then(|| Area::new(gutter.x, lane.header.y, gutter.width, self.bus.bottom() - lane.header.y)),
@@ -218,14 +232,19 @@ impl Layout {
 }
 
 impl Lane {
-    fn new(area: Area, bounces_off_top: bool, may_have_margin: bool) -> Lane {
+    fn new(model: &Model<'_>, area: Area, bounces_off_top: bool, may_have_margin: bool) -> Lane {
         let header_height = if bounces_off_top {
             (area.height * 0.44).clamp(20.0, 66.0)
         } else {
             (area.height * 0.24).clamp(18.0, 32.0)
         };
         let (header, rest) = area.split_top(header_height, 0.0);
-        let (margin, band) = rest.split_bottom(if may_have_margin && area.height >= 126.0 { 20.0 } else { 2.0 }, 0.0);
+        let margin_height = match area.height {
+            160.0.. if may_have_margin => 34.0,
+            116.0.. if may_have_margin => 20.0,
+            _ => 2.0,
+        };
+        let (margin, band) = rest.split_bottom(margin_height, 0.0);
         let (footer, cells) = band.split_bottom(
             match band.height {
                 76.0.. => 22.0,
@@ -234,7 +253,10 @@ impl Lane {
             },
             0.0,
         );
-        let padding = (band.height * 0.11).clamp(2.0, 10.0);
+        let padding = (band.height * 0.14 - 4.0).clamp(2.0, 10.0);
+        let has_ruler = model.labels_fates() && band.height >= 94.0;
+        let (ruler, cells) = cells.split_top(if has_ruler { 16.0 } else { 0.0 }, 0.0);
+        let ruler = Area { y: ruler.y + padding / 2.0, ..ruler };
         let below = if footer.height > 0.0 { 0.0 } else { padding };
         let cells = Area::new(
             cells.x + padding.max(4.0),
@@ -242,6 +264,6 @@ impl Lane {
             cells.width - 2.0 * padding.max(4.0),
             cells.height - padding - below,
         );
-        Lane { header, band, cells, footer, margin, side: None }
+        Lane { header, band, ruler, cells, footer, margin, side: None }
     }
 }

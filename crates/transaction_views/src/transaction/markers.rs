@@ -9,6 +9,7 @@ use super::coordinator::Outlet;
 use super::lane::Track;
 use super::layout::Layout;
 use super::partition::marker_in;
+use super::stable;
 use super::state_log::marker_of;
 
 /// The way from a decision to a slot, in two legs that meet where a marker in flight is drawn.
@@ -28,7 +29,10 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, layout: &Layout, outlets: 
     let partition = track.partition;
     let wired = &outlets
         [outlets.len().saturating_sub(if layout.is_coordinator_below && layout.lanes.len() == 1 { 2 } else { 1 })..];
-    let fallback = layout.coordinator.at(0.8, if layout.is_coordinator_below { 0.0 } else { 1.0 });
+    let fallback = match track.model.is_flow() {
+        true => layout.coordinator.at(0.8, 0.5),
+        false => layout.coordinator.at(0.8, if layout.is_coordinator_below { 0.0 } else { 1.0 }),
+    };
     let mut note = None;
     let mut bus_notes: Vec<Area> = Vec::new();
     for (offset, slot) in track.slots.iter() {
@@ -56,8 +60,9 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, layout: &Layout, outlets: 
             }
         }
         let item = marker(track, offset, slot.center(), track.marker_radius(slot), kind, false);
-        // The marker may not have been seen in flight, so it passes the resting place in any case.
-        let via = route.inbound[..route.inbound.len() - 1].to_vec();
+        // The marker may not have been seen in flight, so it passes the resting place, except when the log scrolls.
+        let may_scroll = track.model.is_flow() || (track.slots.fold.is_some() && !is_newest);
+        let via = route.inbound[..if may_scroll { 0 } else { route.inbound.len() - 1 }].to_vec();
         picture.add(
             item.enters_from(route.outbound[0])
                 .via(via)
@@ -72,8 +77,8 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, layout: &Layout, outlets: 
         note = track.note(&["No leader, so no marker was sent", "No marker sent"], f32::MAX, Tone::Warn);
     } else if partition.has_ignored_duplicate {
         note = track.note(&["Retry ignored as a duplicate", "Duplicate ignored"], f32::MAX, Tone::Good);
-    } else if note.is_none() && track.lane.footer.height == 0.0 && track.has_stable_offset() {
-        note = track.note(&[&format!("LSO {}", partition.stable_offset())], f32::MAX, Tone::Accent);
+    } else if note.is_none() {
+        note = stable::note(track);
     }
     if let Some(note) = note.filter(|_| has_header) {
         picture.add(Item::new(format!("note:{}:{}", partition.name, note.content())).with(note));
@@ -122,7 +127,9 @@ fn in_flight(picture: &mut Picture, track: &Track<'_>, layout: &Layout, source: 
     let route = Route::new(track, layout, source, slot);
     let (rest, before) = (route.inbound[0], &route.outbound[1..route.outbound.len() - 1]);
     let trail = Item::new(partition.item_id("trail", offset)).with(Part::line(route.outbound.clone(), tone, 2.0));
-    picture.add(trail.with(Part::arrow(route.inbound.clone(), tone, 2.0).dash(Dash::Dotted)));
+    if !track.model.is_flow() {
+        picture.add(trail.with(Part::arrow(route.inbound.clone(), tone, 2.0).dash(Dash::Dotted)));
+    }
     let item = marker(track, offset, rest, route.radius, kind, true).enters_from(source).via(before);
     picture.add(item.label(format!("{} marker in flight to {}", marker_word(kind), partition.name)));
     Area::around(rest, route.radius * 2.4, route.radius * 2.4)
@@ -156,6 +163,16 @@ impl Route {
     fn new(track: &Track<'_>, layout: &Layout, source: Point, slot: Area) -> Route {
         let (bus, lane, center) = (layout.bus, &track.lane, slot.center());
         let radius = track.marker_radius(slot);
+        if track.model.is_flow() {
+            let (room, reach) = (track.aside, track.aside.height / 2.0);
+            let rest = point(center.x.max(room.x + reach).min(room.right() - reach), room.center().y);
+            return Route {
+                outbound: vec![source, rest],
+                inbound: vec![rest, center],
+                radius: reach / 1.15,
+                is_direct: true,
+            };
+        }
         let is_nearest = if layout.is_coordinator_below {
             layout.lanes.len() == 1 && layout.overflow.is_none()
         } else {

@@ -9,10 +9,12 @@ use viewkit::Input;
 use super::calls::{self, Line};
 use super::chips::{marker_tone, marker_word};
 use super::consumer_set::{self, ConsumerSet};
-use super::participants::Participants;
+use super::layers::Layers;
+use super::participants::{Participants, id_of};
 use super::partition::{self, Partition, Rejection};
 use super::state_log::{self, StateLog};
 use super::timeout::Timeout;
+use super::uneven::Uneven;
 use super::{excerpt, fleet};
 
 /// The state of the transactions at one moment.
@@ -20,7 +22,15 @@ pub struct Model<'a> {
     pub input: &'a Input<'a>,
     /// The latest events, oldest first.
     pub past: &'a [Event],
+    /// See [`excerpt::history`].
+    pub history: Vec<&'a Event>,
+    pub layers: Layers,
+    /// Whether the header has the Transactions switch.
+    pub has_switch: bool,
+    pub uneven: Uneven,
     pub participants: Participants<'a>,
+    /// The places of the producers that should have a card. The others only supply traffic.
+    pub foreground: Vec<usize>,
     /// For each participating producer, whether another one holds a newer epoch of its id.
     pub is_superseded: Vec<bool>,
     /// The calls of each participating producer.
@@ -33,10 +43,19 @@ pub struct Model<'a> {
 
 impl<'a> Model<'a> {
     /// Reads the first run.
-    pub fn new(input: &'a Input<'a>) -> Model<'a> {
+    pub fn new(input: &'a Input<'a>, has_switch: bool) -> Model<'a> {
         let run = &excerpt::near(input.run());
-        let participants = Participants::new(run.last, excerpt::events(input.run()), input.subject.focus.as_deref());
-        let partitions = partition::partitions(&participants, run, excerpt::ends(input.run()));
+        let participants = Participants::new(run.last, excerpt::events(input.run()), input.subject);
+        let mut partitions = partition::partitions(&participants, run, excerpt::ends(input.run()));
+        partition::await_markers(&mut partitions, run.past, input.cue);
+        let layers = Layers::of(input.subject);
+        let is_foreground = |place: &usize| {
+            let producer = participants.producers[*place];
+            layers.has_protocol()
+                || participants.ids.is_empty()
+                || id_of(producer).is_some()
+                || run.starts.last_workload(&producer.name, run.last.moment).is_none()
+        };
         let mut running = vec![None; participants.producers.len()];
         for producer in &run.snapshot.producers {
             participants.place(&producer.name).into_iter().for_each(|place| running[place] = Some(producer));
@@ -44,8 +63,13 @@ impl<'a> Model<'a> {
         Model {
             input,
             past: run.past,
+            history: excerpt::history(input.run()),
+            layers,
+            has_switch,
+            uneven: Uneven::new(&participants, &partitions, run),
+            foreground: (0..participants.producers.len()).filter(is_foreground).collect(),
             is_superseded: fleet::superseded(&running),
-            timeout: Timeout::new(&participants, input),
+            timeout: layers.timeout.then(|| Timeout::new(&participants, input)).flatten(),
             calls: calls::lines(&participants, run.past),
             log: StateLog::new(&participants, run),
             consumer_sets: consumer_set::consumer_sets(&partitions, run),
@@ -61,10 +85,34 @@ impl<'a> Model<'a> {
 
     /// Whether there are so many producers that each is drawn as a tile.
     pub fn is_fleet(&self) -> bool {
-        self.participants.producers.len() > fleet::CARDS_MAX
+        self.foreground.len() > fleet::CARDS_MAX
     }
 
-    fn started(&self) -> usize {
+    /// Whether it has the layout of [`super::flow`].
+    pub fn is_flow(&self) -> bool {
+        !self.layers.has_protocol() && !self.is_fleet()
+    }
+
+    /// Whether words such as "open" and "COMMIT" take the place of the offsets under the log.
+    pub fn labels_fates(&self) -> bool {
+        !self.layers.offsets && !self.shows_epochs()
+    }
+
+    /// Whether what the look-ahead knows is outlined.
+    pub fn shows_future(&self) -> bool {
+        self.input.shows_future && self.layers.pending
+    }
+
+    /// What to call a producer.
+    pub fn title<'n>(&'n self, name: &'n str) -> &'n str {
+        match self.input.subject.label(name) {
+            "producer" => "Producer",
+            label => label,
+        }
+    }
+
+    /// How many producers have started.
+    pub fn started(&self) -> usize {
         self.participants.producers.iter().filter(|one| self.producer(&one.name).is_some()).count()
     }
 
@@ -79,7 +127,7 @@ impl<'a> Model<'a> {
 
     /// Whether records, markers and states show their epochs.
     pub fn shows_epochs(&self) -> bool {
-        self.participants.has_shared_id || self.has_rejections()
+        self.layers.epochs && (self.participants.has_shared_id || self.has_rejections())
     }
 
     /// The marker that a partition is owed: the coordinator has decided, and the transaction is still open there.
@@ -109,7 +157,7 @@ impl<'a> Model<'a> {
         let received = self
             .consumer_sets
             .iter()
-            .map(|consumer_set| format!("{} has {}", consumer_set.level(), consumer_set.tally()));
+            .map(|consumer_set| format!("{} has {}", consumer_set.level(), consumer_set.received));
         let received = units::list(received);
         picture.summary = self.state_sentence();
         if self.is_fleet() && self.fenced() > 0 {

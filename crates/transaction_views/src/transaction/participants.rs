@@ -8,9 +8,14 @@ use engine::snapshot::{PartitionSnapshot, ProducerSnapshot};
 use engine::transaction::TransactionEvent;
 use engine::{Event, EventKind, Snapshot};
 use picture::{Tone, marks};
+use viewkit::Subject;
+
+use super::layers::Layers;
 
 /// Partitions that are shown although nothing is written to them, at most.
 const IDLE_PARTITIONS: usize = 2;
+/// In the playground and the basic form, a topic with up to this many partitions is shown whole.
+const WHOLE_TOPIC_MAX: usize = 6;
 
 /// The participants of a whole run, so that they keep their places from its start to its end.
 pub struct Participants<'a> {
@@ -23,16 +28,15 @@ pub struct Participants<'a> {
     /// Whether several producers share a transactional id, so that epochs tell them apart.
     pub has_shared_id: bool,
     places: BTreeMap<&'a str, usize>,
-    tones: Vec<Tone>,
+    is_colored: bool,
 }
 
 impl<'a> Participants<'a> {
     /// A focus on a producer leaves out other transactional ids; one on a topic or partition puts it first.
     /// A partition in focus is shown even if nothing is written to it.
-    pub fn new(last: &'a Snapshot, events: impl Iterator<Item = &'a Event>, focus: Option<&str>) -> Participants<'a> {
-        let mut seen = BTreeSet::new();
-        let mut producers: Vec<_> = last.producers.iter().rev().filter(|one| seen.insert(&one.name)).collect();
-        producers.reverse();
+    pub fn new(last: &'a Snapshot, events: impl Iterator<Item = &'a Event>, subject: &Subject) -> Participants<'a> {
+        let (focus, layers) = (subject.focus.as_deref(), Layers::of(subject));
+        let mut producers = latest_instances(last);
         let is_focus =
             |one: &ProducerSnapshot| focus.is_some_and(|focus| [Some(&*one.name), id_of(one)].contains(&Some(focus)));
         let chosen = producers.iter().copied().find(|one| is_focus(one));
@@ -64,19 +68,16 @@ impl<'a> Participants<'a> {
         let focused = focus.and_then(TopicPartition::split);
         let focused = focused.map(|(topic, partition)| TopicPartition { topic: topic.into(), partition });
         touched.extend(focused.iter().filter(|at| find(last, at).is_some()));
+        let siblings =
+            if subject.is_playground || !layers.has_protocol() { small_topics(last, &touched) } else { Vec::new() };
+        touched.extend(&siblings);
         // A producer without transactions matters where its records queue up behind an open one.
         producers
             .retain(|one| is_main(one) || (id_of(one).is_none() && own(one).iter().any(|at| touched.contains(at))));
         let has_shared_id = producers.iter().filter(|one| is_main(one) && id_of(one).is_some()).count() > ids.len();
-        let mut tones: Vec<_> = (0..producers.len()).map(marks::member_tone).collect();
-        if has_shared_id && producers.len() <= 3 {
-            // The successor comes first, and the zombie stands next to where its write bounces.
-            producers.reverse();
-            tones.swap(0, 1);
-            tones.reverse();
-        }
+        let is_colored = layers.calls || layers.epochs;
         let places = producers.iter().enumerate().map(|(place, one)| (&*one.name, place)).collect();
-        Participants { partitions: in_order(last, &touched, focus), producers, ids, has_shared_id, places, tones }
+        Participants { partitions: in_order(last, &touched, focus), producers, ids, has_shared_id, places, is_colored }
     }
 
     /// Where this producer is in [`Participants::producers`].
@@ -87,11 +88,43 @@ impl<'a> Participants<'a> {
     /// The color of a producer. One that is alone needs none of its own.
     pub fn tone(&self, producer: &str) -> Tone {
         match self.place(producer) {
-            Some(place) if self.producers.len() > 1 => self.tones[place],
+            Some(_) if !self.is_colored => Tone::Ink,
+            Some(place) if self.producers.len() > 1 => marks::member_tone(place),
             Some(_) => Tone::Accent,
             None => Tone::Dim,
         }
     }
+}
+
+/// The latest producer of each name, in the place of the first, so that a restart does not move its card.
+fn latest_instances(last: &Snapshot) -> Vec<&ProducerSnapshot> {
+    let mut places: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut producers = Vec::new();
+    for producer in &last.producers {
+        let place = *places.entry(&producer.name).or_insert(producers.len());
+        match producers.get_mut(place) {
+            Some(earlier) => *earlier = producer,
+            None => producers.push(producer),
+        }
+    }
+    producers
+}
+
+/// All partitions of the small topics that are written to, or of the first topic while nothing is.
+fn small_topics(last: &Snapshot, touched: &BTreeSet<&TopicPartition>) -> Vec<TopicPartition> {
+    let mut partitions = Vec::new();
+    for (index, topic) in last.topics.iter().filter(|topic| !topic.is_internal).enumerate() {
+        let is_used = touched.iter().any(|at| at.topic == topic.name) || (touched.is_empty() && index == 0);
+        if is_used && topic.partitions.len() <= WHOLE_TOPIC_MAX {
+            partitions.extend(
+                topic
+                    .partitions
+                    .iter()
+                    .map(|one| TopicPartition { topic: topic.name.clone(), partition: one.partition }),
+            );
+        }
+    }
+    partitions
 }
 
 /// The `transactional.id` of a producer.

@@ -55,6 +55,11 @@ impl Slots {
         };
         let width =
             |offset: u64, widths: Widths| widths.gap + if is_marker(offset) { widths.marker } else { widths.record };
+        if model.is_flow() {
+            let (widths, arriving) = (steady_widths(partition, row), u64::from(!partition.arriving.is_empty()));
+            let end = due.unwrap_or(0).max(partition.end_offset() + arriving);
+            return Slots::scrolled(partition, row, end, widths.gap, |offset| width(offset, widths));
+        }
         let span = |widths: Widths| (partition.first_offset..end).map(|offset| width(offset, widths)).sum::<f32>();
         if end - partition.first_offset <= SLOTS_MAX && span(least) - least.gap <= row.width {
             let tail = if lane.side.is_some() { TAIL * 0.8 } else { TAIL };
@@ -83,20 +88,7 @@ impl Slots {
             }
             return slots;
         }
-        let room = row.width - FOLD - least.gap;
-        let is_long =
-            has_markers && long_transaction(partition) as f32 * (least.record + least.gap) + least.marker > room;
-        let widths = if is_long {
-            Widths { record: DENSE, marker: row.height.clamp(DENSE, 36.0), gap: 3.0 }
-        } else if room >= 300.0 {
-            Widths {
-                record: (least.record + 20.0).min(most.record),
-                marker: (least.marker + 10.0).min(most.marker),
-                ..least
-            }
-        } else {
-            least
-        };
+        let widths = scrolling_widths(partition, row, has_markers, (least, most));
         Slots::scrolled(partition, row, due.unwrap_or(0).max(partition.end_offset() + 1), widths.gap, |offset| {
             width(offset, widths)
         })
@@ -141,6 +133,41 @@ impl Slots {
             _ => self.row.x,
         };
         x.clamp(self.row.x - 2.0, self.row.right() + 2.0)
+    }
+}
+
+/// Slots that keep their size as the log grows. About three transactions of one record fill the row.
+fn steady_widths(partition: &Partition<'_>, row: Area) -> Widths {
+    let needed = partition.records.values().map(|record| {
+        let has_value = row.height >= 34.0 || record.internal.is_some();
+        let value = if has_value { font::width(&value_of(record), 12.0, Face::Sans) } else { 0.0 };
+        font::width(key_of(record), 12.0, Face::Bold).max(value) + 9.0
+    });
+    Widths {
+        record: needed.fold((row.width / 5.5).min(row.height * 2.2), f32::max).clamp(36.0, 116.0),
+        marker: (row.width / 9.4).min(row.height * 1.4).clamp(20.0, 64.0),
+        gap: (row.width * 0.032 - 6.0).min(row.height * 0.2).max(4.0),
+    }
+}
+
+/// The slots of a log that is too long for its lane.
+fn scrolling_widths(
+    partition: &Partition<'_>,
+    row: Area,
+    has_markers: bool,
+    (least, most): (Widths, Widths),
+) -> Widths {
+    let room = row.width - FOLD - least.gap;
+    if has_markers && long_transaction(partition) as f32 * (least.record + least.gap) + least.marker > room {
+        Widths { record: DENSE, marker: row.height.clamp(DENSE, 36.0), gap: 3.0 }
+    } else if room >= 300.0 {
+        Widths {
+            record: (least.record + 20.0).min(most.record),
+            marker: (least.marker + 10.0).min(most.marker),
+            ..least
+        }
+    } else {
+        least
     }
 }
 

@@ -61,7 +61,11 @@ fn travelling(track: &Track<'_>, record: &Record, offset: Option<u64>, area: Are
     );
     let is_transactional = model.producer(&record.producer).is_some_and(|producer| producer.transactional_id.is_some());
     let epoch = model.producer(&record.producer).and_then(|producer| producer.producer_epoch);
-    let epoch = track.partition.rejection.map_or(epoch, |rejection| rejection.epoch).filter(|_| area.height >= 52.0);
+    let epoch = track
+        .partition
+        .rejection
+        .map_or(epoch, |rejection| rejection.epoch)
+        .filter(|_| area.height >= 52.0 && model.layers.epochs);
     let badge = epoch.map(|epoch| {
         let word = format!("Epoch {epoch}");
         let width = marks::pill_width(&word, 12.0);
@@ -121,7 +125,9 @@ fn fence_epoch(track: &Track<'_>) -> Option<u16> {
 /// Returns whether there is a fence now.
 fn fence(picture: &mut Picture, track: &Track<'_>) -> bool {
     let (partition, lane) = (track.partition, &track.lane);
-    if !partition.ever_rejects || !(track.model.input.shows_future || partition.rejection.is_some()) {
+    if !partition.ever_rejects
+        || !((track.model.input.shows_future && !track.model.is_flow()) || partition.rejection.is_some())
+    {
         return false;
     }
     let area = match lane.side {
@@ -141,7 +147,9 @@ fn fence(picture: &mut Picture, track: &Track<'_>) -> bool {
         picture.add(item.with(bar.fill(Tone::Line)));
         return false;
     }
-    let word = epoch.map_or_else(|| "Fence".to_owned(), |epoch| format!("Fence: epoch {epoch}"));
+    let word = epoch
+        .filter(|_| track.model.layers.epochs)
+        .map_or_else(|| "Fence".to_owned(), |epoch| format!("Fence: epoch {epoch}"));
     let is_free = |note: &Text| match (lane.side, partition.rejection) {
         _ if !partition.arriving.is_empty() || partition.marker_in_flight.is_some() => false,
         (None, Some(_)) => upper_header(track).is_some() && note.bounds().right() + 4.0 < on_fence(track, 0.0).x,
@@ -171,6 +179,7 @@ fn rejected(picture: &mut Picture, track: &Track<'_>, rejection: Rejection<'_>, 
     let has_bounced = track.model.input.cue != Some(Cue { event: rejection.event, phase: IMPACT });
     let recoil = if has_bounced { 1.0 } else { 0.0 };
     let reason = match (rejection.epoch, &*rejection.error.error) {
+        (_, "INVALID_PRODUCER_EPOCH" | "PRODUCER_FENCED") if !track.model.layers.epochs => "Fenced".to_owned(),
         (Some(epoch), "INVALID_PRODUCER_EPOCH" | "PRODUCER_FENCED") => format!("Epoch {epoch} is too old"),
         _ => rejection.error.error.clone(),
     };
@@ -209,12 +218,10 @@ fn rejected(picture: &mut Picture, track: &Track<'_>, rejection: Rejection<'_>, 
             Part::line([hit.offset(1.0, way * 9.0), hit.offset(15.0 - way.abs() * 3.0, way * 20.0)], Tone::Bad, 2.0)
         });
         let x = origin.x.max(area.right() + 30.0).min(side.right() - 12.0);
-        let wire = [point(x, origin.y), point(x, area.center().y - 7.0), point(area.right(), area.center().y - 7.0)];
-
-        verdict = verdict.with_all(sparks).with_all(
-            is_above(side, origin)
-                .then(|| Part::line(wire, track.model.participants.tone(&rejection.record.producer), 2.0)),
-        );
+        let (above, level) = (origin.y + 7.0, area.center().y - 7.0);
+        let wire = [origin, point(origin.x, above), point(x, above), point(x, level), point(area.right(), level)];
+        let tone = track.model.participants.tone(&rejection.record.producer);
+        verdict = verdict.with_all(sparks).with(Part::line(wire, tone, 2.0));
     }
     picture.add(verdict);
 }

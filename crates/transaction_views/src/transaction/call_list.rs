@@ -1,0 +1,75 @@
+//! The lines of code in a producer's card.
+
+use engine::transaction::Call;
+use picture::{Area, Icon, Item, Part, Picture, Shade, Tone, point, text};
+
+use super::calls::{Line, Progress};
+use super::chips::first_fitting;
+use super::model::Model;
+
+/// The latest calls, the newest highlighted.
+pub fn draw(picture: &mut Picture, model: &Model<'_>, place: usize, area: Area) {
+    let (name, lines) = (&*model.participants.producers[place].name, &model.calls[place]);
+    let rows = ((area.height / 19.0) as usize).max(1);
+    let rows = if area.height >= 88.0 { rows.min((area.height / 22.0) as usize) } else { rows };
+    let shown = &lines[lines.len().saturating_sub(rows)..];
+    for (row, line) in shown.iter().enumerate() {
+        let is_last = row + 1 == shown.len();
+        let cell = area.row(row, rows, 0.0);
+        let tone = if line.exception().is_some() { Tone::Bad } else { model.participants.tone(name) };
+        let words = match line.exception() {
+            Some(exception) => format!("{}() failed with {exception}", line.call.method()),
+            None if line.progress == Progress::Waiting => format!("{}() is waiting", line.call.method()),
+            None => format!("{}() returned", line.call.method()),
+        };
+        let item = Item::new(format!("call:{}", line.event))
+            .with(Part::rect(cell, 7.0).fill(tone.shade(Shade::Tint)).opacity(if is_last { 0.8 } else { 0.0 }))
+            .with_all(line_parts(line, cell.inset(7.0, 0.0), tone, is_last, model.shows_epochs()))
+            .label(words)
+            .cause()
+            .inside(format!("producer:{name}"));
+        picture.add(if is_last { item.named(format!("call:{name}"), tone) } else { item });
+    }
+}
+
+fn line_parts(line: &Line<'_>, area: Area, tone: Tone, is_last: bool, shows_epochs: bool) -> Vec<Part> {
+    let method = line.call.method();
+    let verb = method.trim_end_matches("Transactions").trim_end_matches("Transaction").trim_end_matches("To");
+    let code = match (line.count, line.key) {
+        (1, Some(key)) => format!("{method}({key});"),
+        (1, None) => format!("{method}();"),
+        (count, _) => format!("{method}() × {count}"),
+    };
+    let size = if area.width >= 240.0 && area.height >= 21.0 { 13.0 } else { 12.0 };
+    let styled = |code: &str| {
+        let code = text(area.at(0.0, 0.5), code).size(size).mono();
+        if is_last { code.bold().tone(tone) } else { code.dim() }
+    };
+    let note = |word: &str| {
+        text(area.at(1.0, 0.5), word).size(12.0).end().tone(if is_last || shows_epochs { tone } else { Tone::Dim })
+    };
+    if let Some(exception) = line.exception() {
+        // "KafkaException" would say nothing without its suffix.
+        let short = exception.strip_suffix("Exception").filter(|stem| stem.len() > 8).unwrap_or(exception);
+        let errors = [exception, short].map(|word| note(word).bold().tone(Tone::Bad));
+        let pairs = [(&*code, 0), (&*code, 1), (verb, 0), (verb, 1), ("", 0), ("", 1)]
+            .map(|(code, error)| (styled(code), errors[error].clone()));
+        let fitting = pairs.into_iter().find(|(code, error)| code.width() + error.width() + 6.0 <= area.width);
+        let (code, error) = fitting.unwrap_or_else(|| (styled(""), errors[1].clone().fit(area.width)));
+        return vec![code.into(), error.into()];
+    }
+    let word = match (line.progress, line.epoch.filter(|_| shows_epochs), line.offset) {
+        _ if line.then_froze => "then froze".to_owned(),
+        (Progress::Waiting, ..) => if line.call == Call::Send { "sending" } else { "waiting" }.to_owned(),
+        (_, Some(epoch), _) => format!("got epoch {epoch}"),
+        (_, _, Some(offset)) => format!("offset {offset}"),
+        _ => if is_last && line.call != Call::Send { "returned" } else { "" }.to_owned(),
+    };
+    let short = if line.call == Call::Send { code.clone() } else { verb.to_owned() };
+    let code =
+        first_fitting([styled(&code)], area.width - 16.0).unwrap_or_else(|| styled(&short).fit(area.width - 16.0));
+    let note = first_fitting([note(&word)], area.width - code.width() - 18.0).unwrap_or_else(|| note(""));
+    let icon = if line.progress == Progress::Waiting { Icon::Clock } else { Icon::Check };
+    let icon = Part::icon(icon, point(area.right() - note.width() / 1.05 - 9.0, area.center().y), 12.0, tone);
+    vec![code.into(), note.into(), icon.opacity(if is_last && !line.then_froze { 1.0 } else { 0.0 })]
+}

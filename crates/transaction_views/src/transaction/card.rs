@@ -1,0 +1,273 @@
+//! The card of one producer: its name and epoch, what it is doing, and its buttons.
+
+use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
+use engine::transaction::{Call, ClientState};
+use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Tone, font, marks, text};
+
+use super::application::{self, Cursor, Output};
+use super::calls::Progress;
+use super::chips::{capitalized, first_fitting};
+use super::model::Model;
+use super::offers::Buttons;
+use super::participants::id_of;
+use super::{call_list, fleet};
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, place: usize, area: Area, shows_id: bool) {
+    let name = &*model.participants.producers[place].name;
+    let (id, label, tone) = (format!("producer:{name}"), model.title(name), model.participants.tone(name));
+    let is_alone = model.participants.producers.len() == 1;
+    // A link in a caption cannot contain a space.
+    let item = Item::new(&id).named(id.replace(' ', "-"), if is_alone || model.is_fleet() { Tone::Ink } else { tone });
+    let item = item.named("producers", Tone::Ink);
+    let Some(producer) = model.producer(name) else {
+        if model.input.shows_future {
+            let words = text(area.center(), label).middle().dim();
+            let whole = first_fitting([words.clone().then(" has not started").dim()], area.width - 12.0);
+            let words = whole.unwrap_or_else(|| words.fit(area.width - 12.0));
+            let outline = Part::rect(area, 12.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed);
+            picture.add(
+                item.with(outline)
+                    .with(words)
+                    .named(format!("epoch:{name}"), tone)
+                    .named(format!("call:{name}"), tone)
+                    .label(format!("Producer {name} has not started")),
+            );
+        }
+        return;
+    };
+
+    let outputs = application::outputs(&model.participants, model.input.run(), name);
+    let cursor = Cursor::of(model, producer, &outputs);
+    let buttons = Buttons::new(model, producer, &outputs, &cursor);
+    let item = described(item, model, place, producer).named(format!("epoch:{name}"), tone).cause();
+    let mut item = Item { menu: buttons.menu.clone(), ..item };
+    let has_calls = model.layers.calls && !model.is_fleet() && !model.calls[place].is_empty();
+    if !has_calls {
+        item = item.named(format!("call:{name}"), tone);
+    }
+    let card = Card { model, place, producer, outputs, cursor };
+    if model.is_fleet() {
+        return picture.add(fleet::tile(item, model, (place, producer), card.pending_call(), area));
+    }
+    let rows = Rows::new(picture, model, producer, &buttons, area);
+    picture.add(item.with_all(card.parts(area, &rows, shows_id)));
+    if has_calls {
+        call_list::draw(picture, model, place, rows.body);
+    }
+}
+
+/// What the buttons leave of a card.
+struct Rows {
+    title: Area,
+    epoch: Option<Area>,
+    /// For the calls or the status. A low card has no room for it.
+    body: Area,
+    is_tall: bool,
+}
+
+impl Rows {
+    /// Also places the buttons: the calls at the bottom, or beside the name in a low card.
+    fn new(
+        picture: &mut Picture,
+        model: &Model<'_>,
+        producer: &ProducerSnapshot,
+        buttons: &Buttons,
+        area: Area,
+    ) -> Rows {
+        let (has_list, is_tall) = (model.layers.calls, area.height >= 120.0 && area.width >= 240.0);
+        let inner = match () {
+            () if is_tall && !has_list && area.height >= 170.0 => area.inset(14.0, 13.0),
+            () if is_tall || (!has_list && area.height >= 76.0) => area.inset(6.0, 6.0),
+            () => area.inset(4.0, 2.5),
+        };
+        let (mut header, mut body) =
+            inner.split_top(if is_tall || (!has_list && area.height >= 76.0) { 28.0 } else { 24.0 }, 0.0);
+        let name =
+            font::width(model.title(&producer.name), if is_tall { 15.0 } else { 13.0 }, Face::Bold).min(130.0) + 20.0;
+        let width = buttons.calls_width().filter(|width| *width <= inner.width);
+        let height = match body.height {
+            45.0.. if has_list => (body.height - 20.0).min(26.0),
+            _ if has_list => 0.0,
+            80.0.. => (body.height * 0.74).min(108.0),
+            48.0.. if area.width < 280.0 => (body.height - 20.0).min(40.0),
+            30.0.. => (body.height - 4.0).min(42.0),
+            _ => 0.0,
+        };
+        let inline = width.filter(|width| height == 0.0 && width + name <= inner.width);
+        let epoch = match model.layers.epochs && producer.transactional_id.is_some() {
+            true => {
+                font::width(&epoch_words(producer), epoch_size(model, is_tall), Face::Bold)
+                    + if is_tall { 16.0 } else { 8.0 }
+            }
+            false => 0.0,
+        };
+        header = buttons.place_process(picture, header, name + inline.unwrap_or(epoch));
+        let calls;
+        (calls, header, body) = match (inline, width) {
+            (Some(width), _) => {
+                let (calls, rest) = header.split_right(width, 0.0);
+                (Some(calls), rest, body)
+            }
+            (_, Some(_)) if height > 0.0 => {
+                let (calls, rest) = body.split_bottom(height, 2.0);
+                (Some(calls), header, rest)
+            }
+            _ => (None, header, body),
+        };
+        calls.into_iter().for_each(|calls| buttons.place_calls(picture, calls));
+        let row = if inline.is_some() { &mut body } else { &mut header };
+        let pill;
+        (pill, *row) = row.split_right(epoch, 2.0);
+        let pill = Area::around(pill.center(), pill.width, (pill.height - 2.0).clamp(16.0, 25.0));
+        let title = header.split_left(if has_list { 6.0 } else { 3.0 }, 0.0).1;
+        Rows { title, epoch: (epoch > 0.0 && producer.producer_epoch.is_some()).then_some(pill), body, is_tall }
+    }
+}
+
+fn epoch_words(producer: &ProducerSnapshot) -> String {
+    format!("Epoch {}", producer.producer_epoch.unwrap_or(0))
+}
+
+fn epoch_size(model: &Model<'_>, is_tall: bool) -> f32 {
+    if is_tall && model.shows_epochs() { 14.0 } else { 12.0 }
+}
+
+struct Card<'a> {
+    model: &'a Model<'a>,
+    place: usize,
+    producer: &'a ProducerSnapshot,
+    outputs: Vec<Output>,
+    cursor: Cursor,
+}
+
+impl Card<'_> {
+    fn parts(&self, area: Area, rows: &Rows, shows_id: bool) -> Vec<Part> {
+        let (model, producer) = (self.model, self.producer);
+        let mut parts = vec![match condition(producer) {
+            Some((_, tone, _)) => marks::tinted_card(area, tone).stroke(tone, 1.5),
+            None => marks::card(area),
+        }];
+        if let Some(pill) = rows.epoch {
+            let tone = if model.shows_epochs() { model.participants.tone(&producer.name) } else { Tone::Dim };
+            parts.extend(marks::pill(
+                pill,
+                &epoch_words(producer),
+                epoch_size(model, rows.is_tall),
+                tone,
+                model.shows_epochs(),
+            ));
+        }
+        let size = if rows.is_tall { 15.0 } else { 13.0 };
+        if model.layers.calls {
+            parts.extend(title(model, producer, rows.title, size, shows_id));
+            let words = if producer.sent_count > 0 { "No recent calls" } else { "No calls yet" };
+            let words =
+                text(rows.body.at(0.0, 0.0).offset(7.0, (rows.body.height / 2.0).min(12.0)), words).size(12.0).dim();
+            parts.extend(model.calls[self.place].is_empty().then(|| words.into()));
+            return parts;
+        }
+        let is_inline = rows.body.height < 16.0;
+        let name = text(rows.title.at(0.0, 0.5), model.title(&producer.name))
+            .size(size)
+            .bold()
+            .tone(model.participants.tone(&producer.name));
+        let name = name.fit(rows.title.width * if is_inline { 0.55 } else { 1.0 });
+        let line = if is_inline { rows.title.split_left(name.width(), 4.0).1 } else { rows.body.inset(3.0, 0.0) };
+        let ((lead, words, tone), size) = (self.status(), if rows.is_tall { 13.0 } else { 12.0 });
+        let status =
+            |lead: &str| text(line.at(0.0, 0.5), lead).size(size).dim().then(&words).size(size).bold().tone(tone);
+        let brief = lead.replace("Working on", "On").replace("Ready for", "Next:");
+        let status = first_fitting([status(&lead)], line.width).unwrap_or_else(|| status(&brief).fit(line.width));
+        parts.extend([name.into(), status.into()]);
+        parts
+    }
+
+    /// The call that it is waiting for.
+    fn pending_call(&self) -> Option<String> {
+        let lines = self.model.calls[self.place].iter().filter(|line| line.event > self.cursor.started);
+        let waiting = || lines.clone().filter(|line| line.progress == Progress::Waiting);
+        let words = match (waiting().next_back()?.call, waiting().filter(|line| line.call == Call::Send).count()) {
+            (Call::Send, count @ 2..) => return Some(format!("Sending {count}…")),
+            (Call::Send | Call::SendOffsetsToTransaction, _) => "Sending…",
+            (Call::CommitTransaction, _) => "Committing…",
+            (Call::AbortTransaction, _) => "Aborting…",
+            (Call::Close, _) => "Closing…",
+            _ => "Starting…",
+        };
+        Some(words.to_owned())
+    }
+
+    /// What it is doing: plain words, then emphasized ones and their color.
+    fn status(&self) -> (String, String, Tone) {
+        let (run, producer) = (self.model.input.run(), self.producer);
+        let is_open = producer.client_state == Some(ClientState::InTransaction);
+        let is_automatic = engine::pipeline::consumer_of(producer).is_some()
+            || run.starts.last_workload(&producer.name, run.snapshot.moment).is_some();
+        let (words, tone) = match (condition(producer), self.pending_call(), self.outputs.first()) {
+            (Some((word, tone, _)), ..) => (capitalized(word), tone),
+            (_, Some(call), _) => (call, Tone::Accent),
+            _ if producer.client_state == Some(ClientState::AbortableError) => ("Must abort".to_owned(), Tone::Bad),
+            (.., Some(output)) if !is_automatic => {
+                let (lead, job) = self.cursor.activity(is_open);
+                let key = output.key(job);
+                // A key gets its color when it is first sent.
+                let tone = if self.cursor.has_attempted(job) { run.keys.of(Some(&key)).tone } else { Tone::Ink };
+                return (format!("{lead}\u{a0}"), key, tone);
+            }
+            _ if is_open => ("In a transaction".to_owned(), Tone::Warn),
+            _ => (format!("{} sent", units::count(producer.sent_count, "record")), Tone::Dim),
+        };
+        (String::new(), words, tone)
+    }
+}
+
+/// With the producer's label for screen readers.
+fn described(item: Item, model: &Model<'_>, place: usize, producer: &ProducerSnapshot) -> Item {
+    let (name, label) = (&*producer.name, model.input.subject.label(&producer.name));
+    let epoch = producer.producer_epoch.map(|epoch| format!(", epoch {epoch}")).unwrap_or_default();
+    let called = if label == name { String::new() } else { format!(" ({label})") };
+    let state = match model.is_fleet() {
+        true => fleet::status(model, place, producer).0.into_iter().next(),
+        false => condition(producer).map(|(word, ..)| word.to_owned()),
+    };
+    let state = state.map(|state| format!(", {state}")).unwrap_or_default();
+    item.label(format!("Producer {name}{called}{epoch}{state}")).selectable()
+}
+
+/// What is wrong with a producer, if anything is.
+pub fn condition(producer: &ProducerSnapshot) -> Option<(&'static str, Tone, Icon)> {
+    let is_fenced = producer.client_error.as_ref().is_some_and(|error| error.error.contains("FENCED"));
+    match producer.process {
+        ClientProcess::Crashed => Some(("crashed", Tone::Bad, Icon::Bolt)),
+        ClientProcess::Frozen => Some(("frozen", Tone::Warn, Icon::Pause)),
+        ClientProcess::Running if is_fenced => Some(("fenced", Tone::Bad, Icon::Lock)),
+        ClientProcess::Running if producer.state == ProducerState::Closed => Some(("closed", Tone::Dim, Icon::Cross)),
+        ClientProcess::Running => {
+            (producer.client_state == Some(ClientState::FatalError)).then_some(("failed", Tone::Bad, Icon::Cross))
+        }
+    }
+}
+
+/// The name, and after it the producer's condition or id. An icon says the condition where words do not fit.
+fn title(model: &Model<'_>, producer: &ProducerSnapshot, room: Area, size: f32, shows_id: bool) -> Vec<Part> {
+    let label = model.title(&producer.name);
+    let is_alone = model.participants.producers.len() == 1;
+    let ink = if is_alone { Tone::Ink } else { model.participants.tone(&producer.name) };
+    let start = |word: &str, size: f32| text(room.at(0.0, 0.5), word).size(size).bold().tone(ink);
+    let after = |title: &str, word: &str| start(title, size).then(format!("\u{a0}\u{a0}{word}")).size(13.0).dim();
+    let condition = condition(producer);
+    let whole = match (condition, id_of(producer)) {
+        (Some((word, tone, _)), _) => Some(after(label, word).bold().tone(tone)),
+        _ if is_alone => (label != "Producer").then(|| after("Producer", label)),
+        (_, Some(id)) => (shows_id && id != label).then(|| after(label, id)),
+        (_, None) => (!model.participants.ids.is_empty()).then(|| after(label, "no transactions")),
+    };
+    if let Some(whole) = first_fitting(whole, room.width) {
+        return vec![whole.into()];
+    }
+    let width = room.width - if condition.is_some() { 14.0 } else { 0.0 };
+    let name =
+        first_fitting([start(label, size), start(label, 13.0)], width).unwrap_or_else(|| start(label, 12.0).fit(width));
+    let icon = condition.map(|(_, tone, icon)| Part::icon(icon, name.at.offset(name.width() + 6.0, 0.0), 12.0, tone));
+    std::iter::once(name.into()).chain(icon).collect()
+}

@@ -1,0 +1,30 @@
+//! The layers of the view, and which of them are drawn.
+
+use viewkit::Subject;
+
+pub const LAYERS: &[&str] = &["calls", "coordinator-log", "epochs", "offsets", "brokers", "timeout", "pending"];
+
+/// One flag for each of [`LAYERS`].
+#[derive(Clone, Copy)]
+pub struct Layers {
+    pub calls: bool,
+    pub coordinator_log: bool,
+    pub epochs: bool,
+    pub offsets: bool,
+    pub brokers: bool,
+    pub timeout: bool,
+    pub pending: bool,
+}
+
+impl Layers {
+    pub fn of(subject: &Subject) -> Layers {
+        let [calls, coordinator_log, epochs, offsets, brokers, timeout, pending] =
+            std::array::from_fn(|index| subject.shows(LAYERS[index]));
+        Layers { calls, coordinator_log, epochs, offsets, brokers, timeout, pending }
+    }
+
+    /// Whether the cards of the producers or the coordinator list the steps of the protocol.
+    pub fn has_protocol(self) -> bool {
+        self.calls || self.coordinator_log
+    }
+}

@@ -1,0 +1,60 @@
+//! The line at a lane's last stable offset, and its label.
+
+use picture::{Area, Face, Item, Part, Picture, Text, Tone, font, point, text};
+
+use super::lane::Track;
+
+const PLAIN_WORDS: &str = "read_committed stops here";
+
+fn words(track: &Track<'_>) -> String {
+    if track.model.layers.offsets { format!("LSO {}", track.partition.stable_offset()) } else { PLAIN_WORDS.to_owned() }
+}
+
+/// Whether the label hangs below the band.
+fn is_hanging(track: &Track<'_>) -> bool {
+    track.lane.margin.height >= 20.0 && (track.partition.open_from().is_some() || !track.model.layers.offsets)
+}
+
+/// The place of the label for a line at `edge`. It has no height if the lane has no room for it.
+pub fn tag(track: &Track<'_>, edge: f32) -> Area {
+    let (lane, is_named) = (&track.lane, track.model.layers.offsets);
+    let width = font::width(&words(track), 12.0, Face::Bold) + if is_named { 10.0 } else { 20.0 };
+    let row = match is_hanging(track) {
+        true => Area::around(lane.margin.center(), width, lane.margin.height.min(24.0)),
+        false => lane.footer.split_bottom(if is_named { lane.footer.height.min(20.0) } else { 0.0 }, 0.0).0,
+    };
+    let x = if is_named { edge - 1.0 } else { edge + 12.0 - width };
+    Area { x: x.min(lane.band.right() - width).max(lane.band.x), width, ..row }
+}
+
+/// The label in the lane's header, where there is no room for a tag.
+pub fn note(track: &Track<'_>) -> Option<Text> {
+    let (partition, edge) = (track.partition, track.slots.edge(track.partition.stable_offset()));
+    let is_needed = track.model.layers.offsets || partition.open_from().is_some();
+    if !is_needed || !track.has_stable_offset() || tag(track, edge).height > 0.0 {
+        return None;
+    }
+    let x =
+        if track.model.layers.offsets { f32::MAX } else { edge - font::width(PLAIN_WORDS, 12.0, Face::Bold) + 12.0 };
+    track.note(&[&words(track)], x, Tone::Accent)
+}
+
+pub fn draw(picture: &mut Picture, track: &Track<'_>, edge: f32, tag: Area) {
+    let (partition, lane) = (track.partition, &track.lane);
+    let name = format!("lso:{}", partition.name);
+    let bottom =
+        if tag.height > 0.0 { tag.center().y.max(lane.band.bottom() - 4.0) } else { lane.cells.bottom() + 2.0 };
+    let line = Part::line([point(edge, lane.band.y + 1.0), point(edge, bottom)], Tone::Accent, 2.0);
+    let mut item = Item::new(&name).with(line).named(&name, Tone::Accent);
+    if tag.height > 0.0 {
+        item = item
+            .with(Part::rect(tag, 5.0).fill(Tone::Accent))
+            .with(text(tag.center(), words(track)).size(12.0).bold().middle().tone(Tone::Panel));
+    }
+    picture.add(item.label(format!("Last stable offset {}", partition.stable_offset())).inside(track.id()));
+    let hint =
+        text(tag.at(1.0, 0.5).offset(9.0, 1.0), "read_committed consumers stop here").size(12.0).tone(Tone::Accent);
+    if track.model.layers.offsets && is_hanging(track) && hint.bounds().right() <= lane.band.right() {
+        picture.add(Item::new(format!("lso-hint:{}", partition.name)).with(hint));
+    }
+}

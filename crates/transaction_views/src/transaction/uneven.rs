@@ -1,0 +1,60 @@
+//! The audit's findings about related records, and the records in the picture that they apply to.
+
+use audit::{Harm, UnevenWrite};
+use engine::snapshot::{Fate, LogRecord};
+use viewkit::Run;
+
+use super::application;
+use super::participants::{Participants, id_of};
+use super::partition::{Partition, fate};
+
+/// The jobs of the application whose records are not exactly once in each of its topics, oldest first.
+pub struct Uneven(Vec<UnevenWrite>);
+
+fn is_repeated(write: &UnevenWrite) -> bool {
+    write.copies.iter().any(|(_, copies)| *copies > 1)
+}
+
+fn is_part_of(write: &UnevenWrite, record: &LogRecord) -> bool {
+    record.record.key_text.as_ref() == Some(&write.key) && fate(record).is_none_or(|fate| fate == Fate::Committed)
+}
+
+impl Uneven {
+    pub fn new(participants: &Participants<'_>, partitions: &[Partition<'_>], run: &Run<'_>) -> Uneven {
+        let main = participants.producers.iter().find(|one| id_of(one).is_some() || participants.ids.is_empty());
+        let outputs = main.map(|main| application::outputs(participants, run, &main.name)).unwrap_or_default();
+        let topics: Vec<&str> = outputs.iter().map(|output| &*output.topic).collect();
+        let mut writes = run.audit.uneven_writes(&topics);
+        // A single process that sends equal records means to do so.
+        writes.retain(|write| {
+            let records = partitions.iter().flat_map(Partition::log).filter(|record| is_part_of(write, record));
+            let senders: Vec<_> = records.map(|record| record.record.id.producer).collect();
+            !is_repeated(write) || senders.len() < 2 || senders.iter().any(|sender| *sender != senders[0])
+        });
+        Uneven(writes)
+    }
+
+    /// The latest job that was written twice, or only partly.
+    pub fn latest_harm(&self) -> Option<&UnevenWrite> {
+        self.0.iter().rfind(|write| write.is_abandoned || is_repeated(write))
+    }
+
+    /// The latest job whose other record may still follow.
+    pub fn unfinished(&self) -> Option<&UnevenWrite> {
+        self.0.iter().rfind(|write| !write.is_abandoned)
+    }
+
+    /// The harm whose badge a record wears.
+    pub fn harm(&self, run: &Run<'_>, partition: &Partition<'_>, record: &LogRecord) -> Option<Harm> {
+        let at = &partition.at;
+        let mut copies = self.0.iter().filter(|write| is_part_of(write, record)).flat_map(|write| &write.copies);
+        let is_twice = copies.any(|(topic, copies)| *topic == at.topic && *copies > 1);
+        run.audit.harm_at(&at.topic, at.partition, record.offset).or(is_twice.then_some(Harm::Duplicated))
+    }
+
+    /// The topic that never got the record that belongs with this one.
+    pub fn missing_topic(&self, record: &LogRecord) -> Option<&str> {
+        let write = self.0.iter().find(|write| write.is_abandoned && is_part_of(write, record))?;
+        write.copies.iter().find(|(_, copies)| *copies == 0).map(|(topic, _)| &**topic)
+    }
+}
