@@ -72,7 +72,7 @@ pub struct Buttons {
 fn offers(model: &Model<'_>, producer: &ProducerSnapshot, cursor: &Cursor, send: Option<Command>) -> Offers {
     Offers::of(model.input, |state| {
         let mut offers = actions::producer(state, &producer.name, send);
-        offers.retain(|offer| !matches!(offer.verb, Verb::StopSending | Verb::ResumeSending));
+        offers.retain(|offer| !matches!(offer.verb, Verb::DropResponse | Verb::StopSending | Verb::ResumeSending));
         // After a timeout, the client must abort too before it can begin again.
         if cursor.has_timed_out
             && producer.client_state == Some(ClientState::InTransaction)
