@@ -95,5 +95,6 @@ async fn load_view(view: View) -> Result<(&'static Simulator, &'static Definitio
         View::Storage => points::storage().await,
         View::Buffer => points::buffer().await,
         View::Cluster => points::cluster().await,
+        View::Pipeline => points::pipeline().await,
     }
 }

@@ -85,6 +85,14 @@ pub const EXAMPLES: &[Example] = &[
         "Click the producer to begin, commit or abort. Crash it in between."
     ),
     example!(
+        "billing-app",
+        Pipeline,
+        None,
+        8,
+        "Billing exactly once",
+        "Crash the application and restart it. Then turn transactions on."
+    ),
+    example!(
         "pipeline-at-least-once",
         Topic,
         Some("billing"),

@@ -1,5 +1,6 @@
 //! The views of transactions, and of the requests behind them.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
+pub mod pipeline;
 pub mod sequence;
 pub mod transaction;

@@ -7,7 +7,7 @@ use client_views::{buffer, keys, producer, topic};
 use engine::{Command, Scenario};
 use group_views::{group, timeline};
 use picture::{Picture, marks};
-use transaction_views::{sequence, transaction};
+use transaction_views::{pipeline, sequence, transaction};
 use viewkit::{Definition, Input, SIZE_MIN, side_by_side};
 
 use crate::{no_coordinator, playground};
@@ -40,11 +40,13 @@ pub enum View {
     /// What is on every broker?
     #[default]
     Cluster,
+    /// Is each input processed exactly once?
+    Pipeline,
 }
 
 impl View {
     /// In the order of their tabs.
-    pub const ALL: [View; 11] = [
+    pub const ALL: [View; 12] = [
         View::Keys,
         View::Producer,
         View::Topic,
@@ -56,6 +58,7 @@ impl View {
         View::Storage,
         View::Buffer,
         View::Cluster,
+        View::Pipeline,
     ];
 
     fn names(self) -> (&'static str, &'static str) {
@@ -71,6 +74,7 @@ impl View {
             View::Storage => ("storage", "Storage"),
             View::Buffer => ("buffer", "Buffer"),
             View::Cluster => ("cluster", "Cluster"),
+            View::Pipeline => ("pipeline", "Pipeline"),
         }
     }
 
@@ -98,6 +102,7 @@ impl View {
             View::Storage => &storage::DEFINITION,
             View::Buffer => &buffer::DEFINITION,
             View::Cluster => &cluster::DEFINITION,
+            View::Pipeline => &pipeline::DEFINITION,
         }
     }
 
@@ -115,6 +120,7 @@ impl View {
             View::Storage => storage::LAYERS,
             View::Buffer => buffer::LAYERS,
             View::Cluster => cluster::LAYERS,
+            View::Pipeline => pipeline::LAYERS,
         }
     }
 
@@ -148,7 +154,7 @@ impl View {
 
     fn draw_with(self, draw: fn(&Input<'_>) -> Picture, input: &Input<'_>) -> Picture {
         if input.size.width >= SIZE_MIN.width && input.size.height >= SIZE_MIN.height {
-            let compares = matches!(self, View::Keys | View::Group | View::Timeline | View::Buffer);
+            let compares = matches!(self, View::Keys | View::Group | View::Timeline | View::Buffer | View::Pipeline);
             let is_playground = input.subject.is_playground;
             let one = |input: &Input<'_>| if is_playground { playground::selectable(draw(input)) } else { draw(input) };
             return match self {
@@ -177,11 +183,16 @@ impl View {
         has_group |= consumers.iter().any(|spec| spec.configs.contains_key("group.id") && spec.assign.is_empty());
         let has_transactions = producers.iter().any(|spec| spec.configs.contains_key("transactional.id"))
             || consumers.iter().any(|spec| spec.configs.contains_key(engine::pipeline::TRANSACTIONAL_ID_PREFIX));
+        let has_pipeline = consumers
+            .iter()
+            .any(|spec| spec.copy_to.is_some() || spec.configs.contains_key(engine::pipeline::OUTPUT_TOPIC));
         let views = [
             (View::Transaction, has_transactions),
             (View::Group, has_group),
             (View::Timeline, has_group),
             (View::Topic, true),
+            // Never the first, which would change the view that existing links open in.
+            (View::Pipeline, has_pipeline),
             (View::Keys, !producers.is_empty()),
             (View::Producer, !producers.is_empty()),
             (View::Sequence, true),

@@ -102,4 +102,5 @@ parts! {
     storage: ViewCode = (&SIMULATOR, View::Storage.code());
     buffer: ViewCode = (&SIMULATOR, View::Buffer.code());
     cluster: ViewCode = (&SIMULATOR, View::Cluster.code());
+    pipeline: ViewCode = (&SIMULATOR, View::Pipeline.code());
 }

@@ -26,7 +26,7 @@ fn scenarios(view: View) -> &'static [&'static str] {
         "transaction" => &["try-transactions", "try-transactions", "transactions"],
         "group" | "timeline" => &["try-rebalances", "try-rebalances", "rebalancing"],
         "sequence" => &["transactions", "three-racks"],
-        "pipeline" => &["pipeline-at-least-once", "pipeline-exactly-once"],
+        "pipeline" => &["billing-app", "billing-app", "pipeline-at-least-once", "pipeline-exactly-once"],
         "buffer" => &["full-buffer", "three-racks", "three-racks"],
         "cluster" => &["cross-rack", "three-racks"],
         _ => &["three-racks", "growing-topic"],

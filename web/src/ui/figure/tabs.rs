@@ -95,5 +95,6 @@ fn glyph(view: View) -> &'static str {
         View::Storage => "M2.5 4a5.5 2 0 1 0 11 0a5.5 2 0 1 0-11 0v8a5.5 2 0 0 0 11 0V4M2.5 8a5.5 2 0 0 0 11 0",
         View::Buffer => "M3 2.5v11h10v-11M3 8h10M3 11h10",
         View::Cluster => "M2.5 2.5h11v4.5h-11zM2.5 9h11v4.5h-11z",
+        View::Pipeline => "M1 8h4M11 8h4M5 4.5h6v7H5z",
     }
 }

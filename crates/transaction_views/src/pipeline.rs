@@ -1,0 +1,76 @@
+//! The `pipeline` view: is each input processed exactly once?
+//!
+//! Records pass from the input logs through an application into its output topic. An application is the consumers of a
+//! group that have `app.output.topic` or `copy_to`. The focus may name its group, an instance, a topic or a partition.
+//! Compared runs are stacked.
+//!
+//! Layer: `epochs`, the transactional id and producer epoch of each instance.
+//!
+//! Names: `input`, `output`, `app`, `topic:T`, `partition:T-N`, `consumer:NAME`, `record:T-N@OFFSET`, `key:K`,
+//! `repeated` (an input that was processed again, and its outputs), `duplicate`, `aborted`, `marker:COMMIT`,
+//! `marker:ABORT`, `committed`, `uncommitted`, `resumed`, `commit` (the arrow), `crash`, `countdown` and `outcome`.
+//!
+//! Facts: `transactions` (`off` or `on`), `committed` (summed over the input partitions), `uncommitted` (inputs whose
+//! output is written and whose offset is not committed) and `duplicates`. Those of the second and third run start with
+//! `run2.` and `run3.`.
+
+mod application;
+mod beats;
+mod cells;
+mod commit;
+mod comparison;
+mod instances;
+mod lanes;
+mod layout;
+mod model;
+mod summary;
+mod waits;
+
+use picture::{Action, ButtonStyle, Control, ControlKind, Picture, Segment};
+use viewkit::{Definition, Input, Outcome, header, side_by_side, switches};
+
+use application::Application;
+use layout::Layout;
+use model::Model;
+
+pub const LAYERS: &[&str] = &["epochs"];
+
+pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw };
+
+fn draw(input: &Input<'_>) -> Picture {
+    comparison::stacked(input).unwrap_or_else(|| side_by_side::draw(input, &single, viewkit::SIZE_MIN.height))
+}
+
+fn single(input: &Input<'_>) -> Picture {
+    let all = Application::all(input.run());
+    let Some(application) = Application::focused(&all, input.subject) else { return application::missing(input) };
+    let model = Model::new(input, application);
+    let values = [("off", "Off"), ("on", "On")];
+    let transactions = switches::choice(input, "transactions", "Transactions", &values, application.transactions());
+    let switches = transactions.filter(|_| !application.is_copier).into_iter().chain(chooser(&all, application));
+    let layers = if application.is_copier { &[] } else { LAYERS };
+    header::above(input, switches.collect(), layers, &|input| body(input, &model))
+}
+
+/// A menu of the applications, if there are several.
+fn chooser(all: &[Application], shown: &Application) -> Option<Control> {
+    let entry = |other: &Application| Segment {
+        label: format!("{} to {}", units::list(&other.inputs), other.output),
+        action: Action::Focus(other.instances[0].name.clone()),
+        is_on: std::ptr::eq(other, shown),
+    };
+    let kind = ControlKind::Menu(all.iter().map(entry).collect(), ButtonStyle::default());
+    (all.len() > 1).then(|| Control::new("application", "Application", kind))
+}
+
+fn body(input: &Input<'_>, model: &Model<'_>) -> (Picture, Outcome) {
+    let mut picture = Picture::new(input.size);
+    let layout = Layout::new(input.size, model);
+    let lanes = lanes::draw(&mut picture, model, &layout);
+    commit::draw(&mut picture, model, &layout, &lanes);
+    let cards = instances::draw(&mut picture, model, &layout);
+    cells::draw(&mut picture, model, &layout, &lanes, &cards);
+    let outcome = summary::outcome(model);
+    summary::describe(&mut picture, model, &outcome);
+    (picture, outcome)
+}

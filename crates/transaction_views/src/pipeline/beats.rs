@@ -1,0 +1,65 @@
+//! The events of the pipeline view, and which of them take display time.
+
+use engine::group::{GroupEvent, RemovalReason};
+use engine::transaction::{TransactionEvent, TransactionState};
+use engine::{Event, EventKind, NodeId, pipeline};
+use picture::Tone;
+use viewkit::{Beat, Trace};
+
+/// The phase of a timeout's beat, in which its countdown reaches zero.
+pub const RUNNING_OUT: u8 = 1;
+
+pub fn keeps(event: &Event) -> bool {
+    match &event.kind {
+        EventKind::BatchAppended { batch, .. } => !batch.partition.topic.starts_with("__"),
+        EventKind::RecordsRead { .. }
+        | EventKind::CommandApplied { .. }
+        | EventKind::ConsumerFailed { .. }
+        | EventKind::LeaderLost { .. }
+        | EventKind::Group(
+            GroupEvent::OffsetsCommitted { .. }
+            | GroupEvent::MemberJoined { .. }
+            | GroupEvent::MemberRemoved { .. }
+            | GroupEvent::ConsumerClosed { .. },
+        )
+        | EventKind::Transaction(
+            TransactionEvent::ClientCrashed { .. }
+            | TransactionEvent::ClientFrozen { .. }
+            | TransactionEvent::TransactionTimedOut { .. },
+        ) => true,
+        EventKind::Transaction(TransactionEvent::TransactionStateLogged { state, .. }) => {
+            matches!(state, TransactionState::CompleteCommit | TransactionState::CompleteAbort)
+        }
+        _ => false,
+    }
+}
+
+pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
+    let beat = |event: &Event| {
+        let key = |millis: u32, words: &str, tone: Tone| Beat::at(event, millis).key_moment(words, tone);
+        Some(match &event.kind {
+            EventKind::BatchAppended { batch, .. } => {
+                let is_output = batch.records.first().is_some_and(|record| pipeline::source(record).is_some());
+                Beat::at(event, if is_output { 800 } else { 300 })
+            }
+            EventKind::Group(GroupEvent::OffsetsCommitted { .. }) => Beat::at(event, 400),
+            // By now the markers are in the output and in the offsets topic, so both change in one motion.
+            EventKind::Transaction(TransactionEvent::TransactionStateLogged { state, .. }) => match state {
+                TransactionState::CompleteCommit => Beat::at(event, 500),
+                _ => key(700, "The transaction was aborted", Tone::Bad),
+            },
+            EventKind::Transaction(TransactionEvent::ClientCrashed { client: NodeId::Consumer { name } }) => {
+                key(400, &format!("{} crashed", trace.subject.label(name)), Tone::Bad)
+            }
+            EventKind::Group(GroupEvent::MemberRemoved { reason: RemovalReason::SessionExpired, .. }) => {
+                key(1_000, "A session expired", Tone::Warn).phase(RUNNING_OUT)
+            }
+            EventKind::Transaction(TransactionEvent::TransactionTimedOut { .. }) => {
+                key(1_000, "The transaction timed out", Tone::Warn).phase(RUNNING_OUT)
+            }
+            EventKind::RecordsRead { .. } | EventKind::Transaction(_) => return None,
+            _ => Beat::at(event, 200),
+        })
+    };
+    trace.events.iter().filter_map(beat).collect()
+}

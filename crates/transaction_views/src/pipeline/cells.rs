@@ -1,0 +1,147 @@
+//! The records and markers in the lanes. Only an input that was processed again and its outputs have a color.
+
+use audit::Harm;
+use engine::event::Record;
+use engine::snapshot::{Fate, LogRecord};
+use engine::transaction::MarkerKind;
+use picture::{Area, Dash, Face, Item, Part, Picture, Point, Shade, Swatch, Tone, font, marks, point, text};
+use viewkit::harm;
+use viewkit::logs::Log;
+
+use super::lanes::{Lane, Lanes};
+use super::layout::Layout;
+use super::model::{Model, Source, fate};
+
+const REPEATED: Tone = Tone::Series(8);
+const PLAIN: Tone = Tone::Series(11);
+/// An output that comes into sight later than this many microseconds after its append does not travel.
+const FRESH: u64 = 1_000_000;
+
+struct Cell<'a> {
+    lane: &'a Lane,
+    log: &'a Log<'a>,
+    offset: u64,
+    /// `None` if it is too old for the snapshot.
+    entry: Option<&'a LogRecord>,
+    is_input: bool,
+}
+
+/// `cards` has the center of each instance's card, by the name of its producer.
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, lanes: &Lanes, cards: &[(&str, Point)]) {
+    for cell in lanes.inputs.iter().flat_map(|lane| cells(lane, &model.inputs[lane.index], true)) {
+        picture.add(cell.item(model, Some((cell.lane.index, cell.offset))));
+    }
+    for cell in lanes.outputs.iter().flat_map(|lane| cells(lane, &model.outputs[lane.index], false)) {
+        let source = cell.entry.and_then(|entry| model.source(&entry.record));
+        let mut item = cell.item(model, source);
+        if let Some(entry) = cell.entry.filter(|entry| model.input.now.0 < entry.appended.time.0 + FRESH) {
+            let card = cards.iter().find(|(producer, _)| **producer == *entry.record.producer);
+            let card = card.map_or(layout.application.center(), |(_, center)| *center);
+            let origin = source.and_then(|(index, offset)| {
+                Some(lanes.inputs.iter().find(|lane| lane.index == index)?.cell(offset).center())
+            });
+            item = match cell.marker() {
+                Some(_) => item.enters_from(cell.lane.cell(cell.offset).at(0.5, -0.3)),
+                // The route also applies when the lane scrolls, so only the newest record has one.
+                None if is_arriving(model, entry) => {
+                    item.enters_from(origin.unwrap_or(layout.input.center())).via([card])
+                }
+                None => item.enters_from(card),
+            };
+        }
+        picture.add(item);
+    }
+    picture.explain(Swatch::Filled, REPEATED, "Processed again");
+    if model.application.is_transactional {
+        picture.explain(Swatch::Outline, PLAIN, "In an open transaction");
+    }
+}
+
+fn is_arriving(model: &Model<'_>, entry: &LogRecord) -> bool {
+    model.input.cue.is_some() && entry.appended.time == model.input.now
+}
+
+fn cells<'a>(lane: &'a Lane, log: &'a Log<'a>, is_input: bool) -> impl Iterator<Item = Cell<'a>> {
+    (lane.offsets.start..lane.offsets.end.min(log.end)).filter_map(move |offset| {
+        let entry = log.records.iter().find(|entry| entry.offset == offset);
+        let is_compacted = entry.is_none() && log.records.first().is_some_and(|first| first.offset < offset);
+        (!is_compacted).then_some(Cell { lane, log, offset, entry, is_input })
+    })
+}
+
+impl<'a> Cell<'a> {
+    fn marker(&self) -> Option<MarkerKind> {
+        self.entry?.origin?.marker
+    }
+
+    /// An application that lags far behind still remembers what it has just read.
+    fn record(&self, model: &Model<'a>) -> Option<&'a Record> {
+        let mut read = model.run.snapshot.consumers.iter().flat_map(|consumer| &consumer.recent);
+        let place = (self.offset, self.log.number, self.log.topic);
+        let remembered = || Some(&*read.find(|it| (it.offset, it.partition, &*it.topic) == place)?.record);
+        self.entry.map(|entry| &*entry.record).or_else(remembered)
+    }
+
+    fn item(&self, model: &Model<'a>, source: Option<Source>) -> Item {
+        let (area, role) = (self.lane.cell(self.offset), if self.is_input { "input" } else { "output" });
+        let item = Item::new(format!("{role}:{}@{}", self.log.name, self.offset)).inside(self.log.id()).cause();
+        let Some(marker) = self.marker() else { return self.record_item(item, model, source, area) };
+        let is_commit = marker == MarkerKind::Commit;
+        let (word, tone) = if is_commit { ("COMMIT", Tone::Good) } else { ("ABORT", Tone::Bad) };
+        let notes = self.lane.notes.filter(|_| !self.is_input);
+        let note = notes.map(|row| text(point(area.center().x, row.center().y), word).size(12.0).middle().tone(tone));
+        item.with_all(marks::marker(area.center(), (area.width.min(area.height) / 2.0).min(21.0), is_commit))
+            .with_all(note.filter(|note| note.width() <= self.lane.pitch))
+            .named(format!("marker:{word}"), tone)
+            .label(format!("{word} marker at offset {}", self.offset))
+    }
+
+    fn record_item(&self, item: Item, model: &Model<'a>, source: Option<Source>, area: Area) -> Item {
+        let (record, fate) = (self.record(model), self.entry.and_then(fate));
+        let harm = model.run.audit.harm_at(self.log.topic, self.log.number, self.offset);
+        let is_repeated = matches!(harm, Some(Harm::Duplicated | Harm::Reprocessed))
+            || source.is_some_and(|source| model.is_repeated(source));
+        let is_waiting = self.is_input && self.offset >= model.progress[self.lane.index].written;
+        let is_aborted = fate == Some(Fate::Aborted);
+        let tone = if is_repeated && !is_aborted { REPEATED } else { PLAIN };
+        let body = Part::rect(area, (area.height * 0.25).min(10.0));
+        let filled = body.clone().fill(tone.shade(Shade::Tint));
+        let (body, state) = match fate {
+            Some(Fate::Aborted) => (body.fill(Tone::Panel).stroke(Tone::Faint, 1.0), ", aborted"),
+            Some(Fate::Open) => (filled.stroke(tone, 1.25).dash(Dash::Dashed), ", in an open transaction"),
+            _ if is_waiting => (body.fill(Tone::Panel).stroke(tone.shade(Shade::Soft), 1.0), ", waiting"),
+            _ => (filled.stroke(tone.shade(if is_repeated { Shade::Vivid } else { Shade::Soft }), 1.0), ""),
+        };
+        let (noun, tag) = (if self.is_input { model.nouns.0 } else { model.nouns.1 }, model.tag(record, source));
+        // The badge of a repeated input is on its second output.
+        let badge = harm.filter(|harm| *harm != Harm::Reprocessed);
+        let has_noun = area.height >= 44.0;
+        let is_low = area.height < 32.0;
+        let size = if !is_low && font::width(&tag, 18.0, Face::Bold) <= area.width - 4.0 { 18.0 } else { 12.0 };
+        let drop = if has_noun { 10.0 } else { badge.map_or(0.0, |_| 3.0) };
+        let words = text(area.center().offset(0.0, drop), &tag).size(size).bold().middle().tone(tone);
+        let kind = text(area.center().offset(0.0, -9.0), noun).size(12.0).middle().tone(tone).fit(area.width);
+        let strike = Part::line([area.at(0.1, 0.88), area.at(0.9, 0.12)], Tone::Bad, 1.5);
+        let corner = area.at(1.0, 0.0).offset(3.0, -1.5);
+        let badge_parts = badge.map(|harm| harm::badge(harm, corner)).map(|parts| match parts[0].bounds().width {
+            width if width <= self.lane.pitch => parts,
+            _ => vec![Part::circle(corner.offset(-6.0, 2.0), 5.0).fill(Tone::Bad)],
+        });
+        let harmed = badge.map(|harm| format!(", {}", harm::word(harm))).unwrap_or_default();
+        let mut item = (item.with(body).with(words.fit(area.width - 2.0)).with_all(has_noun.then_some(kind)))
+            .with_all(is_aborted.then_some(strike))
+            .with_all(badge_parts.into_iter().flatten())
+            .named(format!("record:{}@{}", self.log.name, self.offset), tone)
+            .label(format!("{noun} {tag} at offset {}{state}{harmed}", self.offset));
+        let names = [
+            ("repeated", REPEATED, is_repeated),
+            ("duplicate", Tone::Bad, harm == Some(Harm::Duplicated)),
+            ("aborted", Tone::Bad, is_aborted),
+        ];
+        item.names.extend(names.iter().filter(|it| it.2).map(|(name, tone, _)| ((*name).to_owned(), *tone)));
+        item.names.extend(record.and_then(|record| record.key_text.as_ref()).map(|key| (format!("key:{key}"), tone)));
+        // The first record of a lane fades before its neighbor takes its place. Others change when a marker lands.
+        item.motion.is_cause = self.offset == self.lane.offsets.start && self.log.end >= self.lane.offsets.end;
+        item
+    }
+}
