@@ -1,11 +1,14 @@
 //! The actions on brokers, racks, topics and partitions.
 
+use std::collections::BTreeMap;
+
 use engine::command::{ElectionKind, PartitionName};
 use engine::event::LinkState;
 use engine::snapshot::BrokerState;
 use engine::{Command, NodeId, Snapshot};
 
-use crate::{Offer, State, Verb, add_producer};
+use crate::consumers::has_group;
+use crate::{Offer, State, Verb, add_producer, new_group};
 
 /// Whether the links of this broker to all other brokers and the controller are cut.
 pub fn is_cut_off(snapshot: &Snapshot, id: u32) -> bool {
@@ -71,7 +74,10 @@ pub fn topic(state: State<'_>, name: &str) -> Vec<Offer> {
         partitions: topic.partitions.len() as i32 + 1,
         assignment: None,
     };
-    vec![Offer::one(Verb::AddPartition, grow), add_producer(state, name)]
+    let group =
+        (1..).map(|number| format!("group-{number}")).find(|group| !has_group(state, group)).unwrap_or_default();
+    let [earliest, latest] = [true, false].map(|from_earliest| new_group(state, &group, name, from_earliest));
+    vec![Offer::one(Verb::AddPartition, grow), add_producer(state, name), earliest, latest]
 }
 
 pub fn partition(state: State<'_>, topic: &str, partition: u32) -> Vec<Offer> {
@@ -98,4 +104,32 @@ pub fn partition(state: State<'_>, topic: &str, partition: u32) -> Vec<Offer> {
     let delete =
         Offer::one(Verb::DeleteRecords, Command::DeleteRecords { topic: topic(), partition, before_offset: -1 });
     [kill, election, Some(roll), clean, Some(delete)].into_iter().flatten().collect()
+}
+
+/// Limits the rate of the reassignments in progress, as `kafka-reassign-partitions.sh --throttle` does.
+pub fn throttle(state: State<'_>, bytes_per_second: u64) -> Offer {
+    let alter = |topic, broker, config: &str, leader: String, follower: String| {
+        let mut set = BTreeMap::new();
+        set.insert(format!("leader.replication.throttled.{config}"), leader);
+        set.insert(format!("follower.replication.throttled.{config}"), follower);
+        Command::AlterConfigs { topic, broker, set, delete: Vec::new() }
+    };
+    let mut commands = Vec::new();
+    for topic in &state.snapshot.topics {
+        let (mut sources, mut targets) = (Vec::new(), Vec::new());
+        for own in topic.partitions.iter().filter(|partition| !partition.adding.is_empty()) {
+            for broker in &own.replicas {
+                let list = if own.adding.contains(broker) { &mut targets } else { &mut sources };
+                list.push(format!("{}:{broker}", own.partition));
+            }
+        }
+        if !targets.is_empty() {
+            commands.push(alter(Some(topic.name.to_string()), None, "replicas", sources.join(","), targets.join(",")));
+        }
+    }
+    let reason = commands.is_empty().then_some("No replica is being moved.");
+    let (brokers, rate) = (state.snapshot.brokers.iter(), || bytes_per_second.to_string());
+    let running = brokers.filter(|broker| broker.state == BrokerState::Running);
+    commands.extend(running.map(|broker| alter(None, Some(broker.id), "rate", rate(), rate())));
+    Offer::new(Verb::Throttle, commands).unless(reason)
 }

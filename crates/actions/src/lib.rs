@@ -10,9 +10,9 @@ mod verb;
 use engine::snapshot::ClientProcess;
 use engine::{Command, Snapshot};
 
-pub use cluster::{broker, is_cut_off, partition, rack, topic};
-pub use consumers::{add_consumer, consumer, has_ended, stop_consumer};
-pub use producers::{add_producer, begin, producer, record, restart_producer};
+pub use cluster::{broker, is_cut_off, partition, rack, throttle, topic};
+pub use consumers::{add_consumer, consumer, has_ended, new_group, stop_consumer};
+pub use producers::{add_producer, begin, producer, record, restart_producer, write};
 pub use starts::Starts;
 pub use verb::Verb;
 

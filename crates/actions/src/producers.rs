@@ -24,16 +24,41 @@ pub fn add_producer(state: State<'_>, topic: &str) -> Offer {
         count: Some(RECORDS),
         ..Workload::default()
     };
-    let spec = ProducerSpec {
+    Offer::one(Verb::AddProducer, Command::Producer(new_producer(state, Some(workload))))
+}
+
+fn new_producer(state: State<'_>, workload: Option<Workload>) -> ProducerSpec {
+    ProducerSpec {
         name: state.unused_name((state.last.producers.len() + 1..).map(|number| format!("producer-{number}"))),
         client: "java".to_owned(),
         configs: BTreeMap::new(),
-        workload: Some(workload),
+        workload,
         metadata_age: None,
         random_start: None,
         only: Vec::new(),
+    }
+}
+
+/// Sends one record, or without a value a tombstone. It starts a producer if none is free to send it.
+pub fn write(state: State<'_>, topic: &str, key: Option<&str>, value: Option<&str>, partition: Option<u32>) -> Offer {
+    let is_free = |producer: &&ProducerSnapshot| {
+        producer.process == ClientProcess::Running
+            && producer.state == ProducerState::Ready
+            && producer.transactional_id.is_none()
+            && pipeline::consumer_of(producer).is_none()
     };
-    Offer::one(Verb::AddProducer, Command::Producer(spec))
+    // The topic's own producer comes first, because another library may hash the key to another partition.
+    let is_stranger = |producer: &&ProducerSnapshot| producer.last.as_ref().is_none_or(|last| &*last.topic != topic);
+    let send = |producer: &str| record(producer, topic, key, value, partition);
+    let commands = match state.snapshot.producers.iter().filter(is_free).min_by_key(is_stranger) {
+        Some(producer) => vec![send(&producer.name)],
+        None => {
+            let spec = new_producer(state, None);
+            let send = send(&spec.name);
+            vec![Command::Producer(spec), send]
+        }
+    };
+    Offer::new(if value.is_some() { Verb::Send } else { Verb::Tombstone }, commands)
 }
 
 /// Replaces the producer of that name. A transactional one is initialized, unless its workload does that.
@@ -114,11 +139,24 @@ pub fn producer(state: State<'_>, name: &str, send: Option<Command>) -> Vec<Offe
             None => workload.map(|workload| set(Verb::ResumeSending, Some(workload))),
         });
     }
+    offers.extend(spec.clone().and_then(|spec| own_id(state, spec)));
     offers.extend(spec.filter(|_| producer.transactional_id.is_some()).map(|spec| {
         let name = state.unused_name((2..).map(|number| format!("{name}-{number}")));
         Offer::new(Verb::SecondInstance, restart_producer(ProducerSpec { name, ..spec }))
     }));
     offers
+}
+
+/// Restarts a producer that shares its `transactional.id` with another, so that they stop fencing each other.
+fn own_id(state: State<'_>, mut spec: ProducerSpec) -> Option<Offer> {
+    let id = spec.configs.get_mut("transactional.id")?;
+    state
+        .snapshot
+        .producers
+        .iter()
+        .find(|other| *other.name != *spec.name && other.transactional_id.as_deref() == Some(id.as_str()))?;
+    *id = format!("{id}-{}", spec.name);
+    Some(Offer::new(Verb::OwnId, restart_producer(spec)))
 }
 
 fn sample_record(state: State<'_>, producer: &ProducerSnapshot, workload: Option<&Workload>) -> Option<Command> {

@@ -42,6 +42,15 @@ pub enum Verb {
     Rewind,
     SeekToEnd,
     CommitOffsets,
+    OwnId,
+    Tombstone,
+    RestartEager,
+    RestartBoth,
+    RestartCooperative,
+    RestartConsumer,
+    GroupFromEarliest,
+    GroupFromLatest,
+    Throttle,
 }
 
 impl Verb {
@@ -88,6 +97,15 @@ impl Verb {
             Verb::Rewind => "Rewind",
             Verb::SeekToEnd => "Seek to the end",
             Verb::CommitOffsets => "Commit offsets",
+            Verb::OwnId => "Restart with its own transactional.id",
+            Verb::Tombstone => "Send a tombstone",
+            Verb::RestartEager => "Restart with Range",
+            Verb::RestartBoth => "Restart with both assignors",
+            Verb::RestartCooperative => "Restart with CooperativeSticky",
+            Verb::RestartConsumer => "Restart with KIP-848",
+            Verb::GroupFromEarliest => "Start a group at earliest",
+            Verb::GroupFromLatest => "Start a group at latest",
+            Verb::Throttle => "Set the throttle",
         }
     }
 }

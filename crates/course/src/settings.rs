@@ -3,13 +3,15 @@
 #[cfg(feature = "schema")]
 mod schema;
 mod side;
+mod switching;
 mod text;
 
 use std::collections::BTreeMap;
 
-use engine::scenario::{ProducerSpec, TopicSpec, Workload};
-use engine::{Duration, InputError, Scenario};
+use engine::scenario::{ProducerSpec, Workload};
+use engine::{Command, Duration, InputError, Scenario};
 
+pub use side::Side;
 pub use text::NAMES;
 pub(crate) use text::is_config;
 pub use variation::Protocol;
@@ -35,6 +37,8 @@ pub struct Settings {
     pub compare: Option<Side>,
     /// `partitions`: partition count of the first topic.
     pub partitions: Option<u32>,
+    /// `partitions.NAME`, `members` and the [`variation::SWITCHES`], by name.
+    pub variations: BTreeMap<String, String>,
     /// `grow`: the partition count that a lesson's commands grow the first topic to. The scenario is unchanged.
     pub grow: Option<u32>,
     /// `seed`: the scenario's seed.
@@ -87,25 +91,6 @@ pub struct Settings {
     pub batch_time: Option<Duration>,
 }
 
-/// The other sides of a comparison: one difference, with one or two values.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Side {
-    /// A different client library.
-    Client(String),
-    /// A different partition count.
-    Partitions(u32),
-    /// A different client library for one producer.
-    ClientOf { producer: String, client: String },
-    /// A different partition count for one topic.
-    PartitionsOf { topic: String, partitions: u32 },
-    /// A different seed.
-    Seed(u64),
-    /// Different rebalance protocols.
-    Protocols(Vec<Protocol>),
-    /// Different values for one of the scenario's choices.
-    Choices { choice: String, values: Vec<String> },
-}
-
 /// What a record carries as its key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeyKind {
@@ -128,6 +113,7 @@ impl Settings {
         lay!(client, compare, partitions, grow, seed, keys, key, key_encoding, partition, linger, every, skew);
         lay!(replication_factor, delay, value_size, records_per_transaction, rate, batch_time, reload, processing);
         result.choices.extend(over.choices.clone());
+        result.variations.extend(over.variations.clone());
         result.features.extend(over.features.clone());
         result.topic_configs.extend(over.topic_configs.clone());
         result.cluster_configs.extend(over.cluster_configs.clone());
@@ -142,28 +128,25 @@ impl Settings {
     /// Applies the settings, except `compare` and `grow`, to a copy of the scenario. A setting without a target, such
     /// as one for an unknown producer, is an error.
     pub fn apply(&self, scenario: &Scenario) -> Result<Scenario, InputError> {
+        // Resolve the choices first, so that other settings cannot refer to what they exclude.
+        self.apply_to_chosen(self.with_choices(scenario)?.chosen())
+    }
+
+    fn with_choices(&self, scenario: &Scenario) -> Result<Scenario, InputError> {
         let mut result = scenario.clone();
         for (name, value) in &self.choices {
             let names: Vec<String> = result.choices.keys().cloned().collect();
             let choice = result.choices.get_mut(name).ok_or_else(|| unknown("choice", "choice", name, &names))?;
             choice.clone_from(value);
         }
-        // Resolve the choices first, so that other settings cannot refer to what they exclude.
-        result = result.chosen();
+        self.variations.iter().for_each(|(name, value)| variation::choose(&mut result, name, value));
+        Ok(result)
+    }
+
+    fn apply_to_chosen(&self, mut result: Scenario) -> Result<Scenario, InputError> {
+        self.check_names(&result)?;
         if let Some(seed) = self.seed {
             result.seed = seed;
-        }
-        if let Some(partitions) = self.partitions {
-            let topic: &mut TopicSpec = result.topics.first_mut().ok_or_else(|| nothing("partitions", "no topic"))?;
-            topic.partitions = Some(partitions);
-            topic.assignment = None;
-        }
-        if let Some(client) = &self.client {
-            let producer = result.producers.first_mut().ok_or_else(|| nothing("client", "no producer"))?;
-            producer.client.clone_from(client);
-        }
-        for (name, client) in &self.clients {
-            producer(&mut result, "client", name)?.client.clone_from(client);
         }
         for (name, age) in &self.metadata_age {
             producer(&mut result, "metadata_age", name)?.metadata_age = Some(*age);
@@ -174,9 +157,7 @@ impl Settings {
             consumer.ok_or_else(|| unknown("behind", "consumer", name, &names))?.behind = Some(*behind);
         }
         if let Some(linger) = self.linger {
-            for producer in &mut result.producers {
-                producer.configs.insert("linger.ms".to_string(), linger.millis().to_string());
-            }
+            variation::apply(&mut result, "producer.linger.ms", &linger.millis().to_string())?;
         }
         result.cluster.features.extend(self.features.clone());
         if let Some(delay) = self.delay {
@@ -185,77 +166,55 @@ impl Settings {
         if self.batch_time.is_some() {
             result.cluster.batch_time = self.batch_time;
         }
-        self.apply_configs(&mut result)?;
+        for (name, value) in self.in_order(&result) {
+            variation::apply(&mut result, &name, &value)?;
+        }
+        let script = result.script.iter_mut().map(|entry| &mut entry.command);
+        let started = script.filter_map(|it| if let Command::Consumer(spec) = it { Some(spec) } else { None });
+        for consumer in result.consumers.iter_mut().chain(started) {
+            consumer.listener.reload = self.reload.filter(|_| consumer.assign.is_empty()).or(consumer.listener.reload);
+            consumer.processing = self.processing.or(consumer.processing);
+        }
         for workload in result.producers.iter_mut().filter_map(|producer| producer.workload.as_mut()) {
             self.apply_to_workload(workload);
         }
         Ok(result)
     }
 
-    /// The scenarios of the other sides: none, one or two.
-    pub fn apply_compare(&self, scenario: &Scenario) -> Result<Vec<Scenario>, InputError> {
-        let mut second = self.clone();
-        match &self.compare {
-            None => return Ok(Vec::new()),
-            Some(Side::Client(client)) => second.client = Some(client.clone()),
-            Some(Side::Partitions(partitions)) => second.partitions = Some(*partitions),
-            Some(Side::ClientOf { producer, client }) => {
-                second.clients.insert(producer.clone(), client.clone());
-            }
-            Some(Side::PartitionsOf { topic, partitions }) => {
-                let mut result = self.apply(scenario)?;
-                let names: Vec<String> = result.topics.iter().map(|topic| topic.name.clone()).collect();
-                let found = result.topics.iter_mut().find(|known| known.name == *topic);
-                let found = found.ok_or_else(|| unknown("compare", "topic", topic, &names))?;
-                (found.partitions, found.assignment) = (Some(*partitions), None);
-                return Ok(vec![result]);
-            }
-            Some(Side::Seed(seed)) => second.seed = Some(*seed),
-            Some(Side::Protocols(protocols)) => {
-                let with = |protocol: &Protocol| {
-                    let mut result = scenario.clone();
-                    protocol.apply(&mut result);
-                    self.without("protocol").apply(&result)
-                };
-                return protocols.iter().map(with).collect();
-            }
-            Some(Side::Choices { choice, values }) => {
-                let with = |value: &String| {
-                    second.choices.insert(choice.clone(), value.clone());
-                    second.apply(scenario)
-                };
-                return values.iter().map(with).collect();
-            }
+    /// The variations among the settings. Where two conflict, the later one wins.
+    fn in_order(&self, scenario: &Scenario) -> Vec<(String, String)> {
+        let protocol = self.variations.get("protocol");
+        let is_known =
+            |config: &str| scenario.producers.iter().any(|spec| variation::has_producer_config(&spec.client, config));
+        let entries = self.entries();
+        let mut stages: [Vec<(String, String)>; 4] = Default::default();
+        for (name, value) in entries.iter().filter(|(name, _)| variation::is_variation(name)) {
+            let stage = match name.split_once('.').unwrap_or((name, "")) {
+                ("assignor", _) if protocol.is_some_and(|protocol| !variation::works_with(value, protocol)) => continue,
+                ("transactions", _) if value == "off" => 0,
+                // A change of library disables the configs that only the old one has.
+                ("producer", config) if is_known(config) => 1,
+                ("client", _) => 2,
+                _ => 3,
+            };
+            stages[stage].push((name.clone(), value.clone()));
         }
-        Ok(vec![second.apply(scenario)?])
+        stages.concat()
     }
 
-    /// These settings without a value for a choice.
-    fn without(&self, choice: &str) -> Settings {
-        let mut result = self.clone();
-        result.choices.remove(choice);
-        result
-    }
-
-    fn apply_configs(&self, scenario: &mut Scenario) -> Result<(), InputError> {
-        if let Some(factor) = self.replication_factor {
-            let topic = scenario.topics.first_mut().ok_or_else(|| nothing("replication_factor", "no topic"))?;
-            let listed = topic.assignment.take().map(|assignment| assignment.len() as u32);
-            topic.partitions = topic.partitions.or(listed);
-            topic.replication_factor = Some(factor);
+    /// Checks the producers and topics that settings name.
+    fn check_names(&self, scenario: &Scenario) -> Result<(), InputError> {
+        let is_missing = |setting: &str, name: &str| {
+            name.is_empty() || variation::current(scenario, &format!("{setting}.{name}")).is_none()
+        };
+        if let Some(name) = self.clients.keys().find(|name| is_missing("client", name)) {
+            let names: Vec<String> = scenario.producers.iter().map(|producer| producer.name.clone()).collect();
+            return Err(unknown("client", "producer", name, &names));
         }
-        if !self.topic_configs.is_empty() {
-            let topic = scenario.topics.first_mut().ok_or_else(|| nothing("topic", "no topic"))?;
-            topic.configs.extend(self.topic_configs.clone());
-        }
-        scenario.cluster.configs.extend(self.cluster_configs.clone());
-        for producer in &mut scenario.producers {
-            producer.configs.extend(self.producer_configs.clone());
-        }
-        for consumer in &mut scenario.consumers {
-            consumer.configs.extend(self.consumer_configs.clone());
-            consumer.listener.reload = self.reload.or(consumer.listener.reload);
-            consumer.processing = self.processing.or(consumer.processing);
+        let mut topics = self.variations.keys().filter_map(|name| name.strip_prefix("partitions."));
+        if let Some(name) = topics.find(|name| is_missing("partitions", name)) {
+            let names: Vec<String> = scenario.topics.iter().map(|topic| topic.name.clone()).collect();
+            return Err(unknown("partitions", "topic", name, &names));
         }
         Ok(())
     }
@@ -319,8 +278,4 @@ fn unknown(setting: &str, what: &str, name: &str, names: &[String]) -> InputErro
     InputError::new("settings.unknown_name", format!("There is no {what} \"{name}\" in this scenario."))
         .hint(crate::suggest::hint(name, names.iter().map(String::as_str)))
         .at(format!("{setting}.{name}"))
-}
-
-fn nothing(setting: &str, what: &str) -> InputError {
-    InputError::new("settings.no_effect", format!("This scenario has {what} to set \"{setting}\" on.")).at(setting)
 }

@@ -21,6 +21,7 @@ mod runner;
 mod sandbox;
 mod script;
 mod subject;
+mod switching;
 mod verdicts;
 
 pub use binding::shown_names;

@@ -8,7 +8,7 @@ use std::cell::RefCell;
 use console::Printed;
 use engine::timeline::TimedCommand;
 use engine::{Command, InputError, Outcome, Scenario, Snapshot, Time, Timeline};
-use views::{Subject, View};
+use views::{Baseline, Subject, View};
 
 use crate::position::SIDES_MAX;
 use crate::run_stats::RunStats;
@@ -112,7 +112,17 @@ impl Player {
         self.viewport().set_rehearsal(None);
     }
 
-    /// The same for a lesson's replay: the active tab shows what its steps have printed.
+    /// The first run as it is now, to show a later one against.
+    pub fn as_baseline(&self) -> Baseline {
+        Baseline { scenario: self.timeline(0).scenario().clone(), snapshot: self.snapshot(0, 0) }
+    }
+
+    /// Shows the first run against an earlier one, unless their scenarios are the same.
+    pub fn show_against(&mut self, before: Option<Baseline>) {
+        self.viewport().set_baseline(before.filter(|before| before.scenario != *self.timeline(0).scenario()));
+    }
+
+    /// [`Player::replace_runs`] for a lesson's replay: the active tab shows what its steps have printed.
     pub(crate) fn replace_with_replay(&mut self, mut replay: Player) {
         self.terminal.adopt_replay(&mut replay.terminal);
         self.replace_runs(replay);

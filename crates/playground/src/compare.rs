@@ -1,12 +1,15 @@
 //! The ways in which a second run can differ from the first.
 
-use course::{Protocol, Side};
+use course::Side;
 use engine::Scenario;
+use variation::{SWITCHES, current, value_label};
 
 /// Producers and topics that are offered.
 const LISTED_MAX: usize = 4;
 /// The partition counts that are offered reach at least this far, and to twice the present count.
 const PARTITIONS_LISTED: u32 = 32;
+/// The same for the members of a group.
+const MEMBERS_LISTED: u32 = 8;
 
 /// One respect in which the runs can differ.
 #[derive(Clone, Debug, PartialEq)]
@@ -23,36 +26,47 @@ pub struct Difference {
 pub fn differences(scenario: &Scenario) -> Vec<Difference> {
     let chosen = scenario.chosen();
     let mut all: Vec<Difference> = choices(scenario).collect();
-    all.extend(Protocol::of(&chosen).filter(|_| !scenario.choices.contains_key("protocol")).map(|own| {
-        let others: Vec<Protocol> = Protocol::ALL.into_iter().filter(|other| *other != own).collect();
-        let single = others.iter().map(|other| (other.title().to_owned(), Side::Protocols(vec![*other])));
-        let others = single.chain([("Both others".to_owned(), Side::Protocols(others.clone()))]).collect();
-        Difference { label: "Rebalance protocol".to_owned(), own: own.title().to_owned(), others }
-    }));
-    all.extend(chosen.producers.iter().take(LISTED_MAX).map(|producer| {
-        let side = |client: &str| Side::ClientOf { producer: producer.name.clone(), client: client.to_owned() };
-        let others = partitioner::clients().iter().filter(|client| client.id != producer.client);
-        Difference {
-            label: format!("Library of {}", producer.name),
-            own: partitioner::client(&producer.client).map_or(&*producer.client, |client| client.name).to_owned(),
-            others: others.map(|client| (client.name.to_owned(), side(client.id))).collect(),
-        }
-    }));
-    all.extend(chosen.topics.iter().filter(|topic| !topic.name.starts_with("__")).take(LISTED_MAX).map(|topic| {
-        let assigned = topic.assignment.as_ref().map(|assignment| assignment.len() as u32);
-        let own = topic.partitions.or(assigned).unwrap_or(1);
-        let counts = (1..=PARTITIONS_LISTED.max(own * 2)).filter(|count| *count != own);
-        let side =
-            |partitions: u32| (partitions.to_string(), Side::PartitionsOf { topic: topic.name.clone(), partitions });
-        Difference {
-            label: format!("Partitions of {}", topic.name),
-            own: own.to_string(),
-            others: counts.map(side).collect(),
-        }
-    }));
-    let seeds = (1..=10).filter(|seed| *seed != scenario.seed).map(|seed| (seed.to_string(), Side::Seed(seed)));
-    all.push(Difference { label: "Random seed".to_owned(), own: scenario.seed.to_string(), others: seeds.collect() });
+    let mut add = |label: &str, name: &str, values: &mut dyn Iterator<Item = String>| {
+        all.extend(difference(&chosen, label, name, values))
+    };
+    let counts = |name: &str, least: u32| {
+        let own: u32 = current(&chosen, name).and_then(|own| own.parse().ok()).unwrap_or(1);
+        (1..=least.max(own * 2)).map(|count| count.to_string())
+    };
+    for switch in SWITCHES {
+        add(switch.label, switch.name, &mut switch.values.iter().map(|(value, _)| (*value).to_owned()));
+    }
+    add("Consumers in the group", "members", &mut counts("members", MEMBERS_LISTED));
+    for name in chosen.producers.iter().take(LISTED_MAX).map(|producer| &producer.name) {
+        let mut clients = partitioner::clients().iter().map(|client| client.id.to_owned());
+        add(&format!("Library of {name}"), &format!("client.{name}"), &mut clients);
+    }
+    for topic in chosen.topics.iter().filter(|topic| !topic.name.starts_with("__")).take(LISTED_MAX) {
+        let name = format!("partitions.{}", topic.name);
+        add(&format!("Partitions of {}", topic.name), &name, &mut counts(&name, PARTITIONS_LISTED));
+    }
+    if chosen.producers.iter().any(|producer| !producer.configs.contains_key("transactional.id")) {
+        add("Producer acks", "producer.acks", &mut ["0", "1", "all"].into_iter().map(str::to_owned));
+    }
+    add("Random seed", "seed", &mut (1..=10).map(|seed| seed.to_string()));
     all
+}
+
+/// `None` if the variation does not apply, or the scenario has its own choice for it.
+fn difference(
+    scenario: &Scenario,
+    label: &str,
+    name: &str,
+    values: &mut dyn Iterator<Item = String>,
+) -> Option<Difference> {
+    let own = current(scenario, name).filter(|_| !scenario.choices.contains_key(name))?;
+    let values: Vec<String> = values.filter(|value| *value != own).collect();
+    let mut others: Vec<_> =
+        values.iter().map(|value| (value_label(name, value).to_owned(), Side::new(name, value))).collect();
+    if values.len() == 2 {
+        others.push(("Both others".to_owned(), Side { name: name.to_owned(), values }));
+    }
+    Some(Difference { label: label.to_owned(), own: value_label(name, &own).to_owned(), others })
 }
 
 /// The scenario's own choices, with the values that its parts name in `only`.
@@ -67,7 +81,7 @@ fn choices(scenario: &Scenario) -> impl Iterator<Item = Difference> {
     let differences = scenario.choices.iter().map(move |(choice, own)| {
         let values =
             named.iter().filter(|(name, value)| name == choice && value != own).map(|(_, value)| (*value).to_owned());
-        let side = |value: String| (value.clone(), Side::Choices { choice: choice.clone(), values: vec![value] });
+        let side = |value: String| (value.clone(), Side::new(&format!("choice.{choice}"), &value));
         Difference { label: format!("Choice \"{choice}\""), own: own.clone(), others: values.map(side).collect() }
     });
     differences.filter(|difference| !difference.others.is_empty())

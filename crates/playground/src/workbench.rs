@@ -46,13 +46,7 @@ impl Workbench {
     /// A player to use until something is opened.
     pub fn blank_player() -> Player {
         let mut player = Player::new(vec![(Scenario::empty(1), Vec::new())]).expect("an empty scenario is valid");
-        let adjustable = Some(vec!["commands".to_owned(), "focus".to_owned()]);
-        player.set_subject(views::Subject {
-            adjustable,
-            is_playground: true,
-            layers: Some(Vec::new()),
-            ..Default::default()
-        });
+        player.set_subject(views::Subject { is_playground: true, layers: Some(Vec::new()), ..Default::default() });
         player
     }
 
@@ -186,9 +180,44 @@ impl Workbench {
             let commands = course::read::json(json).map_err(|refused| refused.input_error("command.invalid"))?;
             return self.give(player, commands, None);
         }
+        if let Action::Set(name, value) = action
+            && name != views::QUERY
+        {
+            return self.set(player, name, value);
+        }
         let result = player.perform(action);
         self.follow(player);
         result
+    }
+
+    /// Starts replaying the run, with its commands and up to its playhead, under another value of a setting.
+    fn set(&mut self, player: &mut Player, name: &str, value: &str) -> Result<(), InputError> {
+        if name == "compare" {
+            let mut settings = Settings::default();
+            settings.set(name, value)?;
+            return self.compare(player, settings.compare);
+        }
+        // A switch that is still being replayed must not be lost to the next one.
+        let run = match &self.work {
+            Some(Work { phase: Phase::Running(version), purpose: Purpose::Switch, .. }) => &version.timelines[0],
+            _ => player.timeline(0),
+        };
+        if let Some(added) = name.strip_prefix("client.").filter(|_| variation::current(run.scenario(), name).is_none())
+        {
+            // A producer that a command added is not in the scenario, so it is redeployed instead.
+            let commands = crate::cards::switch_library(player, added, value);
+            if !commands.is_empty() {
+                return self.give(player, commands, None);
+            }
+        }
+        let scenario = Settings::switch_scenario(run.scenario(), name, value)?;
+        if scenario != *run.scenario() {
+            let first = run
+                .restarted_with(scenario.clone(), &|commands| variation::carry(run.scenario(), &scenario, &commands))?;
+            let version = Version::around(first, Position::after(player.now()), self.setup.clone())?;
+            self.begin(player, Phase::Running(version), Purpose::Switch);
+        }
+        Ok(())
     }
 
     /// Starts comparing the run with others that have the same commands, or ends the comparison.
@@ -274,13 +303,15 @@ impl Workbench {
         let before = Version::of(player, &self.setup);
         version.setup.frame(&self.setup, player);
         self.setup = version.setup.clone();
+        let baseline = matches!(work.purpose, Purpose::Switch).then(|| player.as_baseline());
         version.show(player, work.plays);
+        player.show_against(baseline);
         let present = Version::of(player, &self.setup);
         self.status = None;
         match work.purpose {
             Purpose::Undo => self.history.undo(before, present),
             Purpose::Redo => self.history.redo(before, present),
-            Purpose::Change => self.history.record(before, present),
+            Purpose::Change | Purpose::Switch => self.history.record(before, present),
             Purpose::Open { notices } => {
                 self.history.record(before, present);
                 self.notices = notices;

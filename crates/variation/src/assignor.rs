@@ -2,7 +2,7 @@
 
 use engine::scenario::ConsumerSpec;
 
-use crate::Protocol;
+use crate::{Protocol, configs};
 
 pub const STRATEGY: &str = "partition.assignment.strategy";
 pub const REMOTE: &str = "group.remote.assignor";
@@ -19,4 +19,42 @@ pub fn of_member(member: &ConsumerSpec) -> &'static str {
         () if is_remote && !first.contains("range") => "uniform",
         () => "range",
     }
+}
+
+/// Whether a protocol has this assignor.
+pub fn works_with(assignor: &str, protocol: &str) -> bool {
+    matches!(
+        (assignor, protocol),
+        ("range" | "roundrobin" | "sticky", "eager")
+            | ("cooperative-sticky", "cooperative")
+            | ("range" | "uniform", "consumer")
+    )
+}
+
+/// Gives a member an assignor, and another protocol if its own does not have that one.
+pub fn set(member: &mut ConsumerSpec, assignor: &str) {
+    let mut protocols = [Protocol::of_member(member)].into_iter().chain(Protocol::ALL);
+    let Some(protocol) = protocols.find(|protocol| works_with(assignor, protocol.text())) else { return };
+    protocol.ask_for(member);
+    match protocol {
+        _ if of_member(member) == assignor => {}
+        Protocol::Consumer => configs::set(&mut member.configs, REMOTE, assignor),
+        _ => ask_for_assignors(member, &[assignor]),
+    }
+}
+
+/// Sets a classic member's list of assignors, spelled as its library expects.
+pub fn ask_for_assignors(member: &mut ConsumerSpec, assignors: &[&str]) {
+    let list: Vec<&str> = assignors
+        .iter()
+        .map(|assignor| match *assignor {
+            name if !configs::is_java(member) => name,
+            "range" => "RangeAssignor",
+            "roundrobin" => "RoundRobinAssignor",
+            "sticky" => "StickyAssignor",
+            "cooperative-sticky" => "CooperativeStickyAssignor",
+            class => class,
+        })
+        .collect();
+    configs::set(&mut member.configs, STRATEGY, &list.join(","));
 }

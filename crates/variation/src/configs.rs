@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use engine::application::COMMIT;
+use engine::application::{COMMIT, DISABLED_PREFIX};
 use engine::client::configs::{self, ConfigLibrary, Definition, canonical_name};
 use engine::pipeline::OUTPUT_TOPIC;
 use engine::scenario::{ConsumerSpec, ProducerSpec};
@@ -68,5 +68,98 @@ pub fn commit_order(spec: &ConsumerSpec) -> &str {
         (None, None | Some(false)) if spec.configs.contains_key(OUTPUT_TOPIC) => "after",
         (None, Some(false)) => "manual",
         (None, _) => "auto",
+    }
+}
+
+pub fn set(configs: &mut Configs, name: &str, value: &str) {
+    configs.insert(name.to_owned(), value.to_owned());
+}
+
+/// A config's name without the prefix that disables it.
+pub fn enabled_name(name: &str) -> &str {
+    name.strip_prefix(DISABLED_PREFIX).unwrap_or(name)
+}
+
+/// Comments out the configs whose name and value pass a test.
+pub fn disable_if(configs: &mut Configs, test: &dyn Fn(&str, &str) -> bool) {
+    for (name, value) in configs.clone() {
+        if !name.starts_with(DISABLED_PREFIX) && test(&name, &value) {
+            configs.remove(&name);
+            configs.insert(format!("{DISABLED_PREFIX}{name}"), value);
+        }
+    }
+}
+
+/// Restores disabled configs. A value that has been set since takes precedence.
+pub fn enable_if(configs: &mut Configs, test: &dyn Fn(&str, &str) -> bool) {
+    for (disabled, value) in configs.clone() {
+        if let Some(name) = disabled.strip_prefix(DISABLED_PREFIX).filter(|name| test(name, &value)) {
+            configs.remove(&disabled);
+            configs.entry(name.to_owned()).or_insert(value);
+        }
+    }
+}
+
+pub fn disable(configs: &mut Configs, name: &str) {
+    disable_if(configs, &|own, _| own == name);
+}
+
+/// Makes sure that a config is set: to the value that it has or had, or else to `fallback`.
+pub fn enable_or(configs: &mut Configs, name: &str, fallback: &str) {
+    enable_if(configs, &|own, _| own == name);
+    configs.entry(name.to_owned()).or_insert_with(|| fallback.to_owned());
+}
+
+/// Whether the producer of a client library has this config.
+pub fn has_producer_config(client: &str, name: &str) -> bool {
+    match library(client) {
+        ConfigLibrary::Librdkafka => configs::is_librdkafka_config(name),
+        library => configs::definition(library, name).is_some(),
+    }
+}
+
+/// Sets a config, in place of its aliases.
+pub fn set_of_producer(spec: &mut ProducerSpec, name: &str, value: &str) {
+    let library = library(&spec.client);
+    spec.configs.retain(|own, _| canonical_name(library, own) != canonical_name(library, name));
+    set(&mut spec.configs, name, value);
+}
+
+/// Changes a producer's library. Configs that the new one lacks are disabled until a library has them again.
+pub fn set_library(spec: &mut ProducerSpec, client: &str) {
+    let (old, new) = (library(&spec.client), library(client));
+    client.clone_into(&mut spec.client);
+    if old == new {
+        return;
+    }
+    let accepts = |library, name: &str, value: &str| configs::validate(library, name, value).is_ok();
+    for (name, value) in spec.configs.clone().into_iter().filter(|(name, _)| !has_producer_config(client, name)) {
+        let is_alias = |other: &&Definition| canonical_name(old, other.name) == canonical_name(old, &name);
+        if let Some(alias) = configs::definitions(new).iter().find(is_alias) {
+            spec.configs.remove(&name);
+            set(&mut spec.configs, alias.name, &value);
+        }
+    }
+    enable_if(&mut spec.configs, &|name, value| !accepts(old, name, value) && accepts(new, name, value));
+    // Only librdkafka refuses a name that no library knows.
+    disable_if(&mut spec.configs, &|name, value| {
+        !accepts(new, name, value) && (accepts(old, name, value) || new == ConfigLibrary::Librdkafka)
+    });
+}
+
+pub fn prevents_transactions(name: &str, value: &str) -> bool {
+    prevents_idempotence(name, value) || (name == IDEMPOTENCE && value.eq_ignore_ascii_case("false"))
+}
+
+/// Resolves a conflict between `enable.idempotence=true` and other configs in favor of the one that was just set.
+pub fn settle_idempotence(configs: &mut Configs, changed: &str) {
+    let is_demand = |name: &str, value: &str| name == IDEMPOTENCE && value.eq_ignore_ascii_case("true");
+    let has = |test: &dyn Fn(&str, &str) -> bool| configs.iter().any(|(name, value)| test(name, value));
+    match changed {
+        _ if configs.contains_key(TRANSACTIONAL_ID) => {}
+        IDEMPOTENCE if has(&is_demand) => disable_if(configs, &prevents_idempotence),
+        IDEMPOTENCE => enable_if(configs, &prevents_idempotence),
+        _ if has(&prevents_idempotence) => disable_if(configs, &is_demand),
+        _ => enable_if(configs, &is_demand),
     }
 }

@@ -2,7 +2,7 @@
 
 use engine::Scenario;
 use engine::client::configs::{broker_definitions, topic_definitions};
-use engine::scenario::{Brokers, TopicSpec};
+use engine::scenario::{Brokers, ProducerSpec, TopicSpec};
 
 use crate::clients::{consumers, members, producers};
 use crate::configs::{self, INSTANCE_ID, SELECTOR};
@@ -35,7 +35,14 @@ pub fn current(scenario: &Scenario, name: &str) -> Option<String> {
             configs::commit_order(consumers(scenario).find(|spec| spec.configs.contains_key("group.id"))?)
         }
         ("fetch_from", "") => fetch_source(scenario)?,
-        ("producer", config) => configs::of_producer(producers(scenario).next()?, config)?,
+        ("producer", config) => {
+            // A transactional producer has no choice in these.
+            let is_fixed = |spec: &&ProducerSpec| {
+                matches!(config, "acks" | "enable.idempotence") && spec.configs.contains_key(configs::TRANSACTIONAL_ID)
+            };
+            let free = producers(scenario).filter(|spec| !is_fixed(spec));
+            free.chain(producers(scenario)).find_map(|spec| configs::of_producer(spec, config))?
+        }
         ("consumer", config) => configs::of_consumer(consumers(scenario).next()?, config)?,
         ("topic", config) => return topic_config(scenario, config),
         ("cluster", config) => configs::given_or_default(&scenario.cluster.configs, broker_definitions(), config)?,

@@ -1,12 +1,31 @@
-//! The ways in which a run can be varied. Switches and comparisons share them.
+//! The ways in which a run can be varied. Settings, switches, comparisons and the titles of compared runs share them.
+//!
+//! A variation is a name and a value, such as `protocol` and `cooperative`. [`current`] reads one from a scenario,
+//! [`apply`] and [`switch`] change one, and [`carry`] adapts a run's commands to the changed scenario.
+//!
+//! Nothing is remembered between switches. A config that stops applying stays in the scenario under the prefix
+//! `app.disabled.`, so switching back restores it, also after a share link.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
+mod apply;
 mod assignor;
+mod calls;
+mod carry;
 mod clients;
 mod configs;
 mod current;
+mod members;
 mod protocol;
+mod titles;
 mod transactions;
+mod vocabulary;
 
+pub use apply::{apply, choose, switch};
+pub use assignor::{ask_for_assignors, works_with};
+pub use carry::{Carrier, carry, is_written_for};
+pub use configs::{has_producer_config, set_library};
 pub use current::current;
+pub use members::{copy_member, names_after};
 pub use protocol::Protocol;
+pub use titles::{titles, value_label};
+pub use vocabulary::{SWITCHES, Switch, is_variation};

@@ -1,9 +1,10 @@
 //! The three rebalance protocols, and the consumer configs that choose each.
 
-use std::collections::BTreeMap;
-
 use engine::Scenario;
 use engine::scenario::ConsumerSpec;
+
+use crate::assignor::{REMOTE, STRATEGY, ask_for_assignors};
+use crate::configs;
 
 /// How a group rebalances.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,8 +17,6 @@ pub enum Protocol {
     Consumer,
 }
 
-/// Configs that choose a protocol or an assignor.
-const CHOOSING: [&str; 3] = ["group.protocol", "group.remote.assignor", "partition.assignment.strategy"];
 /// Configs that a client of the consumer protocol refuses, because the broker sets them.
 const CLASSIC_ONLY: [&str; 2] = ["heartbeat.interval.ms", "session.timeout.ms"];
 
@@ -35,17 +34,12 @@ impl Protocol {
 
     /// Its label in a comparison.
     pub fn title(self) -> &'static str {
-        match self {
-            Protocol::Eager => "Classic, eager",
-            Protocol::Cooperative => "Classic, cooperative",
-            Protocol::Consumer => "Consumer (KIP-848)",
-        }
+        crate::value_label("protocol", self.text())
     }
 
     /// The protocol of the scenario's first group member.
     pub fn of(scenario: &Scenario) -> Option<Protocol> {
-        let member = scenario.consumers.iter().find(|consumer| consumer.configs.contains_key("group.id"))?;
-        Some(Protocol::of_member(member))
+        crate::clients::members(scenario).next().map(Protocol::of_member)
     }
 
     /// The protocol that a consumer's configs select.
@@ -59,32 +53,30 @@ impl Protocol {
         }
     }
 
-    /// Switches every group member to it, through the scenario's choice `protocol` if there is one.
-    pub fn apply(self, scenario: &mut Scenario) {
-        if let Some(choice) = scenario.choices.get_mut("protocol") {
-            *choice = self.text().to_string();
-            return;
-        }
-        let members = scenario.consumers.iter_mut().filter(|consumer| consumer.configs.contains_key("group.id"));
-        for member in members {
-            // Compared runs use the default timeouts, whichever protocol they have.
-            member.configs.retain(|name, _| !CLASSIC_ONLY.contains(&name.as_str()));
-            self.ask_for(member);
-        }
-    }
-
-    /// Changes a consumer's configs so that it uses this protocol.
+    /// Makes a consumer use this protocol, with the assignor and timeouts that it last had there.
     pub fn ask_for(self, member: &mut ConsumerSpec) {
-        let is_java = member.client.as_deref().is_none_or(|client| client == "java");
-        let configs: &mut BTreeMap<String, String> = &mut member.configs;
-        let is_refused = |name: &str| self == Protocol::Consumer && CLASSIC_ONLY.contains(&name);
-        configs.retain(|name, _| !CHOOSING.contains(&name.as_str()) && !is_refused(name));
-        let strategy = |java, librdkafka| ("partition.assignment.strategy", if is_java { java } else { librdkafka });
-        let (name, value) = match self {
-            Protocol::Eager => strategy("RangeAssignor", "range"),
-            Protocol::Cooperative => strategy("CooperativeStickyAssignor", "cooperative-sticky"),
-            Protocol::Consumer => ("group.protocol", "consumer"),
-        };
-        configs.insert(name.to_string(), value.to_string());
+        match Protocol::of_member(member) {
+            old if old == self => return,
+            Protocol::Eager => configs::disable(&mut member.configs, STRATEGY),
+            Protocol::Cooperative => drop(member.configs.remove(STRATEGY)),
+            Protocol::Consumer => {
+                member.configs.remove("group.protocol");
+                configs::disable(&mut member.configs, REMOTE);
+                configs::enable_if(&mut member.configs, &|name, _| CLASSIC_ONLY.contains(&name));
+                (member.member_id, member.pattern) = (None, member.pattern.take().or(member.re2j.take()));
+            }
+        }
+        match self {
+            Protocol::Eager => {
+                let range = if configs::is_java(member) { "RangeAssignor" } else { "range" };
+                configs::enable_or(&mut member.configs, STRATEGY, range);
+            }
+            Protocol::Cooperative => ask_for_assignors(member, &["cooperative-sticky"]),
+            Protocol::Consumer => {
+                configs::set(&mut member.configs, "group.protocol", "consumer");
+                configs::enable_if(&mut member.configs, &|name, _| name == REMOTE);
+                configs::disable_if(&mut member.configs, &|name, _| CLASSIC_ONLY.contains(&name));
+            }
+        }
     }
 }

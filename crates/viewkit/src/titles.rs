@@ -1,5 +1,6 @@
 //! Titles each run by what sets its scenario apart from the others.
 
+use engine::Scenario;
 use engine::group::GroupType;
 use engine::scenario::ConsumerSpec;
 
@@ -23,25 +24,11 @@ pub fn of(runs: &[Run<'_>], group: &str) -> Vec<Title> {
         let differ = titles.iter().enumerate().all(|(index, title)| !titles[..index].contains(title));
         differ.then_some(titles)
     };
-    let by_choice = |name: &String| {
-        let capital: String = name.chars().take(1).flat_map(char::to_uppercase).chain(name.chars().skip(1)).collect();
-        by(&|run| title(format!("{capital}: {}", run.scenario.choices.get(name).map_or("default", String::as_str)), ""))
-    };
-    let partitions = |run: &Run<'_>| {
-        let topics = run.last.topics.iter().filter(|topic| !topic.is_internal);
-        title(units::count(topics.map(|topic| topic.partitions.len() as u64).sum::<u64>(), "partition"), "")
-    };
-    let clients = |run: &Run<'_>| {
-        let clients: Vec<&str> = run.scenario.producers.iter().map(|producer| producer.client.as_str()).collect();
-        title(clients.join(", "), "")
-    };
+    let scenarios: Vec<&Scenario> = runs.iter().map(|run| run.scenario).collect();
     (by(&|run| protocol(run, group)))
         .or_else(|| by(&|run| membership(run, group)))
         .or_else(|| by(&|run| title(assignor(run, group), "")))
-        .or_else(|| runs[0].scenario.choices.keys().find_map(by_choice))
-        .or_else(|| by(&partitions))
-        .or_else(|| by(&clients))
-        .or_else(|| by(&|run| title(format!("Seed {}", run.scenario.seed), "")))
+        .or_else(|| Some(variation::titles(&scenarios)?.into_iter().map(|name| title(name, "")).collect()))
         .unwrap_or_else(|| (1..=runs.len()).map(|number| title(format!("Run {number}"), "")).collect())
 }
 

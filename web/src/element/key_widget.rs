@@ -125,8 +125,9 @@ fn comparison(map: &KeyMap, options: &Options) -> Result<Option<Baseline>, Input
     let mut other = KeyMap { mapping: map.mapping, ..KeyMap::default() };
     match &options.settings.compare {
         None => return Ok(None),
-        Some(Side::Client(id)) => other.set("client", id).map_err(refused)?,
-        Some(Side::Partitions(count)) => other.set("partitions", &count.to_string()).map_err(refused)?,
+        Some(Side { name, values }) if values.len() == 1 && matches!(&**name, "client" | "partitions") => {
+            other.set(name, &values[0]).map_err(refused)?;
+        }
         Some(_) => {
             let message = "Without a lesson or a scenario, compare takes a client id or a partition count.";
             return Err(InputError::new("widget.attribute", message).at("compare"));

@@ -52,7 +52,11 @@ impl Opened {
     pub fn sides(&self, settings: &Settings) -> Result<Vec<(Scenario, Vec<TimedCommand>)>, InputError> {
         let scenarios = std::iter::once(settings.apply(&self.scenario)?).chain(settings.apply_compare(&self.scenario)?);
         let with_commands = |scenario: Scenario| {
-            let commands = if self.is_placed_on(&scenario) { self.commands.clone() } else { by_time(&self.commands) };
+            let commands = match self.placed_on.as_deref() {
+                _ if self.is_placed_on(&scenario) => self.commands.clone(),
+                Some(linked) => variation::carry(linked, &scenario, &self.commands),
+                None => by_time(&self.commands),
+            };
             (scenario, commands)
         };
         Ok(scenarios.map(with_commands).collect())

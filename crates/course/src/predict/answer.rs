@@ -111,17 +111,16 @@ fn of_run(question: &Question, recording: &Recording) -> Result<Reading, InputEr
 fn without_run(question: &Question, scenario: &Scenario, settings: &Settings) -> Result<Reading, InputError> {
     let own = || Placement::of_workload(scenario);
     let against = |other: Placement| Agreement::of(keys::workload_keys(scenario), &[own()?, other]);
-    let grown = |count: &u32| match settings.compare {
-        Some(Side::Partitions(partitions)) => against(Placement { partitions, ..own()? }),
-        _ => against(Placement { partitions: settings.grow.unwrap_or(*count), ..own()? }),
-    };
+    let compared = |name: &str| settings.compare.as_ref()?.value_of(name);
+    let other_count = compared("partitions").and_then(|count| count.parse().ok()).or(settings.grow);
+    let grown = |count: &u32| against(Placement { partitions: other_count.unwrap_or(*count), ..own()? });
     Ok(match question {
         Question::Given { answer, .. } => answer.into(),
         Question::KeysThatStay { partitions } => grown(partitions)?.same.into(),
         Question::KeysThatMove { partitions } => grown(partitions)?.different.into(),
         Question::CountThatMove { partitions } => grown(partitions)?.different.len().into(),
         Question::KeysThatDisagree { client } => {
-            let id = if let Some(Side::Client(compared)) = &settings.compare { compared } else { client };
+            let id = compared("client").unwrap_or(client);
             against(Placement { client: keys::find_client(id)?, ..own()? })?.different.into()
         }
         Question::SameForEncodings { key, first, second } => {
@@ -147,7 +146,7 @@ async fn least_downtime(
 ) -> Result<Reading, InputError> {
     let mut found = Vec::new();
     for protocol in Protocol::ALL {
-        let settings = Settings { compare: Some(Side::Protocols(vec![protocol])), ..settings.clone() };
+        let settings = Settings { compare: Some(Side::new("protocol", protocol.text())), ..settings.clone() };
         for scenario in &settings.apply_compare(base)? {
             let recording = Recording::in_slices(scenario, &[], to).await?;
             found.push((clients::downtime(recording.run().since(from), &recording, group).partition_time, protocol));

@@ -38,7 +38,7 @@ fn description(name: &str) -> &'static str {
         "client" => "The client library of the first producer, such as `java` or `librdkafka`.",
         "client.NAME" => "The client library of the producer with this name.",
         "compare" => {
-            "Shows a second run that differs in one way: a client library, a partition count, or `NAME=VALUE`."
+            "Shows runs that differ in one setting: `NAME=a`, `NAME=a+b`, a client library or a partition count."
         }
         "partitions" => "The number of partitions of the first topic.",
         "grow" => "The number that replaces `{grow}` in a step's `console` line.",
@@ -66,6 +66,16 @@ fn description(name: &str) -> &'static str {
         "batch_time" => "How long the cluster takes to accept one batch.",
         "reload" => "How long a consumer takes to get ready for each partition that it is assigned.",
         "processing" => "How long a consumer takes to process each record.",
+        "members" => "The number of consumers that the first group starts with.",
+        "partitions.NAME" => "The number of partitions of the topic with this name.",
+        "protocol" => "The rebalance protocol of every group: `eager`, `cooperative` or `consumer`.",
+        "assignor" => {
+            "The assignor of every group: `range`, `roundrobin`, `sticky`, `cooperative-sticky` or `uniform`."
+        }
+        "membership" => "`static` gives every group member a `group.instance.id`, and `dynamic` removes it.",
+        "commit" => "When consumers commit offsets: `auto`, or `before` or `after` they process each poll.",
+        "transactions" => "Whether pipelines, or else producers, write in transactions: `off` or `on`.",
+        "fetch_from" => "Whether consumers read from the `leader` or from a replica in their own `rack`.",
         other => panic!("the setting {other} needs a description"),
     }
 }

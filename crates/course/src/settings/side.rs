@@ -1,69 +1,58 @@
-//! Parses and formats the `compare` setting. The names in it are checked when it is applied to a scenario.
+//! The `compare` setting. The names in it are checked when it is applied to a scenario.
 
 use engine::InputError;
 
-use super::text::{SEED_MAX, client, count, number, wrong};
-use super::{Protocol, Side};
+use super::text::{NAMES, SEED_MAX, client, count, number, switch_value, wrong};
 use crate::suggest;
 
 /// Compared runs in addition to the first.
 const OTHER_SIDES_MAX: usize = 2;
 
+/// The other sides of a comparison: one setting, with one or two values.
+///
+/// It is written `NAME=a` or `NAME=a+b`. A client id or a partition count needs no name.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Side {
+    pub name: String,
+    pub values: Vec<String>,
+}
+
 impl Side {
+    /// One other side.
+    pub fn new(name: &str, value: &str) -> Side {
+        Side { name: name.to_owned(), values: vec![value.to_owned()] }
+    }
+
+    /// The value, if there is one other side and it differs in this setting.
+    pub fn value_of(&self, name: &str) -> Option<&str> {
+        self.values.first().filter(|_| self.name == name && self.values.len() == 1).map(String::as_str)
+    }
+
     pub(super) fn text(&self) -> String {
-        match self {
-            Side::Client(client) => client.clone(),
-            Side::Partitions(partitions) => partitions.to_string(),
-            Side::ClientOf { producer, client } => format!("client.{producer}={client}"),
-            Side::PartitionsOf { topic, partitions } => format!("partitions.{topic}={partitions}"),
-            Side::Seed(seed) => format!("seed={seed}"),
-            Side::Protocols(protocols) => {
-                let names: Vec<&str> = protocols.iter().map(|protocol| protocol.text()).collect();
-                format!("protocol={}", names.join("+"))
-            }
-            Side::Choices { choice, values } => format!("choice.{choice}={}", values.join("+")),
-        }
+        let bare = self.value_of("client").or(self.value_of("partitions"));
+        bare.map_or_else(|| format!("{}={}", self.name, self.values.join("+")), str::to_owned)
     }
 }
 
-pub(super) fn side(value: &str) -> Result<Side, InputError> {
-    if value.bytes().all(|byte| byte.is_ascii_digit()) {
-        return Ok(Side::Partitions(count("compare", value)?));
+pub(super) fn side(text: &str) -> Result<Side, InputError> {
+    // A config's value may contain the separator, and so may a producer's name.
+    let split = if super::is_config(text) { text.split_once('=') } else { text.rsplit_once('=') };
+    let is_count = text.bytes().all(|byte| byte.is_ascii_digit());
+    let (name, list) = split.unwrap_or((if is_count { "partitions" } else { "client" }, text));
+    let (kind, rest) = name.split_once('.').map_or((name, ""), |(kind, _)| (kind, ".NAME"));
+    let comparable = || NAMES.into_iter().filter(|known| !matches!(*known, "compare" | "grow"));
+    if !comparable().any(|known| known.strip_prefix(kind) == Some(rest)) {
+        return Err(wrong("compare", name, "something that can be compared").hint(suggest::hint(name, comparable())));
     }
-    // A producer's name may contain any character, but a client id never contains the separator.
-    if let Some((what, value)) = value.rsplit_once('=') {
-        return match (what.split_once('.'), what) {
-            (Some(("client", producer)), _) => {
-                Ok(Side::ClientOf { producer: producer.to_string(), client: client("compare", value)? })
-            }
-            (Some(("partitions", topic)), _) => {
-                Ok(Side::PartitionsOf { topic: topic.to_string(), partitions: count("compare", value)? })
-            }
-            (Some(("choice", choice)), _) => {
-                Ok(Side::Choices { choice: choice.to_string(), values: several(value, |value| Ok(value.to_string()))? })
-            }
-            (None, "protocol") => several(value, protocol).map(Side::Protocols),
-            (None, "seed") => Ok(Side::Seed(number("compare", value, 0, SEED_MAX)?)),
-            _ => Err(wrong("compare", what, "something that can be compared")
-                .hint(suggest::hint(what, ["choice", "client", "partitions", "protocol", "seed"]))),
-        };
-    }
-    client("compare", value).map(Side::Client)
-}
-
-/// One or two values with a plus sign between them.
-fn several<T>(text: &str, read: impl Fn(&str) -> Result<T, InputError>) -> Result<Vec<T>, InputError> {
-    let values = text.split('+').map(|value| read(value.trim())).collect::<Result<Vec<T>, InputError>>()?;
+    let read = |value: &str| match kind {
+        "client" => client("compare", value),
+        "partitions" => Ok(count("compare", value)?.to_string()),
+        "seed" => Ok(number("compare", value, 0, SEED_MAX)?.to_string()),
+        _ => switch_value(name, value).map_err(|error| error.at("compare")),
+    };
+    let values = list.split('+').map(|value| read(value.trim())).collect::<Result<Vec<String>, InputError>>()?;
     if values.len() > OTHER_SIDES_MAX {
-        return Err(wrong("compare", text, "one value, or two with a plus sign between them"));
+        return Err(wrong("compare", list, "one value, or two with a plus sign between them"));
     }
-    Ok(values)
-}
-
-fn protocol(value: &str) -> Result<Protocol, InputError> {
-    let found = Protocol::ALL.into_iter().find(|protocol| protocol.text() == value);
-    found.ok_or_else(|| {
-        let names = Protocol::ALL.map(Protocol::text);
-        wrong("compare", value, "a group protocol").hint(suggest::hint(value, names))
-    })
+    Ok(Side { name: name.to_owned(), values })
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use engine::limits::{BROKERS_MAX, BURST_MAX, PARTITIONS_MAX};
+use engine::limits::{BROKERS_MAX, BURST_MAX, CONSUMERS_MAX, PARTITIONS_MAX};
 use engine::{Duration, InputError};
 use partitioner::encoding::Encoding;
 use partitioner::key_list;
@@ -10,13 +10,14 @@ use secrets::Dropped;
 use serde::de::{Deserializer, Error as _};
 use serde::ser::SerializeMap;
 use serde::{Deserialize, Serialize, Serializer};
+use variation::{SWITCHES, Switch};
 
 use super::side::side;
 use super::{KeyKind, Settings, Side};
 use crate::suggest;
 
 /// The names of all settings. `NAME` is a placeholder, such as for a producer, a consumer or a Kafka config.
-pub const NAMES: [&str; 29] = [
+pub const NAMES: [&str; 37] = [
     "client",
     "client.NAME",
     "compare",
@@ -46,6 +47,14 @@ pub const NAMES: [&str; 29] = [
     "batch_time",
     "reload",
     "processing",
+    "members",
+    "partitions.NAME",
+    "protocol",
+    "assignor",
+    "membership",
+    "commit",
+    "transactions",
+    "fetch_from",
 ];
 
 /// Bursts per second: one per microsecond.
@@ -57,7 +66,7 @@ pub(super) const SEED_MAX: u64 = (1 << 53) - 1;
 
 impl Settings {
     /// Every name that [`Settings::set`] accepts.
-    pub const NAMES: [&'static str; 29] = NAMES;
+    pub const NAMES: [&'static str; 37] = NAMES;
 
     /// Parses and sets one setting. An empty value clears it.
     ///
@@ -83,6 +92,9 @@ impl Settings {
         match name.split_once('.') {
             Some(("client", producer)) => {
                 self.clients.insert(producer.to_string(), client(name, value)?);
+            }
+            Some(("partitions", _)) => {
+                self.variations.insert(name.to_string(), count(name, value)?.to_string());
             }
             Some(("metadata_age", producer)) => {
                 self.metadata_age.insert(producer.to_string(), duration(name, value)?);
@@ -148,6 +160,17 @@ impl Settings {
                 self.records_per_transaction = Some(number(name, value, 1, u64::from(BURST_MAX))? as u32);
             }
             "value_size" => self.value_size = Some(number(name, value, 0, VALUE_MAX)? as u32),
+            "members" => {
+                self.variations.insert(name.to_string(), number(name, value, 1, CONSUMERS_MAX.into())?.to_string());
+            }
+            "compare" => {
+                let side = side(value)?;
+                side.values.iter().try_for_each(|value| Settings::default().set(&side.name, value))?;
+                self.compare = Some(side);
+            }
+            _ if Switch::find(name).is_some() => {
+                self.variations.insert(name.to_string(), switch_value(name, value)?);
+            }
             _ => return self.set_attribute(name, value),
         }
         Ok(())
@@ -158,6 +181,7 @@ impl Settings {
             match kind {
                 "client" => self.clients.retain(|known, _| known != owner),
                 "metadata_age" => self.metadata_age.retain(|known, _| known != owner),
+                "partitions" => drop(self.variations.remove(name)),
                 "behind" => self.behind.retain(|known, _| known != owner),
                 "feature" => self.features.retain(|known, _| known != owner),
                 _ => {
@@ -188,6 +212,7 @@ impl Settings {
             "batch_time" => self.batch_time = None,
             "reload" => self.reload = None,
             "processing" => self.processing = None,
+            _ if variation::is_variation(name) => drop(self.variations.remove(name)),
             _ => return Err(unknown(name)),
         }
         Ok(())
@@ -248,6 +273,12 @@ impl Settings {
         add("batch_time", self.batch_time.map(|time| time.to_string()));
         add("reload", self.reload.map(|time| time.to_string()));
         add("processing", self.processing.map(|time| time.to_string()));
+        for (name, value) in self.variations.iter().filter(|(name, _)| Switch::find(name).is_none()) {
+            add(name, Some(value.clone()));
+        }
+        for Switch { name, .. } in SWITCHES {
+            add(name, self.variations.get(name).cloned());
+        }
         entries
     }
 }
@@ -293,6 +324,15 @@ pub(super) fn client(name: &str, value: &str) -> Result<String, InputError> {
     }
     let ids = partitioner::clients().iter().map(|client| client.id);
     Err(wrong(name, value, "a known client library").hint(suggest::hint(value, ids)))
+}
+
+/// Checks the value of a setting that has a fixed list of them.
+pub(super) fn switch_value(name: &str, value: &str) -> Result<String, InputError> {
+    match Switch::find(name).filter(|switch| switch.title(value).is_none()) {
+        Some(switch) => Err(wrong(name, value, &format!("a value of {name}"))
+            .hint(suggest::hint(value, switch.values.iter().map(|(value, _)| *value)))),
+        None => Ok(value.to_string()),
+    }
 }
 
 pub(super) fn number(name: &str, value: &str, min: u64, max: u64) -> Result<u64, InputError> {
@@ -400,6 +440,12 @@ mod tests {
             ("compare", "client.billing-job=sarama"),
             ("compare", "partitions.orders.v1=12"),
             ("compare", "seed=8"),
+            ("compare", "protocol=cooperative+consumer"),
+            ("compare", "producer.acks=0+1"),
+            ("compare", "partitions=4+6"),
+            ("partitions.orders.v1", "12"),
+            ("members", "4"),
+            ("commit", "before"),
             ("partitions", "12"),
             ("grow", "16"),
             ("seed", "9007199254740991"),
@@ -456,6 +502,8 @@ mod tests {
         check("cleint", "java", Err("\"cleint\" is not a setting. Did you mean \"client\"? (cleint)"));
         check("client", "jav", Err("\"jav\" is not a known client library. Did you mean \"java\"? (client)"));
         check("partitions", "0", Err("\"0\" is not a whole number from 1 to 4096. (partitions)"));
+        check("commit", "befor", Err("\"befor\" is not a value of commit. Did you mean \"before\"? (commit)"));
+        check("compare", "skew=101", Err("\"101\" is not a whole number from 1 to 100. (skew)"));
         check("skew", "101", Err("\"101\" is not a whole number from 1 to 100. (skew)"));
         check("key", "nul", Err("\"nul\" is not a kind of key. Did you mean \"null\"? (key)"));
         check("linger", "50 us", Err("\"50 us\" is not a whole number of milliseconds. (linger)"));

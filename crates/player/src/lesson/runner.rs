@@ -265,36 +265,6 @@ impl LessonRunner {
         self.opening.find(None, Some(id)).map(|place| at_once(self.enter_act(player, place)))
     }
 
-    /// Changes a setting and shows the same step under it.
-    ///
-    /// # Errors
-    /// If the value does not fit. Nothing is changed then.
-    pub fn set(&mut self, player: &mut Player, name: &str, value: &str) -> Result<(), InputError> {
-        let mut own = self.own.clone();
-        own.set(name, value)?;
-        script::new_player(self.scenario(), &self.opening.script(self.place.0, &own)?.settings(self.place.1), &[])?;
-        let (before, view, subject) = (script::baseline(player), player.view(), player.subject().clone());
-        let (now, is_playing, commands) = (player.now(), player.is_playing(), player.timeline(0).commands().to_vec());
-        at_once(self.replay_to(player, self.place, own))?;
-        if self.place.1.is_none() {
-            // No step says where to be, so the run keeps its commands and its time.
-            let by_time =
-                |timed: TimedCommand| TimedCommand { moment: Moment { sequence: 0, ..timed.moment }, ..timed };
-            let commands: Vec<_> = commands.into_iter().map(by_time).collect();
-            player.replace_with_replay(script::new_player(self.scenario(), &self.settings, &commands)?);
-            if now > engine::Time::ZERO || !commands.is_empty() {
-                player.seek(now);
-            }
-            if is_playing {
-                player.play();
-            }
-        }
-        player.viewport().set_baseline(Some(before).filter(|before| before.scenario != *player.timeline(0).scenario()));
-        player.set_subject(subject);
-        at_once(self.bind_text(player, view));
-        Ok(())
-    }
-
     /// Does what was asked for in the picture.
     ///
     /// # Errors

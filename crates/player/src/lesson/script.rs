@@ -8,7 +8,7 @@ use course::{Act, Condition, Observation, Progress, Settings, Step, StepAction};
 use engine::order;
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, Event, InputError, Scenario, Time};
-use views::{Baseline, View};
+use views::View;
 
 use crate::animation::Rehearsal;
 use crate::player::Player;
@@ -67,17 +67,16 @@ impl Taken {
     }
 }
 
-/// A player at the start of a scenario under settings.
+/// A player at the start of a scenario under settings. The commands are those of its first run.
 pub fn new_player(scenario: &Scenario, settings: &Settings, commands: &[TimedCommand]) -> Result<Player, InputError> {
-    let scenarios = std::iter::once(settings.apply(scenario)?).chain(settings.apply_compare(scenario)?);
-    let mut player = Player::new(scenarios.map(|scenario| (scenario, commands.to_vec())).collect())?;
+    let mut sides = vec![(settings.apply(scenario)?, commands.to_vec())];
+    for other in settings.apply_compare(scenario)? {
+        let commands = variation::carry(&sides[0].0, &other, commands);
+        sides.push((other, commands));
+    }
+    let mut player = Player::new(sides)?;
     player.to_start();
     Ok(player)
-}
-
-/// The player's first run, to show a later one against.
-pub fn baseline(player: &Player) -> Baseline {
-    Baseline { scenario: player.timeline(0).scenario().clone(), snapshot: player.snapshot(0, 0) }
 }
 
 /// Whether a step starts the run afresh.
@@ -115,11 +114,9 @@ impl Script<'_> {
         if restarts(step) {
             match new_player(self.scenario, &settings, &[]) {
                 Ok(fresh) => {
-                    let before = baseline(player);
+                    let before = player.as_baseline();
                     player.replace_with_replay(fresh);
-                    player
-                        .viewport()
-                        .set_baseline(Some(before).filter(|before| before.scenario != *player.timeline(0).scenario()));
+                    player.show_against(Some(before));
                 }
                 // Some steps are about a config that the client refuses. The run stays as it was.
                 Err(error) => return Taken { refused: Some(error), ..Taken::nothing(player) },
@@ -128,8 +125,10 @@ impl Script<'_> {
         pause().await;
         let mut taken = Taken::nothing(player);
         let Some(action) = &step.action else { return taken };
-        let given =
-            action.commands.iter().try_for_each(|command| player.act(None, &grown(command, &settings)).map(drop));
+        let given = self
+            .adapted(index, &action.commands, player)
+            .iter()
+            .try_for_each(|command| player.act(None, &grown(command, &settings)).map(drop));
         taken.refused = given.err();
         if let Some(line) = action.console_line(&settings) {
             pause().await;
@@ -141,6 +140,16 @@ impl Script<'_> {
         pause().await;
         taken.stop = self.find_stop(index, action, &taken, player).await;
         taken
+    }
+
+    /// A step's commands under the switches in force and the user's own settings.
+    fn adapted(&self, index: usize, commands: &[Command], player: &Player) -> Vec<Command> {
+        let written = Settings { variations: Default::default(), ..self.written_settings(Some(index)) };
+        let is_varied = !commands.is_empty() && written != self.settings(Some(index));
+        let Some(Ok(written)) = is_varied.then(|| written.apply(self.scenario)) else { return commands.to_vec() };
+        let run = player.timeline(0);
+        let mut carrier = variation::Carrier::after(&written, run.scenario(), run.commands(), run.moment());
+        commands.iter().flat_map(|command| carrier.adapt(run.now(), command)).collect()
     }
 
     /// Goes to a step's stop and pins it to the entries processed there, so that it comes before the next step's

@@ -20,19 +20,30 @@ impl Runs {
         self.align();
         self.is_edited.set(true);
         let mut outcomes = Vec::new();
-        for (index, run) in self.timelines.iter_mut().enumerate() {
-            if side.is_none_or(|side| side == index) {
-                outcomes.push(if is_playing {
-                    let number = run.submit(command.clone())?;
-                    Outcome::pending(number)
-                } else {
-                    run.act(command.clone())?
-                });
+        let sides = (0..self.timelines.len()).filter(|index| side.is_none_or(|side| side == *index));
+        let adapted =
+            |index| (index, if side.is_some() { vec![command.clone()] } else { self.adapted(command, index) });
+        for (index, commands) in sides.map(adapted).collect::<Vec<_>>() {
+            let (run, mut last) = (&mut self.timelines[index], None);
+            for command in commands {
+                last = Some(if is_playing { Outcome::pending(run.submit(command)?) } else { run.act(command)? });
             }
+            outcomes.extend(last);
         }
         self.extend();
         self.revision += 1;
         Ok(outcomes)
+    }
+
+    /// What a command for all sides means on one. It may come from the picture of any of them.
+    fn adapted(&self, command: &Command, side: usize) -> Vec<Command> {
+        let origin =
+            self.timelines.iter().position(|run| variation::is_written_for(run.scenario(), command)).unwrap_or(0);
+        if origin == side {
+            return vec![command.clone()];
+        }
+        let (from, to) = (&self.timelines[origin], self.timelines[side].scenario());
+        variation::Carrier::after(from.scenario(), to, from.commands(), from.moment()).adapt(self.now, command)
     }
 
     /// Lets `work` use every side in turn. Simulated time may pass; afterwards all sides are at the latest of

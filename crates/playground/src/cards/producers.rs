@@ -65,7 +65,9 @@ pub fn switch_library(player: &Player, name: &str, library: &str) -> Vec<Command
 }
 
 fn with_library(spec: &ProducerSpec, library: &str) -> Vec<Command> {
-    actions::restart_producer(ProducerSpec { client: library.to_owned(), ..spec.clone() })
+    let mut spec = spec.clone();
+    variation::set_library(&mut spec, library);
+    actions::restart_producer(spec)
 }
 
 pub fn card(state: State<'_>, name: &str) -> Option<Card> {

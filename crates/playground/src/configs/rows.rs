@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use engine::client::configs::{self, ConfigLibrary, Definition, Kind, Valid, Warning};
 use engine::pipeline::{self, PRODUCER_PREFIX};
-use engine::{InputError, Observer, Timeline};
+use engine::{InputError, Observer, Timeline, application};
 
 use super::values::{Inherited, current, initially_inherited};
 use super::{Configs, Owner, When};
@@ -101,6 +101,9 @@ impl Sheet {
             Owner::Brokers | Owner::Broker(_) => configs::validate_broker(name, "").err().map(|it| it.to_string()),
             Owner::Topic(_) => configs::validate_topic(name, "").err().map(|refusal| refusal.to_string()),
             Owner::Group(_) => None,
+            _ if name.starts_with(application::DISABLED_PREFIX) => {
+                Some("A switch has disabled this config. Switching back restores it.".to_owned())
+            }
             Owner::Producer(_) => configs::check_together(self.library, &given).map_or_else(of_name, first),
             Owner::Consumer(_) if name.starts_with(PRODUCER_PREFIX) => {
                 self.of_producer().unlisted(&name[PRODUCER_PREFIX.len()..]).warning
@@ -215,10 +218,15 @@ pub(super) fn definitions(owner: &Owner, library: ConfigLibrary, when: When) -> 
         Owner::Topic(_) => configs::topic_definitions().iter().collect(),
         Owner::Group(_) => configs::group_definitions().iter().collect(),
         Owner::Producer(_) => configs::definitions(library).iter().collect(),
-        Owner::Consumer(_) if library == ConfigLibrary::Librdkafka => {
-            configs::librdkafka_consumer_definitions().chain(pipeline::DEFINITIONS).collect()
-        }
-        Owner::Consumer(_) => configs::consumer_definitions().iter().chain(pipeline::DEFINITIONS).collect(),
+        Owner::Consumer(_) if library == ConfigLibrary::Librdkafka => configs::librdkafka_consumer_definitions()
+            .chain(application::DEFINITIONS)
+            .chain(pipeline::DEFINITIONS)
+            .collect(),
+        Owner::Consumer(_) => configs::consumer_definitions()
+            .iter()
+            .chain(application::DEFINITIONS)
+            .chain(pipeline::DEFINITIONS)
+            .collect(),
         Owner::ShareConsumer(_) => configs::consumer_definitions().iter().collect(),
     }
 }

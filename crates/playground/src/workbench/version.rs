@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use course::{Settings, Side};
-use engine::timeline::by_time;
 use engine::{InputError, Scenario, Timeline};
 use player::RunStats;
 use player::{Player, Position};
@@ -39,7 +38,10 @@ impl Version {
     pub fn around(first: Timeline<RunStats>, position: Position, setup: Setup) -> Result<Version, InputError> {
         let others =
             Settings { compare: setup.compare.clone(), ..Settings::default() }.apply_compare(first.scenario())?;
-        let other = |scenario| Timeline::with_commands(scenario, by_time(first.commands()), RunStats::default());
+        let other = |scenario| {
+            let commands = variation::carry(first.scenario(), &scenario, first.commands());
+            Timeline::with_commands(scenario, commands, RunStats::default())
+        };
         let mut timelines = others.into_iter().map(other).collect::<Result<Vec<_>, _>>()?;
         timelines.insert(0, first);
         Ok(Version { timelines, position, setup })

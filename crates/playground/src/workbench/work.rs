@@ -39,8 +39,12 @@ pub enum Phase {
 }
 
 pub enum Purpose {
-    Open { notices: Vec<String> },
+    Open {
+        notices: Vec<String>,
+    },
     Change,
+    /// A change that the picture shows against the run before it.
+    Switch,
     Undo,
     Redo,
 }

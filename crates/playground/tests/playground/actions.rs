@@ -125,7 +125,7 @@ fn if_one_command_is_refused_none_is_given() {
 #[test]
 fn a_picture_that_is_too_low_for_a_comparison_says_so() {
     let mut page = Page::example("online-shop");
-    page.bench.compare(&mut page.player, Some(course::Side::Seed(3))).expect("the seed is valid");
+    page.bench.compare(&mut page.player, Some(course::Side::new("seed", "3"))).expect("the seed is valid");
     page.finish();
     for (width, height, has_note) in
         [(1_340.0, 303.0, true), (1_340.0, 304.0, false), (361.0, 313.0, true), (361.0, 314.0, false)]

@@ -1,6 +1,6 @@
 //! The examples, and comparisons, pass the layout checks.
 
-use course::{Protocol, Side};
+use course::Side;
 use picture::check::flaws;
 use playground::compare::differences;
 use playground::examples::EXAMPLES;
@@ -31,7 +31,7 @@ fn every_example_runs_and_fits_its_view() {
 #[test]
 fn every_view_shows_both_runs_of_a_comparison() {
     let mut page = Page::example("online-shop");
-    page.bench.compare(&mut page.player, Some(Side::Protocols(vec![Protocol::Consumer]))).expect("the side is valid");
+    page.bench.compare(&mut page.player, Some(Side::new("protocol", "consumer"))).expect("the side is valid");
     page.finish();
     for view in [View::Producer, View::Topic, View::Transaction, View::Sequence, View::Replication, View::Storage] {
         page.player.set_view(view);

@@ -23,7 +23,7 @@ fn every_kind_of_change_is_one_step_back_and_forth() {
     let changes: [fn(&mut Page); 5] = [
         |page| page.click("broker:2", "Isolate"),
         reseed,
-        |page| page.bench.compare(&mut page.player, Some(course::Side::Seed(3))).expect("the seed is valid"),
+        |page| page.bench.compare(&mut page.player, Some(course::Side::new("seed", "3"))).expect("the seed is valid"),
         |page| drop(page.player.run_console("kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t")),
         |page| {
             page.bench

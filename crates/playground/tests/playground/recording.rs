@@ -183,7 +183,7 @@ fn steps_are_ordered_by_time_and_a_removed_one_leaves_its_commands() {
 #[test]
 fn a_comparison_is_kept() {
     let mut page = Page::example("rebalancing");
-    page.bench.compare(&mut page.player, Some(Side::Seed(3))).expect("it is valid");
+    page.bench.compare(&mut page.player, Some(Side::new("seed", "3"))).expect("it is valid");
     page.finish();
     let first = page.caption("Two runs", "");
     page.kill(1);

@@ -183,6 +183,7 @@ const RULES: &[Rule] = &[
     Rule {
         package: "web",
         ours: &[
+            "variation",
             "audit",
             "address",
             "embedding",
