@@ -1,6 +1,9 @@
 //! The views of what brokers hold.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
+mod buttons;
 pub mod cluster;
+mod receipt;
 pub mod replication;
 pub mod storage;
+mod timers;

@@ -1,12 +1,16 @@
 //! The `replication` view: when is a record safe and visible?
 //!
-//! One partition, with a row for each replica on one axis of offsets. The in-sync replicas stand inside a frame, the
-//! leader first. A record flies into the leader's log and on to the followers, and the high watermark moves past it.
+//! One partition, with a row for each replica on one axis of offsets, in the order of the broker ids. Above them are the
+//! records that were sent, each with its acknowledgment. A record flies into the leader's log and on to the followers.
 //! Logs are drawn as bars when they are too long or too far apart for single records.
 //!
 //! The focus may name a topic or a partition.
 //!
-//! Names: `isr`, `min-isr`, `high-watermark`, `replicated` and `unreplicated` (the leader's log on either side of the
+//! Layers: `isr` (a frame around the in-sync replicas), `min-isr` (their count against the minimum), `watermark`,
+//! `offsets` (on each record, and the log ends), `epochs`, `fetches` (the followers' wires and states), and `clients` (a
+//! card with arrows for each client, in place of the row of sent records).
+//!
+//! Names: `lost`, `isr`, `min-isr`, `high-watermark`, `replicated` and `unreplicated` (the leader's log on either side of the
 //! high watermark), `broker:N`, `log:N`, `log-end:N`, `status:N`, `watermark:N` (what a follower that fetches on request
 //! takes for the high watermark), `key:K`, `divergent`, `epochs`, `producer:NAME`, `consumer:NAME`, `source`
 //! (the broker that serves a consumer with a rack), `assignment`.
@@ -17,30 +21,36 @@
 //! `error.NAME`.
 
 mod actions;
+mod axis;
 mod beats;
 mod cards;
 mod clients;
+mod frame;
 mod gauge;
 mod lanes;
 mod layout;
+mod loss;
 mod model;
+mod outcome;
 mod records;
 mod rows;
+mod sends;
 mod status;
 mod summary;
 mod survey;
 mod traffic;
+mod waits;
 mod watermark;
 mod wording;
 
-use picture::{Picture, marks};
-use viewkit::{Definition, Input, logs};
+use picture::{Picture, Size, marks};
+use viewkit::{Definition, Input, Outcome, header, logs};
 
 use layout::Layout;
 use model::Model;
 use survey::Survey;
 
-pub const LAYERS: &[&str] = &[];
+pub const LAYERS: &[&str] = &["isr", "min-isr", "watermark", "offsets", "epochs", "fetches", "clients"];
 
 pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw };
 
@@ -52,18 +62,28 @@ fn draw(input: &Input<'_>) -> Picture {
         let heading = format!("{} does not exist", survey.partition);
         return marks::notice(input.size, &heading, "This view shows the replicas of one partition.", None);
     }
-    let cards = clients::cards(&model);
-    let layout = Layout::new(&model, cards.len());
-    let mut picture = Picture::new(input.size);
-    rows::draw_frame(&mut picture, &model, &layout);
-    watermark::draw_stem(&mut picture, &model, &layout);
-    rows::draw(&mut picture, &model, &layout);
-    lanes::draw(&mut picture, &model, &layout);
-    watermark::draw(&mut picture, &model, &layout);
-    gauge::draw(&mut picture, &model, &layout);
-    cards::draw(&mut picture, &layout, &cards);
-    traffic::draw(&mut picture, &model, &layout, &cards);
-    records::draw(&mut picture, &model, &layout, &cards);
-    summary::describe(&mut picture, &model, &cards);
-    picture
+    header::above(input, actions::switches(&model), LAYERS, &|input| body(&model, input.size))
+}
+
+fn body(model: &Model<'_>, size: Size) -> (Picture, Outcome) {
+    let cards = clients::cards(model);
+    let layout = Layout::new(model, size, cards.len());
+    let mut picture = Picture::new(size);
+    frame::draw(&mut picture, model, &layout);
+    watermark::draw_stem(&mut picture, model, &layout);
+    lanes::draw(&mut picture, model, &layout);
+    rows::draw(&mut picture, model, &layout);
+    watermark::draw(&mut picture, model, &layout);
+    if model.shows("min-isr") {
+        gauge::draw(&mut picture, model, &layout);
+    }
+    if model.shows("clients") {
+        cards::draw(&mut picture, &layout, &cards);
+        traffic::draw(&mut picture, model, &layout, &cards);
+    } else {
+        sends::draw(&mut picture, model, &layout, &cards);
+    }
+    records::draw(&mut picture, model, &layout, &cards);
+    summary::describe(&mut picture, model, &cards);
+    (picture, crate::receipt::confirmed(model.input, outcome::of(model, &cards)))
 }

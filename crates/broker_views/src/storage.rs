@@ -6,6 +6,9 @@
 //! lookup such as `offset:52000` or `timestamp:1767224601000`, which `/1` or `/2` stops after that step. Without one, a
 //! compacted topic opens on compaction, a topic with retention configs of its own on retention, and any other on files.
 //!
+//! Layers: `indexes` (the index files beside each segment), `figures` (the numbers under the retention picture) and
+//! `zones` (the clean and dirty parts of a compacted log).
+//!
 //! Every picture has the name `partition:T-N` and the facts `picture` (`files`, `lookup`, `retention` or `compaction`),
 //! `segments` and `records`.
 //!
@@ -17,40 +20,58 @@
 //! | Compaction | `record:OFFSET`, `key:KEY`, `tombstone`, `gap`, `active`, `closed`, `clean`, `dirty`, `lso`, `latest`, `countdown`, `rejected`, `consumer:NAME` | `gaps`, `tombstones` |
 
 mod beats;
+mod commands;
 mod compaction;
 mod folder;
-mod header;
 mod lookup;
 mod model;
+
 mod query;
 mod retention;
 mod segment;
+mod toolbar;
+mod waits;
 mod widgets;
 mod wording;
 
-use picture::Picture;
-use viewkit::{Definition, Input, logs};
+use picture::{Picture, Size};
+use viewkit::{Definition, Input, Outcome, header, logs};
 
 use model::Model;
 use query::Query;
 pub use query::{QUERY, parse_query};
 
-pub const LAYERS: &[&str] = &[];
+pub const LAYERS: &[&str] = &["indexes", "figures", "zones"];
 
 pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw };
 
 fn draw(input: &Input<'_>) -> Picture {
     let Some(model) = Model::new(input) else { return logs::no_topic(input) };
-    let mut picture = Picture::new(input.size);
-    let body = header::draw(&mut picture, &model);
-    match model.query {
-        Query::Files => folder::draw(&mut picture, &model, body),
-        Query::Lookup(target, steps) => lookup::draw(&mut picture, &model, body, target, steps),
-        Query::Retention => retention::draw(&mut picture, &model, body),
-        Query::Compaction => compaction::draw(&mut picture, &model, body),
-    }
+    let layers: &[&str] = match model.query {
+        Query::Files | Query::Lookup(..) => &["indexes"],
+        Query::Retention => &["figures"],
+        Query::Compaction => &["zones"],
+    };
+    header::above(input, commands::switches(&model), layers, &|input| body(&model, input.size))
+}
+
+fn body(model: &Model<'_>, size: Size) -> (Picture, Outcome) {
+    let mut picture = Picture::new(size);
+    let body = toolbar::draw(&mut picture, model);
+    let mut outcome = match model.query {
+        Query::Files => folder::draw(&mut picture, model, body),
+        Query::Lookup(target, steps) => lookup::draw(&mut picture, model, body, target, steps),
+        Query::Retention => retention::draw(&mut picture, model, body),
+        Query::Compaction => compaction::draw(&mut picture, model, body),
+    };
     picture.fact("picture", model.query.name());
     picture.fact("segments", model.log.segments.len());
     picture.fact("records", model.record_count());
-    picture
+    if model.is_down() {
+        outcome = Outcome::bad(format!("Broker {} is down", model.log.broker))
+            .because("Its files do not change until it starts.");
+    } else if !model.input.shows_future {
+        outcome.detail.clear();
+    }
+    (picture, crate::receipt::confirmed(model.input, outcome))
 }

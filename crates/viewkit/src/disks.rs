@@ -18,6 +18,8 @@ pub trait Disks {
     fn find_timestamp(&self, log: &LogView, millis: i64) -> Option<TimestampLookup>;
     /// The configs in force for a topic, defaults included.
     fn topic_configs(&self, topic: &str) -> Vec<ConfigEntry>;
+    /// The same for a broker.
+    fn broker_configs(&self, broker: u32) -> Vec<ConfigEntry>;
 }
 
 // As a supertrait, `Debug` would put the formatting code of the whole engine into every lesson's download.
@@ -42,6 +44,10 @@ impl<O: Observer> Disks for Timeline<O> {
 
     fn find_timestamp(&self, log: &LogView, millis: i64) -> Option<TimestampLookup> {
         self.lookup_timestamp(log.broker, &log.topic, log.partition, millis)
+    }
+
+    fn broker_configs(&self, broker: u32) -> Vec<ConfigEntry> {
+        self.configs(&ConfigsOf::Broker(broker)).unwrap_or_default()
     }
 
     fn topic_configs(&self, topic: &str) -> Vec<ConfigEntry> {

@@ -17,6 +17,8 @@ impl KeyStyles {
     /// The styles for a scenario and the commands given to it.
     pub fn new<'a>(scenario: &'a Scenario, commands: impl IntoIterator<Item = &'a Command>) -> KeyStyles {
         let mut styles = KeyStyles::default();
+        let preloads = scenario.topics.iter().flat_map(|topic| &topic.preloads);
+        preloads.flat_map(|preload| &preload.keys).take(LISTED_MAX).for_each(|key| styles.add(key));
         scenario.producers.iter().for_each(|producer| styles.add_workload(producer.workload.as_ref()));
         for command in scenario.script.iter().map(|scripted| &scripted.command).chain(commands) {
             match command {

@@ -75,8 +75,8 @@ fn motion(event: &Event) -> Option<Motion> {
         | Kind::ReassignmentCompleted { .. }
         | Kind::ReassignmentCancelled { .. } => Motion::Metadata,
         Kind::ReassignmentStarted { .. } => Motion::Reassign,
-        Kind::CommandApplied { command, .. } if !matches!(**command, Command::Send { .. }) => Motion::Update,
-        Kind::BatchReplicated { .. }
+        Kind::CommandApplied { .. }
+        | Kind::BatchReplicated { .. }
         | Kind::LogTruncated { .. }
         | Kind::ProducerStarted { .. }
         | Kind::ProducerClosed { .. }

@@ -94,13 +94,15 @@ fn activity(model: &Model<'_>, client: &Client<'_>, flows: &[Flow]) -> Vec<Strin
         }
         ClientState::Consumer(state) => format!("{} read", units::grouped(state.read_count)),
     };
-    let name = |flow: &Flow| if model.topics.len() > 1 { model.name(flow.key) } else { format!("P{}", flow.key.1) };
     let mut sources = Vec::new();
     if (1..=LISTED_MAX).contains(&flows.len()) {
-        let names: Vec<String> = flows.iter().map(name).collect();
+        let names: Vec<String> = flows.iter().map(|flow| model.short_name(flow.key)).collect();
         sources.extend([units::list(&names), names.join(" ")]);
     }
     sources.push(units::count(flows.len(), "partition"));
+    if !model.shows("offsets") {
+        return sources.iter().map(|source| format!("Reads {source}")).chain(sources.last().cloned()).collect();
+    }
     sources.iter().map(|source| format!("{read} · {source}")).chain([read.clone()]).collect()
 }
 
@@ -141,7 +143,14 @@ fn one(model: &Model<'_>, client: &Client<'_>, flows: &[Flow], area: Area) -> It
 
 /// The groups of the run, in the order of their colors.
 pub fn groups<'a>(model: &Model<'a>) -> impl Iterator<Item = &'a str> + use<'a> {
-    model.input.run().last.groups.iter().take(BADGES_MAX).map(|group| &*group.group)
+    model
+        .input
+        .run()
+        .last
+        .groups
+        .iter()
+        .take(if model.shows("coordinators") { BADGES_MAX } else { 0 })
+        .map(|group| &*group.group)
 }
 
 /// Marks the members of a group: "G1" for the first. A lone letter or number would be read as a rack or a broker.

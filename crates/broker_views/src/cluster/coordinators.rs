@@ -60,6 +60,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, wires: &[
         .extend(state.transactions.iter().map(|of| ((Kind::Transaction, &*of.transactional_id, None), of.coordinator)));
     // Each partition of a share group has its own coordinator.
     hosts.extend(state.share_partitions.iter().map(|of| ((Kind::Share, &*of.group, of.coordinator), of.coordinator)));
+    hosts.retain(|(kind, ..), _| *kind == Kind::Group || model.shows("coordinators"));
     for (broker, card) in model.brokers.iter().zip(&layout.grid.cards) {
         let mut roles: BTreeMap<Kind, Vec<&str>> = BTreeMap::new();
         for ((kind, name, _), _) in hosts.iter().filter(|(_, host)| **host == Some(broker.state.id)) {
@@ -67,10 +68,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, wires: &[
         }
         let tabs: Vec<Tab<'_>> = roles.iter().map(|(kind, names)| (*kind, &names[..])).collect();
         let row = Area::new(card.x, card.bottom(), card.width, layout.grid.tab).inset(3.0, 0.0);
+        let is_taken = layout.has_countdown_tabs() && model.session(broker.state.id).is_some();
         for (tab, place) in tabs.iter().zip(places(&tabs, row, wires)) {
             let item = item(model, *tab, broker.state.id);
             // Without room for a tab, the role is still there for screen readers and rings.
-            picture.add(if row.height > 0.0 {
+            picture.add(if row.height > 0.0 && !is_taken {
                 item.with_all(place)
             } else {
                 Item { click: None, ..item }.with(Part::rect(*card, 4.0))

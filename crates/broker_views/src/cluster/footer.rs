@@ -1,9 +1,11 @@
-//! The two lines under the cluster: the topics and the legend, then cross-rack traffic and what is left out.
+//! The lines under the cluster: the topics and the legend, then cross-rack traffic and what is left out.
 
 use engine::snapshot::TopicSnapshot;
 use picture::{Area, Face, Item, Part, Picture, Tone, font, text};
 
-use super::layout::Layout;
+use viewkit::logs;
+
+use super::layout::{FOOTER_LINE, Layout};
 use super::model::{Client, Model, Role};
 use super::traffic::Traffic;
 use super::{tiles, wires};
@@ -14,14 +16,16 @@ const SWATCH: f32 = 20.0;
 const MORE_TOPICS: f32 = 80.0;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: &Traffic) {
-    let (first, mut second) = (layout.footer.row(0, 2, 0.0), layout.footer.row(1, 2, 0.0));
+    let (mut first, mut second) = layout.footer.split_top(FOOTER_LINE, 0.0);
+    let has_two_lines = second.height > 1.0;
+    countdown(picture, model, layout, if has_two_lines { &mut second } else { &mut first });
+    let rates = if model.shows("rates") { cross_rack(traffic) } else { Vec::new() };
+    let notes = [("cross-rack", rates, wires::CROSS_RACK), ("omitted", omitted(model, layout), Tone::Dim)];
+    if !has_two_lines && notes.iter().any(|note| !note.1.is_empty()) {
+        (second, first) = first.split_right(first.width / 2.0, 0.0);
+    }
     let used = topics(picture, model, first);
-    legend(picture, model, first.split_left(used, GAP).1);
-    let notes = [
-        ("leaderless", leaderless(model), Tone::Bad),
-        ("cross-rack", cross_rack(traffic), wires::CROSS_RACK),
-        ("omitted", omitted(model, layout), Tone::Dim),
-    ];
+    legend(picture, model, first.split_left(used.min(first.width), GAP).1.split_right(GAP, 0.0).1);
     let shortest = |wordings: &[String]| wordings.last().map_or(0.0, |line| font::width(line, 12.0, Face::Sans) + GAP);
     for (index, (id, wordings, tone)) in notes.iter().enumerate().filter(|(_, note)| !note.1.is_empty()) {
         let reserved: f32 = notes[index + 1..].iter().map(|note| shortest(&note.1)).sum();
@@ -31,6 +35,16 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: 
         second = second.split_left((line.width() + GAP).min(second.width), 0.0).1;
         picture.add(Item::new(*id).with(line).label(&wordings[0]));
     }
+}
+
+/// Takes the right end of a line for the first session to expire, unless the cards show the countdowns.
+fn countdown(picture: &mut Picture, model: &Model<'_>, layout: &Layout, line: &mut Area) {
+    let first = model.sessions.iter().min_by_key(|(_, wait)| wait.until);
+    let Some((broker, wait)) = first.filter(|_| !layout.has_countdown_tabs()) else { return };
+    let area;
+    (area, *line) = line.split_right(if line.width < 400.0 { line.width } else { 280.0 }, 0.0);
+    let (id, what) = (format!("session:{broker}"), format!("Broker {broker} is fenced"));
+    wait.countdown(&id, &[&what, "Fenced"]).draw(picture, model.input, Area { height: 22.0, ..area });
 }
 
 fn describe(topic: &TopicSnapshot) -> [String; 3] {
@@ -47,8 +61,11 @@ fn topics(picture: &mut Picture, model: &Model<'_>, row: Area) -> f32 {
     let topics: Vec<_> =
         model.topics.iter().enumerate().filter_map(|(index, topic)| Some((index, topic.now?))).collect();
     if topics.is_empty() {
-        let line = "There is no topic yet";
-        picture.add(Item::new("topics").with(text(row.at(0.0, 0.5), line).size(12.0).dim()).label(line));
+        let offer = logs::no_topic(model.input).controls.pop().filter(|offer| offer.area.width <= row.width);
+        picture.controls.extend(offer.map(|offer| {
+            let width = offer.area.width;
+            offer.at(Area { y: row.y - 4.0, width, height: row.height + 4.0, ..row })
+        }));
         return row.width;
     }
     let share = (row.width - 250.0) / topics.len() as f32;
@@ -114,13 +131,6 @@ fn legend(picture: &mut Picture, model: &Model<'_>, room: Area) {
     }
 }
 
-fn leaderless(model: &Model<'_>) -> Vec<String> {
-    match model.leaderless_count() {
-        0 => Vec::new(),
-        count => vec![format!("{} without a leader", units::count(count, "partition")), format!("{count} leaderless")],
-    }
-}
-
 fn cross_rack(traffic: &Traffic) -> Vec<String> {
     let kinds = traffic.cross_rack.iter().filter(|(_, rate)| *rate > 0);
     let rates: Vec<String> = kinds.clone().map(|(kind, rate)| format!("{kind} {}", units::byte_rate(*rate))).collect();
@@ -132,14 +142,14 @@ fn cross_rack(traffic: &Traffic) -> Vec<String> {
 
 fn omitted(model: &Model<'_>, layout: &Layout) -> Vec<String> {
     let has_replicas = model.partitions().next().is_some();
-    let wired = wires::wired_clients(model, layout);
+    let wired = &layout.wired;
     let lacks_wires =
         |(index, client): (usize, &Client<'_>)| client.exists && !client.is_producer() && !wired.contains(&index);
     let things = [
         ("racks", model.rack_count() > 0 && layout.grid.frames.is_empty()),
         ("individual replicas", has_replicas && layout.tiles.is_none()),
         ("partition numbers", has_replicas && layout.tiles.is_some_and(|grid| !tiles::is_named(model, grid.tile))),
-        ("coordinators", layout.grid.tab == 0.0),
+        ("coordinators", layout.grid.tab == 0.0 && model.shows("coordinators")),
         ("some fetches", !wired.is_empty() && model.clients.iter().enumerate().any(lacks_wires)),
     ];
     let things: Vec<&str> = things.into_iter().filter(|(_, is_omitted)| *is_omitted).map(|(thing, _)| thing).collect();

@@ -11,7 +11,7 @@ use super::model::{Model, PartitionKey};
 const TILES_MAX: usize = 640;
 const CLIENT_WIDTH: (f32, f32) = (92.0, 240.0);
 const CLIENT_GAP: f32 = 6.0;
-const FOOTER: f32 = 36.0;
+pub const FOOTER_LINE: f32 = 19.0;
 /// Wires get room only if the cards stay at least this large.
 const WIRED_CARD_MIN: Size = Size::new(72.0, 56.0);
 /// The tile of a marked partition on a card that shows counts.
@@ -24,6 +24,9 @@ pub struct Layout {
     /// Where wires run sideways. `None` if there is no room for wires.
     pub channel: Option<Area>,
     pub clients: Vec<ClientPlace>,
+    /// The clients that get wires, as indexes into [`Model::clients`].
+    pub wired: Vec<usize>,
+    /// One or two lines.
     pub footer: Area,
     /// Partitions that keep their tiles when replicas are counted.
     marked: Vec<PartitionKey>,
@@ -43,8 +46,10 @@ pub struct ClientPlace {
 impl Layout {
     pub fn new(model: &Model<'_>) -> Layout {
         let size = model.input.size;
-        let (footer, body) =
-            size.area().inset(if size.is_narrow() { 6.0 } else { 16.0 }, 6.0).split_bottom(FOOTER, 5.0);
+        let is_low = size.height < 280.0;
+        let has_two_lines = !is_low && (size.is_narrow() || (model.shows("rates") && model.rack_count() > 1));
+        let whole = size.area().inset(if size.is_narrow() { 6.0 } else { 20.0 }, if is_low { 3.0 } else { 6.0 });
+        let (footer, body) = whole.split_bottom(FOOTER_LINE * if has_two_lines { 2.0 } else { 1.0 }, 5.0);
         let has_racks = model.rack_count() > 0;
         let attempts = [(has_racks, true), (has_racks, false), (false, false)];
         let found =
@@ -56,7 +61,12 @@ impl Layout {
             TopicPartition::split(name).and_then(|(topic, number)| model.key(topic, number))
         };
         let marked = engine::order::set(model.marked().filter_map(partition)).into_iter().collect();
-        Layout { grid, tiles, channel, clients, footer, marked }
+        Layout { wired: super::wires::wired_clients(model, &clients), grid, tiles, channel, clients, footer, marked }
+    }
+
+    /// Whether a countdown fits under a card, in the place of its tabs. If not, it is in the footer.
+    pub fn has_countdown_tabs(&self) -> bool {
+        self.grid.tab >= 22.0 && self.grid.cards[0].width >= 170.0
     }
 
     /// The tile of a partition on the broker with this index, if it has one.
@@ -86,10 +96,11 @@ fn arrange(model: &Model<'_>, body: Area, has_frames: bool, has_wires: bool) -> 
         let rack = model.clients[*client].rack.filter(|_| has_wires)?;
         model.racks.iter().position(|(name, _)| *name == Some(rack))
     };
-    let members = |rack| (0..model.clients.len()).filter(|client| rack_of(client) == rack).collect::<Vec<_>>();
+    let shown = (0..model.clients.len()).filter(|client| model.shows_client(&model.clients[*client]));
+    let members = |rack| shown.clone().filter(|client| rack_of(client) == rack).collect::<Vec<_>>();
     let outside = members(None);
-    let has_inside = outside.len() < model.clients.len();
-    let pitch = CLIENT_GAP + if body.height >= 400.0 { 42.0 } else { 34.0 };
+    let has_inside = outside.len() < shown.clone().count();
+    let pitch = CLIENT_GAP + if body.height >= 350.0 { 42.0 } else { 34.0 };
     let rows_max = if has_inside { 1 } else { (body.height / 160.0) as usize };
     let rows = outside.len().div_ceil(clients_across(body)).min(rows_max.max(1));
     if has_wires && !has_inside && rows != 1 {

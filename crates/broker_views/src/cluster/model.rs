@@ -11,6 +11,8 @@ use engine::{EventKind, Snapshot};
 use picture::{Icon, Tone};
 use viewkit::{Input, Run, Subject, logs};
 
+use crate::timers::{self, Wait};
+
 /// Orange is left to traffic that crosses racks, and red to failures.
 const SERIES: [u8; 7] = [0, 3, 2, 7, 6, 8, 5];
 
@@ -28,6 +30,8 @@ pub struct Model<'a> {
     pub racks: Vec<(Option<&'a str>, usize)>,
     /// Producers, then consumers. Includes those that the look-ahead starts.
     pub clients: Vec<Client<'a>>,
+    /// The brokers that are about to be fenced.
+    pub sessions: Vec<(u32, Wait)>,
     topic_indexes: BTreeMap<&'a str, usize>,
 }
 
@@ -108,7 +112,31 @@ impl<'a> Model<'a> {
         brokers.order_by_key(|broker| (broker.rack.is_none(), broker.rack, broker.state.id));
         let racks =
             brokers.chunk_by(|one, next| one.rack == next.rack).map(|rack| (rack[0].rack, rack.len())).collect();
-        Model { input, run, topics, brokers, racks, clients: clients(run), topic_indexes }
+        Model {
+            input,
+            run,
+            topics,
+            brokers,
+            racks,
+            clients: clients(run),
+            sessions: timers::sessions(run),
+            topic_indexes,
+        }
+    }
+
+    pub fn shows(&self, layer: &str) -> bool {
+        self.input.subject.shows(layer)
+    }
+
+    pub fn shows_client(&self, client: &Client<'_>) -> bool {
+        !client.is_producer()
+            || self.shows("producers")
+            || self.run.last.consumers.is_empty()
+            || self.is_marked(&client.id)
+    }
+
+    pub fn session(&self, broker: u32) -> Option<Wait> {
+        self.sessions.iter().find(|(id, _)| *id == broker).map(|(_, wait)| *wait)
     }
 
     pub fn rack_count(&self) -> usize {
@@ -160,6 +188,11 @@ impl<'a> Model<'a> {
     /// "orders-2".
     pub fn name(&self, (topic, number): PartitionKey) -> String {
         format!("{}-{number}", self.topics[topic].name)
+    }
+
+    /// "P2", if there is only one topic.
+    pub fn short_name(&self, key: PartitionKey) -> String {
+        if self.topics.len() > 1 { self.name(key) } else { format!("P{}", key.1) }
     }
 
     /// Partitions are colored if there is one topic, and topics otherwise.

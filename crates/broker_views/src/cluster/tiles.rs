@@ -25,13 +25,14 @@ impl Form {
         let has_sign = model.topics.len() > 1;
         if area.height >= 52.0 && area.width >= 38.0 {
             let (row, name_size) = if area.height >= 84.0 && area.width >= 54.0 { (22.0, 17.0) } else { (16.0, 13.0) };
-            let lines = (((area.height - 2.0 * row - 4.0) / LINE) as usize).min(2 + usize::from(has_sign));
+            let lines = (((area.height - 2.0 * row - 4.0) / LINE) as usize)
+                .min(1 + usize::from(model.shows("offsets")) + usize::from(has_sign));
             let content = Area::around(area.center(), area.width - 4.0, 2.0 * row + lines as f32 * LINE);
             let (top, rest) = content.split_top(row, 0.0);
             let (crown, sign) = (Some((top.center(), row - 4.0)), point(area.x + 8.0, area.y + 9.0));
             return Form { crown, sign, name: rest.split_top(row, 0.0).0, name_size, lines };
         }
-        let lines = usize::from(area.height >= 32.0);
+        let lines = usize::from(area.height >= if model.shows("offsets") { 32.0 } else { 42.0 });
         let mut name =
             Area::around(area.center().offset(0.0, -LINE / 2.0 * lines as f32), (area.width - 2.0).min(70.0), LINE);
         if !is_named(model, Size::new(area.width, area.height)) {
@@ -151,6 +152,9 @@ fn details(model: &Model<'_>, replica: Replica<'_>, end: u64, lines_max: usize, 
     let shortened = |line: &str| font::fit(line, 12.0, Face::Sans, room - 2.0);
     let topic = (model.topics.len() > 1 && lines_max > 1).then(|| shortened(model.topics[replica.key.0].name));
     let status = status(replica).iter().map(|status| (*status).to_owned()).find(fits);
+    if !model.shows("offsets") {
+        return [status, topic].into_iter().flatten().take(lines_max).collect();
+    }
     let wordings = ["end offset ", "end ", ""].into_iter().skip(usize::from(room < 104.0));
     let offset = wordings.map(|words| format!("{words}{}", units::grouped(end))).find(fits);
     let offset = offset.filter(|_| replica.role != Role::Offline && replica.partition.log_end_offset > 0);

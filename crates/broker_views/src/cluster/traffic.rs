@@ -49,7 +49,8 @@ impl Traffic {
         let start = past.partition_point(|event| event.moment.time.0 + span <= now);
         let rate = |bytes: u64| (bytes as f64 * SECOND as f64 / span as f64).round() as u64;
         let (mut flows, mut crossing) = (Vec::new(), [0, 0]);
-        for (client, moved) in model.clients.iter().zip(transfers(model, start)) {
+        let (transfers, replication) = scan(model, start);
+        for (client, moved) in model.clients.iter().zip(transfers) {
             let flow = |(key, broker): (PartitionKey, Option<u32>)| {
                 let broker = model.broker_index(broker.or(model.partition(key)?.leader)?)?;
                 let crosses_racks = client.rack.zip(model.brokers[broker].rack).map(|(own, other)| own != other);
@@ -74,7 +75,7 @@ impl Traffic {
             crossing[usize::from(client.is_producer())] += total(&own, Some(true));
             flows.push(own);
         }
-        let replicated = if model.rack_count() > 1 { replicated_across_racks(model, start) } else { 0 };
+        let replicated = replication.across_racks(model);
         Traffic {
             flows,
             cross_rack: [("fetch", crossing[0]), ("produce", crossing[1]), ("replication", rate(replicated))],
@@ -90,8 +91,9 @@ pub fn total(flows: &[Flow], crosses_racks: Option<bool>) -> u64 {
 /// By partition: the bytes in the window, and [`Flow::moved`].
 type Transfers = BTreeMap<PartitionKey, (u64, Option<u64>)>;
 
-/// What each client has written or read. The window begins at index `start` of the past.
-fn transfers(model: &Model<'_>, start: usize) -> Vec<Transfers> {
+/// What each client has written or read, and what followers have fetched. The window begins at index `start` of the past.
+fn scan(model: &Model<'_>, start: usize) -> (Vec<Transfers>, Replication) {
+    let (mut replication, has_racks) = (Replication::default(), model.rack_count() > 1);
     let indexes = order::map(
         model.clients.iter().enumerate().map(|(index, client)| ((client.is_producer(), client.name), index)),
     );
@@ -100,6 +102,9 @@ fn transfers(model: &Model<'_>, start: usize) -> Vec<Transfers> {
         |record: &Rc<Record>| u64::from(record.value_size) + record.key.as_ref().map_or(0, |key| key.len() as u64);
     let mut transfers = vec![Transfers::new(); model.clients.len()];
     for (place, event) in model.run.past.iter().enumerate() {
+        if has_racks {
+            replication.observe(model, event, place >= start);
+        }
         let mut add = |client: (bool, &str), partition: &TopicPartition, records: &[Rc<Record>]| {
             let Some((client, key)) = indexes.get(&client).zip(model.key_of(partition)) else { return };
             let (bytes, moved) = transfers[*client].entry(key).or_default();
@@ -120,38 +125,47 @@ fn transfers(model: &Model<'_>, start: usize) -> Vec<Transfers> {
             _ => {}
         }
     }
-    transfers
+    (transfers, replication)
 }
 
-/// The bytes that followers fetched from leaders in other racks, from index `start` of the past on.
-fn replicated_across_racks(model: &Model<'_>, start: usize) -> u64 {
-    // Each replica's log end offset before the window and now. Until a replica is seen, it is taken to be caught up.
-    let mut ends: BTreeMap<(PartitionKey, u32), (u64, u64)> = BTreeMap::new();
-    let mut appended_at = BTreeMap::new();
-    for (place, event) in model.run.past.iter().enumerate() {
+#[derive(Default)]
+struct Replication {
+    /// Each replica's log end offset before the window and now. Until a replica is seen, it is taken to be caught up.
+    ends: BTreeMap<(PartitionKey, u32), (u64, u64)>,
+    appended_at: BTreeMap<PartitionKey, u64>,
+}
+
+impl Replication {
+    fn observe(&mut self, model: &Model<'_>, event: &Event, is_in_window: bool) {
+        let Replication { ends, appended_at } = self;
         match &event.kind {
             EventKind::BatchAppended { batch, base_offset, .. } => {
                 appended_at.extend(model.key_of(&batch.partition).map(|key| (key, *base_offset)));
             }
             EventKind::ReassignmentStarted { partition, adding, .. } => {
-                let Some(key) = model.key_of(partition) else { continue };
+                let Some(key) = model.key_of(partition) else { return };
                 let first = model.partition(key).map_or(0, |state| state.log_start_offset);
                 ends.extend(adding.iter().map(|broker| ((key, *broker), (first, first))));
             }
             EventKind::BatchReplicated { broker, partition, log_end_offset: end } => {
-                let Some(key) = model.key_of(partition) else { continue };
+                let Some(key) = model.key_of(partition) else { return };
                 let range = ends.entry((key, *broker)).or_insert_with(|| (*appended_at.get(&key).unwrap_or(end), 0));
-                *range = (if place < start { *end } else { range.0 }, *end);
+                *range = (if is_in_window { range.0 } else { *end }, *end);
             }
             _ => {}
         }
     }
-    let rack = |id: u32| model.brokers[model.broker_index(id)?].rack;
-    let bytes = |((key, broker), (before, end)): ((PartitionKey, u32), (u64, u64))| {
-        let state = model.partition(key)?;
-        let log = state.logs.iter().find(|log| Some(log.broker) == state.leader)?;
-        let per_offset = log.size_bytes.checked_div(log.log_end_offset.saturating_sub(log.local_log_start_offset))?;
-        (rack(broker)? != rack(log.broker)?).then(|| end.saturating_sub(before) * per_offset)
-    };
-    ends.into_iter().filter_map(bytes).sum()
+
+    /// The bytes that followers fetched from leaders in other racks.
+    fn across_racks(self, model: &Model<'_>) -> u64 {
+        let rack = |id: u32| model.brokers[model.broker_index(id)?].rack;
+        let bytes = |((key, broker), (before, end)): ((PartitionKey, u32), (u64, u64))| {
+            let state = model.partition(key)?;
+            let log = state.logs.iter().find(|log| Some(log.broker) == state.leader)?;
+            let per_offset =
+                log.size_bytes.checked_div(log.log_end_offset.saturating_sub(log.local_log_start_offset))?;
+            (rack(broker)? != rack(log.broker)?).then(|| end.saturating_sub(before) * per_offset)
+        };
+        self.ends.into_iter().filter_map(bytes).sum()
+    }
 }

@@ -29,7 +29,7 @@ struct Lane {
 
 /// Returns the room that the wires take.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: &Traffic) -> Vec<Area> {
-    let wired = wired_clients(model, layout);
+    let wired = &layout.wired;
     let (mut labelled, mut dots, mut segments) = (Vec::new(), Vec::new(), Vec::new());
     for (place, &index) in layout.clients.iter().flat_map(|place| place.clients.iter().map(move |index| (place, index)))
     {
@@ -68,7 +68,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: 
         // A label on another client's wire would seem to join the two.
         let others = segments.iter().filter(|(client, _)| *client != index).map(|(_, area)| area);
         let taken: Vec<Area> = others.chain(&labels).copied().collect();
-        if let Some(label) = label(&model.clients[index], &traffic.flows[index], &drawn, room, &taken) {
+        if let Some(label) = label(model, &model.clients[index], &traffic.flows[index], &drawn, room, &taken) {
             labels.push(label.bounds());
             picture.add(label);
         }
@@ -81,13 +81,13 @@ fn segment(from: Point, to: Point) -> Area {
 }
 
 /// The clients that get wires, as indexes into [`Model::clients`].
-pub fn wired_clients(model: &Model<'_>, layout: &Layout) -> Vec<usize> {
+pub fn wired_clients(model: &Model<'_>, places: &[ClientPlace]) -> Vec<usize> {
     let single = |place: &ClientPlace| (place.is_wired && place.clients.len() == 1).then(|| place.clients[0]);
     let lanes = (PAIRS_MAX / model.brokers.len().max(1)).clamp(1, LANES_MAX);
     let are_few = model.clients.len() <= FEW_CLIENTS.min(lanes) && model.rack_count() < 2;
     let has_room = are_few || model.clients.iter().all(Client::is_producer);
     let is_wanted = |client: &Client<'_>| has_room || !client.is_producer() || client.rack.is_some();
-    let candidates = || layout.clients.iter().filter_map(single);
+    let candidates = || places.iter().filter_map(single);
     let wanted: Vec<usize> = candidates().filter(|index| is_wanted(&model.clients[*index])).take(lanes).collect();
     candidates().filter(|index| wanted.contains(index) || model.is_marked(&model.clients[*index].id)).collect()
 }
@@ -152,6 +152,7 @@ fn dot(id: String, route: &[Point], tone: Tone) -> Item {
 
 /// The rate of a client's cross-rack wires, on the longest of them, or else the rate of its other wires.
 fn label(
+    model: &Model<'_>,
     client: &Client<'_>,
     flows: &[Flow],
     wires: &[(&Flow, Vec<Point>)],
@@ -159,12 +160,14 @@ fn label(
     taken: &[Area],
 ) -> Option<Item> {
     let ends = |route: &[Point]| (route[0].x, route[route.len() - 1].x);
-    let spans = wires.iter().map(|(flow, route)| (flow.crosses_racks, ends(route)));
+    let working = wires.iter().filter(|(flow, _)| model.brokers[flow.broker].state.state != BrokerState::Stopped);
+    let spans = working.map(|(flow, route)| (flow.crosses_racks, ends(route)));
     let (crosses_racks, (from, to)) = spans.max_by_key(|(crosses, (from, to))| (*crosses, (from - to).abs() as u32))?;
     let rate = units::byte_rate(traffic::total(flows, crosses_racks));
     let verb = if client.is_producer() { "produce" } else { "fetch" };
     let (title, tone) = match crosses_racks {
         Some(true) => (format!("Cross-rack {verb} · {rate}"), CROSS_RACK),
+        Some(false) if !model.shows("rates") => (format!("Local {verb}"), Tone::Dim),
         Some(false) => (format!("Local {verb} · {rate}"), Tone::Dim),
         None if client.rack.is_none() && !client.is_producer() => (format!("No client.rack · {rate}"), Tone::Dim),
         None => return None,

@@ -2,68 +2,119 @@
 
 use std::collections::BTreeMap;
 
-use engine::Command;
-use engine::snapshot::{BrokerState, ProducerSnapshot};
-use picture::{Action, Control, ControlKind};
-use viewkit::{Offers, click, logs};
+use actions::Verb;
+use engine::snapshot::ProducerSnapshot;
+use engine::{Command, Event, EventKind};
+use picture::{Action, Control, ControlKind, Icon, Segment};
+use viewkit::{Menu, Offers, click, switches};
 
-use super::clients::acks_of;
+use super::clients::{acks_of, producer_names};
 use super::model::{Model, Replica};
+use crate::buttons::Choice;
 
-/// Entries of an item's menu.
-pub type Menu = Vec<(String, Action)>;
+pub const SEND: [Choice; 3] = [
+    (Verb::Restart, "Restart", Icon::Restart),
+    (Verb::Unfreeze, "Resume", Icon::Chevron),
+    (Verb::Send, "Send", Icon::Arrow),
+];
+/// In megabytes a second.
+const THROTTLES: [u64; 3] = [10, 20, 50];
 
 fn may_command(model: &Model<'_>) -> bool {
     model.input.subject.may_adjust("commands")
 }
 
-/// Kill or start, and pause or resume. A follower pauses its fetches; a leader has none, so its process freezes.
-pub fn buttons(model: &Model<'_>, replica: &Replica<'_>) -> Vec<Control> {
-    let broker = replica.id;
-    let kill = ("Kill", Command::KillBroker { broker });
-    let commands = match replica.broker.state {
-        _ if !may_command(model) || replica.log.is_none() => Vec::new(),
-        BrokerState::Stopped => vec![("Start", Command::StartBroker { broker })],
-        BrokerState::ShuttingDown => vec![kill],
-        BrokerState::Paused => vec![kill, ("Resume", Command::ResumeBroker { broker })],
-        BrokerState::Running if replica.is_leader => vec![kill, ("Pause", Command::PauseBroker { broker })],
-        BrokerState::Running if replica.is_held() => vec![kill, ("Resume", Command::ReleaseFetches { broker })],
-        BrokerState::Running => vec![kill, ("Pause", Command::HoldFetches { broker })],
-    };
-    let button = |(index, (label, command)): (usize, (&str, Command))| {
-        logs::control(&format!("broker:{broker}:{index}"), label, ControlKind::button(click::run(&[command])))
-    };
-    commands.into_iter().enumerate().map(button).collect()
+/// A follower pauses its fetches. A leader has none, so its process freezes.
+pub fn pause_choices(replica: &Replica<'_>) -> &'static [Choice] {
+    const UNFREEZE: Choice = (Verb::Unfreeze, "Resume", Icon::Chevron);
+    match replica.is_leader {
+        true => &[UNFREEZE, (Verb::Freeze, "Pause", Icon::Pause)],
+        false => {
+            &[UNFREEZE, (Verb::ResumeFetching, "Resume", Icon::Chevron), (Verb::PauseFetching, "Pause", Icon::Pause)]
+        }
+    }
 }
 
-pub fn of_broker(model: &Model<'_>, replica: &Replica<'_>) -> Menu {
-    Offers::of(model.input, |state| actions::broker(state, replica.id)).menu()
+pub fn switches(model: &Model<'_>) -> Vec<Control> {
+    const MINIMUM: &str = "topic.min.insync.replicas";
+    let (input, run, names) = (model.input, model.input.run(), producer_names(model));
+    let mut used: Vec<&str> =
+        names.iter().filter_map(|name| run.last.producers.iter().rfind(|it| *it.name == **name)).map(acks_of).collect();
+    used.dedup();
+    // No value is marked if the producers differ.
+    let acks = variation::current(run.scenario, "producer.acks").and_then(|current| {
+        switches::choice(
+            input,
+            "producer.acks",
+            "acks",
+            &["0", "1", "all"].map(|it| (it, it)),
+            if used.len() > 1 { "" } else { &current },
+        )
+    });
+    // Topic settings apply to the scenario's first topic.
+    let is_first = run.scenario.topics.first().is_some_and(|topic| *topic.name == *model.survey.partition.topic);
+    let values = &["1", "2", "3", "4"].map(|it| (it, it))[..model.survey.brokers.len().min(4)];
+    let minimum = variation::current(run.scenario, MINIMUM)
+        .filter(|_| is_first && values.len() > 1)
+        .and_then(|current| switches::choice(input, MINIMUM, "min.insync.replicas", values, &current));
+    let throttle = (model.survey.has_reassignment && may_command(model)).then(|| throttle(model));
+    [throttle, acks, minimum].into_iter().flatten().collect()
 }
 
-/// Other values of `min.insync.replicas`: set on the running topic, or else as a setting of the whole run.
+/// Sets the configs that `kafka-reassign-partitions.sh --throttle` sets, on the running cluster.
+fn throttle(model: &Model<'_>) -> Control {
+    let alter = |topic: Option<String>, broker: Option<u32>, ending: &str, value: Option<String>| {
+        let names = ["leader", "follower"].map(|side| format!("{side}.replication.throttled.{ending}"));
+        let (set, delete) = match value {
+            Some(value) => (engine::order::map(names.map(|name| (name, value.clone()))), Vec::new()),
+            None => (BTreeMap::new(), names.to_vec()),
+        };
+        Command::AlterConfigs { topic, broker, set, delete }
+    };
+    let current = model.replicas.iter().filter_map(|replica| model.configured_throttle(replica)).min();
+    let segment = |megabytes: Option<u64>| {
+        let rate = megabytes.map(|megabytes| megabytes * 1_000_000);
+        let topic =
+            alter(Some(model.survey.partition.topic.to_string()), None, "replicas", rate.map(|_| "*".to_owned()));
+        let running = model.replicas.iter().filter(|replica| !replica.is_down());
+        let brokers = running.map(|replica| alter(None, Some(replica.id), "rate", rate.map(|rate| rate.to_string())));
+        let action = click::run(&brokers.chain([topic]).collect::<Vec<_>>());
+        Segment { label: rate.map_or("Off".to_owned(), units::byte_rate), action, is_on: rate == current }
+    };
+    Control::new(
+        "throttle",
+        "Throttle",
+        ControlKind::Segments(THROTTLES.map(Some).into_iter().chain([None]).map(segment).collect()),
+    )
+}
+
+/// Send writes to the shown partition. The records are called "order A", "order B" and so on.
+pub fn of_producer(model: &Model<'_>, name: &str) -> Offers {
+    let is_send = |event: &&&Event| matches!(&event.kind, EventKind::CommandApplied { command, .. } if matches!(**command, Command::Send { .. }));
+    let key = format!("order {}", char::from(b'A' + (model.past.iter().filter(is_send).count() % 26) as u8));
+    let partition = &model.survey.partition;
+    let record = actions::record(name, &partition.topic, Some(&key), Some("order"), Some(partition.partition));
+    Offers::of(model.input, |state| actions::producer(state, name, Some(record)))
+}
+
+/// Sets other values of `min.insync.replicas` on the running topic.
 pub fn of_minimum(model: &Model<'_>) -> Menu {
     const CONFIG: &str = "min.insync.replicas";
-    let (setting, topic) = (format!("topic.{CONFIG}"), &model.survey.partition.topic);
-    let action = |value: usize| {
+    let entry = |value: usize| {
         let set = BTreeMap::from([(CONFIG.to_owned(), value.to_string())]);
-        let alter = Command::AlterConfigs { topic: Some(topic.to_string()), broker: None, set, delete: Vec::new() };
-        let action = match may_command(model) {
-            true => click::run(&[alter]),
-            false if model.input.subject.may_adjust(&setting) => Action::Set(setting.clone(), value.to_string()),
-            false => return None,
-        };
-        Some((format!("Set {CONFIG}={value}"), action))
+        let topic = Some(model.survey.partition.topic.to_string());
+        (
+            format!("Set {CONFIG}={value}"),
+            click::run(&[Command::AlterConfigs { topic, broker: None, set, delete: Vec::new() }]),
+        )
     };
-    let values = 1..=model.state.map_or(0, |state| state.replicas.len());
-    values.filter(|value| *value != model.min_isr()).filter_map(action).collect()
+    let values = 1..=model.state.filter(|_| may_command(model)).map_or(0, |state| state.replicas.len());
+    values.filter(|value| *value != model.min_isr()).map(entry).collect()
 }
 
-/// A running producer cannot change its `acks`, so it is restarted, or else the whole run is.
-pub fn of_producer(model: &Model<'_>, producer: &ProducerSnapshot) -> Menu {
+/// A running producer cannot change its `acks`, so it is restarted.
+pub fn other_acks(model: &Model<'_>, producer: &ProducerSnapshot) -> Menu {
     let mut menu = Menu::new();
-    if may_command(model) {
-        menu = Offers::of(model.input, |state| actions::producer(state, &producer.name, None)).menu();
-    }
     let spec = model.input.run().scenario.producers.iter().find(|spec| *spec.name == *producer.name);
     // Transactions, and idempotence that was asked for, need `acks=all`.
     let is_bound = producer.transactional_id.is_some() || producer.configs.contains_key("enable.idempotence");
@@ -73,8 +124,6 @@ pub fn of_producer(model: &Model<'_>, producer: &ProducerSnapshot) -> Menu {
             spec.configs.insert("acks".to_owned(), acks.to_owned());
             let commands = [Command::Crash { client: spec.name.clone() }, Command::Producer(spec)];
             menu.push((format!("Restart with acks={acks}"), click::run(&commands)));
-        } else if model.input.subject.may_adjust("producer.acks") {
-            menu.push((format!("Set acks={acks}"), Action::Set("producer.acks".to_owned(), acks.to_owned())));
         }
     }
     menu

@@ -18,6 +18,8 @@ const SAMPLES: u64 = 24;
 /// What kind of motion an event is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Motion {
+    /// A producer takes a record.
+    Call,
     Append,
     Replicate,
     Watermark,
@@ -28,8 +30,8 @@ enum Motion {
     Fault,
     /// A single fetch that a command asked for.
     Request,
-    /// Rows change places, or the configs that decide their places change.
-    Reorder,
+    /// The leader or the ISR changes, or a config that they depend on.
+    Metadata,
     Reject,
     Truncate,
 }
@@ -38,11 +40,12 @@ impl Motion {
     fn millis(self) -> u32 {
         match self {
             Motion::Grow => 80,
+            Motion::Call => 200,
             Motion::Fault => 500,
             Motion::Watermark | Motion::Deliver => 650,
             Motion::Append | Motion::Replicate => 750,
             Motion::Request => 1_000,
-            Motion::Reorder | Motion::Reject | Motion::Truncate => 1_300,
+            Motion::Metadata | Motion::Reject | Motion::Truncate => 1_300,
         }
     }
 }
@@ -50,9 +53,11 @@ impl Motion {
 pub fn keeps(event: &Event) -> bool {
     use EventKind as Kind;
     match &event.kind {
-        Kind::CommandApplied { command, .. } => fetcher_of(command).is_some(),
+        Kind::CommandApplied { .. } => true,
+        Kind::RecordPartitioned { record, opened_batch, .. } => *opened_batch || record.command.is_some(),
+        _ if crate::timers::affects_sessions(event) => true,
         Kind::ConfigChanged { name, .. } => &**name == "min.insync.replicas" || name.contains("throttled"),
-        Kind::TopicDeleted { .. } | Kind::SendFailed { .. } | Kind::LinkChanged { .. } => true,
+        Kind::TopicDeleted { .. } | Kind::SendFailed { .. } => true,
         _ => broker_of(event).is_some() || partition_of(event).is_some_and(|of| !of.topic.starts_with("__")),
     }
 }
@@ -108,6 +113,12 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
 fn motion<'a>(event: &'a Event, survey: &Survey<'_>, errors: &mut BTreeMap<&'a str, Vec<&'a str>>) -> Option<Motion> {
     let flow = |motion: Motion| Some(if survey.is_bulk { Motion::Grow } else { motion });
     match &event.kind {
+        EventKind::RecordPartitioned { .. } => flow(Motion::Call),
+        EventKind::CommandApplied { command, .. } if fetcher_of(command).is_none() => {
+            matches!(**command, Command::Crash { .. } | Command::Freeze { .. } | Command::Thaw { .. })
+                .then_some(Motion::Fault)
+        }
+        EventKind::BrokerFenced { .. } | EventKind::BrokerUnfenced { .. } | EventKind::ControllerElected { .. } => None,
         EventKind::BatchAppended { .. } => flow(Motion::Append),
         EventKind::BatchReplicated { .. } => flow(Motion::Replicate),
         EventKind::HighWatermarkAdvanced { .. } => flow(Motion::Watermark),
@@ -128,9 +139,9 @@ fn motion<'a>(event: &'a Event, survey: &Survey<'_>, errors: &mut BTreeMap<&'a s
         }
         EventKind::LogTruncated { .. } => Some(Motion::Truncate),
         EventKind::LeaderElected { leader_epoch: 0, .. } => None,
-        EventKind::TopicDeleted { topic } => (*topic == survey.partition.topic).then_some(Motion::Reorder),
-        EventKind::ConfigChanged { .. } => Some(Motion::Reorder),
-        _ if partition_of(event).is_some() => Some(Motion::Reorder),
+        EventKind::TopicDeleted { topic } => (*topic == survey.partition.topic).then_some(Motion::Metadata),
+        EventKind::ConfigChanged { .. } => Some(Motion::Metadata),
+        _ if partition_of(event).is_some() => Some(Motion::Metadata),
         _ => broker_of(event).is_none_or(|broker| survey.brokers.contains(&broker)).then_some(Motion::Fault),
     }
 }

@@ -3,9 +3,11 @@
 use engine::order::Order;
 use picture::{Area, Face, Item, Part, Picture, Text, Tone, marks, text};
 
+use super::actions::SEND;
 use super::clients::Card;
 use super::layout::{Form, Layout};
 use super::wording::fitting;
+use crate::buttons::{self, ICON_WIDTH};
 
 const CHECKLIST_WIDTH: f32 = 216.0;
 const CHECKLIST_LINES: usize = 3;
@@ -13,29 +15,60 @@ const CHECKLIST_LINES: usize = 3;
 pub fn draw(picture: &mut Picture, layout: &Layout, cards: &[Card]) {
     for (card, area) in cards.iter().zip(&layout.cards) {
         let mut inner = area.inset(if layout.form == Form::Narrow { 7.0 } else { 13.0 }, 0.0);
-        let has_checklist = !card.checklist.is_empty() && inner.width >= CHECKLIST_WIDTH + 200.0;
+        let width = if inner.width >= 190.0 { 72.0 } else { ICON_WIDTH };
+        let title_room = inner.width - draw_button(picture, card, *area, width);
+        inner.width = if width > ICON_WIDTH { title_room } else { inner.width };
+        let has_checklist = area.height >= 64.0 && !card.checklist.is_empty() && inner.width >= CHECKLIST_WIDTH + 200.0;
         let list = inner.split_right(CHECKLIST_WIDTH - 6.0, 0.0).0.inset(-3.0, 7.0);
         inner.width -= if has_checklist { CHECKLIST_WIDTH } else { 0.0 };
-        let size = if area.height > 80.0 { 21.0 } else { 15.0 };
+        let size = if area.height > 80.0 {
+            21.0
+        } else if area.height > 56.0 {
+            15.0
+        } else {
+            13.0
+        };
         let body = if card.tone == Tone::Bad { marks::tinted_card(*area, card.tone) } else { marks::card(*area) };
         let item = Item::new(&card.id)
             .with(body)
-            .with(title(card, inner, if layout.form == Form::Narrow { 12.0 } else { 13.0 }))
-            .with(fitting(inner.at(0.0, 0.49), &card.headlines, size, Face::Bold, inner.width).tone(card.tone))
-            .with(fitting(inner.at(0.0, 0.76), &card.details, 12.0, Face::Sans, inner.width).dim());
-        let longest = |wordings: &[String]| wordings.first().cloned().unwrap_or_default();
-        let name = card.titles.first().map(|(bold, plain)| format!("{bold}{plain}")).unwrap_or_default();
-        let label = format!("{name}: {}. {}", longest(&card.headlines), longest(&card.details));
-        let item = item.named(&card.id, card.tone).label(label).counting();
-        picture.add(card.menu.iter().cloned().fold(item, |item, (label, action)| item.offers(label, action)));
+            .with(title(
+                card,
+                Area { width: title_room.min(inner.width), ..inner },
+                if layout.form == Form::Narrow { 12.0 } else { 13.0 },
+            ))
+            .with(fitting(inner.at(0.0, 0.51), &card.headlines, size, Face::Bold, inner.width).tone(card.tone))
+            .with(fitting(inner.at(0.0, 0.81), &card.details, 12.0, Face::Sans, inner.width).dim());
+        picture.add(finish(card, item));
         if has_checklist {
             picture.add(checklist(card, list));
         }
     }
 }
 
+/// Puts a producer's button on the top right corner of its card. Returns the width taken.
+pub fn draw_button(picture: &mut Picture, card: &Card, area: Area, width: f32) -> f32 {
+    let place = match width > ICON_WIDTH {
+        true => Area::new(area.right() - width - 8.0, area.y + 6.0, width, 26.0),
+        false => Area::new(area.right() - width, area.y - 3.0, width, 21.0),
+    };
+    let name = card.id.trim_start_matches("producer:");
+    let Some(button) = buttons::first_of(&card.offers, (&card.id, name), &SEND, place) else { return 0.0 };
+    picture.controls.push(button);
+    width
+}
+
+/// Gives a card's item its name, label and menu.
+pub fn finish(card: &Card, item: Item) -> Item {
+    let longest = |wordings: &[String]| wordings.first().cloned().unwrap_or_default();
+    let name = card.titles.first().map(|(bold, plain)| format!("{bold}{plain}")).unwrap_or_default();
+    let label = format!("{name}: {}. {}", longest(&card.headlines), longest(&card.details));
+    let mut item = card.offers.attach(item).named(&card.id, card.tone).label(label).counting();
+    item.menu.extend(card.menu.iter().cloned());
+    item
+}
+
 fn title(card: &Card, area: Area, size: f32) -> Text {
-    let at = area.at(0.0, 0.21);
+    let at = area.at(0.0, 0.2);
     let titles: Vec<Text> =
         card.titles.iter().map(|(bold, plain)| text(at, bold).size(size).bold().then(plain).size(12.0).dim()).collect();
     let title = titles.iter().find(|title| title.width() <= area.width).or(titles.last());

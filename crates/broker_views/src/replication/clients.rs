@@ -4,8 +4,9 @@ use engine::snapshot::{ClientProcess, ConsumerSnapshot, PositionSnapshot, Produc
 use engine::{EventKind, KafkaError, Snapshot, Time};
 use picture::{Icon, Tone};
 use units::grouped;
+use viewkit::{Menu, Offers};
 
-use super::actions::{self, Menu};
+use super::actions;
 use super::model::Model;
 use super::status::PENDING;
 use super::wording::{self, records, seconds};
@@ -43,13 +44,15 @@ pub struct Card {
     /// Whom an `acks=all` write waits for.
     pub checklist: Vec<(Icon, String, Tone)>,
     pub link: Link,
+    pub offers: Offers,
+    /// What its menu has besides the offers.
     pub menu: Menu,
 }
 
 impl Card {
     fn new(id: String, titles: Vec<(String, String)>) -> Card {
-        let (headlines, details, checklist, menu) = Default::default();
-        Card { id, titles, headlines, details, tone: Tone::Dim, checklist, link: Link::None, menu }
+        let (headlines, details, checklist, offers, menu) = Default::default();
+        Card { id, titles, headlines, details, tone: Tone::Dim, checklist, link: Link::None, offers, menu }
     }
 
     fn says(self, tone: Tone, headlines: &[&str], details: &[&str]) -> Card {
@@ -69,17 +72,25 @@ pub fn cards(model: &Model<'_>) -> Vec<Card> {
     let consumers: Vec<_> = [model.snapshot, last].into_iter().flat_map(|at| readers(model, at)).collect();
     let mut cards = Vec::from_iter(model.survey.has_reassignment.then(|| assignment(model)));
     cards.extend(consumers.first().map(|first| consumer(model, &first.name, readers(model, model.snapshot).count())));
-    let mut names: Vec<&str> = model.survey.producers.iter().copied().collect();
-    if names.is_empty() {
-        let unused = last.producers.iter().find(|producer| producer.acknowledged_count == 0);
-        names.extend(unused.map(|producer| &*producer.name));
-    }
+    let names = producer_names(model);
     let shown = names.len().min(CARDS_MAX - cards.len());
     for (index, name) in names[..shown].iter().enumerate() {
         cards.push(producer(model, name, if index + 1 == shown { names.len() - shown } else { 0 }));
     }
     cards.extend(cards.is_empty().then(|| assignment(model)));
     cards
+}
+
+/// Those that write to the partition, or else one that could.
+pub fn producer_names<'a>(model: &Model<'a>) -> Vec<&'a str> {
+    let mut names: Vec<&str> = model.survey.producers.iter().copied().collect();
+    if names.is_empty() {
+        let may_send = model.input.subject.may_adjust("commands");
+        let idle =
+            model.input.run().last.producers.iter().find(|producer| may_send || producer.acknowledged_count == 0);
+        names.extend(idle.map(|producer| &*producer.name));
+    }
+    names
 }
 
 fn position<'a>(model: &Model<'_>, consumer: &'a ConsumerSnapshot) -> Option<&'a PositionSnapshot> {
@@ -213,17 +224,32 @@ fn producer(model: &Model<'_>, name: &str, more: usize) -> Card {
     let tag = now.map(|producer| format!("acks={}", acks_of(producer))).unwrap_or_default();
     let card = Card::new(format!("producer:{name}"), titles(model, ("Producer", name), &tag, more));
     let Some(producer) = now else { return card.says(Tone::Dim, &["Not started"], &[]) };
-    let card = Card { menu: actions::of_producer(model, producer), ..card };
+    let card = Card { offers: actions::of_producer(model, name), menu: actions::other_acks(model, producer), ..card };
+    let card = progress(model, producer, card);
+    match model.input.run().audit.lost_by(name) {
+        0 => card,
+        lost => {
+            let headlines = vec![format!("{} lost", records(lost)), format!("{} lost", grouped(lost))];
+            let details = if card.tone == Tone::Good { card.details } else { card.headlines };
+            Card { tone: Tone::Bad, headlines, details, ..card }
+        }
+    }
+}
+
+fn progress(model: &Model<'_>, producer: &ProducerSnapshot, card: Card) -> Card {
     let acknowledged = grouped(producer.acknowledged_count);
     let totals = [
         &*format!("{} acknowledged so far", records(producer.acknowledged_count)),
         &format!("{acknowledged} acknowledged"),
         &format!("{acknowledged} acked"),
     ];
-    if producer.state == ProducerState::Closed || producer.process == ClientProcess::Crashed {
-        return card.says(Tone::Dim, &["Stopped"], &totals);
+    match (producer.process, producer.state) {
+        (ClientProcess::Crashed, _) => return card.says(Tone::Bad, &["Crashed"], &totals),
+        (ClientProcess::Frozen, _) => return card.says(PENDING, &["Frozen"], &totals),
+        (_, ProducerState::Closed) => return card.says(Tone::Dim, &["Stopped"], &totals),
+        _ => {}
     }
-    let (partition, writes) = (&model.survey.partition, writes(model, name));
+    let (partition, writes) = (&model.survey.partition, writes(model, &producer.name));
     let batches =
         producer.batches.iter().filter(|it| it.topic == partition.topic && it.partition == partition.partition);
     let pending: u64 = batches.map(|batch| u64::from(batch.record_count)).sum();
@@ -251,13 +277,18 @@ fn producer(model: &Model<'_>, name: &str, more: usize) -> Card {
     if pending > 0 && !model.is_served() {
         return card.says(PENDING, &["Waiting for a leader", "No leader"], &waiting);
     }
+    if !model.is_served()
+        || (pending == 0 && !model.has_enough() && acks_of(producer) == "all" && model.input.shows_future)
+    {
+        return card.says(Tone::Bad, &["Cannot write", "Blocked"], &totals);
+    }
     let waited = writes.since.filter(|_| pending > 0).map(|since| model.input.now.since(since).0);
     let waited = waited.filter(|waited| !model.survey.is_bulk || *waited >= WAIT_MIN);
     if pending > 0 && waited.is_none() && !model.survey.is_bulk {
         return card.says(Tone::Ink, &["Sending"], &[&records(pending)]);
     }
     let Some(offset) = writes.offset else { return card.says(Tone::Dim, &["Nothing written yet", "Idle"], &[]) };
-    let link = if model.is_served() { Link::Wrote { offset, is_acknowledged: waited.is_none() } } else { Link::None };
+    let link = Link::Wrote { offset, is_acknowledged: waited.is_none() };
     match waited.map(seconds) {
         Some(waited) => {
             let checklist = if acks_of(producer) == "all" { checklist(model, offset) } else { Vec::new() };
@@ -268,7 +299,11 @@ fn producer(model: &Model<'_>, name: &str, more: usize) -> Card {
         None if acks_of(producer) == "0" => {
             Card { link, ..card }.says(Tone::Dim, &["Sent"], &["It asks for no ack", "No acks"])
         }
-        None => Card { link, ..card }.says(Tone::Good, &["Acknowledged", "Acked"], &totals),
+        None => Card { link, ..card }.says(
+            if model.isr_tone() == Tone::Good { Tone::Good } else { Tone::Warn },
+            &["Acknowledged", "Acked"],
+            &totals,
+        ),
     }
 }
 

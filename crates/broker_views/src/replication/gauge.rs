@@ -1,19 +1,19 @@
 //! The gauge: how many replicas are in sync, against `min.insync.replicas`.
 
-use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, marks, point, text};
+use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Tone, marks, point, text};
 
 use super::actions;
-use super::layout::{Form, Layout};
+use super::layout::Layout;
 use super::model::Model;
 use super::wording::fitting;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let (area, count, needed) = (layout.gauge, model.in_sync_count(), model.min_isr());
-    let (tone, icon) = if model.has_enough() { (Tone::Good, Icon::Check) } else { (Tone::Bad, Icon::Cross) };
+    let tone = model.isr_tone();
     let body = if model.has_enough() { marks::card(area) } else { marks::tinted_card(area, tone) };
     let (inner, config) = (area.inset(10.0, 0.0), format!("min.insync.replicas={needed}"));
-    let needs = if model.state.is_some() { format!("  {needed} needed") } else { String::new() };
-    let is_line = layout.form == Form::Narrow;
+    let needs = if model.state.is_some() { format!("  minimum {needed}") } else { String::new() };
+    let is_line = area.height < 40.0;
     let title = text(inner.at(0.0, if is_line { 0.5 } else { 0.21 }), format!("{count} in sync")).bold();
     let title = title.tone(if model.has_enough() { Tone::Ink } else { tone });
     let mut card = Item::new("min-isr").with(body);
@@ -22,13 +22,12 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         let at = point(title.bounds().right() + 4.0, title.at.y);
         let wordings = [if needs.is_empty() { "" } else { &config }, needs.trim()];
         card = card.with(fitting(at, &wordings, 12.0, Face::Sans, words.right() - at.x).dim()).with(title);
-        slots.inset(0.0, 5.0)
+        slots.inset(0.0, 4.0)
     } else {
-        card = card.with(title.then(&needs).size(12.0).dim().fit(inner.width - 14.0));
-        card = card.with(Part::icon(icon, inner.at(1.0, 0.21).offset(-5.0, 0.0), 13.0, tone));
+        card = card.with(title.then(&needs).size(12.0).dim().fit(inner.width + 6.0));
         let config = text(inner.at(0.0, 0.82), config).size(12.0).mono().dim().fit(inner.width + 6.0);
         card = card.with_all(model.state.map(|_| config));
-        Area::around(inner.at(0.5, 0.51), inner.width, if area.height > 80.0 { 22.0 } else { 16.0 })
+        Area::around(inner.at(0.5, 0.51), inner.width, if area.height > 80.0 { 22.0 } else { 15.0 })
     };
     let card = card.named("min-isr", tone).label(format!("{count} in sync, and min.insync.replicas is {needed}"));
     picture.add(actions::of_minimum(model).into_iter().fold(card, |card, (label, action)| card.offers(label, action)));
@@ -39,7 +38,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 fn draw_slots(picture: &mut Picture, model: &Model<'_>, area: Area, tone: Tone) {
     let total = model.replicas.len();
     let gap = (area.width / total as f32 * 0.25).min(7.0);
-    for (index, replica) in model.replicas.iter().enumerate() {
+    let with = |is_in_sync: bool| model.replicas.iter().filter(move |replica| replica.is_in_sync == is_in_sync);
+    for (index, replica) in with(true).chain(with(false)).enumerate() {
         let slot = area.column(index, total, gap);
         let body = match replica.is_in_sync {
             true => Part::rect(slot, 5.0).fill(tone.shade(Shade::Strong)),

@@ -1,8 +1,9 @@
 //! The lane of each replica: its background, its log end, what it lacks, and its leader epochs.
 
-use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Tone, font, point, text};
+use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, font, marks, point, text};
 use units::grouped;
 
+use super::axis::BREAK;
 use super::layout::{EPOCH_STRIP, Form, Layout, Row};
 use super::model::{Model, Replica};
 use super::status::PENDING;
@@ -14,6 +15,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         if replica.log.is_some() {
             draw_end(picture, model, layout, replica, row);
         }
+        if !layout.axis.skipped.is_empty() && replica.end() >= layout.axis.skipped.end {
+            let at = point(layout.axis.x(layout.axis.skipped.start) + BREAK / 2.0, row.track.center().y);
+            picture.add(Item::new(format!("break:{}", replica.id)).with(Part::icon(Icon::More, at, 12.0, Tone::Dim)));
+        }
         if row.has_epochs {
             draw_epochs(picture, layout, replica, row);
         }
@@ -22,9 +27,14 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 
 fn background(model: &Model<'_>, layout: &Layout, replica: &Replica<'_>, row: &Row) -> Item {
     let id = format!("log:{}", replica.id);
-    let lane = Part::rect(row.lane, 10.0).fill(Tone::Panel).stroke(Tone::Wire, 1.0);
+    let lane = marks::lane(row.lane);
+    let lane = if model.shows("isr") { lane.fill(Tone::Panel).stroke(Tone::Wire, 1.0) } else { lane };
     let lane = if replica.log.is_some() { lane } else { lane.dash(Dash::Dashed) };
-    let visible = if replica.is_in_sync { layout.axis.x(model.high_watermark) - row.lane.x } else { 0.0 };
+    let visible = if replica.is_in_sync && model.shows("watermark") {
+        layout.axis.x(model.high_watermark) - row.lane.x
+    } else {
+        0.0
+    };
     let wash =
         Part::rect(Area { width: visible, ..row.lane }.inset(0.5, 0.5), 9.0).fill(Tone::Accent.shade(Shade::Trace));
     let label = match replica.log {
@@ -48,10 +58,12 @@ fn draw_end(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica: 
     let value = text(at.offset(0.0, if is_titled { 8.0 } else { 0.0 }), grouped(replica.end())).size(size).bold();
     let title = is_titled.then(|| text(at.offset(0.0, -11.0), "Log end").size(12.0).dim());
     let taken = title.iter().fold(value.bounds().right(), |right, title| right.max(title.bounds().right()));
+    let taken = if model.shows("offsets") { taken } else { x };
     let missing = layout.axis.span(track, replica.end(), model.end.max(replica.end()));
     let missing = Area::new(missing.x + 4.0, track.y, missing.width - 6.0, track.height);
     // In a long log, a gap narrower than the label would only cross it out.
     let is_outlined = model.behind(replica) > 0 && (missing.right() + 6.0 >= taken || !model.survey.is_bulk);
+    let is_outlined = is_outlined && (model.shows("offsets") || model.is_stalled(replica) || !replica.is_in_sync);
     let outline = Part::rect(missing, 8.0).stroke(PENDING.shade(Shade::Vivid), 1.0).dash(Dash::Dashed);
     let behind = model.behind(replica);
     let wordings = [format!("{} behind", records(behind)), format!("{} behind", grouped(behind)), String::new()];
@@ -59,6 +71,9 @@ fn draw_end(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica: 
     let words = fitting(missing.at(1.0, 0.5).offset(-7.0, 0.0), &wordings, 12.0, Face::Bold, room.max(0.0));
     let gap = Item::new(format!("missing:{}", replica.id)).with(outline).with(words.end().tone(PENDING));
     picture.add(gap.opacity(if is_outlined && missing.width > 0.0 { 1.0 } else { 0.0 }));
+    if !model.shows("offsets") {
+        return;
+    }
     let (tone, width, dash) =
         if model.fresh_cut(replica).is_some() { (Tone::Bad, 3.0, Dash::Dashed) } else { (Tone::Ink, 2.0, Dash::Solid) };
     let mark = Part::line([point(x + 1.0, track.y), point(x + 1.0, track.bottom())], tone, width).dash(dash);

@@ -4,9 +4,12 @@ use engine::event::{Api, LinkState};
 use engine::order::Order;
 use engine::snapshot::{BrokerSnapshot, BrokerState, LogRecord, PartitionSnapshot, ReplicaSnapshot};
 use engine::{Command, Event, EventKind, NodeId, Snapshot, Time};
+use picture::Tone;
 use viewkit::Input;
 
+use super::loss::Loss;
 use super::survey::{Survey, state_of};
+use crate::timers::{self, Wait};
 
 pub struct Model<'a> {
     pub input: &'a Input<'a>,
@@ -14,11 +17,14 @@ pub struct Model<'a> {
     pub snapshot: &'a Snapshot,
     /// The survey's events up to now, and after now.
     pub past: &'a [&'a Event],
-    future: &'a [&'a Event],
+    pub future: &'a [&'a Event],
+    /// The brokers that are about to be fenced.
+    pub sessions: Vec<(u32, Wait)>,
+    pub loss: Option<Loss>,
     /// `None` before the topic is created and after it is deleted.
     pub state: Option<&'a PartitionSnapshot>,
     pub is_deleted: bool,
-    /// The leader, the other in-sync replicas, and then the rest.
+    /// In the order of their ids.
     pub replicas: Vec<Replica<'a>>,
     /// The leader's offsets. Without a leader, the highest that a replica has.
     pub high_watermark: u64,
@@ -85,8 +91,7 @@ impl<'a> Model<'a> {
         };
         let is_listed = |id: u32| survey.brokers.contains(&id) || state.is_some_and(|it| it.replicas.contains(&id));
         let mut replicas: Vec<_> = snapshot.brokers.iter().filter(|broker| is_listed(broker.id)).map(replica).collect();
-        let place = |id: u32| state.and_then(|state| state.replicas.iter().position(|other| *other == id));
-        replicas.order_by_key(|it| (!it.is_in_sync, !it.is_leader, place(it.id).unwrap_or(usize::MAX)));
+        replicas.order_by_key(|replica| replica.id);
         let highest = |of: fn(&ReplicaSnapshot) -> u64| leader.map(of).or(logs.iter().map(of).max()).unwrap_or(0);
         let deletes = |event: &&Event| matches!(&event.kind, EventKind::TopicDeleted { topic } if *topic == survey.partition.topic);
         let reached = |event: &&Event| match event.kind {
@@ -102,6 +107,8 @@ impl<'a> Model<'a> {
             }
         };
         Model {
+            sessions: timers::sessions(input.run()),
+            loss: Loss::latest(input.run().audit, &survey.partition, past),
             is_deleted: state.is_none() && past.iter().any(deletes),
             high_watermark: high_watermark.min(end),
             end,
@@ -115,13 +122,43 @@ impl<'a> Model<'a> {
         }
     }
 
+    pub fn shows(&self, layer: &str) -> bool {
+        self.input.subject.shows(layer)
+    }
+
+    pub fn session(&self, broker: u32) -> Option<Wait> {
+        self.sessions.iter().find(|(id, _)| *id == broker).map(|(_, wait)| *wait)
+    }
+
+    /// Whether a replica has stopped fetching or serving.
+    pub fn is_stalled(&self, replica: &Replica<'_>) -> bool {
+        let is_stopped = matches!(replica.broker.state, BrokerState::Stopped | BrokerState::Paused);
+        is_stopped || replica.is_held() || self.is_cut_off(replica) || self.session(replica.id).is_some()
+    }
+
+    /// Whether writes are replicated without delay.
+    pub fn is_flowing(&self) -> bool {
+        self.is_served() && self.has_enough() && !self.replicas.iter().any(|it| it.is_in_sync && self.is_stalled(it))
+    }
+
+    /// The broker that led before the current leader.
+    pub fn former_leader(&self) -> Option<u32> {
+        let current = self.state?.leader;
+        self.past.iter().rev().find_map(|event| match event.kind {
+            EventKind::LeaderElected { leader, .. } if Some(leader) != current => Some(leader),
+            _ => None,
+        })
+    }
+
     pub fn leader(&self) -> Option<&Replica<'a>> {
         self.replicas.iter().find(|replica| replica.is_leader)
     }
 
     /// Whether there is a leader whose process runs.
     pub fn is_served(&self) -> bool {
-        self.leader().is_some_and(|leader| !leader.is_down())
+        self.leader().is_some_and(|leader| {
+            !leader.is_down() && leader.log.is_some_and(|log| log.is_leader || self.session(leader.id).is_none())
+        })
     }
 
     pub fn in_sync_count(&self) -> usize {
@@ -135,6 +172,15 @@ impl<'a> Model<'a> {
     /// Whether `acks=all` is accepted.
     pub fn has_enough(&self) -> bool {
         self.in_sync_count() >= self.min_isr().max(1)
+    }
+
+    /// A leader that accepts writes without any of its followers is a risk.
+    pub fn isr_tone(&self) -> Tone {
+        match self.in_sync_count() {
+            _ if !self.has_enough() => Tone::Bad,
+            1 if self.state.is_some_and(|state| state.replicas.len() - state.adding.len() > 1) => Tone::Warn,
+            _ => Tone::Good,
+        }
     }
 
     /// How many of the leader's records a replica lacks.
@@ -160,6 +206,10 @@ impl<'a> Model<'a> {
 
     /// The lowest throttle, in bytes a second, that applies to a replica while it is out of sync.
     pub fn throttle(&self, replica: &Replica<'_>) -> Option<u64> {
+        self.configured_throttle(replica).filter(|_| !replica.is_in_sync && replica.log.is_some())
+    }
+
+    pub fn configured_throttle(&self, replica: &Replica<'_>) -> Option<u64> {
         let topic = self.snapshot.topics.iter().find(|topic| topic.name == self.survey.partition.topic)?;
         let rate = |side: &str, broker: &BrokerSnapshot| {
             let own = format!("{}:{}", self.survey.partition.partition, broker.id);
@@ -169,13 +219,32 @@ impl<'a> Model<'a> {
             rate.parse::<u64>().ok().filter(|_| listed.split(',').any(|entry| [&*own, "*"].contains(&entry.trim())))
         };
         let rates = [rate("follower", replica.broker), self.leader().and_then(|leader| rate("leader", leader.broker))];
-        rates.into_iter().flatten().min().filter(|_| !replica.is_in_sync && replica.log.is_some())
+        rates.into_iter().flatten().min()
     }
 
     /// Whether a fetch that was asked for by a command is on its way to the leader.
     pub fn is_fetching(&self, replica: &Replica<'_>) -> bool {
         let mut requests = self.snapshot.in_flight.iter().filter(|it| it.api == Api::Fetch && !it.is_response);
         replica.is_held() && requests.any(|it| it.is_notable && it.from == NodeId::Broker { id: replica.id })
+    }
+
+    /// The offset that a follower asked for, if the latest commands made it fetch once.
+    pub fn single_fetch(&self, replica: &Replica<'_>) -> Option<u64> {
+        let is_asked = |event: &&Event| matches!(&event.kind, EventKind::CommandApplied { command, .. } if **command == Command::FetchOnce { broker: replica.id });
+        let (before, after) = self.past.split_at(replica.is_held().then(|| self.past.iter().rposition(is_asked))??);
+        let is_newer = |event: &&Event| {
+            matches!(event.kind, EventKind::CommandApplied { .. }) && event.moment.time > after[0].moment.time
+        };
+        let fetched = |event: &&Event| match event.kind {
+            EventKind::BatchReplicated { broker, log_end_offset, .. } if broker == replica.id => Some(log_end_offset),
+            _ => None,
+        };
+        let appended = |event: &&Event| match event.kind {
+            EventKind::BatchAppended { base_offset, .. } => Some(base_offset),
+            _ => None,
+        };
+        let end = before.iter().rev().find_map(fetched).or_else(|| before.iter().find_map(appended));
+        (!after.iter().any(is_newer)).then_some(end.unwrap_or(replica.end()))
     }
 
     /// Whether a follower has records that it has not yet confirmed to the leader by fetching again.
@@ -192,26 +261,17 @@ impl<'a> Model<'a> {
         replica.is_held() && self.past.iter().rev().filter_map(is_append).nth(arrived) == Some(true)
     }
 
-    /// When a replica last fetched, stopped or froze.
+    /// When a replica last fetched, stopped, froze or was cut off.
     pub fn last_sign(&self, replica: &Replica<'_>) -> Time {
         let is_sign = |event: &&&Event| match &event.kind {
             EventKind::BrokerStopped { broker, .. }
             | EventKind::BrokerPaused { broker }
             | EventKind::BatchReplicated { broker, .. } => *broker == replica.id,
+            EventKind::LinkChanged { from, to, .. } => [from, to].contains(&&NodeId::Broker { id: replica.id }),
             EventKind::CommandApplied { command, .. } => **command == Command::HoldFetches { broker: replica.id },
             _ => false,
         };
         self.past.iter().rfind(is_sign).map_or(Time::ZERO, |event| event.moment.time)
-    }
-
-    /// When an in-sync replica leaves the ISR, if it does so without fetching again and that may be shown.
-    pub fn leaves_at(&self, replica: &Replica<'_>) -> Option<Time> {
-        let outcome = |event: &&Event| match &event.kind {
-            EventKind::IsrChanged { isr, .. } if !isr.contains(&replica.id) => Some(Some(event.moment.time)),
-            EventKind::BatchReplicated { broker, .. } if *broker == replica.id => Some(None),
-            _ => None,
-        };
-        (replica.is_in_sync && self.input.shows_future).then(|| self.future.iter().find_map(outcome))??
     }
 
     /// The truncation of a replica that has not fetched since: its log end offsets before and after.
@@ -228,6 +288,7 @@ impl<'a> Model<'a> {
 
     /// Leader epochs are drawn only in runs where they settle a divergence.
     pub fn shows_epochs(&self) -> bool {
-        self.survey.has_truncation || self.replicas.iter().any(|replica| replica.diverges.is_some())
+        self.shows("epochs")
+            && (self.survey.has_truncation || self.replicas.iter().any(|replica| replica.diverges.is_some()))
     }
 }

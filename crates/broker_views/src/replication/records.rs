@@ -1,15 +1,17 @@
 //! What each replica stores: single records, or bars in a long log.
 
+use audit::Harm;
 use engine::EventKind;
 use engine::event::Record;
-use picture::{Area, Face, Icon, Item, Part, Picture, Point, Shade, Tone, font, text};
+use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Point, Shade, Tone, font, text};
 use units::{bytes, grouped};
+use viewkit::harm;
 
 use super::clients::Card;
 use super::layout::{Layout, Row};
 use super::model::{Model, Replica};
 use super::status::PENDING;
-use super::wording::{fitting, records};
+use super::wording::{fitting, record_name, records};
 
 /// A snapshot with this many records may have left older ones out. With fewer, missing offsets are compacted.
 const RECORDS_LISTED_MIN: usize = 8;
@@ -20,11 +22,13 @@ enum Durability {
     Replicated,
     Unreplicated,
     Divergent,
+    /// Divergent, although it was acknowledged.
+    Lost,
 }
 
 fn paint(area: Area, durability: Durability, is_down: bool) -> (Vec<Part>, Tone) {
     let tone = match durability {
-        Durability::Divergent => Tone::Bad,
+        Durability::Divergent | Durability::Lost => Tone::Bad,
         _ if is_down => Tone::Dim,
         Durability::Replicated => Tone::Accent,
         Durability::Unreplicated => PENDING,
@@ -34,6 +38,7 @@ fn paint(area: Area, durability: Durability, is_down: bool) -> (Vec<Part>, Tone)
     let body = Part::rect(area, radius).stroke(edge, if durability == Durability::Divergent { 2.0 } else { 1.25 });
     let parts = match durability {
         Durability::Replicated => vec![body.fill(tone.shade(if is_down { Shade::Wash } else { Shade::Tint }))],
+        Durability::Lost => vec![body.fill(Tone::Panel).stroke(tone, 2.0).dash(Dash::Dashed)],
         _ => vec![body.fill(Tone::Panel), Part::hatch(area.inset(1.0, 1.0), radius, tone.shade(Shade::Tint))],
     };
     (parts, tone)
@@ -47,7 +52,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
             continue;
         }
         let unlisted = replica.records.first().filter(|_| replica.records.len() >= RECORDS_LISTED_MIN);
-        for offset in log.log_start_offset.max(layout.axis.first)..replica.end().min(layout.axis.last) {
+        for offset in layout.axis.offsets().filter(|offset| (log.log_start_offset..replica.end()).contains(offset)) {
             let record = replica.records.iter().find(|entry| entry.offset == offset).map(|entry| &*entry.record);
             if record.is_none() && unlisted.is_none_or(|first| offset > first.offset) {
                 continue;
@@ -57,38 +62,73 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
                 _ if offset >= model.high_watermark => Durability::Unreplicated,
                 _ => Durability::Replicated,
             };
-            let item = cell(replica, layout.axis.cell(row.track, offset), offset, record, durability);
-            let origin = record.and_then(|record| origin(layout, cards, replica, offset, record));
+            let item = cell(model, replica, layout.axis.cell(row.track, offset), offset, record, durability);
+            let origin = record.and_then(|record| origin(model, layout, cards, replica, offset, record));
             picture.add(origin.into_iter().fold(item, Item::enters_from));
         }
-        draw_scrap(picture, model, layout, replica, row);
+        if model.shows("epochs") {
+            draw_scrap(picture, model, layout, replica, row);
+        }
     }
 }
 
 /// The leader gets a record from its producer, and a follower gets it from the leader.
-fn origin(layout: &Layout, cards: &[Card], replica: &Replica<'_>, offset: u64, record: &Record) -> Option<Point> {
+fn origin(
+    model: &Model<'_>,
+    layout: &Layout,
+    cards: &[Card],
+    replica: &Replica<'_>,
+    offset: u64,
+    record: &Record,
+) -> Option<Point> {
     if !replica.is_leader {
-        return Some(layout.axis.cell(layout.rows[0].track, offset).center());
+        return Some(layout.axis.cell(layout.leader.track, offset).center());
+    }
+    if !model.shows("clients") {
+        return Some(layout.axis.cell(layout.clients, offset).center());
     }
     let id = format!("producer:{}", record.producer);
     cards.iter().zip(&layout.cards).find(|(card, _)| card.id == id).map(|(_, area)| area.at(0.25, 0.8))
 }
 
-fn cell(replica: &Replica<'_>, area: Area, offset: u64, record: Option<&Record>, durability: Durability) -> Item {
-    let (parts, tone) = paint(area, durability, replica.is_down());
+fn cell(
+    model: &Model<'_>,
+    replica: &Replica<'_>,
+    area: Area,
+    offset: u64,
+    record: Option<&Record>,
+    durability: Durability,
+) -> Item {
+    let (audit, partition) = (model.input.run().audit, &model.survey.partition);
+    let is_lost = record.is_some_and(|record| audit.is_lost(record));
+    let (parts, tone) = paint(area, if is_lost { Durability::Lost } else { durability }, replica.is_down());
     // Two records can have one offset, one before and one after a truncation.
     let identity = record.map(|record| format!(":{}.{}", record.id.producer, record.id.number)).unwrap_or_default();
-    let key = record.and_then(|record| record.key_text.as_deref());
-    let fits = |key: &&str| area.height >= 34.0 && font::width(key, 12.0, Face::Sans) <= area.width - 3.0;
-    let shown = key.filter(fits);
-    let is_large = area.height >= 42.0 && font::width(&grouped(offset), 18.0, Face::Bold) + 8.0 <= area.width;
-    let at = area.center().offset(0.0, if shown.is_some() { -8.0 } else { 0.0 });
-    let digits = text(at, grouped(offset)).size(if is_large { 18.0 } else { 12.0 }).bold().middle().tone(tone);
-    let item =
-        Item::new(format!("record:{}:{offset}{identity}", replica.id)).with_all(parts).with(digits.fit(area.width));
-    let below = at.offset(0.0, if is_large { 19.0 } else { 15.0 });
-    let item = item.with_all(shown.map(|key| text(below, key).size(12.0).middle().tone(tone)));
-    let item = key.into_iter().fold(item, |item, key| item.named(format!("key:{key}"), tone));
+    let (key, digits) = (record.and_then(|record| record.key_text.as_deref()), grouped(offset));
+    let fits = |words: &&str| font::width(words, 12.0, Face::Bold) <= area.width - 2.0;
+    // Where logs diverge, the key tells the records at one offset apart.
+    let (title, below) = match key.filter(fits) {
+        _ if !model.shows("offsets") => (record.map_or("…", record_name), None),
+        Some(key) if model.shows_epochs() => (key, Some(&*digits)),
+        key => (&*digits, key),
+    };
+    let has_two_lines = area.height >= 32.0;
+    let verdict = Some(harm::word(Harm::Lost)).filter(|word| is_lost && has_two_lines && fits(word));
+    let below = verdict.or(below).filter(|_| has_two_lines);
+    let large = if model.shows("offsets") { 18.0 } else { 14.0 };
+    let is_large = area.height >= 42.0 && font::width(title, large, Face::Bold) + 8.0 <= area.width;
+    let at = area.center().offset(0.0, if below.is_some() { -8.0 } else { 0.0 });
+    let title = text(at, title).size(if is_large { large } else { 12.0 }).bold().middle().tone(tone);
+    let mut item =
+        Item::new(format!("record:{}:{offset}{identity}", replica.id)).with_all(parts).with(title.fit(area.width));
+    let at = at.offset(0.0, if is_large { 19.0 } else { 15.0 });
+    item = item.with_all(below.map(|words| text(at, words).size(12.0).middle().tone(tone)));
+    if replica.is_leader && area.width >= 60.0 && area.height >= 48.0 {
+        let harm = audit.harm_at(&partition.topic, partition.partition, offset);
+        item = item.with_all(harm.into_iter().flat_map(|harm| harm::badge(harm, area.at(1.0, 0.0).offset(0.0, -2.0))));
+    }
+    item.names.extend(key.map(|key| (format!("key:{key}"), tone)));
+    item.names.extend(is_lost.then(|| ("lost".to_owned(), tone)));
     if durability == Durability::Divergent { item.named("divergent", Tone::Bad) } else { item }
 }
 
@@ -108,7 +148,8 @@ fn draw_scrap(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica
     if area.x >= layout.axis.x(model.end) - 14.0 && area.x >= layout.axis.x(offset + 2) - 14.0 && area.width > 0.0 {
         let cross =
             Part::icon(Icon::Cross, area.at(1.0, 0.0).offset(-2.0, 1.0), 12.0, Tone::Bad).stroke(Tone::Bad, 2.5);
-        let scrap = cell(replica, area, offset, record, Durability::Divergent).with(cross).tilted(14.0).floating();
+        let scrap =
+            cell(model, replica, area, offset, record, Durability::Divergent).with(cross).tilted(14.0).floating();
         let label = format!("Offset {offset} was cut from the log of broker {}", replica.id);
         picture.add(scrap.exits_along([area.center().offset(0.0, 40.0)]).label(label));
     }

@@ -18,14 +18,16 @@ pub struct Status {
     pub tone: Tone,
     /// What stops or slows its fetches.
     pub obstacle: Option<Icon>,
-    /// The share of its time in the ISR that is left.
-    pub countdown: Option<f32>,
 }
 
 impl Status {
     fn new(title: &str, short: &str, detail: impl Into<String>, tone: Tone) -> Status {
         let (title, short, detail) = (title.to_owned(), short.to_owned(), detail.into());
-        Status { title, short, detail, tone, obstacle: None, countdown: None }
+        Status { title, short, detail, tone, obstacle: None }
+    }
+
+    pub fn is_calm(&self) -> bool {
+        matches!(self.tone, Tone::Good | Tone::Ink | Tone::Dim)
     }
 
     fn behind(self, obstacle: Icon) -> Status {
@@ -38,8 +40,10 @@ pub fn role(model: &Model<'_>, replica: &Replica<'_>) -> &'static str {
     let Some(state) = model.state.filter(|state| state.replicas.contains(&replica.id)) else { return "No replica" };
     match replica.is_leader {
         true if replica.is_down() => "Dead leader",
+        true if model.former_leader().is_some() => "New leader",
         true => "Leader",
-        false if replica.is_down() && state.elr.contains(&replica.id) => "Down, in ELR",
+        false if replica.is_down() && model.shows("isr") && state.elr.contains(&replica.id) => "Down, in ELR",
+        false if replica.is_down() && model.former_leader() == Some(replica.id) => "Down, was leader",
         false if replica.is_down() => "Down",
         false if state.adding.contains(&replica.id) => "New replica",
         false if state.leader.is_none() => "Replica",
@@ -57,27 +61,16 @@ pub fn status(model: &Model<'_>, replica: &Replica<'_>) -> Status {
         None if replica.is_leader => return leading(model, replica),
         None => following(model, replica),
     };
-    let is_at_risk = status.obstacle.is_some() || model.behind(replica) > 0;
-    let is_idle = replica.is_held() && model.behind(replica) == 0;
-    match model.leaves_at(replica).filter(|_| is_at_risk && !is_idle) {
-        Some(at) => {
-            let (left, whole) = (at.since(model.input.now).0, at.since(model.last_sign(replica)).0);
-            Status {
-                title: format!("Leaves the ISR in {}", seconds(left)),
-                short: format!("Out in {}", seconds(left)),
-                detail: status.title,
-                countdown: Some((left as f32 / whole.max(1) as f32).min(1.0)),
-                tone: if status.tone == Tone::Bad { Tone::Bad } else { PENDING },
-                ..status
-            }
-        }
-        None if state.elr.contains(&replica.id) => Status { detail: "Eligible leader".to_owned(), ..status },
-        None => status,
+    if state.elr.contains(&replica.id) && model.shows("isr") {
+        Status { detail: "Eligible leader".to_owned(), ..status }
+    } else {
+        status
     }
 }
 
 fn fault(model: &Model<'_>, replica: &Replica<'_>) -> Option<Status> {
     let place = match replica.diverges {
+        Some(_) if !model.shows("epochs") => "Truncates on rejoin".to_owned(),
         Some(offset) => format!("Diverges at {}", grouped(offset)),
         None if replica.is_in_sync => "Still in the ISR".to_owned(),
         None => "Out of the ISR".to_owned(),
@@ -89,8 +82,15 @@ fn fault(model: &Model<'_>, replica: &Replica<'_>) -> Option<Status> {
         }
         BrokerState::Stopped => Status::new("Offline", "Offline", place, Tone::Bad).behind(Icon::Cross),
         BrokerState::Paused => Status::new("Frozen", "Frozen", place, PENDING).behind(Icon::Pause),
+        BrokerState::ShuttingDown => Status::new("Shutting down", "Stopping", place, PENDING).behind(Icon::Clock),
+        _ if actions::is_cut_off(model.snapshot, replica.id) => {
+            Status::new("Isolated", "Isolated", place, Tone::Bad).behind(Icon::Cross)
+        }
         _ if model.is_cut_off(replica) => {
             Status::new("Cut off from the leader", "Cut off", place, Tone::Bad).behind(Icon::Cross)
+        }
+        _ if model.session(replica.id).is_some() => {
+            Status::new("Waiting for the controller", "Connecting", place, PENDING).behind(Icon::Clock)
         }
         _ => return None,
     })
@@ -126,7 +126,7 @@ fn following(model: &Model<'_>, replica: &Replica<'_>) -> Status {
     }
     if let Some((before, after)) = model.fresh_cut(replica) {
         let title = format!("Truncated to offset {}", grouped(after));
-        return Status::new(&title, "Truncated", format!("{} lost", records(before - after)), Tone::Bad);
+        return Status::new(&title, "Truncated", format!("{} removed", records(before - after)), Tone::Bad);
     }
     if replica.is_held() {
         let own = grouped(replica.log.map_or(0, |log| log.high_watermark));
@@ -135,6 +135,7 @@ fn following(model: &Model<'_>, replica: &Replica<'_>) -> Status {
         let status = match behind {
             1.. => Status::new(&format!("No fetch for {waited}"), "Not fetching", place, PENDING),
             0 if model.is_unconfirmed(replica) => Status::new("Not confirmed yet", "Unconfirmed", fetching, PENDING),
+            0 if !model.survey.has_single_fetches => Status::new("Paused", "Paused", place, PENDING),
             0 => Status::new("Confirmed", "Confirmed", format!("Own watermark {own}"), Tone::Good),
         };
         return if model.is_fetching(replica) { status } else { status.behind(Icon::Pause) };

@@ -11,7 +11,11 @@ use super::wording::{self, ids, records};
 
 pub fn describe(picture: &mut Picture, model: &Model<'_>, cards: &[Card]) {
     picture.explain(Swatch::Filled, Tone::Accent, "Replicated");
-    picture.explain(Swatch::Hatched, PENDING, "Above the high watermark");
+    picture.explain(
+        Swatch::Hatched,
+        PENDING,
+        if model.shows("watermark") { "Above the high watermark" } else { "Not replicated yet" },
+    );
     picture.explain(Swatch::Outline, PENDING, "Not fetched");
     if model.shows_epochs() {
         picture.explain(Swatch::Hatched, Tone::Bad, "Divergent");

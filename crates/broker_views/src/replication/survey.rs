@@ -40,7 +40,8 @@ pub fn partition_of(event: &Event) -> Option<&TopicPartition> {
         Kind::BatchAppended { batch, .. }
         | Kind::BatchAcknowledged { batch, .. }
         | Kind::BatchRetried { batch, .. } => Some(&batch.partition),
-        Kind::BatchReplicated { partition, .. }
+        Kind::RecordPartitioned { partition, .. }
+        | Kind::BatchReplicated { partition, .. }
         | Kind::HighWatermarkAdvanced { partition, .. }
         | Kind::FollowerHighWatermarkAdvanced { partition, .. }
         | Kind::RecordsRead { partition, .. }
@@ -110,7 +111,9 @@ impl<'a> Survey<'a> {
                     let before = ends.insert(*broker, *log_end_offset).unwrap_or(*log_end_offset);
                     spread = spread.max(end.saturating_sub(before));
                 }
-                EventKind::BatchRetried { producer, .. } => drop(producers.insert(&**producer)),
+                EventKind::BatchRetried { producer, .. } | EventKind::RecordPartitioned { producer, .. } => {
+                    producers.insert(&**producer);
+                }
                 EventKind::LogTruncated { .. } => has_truncation = true,
                 EventKind::CommandApplied { command, .. } => {
                     has_single_fetches |= matches!(**command, Command::FetchOnce { .. });
@@ -128,7 +131,9 @@ impl<'a> Survey<'a> {
         let spread = spread.max(final_end - last_ends().min().unwrap_or(final_end));
         let span = last.moment.time.0.saturating_sub(events.first().map_or(0, |event| event.moment.time.0));
         let is_fast = appended > RATE_MAX * span.div_ceil(1_000_000);
-        let is_bulk = final_end > RECORDS_FEW && (spread > SPREAD_MAX || is_fast || has_reassignment);
+        // Where the user starts from the basic form, killing a broker must not turn the records into bars.
+        let is_spread = spread > SPREAD_MAX && subject.layers.is_none();
+        let is_bulk = final_end > RECORDS_FEW && (is_spread || is_fast || has_reassignment);
         Some(Survey {
             partition,
             events,

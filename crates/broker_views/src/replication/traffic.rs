@@ -8,7 +8,7 @@ use super::layout::Layout;
 use super::model::Model;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[Card]) {
-    let (mut band, mut notes) = (layout.band, Vec::new());
+    let (mut band, mut notes) = (free_band(model, layout, cards), Vec::new());
     for (index, (card, area)) in cards.iter().zip(&layout.cards).enumerate() {
         // Each client has its own level, so that wires never run on top of each other.
         let level = area.bottom() + (layout.frame.y - area.bottom()) * (0.72 - 0.16 * index as f32);
@@ -23,27 +23,29 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
         match &card.link {
             Link::Reads(position) if *position > layout.axis.first => {
                 let start = layout.above(position - 1).offset(-aside, 0.0);
-                let route: Vec<Point> = route(start).into_iter().rev().collect();
-                let copy = Part::rect(Area::around(route[3].offset(20.0, -1.0), 14.0, 14.0), 4.0);
+                let (entry, rest) = detour(layout, start, layout.leader.lane.x - 3.0);
+                let route: Vec<Point> = route(entry).into_iter().chain(rest).rev().collect();
+                let copy = Part::rect(Area::around(route[route.len() - 1].offset(20.0, 2.0), 12.0, 12.0), 4.0);
                 let copy = copy.fill(Tone::Accent.shade(Shade::Tint)).stroke(Tone::Accent.shade(Shade::Vivid), 1.25);
                 picture.add(wire(route));
-                notes.push((card, text(point(start.x - 7.0, band.center().y), "Read").end()));
+                notes.push((card, text(point(entry.x - 7.0, band.center().y), "Read").end()));
                 if !model.survey.is_bulk {
                     picture.add(Item::new(format!("read:{position}")).with(copy).enters_from(start).floating());
                 }
             }
             Link::Wrote { offset, is_acknowledged } => {
                 let end = layout.above(*offset).offset(aside, -1.0);
-                let route = route(end);
-                let at = route[0].offset(20.0, -1.0);
+                let (entry, rest) = detour(layout, end, layout.leader.lane.right() - 6.0);
+                let route = [route(entry), rest].concat();
+                let at = route[0].offset(20.0, 3.0);
                 // A record that a new leader lacks, or has replaced, is not where the arrow would point.
                 if is_in_leader_log(model, card, *offset) {
                     picture.add(wire(route));
-                    notes.push((card, text(point(end.x + 8.0, band.center().y), "Written to the leader")));
+                    notes.push((card, text(point(entry.x + 8.0, band.center().y), "Written to the leader")));
                 }
                 if *is_acknowledged && card.tone == Tone::Good && !model.survey.is_bulk {
                     let ack =
-                        Item::new(format!("ack:{}:{offset}", card.id)).with(Part::circle(at, 8.0).fill(Tone::Good));
+                        Item::new(format!("ack:{}:{offset}", card.id)).with(Part::circle(at, 7.0).fill(Tone::Good));
                     picture.add(ack.with(Part::icon(Icon::Check, at, 10.0, Tone::Panel)).enters_from(end).floating());
                 }
             }
@@ -61,8 +63,58 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
         }
     }
     draw_fetches(picture, model, layout, &mut band);
+    draw_divergence(picture, model, layout, &mut band);
     if band == layout.band {
         draw_notes(picture, notes, band);
+    }
+}
+
+/// The last corner of an arrow to a record, and its way from there. If other rows are above the leader's, it passes them
+/// at `x` and stops at that end of the leader's log.
+fn detour(layout: &Layout, end: Point, x: f32) -> (Point, Vec<Point>) {
+    if layout.leader.lane == layout.rows[0].lane {
+        return (end, Vec::new());
+    }
+    let corner = point(x, layout.leader.lane.y + 12.0);
+    (corner, Vec::from_iter((x < end.x).then(|| corner.offset(8.0, 0.0))))
+}
+
+/// The room for pills. An error keeps to one side of another producer's arrow.
+fn free_band(model: &Model<'_>, layout: &Layout, cards: &[Card]) -> Area {
+    let mut band = layout.band;
+    for card in cards.iter().filter(|_| cards.iter().any(|card| matches!(card.link, Link::Failed(_)))) {
+        if let Link::Wrote { offset, .. } = card.link
+            && is_in_leader_log(model, card, offset)
+        {
+            let x = detour(layout, layout.above(offset), layout.leader.lane.right() - 10.0).0.x;
+            let (before, after) = band.split_left((x - band.x).clamp(0.0, band.width), 16.0);
+            band = if before.width > after.width { before } else { after };
+        }
+    }
+    band
+}
+
+/// The leader's response that made a follower truncate its log.
+fn draw_divergence(picture: &mut Picture, model: &Model<'_>, layout: &Layout, band: &mut Area) {
+    for replica in model.replicas.iter().filter(|_| model.shows_epochs()) {
+        let Some(((_, end), (epoch, _))) = model.fresh_cut(replica).zip(replica.log.and_then(|log| log.epochs.last()))
+        else {
+            continue;
+        };
+        let wordings = [
+            format!("Leader to broker {}: epoch {epoch} ends at offset {end}", replica.id),
+            format!("Epoch {epoch} ends at {end}"),
+        ];
+        let words = font::first_that_fits(&wordings, 12.0, Face::Bold, band.width - 16.0);
+        let Some(pill) = take(band, layout.axis.x(end), &words) else { continue };
+        let response = Item::new(format!("diverging-epoch:{}", replica.id)).with_all(marks::pill(
+            pill,
+            &words,
+            12.0,
+            Tone::Series(8),
+            true,
+        ));
+        picture.add(response.enters_from(layout.above(end)).label(&wordings[0]).cause().floating());
     }
 }
 
@@ -89,17 +141,26 @@ fn draw_notes(picture: &mut Picture, notes: Vec<(&Card, Text)>, band: Area) {
     }
 }
 
-/// A fetch that a command asked for rises from its follower, and then sinks into the leader's log.
+/// A fetch that a command asked for rises from its follower, and stays in sight until the next command.
 fn draw_fetches(picture: &mut Picture, model: &Model<'_>, layout: &Layout, band: &mut Area) {
-    for (replica, row) in model.replicas.iter().zip(&layout.rows).filter(|(replica, _)| model.is_fetching(replica)) {
-        let wordings =
-            [format!("Fetch from offset {}", grouped(replica.end())), format!("Fetch {}", grouped(replica.end()))];
+    for (replica, row) in model.replicas.iter().zip(&layout.rows) {
+        let Some(offset) = model.single_fetch(replica).map(grouped) else { continue };
+        let wordings = [
+            format!("Broker {}: fetch from offset {offset}", replica.id),
+            format!("Fetch from {offset}"),
+            format!("Fetch {offset}"),
+        ];
         let words = font::first_that_fits(&wordings, 12.0, Face::Bold, layout.band.width / 2.0 - 24.0);
         let Some(pill) = take(band, layout.axis.x(model.end) + 30.0, &words) else { continue };
-        let request =
-            Item::new(format!("fetch:{}", replica.id)).with_all(marks::pill(pill, &words, 12.0, Tone::Good, true));
+        let request = Item::new(format!("fetch:{}:{offset}", replica.id)).with_all(marks::pill(
+            pill,
+            &words,
+            12.0,
+            Tone::Good,
+            true,
+        ));
         let request = request.enters_from(point(pill.center().x, row.lane.center().y));
-        picture.add(request.exits_along([point(pill.center().x, layout.rows[0].lane.center().y)]).floating());
+        picture.add(request.exits_along([point(pill.center().x, layout.leader.lane.center().y)]).floating());
     }
 }
 

@@ -10,7 +10,7 @@ use super::wording::{fitting, records};
 
 /// The line from the ISR down to its label. It passes behind the replicas that do not count.
 pub fn draw_stem(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
-    if model.state.is_some() {
+    if model.state.is_some() && model.shows("watermark") {
         let x = layout.axis.x(model.high_watermark);
         let route = [point(x, layout.rows[0].lane.y), point(x, layout.footer.center().y)];
         picture.add(Item::new("watermark-stem").with(Part::line(route, Tone::Accent.shade(Shade::Soft), 2.0)));
@@ -18,10 +18,10 @@ pub fn draw_stem(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
-    if model.state.is_none() {
+    if model.state.is_none() || !model.shows("watermark") {
         return;
     }
-    let (axis, offset, track) = (&layout.axis, model.high_watermark, layout.rows[0].track);
+    let (axis, offset, track) = (&layout.axis, model.high_watermark, layout.leader.track);
     for (name, from, to, tone) in
         [("replicated", 0, offset, Tone::Accent), ("unreplicated", offset, model.end, PENDING)]
     {
@@ -36,9 +36,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         picture.add(Item::new(&id).with(pin).named(id, Tone::Accent).label(label).floating());
     }
     let x = axis.x(offset);
-    let line = Part::line([point(x, layout.band.bottom() - 3.0), point(x, layout.frame.bottom())], Tone::Accent, 3.5);
-    let line = if model.is_served() { line } else { line.dash(Dash::Dashed) };
-    if model.in_sync_count() > 0 {
+    let in_sync = model.replicas.iter().zip(&layout.rows).filter(|(replica, _)| replica.is_in_sync);
+    if let Some(span) = in_sync.map(|(_, row)| row.track).reduce(Area::union) {
+        let line = Part::line([point(x, span.y - 10.0), point(x, span.bottom() + 6.0)], Tone::Accent, 3.5);
+        let line = if model.is_served() { line } else { line.dash(Dash::Dashed) };
         picture.add(Item::new("watermark-line").with(line).named("high-watermark", Tone::Accent).floating());
     }
     draw_labels(picture, model, layout, x);

@@ -1,10 +1,16 @@
 //! Numbers and lists as the replication view writes them.
 
+use engine::event::Record;
 use picture::{Face, Point, Text, font, text};
 
 /// "1 record", "2,800 records".
 pub fn records(count: u64) -> String {
     units::count(count, "record")
+}
+
+/// Its key, or else its value.
+pub fn record_name(record: &Record) -> &str {
+    [&record.key_text, &record.value].into_iter().flatten().find(|name| !name.is_empty()).map_or("record", |name| name)
 }
 
 /// A duration that stays in seconds near zero, so that the tween can count it up or down.

@@ -19,7 +19,13 @@ const APPENDS_FEW: usize = 12;
 pub fn keeps(event: &Event) -> bool {
     let is_config = matches!(event.kind, EventKind::ConfigChanged { topic: Some(_), .. });
     let is_topic = matches!(event.kind, EventKind::TopicCreated { .. } | EventKind::TopicDeleted { .. });
-    is_config || is_topic || matches!(event.kind, EventKind::SendFailed { .. }) || place_of(event).is_some()
+    let is_process = matches!(event.kind, EventKind::BrokerStarted { .. } | EventKind::BrokerStopped { .. });
+    is_config
+        || is_topic
+        || is_process
+        || matches!(event.kind, EventKind::CommandApplied { .. })
+        || matches!(event.kind, EventKind::SendFailed { .. })
+        || place_of(event).is_some()
 }
 
 /// The partition of an event, and the broker if every replica emits its own.
@@ -55,7 +61,12 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
             EventKind::BatchAppended { .. } if is_stream && !is_soon_after_append(TRICKLE) => 0,
             // A consumer that keeps up moves with the end of the log.
             EventKind::RecordsRead { .. } if is_soon_after_append(TOGETHER) => 0,
-            EventKind::TopicCreated { .. } | EventKind::LeaderElected { .. } if time == 0 => 0,
+            EventKind::CommandApplied { .. } => 0,
+            EventKind::TopicCreated { .. } | EventKind::LeaderElected { .. } | EventKind::BrokerStarted { .. }
+                if time == 0 =>
+            {
+                0
+            }
             EventKind::SegmentDeleted { .. } | EventKind::LogCleaned { .. } => 1_800,
             EventKind::SegmentRolled { .. } | EventKind::SegmentUploaded { .. } => 1_000,
             EventKind::PositionReset { .. } => 900,

@@ -1,14 +1,16 @@
 //! The compaction picture: records fall out of the log and leave gaps, while the latest value of each key stays.
 
 mod log;
+mod outcome;
 mod slots;
 
 use engine::EventKind;
 use picture::{Area, Face, Item, Part, Picture, Shade, Swatch, Tone, font, marks, point, text};
 use units::{count, grouped};
-use viewkit::logs;
+use viewkit::{Outcome, logs};
 
 use super::model::Model;
+use super::waits;
 use super::widgets::{ACTIVE, Gauge, PIN, consumer_pin, line, note, placeholder};
 use super::wording::{elapsed, period};
 use log::Grid;
@@ -19,17 +21,20 @@ const COLUMNS: (u64, u64) = (12, 32);
 const HEIGHT_MAX: f32 = 400.0;
 const ZONES: f32 = 22.0;
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
+pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) -> Outcome {
     let body = body.inset(0.0, (body.height - HEIGHT_MAX).max(0.0) / 2.0);
     let gap = ((body.height - 220.0) / 12.0).clamp(2.0, 12.0);
     let (status, rest) = body.split_bottom(Gauge::HEIGHT, gap);
     let (table, rest) = rest.split_bottom(if body.height >= 280.0 { 50.0 } else { 26.0 }, gap);
     let has_pin = model.has_consumers() && body.height >= 260.0;
     let (pin_row, rest) = rest.split_bottom(if has_pin { PIN } else { 0.0 }, if has_pin { 9.0 } else { 0.0 });
-    let (zones, area) = rest.split_top(ZONES, 4.0);
+    let has_zones = model.input.subject.shows("zones");
+    let (zones, area) = rest.split_top(if has_zones { ZONES } else { 0.0 }, 4.0);
     let grid = grid(model, area);
     let slots = slots::read(model, grid.first..model.log.log_end_offset);
-    draw_zones(picture, model, grid, zones);
+    if has_zones {
+        draw_zones(picture, model, grid, zones);
+    }
     log::draw_segments(picture, model, grid);
     log::draw_slots(picture, model, grid, &slots);
     if let Some((name, position)) = model.consumer().filter(|_| has_pin) {
@@ -50,6 +55,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
         true => format!("{} holds {records}. Compaction has removed {}.", model.name, grouped(gaps)),
         false => format!("{} holds {records}. Its cleanup.policy does not include compact.", model.name),
     };
+    outcome::of(model, &slots, gaps)
 }
 
 /// As many of the newest offsets as fit with readable keys.
@@ -99,7 +105,7 @@ fn draw_latest(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], area: A
             latest.insert(key, (!slot.is_tombstone()).then(|| record.value.as_deref().unwrap_or("…")));
         }
     }
-    let is_tall = area.height >= 50.0;
+    let is_tall = area.height > 40.0;
     let (heading, row) = if is_tall { area.split_top(18.0, 2.0) } else { area.split_left(50.0, 4.0) };
     let title = line(heading.at(0.0, 0.5), &["Latest value of each key", "Latest"], 12.0, Face::Bold, heading.width);
     let item = Item::new("latest").with(Part::rect(area, 8.0)).with(title).named("latest", Tone::Ink);
@@ -120,8 +126,8 @@ fn draw_latest(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], area: A
     }
 }
 
-/// The last line: a refused record, else the time that the oldest tombstone has left, else what is out of view.
-fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], area: Area) {
+/// The last line: a refused record, else a countdown beside the oldest tombstone's age or what is out of view.
+fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], mut area: Area) {
     let is_write = |kind: &&EventKind| matches!(kind, EventKind::SendFailed { .. } | EventKind::BatchAppended { .. });
     if let Some(EventKind::SendFailed { error, .. }) = model.run.past.iter().rev().map(|it| &it.kind).find(is_write)
         && error.message.contains(&model.name)
@@ -134,10 +140,16 @@ fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], area: A
         return picture.add(item.named("rejected", Tone::Bad).label(&wordings[0]).inside(model.id()));
     }
     picture.add(placeholder("rejected", area, Tone::Bad));
-    let horizon = slots.iter().filter(|slot| slot.is_tombstone()).find_map(|slot| match slot.content {
-        Content::Record { delete_horizon, .. } => delete_horizon,
-        _ => None,
-    });
+    let horizon = slots.iter().find_map(Slot::delete_horizon);
+    let deadline =
+        waits::cleaning(model).or_else(|| horizon.map_or_else(|| waits::roll(model), |at| waits::tombstone(model, at)));
+    if let Some(deadline) = deadline.filter(|_| model.has_policy("compact")) {
+        if model.input.size.is_narrow() {
+            return deadline.draw(picture, model, area);
+        }
+        deadline.draw(picture, model, area.column(1, 2, 12.0));
+        area = area.column(0, 2, 12.0);
+    }
     let hidden = slots.first().map_or(0, |slot| slot.offset - model.log.local_log_start_offset);
     if let Some((horizon, period_ms)) = horizon.zip(model.number("delete.retention.ms")) {
         let kept = model.now_ms().saturating_sub(horizon.saturating_sub(period_ms));

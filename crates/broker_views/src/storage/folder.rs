@@ -1,12 +1,15 @@
 //! The files picture: a card for each segment, and how close the active one is to rolling.
 
+use engine::EventKind;
+use engine::event::RollReason;
 use engine::log_view::SegmentView;
 use picture::{Area, Picture, Tone};
 use units::{bytes, count, grouped};
-use viewkit::logs;
+use viewkit::{Outcome, logs};
 
 use super::model::Model;
 use super::segment::{self, Role};
+use super::waits;
 use super::widgets::{ACTIVE, Gauge};
 use super::wording::{elapsed, period};
 
@@ -16,7 +19,7 @@ const HEIGHT_MIN: f32 = 70.0;
 const HEIGHT_MAX: f32 = 310.0;
 const SLOTS_MAX: usize = 6;
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
+pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) -> Outcome {
     let (segments, is_stacked) = (&model.log.segments, model.input.size.is_narrow());
     // A log that is truncated or recreated rolls at the same offsets again.
     let mut newest = segments.last().map(|segment| segment.base_offset);
@@ -28,7 +31,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
     });
     let gauges_height = if is_stacked { Gauge::HEIGHT * 2.0 + 4.0 } else { Gauge::HEIGHT };
     let gap = if is_stacked { 6.0 } else { 14.0 };
-    let body = body.inset(0.0, if is_stacked { 0.0 } else { (body.height - HEIGHT_MAX - 64.0).max(0.0) / 2.0 });
+    let height_max = if model.input.subject.shows("indexes") { HEIGHT_MAX } else { 170.0 };
+    let body = body.inset(0.0, if is_stacked { 0.0 } else { (body.height - height_max - 92.0).max(0.0) / 2.0 });
+    let body = waits::draw_below(picture, model, waits::roll(model), body);
     let (gauges, cards) = body.split_bottom(gauges_height, if is_stacked { 6.0 } else { 22.0 });
     let fitting = if is_stacked { (cards.height + gap) / (HEIGHT_MIN + gap) } else { cards.width / (WIDTH_MIN + gap) };
     let slots = (segments.len() + coming.len()).min((fitting as usize).min(SLOTS_MAX)).max(2);
@@ -58,6 +63,28 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
         draw_gauges(picture, model, active, places);
         picture.summary += &format!(" The active segment starts at offset {}.", grouped(active.base_offset));
     }
+    outcome(model)
+}
+
+fn outcome(model: &Model<'_>) -> Outcome {
+    let (number, segments) = (model.record_count(), count(model.log.segments.len(), "segment"));
+    let records = count(number, "record");
+    let outcome = Outcome::good(format!("{records} {} stored in {segments}", units::agree(number, "is", "are")))
+        .or(format!("{records} in {segments}"))
+        .or(segments);
+    let roll = model.run.past.iter().rfind(|event| model.replica.rolled(event).is_some());
+    let Some(EventKind::SegmentRolled { reason, .. }) = roll.map(|event| &event.kind) else {
+        return outcome.because("New records go to the active segment.");
+    };
+    let cause = match reason {
+        RollReason::Size => "segment.bytes",
+        RollReason::Time => "segment.ms",
+        RollReason::OffsetIndex | RollReason::TimeIndex => "a full index",
+        RollReason::Offsets => "the offset range",
+        RollReason::Retention => "retention",
+        RollReason::Command => "a command",
+    };
+    outcome.because(format!("The last roll was caused by {cause}."))
 }
 
 fn draw_gauges(picture: &mut Picture, model: &Model<'_>, active: &SegmentView, places: [Area; 2]) {

@@ -5,7 +5,7 @@ mod search;
 
 use picture::{Area, Face, Item, Part, Picture, Point, Shade, Swatch, Tone, font, marks, point, text};
 use units::count;
-use viewkit::logs;
+use viewkit::{Outcome, logs};
 
 use super::model::Model;
 use super::query::{Query, STEPS, Target};
@@ -46,7 +46,7 @@ fn rows(body: Area) -> [Row; 3] {
     })
 }
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area, target: Target, steps: u8) {
+pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area, target: Target, steps: u8) -> Outcome {
     let (rows, search) = (rows(body), Search::new(model, target));
     let chosen = draw_segments(picture, model, rows[0].content, search.as_ref());
     let (Some(search), Some(chosen)) = (search, chosen) else {
@@ -75,6 +75,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area, target: Target
     picture.add(dot.enters_from(start).via(way).floating());
     picture.explain(Swatch::Filled, SEARCH, "Read by the lookup");
     search.describe(picture, steps);
+    search.outcome(steps)
 }
 
 /// Returns the card of the segment that the search picks.
@@ -143,7 +144,7 @@ fn heading(
     item.label(label).inside(model.id()).on_click(Query::Lookup(target, step).action())
 }
 
-fn draw_miss(picture: &mut Picture, model: &Model<'_>, target: Target, area: Area) {
+fn draw_miss(picture: &mut Picture, model: &Model<'_>, target: Target, area: Area) -> Outcome {
     let log = &model.log;
     let missing = match target {
         Target::Offset(offset) if (log.log_start_offset..log.local_log_start_offset).contains(&offset) => {
@@ -160,4 +161,5 @@ fn draw_miss(picture: &mut Picture, model: &Model<'_>, target: Target, area: Are
     let at = |nth: usize| area.center().offset(0.0, (nth as f32 - (lines.len() - 1) as f32 / 2.0) * 20.0);
     let words = lines.iter().enumerate().map(|(nth, line)| text(at(nth), line).middle());
     picture.add(Item::new("miss").with(marks::lane(area)).with_all(words).label(picture.summary.clone()));
+    Outcome::warning(format!("{} was not found on the disk", target.short())).or("Not on the disk")
 }

@@ -3,7 +3,7 @@
 use engine::config_view::ConfigEntry;
 use engine::event::TopicPartition;
 use engine::log_view::{BatchInSegment, LogView, SegmentView};
-use engine::snapshot::{PartitionSnapshot, TopicSnapshot};
+use engine::snapshot::{BrokerState, PartitionSnapshot, TopicSnapshot};
 use engine::{Event, EventKind, Snapshot};
 use viewkit::{Input, Run, Subject, logs};
 
@@ -84,6 +84,14 @@ impl<'a> Model<'a> {
 
     pub fn config(&self, name: &str) -> Option<&str> {
         self.configs.iter().find(|entry| entry.name == name)?.value.as_deref()
+    }
+
+    pub fn is_down(&self) -> bool {
+        self.run
+            .snapshot
+            .brokers
+            .iter()
+            .any(|broker| broker.id == self.log.broker && broker.state == BrokerState::Stopped)
     }
 
     pub fn number(&self, config: &str) -> Option<i64> {

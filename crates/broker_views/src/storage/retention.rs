@@ -4,9 +4,11 @@ mod axis;
 mod tier;
 
 use picture::{Area, Face, Item, Part, Picture, Swatch, Tone, point};
-use units::{bytes, count, grouped};
+use units::{agree, bytes, count, grouped};
+use viewkit::Outcome;
 
 use super::model::Model;
+use super::waits;
 use super::widgets::{DATA, consumer_pin, line, note};
 use super::wording::elapsed;
 use axis::Axis;
@@ -16,11 +18,14 @@ const RULER: f32 = 22.0;
 const FIGURES: f32 = 46.0;
 const TIER_MAX: f32 = 230.0;
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
+pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) -> Outcome {
     let (axis, log) = (Axis::new(model), &model.log);
     let tiers = if axis.is_tiered { 2 } else { 1 };
     let body = body.inset(0.0, (body.height - TIER_MAX * tiers as f32 - RULER - FIGURES - 20.0).max(0.0) / 2.0);
-    let has_figures = body.height >= 90.0 * tiers as f32 + RULER + FIGURES + 20.0;
+    let body = waits::draw_below(picture, model, waits::deletion(model, due_ms(model, &axis)), body);
+    let tier_min = if model.has_consumers() { 104.0 } else { 90.0 };
+    let has_figures =
+        model.input.subject.shows("figures") && body.height >= tier_min * tiers as f32 + RULER + FIGURES + 20.0;
     let (figures, rest) = if has_figures { body.split_bottom(FIGURES, body.height * 0.03) } else { (body, body) };
     let (ruler, lanes) = rest.split_bottom(RULER, 0.0);
     let tier = |id, place| Tier::new(id, &axis, lanes.row(place, tiers, 8.0), model.has_consumers());
@@ -61,6 +66,44 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
     picture.explain(Swatch::Filled, DATA, "Within the limit");
     picture.explain(Swatch::Hatched, Tone::Bad, "Past the limit");
     describe(picture, model, &axis, oldest_ms);
+    outcome(model, &axis)
+}
+
+/// When all of the oldest segment is past the limit, if nothing more is written.
+fn due_ms(model: &Model<'_>, axis: &Axis) -> Option<i64> {
+    let (limit, oldest) = (axis.local_limit?, model.log.segments.first()?);
+    let aged = |limit: i64| oldest.largest_timestamp.filter(|_| limit >= 0).map(|newest| newest.saturating_add(limit));
+    match axis.is_size {
+        true if axis.local.first()?.newest >= limit.value as f64 => Some(model.now_ms()),
+        true => aged(model.number("retention.ms")?),
+        // Tiered storage deletes only what it has uploaded.
+        false => aged(limit.value).filter(|_| !(axis.is_tiered && oldest.is_active)),
+    }
+}
+
+fn outcome(model: &Model<'_>, axis: &Axis) -> Outcome {
+    let (deleted, local) = (model.log.log_start_offset, model.log.local_log_start_offset);
+    let records = |number: u64, one, many| format!("{} {}", count(number, "record"), agree(number, one, many));
+    let oldest = axis.local.first().filter(|span| span.last_offset.is_some());
+    let overdue = axis.local_limit.zip(oldest).filter(|(limit, span)| span.oldest > limit.value as f64);
+    let why = match overdue {
+        Some((limit, span)) if span.newest > limit.value as f64 => "A segment waits for the retention check.",
+        Some(_) => "A segment stays until all of it is past the limit.",
+        None if axis.local_limit.is_none() => "This topic has no retention limit.",
+        None => "Every record on the disk is within the limit.",
+    };
+    let outcome = match overdue {
+        _ if local > deleted => {
+            Outcome::good(format!("{} only in remote storage", records(local - deleted, "is", "are")))
+                .or(format!("{} remote", records(local - deleted, "is", "are")))
+        }
+        _ if deleted > 0 => Outcome::good(format!("{} deleted", records(deleted, "was", "were"))),
+        Some((limit, _)) => {
+            Outcome::warning(format!("Records past {} are still on the disk", limit.config)).or("Kept past the limit")
+        }
+        None => Outcome::good("No record has been deleted").or("Nothing deleted"),
+    };
+    outcome.because(why)
 }
 
 fn draw_ruler(axis: &Axis, tier: &Tier<'_>, area: Area) -> Item {

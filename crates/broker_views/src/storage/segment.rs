@@ -42,7 +42,8 @@ pub fn more(model: &Model<'_>, hidden: usize, area: Area) -> Item {
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, segment: &SegmentView, area: Area, role: Role) {
-    let (is_listing, has_status) = (area.height >= LISTING_MIN, area.height >= STATUS_MIN);
+    let has_indexes = model.input.subject.shows("indexes") || matches!(role, Role::Chosen(_));
+    let (is_listing, has_status) = (has_indexes && area.height >= LISTING_MIN, area.height >= STATUS_MIN);
     let padding = if is_listing { 14.0 } else { ((area.height - 35.0) / 2.0).clamp(0.0, 4.0) };
     let inner = area.inset(if area.width >= 200.0 { 12.0 } else { 6.0 }, padding);
     let (name, rest) = inner.split_top((inner.height * 0.3).clamp(16.0, 26.0), if is_listing { 8.0 } else { 0.0 });
@@ -80,7 +81,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, segment: &SegmentView, are
     draw_batches(picture, model, segment, bar, role);
     if is_listing {
         list_files(picture, segment, listing);
-    } else if has_status {
+    } else if has_status && has_indexes {
         name_files(picture, segment, status.split_left(64.0, 0.0).1, role);
     }
 }
@@ -117,8 +118,11 @@ fn draw_batches(picture: &mut Picture, model: &Model<'_>, segment: &SegmentView,
         None => vec!["empty".to_owned()],
     };
     let words = line(bar.at(0.0, 0.5).offset(6.0, 0.0), &wordings, 12.0, Face::Bold, bar.width - 8.0);
+    // An outline reads as the segment's capacity, so it is drawn only on the scale of `segment.bytes`.
+    let is_to_scale = model.number("segment.bytes").is_some_and(|limit| limit as f32 <= capacity(model));
+    let outline = Part::rect(bar, 6.0);
     let item = Item::new(format!("bytes:{}", segment.base_offset))
-        .with(Part::rect(bar, 6.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed))
+        .with(if is_to_scale { outline.stroke(Tone::Wire, 1.0).dash(Dash::Dashed) } else { outline })
         .with(Part::rect(filled, 6.0).fill(fill));
     picture.add(item.with(words));
     for batch in if has_blocks { model.batches(segment.base_offset) } else { Vec::new() } {

@@ -119,7 +119,7 @@ fn faults_are_named() {
     let kill = ["do = 'kill_broker', broker = 1", "do = 'kill_broker', broker = 3", "do = 'kill_broker', broker = 5"];
     let cut_controller = ["do = 'cut_link', from = 'broker-3', to = 'controller'"];
     let cases: [(&[&str], &str, &str); 7] = [
-        (&kill, "leaderless", "1 partition without a leader"),
+        (&kill, "outcome", "1 of 4 partitions cannot be read"),
         (&kill[..2], "replica:orders-0@5", "ISR"),
         (&cut_controller, "broker:3", "fenced"),
         (&cut_controller, "replica:orders-0@3", "out of sync"),
@@ -242,7 +242,7 @@ fn compared_runs_are_side_by_side_or_behind_a_switch() {
     let mut player = Player::new(vec![(largest, Vec::new()); 2]).unwrap();
     player.set_view(View::Cluster);
     let smallest = legible(&mut player, SIZE_MIN);
-    assert!(smallest.item("broker:64").is_some() && smallest.controls.len() == 1);
+    assert!(smallest.item("broker:64").is_some() && smallest.controls.iter().any(|control| control.id == SHOWN_RUN));
 }
 
 /// `OLD_LESSON=slug,slug` picks other lessons.

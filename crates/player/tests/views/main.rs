@@ -1,5 +1,6 @@
 //! The views as a user gets them: through a player, on shipped lessons and on random scenarios.
 
+mod broker_goals;
 mod brokers;
 mod buffer;
 mod cluster;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use engine::Time;
-use picture::{Action, ControlKind, Item, Picture, Point, Size, check};
+use picture::{Action, ControlKind, Item, Picture, Point, Size, Tone, check};
 use player::{FORMATS, Player};
 use views::{Subject, View};
 
@@ -36,7 +36,8 @@ fn passes_between(values: impl IntoIterator<Item = f32>) -> bool {
 
 fn is_in_frame(picture: &Picture, broker: u32) -> bool {
     let bounds = |id: &str| picture.item(id).expect("it is drawn").bounds();
-    bounds("isr").holds(bounds(&format!("broker:{broker}")))
+    let card = bounds(&format!("broker:{broker}"));
+    picture.items.iter().any(|item| item.tone_as("isr").is_some() && item.bounds().holds(card))
 }
 
 #[test]
@@ -64,11 +65,13 @@ fn a_stored_record_stays_beyond_the_line_while_a_follower_lacks_it() {
 }
 
 #[test]
-fn a_dead_leader_slides_out_of_the_isr_and_a_follower_takes_its_place() {
+fn a_dead_leader_leaves_the_isr_and_every_row_keeps_its_place() {
     let frames = frames_after("replication-factor", "leader-crashes");
     let (dead, heir) = (places(&frames, "broker:2"), places(&frames, "broker:3"));
-    assert!(passes_between(dead.iter().map(|at| at.y)));
-    assert_eq!(heir.last(), dead.first());
+    assert!(dead.iter().all(|at| *at == dead[0]) && heir.iter().all(|at| *at == heir[0]));
+    let producer = find(&frames[0], "producer:").expect("there is a producer");
+    assert_eq!(producer.tone_as(&producer.id), Some(Tone::Bad), "it cannot write");
+    assert!(places(&frames, "slot:1")[0].x < places(&frames, "slot:2")[0].x);
     let last = &frames[frames.len() - 1];
     assert!(frames.iter().all(|frame| frame.facts["high_watermark"] == "4"), "not the dead leader's checkpoint");
     assert!(is_in_frame(&frames[0], 2) && !is_in_frame(last, 2));
@@ -79,12 +82,16 @@ fn a_dead_leader_slides_out_of_the_isr_and_a_follower_takes_its_place() {
 fn an_open_prediction_hides_the_countdown() {
     let status = |player: &mut Player| {
         let picture = frames(player, LAPTOP).pop().expect("the view draws");
-        picture.item("broker:3").and_then(|card| card.label.clone()).expect("the card has a label")
+        picture
+            .item("countdown:broker:3")
+            .or(picture.item("broker:3"))
+            .and_then(|card| card.label.clone())
+            .expect("the card has a label")
     };
     let (mut runner, mut player) = at_step("high-watermark", "freeze");
     assert!(status(&mut player).contains("No fetch for 20.0 s"), "{}", status(&mut player));
     runner.answer(&mut player, "leaves", None);
-    assert!(status(&mut player).contains("Leaves the ISR in 25.0 s"), "{}", status(&mut player));
+    assert!(status(&mut player).contains("Leaves the ISR in 25 s"), "{}", status(&mut player));
 }
 
 #[test]
@@ -104,6 +111,8 @@ fn a_divergent_record_is_cut_off_and_replaced() {
     let frames = frames_after("leader-epochs", "wait");
     assert_eq!(frames[0].facts["diverges.1"], "5");
     assert!(passes_between(places(&frames, "record:1:5:").iter().map(|at| at.x)));
+    assert!(frames[frames.len() - 1].item("diverging-epoch:1").is_some());
+    assert_eq!(frames[0].tone_of("producer:hasty"), Some(Tone::Bad));
     let (_, mut player) = at_step("leader-epochs", "refetch");
     let picture = player.picture(LAPTOP).expect("the view draws");
     assert!(picture.tone_of("key:f").is_none() && picture.tone_of("divergent").is_none());
@@ -135,10 +144,10 @@ fn a_consumer_with_a_rack_is_wired_to_the_replica_that_serves_it() {
 fn choose(player: &mut Player, id: &str, label: &str, seconds: u64) -> Rc<Picture> {
     let picture = player.picture(LAPTOP).expect("the view draws");
     let buttons = picture.controls.iter().filter_map(|control| match &control.kind {
-        ControlKind::Button(action, _) if control.id.starts_with(id) => Some((&control.label, action)),
+        ControlKind::Button(action, _) if control.id.starts_with(id) => Some((control.text(), action)),
         _ => None,
     });
-    let menu = picture.item(id).into_iter().flat_map(|item| &item.menu).map(|(label, action)| (label, action));
+    let menu = picture.item(id).into_iter().flat_map(|item| &item.menu).map(|(label, action)| (label.as_str(), action));
     let (_, action): (_, &Action) = buttons.chain(menu).find(|(own, _)| *own == label).expect("it is offered");
     player.perform(action).expect("the command is valid");
     player.seek(Time(player.now().0 + seconds * 1_000_000));
@@ -159,14 +168,14 @@ fn replicas_and_configs_can_be_changed_in_the_picture() {
     let mut player = player_at(&scenario("high-watermark-slow-follower"), View::Replication, 1_000);
     player.set_subject(Subject { adjustable: Some(vec!["commands".to_owned()]), ..Subject::default() });
     choose(&mut player, "broker:3", "Pause", 1);
-    assert_eq!(choose(&mut player, "producer:shop", "Send a record", 1).facts["unreplicated"], "1");
+    assert_eq!(choose(&mut player, "producer:shop", "Send", 1).facts["unreplicated"], "1");
     assert_eq!(choose(&mut player, "broker:3", "Resume", 1).facts["unreplicated"], "0");
     assert_eq!(choose(&mut player, "broker:2", "Kill", 10).facts["isr"], "1 and 3");
     assert_eq!(choose(&mut player, "min-isr", "Set min.insync.replicas=3", 1).facts["min_isr"], "3");
-    let refused = choose(&mut player, "producer:shop", "Send a record", 1);
+    let refused = choose(&mut player, "producer:shop", "Send", 1);
     assert_eq!(refused.facts["error.shop"], "NotEnoughReplicasException");
     choose(&mut player, "producer:shop", "Restart with acks=1", 1);
-    assert_eq!(choose(&mut player, "producer:shop", "Send a record", 1).facts["unreplicated"], "1");
+    assert_eq!(choose(&mut player, "producer:shop", "Send", 1).facts["unreplicated"], "1");
     assert_eq!(choose(&mut player, "broker:2", "Start", 3).facts["unreplicated"], "0");
 }
 
@@ -177,4 +186,18 @@ fn a_hands_on_act_offers_its_buttons_and_gives_way_to_them() {
     assert_eq!(choose(&mut player, "broker:2", "Kill", 10).facts["leader"], "3");
     runner.sync(&player);
     assert_ne!(runner.page(&player).text, written);
+}
+
+#[test]
+fn a_single_fetch_stays_in_sight() {
+    let picture = at_step("high-watermark", "second-fetch").1.picture(LAPTOP).expect("the view draws");
+    assert!(find(&picture, "fetch:").is_some());
+}
+
+#[test]
+fn an_accepted_write_does_not_run_through_the_error_of_another() {
+    let picture = at_step("min-isr", "slips-through").1.picture(LAPTOP).expect("the view draws");
+    let error = find(&picture, "error:").expect("a write was refused").bounds();
+    let written = picture.items.iter().rfind(|item| item.id.starts_with("record:1:")).expect("a write was accepted");
+    assert!(!(error.x..error.right()).contains(&(written.position().x + 8.0)));
 }

@@ -145,3 +145,20 @@ fn every_picture_is_legible_for_every_kind_of_log() {
     }
     assert!(flaws.is_empty(), "{}", flaws.join("\n"));
 }
+
+#[test]
+fn marks_cannot_be_mistaken() {
+    let shown =
+        |name: &str, seconds: u64| player_at(&scenario(name), View::Storage, seconds * 1_000).picture(LAPTOP).unwrap();
+    let has_word = |picture: &Picture, word: &str| crate::group::words(picture).iter().any(|other| other == word);
+    let files = shown("segments-and-index", 1);
+    assert_eq!(files.item("bytes:41210").unwrap().parts[0].stroke, None, "it is far from segment.bytes");
+    assert!(has_word(&shown("retention-trickle", 400_000), "Newest record"));
+    let compaction = shown("compaction", 1);
+    assert!(has_word(&compaction, "=4"), "a value is not an offset");
+    assert_eq!(
+        compaction.tone_of("key:c"),
+        Some(picture::marks::KeyStyle::nth(2).tone),
+        "preloaded keys take their turn"
+    );
+}

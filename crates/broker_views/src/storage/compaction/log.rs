@@ -124,7 +124,10 @@ fn chip(model: &Model<'_>, slot: &Slot, area: Area) -> Item {
             let value = record.value.as_deref().unwrap_or_default();
             item.with(body.fill(tone.shade(Shade::Tint)).stroke(tone.shade(Shade::Vivid), 1.25))
                 .with(key_line(0.27).tone(tone))
-                .with(line(area.at(0.5, 0.73), &[value, "…"], size, Face::Sans, area.width - 2.0).middle())
+                .with(
+                    line(area.at(0.5, 0.73), &[&*format!("={value}"), value, "…"], size, Face::Sans, area.width - 2.0)
+                        .middle(),
+                )
                 .label(format!("Offset {offset}: {key} = {value}"))
         }
     };

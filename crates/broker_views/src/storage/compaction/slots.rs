@@ -48,6 +48,12 @@ impl Slot {
         matches!(self.content, Content::Gap(_))
     }
 
+    /// For a tombstone that the cleaner has seen, from when on it may be removed.
+    pub fn delete_horizon(&self) -> Option<i64> {
+        let Content::Record { delete_horizon, .. } = self.content else { return None };
+        delete_horizon.filter(|_| self.is_tombstone())
+    }
+
     pub fn is_tombstone(&self) -> bool {
         matches!(&self.content, Content::Record { record, .. } if record.value.is_none() && record.value_size == 0)
     }

@@ -3,6 +3,7 @@
 use engine::log_view::{BatchInSegment, SegmentView};
 use picture::Picture;
 use units::{count, grouped};
+use viewkit::Outcome;
 
 use crate::storage::model::Model;
 use crate::storage::query::Target;
@@ -99,6 +100,23 @@ impl<'a> Search<'a> {
             (high - low > 1).then(|| if self.entry.unwrap_or(0) >= middle { (middle, high) } else { (low, middle) })
         };
         std::iter::successors(Some((0, self.entry_count())), halve).collect()
+    }
+
+    /// What is known after `steps` steps.
+    pub fn outcome(&self, steps: u8) -> Outcome {
+        let (target, segment) = (self.target.short(), grouped(self.segment.base_offset));
+        let [start, byte] = [self.first, self.found].map(|place| grouped(self.batches[place].position));
+        match steps {
+            1 => Outcome::good(format!("{target} is in segment {segment}")).or(format!("Segment {segment}")),
+            2 => Outcome::good(format!("The index points to byte {start}")).or(format!("Byte {start}")),
+            _ => Outcome::good(format!("Offset {} is at byte {byte} of segment {segment}", grouped(self.offset)))
+                .or(format!("Found at byte {byte}"))
+                .because(format!(
+                    "The broker read {} of its {}.",
+                    self.found - self.first + 1,
+                    count(self.batches.len(), "batch")
+                )),
+        }
     }
 
     /// The facts, and a summary of the first `steps` steps.

@@ -1,6 +1,6 @@
 //! One tier of the retention picture, the broker's disk or remote storage: its limit and its segments.
 
-use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Point, Shade, Tone, marks, point};
+use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Point, Shade, Tone, font, marks, point};
 use units::grouped;
 
 use super::axis::{Axis, Limit, Span};
@@ -127,6 +127,15 @@ impl<'a> Tier<'a> {
                 let is_shown = area.width >= 24.0 && !self.axis.is_size && !self.axis.is_tiered;
                 let item = Item::new(format!("newest:{}", span.base_offset)).named("newest", Tone::Ink);
                 let item = item.with(dot.opacity(if is_shown { 1.0 } else { 0.0 }));
+                // Under the dot, and clear of the segment's offsets.
+                let range = offsets(span.base_offset, span.last_offset.unwrap_or(0));
+                let room = if is_shown && area.height >= 56.0 {
+                    area.width - 18.0 - font::width(&range, 12.0, Face::Sans)
+                } else {
+                    0.0
+                };
+                let at = bar(*area).at(1.0, 1.0).offset(0.0, 9.0);
+                let item = item.with(line(at, &["Newest record", "Newest"], 12.0, Face::Bold, room).end());
                 picture.add(item.exits_along([bar(*area).at(1.0, 0.5).offset(-4.0, area.height * 0.9)]));
             }
         }

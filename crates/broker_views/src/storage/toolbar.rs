@@ -1,23 +1,23 @@
-//! The heading of the storage view and its controls.
+//! The row above each picture of the storage view: the replica's name and the controls.
 
-use engine::Command;
 use picture::{Action, Area, Control, ControlKind, Item, Picture, Segment, Tone, text};
 use units::count;
-use viewkit::{click, logs};
+use viewkit::logs;
 
+use super::commands;
 use super::model::Model;
 use super::query::{QUERY, Query};
 use super::widgets::note;
 
-const ROW: f32 = 30.0;
 /// From this width on, the heading and all controls share one row.
 const ONE_ROW_MIN: f32 = 900.0;
 
 /// Returns the room that is left.
 pub fn draw(picture: &mut Picture, model: &Model<'_>) -> Area {
-    let size = model.input.size;
-    let area = if size.is_narrow() { size.area().inset(8.0, 8.0) } else { size.area().inset(18.0, 12.0) };
-    let (mut heading, mut body) = area.split_top(ROW, if size.is_narrow() { 6.0 } else { 10.0 });
+    let size = picture.size;
+    let (height, gap) = if size.height < 300.0 { (25.0, 3.0) } else { (28.0, 6.0) };
+    let area = size.area().inset(if size.is_narrow() { 8.0 } else { 20.0 }, gap - 2.0);
+    let (mut heading, mut body) = area.split_top(height, gap);
     logs::place_right(picture, &mut heading, 40.0, pictures(model));
     let tools = tools(model);
     let needed: f32 = tools.iter().map(|tool| tool.natural_width() + 8.0).sum();
@@ -25,8 +25,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>) -> Area {
         tools.into_iter().for_each(|tool| logs::place_right(picture, &mut heading, 100.0, tool));
     } else {
         let mut row;
-        (row, body) = body.split_top(ROW, 6.0);
-        row = Area::new(row.x - 9.0, row.y, row.width + 9.0, ROW);
+        (row, body) = body.split_top(height, gap);
+        row = Area::new(row.x - 9.0, row.y, row.width + 9.0, height);
         tools.into_iter().for_each(|tool| logs::place_right(picture, &mut row, 1.0, tool));
     }
     picture.add(title(model, heading));
@@ -40,9 +40,13 @@ fn title(model: &Model<'_>, area: Area) -> Item {
     let records = count(model.record_count(), "record");
     let segments = count(model.log.segments.len(), "segment");
     let whole = format!("{place}: {records} in {segments}");
-    let mut item = Item::new(model.id()).with(name).with(note(rest.at(0.0, 0.5), &[&whole, &place], rest.width));
+    let mut item = Item::new(model.id()).with(name).with(note(
+        rest.at(0.0, 0.5),
+        &[&whole, &place][usize::from(model.query == Query::Files)..],
+        rest.width,
+    ));
     // The menu repeats the controls, some of which a narrow picture has no room for.
-    item.menu = commands(model).into_iter().map(|(label, action)| (label.to_owned(), action)).collect();
+    item.menu = commands::menu(model);
     item.menu.extend(neighbor(model, 1).map(|action| ("Next partition".to_owned(), action)));
     item.click = (!item.menu.is_empty()).then(|| model.query.action());
     item.named(model.id(), Tone::Ink).label(format!("Partition {} {whole}", model.name))
@@ -66,8 +70,7 @@ fn tools(model: &Model<'_>) -> Vec<Control> {
         let field = ControlKind::Field { setting: QUERY.to_owned(), prefix: String::new() };
         tools.push(logs::control("find", "Find offset or timestamp", field));
     }
-    let button = |(label, action): (&str, Action)| logs::control(label, label, ControlKind::button(action));
-    tools.extend(commands(model).into_iter().map(button));
+    tools.extend(commands::buttons(model));
     let (less, more) = (neighbor(model, -1), neighbor(model, 1));
     if less.is_some() || more.is_some() {
         let value = format!("P{}", model.log.partition);
@@ -85,19 +88,4 @@ fn neighbor(model: &Model<'_>, step: i32) -> Option<Action> {
     let number = model.log.partition.checked_add_signed(step)?;
     let exists = (number as usize) < model.replica.topic.partitions.len();
     exists.then(|| Action::Focus(format!("{}-{number}", model.log.topic)))
-}
-
-fn commands(model: &Model<'_>) -> Vec<(&'static str, Action)> {
-    if !model.input.subject.may_adjust("commands") {
-        return Vec::new();
-    }
-    let (topic, partition) = (model.log.topic.to_string(), model.log.partition);
-    let mut commands = vec![("Roll", Command::RollSegment { topic: topic.clone(), partition })];
-    if model.has_policy("compact") {
-        commands.push(("Clean", Command::CleanLog { topic, partition }));
-    } else if model.query == Query::Compaction {
-        let (name, value) = ("cleanup.policy".to_owned(), Some("compact".to_owned()));
-        commands.push(("Enable compaction", Command::AlterTopicConfig { topic, name, value }));
-    }
-    commands.into_iter().map(|(label, command)| (label, click::run(&[command]))).collect()
 }

@@ -1,0 +1,98 @@
+//! The outcome line of the cluster view: which partitions can be read and written, and why.
+
+use audit::Availability;
+use engine::event::TopicPartition;
+use units::{agree, count, grouped};
+use viewkit::Outcome;
+
+use super::brokers::faults;
+use super::model::Model;
+use super::traffic::Traffic;
+
+const NAMED_MAX: usize = 4;
+
+pub fn of(model: &Model<'_>, traffic: &Traffic) -> Outcome {
+    let Availability { partition_count: total, unreadable, unwritable, .. } = Availability::of(model.run.snapshot);
+    let share = |part: usize| match total {
+        1 => "The partition".to_owned(),
+        _ => format!("{} of {}", grouped(part), count(total, "partition")),
+    };
+    let listed = |partitions: &[TopicPartition]| {
+        let name = |partition: &TopicPartition| {
+            model.key_of(partition).map_or(partition.to_string(), |key| model.short_name(key))
+        };
+        partitions.iter().map(name).collect::<Vec<_>>()
+    };
+    if total == 0 {
+        Outcome::warning("There is no topic yet")
+    } else if !unreadable.is_empty() {
+        let outcome = Outcome::bad(format!("{} cannot be read or written", share(unreadable.len())))
+            .or(format!("{} offline", count(unreadable.len(), "partition")));
+        explained(model, outcome, &listed(&unreadable), "no running leader")
+    } else if !unwritable.is_empty() {
+        let outcome = Outcome::bad(format!("{} cannot be written with acks=all", share(unwritable.len())))
+            .or(format!("{} not writable", count(unwritable.len(), "partition")));
+        explained(model, outcome, &listed(&unwritable), "too few replicas in sync")
+    } else {
+        available(model, traffic, total)
+    }
+}
+
+fn available(model: &Model<'_>, traffic: &Traffic, total: usize) -> Outcome {
+    let (mut stalled, mut short, mut sizes) = (Vec::new(), Vec::new(), Vec::new());
+    for (index, topic) in model.topics.iter().enumerate() {
+        for state in topic.now.iter().flat_map(|topic| &topic.partitions) {
+            let is_held = |id: u32| model.broker_index(id).is_some_and(|at| model.brokers[at].state.fetches_held);
+            let is_silent = |id: &u32| model.session(*id).is_some() || (state.leader != Some(*id) && is_held(*id));
+            if state.isr.iter().any(is_silent) {
+                stalled.push(model.short_name((index, state.partition)));
+            } else if state.isr.len() + state.adding.len() < state.replicas.len() {
+                short.push(model.short_name((index, state.partition)));
+                sizes.push((state.isr.len(), state.replicas.len()));
+            }
+        }
+    }
+    if !stalled.is_empty() {
+        let partitions = count(stalled.len(), "partition");
+        let outcome = Outcome::warning(format!("Writes to {partitions} are delayed")).or("Writes are delayed");
+        return explained(model, outcome, &stalled, "an unresponsive replica in the ISR");
+    }
+    let all = if total == 1 { "The partition".to_owned() } else { format!("All {}", count(total, "partition")) };
+    let still = if short.is_empty() { "" } else { "still " };
+    let outcome = Outcome::good(format!("{all} can {still}be read and written"))
+        .or(format!("{all} {} available", agree(total, "is", "are")))
+        .or("All available");
+    sizes.dedup();
+    let has_local = traffic.flows.iter().flatten().any(|flow| flow.crosses_racks == Some(false));
+    let mut consumers = model.clients.iter().zip(&traffic.flows).filter(|(client, _)| !client.is_producer());
+    match sizes[..] {
+        [(in_sync, replicas)] => {
+            explained(model, outcome, &short, &format!("{in_sync} of {replicas} replicas in sync"))
+        }
+        [_, ..] => explained(model, outcome, &short, "replicas that are out of sync"),
+        [] if consumers.any(|(_, flows)| flows.iter().any(|flow| flow.crosses_racks != Some(false))) || !has_local => {
+            outcome.because("No partition is under-replicated.")
+        }
+        [] => outcome.because("No consumer reads from another rack."),
+    }
+}
+
+/// Adds "Broker 4 is down, so P1 and P2 have ...".
+fn explained(model: &Model<'_>, mut outcome: Outcome, partitions: &[String], what: &str) -> Outcome {
+    let effect =
+        format!("{} {} {what}.", units::list_at_most(partitions, NAMED_MAX), agree(partitions.len(), "has", "have"));
+    let faulty = model.brokers.iter().filter_map(|it| Some((it.state.id, faults(model, it.state).first()?.word)));
+    let (ids, mut words): (Vec<u32>, Vec<&str>) = faulty.unzip();
+    words.dedup();
+    if ids.is_empty() {
+        return outcome.because(effect);
+    }
+    let state = match words[..] {
+        [word] if !word.contains("link") => word,
+        _ => "unhealthy",
+    };
+    let (noun, verb) = (units::plural(ids.len(), "Broker"), agree(ids.len(), "is", "are"));
+    let cause = format!("{noun} {} {verb} {state}", units::list_at_most(&ids, NAMED_MAX));
+    outcome.detail = vec![format!("{cause}, so {effect}"), effect, format!("{cause}.")];
+    outcome
+}

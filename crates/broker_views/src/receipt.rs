@@ -1,0 +1,25 @@
+//! Confirms a command in the outcome line, since many take effect only later or out of sight.
+
+use engine::{Command, Duration, EventKind};
+use viewkit::{Input, Outcome};
+
+const SHOWN: Duration = Duration::from_millis(700);
+
+/// Replaces the detail for a moment after a command, unless the picture shows that kind of command at once.
+pub fn confirmed(input: &Input<'_>, mut outcome: Outcome) -> Outcome {
+    let mut recent = input.run().past.iter().rev().take_while(|event| input.now < event.moment.time + SHOWN);
+    let latest = recent.find(|event| matches!(event.kind, EventKind::CommandApplied { .. }));
+    if let Some(event) = latest.filter(|event| event.moment.time.0 > 0 && input.subject.may_adjust("commands"))
+        && let EventKind::CommandApplied { command, .. } = &event.kind
+        && !matches!(
+            **command,
+            Command::KillBroker { .. }
+                | Command::StartBroker { .. }
+                | Command::RollSegment { .. }
+                | Command::CleanLog { .. }
+        )
+    {
+        outcome.detail = vec![event.description()];
+    }
+    outcome
+}

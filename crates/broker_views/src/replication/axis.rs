@@ -1,0 +1,85 @@
+//! Offsets from left to right, the same for all rows.
+
+use std::ops::Range;
+
+use picture::{Area, Face, font};
+
+use super::layout::Form;
+use super::model::Model;
+
+/// The width that stands for the offsets that are left out.
+pub const BREAK: f32 = 16.0;
+
+pub struct Axis {
+    left: f32,
+    pub first: u64,
+    pub last: u64,
+    pub pitch: f32,
+    /// Left out, so that a lost or divergent record stays in sight while the log grows. Usually empty.
+    pub skipped: Range<u64>,
+}
+
+impl Axis {
+    /// Bars show the whole log. Single records show as much of its end as fits.
+    pub fn new(model: &Model<'_>, track: Area, form: Form) -> Axis {
+        let end = model.replicas.iter().map(|replica| replica.end()).max().unwrap_or(0);
+        let last = model.survey.final_end.max(end);
+        let start = model.state.map_or(0, |state| state.log_start_offset).min(end);
+        let digits = |size: f32| font::width(&units::grouped(last), size, Face::Bold);
+        let (label, pitch_min, pitch_max) = match (model.shows("offsets"), form) {
+            (true, Form::Narrow) => (digits(14.0) + 14.0, digits(12.0).max(14.0) + 10.0, 48.0),
+            (true, _) => {
+                (digits(18.0).max(52.0) + 18.0, digits(12.0).max(14.0) + 24.0, (track.height * 1.3).clamp(48.0, 84.0))
+            }
+            (false, Form::Wide) => (0.0, 100.0, 124.0),
+            (false, _) => (0.0, 56.0, 90.0),
+        };
+        let (left, room) = (track.x, (track.width - label).max(1.0));
+        if model.survey.is_bulk {
+            return Axis { left, first: start, last, pitch: room / (last - start).max(1) as f32, skipped: 0..0 };
+        }
+        let fitting = ((room / pitch_min) as u64).max(1);
+        let count = if model.shows("offsets") { (last - start).clamp(1, fitting) } else { fitting };
+        let pitch = |room: f32| (room / count as f32).min(pitch_max.max(pitch_min));
+        let first = start.max(end.saturating_sub(count));
+        let lost = model.loss.as_ref().and_then(|loss| loss.offset).filter(|_| !model.shows("clients"));
+        let divergent = model.replicas.iter().filter_map(|replica| replica.diverges).min();
+        match lost.or(divergent).filter(|pinned| (start..first).contains(pinned) && count >= 2) {
+            Some(pinned) => {
+                let kept = model.loss.as_ref().map_or(1, |loss| loss.count as u64).min(count / 2);
+                Axis {
+                    left,
+                    first: pinned,
+                    last: first + count,
+                    pitch: pitch(room - BREAK),
+                    skipped: pinned + kept..first + kept,
+                }
+            }
+            None => Axis { left, first, last: first + count, pitch: pitch(room), skipped: 0..0 },
+        }
+    }
+
+    pub fn offsets(&self) -> impl Iterator<Item = u64> + use<> {
+        (self.first..self.skipped.start).chain(self.skipped.end.max(self.first)..self.last)
+    }
+
+    /// The left edge of an offset, or the nearest end of the axis.
+    pub fn x(&self, offset: u64) -> f32 {
+        let (offset, Range { start, end }) = (offset.clamp(self.first, self.last), self.skipped.clone());
+        let hidden = offset.clamp(start, end) - start;
+        self.left
+            + (offset - self.first - hidden) as f32 * self.pitch
+            + BREAK * hidden as f32 / (end - start).max(1) as f32
+    }
+
+    /// The part of a track from one offset up to another.
+    pub fn span(&self, track: Area, from: u64, to: u64) -> Area {
+        Area::new(self.x(from), track.y, self.x(to) - self.x(from), track.height)
+    }
+
+    /// The box of one record. Past the end of the axis, where it would be.
+    pub fn cell(&self, track: Area, offset: u64) -> Area {
+        let x = self.x(offset) + offset.saturating_sub(self.last) as f32 * self.pitch;
+        Area { x, width: self.pitch, ..track }.inset(if self.pitch < 70.0 { 2.0 } else { 5.0 }, 0.0)
+    }
+}

@@ -1,0 +1,138 @@
+//! The outcome line of the replication view: whether acknowledged records are lost, at risk or safe.
+
+use audit::Harm;
+use engine::EventKind;
+use engine::snapshot::BrokerState;
+use picture::Tone;
+use units::{agree, count};
+use viewkit::{Outcome, harm};
+
+use super::clients::{Card, Link};
+use super::model::{Model, Replica};
+use super::wording::{brokers, record_name, records};
+
+pub fn of(model: &Model<'_>, cards: &[Card]) -> Outcome {
+    let mut outcome =
+        lost(model).or_else(|| unavailable(model, cards)).or_else(|| at_risk(model)).unwrap_or_else(|| safe(model));
+    if !model.input.shows_future {
+        outcome.detail.clear();
+    }
+    outcome
+}
+
+fn lost(model: &Model<'_>) -> Option<Outcome> {
+    let outcome = harm::outcome(model.input.run().audit, Harm::Lost)?;
+    let Some(loss) = &model.loss else { return Some(outcome.because("The loss was in another partition.")) };
+    let name = loss
+        .record
+        .as_deref()
+        .filter(|_| loss.count == 1)
+        .map_or(records(loss.count as u64), |it| format!("“{}”", record_name(it)));
+    let cause = match loss.broker {
+        _ if loss.offset.is_none() => format!("No broker stored {name}."),
+        Some(broker) if !loss.was_replicated && loss.count > 1 => format!("{name} were only on broker {broker}."),
+        Some(broker) if !loss.was_replicated => format!("Only broker {broker} had {name}."),
+        _ => format!("The new leader did not have {name}."),
+    };
+    let sequel = match loss.offset.filter(|offset| *offset < model.end) {
+        Some(offset) => format!(" The new leader gave offset {} to another record.", units::grouped(offset)),
+        None => String::new(),
+    };
+    Some(outcome.because(format!("{cause}{sequel}")).because(cause))
+}
+
+fn unavailable(model: &Model<'_>, cards: &[Card]) -> Option<Outcome> {
+    let partition = &model.survey.partition;
+    if model.is_deleted {
+        return Some(Outcome::bad("The topic was deleted").because("Every replica was deleted with it."));
+    }
+    let offline = Outcome::bad(format!("{partition} cannot be read or written")).or("Partition offline");
+    let Some(leader) = model.leader() else { return Some(offline.because("No running replica is eligible to lead.")) };
+    if !model.is_served() || leader.broker.state == BrokerState::Paused {
+        let long =
+            format!("Broker {} does not respond, but it remains the leader until its session expires.", leader.id);
+        return Some(offline.because(long).because(format!("The leader, broker {}, does not respond.", leader.id)));
+    }
+    let error = cards.iter().find_map(|card| if let Link::Failed(error) = &card.link { Some(error) } else { None });
+    if model.has_enough() {
+        return error
+            .map(|error| Outcome::bad("A write failed").because(format!("The producer got {error}.")).because(error));
+    }
+    let outcome = match error {
+        Some(_) => Outcome::bad("Writes with acks=all are refused").or("Writes are refused"),
+        None => Outcome::bad("Too few replicas are in sync").or("Too few in sync"),
+    };
+    let cause = format!("{} in sync, and min.insync.replicas is {}.", model.in_sync_count(), model.min_isr());
+    Some(outcome.because(format!("{cause} Consumers see no new records.")).because(cause))
+}
+
+fn at_risk(model: &Model<'_>) -> Option<Outcome> {
+    let is_awaited = |it: &&Replica<'_>| {
+        it.is_in_sync && !it.is_leader && model.is_stalled(it) && (model.behind(it) > 0 || model.is_unconfirmed(it))
+    };
+    let awaited: Vec<u32> = model.replicas.iter().filter(is_awaited).map(|replica| replica.id).collect();
+    let (leader, pending) = (model.leader()?.id, model.end - model.high_watermark);
+    if awaited.is_empty() || pending == 0 {
+        let alone = Outcome::warning(format!("Only broker {leader} is in sync"));
+        return (model.isr_tone() == Tone::Warn)
+            .then(|| alone.because("New records are acknowledged with one replica."));
+    }
+    let term = model.past.iter().rev().take_while(|event| !matches!(event.kind, EventKind::LeaderElected { .. }));
+    let early = term.filter_map(|event| match &event.kind {
+        EventKind::BatchAcknowledged { batch, base_offset, .. } if *base_offset >= Some(model.high_watermark) => {
+            Some(batch.records.len())
+        }
+        _ => None,
+    });
+    Some(match early.sum::<usize>() {
+        0 => Outcome::warning(format!(
+            "{} {} waiting for {}",
+            records(pending),
+            agree(pending, "is", "are"),
+            brokers(&awaited)
+        ))
+        .or(format!("{} waiting", records(pending)))
+        .because("Consumers and acks=all wait for every in-sync replica.")
+        .because("Consumers wait for every in-sync replica."),
+        early => {
+            Outcome::warning(format!("{} {} at risk", count(early, "acknowledged record"), agree(early, "is", "are")))
+                .or(format!("{} at risk", count(early, "record")))
+                .because(format!(
+                    "If broker {leader} fails now, a follower without {} can become the leader.",
+                    agree(early, "it", "them")
+                ))
+                .because(format!("Not yet replicated to {}.", brokers(&awaited)))
+        }
+    })
+}
+
+fn safe(model: &Model<'_>) -> Outcome {
+    let in_sync = model.replicas.iter().filter(|replica| replica.is_in_sync && !replica.is_down()).count();
+    if let Some(percent) = model.copied_percent() {
+        let throttle = model.replicas.iter().find_map(|replica| model.throttle(replica));
+        let pace =
+            throttle.map_or("not throttled".to_owned(), |rate| format!("throttled to {}", units::byte_rate(rate)));
+        return Outcome::warning(format!("The reassignment has copied {percent}%"))
+            .or(format!("{percent}% copied"))
+            .because(format!("Replication is {pace}."));
+    }
+    let total = model.state.map_or(0, |state| state.replicas.len());
+    if total == 1 {
+        return Outcome::warning("Every record is on only one broker")
+            .or("Only one replica")
+            .because("The partition goes offline if that broker fails.");
+    }
+    let (state, subject) =
+        (format!("{in_sync} of {total} replicas {} in sync.", agree(in_sync, "is", "are")), model.input.subject);
+    let outcome = Outcome::good("No acknowledged record is lost").or("Nothing is lost");
+    match model.leader().zip(model.former_leader()) {
+        Some((leader, former)) => {
+            outcome.because(format!("Broker {} took over from broker {former}. {state}", leader.id))
+        }
+        None if subject.is_playground => {
+            outcome.because("To lose one, set acks to 1, pause the followers, send a record and kill the leader.")
+        }
+        None => outcome,
+    }
+    .because(state)
+}

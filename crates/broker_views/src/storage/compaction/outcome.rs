@@ -1,0 +1,42 @@
+//! The outcome line of the compaction picture: what the cleaner has removed, and what it is waiting for.
+
+use units::{agree, count};
+use viewkit::Outcome;
+
+use super::slots::Slot;
+use crate::storage::model::Model;
+
+pub fn of(model: &Model<'_>, slots: &[Slot], removed: u64) -> Outcome {
+    if !model.has_policy("compact") {
+        return Outcome::good("Every value of each key is kept")
+            .or("Not compacted")
+            .because("cleanup.policy does not include compact.");
+    }
+    let is_replaced = |slot: &Slot| slots.iter().any(|later| later.offset > slot.offset && later.key() == slot.key());
+    let keyed = || slots.iter().filter(|slot| slot.key().is_some());
+    let gone: Vec<&str> = keyed().filter(|slot| slot.is_gap() && !is_replaced(slot)).filter_map(Slot::key).collect();
+    let is_outdated = keyed().any(|slot| !slot.is_gap() && is_replaced(slot));
+    let outcome = match removed {
+        _ if !gone.is_empty() => {
+            let keys = format!(
+                "{} {} {}",
+                units::plural(gone.len(), "Key"),
+                units::list_at_most(&gone, 3),
+                agree(gone.len(), "is", "are")
+            );
+            Outcome::good(format!("{keys} completely removed")).or(format!("{} removed", count(gone.len(), "key")))
+        }
+        0 if is_outdated => Outcome::warning("Old values are still in the log").or("Old values remain"),
+        0 => Outcome::good("Nothing has been removed").or("Nothing removed"),
+        _ => Outcome::good(format!("Compaction removed {}", count(removed, "record")))
+            .or(format!("{} removed", count(removed, "record"))),
+    };
+    match slots.iter().find_map(Slot::delete_horizon) {
+        Some(horizon) if horizon <= model.now_ms() => outcome
+            .because("The tombstone has expired. The next cleaning removes it, but that needs a newly closed segment.")
+            .because("The next cleaning removes the tombstone."),
+        _ if model.log.dirty_bytes.0 > 0 => outcome.because("A closed segment is waiting for the cleaner."),
+        Some(_) => outcome.because("A tombstone stays for delete.retention.ms."),
+        None => outcome.because("The cleaner leaves the active segment alone."),
+    }
+}
