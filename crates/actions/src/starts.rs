@@ -45,7 +45,8 @@ impl Starts {
         self.until(now).filter(move |command| client_of(command) == Some(name))
     }
 
-    pub(crate) fn is_scripted(&self, name: &str) -> bool {
+    /// Whether the scenario itself has a client with this name.
+    pub fn is_scripted(&self, name: &str) -> bool {
         self.0.iter().any(|(moment, command)| moment.sequence == 0 && client_of(command) == Some(name))
     }
 

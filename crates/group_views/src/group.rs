@@ -4,19 +4,27 @@
 //! `protocols:GROUP` replaces the bars, and `coordinator:GROUP` the whole picture. The modules `lanes`, `load`,
 //! `protocols` and `lookup` list the names and facts that they add.
 //!
-//! Names: `consumer:NAME`, `partition:TOPIC-N` (its tile), `bar:TOPIC-N`, `coordinator`, `state`, `barrier` (classic
+//! Layers: `heartbeats` (the coordinator and the wires to it), `history` (the bars), `epochs` (with the assignor and
+//! the group leader), `states` (the names of states and callbacks) and `future` (bars for the whole time bar and their
+//! sums, in place of the last minute). The option `headline` is `stopped`, `moved` or `unread`.
+//!
+//! Names: `records`, `records:TOPIC-N`, `heartbeats`, `heartbeat:NAME`, `countdown`,
+//! `consumer:NAME`, `partition:TOPIC-N` (its tile), `bar:TOPIC-N`, `coordinator`, `state`, `barrier` (classic
 //! groups), `unowned` (the partitions in transit) and `history` (the bars and their total).
 //!
 //! Facts: `group`, `state`, `epoch`, `assignor`, `count.NAME`, `split` (all counts, as "4 and 2"),
 //! `members`, `partitions`, `owned`, `unowned` (counts), `unowned.list`, `waits_for`
 //! (members that the barrier waits for), `owns.NAME` and `target.NAME` (lists such as "P2 and P5", or "nothing"),
 //! `epoch.NAME`, and for the whole axis `total`, `stopped` and `moved`. The last three also exist as `last.total`,
-//! `last.stopped` and `last.moved`, counted from the latest change of membership.
+//! `last.stopped` and `last.moved`, counted from the latest change of membership. `unread` counts the partitions that
+//! are not being read, and `backlog` the records that wait.
 
+mod arrangement;
 pub mod assignments;
 mod barrier;
 mod cards;
 mod header;
+mod heartbeats;
 mod history;
 mod lanes;
 mod layout;
@@ -26,29 +34,40 @@ mod member;
 mod menu;
 mod model;
 mod note;
+pub(crate) mod outcome;
 mod protocols;
 mod rows;
 mod status;
 mod tiles;
 mod transit;
+pub(crate) mod waits;
+
+use std::rc::Rc;
 
 use engine::Time;
-use picture::Picture;
-use viewkit::{Beat, Definition, Input, Trace};
+use picture::{Area, Picture};
+use viewkit::{Beat, Definition, Input, Outcome, Trace};
 
-use crate::ownership::{self, Aspect, Kind, Pace, Roster};
+use crate::ownership::{self, Aspect, Backlog, FUTURE, Kind, Measure, Pace, Roster, switches};
 use layout::Layout;
-use model::Model;
+pub(crate) use model::Model;
 
 const PACE: Pace = Pace { handover: 1_000, other: 450, is_key: |kind| kind != Kind::Other };
 
-pub const LAYERS: &[&str] = &[];
+const HEARTBEATS: &str = "heartbeats";
+const HISTORY: &str = "history";
+const EPOCHS: &str = "epochs";
+const STATES: &str = "states";
+pub const LAYERS: &[&str] = &[HEARTBEATS, HISTORY, EPOCHS, STATES, FUTURE];
 
 pub const DEFINITION: Definition =
     Definition { keeps: |event| ownership::keeps(event) || lookup::keeps(event), beats, has_clock: true, draw };
 
 fn beats(trace: &Trace<'_>) -> Vec<Beat> {
-    if Aspect::of(trace.subject) == Aspect::Coordinator { lookup::beats(trace) } else { ownership::beats(trace, PACE) }
+    // Without epochs and states, little changes between handovers, so the clock hardly stops.
+    let has_details = trace.subject.shows(STATES) || trace.subject.shows(EPOCHS);
+    let pace = if has_details { PACE } else { Pace { handover: 700, other: 100, ..PACE } };
+    if Aspect::of(trace.subject) == Aspect::Coordinator { lookup::beats(trace) } else { ownership::beats(trace, pace) }
 }
 
 fn draw(input: &Input<'_>) -> Picture {
@@ -56,23 +75,49 @@ fn draw(input: &Input<'_>) -> Picture {
     let Some(group) = ownership::group_of(run.scenario, run.last, input.subject) else {
         return ownership::no_group(input);
     };
+    let mut controls = Vec::from_iter(ownership::group_switch(input, group));
     let aspect = Aspect::of(input.subject);
     if aspect == Aspect::Coordinator {
-        return lookup::draw(input, group);
+        return viewkit::header::above(input, controls, &[], &|input| lookup::draw(input, group));
     }
-    if let Some(picture) = (aspect == Aspect::Ownership).then(|| lanes::draw(input, group)).flatten() {
-        return picture;
+    controls.extend(switches::variations(input));
+    controls.extend(switches::headline(input, Measure::chosen(input.subject), Some("Being read now")));
+    viewkit::header::above(input, controls, LAYERS, &|input| draw_members(input, group, aspect))
+}
+
+/// A line of the members with their actions, for the timeline.
+pub(crate) fn draw_strip(picture: &mut Picture, model: &Model<'_>, line: Area) {
+    let (button, line) = line.split_right(if model.input.size.is_narrow() { 32.0 } else { layout::ADD_WIDTH }, 6.0);
+    cards::draw_strip(picture, model, line);
+    menu::add_button(picture, model, button);
+}
+
+fn draw_members<'a>(input: &Input<'a>, group: &'a str, aspect: Aspect) -> (Picture, Outcome) {
+    let run = input.run();
+    if let Some(lanes) = (aspect == Aspect::Ownership).then(|| lanes::draw(input, group)).flatten() {
+        return lanes;
     }
     let roster = Roster::new(group, [(run.scenario, run.last)], input.subject);
     let model = Model::new(input, &roster);
     let layout = Layout::new(input.size, &model);
     let mut picture = Picture::new(input.size);
+    if model.shows(HEARTBEATS) {
+        heartbeats::draw(&mut picture, &model, &layout);
+    }
     header::draw(&mut picture, &model, &layout);
+    // Countdowns choose their places before the barrier's label does, but are painted over its line.
+    let mut countdowns = Picture::new(input.size);
+    let taken = waits::draw(&mut countdowns, &model, layout.waits, &layout.cards, "");
+    barrier::draw(&mut picture, &model, &layout, &taken);
+    countdowns.items.into_iter().for_each(|item| picture.add(Rc::unwrap_or_clone(item)));
     cards::draw(&mut picture, &model, &layout);
+    menu::add_button(&mut picture, &model, layout.add);
+    picture.controls.extend(countdowns.controls);
     match aspect {
         Aspect::Load => load::draw(&mut picture, &model, layout.history),
         Aspect::Protocols => protocols::draw(&mut picture, &model, layout.history),
-        Aspect::Ownership | Aspect::Coordinator => history::draw(&mut picture, &model, layout.history),
+        _ if model.shows(HISTORY) => history::draw(&mut picture, &model, layout.history),
+        Aspect::Ownership | Aspect::Coordinator => {}
     }
     let slots = tiles::Slots::new(&model, &layout);
     tiles::draw(&mut picture, &model, &layout, &slots);
@@ -81,7 +126,7 @@ fn draw(input: &Input<'_>) -> Picture {
     ownership::explain(&mut picture, &roster, &shown.map(|member| member.place).collect::<Vec<_>>());
     picture.summary = summary(&model);
     add_facts(&mut picture, &model);
-    picture
+    (picture, outcome::of(&model))
 }
 
 fn summary(model: &Model<'_>) -> String {
@@ -123,6 +168,8 @@ fn add_facts(picture: &mut Picture, model: &Model<'_>) {
     picture.fact("owned", model.owned_count());
     picture.fact("unowned", unowned.len());
     picture.fact("unowned.list", list(&unowned));
+    picture.fact("unread", model.unread().len());
+    picture.fact("backlog", model.backlogs.iter().map(Backlog::unread).sum::<u64>());
     let awaited = model.awaited();
     picture.fact("waits_for", if awaited.is_empty() { "nobody".to_owned() } else { model.roster.list(&awaited) });
     for member in &model.members {
@@ -134,7 +181,7 @@ fn add_facts(picture: &mut Picture, model: &Model<'_>) {
     }
     for (prefix, from) in [("", model.axis.from), ("last.", model.latest_change())] {
         let cost = model.ledger.cost(from, Time::MAX, now);
-        picture.fact(format!("{prefix}total"), units::duration(cost.unowned));
+        picture.fact(format!("{prefix}total"), units::duration(cost.micros));
         picture.fact(format!("{prefix}stopped"), cost.stopped);
         picture.fact(format!("{prefix}moved"), cost.moved);
     }

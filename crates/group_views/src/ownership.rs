@@ -2,22 +2,33 @@
 
 mod activities;
 mod axis;
+mod backlog;
 mod bars;
 mod beats;
 mod chart;
 mod choice;
+mod cost;
+mod inflow;
 mod ledger;
 mod roster;
+mod stalls;
+pub mod switches;
 
 use picture::{Area, Part, Picture, Swatch, Tone};
 
 pub use activities::{Activity, Change, Kind, TOGETHER, activities, changes, keeps};
 pub use axis::Axis;
+pub use backlog::{Backlog, backlogs};
 pub use bars::Bars;
 pub use beats::{Pace, beats};
 pub use choice::{Aspect, OFFSETS, group_of, group_switch, groups_reading, no_group};
-pub use ledger::{Cost, Ledger, Row, Span};
+pub use cost::{Cost, Measure};
+pub use inflow::Inflow;
+pub use ledger::{Ledger, Row, Span};
 pub use roster::Roster;
+
+/// The layer that extends the time axis over what is still to come.
+pub const FUTURE: &str = "future";
 
 /// Members that get a line of their own in the legend.
 const LEGEND_MAX: usize = 5;

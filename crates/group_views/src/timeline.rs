@@ -2,44 +2,53 @@
 //!
 //! Runs and changes of membership are numbered from 1.
 //!
-//! Names: `run:N`, `total:N` (that run's totals), `unowned` (all totals), `change:N`, `consumer:NAME` and
+//! Layers: `future` (the axis spans the time bar, not only what has happened) and `counts` (the other measures under
+//! each total). The option `headline` is `stopped`, `moved` or `unread`.
+//!
+//! Names: `records`, `countdown`,
+//! `run:N`, `total:N` (that run's totals), `unowned` (all totals), `change:N`, `consumer:NAME` and
 //! `bar:TOPIC-N`.
 //!
 //! Facts: `group`, `partitions`, `runN.title`, and `runN.total`, `runN.stopped` and `runN.moved` for the whole axis.
 //! `runN.changeM.total`, `.stopped` and `.moved` count from one change to the next. `least` and `most` are the titles
 //! of the runs with the lowest and the highest total, and `changeM.least` and `changeM.most` the same for one change.
-//! `moved` counts changes of owner, so it can exceed the number of partitions.
+//! `moved` counts changes of owner, so it can exceed the number of partitions. `runN.unread` is the time unread, as
+//! "2 partitions × 3.0 s".
 
 mod callout;
 mod ruler;
 mod side;
 mod totals;
 
+use engine::Time;
 use picture::{Action, Area, Dash, Face, Item, Part, Picture, Tone, font, point, text};
-use viewkit::{Definition, Input};
+use viewkit::{Definition, Input, Outcome, header};
 
-use crate::ownership::{self, Axis, Bars, Kind, Pace, Roster};
+use crate::group::{self, Model, outcome, waits};
+use crate::ownership::{self, Axis, Bars, FUTURE, Inflow, Kind, Measure, Pace, Roster, switches};
 use side::Side;
 
-const PACE: Pace = Pace { handover: 120, other: 40, is_key: is_pinned };
+const PACE: Pace = Pace { handover: 120, other: 40, is_key: Kind::is_pinned };
 
-pub const LAYERS: &[&str] = &[];
+const COUNTS: &str = "counts";
+pub const LAYERS: &[&str] = &[FUTURE, COUNTS];
 
 pub const DEFINITION: Definition =
     Definition { keeps: ownership::keeps, beats: |trace| ownership::beats(trace, PACE), has_clock: true, draw };
 
 /// The height of the pins and ticks above the runs.
 const RULER: f32 = 32.0;
-
-/// Whether it gets a pin on the axis.
-fn is_pinned(kind: Kind) -> bool {
-    !matches!(kind, Kind::GivesUp | Kind::Loses | Kind::Gets | Kind::Other)
-}
+/// A larger group gets no line of members.
+const MEMBERS_MAX: usize = 30;
+/// Thinner rows do not show their records.
+const INFLOW_HEIGHT_MIN: f32 = 8.0;
 
 /// Where the parts of the picture go.
 struct Layout {
-    /// The line for the switch between groups.
-    switch: Area,
+    /// The line of the members and their actions.
+    members: Option<Area>,
+    /// The room for records to the right of the rows.
+    inflow_width: f32,
     ruler: Area,
     /// The title's line and the rows of each run.
     runs: Vec<(Area, Area)>,
@@ -49,27 +58,39 @@ struct Layout {
 }
 
 impl Layout {
-    fn new(input: &Input<'_>, sides: &[Side], has_switch: bool) -> Layout {
+    fn new(input: &Input<'_>, sides: &[Side<'_>], model: &Model<'_>) -> Layout {
         let (size, count) = (input.size, sides.len());
-        let all =
-            size.area().inset(if size.width < 700.0 { 12.0 } else { 16.0 }, if size.is_narrow() { 4.0 } else { 10.0 });
-        let (switch, all) = all.split_top(if has_switch { 28.0 } else { 0.0 }, if has_switch { 4.0 } else { 0.0 });
+        let all = size.area().inset(if size.width < 700.0 { 12.0 } else { 16.0 }, 4.0);
+        let has_room = size.height >= 130.0 + 110.0 * count as f32 && model.members.len() <= MEMBERS_MAX;
+        let has_members = has_room && input.subject.may_adjust("commands");
+        let (members, all) = if has_members { all.split_bottom(38.0, 6.0) } else { (all, all) };
         let rows = sides.iter().map(|side| side.ledger.rows.len()).max().unwrap_or(0) as f32;
         let tallest = RULER + 24.0 + count as f32 * (36.0 + rows * (size.height / 11.0).max(44.0)).max(150.0);
         let all = all.inset(0.0, (all.height - tallest).max(0.0) / 2.0);
         let has_panel = !size.is_narrow() && (all.height - RULER) / count as f32 >= totals::BLOCK_MIN;
         let (panel, rest) =
             if has_panel { all.split_right((size.width * 0.275).clamp(196.0, 340.0), 16.0) } else { (all, all) };
-        let (footer, rest) = rest.split_bottom(if has_panel { 4.0 } else { 19.0 }, 0.0);
+        let (footer, rest) = rest.split_bottom(if has_panel { 4.0 } else { 24.0 }, 0.0);
         let (ruler, rest) = rest.split_top(if size.is_narrow() { RULER - 4.0 } else { RULER }, 0.0);
-        let gutter = sides.iter().map(|side| Bars::gutter(&side.ledger)).fold(0.0, f32::max);
         let title = if rest.height / count as f32 >= 135.0 { 34.0 } else { 24.0 };
+        let height = rest.height / count as f32 - title;
+        let gutter = sides.iter().map(|side| Bars::gutter(side.ledger, height)).fold(0.0, f32::max);
+        let has_records = !model.backlogs.is_empty() && height / rows >= INFLOW_HEIGHT_MIN;
+        let inflow_width = if has_records { (rest.width * 0.15).max(60.0) } else { 0.0 };
+        let between = |area: Area| area.split_left(gutter, 0.0).1.split_right(inflow_width, 0.0).1;
         let run = |index: usize| {
             let (line, rows) = rest.row(index, count, 0.0).split_top(title, 0.0);
-            (line.split_bottom(24.0, 0.0).0, rows.split_left(gutter, 0.0).1)
+            (line.split_bottom(24.0, 0.0).0, between(rows))
         };
-        let ruler = ruler.split_left(gutter, 0.0).1;
-        Layout { switch, ruler, runs: (0..count).map(run).collect(), panel: has_panel.then_some(panel), footer }
+        let ruler = between(ruler);
+        Layout {
+            members: has_members.then_some(members),
+            inflow_width,
+            ruler,
+            runs: (0..count).map(run).collect(),
+            panel: has_panel.then_some(panel),
+            footer,
+        }
     }
 }
 
@@ -78,31 +99,56 @@ fn draw(input: &Input<'_>) -> Picture {
     else {
         return ownership::no_group(input);
     };
+    let mut controls = Vec::from_iter(ownership::group_switch(input, group));
+    let measure = Some(Measure::of(input.subject)).filter(|measure| *measure != Measure::Unowned);
+    controls.extend(switches::headline(
+        input,
+        measure,
+        input.subject.layers.is_none().then(|| Measure::Unowned.title()),
+    ));
+    controls.extend(switches::variations(input));
+    header::above(input, controls, LAYERS, &|input| draw_runs(input, group))
+}
+
+fn draw_runs(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
     let roster = Roster::new(group, input.runs.iter().map(|run| (run.scenario, run.last)), input.subject);
     let axis = Axis::new(input, group);
-    let sides = Side::all(input, &roster, axis);
-    let switch = |room: Area| ownership::group_switch(input, group, room);
-    let layout = Layout::new(input, &sides, switch(input.size.area()).is_some());
+    let axis = if input.subject.shows(FUTURE) { axis } else { axis.until(input.now, u64::MAX) };
+    let inputs: Vec<_> = input.runs.chunks(1).map(|runs| Input { runs, ..*input }).collect();
+    let models: Vec<_> = inputs.iter().map(|input| Model::new(input, &roster)).collect();
+    let (sides, measure) = (Side::all(input, &models, axis), Measure::of(input.subject));
+    let layout = Layout::new(input, &sides, &models[0]);
     let axis = axis.over(layout.ruler);
     let mut picture = Picture::new(input.size);
-    if let Some(control) = switch(layout.switch.split_right(layout.switch.width * 0.6, 0.0).0) {
-        let name = text(layout.switch.at(0.0, 0.5), format!("Group {group}")).bold();
-        picture.add(Item::new("group").with(name.fit(layout.switch.width - control.area.width - 8.0)));
-        picture.controls.push(control);
-    }
+    layout.members.into_iter().for_each(|line| group::draw_strip(&mut picture, &models[0], line));
     ruler::draw(&mut picture, input, &roster, &sides, axis, layout.ruler);
-    for (side, &(mut line, rows)) in sides.iter().zip(&layout.runs) {
+    for ((side, model), &(mut line, rows)) in sides.iter().zip(&models).zip(&layout.runs) {
         let inline = layout.panel.is_none().then(|| totals::inline(input, &roster, &sides, side, line));
         line.width -= inline.as_ref().map_or(0.0, |totals| totals.bounds().width + 6.0);
+        if layout.panel.is_some() {
+            let spare = line.width - font::width(&side.title.name, 16.0, Face::Bold) - 12.0;
+            let (room, rest) = line.split_right(spare.clamp(0.0, 330.0), 6.0);
+            let is_waiting = !waits::draw(&mut picture, model, room, &[], &format!("{}:", side.number)).is_empty();
+            line = if is_waiting { rest } else { line };
+        }
         picture.add(title(input, side, line));
         inline.into_iter().for_each(|totals| picture.add(totals));
-        let (id, ledger, now) = (format!("bars{}", side.number), &side.ledger, input.now);
+        let (id, ledger, now) = (format!("bars{}", side.number), side.ledger, input.now);
         let bars = Bars { id: &id, ledger, roster: &roster, axis, area: rows, now, shows_future: false, avoids: None };
+        draw_records(&mut picture, model, &bars, layout.inflow_width);
+        picture.fact(
+            format!("run{}.unread", side.number),
+            &ledger.measured(Measure::Unread, axis.from, Time::MAX, now).products()[0],
+        );
         draw_bars(&mut picture, input, side, bars);
     }
     match layout.panel {
         Some(panel) => totals::panel(&mut picture, input, &roster, &sides, panel),
-        None => picture.add(totals::key(&sides, layout.footer)),
+        None => {
+            if models.iter().all(|model| waits::draw(&mut picture, model, layout.footer, &[], "").is_empty()) {
+                picture.add(totals::key(measure, layout.footer));
+            }
+        }
     }
     ownership::explain(
         &mut picture,
@@ -110,10 +156,29 @@ fn draw(input: &Input<'_>) -> Picture {
         &side::owners(&sides, axis, if input.shows_future { axis.to } else { input.now }),
     );
     describe(&mut picture, input, group, &sides);
-    picture
+    let costs: Vec<_> = sides.iter().map(|side| (side.title.name.as_str(), side.total.cost)).collect();
+    let names: Vec<&str> = costs.iter().map(|(name, _)| *name).collect();
+    (picture, outcome::with_state(measure.outcome(&costs), &outcome::worst(&models, &names)))
 }
 
-fn title(input: &Input<'_>, side: &Side, line: Area) -> Item {
+/// The records that arrive at the end of each row.
+fn draw_records(picture: &mut Picture, model: &Model<'_>, bars: &Bars<'_>, width: f32) {
+    for (row, (place, &backlog)) in model.partitions.iter().zip(&model.backlogs).enumerate().filter(|_| width > 0.0) {
+        let holder = place.owners.first().copied().or(place.keeper);
+        let inflow = Inflow {
+            id: format!("{}:records:{}", bars.id, model.ledger.rows[row].partition),
+            backlog,
+            area: Area { x: bars.area.right() + 2.0, width: width - 2.0, ..bars.lane(row) },
+            is_upright: false,
+            tone: holder.map_or(Tone::Bad, |member| model.roster.tone(member)),
+            is_read: place.is_read,
+            count: model.pile(row),
+        };
+        inflow.draw(picture, bars.now);
+    }
+}
+
+fn title(input: &Input<'_>, side: &Side<'_>, line: Area) -> Item {
     let size = if input.size.is_narrow() { 14.0 } else { 16.0 };
     let name = text(line.at(0.0, 0.5), &side.title.name).size(size).bold().fit(line.width);
     let details = [side.title.detail.as_str(), ""];
@@ -124,7 +189,7 @@ fn title(input: &Input<'_>, side: &Side, line: Area) -> Item {
     Item::new(&id).with(name).with(detail).named(id, Tone::Ink).label(label)
 }
 
-fn draw_bars(picture: &mut Picture, input: &Input<'_>, side: &Side, bars: Bars<'_>) {
+fn draw_bars(picture: &mut Picture, input: &Input<'_>, side: &Side<'_>, bars: Bars<'_>) {
     let (axis, rows, id) = (bars.axis, bars.area, bars.id);
     let upright = |x: f32| [point(x, rows.y), point(x, rows.bottom())];
     picture.add(
@@ -137,35 +202,34 @@ fn draw_bars(picture: &mut Picture, input: &Input<'_>, side: &Side, bars: Bars<'
     let guides = past.map(|pin| Part::line(upright(axis.x(pin.time)), Tone::Dim, 1.5).dash(Dash::Dotted));
     picture.add(Item::new(format!("{id}:guides")).with(Part::rect(rows, 0.0)).with_all(guides));
     let playhead = Item::new(format!("{id}:playhead")).with(Part::line(upright(axis.x(input.now)), Tone::Ink, 2.0));
-    picture.add(playhead.opacity(if input.now < axis.to { 1.0 } else { 0.0 }));
+    picture.add(playhead.opacity(if input.now < axis.to || !input.subject.shows(FUTURE) { 1.0 } else { 0.0 }));
     callout.into_iter().for_each(|callout| picture.add(callout));
 }
 
-fn describe(picture: &mut Picture, input: &Input<'_>, group: &str, sides: &[Side]) {
+fn describe(picture: &mut Picture, input: &Input<'_>, group: &str, sides: &[Side<'_>]) {
     let partitions = sides[0].ledger.count();
     picture.fact("group", group);
     picture.fact("partitions", partitions);
     let changes = sides.iter().map(|side| side.periods.len()).min().unwrap_or(0);
     for period in [None].into_iter().chain((0..changes).map(Some)) {
         let prefix = period.map(|index| format!("change{}.", index + 1)).unwrap_or_default();
-        let cost = |side: &Side| period.map_or(side.total, |index| side.periods[index].cost);
+        let cost = |side: &Side<'_>| period.map_or(side.total, |index| side.periods[index].tally).unowned;
         for side in sides {
             let run = format!("run{}.{prefix}", side.number);
-            picture.fact(format!("{run}total"), units::duration(cost(side).unowned));
+            picture.fact(format!("{run}total"), units::duration(cost(side).micros));
             picture.fact(format!("{run}stopped"), cost(side).stopped);
             picture.fact(format!("{run}moved"), cost(side).moved);
         }
-        let unowned = |side: &&Side| cost(side).unowned;
+        let unowned = |side: &&Side<'_>| cost(side).micros;
         for (name, side) in [("least", sides.iter().min_by_key(unowned)), ("most", sides.iter().max_by_key(unowned))] {
             picture.fact(format!("{prefix}{name}"), side.map_or("", |side| &side.title.name));
         }
     }
     sides.iter().for_each(|side| picture.fact(format!("run{}.title", side.number), &side.title.name));
-    let total = |side: &Side| format!("{} {}", side.title.name, units::duration(side.total.unowned));
+    let total = |side: &Side<'_>| format!("{} {}", side.title.name, side.total.unowned.equations()[0]);
     picture.summary = format!(
-        "Time without an owner in group {group} up to {}, added up over {}: {}.",
+        "Time without an owner in group {group} up to {}: {}.",
         units::duration(input.now.0),
-        units::count(partitions, "partition"),
         sides.iter().map(total).collect::<Vec<_>>().join(", "),
     );
 }

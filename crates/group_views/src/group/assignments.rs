@@ -218,7 +218,7 @@ impl Lane<'_> {
         let (held, area, tone) = (self.held(position), layout.cards[card], position.member.map(|_| position.tone));
         let status = Status { wordings: self.status(position, &held), call: None, alarm: None };
         let (label, held_count) = (position.label, held.len());
-        let content = Card { label, status: &status, epoch: None, held_count, area, tone: tone.unwrap_or(Tone::Faint) };
+        let content = Card { label, status: &status, role: None, held_count, area, tone: tone.unwrap_or(Tone::Faint) };
         let spoken = format!("{}: {}. {}", Roster::title_of(label), self.list(&held), status.wordings[0]);
         let item =
             Item::new(format!("consumer:{label}")).with(cards::body(area, tone)).with_all(content.content(layout));
@@ -243,7 +243,8 @@ impl Lane<'_> {
                 Some(_) if self.has_arrived(position, own) => (Look::Moved(position.tone), "moved here"),
                 Some(_) => (Look::Owned(position.tone), "assigned"),
             };
-            let inscription = TileLabel { partition: &partition, short, has_one_topic: plan.topics.len() == 1 };
+            let inscription =
+                TileLabel { partition: &partition, short, has_one_topic: plan.topics.len() == 1, note: None };
             let mut tile = tiles::inscribed(&inscription, area, look);
             // In a share group, a partition has a tile on the card of each of its consumers.
             if self.outcome.owners(own).next() != position.member {

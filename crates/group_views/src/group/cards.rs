@@ -3,33 +3,71 @@
 use engine::group::GroupType;
 use picture::{Area, Dash, Face, Item, Part, Picture, Point, Shade, Text, Tone, font, marks, point, text};
 
-use super::layout::{FOOTER, Layout, Style};
+use super::EPOCHS;
+use super::arrangement::{FOOTER, Style};
+use super::layout::Layout;
 use super::member::Member;
-use super::menu;
+use super::menu::{self, BUTTONS};
 use super::model::Model;
 use super::status::{self, Status};
 use crate::ownership::Roster;
 
+/// A full card of this width has its buttons beside the name and the status. A narrower one has the status below.
+const WIDE: f32 = 330.0;
+
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     for (member, &area) in model.members.iter().zip(&layout.cards) {
-        let (id, tone) = (model.roster.id(member.place), model.roster.tone(member.place));
-        let is_present = member.has_started && !member.client.has_ended();
-        let item = Item::new(&id).with(body(area, is_present.then_some(tone))).named(&id, tone);
-        if !member.has_started && !model.input.shows_future {
-            picture.add(item);
-            continue;
+        add(picture, model, member, area, &|card| (card.content(layout), card.buttons(layout)));
+    }
+}
+
+/// The members side by side and without tiles, for a picture that shows their partitions in another way.
+pub fn draw_strip(picture: &mut Picture, model: &Model<'_>, line: Area) {
+    let count = model.members.len();
+    picture.add(Item::new("coordinator").with(Part::rect(line, 0.0)).label(format!("Group {}", model.roster.group)));
+    for (index, member) in model.members.iter().enumerate() {
+        let area = line.column(index, count, (line.width / count as f32 / 16.0).min(8.0));
+        let width = [BUTTONS.0, BUTTONS.1].into_iter().find(|width| area.width >= width + 96.0);
+        let (buttons, words) = area.inset(5.0, 5.0).split_right(width.unwrap_or(0.0), 0.0);
+        add(picture, model, member, area, &|card| (card.side(words.width - 3.0), width.map(|_| buttons)));
+    }
+}
+
+/// What is drawn on a card, and the room for its buttons.
+type Content = (Vec<Part>, Option<Area>);
+
+fn add(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area: Area, fill: &dyn Fn(&Card<'_>) -> Content) {
+    let (id, tone) = (model.roster.id(member.place), model.roster.tone(member.place));
+    let is_present = member.has_started && !member.client.has_ended();
+    let (plain, item) = (body(area, is_present.then_some(tone)), Item::new(&id).named(&id, tone));
+    if !member.has_started && !model.input.shows_future {
+        return picture.add(item.with(plain));
+    }
+    let status = status::of(model, member);
+    let (body, tone) = match status.alarm {
+        Some((_, Tone::Bad)) if member.has_departed() => (plain, Tone::Bad),
+        Some((_, Tone::Bad)) => (body(area, Some(Tone::Bad)).stroke(Tone::Bad, 1.3), Tone::Bad),
+        Some((_, alarm)) => {
+            // The smallest cards have only their edge to show what is wrong.
+            let body = body(area, Some(if member.client.is_running() { tone } else { Tone::Dim }));
+            let edge = body.stroke(alarm, if member.client.is_paused { 2.5 } else { 1.5 });
+            (edge.dash(if member.is_slow { Dash::Dashed } else { Dash::Solid }), tone)
         }
-        let status = status::of(model, member);
-        let card = Card {
-            label: model.roster.label(member.place),
-            status: &status,
-            epoch: member.epoch().filter(|_| model.protocol() != GroupType::Classic),
-            held_count: member.held.len(),
-            area,
-            tone: if is_present { tone } else { Tone::Faint },
-        };
-        let item = item.with_all(card.content(layout)).label(describe(model, member, &status)).inside("coordinator");
-        picture.add(menu::for_member(item.selectable(), model, member));
+        None => (plain, if is_present { tone } else { Tone::Faint }),
+    };
+    let (label, held_count) = (model.roster.label(member.place), member.held.len());
+    let (parts, buttons) = fill(&Card { label, status: &status, role: role(model, member), held_count, area, tone });
+    let item = item.with(body).with_all(parts).label(describe(model, member, &status)).inside("coordinator");
+    let item = menu::for_member(picture, item.selectable(), model, member, buttons);
+    picture.add(item);
+}
+
+/// "Epoch 4", or "Leader" for the member that computes the assignment of a classic group.
+fn role(model: &Model<'_>, member: &Member<'_>) -> Option<String> {
+    let record = member.record.filter(|_| model.shows(EPOCHS))?;
+    match model.protocol() {
+        GroupType::Classic => (model.group?.leader.as_ref() == Some(&record.member)).then(|| "Leader".to_owned()),
+        _ => Some(format!("Epoch {}", member.epoch()?)),
     }
 }
 
@@ -51,7 +89,7 @@ pub fn body(area: Area, tone: Option<Tone>) -> Part {
 pub struct Card<'a> {
     pub label: &'a str,
     pub status: &'a Status,
-    pub epoch: Option<i32>,
+    pub role: Option<String>,
     pub held_count: usize,
     pub area: Area,
     pub tone: Tone,
@@ -60,10 +98,11 @@ pub struct Card<'a> {
 impl Card<'_> {
     /// As much as the layout has room for.
     pub fn content(&self, layout: &Layout) -> Vec<Part> {
-        let (area, slots) = (self.area, layout.style.slots(self.area));
+        let (area, slots) = (self.area, layout.style.slots(self.area, layout.has_buttons));
         let mut parts = match layout.style {
-            Style::Full => self.footer(slots.x - area.x),
-            Style::Row => self.side(),
+            Style::Full => self.footer(layout),
+            Style::Stacked => self.top(layout),
+            Style::Row => self.side(Style::words_width(area, layout.has_buttons)),
             Style::Named => vec![self.name(area.at(0.0, 0.0).offset(6.0, 11.5), 12.0, area.width - 10.0).into()],
             Style::Bare => Vec::new(),
         };
@@ -85,36 +124,90 @@ impl Card<'_> {
         })
     }
 
-    /// The avatar, the name, the epoch and the status, under the tiles.
-    fn footer(&self, padding: f32) -> Vec<Part> {
-        let line =
-            Area::new(self.area.x, self.area.bottom() - FOOTER - 7.0, self.area.width, FOOTER).inset(padding, 0.0);
-        let radius = if line.width < 200.0 { 13.0 } else { 17.0 };
-        let (center, left) = (point(line.x + radius, line.center().y), line.x + radius * 2.0 + 9.0);
+    fn footer_line(&self) -> Area {
+        Area { y: self.area.bottom() - FOOTER - 4.0, height: FOOTER, ..Style::Full.slots(self.area, false) }
+    }
+
+    fn buttons(&self, layout: &Layout) -> Option<Area> {
+        let (line, least) = match layout.style {
+            Style::Full if self.area.width >= WIDE && !layout.has_details => (self.footer_line().inset(0.0, 8.0), 0.0),
+            Style::Full => (self.footer_line().split_top(26.0, 0.0).0, 144.0),
+            Style::Stacked => (Style::top_line(self.area), 240.0),
+            Style::Row => (self.area.inset(4.0, (self.area.height - 28.0).max(0.0) / 2.0), f32::MAX),
+            Style::Named | Style::Bare => return None,
+        };
+        layout.has_buttons.then(|| line.split_right(if line.width >= least { BUTTONS.0 } else { BUTTONS.1 }, 0.0).0)
+    }
+
+    fn avatar(&self, center: Point, radius: f32) -> [Part; 2] {
         let sign: Part = match self.status.alarm {
             Some((icon, _)) => Part::icon(icon, center, radius * 1.1, Tone::Panel),
             None => {
                 let initial = Roster::initial_of(self.label);
-                let size = if initial.chars().count() == 1 { radius } else { 12.0 };
+                let size = if initial.chars().count() == 1 { radius.max(12.0) } else { 12.0 };
                 text(center, initial).size(size).bold().middle().tone(Tone::Panel).fit(radius * 2.0).into()
             }
         };
-        let room = line.right() - left;
-        let name = self.name(point(left, center.y - 9.0), 15.0, room);
-        let name = if self.tone == Tone::Faint { name } else { name.tone(Tone::Ink) };
-        let epoch = self
-            .epoch
-            .map(|epoch| text(point(line.right(), name.at.y), format!("Epoch {epoch}")).size(12.0).dim().end());
-        let epoch = epoch.filter(|epoch| name.width() + epoch.width() <= room);
-        let status = self.status(point(left, center.y + 10.0), 13.0, room + padding - 3.0);
-        let avatar = Part::circle(center, radius).fill(self.tone.shade(Shade::Solid));
-        [avatar, sign, name.into(), status.into()].into_iter().chain(epoch.map(Part::from)).collect()
+        [Part::circle(center, radius).fill(self.tone.shade(Shade::Solid)), sign]
     }
 
-    /// The name above the status, to the left of the tiles.
-    fn side(&self) -> Vec<Part> {
-        let (at, room) = (self.area.at(0.0, 0.5).offset(10.0, 0.0), Style::words_width(self.area));
-        vec![self.name(at.offset(0.0, -8.0), 13.0, room).into(), self.status(at.offset(0.0, 9.0), 12.0, room).into()]
+    /// The avatar, the name, the role and the status, under the tiles.
+    fn footer(&self, layout: &Layout) -> Vec<Part> {
+        let (line, buttons) = (self.footer_line(), self.buttons(layout));
+        let is_split = buttons.is_some_and(|buttons| buttons.y <= line.y);
+        let radius = if is_split || line.width < 200.0 { 12.0 } else { 16.0 };
+        let center = point(line.x + radius, if is_split { line.y + 13.0 } else { line.center().y });
+        let left = center.x + radius + 7.0;
+        let room = buttons.map_or(line.right(), |buttons| buttons.x) - left;
+        let name = self.name(point(left, line.y + 13.5), if is_split { 14.0 } else { 15.0 }, room);
+        let name = if self.tone == Tone::Faint { name } else { name.tone(Tone::Ink) };
+        // The avatar has the initial already, unless it shows an alarm.
+        let is_repeat = self.status.alarm.is_none() && name.content() == Roster::initial_of(self.label);
+        let name = if is_repeat || name.width() > room { text(name.at, "") } else { name };
+        let (start, mut width) =
+            if is_split { (point(line.x, line.y + 37.0), line.width) } else { (point(left, line.y + 32.5), room) };
+        let mut role =
+            text(point(left + room - 3.0, name.at.y), self.role.as_deref().unwrap_or_default()).size(12.0).dim().end();
+        if name.width() + role.width() + 3.0 > room {
+            role.at = start.offset(width, 0.0);
+            width -= role.width();
+        }
+        let status = self.status(start, if is_split { 12.0 } else { 13.0 }, width);
+        self.avatar(center, radius).into_iter().chain([name, status, role].map(Part::from)).collect()
+    }
+
+    /// The name and the status on the line above the tiles.
+    fn top(&self, layout: &Layout) -> Vec<Part> {
+        let line = Style::top_line(self.area);
+        let at = line.at(0.0, 0.5).offset(27.0, 0.0);
+        let room = self.buttons(layout).map_or(line.right(), |buttons| buttons.x) - at.x;
+        let lines = if line.height >= 28.0 {
+            [self.name(at.offset(0.0, -7.5), 13.0, room), self.status(at.offset(0.0, 7.5), 12.0, room)]
+        } else {
+            let is_named = self.status.alarm.is_some() || room >= 190.0;
+            let name = if is_named { self.name(at, 13.0, room * 0.42) } else { text(at, "") };
+            let indent = name.width() + if is_named { 4.0 } else { 0.0 };
+            [name, self.status(at.offset(indent, 0.0), 12.0, room - indent)]
+        };
+        self.avatar(at.offset(-16.0, 0.0), 11.0).into_iter().chain(lines.map(Part::from)).collect()
+    }
+
+    /// The name above the status, at the left end. A low card has them side by side.
+    fn side(&self, room: f32) -> Vec<Part> {
+        let at = self.area.at(0.0, 0.5).offset(7.0, 0.0);
+        let lines = match () {
+            () if room < 12.0 => return Vec::new(),
+            () if room < 48.0 => return vec![self.name(at, 13.0, room).into()],
+            () if self.area.height >= 32.0 => {
+                [self.name(at.offset(0.0, -7.5), 13.0, room), self.status(at.offset(0.0, 8.0), 12.0, room)]
+            }
+            () => {
+                let name = self.name(at, 13.0, room * 0.4);
+                let status = self.status(at.offset(name.width() + 3.0, 0.0), 12.0, room - name.width() - 3.0);
+                [name, status]
+            }
+        };
+        lines.map(Part::from).to_vec()
     }
 
     /// How many partitions it owns, where there is no room for a tile each.

@@ -3,9 +3,10 @@
 use engine::group::{GroupState, GroupType};
 use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Tone, font, marks, text};
 
-use super::layout::{Layout, Style};
-use super::menu;
+use super::arrangement::Style;
+use super::layout::Layout;
 use super::model::Model;
+use super::{EPOCHS, STATES, menu};
 
 /// Room for the arrow between two states.
 const ARROW: f32 = 24.0;
@@ -13,6 +14,10 @@ const ARROW: f32 = 24.0;
 const WORDS_MIN: f32 = 350.0;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+    if !model.shows(STATES) {
+        let has_line = model.shows(EPOCHS);
+        return picture.add(if has_line { coordinator(model, layout, layout.header) } else { badge(model, layout) });
+    }
     let state = model.state();
     let mut cycle = match model.protocol() {
         _ if matches!(state, GroupState::Empty | GroupState::Dead) => vec![state],
@@ -49,6 +54,19 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     }
 }
 
+/// The coordinator without its details. In the basic form it is only the root of the tree for screen readers.
+fn badge(model: &Model<'_>, layout: &Layout) -> Item {
+    let item = Item::new("coordinator").named("coordinator", Tone::Ink);
+    if !layout.has_badge {
+        return item.with(Part::rect(layout.header, 0.0)).label(format!("Group {}", model.roster.group));
+    }
+    let (title, size) = if layout.is_narrow { ("Coordinator", 12.0) } else { ("Group coordinator", 14.0) };
+    let title = text(layout.hub.center().offset(10.0, 0.0), title).size(size).bold().middle();
+    let crown = Part::icon(Icon::Crown, title.at.offset(-title.width() / 2.0 - 8.0, 0.0), size + 2.0, Tone::Warn);
+    let body = Part::rect(layout.hub, 9.0).fill(Tone::Panel).stroke(Tone::Wire, 1.0);
+    menu::for_group(item.with(body).with(crown).with(title).label("Group coordinator"), model)
+}
+
 fn pill_width(state: GroupState) -> f32 {
     marks::pill_width(state.name(), 13.0).max(66.0)
 }
@@ -56,7 +74,7 @@ fn pill_width(state: GroupState) -> f32 {
 fn coordinator(model: &Model<'_>, layout: &Layout, area: Area) -> Item {
     let name = model.roster.group;
     let broker = model.group.and_then(|group| group.coordinator);
-    let count = model.group.filter(|group| group.epoch > 0).map(|group| {
+    let count = model.group.filter(|group| group.epoch > 0 && model.shows(EPOCHS)).map(|group| {
         format!("{} {}", if group.group_type == GroupType::Classic { "generation" } else { "epoch" }, group.epoch)
     });
     let join = |parts: &[Option<String>]| parts.iter().flatten().cloned().collect::<Vec<_>>().join(" · ");
@@ -64,7 +82,8 @@ fn coordinator(model: &Model<'_>, layout: &Layout, area: Area) -> Item {
     let assignor =
         model.group.filter(|group| !group.assignor.is_empty()).map(|group| format!("{} assignor", group.assignor));
     let mut details = vec![
-        join(&[group.clone(), count.clone(), assignor]),
+        join(&[group.clone(), count.clone(), assignor.clone()]),
+        join(&[count.clone(), assignor]),
         join(&[group, count.clone()]),
         join(&[Some(name.to_owned()), count.clone()]),
         count.unwrap_or_default(),
@@ -85,6 +104,6 @@ fn coordinator(model: &Model<'_>, layout: &Layout, area: Area) -> Item {
     let detail = text(title.at.offset(title.width() + 2.0, 0.5), detail).dim();
     let crown = Part::icon(Icon::Crown, area.at(0.0, 0.5).offset(9.0, 0.0), 17.0, Tone::Warn);
 
-    let item = Item::new("coordinator").with(crown).with(title).with(detail).named("coordinator", Tone::Warn);
+    let item = Item::new("coordinator").with(crown).with(title).with(detail).named("coordinator", Tone::Ink);
     menu::for_group(item.label(label), model)
 }

@@ -7,13 +7,14 @@
 
 use std::rc::Rc;
 
-use picture::{Action, Area, Face, Item, Part, Picture, Size, Swatch, Tone, font, point, text};
-use viewkit::{Input, titles};
+use picture::{Action, Area, Control, Face, Item, Part, Picture, Size, Swatch, Tone, font, point, text};
+use viewkit::{Input, Outcome, titles};
 
-use super::layout::{Grid, Layout};
+use super::arrangement::Grid;
+use super::layout::{ADD_WIDTH, Layout};
 use super::model::Model;
-use super::{add_facts, cards, menu, rows, split, tiles};
-use crate::ownership::{self, Roster};
+use super::{add_facts, cards, menu, rows, split, tiles, waits};
+use crate::ownership::{self, Measure, Roster};
 
 const LANES_MAX: usize = 3;
 /// Moves that get a square each beside their count.
@@ -33,7 +34,7 @@ fn choose<'a>(input: &Input<'a>, group: &'a str) -> Vec<(usize, &'a str, String)
 }
 
 /// `None` if there is only one group to show, or if there are too many.
-pub fn draw<'a>(input: &Input<'a>, group: &'a str) -> Option<Picture> {
+pub fn draw<'a>(input: &Input<'a>, group: &'a str) -> Option<(Picture, Outcome)> {
     let lanes = Some(choose(input, group)).filter(|lanes| (2..=LANES_MAX).contains(&lanes.len()))?;
     let inputs: Vec<_> = lanes.iter().map(|(run, ..)| Input { runs: &input.runs[*run..=*run], ..*input }).collect();
     let roster = |group| Roster::new(group, input.runs.iter().map(|run| (run.scenario, run.last)), input.subject);
@@ -46,11 +47,12 @@ pub fn draw<'a>(input: &Input<'a>, group: &'a str) -> Option<Picture> {
     let shared = models.iter().filter(|_| input.runs.len() > 1).map(Model::capacity).max();
 
     let size = input.size;
-    let all = size.area().inset(if size.width < 700.0 { 12.0 } else { 20.0 }, if size.is_narrow() { 3.0 } else { 7.0 });
-    let (footer, all) = all.split_bottom(21.0, 3.0);
+    let all = size.area().inset(if size.width < 700.0 { 12.0 } else { 20.0 }, 3.0);
+    let (footer, all) = all.split_bottom(24.0, 3.0);
     let (mut picture, mut sentences) = (Picture::new(size), Vec::new());
     for (index, (model, (.., name))) in models.iter().zip(&lanes).enumerate() {
-        let (line, zone) = all.row(index, lanes.len(), 4.0).split_top(if size.is_narrow() { 24.0 } else { 29.0 }, 0.0);
+        let (line, zone) =
+            all.row(index, lanes.len(), 4.0).split_top(if size.height < 400.0 { 22.0 } else { 27.0 }, 0.0);
         let layout = Layout::lane(zone, model, shared.unwrap_or_else(|| model.capacity()), lanes.len());
         let line = Area { y: layout.cards.first().map_or(zone.y, |card| card.y) - line.height, ..line };
         let mut lane = Picture::new(size);
@@ -61,15 +63,33 @@ pub fn draw<'a>(input: &Input<'a>, group: &'a str) -> Option<Picture> {
         merge(&mut picture, lane, index + 1);
         sentences.push(format!("{name}: {}.", outcome(model)[0].to_lowercase()));
     }
+    add_footer(&mut picture, input, &models, footer);
+    picture.explain(Swatch::Hatched, Tone::Bad, "No owner");
+    picture.summary = sentences.join(" ");
+    let names: Vec<&str> = lanes.iter().map(|(.., name)| name.as_str()).collect();
+    let (worst, costs) = (super::outcome::worst(&models, &names), models.iter().map(super::outcome::latest_cost));
+    let costs: Vec<_> = names.iter().copied().zip(costs).collect();
+    let measured =
+        Measure::chosen(input.subject).map(|measure| super::outcome::with_state(measure.outcome(&costs), &worst));
+    Some((picture, measured.unwrap_or(worst)))
+}
+
+/// The clock, the button that adds a member, and a countdown or a key to the tiles.
+fn add_footer(picture: &mut Picture, input: &Input<'_>, models: &[Model<'_>], line: Area) {
+    let mut line = rows::add_clock(picture, input.now, line);
+    if input.runs.len() > 1 && input.subject.may_adjust("commands") {
+        let (button, rest) = line.split_right(if input.size.is_narrow() { 32.0 } else { ADD_WIDTH }, 6.0);
+        menu::add_button(picture, &models[0], button);
+        line = rest;
+    }
+    if models.iter().any(|model| !waits::draw(picture, model, line, &[], "").is_empty()) {
+        return;
+    }
     let has_moves = models.iter().any(|model| moved(model) > 0);
-    let line = rows::add_clock(&mut picture, input.now, footer);
-    let note = if has_moves { "Outlined tiles changed owner".to_owned() } else { models[0].ledger.topic_list() };
+    let note = if has_moves { "Solid tiles changed owner".to_owned() } else { models[0].ledger.topic_list() };
     let note =
         font::first_that_fits(&[note.as_str(), note.trim_start_matches("Topics ")], 12.0, Face::Sans, line.width);
     picture.add(Item::new("footer").with(text(line.at(0.0, 0.5), note).size(12.0).dim()));
-    picture.explain(Swatch::Hatched, Tone::Bad, "No owner");
-    picture.summary = sentences.join(" ");
-    Some(picture)
 }
 
 /// Adds a lane's items and facts under ids of their own.
@@ -80,6 +100,7 @@ pub fn merge(picture: &mut Picture, lane: Picture, number: usize) {
         let click = item.click.map(|_| Action::Select(id.clone()));
         picture.add(Item { id, click, parent: item.parent.map(own), ..item });
     }
+    picture.controls.extend(lane.controls.into_iter().map(|control| Control { id: own(control.id), ..control }));
     for (name, value) in lane.facts {
         picture.fact(format!("run{number}.{name}"), &value);
         picture.facts.entry(name).or_insert(value);

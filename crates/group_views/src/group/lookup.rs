@@ -13,13 +13,14 @@ use engine::internal_partition::{hash_of, partition_for};
 use engine::snapshot::{BrokerState, PartitionSnapshot};
 use engine::{Event, EventKind, Snapshot};
 use picture::{Area, Control, ControlKind, Face, Icon, Item, Part, Picture, Tone, font, marks, text};
-use viewkit::{Beat, Input, Trace};
+use viewkit::{Beat, Input, Outcome, Trace};
 
 use super::rows;
 use crate::ownership::{self, Aspect, OFFSETS, Roster};
 
 /// The default of `offsets.topic.num.partitions`, for a run in which the topic is never created.
 const PARTITIONS_DEFAULT: usize = 50;
+const GROUP_ID: &str = "consumer.group.id";
 
 /// How far the lookup has got. These are the phases of the beat at which the group's first member starts.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -126,7 +127,7 @@ fn phase(input: &Input<'_>, group: &str) -> LookupPhase {
     }
 }
 
-pub fn draw(input: &Input<'_>, group: &str) -> Picture {
+pub fn draw(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
     let (run, size) = (input.run(), input.size);
     let count = partition_count(run.last);
     let number = partition_for(group, count as u32) as usize;
@@ -143,20 +144,42 @@ pub fn draw(input: &Input<'_>, group: &str) -> Picture {
     let slot = strip::draw(&mut picture, &lookup, topic, result);
     brokers::draw(&mut picture, &lookup, cluster, slot);
     describe(&mut picture, &lookup);
-    picture
+    (picture, outcome(&lookup))
+}
+
+fn outcome(lookup: &Lookup<'_>) -> Outcome {
+    let mut offsets = lookup.input.run().snapshot.group_offsets.iter();
+    let stored = offsets.find(|offsets| &*offsets.group == lookup.group).map_or(0, |offsets| offsets.committed.len());
+    match lookup.leader(lookup.number) {
+        _ if lookup.phase < LookupPhase::Leader => {
+            Outcome::warning("The coordinator is not known yet").or("No coordinator yet")
+        }
+        Some(id) => {
+            let outcome = Outcome::good(format!("Broker {id} is the coordinator"));
+            outcome.because(format!("It holds {} for this group.", units::count(stored, "committed offset")))
+        }
+        None => Outcome::bad("The group has no coordinator")
+            .or("No coordinator")
+            .because("Its members cannot join or commit offsets."),
+    }
 }
 
 fn add_header(picture: &mut Picture, lookup: &Lookup<'_>, line: Area) {
     let mut line = rows::add_clock(picture, lookup.input.now, line);
     let kind = ControlKind::button(Aspect::Ownership.show(lookup.group));
     let mut back = Control { id: "members".to_owned(), label: "Show the members".to_owned(), area: line, kind };
+    if let (true, ControlKind::Button(_, style)) = (lookup.input.size.is_narrow(), &mut back.kind) {
+        style.text = Some("Members".to_owned());
+    }
     if lookup.input.subject.may_adjust("focus") {
         (back.area, line) = line.split_right(back.natural_width(), 8.0);
         picture.controls.push(back);
     }
-    let wordings = ["Which broker coordinates this group?", "Finding the coordinator", "Lookup", ""];
-    let title = text(line.at(0.0, 0.5), font::first_that_fits(&wordings, 15.0, Face::Bold, line.width));
-    picture.add(Item::new("title").with(title.size(15.0).bold()));
+    let kind = ControlKind::Field { setting: GROUP_ID.to_owned(), prefix: String::new() };
+    let field = Control::new(GROUP_ID, "Your group id", kind).at(Area { width: line.width.min(220.0), ..line });
+    if lookup.input.subject.may_adjust(GROUP_ID) && field.natural_width() <= line.width {
+        picture.controls.push(field);
+    }
 }
 
 /// The id, its hash and the remainder, each value sliding out of the station before it. Returns the last station.

@@ -1,18 +1,21 @@
 //! What the group view shows, before it has a size: the members, and where each partition is, was and will be.
 
-use std::collections::BTreeMap;
-
+use audit::Availability;
 use engine::Time;
-use engine::group::{Callback, ClientMemberState, GroupState, GroupType};
-use engine::order::{self, Order};
+use engine::group::{Callback, GroupState, GroupType};
+use engine::order::Order;
 use engine::snapshot::GroupSnapshot;
 use viewkit::Input;
 
-use super::member::{Member, clients};
-use crate::ownership::{Activity, Axis, Ledger, Roster, Row, Span, activities};
+use super::member::{self, Member};
+use crate::ownership::{Activity, Axis, Backlog, FUTURE, Kind, Ledger, Roster, Row, Span, activities, backlogs};
 
 /// Members beyond this many get no card.
 const CARDS_MAX: usize = 240;
+/// Of the members that commands have added, this many keep their card after they have departed.
+const DEPARTED_MAX: usize = 2;
+/// A partition that is being read shows its count of unread records from this many on.
+const PILE_MIN: u64 = 4;
 
 /// Where a partition is. Members are given by their place in the roster.
 #[derive(Clone, Default)]
@@ -21,6 +24,12 @@ pub struct Ownership {
     pub owners: Vec<usize>,
     /// The member whose `onPartitionsAssigned` is running for it.
     pub loader: Option<usize>,
+    /// The member for which the coordinator keeps it, although that member's process is gone.
+    pub keeper: Option<usize>,
+    /// It has no running leader.
+    pub is_offline: bool,
+    /// Some owner is running and polls it.
+    pub is_read: bool,
     /// Since when it has had its owner, or the owner that it had last.
     pub since: Time,
     /// Since when somebody has been waiting for it. A partition that was never assigned is not waited for.
@@ -47,32 +56,38 @@ pub struct Model<'a> {
     pub hidden_count: usize,
     /// By row of the ledger.
     pub partitions: Vec<Ownership>,
+    /// By row too. Empty in a run without records.
+    pub backlogs: Vec<Backlog<'a>>,
 }
 
 impl Ownership {
     /// Whether no member has it.
     pub fn is_in_transit(&self) -> bool {
-        self.owners.is_empty() && self.loader.is_none()
+        self.owners.is_empty() && self.loader.or(self.keeper).is_none()
     }
 }
 
 impl<'a> Model<'a> {
     pub fn new(input: &'a Input<'a>, roster: &'a Roster<'a>) -> Model<'a> {
         let run = input.run();
+        let activities = activities(run.events(), roster);
+        let ledger = Ledger::new(run, roster, &activities);
         let mut model = Model {
             input,
             roster,
-            ledger: Ledger::new(run, roster),
+            backlogs: backlogs(run, roster, &ledger, input.now),
+            ledger,
             axis: Axis::new(input, roster.group),
-            activities: activities(run.events(), roster),
+            activities,
             group: run.snapshot.groups.iter().find(|group| &*group.group == roster.group),
             members: Vec::new(),
             hidden_count: 0,
             partitions: Vec::new(),
         };
-        let mut members = model.all_members();
+        let mut members = member::all(&model);
         model.partitions = model.ledger.rows.iter().map(|row| model.locate(row, &members)).collect();
         model.distribute(&mut members);
+        model.find_readers(&members);
         let mut takes_part = vec![false; members.len()];
         let on_axis = model.activities.iter().filter(|activity| model.axis.holds(activity.time()));
         on_axis.filter_map(|activity| activity.member).for_each(|member| takes_part[member] = true);
@@ -80,30 +95,40 @@ impl<'a> Model<'a> {
         members.retain(|member| {
             takes_part[member.place] || member.record.is_some() || (member.has_started && !member.client.has_ended())
         });
+        model.drop_departed(&mut members);
         model.hidden_count = members.len().saturating_sub(CARDS_MAX);
         members.truncate(CARDS_MAX);
         model.members = members;
         model
     }
 
-    fn all_members(&self) -> Vec<Member<'a>> {
-        let clients = clients(self.input.run().snapshot, self.roster.group);
-        let records = || self.group.into_iter().flat_map(|group| &group.members);
-        let by_id: BTreeMap<&str, _> = order::map(records().map(|record| (&*record.member, record)));
-        let by_client: BTreeMap<&str, _> = order::map(records().map(|record| (&*record.client, record)));
-        let member = |(place, name): (usize, &&str)| {
-            let client = clients.get(name).copied().unwrap_or_default();
-            let record = by_id.get(client.id).or(by_client.get(name)).copied();
-            let has_started = client.state != ClientMemberState::Unsubscribed
-                || client.has_ended()
-                || client.error.is_some()
-                || record.is_some();
-            Member { place, client, record, has_started, ..Member::default() }
-        };
-        let mut members: Vec<Member<'a>> = self.roster.names.iter().enumerate().map(member).collect();
-        let past = self.activities.iter().filter(|activity| activity.time() < self.input.now);
-        past.filter_map(|activity| activity.member).for_each(|member| members[member].has_started = true);
-        members
+    fn drop_departed(&self, members: &mut Vec<Member<'_>>) {
+        let is_added = |member: &usize| !self.input.run().starts.is_scripted(self.roster.names[*member]);
+        let departed = members.iter().filter(|member| member.has_departed()).map(|member| member.place);
+        let ended = |member: usize| (self.latest(member, &[Kind::Leaves, Kind::IsRemoved]), member);
+        let mut dropped: Vec<_> = departed.filter(is_added).map(ended).collect();
+        dropped.order();
+        dropped.truncate(dropped.len().saturating_sub(DEPARTED_MAX));
+        members.retain(|member| dropped.iter().all(|(_, other)| *other != member.place));
+    }
+
+    fn find_readers(&mut self, members: &[Member<'_>]) {
+        for partition in Availability::of(self.input.run().snapshot).unreadable {
+            self.ledger.place(&partition).into_iter().for_each(|row| self.partitions[row].is_offline = true);
+        }
+        for member in members {
+            let client = &member.client;
+            for &row in member.held.iter().filter(|_| client.is_running() && !client.is_paused) {
+                let place = &mut self.partitions[row];
+                place.is_read |= !place.is_offline && !client.paused.contains(&self.ledger.rows[row].partition);
+            }
+            let kept = member.record.iter().filter(|_| member.is_expected_back()).flat_map(|record| record.described());
+            for row in kept.filter_map(|partition| self.ledger.place(&partition)) {
+                if self.partitions[row].is_in_transit() {
+                    self.partitions[row].keeper = Some(member.place);
+                }
+            }
+        }
     }
 
     /// Spans only know times. Where several meet at this instant, the members' own state says which one is current.
@@ -185,7 +210,9 @@ impl<'a> Model<'a> {
     /// The members that the barrier is waiting for.
     pub fn awaited(&self) -> Vec<usize> {
         let is_preparing = self.state() == GroupState::PreparingRebalance;
-        let is_late = |member: &&Member<'_>| is_preparing && member.record.is_some_and(|record| !record.is_joining);
+        let is_late = |member: &&Member<'_>| {
+            is_preparing && member.old_record.or(member.record).is_some_and(|record| !record.is_joining)
+        };
         self.members.iter().filter(is_late).map(|member| member.place).collect()
     }
 
@@ -193,6 +220,35 @@ impl<'a> Model<'a> {
     pub fn unowned(&self) -> Vec<usize> {
         let is_unowned = |row: &usize| self.ledger.rows[*row].exists && self.partitions[*row].owners.is_empty();
         (0..self.partitions.len()).filter(is_unowned).collect()
+    }
+
+    /// The rows of the partitions that exist and are not being read, with or without an owner.
+    pub fn unread(&self) -> Vec<usize> {
+        (0..self.partitions.len())
+            .filter(|&row| self.ledger.rows[row].exists && !self.partitions[row].is_read)
+            .collect()
+    }
+
+    /// A partition's unread records, if they are more than those that are just passing through.
+    pub fn pile(&self, row: usize) -> Option<u64> {
+        let least = if self.partitions[row].is_read { PILE_MIN } else { 1 };
+        Some(self.backlogs.get(row)?.unread()).filter(|count| *count >= least)
+    }
+
+    pub fn shows(&self, layer: &str) -> bool {
+        self.input.subject.shows(layer)
+    }
+
+    /// The activities up to the moment of the picture.
+    pub fn past(&self) -> &[Activity<'a>] {
+        let moment = self.input.run().snapshot.moment;
+        &self.activities[..self.activities.partition_point(|activity| activity.event.moment <= moment)]
+    }
+
+    /// When one of these things last happened to a member.
+    pub fn latest(&self, member: usize, kinds: &[Kind]) -> Option<Time> {
+        let is_wanted = |activity: &&Activity<'_>| activity.member == Some(member) && kinds.contains(&activity.kind);
+        self.past().iter().rfind(is_wanted).map(Activity::time)
     }
 
     pub fn owned_count(&self) -> usize {
@@ -218,7 +274,18 @@ impl<'a> Model<'a> {
     }
 
     /// The most slots that one card needs anywhere on the axis. A slot stays reserved until its tile lands elsewhere.
+    /// Without the future, it is the most that a card needs now.
     pub fn capacity(&self) -> usize {
+        let mut counts = vec![0; self.roster.names.len()];
+        for place in &self.partitions {
+            let holder = place.loader.or(place.keeper).or(place.origin.filter(|_| !self.shows(FUTURE)));
+            let due = place.destination.filter(|due| !self.shows(FUTURE) && Some(*due) != holder);
+            place.owners.iter().copied().chain(holder).chain(due).for_each(|member| counts[member] += 1);
+        }
+        let now = counts.into_iter().fold(1, usize::max);
+        if !self.shows(FUTURE) {
+            return now.max(self.ledger.count().div_ceil(self.members.len().max(1)));
+        }
         let mut steps: Vec<(usize, Time, i32)> = Vec::new();
         for row in &self.ledger.rows {
             let mut spans = row.within(self.axis.from, self.axis.to).iter().peekable();
@@ -233,7 +300,6 @@ impl<'a> Model<'a> {
             *level += step.2;
             Some((*level).max(0) as usize)
         });
-        let now = self.members.iter().map(|member| member.held.len() + member.loading.len());
-        levels.chain(now).fold(1, usize::max)
+        levels.fold(now, usize::max)
     }
 }

@@ -2,17 +2,22 @@
 //!
 //! Names: `protocol` (the group's), `supports:NAME` and `lists` (all of those). Facts: `protocol`, which is an assignor or "KIP-848".
 
-use engine::Command;
 use engine::group::GroupType;
 use picture::{Area, Face, Item, Picture, Tone, font, marks, text};
 
 use super::member::Member;
 use super::model::Model;
-use super::{menu, rows};
+use super::rows;
 
 const KIP_848: &str = "KIP-848";
 const COOPERATIVE: &str = "cooperative-sticky";
 const SHARE: &str = "share protocol";
+const CLASSIC_ASSIGNORS: [(&str, &str); 4] = [
+    ("range", "RangeAssignor"),
+    ("roundrobin", "RoundRobinAssignor"),
+    ("sticky", "StickyAssignor"),
+    (COOPERATIVE, "CooperativeStickyAssignor"),
+];
 
 fn tone(protocol: &str) -> Tone {
     match protocol {
@@ -24,7 +29,8 @@ fn tone(protocol: &str) -> Tone {
 
 /// What a member offers when it joins, from the configs that it was last started with.
 fn supported(model: &Model<'_>, member: &Member<'_>) -> Vec<String> {
-    let Some(Command::Consumer(spec)) = menu::start_of(model, model.roster.names[member.place]) else {
+    let run = model.input.run();
+    let Some(spec) = run.starts.consumer(model.roster.names[member.place], run.snapshot.moment) else {
         return vec![SHARE.to_owned()];
     };
     if spec.configs.get("group.protocol").is_some_and(|protocol| protocol.eq_ignore_ascii_case("consumer")) {
@@ -34,7 +40,7 @@ fn supported(model: &Model<'_>, member: &Member<'_>) -> Vec<String> {
     let mut names: Vec<String> = Vec::new();
     for entry in spec.configs.get("partition.assignment.strategy").map_or(default, String::as_str).split(',') {
         let class = entry.trim().rsplit('.').next().unwrap_or(entry);
-        let name = menu::CLASSIC_ASSIGNORS.iter().find(|(_, own)| *own == class).map_or(class, |(name, _)| name);
+        let name = CLASSIC_ASSIGNORS.iter().find(|(_, own)| *own == class).map_or(class, |(name, _)| name);
         if names.iter().all(|known| known != name) {
             names.push(name.to_owned());
         }
@@ -102,7 +108,7 @@ fn add_row(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, used: 
         _ if names == [COOPERATIVE] => ["Cooperative: revokes only what moves", "Cooperative", ""],
         _ => ["Eager: revokes everything", "Eager", ""],
     };
-    let note = text(end, font::first_that_fits(&manner, 13.0, Face::Sans, room.width)).dim().end();
+    let note = text(end, font::first_that_fits(&manner, size, Face::Bold, room.width)).size(size).bold().end();
     let label = format!("{} supports {}. {}", model.roster.title(member.place), units::list(&names), manner[0]);
     picture.add(row.with_all(lead).with(note).label(label).inside("protocol"));
 }

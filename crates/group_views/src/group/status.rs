@@ -4,8 +4,10 @@ use engine::group::{Callback, ClientMemberState, GroupState, GroupType};
 use engine::snapshot::ClientProcess;
 use picture::{Icon, Tone};
 
+use super::STATES;
 use super::member::Member;
 use super::model::Model;
+use crate::ownership::Kind;
 
 /// The same status in several wordings, the longest first.
 pub struct Status {
@@ -25,6 +27,17 @@ fn alarm<const N: usize>(icon: Icon, tone: Tone, wordings: [&str; N]) -> Status 
 }
 
 pub fn of(model: &Model<'_>, member: &Member<'_>) -> Status {
+    let status = activity(model, member);
+    if !member.is_slow || !member.client.is_running() || member.is_leaving {
+        return status;
+    }
+    let short = if member.client.is_paused { "Slow, busy" } else { "Slow" };
+    let wordings =
+        status.wordings.iter().map(|wording| format!("Slow · {wording}")).chain([short.to_owned()]).collect();
+    Status { wordings, call: None, alarm: status.alarm.or(Some((Icon::Clock, Tone::Warn))) }
+}
+
+fn activity(model: &Model<'_>, member: &Member<'_>) -> Status {
     trouble(model, member)
         .or_else(|| in_callback(model, member))
         .or_else(|| processing(model, member))
@@ -38,25 +51,27 @@ pub fn of(model: &Model<'_>, member: &Member<'_>) -> Status {
             0 if member.record.is_none() => plain(["Joining the group", "Joining"]),
             0 if model.state() != GroupState::Stable => plain(["Waiting for an assignment", "Waiting"]),
             0 => plain(["Idle: it has no partition", "Idle"]),
-            count => plain([&format!("Consuming {}", units::count(count, "partition")), "Consuming"]),
+            count => plain([&format!("Reads {}", units::count(count, "partition")), "Reading"]),
         })
 }
 
 fn trouble(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
     let client = &member.client;
-    let left = member.record.and_then(|record| record.session_ends).map(|end| end.since(model.input.now).0);
-    let session = left.map(|left| format!("session ends in {} s", left.div_ceil(1_000_000)));
-    let session = session.as_deref().unwrap_or(if member.record.is_some() { "still a member" } else { "not a member" });
+    let crashed = || {
+        let ago = model.input.now.since(model.latest(member.place, &[Kind::Crashes])?).0 / 1_000_000;
+        (ago > 0).then(|| format!("Crashed {} ago", units::short_duration(ago * 1_000_000)))
+    };
     Some(match client.process {
         _ if !member.has_started => plain(["Not started yet", "Not started"]),
-        ClientProcess::Crashed => alarm(Icon::Bolt, Tone::Bad, [&format!("Crashed; {session}"), "Crashed"]),
+        ClientProcess::Crashed => alarm(Icon::Bolt, Tone::Bad, [crashed().as_deref().unwrap_or("Crashed"), "Crashed"]),
         ClientProcess::Frozen => {
             let at = client.record.map(|record| format!("Frozen at offset {}", record.offset));
-            alarm(Icon::Pause, Tone::Warn, [&at.unwrap_or_else(|| format!("Frozen; {session}")), "Frozen"])
+            alarm(Icon::Pause, Tone::Warn, [at.as_deref().unwrap_or("Frozen"), "Frozen"])
         }
         _ if client.error.is_some() => alarm(Icon::Cross, Tone::Bad, [client.error?, "Failed"]),
-        _ if client.is_closed && member.record.is_some() => plain([&format!("Closed; {session}"), "Closed"]),
+        _ if client.is_closed && member.record.is_some() => plain(["Closed, but still a member", "Closed"]),
         _ if client.is_closed => plain(["Left the group", "Left"]),
+        _ if member.is_leaving => alarm(Icon::Arrow, Tone::Dim, ["Leaving the group", "Leaving"]),
         _ if client.state == ClientMemberState::Stale => {
             alarm(Icon::Clock, Tone::Bad, ["Exceeded max.poll.interval.ms", "Poll timeout"])
         }
@@ -68,7 +83,7 @@ fn trouble(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
 fn call(model: &Model<'_>, member: &Member<'_>, callback: Callback, rows: &[usize]) -> Option<String> {
     let names = rows.iter().take(4).map(|&row| model.ledger.rows[row].partition.to_string());
     let name = callback.name_in(member.client.is_librdkafka);
-    (rows.len() < 4).then(|| format!("{name}({})", names.collect::<Vec<_>>().join(", ")))
+    (rows.len() < 4 && model.shows(STATES)).then(|| format!("{name}({})", names.collect::<Vec<_>>().join(", ")))
 }
 
 fn in_callback(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
@@ -102,7 +117,7 @@ fn at_barrier(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
         GroupState::PreparingRebalance if !has_rejoined => {
             plain(["Finds out at its next heartbeat", "Not told yet", "Not told"])
         }
-        _ if !member.held.is_empty() => plain(["Rejoined, and still consuming", "Still consuming", "Consuming"]),
+        _ if !member.held.is_empty() => plain(["Rejoined, and still reading", "Still reading", "Reading"]),
         _ => plain(["Waiting at the barrier", "Waiting"]),
     })
 }
@@ -122,11 +137,11 @@ fn reconciling(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
         let waiting = format!("Waiting for {list}");
         let is_free = coming.iter().all(|&row| model.partitions[row].is_in_transit());
         let longest = if is_free { format!("Gets {list} at its next heartbeat") } else { waiting.clone() };
-        return Some(plain([&longest, &waiting, if member.held.is_empty() { "Waiting" } else { "Consuming" }]));
+        return Some(plain([&longest, &waiting, if member.held.is_empty() { "Waiting" } else { "Reading" }]));
     }
     let given_up: Vec<usize> = rows(&|row| model.partitions[row].origin == Some(member.place));
     (!given_up.is_empty()).then(|| Status {
         call: call(model, member, Callback::Revoked, &given_up),
-        ..plain([&format!("Gave up {}", model.ledger.list(&given_up)), "Consuming"])
+        ..plain([&format!("Gave up {}", model.ledger.list(&given_up)), "Reading"])
     })
 }

@@ -7,7 +7,7 @@ use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Text, Tone, font, po
 
 use super::layout::Layout;
 use super::model::Model;
-use crate::ownership::unowned;
+use crate::ownership::{Aspect, Inflow, unowned};
 
 /// With more partitions than this, the outlines of a card are one item.
 const OUTLINED_MAX: usize = 48;
@@ -30,6 +30,8 @@ pub struct TileLabel<'a> {
     /// "P3"; with several topics "o-3" for `orders-3`.
     pub short: String,
     pub has_one_topic: bool,
+    /// "28 unread", "from A". It is left out where it does not fit.
+    pub note: Option<String>,
 }
 
 impl<'a> TileLabel<'a> {
@@ -39,6 +41,7 @@ impl<'a> TileLabel<'a> {
             partition: &ledger.rows[row].partition,
             short: ledger.short(row),
             has_one_topic: ledger.has_one_topic(),
+            note: model.pile(row).map(|count| format!("{} unread", units::grouped(count))),
         }
     }
 }
@@ -69,9 +72,14 @@ impl Slots {
             };
             place.owners.iter().for_each(|&owner| add(Some(owner), since, Content::Tile));
             add(place.loader, Time::MAX, Content::Tile);
+            add(place.keeper, since, Content::Tile);
             if place.loader.is_none() {
-                add(place.origin, since, Content::Left);
-                add(place.destination.filter(|&member| Some(member) != place.origin), Time::MAX, Content::Due);
+                add(place.origin.filter(|_| place.keeper.is_none()), since, Content::Left);
+                add(
+                    place.destination.filter(|&member| Some(member) != place.keeper.or(place.origin)),
+                    Time::MAX,
+                    Content::Due,
+                );
             }
         }
         let room = layout.grid.map_or(0, |grid| grid.count());
@@ -98,12 +106,15 @@ impl Slots {
 
 /// Adds the tiles and outlines on the cards.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &Slots) {
-    let latest = layout.is_lane.then(|| model.latest_change());
+    let latest = (layout.is_lane || Aspect::of(model.input.subject) == Aspect::Load).then(|| model.latest_change());
     for (card, (member, slots)) in model.members.iter().zip(&slots.0).enumerate() {
         let (tone, name) = (model.roster.tone(member.place), model.roster.names[member.place]);
         let mut outlines = Vec::new();
         for (index, &(row, content)) in slots.iter().enumerate() {
-            let Some(area) = layout.slot(card, index) else { continue };
+            let Some((area, lane)) = layout.slot(card, index).map(|slot| layout.split_slot(slot)) else { continue };
+            if let Some(lane) = lane.filter(|_| content != Content::Due) {
+                inflow(model, member.place, row, area, lane).draw(picture, model.input.now);
+            }
             if content == Content::Tile {
                 let has_moved = latest.is_some_and(|since| model.has_moved(row, since));
                 picture.add(resting(model, layout, member.place, row, area, has_moved));
@@ -116,7 +127,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
             }
             let dash = if area.height < 16.0 { Dash::Solid } else { Dash::Dashed };
             let edge = Part::rect(area, radius(area)).stroke(tone.shade(Shade::Vivid), 1.0).dash(dash);
-            let words = labels(&TileLabel::of(model, row), area, false).map(|label| label.tone(tone));
+            let mut inscription = TileLabel::of(model, row);
+            inscription.note.take_if(|_| content == Content::Due);
+            let words = labels(&inscription, area, false).map(|label| label.tone(tone));
             let id = format!("slot:{}@{name}", model.ledger.rows[row].partition);
             outlines.push((Item::new(id).with(edge).with_all(words), content));
         }
@@ -131,11 +144,36 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
     }
 }
 
+/// The records of a partition stay at the slot that its tile has left, until the tile lands elsewhere.
+fn inflow<'a>(model: &Model<'a>, member: usize, row: usize, tile: Area, area: Area) -> Inflow<'a> {
+    let place = &model.partitions[row];
+    let mut id = format!("records:{}", model.ledger.rows[row].partition);
+    if place.owners.first().is_some_and(|&first| first != member) {
+        id = format!("{id}@{}", model.roster.names[member]);
+    }
+    Inflow {
+        id,
+        backlog: model.backlogs[row],
+        area,
+        is_upright: area.y < tile.y,
+        tone: if place.is_in_transit() { Tone::Bad } else { model.roster.tone(member) },
+        is_read: place.is_read,
+        count: model.pile(row).filter(|_| annotated(&TileLabel::of(model, row), tile).is_none()),
+    }
+}
+
 fn resting(model: &Model<'_>, layout: &Layout, member: usize, row: usize, area: Area, has_moved: bool) -> Item {
     let (place, partition) = (&model.partitions[row], &model.ledger.rows[row].partition);
     let is_loading = place.loader.is_some();
     let owned = if has_moved { Look::Moved } else { Look::Owned };
-    let mut item = tile(model, row, area, if is_loading { Look::Unowned } else { owned(model.roster.tone(member)) });
+    let mut inscription = TileLabel::of(model, row);
+    if has_moved {
+        let before = model.ledger.rows[row].owner_before(model.latest_change().max(model.axis.from));
+        inscription.note = before.map(|before| format!("from {}", model.roster.initial(before)));
+    }
+    let mut item =
+        inscribed(&inscription, area, if is_loading { Look::Unowned } else { owned(model.roster.tone(member)) });
+    item.names.extend(place.keeper.map(|_| ("unowned".to_owned(), Tone::Bad)));
     if place.owners.first().is_some_and(|&first| first != member) {
         item.id = format!("{}@{}", item.id, model.roster.names[member]);
     }
@@ -143,7 +181,7 @@ fn resting(model: &Model<'_>, layout: &Layout, member: usize, row: usize, area: 
         item.parts[0] = item.parts[0].clone().stroke(model.roster.tone(next), 2.0).dash(Dash::Dashed);
     }
     // It comes down onto its slot, or in from the side on a phone.
-    if place.since == model.input.now && layout.borders_transit && !model.ledger.is_shared {
+    if place.since == model.input.now && !layout.has_records && layout.borders_transit && !model.ledger.is_shared {
         let at = area.center();
         item = item.via([if layout.is_narrow {
             point(layout.transit.x, at.y)
@@ -154,17 +192,34 @@ fn resting(model: &Model<'_>, layout: &Layout, member: usize, row: usize, area: 
     let state = match (is_loading, has_moved) {
         (true, _) => "being loaded by",
         (_, true) => "moved to",
+        _ if place.keeper.is_some() => "reserved for",
         _ => "owned by",
     };
-    item.label(format!("{partition}, {state} {}", model.roster.title(member))).inside(model.roster.id(member))
+    let note = inscription.note.map(|note| format!(", {note}")).unwrap_or_default();
+    item.label(format!("{partition}, {state} {}{note}", model.roster.title(member))).inside(model.roster.id(member))
 }
 
 fn radius(area: Area) -> f32 {
     area.height.min(area.width) * 0.22
 }
 
+/// The partition and its note, side by side or on two lines, if they fit.
+fn annotated(inscription: &TileLabel<'_>, area: Area) -> Option<[Text; 2]> {
+    let mut note = text(area.center(), inscription.note.as_ref()?).size(12.0).bold().middle();
+    let mut name = text(area.center(), &inscription.short).size(15.0).bold().middle();
+    if name.width() + note.width() + 16.0 <= area.width {
+        (name.at.x, note.at.x) = (area.x + 8.0 + name.width() / 2.0, area.right() - 6.0 - note.width() / 2.0);
+    } else {
+        (name.at.y, note.at.y) = (name.at.y - 7.5, note.at.y + 9.0);
+    }
+    area.holds(name.bounds().union(note.bounds())).then_some([name, note])
+}
+
 /// The partition's number and, if the group has several topics and there is room, its topic above it.
 fn labels(inscription: &TileLabel<'_>, area: Area, is_bold: bool) -> [Text; 2] {
+    if let Some(lines) = annotated(inscription, area) {
+        return lines;
+    }
     let partition = inscription.partition;
     let topic_room = area.width - 6.0;
     let has_topic = !inscription.has_one_topic
@@ -172,7 +227,10 @@ fn labels(inscription: &TileLabel<'_>, area: Area, is_bold: bool) -> [Text; 2] {
         && (topic_room >= 70.0 || font::width(&partition.topic, 12.0, Face::Sans) <= topic_room);
     let number = if has_topic { format!("P{}", partition.partition) } else { inscription.short.clone() };
     let bare = if inscription.has_one_topic { partition.partition.to_string() } else { String::new() };
-    let largest = (area.height * 0.38).clamp(12.0, if has_topic { 18.0 } else { 30.0 }).round();
+    let largest = (area.height * 0.38)
+        .max((area.height / 2.0).min(15.0))
+        .clamp(12.0, if has_topic { 18.0 } else { 30.0 })
+        .round();
     let at = area.center().offset(0.0, if has_topic { 7.0 } else { 0.0 });
     let label = |(content, size): (&str, f32)| text(at, content).size(size).middle();
     let mut wordings = [(&*number, largest), (&number, 12.0), (&bare, 12.0)].into_iter().map(label);

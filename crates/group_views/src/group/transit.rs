@@ -3,10 +3,11 @@
 use engine::order::Order;
 use picture::{Area, Dash, Item, Part, Picture, Point, Size, Tone, curve, point, text};
 
-use super::layout::{Grid, Layout};
+use super::arrangement::Grid;
+use super::layout::Layout;
 use super::model::Model;
+use super::note;
 use super::tiles::{Look, Slots, tile};
-use super::{barrier, note};
 use crate::ownership::unowned;
 
 /// With more tiles in transit, trails would tangle.
@@ -28,7 +29,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
     rows.retain(|&row| model.partitions[row].is_in_transit());
     let end = |member: Option<usize>, row: usize| {
         let member = member?;
-        let card = layout.style.slots(*layout.cards.get(model.card_of(member)?)?);
+        let card = layout.style.slots(*layout.cards.get(model.card_of(member)?)?, layout.has_buttons);
         Some((slots.find(model, layout, member, row).unwrap_or(card), model.roster.tone(member)))
     };
     let flight = |&row: &usize| {
@@ -36,8 +37,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
         Flight { row, from: end(place.origin, row), to: end(place.destination, row) }
     };
     let mut flights: Vec<Flight> = rows.iter().map(flight).collect();
-    let room = if layout.is_narrow { layout.transit.inset(1.0, 19.0) } else { layout.transit.inset(0.0, 3.0) };
-    barrier::draw(picture, model, layout);
+    let room = if layout.is_narrow { layout.transit.inset(4.0, 19.0) } else { layout.transit.inset(0.0, 3.0) };
     let mut taken = Vec::new();
     match places(model, layout, room, &mut flights) {
         Some(places) => {
@@ -55,7 +55,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
             picture.add(pile);
         }
     }
-    picture.add(note::item(model, layout, &taken));
+    picture.add(note::item(model, layout, &rows, &taken));
 }
 
 /// Where each tile waits; `None` if there are too many for a tile each.
@@ -63,7 +63,7 @@ fn places(model: &Model<'_>, layout: &Layout, room: Area, flights: &mut [Flight]
     if flights.is_empty() {
         return Some(Vec::new());
     }
-    let resting = layout.grid?.tile;
+    let resting = if layout.has_records { Size::new(48.0, 32.0) } else { layout.grid?.tile };
     let most = Size::new(resting.width.max(44.0).min(layout.tile_max.width), resting.height.max(32.0));
     let most = if layout.is_narrow { most } else { Size::new(most.width.min(room.height * 1.5), most.height) };
     let line = if layout.is_narrow { room } else { room.split_right(NOTE_WIDTH + 50.0, 0.0).1 };

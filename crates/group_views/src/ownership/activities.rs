@@ -64,6 +64,11 @@ impl Kind {
         matches!(self, Kind::Joins | Kind::Leaves | Kind::Crashes | Kind::IsRemoved)
     }
 
+    /// Whether it happens to a member itself, and so gets a pin on any time axis.
+    pub fn is_pinned(self) -> bool {
+        !matches!(self, Kind::GivesUp | Kind::Loses | Kind::Gets | Kind::Other)
+    }
+
     /// Whether partitions are left without an owner.
     pub fn lifts(self) -> bool {
         matches!(self, Kind::GivesUp | Kind::Loses | Kind::Leaves | Kind::Crashes)

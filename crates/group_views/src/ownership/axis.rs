@@ -34,6 +34,13 @@ impl Axis {
         Axis { from: settled.fold(lead_in, Time::max), to, left: 0.0, width: 1.0 }
     }
 
+    /// Only what has happened by `now`, and at most `length` microseconds of it.
+    #[must_use]
+    pub fn until(self, now: Time, length: u64) -> Axis {
+        let from = self.from.max(Time(now.0.saturating_sub(length)));
+        Axis { from, to: now.max(Time(from.0.saturating_add(5 * SECOND))), ..self }
+    }
+
     /// Laid over the width of `area`.
     #[must_use]
     pub fn over(self, area: Area) -> Axis {

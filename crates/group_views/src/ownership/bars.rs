@@ -1,4 +1,6 @@
 //! Ownership bars: one row per partition, in its owner's color, red and striped while it has none.
+//!
+//! Stripes in a member's color mean that it has the partition but does not read it.
 
 use engine::Time;
 use picture::{Area, Color, Face, Item, Part, Picture, Shade, Text, Tone, font, point, text};
@@ -35,11 +37,27 @@ pub struct Bars<'a> {
     pub avoids: Option<Area>,
 }
 
+/// How many rows make a band that is high enough for a label.
+fn band_size(ledger: &Ledger, height: f32) -> usize {
+    ((LINE * ledger.rows.len() as f32 / height.max(1.0)).ceil() as usize).max(1)
+}
+
+/// "P0", "P0, P1", "P0–P3".
+fn band_label(ledger: &Ledger, first: usize, size: usize) -> String {
+    match size.min(ledger.rows.len() - first) {
+        1 => ledger.short(first),
+        size => {
+            format!("{}{}{}", ledger.short(first), if size == 2 { ", " } else { "–" }, ledger.short(first + size - 1))
+        }
+    }
+}
+
 impl Bars<'_> {
-    /// The room that the labels of the rows need.
-    pub fn gutter(ledger: &Ledger) -> f32 {
-        let widths = (0..ledger.rows.len().min(ROWS_MAX)).map(|row| font::width(&ledger.short(row), 12.0, Face::Sans));
-        widths.fold(font::width(&ledger.rows.len().to_string(), 12.0, Face::Sans), f32::max) + 7.0
+    /// The room that the labels of rows need, if all rows share this height.
+    pub fn gutter(ledger: &Ledger, height: f32) -> f32 {
+        let (count, step) = (ledger.rows.len(), band_size(ledger, height));
+        let labels = (0..count.min(ROWS_MAX)).step_by(step).map(|row| band_label(ledger, row, step));
+        labels.chain([count.to_string()]).map(|label| font::width(&label, 12.0, Face::Sans)).fold(0.0, f32::max) + 7.0
     }
 
     /// Whether there is too much for a row per partition.
@@ -62,22 +80,42 @@ impl Bars<'_> {
         for (index, row) in rows() {
             let item = Item::new(format!("{}:{}", self.id, row.partition))
                 .with(Part::rect(self.area.row(index, self.ledger.rows.len(), 0.0), 3.0));
-            let item = item.with_all(self.parts(index, row, self.now)).with_all(self.durations(index, row));
-            let item = item.named(format!("bar:{}", row.partition), Tone::Ink).counting();
+            let item = item.with_all(self.parts(index, row, self.now));
+            let item = item.named(format!("bar:{}", row.partition), Tone::Ink);
             picture.add(if row.exists { item.label(self.describe(row)).inside(parent) } else { item });
         }
         let owners = Item::new(format!("{}:owners", self.id)).with(Part::rect(self.area, 0.0));
-        picture.add(owners.with_all(self.owner_labels()));
+        let durations = self.durations();
+        let is_clear = |label: &Text| durations.iter().all(|other| !other.bounds().overlaps(label.bounds()));
+        picture.add(owners.with_all(self.owner_labels().into_iter().filter(is_clear)));
+        durations.into_iter().for_each(|duration| picture.add(duration));
     }
 
     fn pitch(&self) -> f32 {
         self.area.height / self.ledger.rows.len().max(1) as f32
     }
 
-    fn lane(&self, row: usize) -> Area {
+    pub fn lane(&self, row: usize) -> Area {
         let pitch = self.pitch();
         let lane = Area::new(self.area.x, self.area.y + pitch * row as f32, self.area.width, pitch);
-        lane.inset(0.0, if pitch < PITCH_PLAIN { 0.0 } else { (pitch / 13.0).min(2.0) })
+        let step = band_size(self.ledger, self.area.height);
+        let gap = |edge: usize| match pitch >= PITCH_PLAIN && edge.is_multiple_of(step) {
+            true => (pitch / 13.0).clamp(1.0, 2.0),
+            false => 0.0,
+        };
+        Area::new(lane.x, lane.y + gap(row), lane.width, pitch - gap(row) - gap(row + 1))
+    }
+
+    /// The first row and the area of each band that has room for a label.
+    fn bands(&self) -> impl Iterator<Item = (usize, Area)> {
+        let (count, step) = (self.ledger.rows.len(), band_size(self.ledger, self.area.height));
+        let row = move |index: usize| self.area.row(index.min(count - 1), count, 0.0);
+        let bands = (0..count).step_by(step).map(move |first| (first, row(first).union(row(first + step - 1))));
+        bands.filter(|(_, band)| band.height >= LINE - 0.1)
+    }
+
+    fn is_on_axis(&self, span: &Span) -> bool {
+        span.to > self.axis.from && span.from <= self.axis.to
     }
 
     fn spans<'r>(&self, row: &'r Row) -> &'r [Span] {
@@ -94,54 +132,72 @@ impl Bars<'_> {
 
     /// Spans that have not begun are there with no width, so that a row keeps its parts and grows smoothly.
     fn parts(&self, index: usize, row: &Row, until: Time) -> Vec<Part> {
-        let mut parts = Vec::new();
+        let (mut parts, radius) = (Vec::new(), if self.pitch() >= LINE { 3.0 } else { 0.0 });
         for span in self.spans(row) {
             let (area, count) = (self.extent(index, span, until), span.owners().count().min(SHARERS_MAX));
             let stripe = |(place, member)| {
-                Part::rect(area.row(place, count, 0.0), 3.0).fill(self.roster.tone(member).shade(Shade::Soft))
+                Part::rect(area.row(place, count, 0.0), radius).fill(self.roster.tone(member).shade(Shade::Soft))
             };
             parts.extend(span.owners().take(count).enumerate().map(stripe));
         }
-        for span in self.spans(row).iter().filter(|span| span.owner.is_none()) {
-            let [fill, stripes] = unowned(self.extent(index, span, until), 2.0);
-            parts.extend([
-                fill,
-                if span.from <= until && self.pitch() >= PITCH_PLAIN { stripes } else { stripes.opacity(0.0) },
-            ]);
+        for span in row.stops(true).chain(&row.reserved).filter(|span| self.is_on_axis(span)) {
+            let reserved = row.reserved.iter().find(|own| span.owner.is_none() && own.from == span.from);
+            let span = &Span { from: reserved.map_or(span.from, |own| own.to), ..span.clone() };
+            let area = self.extent(index, span, until);
+            let [fill, stripes] = match span.owner.map(|member| self.roster.tone(member)) {
+                _ if reserved.is_some() && span.from == span.to => continue,
+                Some(tone) => [
+                    Part::rect(area, 0.0).fill(tone.shade(Shade::Wash)),
+                    Part::hatch(area, 0.0, tone.shade(Shade::Vivid)).opacity(if until > self.now { 0.2 } else { 1.0 }),
+                ],
+                None => unowned(area, radius.min(2.0)),
+            };
+            let is_striped = span.from <= until && self.pitch() >= PITCH_PLAIN;
+            parts.extend([fill, if is_striped { stripes } else { stripes.opacity(0.0) }]);
         }
         parts
     }
 
-    /// How long each gap has lasted, where that fits on it.
-    fn durations(&self, index: usize, row: &Row) -> Vec<Part> {
-        let gaps = self.spans(row).iter().filter(|span| span.owner.is_none() && self.pitch() >= LINE);
-        let labelled = gaps.flat_map(|span| {
-            let area = self.extent(index, span, self.now);
-            let length = units::duration(span.to.min(self.now).since(span.from).0);
-            let label = |content: &str| text(area.center(), content).size(12.0).bold().middle().tone(Tone::Panel);
-            let bounds = label(&length).bounds();
-            let fits = bounds.width + 4.0 <= area.width && self.is_free(bounds);
-            let (width, content) = if fits { (bounds.width + 2.0, length.as_str()) } else { (0.0, "") };
-            [
-                Part::rect(Area::around(area.center(), width, area.height.min(20.0)), 0.0).fill(Tone::Bad),
-                label(content).into(),
-            ]
-        });
-        labelled.collect()
+    /// How long each stop has lasted, where all rows of a band share it and the label fits.
+    fn durations(&self) -> Vec<Item> {
+        let (step, mut items) = (band_size(self.ledger, self.area.height), Vec::new());
+        let length = |span: &Span| units::duration(span.to.min(self.now).since(span.from).0);
+        for (first, band) in self.bands() {
+            let row = &self.ledger.rows[first];
+            for span in row.stops(true).filter(|span| self.is_on_axis(span) && span.from < self.now) {
+                let is_same = |other: &Span| other.from == span.from && length(other) == length(span);
+                if !self.ledger.rows[first..].iter().take(step).all(|row| row.stops(true).any(is_same)) {
+                    continue;
+                }
+                let area = Area { y: band.y, height: band.height, ..self.extent(first, span, self.now) };
+                let holder = span.owner.or_else(|| row.reserved.iter().find(|own| own.from == span.from)?.owner);
+                let (ink, fill) = match holder.map(|member| self.roster.tone(member)) {
+                    Some(tone) => (tone, tone.shade(Shade::Wash)),
+                    None => (Tone::Panel, Tone::Bad.into()),
+                };
+                let wordings = [format!("Not read for {}", length(span)), length(span)].into_iter();
+                let mut labels = wordings.map(|wording| text(area.center(), wording).size(12.0).bold().middle());
+                let fits = |label: &Text| label.width() * 1.12 <= area.width && self.is_free(label.bounds());
+                let Some(label) = labels.find(fits) else { continue };
+                let plate = Area::around(area.center(), label.width() + 2.0, (band.height - 2.4).min(20.0));
+                let item = Item::new(format!("{}:stop:{first}:{}", self.id, span.from.0))
+                    .with(Part::rect(label.bounds(), 0.0));
+                items.push(item.with(Part::rect(plate, 0.0).fill(fill)).with(label.tone(ink)).counting());
+            }
+        }
+        items
     }
 
     fn is_free(&self, area: Area) -> bool {
         self.avoids.is_none_or(|taken| !taken.overlaps(area))
     }
 
-    /// Every row's label, or every few rows' where they are thin.
     fn row_labels(&self) -> Vec<Text> {
-        let label = |row: usize| {
-            text(point(self.area.x - 6.0, self.lane(row).center().y), self.ledger.short(row)).size(12.0).dim().end()
+        let step = band_size(self.ledger, self.area.height);
+        let label = |(first, band): (usize, Area)| {
+            text(band.at(0.0, 0.5).offset(-6.0, 0.0), band_label(self.ledger, first, step)).size(12.0).dim().end()
         };
-        let step = (LINE / self.pitch()).ceil() as usize;
-        let rows = (step / 2..self.ledger.rows.len()).step_by(step.max(1)).filter(|&row| self.ledger.rows[row].exists);
-        rows.map(label).filter(|label| label.bounds().bottom() <= self.area.bottom() + 0.4).collect()
+        self.bands().filter(|(first, _)| self.ledger.rows[*first].exists).map(label).collect()
     }
 
     /// The owner's name where a row changes hands. Thin rows with the same owner share one.

@@ -26,7 +26,10 @@ pub fn beats(trace: &Trace<'_>, pace: Pace) -> Vec<Beat> {
     let mut rest = &activities[..];
     while !rest.is_empty() {
         let (motion, later) = rest.split_at(motion_length(rest));
-        let hands_over = motion.iter().any(|activity| activity.kind.lifts() || activity.kind == Kind::Gets);
+        // The tiles of a crashed member stay until it is removed.
+        let moves =
+            |kind: Kind| matches!(kind, Kind::Gets | Kind::IsRemoved) || (kind.lifts() && kind != Kind::Crashes);
+        let hands_over = motion.iter().any(|activity| moves(activity.kind));
         let millis = if hands_over { pace.handover } else { pace.other };
         let (first, last) = (beats.len(), beats.len() + motion.len() - 1);
         beats.extend(motion.iter().map(|activity| Beat::at(activity.event, millis).joined(true)));

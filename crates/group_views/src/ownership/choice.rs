@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use engine::group::ClientMemberState;
 use engine::scenario::ConsumerSpec;
 use engine::{Command, Scenario, Snapshot};
-use picture::{Action, Area, Control, ControlKind, Picture, Segment, marks};
+use picture::{Action, Control, ControlKind, Picture, Segment, marks};
 use viewkit::{Input, Subject, click};
 
 pub const OFFSETS: &str = "__consumer_offsets";
@@ -91,21 +91,13 @@ pub fn group_of<'a>(scenario: &'a Scenario, last: &'a Snapshot, subject: &Subjec
     focused.or(memberships.first()).map(|(_, group)| *group)
 }
 
-/// A control at the right end of `room` that leads to the other groups, if there are any.
-pub fn group_switch(input: &Input<'_>, current: &str, room: Area) -> Option<Control> {
+/// A switch that leads to the other groups, if there are any.
+pub fn group_switch(input: &Input<'_>, current: &str) -> Option<Control> {
     let groups = groups(&memberships(input.run().scenario, input.run().last));
-    let place = groups.iter().position(|group| *group == current).filter(|_| groups.len() > 1)?;
     let focus = |group: &str| Aspect::of(input.subject).show(group);
     let segment = |group: &&str| Segment { label: (*group).to_owned(), action: focus(group), is_on: *group == current };
-    let kinds = [
-        ("Consumer group", ControlKind::Segments(groups.iter().map(segment).collect())),
-        ("Next group", ControlKind::button(focus(groups[(place + 1) % groups.len()]))),
-    ];
-    kinds.into_iter().find_map(|(label, kind)| {
-        let control = Control { id: "group".to_owned(), label: label.to_owned(), area: room, kind };
-        let width = control.natural_width();
-        (width <= room.width).then(|| Control { area: room.split_right(width, 0.0).0, ..control })
-    })
+    (groups.len() > 1)
+        .then(|| Control::new("group", "Group", ControlKind::Segments(groups.iter().map(segment).collect())))
 }
 
 /// The picture for a run without a group. Its offer starts one, and creates a topic first if need be.

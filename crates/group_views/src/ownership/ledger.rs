@@ -9,7 +9,7 @@ use engine::transaction::TransactionEvent;
 use engine::{EventKind, Time};
 use viewkit::Run;
 
-use super::Roster;
+use super::{Activity, Cost, Measure, Roster, stalls};
 
 /// Partitions that a sentence names one by one.
 const LISTED_MAX: usize = 3;
@@ -31,6 +31,10 @@ pub struct Row {
     pub partition: TopicPartition,
     /// Oldest first.
     pub spans: Vec<Span>,
+    /// When its owner was frozen or did not poll, or the group was empty.
+    pub stalls: Vec<Span>,
+    /// The parts of its gaps in which the coordinator kept it for a member that had crashed.
+    pub reserved: Vec<Span>,
     /// False before it is created and after its topic is deleted.
     pub exists: bool,
 }
@@ -51,17 +55,6 @@ pub struct Ledger {
     topics: Vec<Topic>,
 }
 
-/// What rebalancing cost in some interval.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Cost {
-    /// Microseconds without an owner, summed over the partitions.
-    pub unowned: u64,
-    /// Partitions that were without an owner at some point.
-    pub stopped: usize,
-    /// Changes of owner. A partition that moves away and back counts twice; getting its first owner does not count.
-    pub moved: usize,
-}
-
 impl Span {
     pub fn owners(&self) -> impl Iterator<Item = usize> {
         self.owner.into_iter().chain(self.sharers.iter().copied())
@@ -69,6 +62,11 @@ impl Span {
 }
 
 impl Row {
+    /// Its gaps in ownership, and optionally its stalls.
+    pub fn stops(&self, has_stalls: bool) -> impl Iterator<Item = &Span> {
+        self.spans.iter().filter(|span| span.owner.is_none()).chain(self.stalls.iter().filter(move |_| has_stalls))
+    }
+
     /// The spans that touch an interval.
     pub fn within(&self, from: Time, to: Time) -> &[Span] {
         let spans = &self.spans[self.spans.partition_point(|span| span.to < from)..];
@@ -93,7 +91,7 @@ impl Row {
 }
 
 impl Ledger {
-    pub fn new(run: &Run<'_>, roster: &Roster<'_>) -> Ledger {
+    pub fn new(run: &Run<'_>, roster: &Roster<'_>, activities: &[Activity<'_>]) -> Ledger {
         let is_shared = run.last.share_consumers.iter().any(|consumer| &*consumer.group == roster.group);
         let mut ledger = Ledger { rows: Vec::new(), is_shared, topics: Vec::new() };
         let counts = partition_counts(run, roster);
@@ -104,20 +102,22 @@ impl Ledger {
             ledger.rows.extend((0..count).map(|index| Row {
                 partition: TopicPartition { topic: name.clone(), partition: index as u32 },
                 spans: Vec::new(),
+                stalls: Vec::new(),
+                reserved: Vec::new(),
                 exists: now.is_some_and(|topic| index < topic.partitions.len()),
             }));
         }
         if is_shared {
             ledger.add_shared(run, roster);
-            return ledger;
         }
-        for span in run.ownership.spans(roster.group) {
+        for span in run.ownership.spans(roster.group).filter(|_| !is_shared) {
             let owner = span.owner.as_deref().map(|name| roster.place(name));
             if let Some(row) = ledger.place(&span.partition).filter(|_| owner != Some(None)) {
                 let (from, to) = (span.from, span.to.unwrap_or(Time::MAX));
                 ledger.rows[row].spans.push(Span { owner: owner.flatten(), sharers: Vec::new(), from, to });
             }
         }
+        stalls::add(&mut ledger, activities, roster.names.len());
         ledger
     }
 
@@ -164,7 +164,11 @@ impl Ledger {
 
     /// The row of a partition.
     pub fn place(&self, partition: &TopicPartition) -> Option<usize> {
-        let (topic, number) = (self.topic(&partition.topic)?, partition.partition as usize);
+        self.find(&partition.topic, partition.partition)
+    }
+
+    pub fn find(&self, topic: &str, number: u32) -> Option<usize> {
+        let (topic, number) = (self.topic(topic)?, number as usize);
         (number < topic.count).then_some(topic.first_row + number)
     }
 
@@ -220,13 +224,19 @@ impl Ledger {
 
     /// The cost from `from` until just before `to`, as far as it has happened by `now`.
     pub fn cost(&self, from: Time, to: Time, now: Time) -> Cost {
+        self.measured(Measure::Unowned, from, to, now)
+    }
+
+    /// The same, with stalls if the measure counts them.
+    pub fn measured(&self, measure: Measure, from: Time, to: Time, now: Time) -> Cost {
         let (mut cost, end) = (Cost::default(), to.min(now));
         for row in self.rows.iter().filter(|_| from <= now) {
             let is_inside = |span: &&Span| span.from < to && (span.to > from || span.from == from);
-            let gaps = row.within(from, end).iter().filter(|span| span.owner.is_none()).filter(is_inside);
+            let gaps = row.stops(measure != Measure::Unowned).filter(|span| span.from <= end).filter(is_inside);
             let lengths = gaps.map(|span| span.to.min(end).since(span.from.max(from)).0);
             if let Some(length) = lengths.reduce(|sum, length| sum + length) {
-                cost.unowned += length;
+                cost.micros += length;
+                cost.longest = cost.longest.max(length);
                 cost.stopped += 1;
             }
             cost.moved += row.moves(from, to.min(Time(now.0.saturating_add(1))));

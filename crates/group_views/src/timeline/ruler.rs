@@ -12,7 +12,7 @@ pub const PINS_MAX: usize = 24;
 /// Members that captions can name without a pin of their own.
 const NAMED_MAX: usize = 24;
 
-pub fn draw(picture: &mut Picture, input: &Input<'_>, roster: &Roster<'_>, sides: &[Side], axis: Axis, area: Area) {
+pub fn draw(picture: &mut Picture, input: &Input<'_>, roster: &Roster<'_>, sides: &[Side<'_>], axis: Axis, area: Area) {
     let (labels, foot) = area.split_top(22.0, 0.0);
     let pins = pins(input, roster, sides, axis, labels, foot.bottom());
     let ticks = axis.ticks(labels.center().y + 3.0);
@@ -38,7 +38,7 @@ pub fn tone(roster: &Roster<'_>, change: &Change) -> Tone {
 }
 
 /// Changes of membership come first. What happens alike in several runs gets one pin, at the first run's time.
-fn pins(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side], axis: Axis, line: Area, foot: f32) -> Vec<Item> {
+fn pins(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side<'_>], axis: Axis, line: Area, foot: f32) -> Vec<Item> {
     let mut changes: Vec<&Change> = sides.iter().flat_map(|side| side.pins.iter().take(PINS_MAX)).collect();
     changes.retain(|change| input.shows_future || change.time <= input.now);
     changes.order_by_key(|change| (axis.opens_with(change.time), !change.kind.is_change()));

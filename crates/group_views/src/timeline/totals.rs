@@ -1,14 +1,14 @@
-//! The time without an owner, summed per run: in a panel beside the bars, or in the titles' lines on a phone.
+//! What each run has cost, by the chosen measure: in a panel beside the bars, or in the titles' lines on a phone.
 
 use picture::{Area, Color, Face, Item, Part, Picture, Shade, Text, Tone, font, point, text};
 use viewkit::Input;
 
-use super::ruler;
 use super::side::Side;
-use crate::ownership::{Cost, Roster, unowned};
+use super::{COUNTS, ruler};
+use crate::ownership::{Cost, Measure, Roster, unowned};
 
 /// The least height that a run needs in the panel.
-pub const BLOCK_MIN: f32 = 104.0;
+pub const BLOCK_MIN: f32 = 92.0;
 /// The most height that one sum takes.
 const CELL_MAX: f32 = 136.0;
 /// The least width of a column in the panel.
@@ -26,57 +26,64 @@ struct Sum {
 }
 
 /// A sum for each change if all runs have the same few changes, and otherwise one sum in all.
-fn sums(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side], side: &Side, most: usize) -> Vec<Sum> {
+fn sums(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side<'_>], side: &Side<'_>, most: usize) -> Vec<Sum> {
     let description =
-        |side: &Side| side.periods.iter().map(|period| period.change.sentence(roster)).collect::<Vec<_>>();
+        |side: &Side<'_>| side.periods.iter().map(|period| period.change.sentence(roster)).collect::<Vec<_>>();
     if !(1..=most).contains(&side.periods.len()) || sides.iter().any(|other| description(other) != description(side)) {
-        return vec![Sum { heading: "Total".to_owned(), tone: Tone::Ink, cost: Some(side.total), peak: side.peak }];
+        return vec![Sum {
+            heading: "Total".to_owned(),
+            tone: Tone::Ink,
+            cost: Some(side.total.cost),
+            peak: side.total.peak,
+        }];
     }
     let sums = side.periods.iter().enumerate().map(|(index, period)| {
         let is_past = period.change.time <= input.now;
-        if !is_past && (!input.shows_future || period.cost.unowned > 0) {
+        if !is_past && (!input.shows_future || period.tally.cost.micros > 0) {
             let heading = if index == 0 { "So far" } else { "" };
             return Sum {
                 heading: heading.to_owned(),
                 tone: Tone::Ink,
-                cost: (index == 0).then_some(period.cost),
-                peak: period.peak,
+                cost: (index == 0).then_some(period.tally.cost),
+                peak: period.tally.peak,
             };
         }
         let heading = period.change.sentence(roster);
         Sum {
             heading,
             tone: ruler::tone(roster, &period.change),
-            cost: (is_past || index == 0).then_some(period.cost),
-            peak: period.peak,
+            cost: (is_past || index == 0).then_some(period.tally.cost),
+            peak: period.tally.peak,
         }
     });
     sums.collect()
 }
 
-fn item(side: &Side, sums: &[Sum]) -> Item {
+fn item(side: &Side<'_>, sums: &[Sum]) -> Item {
     let phrase = |sum: &Sum| {
-        let Cost { unowned, stopped, moved } = sum.cost?;
-        let heading = &sum.heading;
-        Some(format!("{heading}: {} without an owner, {stopped} stopped, {moved} moved", units::duration(unowned)))
+        let cost = sum.cost?;
+        Some(format!("{}: {} stopped, {} moved", sum.heading, cost.equations()[0], cost.moved))
     };
     let id = format!("total:{}", side.number);
     let item = Item::new(&id).named(id, Tone::Bad).named("unowned", Tone::Bad).counting();
     item.label(sums.iter().filter_map(phrase).collect::<Vec<_>>().join(". ")).inside(format!("run:{}", side.number))
 }
 
-fn explanation(sides: &[Side]) -> String {
-    let count = sides[0].ledger.count();
-    let is_same = sides.iter().all(|side| side.ledger.count() == count);
-    if is_same { units::count(count, "partition") } else { "all partitions".to_owned() }
+/// How to read the figures, in a long and a short wording.
+fn explanation(measure: Measure) -> [&'static str; 2] {
+    match measure {
+        Measure::Stopped => ["Each partition counts once", "counted once each"],
+        Measure::Moved => ["Each change of owner counts", "changes of owner"],
+        Measure::Unowned | Measure::Unread => ["Partitions × time each (~ average)", "partitions × time"],
+    }
 }
 
 /// The panel, with a block beside each run.
-pub fn panel(picture: &mut Picture, input: &Input<'_>, roster: &Roster<'_>, sides: &[Side], area: Area) {
+pub fn panel(picture: &mut Picture, input: &Input<'_>, roster: &Roster<'_>, sides: &[Side<'_>], area: Area) {
     let inner = area.inset(if area.width < 240.0 { 12.0 } else { 18.0 }, 0.0);
-    let title = text(point(inner.x, area.y + 18.0), "Time without an owner").size(14.0).bold().fit(inner.width);
-    let over = explanation(sides);
-    let details = [format!("Added up over {over}"), format!("Sum over {over}")];
+    let measure = Measure::of(input.subject);
+    let title = text(point(inner.x, area.y + 18.0), measure.title()).size(14.0).bold().fit(inner.width);
+    let details = explanation(measure);
     let detail = text(title.at.offset(0.0, 18.0), font::first_that_fits(&details, 12.0, Face::Sans, inner.width))
         .size(12.0)
         .dim();
@@ -94,80 +101,100 @@ pub fn panel(picture: &mut Picture, input: &Input<'_>, roster: &Roster<'_>, side
         let block = Area { height: block.height.min(CELL_MAX * rows as f32), ..block };
         let cells = sums.iter().enumerate().filter(|(_, sum)| !sum.heading.is_empty()).flat_map(|(index, sum)| {
             let area = block.row(index / columns, rows, 0.0).column(index % columns, columns, 12.0);
-            cell(sum, side.ledger.count(), largest, area)
+            cell(input, sum, side.ledger.count(), largest, area)
         });
         picture.add(item(side, sums).with(rule).with_all(cells));
     }
 }
 
 /// The heading, the sum, a meter and the counts, as large as fits.
-fn cell(sum: &Sum, partitions: usize, largest: u64, area: Area) -> Vec<Part> {
+fn cell(input: &Input<'_>, sum: &Sum, partitions: usize, largest: u64, area: Area) -> Vec<Part> {
     let height = area.height - 8.0;
     let is_roomy = height >= 116.0;
-    let [heading, number, meter, counts] = if is_roomy { [19.0, 46.0, 66.0, 90.0] } else { [13.0, 36.0, 51.0, 71.0] };
+    let [heading, number, meter, counts] = if is_roomy { [19.0, 46.0, 66.0, 90.0] } else { [12.0, 33.0, 47.0, 66.0] };
     let at = |y: f32| point(area.x, area.y + y);
     let small = |y: f32, wordings: &[String]| {
         text(at(y), font::first_that_fits(wordings, 12.0, Face::Sans, area.width + 8.0)).size(12.0).dim()
     };
-    let Cost { unowned: micros, stopped, moved } = sum.cost.unwrap_or_default();
-    let length = units::duration(micros);
-    let (value, unit) = length.split_once(' ').filter(|_| sum.cost.is_some()).unwrap_or(("–", ""));
-    let figure = |size: f32| {
-        let value = text(at(number), value).size(size).bold().tone(if micros > 0 { Tone::Ink } else { Tone::Faint });
-        value.then(format!(" {unit}")).size(14.0).bold().dim()
+    let (measure, cost) = (Measure::of(input.subject), sum.cost.unwrap_or_default());
+    let (Cost { stopped, moved, .. }, value) = (cost, measure.value(cost));
+    let figure = |(size, noun): (f32, &str)| {
+        let large = |line: Text| line.size(size).bold().tone(if value > 0 { Tone::Ink } else { Tone::Faint });
+        match sum.cost {
+            None => large(text(at(number), "–")),
+            Some(_) if !measure.is_time() || stopped == 0 => large(text(at(number), value.to_string())),
+            Some(_) => {
+                let count = large(text(at(number), stopped.to_string()));
+                large(count.then(format!("{noun} × ")).size(13.0).dim().then(cost.each()))
+            }
+        }
     };
-    let mut figures = [28.0, 22.0, 16.0].into_iter().skip(usize::from(!is_roomy)).map(figure);
-    let figure =
-        figures.find(|figure| figure.width() <= area.width + 8.0).unwrap_or_else(|| figure(14.0).fit(area.width));
+    let noun = format!(" {}", units::plural(stopped, "partition"));
+    let forms = [(28.0, noun.as_str()), (22.0, noun.as_str()), (22.0, ""), (18.0, ""), (15.0, "")];
+    let mut figures = forms.into_iter().skip(usize::from(!is_roomy)).map(figure);
+    let room = area.width + 8.0;
+    let figure = figures.find(|figure| figure.width() <= room).unwrap_or_else(|| figure((12.0, "")).fit(room));
     let track = Area::new(area.x, area.y + meter, area.width, 10.0);
-    let width = if micros == 0 { 0.0 } else { (track.width * micros as f32 / largest.max(micros) as f32).max(6.0) };
+    let width = if value == 0 { 0.0 } else { (track.width * value as f32 / largest.max(value) as f32).max(6.0) };
     let [fill, stripes] = unowned(Area { width, ..track }, 3.0);
     let mut parts = vec![
         text(at(heading), &sum.heading).bold().tone(sum.tone).fit(area.width + 8.0).into(),
         figure.into(),
         Part::rect(track, 3.0).fill(Tone::Ink.shade(Shade::Wash)),
         fill,
-        if micros == 0 { stripes.opacity(0.0) } else { stripes },
+        if value == 0 { stripes.opacity(0.0) } else { stripes },
     ];
-    let lines = [
-        vec![format!("{stopped} of {partitions} stopped"), format!("{stopped} stopped")],
-        vec![format!("{moved} moved")],
-    ];
-    let lines = lines.iter().zip([counts, counts + 16.0]).filter(|(_, y)| y + 7.0 <= height + 3.0);
+    let total = units::duration(cost.micros);
+    let time = if measure.is_time() {
+        vec![format!("= {total} in total"), format!("= {total}")]
+    } else {
+        cost.products().to_vec()
+    };
+    let count = match measure {
+        _ if !input.subject.shows(COUNTS) => Vec::new(),
+        Measure::Moved => vec![format!("{stopped} of {partitions} stopped"), format!("{stopped} stopped")],
+        _ => vec![format!("{stopped} of {partitions} stopped, {moved} moved"), format!("{moved} moved")],
+    };
+    let lines = [if stopped > 0 { time } else { Vec::new() }, count];
+    let lines = lines.iter().zip([counts, counts + 15.0]).filter(|(_, y)| y + 7.0 <= height + 7.0);
     parts.extend(lines.map(|(wordings, y)| small(y, if sum.cost.is_some() { wordings } else { &[] }).into()));
     parts
 }
 
-/// A run's sums at the right end of its title's line: "C joins 0.6 s  B leaves 5.6 s".
-pub fn inline(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side], side: &Side, line: Area) -> Item {
-    let write = |sums: &[Sum]| {
+/// A run's sums at the right end of its title's line: "C joins 6 × 0.1 s · B leaves 2 × 2.0 s".
+pub fn inline(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side<'_>], side: &Side<'_>, line: Area) -> Item {
+    let measure = Measure::of(input.subject);
+    let write = |sums: &[Sum], has_headings: bool, has_results: bool| {
         let add = |line: Text, (sum, cost): (&Sum, Cost)| {
             let gap = if line.width() > 0.0 { " · " } else { "" };
-            let line = line.then(format!("{gap}{} ", sum.heading)).size(12.0).dim();
-            line.then(units::duration(cost.unowned)).size(13.0).bold().tone(if cost.unowned > 0 {
-                Tone::Bad
+            let lead = if has_headings { format!("{gap}{} ", sum.heading) } else { gap.to_owned() };
+            let [_, amount] = if has_results && measure.is_time() { cost.equations() } else { measure.amounts(cost) };
+            let tone = if measure.value(cost) > 0 { Tone::Bad } else { Tone::Dim };
+            line.then(lead).size(12.0).dim().then(amount).size(12.0).bold().tone(if has_headings {
+                tone
             } else {
-                Tone::Dim
+                sum.tone
             })
         };
         sums.iter().filter_map(|sum| Some((sum, sum.cost?))).fold(text(line.at(1.0, 0.5), "").end(), add)
     };
     let titles = sides.iter().map(|side| font::width(&side.title.name, 14.0, Face::Bold));
     let room = line.width - titles.fold(0.0, f32::max).min(line.width * 0.45) - 6.0;
-    let fits = |most: &usize| sides.iter().all(|side| write(&sums(input, roster, sides, side, *most)).width() <= room);
-    let sums = sums(input, roster, sides, side, [3].into_iter().find(fits).unwrap_or(0));
-    item(side, &sums).with(write(&sums).fit(room))
+    let fits = |&(most, has_headings, has_results): &(usize, bool, bool)| {
+        sides
+            .iter()
+            .all(|side| write(&sums(input, roster, sides, side, most), has_headings, has_results).width() <= room)
+    };
+    let forms = [(3, true, true), (3, false, true), (3, true, false), (3, false, false), (0, true, true)];
+    let (most, has_headings, has_results) = forms.into_iter().find(fits).unwrap_or((0, true, false));
+    let sums = sums(input, roster, sides, side, most);
+    item(side, &sums).with(write(&sums, has_headings, has_results).fit(room))
 }
 
 /// What the red and the sums mean, for a picture without the panel.
-pub fn key(sides: &[Side], line: Area) -> Item {
+pub fn key(measure: Measure, line: Area) -> Item {
     let (swatch, room) = Area::new(line.x, line.y + 5.0, line.width, 12.0).split_left(20.0, 6.0);
-    let over = explanation(sides);
-    let wordings = [
-        format!("Time without an owner, added up over {over}"),
-        format!("Time without an owner, over {over}"),
-        "Time without an owner".to_owned(),
-    ];
+    let wordings = [format!("{}: {}", measure.title(), explanation(measure)[1]), measure.title().to_owned()];
     let words =
         text(room.at(0.0, 0.5), font::first_that_fits(&wordings, 12.0, Face::Sans, room.width)).size(12.0).dim();
     Item::new("totals").with_all(unowned(swatch, 3.0)).with(words)

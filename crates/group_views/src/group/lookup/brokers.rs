@@ -1,7 +1,9 @@
 //! The brokers under the strip. The group rests on the leader of its partition, and travels when that changes.
 
+use actions::Verb;
 use engine::order::Order;
 use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Tone, font, marks, point, text};
+use viewkit::Offers;
 
 use super::{Lookup, LookupPhase};
 use crate::ownership::unowned;
@@ -33,7 +35,12 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, slot: Area) 
     for (index, &id) in ids.iter().enumerate() {
         let card = area.column(index, ids.len(), (area.width * 0.02).min(18.0));
         let is_host = is_found && host == Some(id);
-        picture.add(broker(lookup, id, card, is_found && !is_host && replicas.contains(&id)));
+        let content = content_area(card);
+        let line = Area::around(point(content.center().x, (card.y + content.y) / 2.0), content.width, 24.0);
+        let offers = Offers::of(lookup.input, |state| actions::broker(state, id));
+        let names = (format!("broker:{id}"), format!("Broker {id}"));
+        let rest = offers.place(picture, (&names.0, &names.1), &[&[Verb::Kill, Verb::Start]], line, 40.0);
+        picture.add(broker(lookup, id, card, rest.width, is_found && !is_host && replicas.contains(&id)));
         if is_host {
             add_group(picture, lookup, card, slot);
         }
@@ -49,7 +56,7 @@ fn content_area(card: Area) -> Area {
     card.inset(padding, padding).split_top((card.height * 0.22).max(22.0), 0.0).1
 }
 
-fn broker(lookup: &Lookup<'_>, id: u32, card: Area, is_follower: bool) -> Item {
+fn broker(lookup: &Lookup<'_>, id: u32, card: Area, title_room: f32, is_follower: bool) -> Item {
     let (name, is_up, content_area) = (format!("broker:{id}"), lookup.is_up(id), content_area(card));
     let (tone, icon) = if is_up { (tone(id), Icon::Server) } else { (Tone::Bad, Icon::Bolt) };
     let body = if is_up {
@@ -61,7 +68,7 @@ fn broker(lookup: &Lookup<'_>, id: u32, card: Area, is_follower: bool) -> Item {
         (point(content_area.x + 9.0, (card.y + content_area.y) / 2.0), if card.width < 160.0 { 13.0 } else { 15.0 });
     let titles =
         [format!("Broker {id}{}", if is_up { "" } else { " is down" }), format!("Broker {id}"), id.to_string()];
-    let title = font::first_that_fits(&titles, size, Face::Bold, content_area.width - 20.0);
+    let title = font::first_that_fits(&titles, size, Face::Bold, title_room - 20.0);
     let title = text(at.offset(12.0, 0.0), title).size(size).bold().tone(tone);
     let roles = [format!("Has a replica of P{}", lookup.number), "Replica".to_owned()];
     let role = text(content_area.center(), font::first_that_fits(&roles, 13.0, Face::Sans, content_area.width - 4.0))

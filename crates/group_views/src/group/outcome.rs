@@ -1,0 +1,178 @@
+//! The outcome line of a group: which partitions are being read, and why the others are not.
+
+use audit::Harm;
+use engine::Time;
+use engine::group::{GroupState, GroupType};
+use engine::snapshot::ClientProcess;
+use units::{agree, count};
+use viewkit::{Outcome, Severity, harm};
+
+use super::member::Member;
+use super::model::Model;
+use crate::ownership::{Cost, Measure};
+
+/// A slow member with this many unread records is falling behind.
+const BEHIND: u64 = 4;
+
+/// The chosen measure of the latest rebalance, or else the present state.
+pub fn of(model: &Model<'_>) -> Outcome {
+    let present = present(model);
+    match Measure::chosen(model.input.subject) {
+        Some(measure) => with_state(measure.outcome(&[("", latest_cost(model))]), &present),
+        None => with_repeats(model, present),
+    }
+}
+
+/// A headline about a cost, with the present state as its detail.
+pub fn with_state(cost: Outcome, present: &Outcome) -> Outcome {
+    let whole = present.detail.iter().map(|detail| format!("{}. {detail}", present.headline[0]));
+    let whole = whole.filter(|_| present.severity != Severity::Good);
+    let detail = whole.chain(present.headline.iter().map(|headline| format!("{headline}."))).collect();
+    Outcome { severity: cost.severity.max(present.severity), detail, ..cost }
+}
+
+/// Records that were processed again stay so, and must not hide that the group has recovered.
+fn with_repeats(model: &Model<'_>, present: Outcome) -> Outcome {
+    let audit = model.input.run().audit;
+    let Some(repeats) = harm::outcome(audit, Harm::Reprocessed).filter(|_| present.severity == Severity::Good) else {
+        return present;
+    };
+    let both = present.headline.iter().zip(&repeats.headline).map(|(state, harm)| format!("{state}; {harm}"));
+    let short = format!("All read; {} processed again", units::grouped(audit.count(Harm::Reprocessed)));
+    let headline = both.chain([short]).chain(repeats.headline.last().cloned()).collect();
+    let cause = "A new owner starts at the last committed offset.";
+    let whole = present.detail.iter().map(|detail| format!("{cause} {detail}"));
+    Outcome { headline, detail: whole.chain(present.detail.iter().cloned()).collect(), ..repeats }.because(cause)
+}
+
+/// The cost since the latest change of membership, or since the start of an outage that was going on then.
+pub fn latest_cost(model: &Model<'_>) -> Cost {
+    let mut since = model.latest_change();
+    let stops = || model.ledger.rows.iter().flat_map(|row| row.stops(true));
+    while let Some(earlier) = stops().filter(|stop| stop.from < since && since <= stop.to).map(|stop| stop.from).min() {
+        since = earlier;
+    }
+    model.ledger.measured(Measure::Unread, since.max(model.axis.from), Time::MAX, model.input.now)
+}
+
+/// The present state of the group that is worst off, with its name if the others differ.
+pub fn worst(models: &[Model<'_>], names: &[&str]) -> Outcome {
+    let mut all: Vec<Outcome> = models.iter().map(present).collect();
+    let index =
+        (0..all.len()).rev().max_by_key(|&index| (all[index].severity, models[index].unread().len())).unwrap_or(0);
+    let mut worst = all.swap_remove(index);
+    if all.iter().any(|other| other.headline != worst.headline) {
+        let named = worst.headline.iter().map(|headline| format!("{headline} ({})", names[index]));
+        worst.headline = named.chain(worst.headline.last().cloned()).collect();
+    } else if all.iter().any(|other| other.detail != worst.detail) {
+        worst.detail.clear();
+    }
+    worst
+}
+
+fn present(model: &Model<'_>) -> Outcome {
+    let (total, rows) = (model.ledger.count(), model.unread());
+    let outcome = match rows.len() {
+        _ if total == 0 => {
+            return Outcome::warning("There is nothing to read").because("The group's topics do not exist.");
+        }
+        0 => return reading(model),
+        all if all == total => Outcome::warning("No partition is being read"),
+        some => Outcome::warning(format!("{} {} not being read", count(some, "partition"), agree(some, "is", "are")))
+            .or(format!("{} not read", count(some, "partition"))),
+    };
+    let blamed = model.members.iter().find_map(|member| fault(model, member));
+    Outcome { detail: blamed.unwrap_or_else(|| handover(model, &rows)).to_vec(), ..outcome }
+}
+
+fn reading(model: &Model<'_>) -> Outcome {
+    let unread = |member: &Member<'_>| member.held.iter().filter_map(|&row| model.pile(row)).sum::<u64>();
+    if let Some(slow) = model.members.iter().find(|member| member.is_slow && unread(member) >= BEHIND) {
+        return Outcome::warning(format!("{} is falling behind", model.roster.label(slow.place)))
+            .because("Records arrive faster than it processes them.");
+    }
+    let outcome = match model.ledger.count() {
+        1 => Outcome::good("The partition is being read"),
+        2 => Outcome::good("Both partitions are being read"),
+        all => Outcome::good(format!("All {all} partitions are being read")),
+    };
+    let outcome = outcome.or("All partitions are read");
+    if model.state() != GroupState::Stable {
+        return outcome.because("A rebalance is in progress.");
+    }
+    let is_idle =
+        |member: &&Member<'_>| member.record.is_some() && member.client.is_running() && member.target.is_empty();
+    let idle: Vec<usize> = model.members.iter().filter(is_idle).map(|member| member.place).collect();
+    if !idle.is_empty() && !model.ledger.is_shared {
+        return outcome.because(format!("No partition is left for {}.", model.roster.list(&idle)));
+    }
+    let cost = latest_cost(model);
+    if cost.stopped == 0 {
+        return outcome;
+    }
+    let [long, short] = cost.products();
+    outcome
+        .because(format!("Last change: {long} unread, {} moved.", cost.moved))
+        .because(format!("Last change: {short} unread."))
+}
+
+/// Why a member keeps partitions from being read, in a long and a short wording.
+fn fault(model: &Model<'_>, member: &Member<'_>) -> Option<[String; 2]> {
+    let client = &member.client;
+    let holds = !member.held.is_empty() || model.partitions.iter().any(|place| place.keeper == Some(member.place));
+    let wordings = match client.process {
+        _ if member.old_record.is_some_and(|old| !old.assigned.is_empty() || model.is_at_barrier()) => [
+            "restarted as a new member. The group waits for its old session to expire.",
+            "is back, but its old session must expire first.",
+        ],
+        _ if !holds => return None,
+        ClientProcess::Crashed => [
+            "crashed, but it keeps its partitions until its session expires.",
+            "crashed, but its session is still open.",
+        ],
+        ClientProcess::Frozen => ["is frozen, so it neither reads nor sends heartbeats.", "is frozen."],
+        _ if client.is_closed => [
+            "is a static member, so it keeps its partitions until its session expires.",
+            "is a static member and is expected back.",
+        ],
+        _ if client.is_paused => ["is still running, but it has stopped calling poll().", "is not calling poll()."],
+        _ if !client.paused.is_empty() => ["has paused partitions with pause().", "has called pause()."],
+        _ => return None,
+    };
+    Some(wordings.map(|wording| format!("{} {wording}", model.roster.label(member.place))))
+}
+
+/// The same where no member is at fault.
+fn handover(model: &Model<'_>, rows: &[usize]) -> [String; 2] {
+    let (awaited, places) = (model.awaited(), || rows.iter().map(|&row| &model.partitions[row]));
+    let wordings = match () {
+        () if places().any(|place| place.is_offline) => {
+            ["A partition cannot be read while its leader is down.", "A leader is down."]
+        }
+        () if model.members.iter().all(|member| !member.has_started || member.client.has_ended()) => {
+            ["No consumer is running."; 2]
+        }
+        () if model.group.is_none_or(|group| group.members.is_empty()) => ["No consumer has joined the group yet."; 2],
+        () if !awaited.is_empty() => {
+            let list = model.roster.list(&awaited);
+            return [format!("The rebalance is waiting for {list} to rejoin."), format!("Waiting for {list}.")];
+        }
+        () if model.state() == GroupState::PreparingRebalance => {
+            ["The coordinator waits for more members before the first assignment.", "Waiting for more members."]
+        }
+        () if places().any(|place| place.loader.is_some()) => [
+            "A consumer has to load each partition that it is assigned before it reads.",
+            "Consumers are loading their partitions.",
+        ],
+        () if model.state() == GroupState::Stable
+            && places().all(|place| place.unowned_since.is_none() && place.destination.is_none()) =>
+        {
+            ["The current assignment does not cover every partition.", "Not every partition is assigned."]
+        }
+        () if model.protocol() == GroupType::Classic => {
+            ["The members are waiting for the new assignment.", "Waiting for the assignment."]
+        }
+        () => ["A new owner learns of a partition at its next heartbeat.", "Waiting for a heartbeat."],
+    };
+    wordings.map(str::to_owned)
+}

@@ -1,0 +1,58 @@
+//! The switches in the header of both views.
+
+use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, Segment};
+use viewkit::{Input, switches};
+
+use super::cost::{HEADLINE, Measure};
+
+const PARTITIONS_MAX: u32 = 12;
+const PROTOCOLS: [(&str, &str); 3] = [("eager", "Eager"), ("cooperative", "Cooperative"), ("consumer", "KIP-848")];
+const CLASSIC_ASSIGNORS: [(&str, &str); 4] = [
+    ("range", "Range"),
+    ("roundrobin", "Round-robin"),
+    ("sticky", "Sticky"),
+    ("cooperative-sticky", "Cooperative sticky"),
+];
+const SERVER_ASSIGNORS: [(&str, &str); 2] = [("uniform", "Uniform"), ("range", "Range")];
+
+/// The same choice as a menu, which takes less room.
+fn folded(control: Control) -> Control {
+    let ControlKind::Segments(values) = control.kind else { return control };
+    Control { kind: ControlKind::Menu(values, ButtonStyle::text(&control.label, ButtonVariant::Plain)), ..control }
+}
+
+/// The variations that apply. One in which compared runs differ has no switch.
+pub fn variations(input: &Input<'_>) -> Vec<Control> {
+    let current = |name: &str| {
+        let mut values = input.runs.iter().map(|run| variation::current(run.scenario, name));
+        let first = values.next()?;
+        values.all(|other| other == first).then_some(first)?
+    };
+    let choice = |name: &str, label: &str, values: &[(&str, &str)]| {
+        switches::choice(input, name, label, values, &current(name)?)
+    };
+    let assignors = current("protocol")
+        .map(|protocol| if protocol == "consumer" { &SERVER_ASSIGNORS[..] } else { &CLASSIC_ASSIGNORS });
+    let count = current("partitions").and_then(|count| count.parse().ok());
+    let all = [
+        current("assignor").and_then(|_| choice("protocol", "Protocol", &PROTOCOLS)),
+        count.and_then(|count| switches::count(input, "partitions", "Partitions", count, PARTITIONS_MAX)),
+        assignors.and_then(|assignors| choice("assignor", "Assignor", assignors)).map(folded),
+        choice("membership", "Membership", &[("dynamic", "Dynamic"), ("static", "Static")]).map(folded),
+    ];
+    all.into_iter().flatten().collect()
+}
+
+/// Picks the measure. `default` labels the headline that the view has without one.
+pub fn headline(input: &Input<'_>, current: Option<Measure>, default: Option<&str>) -> Option<Control> {
+    let segment = |value: &str, label: &str, is_on: bool| Segment {
+        label: label.to_owned(),
+        action: Action::Show(HEADLINE.to_owned(), value.to_owned()),
+        is_on,
+    };
+    let measures = Measure::CHOICES.map(|(measure, value, label)| segment(value, label, current == Some(measure)));
+    let first = default.map(|label| segment("", label, current.is_none()));
+    let control =
+        Control::new(HEADLINE, "Headline", ControlKind::Segments(first.into_iter().chain(measures).collect()));
+    input.subject.may_adjust(HEADLINE).then(|| if default.is_some() { folded(control) } else { control })
+}
