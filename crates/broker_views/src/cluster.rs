@@ -50,7 +50,7 @@ pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beat
 
 fn draw(input: &Input<'_>) -> Picture {
     let values = [("leader", "Leader"), ("rack", "Same rack")];
-    let label = if input.size.width < 375.0 { "Read from" } else { "Consumers read from" };
+    let label = if input.size.width < 760.0 { "Read from" } else { "Consumers read from" };
     let source = variation::current(input.run().scenario, "fetch_from")
         .and_then(|current| switches::choice(input, "fetch_from", label, &values, &current));
     header::above(input, Vec::from_iter(source), LAYERS, &body)

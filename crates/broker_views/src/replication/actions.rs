@@ -18,7 +18,7 @@ pub const SEND: [Choice; 3] = [
     (Verb::Send, "Send", Icon::Arrow),
 ];
 /// In megabytes a second.
-const THROTTLES: [u64; 3] = [10, 20, 50];
+const THROTTLES: [u64; 4] = [10, 20, 50, 100];
 
 fn may_command(model: &Model<'_>) -> bool {
     model.input.subject.may_adjust("commands")
@@ -61,30 +61,18 @@ pub fn switches(model: &Model<'_>) -> Vec<Control> {
     [throttle, acks, minimum].into_iter().flatten().collect()
 }
 
-/// Sets the configs that `kafka-reassign-partitions.sh --throttle` sets, on the running cluster.
+/// Unlike the other switches, it acts on the running cluster.
 fn throttle(model: &Model<'_>) -> Control {
-    let alter = |topic: Option<String>, broker: Option<u32>, ending: &str, value: Option<String>| {
-        let names = ["leader", "follower"].map(|side| format!("{side}.replication.throttled.{ending}"));
-        let (set, delete) = match value {
-            Some(value) => (engine::order::map(names.map(|name| (name, value.clone()))), Vec::new()),
-            None => (BTreeMap::new(), names.to_vec()),
-        };
-        Command::AlterConfigs { topic, broker, set, delete }
-    };
-    let current = model.replicas.iter().filter_map(|replica| model.configured_throttle(replica)).min();
-    let segment = |megabytes: Option<u64>| {
-        let rate = megabytes.map(|megabytes| megabytes * 1_000_000);
-        let topic =
-            alter(Some(model.survey.partition.topic.to_string()), None, "replicas", rate.map(|_| "*".to_owned()));
-        let running = model.replicas.iter().filter(|replica| !replica.is_down());
-        let brokers = running.map(|replica| alter(None, Some(replica.id), "rate", rate.map(|rate| rate.to_string())));
-        let action = click::run(&brokers.chain([topic]).collect::<Vec<_>>());
-        Segment { label: rate.map_or("Off".to_owned(), units::byte_rate), action, is_on: rate == current }
+    let current = model.replicas.iter().filter_map(|replica| model.throttle(replica)).min();
+    let segment = |megabytes: u64| {
+        let rate = megabytes * 1_000_000;
+        let action = Offers::of(model.input, |state| vec![actions::throttle(state, rate)]).action(Verb::Throttle)?;
+        Some(Segment { label: megabytes.to_string(), action, is_on: current == Some(rate) })
     };
     Control::new(
         "throttle",
-        "Throttle",
-        ControlKind::Segments(THROTTLES.map(Some).into_iter().chain([None]).map(segment).collect()),
+        "Throttle in MB/s",
+        ControlKind::Segments(THROTTLES.into_iter().filter_map(segment).collect()),
     )
 }
 

@@ -18,8 +18,9 @@ pub fn draw(picture: &mut Picture, layout: &Layout, cards: &[Card]) {
         let width = if inner.width >= 190.0 { 72.0 } else { ICON_WIDTH };
         let title_room = inner.width - draw_button(picture, card, *area, width);
         inner.width = if width > ICON_WIDTH { title_room } else { inner.width };
-        let has_checklist = area.height >= 64.0 && !card.checklist.is_empty() && inner.width >= CHECKLIST_WIDTH + 200.0;
-        let list = inner.split_right(CHECKLIST_WIDTH - 6.0, 0.0).0.inset(-3.0, 7.0);
+        let has_checklist = area.height >= 58.0 && !card.checklist.is_empty() && inner.width >= CHECKLIST_WIDTH + 200.0;
+        let list =
+            inner.split_right(CHECKLIST_WIDTH - 6.0, 0.0).0.inset(-3.0, if area.height > 60.0 { 7.0 } else { 3.0 });
         inner.width -= if has_checklist { CHECKLIST_WIDTH } else { 0.0 };
         let size = if area.height > 80.0 {
             21.0

@@ -12,10 +12,12 @@ use super::wording::{self, fitting};
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     if model.shows("isr") {
         draw_isr(picture, model, layout);
-    } else if layout.form != Form::Wide && model.state.is_some() {
-        // There is no room for its switch in the header.
-        let words = text(layout.name.at(0.0, 0.3).offset(6.0, 0.0), format!("Minimum ISR: {}", model.min_isr()));
-        picture.add(Item::new("minimum-note").with(words.size(12.0).dim().fit(layout.name.width - 6.0)));
+    } else if layout.form != Form::Wide && model.state.is_some() && model.input.subject.may_adjust("commands") {
+        // The header may have no room for their switches.
+        let acks = variation::current(model.input.run().scenario, "producer.acks").map(|acks| format!("acks={acks}, "));
+        let words = format!("{}min ISR {}", acks.unwrap_or_default(), model.min_isr());
+        let words = text(layout.name.at(0.0, 0.3).offset(6.0, 0.0), words);
+        picture.add(Item::new("configs").with(words.size(12.0).dim().fit(layout.name.width - 6.0)));
     }
     draw_name(picture, model, layout);
     if !model.shows("offsets") && !model.shows("watermark") && !model.survey.is_bulk {
@@ -60,7 +62,7 @@ fn draw_name(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let area = if model.shows("isr") {
         layout.name
     } else {
-        Area { x: layout.title.x - 4.0, y: layout.title.y - 4.0, ..layout.title }
+        Area { x: layout.title.x - 4.0, y: layout.title.y - layout.spacing + 3.0, ..layout.title }
     };
     let names = [partition.to_string(), format!("P{}", partition.partition)];
     let [less, more] = actions::neighbors(model);

@@ -139,7 +139,7 @@ impl Layout {
 /// The last of two cards is the producer's, and gets room for its checklist.
 fn split_cards(area: Area, count: usize, form: Form, gap: f32) -> Vec<Area> {
     if count == 2 && form == Form::Wide {
-        let (first, second) = area.split_left(area.width * 0.38, gap);
+        let (first, second) = area.split_left(area.width * 0.3, gap);
         return vec![first, second];
     }
     (0..count).map(|index| area.column(index, count, gap)).collect()

@@ -206,10 +206,6 @@ impl<'a> Model<'a> {
 
     /// The lowest throttle, in bytes a second, that applies to a replica while it is out of sync.
     pub fn throttle(&self, replica: &Replica<'_>) -> Option<u64> {
-        self.configured_throttle(replica).filter(|_| !replica.is_in_sync && replica.log.is_some())
-    }
-
-    pub fn configured_throttle(&self, replica: &Replica<'_>) -> Option<u64> {
         let topic = self.snapshot.topics.iter().find(|topic| topic.name == self.survey.partition.topic)?;
         let rate = |side: &str, broker: &BrokerSnapshot| {
             let own = format!("{}:{}", self.survey.partition.partition, broker.id);
@@ -219,7 +215,7 @@ impl<'a> Model<'a> {
             rate.parse::<u64>().ok().filter(|_| listed.split(',').any(|entry| [&*own, "*"].contains(&entry.trim())))
         };
         let rates = [rate("follower", replica.broker), self.leader().and_then(|leader| rate("leader", leader.broker))];
-        rates.into_iter().flatten().min()
+        rates.into_iter().flatten().min().filter(|_| !replica.is_in_sync && replica.log.is_some())
     }
 
     /// Whether a fetch that was asked for by a command is on its way to the leader.

@@ -110,11 +110,14 @@ fn safe(model: &Model<'_>) -> Outcome {
     let in_sync = model.replicas.iter().filter(|replica| replica.is_in_sync && !replica.is_down()).count();
     if let Some(percent) = model.copied_percent() {
         let throttle = model.replicas.iter().find_map(|replica| model.throttle(replica));
-        let pace =
-            throttle.map_or("not throttled".to_owned(), |rate| format!("throttled to {}", units::byte_rate(rate)));
+        let left = model.state.map_or(0, |state| state.size_bytes) / 100 * (100 - percent);
+        let pace = throttle.map_or("Replication is not throttled.".to_owned(), |rate| {
+            let time = units::short_duration(left.div_ceil(rate.max(1)).saturating_mul(1_000_000));
+            format!("At {}, the rest takes about {time}.", units::byte_rate(rate))
+        });
         return Outcome::warning(format!("The reassignment has copied {percent}%"))
             .or(format!("{percent}% copied"))
-            .because(format!("Replication is {pace}."));
+            .because(pace);
     }
     let total = model.state.map_or(0, |state| state.replicas.len());
     if total == 1 {

@@ -15,10 +15,12 @@ const BUTTON_WIDTH: f32 = 72.0;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let has_wires = model.is_served() && model.shows("fetches");
-    // From the bottom up, so that the wire of a replica in trouble does not hide the trunk of the healthy ones.
+
     let rows: Vec<_> =
         model.replicas.iter().zip(&layout.rows).map(|(it, row)| (it, row, status::status(model, it))).collect();
-    for (replica, row, status) in rows.iter().rev() {
+    // The wire of a replica in trouble must not hide the trunk of the healthy ones.
+    let with = |is_blocked: bool| rows.iter().filter(move |(.., status)| status.obstacle.is_some() == is_blocked);
+    for (replica, row, status) in with(true).chain(with(false)) {
         if has_wires && !replica.is_leader && replica.log.is_some() {
             picture.add(wire(replica, row, status, layout));
         }
@@ -27,10 +29,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         draw_card(picture, model, (replica, row, status), layout.form);
         if let Some(icon) = status.obstacle.filter(|_| has_wires && !replica.is_leader) {
             let radius = if layout.form == Form::Narrow { 7.0 } else { 10.0 };
-            let at = point(
-                row.trunk,
-                row.lane.y + row.lane.height * if row.lane.y < layout.leader.lane.y { 0.9 } else { 0.12 },
-            );
+            let at = row.lane.at(1.0, 0.55).offset(radius - 3.0, 0.0);
             let (disc, sign) =
                 (Part::circle(at, radius).fill(status.tone), Part::icon(icon, at, radius * 1.2, Tone::Panel));
             picture.add(Item::new(format!("obstacle:{}", replica.id)).with(disc).with(sign));
@@ -61,7 +60,7 @@ fn draw_buttons(picture: &mut Picture, offers: &Offers, replica: &Replica<'_>, a
         (vec![kill, pause], rest)
     } else {
         let (tray, rest) = inner.split_right(if form == Form::Wide { BUTTON_WIDTH } else { ICON_WIDTH }, 0.0);
-        let count = if area.height >= 46.0 { 2 } else { 1 };
+        let count = if area.height >= 44.0 { 2 } else { 1 };
         let tray = Area::around(tray.center(), tray.width, tray.height.min(28.0 * count as f32));
         ((0..count).map(|index| tray.row(index, count, 3.0)).collect(), rest)
     };

@@ -52,10 +52,15 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
             Link::FetchesFrom(broker) => draw_source(picture, model, layout, (card, *area), *broker),
             Link::Failed(error) => {
                 let target = layout.above(model.end);
-                let Some(pill) = take(&mut band, target.x, error) else { continue };
+                let words = if marks::pill_width(error, 12.0) <= band.width {
+                    error
+                } else {
+                    error.trim_end_matches("Exception")
+                };
+                let Some(pill) = take(&mut band, target.x, words) else { continue };
                 picture.add(wire(route(pill.at(0.5, 0.0))));
                 let bounce =
-                    Item::new(format!("error:{}", card.id)).with_all(marks::pill(pill, error, 12.0, Tone::Bad, true));
+                    Item::new(format!("error:{}", card.id)).with_all(marks::pill(pill, words, 12.0, Tone::Bad, true));
                 let bounce = bounce.enters_from(area.at(0.5, 0.8)).via([target.offset(0.0, 12.0)]).floating();
                 picture.add(bounce.label(format!("The write ended in {error}")).inside(&card.id));
             }
@@ -91,7 +96,7 @@ fn free_band(model: &Model<'_>, layout: &Layout, cards: &[Card]) -> Area {
             band = if before.width > after.width { before } else { after };
         }
     }
-    band
+    if band.width >= 150.0 { band } else { layout.band }
 }
 
 /// The leader's response that made a follower truncate its log.

@@ -74,25 +74,17 @@ fn all(model: &Model<'_>) -> Menu {
         let (name, value) = ("cleanup.policy".to_owned(), Some("compact".to_owned()));
         click::run(&[Command::AlterTopicConfig { topic: log.topic.to_string(), name, value }])
     });
-    let write = match send(model, live_keys(model).first().unwrap_or(&"alice"), Some("new")) {
-        Some(action) => ("Send", Some(action)),
-        None => (
-            Verb::AddProducer.label(),
-            Offers::of(model.input, |state| actions::topic(state, &log.topic)).action(Verb::AddProducer),
-        ),
-    };
+    let write = ("Send", send(model, live_keys(model).first().unwrap_or(&"alice"), Some("new")));
     let all = [("Roll", roll), ("Clean", clean), ("Enable compaction", enable), write];
     all.into_iter().filter_map(|(label, action)| Some((label.to_owned(), action?))).collect()
 }
 
-/// Through the first producer that can send. A record without a value is a tombstone.
+/// A record without a value is a tombstone.
 fn send(model: &Model<'_>, key: &str, value: Option<&str>) -> Option<Action> {
-    let through = |name: &str| {
-        let record = actions::record(name, &model.log.topic, Some(key), value, Some(model.log.partition));
-        Offers::of(model.input, |state| actions::producer(state, name, Some(record))).action(Verb::Send)
-    };
-    let plain = model.run.snapshot.producers.iter().filter(|producer| producer.transactional_id.is_none());
-    plain.filter_map(|producer| through(&producer.name)).find(|action| !matches!(action, Action::Refuse(_)))
+    let log = &model.log;
+    let offers =
+        Offers::of(model.input, |state| vec![actions::write(state, &log.topic, Some(key), value, Some(log.partition))]);
+    offers.action(if value.is_some() { Verb::Send } else { Verb::Tombstone })
 }
 
 /// The latest keys whose last record is not a tombstone, in alphabetical order.

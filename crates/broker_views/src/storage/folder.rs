@@ -30,10 +30,12 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) -> Outcome {
         is_new
     });
     let gauges_height = if is_stacked { Gauge::HEIGHT * 2.0 + 4.0 } else { Gauge::HEIGHT };
-    let gap = if is_stacked { 6.0 } else { 14.0 };
+    let gap = if is_stacked { 4.0 } else { 14.0 };
     let height_max = if model.input.subject.shows("indexes") { HEIGHT_MAX } else { 170.0 };
     let body = body.inset(0.0, if is_stacked { 0.0 } else { (body.height - height_max - 92.0).max(0.0) / 2.0 });
-    let body = waits::draw_below(picture, model, waits::roll(model), body);
+    // In a low picture, the gauge of its age must stand in for the countdown.
+    let is_low = model.input.subject.shows("indexes") && body.height < if is_stacked { 305.0 } else { 290.0 };
+    let body = if is_low { body } else { waits::draw_below(picture, model, waits::roll(model), body) };
     let (gauges, cards) = body.split_bottom(gauges_height, if is_stacked { 6.0 } else { 22.0 });
     let fitting = if is_stacked { (cards.height + gap) / (HEIGHT_MIN + gap) } else { cards.width / (WIDTH_MIN + gap) };
     let slots = (segments.len() + coming.len()).min((fitting as usize).min(SLOTS_MAX)).max(2);

@@ -15,7 +15,7 @@ const ONE_ROW_MIN: f32 = 900.0;
 /// Returns the room that is left.
 pub fn draw(picture: &mut Picture, model: &Model<'_>) -> Area {
     let size = picture.size;
-    let (height, gap) = if size.height < 300.0 { (25.0, 3.0) } else { (28.0, 6.0) };
+    let (height, gap) = if size.height < 360.0 { (25.0, 3.0) } else { (28.0, 6.0) };
     let area = size.area().inset(if size.is_narrow() { 8.0 } else { 20.0 }, gap - 2.0);
     let (mut heading, mut body) = area.split_top(height, gap);
     logs::place_right(picture, &mut heading, 40.0, pictures(model));

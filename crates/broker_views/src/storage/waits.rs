@@ -101,12 +101,20 @@ pub fn deletion(model: &Model<'_>, due_ms: Option<i64>) -> Option<Deadline> {
         return roll(model);
     }
     let schedule = Schedule::new(model.run, model.log.broker, now);
-    let [delay, interval] =
-        ["log.initial.task.delay.ms", "log.retention.check.interval.ms"].map(|name| schedule.duration(name));
+    let (delay, interval) = (initial_delay(model), schedule.duration("log.retention.check.interval.ms"));
     let wait =
         Wait { since: time(oldest.largest_timestamp?).min(now), ..schedule.around(due.max(now), delay, interval) };
     let what = format!("The retention check deletes segment {}", grouped(oldest.base_offset));
     Deadline::new(model, "retention", (&what, "Deleted"), wait)
+}
+
+/// The time before a broker's first retention check. Its config is internal, so brokers do not list it.
+fn initial_delay(model: &Model<'_>) -> Duration {
+    const CONFIG: &str = "log.initial.task.delay.ms";
+    let broker = model.run.snapshot.brokers.iter().find(|broker| broker.id == model.log.broker);
+    let own = broker.and_then(|broker| broker.static_configs.get(CONFIG)).map(|millis| &**millis);
+    let set = own.or(model.run.scenario.cluster.configs.get(CONFIG).map(String::as_str));
+    Duration(time(set.and_then(|millis| millis.parse().ok()).unwrap_or(30_000)).0)
 }
 
 /// The cleaner's next pass, if the log is dirty enough for it.

@@ -7,7 +7,7 @@ use picture::{Action, ControlKind, Picture, Size, Tone, check};
 use player::{LessonRunner, Opening, Player};
 use views::{Subject, View};
 
-use crate::support::{LAPTOP, scenario};
+use crate::support::{LAPTOP, at_step, scenario};
 
 const PHONE: Size = Size::new(375.0, 480.0);
 const THREE_RACKS: &str = include_str!("../../../playground/examples/three-racks.toml");
@@ -87,7 +87,7 @@ impl Figure {
 }
 
 #[test]
-fn a_few_presses_lose_an_acknowledged_record_and_acks_all_prevents_it() {
+fn a_few_clicks_lose_an_acknowledged_record_and_acks_all_prevents_it() {
     for (text, size) in [(THREE_RACKS, LAPTOP), (THREE_RACKS, PHONE), (ONLINE_SHOP, LAPTOP)] {
         let mut figure = Figure::new(parse(text), View::Replication, size);
         figure.press(&["acks: 1", "Pause fetching: Broker 2", "Send"]);
@@ -118,14 +118,9 @@ fn a_paused_follower_leaves_the_isr_when_its_countdown_ends() {
 
 #[test]
 fn a_reassignment_can_be_throttled() {
-    let reassign = "{ do = 'reassign', partitions = [{ topic = 'payments', partition = 0, replicas = [1, 2, 4] }] }";
-    let text = crate::support::shipped("scenarios/move-replicas.toml");
-    let mut figure = Figure::new(
-        parse(&format!("{text}[[script]]\nat = '4250 ms'\ncommand = {reassign}")),
-        View::Replication,
-        LAPTOP,
-    );
-    for (label, throttle) in [("Throttle: 20 MB/s", "20 MB/s"), ("Throttle: Off", "none")] {
+    let (runner, player) = at_step("move-replicas", "throttle");
+    let mut figure = Figure { runner, player, size: LAPTOP };
+    for (label, throttle) in [("Throttle in MB/s: 20", "20 MB/s"), ("Throttle in MB/s: 100", "100 MB/s")] {
         figure.press(&[label]);
         assert_eq!(figure.fact("throttle"), throttle);
     }
@@ -157,7 +152,7 @@ fn the_switch_brings_cross_rack_reads_to_zero() {
     let mut figure = Figure::new(parse(CROSS_RACK), View::Cluster, PHONE);
     figure.wait(5_000);
     assert_ne!(figure.fact("cross_rack.fetch"), units::byte_rate(0));
-    figure.press(&["Consumers read from: Same rack"]);
+    figure.press(&["Read from: Same rack"]);
     assert_eq!(figure.fact("cross_rack.fetch"), units::byte_rate(0));
 }
 
@@ -167,7 +162,7 @@ fn shorter_segments_get_a_record_deleted_within_two_days() {
     figure.press(&["segment.ms: 8 h", "Skip ahead"]);
     figure.wait(2 * 3_600_000);
     let [before, after] = figure.skip("outcome.headline");
-    assert_eq!(before, "Records past retention.ms are still on the disk", "at {}", figure.player.now());
+    assert_eq!(before, "Records past retention.ms are still on the disk");
     assert!(after.ends_with("were deleted") && figure.player.now() < Time::from_millis(48 * 3_600_000), "{after}");
 }
 
