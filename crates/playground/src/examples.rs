@@ -34,7 +34,7 @@ macro_rules! example {
 
 /// The first is the default.
 pub const EXAMPLES: &[Example] = &[
-    example!("online-shop", Topic, None, 16, "Online shop", "Click a broker, client, partition or link to act on it."),
+    example!("shop", Topic, None, 16, "Online shop", "Click a broker, client, partition or link to act on it."),
     example!(
         "two-libraries",
         Keys,
@@ -109,10 +109,10 @@ pub const EXAMPLES: &[Example] = &[
         "The same crash, but the unfinished invoices are aborted and none is read twice."
     ),
     example!(
-        "rebalancing",
+        "growing-group",
         Group,
         None,
-        7,
+        11,
         "A rebalancing group",
         "Add, close or crash a consumer, and switch the protocol."
     ),
@@ -127,9 +127,22 @@ pub const EXAMPLES: &[Example] = &[
     ),
 ];
 
+/// Examples that are not listed, but that links still open. Their consumers start and process in no time.
+const UNLISTED: &[Example] = &[
+    example!("online-shop", Topic, None, 16, "Online shop", "Click a broker, client, partition or link to act on it."),
+    example!(
+        "rebalancing",
+        Group,
+        None,
+        7,
+        "A rebalancing group",
+        "Add, close or crash a consumer, and switch the protocol."
+    ),
+];
+
 impl Example {
     /// The example with this id.
     pub fn find(id: &str) -> Option<&'static Example> {
-        EXAMPLES.iter().find(|example| example.id == id)
+        EXAMPLES.iter().chain(UNLISTED).find(|example| example.id == id)
     }
 }
