@@ -82,7 +82,9 @@ fn draw(input: &Input<'_>) -> Picture {
     }
     controls.extend(switches::variations(input));
     controls.extend(switches::headline(input, Measure::chosen(input.subject), Some("Being read now")));
-    viewkit::header::above(input, controls, LAYERS, &|input| draw_members(input, group, aspect))
+    viewkit::header::above(input, controls, LAYERS, &|input| {
+        switches::with_values(input, &|input| draw_members(input, group, aspect))
+    })
 }
 
 /// A line of the members with their actions, for the timeline.
@@ -126,7 +128,7 @@ fn draw_members<'a>(input: &Input<'a>, group: &'a str, aspect: Aspect) -> (Pictu
     ownership::explain(&mut picture, &roster, &shown.map(|member| member.place).collect::<Vec<_>>());
     picture.summary = summary(&model);
     add_facts(&mut picture, &model);
-    (picture, outcome::of(&model))
+    (picture, outcome::with_harm(run, outcome::of(&model)))
 }
 
 fn summary(model: &Model<'_>) -> String {

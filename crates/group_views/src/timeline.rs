@@ -107,7 +107,7 @@ fn draw(input: &Input<'_>) -> Picture {
         input.subject.layers.is_none().then(|| Measure::Unowned.title()),
     ));
     controls.extend(switches::variations(input));
-    header::above(input, controls, LAYERS, &|input| draw_runs(input, group))
+    header::above(input, controls, LAYERS, &|input| switches::with_values(input, &|input| draw_runs(input, group)))
 }
 
 fn draw_runs(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
@@ -158,7 +158,8 @@ fn draw_runs(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
     describe(&mut picture, input, group, &sides);
     let costs: Vec<_> = sides.iter().map(|side| (side.title.name.as_str(), side.total.cost)).collect();
     let names: Vec<&str> = costs.iter().map(|(name, _)| *name).collect();
-    (picture, outcome::with_state(measure.outcome(&costs), &outcome::worst(&models, &names)))
+    let own = outcome::with_state(measure.outcome(&costs), &outcome::worst(&models, &names));
+    (picture, outcome::with_harm(input.run(), own))
 }
 
 /// The records that arrive at the end of each row.

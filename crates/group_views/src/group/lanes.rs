@@ -71,7 +71,7 @@ pub fn draw<'a>(input: &Input<'a>, group: &'a str) -> Option<(Picture, Outcome)>
     let costs: Vec<_> = names.iter().copied().zip(costs).collect();
     let measured =
         Measure::chosen(input.subject).map(|measure| super::outcome::with_state(measure.outcome(&costs), &worst));
-    Some((picture, measured.unwrap_or(worst)))
+    Some((picture, super::outcome::with_harm(input.run(), measured.unwrap_or(worst))))
 }
 
 /// The clock, the button that adds a member, and a countdown or a key to the tiles.
@@ -86,7 +86,7 @@ fn add_footer(picture: &mut Picture, input: &Input<'_>, models: &[Model<'_>], li
         return;
     }
     let has_moves = models.iter().any(|model| moved(model) > 0);
-    let note = if has_moves { "Solid tiles changed owner".to_owned() } else { models[0].ledger.topic_list() };
+    let note = if has_moves { "Outlined tiles changed owner".to_owned() } else { models[0].ledger.topic_list() };
     let note =
         font::first_that_fits(&[note.as_str(), note.trim_start_matches("Topics ")], 12.0, Face::Sans, line.width);
     picture.add(Item::new("footer").with(text(line.at(0.0, 0.5), note).size(12.0).dim()));

@@ -1,4 +1,4 @@
-//! The note in the transit area that says for how long the partitions there have had no owner.
+//! The note in the transit area that says for how long the partitions there have not been read.
 
 use engine::order::Order;
 use picture::{Area, Face, Item, Part, Tone, font, point, text};
@@ -32,7 +32,7 @@ pub fn item(model: &Model<'_>, layout: &Layout, rows: &[usize], taken: &[Area]) 
     }
     let since = rows.iter().filter_map(|&row| model.partitions[row].unowned_since).min();
     let (tone, heading) = match since {
-        Some(since) => (Tone::Bad, format!("No owner for {}", units::duration(model.input.now.since(since).0))),
+        Some(since) => (Tone::Bad, format!("Not read for {}", units::duration(model.input.now.since(since).0))),
         None => (Tone::Dim, "Not assigned".to_owned()),
     };
     // It appears together with the first tile that lifts.

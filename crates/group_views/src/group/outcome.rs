@@ -5,7 +5,7 @@ use engine::Time;
 use engine::group::{GroupState, GroupType};
 use engine::snapshot::ClientProcess;
 use units::{agree, count};
-use viewkit::{Outcome, Severity, harm};
+use viewkit::{Outcome, Run, Severity, harm};
 
 use super::member::Member;
 use super::model::Model;
@@ -19,7 +19,7 @@ pub fn of(model: &Model<'_>) -> Outcome {
     let present = present(model);
     match Measure::chosen(model.input.subject) {
         Some(measure) => with_state(measure.outcome(&[("", latest_cost(model))]), &present),
-        None => with_repeats(model, present),
+        None => present,
     }
 }
 
@@ -31,18 +31,25 @@ pub fn with_state(cost: Outcome, present: &Outcome) -> Outcome {
     Outcome { severity: cost.severity.max(present.severity), detail, ..cost }
 }
 
-/// Records that were processed again stay so, and must not hide that the group has recovered.
-fn with_repeats(model: &Model<'_>, present: Outcome) -> Outcome {
-    let audit = model.input.run().audit;
-    let Some(repeats) = harm::outcome(audit, Harm::Reprocessed).filter(|_| present.severity == Severity::Good) else {
-        return present;
+/// Adds the harm that handovers can do. It lasts for the rest of the run, so it follows the headline and does not
+/// replace it.
+pub fn with_harm(run: &Run<'_>, own: Outcome) -> Outcome {
+    let found = [Harm::Skipped, Harm::Reprocessed].into_iter().find_map(|harm| harm::outcome(run.audit, harm));
+    let Some(found) = found.filter(|found| found.severity > own.severity) else { return own };
+    let short = &found.headline[found.headline.len() - 1];
+    let mut headline = vec![format!("{}; {}", own.headline[0], found.headline[0])];
+    headline.extend(own.headline.iter().map(|state| format!("{state}; {short}")).chain([short.clone()]));
+    // The headline may have had no room for the state.
+    let state = &own.headline[0];
+    let cause = match found.harms[0] {
+        Harm::Skipped => "A consumer started beyond records that nobody had processed.",
+        _ => "A new owner starts at the last committed offset.",
     };
-    let both = present.headline.iter().zip(&repeats.headline).map(|(state, harm)| format!("{state}; {harm}"));
-    let short = format!("All read; {} processed again", units::grouped(audit.count(Harm::Reprocessed)));
-    let headline = both.chain([short]).chain(repeats.headline.last().cloned()).collect();
-    let cause = "A new owner starts at the last committed offset.";
-    let whole = present.detail.iter().map(|detail| format!("{cause} {detail}"));
-    Outcome { headline, detail: whole.chain(present.detail.iter().cloned()).collect(), ..repeats }.because(cause)
+    let detail = match own.detail.first() {
+        Some(detail) => vec![format!("{detail} {cause}"), detail.clone(), format!("{state}.")],
+        None => vec![cause.to_owned(), format!("{state}.")],
+    };
+    Outcome { headline, detail, ..found }
 }
 
 /// The cost since the latest change of membership, or since the start of an outage that was going on then.

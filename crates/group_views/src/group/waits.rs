@@ -7,6 +7,7 @@ use engine::{Duration, Time};
 use picture::{Area, Face, Item, Part, Picture, Tone, font};
 use viewkit::Countdown;
 
+use super::HEARTBEATS;
 use super::member::Member;
 use super::model::Model;
 use crate::ownership::Kind;
@@ -138,7 +139,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, line: Area, cards: &[Area]
         let width = font::width(&wait.what[0], 12.0, Face::Bold) + CHROME + if is_long { 16.0 } else { -8.0 };
         let width = width.min(line.width);
         let card = wait.member.and_then(|member| cards.get(model.card_of(member)?));
-        let x = card.map_or(line.x, |card| card.center().x - 9.0).min(line.right() - width).max(line.x);
+        // The ring of a session interrupts the wire on which no heartbeats come.
+        let indent = if model.shows(HEARTBEATS) && wait.id.starts_with("session") { 9.0 } else { width / 2.0 };
+        let x = card.map_or(line.x, |card| card.center().x - indent).min(line.right() - width).max(line.x);
         let area = Area { x, width, ..line };
         if taken.iter().any(|other| other.overlaps(area)) {
             continue;

@@ -8,7 +8,7 @@ use viewkit::Run;
 use super::{Ledger, Roster};
 
 /// Microseconds for which a partition shows that one of its records was harmed.
-const HARM_SHOWN: u64 = 10_000_000;
+const HARM_SHOWN: u64 = 4_000_000;
 
 #[derive(Clone, Copy, Default)]
 pub struct Backlog<'a> {

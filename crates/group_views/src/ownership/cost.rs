@@ -96,7 +96,7 @@ impl Measure {
 
     /// The headline for the costs of one to three named runs.
     pub fn outcome(self, runs: &[(&str, Cost)]) -> Outcome {
-        let verb = if self == Measure::Moved { "moved" } else { "stopped" };
+        let verb = ["stopped", "moved", "lost its owner", "gone unread"][self as usize];
         if runs.iter().all(|(_, cost)| if self == Measure::Moved { cost.moved == 0 } else { cost.stopped == 0 }) {
             return Outcome::good(format!("No partition has {verb}"));
         }

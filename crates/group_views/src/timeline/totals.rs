@@ -97,7 +97,8 @@ pub fn panel(picture: &mut Picture, input: &Input<'_>, roster: &Roster<'_>, side
     for (side, sums) in sides.iter().zip(&sums) {
         let block = blocks.row(side.number - 1, sides.len(), 0.0);
         let rule = Part::line([block.at(0.0, 0.0), block.at(1.0, 0.0)], Tone::Line, 1.0);
-        let (columns, rows) = (columns.min(sums.len()), sums.len().div_ceil(columns));
+        let columns = sums.len().div_ceil(rows);
+        let rows = sums.len().div_ceil(columns);
         let block = Area { height: block.height.min(CELL_MAX * rows as f32), ..block };
         let cells = sums.iter().enumerate().filter(|(_, sum)| !sum.heading.is_empty()).flat_map(|(index, sum)| {
             let area = block.row(index / columns, rows, 0.0).column(index % columns, columns, 12.0);

@@ -24,7 +24,7 @@ pub fn item<'a>(picture: &'a Picture, id: &str) -> &'a Item {
 }
 
 /// The member on whose card a tile is.
-fn holder<'a>(picture: &'a Picture, tile: &str) -> Option<&'a str> {
+pub fn holder<'a>(picture: &'a Picture, tile: &str) -> Option<&'a str> {
     let at = item(picture, tile).position();
     let mut cards = picture.items.iter().filter(|card| card.bounds().contains(at));
     cards.find_map(|card| card.id.strip_prefix("consumer:"))
@@ -185,7 +185,7 @@ fn shipped_groups_are_legible_and_agree_with_the_engine() {
             let stood = stood(&scenario, &run, group);
             assert_eq!(picture.facts["total"], units::duration(stood.partition_time.0), "{name} at {millis} ms");
             let tiles = picture.items.iter().filter(|item| item.id.starts_with("partition:"));
-            let red = tiles.filter(|tile| is_striped_red(tile)).count();
+            let red = tiles.filter(|tile| is_striped_red(tile) || tile.tone_as("unowned").is_some()).count();
             assert_eq!(red, stood.now as usize, "{name} at {millis} ms");
         }
     }
@@ -244,7 +244,7 @@ fn members_can_be_added_closed_restarted_frozen_and_crashed() {
         player_at(&Scenario { duration: Some(Duration::from_secs(90)), ..crowd(1, 4) }, View::Group, 6_000);
     choose(&mut player, "coordinator", "Add a consumer");
     assert_eq!(after(&mut player, 15).facts["members"], "2");
-    choose(&mut player, "consumer:worker-0", "Close");
+    choose(&mut player, "consumer:worker-0", "Leave");
     assert_eq!(after(&mut player, 10).facts["owns.worker-2"], "4 partitions");
     choose(&mut player, "consumer:worker-0", "Restart");
     assert_ne!(after(&mut player, 15).facts["owns.worker-0"], "nothing");
@@ -262,15 +262,20 @@ fn members_can_be_added_closed_restarted_frozen_and_crashed() {
 fn every_protocol_and_assignor_on_offer_can_be_run() {
     for name in ["eager-rebalance", "consumer-protocol-rebalance", "protocol-race"] {
         let picture = look(&mut player_at(&scenario(name), View::Group, 15_000), LAPTOP);
-        let menu = item(&picture, "coordinator").menu.iter();
-        let offers: Vec<_> = menu.filter(|(_, action)| matches!(action, Action::Set(..))).collect();
-        assert!(!offers.is_empty(), "{name}");
-        for (label, action) in offers {
-            let (Action::Set(setting, value), mut settings) = (action, course::Settings::default()) else { continue };
-            settings.set(setting, value).expect("the setting exists");
-            let changed = settings.apply(&scenario(name)).expect("the setting applies");
+        let offers: Vec<_> = picture
+            .controls
+            .iter()
+            .flat_map(|control| control.actions())
+            .filter_map(|action| match action {
+                Action::Set(setting, value) if setting == "protocol" || setting == "assignor" => Some((setting, value)),
+                _ => None,
+            })
+            .collect();
+        assert!(offers.len() >= 5, "{name}");
+        for (setting, value) in offers {
+            let changed = course::Settings::switch_scenario(&scenario(name), setting, value).expect("it applies");
             let picture = look(&mut player_at(&changed, View::Group, 23_900), LAPTOP);
-            assert_eq!(picture.facts["members"], "3", "{name}: {label}");
+            assert_eq!(picture.facts["members"], "3", "{name}: {value}");
         }
     }
 }

@@ -18,6 +18,7 @@ mod predictions;
 mod presses;
 mod producer;
 mod random;
+mod rebalances;
 mod released;
 mod replication;
 mod runner;

@@ -46,9 +46,11 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, source: Area
     let is_lost = lookup.partition().is_some() && lookup.leader(lookup.number).is_none();
     let [body, stripes] = unowned(slot, 8.0);
     let name = text(slot.center(), format!("P{}", lookup.number)).size(15.0).bold().middle().tone(Tone::Panel);
-    let item = item.with(body.fill(if is_lost { Tone::Bad } else { Tone::Accent }).stroke(Tone::Panel, 2.0));
+    let led = lookup.leader(lookup.number).map_or(Tone::Accent, brokers::tone);
+    let item =
+        item.with(body.fill(if is_lost { Tone::Bad.into() } else { led.shade(Shade::Text) }).stroke(Tone::Panel, 2.0));
     let item = item.with(stripes.opacity(if is_lost { 0.3 } else { 0.0 })).with(name.fit(SLOT_WIDTH - 2.0));
-    let item = item.enters_from(start).via(&route[1..3]).named("slot", Tone::Accent);
+    let item = item.enters_from(start).via(&route[1..3]).named("slot", led);
     picture.add(item.label(format!("The group's partition is {}", lookup.number)).inside("offsets"));
     slot
 }
