@@ -25,9 +25,10 @@ mod stations;
 mod summary;
 mod switch;
 
+use actions::Verb;
 use picture::{Picture, marks};
 use viewkit::logs::{self, RecordIds};
-use viewkit::{Definition, Input};
+use viewkit::{Definition, Input, Offers};
 
 use layout::Layout;
 use model::{Model, Source};
@@ -58,7 +59,7 @@ fn draw(input: &Input<'_>) -> Picture {
 fn nothing(input: &Input<'_>) -> Picture {
     let run = input.run();
     let Some(topic) = run.snapshot.topics.iter().find(|topic| !topic.is_internal) else { return logs::no_topic(input) };
-    let offer = crate::topic::add_producer(input, &topic.name);
+    let offer = Offers::of(input, |state| actions::topic(state, &topic.name)).action(Verb::AddProducer);
     let detail = "This view shows how a producer picks the partition for each record.";
     marks::notice(input.size, "There is no producer yet", detail, offer.map(|offer| ("Add a producer", offer)))
 }

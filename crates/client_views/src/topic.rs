@@ -20,10 +20,13 @@
 //!
 //! A topic T that a consume-transform-produce application writes to has a badge with the number of its duplicates.
 //! Its name is `duplicates:T`, and the number is the fact `duplicates.T`.
+//!
+//! Layers: `offsets` (labels on the tracks of several logs), `replicas` (the followers on each broker) and `states`
+//! (the group's state and its rebalance callbacks).
 
-mod additions;
 mod beats;
 mod brokers;
+mod card;
 mod consumers;
 mod follow;
 mod header;
@@ -32,6 +35,7 @@ mod lanes;
 mod layout;
 mod links;
 mod model;
+mod outcome;
 mod pipeline;
 mod producers;
 mod racks;
@@ -39,20 +43,30 @@ mod scale;
 mod spans;
 mod summary;
 mod tracks;
+mod waits;
 
-pub(crate) use additions::add_producer;
 use layout::Layout;
 use model::Model;
 use picture::Picture;
+pub(crate) use producers::{failed_sends, is_running, status as producer_status};
 use viewkit::logs::RecordIds;
-use viewkit::{Definition, Input};
+use viewkit::{Definition, Input, Outcome, switches};
 
-pub const LAYERS: &[&str] = &[];
+pub const LAYERS: &[&str] = &["offsets", "replicas", "states"];
 
 pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw };
 
 fn draw(input: &Input<'_>) -> Picture {
-    let Some(model) = Model::new(input) else { return brokers::without_topic(input) };
+    let values = [("auto", "Auto-commit"), ("before", "Commit first"), ("after", "Process first")];
+    let current = variation::current(input.run().scenario, "commit");
+    let commit = current.and_then(|current| switches::choice(input, "commit", "Offset commits", &values, &current));
+    viewkit::header::above(input, Vec::from_iter(commit), LAYERS, &body)
+}
+
+fn body(input: &Input<'_>) -> (Picture, Outcome) {
+    let Some(model) = Model::new(input) else {
+        return (brokers::without_topic(input), Outcome::good("No records are stored"));
+    };
     let layout = Layout::new(&model);
     let (mut picture, mut ids) = (Picture::new(input.size), RecordIds::default());
     header::draw(&mut picture, &model, &layout);
@@ -74,5 +88,5 @@ fn draw(input: &Input<'_>) -> Picture {
     producers::draw_bundles(&mut picture, &model, &layout, &mut ids);
     consumers::draw_copies(&mut picture, &model, &layout);
     summary::describe(&mut picture, &model);
-    picture
+    (picture, outcome::of(&model))
 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use engine::event::{RecordId, TopicPartition};
-use engine::group::GroupEvent;
+use engine::group::{GroupEvent, RemovalReason};
 use engine::share::ShareEvent;
 use engine::transaction::TransactionEvent;
 use engine::{Command, Event, EventKind, NodeId};
@@ -43,7 +43,8 @@ pub fn keeps(event: &Event) -> bool {
                 | Kind::TopicDeleted { .. }
                 | Kind::ProducerStarted { .. }
                 | Kind::ProducerClosed { .. }
-                | Kind::MetadataRefreshed { client: NodeId::Producer { .. }, .. }
+                | Kind::MetadataRefreshed { .. }
+                | Kind::BrokerFenced { .. }
                 | Kind::SendFailed { .. }
                 | Kind::ConsumerFailed { .. }
                 | Kind::CommandApplied { .. }
@@ -56,6 +57,8 @@ pub fn keeps(event: &Event) -> bool {
                         | GroupEvent::GroupStateChanged { .. }
                         | GroupEvent::OffsetsCommitted { .. }
                         | GroupEvent::ConsumerClosed { .. }
+                        | GroupEvent::CommitReturned { .. }
+                        | GroupEvent::MemberRemoved { reason: RemovalReason::SessionExpired, .. }
                 )
                 | Kind::Share(
                     ShareEvent::RecordsPolled { .. }
@@ -91,7 +94,7 @@ struct Seen<'a> {
     /// Records that land so soon that they fly into the log in one motion.
     prompt: BTreeSet<RecordId>,
     appended: BTreeMap<&'a TopicPartition, u64>,
-    /// The partition count that each producer knows of each topic.
+    /// The partition count that each client knows of each topic.
     known: BTreeMap<(&'a str, &'a str), u32>,
     log_starts: BTreeMap<&'a TopicPartition, u64>,
     committed: BTreeMap<(&'a str, &'a TopicPartition), u64>,
@@ -148,20 +151,30 @@ impl<'a> Seen<'a> {
             EventKind::RecordsRead { .. } | EventKind::Share(ShareEvent::RecordsPolled { .. }) => {
                 plain(Motion::Read, true)
             }
-            EventKind::PositionReset { consumer, position, before, error, .. } if before != position => {
+            EventKind::PositionReset { consumer, position, before, error, .. }
+                if before != position || error.is_some() =>
+            {
                 let name = trace.subject.label(consumer);
                 let (how, tone) = if error.is_some() { ("was reset", Tone::Warn) } else { ("moved", Tone::Accent) };
                 Some((Motion::Jump, Some((format!("{name} {how} to offset {position}"), tone))))
             }
-            EventKind::MetadataRefreshed { client: NodeId::Producer { name }, topics, .. } => {
+            EventKind::MetadataRefreshed {
+                client: NodeId::Producer { name } | NodeId::Consumer { name },
+                topics,
+                ..
+            } => {
                 let mut grown = None;
                 for (topic, count) in topics {
                     let before = self.known.insert((name, topic), *count);
-                    grown = grown.or(before.filter(|before| before < count).map(|_| count));
+                    grown = grown.or(before.filter(|before| (1..*count).contains(before)).map(|_| count));
                 }
                 let sentence = format!("{} learned of {} partitions", trace.subject.label(name), grown?);
                 Some((Motion::Jump, Some((sentence, Tone::Accent))))
             }
+            EventKind::Group(GroupEvent::MemberRemoved { group, .. }) => {
+                Some((Motion::Jump, Some((format!("A session in group {group} expired"), Tone::Warn))))
+            }
+            EventKind::Group(GroupEvent::CommitReturned { error: None, .. }) => None,
             // Only the heading of a single group shows its state.
             EventKind::Group(GroupEvent::GroupStateChanged { .. }) if trace.last.groups.len() > 1 => None,
             EventKind::Group(GroupEvent::RecordsReadAgain { .. }) => plain(Motion::Read, true),
@@ -192,6 +205,8 @@ fn is_visible(command: &Command) -> bool {
     use Command::{Consumer, Crash, CutLink, Freeze, HealLink, ResumePoll, ShareConsumer, StopPoll, Thaw};
     matches!(command, Consumer(_) | ShareConsumer(_) | Crash { .. } | Freeze { .. } | Thaw { .. })
         || matches!(command, StopPoll { .. } | ResumePoll { .. } | CutLink { .. } | HealLink { .. })
+        || matches!(command, Command::SetProcessing { .. } | Command::CloseConsumer { .. } | Command::CommitSync { .. })
+        || matches!(command, Command::HoldFetches { .. } | Command::ReleaseFetches { .. } | Command::StopBroker { .. })
 }
 
 fn key_moment(event: &Event, trace: &Trace<'_>) -> Moment {

@@ -1,15 +1,19 @@
 //! The row of brokers, each with its replicas of the partitions in view.
 
+use actions::Verb;
 use engine::order::Order;
 use engine::snapshot::{BrokerSnapshot, BrokerState, PartitionSnapshot};
-use picture::{Area, Dash, Icon, Item, Part, Picture, Point, Shade, Swatch, Tone, marks, text};
+use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Point, Shade, Swatch, Tone, font, marks, text};
 use viewkit::logs::{self, Topic};
 use viewkit::{Input, Offers};
 
 use super::racks::Racks;
+use super::{card, waits};
 
 const CARD_MIN: f32 = 84.0;
-const CARD_MAX: f32 = 340.0;
+const CARD_MAX: f32 = 440.0;
+const BUTTONS: &[&[Verb]] =
+    &[&[Verb::Kill, Verb::Start], &[Verb::Stop, Verb::Unfreeze], &[Verb::Isolate, Verb::Reconnect]];
 /// The pitch of replicas with and without their partition's number.
 const NUMBERED: f32 = 25.0;
 const DOT: f32 = 11.0;
@@ -52,13 +56,15 @@ pub fn draw(picture: &mut Picture, input: &Input<'_>, topics: &[Topic<'_>], row:
         Some(racks) => racks.draw(picture, row),
         None => line_up(picture, input, row),
     };
-    places.into_iter().for_each(|(broker, area)| picture.add(card(input, topics, broker, area)));
+    places.into_iter().for_each(|(broker, area)| draw_card(picture, input, topics, broker, area));
     if topics.is_empty() {
         return;
     }
     picture.explain(Swatch::Dot, Tone::Ink, "Leader");
-    picture.explain(Swatch::Dot, Tone::Wire, "In-sync follower");
-    picture.explain(Swatch::Outline, Tone::Bad, "Out of sync");
+    if input.subject.shows("replicas") {
+        picture.explain(Swatch::Dot, Tone::Wire, "In-sync follower");
+        picture.explain(Swatch::Outline, Tone::Bad, "Out of sync");
+    }
 }
 
 /// The places of the brokers that fit in one row. A last card stands for the others.
@@ -73,7 +79,7 @@ fn line_up<'a>(picture: &mut Picture, input: &Input<'a>, row: Area) -> Vec<(&'a 
         shown.order_by_key(|broker| broker.id);
         let ids: Vec<String> = hidden.iter().map(|broker| broker.id.to_string()).collect();
         let hidden = ids.iter().map(|id| (id.as_str(), Tone::Ink, true)).collect();
-        picture.add(super::producers::rest_card("broker", row.column(slots - 1, slots, 6.0), hidden));
+        picture.add(card::rest("broker", row.column(slots - 1, slots, 6.0), hidden));
     }
     shown.into_iter().enumerate().map(|(index, broker)| (broker, row.column(index, slots, 6.0))).collect()
 }
@@ -93,14 +99,15 @@ fn replicas(input: &Input<'_>, topic: &Topic<'_>, id: u32) -> Vec<Replica> {
     partitions.filter(|state| state.replicas.contains(&id)).map(replica).collect()
 }
 
-fn card(input: &Input<'_>, topics: &[Topic<'_>], broker: &BrokerSnapshot, area: Area) -> Item {
+fn draw_card(picture: &mut Picture, input: &Input<'_>, topics: &[Topic<'_>], broker: &BrokerSnapshot, area: Area) {
     let snapshot = input.run().snapshot;
-    let replicas: Vec<_> = topics.iter().flat_map(|topic| replicas(input, topic, broker.id)).collect();
+    let mut replicas: Vec<_> = topics.iter().flat_map(|topic| replicas(input, topic, broker.id)).collect();
     let trouble = match broker.state {
         BrokerState::Stopped => Some(("Down", Icon::Bolt)),
         BrokerState::ShuttingDown => Some(("Stopping", Icon::Clock)),
         BrokerState::Paused => Some(("Frozen", Icon::Pause)),
-        BrokerState::Running => actions::is_cut_off(snapshot, broker.id).then_some(("Isolated", Icon::Cross)),
+        BrokerState::Running if actions::is_cut_off(snapshot, broker.id) => Some(("Isolated", Icon::Cross)),
+        BrokerState::Running => broker.fetches_held.then_some(("Not fetching", Icon::Lock)),
     };
     let (tone, body) = match trouble {
         Some(_) => (Tone::Bad, marks::tinted_card(area, Tone::Bad)),
@@ -112,19 +119,39 @@ fn card(input: &Input<'_>, topics: &[Topic<'_>], broker: &BrokerSnapshot, area: 
     let id = format!("broker:{}", broker.id);
     let is_wide = area.width >= 170.0;
     let mut room = area.inset(if is_wide { 12.0 } else { 7.0 }, 0.0);
-    let mut item = Item::new(&id).with(body).named(&id, tone).selectable();
+    let (title, offers) =
+        (format!("Broker {}", broker.id), Offers::of(input, |state| actions::broker(state, broker.id)));
+    let row = Area::around(room.center(), area.width - if is_wide { 16.0 } else { 6.0 }, 24.0);
+    let buttons = if area.width >= 400.0 { BUTTONS } else { &BUTTONS[..1] };
+    room.width = room.width.min(offers.place(picture, (&id, &title), buttons, row, 60.0).right() - room.x);
+    let mut item = offers.attach(Item::new(&id).with(body).named(&id, tone).selectable());
     if is_wide || trouble.is_some() {
         let icon = trouble.map_or(Icon::Server, |(_, icon)| icon);
         item = item.with(Part::icon(icon, room.at(0.0, 0.5).offset(6.0, 0.0), 14.0, tone));
         room = room.split_left(14.0, if is_wide { 6.0 } else { 1.0 }).1;
     }
-    let name = text(room.at(0.0, 0.5), format!("Broker {}", broker.id)).size(if is_wide { 13.0 } else { 12.0 });
-    let name = name.bold().tone(tone).fit(room.width);
+    let size = if is_wide { 13.0 } else { 12.0 };
+    let name = font::first_that_fits(&[title, format!("B{}", broker.id)], size, Face::Bold, room.width);
+    let name = text(room.at(0.0, 0.5), name).size(size).bold().tone(tone);
     room = room.split_left(name.width(), 2.0).1;
     let led = replicas.iter().filter(|each| each.role == Role::Leader).count();
+    let followed = replicas.len() - led;
+    replicas.retain(|each| each.role == Role::Leader || input.subject.shows("replicas"));
+    if let Some((word, _)) = trouble.filter(|_| room.width >= 150.0) {
+        let word = text(room.at(0.0, 0.5), word).size(12.0).tone(tone);
+        room = room.split_left(word.width(), 6.0).1;
+        item = item.with(word);
+    }
+    let state = trouble.map(|(word, _)| format!("{word}, ")).unwrap_or_default();
+    let label =
+        format!("Broker {}: {state}leader of {}, follower of {followed}", broker.id, units::count(led, "partition"));
+    item = item.with(name).label(label);
+    if let Some(wait) = waits::of_broker(input, broker).filter(|_| room.width >= 110.0) {
+        picture.add(item);
+        return wait.countdown().draw(picture, input, Area::around(room.center(), room.width, 24.0));
+    }
     let is_short = replicas.iter().all(|each| each.partition < 100) && topics.len() == 1;
     let fits = |pitch: &f32| replicas.len() as f32 * pitch <= room.width && (is_short || *pitch == DOT);
-    item = item.with(name);
     if let Some(pitch) = [NUMBERED, DOT].into_iter().find(fits) {
         let at = |index: usize| room.at(1.0, 0.5).offset(-pitch * ((replicas.len() - index) as f32 - 0.5), 0.0);
         item = item.with_all(replicas.iter().enumerate().flat_map(|(index, each)| replica(at(index), pitch, *each)));
@@ -132,12 +159,7 @@ fn card(input: &Input<'_>, topics: &[Topic<'_>], broker: &BrokerSnapshot, area: 
         let count = text(room.at(1.0, 0.5), format!("leads {led}")).size(12.0).dim().end();
         item = item.with_all((count.width() <= room.width).then_some(count));
     }
-    if input.subject.may_adjust("commands") {
-        item.menu = Offers::of(input, |state| actions::broker(state, broker.id)).menu();
-    }
-    let state = trouble.map(|(word, _)| format!("{word}, ")).unwrap_or_default();
-    let (led, followed) = (units::count(led, "partition"), replicas.len() - led);
-    item.label(format!("Broker {}: {state}leader of {led}, follower of {followed}", broker.id))
+    picture.add(item);
 }
 
 fn replica(at: Point, pitch: f32, Replica { partition, role, is_selected }: Replica) -> [Part; 2] {

@@ -1,57 +1,34 @@
 //! The consumers of the topic view: cards, wires, and the copies of the records that they read last.
 
-use engine::NodeId;
+use actions::Verb;
 use engine::snapshot::{ClientProcess, ConsumerSnapshot};
+use engine::{Command, NodeId};
 use picture::marks::{self, Emphasis};
-use picture::{Area, Face, Item, Part, Picture, Point, Shade, Tone, curve, font, point, text};
+use picture::{Area, Dash, Item, Part, Picture, Point, Shade, Tone, curve, point, text};
 use viewkit::Offers;
 use viewkit::logs::{self, Lane};
+use viewkit::sample::error_name;
 
+use super::card::{self, Card, Client, Status};
 use super::layout::Layout;
-use super::model::{Consumer, Model, assigned, is_share};
-use super::{links, producers};
+use super::links;
+use super::model::{Consumer, Model, assigned, is_share, recent_commands};
 
 /// Copies in a card, and wires into all cards.
 const COPIES_MAX: usize = 4;
 const WIRES_MAX: usize = 48;
 const TILE: f32 = 32.0;
 
-/// The parts of a card. Those without room have no width.
-#[derive(Default)]
-struct Card {
-    name: Area,
-    status: Area,
-    assignment: Area,
-    copies: Area,
-}
+const BUTTONS: &[&[Verb]] = &[
+    &[Verb::Crash, Verb::Restart],
+    &[Verb::StopPolling, Verb::ResumePolling, Verb::Unfreeze],
+    &[Verb::SlowDown, Verb::SpeedUp],
+    &[Verb::Rewind],
+];
 
-impl Card {
-    fn new(area: Area) -> Card {
-        let inner = area.inset(if area.width >= 150.0 { 11.0 } else { 5.0 }, 0.0);
-        let line = |y: f32, height: f32| Area::around(inner.at(0.5, y), inner.width, height);
-        let mut card = Card::default();
-        if area.width < 150.0 && area.height >= 60.0 {
-            (card.name, card.status) = (line(0.19, 16.0), line(0.45, 16.0));
-            card.copies = line(0.77, 20.0);
-        } else if area.width < 150.0 {
-            (card.name, card.status) = (line(0.31, 16.0), line(0.72, 16.0));
-            card.copies = Area::around(area.at(0.5, 0.0).offset(14.0, -1.0), 11.0, 11.0);
-        } else if area.height >= 52.0 {
-            (card.status, card.name) = line(0.27, 16.0).split_right((inner.width - 96.0).max(inner.width * 0.38), 4.0);
-            let bottom = line(0.69, (area.height * 0.36).min(26.0));
-            (card.copies, card.assignment) = bottom.split_right((inner.width - 104.0).max(inner.width * 0.45), 4.0);
-        } else {
-            let (dot, rest) = line(0.5, 16.0).split_right(12.0, 2.0);
-            card.copies = dot;
-            (card.status, card.name) = rest.split_right(rest.width * 0.42, 4.0);
-        }
-        card
-    }
-
-    /// The line for an incident, in place of the assignment and the copies.
-    fn notice(&self) -> Option<Area> {
-        (self.assignment.width > 0.0).then(|| self.assignment.union(self.copies))
-    }
+/// Divides the body of a card between the copies and the assignment.
+fn split(body: Area) -> (Area, Area) {
+    body.split_right(if body.width < 138.0 { body.width } else { (body.width - 110.0).max(body.width * 0.45) }, 4.0)
 }
 
 /// Whether `close()` has finished.
@@ -59,28 +36,62 @@ pub fn is_closed(consumer: &ConsumerSnapshot) -> bool {
     consumer.membership.as_ref().is_some_and(|membership| membership.is_closed)
 }
 
-/// Wordings of its state, the longest first, and their tone.
-fn status(model: &Model<'_>, consumer: &ConsumerSnapshot) -> (Vec<String>, Tone) {
-    let word = |word: &str, tone: Tone| (vec![word.to_owned()], tone);
+/// What the application has just done.
+fn latest_call(model: &Model<'_>, name: &str) -> Option<&'static str> {
+    let call = recent_commands(&model.input).find_map(|command| {
+        let (consumer, word) = match command {
+            Command::CloseConsumer { consumer, .. } => (consumer, Some("Leaving")),
+            Command::CommitSync { consumer, .. } => (consumer, Some("Commit sent")),
+            Command::SeekToBeginning { consumer, .. } => (consumer, Some("Rewound")),
+            Command::SeekToEnd { consumer, .. } => (consumer, Some("At the end")),
+            Command::StopPoll { consumer }
+            | Command::ResumePoll { consumer }
+            | Command::SetProcessing { consumer, .. } => (consumer, None),
+            Command::Consumer(spec) => (&spec.name, None),
+            _ => return None,
+        };
+        (consumer == name).then_some(word)
+    });
+    call.flatten()
+}
+
+fn status(model: &Model<'_>, consumer: &ConsumerSnapshot, has_body: bool) -> Status {
     let (lag, read) = (Model::lag(consumer, &model.topics), consumer.read_count);
-    match consumer.process {
-        ClientProcess::Crashed => word("Crashed", Tone::Bad),
-        ClientProcess::Frozen => word("Frozen", Tone::Warn),
-        _ if consumer.error.is_some() => word("Failed", Tone::Bad),
-        _ if is_closed(consumer) => word("Closed", Tone::Dim),
-        // Without a position it has no lag to report.
-        _ if consumer.is_paused && consumer.positions.is_empty() => word("Paused", Tone::Warn),
-        _ if consumer.is_paused => (vec![format!("Paused · lag {lag}"), "Paused".to_owned()], Tone::Warn),
-        _ if is_share(consumer) => word(&format!("{read} read"), Tone::Dim),
-        _ if consumer.positions.is_empty() => (vec!["No partitions".to_owned(), "Idle".to_owned()], Tone::Dim),
-        _ => match model.reads_elsewhere(consumer) {
-            Some(topic) => (
-                vec![format!("Reads {topic}"), format!("On {topic}"), "Other topic".to_owned(), "Busy".to_owned()],
-                Tone::Dim,
-            ),
-            None => (vec![format!("{read} read · lag {lag}"), format!("Lag {lag}"), lag.to_string()], Tone::Dim),
-        },
+    let (usual, processing) = model.run.starts.processing(&consumer.name, model.run.snapshot.moment);
+    let hindered = |word: &str| match consumer.positions.is_empty() {
+        true => Status::new(word, Tone::Warn),
+        false => Status::new(format!("{word} · lag {lag}"), Tone::Warn).or(word),
+    };
+    match (consumer.process, latest_call(model, &consumer.name), model.reads_elsewhere(consumer)) {
+        (ClientProcess::Crashed, ..) => Status::new("Crashed", Tone::Bad),
+        (ClientProcess::Frozen, ..) => Status::new("Frozen", Tone::Warn),
+        _ if consumer.error.is_some() => Status::new("Failed", Tone::Bad),
+        _ if is_closed(consumer) => Status::new("Closed", Tone::Dim),
+        (_, Some(call), _) => Status::new(format!("{call} · lag {lag}"), Tone::Accent).or(call),
+        _ if consumer.is_paused && processing > usual => hindered("Slow, paused"),
+        _ if consumer.is_paused => hindered("Paused"),
+        _ if processing > usual => hindered("Slow"),
+        _ if is_share(consumer) => Status::new(format!("{read} read"), Tone::Dim),
+        _ if consumer.positions.is_empty() => Status::new("No partitions", Tone::Dim).or("Idle"),
+        (.., Some(topic)) => {
+            Status::new(format!("Reads {topic}"), Tone::Dim).or(format!("On {topic}")).or("Other topic").or("Busy")
+        }
+        _ if has_body || model.topics.len() > 1 || model.topic().lane_count() == 1 => {
+            Status::new(format!("{read} read · lag {lag}"), Tone::Dim).or(format!("Lag {lag}")).or(lag.to_string())
+        }
+        _ => {
+            let owned = assigned(consumer).filter(|(topic, ..)| *topic == model.topic().name);
+            let owned: String = owned.map(|(_, number, _)| format!("P{number} ")).collect();
+            Status::new(format!("{owned}· lag {lag}"), Tone::Dim).or(format!("Lag {lag}")).or(lag.to_string())
+        }
     }
+}
+
+fn notice(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Status> {
+    let fatal = consumer.error.as_ref().map(|error| Status::new(error_name(error), Tone::Bad));
+    let incident = model.incidents.get(&*consumer.name);
+    let incident = incident.filter(|incident| incident.tone != Tone::Ink || model.input.subject.shows("states"));
+    fatal.or(incident.map(|incident| Status::new(incident.wordings[0], incident.tone).or(incident.wordings[1])))
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
@@ -88,21 +99,27 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     for (place, area) in &layout.consumers.shown {
         let consumer = &model.consumers[*place];
         let id = format!("consumer:{}", consumer.name);
-        picture.add(match consumer.now {
-            Some(now) => card(model, layout, consumer, now, *area).named(id, consumer.tone),
-            None => logs::reserved(&id, *area, consumer.tone, model.input.shows_future),
-        });
+        match consumer.now {
+            Some(now) => draw_card(picture, model, layout, consumer, now, *area),
+            None => picture.add(logs::reserved(&id, *area, consumer.tone, model.input.shows_future)),
+        }
     }
     if let Some(area) = layout.consumers.rest {
         let hidden = model.consumers.iter().enumerate().filter(|(place, _)| !layout.consumers.has(*place));
         let hidden = hidden.map(|(_, consumer)| (consumer.name, consumer.tone, consumer.now.is_some()));
-        picture.add(producers::rest_card("consumer", area, hidden.collect()));
+        picture.add(card::rest("consumer", area, hidden.collect()));
     }
 }
 
 fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let arrow = |id: String, points: Vec<Point>, consumer: &Consumer<'_>, lane: Option<&Lane<'_>>| {
-        let wire = Part::arrow(points, consumer.tone, 1.5);
+        let is_reading = |now: &ConsumerSnapshot| {
+            now.process == ClientProcess::Running && !now.is_paused && !actions::has_ended(now)
+        };
+        let wire = match consumer.now.is_some_and(is_reading) {
+            true => Part::arrow(points, if model.colors_consumers { consumer.tone } else { Tone::Faint }, 1.5),
+            false => Part::line(points, Tone::Wire, 1.5).dash(Dash::Dashed),
+        };
         match model.input.subject.is_playground {
             true => links::item(model, &NodeId::Consumer { name: consumer.name.into() }, lane, wire),
             false => Item::new(id).with(wire),
@@ -139,43 +156,35 @@ fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     }
 }
 
-fn card(model: &Model<'_>, layout: &Layout<'_>, consumer: &Consumer<'_>, now: &ConsumerSnapshot, area: Area) -> Item {
-    let (card, name) = (Card::new(area), model.input.subject.label(consumer.name));
-    let (wordings, status_tone) = status(model, now);
-    let is_running = now.process == ClientProcess::Running && now.error.is_none() && !is_closed(now);
-    let body = if is_running { marks::tinted_card(area, consumer.tone) } else { marks::card(area) };
-    let is_centered = card.name.x == card.status.x;
-    let size = if area.height >= 66.0 && !is_centered { 14.0 } else { 13.0 };
-    let mut title = text(card.name.at(0.0, 0.5), name).size(size).bold().tone(consumer.tone);
+fn draw_card(
+    picture: &mut Picture,
+    model: &Model<'_>,
+    layout: &Layout<'_>,
+    consumer: &Consumer<'_>,
+    now: &ConsumerSnapshot,
+    area: Area,
+) {
+    let (card, name) = (Card::new(area, model.may_command()), model.input.subject.label(consumer.name));
+    let room = Some(split(card.body).1).filter(|room| room.width > 0.0);
     // A heading names the group if there is only one.
     let group = consumer.group.filter(|group| *group != name && (model.readers.len() > 1 || !layout.is_beside));
-    if let Some(group) = group.map(|group| format!(" · {group}")).filter(|_| !layout.is_single || is_centered) {
-        let fits = title.width() + font::width(&group, 12.0, Face::Sans) <= card.name.width;
-        title = title.then(if fits { &group } else { "" }).size(12.0).dim();
-    }
-    let state = font::first_that_fits(&wordings, 12.0, Face::Sans, card.status.width);
-    let mut state = text(card.status.at(1.0, 0.5), state).size(12.0).tone(status_tone).end();
-    if is_centered {
-        (title.at, state.at) = (card.name.center(), card.status.center());
-        (title, state) = (title.middle(), state.middle());
-    }
-    let room = if is_centered { card.name.width } else { card.status.right() - state.width() - 4.0 - card.name.x };
-    let mut item = Item::new(format!("consumer:{}", consumer.name)).with(body).with(title.fit(room));
-    item = item.with(state);
-    let incident = model.incidents.get(consumer.name);
-    if let Some((incident, line)) = incident.zip(card.notice()) {
-        let wording = font::first_that_fits(&incident.wordings, 12.0, Face::Mono, line.width);
-        item = item.with(text(line.at(0.0, 0.5), wording).size(12.0).mono().tone(incident.tone));
-    } else if card.assignment.width > 0.0 {
-        item = item.with_all(assignment(model, layout, consumer, now, card.assignment));
-    }
-    if model.may_command() {
-        item.menu = Offers::of(&model.input, |state| actions::consumer(state, &now.name)).menu();
-    }
+    let client = Client {
+        id: format!("consumer:{}", consumer.name),
+        name,
+        suffix: group.filter(|_| !layout.is_single || room.is_none()),
+        tone: consumer.tone,
+        status: status(model, now, room.is_some()),
+        has_ended: actions::has_ended(now),
+        notice: notice(model, now),
+        wait: consumer.wait.as_ref(),
+        offers: Offers::of(&model.input, |state| actions::consumer(state, &now.name)),
+        buttons: BUTTONS,
+    };
     let group = consumer.group.map(|group| format!(" of group {group}")).unwrap_or_default();
-    let partitions = units::count(assigned(now).count() as u64, "partition");
-    let incident = incident.map(|incident| format!(", {}", incident.wordings[0])).unwrap_or_default();
-    item.label(format!("Consumer {name}{group}: {partitions}, {}{incident}", wordings[0])).selectable()
+    let partitions = units::count(assigned(now).count(), "partition");
+    let label = format!("Consumer {name}{group}: {partitions}, {}", client.status.wordings[0]);
+    let details = room.map(|room| assignment(model, layout, consumer, now, room)).unwrap_or_default();
+    card.draw(picture, &model.input, &client, details, label);
 }
 
 /// A tile for each assigned partition if they fit, else their number. With one log, the group instead.
@@ -199,7 +208,14 @@ fn assignment(
     let tile = |(index, partition): (usize, u32)| {
         let tile = Area::new(area.x + (TILE + 3.0) * index as f32, area.y, TILE, area.height);
         let number = text(tile.center(), format!("P{partition}")).size(12.0).bold().middle();
-        [Part::rect(tile, 6.0).fill(consumer.tone.shade(Shade::Strong)), number.into()]
+        [
+            Part::rect(tile, 6.0).fill(consumer.tone.shade(if model.colors_consumers {
+                Shade::Strong
+            } else {
+                Shade::Wash
+            })),
+            number.into(),
+        ]
     };
     owned.iter().map(|(_, partition, _)| *partition).enumerate().flat_map(tile).collect()
 }
@@ -208,19 +224,22 @@ fn assignment(
 pub fn draw_copies(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     for (place, area) in &layout.consumers.shown {
         let Some(now) = model.consumers[*place].now else { continue };
-        let card = Card::new(*area);
         // A followed key has its own row of copies.
-        if layout.arrivals.is_some() || (card.notice().is_some() && model.incidents.contains_key(&*now.name)) {
+        if layout.arrivals.is_some() {
             continue;
         }
-        let tray = card.copies;
+        let body = Card::new(*area, model.may_command()).body;
+        let is_free = body.width > 0.0 && model.consumers[*place].wait.is_none() && notice(model, now).is_none();
+        let edge =
+            if layout.is_beside { area.at(0.0, 0.5).offset(-1.0, 0.0) } else { area.at(0.5, 0.0).offset(14.0, -2.0) };
+        let tray = if is_free { split(body).0 } else { Area::around(edge, 11.0, 11.0) };
         let count = ((tray.width / 62.0) as usize).clamp(1, COPIES_MAX);
         let numbered = now.recent.iter().rev().zip((0..=now.read_count).rev());
         let shown = numbered.filter(|(read, _)| model.topics.iter().any(|topic| topic.name == &*read.topic));
         for (age, (read, number)) in shown.take(count).enumerate() {
             let (key, slot) = (logs::key_of(&read.record), tray.column(count - 1 - age, count, 4.0));
             let slot = Area::around(slot.center(), slot.width.min(84.0), slot.height);
-            let chip = marks::key_chip(slot, logs::key_label(key), model.run.keys.of(key), 12.0, Emphasis::Edged);
+            let chip = marks::key_chip(slot, logs::key_label(key), model.key_style(key), 12.0, Emphasis::Edged);
             let source = layout.lane(&read.topic, read.partition).map(|lane| lane.slot(read.offset));
             let source = source.or(layout.overflow.as_ref().map(|overflow| overflow.area)).unwrap_or(layout.logs);
             let copy = Item::new(format!("copy:{}:{number}", now.name)).with_all(chip).enters_from(source.center());

@@ -1,55 +1,62 @@
 //! The headings of the topic view and the controls beside them.
 
+use actions::Verb;
 use engine::group::{GroupState, GroupType};
-use picture::{Action, Area, Control, ControlKind, Face, Item, Picture, Tone, font, marks, text};
+use picture::{
+    Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, Picture, Segment, Tone, font, marks,
+    text,
+};
+use viewkit::Offers;
 use viewkit::logs::{self, Topic};
 
 use super::layout::Layout;
 use super::model::Model;
-use super::{additions, pipeline, scale};
+use super::{pipeline, scale};
 
 /// The room that controls leave to a topic's title.
-const TITLE_MIN: f32 = 130.0;
+const TITLE_MIN: f32 = 104.0;
+
+/// What can be added. A consumer joins the group in focus, else the first group, else a new one.
+fn additions(model: &Model<'_>) -> Offers {
+    let groups = model.readers.iter().filter(|reader| reader.is_group).map(|reader| reader.name);
+    let (group, topic) = (groups.min_by_key(|group| !model.is_focused(group)).unwrap_or("my-group"), model.topic());
+    Offers::of(&model.input, |state| {
+        let mut offers = actions::topic(state, topic.name);
+        offers.extend(topic.now.map(|_| actions::add_consumer(state, group, topic.name)));
+        offers
+    })
+}
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
-    let [producers, mut room, consumers] = layout.headers;
-    let topic = model.topic();
-    let button = |id: &str, label: &str, action: Option<Action>| {
-        logs::control(
+    let [mut producers, mut room, consumers] = layout.headers;
+    let (topic, offers) = (model.topic(), additions(model));
+    let button = |id: &str, label: &str, verb: Verb, variant: ButtonVariant| {
+        Some(Control::new(
             id,
             label,
-            ControlKind::button(action.unwrap_or_else(|| Action::Refuse("Nothing can be added here.".to_owned()))),
-        )
+            ControlKind::Button(offers.action(verb)?, ButtonStyle { variant, ..ButtonStyle::default() }),
+        ))
     };
-    let add_producer = || additions::add_producer(&model.input, topic.name);
-    let may_add = model.may_command() && topic.now.is_some();
+    let add_producer = |label: &str| button("add-producer", label, Verb::AddProducer, ButtonVariant::Plain);
+    let add_consumer = |variant: ButtonVariant| button("add-consumer", "+ Consumer", Verb::AddConsumer, variant);
     let mut controls = Vec::new();
     if model.choices.len() > model.topics.len() {
         controls.push(logs::switcher("topic", &model.choices, topic.name, room.width * 0.45, model.input.subject));
     }
-    if may_add {
-        let count = topic.partition_count() as u64;
-        let value = if room.width >= 480.0 { units::count(count, "partition") } else { count.to_string() };
-        let stepper = ControlKind::Stepper { value, less: None, more: additions::add_partition(model) };
-        controls.push(logs::control("partitions", "Partitions", stepper));
-    }
-    if may_add && !layout.is_beside && room.width >= 700.0 {
-        controls.push(button("add-consumer", "+ Consumer", additions::add_consumer(model)));
-        controls.push(button("add-producer", "+ Producer", add_producer()));
+    if let more @ Some(_) = offers.action(Verb::AddPartition) {
+        if !layout.is_beside && room.width >= 560.0 && controls.is_empty() {
+            controls.extend(add_consumer(ButtonVariant::Plain).into_iter().chain(add_producer("+ Producer")));
+        } else if !layout.is_beside {
+            let entries = offers.menu().into_iter().map(|(label, action)| Segment { label, action, is_on: false });
+            controls.push(Control::new("add", "Add", ControlKind::Menu(entries.collect(), ButtonStyle::default())));
+        }
+        let count = topic.partition_count();
+        let value = if room.width >= 345.0 { units::count(count, "partition") } else { count.to_string() };
+        controls.push(Control::new("partitions", "Partitions", ControlKind::Stepper { value, less: None, more }));
     }
     controls.into_iter().for_each(|control| logs::place_right(picture, &mut room, TITLE_MIN, control));
     pipeline::badge(picture, model, topic.name, &mut room, TITLE_MIN / 2.0);
-    let mut item = title(topic, room, 15.0);
-    if may_add {
-        let entries = [
-            ("Add a producer", add_producer()),
-            ("Add a consumer", additions::add_consumer(model)),
-            ("Add a partition", additions::add_partition(model)),
-        ];
-        for (label, action) in entries {
-            item = action.into_iter().fold(item, |item, action| item.offers(label, action));
-        }
-    }
+    let mut item = offers.attach(title(model, topic, room, 15.0));
     item = match model.is_scaled {
         true => item.offers("Show the newest records", Action::Focus(topic.name.to_owned())),
         false => item.offers("Show the whole logs", Action::Focus(format!("{}{}", topic.name, scale::SUFFIX))),
@@ -58,25 +65,25 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     for (topic, area) in model.topics.iter().skip(1).zip(&layout.headings) {
         let mut room = *area;
         pipeline::badge(picture, model, topic.name, &mut room, TITLE_MIN / 2.0);
-        let item = title(topic, room, 13.0).on_click(Action::Focus(topic.name.to_owned()));
+        let item = title(model, topic, room, 13.0).on_click(Action::Focus(topic.name.to_owned()));
         let is_seen = topic.now.is_some() || model.input.shows_future;
         picture.add(if is_seen { item } else { logs::reserved(&item.id, *area, Tone::Ink, false) });
     }
     if !layout.is_beside {
         return;
     }
-    let mut room = producers;
-    if may_add {
-        let label = if room.width >= 195.0 { "+ Producer" } else { "+ Add" };
-        logs::place_right(picture, &mut room, 80.0, button("add-producer", label, add_producer()));
-        let add = button("add-consumer", "+ Consumer", additions::add_consumer(model));
-        picture.controls.extend(layout.add_consumer.map(|area| Control { area, ..add }));
+    if let Some(add) = add_producer(if producers.width >= 195.0 { "+ Producer" } else { "+ Add" }) {
+        logs::place_right(picture, &mut producers, 80.0, add);
     }
-    picture.add(Item::new("producers").with(text(room.at(0.0, 0.5), "Producers").size(14.0).bold().fit(room.width)));
+    picture
+        .controls
+        .extend(layout.add_consumer.and_then(|area| Some(add_consumer(ButtonVariant::Placeholder)?.at(area))));
+    let heading = text(producers.at(0.0, 0.5), "Producers").size(14.0).bold().fit(producers.width);
+    picture.add(Item::new("producers").with(heading));
     picture.add(consumers_heading(model, consumers));
 }
 
-fn title(topic: &Topic<'_>, area: Area, size: f32) -> Item {
+fn title(model: &Model<'_>, topic: &Topic<'_>, area: Area, size: f32) -> Item {
     let partitions = units::count(topic.partition_count(), "partition");
     let records = topic.now.iter().flat_map(|now| 0..now.partitions.len() as u32).map(|number| topic.log(number));
     let records =
@@ -85,6 +92,9 @@ fn title(topic: &Topic<'_>, area: Area, size: f32) -> Item {
     let name = text(area.at(0.0, 0.5), lead).size(size).dim().then(topic.name).bold().fit(area.width);
     let details = match topic.now {
         None => vec!["does not exist".to_owned(), String::new()],
+        // The outcome line counts the records of a single topic, and the stepper its partitions.
+        Some(_) if model.topics.len() == 1 && model.may_command() => vec![String::new()],
+        Some(_) if model.topics.len() == 1 => vec![partitions.clone(), String::new()],
         Some(_) => vec![format!("{partitions} with {records}"), records.clone(), String::new()],
     };
     let detail = font::first_that_fits(&details, 13.0, Face::Sans, area.width - name.width() - 4.0);
@@ -106,10 +116,11 @@ fn consumers_heading(model: &Model<'_>, area: Area) -> Item {
         _ => ("Rebalancing", Tone::Warn),
     };
     let (badge, rest) = area.split_right(marks::pill_width(state, 12.0), 4.0);
+    let has_badge = tone == Tone::Warn || model.input.subject.shows("states");
     let fits = |lead: &&str| font::width(&format!("{lead}{}", group.group), 14.0, Face::Bold) <= rest.width;
     let leads = if group.group_type == GroupType::Share { ["Share group ", "Group "] } else { ["Group "; 2] };
     Item::new(format!("group:{}", group.group))
         .with(heading(leads.into_iter().find(fits).unwrap_or_default(), &group.group, rest.width))
-        .with_all(marks::pill(badge.inset(0.0, 4.0), state, 12.0, tone, false))
+        .with_all(marks::pill(badge.inset(0.0, 4.0), state, 12.0, tone, false).into_iter().filter(|_| has_badge))
         .label(format!("Group {}: {state}", group.group))
 }

@@ -1,15 +1,18 @@
-//! How a consumer came to be without its partitions: the callback that ran, or the error that it got.
+//! The error that a consumer got, or the callback that took its partitions, for as long as that is not over.
 
 use std::collections::BTreeMap;
 
 use engine::event::WarningReason;
 use engine::group::{Callback, GroupEvent};
-use engine::{Event, EventKind, NodeId};
+use engine::{Command, Event, EventKind, NodeId, Time};
 use picture::Tone;
-use viewkit::Archive;
+use viewkit::sample::error_name;
+use viewkit::{Archive, Input};
 
 /// How far back incidents are looked for.
 const EVENTS_MAX: usize = 500;
+/// An error stays for this many microseconds, even if the consumer reads on at once.
+const SHOWN_MIN: u64 = 3_000_000;
 
 /// Something that happened to a consumer.
 #[derive(Clone)]
@@ -18,6 +21,8 @@ pub struct Incident<'a> {
     /// The longest first.
     pub wordings: [&'a str; 2],
     pub tone: Tone,
+    time: Time,
+    is_commit: bool,
 }
 
 /// The incident that an event reports.
@@ -38,33 +43,52 @@ fn with_reason(event: &Event, reason: Option<WarningReason>) -> Option<Incident<
             let name = callback.name_in(*is_librdkafka);
             match callback {
                 Callback::Revoked => (consumer, [name, "Revoked"], Tone::Ink),
-                Callback::Lost => (consumer, [name, "Lost"], Tone::Bad),
+                Callback::Lost => (consumer, [name, "Partitions lost"], Tone::Bad),
                 Callback::Assigned => return None,
             }
         }
         EventKind::Group(GroupEvent::CommitReturned { consumer, error: Some(error), .. }) => {
-            let name = if error.exception.is_empty() { &*error.error } else { &*error.exception };
-            (consumer, [name, "Commit failed"], Tone::Bad)
+            (consumer, [error_name(error), "Commit failed"], Tone::Bad)
+        }
+        EventKind::Group(GroupEvent::PollFailed { consumer, error, .. }) => {
+            (consumer, [error_name(error), "Poll failed"], Tone::Bad)
+        }
+        EventKind::PositionReset { consumer, error: Some(error), .. } => {
+            (consumer, [error_name(error), "Offset was reset"], Tone::Warn)
         }
         EventKind::Warned { client: NodeId::Consumer { name }, .. } if reason == Some(WarningReason::PollTimeout) => {
             (name, ["max.poll.interval.ms exceeded", "Poll timeout"], Tone::Bad)
         }
         _ => return None,
     };
-    Some(Incident { consumer, wordings, tone })
+    let is_commit = matches!(event.kind, EventKind::Group(GroupEvent::CommitReturned { .. }));
+    Some(Incident { consumer, wordings, tone, time: event.moment.time, is_commit })
 }
 
-/// The latest incident of each consumer that has not been assigned partitions since.
-pub fn open<'a>(past: &'a [Event], archive: &dyn Archive) -> BTreeMap<&'a str, Incident<'a>> {
-    let mut open = BTreeMap::new();
-    for event in &past[past.len().saturating_sub(EVENTS_MAX)..] {
-        match (&event.kind, of(event, archive)) {
-            (_, Some(incident)) => drop(open.insert(incident.consumer, incident)),
-            (EventKind::Group(GroupEvent::AssignmentChanged { consumer, owned }), _) if !owned.is_empty() => {
-                open.remove(&**consumer);
-            }
-            _ => {}
+/// The latest incident of each consumer, unless it has recovered since.
+pub fn open<'a>(input: &Input<'a>) -> BTreeMap<&'a str, Incident<'a>> {
+    let (run, mut open) = (input.run(), BTreeMap::new());
+    for event in &run.past[run.past.len().saturating_sub(EVENTS_MAX)..] {
+        match of(event, run.archive) {
+            Some(incident) => drop(open.insert(incident.consumer, incident)),
+            None => open.retain(|_, incident| !incident.ends_with(event, input.now)),
         }
     }
     open
+}
+
+impl Incident<'_> {
+    fn ends_with(&self, event: &Event, now: Time) -> bool {
+        let (consumer, ends): (&str, bool) = match &event.kind {
+            EventKind::Group(GroupEvent::AssignmentChanged { consumer, owned }) => (consumer, !owned.is_empty()),
+            EventKind::Group(GroupEvent::CommitReturned { consumer, .. }) => (consumer, self.is_commit),
+            EventKind::RecordsRead { consumer, .. } => (consumer, now.0 >= self.time.0 + SHOWN_MIN),
+            _ => match super::waits::command(event) {
+                Some(Command::Consumer(spec)) => (&spec.name, true),
+                Some(Command::Crash { client }) => (client, true),
+                _ => return false,
+            },
+        };
+        ends && consumer == self.consumer
+    }
 }

@@ -3,6 +3,7 @@
 use engine::snapshot::LogRecord;
 use picture::marks::Emphasis;
 use picture::{Action, Area, Face, Item, Part, Picture, Shade, Tone, font, marks, text};
+use viewkit::Countdown;
 use viewkit::logs::{self, Lane, RecordIds};
 
 use super::layout::Layout;
@@ -10,6 +11,7 @@ use super::model::Model;
 use super::{brokers, follow, producers};
 
 pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    let offline = audit::Availability::of(model.run.snapshot).unreadable;
     for lane in &layout.lanes {
         let log = &lane.log;
         if log.state.is_none() {
@@ -18,7 +20,7 @@ pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layou
         }
         let is_selected = log.state.is_some_and(|state| brokers::is_selected(&model.input, log.topic, state));
         let body = match () {
-            () if log.is_offline() => marks::tinted_card(lane.area, Tone::Bad),
+            () if offline.iter().any(|partition| log.is(partition)) => marks::tinted_card(lane.area, Tone::Bad),
             () if is_selected => marks::tinted_card(lane.area, Tone::Accent).stroke(Tone::Accent, 2.0),
             () => marks::lane(lane.area),
         };
@@ -52,7 +54,7 @@ fn tile<'a>(model: &Model<'a>, lane: &Lane<'a>) -> [Part; 2] {
     let mut owners = model.readers_of(log).flat_map(|reader| model.owners(log, reader));
     let fill = match (owners.next(), owners.next()) {
         _ if log.is_offline() => Tone::Bad.shade(Shade::Strong),
-        (Some((place, _)), None) => model.consumers[place].tone.shade(Shade::Strong),
+        (Some((place, _)), None) if model.colors_consumers => model.consumers[place].tone.shade(Shade::Strong),
         _ => Tone::Ink.shade(Shade::Wash),
     };
     let label = text(area.center(), format!("P{}", log.number)).size(lane.cells.font_size.min(13.0)).bold().middle();
@@ -81,6 +83,20 @@ fn description(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>) -> Optio
     Some(item.named(format!("next:{}", lane.log.name), Tone::Dim).inside(lane.log.id()))
 }
 
+/// Says in a new partition's empty lane when the first producer will find out about it.
+fn explain_unused(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    let lane = model.first_unused().and_then(|number| layout.lane(model.topic().name, number));
+    let wait = model.producers.iter().filter_map(|producer| producer.wait.as_ref()).min_by_key(|wait| wait.until);
+    let (Some(lane), Some(wait)) = (lane, wait) else { return };
+    let slot = lane.slot(0);
+    let area = Area { width: lane.row.width.min(620.0), ..slot }.split_left(slot.width, 8.0).1;
+    let what = &["Unused until a producer refreshes its metadata", "Metadata refresh", "Refresh"];
+    if area.width >= 130.0 {
+        let line = Area::around(area.center(), area.width, area.height.clamp(18.0, 26.0));
+        Countdown { id: "unused", what, ..wait.countdown() }.draw(picture, &model.input, line);
+    }
+}
+
 /// Numbers a followed record, and fades the records that the selection is not about.
 fn restyle(model: &Model<'_>, lane: &Lane<'_>, mut item: Item, entry: &LogRecord) -> Item {
     let key = logs::key_of(&entry.record);
@@ -94,7 +110,7 @@ fn restyle(model: &Model<'_>, lane: &Lane<'_>, mut item: Item, entry: &LogRecord
             item.label = item.label.map(|label| format!("{label}, sent as number {number}"));
             lane.chip(entry.offset, &label, style, Emphasis::Edged)
         }
-        None if is_aside => lane.chip(entry.offset, logs::key_label(key), model.run.keys.of(key), Emphasis::Quiet),
+        None if is_aside => lane.chip(entry.offset, logs::key_label(key), model.key_style(key), Emphasis::Quiet),
         None => Vec::new(),
     };
     // The line through an aborted record follows the chip's parts.
@@ -105,6 +121,7 @@ fn restyle(model: &Model<'_>, lane: &Lane<'_>, mut item: Item, entry: &LogRecord
 pub fn draw_records(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {
     let lanes = || layout.lanes.iter().filter(|lane| lane.log.state.is_some());
     lanes().for_each(|lane| picture.add(description(model, layout, lane).unwrap_or_else(|| lane.next_slot(None))));
+    explain_unused(picture, model, layout);
     for lane in lanes() {
         let newest = lane.log.records.last().map(|entry| entry.appended);
         let is_newest = |entry: &LogRecord| Some(entry.appended) == newest && !entry.record.producer.is_empty();
@@ -116,7 +133,7 @@ pub fn draw_records(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_
         };
         let lit = lane.log.records.last().filter(|entry| is_landing(entry)).and_then(|entry| {
             let (id, tone) =
-                (format!("{}@{}", lane.log.name, entry.offset), model.run.keys.of(logs::key_of(&entry.record)).tone);
+                (format!("{}@{}", lane.log.name, entry.offset), model.key_style(logs::key_of(&entry.record)).tone);
             producers::lit_wire(layout, &id, card_of(entry)?, lane.slot(entry.offset), tone)
         });
         lit.into_iter().for_each(|lit| picture.add(lit));

@@ -6,7 +6,7 @@ use viewkit::logs::{self, Cells, Lane, Log, Overflow, Topic};
 
 use super::model::Model;
 use super::racks::Racks;
-use super::scale;
+use super::{card, scale};
 
 /// From this width on, the clients of several partitions stand beside the logs.
 const BESIDE_MIN: f32 = 820.0;
@@ -75,13 +75,13 @@ struct Rows {
 /// Whether every partition of these topics gets a lane.
 pub fn fits_together(size: Size, topics: &[Topic<'_>]) -> bool {
     let lanes: usize = topics.iter().map(Topic::lane_count).sum();
-    let others = if size.width >= BESIDE_MIN { 110.0 } else { 215.0 };
+    let others = if size.width >= BESIDE_MIN { 70.0 } else { 180.0 };
     lanes as f32 * 36.0 + topics.len().saturating_sub(1) as f32 * LINE <= size.height - others
 }
 
 impl Cards {
-    fn new(area: Area, count: usize, is_column: bool, widest: f32, preferred: Option<usize>) -> Cards {
-        let (length, least, most) = if is_column { (area.height, 26.0, 72.0) } else { (area.width, 64.0, widest) };
+    fn new(area: Area, count: usize, is_column: bool, most: f32, preferred: Option<usize>) -> Cards {
+        let (length, least) = if is_column { (area.height, 26.0) } else { (area.width, 64.0) };
         let gap = if length / count.max(1) as f32 > least * 2.2 { 10.0 } else { 5.0 };
         let slots = (((length + gap) / (least + gap)) as usize).clamp(2, CARDS_MAX).min(count);
         let used = length.min((most + gap) * slots as f32 - gap);
@@ -109,7 +109,7 @@ impl Cards {
 }
 
 impl Rows {
-    fn new(room: f32, lanes: usize, readers: usize, headings: usize) -> Rows {
+    fn new(room: f32, lanes: usize, readers: usize, headings: usize, has_labels: bool) -> Rows {
         let room = room - LINE * headings as f32;
         let mut rows = Rows {
             lanes,
@@ -123,7 +123,7 @@ impl Rows {
         };
         let each = (room + rows.gap) / lanes as f32 - rows.gap;
         let tallest = if lanes == 1 { 112.0 } else { 62.0 };
-        if readers <= TRACKS_MAX && lanes <= LANES_MAX && each >= 38.0 + TRACK_LABELLED * readers as f32 {
+        if has_labels && readers <= TRACKS_MAX && lanes <= LANES_MAX && each >= 32.0 + TRACK_LABELLED * readers as f32 {
             let widest = if lanes == 1 { 36.0 } else { 24.0 };
             rows.track_pitch = ((each - tallest * 0.7) / readers.max(1) as f32).clamp(TRACK_LABELLED, widest);
             rows.height = (each - rows.track_pitch * readers as f32).min(tallest);
@@ -165,12 +165,13 @@ impl<'a> Layout<'a> {
             numbers.map(|number| model.readers_of(&topic.log(number)).count()).max()
         };
         let readers = model.topics.iter().filter_map(sample).max().unwrap_or(0);
-        let rows = |room: f32| Rows::new(room, lanes, readers, model.topics.len() - 1);
-        let is_beside = size.width >= BESIDE_MIN && (lanes > 1 || size.height < 380.0);
+        let has_labels = lanes == 1 || model.input.subject.shows("offsets");
+        let rows = |room: f32| Rows::new(room, lanes, readers, model.topics.len() - 1, has_labels);
+        let is_beside = size.width >= BESIDE_MIN && (lanes > 1 || size.height < 336.0);
         let mut layout = Layout { is_beside, is_single: lanes == 1, ..Layout::default() };
-        let area = if size.is_narrow() { size.area().inset(8.0, 8.0) } else { size.area().inset(18.0, 12.0) };
-        let area = if model.followed.is_some() && !model.consumers.is_empty() && size.height >= 340.0 {
-            let (row, rest) = area.split_bottom(if size.height >= 440.0 { 60.0 } else { 46.0 }, 6.0);
+        let area = size.area().inset(if size.is_narrow() { 8.0 } else { 20.0 }, 2.0).split_bottom(4.0, 0.0).1;
+        let area = if model.followed.is_some() && !model.consumers.is_empty() && size.height >= 296.0 {
+            let (row, rest) = area.split_bottom(if size.height >= 400.0 { 60.0 } else { 46.0 }, 6.0);
             layout.arrivals = Some(row);
             rest
         } else {
@@ -186,16 +187,19 @@ impl<'a> Layout<'a> {
         let room = area.height - HEADER - 8.0 - brokers;
         let rows = rows(room);
         let button = if model.may_command() { 38.0 } else { 0.0 };
-        let cards = (model.producers.len() as f32 * 82.0).max(model.consumers.len() as f32 * 82.0 + button);
-        let height = rows.total().max(cards).min(room);
+        let pitch = card_height(model) + 10.0;
+        let cards = (model.producers.len() as f32 * pitch).max(model.consumers.len() as f32 * pitch + button);
+        // Buttons keep their places when something is added.
+        let height = if model.may_command() { room } else { rows.total().max(cards).min(room) };
         let area = area.inset(0.0, (room - height) / 2.0);
         let width = |share: f32, is_needed: bool| match is_needed || model.may_command() {
-            true => (area.width * share).clamp(160.0, 260.0),
+            true => (area.width * share).clamp(160.0, 330.0),
             false => 0.0,
         };
-        let (left, right) = (width(0.15, !model.producers.is_empty()), width(0.19, !model.consumers.is_empty()));
-        let (producers, rest) = area.split_left(left, left * 0.62);
-        let (consumers, middle) = rest.split_right(right, right * 0.26);
+        let share = if model.may_command() { 0.25 } else { 0.22 };
+        let (left, right) = (width(0.17, !model.producers.is_empty()), width(share, !model.consumers.is_empty()));
+        let (producers, rest) = area.split_left(left, left.min(84.0));
+        let (consumers, middle) = rest.split_right(right, right.min(44.0));
         let columns = [producers, middle, consumers].map(|column| column.split_top(HEADER, 8.0));
         self.headers = columns.map(|(header, _)| header);
         let [producers, middle, consumers] = columns.map(|(_, body)| body.split_top(height, 0.0).0);
@@ -203,7 +207,11 @@ impl<'a> Layout<'a> {
         let (add, consumers) = if button > 0.0 { consumers.split_bottom(30.0, 8.0) } else { (consumers, consumers) };
         self.add_consumer = (button > 0.0).then_some(add);
         self.place_cards(model, producers, consumers);
-        let row = if brokers <= BROKERS && model.run.snapshot.brokers.len() <= 3 && middle.width >= 600.0 {
+        let row = if !model.may_command()
+            && brokers <= BROKERS
+            && model.run.snapshot.brokers.len() <= 3
+            && middle.width >= 600.0
+        {
             Area { x: middle.x, width: middle.width, ..area }
         } else {
             area
@@ -213,20 +221,25 @@ impl<'a> Layout<'a> {
     }
 
     fn stacked(&mut self, model: &Model<'a>, area: Area, rows: &dyn Fn(f32) -> Rows) -> Rows {
-        let (is_tall, is_short) = (area.height >= 430.0, area.height < 340.0);
+        let (is_tall, is_short) = (area.height >= 410.0, area.height < 310.0);
         let by_height = |sizes: [f32; 3]| sizes[usize::from(!is_short) + usize::from(is_tall)];
         let (has_producers, has_consumers) = (!model.producers.is_empty(), !model.consumers.is_empty());
-        let producers = if has_producers { by_height([28.0, 38.0, 48.0]) } else { 0.0 };
-        let consumers = if has_consumers { by_height([40.0, 62.0, 72.0]) } else { 0.0 };
-        let (gaps, gap) = (f32::from(u8::from(has_producers) + u8::from(has_consumers)), by_height([12.0, 16.0, 22.0]));
-        let room = area.height - HEADER - 4.0 - producers - consumers - gaps * gap;
+        let (producers, consumers) = match model.may_command() {
+            true => ([28.0, 46.0, 48.0], [40.0, 64.0, card::WITH_BUTTONS]),
+            false => ([28.0, 36.0, 48.0], [40.0, 60.0, 68.0]),
+        };
+        let producers = if has_producers { by_height(producers) } else { 0.0 };
+        let consumers = if has_consumers { by_height(consumers) } else { 0.0 };
+        let (gaps, gap) = (f32::from(u8::from(has_producers) + u8::from(has_consumers)), by_height([11.0, 12.0, 18.0]));
+        let header = if model.may_command() || model.choices.len() > model.topics.len() { HEADER - 2.0 } else { 20.0 };
+        let room = area.height - header - 4.0 - producers - consumers - gaps * gap;
         let brokers = broker_room(model, room, by_height([34.0, 36.0, 48.0]), rows);
         let rows = rows(room - brokers);
         let spare = (room - brokers - rows.total()).max(0.0);
         let wider = (spare / 2.0).min(30.0);
         let area = area.inset(0.0, (spare - wider * gaps) / 2.0);
         let gap = |is_needed: bool| if is_needed { gap + wider } else { 0.0 };
-        let (header, rest) = area.split_top(HEADER, 4.0);
+        let (header, rest) = area.split_top(header, 4.0);
         let (producers, rest) = rest.split_top(producers, gap(has_producers));
         let (logs, rest) = rest.split_top(rows.total(), gap(has_consumers));
         (self.headers[1], self.logs) = (header, logs);
@@ -240,8 +253,9 @@ impl<'a> Layout<'a> {
         let consumer = model.consumers.iter().position(|consumer| {
             model.is_focused(consumer.name) || consumer.group.is_some_and(|group| model.is_focused(group))
         });
-        self.producers = Cards::new(producers, model.producers.len(), self.is_beside, 240.0, producer);
-        self.consumers = Cards::new(consumers, model.consumers.len(), self.is_beside, 320.0, consumer);
+        let most = if self.is_beside { card_height(model) } else { 340.0 };
+        self.producers = Cards::new(producers, model.producers.len(), self.is_beside, most, producer);
+        self.consumers = Cards::new(consumers, model.consumers.len(), self.is_beside, most, consumer);
     }
 
     fn place_lanes(&mut self, model: &Model<'a>, rows: Rows) {
@@ -282,6 +296,7 @@ impl<'a> Layout<'a> {
             true => Cells::to_scale(first, needed),
             false => Cells::new(first, logs::key_width(model.run, &logs).max(labels), needed, logs.len()),
         };
+        let cells = if model.colors_consumers { cells.uncolored() } else { cells };
         self.lanes = logs
             .into_iter()
             .zip(areas)
@@ -298,6 +313,11 @@ impl<'a> Layout<'a> {
     pub fn inlet(&self, row: Area) -> Point {
         point(self.logs.x, row.center().y)
     }
+}
+
+/// The full height of a card beside the logs.
+fn card_height(model: &Model<'_>) -> f32 {
+    if model.may_command() { card::WITH_BUTTONS + 12.0 } else { 68.0 }
 }
 
 /// The height for the brokers in their racks, or else for a plain row of them.

@@ -6,18 +6,23 @@ use engine::event::TopicPartition;
 use engine::group::GroupType;
 use engine::order::{self, Order};
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, ProducerSnapshot};
-use engine::{Scenario, Snapshot};
-use picture::{Tone, marks};
+use engine::{Command, Event, Scenario, Snapshot};
+use picture::Tone;
+use picture::marks::{self, KeyStyle};
 use viewkit::logs::{self, Bundle, Log, Topic};
 use viewkit::{Input, Run, Subject};
 
 use super::follow::Followed;
 use super::incidents::{self, Incident};
 use super::spans::{self, Span};
-use super::{layout, scale};
+use super::waits::{self, Wait};
+use super::{layout, producers, scale};
 
 /// Topics are drawn together up to this many, with this many partitions between them.
 const TOGETHER_MAX: (usize, usize) = (3, 12);
+
+/// A card reports a call that leaves no state behind for this many microseconds.
+const RECENT: u64 = 1_000_000;
 
 /// Everything that the view draws, without its place.
 pub struct Model<'a> {
@@ -35,6 +40,8 @@ pub struct Model<'a> {
     pub bundles: Vec<Bundle<'a>>,
     /// The whole logs are drawn to scale, without their records.
     pub is_scaled: bool,
+    /// Either consumers or keys are colored. Consumers are where several of them read the same records.
+    pub colors_consumers: bool,
     pub followed: Option<Followed<'a>>,
     pub spans: Vec<Span<'a>>,
     /// By consumer.
@@ -49,6 +56,7 @@ pub struct Producer<'a> {
     pub now: Option<&'a ProducerSnapshot>,
     /// The topics that it writes to at any time.
     pub topics: Vec<&'a str>,
+    pub wait: Option<Wait>,
 }
 
 /// A consumer, which may not have started yet.
@@ -59,6 +67,7 @@ pub struct Consumer<'a> {
     pub group: Option<&'a str>,
     /// Its place in `readers`.
     pub reader: usize,
+    pub wait: Option<Wait>,
 }
 
 /// What has one position in a log: a group, or a consumer without one.
@@ -98,6 +107,12 @@ pub fn topics_in_view<'a>(scenario: &'a Scenario, snapshot: &'a Snapshot, subjec
         names.extend(scenario.topics.iter().map(|spec| spec.name.as_str()).find(|name| !name.starts_with("__")));
     }
     names
+}
+
+/// The commands that were given a moment ago, the latest first.
+pub fn recent_commands<'a>(input: &Input<'a>) -> impl Iterator<Item = &'a Command> + use<'a> {
+    let now = input.now.0;
+    input.run().past.iter().rev().take_while(move |event| now < event.moment.time.0 + RECENT).filter_map(waits::command)
 }
 
 fn group_of(consumer: &ConsumerSnapshot) -> Option<&str> {
@@ -154,6 +169,7 @@ impl<'a> Model<'a> {
             name: &last.name,
             now: run.snapshot.producers.iter().find(|now| now.name == last.name),
             topics: writes(run.scenario, last),
+            wait: None,
         };
         let producers = run.last.producers.iter().map(producer);
         let is_scaled = input.subject.focus.as_ref().is_some_and(|focus| focus.ends_with(scale::SUFFIX));
@@ -171,13 +187,16 @@ impl<'a> Model<'a> {
             readers: Vec::new(),
             bundles: logs::bundles(input).into_iter().filter(|bundle| is_shown(bundle.topic)).collect(),
             is_scaled,
+            colors_consumers: false,
             followed: Followed::new(input, &topics).filter(|_| !is_scaled),
             spans: Vec::new(),
-            incidents: incidents::open(run.past, run.archive),
+            incidents: incidents::open(input),
             positions: BTreeMap::new(),
             topics,
         };
         model.find_consumers();
+        model.choose_colors();
+        model.find_waits();
         model.spans = spans::find(&model);
         Some(model)
     }
@@ -204,7 +223,7 @@ impl<'a> Model<'a> {
                 self.readers.push(Reader { name, is_group, tone, reads: Reads::new() });
             }
             self.readers[reader].reads.extend(read);
-            self.consumers.push(Consumer { name, now, tone, group, reader });
+            self.consumers.push(Consumer { name, now, tone, group, reader, wait: None });
         }
         self.consumers.order_by_key(|consumer| consumer.reader);
         for (place, consumer) in self.consumers.iter().enumerate() {
@@ -212,6 +231,55 @@ impl<'a> Model<'a> {
                 self.positions.entry((partition, topic)).or_default().push((place, position));
             }
         }
+    }
+
+    fn choose_colors(&mut self) {
+        let are_compared =
+            self.readers_of(&self.topic().log(0)).count() > 1 || !self.run.last.share_consumers.is_empty();
+        self.colors_consumers = are_compared && self.followed.is_none();
+        if !self.colors_consumers {
+            self.consumers.iter_mut().for_each(|consumer| consumer.tone = Tone::Ink);
+            self.readers.iter_mut().for_each(|reader| reader.tone = Tone::Ink);
+        }
+    }
+
+    fn find_waits(&mut self) {
+        if !self.input.shows_future {
+            return;
+        }
+        for place in 0..self.producers.len() {
+            self.producers[place].wait = self.producers[place].now.and_then(|now| waits::of_producer(self, now));
+        }
+        for place in 0..self.consumers.len() {
+            self.consumers[place].wait = self.consumers[place].now.and_then(|now| waits::of_consumer(self, now));
+        }
+    }
+
+    pub fn key_style(&self, key: Option<&str>) -> KeyStyle {
+        let style = self.run.keys.of(key);
+        if self.colors_consumers { KeyStyle { tone: Tone::Dim, ..style } } else { style }
+    }
+
+    /// The event of the beat that is being drawn.
+    pub fn cued(&self) -> Option<&'a Event> {
+        let cue = self.input.cue?;
+        self.run.past.iter().rfind(|event| event.index <= cue.event)
+    }
+
+    /// The first of the topic's new partitions, while no running producer knows of it.
+    pub fn first_unused(&self) -> Option<u32> {
+        let topic = self.topic();
+        let running =
+            self.producers.iter().filter_map(|producer| producer.now).filter(|now| producers::is_running(now));
+        let known = *running.filter_map(|now| now.metadata.get(topic.name)).max()?;
+        let is_new = (1..topic.partition_count()).contains(&(known as usize));
+        (is_new && topic.log(known).end == 0 && self.input.shows_future).then_some(known)
+    }
+
+    /// What a sentence calls a reader.
+    pub fn reader_title(&self, place: usize) -> String {
+        let Reader { name, is_group, .. } = self.readers[place];
+        if is_group { format!("Group {name}") } else { self.input.subject.label(name).to_owned() }
     }
 
     /// The topic that facts and controls are about.

@@ -1,15 +1,19 @@
 //! The producers of the topic view: cards, wires, and the records that have not landed yet.
 
-use engine::NodeId;
+use actions::Verb;
+use engine::event::Decision;
 use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
 use engine::transaction::ClientState;
-use picture::marks::{self, Emphasis, KeyStyle};
+use engine::{Command, EventKind, NodeId};
+use picture::marks::{Emphasis, KeyStyle};
 use picture::{Area, Face, Item, Part, Picture, Point, Shade, Tone, curve, font, point, text};
-use viewkit::Offers;
 use viewkit::logs::{self, Bundle, Lane, RecordIds};
+use viewkit::sample::error_name;
+use viewkit::{Input, Offers, Outcome};
 
+use super::card::{self, Card, Client, Status};
 use super::layout::Layout;
-use super::model::{Model, Producer};
+use super::model::{Model, Producer, recent_commands};
 use super::{links, pipeline};
 
 /// The width of a chip that waits on a wire or in a card.
@@ -58,11 +62,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         let id = format!("producer:{}", producer.name);
         match producer.now {
             Some(now) => {
-                if model.writes_elsewhere(now).is_none() {
+                if model.writes_elsewhere(now).is_none() && !has_ended(now) {
                     draw_wires(picture, model, layout, producer, *area);
                 }
                 route_of_key(model, layout, now, *area).into_iter().for_each(|route| picture.add(route));
-                picture.add(card(model, layout, now, *area).named(id, Tone::Ink));
+                draw_card(picture, model, layout, producer, now, *area);
             }
             None => picture.add(logs::reserved(&id, *area, Tone::Ink, model.input.shows_future)),
         }
@@ -70,22 +74,24 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     if let Some(area) = layout.producers.rest {
         let hidden = model.producers.iter().enumerate().filter(|(place, _)| !layout.producers.has(*place));
         let hidden = hidden.map(|(_, producer)| (producer.name, Tone::Ink, producer.now.is_some()));
-        picture.add(rest_card("producer", area, hidden.collect()));
+        picture.add(card::rest("producer", area, hidden.collect()));
     }
 }
 
-/// The card for the clients without one: each has a name, a tone and whether it has started.
-pub fn rest_card(noun: &str, area: Area, hidden: Vec<(&str, Tone, bool)>) -> Item {
-    let count = hidden.iter().filter(|(_, _, has_started)| *has_started).count();
-    let label = units::count(count, &format!("more {noun}"));
-    let wordings = [label.clone(), format!("{count} more"), format!("+{count}")];
-    let line = font::first_that_fits(&wordings, 12.0, Face::Sans, area.width - 6.0);
-    let mut item = Item::new(format!("more-{noun}s"));
-    item.names = hidden.iter().map(|(name, tone, _)| (format!("{noun}:{name}"), *tone)).collect();
-    match count {
-        0 => item.with(Part::rect(area, 10.0)),
-        _ => item.with(marks::lane(area)).with(text(area.center(), line).size(12.0).dim().middle()).label(label),
-    }
+fn has_ended(producer: &ProducerSnapshot) -> bool {
+    producer.process == ClientProcess::Crashed || producer.state == ProducerState::Closed
+}
+
+pub fn is_running(producer: &ProducerSnapshot) -> bool {
+    producer.process == ClientProcess::Running && producer.state == ProducerState::Ready
+}
+
+/// The outcome line for a producer's failed sends, if it has any.
+pub fn failed_sends(input: &Input<'_>, producer: &str) -> Option<Outcome> {
+    let failed = input.run().audit.failed_sends().into_iter().find(|failed| &*failed.producer == producer)?;
+    let (name, error) = (input.subject.label(producer), error_name(&failed.last_error));
+    let outcome = Outcome::bad(format!("{} failed", units::count(failed.count, "send")));
+    Some(outcome.because(format!("{name} got {error}.")).because(error))
 }
 
 fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, producer: &Producer<'_>, card: Area) {
@@ -115,82 +121,124 @@ fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, pro
     }
 }
 
-/// The wire that the producer's last record took, if that has the followed key.
+/// Whether a producer only forwards what a consumer reads, and that consumer has stopped.
+fn is_idle_copier(model: &Model<'_>, producer: &str) -> bool {
+    let snapshot = model.run.snapshot;
+    let stopped = snapshot.consumers.iter().filter(|consumer| consumer.is_paused || actions::has_ended(consumer));
+    let mut copies = stopped.filter_map(|consumer| model.run.starts.consumer(&consumer.name, snapshot.moment)?.copy_to);
+    copies.any(|copy| copy.producer == producer)
+}
+
+/// The wire that the followed key would take now, if the producer has sent that key.
 fn route_of_key(model: &Model<'_>, layout: &Layout<'_>, producer: &ProducerSnapshot, card: Area) -> Option<Item> {
-    let (followed, last) = (model.followed.as_ref().filter(|_| layout.is_beside)?, producer.last.as_ref()?);
-    followed.number(&last.record)?;
-    let lane = layout.lane(&last.topic, last.partition)?;
+    let followed = model.followed.as_ref().filter(|_| layout.is_beside && is_running(producer))?;
+    let (record, sent_to, decision) = model.run.past.iter().rev().find_map(|event| match &event.kind {
+        EventKind::RecordPartitioned { record, producer: sender, partition, decision, .. }
+            if *sender == producer.name && logs::key_of(record) == followed.key =>
+        {
+            Some((record, partition, decision))
+        }
+        _ => None,
+    })?;
+    let client = partitioner::client(&producer.client)?.with_configs(|name| producer.configs.get(name).map(|it| &**it));
+    let partition = match decision {
+        Decision::Hashed { .. } => client.partition(record.key.as_deref(), *producer.metadata.get(&sent_to.topic)?)?,
+        _ => sent_to.partition,
+    };
+    let lane = layout.lane(&sent_to.topic, partition).filter(|_| !is_idle_copier(model, &producer.name))?;
     let line = Part::arrow(wire(layout, card, lane.slot(0)), followed.style(model.run).tone, 3.0);
     Some(Item::new(format!("route:{}", producer.name)).with(line))
 }
 
 /// In a topic that grows, the partition count that the producer goes by, as a warning while that is stale.
-fn knowledge(model: &Model<'_>, producer: &ProducerSnapshot) -> Option<(Vec<String>, Tone)> {
+fn knowledge(model: &Model<'_>, producer: &ProducerSnapshot) -> Option<Status> {
     let topic = model.topic();
     let spec = model.run.scenario.topics.iter().find(|spec| spec.name == topic.name)?;
     let known = *producer.metadata.get(topic.name)? as usize;
     spec.partitions.filter(|first| (*first as usize) < topic.lane_count())?;
-    let wordings = vec![format!("Knows {}", units::count(known, "partition")), format!("Knows {known}")];
-    Some((wordings, if known < topic.partition_count() { Tone::Warn } else { Tone::Dim }))
+    let tone = if known < topic.partition_count() { Tone::Warn } else { Tone::Dim };
+    Some(Status::new(format!("Knows {}", units::count(known, "partition")), tone).or(format!("Knows {known}")))
 }
 
-fn status(producer: &ProducerSnapshot) -> Option<(String, Tone)> {
-    Some(match (producer.process, producer.state) {
-        (ClientProcess::Crashed, _) => ("Crashed".to_owned(), Tone::Bad),
-        (ClientProcess::Frozen, _) => ("Frozen".to_owned(), Tone::Warn),
-        (_, ProducerState::Closed) => ("Closed".to_owned(), Tone::Dim),
-        _ if producer.client_state == Some(ClientState::InTransaction) => ("In a transaction".to_owned(), Tone::Warn),
-        _ if producer.client_state == Some(ClientState::CommittingTransaction) => ("Committing".to_owned(), Tone::Warn),
-        _ if producer.client_state == Some(ClientState::AbortingTransaction) => ("Aborting".to_owned(), Tone::Warn),
-        _ if producer.failed_count > 0 => (format!("{} failed", producer.failed_count), Tone::Bad),
+/// A producer's state, unless it is simply running.
+pub fn status(input: &Input<'_>, producer: &ProducerSnapshot) -> Option<Status> {
+    let (lost, sent) = (input.run().audit.lost_by(&producer.name), producer.sent_count);
+    let workload = recent_commands(input).find_map(|command| match command {
+        Command::SetWorkload { producer: name, workload } if **name == *producer.name => Some(workload.is_some()),
+        _ => None,
+    });
+    Some(match (producer.process, producer.state, producer.client_state) {
+        (ClientProcess::Crashed, ..) => Status::new("Crashed", Tone::Bad),
+        (ClientProcess::Frozen, ..) => Status::new("Frozen", Tone::Warn),
+        (_, ProducerState::Closed, _) => Status::new("Closed", Tone::Dim),
+        (_, ProducerState::Closing, _) => Status::new("Closing", Tone::Warn),
+        (.., Some(ClientState::FatalError)) => Status::new("Failed", Tone::Bad),
+        (.., Some(ClientState::AbortableError)) => Status::new("Must abort", Tone::Bad),
+        _ if workload == Some(false) => Status::new(format!("Stopped · {sent} sent"), Tone::Dim).or("Stopped"),
+        (.., Some(ClientState::InTransaction)) => Status::new("In a transaction", Tone::Warn).or("Open"),
+        (.., Some(ClientState::CommittingTransaction)) => Status::new("Committing", Tone::Warn),
+        (.., Some(ClientState::AbortingTransaction)) => Status::new("Aborting", Tone::Warn),
+        _ if lost > 0 => Status::new(format!("{lost} lost"), Tone::Bad),
+        _ if producer.failed_count > 0 => Status::new(format!("{} failed", producer.failed_count), Tone::Bad),
         _ => return None,
     })
 }
 
-/// Where a card above the logs holds its waiting records.
-fn tray(layout: &Layout<'_>, card: Area) -> Area {
-    let width = if card.width >= 230.0 { CHIP } else { 14.0 };
-    let center = card.at(1.0, 0.5).offset(-width / 2.0 - 6.0, 0.0);
-    Area::around(center, if layout.is_beside { 0.0 } else { width }, width.min(card.height - 6.0).min(26.0))
+/// Where a card above the logs holds its waiting records: inside it if it is wide, else on its lower edge.
+fn tray(model: &Model<'_>, card: Area) -> Area {
+    match card.width >= if model.may_command() { 320.0 } else { 230.0 } {
+        true => Area::around(card.at(1.0, 0.5).offset(-CHIP / 2.0 - 6.0, 0.0), CHIP, (card.height - 6.0).min(26.0))
+            .inset(2.0, 0.0),
+        false => Area::around(card.at(0.5, 1.0).offset(-14.0, 4.0), 12.0, 12.0),
+    }
 }
 
-fn card(model: &Model<'_>, layout: &Layout<'_>, producer: &ProducerSnapshot, area: Area) -> Item {
-    let name = model.input.subject.label(&producer.name);
-    let client = partitioner::client(&producer.client).map_or(&*producer.client, |client| client.name);
-    let padding = if area.width >= 120.0 { 12.0 } else { 6.0 };
-    let room = area.width - padding - 8.0 - tray(layout, area).width;
-    let sent = format!("{} sent", producer.sent_count);
-    let elsewhere = model.writes_elsewhere(producer);
-    let elsewhere = elsewhere.map(|topic| (vec![format!("Writes to {topic}"), "Other topic".to_owned()], Tone::Dim));
-    let (details, tone) = match (status(producer), elsewhere.or_else(|| knowledge(model, producer))) {
-        (Some((status, tone)), _) => (vec![status], tone),
-        (None, Some(details)) => details,
-        // There, a user has to find the producer that can begin a transaction.
-        (None, None) if model.input.subject.is_playground && producer.transactional_id.is_some() => (
-            vec![
-                format!("Transactional {client} · {sent}"),
-                format!("Transactional · {sent}"),
-                "Transactional".to_owned(),
-                sent,
-            ],
-            Tone::Dim,
-        ),
-        (None, None) => (vec![format!("{client} producer · {sent}"), format!("{client} · {sent}"), sent], Tone::Dim),
+fn draw_card(
+    picture: &mut Picture,
+    model: &Model<'_>,
+    layout: &Layout<'_>,
+    producer: &Producer<'_>,
+    now: &ProducerSnapshot,
+    area: Area,
+) {
+    let (mut card, name) = (Card::new(area, model.may_command()), model.input.subject.label(producer.name));
+    if !layout.is_beside && area.holds(tray(model, area)) {
+        card.reserve(tray(model, area).inset(-4.0, 0.0));
+    }
+    let library = partitioner::client(&now.client).map_or(&*now.client, |client| client.name);
+    let (kind, brief) = match now.transactional_id {
+        Some(_) => (format!("Transactional {library}"), "Transactional"),
+        None => (format!("{library} producer"), library),
     };
-    let (at, own) = (area.at(0.0, 0.5).offset(padding, 0.0), pipeline::tone(model, producer));
-    let mut item = Item::new(format!("producer:{}", producer.name)).with(marks::card(area));
-    if area.height >= 36.0 {
-        let (size, apart) = if area.height >= 46.0 { (14.0, 9.0) } else { (13.0, 7.7) };
-        let detail = font::first_that_fits(&details, 12.0, Face::Sans, room);
-        item = item.with(text(at.offset(0.0, -apart), name).size(size).bold().tone(own).fit(room));
-        item = item.with(text(at.offset(0.0, apart), detail).size(12.0).tone(tone));
-    } else {
-        item = item.with(text(at, name).bold().tone(if tone == Tone::Dim { own } else { tone }).fit(room));
-    }
-    if model.may_command() {
-        item.menu = Offers::of(&model.input, |state| actions::producer(state, &producer.name, None)).menu();
-    }
-    item.label(format!("Producer {name}: {}", details[0])).selectable()
+    let sent = format!("{} sent", now.sent_count);
+    let usual = Status::new(format!("{kind} · {sent}"), Tone::Dim)
+        .or(format!("{brief} · {sent}"))
+        .or(sent)
+        .or(now.sent_count.to_string());
+    let elsewhere =
+        model.writes_elsewhere(now).map(|topic| Status::new(format!("Writes to {topic}"), Tone::Dim).or("Other topic"));
+    let state = status(&model.input, now).or(elsewhere).or_else(|| knowledge(model, now));
+    let label = format!("Producer {name}: {}", state.as_ref().unwrap_or(&usual).wordings[0]);
+    let details = (card.body.width > 0.0).then(|| {
+        let words = font::first_that_fits(&usual.wordings, 12.0, Face::Sans, card.body.width);
+        Part::from(text(card.body.at(0.0, 0.5), words).size(12.0).dim())
+    });
+    let client = Client {
+        id: format!("producer:{}", producer.name),
+        name,
+        suffix: None,
+        tone: pipeline::tone(model, now),
+        status: state.unwrap_or(if details.is_some() { Status::new("", Tone::Dim) } else { usual }),
+        has_ended: has_ended(now),
+        notice: now.client_error.as_ref().map(|error| Status::new(error_name(error), Tone::Bad)),
+        wait: producer.wait.as_ref(),
+        offers: Offers::of(&model.input, |state| actions::producer(state, producer.name, None)),
+        buttons: match area.width < 200.0 && !is_running(now) {
+            true => &[&[Verb::Restart, Verb::Unfreeze]],
+            false => &[&[Verb::Send], &[Verb::Crash, Verb::Restart], &[Verb::Commit], &[Verb::Unfreeze]],
+        },
+    };
+    card.draw(picture, &model.input, &client, Vec::from_iter(details), label);
 }
 
 /// Draws the records that have not landed: on the wire before each lane, or in the card of each producer.
@@ -204,7 +252,7 @@ pub fn draw_bundles(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_
         let row = layout.lane(bundle.topic, bundle.partition).map(|lane| lane.slot(0));
         let place = match row.or(layout.overflow.as_ref().map(|overflow| overflow.area)) {
             Some(row) if layout.is_beside => waiting_place(layout, row),
-            _ if !layout.is_beside && layout.producers.has(producer) => tray(layout, card),
+            _ if !layout.is_beside && layout.producers.has(producer) => tray(model, card),
             _ => continue,
         };
         match places.iter_mut().find(|(other, ..)| *other == place) {
@@ -218,7 +266,7 @@ pub fn draw_bundles(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_
         let newest = newest.max_by_key(|record| (record.timestamp, record.id));
         let id = newest.map_or_else(|| format!("bundle:{index}"), |record| ids.claim(record));
         let (label, style) = match newest.filter(|_| count == 1).map(logs::key_of) {
-            Some(key) => (logs::key_label(key).to_owned(), model.run.keys.of(key)),
+            Some(key) => (logs::key_label(key).to_owned(), model.key_style(key)),
             None => (format!("× {count}"), KeyStyle::KEYLESS),
         };
         lit_wire(layout, &id, *card, *place, style.tone).into_iter().for_each(|lit| picture.add(lit));

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use audit::Harm;
 use engine::event::TopicPartition;
 use engine::group::GroupEvent;
 use engine::order::{self, Order};
@@ -17,12 +18,14 @@ use super::pipeline;
 /// The events at the start of the past that are searched for first reads, and those at its end for repeated ones.
 const EVENTS_MAX: usize = 2_000;
 
-/// What is wrong with a stretch.
+/// What happened to a stretch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// It lies before the first record that the reader read.
-    Skipped,
-    Duplicates,
+    BeforeStart,
+    /// It was fetched again, and the audit finds no harm in that.
+    Replayed,
+    Harmed(Harm),
 }
 
 /// One stretch of one log, for one reader.
@@ -35,22 +38,34 @@ pub struct Span<'a> {
 }
 
 impl Kind {
+    pub fn is_unread(self) -> bool {
+        matches!(self, Kind::BeforeStart | Kind::Harmed(Harm::Skipped))
+    }
+
     pub fn name(self) -> &'static str {
-        if self == Kind::Skipped { "skipped" } else { "duplicates" }
+        if self.is_unread() { "skipped" } else { "duplicates" }
     }
 
     pub fn tone(self) -> Tone {
-        if self == Kind::Skipped { Tone::Warn } else { Tone::Bad }
+        match self {
+            Kind::BeforeStart => Tone::Warn,
+            Kind::Replayed => Tone::Dim,
+            Kind::Harmed(harm) => viewkit::harm::severity(harm).tone(),
+        }
+    }
+
+    fn legend(self) -> &'static str {
+        match self {
+            _ if self.is_unread() => "Skipped",
+            Kind::Replayed => "Read again",
+            _ => "Processed twice",
+        }
     }
 
     /// What to say of so many records, the longest wording first.
     pub fn wordings(self, count: u64) -> Vec<String> {
-        match self {
-            Kind::Skipped => vec![format!("{count} skipped")],
-            Kind::Duplicates => {
-                vec![format!("{count} processed twice"), units::count(count, "duplicate"), format!("{count} twice")]
-            }
-        }
+        let short = (!self.is_unread()).then(|| format!("{count} twice"));
+        [format!("{count} {}", self.legend().to_ascii_lowercase())].into_iter().chain(short).collect()
     }
 }
 
@@ -75,19 +90,51 @@ pub fn find<'a>(model: &Model<'a>) -> Vec<Span<'a>> {
             continue;
         };
         let reader @ Some(_) = readers.get(&**consumer).copied() else { continue };
-        let (partition, offsets) = (key(partition), *first_offset..first_offset + count);
-        let touches = |span: &&mut Span<'a>| {
-            (span.kind, span.reader, span.partition) == (Kind::Duplicates, reader, partition)
-                && span.offsets.start <= offsets.end
-                && offsets.start <= span.offsets.end
-        };
-        match spans.iter_mut().rev().find(touches) {
-            Some(span) => span.offsets = span.offsets.start.min(offsets.start)..span.offsets.end.max(offsets.end),
-            None => spans.push(Span { kind: Kind::Duplicates, reader, partition, offsets }),
-        }
+        let offsets = *first_offset..first_offset + count;
+        add(&mut spans, Span { kind: Kind::Replayed, reader, partition: key(partition), offsets });
     }
-    spans.extend(pipeline::duplicates(model));
+    let mut spans: Vec<Span<'a>> =
+        spans.into_iter().flat_map(|span| judged(model, span)).filter(|span| span.count() > 0).collect();
+    for finding in [Harm::Skipped, Harm::Duplicated].into_iter().flat_map(|harm| model.run.audit.findings(harm)) {
+        let is_own = |topic: &&logs::Topic<'a>| topic.name == &*finding.partition.topic;
+        let topic = match finding.harm {
+            Harm::Skipped => model.topics.iter().find(is_own),
+            _ => pipeline::output_topics(model).find(is_own),
+        };
+        let (Some(topic), Some(offset)) = (topic, finding.offset) else { continue };
+        let reader = model.readers.iter().position(|reader| Some(reader.name) == finding.group.as_deref());
+        let partition = (topic.name, finding.partition.partition);
+        add(&mut spans, Span { kind: Kind::Harmed(finding.harm), reader, partition, offsets: offset..offset + 1 });
+    }
     spans
+}
+
+/// Adds a span, or extends one of its kind that it touches.
+fn add<'a>(spans: &mut Vec<Span<'a>>, new: Span<'a>) {
+    let Range { start, end } = new.offsets;
+    let touches = |span: &&mut Span<'a>| {
+        (span.kind, span.reader, span.partition) == (new.kind, new.reader, new.partition)
+            && span.offsets.start <= end
+            && start <= span.offsets.end
+    };
+    match spans.iter_mut().rfind(touches) {
+        Some(span) => span.offsets = span.offsets.start.min(start)..span.offsets.end.max(end),
+        None => spans.push(new),
+    }
+}
+
+/// Splits a span into the records that the audit has found harmed, and the rest. A consumer processes records in
+/// order, so the harmed ones come first.
+fn judged<'a>(model: &Model<'a>, span: Span<'a>) -> [Span<'a>; 2] {
+    let harm = if span.kind.is_unread() { Harm::Skipped } else { Harm::Reprocessed };
+    let is_harmed = |offset: u64| model.run.audit.harm_at(span.partition.0, span.partition.1, offset) == Some(harm);
+    let Range { start, end } = span.offsets;
+    let (mut low, mut high) = (start, if is_harmed(start) { end } else { start });
+    while low < high {
+        let middle = low.midpoint(high);
+        (low, high) = if is_harmed(middle) { (middle + 1, high) } else { (low, middle) };
+    }
+    [Span { kind: Kind::Harmed(harm), offsets: start..low, ..span }, Span { offsets: low..end, ..span }]
 }
 
 fn key(partition: &TopicPartition) -> (&str, u32) {
@@ -133,7 +180,7 @@ fn skipped<'a>(model: &Model<'a>, readers: &BTreeMap<&str, usize>) -> Vec<Span<'
         let is_unknown = has_filler && (reads[reader] > 0 || has_ended);
         let offsets = log.start..first.min(log.end);
         (!is_unknown && !offsets.is_empty()).then_some(Span {
-            kind: Kind::Skipped,
+            kind: Kind::BeforeStart,
             reader: Some(reader),
             partition,
             offsets,
@@ -142,11 +189,12 @@ fn skipped<'a>(model: &Model<'a>, readers: &BTreeMap<&str, usize>) -> Vec<Span<'
     first_reads.into_iter().filter_map(span).collect()
 }
 
-/// A striped box that says what its records are, if that fits.
-pub fn band(area: Area, tone: Tone, wordings: &[String]) -> Vec<Part> {
+/// A box that says what its records are, if that fits. It is striped unless they were only replayed.
+fn band(area: Area, kind: Kind, wordings: &[String]) -> Vec<Part> {
+    let tone = kind.tone();
     let mut parts = vec![
         Part::rect(area, 6.0).fill(tone.shade(Shade::Wash)).stroke(tone, 1.5),
-        Part::hatch(area, 6.0, tone.shade(Shade::Soft)),
+        Part::hatch(area, 6.0, tone.shade(Shade::Soft)).opacity(if kind == Kind::Replayed { 0.0 } else { 1.0 }),
     ];
     let fits = |wording: &&String| font::width(wording, 13.0, Face::Bold) + 10.0 <= area.width && area.height >= 16.0;
     if let Some(wording) = wordings.iter().find(fits) {
@@ -173,20 +221,25 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
             reached = offsets.end;
             let (kind, wordings) = (span.kind, span.kind.wordings(span.count()));
             let is_told = model.is_scaled && offsets == span.offsets;
-            let parts = band(lane.frame(offsets.clone()), kind.tone(), if is_told { &wordings } else { &[] });
+            let parts = band(lane.frame(offsets.clone()), kind, if is_told { &wordings } else { &[] });
             let item =
                 Item::new(format!("{}:{}@{}", kind.name(), lane.log.name, offsets.start.max(span.offsets.start)));
             let label = format!("Offsets {} to {}: {}", span.offsets.start, span.offsets.end - 1, wordings[0]);
             picture.add(item.with_all(parts).named(kind.name(), kind.tone()).label(label).inside(lane.log.id()));
-            drawn.push(kind);
+            if !drawn.contains(&kind) {
+                picture.explain(
+                    if kind == Kind::Replayed { Swatch::Outline } else { Swatch::Hatched },
+                    kind.tone(),
+                    kind.legend(),
+                );
+                drawn.push(kind);
+            }
         }
     }
-    for (kind, legend) in [(Kind::Skipped, "Skipped"), (Kind::Duplicates, "Processed twice")] {
-        if drawn.contains(&kind) {
-            picture.explain(Swatch::Hatched, kind.tone(), legend);
-        }
+    for kind in [Kind::BeforeStart, Kind::Harmed(Harm::Reprocessed)] {
         logs::keep_name(picture, kind.name(), layout.logs, kind.tone());
-        let shown = model.spans.iter().filter(|span| span.kind == kind && span.partition.0 == model.topic().name);
+        let shown =
+            model.spans.iter().filter(|span| span.kind.name() == kind.name() && span.partition.0 == model.topic().name);
         picture.fact(kind.name(), shown.map(Span::count).sum::<u64>());
     }
 }

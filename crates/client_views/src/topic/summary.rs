@@ -52,7 +52,7 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
     }
     picture.summary = match readers.len() {
         0 => format!("{summary}. No consumer is reading it."),
-        1..=NAMED_MAX => format!("{summary}. Consumer {}.", units::list(&readers)),
+        1..=NAMED_MAX => format!("{summary}. {}.", units::list(&readers)),
         count if total_lag == 0 => format!("{summary}. {count} consumers read it."),
         count => format!("{summary}. {count} consumers read it, with a total lag of {total_lag}."),
     };

@@ -3,12 +3,15 @@
 use engine::EventKind;
 use engine::share::RecordState;
 use engine::snapshot::{InFlightRecord, SharePartitionSnapshot};
-use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Swatch, Tone, font, marks, point, text};
+use picture::{Area, Color, Dash, Face, Icon, Item, Part, Picture, Shade, Swatch, Tone, font, marks, point, text};
 use viewkit::logs::Lane;
 
 use super::layout::{Layout, TRACK_LABELLED};
 use super::model::{Model, Reader};
 use super::spans::Span;
+
+/// The room on each side of a committed offset for its marker.
+const MARKER: f32 = 10.0;
 
 /// One reader's track under one log.
 struct Track<'a, 'b> {
@@ -24,6 +27,7 @@ struct Track<'a, 'b> {
     share: Option<&'a SharePartitionSnapshot>,
     /// The latest stretch that the reader skipped or repeated. A log that is drawn to scale labels that itself.
     span: Option<&'b Span<'a>>,
+    skipped: Vec<&'b Span<'a>>,
 }
 
 pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
@@ -62,8 +66,7 @@ impl<'a, 'b> Track<'a, 'b> {
         let committed = if reader.is_group { model.committed(reader.name, log) } else { None };
         let owner = model.owner(log, place).map(|(owner, offset)| (&model.consumers[owner], offset));
         // A new owner reports position 0 until it has fetched the committed offset.
-        let cued = model.input.cue.and_then(|cue| model.run.past.iter().rev().find(|event| event.index <= cue.event));
-        let is_assigning = cued.is_some_and(|event| matches!(event.kind, EventKind::Group(_)));
+        let is_assigning = model.cued().is_some_and(|event| matches!(event.kind, EventKind::Group(_)));
         let (tone, position) = match (share, owner) {
             (Some(share), _) => {
                 let start = share.start_offset.or(share.persisted.map(|state| state.start_offset));
@@ -75,8 +78,21 @@ impl<'a, 'b> Track<'a, 'b> {
             }
             (None, None) => (reader.tone, None),
         };
-        let span = model.spans.iter().rfind(|span| span.reader == Some(place) && span.is_in(log) && !model.is_scaled);
-        Track { lane, reader, span, key: format!("{}:{place}", log.name), area, tone, position, committed, share }
+        let spans = || model.spans.iter().filter(|span| span.reader == Some(place) && span.is_in(log));
+        let span = spans().next_back().filter(|_| !model.is_scaled);
+        let skipped = spans().filter(|span| span.kind.is_unread() && span.offsets.end > lane.first()).collect();
+        Track {
+            lane,
+            reader,
+            span,
+            skipped,
+            key: format!("{}:{place}", log.name),
+            area,
+            tone,
+            position,
+            committed,
+            share,
+        }
     }
 
     fn is_labelled(&self) -> bool {
@@ -88,16 +104,25 @@ impl<'a, 'b> Track<'a, 'b> {
         if offset < self.lane.first() { self.area.x + 4.0 } else { self.lane.slot(offset).center().x }
     }
 
-    /// Solid up to the position, and dotted over the lag. It holds the names of the marks that are missing.
+    /// Solid under what was read, and dotted over the lag. It holds the names of the marks that are missing.
     fn bar(&self, model: &Model<'_>) -> Item {
         let (y, left, end) = (self.area.center().y, self.area.x + 4.0, self.x(self.lane.log.end));
         let reached = self.position.map_or(left, |(.., offset)| self.x(offset));
         let width = if self.is_labelled() { 5.0 } else { 3.0 };
         let lag = Part::line([point(reached, y), point(end, y)], self.tone.shade(Shade::Vivid), 2.0).dash(Dash::Dotted);
-        let read = Part::line([point(left, y), point(reached, y)], self.tone.shade(Shade::Soft), width);
+        let stretch = |from: f32, to: f32| {
+            Part::line([point(from.min(to), y), point(to, y)], self.tone.shade(Shade::Soft), width)
+                .opacity(if from < to { 1.0 } else { 0.0 })
+        };
+        let (mut read, mut from) = (Vec::new(), left);
+        for span in &self.skipped {
+            read.push(stretch(from, self.lane.slot(span.offsets.start).x.min(reached)));
+            from = from.max(self.x(span.offsets.end));
+        }
+        read.push(stretch(from, reached));
         let opacity = if self.position.is_some() { 1.0 } else { 0.0 };
         let mut item = Item::new(format!("track:{}", self.key)).with(Part::rect(self.area, 0.0));
-        item = item.with(lag.opacity(opacity)).with(read.opacity(opacity)).with_all(self.acquired(model));
+        item = item.with(lag.opacity(opacity)).with_all(read).with_all(self.acquired(model));
         if self.position.is_none() {
             item = item.named(format!("position:{}", self.reader.name), self.tone);
         }
@@ -140,32 +165,64 @@ impl<'a, 'b> Track<'a, 'b> {
         Area::around(point(x + width / 2.0, self.area.center().y), width, (self.area.height - 4.0).min(26.0))
     }
 
+    /// The position and the committed offset. Their markers are at their offsets, and only their labels give way.
     fn marks(&self) -> Vec<Item> {
-        let (mut items, mut taken) = (Vec::new(), None);
-        let (y, size) = (self.area.center().y, if self.area.height >= 30.0 { 13.0 } else { 12.0 });
+        let (mut items, mut taken, y) = (Vec::new(), None, self.area.center().y);
         if let Some((name, label, offset)) = self.position {
             let lag = self.lane.log.high_watermark.saturating_sub(offset.max(self.lane.log.start));
-            let item = Item::new(format!("position:{}", self.key)).named(format!("position:{name}"), self.tone);
-            let item = item.label(format!("{label} is at offset {offset}, lag {lag}"));
-            let room = self.area.width * 0.45 - 16.0;
-            let wordings = [format!("{label} at {offset}"), format!("at {offset}"), offset.to_string()];
-            let wording = font::first_that_fits(&wordings, size, Face::Bold, room);
-            let area = self.place(offset, marks::pill_width(&wording, size));
-            taken = Some((area, offset));
-            items.push(match self.is_labelled() {
-                true => item.with_all(marks::pill(area, &wording, size, self.tone, true)),
-                false => item.with(Part::circle(point(self.x(offset), y), 4.0).fill(self.tone)),
-            });
+            let mut item = Item::new(format!("position:{}", self.key))
+                .named(format!("position:{name}"), self.tone)
+                .with(Part::circle(point(self.x(offset), y), 4.0).fill(self.tone));
+            if self.is_labelled() {
+                item = item.with_all(self.position_label(label, offset));
+                taken = Some(item.bounds());
+            }
+            items.push(item.label(format!("{label} is at offset {offset}, lag {lag}")));
         }
         if let Some(offset) = self.committed {
-            let group = self.reader.name;
+            let (group, at) = (self.reader.name, point(self.x(offset), y));
             let item = Item::new(format!("committed:{}", self.key)).named(format!("committed:{group}"), self.tone);
-            let item = item.label(format!("Group {group} has committed offset {offset}"));
-            let tick = Part::rect(Area::around(point(self.x(offset) - 7.0, y), 2.5, 8.0), 1.0).fill(Tone::Ink);
-            let item = if self.is_labelled() { item.with_all(self.commit_tag(offset, taken)) } else { item.with(tick) };
-            items.insert(0, item.enters_from(point(self.position.map_or(self.x(offset), |at| self.x(at.2)), y)));
+            let item = match self.is_labelled() {
+                true => item
+                    .with(Part::circle(at, 7.5).fill(Tone::Panel).stroke(self.tone, 1.5))
+                    .with(Part::icon(Icon::Check, at, 10.0, self.tone))
+                    .with_all(self.commit_label(offset, taken).into_iter().flatten()),
+                false => item.with(Part::rect(Area::around(at, 2.5, 11.0), 1.0).fill(Tone::Ink)),
+            };
+            items.push(item.label(format!("Group {group} has committed offset {offset}")));
         }
         items
+    }
+
+    /// A pill at the position, clear of the commit's marker. If both are at one offset, it ends around that marker.
+    fn position_label(&self, label: &str, offset: u64) -> Vec<Part> {
+        let size = if self.area.height >= 30.0 { 13.0 } else { 12.0 };
+        let is_committed = self.committed == Some(offset);
+        let wordings = [
+            format!("{label} at {offset}, committed"),
+            format!("{label} at {offset}"),
+            format!("at {offset}"),
+            offset.to_string(),
+        ];
+        let mut room = self.area;
+        if let Some(x) = self.committed.map(|committed| self.x(committed)) {
+            let left = room.split_left((x - MARKER - room.x).max(0.0), 0.0).0;
+            let right = room.split_right((room.right() - x - MARKER).max(0.0), 0.0).0;
+            let goes_left = if is_committed { left.width > right.width } else { Some(offset) < self.committed };
+            let (near, far) = if goes_left { (left, right) } else { (right, left) };
+            room = if near.width >= marks::pill_width(&wordings[3], size) { near } else { far };
+        }
+        let widest = room.width.min(self.area.width * if is_committed { 0.6 } else { 0.45 }) - 16.0;
+        let wording = font::first_that_fits(&wordings[usize::from(!is_committed)..], size, Face::Bold, widest);
+        let mut area = self.place(offset, marks::pill_width(&wording, size) - if is_committed { 6.0 } else { 0.0 });
+        area.x = area.x.min(room.right() - area.width).max(room.x);
+        let mut parts = marks::pill(area, &wording, size, self.tone, true);
+        if is_committed {
+            let whole =
+                area.union(Area::around(point(self.x(offset), area.center().y), 2.0 * MARKER + 2.0, area.height));
+            parts[0] = Part::rect(whole, whole.height / 2.0).fill(self.tone.shade(Shade::Text));
+        }
+        parts
     }
 
     /// Says how many records were skipped or repeated, under them or to their left, where the other marks leave room.
@@ -185,27 +242,22 @@ impl<'a, 'b> Track<'a, 'b> {
         Some(Item::new(format!("span:{}", self.key)).with_all(pill).named(span.kind.name(), span.kind.tone()))
     }
 
-    /// The committed offset. It steps aside where the position's label is.
-    fn commit_tag(&self, offset: u64, position: Option<(Area, u64)>) -> [Part; 3] {
-        let wordings = [format!("committed {offset}"), offset.to_string()];
-        let room = match position {
-            // Shorter words are better than the wrong side of the position.
-            Some((taken, at)) if offset < at => (taken.x - self.area.x).min(self.area.width * 0.27),
-            Some(_) => self.area.width * 0.27,
-            None => self.area.width,
-        };
-        let least = font::width(&wordings[1], 12.0, Face::Sans);
-        let wording = font::first_that_fits(&wordings, 12.0, Face::Sans, (room - 30.0).max(least));
-        let mut area = self.place(offset, font::width(&wording, 12.0, Face::Sans) + 26.0);
-        if let Some((taken, at)) = position.filter(|(taken, _)| taken.inset(-3.0, 0.0).overlaps(area)) {
-            let (left, right) = (taken.x - 3.0 - area.width, taken.right() + 3.0);
-            let goes_left = left >= self.area.x && (offset <= at || right + area.width > self.area.right());
-            area.x = if goes_left { left } else { right };
+    /// The words beside the commit's marker, on a side that the position's label leaves free.
+    fn commit_label(&self, offset: u64, taken: Option<Area>) -> Option<[Part; 2]> {
+        if self.position.is_some_and(|(.., position)| position == offset) {
+            return None;
         }
-        [
-            Part::rect(area, area.height / 2.0).fill(Tone::Panel).stroke(self.tone.shade(Shade::Vivid), 1.25),
-            Part::icon(Icon::Check, area.at(0.0, 0.5).offset(12.0, 0.0), 11.0, self.tone),
-            text(area.at(0.0, 0.5).offset(21.0, 0.0), wording).size(12.0).tone(self.tone).into(),
-        ]
+        let at = point(self.x(offset), self.area.center().y);
+        [format!("committed {offset}"), offset.to_string()].into_iter().find_map(|wording| {
+            let width = font::width(&wording, 12.0, Face::Sans) + 2.0;
+            let sides =
+                [-1.0, 1.0].map(|side| Area::around(at.offset(side * (MARKER - 1.0 + width / 2.0), 0.0), width, 15.0));
+            let area =
+                sides.into_iter().find(|area| self.area.holds(*area) && taken.is_none_or(|it| !it.overlaps(*area)))?;
+            Some([
+                Part::rect(area, 4.0).fill(Color::LANE),
+                text(area.center(), wording).size(12.0).middle().tone(self.tone).into(),
+            ])
+        })
     }
 }

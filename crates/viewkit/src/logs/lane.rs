@@ -3,15 +3,16 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use audit::Harm;
 use engine::event::{Record, RecordId};
 use engine::snapshot::{Fate, LogRecord};
 use engine::transaction::MarkerKind;
 use engine::{EventKind, Time};
 use picture::marks::{self, Emphasis, KeyStyle};
-use picture::{Area, Color, Dash, Face, Item, Part, Picture, Shade, Text, Tone, font, point, text};
+use picture::{Area, Color, Dash, Face, Item, Part, Picture, Shade, Shape, Text, Tone, font, point, text};
 
 use super::{Log, key_label, key_of};
-use crate::{Input, Run};
+use crate::{Input, Run, harm};
 
 /// Slots in one lane, and in all lanes together.
 const SLOTS_MAX: usize = 20;
@@ -21,7 +22,7 @@ const SAMPLES_MAX: usize = 32;
 /// A record above the high watermark is drawn as an outline once it has waited this many microseconds.
 const UNREPLICATED_AFTER: u64 = 100_000;
 
-/// The size of the slots, which all lanes of a picture share.
+/// The size and look of the slots, which all lanes of a picture share.
 #[derive(Clone, Copy, Debug)]
 pub struct Cells {
     pitch: f32,
@@ -30,6 +31,7 @@ pub struct Cells {
     pub font_size: f32,
     /// Room for the offset inside a chip. Without any, offsets stand above the chips.
     lead: f32,
+    colors_keys: bool,
 }
 
 /// A log and its place.
@@ -102,12 +104,25 @@ impl Cells {
         };
         let count = ((width / pitch + 0.01) as usize).min(SLOTS_MAX).min(ALL_SLOTS_MAX / lanes.max(1)).max(1);
         let pitch = if (count as u64) < needed { width / count as f32 } else { pitch.min(width) };
-        Cells { pitch, gap, count: count as u64, font_size, lead }
+        Cells { pitch, gap, count: count as u64, font_size, lead, colors_keys: true }
     }
 
     /// Slots without gaps or text, so that `needed` of them fill the row.
     pub fn to_scale(row: Area, needed: u64) -> Cells {
-        Cells { pitch: row.width / needed as f32, gap: 0.0, count: needed, font_size: 13.0, lead: 1.0 }
+        Cells {
+            pitch: row.width / needed as f32,
+            gap: 0.0,
+            count: needed,
+            font_size: 13.0,
+            lead: 1.0,
+            colors_keys: true,
+        }
+    }
+
+    /// For a picture that colors something else. Keys still have their signs.
+    #[must_use]
+    pub fn uncolored(self) -> Cells {
+        Cells { colors_keys: false, ..self }
     }
 }
 
@@ -153,13 +168,18 @@ impl Lane<'_> {
         let is_listed = log.records.len() as u64 >= log.record_count;
         for offset in self.first()..log.end {
             let found = log.records.binary_search_by_key(&offset, |entry| entry.offset);
+            let mut badge = None;
             let item = match found.map(|index| &log.records[index]) {
                 _ if offset < log.start => self.gap(offset, "deleted"),
                 Ok(entry) => match entry.origin.and_then(|origin| origin.marker) {
                     Some(kind) => self.marker(offset, kind),
                     None => {
                         let emphasis = self.emphasis(entry, input.now, is_marked(entry));
-                        finish(self.record(ids.claim(&entry.record), entry, input.run(), emphasis), entry)
+                        let mut item =
+                            finish(self.record(ids.claim(&entry.record), entry, input.run(), emphasis), entry);
+                        let harm = input.run().audit.harm_at(log.topic, log.number, offset);
+                        badge = harm.and_then(|harm| self.mark_harm(&mut item, offset, harm));
+                        item
                     }
                 },
                 Err(index) if index > 0 || is_listed => self.gap(offset, "compacted"),
@@ -169,7 +189,28 @@ impl Lane<'_> {
             let is_full = log.end + u64::from(self.has_next) >= self.cells.count;
             let is_leaving = offset == self.first() && is_full && log.final_end > log.end;
             picture.add(if is_leaving && log.end > offset + 1 { item.cause() } else { item }.inside(log.id()));
+            badge.into_iter().for_each(|badge| picture.add(badge));
         }
+    }
+
+    /// Outlines a harmed record, and returns its badge if there is room: on the corner, or else beside the key.
+    fn mark_harm(&self, record: &mut Item, offset: u64, harm: Harm) -> Option<Item> {
+        let content = self.content(offset);
+        record.label = record.label.take().map(|label| format!("{label}, {}", harm::word(harm)));
+        let [body, sign, Part { shape: Shape::Text(key), .. }, ..] = &mut record.parts[..] else { return None };
+        *body = body.clone().stroke(harm::severity(harm).tone(), 2.0);
+        let badge = |right| Item::new(format!("harm:{}@{offset}", self.log.name)).with_all(harm::badge(harm, right));
+        let corner = badge(content.at(1.0, 0.0).offset(0.0, if self.cells.lead > 0.0 { 2.0 } else { 7.0 }));
+        let room = content.width - corner.bounds().width - 4.0;
+        if !corner.bounds().overlaps(key.bounds()) {
+            return (corner.bounds().width <= self.slot(offset).width).then_some(corner);
+        }
+        if room < key.width().min(30.0) || content.height < 16.0 {
+            return None;
+        }
+        *key = Text { at: content.at(0.0, 0.5).offset(room / 2.0 + 1.0, 0.0), ..key.clone().fit(room) };
+        sign.opacity = 0.0;
+        Some(badge(content.at(1.0, 0.5).offset(-2.0, 0.0)))
     }
 
     /// The dashed slot of the next record.
@@ -225,6 +266,7 @@ impl Lane<'_> {
     fn record(&self, id: String, entry: &LogRecord, run: &Run<'_>, emphasis: Emphasis) -> Item {
         let (key, content) = (key_of(&entry.record), self.content(entry.offset));
         let style = run.keys.of(key);
+        let style = if self.cells.colors_keys { style } else { KeyStyle { tone: Tone::Dim, ..style } };
         let mut item = Item::new(id).with_all(self.chip(entry.offset, key_label(key), style, emphasis));
         let mut label = format!("Offset {}: {}", entry.offset, key_label(key));
         if let Some(value) = entry.record.value.as_deref().filter(|value| !value.is_empty()) {

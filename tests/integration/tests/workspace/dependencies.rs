@@ -80,7 +80,7 @@ const RULES: &[Rule] = &[
     },
     Rule {
         package: "client_views",
-        ours: &["actions", "audit", "engine", "keymap", "partitioner", "picture", "viewkit"],
+        ours: &["actions", "audit", "engine", "keymap", "partitioner", "picture", "variation", "viewkit"],
         third_party: Some(&[]),
     },
     Rule {

@@ -1,0 +1,208 @@
+//! The outcome line of the topic view: what keeps records from being written or read, or else what has harmed them.
+
+use audit::{Availability, Harm};
+use engine::event::TopicPartition;
+use engine::group::GroupState;
+use engine::snapshot::{ClientProcess, ConsumerSnapshot};
+use picture::Tone;
+use units::{agree, count};
+use viewkit::logs::Log;
+use viewkit::sample::error_name;
+use viewkit::{Outcome, harm};
+
+use super::model::{Model, is_share};
+use super::producers;
+use super::spans::{Kind, Span};
+use super::waits::Timer;
+
+/// An unread record counts as waiting after this many microseconds, so that a steady stream does not flicker.
+const WAITING_AFTER: u64 = 1_000_000;
+
+pub fn of<'a>(model: &Model<'a>) -> Outcome {
+    let topics = model.topics.iter();
+    let logs: Vec<Log<'a>> =
+        topics.flat_map(|topic| (0..topic.partition_count() as u32).map(|number| topic.log(number))).collect();
+    unavailable(model)
+        .or_else(|| failure(model))
+        .or_else(|| stalled(model))
+        .or_else(|| harmed(model))
+        .or_else(|| unnoticed(model))
+        .or_else(|| passed_over(model))
+        .or_else(|| backlog(model, &logs))
+        .unwrap_or_else(|| healthy(model, &logs))
+}
+
+fn unavailable(model: &Model<'_>) -> Option<Outcome> {
+    let availability = Availability::of(model.run.snapshot);
+    let shown = |all: &[TopicPartition]| {
+        let number = all.iter().filter(|it| model.topics.iter().any(|topic| topic.name == &*it.topic)).count();
+        (number > 0).then(|| count(number, "partition"))
+    };
+    if let Some(partitions) = shown(&availability.unreadable) {
+        let outcome =
+            Outcome::bad(format!("{partitions} cannot be read or written")).or(format!("{partitions} offline"));
+        let cause = "The leader is down. Clients wait until it returns or an in-sync replica takes over.";
+        return Some(outcome.because(cause).because("The leader is down."));
+    }
+    let partitions = shown(&availability.unwritable)?;
+    let outcome = Outcome::bad(format!("{partitions} cannot take acks=all writes")).or("Writes are refused");
+    Some(
+        outcome
+            .because("Fewer replicas are in sync than min.insync.replicas.")
+            .because("Too few replicas are in sync."),
+    )
+}
+
+fn failure(model: &Model<'_>) -> Option<Outcome> {
+    let mut consumers = model.consumers.iter().filter_map(|it| Some((it.name, it.now?.error.as_ref()?)));
+    if let Some((name, error)) = consumers.next() {
+        let outcome = Outcome::bad(format!("{} has stopped reading", model.input.subject.label(name)));
+        return Some(outcome.or("A consumer failed").because(format!("It failed with {}.", error_name(error))));
+    }
+    model.producers.iter().find_map(|producer| producers::failed_sends(&model.input, producer.name))
+}
+
+/// A member keeps partitions that it does not read.
+fn stalled(model: &Model<'_>) -> Option<Outcome> {
+    model.consumers.iter().find_map(|consumer| {
+        let (now, wait) = (consumer.now?, consumer.wait.as_ref()?);
+        let membership = now.membership.as_ref().filter(|_| !is_share(now))?;
+        let mut members = model.run.snapshot.groups.iter().flat_map(|group| &group.members);
+        let held = members.find(|member| member.member == membership.member)?.assigned.len();
+        let (state, end) = match (wait.timer, now.process) {
+            (Timer::Metadata, _) => return None,
+            (Timer::Poll, _) => ("is not polling", "max.poll.interval.ms"),
+            (_, ClientProcess::Crashed) => ("has crashed", "its session"),
+            (_, ClientProcess::Frozen) => ("is frozen", "its session"),
+            (_, ClientProcess::Running) => ("has closed", "its session"),
+        };
+        let (name, partitions) = (model.input.subject.label(consumer.name), count(held, "partition"));
+        let outcome = Outcome::warning(format!("{partitions} {} not being read", agree(held, "is", "are")))
+            .or(format!("{partitions} stalled"))
+            .because(format!("{name} {state}, and keeps its assignment until {end} expires."))
+            .because(format!("{name} {state}."));
+        (held > 0 && (wait.timer == Timer::Session || !now.is_paused || Model::lag(now, &model.topics) > 0))
+            .then_some(outcome)
+    })
+}
+
+fn harmed(model: &Model<'_>) -> Option<Outcome> {
+    Harm::ALL.into_iter().find_map(|harm| {
+        let cause = match harm {
+            Harm::Lost => "The partition's leader does not have the data.",
+            Harm::Duplicated => "The same data was written to the log again.",
+            Harm::Skipped => "The group's offset moved past unprocessed data.",
+            Harm::Reordered => "A later record with the same key came first.",
+            Harm::Reprocessed => "The work since the last commit was repeated.",
+        };
+        Some(harm::outcome(model.run.audit, harm)?.because(cause))
+    })
+}
+
+/// The topic has grown, and some clients have yet to refresh their metadata.
+fn unnoticed(model: &Model<'_>) -> Option<Outcome> {
+    let (topic, subject) = (model.topic(), model.input.subject);
+    if let Some(first) = model.first_unused() {
+        let headline = match topic.partition_count() - first as usize {
+            1 => format!("Partition {first} is not used yet"),
+            number => format!("{number} partitions are not used yet"),
+        };
+        let known = count(first, "partition");
+        let cause = format!("Producers still see {known}. Each finds out at its next metadata refresh.");
+        return Some(Outcome::warning(headline).because(cause).because("Producers must refresh their metadata first."));
+    }
+    let (name, outcome) = match model.producers.iter().find(|producer| producer.wait.is_some()) {
+        Some(producer) => (producer.name, Outcome::warning("A producer still uses the old partition count")),
+        None => {
+            let mut consumers = model.consumers.iter();
+            let leader = consumers.find(|it| it.wait.as_ref().is_some_and(|wait| wait.timer == Timer::Metadata))?;
+            (leader.name, Outcome::warning("New partitions have no consumer yet"))
+        }
+    };
+    let cause = format!("{} finds out that the topic has grown at its next metadata refresh.", subject.label(name));
+    Some(outcome.or("A client has old metadata").because(cause).because("It waits for a metadata refresh."))
+}
+
+/// A consumer began behind records that it has never read, or has run into an error.
+fn passed_over(model: &Model<'_>) -> Option<Outcome> {
+    let mut incidents = model.consumers.iter().filter_map(|consumer| model.incidents.get(consumer.name));
+    if let Some(incident) = incidents.find(|incident| incident.tone != Tone::Ink) {
+        let (name, [error, brief]) = (model.input.subject.label(incident.consumer), incident.wordings);
+        return Some(Outcome::warning(brief).because(format!("{name}: {error}.")));
+    }
+    let spans = || model.spans.iter().filter(|span| span.kind == Kind::BeforeStart);
+    let reader = spans().next()?.reader?;
+    let records = count(spans().filter(|span| span.reader == Some(reader)).map(Span::count).sum::<u64>(), "record");
+    let outcome = Outcome::warning(format!("{} will not read {records}", model.reader_title(reader)));
+    Some(outcome.or(format!("{records} left unread")).because("Reading started at a later offset."))
+}
+
+/// How many records of a log a reader has left waiting, and who should read them.
+fn unread<'a>(model: &Model<'a>, log: &Log<'a>, reader: usize) -> (u64, Option<&'a ConsumerSnapshot>) {
+    let (name, owner) = (model.readers[reader].name, model.owner(log, reader));
+    let mut shares = model.run.snapshot.share_partitions.iter();
+    let shared = shares.find(|share| log.is(&share.partition) && &*share.group == name).and_then(|it| it.start_offset);
+    let position = shared.or(owner.map(|(_, position)| position)).or_else(|| model.committed(name, log));
+    let position = position.unwrap_or(0).max(log.start);
+    let lag = log.high_watermark.saturating_sub(position);
+    let next = log.records.iter().find(|entry| entry.offset == position);
+    let is_fresh = lag < 3 && next.is_some_and(|entry| model.input.now.0 < entry.appended.time.0 + WAITING_AFTER);
+    (if is_fresh { 0 } else { lag }, owner.and_then(|(place, _)| model.consumers[place].now))
+}
+
+/// The lag of the reader that is furthest behind.
+fn backlog<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Outcome> {
+    let mut lags = vec![(0, 0, None); model.readers.len()];
+    for log in logs {
+        for reader in model.readers_of(log) {
+            let ((lag, owner), (sum, most, slowest)) = (unread(model, log, reader), &mut lags[reader]);
+            *sum += lag;
+            if lag > *most {
+                (*most, *slowest) = (lag, owner);
+            }
+        }
+    }
+    let started = model.consumers.iter().filter(|consumer| consumer.now.is_some()).map(|consumer| consumer.reader);
+    let reader = started.max_by_key(|reader| lags[*reader].0).filter(|reader| lags[*reader].0 > 0)?;
+    let ((lag, _, slowest), title) = (lags[reader], model.reader_title(reader));
+    let group = model.run.snapshot.groups.iter().find(|group| &*group.group == model.readers[reader].name);
+    let is_open = model.run.snapshot.transactions.iter().any(|transaction| !transaction.partitions.is_empty());
+    let cause = match slowest.map(|now| (now, model.input.subject.label(&now.name))) {
+        _ if group.is_some_and(|it| !matches!(it.state, GroupState::Stable | GroupState::Empty | GroupState::Dead)) => {
+            format!("{title} is rebalancing.")
+        }
+        Some((now, name)) if now.is_paused || now.process != ClientProcess::Running => {
+            format!("{name} is not polling.")
+        }
+        Some((now, name)) if now.is_read_committed && is_open => format!("{name} waits for an open transaction."),
+        Some((_, name)) => format!("{name} has the most left to read."),
+        None => format!("{title} has no consumer for {}.", agree(lag, "it", "them")),
+    };
+    let records = count(lag, "record");
+    let outcome = Outcome::warning(format!("{records} {} waiting to be read", agree(lag, "is", "are")));
+    Some(outcome.or(format!("{records} unread")).because(cause))
+}
+
+fn healthy(model: &Model<'_>, logs: &[Log<'_>]) -> Outcome {
+    let number: u64 = logs.iter().map(|log| log.record_count.min(log.end.saturating_sub(log.start))).sum();
+    let stored = format!("{} stored", count(number, "record"));
+    let is_read = logs.iter().any(|log| model.readers_of(log).any(|reader| model.owner(log, reader).is_some()));
+    let outcome = match number {
+        _ if logs.is_empty() => return Outcome::warning("The topic does not exist"),
+        0 => Outcome::good("No records are stored"),
+        _ if is_read => Outcome::good(format!("{stored}, and consumers are keeping up")).or(stored),
+        _ => Outcome::good(stored),
+    };
+    let degraded = logs.iter().filter_map(|log| log.state).filter(|state| state.isr.len() < state.replicas.len());
+    match degraded.count() {
+        0 if model.input.subject.is_playground && is_read => outcome
+            .because("Try crashing a consumer, killing a broker or adding a partition.")
+            .because("Try crashing a consumer."),
+        0 => outcome,
+        number => {
+            let cause =
+                format!("{} {} a replica out of sync.", count(number, "partition"), agree(number, "has", "have"));
+            Outcome { severity: viewkit::Severity::Warning, ..outcome.because(cause) }
+        }
+    }
+}
