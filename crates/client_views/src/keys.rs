@@ -8,12 +8,14 @@ mod source;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use actions::Verb;
 use engine::order::Order;
 use engine::scenario::{ProducerSpec, Workload};
 use engine::{Command, Event, EventKind, NodeId};
-use keymap::{Baseline, Controls, KeyMap, Mapping};
-use picture::{Action, ControlKind, Picture, Tone, marks};
-use viewkit::{Beat, Definition, Input, Trace, click};
+use keymap::{Baseline, Controls, Headline, KeyMap, Mapping, Overlay};
+use picture::{Action, Area, ControlKind, Picture, Tone, marks};
+use viewkit::logs::Topic;
+use viewkit::{Beat, Definition, Input, Offers, Outcome, Trace, click, header};
 
 use self::source::Source;
 
@@ -97,6 +99,32 @@ fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     beats
 }
 
+/// What the run adds to the key map: the audit's findings, and the producer's wait for new metadata.
+struct RunOverlay<'a> {
+    input: &'a Input<'a>,
+    source: &'a Source<'a>,
+}
+
+impl Overlay for RunOverlay<'_> {
+    fn revise(&self, picture: &mut Picture, headline: Headline) -> Headline {
+        let own = Outcome { headline: headline.result, detail: headline.detail, ..Outcome::new(headline.severity, "") };
+        let outcome = own.audited(self.input.run());
+        header::add_facts(picture, &outcome);
+        let label = if outcome.harms.is_empty() { headline.label } else { outcome.sentence() };
+        Headline { severity: outcome.severity, result: outcome.headline, detail: outcome.detail, label }
+    }
+
+    fn draw_wait(&self, picture: &mut Picture, line: Area) -> Area {
+        let run = self.input.run();
+        let producer = run.snapshot.producers.iter().rfind(|producer| &*producer.name == self.source.name);
+        let wait = producer.and_then(|it| crate::topic::metadata_refresh(it, &Topic::new(run, self.source.topic)));
+        let Some(wait) = wait.filter(|_| self.input.shows_future) else { return line };
+        let (area, rest) = line.split_right((line.width * 0.36).clamp(130.0, 320.0), 8.0);
+        wait.countdown().draw(picture, self.input, area.inset(0.0, -3.0));
+        rest
+    }
+}
+
 fn draw(input: &Input<'_>) -> Picture {
     let run = input.run();
     let sources = Source::all(run.scenario, run.snapshot, run.past);
@@ -109,8 +137,8 @@ fn draw(input: &Input<'_>) -> Picture {
     let last = run.last.topics.iter().find(|topic| *topic.name == *source.topic);
     let reserved_partitions = last.map_or(0, |topic| topic.partitions.len() as u32).max(source.mapping.partitions);
     // A setting changes the scenario, so it cannot change a count that a command sets later.
-    let is_settable = source.is_first_topic && source.declared_partitions == Some(reserved_partitions);
-    let is_settable = is_settable && input.subject.may_adjust("partitions");
+    let setting = if source.is_first_topic { "partitions".to_owned() } else { format!("partitions.{}", source.topic) };
+    let is_settable = source.declared_partitions == Some(reserved_partitions) && input.subject.may_adjust(&setting);
     let map = KeyMap {
         selected: selection(input, source, &keys),
         keys,
@@ -127,12 +155,19 @@ fn draw(input: &Input<'_>) -> Picture {
         reserved_partitions,
         shows_reserved: input.shows_future,
     };
-    let mut picture = map.draw(input.size);
+    let mut picture = map.draw_with(input.size, &RunOverlay { input, source });
     picture.fact("has_grown", if source.grown.is_some() { "yes" } else { "no" });
     add_menus(&mut picture, input, source, &sources);
-    for control in picture.controls.iter_mut().filter(|_| !is_settable) {
+    for control in &mut picture.controls {
         if let ControlKind::Stepper { less, more, .. } = &mut control.kind {
-            (*less, *more) = (None, growth(source));
+            if !is_settable {
+                (*less, *more) = (None, growth(input, source));
+            }
+            for action in less.iter_mut().chain(more) {
+                if let Action::Set(name, _) = action {
+                    name.clone_from(&setting);
+                }
+            }
         }
     }
     picture
@@ -186,10 +221,9 @@ fn declared(input: &Input<'_>, source: &Source<'_>) -> Option<u32> {
 }
 
 /// The command that adds one partition.
-fn growth(source: &Source<'_>) -> Option<Action> {
-    let (topic, count) = (source.topic.to_owned(), source.mapping.partitions);
-    let command = Command::CreatePartitions { topic, partitions: count as i32 + 1, assignment: None };
-    (count < engine::limits::PARTITIONS_MAX).then(|| click::run(&[command]))
+fn growth(input: &Input<'_>, source: &Source<'_>) -> Option<Action> {
+    let offers = Offers::of(input, |state| actions::topic(state, source.topic));
+    offers.action(Verb::AddPartition).filter(|_| source.mapping.partitions < engine::limits::PARTITIONS_MAX)
 }
 
 /// Lets the producer's and the topic's name switch the focus, and the topic's name add a partition.
@@ -203,7 +237,7 @@ fn add_menus(picture: &mut Picture, input: &Input<'_>, source: &Source<'_>, sour
         names.into_iter().take(MENU_MAX).map(entry).collect::<Vec<_>>()
     };
     let mut topics = others(|source| source.topic.to_owned());
-    if let Some(grow) = growth(source).filter(|_| input.subject.may_adjust("commands")) {
+    if let Some(grow) = growth(input, source) {
         topics.insert(0, ("Add a partition".to_owned(), grow));
     }
     let producers = others(|source| source.name.to_owned());

@@ -12,7 +12,10 @@
 //! `bytes` (their number), `rule` (`hash`, `explicit`, `keyless`, `failed` or `waiting`), `partition` and `offset`;
 //! and if it was hashed `function`, `hash`, `sign_bit`, `sign_rule` (`mask` for Java's, else `other`) and `dividend`.
 //! Without a key: `batched` (records in the newest batch) and `produced` (bytes that count toward the next switch).
+//!
+//! Layer: `code` (the `send()` call).
 
+mod accumulator;
 mod batch;
 mod beats;
 mod before;
@@ -20,26 +23,34 @@ mod forms;
 mod header;
 mod layout;
 mod model;
+mod outcome;
 mod pipes;
+mod sending;
 mod stations;
 mod summary;
 mod switch;
 
-use actions::Verb;
 use picture::{Picture, marks};
 use viewkit::logs::{self, RecordIds};
-use viewkit::{Definition, Input, Offers};
+use viewkit::{Definition, Input, Outcome};
 
 use layout::Layout;
 use model::{Model, Source};
 
-pub const LAYERS: &[&str] = &[];
+pub const LAYERS: &[&str] = &["code"];
 
 pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw };
 
 fn draw(input: &Input<'_>) -> Picture {
     let run = input.run();
     let Some(source) = Source::choose(run.scenario, run.last, input.subject) else { return nothing(input) };
+    let names: Vec<&str> = run.last.producers.iter().map(|producer| &*producer.name).collect();
+    let switcher = (names.len() > 1)
+        .then(|| logs::switcher("producer", &names, &source.producer.name, input.size.width * 0.4, input.subject));
+    viewkit::header::above(input, Vec::from_iter(switcher), LAYERS, &|input| body(input, source))
+}
+
+fn body<'a>(input: &Input<'a>, source: Source<'a>) -> (Picture, Outcome) {
     let model = Model::new(input, source);
     let layout = Layout::new(&model);
     let (mut picture, mut ids) = (Picture::new(input.size), RecordIds::default());
@@ -53,13 +64,13 @@ fn draw(input: &Input<'_>) -> Picture {
     pipes::draw_travellers(&mut picture, &model, &layout, batched, &mut ids);
     stations::draw_key(&mut picture, &model, &layout);
     summary::describe(&mut picture, &model);
-    picture
+    (picture, outcome::of(&model))
 }
 
 fn nothing(input: &Input<'_>) -> Picture {
     let run = input.run();
     let Some(topic) = run.snapshot.topics.iter().find(|topic| !topic.is_internal) else { return logs::no_topic(input) };
-    let offer = Offers::of(input, |state| actions::topic(state, &topic.name)).action(Verb::AddProducer);
+    let offer = crate::topic::add_producer(input, &topic.name);
     let detail = "This view shows how a producer picks the partition for each record.";
     marks::notice(input.size, "There is no producer yet", detail, offer.map(|offer| ("Add a producer", offer)))
 }

@@ -48,9 +48,10 @@ mod waits;
 use layout::Layout;
 use model::Model;
 use picture::Picture;
-pub(crate) use producers::{failed_sends, is_running, status as producer_status};
+pub(crate) use producers::{add_producer, failed_sends, is_running, status as producer_status};
 use viewkit::logs::RecordIds;
 use viewkit::{Definition, Input, Outcome, switches};
+pub(crate) use waits::metadata_refresh;
 
 pub const LAYERS: &[&str] = &["offsets", "replicas", "states"];
 
@@ -58,7 +59,7 @@ pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beat
 
 fn draw(input: &Input<'_>) -> Picture {
     let values = [("auto", "Auto-commit"), ("before", "Commit first"), ("after", "Process first")];
-    let current = variation::current(input.run().scenario, "commit");
+    let current = Some("auto".to_owned()) /*TMP*/;
     let commit = current.and_then(|current| switches::choice(input, "commit", "Offset commits", &values, &current));
     viewkit::header::above(input, Vec::from_iter(commit), LAYERS, &body)
 }

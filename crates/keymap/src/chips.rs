@@ -22,7 +22,7 @@ pub fn add(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, origin: Po
             Cell { grid, column, placed: &outcome.keys[column.key], is_selected: column.key == outcome.selected };
         if grid.row_of(cell.placed.now) != grid.row_of(cell.placed.before) {
             picture.add(cell.outline());
-            picture.add(cell.arrow());
+            picture.add(cell.arrow(outcome.change));
         }
         picture.add(cell.chip(outcome));
         if column.is_named && grid.span == 1 {
@@ -107,7 +107,8 @@ impl Cell<'_> {
             .cause()
     }
 
-    fn arrow(&self) -> Item {
+    /// In a comparison the key is in both places, so a plain line joins them.
+    fn arrow(&self, change: Change) -> Item {
         let Placed { key, now, before } = *self.placed;
         let (from, to) = (self.area(before), self.area(now));
         let is_down = from.y < to.y;
@@ -116,7 +117,12 @@ impl Cell<'_> {
         let clearance = ((bottom - top - 6.0) / 2.0).clamp(0.0, if self.is_selected { 6.0 } else { 4.0 });
         let ends = if is_down { [top, bottom - clearance] } else { [bottom, top + clearance] };
         let (shade, width) = if self.is_selected { (Shade::Solid, 2.0) } else { (Shade::Vivid, 1.4) };
-        let line = Part::arrow(ends.map(|y| point(self.column.x, y)), key.style.tone.shade(shade), width);
+        let (points, color) = (ends.map(|y| point(self.column.x, y)), key.style.tone.shade(shade));
+        let line = if change == Change::Comparison {
+            Part::line(points, color, width)
+        } else {
+            Part::arrow(points, color, width)
+        };
         let route = format!("{}:{}", wording::place(before), wording::place(now));
         Item::new(format!("arrow:{route}:{}", key.text)).with(line).cause()
     }

@@ -6,6 +6,7 @@ use crate::controls::key_field;
 use crate::grid::Grid;
 use crate::map::KeyMap;
 use crate::outcome::Outcome;
+use crate::wording::Headline;
 use crate::{arithmetic, chips, header, lanes, wording};
 
 /// Below this size the picture is its summary in words.
@@ -13,9 +14,29 @@ const SIZE_MIN: Size = Size::new(300.0, 280.0);
 /// From this width on, the key field is in the header and the arithmetic is a row of stages.
 const ROOMY: f32 = 900.0;
 
+/// What a simulation adds to the picture.
+pub trait Overlay {
+    /// May replace the headline with something more important.
+    fn revise(&self, _picture: &mut Picture, headline: Headline) -> Headline {
+        headline
+    }
+
+    /// May draw in the line that names the producer. Returns the part of it that is left.
+    fn draw_wait(&self, _picture: &mut Picture, line: Area) -> Area {
+        line
+    }
+}
+
+impl Overlay for () {}
+
 impl KeyMap {
     /// The resting picture. A key has the id `key:TEXT` in every picture, so [`picture::tween`] slides it.
     pub fn draw(&self, size: Size) -> Picture {
+        self.draw_with(size, &())
+    }
+
+    /// The same within a simulation.
+    pub fn draw_with(&self, size: Size, overlay: &dyn Overlay) -> Picture {
         let Some(outcome) = Outcome::of(self) else {
             let offer = ("Use sample keys", Action::Set("keys".to_owned(), "user-1..6".to_owned()));
             let detail = "This view shows which partition each key goes to.";
@@ -23,9 +44,9 @@ impl KeyMap {
         };
         let summary = wording::summary(&outcome);
         let mut picture = if size.width < SIZE_MIN.width || size.height < SIZE_MIN.height {
-            marks::notice(size, &wording::headline(&outcome)[0], &summary, None)
+            marks::notice(size, &Headline::of(&outcome).label, &summary, None)
         } else {
-            figure(&outcome, size)
+            figure(&outcome, size, overlay)
         };
         picture.summary = summary;
         wording::add_facts(&mut picture, &outcome);
@@ -33,7 +54,7 @@ impl KeyMap {
     }
 }
 
-fn figure(outcome: &Outcome<'_>, size: Size) -> Picture {
+fn figure(outcome: &Outcome<'_>, size: Size, overlay: &dyn Overlay) -> Picture {
     let mut picture = Picture::new(size);
     let (is_narrow, is_roomy) = (size.is_narrow(), size.width >= ROOMY);
     let (margin, footer_height) = match (is_narrow, is_roomy) {
@@ -44,15 +65,17 @@ fn figure(outcome: &Outcome<'_>, size: Size) -> Picture {
     let (footer, above) =
         size.area().inset(margin, 0.0).split_bottom(footer_height, if is_narrow { 7.0 } else { 12.0 });
     let above = above.split_top(if is_narrow { 8.0 } else { 12.0 }, 0.0).1;
+    let headline = overlay.revise(&mut picture, Headline::of(outcome));
     let body = match is_narrow {
-        true => header::add_narrow(&mut picture, outcome, above),
-        false => header::add_wide(&mut picture, outcome, above, is_roomy),
+        true => header::add_narrow(&mut picture, outcome, &headline, above),
+        false => header::add_wide(&mut picture, outcome, &headline, above, is_roomy),
     };
     let mut grid = Grid::new(outcome, body, is_narrow);
     let (context, below) = body.split_top(16.0, 5.0);
     if header::has_context(outcome, &grid) {
         grid = Grid::new(outcome, below, is_narrow);
-        header::add_context(&mut picture, outcome, &grid, context);
+        let room = overlay.draw_wait(&mut picture, context);
+        header::add_context(&mut picture, outcome, &grid, room);
     }
     lanes::add(&mut picture, outcome, &grid);
     chips::add(&mut picture, outcome, &grid, context.at(0.0, 0.5).offset(70.0, 0.0));

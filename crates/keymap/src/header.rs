@@ -1,41 +1,47 @@
 //! Draws what is above the lanes: the headline, the controls, and the line that names the producer and the topic.
 
 use picture::font::{self, Face};
-use picture::{Area, Item, Picture, Point, Tone, text};
+use picture::{Area, Item, Picture, Point, Severity, Tone, text};
 use units::grouped;
 
 use crate::controls::{ControlRow, key_field};
 use crate::grid::Grid;
 use crate::map::Baseline;
 use crate::outcome::Outcome;
-use crate::wording;
+use crate::wording::{self, Headline};
 
 /// Keys without a column whose names point at the note that counts them.
 const HIDDEN_NAMES_MAX: usize = 64;
 
 /// The headline with the controls beside it. Returns the room below.
-pub fn add_wide(picture: &mut Picture, outcome: &Outcome<'_>, area: Area, has_field: bool) -> Area {
+pub fn add_wide(
+    picture: &mut Picture,
+    outcome: &Outcome<'_>,
+    headline: &Headline,
+    area: Area,
+    has_field: bool,
+) -> Area {
     let is_tall = picture.size.height >= 400.0;
     let (header, rest) = area.split_top(if is_tall { 46.0 } else { 42.0 }, if is_tall { 10.0 } else { 4.0 });
     let row = ControlRow::fitting(outcome.map, header.width - (header.width * 0.36).max(230.0), has_field);
     let (controls, words) = header.split_right(row.width() + if has_field { 16.0 } else { 0.0 }, 10.0);
     row.add(picture, controls.inset(0.0, (header.height - 34.0) / 2.0));
-    let size = if has_field { 24.0 } else { 20.0 };
-    add_headline(picture, outcome, words.at(0.0, 0.0).offset(0.0, 13.0), size, words.width);
-    add_subline(picture, outcome, words.at(0.0, 1.0).offset(0.0, -7.0), 13.0, words.width);
+    let size = if has_field { 24.0 } else { 18.0 };
+    add_headline(picture, headline, words.at(0.0, 0.0).offset(0.0, 13.0), size, words.width);
+    add_subline(picture, outcome, &headline.detail, words.at(0.0, 1.0).offset(0.0, -7.0), 13.0, words.width);
     rest
 }
 
 /// The headline with the key field beside it and the other controls below. Returns the room below.
-pub fn add_narrow(picture: &mut Picture, outcome: &Outcome<'_>, area: Area) -> Area {
+pub fn add_narrow(picture: &mut Picture, outcome: &Outcome<'_>, headline: &Headline, area: Area) -> Area {
     let (mut title, rest) = area.split_top(28.0, 1.0);
     if let Some(mut field) = key_field(outcome.map, "Add key").filter(|_| area.width >= 310.0) {
         (field.area, title) = title.split_right(field.natural_width(), 6.0);
         picture.controls.push(field);
     }
-    add_headline(picture, outcome, title.at(0.0, 0.5), 18.0, title.width);
+    add_headline(picture, headline, title.at(0.0, 0.5), 17.0, title.width);
     let (subline, rest) = rest.split_top(16.0, 6.0);
-    add_subline(picture, outcome, subline.at(0.0, 0.5), 12.0, subline.width);
+    add_subline(picture, outcome, &headline.detail, subline.at(0.0, 0.5), 12.0, subline.width);
     let row = ControlRow::fitting(outcome.map, area.width, false);
     if row.width() == 0.0 {
         return rest;
@@ -45,15 +51,16 @@ pub fn add_narrow(picture: &mut Picture, outcome: &Outcome<'_>, area: Area) -> A
     rest
 }
 
-fn add_headline(picture: &mut Picture, outcome: &Outcome<'_>, at: Point, size: f32, room: f32) {
-    let wordings = wording::headline(outcome);
-    let words = text(at, font::first_that_fits(&wordings, size, Face::Bold, room)).size(size).bold();
-    picture.add(Item::new("headline").with(words).named("moved", Tone::Ink).label(&wordings[0]).cause());
+fn add_headline(picture: &mut Picture, headline: &Headline, at: Point, size: f32, room: f32) {
+    let (tone, words) =
+        (headline.severity.tone(), font::first_that_fits(&headline.result, size, Face::Bold, room - Severity::INDENT));
+    let words = text(at.offset(Severity::INDENT, 0.0), words).size(size).bold().tone(tone);
+    let item = Item::new("outcome").with(words).with_all(headline.severity.icon(at, false));
+    picture.add(item.named("moved", tone).named("outcome", tone).label(&headline.label).cause());
 }
 
-fn add_subline(picture: &mut Picture, outcome: &Outcome<'_>, at: Point, size: f32, room: f32) {
-    let wordings = wording::subline(outcome);
-    let words = text(at, font::first_that_fits(&wordings, size, Face::Sans, room)).size(size).dim();
+fn add_subline(picture: &mut Picture, outcome: &Outcome<'_>, wordings: &[String], at: Point, size: f32, room: f32) {
+    let words = text(at, font::first_that_fits(wordings, size, Face::Sans, room)).size(size).dim();
     let mut item = Item::new("subline").with(words).label(&wordings[0]).cause();
     if let Some(Baseline::Beside(_, Some(other))) = &outcome.map.baseline {
         item = item.named(format!("producer:{}", other.name), Tone::Dim);
@@ -118,8 +125,12 @@ pub fn add_context(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, mu
     if let Some(known) = stale {
         let whole = format!("still uses {known} partitions until it refreshes its metadata");
         label = format!("{label}. The producer {whole}");
-        let notes =
-            [format!(" and {whole}"), format!(" still uses {known} partitions"), format!(" still uses {known}")];
+        let notes = [
+            format!(" and {whole}"),
+            format!(" still uses {known} partitions"),
+            format!(" still uses {known}"),
+            String::new(),
+        ];
         let left = room - words.width();
         words = words.then(font::first_that_fits(&notes, size, Face::Bold, left)).bold().tone(Tone::Warn);
     }

@@ -9,8 +9,8 @@
 //! # Ok::<(), keymap::SettingError>(())
 //! ```
 //!
-//! Names for captions: `key:KEY`, `partition:TOPIC-N`, `topic:TOPIC`, `producer:NAME`, `moved` (the headline),
-//! `new-partitions`, `outlines` and `arithmetic`.
+//! Names for captions: `key:KEY`, `partition:TOPIC-N`, `topic:TOPIC`, `producer:NAME`, `moved` or `outcome` (the
+//! headline), `new-partitions`, `outlines` and `arithmetic`.
 //!
 //! Facts: `client`, `hash`, `partitions`, `keys`, `topic`, `producer`, `known_partitions`, `selected`,
 //! `selected_partition`, `like_java` (how many keys are where Java puts them), `undecided` (how many have no fixed partition), `change` (`none`, `client`,
@@ -30,5 +30,8 @@ mod outcome;
 mod settings;
 mod wording;
 
+pub use controls::client_controls;
+pub use draw::Overlay;
 pub use map::{Baseline, Controls, Key, KeyMap, Mapping, Producer, Route};
 pub use settings::SettingError;
+pub use wording::Headline;

@@ -61,6 +61,11 @@ impl<'a> Outcome<'a> {
         })
     }
 
+    /// Whether another library has been made to agree with Java.
+    pub fn is_repair(&self) -> bool {
+        self.change == Change::Client && self.map.mapping.client.id != "java" && self.like_java() == self.keys.len()
+    }
+
     /// How many keys are in the partition that Java's default partitioner picks.
     pub fn like_java(&self) -> usize {
         let java = crate::Mapping { client: crate::Mapping::default().client, ..self.map.mapping };

@@ -1,7 +1,7 @@
 //! The headline, the summary and the facts. Lists of wordings run from the longest to the shortest.
 
 use partitioner::KeyRule;
-use picture::Picture;
+use picture::{Picture, Severity};
 use units::{count, grouped, list};
 
 use crate::map::{Baseline, Mapping};
@@ -52,8 +52,26 @@ fn key_list(outcome: &Outcome<'_>, has_moved: bool) -> String {
     if names.is_empty() { "no key".to_owned() } else { list(&names) }
 }
 
+/// The two lines above the keys. Each is a list of wordings.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Headline {
+    pub severity: Severity,
+    pub result: Vec<String>,
+    pub detail: Vec<String>,
+    /// What a screen reader says.
+    pub label: String,
+}
+
+impl Headline {
+    pub(crate) fn of(outcome: &Outcome<'_>) -> Headline {
+        let is_safe = outcome.undecided == 0 && (outcome.moved == 0 || outcome.is_repair());
+        let (severity, result) = (if is_safe { Severity::Good } else { Severity::Warning }, headline(outcome));
+        Headline { severity, label: result[0].clone(), result, detail: subline(outcome) }
+    }
+}
+
 /// The result in a few words.
-pub fn headline(outcome: &Outcome<'_>) -> Vec<String> {
+fn headline(outcome: &Outcome<'_>) -> Vec<String> {
     let (total, moved) = (outcome.keys.len(), grouped(outcome.moved));
     let (keys, partitions) = (count(total, "key"), count(outcome.map.mapping.partitions, "partition"));
     let share = format!("{moved} of {}", grouped(total));
@@ -66,12 +84,13 @@ pub fn headline(outcome: &Outcome<'_>) -> Vec<String> {
         (Change::Comparison, 0) if total > 1 => vec![format!("All {keys} agree"), "All keys agree".into()],
         (Change::Comparison, _) => vec![format!("{moved} of {keys} differ"), format!("{share} differ")],
         (_, 0) => vec!["No key moved".into()],
+        _ if outcome.is_repair() => vec!["Every key now matches Java".into(), "Keys match Java".into()],
         _ => vec![format!("{moved} of {keys} moved"), format!("{share} moved")],
     }
 }
 
 /// The line under the headline: what changed.
-pub fn subline(outcome: &Outcome<'_>) -> Vec<String> {
+fn subline(outcome: &Outcome<'_>) -> Vec<String> {
     let (now, name) = (&outcome.map.mapping, client(&outcome.map.mapping));
     let Some(before) = outcome.map.before().filter(|_| outcome.change != Change::None) else {
         return match hash(now).filter(|_| outcome.undecided < outcome.keys.len()) {
@@ -97,10 +116,7 @@ pub fn subline(outcome: &Outcome<'_>) -> Vec<String> {
         _ if outcome.moved == 0 => {
             return vec![format!("{new} picks the same partitions as {old}."), format!("The same as {old}.")];
         }
-        (_, Change::Client) if now.client.id != "java" && outcome.like_java() == outcome.keys.len() => vec![
-            format!("Every key is now where Java puts it. Dashed outlines: {old}."),
-            "Every key is now where Java puts it.".to_owned(),
-        ],
+        _ if outcome.is_repair() => vec![format!("{} moved. Dashed outlines: {old}.", count(outcome.moved, "key"))],
         _ => vec![
             format!("Same keys, {new} instead of {old}. Dashed outlines show where they were."),
             format!("Dashed outlines show where they were with {old}."),

@@ -3,7 +3,7 @@
 use keymap::KeyMap;
 use keymap::libraries::search;
 use picture::check::flaws;
-use picture::{Action, ControlKind, Picture, Size, tween};
+use picture::{Action, ControlKind, Picture, Size, Tone, tween};
 
 const WIDGET: Size = Size::new(638.0, 400.0);
 const SIZES: [Size; 7] = [
@@ -54,7 +54,7 @@ fn toggling_the_client_slides_the_same_chip_along_its_column() {
         let outline = to.item("outline:partition 2:user-3").expect("it leaves an outline");
         assert!(outline.position().distance(start) < 0.01);
         assert_eq!(from.item("key:user-1").map(|it| it.position()), to.item("key:user-1").map(|it| it.position()));
-        assert_eq!(label(&to, "headline"), "3 of 4 keys moved");
+        assert_eq!(label(&to, "outcome"), "3 of 4 keys moved");
     }
 }
 
@@ -70,7 +70,7 @@ fn a_key_that_moved_is_named_even_if_the_first_keys_stay() {
 #[test]
 fn counts_include_the_keys_that_are_not_drawn() {
     let picture = changed(&map(&[("keys", "user-1..30"), ("partitions", "6")]), "client", "librdkafka").draw(SIZES[1]);
-    assert_eq!(label(&picture, "headline"), "23 of 30 keys moved");
+    assert_eq!(label(&picture, "outcome"), "23 of 30 keys moved");
     assert!(label(&picture, "omitted").contains("of 30 keys shown"));
     let count =
         |partition| label(&picture, &format!("partition:topic-{partition}")).split(' ').nth(2)?.parse::<u32>().ok();
@@ -109,7 +109,7 @@ fn every_client_of_the_catalogue_is_legible_and_places_keys_by_its_own_rule() {
         assert_eq!(map.draw(WIDGET).facts["at.user-2"], expected, "{}", client.id);
     }
     let picture = map(&[("client", "kafka-go")]).draw(WIDGET);
-    assert_eq!(label(&picture, "headline"), "The key does not pick the partition");
+    assert_eq!(label(&picture, "outcome"), "The key does not pick the partition");
     assert!(label(&picture, "arithmetic").contains("round robin"));
 }
 
@@ -169,4 +169,28 @@ fn libraries_are_found_by_language_or_name() {
         assert!(all.iter().any(|found| found.id == client.id));
         assert_eq!(search(client.name)[0].id, client.id);
     }
+}
+
+#[test]
+fn a_library_from_the_search_is_the_current_segment_at_every_size() {
+    let map = changed(&map(&[]), "client", "node-rdkafka");
+    for size in SIZES {
+        let controls = map.draw(size).controls;
+        let more = controls.iter().position(|control| matches!(control.kind, ControlKind::Libraries { .. }));
+        let ControlKind::Segments(segments) = &controls[more.expect("it is offered") - 1].kind else {
+            panic!("no toggle")
+        };
+        assert!(segments.iter().any(|segment| segment.is_on && segment.label == "node-rdkafka"), "{size:?}");
+    }
+}
+
+#[test]
+fn the_fix_does_not_have_the_headline_of_the_problem() {
+    let broken = changed(&map(&[]), "client", "librdkafka");
+    let fixed = changed(&broken, "client", "librdkafka-murmur2_random").draw(WIDGET);
+    assert_eq!(label(&fixed, "outcome"), "Every key now matches Java");
+    assert_eq!(
+        [broken.draw(WIDGET), fixed].map(|picture| picture.tone_of("outcome")),
+        [Tone::Warn, Tone::Good].map(Some)
+    );
 }

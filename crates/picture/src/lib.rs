@@ -16,6 +16,7 @@ pub mod markup;
 mod mirror;
 mod part;
 mod picture;
+mod severity;
 mod svg;
 mod tween;
 
@@ -29,5 +30,6 @@ pub use item::{Item, Motion};
 pub use mirror::Mirror;
 pub use part::{Align, Dash, Part, Shape, Span, Stroke, Text, text};
 pub use picture::{LegendEntry, Picture, Swatch};
+pub use severity::Severity;
 pub use svg::svg;
 pub use tween::{ARRIVAL, Tween, ease, tween, without_easing};

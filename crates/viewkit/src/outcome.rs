@@ -1,30 +1,10 @@
 //! The outcome line: what has happened to the data, in green, amber or red.
 
 use audit::Harm;
-use picture::{Area, Face, Icon, Item, Part, Tone, font, text};
+pub use picture::Severity;
+use picture::{Area, Face, Item, font, text};
 
 use crate::{Run, harm};
-
-/// The room of the icon, before the text.
-const INDENT: f32 = 27.0;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Severity {
-    Good,
-    /// Something is waiting or at risk.
-    Warning,
-    Bad,
-}
-
-impl Severity {
-    pub fn tone(self) -> Tone {
-        [Tone::Good, Tone::Warn, Tone::Bad][self as usize]
-    }
-
-    pub(crate) fn id(self) -> &'static str {
-        ["good", "warning", "bad"][self as usize]
-    }
-}
 
 /// Both texts are lists of wordings, longest first. The first one that fits is drawn.
 #[derive(Clone, Debug, PartialEq)]
@@ -113,19 +93,14 @@ impl Outcome {
     pub fn item(&self, id: &str, line: Area, detail: Option<Area>) -> Item {
         let (tone, at) = (self.severity.tone(), line.at(0.0, 0.5));
         let (size, detail_size) = if line.width >= 420.0 { (18.0, 13.0) } else { (14.0, 12.0) };
-        let (center, ring) = (at.offset(10.0, 0.0), Part::circle(at.offset(10.0, 0.0), 8.5));
-        let icon = match self.severity {
-            Severity::Good => [ring.stroke(tone, 1.75), Part::icon(Icon::Check, center, 10.0, tone)],
-            Severity::Warning => [ring, Part::icon(Icon::Clock, center, 21.0, tone)],
-            Severity::Bad => [ring.fill(tone).stroke(tone, 1.75), Part::icon(Icon::Alert, center, 13.0, Tone::Panel)],
-        };
-        let headline = font::first_that_fits(&self.headline, size, Face::Bold, line.width - INDENT);
+        let icon = self.severity.icon(at, self.harms.is_empty());
+        let headline = font::first_that_fits(&self.headline, size, Face::Bold, line.width - Severity::INDENT);
         let detail = detail.filter(|_| !self.detail.is_empty()).map(|area| {
-            let indent = if area.width >= 400.0 { INDENT } else { 0.0 };
+            let indent = if area.width >= 400.0 { Severity::INDENT } else { 0.0 };
             let words = font::first_that_fits(&self.detail, detail_size, Face::Sans, area.width - indent);
             text(area.at(0.0, 0.5).offset(indent, 0.0), words).size(detail_size).dim()
         });
-        let headline = text(at.offset(INDENT, 0.0), headline).size(size).bold().tone(tone);
+        let headline = text(at.offset(Severity::INDENT, 0.0), headline).size(size).bold().tone(tone);
         Item::new(id).with_all(icon).with(headline).with_all(detail).named("outcome", tone).label(self.sentence())
     }
 }

@@ -74,7 +74,7 @@ test("under a host's policy that forbids the worker, the SVG takes over", async 
   const widget = await course(KEYS, { head: `<meta http-equiv="Content-Security-Policy" content="worker-src 'none'">` });
   await widget.getByRole("button", { name: "librdkafka", exact: true }).click();
   await log.hear(/worker.*Content Security Policy/);
-  await expect(widget.locator('[data-id="headline"]')).toContainText("moved");
+  await expect(widget.locator('[data-id="outcome"]')).toContainText("moved");
   await widget.getByRole("button", { name: "Java", exact: true }).click();
   await expect(widget.locator(".picture-canvas")).toHaveCount(0);
 });

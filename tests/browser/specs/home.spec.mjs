@@ -36,7 +36,7 @@ for (const [name, viewport, colorScheme] of [
 
     test("each home tab makes its point on the first screen", { tag: "@smoke" }, async ({ page, axe }) => {
       await page.goto("#/");
-      await expect(item(page, "headline")).toHaveText("14 of 16 keys moved");
+      await expect(item(page, "outcome")).toHaveText("14 of 16 keys moved");
       for (const [title, id] of TABS) {
         await tab(page, title).click();
         await expect(item(page, id)).toBeInViewport({ ratio: 0.99 });
@@ -73,7 +73,7 @@ test("the home tabs and the keys figure work by keyboard", async ({ page }) => {
   await field.fill("<b>7");
   await field.press("Enter");
   await expect(item(page, "key:<b>7")).toHaveText("<b>7");
-  await expect(item(page, "headline")).toContainText("of 17 keys moved");
+  await expect(item(page, "outcome")).toContainText("of 17 keys moved");
   await tab(page, "Keys").press("ArrowLeft");
   await expect(tab(page, "Rebalances")).toBeFocused();
   await expect(page.getByRole("tabpanel", { name: "Rebalances" })).toContainText("A rebalance hands partitions over");

@@ -8,8 +8,8 @@ use viewkit::logs::{self, RecordIds};
 use super::layout::{Form, Layout};
 use super::model::Model;
 
-/// Records in one row of the batch.
-const COLUMNS: usize = 16;
+/// A batch with room for more records is one bar instead of a cell for each.
+const CELLS_MAX: usize = 32;
 
 /// Draws the newest batch of the record's partition, and returns how many records it holds.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) -> usize {
@@ -21,17 +21,26 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
     let (head, rest) = inner.split_top(15.0, if is_row { 2.0 } else { 8.0 });
     let (meter, rest) = rest.split_bottom(if is_row { 4.0 } else { 7.0 }, if is_row { 3.0 } else { 2.0 });
     let (note, grid) = if is_row { (head, rest) } else { rest.split_bottom(17.0, 4.0) };
-    let rows = if is_row { 1 } else { 2 };
-    let cell = |index: usize| grid.row(index / COLUMNS, rows, 3.0).column(index % COLUMNS, COLUMNS, 3.0);
+    let capacity = model.batch.map_or(usize::MAX, |batch| batch.capacity).max(records.len());
+    let held = model.batch.filter(|_| !records.is_empty()).map_or(records.len(), |batch| batch.record_count);
     let heading = model.partition().map_or("Batch".to_owned(), |partition| match is_row {
         true => format!("Batch for P{partition}"),
         false => format!("Batch for partition {partition}"),
     });
-    let (size, count) = (if is_row { 12.0 } else { 13.0 }, units::count(records.len(), "record"));
+    let (size, count) = (if is_row { 12.0 } else { 13.0 }, units::count(held, "record"));
+    let count = if held == capacity { format!("Full: {count}") } else { count };
     let title = text(head.at(0.0, 0.5), &heading).size(size).bold().fit(head.width);
     let beside = head.width - title.width() - 4.0;
     let mut item = Item::new("batch").with(marks::card(area)).with(title).named("batch", Tone::Dim);
-    item = item.with_all((0..COLUMNS * rows).map(|index| Part::rect(cell(index), 3.0).fill(Color::LANE)));
+    item = match capacity <= CELLS_MAX {
+        true => {
+            item.with_all((0..capacity).map(|index| Part::rect(cell(grid, index, capacity), 3.0).fill(Color::LANE)))
+        }
+        false => item.with(Part::rect(grid, 3.0).fill(Color::LANE)).with(
+            Part::rect(Area { width: grid.width * held as f32 / capacity as f32, ..grid }, 3.0)
+                .fill(model.tone.shade(Shade::Text)),
+        ),
+    };
     let progress = match model.decision() {
         Some(Decision::Keyless { produced_bytes, threshold_bytes, .. }) if *threshold_bytes > 0 => {
             Some((*produced_bytes, *threshold_bytes))
@@ -45,7 +54,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
         item = item.with(right(&[count.clone(), String::new()], head, beside));
     }
     let mut label = format!("{heading}: {count}");
-    picture.fact("batched", records.len());
+    picture.fact("batched", held);
     if let Some((bytes, threshold)) = progress {
         picture.fact("produced", bytes);
         let short = format!("{bytes} of {threshold} bytes");
@@ -62,13 +71,26 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
     }
     picture.add(item.label(label));
     let pipe = layout.pipe(layout.index_of(model.partition().unwrap_or(0)));
-    for (index, record) in records.iter().take(COLUMNS * rows).enumerate() {
+    for (index, record) in records.iter().take(CELLS_MAX).enumerate() {
         let style = KeyStyle { tone: model.tone, ..model.run.keys.of(logs::key_of(record)) };
-        let chip =
-            Item::new(ids.claim(record)).with_all(logs::record_chip(cell(index), "", style, 12.0, Emphasis::Solid));
+        let chip = Item::new(ids.claim(record)).with_all(logs::record_chip(
+            cell(grid, index, capacity),
+            "",
+            style,
+            12.0,
+            Emphasis::Solid,
+        ));
         picture.add(chip.enters_from(layout.key_chip().center()).exits_along(&pipe[..2]).floating());
     }
-    records.len()
+    held
+}
+
+/// The place of a record in a batch, to scale.
+fn cell(grid: Area, index: usize, capacity: usize) -> Area {
+    match capacity <= CELLS_MAX {
+        true => grid.column(index, capacity, 2.0),
+        false => Area { x: grid.x + grid.width * index as f32 / capacity as f32, width: 4.0, ..grid },
+    }
 }
 
 /// The records of the newest batch that have not landed, oldest first.

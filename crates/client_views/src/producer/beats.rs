@@ -2,7 +2,7 @@
 
 use engine::event::Decision;
 use engine::transaction::TransactionEvent;
-use engine::{Event, EventKind};
+use engine::{Event, EventKind, NodeId};
 use picture::Tone;
 use viewkit::{Beat, Trace, logs};
 
@@ -23,6 +23,8 @@ pub fn keeps(event: &Event) -> bool {
         EventKind::RecordPartitioned { .. }
         | EventKind::StickyPartitionSwitched { .. }
         | EventKind::SendFailed { .. }
+        | EventKind::CommandApplied { .. }
+        | EventKind::MetadataRefreshed { client: NodeId::Producer { .. }, .. }
         | EventKind::PartitionsCreated { .. } => true,
         _ => false,
     }
@@ -42,7 +44,7 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     let Some(source) = Source::choose(trace.scenario, trace.last, trace.subject) else { return Vec::new() };
     let is_own = |producer: &str, topic: &str| producer == &*source.producer.name && topic == source.topic;
     let (mut beats, mut sent, mut switch) = (Vec::new(), 0, None);
-    let (mut last_sent, mut last_landed) = (None, None);
+    let (mut last_sent, mut last_landed, mut is_stale) = (None, None, false);
     for event in trace.events {
         let time = event.moment.time.0;
         let landing = match &event.kind {
@@ -70,8 +72,15 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                 Beat::at(event, 700).key_moment(format!("send() failed with {}", error_name(error)), Tone::Bad)
             }
             EventKind::PartitionsCreated { topic, after, .. } if &**topic == source.topic => {
+                is_stale = true;
                 let partitions = units::count(*after, "partition");
                 Beat::at(event, 700).key_moment(format!("{topic} grew to {partitions}"), Tone::Accent)
+            }
+            EventKind::MetadataRefreshed { client: NodeId::Producer { name }, .. }
+                if is_stale && *name == source.producer.name =>
+            {
+                is_stale = false;
+                Beat::at(event, 700).key_moment("The producer refreshed its metadata", Tone::Accent)
             }
             EventKind::BatchAppended { batch, .. } if &*batch.partition.topic == source.topic => {
                 Beat::at(event, if sent <= SLOW_RECORDS { 900 } else { 550 })

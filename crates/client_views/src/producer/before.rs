@@ -1,11 +1,11 @@
 //! Outlines of where keys went before the last change of client, serializer or partition count.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use engine::order::Order;
 use partitioner::encoding::Encoding;
 use picture::marks::{self, Emphasis};
-use picture::{Item, Picture, Swatch, Tone};
+use picture::{Face, Item, Picture, Swatch, Tone, font};
 use viewkit::logs;
 
 use super::layout::Layout;
@@ -14,15 +14,17 @@ use super::model::Model;
 /// Records whose keys are compared.
 const RECORDS_MAX: usize = 64;
 
-/// Draws the keys that have moved at the right end of their old lanes, as far as there are free slots.
+/// Draws the keys that have moved after the records of their old lanes, as far as there are free slots.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let moved = moved(model);
     let mut is_drawn = false;
     for lane in &layout.lanes {
-        let keys = moved.get(&lane.log.number).into_iter().flatten();
-        for (key, slot) in keys.zip(lane.free_slots()) {
-            let chip =
-                marks::key_chip(slot, logs::key_label(Some(key)), model.run.keys.of(Some(key)), 12.0, Emphasis::Ghost);
+        let keys = moved.iter().filter(|(old, ..)| *old == lane.log.number);
+        for ((_, key, now), slot) in keys.zip(lane.free_slots()) {
+            let name = logs::key_label(Some(key));
+            let label =
+                font::first_that_fits(&[&*format!("{name} now in P{now}"), name], 12.0, Face::Sans, slot.width - 4.0);
+            let chip = marks::key_chip(slot, &label, model.run.keys.of(Some(key)), 12.0, Emphasis::Ghost);
             let item = Item::new(format!("before:{key}")).with_all(chip).named("before", Tone::Dim);
             picture.add(item.label(format!("{key} went here before the change")).inside(lane.log.id()));
             is_drawn = true;
@@ -35,9 +37,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     }
 }
 
-/// The keys in the logs that the baseline's producer sent elsewhere, by that partition, in the order of sending.
-fn moved<'a>(model: &Model<'a>) -> BTreeMap<u32, Vec<&'a str>> {
-    let mut moved: BTreeMap<u32, Vec<&str>> = BTreeMap::new();
+/// The keys in the logs that the baseline's producer sent elsewhere, each between its old and its new partition.
+fn moved<'a>(model: &Model<'a>) -> Vec<(u32, &'a str, u32)> {
+    let mut moved = Vec::new();
     let Some(rule) = old_rule(model).filter(|_| model.explicit().is_none()) else { return moved };
     let partitions = model.topic.now.iter().flat_map(|topic| &topic.partitions);
     let mut records: Vec<_> =
@@ -48,7 +50,7 @@ fn moved<'a>(model: &Model<'a>) -> BTreeMap<u32, Vec<&'a str>> {
     for (partition, entry) in records.into_iter().take(RECORDS_MAX) {
         let Some(key) = logs::key_of(&entry.record).filter(|key| seen.insert(*key)) else { continue };
         if let Some(old) = rule(key).filter(|old| *old != partition) {
-            moved.entry(old).or_default().push(key);
+            moved.push((old, key, partition));
         }
     }
     moved
@@ -60,6 +62,9 @@ fn old_rule(model: &Model<'_>) -> Option<impl Fn(&str) -> Option<u32>> {
     let spec = baseline.scenario.producers.iter().find(|spec| spec.name == *model.source.producer.name)?;
     let workload =
         spec.workload.as_ref().filter(|workload| workload.partition.is_none() && workload.partitions.is_none())?;
+    if workload.keys.is_empty() && workload.key_pattern.is_none() {
+        return None;
+    }
     let encoding = workload.key_encoding.as_deref().map_or(Some(Encoding::Utf8), Encoding::from_id)?;
     let producer = baseline.snapshot.producers.iter().find(|producer| producer.name == model.source.producer.name)?;
     let client = partitioner::client(&producer.client)?;

@@ -28,8 +28,10 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
         let wordings = [format!("{name}: {}", hex.join(" ")), hex.join(" "), name.to_owned(), String::new()];
         let wording = font::first_that_fits(&wordings, 12.0, Face::Mono, lane.row.right() - taken - 8.0);
         let line = text(picture::point(taken + 8.0, lane.row.center().y), wording).size(12.0).mono();
+        let is_taken =
+            picture.items.iter().any(|it| it.id.starts_with("before:") && it.bounds().overlaps(line.bounds()));
         // The arrow to the next slot crosses the free part of the lane.
-        if !lane.has_next && lane.row.height >= 14.0 {
+        if !is_taken && !lane.has_next && lane.row.height >= 14.0 {
             let item = Item::new(format!("form:{}", lane.log.name)).with(line).named("forms", Tone::Ink);
             picture.add(item.label(format!("Key as {}", wordings[0])).inside(lane.log.id()));
         }

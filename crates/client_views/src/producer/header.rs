@@ -3,28 +3,41 @@
 use engine::limits::PARTITIONS_MAX;
 use partitioner::encoding::Encoding;
 use picture::{Action, Area, Color, Control, ControlKind, Face, Item, Part, Picture, Segment, Tone, font, marks, text};
-use viewkit::logs;
+use viewkit::{Countdown, logs};
 
 use super::layout::{Form, Layout};
 use super::model::{Model, SendPhase};
+use super::sending::Sending;
+use crate::topic;
 
-/// One client for each of the three common hash functions.
-const CLIENTS: [(&str, &str); 3] = [("java", "Java"), ("librdkafka", "librdkafka"), ("sarama", "Sarama")];
+/// The narrowest key field.
+const FIELD_MIN: f32 = 76.0;
 /// Keys of a workload that are tried before an encoding is offered.
 const KEYS_TRIED_MAX: usize = 64;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let (subject, producer) = (model.input.subject, &*model.source.producer.name);
-    let mut room = layout.header;
-    let client_control = client_control(model, room.width - 72.0);
-    let has_client_control = client_control.is_some();
-    client_control.into_iter().for_each(|control| logs::place_right(picture, &mut room, 60.0, control));
-    let producers: Vec<&str> = model.run.snapshot.producers.iter().map(|producer| &*producer.name).collect();
-    if producers.len() > 1 {
-        let switcher = logs::switcher("producer", &producers, producer, room.width * 0.45, subject);
-        logs::place_right(picture, &mut room, 70.0, switcher);
-    }
     let (name, client) = (subject.label(producer), model.client.map_or("", |client| client.name));
+    let (id, sending, mut room) = (format!("producer:{producer}"), Sending::new(model), layout.header);
+    let buttons = sending.buttons(&id, name, layout.form != Form::Roomy);
+    let has_client_control =
+        draw_client_controls(picture, model, &mut room, if layout.form == Form::Rows { 90.0 } else { 280.0 });
+    let (chip, station) = (layout.key_chip(), layout.station(SendPhase::Key));
+    let mut field = Area::new(chip.x, chip.bottom() + 8.0, chip.width, 28.0);
+    if layout.form == Form::Rows {
+        field = Area::new(chip.right() + 4.0, station.y + 1.0, station.right() - chip.right() - 4.0, 28.0);
+        buttons.into_iter().for_each(|button| logs::place_right(picture, &mut field, FIELD_MIN - 4.0, button));
+        field.width = field.width.max(FIELD_MIN);
+    } else {
+        buttons.into_iter().rev().for_each(|button| logs::place_right(picture, &mut room, 60.0, button));
+    }
+    let status = model.now.and_then(|now| topic::producer_status(&model.input, now));
+    let state = status.as_ref().map(|status| {
+        let words = font::first_that_fits(&status.wordings, 12.0, Face::Bold, room.width * 0.6);
+        let words = text(room.at(1.0, 0.5), words).size(12.0).bold().tone(status.tone).end();
+        room.width -= words.width() + 4.0;
+        words
+    });
     let size = if layout.form == Form::Rows { 13.0 } else { 14.0 };
     let fits = font::width(&format!("Producer {name}"), size, Face::Bold) <= room.width;
     let title = text(room.at(0.0, 0.5), if fits { "Producer " } else { "" }).size(size).dim().then(name).bold();
@@ -32,11 +45,16 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let library = format!(" · {client}");
     let is_told = !has_client_control && title.width() + font::width(&library, size, Face::Sans) <= room.width;
     let title = title.then(if is_told { &library } else { "" }).dim();
-    let (id, call_room) = (format!("producer:{producer}"), room.split_left(title.width(), 2.0).1);
-    let card = Item::new(&id).with(marks::card(layout.card)).with(title).named(&id, Tone::Ink);
-    picture.add(card.label(format!("Producer {name}, {client}")));
-    call(model, call_room).into_iter().for_each(|call| picture.add(call.inside(&id)));
-    picture.controls.extend(key_field(model, layout));
+    let call = call(model, room.split_left(title.width(), 2.0).1).filter(|_| subject.shows("code"));
+    let body = match &status {
+        Some(status) if status.tone == Tone::Bad => marks::tinted_card(layout.card, Tone::Bad).stroke(Tone::Bad, 1.5),
+        _ => marks::card(layout.card),
+    };
+    let card = Item::new(&id).with(body).with(title).with_all(state).named(&id, Tone::Ink);
+    let status = status.map(|status| format!(": {}", status.wordings[0])).unwrap_or_default();
+    picture.add(sending.attach(card).label(format!("Producer {name}, {client}{status}")));
+    call.into_iter().for_each(|call| picture.add(call.inside(&id)));
+    picture.controls.extend(key_field(model, field));
     draw_title(picture, model, layout.title);
 }
 
@@ -63,42 +81,40 @@ fn call(model: &Model<'_>, room: Area) -> Option<Item> {
     Some(Item::new("call").label(line.content()).with(body).with(line).cause())
 }
 
-fn client_control(model: &Model<'_>, room: f32) -> Option<Control> {
+/// Puts the client toggle and "More" at the right end of `room`. Returns whether the client can be changed.
+fn draw_client_controls(picture: &mut Picture, model: &Model<'_>, room: &mut Area, keep: f32) -> bool {
     let name = &*model.source.producer.name;
-    let place = model.run.scenario.producers.iter().position(|spec| spec.name == name)?;
-    let settings = (place == 0).then(|| "client".to_owned()).into_iter().chain([format!("client.{name}")]);
-    let setting = { settings }.find(|setting| model.input.subject.may_adjust(setting))?;
-    let current = model.client?;
-    let mut clients = CLIENTS.to_vec();
-    if clients.iter().all(|(id, _)| *id != current.id) {
-        clients.push((current.id, current.name));
-    }
-    loop {
-        let segment = |(id, label): &(&str, &str)| Segment {
-            label: font::fit(label, 13.0, Face::Sans, 130.0),
-            action: Action::Set(setting.clone(), (*id).to_owned()),
-            is_on: *id == current.id,
-        };
-        let segments = ControlKind::Segments(clients.iter().map(segment).collect());
-        let control = logs::control(&setting, "Client library", segments);
-        if control.natural_width() <= room {
-            return Some(control);
-        }
-        let spare = clients.iter().rposition(|(id, _)| *id != current.id).filter(|_| clients.len() > 2)?;
-        clients.remove(spare);
+    let Some(place) = model.run.scenario.producers.iter().position(|spec| spec.name == name) else { return false };
+    let mut settings = (place == 0).then(|| "client".to_owned()).into_iter().chain([format!("client.{name}")]);
+    let setting = settings.find(|setting| model.input.subject.may_adjust(setting));
+    let (Some(setting), Some(current)) = (setting, model.client) else { return false };
+    let [toggle, more] = keymap::client_controls(current, &setting, room.width - keep);
+    logs::place_right(picture, room, 0.0, more);
+    logs::place_right(picture, room, 0.0, Control { id: setting, ..toggle });
+    true
+}
+
+/// Draws what the producer waits for at the right end of `room`: new metadata, or else the end of `linger.ms`.
+fn draw_wait(picture: &mut Picture, model: &Model<'_>, room: &mut Area) {
+    let refresh = model.now.and_then(|now| topic::metadata_refresh(now, &model.topic));
+    let linger = model.batch.filter(|_| model.phase == SendPhase::Sent).and_then(|batch| {
+        Some(Countdown { id: "linger", what: &["linger.ms ends", "Sent"], since: batch.opened, until: batch.due? })
+    });
+    let width = (room.width * 0.6).clamp(110.0, 270.0);
+    if let Some(countdown) =
+        refresh.as_ref().map(|wait| wait.countdown()).or(linger).filter(|_| room.width >= width + 40.0)
+    {
+        let (area, rest) = room.split_right(width, 4.0);
+        countdown.draw(picture, &model.input, area);
+        *room = rest;
     }
 }
 
-fn key_field(model: &Model<'_>, layout: &Layout<'_>) -> Option<Control> {
+fn key_field(model: &Model<'_>, area: Area) -> Option<Control> {
     model.source.workload.filter(|_| model.input.subject.may_adjust("keys"))?;
-    let (chip, station) = (layout.key_chip(), layout.station(SendPhase::Key));
-    let area = match layout.form {
-        Form::Rows => Area::new(chip.right() + 6.0, station.y + 1.0, station.right() - chip.right() - 8.0, 28.0),
-        _ => Area::new(chip.x, chip.bottom() + 8.0, chip.width, 28.0),
-    };
     let field = |label: &str| {
         let kind = ControlKind::Field { setting: "keys".to_owned(), prefix: String::new() };
-        Control { area, ..logs::control("keys", label, kind) }
+        Control { area, ..Control::new("keys", label, kind) }
     };
     ["Type a key", "Edit key", "Edit"].map(field).into_iter().find(|field| field.natural_width() <= area.width)
 }
@@ -125,22 +141,26 @@ pub fn serializer_control(model: &Model<'_>, area: Area) -> Option<Control> {
         }
     }
     let is_choice = segments.len() == 2;
-    let mut control = logs::control("key_encoding", "Serializer", ControlKind::Segments(segments));
+    let mut control = Control::new("key_encoding", "Serializer", ControlKind::Segments(segments));
     control.area = Area::around(area.center(), control.natural_width(), area.height);
     (is_choice && control.area.width <= area.width).then_some(control)
 }
 
 fn draw_title(picture: &mut Picture, model: &Model<'_>, mut room: Area) {
     let (topic, count) = (&model.topic, model.topic.partition_count() as u32);
-    let first = model.run.scenario.topics.first().filter(|first| first.name == topic.name);
-    let planned = first.and_then(|first| first.partitions.or(first.assignment.as_ref().map(|all| all.len() as u32)));
+    let specs = &model.run.scenario.topics;
+    let place = specs.iter().position(|spec| spec.name == topic.name);
+    let setting = if place == Some(0) { "partitions".to_owned() } else { format!("partitions.{}", topic.name) };
+    let planned = place
+        .map(|place| &specs[place])
+        .and_then(|spec| spec.partitions.or(spec.assignment.as_ref().map(|all| all.len() as u32)));
     let partitions = units::count(count, "partition");
     let mut detail = partitions.clone();
-    if planned == Some(count) && model.input.subject.may_adjust("partitions") {
-        let set = |count: u32| Action::Set("partitions".to_owned(), count.to_string());
+    if planned == Some(count) && model.input.subject.may_adjust(&setting) {
+        let set = |count: u32| Action::Set(setting.clone(), count.to_string());
         let (less, more) = ((count > 1).then(|| set(count - 1)), (count < PARTITIONS_MAX).then(|| set(count + 1)));
         let value = if room.width >= 400.0 { partitions.clone() } else { count.to_string() };
-        let stepper = logs::control("partitions", "Partitions", ControlKind::Stepper { value, less, more });
+        let stepper = Control::new("partitions", "Partitions", ControlKind::Stepper { value, less, more });
         logs::place_right(picture, &mut room, 80.0, stepper);
         detail = "on the brokers".to_owned();
     }
@@ -150,7 +170,9 @@ fn draw_title(picture: &mut Picture, model: &Model<'_>, mut room: Area) {
         logs::place_right(picture, &mut room, 80.0, switcher);
     }
     let size = if room.width >= 300.0 { 15.0 } else { 13.0 };
-    let name = text(room.at(0.0, 0.5).offset(2.0, 0.0), "Topic ").size(size).dim().then(topic.name).bold();
+    let lead = if room.width >= 300.0 { "Topic " } else { "" };
+    draw_wait(picture, model, &mut room);
+    let name = text(room.at(0.0, 0.5).offset(2.0, 0.0), lead).size(size).dim().then(topic.name).bold();
     let name = name.fit(room.width - 2.0);
     let detail = if topic.now.is_some() { &detail } else { "does not exist" };
     let detail = font::first_that_fits(&[detail, ""], 12.0, Face::Sans, room.width - name.width() - 6.0);

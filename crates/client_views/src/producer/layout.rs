@@ -3,11 +3,11 @@
 use picture::{Area, Point, point};
 use viewkit::logs::{self, Cells, Lane, Log, Overflow};
 
-use super::model::{Model, Outcome, SendPhase};
+use super::model::{Model, SendPhase, SendState};
 
 const WIDTH_MAX: f32 = 1_360.0;
-const TITLE: f32 = 28.0;
-const LANE_MIN: f32 = 20.0;
+const TITLE: f32 = 26.0;
+const LANE_MIN: f32 = 18.0;
 const LANE_MAX: f32 = 52.0;
 const LANES_MAX: usize = 16;
 /// Lanes have room for this many records if their keys allow it, even if fewer arrive.
@@ -40,18 +40,19 @@ pub struct Layout<'a> {
     pub overflow: Option<Overflow>,
     /// The distance between the outlets of the last station, if each lane has one.
     pub outlet_pitch: Option<f32>,
+    has_buttons: bool,
 }
 
 impl<'a> Layout<'a> {
     pub fn new(model: &Model<'a>) -> Layout<'a> {
         let size = model.input.size;
         let (form, card_height, margin) = match size.width {
-            860.0.. if size.height >= 440.0 => (Form::Roomy, if size.height >= 600.0 { 262.0 } else { 232.0 }, 16.0),
-            600.0.. if size.height >= 320.0 => (Form::Compact, 178.0, 10.0),
+            860.0.. if size.height >= 390.0 => (Form::Roomy, if size.height >= 550.0 { 262.0 } else { 222.0 }, 16.0),
+            600.0.. if size.height >= 280.0 => (Form::Compact, 178.0, 10.0),
             _ => (Form::Rows, 170.0, 6.0),
         };
-        let area = size.area().inset(margin, margin.min(10.0));
-        let (count, gap) = (model.topic.lane_count(), if form == Form::Rows { 3.0 } else { 5.0 });
+        let area = size.area().inset(margin, if form == Form::Roomy { 5.0 } else { 2.0 });
+        let (count, gap) = (model.topic.lane_count(), if form == Form::Roomy { 5.0 } else { 3.0 });
         let room = area.height - card_height - TITLE - gap * 2.0;
         let capacity = (((room + 2.0) / LANE_MIN) as usize).clamp(2, LANES_MAX);
         let rows = count.clamp(1, capacity);
@@ -61,8 +62,17 @@ impl<'a> Layout<'a> {
         let (header, stations) = if form == Form::Rows { in_rows(card) } else { side_by_side(card, form) };
         let right = if form == Form::Rows { card.right() - DOT - 4.0 } else { stations[4].x - 8.0 };
         let (title, logs) = below.split_left(right - below.x, 0.0).0.split_top(TITLE, gap);
-        let mut layout =
-            Layout { form, card, header, stations, title, lanes: Vec::new(), overflow: None, outlet_pitch: None };
+        let mut layout = Layout {
+            form,
+            card,
+            header,
+            stations,
+            title,
+            lanes: Vec::new(),
+            overflow: None,
+            outlet_pitch: None,
+            has_buttons: model.input.subject.may_adjust("commands"),
+        };
         layout.place_lanes(model, logs, rows);
         let outlets = if form == Form::Rows { layout.content(SendPhase::Pick) } else { stations[4].inset(5.0, 0.0) };
         let pitch = (outlets.width / count.max(1) as f32).min(if form == Form::Rows { 30.0 } else { 42.0 });
@@ -76,7 +86,7 @@ impl<'a> Layout<'a> {
         let shown = if topic.lane_count() > rows { rows - 1 } else { rows };
         let mut numbers = topic.pick(shown, []);
         // The last lane is lent to the record's partition if that has none.
-        if let (Outcome::Placed { partition, .. }, false) = (model.outcome, numbers.is_empty())
+        if let (SendState::Placed { partition, .. }, false) = (model.state, numbers.is_empty())
             && !numbers.contains(&partition)
         {
             numbers.pop();
@@ -88,7 +98,7 @@ impl<'a> Layout<'a> {
             (true, is_many) => 92.0 + if is_many { 20.0 } else { 0.0 },
             (false, is_many) => 24.0 + if is_many { 18.0 } else { 0.0 },
         };
-        let row = |lane: Area| lane.inset(4.0, (lane.height * 0.12 - 1.0).max(1.0)).split_left(head, 0.0).1;
+        let row = |lane: Area| lane.inset(4.0, (lane.height * 0.12 - 1.5).max(0.5)).split_left(head, 0.0).1;
         let logs: Vec<_> = numbers.iter().map(|number| topic.log(*number)).collect();
         let needed = logs.iter().map(|log| log.final_end).fold(SLOTS_MIN, u64::max);
         let cells = Cells::new(row(area.row(0, rows, gap)), logs::key_width(model.run, &logs), needed, logs.len());
@@ -174,6 +184,11 @@ impl<'a> Layout<'a> {
     pub fn key_chip(&self) -> Area {
         let (station, content) = (self.station(SendPhase::Key), self.content(SendPhase::Key));
         match self.form {
+            Form::Rows if self.has_buttons => Area {
+                x: station.x + 34.0,
+                width: (station.width - 240.0).clamp(64.0, 130.0),
+                ..content.inset(0.0, 2.0)
+            },
             Form::Rows => content.inset(0.0, 2.0).split_left((content.width - 84.0).min(130.0), 0.0).0,
             Form::Compact => Area::around(station.center(), station.width, 34.0),
             Form::Roomy => Area::around(station.center(), station.width, 42.0),

@@ -11,6 +11,8 @@ use picture::marks::KeyStyle;
 use viewkit::logs::{self, Bundle, Topic};
 use viewkit::{Input, Run, Subject};
 
+use super::accumulator::Batch;
+
 /// The station that a record has reached. It is the phase of a beat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum SendPhase {
@@ -39,7 +41,7 @@ pub struct Source<'a> {
 
 /// What became of a record.
 #[derive(Clone, Copy)]
-pub enum Outcome<'a> {
+pub enum SendState<'a> {
     /// `send()` has not been called yet.
     Unsent,
     /// `send()` waits for metadata or memory.
@@ -56,6 +58,9 @@ pub struct Model<'a> {
     pub input: Input<'a>,
     pub run: &'a Run<'a>,
     pub source: Source<'a>,
+    /// `None` until the producer has started.
+    pub now: Option<&'a ProducerSnapshot>,
+    pub batch: Option<Batch>,
     pub client: Option<&'static Client>,
     pub topic: Topic<'a>,
     /// `None` before `send()` has returned.
@@ -64,7 +69,7 @@ pub struct Model<'a> {
     pub style: KeyStyle,
     /// The color of the stations and the pipe that the record passes.
     pub tone: Tone,
-    pub outcome: Outcome<'a>,
+    pub state: SendState<'a>,
     pub phase: SendPhase,
     /// This producer's records on their way to the topic.
     pub bundles: Vec<Bundle<'a>>,
@@ -100,22 +105,22 @@ impl<'a> Source<'a> {
     }
 
     /// The record of an event, if it is one of this producer's for this topic.
-    pub fn sent(&self, event: &'a Event) -> Option<(&'a Record, Outcome<'a>)> {
+    pub fn sent(&self, event: &'a Event) -> Option<(&'a Record, SendState<'a>)> {
         match &event.kind {
             EventKind::RecordPartitioned { record, producer, partition, decision, .. }
                 if *producer == self.producer.name && &*partition.topic == self.topic =>
             {
-                Some((record, Outcome::Placed { partition: partition.partition, decision }))
+                Some((record, SendState::Placed { partition: partition.partition, decision }))
             }
             EventKind::SendFailed { producer, records, error } if *producer == self.producer.name => {
-                Some((records.last()?, Outcome::Failed(error)))
+                Some((records.last()?, SendState::Failed(error)))
             }
             _ => None,
         }
     }
 
     /// The key of the workload's record with this number.
-    fn planned_key(&self, number: u64) -> Option<String> {
+    pub fn planned_key(&self, number: u64) -> Option<String> {
         let workload = self.workload?;
         let numbered = workload.key_pattern.as_ref().filter(|pattern| pattern.count > 0);
         let numbered =
@@ -131,34 +136,36 @@ impl<'a> Model<'a> {
         let placed = now.and_then(|now| now.last.as_ref());
         let is_past = |event: &&Event| input.cue.is_none_or(|cue| event.index <= cue.event);
         // A record that fails after it got its partition is not what this view is about.
-        let is_news = |(_, (record, outcome)): &(u64, (&Record, Outcome<'_>))| {
-            !matches!(outcome, Outcome::Failed(_)) || placed.is_none_or(|placed| record.id > placed.record.id)
+        let is_news = |(_, (record, state)): &(u64, (&Record, SendState<'_>))| {
+            !matches!(state, SendState::Failed(_)) || placed.is_none_or(|placed| record.id > placed.record.id)
         };
         let sends = run.past.iter().rev().filter(is_past).filter_map(|event| Some((event.index, source.sent(event)?)));
         let newest = sends.take(SENDS_MAX).find(is_news);
         let cue = input.cue.filter(|cue| newest.is_some_and(|(index, _)| index == cue.event));
         let remembered = placed.filter(|placed| &*placed.topic == source.topic).map(|placed| {
-            (&*placed.record, Outcome::Placed { partition: placed.partition, decision: &placed.decision })
+            (&*placed.record, SendState::Placed { partition: placed.partition, decision: &placed.decision })
         });
         let is_blocked = now.is_some_and(|now| now.waiting_count > 0) && input.cue.is_none();
-        let (record, outcome) = match newest.map(|(_, sent)| sent).or(remembered) {
-            Some((record, outcome)) if !is_blocked || matches!(outcome, Outcome::Failed(_)) => (Some(record), outcome),
-            _ => (None, if is_blocked { Outcome::Blocked } else { Outcome::Unsent }),
+        let (record, state) = match newest.map(|(_, sent)| sent).or(remembered) {
+            Some((record, state)) if !is_blocked || matches!(state, SendState::Failed(_)) => (Some(record), state),
+            _ => (None, if is_blocked { SendState::Blocked } else { SendState::Unsent }),
         };
         let key = match record.or_else(|| run.future.iter().find_map(|event| Some(source.sent(event)?.0))) {
             Some(record) => logs::key_of(record).map(str::to_owned),
             None => source.planned_key(now.map_or(0, |now| now.sent_count.saturating_sub(now.waiting_count))),
         };
-        let phase = match (outcome, cue) {
-            (Outcome::Placed { .. }, Some(cue)) => {
+        let phase = match (state, cue) {
+            (SendState::Placed { .. }, Some(cue)) => {
                 PHASES.get(usize::from(cue.phase)).copied().unwrap_or(SendPhase::Sent)
             }
-            (Outcome::Placed { .. }, None) => SendPhase::Sent,
+            (SendState::Placed { .. }, None) => SendPhase::Sent,
             _ => SendPhase::Key,
         };
         let style = run.keys.of(key.as_deref());
         let is_own = |bundle: &Bundle<'_>| bundle.producer == &*source.producer.name && bundle.topic == source.topic;
-        Model {
+        let model = Model {
+            now,
+            batch: None,
             input: *input,
             run,
             source,
@@ -168,10 +175,11 @@ impl<'a> Model<'a> {
             style,
             tone: if key.is_some() { style.tone } else { Tone::Accent },
             key,
-            outcome,
+            state,
             phase,
             bundles: logs::bundles(input).into_iter().filter(is_own).collect(),
-        }
+        };
+        Model { batch: Batch::of(&model), ..model }
     }
 
     /// What chips say for the key.
@@ -181,8 +189,8 @@ impl<'a> Model<'a> {
 
     /// Why the record goes where it goes.
     pub fn decision(&self) -> Option<&'a Decision> {
-        match self.outcome {
-            Outcome::Placed { decision, .. } => Some(decision),
+        match self.state {
+            SendState::Placed { decision, .. } => Some(decision),
             _ => None,
         }
     }
@@ -198,9 +206,9 @@ impl<'a> Model<'a> {
 
     /// Whether the client's rule for records without a key applies, or is about to.
     pub fn is_keyless(&self) -> bool {
-        match (self.outcome, self.client) {
-            (Outcome::Placed { decision, .. }, _) => matches!(decision, Decision::Keyless { .. }),
-            (Outcome::Unsent, Some(client)) => {
+        match (self.state, self.client) {
+            (SendState::Placed { decision, .. }, _) => matches!(decision, Decision::Keyless { .. }),
+            (SendState::Unsent, Some(client)) => {
                 self.explicit().is_none() && client.partition(self.key.as_deref().map(str::as_bytes), 1).is_none()
             }
             _ => false,
@@ -209,17 +217,17 @@ impl<'a> Model<'a> {
 
     /// The partition that the application names, or is about to.
     pub fn explicit(&self) -> Option<i64> {
-        match self.outcome {
-            Outcome::Placed { partition, decision: Decision::Explicit } => Some(i64::from(partition)),
-            Outcome::Placed { .. } => None,
+        match self.state {
+            SendState::Placed { partition, decision: Decision::Explicit } => Some(i64::from(partition)),
+            SendState::Placed { .. } => None,
             _ => self.source.workload.and_then(|workload| workload.partition).map(i64::from),
         }
     }
 
     /// The record's partition, once the record has reached the last station.
     pub fn partition(&self) -> Option<u32> {
-        match self.outcome {
-            Outcome::Placed { partition, .. } if self.phase >= SendPhase::Pick => Some(partition),
+        match self.state {
+            SendState::Placed { partition, .. } if self.phase >= SendPhase::Pick => Some(partition),
             _ => None,
         }
     }

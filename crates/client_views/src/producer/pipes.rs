@@ -7,7 +7,7 @@ use picture::{Color, Dash, Item, Part, Picture, Shade, Swatch, Tone, point, text
 use viewkit::logs::{self, Lane, RecordIds};
 
 use super::layout::{Form, Layout};
-use super::model::{Model, Outcome, SendPhase};
+use super::model::{Model, SendPhase, SendState};
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {
     let (tone, chosen) = (model.tone, model.partition());
@@ -78,7 +78,7 @@ pub fn draw_travellers(
     ids: &mut RecordIds,
 ) {
     let (mut current, mut inside) = (None, batched);
-    if let (Some(record), Outcome::Placed { partition, .. }) = (model.record, model.outcome) {
+    if let (Some(record), SendState::Placed { partition, .. }) = (model.record, model.state) {
         current = Some(partition);
         if model.phase < SendPhase::Sent {
             inside = 1;

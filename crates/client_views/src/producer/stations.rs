@@ -11,10 +11,12 @@ use viewkit::logs;
 
 use super::header;
 use super::layout::{Form, Layout};
-use super::model::{Model, Outcome, SendPhase, error_name};
+use super::model::{Model, SendPhase, SendState, error_name};
 
 /// The color of the partitioner's frame.
 const PARTITIONER: Tone = Tone::Series(8);
+/// No key has this color.
+const SIGN: Tone = Tone::Ink;
 /// Sends whose keys the key station answers to.
 const NAMED_MAX: usize = 32;
 
@@ -24,11 +26,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     }
     picture.add(conveyor(model, layout));
     draw_bytes(picture, model, layout);
-    match model.outcome {
-        Outcome::Failed(error) => {
+    match model.state {
+        SendState::Failed(error) => {
             picture.add(message(layout, "error", error_name(error), &error.message, Tone::Bad));
         }
-        Outcome::Blocked => {
+        SendState::Blocked => {
             let detail = "It waits for the partition's metadata, or for room in the buffer.";
             picture.add(message(layout, "error", "send() has not placed it yet", detail, Tone::Warn));
         }
@@ -55,7 +57,7 @@ pub fn station(model: &Model<'_>, layout: &Layout<'_>, phase: SendPhase, name: &
         let body = if is_active { marks::card(area).stroke(tone, 2.0) } else { marks::card(area) };
         (body, text(area.at(0.5, 0.0).offset(0.0, 16.0), title).size(size).bold().middle())
     };
-    let tone = if phase == SendPhase::Sign { Tone::Warn } else { tone };
+    let tone = if phase == SendPhase::Sign { SIGN } else { tone };
     let item = Item::new(name).with(body).with(title).named(name, tone);
     item.inside(format!("producer:{}", model.source.producer.name)).label(titles.first().cloned().unwrap_or_default())
 }
@@ -122,7 +124,7 @@ pub fn draw_key(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
 fn draw_bytes(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let titles = ["Turn it into bytes", "Serialize", "Bytes"].map(str::to_owned);
     let mut item = station(model, layout, SendPhase::Bytes, "serializer", &titles);
-    for (encoding, action) in header::encodings(model) {
+    for (encoding, action) in header::encodings(model).into_iter().filter(|(it, _)| Some(*it) != model.encoding()) {
         item = item.offers(format!("Serialize as {}", encoding.name()), action);
     }
     let mut content = layout.content(SendPhase::Bytes);
@@ -149,9 +151,16 @@ fn draw_bytes(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         let word = text(content.center(), word).mono().dim().middle();
         return picture.add(item.label(format!("Serializer: {}", word.content())).with(word));
     };
+    if has_schema_id(model) {
+        picture.explain(Swatch::Outline, Tone::Ink, "Schema id");
+    }
     let hex: Vec<String> = bytes.iter().take(64).map(|byte| format!("{byte:02x}")).collect();
     let label = format!("Serializer: {}, {}", units::count(bytes.len(), "byte"), hex.join(" "));
     picture.add(item.with_all(byte_cells(model, bytes, content)).label(label));
+}
+
+fn has_schema_id(model: &Model<'_>) -> bool {
+    matches!(model.encoding(), Some(Encoding::AvroString { .. }))
 }
 
 /// The bytes in hex, under their characters if there is room. What does not fit is counted in the last cell.
@@ -173,7 +182,12 @@ fn byte_cells(model: &Model<'_>, bytes: &[u8], area: Area) -> Vec<Part> {
     let mut parts = Vec::new();
     for (index, byte) in bytes[..shown].iter().enumerate() {
         let cell = cell(index);
-        parts.push(Part::rect(cell, 5.0).fill(tone.shade(Shade::Tint)));
+        let body = Part::rect(cell, 5.0).fill(tone.shade(Shade::Tint));
+        parts.push(if has_schema_id(model) && (1..5).contains(&index) {
+            body.fill(Tone::Panel).stroke(Tone::Ink, 1.25).dash(Dash::Dashed)
+        } else {
+            body
+        });
         parts.push(text(cell.center(), format!("{byte:02x}")).size(size).mono().middle().into());
         if has_letters
             && byte.is_ascii_graphic()
@@ -232,7 +246,7 @@ fn draw_arithmetic(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>
     }
     picture.explain(Swatch::Filled, model.tone, "Bit is 1");
     if has_sign {
-        picture.explain(Swatch::Filled, Tone::Warn, "Sign bit");
+        picture.explain(Swatch::Filled, SIGN, "Sign bit");
     }
 }
 
@@ -264,16 +278,15 @@ fn bits(
     let Some((_, number)) = &value else { return parts };
     if has_sign {
         let area = if is_row { cell(0) } else { Area::around(cell(0).center().offset(-1.5, -1.5), 17.0, 17.0) };
-        let (fill, ink) = if is_set(0) { (Shade::Text, Tone::Panel) } else { (Shade::Tint, Tone::Warn) };
-        parts.push(Part::rect(area, 4.0).fill(Tone::Warn.shade(fill)).stroke(Tone::Warn, 1.0));
+        let (fill, ink) = if is_set(0) { (Shade::Text, Tone::Panel) } else { (Shade::Tint, SIGN) };
+        parts.push(Part::rect(area, 4.0).fill(SIGN.shade(fill)).stroke(SIGN, 1.0));
         parts.push(
             text(area.center(), u8::from(is_set(0)).to_string()).size(12.0).mono().bold().middle().tone(ink).into(),
         );
     }
     let size = (line.width / 6.8).clamp(12.0, 16.0).floor();
     let (minus, digits) = number.strip_prefix('-').map_or(("", number.as_str()), |digits| ("-", digits));
-    let number =
-        text(line.center(), minus).size(size).mono().bold().tone(Tone::Warn).then(digits).mono().fit(line.width);
+    let number = text(line.center(), minus).size(size).mono().bold().tone(SIGN).then(digits).mono().fit(line.width);
     parts.push(if is_row { picture::Text { at: line.at(1.0, 0.5), ..number.end() } } else { number.middle() }.into());
     parts
 }

@@ -5,7 +5,7 @@ use partitioner::SignRule;
 use picture::Picture;
 use viewkit::logs::Log;
 
-use super::model::{Model, Outcome};
+use super::model::{Model, SendState};
 
 pub fn describe(picture: &mut Picture, model: &Model<'_>) {
     let topic = &model.topic;
@@ -25,7 +25,7 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
     }
     picture.fact("key", model.key_label());
     model.bytes().into_iter().for_each(|bytes| picture.fact("bytes", bytes.len()));
-    if let Outcome::Placed { partition, .. } = model.outcome {
+    if let SendState::Placed { partition, .. } = model.state {
         picture.fact("partition", partition);
         let records = logs.get(partition as usize).into_iter().flat_map(|log| log.records);
         let landed = records.rev().find(|entry| model.record.is_some_and(|record| record.id == entry.record.id));
@@ -49,11 +49,11 @@ fn sentence(model: &Model<'_>, name: &str, client: &str) -> (&'static str, Strin
         Some(_) => format!("a record with key {}", model.key_label()),
         None => "a record without a key".to_owned(),
     };
-    match model.outcome {
-        Outcome::Unsent => ("waiting", format!("Producer {name} ({client}) is about to send {record} to {topic}.")),
-        Outcome::Blocked => ("waiting", format!("Producer {name} waits for metadata or memory to send {record}.")),
-        Outcome::Failed(error) => ("failed", format!("Producer {name} could not send {record}: {}", error.message)),
-        Outcome::Placed { partition, decision } => {
+    match model.state {
+        SendState::Unsent => ("waiting", format!("Producer {name} ({client}) is about to send {record} to {topic}.")),
+        SendState::Blocked => ("waiting", format!("Producer {name} waits for metadata or memory to send {record}.")),
+        SendState::Failed(error) => ("failed", format!("Producer {name} could not send {record}: {}", error.message)),
+        SendState::Placed { partition, decision } => {
             let sent = format!("Producer {name} ({client}) sends {record} to partition {partition} of {topic}");
             match decision {
                 Decision::Explicit => ("explicit", format!("{sent}, because the application names that partition.")),

@@ -248,7 +248,9 @@ impl<'a> Model<'a> {
             return;
         }
         for place in 0..self.producers.len() {
-            self.producers[place].wait = self.producers[place].now.and_then(|now| waits::of_producer(self, now));
+            self.producers[place].wait = self.producers[place]
+                .now
+                .and_then(|now| self.topics.iter().find_map(|topic| waits::metadata_refresh(now, topic)));
         }
         for place in 0..self.consumers.len() {
             self.consumers[place].wait = self.consumers[place].now.and_then(|now| waits::of_consumer(self, now));

@@ -6,7 +6,7 @@ use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
 use engine::transaction::ClientState;
 use engine::{Command, EventKind, NodeId};
 use picture::marks::{Emphasis, KeyStyle};
-use picture::{Area, Face, Item, Part, Picture, Point, Shade, Tone, curve, font, point, text};
+use picture::{Action, Area, Face, Item, Part, Picture, Point, Shade, Tone, curve, font, point, text};
 use viewkit::logs::{self, Bundle, Lane, RecordIds};
 use viewkit::sample::error_name;
 use viewkit::{Input, Offers, Outcome};
@@ -76,6 +76,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         let hidden = hidden.map(|(_, producer)| (producer.name, Tone::Ink, producer.now.is_some()));
         picture.add(card::rest("producer", area, hidden.collect()));
     }
+}
+
+pub fn add_producer(input: &Input<'_>, topic: &str) -> Option<Action> {
+    Offers::of(input, |state| actions::topic(state, topic)).action(Verb::AddProducer)
 }
 
 fn has_ended(producer: &ProducerSnapshot) -> bool {

@@ -5,7 +5,8 @@ use engine::group::{GroupEvent, GroupType};
 use engine::snapshot::{BrokerSnapshot, BrokerState, ClientProcess, ConsumerSnapshot, ProducerSnapshot};
 use engine::{Command, Event, EventKind, NodeId, Time};
 use picture::Tone;
-use viewkit::Countdown;
+use viewkit::logs::Topic;
+use viewkit::{Countdown, Input};
 
 use super::card::Status;
 use super::model::Model;
@@ -55,9 +56,9 @@ fn is_stale(model: &Model<'_>, topic: &str, known: u32) -> bool {
     model.topics.iter().any(|shown| shown.name == topic && (1..shown.partition_count()).contains(&(known as usize)))
 }
 
-/// The refresh that will tell a producer about new partitions.
-pub fn of_producer(model: &Model<'_>, producer: &ProducerSnapshot) -> Option<Wait> {
-    let waits = producer.metadata.iter().any(|(topic, known)| is_stale(model, topic, *known));
+/// The refresh that will tell a producer about the new partitions of a topic.
+pub fn metadata_refresh(producer: &ProducerSnapshot, topic: &Topic<'_>) -> Option<Wait> {
+    let waits = (1..topic.partition_count()).contains(&(*producer.metadata.get(topic.name)? as usize));
     let until = producer.metadata_due.filter(|_| waits && producers::is_running(producer))?;
     Some(Wait::new(Timer::Metadata, &producer.name, producer.metadata_refreshed.unwrap_or_default(), until))
 }
@@ -71,7 +72,7 @@ pub fn of_consumer(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Wai
 }
 
 /// The end of an unreachable broker's session, when its partitions get new leaders.
-pub fn of_broker(input: &viewkit::Input<'_>, broker: &BrokerSnapshot) -> Option<Wait> {
+pub fn of_broker(input: &Input<'_>, broker: &BrokerSnapshot) -> Option<Wait> {
     let run = input.run();
     let is_silent = matches!(broker.state, BrokerState::Stopped | BrokerState::Paused);
     if broker.is_fenced || !input.shows_future || !(is_silent || actions::is_cut_off(run.snapshot, broker.id)) {

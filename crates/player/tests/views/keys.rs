@@ -76,7 +76,9 @@ fn a_grown_topic_keeps_its_records_and_says_that_the_producer_lags() {
     assert!(
         picture.item("topic:events").and_then(|it| it.label.as_ref()).is_some_and(|it| it.contains("still uses 3"))
     );
-    player.seek(Time::from_millis(11_000));
+    let skip = picture.controls.iter().find(|control| control.id.starts_with("skip:")).expect("a countdown");
+    let [Action::Skip(refresh)] = skip.actions()[..] else { panic!("it does not skip") };
+    player.seek(Time(refresh + 100_000));
     assert_eq!(facts(&mut player, ["known_partitions"]), ["6"]);
 }
 

@@ -29,6 +29,7 @@ mod storage;
 mod support;
 mod timeline;
 mod topic;
+mod topic_causes;
 mod topic_marks;
 mod transaction;
 mod wording;

@@ -137,3 +137,33 @@ fn controls_change_the_client_the_count_the_serializer_and_the_key() {
     assert_eq!([&facts["function"], &facts["partitions"], &facts["bytes"]], ["CRC32", "7", "7"]);
     assert!(!runner.page(&player).has_diverged);
 }
+
+#[test]
+fn a_full_batch_fills_its_box() {
+    let picture = draw(&mut at_step("no-key-sticky", "full").1, LAPTOP);
+    let batch = picture.item("batch").expect("a batch").bounds();
+    let records = picture.items.iter().filter(|item| item.id.starts_with("record:")).map(|item| item.bounds());
+    let filled = records.filter(|record| batch.holds(*record)).reduce(picture::Area::union).expect("it has records");
+    assert!(shows(&picture, "Full: 15 records") && filled.width > batch.width * 0.9);
+}
+
+#[test]
+fn a_record_is_sent_with_or_without_a_key_and_lands_when_linger_ms_ends() {
+    for (button, rule) in [("/send", "hash"), ("/send-keyless", "keyless")] {
+        for size in [LAPTOP, FORMATS[2].size] {
+            let mut player = player_at(&with(&[("linger", "2 s")]), View::Producer, 20_000);
+            let action = |picture: &Picture, end: &str| {
+                picture.controls.iter().find(|control| control.id.ends_with(end)).expect(end).actions()[0].clone()
+            };
+            let send = action(&draw(&mut player, size), button);
+            player.perform(&send).expect("the command is valid");
+            let [waiting, landed] = [21_900, 22_100].map(|millis| {
+                player.pause();
+                player.seek(Time::from_millis(millis));
+                frames(&mut player, size).pop().expect("a picture")
+            });
+            assert_eq!((action(&waiting, "skip:linger"), &*waiting.facts["rule"]), (Action::Skip(22_000_000), rule));
+            assert_eq!([waiting, landed].map(|picture| picture.facts.contains_key("offset")), [false, true]);
+        }
+    }
+}

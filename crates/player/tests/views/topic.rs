@@ -130,7 +130,7 @@ fn menus_add_clients_and_partitions_and_break_brokers() {
     assert_eq!(choose(&mut player, "topic:orders", "Add a partition").facts["partitions"], "5");
     assert!(choose(&mut player, "topic:orders", "Add a producer").item("producer:producer-2").is_some());
     let picture = choose(&mut player, "topic:orders", "Add a consumer");
-    assert!(named(&picture, "consumer:consumer-2").label.as_ref().is_some_and(|label| label.contains("billing")));
+    assert!(named(&picture, "consumer:B").label.as_ref().is_some_and(|label| label.contains("billing")));
     let state = |picture: Picture, id: &str| picture.item(id).and_then(|item| item.label.clone()).unwrap_or_default();
     assert!(state(choose(&mut player, "broker:2", "Isolate"), "broker:2").contains("Isolated"));
     assert!(!state(choose(&mut player, "broker:2", "Reconnect"), "broker:2").contains("Isolated"));

@@ -105,3 +105,50 @@ fn deleted_records_lose_their_mark_as_duplicates() {
         |step| picture_at("log-not-queue", step).items.iter().any(|item| item.id.starts_with("duplicates:"));
     assert_eq!(["again", "expire"].map(is_marked), [true, false]);
 }
+
+#[test]
+fn a_commit_is_marked_at_its_offset_even_where_the_position_is() {
+    for step in ["commit", "rewind"] {
+        let mut player = at_step("log-not-queue", step).1;
+        for format in FORMATS {
+            let picture = player.picture(format.size).expect("the view draws");
+            let x = |id: &str| picture.item(id).expect("it is drawn").position().x;
+            assert!((x("committed:page-views-0:2") - x("next:page-views-0")).abs() < 0.5, "{step} on {}", format.name);
+        }
+    }
+}
+
+#[test]
+fn either_keys_or_consumers_are_colored() {
+    for (slug, step) in [("log-not-queue", "pace"), ("split-history", "unmoved")] {
+        let picture = picture_at(slug, step);
+        let is_colored = |kind: &str| {
+            let mut names = picture.items.iter().flat_map(|item| &item.names);
+            names.any(|(name, tone)| name.starts_with(kind) && matches!(tone, Tone::Series(_)))
+        };
+        assert_ne!(is_colored("key:"), is_colored("consumer:"), "{slug}");
+    }
+}
+
+#[test]
+fn a_route_leads_to_where_the_key_goes_now_and_ends_with_its_producer() {
+    let picture = picture_at("split-history", "more");
+    let route = picture.items.iter().find(|item| item.id.starts_with("route:")).expect("the key was sent").bounds();
+    let lane = places(&picture, "partition:events-3")[0];
+    assert!((lane.y..lane.bottom()).contains(&route.bottom()));
+    let picture = picture_at("change-the-count-safely", "retire");
+    assert!(picture.items.iter().all(|item| !item.id.starts_with("route:cop")));
+}
+
+#[test]
+fn skipped_records_have_no_trail() {
+    let picture = picture_at("first-offset", "positions");
+    let has_trail = |track: &&std::rc::Rc<picture::Item>| track.parts[2..].iter().any(|part| part.opacity > 0.0);
+    let tracks: Vec<_> = picture.items.iter().filter(|item| item.id.starts_with("track:")).collect();
+    assert_eq!((tracks.len(), tracks.into_iter().filter(has_trail).count()), (2, 1));
+}
+
+#[test]
+fn an_offset_out_of_range_is_shown() {
+    assert_eq!(picture_at("log-not-queue", "too-late").facts["outcome.headline"], "Offset was reset");
+}

@@ -147,12 +147,11 @@ impl Lane<'_> {
         Area { x: self.slot(offsets.start).x - margin, width, ..self.row.inset(0.0, -margin.min(2.5)) }
     }
 
-    /// The slots that stay empty until the end of the look-ahead, from the right end of the lane.
+    /// The slots that stay empty until the end of the look-ahead.
     pub fn free_slots(&self) -> impl Iterator<Item = Area> {
         let first = self.slot(self.first());
-        let at =
-            move |place: u64| Area { x: self.row.right() - first.width - self.cells.pitch * place as f32, ..first };
-        (0..self.cells.count.saturating_sub(self.log.final_end)).map(at)
+        let at = move |place: u64| Area { x: first.x + self.cells.pitch * place as f32, ..first };
+        (self.log.final_end..self.cells.count).map(at)
     }
 
     /// Draws the slots. `finish` may restyle each record's item and say where it comes from.

@@ -1,0 +1,46 @@
+//! The newest record's batch: how full it is, and how long it lingers.
+
+use engine::scenario::ProducerPlan;
+use engine::{EventKind, Time};
+
+use super::model::Model;
+
+const BATCH_HEADER_BYTES: u32 = 61;
+
+#[derive(Clone, Copy)]
+pub struct Batch {
+    pub record_count: usize,
+    /// How many records of this size fit.
+    pub capacity: usize,
+    pub opened: Time,
+    /// When `linger.ms` ends, while that is what the batch waits for.
+    pub due: Option<Time>,
+}
+
+impl Batch {
+    pub fn of(model: &Model<'_>) -> Option<Batch> {
+        let (run, now, number, newest) = (model.run, model.now?, model.partition()?, model.record?);
+        let (mut record_count, mut size) = (0, None);
+        let first = run.past.iter().rfind(|event| match &event.kind {
+            EventKind::RecordPartitioned { record, partition, opened_batch, batch_size_bytes, .. }
+                if partition.partition == number && record.id <= newest.id && model.source.sent(event).is_some() =>
+            {
+                record_count += 1;
+                size.get_or_insert(*batch_size_bytes);
+                *opened_batch
+            }
+            _ => false,
+        })?;
+        let mut spec = run.starts.producer(&now.name, run.snapshot.moment)?;
+        spec.workload = None;
+        let settings = ProducerPlan::new(&spec, "").ok()?.settings;
+        let each = (size?.saturating_sub(BATCH_HEADER_BYTES) / record_count).max(1);
+        let capacity =
+            (record_count + settings.batch_size.saturating_sub(size?) / each).min(settings.batch_records_max);
+        let (opened, due) = (first.moment.time, first.moment.time + settings.linger);
+        let is_held =
+            now.batches.iter().any(|it| !it.is_in_flight && it.partition == number && &*it.topic == model.source.topic);
+        let due = (is_held && model.input.now < due && crate::topic::is_running(now)).then_some(due);
+        Some(Batch { record_count: record_count as usize, capacity: capacity.max(record_count) as usize, opened, due })
+    }
+}

@@ -1,0 +1,51 @@
+//! The outcome line of the producer view: what became of the newest record, and why.
+
+use engine::event::Decision;
+use picture::Tone;
+use viewkit::{Outcome, Severity};
+
+use super::model::{Model, SendState, error_name};
+use crate::topic;
+
+pub fn of(model: &Model<'_>) -> Outcome {
+    let name = model.input.subject.label(&model.source.producer.name);
+    let stopped =
+        model.now.filter(|now| !topic::is_running(now)).and_then(|now| topic::producer_status(&model.input, now));
+    if let Some(status) = stopped.filter(|status| status.tone != Tone::Dim) {
+        let headline = format!("{name} is not sending");
+        return Outcome::warning(headline)
+            .or("Nothing is sent")
+            .because(format!("Its state: {}.", status.wordings[0].to_ascii_lowercase()));
+    }
+    topic::failed_sends(&model.input, &model.source.producer.name).unwrap_or_else(|| match model.state {
+        SendState::Unsent => Outcome::good("Nothing has been sent yet"),
+        SendState::Blocked => Outcome::warning("send() is blocked").because("It waits for metadata or for memory."),
+        SendState::Failed(error) => Outcome::bad("The record was not sent").because(error_name(error)),
+        SendState::Placed { decision, .. } => placed(model, decision),
+    })
+}
+
+fn placed(model: &Model<'_>, decision: &Decision) -> Outcome {
+    let record = if model.key.is_some() { format!("Key {}", model.key_label()) } else { "The record".to_owned() };
+    let Some(partition) = model.partition() else {
+        return Outcome::good("The producer is picking a partition").or("Picking a partition");
+    };
+    let is_on_its_way = model.bundles.iter().any(|bundle| bundle.partition == partition);
+    let verb = if is_on_its_way { "goes" } else { "went" };
+    let outcome = Outcome::good(format!("{record} {verb} to partition {partition}"))
+        .or(format!("It {verb} to partition {partition}"));
+    let (known, count) = (model.divisor(), model.topic.partition_count());
+    let warning = |outcome: Outcome| Outcome { severity: Severity::Warning, ..outcome };
+    match decision {
+        _ if is_on_its_way && model.topic.log(partition).is_offline() => {
+            warning(outcome.because("It waits, because that partition has no leader."))
+        }
+        _ if (known as usize) < count => warning(
+            outcome.because(format!("The producer knew of only {known} of {}.", units::count(count, "partition"))),
+        ),
+        Decision::Explicit => outcome.because("The application named the partition."),
+        Decision::Hashed { .. } => outcome.because(format!("That is the hash of its bytes, modulo {known}.")),
+        Decision::Keyless { .. } if model.key.is_some() => outcome.because("This client does not hash the key."),
+        Decision::Keyless { .. } => outcome.because("Without a key, the client is free to choose."),
+    }
+}

@@ -1,0 +1,54 @@
+//! The buttons that send a record with the key that is shown, or without a key.
+
+use actions::Verb;
+use engine::Command;
+use partitioner::encoding::Encoding;
+use picture::{ButtonStyle, ButtonVariant, Control, ControlKind, Item};
+use viewkit::Offers;
+
+use super::model::Model;
+
+const KEYLESS: &str = "Send without a key";
+/// Large enough for a few presses to fill a batch of the default size.
+const KEYLESS_VALUE_BYTES: u32 = 4_000;
+
+pub struct Sending {
+    keyed: Offers,
+    keyless: Offers,
+}
+
+impl Sending {
+    pub fn new(model: &Model<'_>) -> Sending {
+        let offers = |key: Option<&str>| {
+            let name = &*model.source.producer.name;
+            let mut send = actions::record(name, model.source.topic, key, key.map(|_| "order"), None);
+            if let Command::Send { key_encoding, value_bytes, .. } = &mut send {
+                *key_encoding = model.encoding().filter(|it| key.is_some() && *it != Encoding::Utf8).map(|it| it.id());
+                *value_bytes = key.is_none().then_some(KEYLESS_VALUE_BYTES);
+            }
+            Offers::of(&model.input, |state| actions::producer(state, name, Some(send)))
+        };
+        let key = model.key.clone().or_else(|| model.source.planned_key(0));
+        Sending { keyed: offers(Some(key.as_deref().unwrap_or("alice"))), keyless: offers(None) }
+    }
+
+    /// Send, or what brings the producer back, and then the button for a record without a key.
+    pub fn buttons(&self, item: &str, title: &str, is_brief: bool) -> Vec<Control> {
+        let send = self.keyed.button(item, title, &[Verb::Restart, Verb::Unfreeze, Verb::Send]);
+        let style = ButtonStyle::text(if is_brief { "No key" } else { KEYLESS }, ButtonVariant::Plain);
+        let keyless = self.keyless.action(Verb::Send).map(|action| {
+            Control::new(
+                format!("{item}/send-keyless"),
+                format!("{KEYLESS}: {title}"),
+                ControlKind::Button(action, style),
+            )
+        });
+        send.map(|send| Control { id: format!("{item}/send"), ..send }).into_iter().chain(keyless).collect()
+    }
+
+    /// The producer's card with its menu.
+    pub fn attach(&self, card: Item) -> Item {
+        let keyless = self.keyless.action(Verb::Send).into_iter();
+        keyless.fold(self.keyed.attach(card), |card, action| card.offers(KEYLESS, action))
+    }
+}
