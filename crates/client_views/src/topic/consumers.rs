@@ -12,23 +12,21 @@ use viewkit::sample::error_name;
 use super::card::{self, Card, Client, Status};
 use super::layout::Layout;
 use super::links;
-use super::model::{Consumer, Model, assigned, is_share, recent_commands};
+use super::model::{Consumer, Model, RECENT, assigned, is_share, recent_commands};
 
 /// Copies in a card, and wires into all cards.
 const COPIES_MAX: usize = 4;
 const WIRES_MAX: usize = 48;
 const TILE: f32 = 32.0;
 
-const BUTTONS: &[&[Verb]] = &[
-    &[Verb::Crash, Verb::Restart],
-    &[Verb::StopPolling, Verb::ResumePolling, Verb::Unfreeze],
-    &[Verb::SlowDown, Verb::SpeedUp],
-    &[Verb::Rewind],
-];
+const CRASH: &[Verb] = &[Verb::Crash, Verb::Restart];
+const PAUSE: &[Verb] = &[Verb::StopPolling, Verb::ResumePolling, Verb::Unfreeze];
+const PACE: &[Verb] = &[Verb::SlowDown, Verb::SpeedUp];
+const SEEK: &[Verb] = &[Verb::Rewind];
 
 /// Divides the body of a card between the copies and the assignment.
 fn split(body: Area) -> (Area, Area) {
-    body.split_right(if body.width < 138.0 { body.width } else { (body.width - 110.0).max(body.width * 0.45) }, 4.0)
+    body.split_right(if body.width < 138.0 { body.width } else { (body.width - 144.0).max(body.width * 0.42) }, 4.0)
 }
 
 /// Whether `close()` has finished.
@@ -128,7 +126,7 @@ fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     if !layout.is_beside {
         for (place, card) in &layout.consumers.shown {
             let (consumer, top) = (&model.consumers[*place], card.at(0.5, 0.0));
-            if consumer.now.is_some_and(|now| assigned(now).next().is_some() && model.reads_elsewhere(now).is_none()) {
+            if consumer.now.is_some_and(|now| assigned(now).next().is_some() && model.reads_elsewhere(now).is_none() && !model.is_gone(now)) {
                 let points = vec![point(top.x, layout.logs.bottom() + 1.0), top.offset(0.0, -2.0)];
                 picture.add(arrow(format!("wire:{}", consumer.name), points, consumer, None));
             }
@@ -138,7 +136,7 @@ fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let mut count = 0;
     for lane in layout.lanes.iter().filter(|lane| lane.log.state.is_some()) {
         for reader in model.readers_of(&lane.log).take(layout.tracks.0) {
-            let owners = model.owners(&lane.log, reader).filter(|(place, _)| layout.consumers.has(*place));
+            let owners = model.owners(&lane.log, reader).filter(|(place, _)| layout.consumers.has(*place) && model.consumers[*place].now.is_some_and(|now| !model.is_gone(now)));
             for (index, (place, _)) in owners.enumerate().take(WIRES_MAX.saturating_sub(count)) {
                 let Some(card) = layout.consumers.of(place) else { continue };
                 let from = lane.area.at(1.0, 0.5);
@@ -178,7 +176,7 @@ fn draw_card(
         notice: notice(model, now),
         wait: consumer.wait.as_ref(),
         offers: Offers::of(&model.input, |state| actions::consumer(state, &now.name)),
-        buttons: BUTTONS,
+        buttons: if layout.is_single { &[SEEK, CRASH, PACE, PAUSE] } else { &[CRASH, PACE, PAUSE, SEEK] },
     };
     let group = consumer.group.map(|group| format!(" of group {group}")).unwrap_or_default();
     let partitions = units::count(assigned(now).count(), "partition");
@@ -199,7 +197,8 @@ fn assignment(
     if layout.is_single {
         return line(consumer.group.map_or("No group".to_owned(), |group| format!("Group {group}")));
     }
-    let shown = assigned(now).filter(|(name, ..)| model.topics.iter().any(|topic| topic.name == *name));
+    if model.is_gone(now) { return line("No partitions".to_owned()); }
+let shown = assigned(now).filter(|(name, ..)| model.topics.iter().any(|topic| topic.name == *name));
     let owned: Vec<_> = shown.collect();
     let is_mixed = owned.iter().any(|(topic, partition, _)| *topic != owned[0].0 || *partition >= 100);
     if is_mixed || owned.len() as f32 * (TILE + 3.0) > area.width + 3.0 {
@@ -236,7 +235,8 @@ pub fn draw_copies(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>
         let count = ((tray.width / 62.0) as usize).clamp(1, COPIES_MAX);
         let numbered = now.recent.iter().rev().zip((0..=now.read_count).rev());
         let shown = numbered.filter(|(read, _)| model.topics.iter().any(|topic| topic.name == &*read.topic));
-        for (age, (read, number)) in shown.take(count).enumerate() {
+        let shown = shown.filter(|(read, _)| is_free || model.input.now.0 < read.read.time.0 + RECENT);
+for (age, (read, number)) in shown.take(count).enumerate() {
             let (key, slot) = (logs::key_of(&read.record), tray.column(count - 1 - age, count, 4.0));
             let slot = Area::around(slot.center(), slot.width.min(84.0), slot.height);
             let chip = marks::key_chip(slot, logs::key_label(key), model.key_style(key), 12.0, Emphasis::Edged);

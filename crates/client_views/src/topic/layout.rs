@@ -169,7 +169,7 @@ impl<'a> Layout<'a> {
         let rows = |room: f32| Rows::new(room, lanes, readers, model.topics.len() - 1, has_labels);
         let is_beside = size.width >= BESIDE_MIN && (lanes > 1 || size.height < 336.0);
         let mut layout = Layout { is_beside, is_single: lanes == 1, ..Layout::default() };
-        let area = size.area().inset(if size.is_narrow() { 8.0 } else { 20.0 }, 2.0).split_bottom(4.0, 0.0).1;
+        let area = size.area().inset(if size.is_narrow() { 8.0 } else { 20.0 }, if is_beside { 6.0 } else { 2.0 }).split_bottom(4.0, 0.0).1;
         let area = if model.followed.is_some() && !model.consumers.is_empty() && size.height >= 296.0 {
             let (row, rest) = area.split_bottom(if size.height >= 400.0 { 60.0 } else { 46.0 }, 6.0);
             layout.arrivals = Some(row);
@@ -193,10 +193,10 @@ impl<'a> Layout<'a> {
         let height = if model.may_command() { room } else { rows.total().max(cards).min(room) };
         let area = area.inset(0.0, (room - height) / 2.0);
         let width = |share: f32, is_needed: bool| match is_needed || model.may_command() {
-            true => (area.width * share).clamp(160.0, 330.0),
+            true => (area.width * share).clamp(160.0, 352.0),
             false => 0.0,
         };
-        let share = if model.may_command() { 0.25 } else { 0.22 };
+        let share = if model.may_command() { 0.27 } else { 0.22 };
         let (left, right) = (width(0.17, !model.producers.is_empty()), width(share, !model.consumers.is_empty()));
         let (producers, rest) = area.split_left(left, left.min(84.0));
         let (consumers, middle) = rest.split_right(right, right.min(44.0));

@@ -21,8 +21,8 @@ use super::{layout, producers, scale};
 /// Topics are drawn together up to this many, with this many partitions between them.
 const TOGETHER_MAX: (usize, usize) = (3, 12);
 
-/// A card reports a call that leaves no state behind for this many microseconds.
-const RECENT: u64 = 1_000_000;
+/// A card shows what leaves no state behind for this many microseconds.
+pub const RECENT: u64 = 1_000_000;
 
 /// Everything that the view draws, without its place.
 pub struct Model<'a> {
@@ -262,7 +262,14 @@ impl<'a> Model<'a> {
         if self.colors_consumers { KeyStyle { tone: Tone::Dim, ..style } } else { style }
     }
 
-    /// The event of the beat that is being drawn.
+    /// Whether a consumer has ended, and its group no longer keeps partitions for it.
+pub fn is_gone(&self, consumer: &ConsumerSnapshot) -> bool {
+let own = consumer.membership.as_ref().map(|membership| &membership.member);
+let mut members = self.run.snapshot.groups.iter().flat_map(|group| &group.members);
+actions::has_ended(consumer) && members.all(|member| Some(&member.member) != own)
+}
+
+/// The event of the beat that is being drawn.
     pub fn cued(&self) -> Option<&'a Event> {
         let cue = self.input.cue?;
         self.run.past.iter().rfind(|event| event.index <= cue.event)

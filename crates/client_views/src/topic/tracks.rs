@@ -110,8 +110,9 @@ impl<'a, 'b> Track<'a, 'b> {
         let reached = self.position.map_or(left, |(.., offset)| self.x(offset));
         let width = if self.is_labelled() { 5.0 } else { 3.0 };
         let lag = Part::line([point(reached, y), point(end, y)], self.tone.shade(Shade::Vivid), 2.0).dash(Dash::Dotted);
-        let stretch = |from: f32, to: f32| {
-            Part::line([point(from.min(to), y), point(to, y)], self.tone.shade(Shade::Soft), width)
+        let trail = if self.tone == Tone::Ink { Tone::Wire.into() } else { self.tone.shade(Shade::Soft) };
+let stretch = |from: f32, to: f32| {
+            Part::line([point(from.min(to), y), point(to, y)], trail, width)
                 .opacity(if from < to { 1.0 } else { 0.0 })
         };
         let (mut read, mut from) = (Vec::new(), left);

@@ -140,7 +140,7 @@ fn controls_change_the_client_the_count_the_serializer_and_the_key() {
 
 #[test]
 fn a_full_batch_fills_its_box() {
-    let picture = draw(&mut at_step("no-key-sticky", "full").1, LAPTOP);
+    let picture = draw(&mut at_step("no-key-sticky", "first-batch").1, LAPTOP);
     let batch = picture.item("batch").expect("a batch").bounds();
     let records = picture.items.iter().filter(|item| item.id.starts_with("record:")).map(|item| item.bounds());
     let filled = records.filter(|record| batch.holds(*record)).reduce(picture::Area::union).expect("it has records");
