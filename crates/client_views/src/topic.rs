@@ -89,5 +89,6 @@ fn body(input: &Input<'_>) -> (Picture, Outcome) {
     producers::draw_bundles(&mut picture, &model, &layout, &mut ids);
     consumers::draw_copies(&mut picture, &model, &layout);
     summary::describe(&mut picture, &model);
-    (picture, outcome::of(&model))
+    let is_out_of_order = picture.facts.get("order").is_some_and(|order| order == "out of order");
+(picture, outcome::of(&model, is_out_of_order))
 }

@@ -127,8 +127,8 @@ pub fn add_context(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, mu
         label = format!("{label}. The producer {whole}");
         let notes = [
             format!(" and {whole}"),
-            format!(" still uses {known} partitions"),
-            format!(" still uses {known}"),
+            format!(" but still uses {known} partitions"),
+            format!(", still uses {known}"),
             String::new(),
         ];
         let left = room - words.width();

@@ -1,9 +1,10 @@
 //! The producer's card, the call that it handles, the topic's heading, and all controls.
 
+use actions::Verb;
 use engine::limits::PARTITIONS_MAX;
 use partitioner::encoding::Encoding;
 use picture::{Action, Area, Color, Control, ControlKind, Face, Item, Part, Picture, Segment, Tone, font, marks, text};
-use viewkit::{Countdown, logs};
+use viewkit::{Countdown, Offers, logs};
 
 use super::layout::{Form, Layout};
 use super::model::{Model, SendPhase};
@@ -156,9 +157,11 @@ fn draw_title(picture: &mut Picture, model: &Model<'_>, mut room: Area) {
         .and_then(|spec| spec.partitions.or(spec.assignment.as_ref().map(|all| all.len() as u32)));
     let partitions = units::count(count, "partition");
     let mut detail = partitions.clone();
-    if planned == Some(count) && model.input.subject.may_adjust(&setting) {
+    let (less, more) = if planned == Some(count) && model.input.subject.may_adjust(&setting) {
         let set = |count: u32| Action::Set(setting.clone(), count.to_string());
-        let (less, more) = ((count > 1).then(|| set(count - 1)), (count < PARTITIONS_MAX).then(|| set(count + 1)));
+        ((count > 1).then(|| set(count - 1)), (count < PARTITIONS_MAX).then(|| set(count + 1)))
+} else { (None, Offers::of(&model.input, |state| actions::topic(state, topic.name)).action(Verb::AddPartition)) };
+if less.is_some() || more.is_some() {
         let value = if room.width >= 400.0 { partitions.clone() } else { count.to_string() };
         let stepper = Control::new("partitions", "Partitions", ControlKind::Stepper { value, less, more });
         logs::place_right(picture, &mut room, 80.0, stepper);

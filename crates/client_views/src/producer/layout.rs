@@ -186,7 +186,7 @@ impl<'a> Layout<'a> {
         match self.form {
             Form::Rows if self.has_buttons => Area {
                 x: station.x + 34.0,
-                width: (station.width - 240.0).clamp(64.0, 130.0),
+                width: (station.width - 250.0).clamp(52.0, 130.0),
                 ..content.inset(0.0, 2.0)
             },
             Form::Rows => content.inset(0.0, 2.0).split_left((content.width - 84.0).min(130.0), 0.0).0,

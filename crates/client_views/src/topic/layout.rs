@@ -231,7 +231,7 @@ impl<'a> Layout<'a> {
         let producers = if has_producers { by_height(producers) } else { 0.0 };
         let consumers = if has_consumers { by_height(consumers) } else { 0.0 };
         let (gaps, gap) = (f32::from(u8::from(has_producers) + u8::from(has_consumers)), by_height([11.0, 12.0, 18.0]));
-        let header = if model.may_command() || model.choices.len() > model.topics.len() { HEADER - 2.0 } else { 20.0 };
+        let header = if is_tall || model.may_command() || model.choices.len() > model.topics.len() { HEADER - 2.0 } else { 20.0 };
         let room = area.height - header - 4.0 - producers - consumers - gaps * gap;
         let brokers = broker_room(model, room, by_height([34.0, 36.0, 48.0]), rows);
         let rows = rows(room - brokers);

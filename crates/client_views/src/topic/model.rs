@@ -40,7 +40,7 @@ pub struct Model<'a> {
     pub bundles: Vec<Bundle<'a>>,
     /// The whole logs are drawn to scale, without their records.
     pub is_scaled: bool,
-    /// Either consumers or keys are colored. Consumers are where several of them read the same records.
+    /// Either consumers or keys are colored. Consumers are if no keys are drawn, or several read the same records.
     pub colors_consumers: bool,
     pub followed: Option<Followed<'a>>,
     pub spans: Vec<Span<'a>>,
@@ -236,7 +236,7 @@ impl<'a> Model<'a> {
     fn choose_colors(&mut self) {
         let are_compared =
             self.readers_of(&self.topic().log(0)).count() > 1 || !self.run.last.share_consumers.is_empty();
-        self.colors_consumers = are_compared && self.followed.is_none();
+        self.colors_consumers = (are_compared || self.is_scaled) && self.followed.is_none();
         if !self.colors_consumers {
             self.consumers.iter_mut().for_each(|consumer| consumer.tone = Tone::Ink);
             self.readers.iter_mut().for_each(|reader| reader.tone = Tone::Ink);

@@ -18,7 +18,8 @@ use super::waits::Timer;
 /// An unread record counts as waiting after this many microseconds, so that a steady stream does not flicker.
 const WAITING_AFTER: u64 = 1_000_000;
 
-pub fn of<'a>(model: &Model<'a>) -> Outcome {
+/// `is_out_of_order` is about the followed key.
+pub fn of<'a>(model: &Model<'a>, is_out_of_order: bool) -> Outcome {
     let topics = model.topics.iter();
     let logs: Vec<Log<'a>> =
         topics.flat_map(|topic| (0..topic.partition_count() as u32).map(|number| topic.log(number))).collect();
@@ -26,7 +27,7 @@ pub fn of<'a>(model: &Model<'a>) -> Outcome {
         .or_else(|| failure(model))
         .or_else(|| stalled(model))
         .or_else(|| harmed(model))
-        .or_else(|| unnoticed(model))
+        .or_else(|| is_out_of_order.then(out_of_order)).or_else(|| unnoticed(model))
         .or_else(|| passed_over(model))
         .or_else(|| unreplicated(model, &logs)).or_else(|| backlog(model, &logs))
         .unwrap_or_else(|| healthy(model, &logs))
@@ -97,6 +98,11 @@ fn harmed(model: &Model<'_>) -> Option<Outcome> {
         };
         Some(harm::outcome(model.run.audit, harm)?.because(cause))
     })
+}
+
+/// The audit does not judge records without a key, records of several producers, or consumers without a group.
+fn out_of_order() -> Outcome {
+Outcome::bad("Records were read out of order").because("Kafka keeps the order only within a partition.")
 }
 
 /// The topic has grown, and some clients have yet to refresh their metadata.

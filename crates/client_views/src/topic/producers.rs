@@ -215,10 +215,10 @@ fn draw_card(
         None => (format!("{library} producer"), library),
     };
     let sent = format!("{} sent", now.sent_count);
-    let usual = Status::new(format!("{kind} · {sent}"), Tone::Dim)
+    let usual = if now.sent_count == 0 { Status::new(kind, Tone::Dim).or(brief).or("Idle") } else { Status::new(format!("{kind} · {sent}"), Tone::Dim)
         .or(format!("{brief} · {sent}"))
         .or(sent)
-        .or(now.sent_count.to_string());
+        .or(now.sent_count.to_string()) };
     let elsewhere =
         model.writes_elsewhere(now).map(|topic| Status::new(format!("Writes to {topic}"), Tone::Dim).or("Other topic"));
     let state = status(&model.input, now).or(elsewhere).or_else(|| knowledge(model, now));

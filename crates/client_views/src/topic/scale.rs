@@ -20,7 +20,7 @@ const KEYS_MAX: usize = 3;
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let lanes = || layout.lanes.iter().filter(|lane| lane.log.state.is_some());
     let has_ticks = lanes().map(|lane| lane.log.final_end).sum::<u64>() <= TICKS.1;
-    let mut has_lag = false;
+    
     for lane in lanes() {
         let log = &lane.log;
         let bar = lane.frame(log.start.min(log.end)..log.end);
@@ -29,7 +29,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         keys(model, lane, bar).into_iter().for_each(|keys| picture.add(keys));
         if let Some(lag) = lag(model, lane) {
             picture.add(lag);
-            has_lag = true;
+            
         }
         let is_ticked = has_ticks && lane.slot(0).width >= TICKS.0 && !model.spans.iter().any(|span| span.is_in(log));
         let tick = |offset: u64| {
@@ -46,8 +46,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         }
     }
     picture.explain(Swatch::Filled, Tone::Dim, "Records, up to the log end offset");
-    if has_lag {
-        picture.explain(Swatch::Filled, Tone::Warn, "Lag");
+    if let Some(tone) = picture.tone_of("lag") { picture.explain(Swatch::Filled, tone, "Lag, in its consumer's color");
     }
     logs::keep_name(picture, "lag", layout.logs, Tone::Warn);
 }
@@ -66,7 +65,8 @@ fn keys(model: &Model<'_>, lane: &Lane<'_>, bar: Area) -> Option<Item> {
 fn lag<'a>(model: &Model<'a>, lane: &Lane<'a>) -> Option<Item> {
     let (log, mut readers) = (&lane.log, model.readers_of(&lane.log));
     let reader = readers.next().filter(|_| readers.next().is_none())?;
-    let (_, position) = model.owner(log, reader)?;
+    let (owner, position) = model.owner(log, reader)?;
+let tone = model.consumers[owner].tone;
     let committed = model.committed(model.readers[reader].name, log).filter(|_| position == 0);
     let end = log.high_watermark.min(log.end);
     let offsets = committed.unwrap_or(position).max(log.start).min(end)..end;
@@ -75,7 +75,7 @@ fn lag<'a>(model: &Model<'a>, lane: &Lane<'a>) -> Option<Item> {
     let wordings = [format!("lag {count}"), String::new()];
     let wording = font::first_that_fits(&wordings, 13.0, Face::Bold, if is_marked { 0.0 } else { area.width - 6.0 });
     let label = text(area.center(), if area.height >= 16.0 { &wording } else { "" }).size(13.0).bold().middle();
-    let item = Item::new(format!("lag:{}", log.name)).with(Part::rect(area, 4.0).fill(Tone::Warn.shade(Shade::Strong)));
+    let item = Item::new(format!("lag:{}", log.name)).with(Part::rect(area, 4.0).fill(tone.shade(Shade::Strong)));
     let item = item.with(label);
-    Some(if count > 0 { item.named("lag", Tone::Warn) } else { item })
+    Some(if count > 0 { item.named("lag", tone) } else { item })
 }
