@@ -90,5 +90,5 @@ fn body(input: &Input<'_>) -> (Picture, Outcome) {
     consumers::draw_copies(&mut picture, &model, &layout);
     summary::describe(&mut picture, &model);
     let is_out_of_order = picture.facts.get("order").is_some_and(|order| order == "out of order");
-(picture, outcome::of(&model, is_out_of_order))
+    (picture, outcome::of(&model, is_out_of_order))
 }

@@ -23,9 +23,13 @@ pub fn add_wide(
 ) -> Area {
     let is_tall = picture.size.height >= 400.0;
     let (header, rest) = area.split_top(if is_tall { 46.0 } else { 42.0 }, if is_tall { 10.0 } else { 4.0 });
-    let row = ControlRow::fitting(outcome.map, header.width - (header.width * 0.36).max(230.0), has_field);
+    let least = (header.width * 0.36).max(230.0);
+    let row = ControlRow::fitting(outcome.map, header.width - least, has_field);
     let (controls, words) = header.split_right(row.width() + if has_field { 16.0 } else { 0.0 }, 10.0);
     row.add(picture, controls.inset(0.0, (header.height - 34.0) / 2.0));
+    // The toggle grows with the name of a library, and must not run into words that are still fading.
+    let words =
+        if outcome.map.controls.client && !has_field { words.split_left(words.width.min(least), 0.0).0 } else { words };
     let size = if has_field { 24.0 } else { 18.0 };
     add_headline(picture, headline, words.at(0.0, 0.0).offset(0.0, 13.0), size, words.width);
     add_subline(picture, outcome, &headline.detail, words.at(0.0, 1.0).offset(0.0, -7.0), 13.0, words.width);

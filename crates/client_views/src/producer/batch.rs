@@ -22,7 +22,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
     let (meter, rest) = rest.split_bottom(if is_row { 4.0 } else { 7.0 }, if is_row { 3.0 } else { 2.0 });
     let (note, grid) = if is_row { (head, rest) } else { rest.split_bottom(17.0, 4.0) };
     let grid = Area::around(grid.center(), grid.width, grid.height.min(26.0));
-let capacity = model.batch.map_or(usize::MAX, |batch| batch.capacity).max(records.len());
+    let capacity = model.batch.map_or(usize::MAX, |batch| batch.capacity).max(records.len());
     let held = model.batch.filter(|_| !records.is_empty()).map_or(records.len(), |batch| batch.record_count);
     let heading = model.partition().map_or("Batch".to_owned(), |partition| match is_row {
         true => format!("Batch for P{partition}"),

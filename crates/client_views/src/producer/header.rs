@@ -8,7 +8,7 @@ use viewkit::{Countdown, Offers, logs};
 
 use super::layout::{Form, Layout};
 use super::model::{Model, SendPhase};
-use super::sending::Sending;
+use super::sending::{self, Sending};
 use crate::topic;
 
 /// The narrowest key field.
@@ -120,8 +120,13 @@ fn key_field(model: &Model<'_>, area: Area) -> Option<Control> {
     ["Type a key", "Edit key", "Edit"].map(field).into_iter().find(|field| field.natural_width() <= area.width)
 }
 
-/// The encodings that every key of the workload has bytes in, with the actions that choose them.
+/// The encodings that every key of the workload has bytes in, with the actions that choose them. A key that
+/// was sent by hand is sent again instead.
 pub fn encodings(model: &Model<'_>) -> Vec<(Encoding, Action)> {
+    if let Some(key) = model.key.as_deref().filter(|_| sending::is_by_hand(model)) {
+        let send = |encoding| Some((encoding, sending::offers(model, Some(key), Some(encoding)).action(Verb::Send)?));
+        return Encoding::ALL.into_iter().filter(|encoding| encoding.encode(key).is_ok()).filter_map(send).collect();
+    }
     let workload = model.source.workload.filter(|_| model.input.subject.may_adjust("key_encoding"));
     let (Some(workload), Some(key)) = (workload, &model.key) else { return Vec::new() };
     let keys = || workload.keys.iter().take(KEYS_TRIED_MAX).chain([key]);
@@ -160,8 +165,10 @@ fn draw_title(picture: &mut Picture, model: &Model<'_>, mut room: Area) {
     let (less, more) = if planned == Some(count) && model.input.subject.may_adjust(&setting) {
         let set = |count: u32| Action::Set(setting.clone(), count.to_string());
         ((count > 1).then(|| set(count - 1)), (count < PARTITIONS_MAX).then(|| set(count + 1)))
-} else { (None, Offers::of(&model.input, |state| actions::topic(state, topic.name)).action(Verb::AddPartition)) };
-if less.is_some() || more.is_some() {
+    } else {
+        (None, Offers::of(&model.input, |state| actions::topic(state, topic.name)).action(Verb::AddPartition))
+    };
+    if less.is_some() || more.is_some() {
         let value = if room.width >= 400.0 { partitions.clone() } else { count.to_string() };
         let stepper = Control::new("partitions", "Partitions", ControlKind::Stepper { value, less, more });
         logs::place_right(picture, &mut room, 80.0, stepper);

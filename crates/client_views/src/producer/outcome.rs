@@ -1,7 +1,7 @@
 //! The outcome line of the producer view: what became of the newest record, and why.
 
 use engine::event::Decision;
-use picture::Tone;
+use engine::snapshot::ClientProcess;
 use viewkit::{Outcome, Severity};
 
 use super::model::{Model, SendState, error_name};
@@ -9,13 +9,9 @@ use crate::topic;
 
 pub fn of(model: &Model<'_>) -> Outcome {
     let name = model.input.subject.label(&model.source.producer.name);
-    let stopped =
-        model.now.filter(|now| !topic::is_running(now)).and_then(|now| topic::producer_status(&model.input, now));
-    if let Some(status) = stopped.filter(|status| status.tone != Tone::Dim) {
-        let headline = format!("{name} is not sending");
-        return Outcome::warning(headline)
-            .or("Nothing is sent")
-            .because(format!("Its state: {}.", status.wordings[0].to_ascii_lowercase()));
+    if let Some(now) = model.now.filter(|now| now.process != ClientProcess::Running) {
+        let cause = if now.process == ClientProcess::Crashed { "has crashed" } else { "is frozen" };
+        return Outcome::warning("No records are being sent").because(format!("{name} {cause}."));
     }
     topic::failed_sends(&model.input, &model.source.producer.name).unwrap_or_else(|| match model.state {
         SendState::Unsent => Outcome::good("Nothing has been sent yet"),

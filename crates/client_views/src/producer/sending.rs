@@ -1,7 +1,8 @@
 //! The buttons that send a record with the key that is shown, or without a key.
 
 use actions::Verb;
-use engine::Command;
+use engine::scenario::ProducerSpec;
+use engine::{Command, EventKind};
 use partitioner::encoding::Encoding;
 use picture::{ButtonStyle, ButtonVariant, Control, ControlKind, Item};
 use viewkit::Offers;
@@ -17,19 +18,40 @@ pub struct Sending {
     keyless: Offers,
 }
 
+/// The producer's actions, with a Send of this key.
+pub fn offers(model: &Model<'_>, key: Option<&str>, encoding: Option<Encoding>) -> Offers {
+    let name = &*model.source.producer.name;
+    let mut send = actions::record(name, model.source.topic, key, key.map(|_| "order"), None);
+    if let Command::Send { key_encoding, value_bytes, .. } = &mut send {
+        *key_encoding = encoding.filter(|it| *it != Encoding::Utf8).map(|it| it.id());
+        *value_bytes = key.is_none().then_some(KEYLESS_VALUE_BYTES);
+    }
+    Offers::of(&model.input, |state| actions::producer(state, name, Some(send)))
+}
+
+/// Whether commands have decided what the producer sends, so that the scenario's settings may not reach its record.
+pub fn is_by_hand(model: &Model<'_>) -> bool {
+    let is_own = |command: &Command| match command {
+        Command::Send { producer: name, .. }
+        | Command::SetWorkload { producer: name, .. }
+        | Command::Producer(ProducerSpec { name, .. }) => **name == *model.source.producer.name,
+        _ => false,
+    };
+    model.input.subject.may_adjust("commands")
+        && model
+            .run
+            .past
+            .iter()
+            .any(|event| matches!(&event.kind, EventKind::CommandApplied { command, .. } if is_own(command)))
+}
+
 impl Sending {
     pub fn new(model: &Model<'_>) -> Sending {
-        let offers = |key: Option<&str>| {
-            let name = &*model.source.producer.name;
-            let mut send = actions::record(name, model.source.topic, key, key.map(|_| "order"), None);
-            if let Command::Send { key_encoding, value_bytes, .. } = &mut send {
-                *key_encoding = model.encoding().filter(|it| key.is_some() && *it != Encoding::Utf8).map(|it| it.id());
-                *value_bytes = key.is_none().then_some(KEYLESS_VALUE_BYTES);
-            }
-            Offers::of(&model.input, |state| actions::producer(state, name, Some(send)))
-        };
         let key = model.key.clone().or_else(|| model.source.planned_key(0));
-        Sending { keyed: offers(Some(key.as_deref().unwrap_or("alice"))), keyless: offers(None) }
+        Sending {
+            keyed: offers(model, Some(key.as_deref().unwrap_or("alice")), model.encoding()),
+            keyless: offers(model, None, None),
+        }
     }
 
     /// Send, or what brings the producer back, and then the button for a record without a key.

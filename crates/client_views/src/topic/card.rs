@@ -109,6 +109,8 @@ impl Card {
         self.place_buttons(picture, input, client, brief_wait);
         let countdown = brief_wait.map(|wait| wait.status(input.now));
         let status = countdown.as_ref().or(client.notice.as_ref().filter(|_| !has_body && !client.has_ended));
+        // The response to a press comes first.
+        let status = status.filter(|_| client.status.tone != Tone::Accent);
         item = item.with_all(self.heading(client, status.unwrap_or(&client.status)));
         match (client.wait, &client.notice) {
             (Some(wait), _) if input.subject.may_adjust("commands") && !has_body && input.now < wait.until => {

@@ -35,8 +35,8 @@ pub fn is_closed(consumer: &ConsumerSnapshot) -> bool {
 }
 
 /// What the application has just done.
-fn latest_call(model: &Model<'_>, name: &str) -> Option<&'static str> {
-    let call = recent_commands(&model.input).find_map(|command| {
+fn latest_call(model: &Model<'_>, name: &str) -> Option<String> {
+    let mut calls = recent_commands(&model.input).filter_map(|command| {
         let (consumer, word) = match command {
             Command::CloseConsumer { consumer, .. } => (consumer, Some("Leaving")),
             Command::CommitSync { consumer, .. } => (consumer, Some("Commit sent")),
@@ -50,7 +50,11 @@ fn latest_call(model: &Model<'_>, name: &str) -> Option<&'static str> {
         };
         (consumer == name).then_some(word)
     });
-    call.flatten()
+    let word = calls.next()??;
+    Some(match calls.take_while(|other| *other == Some(word)).count() {
+        0 => word.to_owned(),
+        more => format!("{}× {word}", more + 1),
+    })
 }
 
 fn status(model: &Model<'_>, consumer: &ConsumerSnapshot, has_body: bool) -> Status {
@@ -126,7 +130,9 @@ fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     if !layout.is_beside {
         for (place, card) in &layout.consumers.shown {
             let (consumer, top) = (&model.consumers[*place], card.at(0.5, 0.0));
-            if consumer.now.is_some_and(|now| assigned(now).next().is_some() && model.reads_elsewhere(now).is_none() && !model.is_gone(now)) {
+            if consumer.now.is_some_and(|now| {
+                assigned(now).next().is_some() && model.reads_elsewhere(now).is_none() && !model.is_gone(now)
+            }) {
                 let points = vec![point(top.x, layout.logs.bottom() + 1.0), top.offset(0.0, -2.0)];
                 picture.add(arrow(format!("wire:{}", consumer.name), points, consumer, None));
             }
@@ -136,7 +142,9 @@ fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let mut count = 0;
     for lane in layout.lanes.iter().filter(|lane| lane.log.state.is_some()) {
         for reader in model.readers_of(&lane.log).take(layout.tracks.0) {
-            let owners = model.owners(&lane.log, reader).filter(|(place, _)| layout.consumers.has(*place) && model.consumers[*place].now.is_some_and(|now| !model.is_gone(now)));
+            let owners = model.owners(&lane.log, reader).filter(|(place, _)| {
+                layout.consumers.has(*place) && model.consumers[*place].now.is_some_and(|now| !model.is_gone(now))
+            });
             for (index, (place, _)) in owners.enumerate().take(WIRES_MAX.saturating_sub(count)) {
                 let Some(card) = layout.consumers.of(place) else { continue };
                 let from = lane.area.at(1.0, 0.5);
@@ -197,8 +205,10 @@ fn assignment(
     if layout.is_single {
         return line(consumer.group.map_or("No group".to_owned(), |group| format!("Group {group}")));
     }
-    if model.is_gone(now) { return line("No partitions".to_owned()); }
-let shown = assigned(now).filter(|(name, ..)| model.topics.iter().any(|topic| topic.name == *name));
+    if model.is_gone(now) {
+        return line("No partitions".to_owned());
+    }
+    let shown = assigned(now).filter(|(name, ..)| model.topics.iter().any(|topic| topic.name == *name));
     let owned: Vec<_> = shown.collect();
     let is_mixed = owned.iter().any(|(topic, partition, _)| *topic != owned[0].0 || *partition >= 100);
     if is_mixed || owned.len() as f32 * (TILE + 3.0) > area.width + 3.0 {
@@ -236,7 +246,7 @@ pub fn draw_copies(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>
         let numbered = now.recent.iter().rev().zip((0..=now.read_count).rev());
         let shown = numbered.filter(|(read, _)| model.topics.iter().any(|topic| topic.name == &*read.topic));
         let shown = shown.filter(|(read, _)| is_free || model.input.now.0 < read.read.time.0 + RECENT);
-for (age, (read, number)) in shown.take(count).enumerate() {
+        for (age, (read, number)) in shown.take(count).enumerate() {
             let (key, slot) = (logs::key_of(&read.record), tray.column(count - 1 - age, count, 4.0));
             let slot = Area::around(slot.center(), slot.width.min(84.0), slot.height);
             let chip = marks::key_chip(slot, logs::key_label(key), model.key_style(key), 12.0, Emphasis::Edged);

@@ -105,7 +105,12 @@ impl<'a> Followed<'a> {
 fn wordings(record: &Record, number: usize) -> [String; 4] {
     let value = record.value.as_deref().unwrap_or("null");
     let value: String = value.chars().take(24).filter(|sign| !sign.is_control()).collect();
-    [format!("#{number}: {value}").trim_end_matches([' ', ':']).to_owned(), format!("{number} {value}"), format!("#{number}"), number.to_string()]
+    [
+        format!("#{number}: {value}").trim_end_matches([' ', ':']).to_owned(),
+        format!("{number} {value}"),
+        format!("#{number}"),
+        number.to_string(),
+    ]
 }
 
 /// The number and the value of a followed record, as far as they fit.

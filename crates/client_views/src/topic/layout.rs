@@ -169,8 +169,14 @@ impl<'a> Layout<'a> {
         let rows = |room: f32| Rows::new(room, lanes, readers, model.topics.len() - 1, has_labels);
         let is_beside = size.width >= BESIDE_MIN && (lanes > 1 || size.height < 336.0);
         let mut layout = Layout { is_beside, is_single: lanes == 1, ..Layout::default() };
-        let area = size.area().inset(if size.is_narrow() { 8.0 } else { 20.0 }, if is_beside { 6.0 } else { 2.0 }).split_bottom(4.0, 0.0).1;
-        let area = if model.followed.is_some() && !model.consumers.is_empty() && size.height >= 296.0 {
+        let area = size
+            .area()
+            .inset(if size.is_narrow() { 8.0 } else { 20.0 }, if is_beside { 6.0 } else { 2.0 })
+            .split_bottom(4.0, 0.0)
+            .1;
+        let has_room =
+            model.topics.len() == 1 || fits_together(Size::new(size.width, size.height - 66.0), &model.topics);
+        let area = if has_room && model.followed.is_some() && !model.consumers.is_empty() && size.height >= 296.0 {
             let (row, rest) = area.split_bottom(if size.height >= 400.0 { 60.0 } else { 46.0 }, 6.0);
             layout.arrivals = Some(row);
             rest
@@ -199,7 +205,7 @@ impl<'a> Layout<'a> {
         let share = if model.may_command() { 0.27 } else { 0.22 };
         let (left, right) = (width(0.17, !model.producers.is_empty()), width(share, !model.consumers.is_empty()));
         let (producers, rest) = area.split_left(left, left.min(84.0));
-        let (consumers, middle) = rest.split_right(right, right.min(44.0));
+        let (consumers, middle) = rest.split_right(right, right.min(56.0));
         let columns = [producers, middle, consumers].map(|column| column.split_top(HEADER, 8.0));
         self.headers = columns.map(|(header, _)| header);
         let [producers, middle, consumers] = columns.map(|(_, body)| body.split_top(height, 0.0).0);
@@ -231,7 +237,11 @@ impl<'a> Layout<'a> {
         let producers = if has_producers { by_height(producers) } else { 0.0 };
         let consumers = if has_consumers { by_height(consumers) } else { 0.0 };
         let (gaps, gap) = (f32::from(u8::from(has_producers) + u8::from(has_consumers)), by_height([11.0, 12.0, 18.0]));
-        let header = if is_tall || model.may_command() || model.choices.len() > model.topics.len() { HEADER - 2.0 } else { 20.0 };
+        let header = if is_tall || model.may_command() || model.choices.len() > model.topics.len() {
+            HEADER - 2.0
+        } else {
+            20.0
+        };
         let room = area.height - header - 4.0 - producers - consumers - gaps * gap;
         let brokers = broker_room(model, room, by_height([34.0, 36.0, 48.0]), rows);
         let rows = rows(room - brokers);

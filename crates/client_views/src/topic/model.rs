@@ -263,13 +263,13 @@ impl<'a> Model<'a> {
     }
 
     /// Whether a consumer has ended, and its group no longer keeps partitions for it.
-pub fn is_gone(&self, consumer: &ConsumerSnapshot) -> bool {
-let own = consumer.membership.as_ref().map(|membership| &membership.member);
-let mut members = self.run.snapshot.groups.iter().flat_map(|group| &group.members);
-actions::has_ended(consumer) && members.all(|member| Some(&member.member) != own)
-}
+    pub fn is_gone(&self, consumer: &ConsumerSnapshot) -> bool {
+        let own = consumer.membership.as_ref().map(|membership| &membership.member);
+        let mut members = self.run.snapshot.groups.iter().flat_map(|group| &group.members);
+        actions::has_ended(consumer) && members.all(|member| Some(&member.member) != own)
+    }
 
-/// The event of the beat that is being drawn.
+    /// The event of the beat that is being drawn.
     pub fn cued(&self) -> Option<&'a Event> {
         let cue = self.input.cue?;
         self.run.past.iter().rfind(|event| event.index <= cue.event)

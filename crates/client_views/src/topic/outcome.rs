@@ -27,9 +27,11 @@ pub fn of<'a>(model: &Model<'a>, is_out_of_order: bool) -> Outcome {
         .or_else(|| failure(model))
         .or_else(|| stalled(model))
         .or_else(|| harmed(model))
-        .or_else(|| is_out_of_order.then(out_of_order)).or_else(|| unnoticed(model))
+        .or_else(|| is_out_of_order.then(out_of_order))
+        .or_else(|| unnoticed(model))
         .or_else(|| passed_over(model))
-        .or_else(|| unreplicated(model, &logs)).or_else(|| backlog(model, &logs))
+        .or_else(|| unreplicated(model, &logs))
+        .or_else(|| backlog(model, &logs))
         .unwrap_or_else(|| healthy(model, &logs))
 }
 
@@ -102,7 +104,7 @@ fn harmed(model: &Model<'_>) -> Option<Outcome> {
 
 /// The audit does not judge records without a key, records of several producers, or consumers without a group.
 fn out_of_order() -> Outcome {
-Outcome::bad("Records were read out of order").because("Kafka keeps the order only within a partition.")
+    Outcome::bad("Records were read out of order").because("Kafka keeps the order only within a partition.")
 }
 
 /// The topic has grown, and some clients have yet to refresh their metadata.
@@ -145,10 +147,14 @@ fn passed_over(model: &Model<'_>) -> Option<Outcome> {
 
 /// Records are stuck above the high watermark.
 fn unreplicated(model: &Model<'_>, logs: &[Log<'_>]) -> Option<Outcome> {
-let is_stuck = |log: &&Log<'_>| log.records.iter().any(|it| it.offset >= log.high_watermark && it.appended.time.0 + WAITING_AFTER <= model.input.now.0);
-let number: u64 = logs.iter().filter(is_stuck).map(|log| log.end.saturating_sub(log.high_watermark)).sum();
-let outcome = Outcome::warning(format!("{} cannot be read yet", count(number, "record")));
-(number > 0).then(|| outcome.because("The leader is waiting for an in-sync follower."))
+    let is_stuck = |log: &&Log<'_>| {
+        log.records
+            .iter()
+            .any(|it| it.offset >= log.high_watermark && it.appended.time.0 + WAITING_AFTER <= model.input.now.0)
+    };
+    let number: u64 = logs.iter().filter(is_stuck).map(|log| log.end.saturating_sub(log.high_watermark)).sum();
+    let outcome = Outcome::warning(format!("{} cannot be read yet", count(number, "record")));
+    (number > 0).then(|| outcome.because("The leader is waiting for an in-sync follower."))
 }
 
 /// How many records of a log a reader has left waiting, and who should read them.
@@ -161,7 +167,10 @@ fn unread<'a>(model: &Model<'a>, log: &Log<'a>, reader: usize) -> (u64, Option<&
     let lag = log.high_watermark.saturating_sub(position);
     let next = log.records.iter().find(|entry| entry.offset == position);
     let is_fresh = lag < 3 && next.is_some_and(|entry| model.input.now.0 < entry.appended.time.0 + WAITING_AFTER);
-    (if is_fresh { 0 } else { lag }, owner.and_then(|(place, _)| model.consumers[place].now).filter(|now| !model.is_gone(now)))
+    (
+        if is_fresh { 0 } else { lag },
+        owner.and_then(|(place, _)| model.consumers[place].now).filter(|now| !model.is_gone(now)),
+    )
 }
 
 /// The lag of the reader that is furthest behind.

@@ -178,6 +178,7 @@ pub fn status(input: &Input<'_>, producer: &ProducerSnapshot) -> Option<Status> 
         (_, ProducerState::Closing, _) => Status::new("Closing", Tone::Warn),
         (.., Some(ClientState::FatalError)) => Status::new("Failed", Tone::Bad),
         (.., Some(ClientState::AbortableError)) => Status::new("Must abort", Tone::Bad),
+        _ if producer.waiting_count > 0 => Status::new(format!("{} waiting", producer.waiting_count), Tone::Warn),
         _ if workload == Some(false) => Status::new(format!("Stopped · {sent} sent"), Tone::Dim).or("Stopped"),
         (.., Some(ClientState::InTransaction)) => Status::new("In a transaction", Tone::Warn).or("Open"),
         (.., Some(ClientState::CommittingTransaction)) => Status::new("Committing", Tone::Warn),
@@ -215,10 +216,14 @@ fn draw_card(
         None => (format!("{library} producer"), library),
     };
     let sent = format!("{} sent", now.sent_count);
-    let usual = if now.sent_count == 0 { Status::new(kind, Tone::Dim).or(brief).or("Idle") } else { Status::new(format!("{kind} · {sent}"), Tone::Dim)
-        .or(format!("{brief} · {sent}"))
-        .or(sent)
-        .or(now.sent_count.to_string()) };
+    let usual = if now.sent_count == 0 {
+        Status::new(kind, Tone::Dim).or(brief).or("Idle")
+    } else {
+        Status::new(format!("{kind} · {sent}"), Tone::Dim)
+            .or(format!("{brief} · {sent}"))
+            .or(sent)
+            .or(now.sent_count.to_string())
+    };
     let elsewhere =
         model.writes_elsewhere(now).map(|topic| Status::new(format!("Writes to {topic}"), Tone::Dim).or("Other topic"));
     let state = status(&model.input, now).or(elsewhere).or_else(|| knowledge(model, now));
@@ -227,6 +232,10 @@ fn draw_card(
         let words = font::first_that_fits(&usual.wordings, 12.0, Face::Sans, card.body.width);
         Part::from(text(card.body.at(0.0, 0.5), words).size(12.0).dim())
     });
+    // A small card has one line, on which a record that was sent by hand must show.
+    let is_send = |command: &Command| matches!(command, Command::Send { producer: name, .. } if name == producer.name);
+    let has_sent = details.is_none() && is_running(now) && recent_commands(&model.input).next().is_some_and(is_send);
+    let state = has_sent.then(|| Status::new(format!("{} sent", now.sent_count), Tone::Accent)).or(state);
     let client = Client {
         id: format!("producer:{}", producer.name),
         name,

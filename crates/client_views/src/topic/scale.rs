@@ -20,7 +20,7 @@ const KEYS_MAX: usize = 3;
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let lanes = || layout.lanes.iter().filter(|lane| lane.log.state.is_some());
     let has_ticks = lanes().map(|lane| lane.log.final_end).sum::<u64>() <= TICKS.1;
-    
+
     for lane in lanes() {
         let log = &lane.log;
         let bar = lane.frame(log.start.min(log.end)..log.end);
@@ -29,7 +29,6 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         keys(model, lane, bar).into_iter().for_each(|keys| picture.add(keys));
         if let Some(lag) = lag(model, lane) {
             picture.add(lag);
-            
         }
         let is_ticked = has_ticks && lane.slot(0).width >= TICKS.0 && !model.spans.iter().any(|span| span.is_in(log));
         let tick = |offset: u64| {
@@ -46,7 +45,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         }
     }
     picture.explain(Swatch::Filled, Tone::Dim, "Records, up to the log end offset");
-    if let Some(tone) = picture.tone_of("lag") { picture.explain(Swatch::Filled, tone, "Lag, in its consumer's color");
+    if let Some(tone) = picture.tone_of("lag") {
+        picture.explain(Swatch::Filled, tone, "Lag, in its consumer's color");
     }
     logs::keep_name(picture, "lag", layout.logs, Tone::Warn);
 }
@@ -66,7 +66,7 @@ fn lag<'a>(model: &Model<'a>, lane: &Lane<'a>) -> Option<Item> {
     let (log, mut readers) = (&lane.log, model.readers_of(&lane.log));
     let reader = readers.next().filter(|_| readers.next().is_none())?;
     let (owner, position) = model.owner(log, reader)?;
-let tone = model.consumers[owner].tone;
+    let tone = model.consumers[owner].tone;
     let committed = model.committed(model.readers[reader].name, log).filter(|_| position == 0);
     let end = log.high_watermark.min(log.end);
     let offsets = committed.unwrap_or(position).max(log.start).min(end)..end;

@@ -111,9 +111,8 @@ impl<'a, 'b> Track<'a, 'b> {
         let width = if self.is_labelled() { 5.0 } else { 3.0 };
         let lag = Part::line([point(reached, y), point(end, y)], self.tone.shade(Shade::Vivid), 2.0).dash(Dash::Dotted);
         let trail = if self.tone == Tone::Ink { Tone::Wire.into() } else { self.tone.shade(Shade::Soft) };
-let stretch = |from: f32, to: f32| {
-            Part::line([point(from.min(to), y), point(to, y)], trail, width)
-                .opacity(if from < to { 1.0 } else { 0.0 })
+        let stretch = |from: f32, to: f32| {
+            Part::line([point(from.min(to), y), point(to, y)], trail, width).opacity(if from < to { 1.0 } else { 0.0 })
         };
         let (mut read, mut from) = (Vec::new(), left);
         for span in &self.skipped {
@@ -190,7 +189,7 @@ let stretch = |from: f32, to: f32| {
                     .with_all(self.commit_label(offset, taken).into_iter().flatten()),
                 false => item.with(Part::rect(Area::around(at, 2.5, 11.0), 1.0).fill(Tone::Ink)),
             };
-            items.push(item.label(format!("Group {group} has committed offset {offset}")));
+            items.push(item.enters_from(at).label(format!("Group {group} has committed offset {offset}")));
         }
         items
     }
