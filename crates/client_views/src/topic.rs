@@ -59,7 +59,7 @@ pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beat
 
 fn draw(input: &Input<'_>) -> Picture {
     let values = [("auto", "Auto-commit"), ("before", "Commit first"), ("after", "Process first")];
-    let current = Some("auto".to_owned()) /*TMP*/;
+    let current = variation::current(input.run().scenario, "commit");
     let commit = current.and_then(|current| switches::choice(input, "commit", "Offset commits", &values, &current));
     viewkit::header::above(input, Vec::from_iter(commit), LAYERS, &body)
 }

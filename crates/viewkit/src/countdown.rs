@@ -11,6 +11,8 @@ use picture::{
 use crate::Input;
 
 const SECOND: u64 = 1_000_000;
+/// A shorter wait is over before a button could be pressed.
+const SKIP_MIN: u64 = 10_000;
 const ARC_POINTS: u8 = 24;
 
 /// Its name for captions is `countdown`.
@@ -74,7 +76,7 @@ impl Countdown<'_> {
     pub fn skip(&self, input: &Input<'_>, text: &str) -> Option<Control> {
         let kind = ControlKind::Button(Action::Skip(self.until.0), ButtonStyle::text(text, ButtonVariant::Link));
         let label = format!("Skip ahead: {}", self.what.first()?);
-        (input.subject.may_adjust("commands") && input.now < self.until)
+        (input.subject.may_adjust("commands") && input.now.0 + SKIP_MIN <= self.until.0)
             .then(|| Control::new(format!("skip:{}", self.id), label, kind))
     }
 }

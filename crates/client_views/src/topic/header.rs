@@ -27,6 +27,15 @@ fn additions(model: &Model<'_>) -> Offers {
     })
 }
 
+/// The field that replaces the producers' keys. The playground has it in the keys and producer views.
+fn key_field(model: &Model<'_>) -> Option<Control> {
+    let (subject, kind) =
+        (model.input.subject, ControlKind::Field { setting: "keys".to_owned(), prefix: String::new() });
+    let has_workload = model.run.scenario.producers.iter().any(|spec| spec.workload.is_some());
+    (has_workload && model.may_command() && subject.may_adjust("keys") && !subject.is_playground)
+        .then(|| Control::new("keys", "Other keys", kind))
+}
+
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let [mut producers, mut room, consumers] = layout.headers;
     let (topic, offers) = (model.topic(), additions(model));
@@ -54,6 +63,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         let value = if room.width >= 345.0 { units::count(count, "partition") } else { count.to_string() };
         controls.push(Control::new("partitions", "Partitions", ControlKind::Stepper { value, less: None, more }));
     }
+    controls.extend(key_field(model));
     controls.into_iter().for_each(|control| logs::place_right(picture, &mut room, TITLE_MIN, control));
     pipeline::badge(picture, model, topic.name, &mut room, TITLE_MIN / 2.0);
     let mut item = offers.attach(title(model, topic, room, 15.0));

@@ -236,6 +236,8 @@ fn draw_card(
     let is_send = |command: &Command| matches!(command, Command::Send { producer: name, .. } if name == producer.name);
     let has_sent = details.is_none() && is_running(now) && recent_commands(&model.input).next().is_some_and(is_send);
     let state = has_sent.then(|| Status::new(format!("{} sent", now.sent_count), Tone::Accent)).or(state);
+    let followed = model.followed.as_ref();
+    let send = followed.map(|it| actions::record(producer.name, model.topic().name, it.key, Some("order"), None));
     let client = Client {
         id: format!("producer:{}", producer.name),
         name,
@@ -245,7 +247,7 @@ fn draw_card(
         has_ended: has_ended(now),
         notice: now.client_error.as_ref().map(|error| Status::new(error_name(error), Tone::Bad)),
         wait: producer.wait.as_ref(),
-        offers: Offers::of(&model.input, |state| actions::producer(state, producer.name, None)),
+        offers: Offers::of(&model.input, |state| actions::producer(state, producer.name, send)),
         buttons: match area.width < 200.0 && !is_running(now) {
             true => &[&[Verb::Restart, Verb::Unfreeze]],
             false => &[&[Verb::Send], &[Verb::Crash, Verb::Restart], &[Verb::Commit], &[Verb::Unfreeze]],
