@@ -13,7 +13,7 @@
 //! and if it was hashed `function`, `hash`, `sign_bit`, `sign_rule` (`mask` for Java's, else `other`) and `dividend`.
 //! Without a key: `batched` (records in the newest batch) and `produced` (bytes that count toward the next switch).
 //!
-//! Layer: `code` (the `send()` call).
+//! Layers: `code` (the `send()` call) and `offsets` (of the records in the logs).
 
 mod accumulator;
 mod batch;
@@ -37,7 +37,7 @@ use viewkit::{Definition, Input, Outcome};
 use layout::Layout;
 use model::{Model, Source};
 
-pub const LAYERS: &[&str] = &["code"];
+pub const LAYERS: &[&str] = &["code", "offsets"];
 
 pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw };
 

@@ -21,8 +21,8 @@
 //! A topic T that a consume-transform-produce application writes to has a badge with the number of its duplicates.
 //! Its name is `duplicates:T`, and the number is the fact `duplicates.T`.
 //!
-//! Layers: `offsets` (labels on the tracks of several logs), `replicas` (the followers on each broker) and `states`
-//! (the group's state and its rebalance callbacks).
+//! Layers: `offsets` (on records and tracks; a single log always has them), `replicas` (the followers on each broker)
+//! and `states` (the group's state and its rebalance callbacks).
 
 mod beats;
 mod brokers;

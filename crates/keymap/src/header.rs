@@ -7,7 +7,7 @@ use units::grouped;
 use crate::controls::{ControlRow, key_field};
 use crate::grid::Grid;
 use crate::map::Baseline;
-use crate::outcome::Outcome;
+use crate::outcome::{Change, Outcome};
 use crate::wording::{self, Headline};
 
 /// Keys without a column whose names point at the note that counts them.
@@ -27,9 +27,9 @@ pub fn add_wide(
     let row = ControlRow::fitting(outcome.map, header.width - least, has_field);
     let (controls, words) = header.split_right(row.width() + if has_field { 16.0 } else { 0.0 }, 10.0);
     row.add(picture, controls.inset(0.0, (header.height - 34.0) / 2.0));
-    // The toggle grows with the name of a library, and must not run into words that are still fading.
-    let words =
-        if outcome.map.controls.client && !has_field { words.split_left(words.width.min(least), 0.0).0 } else { words };
+    // The toggle can grow, or come and go between compared producers, while the words are still fading.
+    let may_grow = !has_field && (outcome.map.controls.client || outcome.change == Change::Comparison);
+    let words = if may_grow { words.split_left(words.width.min(least), 0.0).0 } else { words };
     let size = if has_field { 24.0 } else { 18.0 };
     add_headline(picture, headline, words.at(0.0, 0.0).offset(0.0, 13.0), size, words.width);
     add_subline(picture, outcome, &headline.detail, words.at(0.0, 1.0).offset(0.0, -7.0), 13.0, words.width);

@@ -53,7 +53,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     };
     let card = Item::new(&id).with(body).with(title).with_all(state).named(&id, Tone::Ink);
     let status = status.map(|status| format!(": {}", status.wordings[0])).unwrap_or_default();
-    picture.add(sending.attach(card).label(format!("Producer {name}, {client}{status}")));
+    picture.add(sending.attach(card).cause().label(format!("Producer {name}, {client}{status}")));
     call.into_iter().for_each(|call| picture.add(call.inside(&id)));
     picture.controls.extend(key_field(model, field));
     draw_title(picture, model, layout.title);

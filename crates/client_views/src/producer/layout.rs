@@ -101,7 +101,13 @@ impl<'a> Layout<'a> {
         let row = |lane: Area| lane.inset(4.0, (lane.height * 0.12 - 1.5).max(0.5)).split_left(head, 0.0).1;
         let logs: Vec<_> = numbers.iter().map(|number| topic.log(*number)).collect();
         let needed = logs.iter().map(|log| log.final_end).fold(SLOTS_MIN, u64::max);
-        let cells = Cells::new(row(area.row(0, rows, gap)), logs::key_width(model.run, &logs), needed, logs.len());
+        let cells = Cells::new(
+            row(area.row(0, rows, gap)),
+            logs::key_width(model.run, &logs),
+            needed,
+            logs.len(),
+            model.input.subject.shows("offsets"),
+        );
         let lane = |(index, log): (usize, Log<'a>)| {
             let has_next = model.bundles.iter().any(|bundle| bundle.partition == log.number);
             let area = area.row(index, rows, gap);

@@ -1,6 +1,7 @@
 //! The headings of the topic view and the controls beside them.
 
 use actions::Verb;
+use engine::Command;
 use engine::group::{GroupState, GroupType};
 use picture::{
     Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, Picture, Segment, Tone, font, marks,
@@ -10,7 +11,7 @@ use viewkit::Offers;
 use viewkit::logs::{self, Topic};
 
 use super::layout::Layout;
-use super::model::Model;
+use super::model::{Model, recent_commands};
 use super::{pipeline, scale};
 
 /// The room that controls leave to a topic's title.
@@ -36,6 +37,18 @@ fn key_field(model: &Model<'_>) -> Option<Control> {
         .then(|| Control::new("keys", "Other keys", kind))
 }
 
+fn stepper(model: &Model<'_>, more: Option<Action>, room: f32) -> Control {
+    let topic = model.topic();
+    let count = topic.partition_count();
+    let value = if room >= 345.0 { units::count(count, "partition") } else { count.to_string() };
+    let is_pending = |command: &Command| matches!(command, Command::CreatePartitions { topic: name, partitions, .. } if name == topic.name && *partitions as usize > count);
+    let (value, more) = match recent_commands(&model.input).any(is_pending) {
+        true => (format!("{value}…"), Some(Action::Refuse("The last partition has not been added yet.".to_owned()))),
+        false => (value, more),
+    };
+    Control::new("partitions", "Partitions", ControlKind::Stepper { value, less: None, more })
+}
+
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let [mut producers, mut room, consumers] = layout.headers;
     let (topic, offers) = (model.topic(), additions(model));
@@ -59,9 +72,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
             let entries = offers.menu().into_iter().map(|(label, action)| Segment { label, action, is_on: false });
             controls.push(Control::new("add", "Add", ControlKind::Menu(entries.collect(), ButtonStyle::default())));
         }
-        let count = topic.partition_count();
-        let value = if room.width >= 345.0 { units::count(count, "partition") } else { count.to_string() };
-        controls.push(Control::new("partitions", "Partitions", ControlKind::Stepper { value, less: None, more }));
+        controls.push(stepper(model, more, room.width));
     }
     controls.extend(key_field(model));
     controls.into_iter().for_each(|control| logs::place_right(picture, &mut room, TITLE_MIN, control));

@@ -304,7 +304,13 @@ impl<'a> Layout<'a> {
         let labels = model.followed.as_ref().filter(|_| first.width >= 380.0).map_or(0.0, |key| key.label_width);
         let cells = match model.is_scaled {
             true => Cells::to_scale(first, needed),
-            false => Cells::new(first, logs::key_width(model.run, &logs).max(labels), needed, logs.len()),
+            false => Cells::new(
+                first,
+                logs::key_width(model.run, &logs).max(labels),
+                needed,
+                logs.len(),
+                self.is_single || model.input.subject.shows("offsets"),
+            ),
         };
         let cells = if model.colors_consumers { cells.uncolored() } else { cells };
         self.lanes = logs

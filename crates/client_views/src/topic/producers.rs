@@ -167,10 +167,16 @@ fn knowledge(model: &Model<'_>, producer: &ProducerSnapshot) -> Option<Status> {
 /// A producer's state, unless it is simply running.
 pub fn status(input: &Input<'_>, producer: &ProducerSnapshot) -> Option<Status> {
     let (lost, sent) = (input.run().audit.lost_by(&producer.name), producer.sent_count);
-    let workload = recent_commands(input).find_map(|command| match command {
-        Command::SetWorkload { producer: name, workload } if **name == *producer.name => Some(workload.is_some()),
-        _ => None,
+    let change = recent_commands(input).find_map(|command| match command {
+        Command::SetWorkload { producer: name, workload } if **name == *producer.name => {
+            Some(if workload.is_some() { "Sending" } else { "Stopped" })
+        }
+        _ => engine::response_dropped_by(command).filter(|name| **name == *producer.name).map(|_| "Drops a response"),
     });
+    let change = change.filter(|_| input.subject.may_adjust("commands") && is_running(producer));
+    if let Some(word) = change {
+        return Some(Status::new(format!("{word} · {sent} sent"), Tone::Accent).or(word));
+    }
     Some(match (producer.process, producer.state, producer.client_state) {
         (ClientProcess::Crashed, ..) => Status::new("Crashed", Tone::Bad),
         (ClientProcess::Frozen, ..) => Status::new("Frozen", Tone::Warn),
@@ -179,7 +185,6 @@ pub fn status(input: &Input<'_>, producer: &ProducerSnapshot) -> Option<Status> 
         (.., Some(ClientState::FatalError)) => Status::new("Failed", Tone::Bad),
         (.., Some(ClientState::AbortableError)) => Status::new("Must abort", Tone::Bad),
         _ if producer.waiting_count > 0 => Status::new(format!("{} waiting", producer.waiting_count), Tone::Warn),
-        _ if workload == Some(false) => Status::new(format!("Stopped · {sent} sent"), Tone::Dim).or("Stopped"),
         (.., Some(ClientState::InTransaction)) => Status::new("In a transaction", Tone::Warn).or("Open"),
         (.., Some(ClientState::CommittingTransaction)) => Status::new("Committing", Tone::Warn),
         (.., Some(ClientState::AbortingTransaction)) => Status::new("Aborting", Tone::Warn),

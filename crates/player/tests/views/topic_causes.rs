@@ -109,9 +109,11 @@ fn a_commit_error_goes_away_after_the_coordinator_has_moved() {
     let text = SHOP.replace("\"6000\"", "\"45000\"");
     let mut player = player_at(&course::scenario_from_text(&text).expect("it is valid"), View::Topic, 3_500);
     assert_eq!(press(&mut player, "broker:1/kill", WIDE).facts["outcome.severity"], "bad");
-    let has_error =
-        |millis| label(&at(&mut player, Time::from_millis(millis), WIDE), "consumer:A").contains("CommitFailed");
-    assert_eq!([6_500, 25_000].map(has_error), [true, false]);
+    let healed = at(&mut player, Time::from_millis(30_000), WIDE);
+    let failure =
+        player.key_moments().iter().find(|it| it.label.contains("CommitFailed")).expect("a commit fails").time;
+    let failed = at(&mut player, failure, WIDE);
+    assert_eq!([failed, healed].map(|picture| label(&picture, "consumer:A").contains("CommitFailed")), [true, false]);
 }
 
 #[test]

@@ -22,6 +22,9 @@ const SAMPLES_MAX: usize = 32;
 /// A record above the high watermark is drawn as an outline once it has waited this many microseconds.
 const UNREPLICATED_AFTER: u64 = 100_000;
 
+/// The lead of a chip that does not show its offset.
+const UNNUMBERED: f32 = 1.0;
+
 /// The size and look of the slots, which all lanes of a picture share.
 #[derive(Clone, Copy, Debug)]
 pub struct Cells {
@@ -84,7 +87,7 @@ pub fn record_chip(area: Area, label: &str, style: KeyStyle, size: f32, emphasis
 
 impl Cells {
     /// Slots for `lanes` rows of this size. They shrink until `needed` of them fit, if that keeps the keys readable.
-    pub fn new(row: Area, key_width: f32, needed: u64, lanes: usize) -> Cells {
+    pub fn new(row: Area, key_width: f32, needed: u64, lanes: usize, has_offsets: bool) -> Cells {
         let is_large = row.height >= 60.0 && row.width >= 520.0;
         let (font_size, gap) = match row.width {
             _ if is_large => (16.0, 8.0),
@@ -92,7 +95,13 @@ impl Cells {
             _ => (12.0, 3.0),
         };
         let offset = font::width(&needed.to_string(), 12.0, Face::Mono);
-        let lead = if row.height >= 44.0 { 0.0 } else { offset + 7.0 };
+        let lead = if !has_offsets {
+            UNNUMBERED
+        } else if row.height >= 44.0 {
+            0.0
+        } else {
+            offset + 7.0
+        };
         let key = key_width.min(if row.width < 380.0 { 56.0 } else { 84.0 }) * font_size / 12.0;
         let tight = (lead + key + 4.5).max(offset + 4.0) + gap;
         let (full, width) = (tight + 22.0, row.width + gap);
@@ -114,7 +123,7 @@ impl Cells {
             gap: 0.0,
             count: needed,
             font_size: 13.0,
-            lead: 1.0,
+            lead: UNNUMBERED,
             colors_keys: true,
         }
     }
@@ -245,7 +254,12 @@ impl Lane<'_> {
         } else {
             (point(slot.center().x, (self.row.y + slot.y) / 2.0 - 1.0), slot.width)
         };
-        text(at, offset.to_string()).size(12.0).mono().dim().middle().fit(room)
+        text(at, if lead == UNNUMBERED { String::new() } else { offset.to_string() })
+            .size(12.0)
+            .mono()
+            .dim()
+            .middle()
+            .fit(room)
     }
 
     /// The part of a slot that its offset leaves free.
