@@ -202,18 +202,12 @@ impl Workbench {
             Some(Work { phase: Phase::Running(version), purpose: Purpose::Switch, .. }) => &version.timelines[0],
             _ => player.timeline(0),
         };
-        if let Some(added) = name.strip_prefix("client.").filter(|_| variation::current(run.scenario(), name).is_none())
-        {
-            // A producer that a command added is not in the scenario, so it is redeployed instead.
-            let commands = crate::cards::switch_library(player, added, value);
-            if !commands.is_empty() {
-                return self.give(player, commands, None);
-            }
-        }
-        let scenario = Settings::switch_scenario(run.scenario(), name, value)?;
-        if scenario != *run.scenario() {
-            let first = run
-                .restarted_with(scenario.clone(), &|commands| variation::carry(run.scenario(), &scenario, &commands))?;
+        // `members` is the number that a group starts with, so added members come on top of it.
+        let from = variation::with_added(run.scenario(), if name == "members" { &[] } else { run.commands() });
+        let to = Settings::switch_scenario(&from, name, value)?;
+        if to != from {
+            let scenario = variation::without_added(run.scenario(), &from, &to)?;
+            let first = run.restarted_with(scenario, &|commands| variation::carry(&from, &to, &commands))?;
             let version = Version::around(first, Position::after(player.now()), self.setup.clone())?;
             self.begin(player, Phase::Running(version), Purpose::Switch);
         }

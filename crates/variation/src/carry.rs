@@ -89,7 +89,7 @@ impl<'a> Carrier<'a> {
         while let Some(entry) = self.script.pop_if(|entry| entry.at.0 <= time.0) {
             self.programs.iter_mut().for_each(|program| program.follow(&entry.command));
         }
-        let mut command = command.clone();
+        let mut command = crate::added::recreated(command, self.from, self.to).unwrap_or_else(|| command.clone());
         match &mut command {
             Command::Producer(spec) => self.producer(spec),
             Command::Consumer(spec) => self.consumer(spec),

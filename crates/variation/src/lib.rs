@@ -7,6 +7,7 @@
 //! `app.disabled.`, so switching back restores it, also after a share link.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
+mod added;
 mod apply;
 mod assignor;
 mod calls;
@@ -20,6 +21,7 @@ mod titles;
 mod transactions;
 mod vocabulary;
 
+pub use added::{with_added, without_added};
 pub use apply::{apply, choose, switch};
 pub use assignor::{ask_for_assignors, works_with};
 pub use carry::{Carrier, carry, is_written_for};

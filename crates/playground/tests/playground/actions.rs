@@ -42,7 +42,11 @@ fn the_protocol_switches_between_any_two() {
 fn a_transaction_is_committed_and_another_aborted() {
     let mut page = Page::example("online-shop");
     assert_eq!(page.card("producer:checkout").offer("Commit").map(|offer| &offer.effect), Some(&Effect::Unavailable));
-    for label in ["Begin", "Commit", "Begin", "Abort"] {
+    for label in ["Commit", "Abort"] {
+        page.click("producer:checkout", "Begin");
+        let sender = page.card("producer:checkout").sender.expect("the card has a key field");
+        page.bench.give(&mut page.player, [sender.send("a"), sender.send("b")].concat(), None).expect("it can send");
+        page.wait(1);
         page.click("producer:checkout", label);
     }
     let state = page.state();

@@ -47,8 +47,8 @@ fn every_view_shows_both_runs_of_a_comparison() {
 fn every_kind_of_difference_can_be_compared() {
     let mut page = Page::example("online-shop");
     let differences = differences(page.player.timeline(0).scenario());
-    assert_eq!(differences.len(), 6);
-    for difference in differences.into_iter().filter(|difference| difference.label != "Library of checkout") {
+    assert_eq!(differences.len(), 12);
+    for difference in differences {
         page.bench.compare(&mut page.player, Some(difference.others[0].1.clone())).expect(&difference.label);
         page.finish();
         assert_ne!(page.player.timeline(0).scenario(), page.player.timeline(1).scenario(), "{}", difference.label);

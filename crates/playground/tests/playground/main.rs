@@ -3,8 +3,11 @@
 mod actions;
 mod embed;
 mod examples;
+mod goals;
 mod history;
 mod recording;
+mod steps;
+mod switches;
 
 use engine::{Duration, Snapshot};
 use picture::{Picture, Size};

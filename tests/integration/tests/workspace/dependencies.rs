@@ -128,6 +128,7 @@ const RULES: &[Rule] = &[
     Rule {
         package: "playground",
         ours: &[
+            "audit",
             "actions",
             "variation",
             "course",

@@ -4,9 +4,6 @@ use std::rc::Rc;
 
 use course::{Control, Protocol, Settings};
 use engine::Scenario;
-use engine::client::configs::{
-    ConfigLibrary, broker_definitions, consumer_definitions, definitions, topic_definitions,
-};
 use picture::font::{self, Face};
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_state};
 
@@ -148,48 +145,19 @@ fn any_workload(scenario: &Scenario, has: impl Fn(&engine::scenario::Workload) -
 
 /// The effective value: the setting's, or else the scenario's.
 pub fn effective(name: &str, settings: &Settings, scenario: &Scenario) -> String {
-    if let Some(value) = settings.get(name) {
+    // A switch may be overruled by another, so its value is read from the result.
+    if let Some(value) = settings.get(name).filter(|_| variation::Switch::find(name).is_none()) {
         return value;
     }
-    let producer = scenario.producers.first();
-    let workload = producer.and_then(|producer| producer.workload.as_ref());
+    let applied = settings.apply(scenario);
+    let scenario = applied.as_ref().unwrap_or(scenario);
+    let workload = scenario.producers.first().and_then(|producer| producer.workload.as_ref());
     let found = match name.split_once('.').unwrap_or((name, "")) {
-        ("client", "") => producer.map(|producer| producer.client.clone()),
-        ("client", of) => {
-            scenario.producers.iter().find(|producer| producer.name == of).map(|producer| producer.client.clone())
-        }
-        ("partitions", _) => scenario.topics.first().map(|topic| {
-            let listed = topic.assignment.as_ref().map(|assignment| assignment.len() as u32);
-            topic.partitions.or(listed).unwrap_or(1).to_string()
-        }),
-        ("replication_factor", _) => scenario.topics.first().map(|topic| {
-            let listed = topic.assignment.as_ref().and_then(|assignment| Some(assignment.first()?.len() as u32));
-            topic.replication_factor.or(listed).unwrap_or(1).to_string()
-        }),
-        ("topic" | "cluster" | "producer" | "consumer", config) => config_in_force(name, config, scenario),
-        ("seed", _) => Some(scenario.seed.to_string()),
         // Format it as a setting, so that it parses back to the same keys.
         ("keys", _) => workload
             .and_then(|workload| Settings { keys: Some(workload.keys.clone()), ..Settings::default() }.get("keys")),
         ("key", _) => Some("keyed".to_owned()),
-        ("key_encoding", _) => {
-            workload.map(|workload| workload.key_encoding.clone().unwrap_or_else(|| "text".to_owned()))
-        }
-        ("partition", _) => workload.and_then(|workload| workload.partition).map(|partition| partition.to_string()),
-        ("every", _) => workload.and_then(|workload| workload.every).map(|every| every.to_string()),
-        ("skew", _) => workload.and_then(|workload| workload.skew_percent).map(|percent| percent.to_string()),
-        ("linger", _) => {
-            producer.and_then(|producer| producer.configs.get("linger.ms")).map(|linger| format!("{linger} ms"))
-        }
-        ("choice", of) => scenario.choices.get(of).cloned(),
         ("feature", of) => scenario.cluster.features.get(of).map(ToString::to_string),
-        ("delay", _) => Some(scenario.network.delay.to_string()),
-        ("batch_time", _) => scenario.cluster.batch_time.map(|time| time.to_string()),
-        ("rate", _) => workload.and_then(|workload| workload.rate).map(|rate| rate.to_string()),
-        ("records_per_transaction", _) => {
-            workload.and_then(|workload| workload.records_per_transaction).map(|count| count.to_string())
-        }
-        ("value_size", _) => workload.and_then(|workload| workload.value_size).map(|size| size.to_string()),
         ("metadata_age", of) => scenario
             .producers
             .iter()
@@ -200,30 +168,9 @@ pub fn effective(name: &str, settings: &Settings, scenario: &Scenario) -> String
             .iter()
             .find(|consumer| consumer.name == of)
             .map(|consumer| consumer.behind.unwrap_or_default().to_string()),
-        _ => None,
+        _ => variation::current(scenario, name),
     };
     found.unwrap_or_default()
-}
-
-/// A Kafka config's value in the scenario, or else its default. `None` if nothing in the scenario has that config.
-fn config_in_force(setting: &str, config: &str, scenario: &Scenario) -> Option<String> {
-    let cluster = &scenario.cluster.configs;
-    let (given, definitions) = match setting.split('.').next() {
-        Some("topic") => {
-            let configs = &scenario.topics.first()?.configs;
-            // A broker config with the same name is the topic's default. Those with a different name are rarely set.
-            (configs.get(config).or_else(|| cluster.get(config)), topic_definitions())
-        }
-        Some("cluster") => (cluster.get(config), broker_definitions()),
-        Some("producer") => {
-            let producer = scenario.producers.first()?;
-            let library = ConfigLibrary::of(partitioner::client(&producer.client)?);
-            (producer.configs.get(config), definitions(library))
-        }
-        _ => (scenario.consumers.first()?.configs.get(config), consumer_definitions()),
-    };
-    let default = || definitions.iter().find(|known| known.name == config).map(|known| known.default.to_owned());
-    given.cloned().or_else(default)
 }
 
 /// A control that adds a second run for comparison, with another protocol, client or partition count.
