@@ -128,7 +128,7 @@ impl Player {
                 return Err(InputError::new("player.setting", format!("\"{name}\" cannot be changed here.")));
             }
         }
-        if matches!(action, Action::Select(_) | Action::Focus(_) | Action::Set(..)) {
+        if matches!(action, Action::Select(_) | Action::Focus(_) | Action::Set(..) | Action::Show(..)) {
             self.viewport().shorten_blend();
         }
         Ok(())
