@@ -61,7 +61,7 @@ impl Layout {
     fn new(input: &Input<'_>, sides: &[Side<'_>], model: &Model<'_>) -> Layout {
         let (size, count) = (input.size, sides.len());
         let all = size.area().inset(if size.width < 700.0 { 12.0 } else { 16.0 }, 4.0);
-        let has_room = size.height >= 130.0 + 110.0 * count as f32 && model.members.len() <= MEMBERS_MAX;
+        let has_room = size.height >= 140.0 + 90.0 * count as f32 && model.members.len() <= MEMBERS_MAX;
         let has_members = has_room && input.subject.may_adjust("commands");
         let (members, all) = if has_members { all.split_bottom(38.0, 6.0) } else { (all, all) };
         let rows = sides.iter().map(|side| side.ledger.rows.len()).max().unwrap_or(0) as f32;
@@ -76,7 +76,7 @@ impl Layout {
         let height = rest.height / count as f32 - title;
         let gutter = sides.iter().map(|side| Bars::gutter(side.ledger, height)).fold(0.0, f32::max);
         let has_records = !model.backlogs.is_empty() && height / rows >= INFLOW_HEIGHT_MIN;
-        let inflow_width = if has_records { (rest.width * 0.15).max(60.0) } else { 0.0 };
+        let inflow_width = if has_records { (rest.width * if count > 1 { 0.09 } else { 0.15 }).max(52.0) } else { 0.0 };
         let between = |area: Area| area.split_left(gutter, 0.0).1.split_right(inflow_width, 0.0).1;
         let run = |index: usize| {
             let (line, rows) = rest.row(index, count, 0.0).split_top(title, 0.0);

@@ -51,10 +51,11 @@ fn add(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area: Area
             // The smallest cards have only their edge to show what is wrong.
             let body = body(area, Some(if member.client.is_running() { tone } else { Tone::Dim }));
             let edge = body.stroke(alarm, if member.client.is_paused { 2.5 } else { 1.5 });
-            (edge.dash(if member.is_slow { Dash::Dashed } else { Dash::Solid }), tone)
+            (edge, tone)
         }
         None => (plain, if is_present { tone } else { Tone::Faint }),
     };
+    let body = if member.is_slow && member.client.is_running() { body.dash(Dash::Dashed) } else { body };
     let (label, held_count) = (model.roster.label(member.place), member.held.len());
     let (parts, buttons) = fill(&Card { label, status: &status, role: role(model, member), held_count, area, tone });
     let item = item.with(body).with_all(parts).label(describe(model, member, &status)).inside("coordinator");
@@ -139,8 +140,9 @@ impl Card<'_> {
         layout.has_buttons.then(|| line.split_right(if line.width >= least { BUTTONS.0 } else { BUTTONS.1 }, 0.0).0)
     }
 
-    fn avatar(&self, center: Point, radius: f32) -> [Part; 2] {
-        let sign: Part = match self.status.alarm {
+    /// An alarm replaces the initial, unless the card has no room for the name.
+    fn avatar(&self, center: Point, radius: f32, is_named: bool) -> [Part; 2] {
+        let sign: Part = match self.status.alarm.filter(|_| is_named) {
             Some((icon, _)) => Part::icon(icon, center, radius * 1.1, Tone::Panel),
             None => {
                 let initial = Roster::initial_of(self.label);
@@ -159,11 +161,11 @@ impl Card<'_> {
         let center = point(line.x + radius, if is_split { line.y + 13.0 } else { line.center().y });
         let left = center.x + radius + 7.0;
         let room = buttons.map_or(line.right(), |buttons| buttons.x) - left;
-        let name = self.name(point(left, line.y + 13.5), if is_split { 14.0 } else { 15.0 }, room);
+        let name = self.name(point(left, line.y + 13.5), if is_split { 13.0 } else { 15.0 }, room);
         let name = if self.tone == Tone::Faint { name } else { name.tone(Tone::Ink) };
         // The avatar has the initial already, unless it shows an alarm.
         let is_repeat = self.status.alarm.is_none() && name.content() == Roster::initial_of(self.label);
-        let name = if is_repeat || name.width() > room { text(name.at, "") } else { name };
+        let name = if is_repeat || room < 12.0 { text(name.at, "") } else { name };
         let (start, mut width) =
             if is_split { (point(line.x, line.y + 37.0), line.width) } else { (point(left, line.y + 32.5), room) };
         let mut role =
@@ -173,7 +175,7 @@ impl Card<'_> {
             width -= role.width();
         }
         let status = self.status(start, if is_split { 12.0 } else { 13.0 }, width);
-        self.avatar(center, radius).into_iter().chain([name, status, role].map(Part::from)).collect()
+        self.avatar(center, radius, room >= 12.0).into_iter().chain([name, status, role].map(Part::from)).collect()
     }
 
     /// The name and the status on the line above the tiles.
@@ -189,7 +191,7 @@ impl Card<'_> {
             let indent = name.width() + if is_named { 4.0 } else { 0.0 };
             [name, self.status(at.offset(indent, 0.0), 12.0, room - indent)]
         };
-        self.avatar(at.offset(-16.0, 0.0), 11.0).into_iter().chain(lines.map(Part::from)).collect()
+        self.avatar(at.offset(-16.0, 0.0), 11.0, true).into_iter().chain(lines.map(Part::from)).collect()
     }
 
     /// The name above the status, at the left end. A low card has them side by side.

@@ -1,6 +1,7 @@
 //! The top line: the coordinator, the group's epoch, and where the group is in its cycle of states.
 
-use engine::group::{GroupState, GroupType};
+use engine::EventKind;
+use engine::group::{GroupEvent, GroupState, GroupType};
 use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Tone, font, marks, text};
 
 use super::arrangement::Style;
@@ -67,6 +68,17 @@ fn badge(model: &Model<'_>, layout: &Layout) -> Item {
     menu::for_group(item.with(body).with(crown).with(title).label("Group coordinator"), model)
 }
 
+/// "round 2": a cooperative rebalance revokes partitions in one round and assigns them in the next.
+fn round(model: &Model<'_>) -> Option<String> {
+    model.group.filter(|group| &*group.assignor == "cooperative-sticky")?;
+    let since = model.latest_change();
+    let starts = model.past().iter().filter(|activity| {
+        let EventKind::Group(GroupEvent::GroupStateChanged { state, .. }) = &activity.event.kind else { return false };
+        *state == GroupState::PreparingRebalance && activity.time() >= since
+    });
+    Some(starts.count()).filter(|count| *count > 0 && model.axis.holds(since)).map(|count| format!("round {count}"))
+}
+
 fn pill_width(state: GroupState) -> f32 {
     marks::pill_width(state.name(), 13.0).max(66.0)
 }
@@ -82,7 +94,8 @@ fn coordinator(model: &Model<'_>, layout: &Layout, area: Area) -> Item {
     let assignor =
         model.group.filter(|group| !group.assignor.is_empty()).map(|group| format!("{} assignor", group.assignor));
     let mut details = vec![
-        join(&[group.clone(), count.clone(), assignor.clone()]),
+        join(&[group.clone(), count.clone(), assignor.clone(), round(model)]),
+        join(&[count.clone(), assignor.clone(), round(model)]),
         join(&[count.clone(), assignor]),
         join(&[group, count.clone()]),
         join(&[Some(name.to_owned()), count.clone()]),

@@ -134,7 +134,7 @@ pub fn draw(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
     let lookup =
         Lookup { input, group, phase: phase(input, group), count, partitions: partitions(run.snapshot), number };
     let mut picture = Picture::new(size);
-    let all = size.area().inset(if size.width < 700.0 { 12.0 } else { 20.0 }, if size.is_narrow() { 5.0 } else { 9.0 });
+    let all = size.area().inset(if size.width < 700.0 { 12.0 } else { 20.0 }, 4.0);
     let all = all.inset(0.0, (all.height - 560.0).max(0.0) / 2.0);
     let (header, rest) = all.split_top(28.0, 4.0);
     let (formula, rest) = rest.split_top((rest.height * 0.2).max(52.0), 0.0);

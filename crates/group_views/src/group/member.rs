@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use engine::event::TopicPartition;
-use engine::group::{Callback, ClientMemberState};
+use engine::group::{Callback, ClientMemberState, GroupType};
 use engine::order;
 use engine::snapshot::{ClientProcess, GroupMemberSnapshot, HeldRecord, ReadRecord};
 use engine::{Command, EventKind, Snapshot, Time};
@@ -21,6 +21,7 @@ pub struct Client<'a> {
     pub is_paused: bool,
     pub is_closed: bool,
     pub is_librdkafka: bool,
+    pub is_classic: bool,
     /// The name of the error that ended it.
     pub error: Option<&'a str>,
     pub owned: &'a [TopicPartition],
@@ -150,6 +151,7 @@ fn clients<'a>(snapshot: &'a Snapshot, group: &str) -> BTreeMap<&'a str, Client<
             is_closed: membership.is_closed,
             is_librdkafka: membership.is_librdkafka,
             error: consumer.error.as_ref().map(|error| error.error.as_str()),
+            is_classic: membership.protocol == GroupType::Classic,
             owned: &membership.owned,
             paused: &membership.paused,
             recent: &consumer.recent,

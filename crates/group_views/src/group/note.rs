@@ -31,8 +31,9 @@ pub fn item(model: &Model<'_>, layout: &Layout, rows: &[usize], taken: &[Area]) 
         return item;
     }
     let since = rows.iter().filter_map(|&row| model.partitions[row].unowned_since).min();
+    let bound = if rows.iter().all(|&row| model.partitions[row].unowned_since == since) { "" } else { "up to " };
     let (tone, heading) = match since {
-        Some(since) => (Tone::Bad, format!("Not read for {}", units::duration(model.input.now.since(since).0))),
+        Some(since) => (Tone::Bad, format!("Not read for {bound}{}", units::duration(model.input.now.since(since).0))),
         None => (Tone::Dim, "Not assigned".to_owned()),
     };
     // It appears together with the first tile that lifts.

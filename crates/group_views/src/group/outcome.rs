@@ -130,7 +130,7 @@ fn fault(model: &Model<'_>, member: &Member<'_>) -> Option<[String; 2]> {
     let wordings = match client.process {
         _ if member.old_record.is_some_and(|old| !old.assigned.is_empty() || model.is_at_barrier()) => [
             "restarted as a new member. The group waits for its old session to expire.",
-            "is back, but its old session must expire first.",
+            "must wait for its old session.",
         ],
         _ if !holds => return None,
         ClientProcess::Crashed => [
@@ -140,7 +140,7 @@ fn fault(model: &Model<'_>, member: &Member<'_>) -> Option<[String; 2]> {
         ClientProcess::Frozen => ["is frozen, so it neither reads nor sends heartbeats.", "is frozen."],
         _ if client.is_closed => [
             "is a static member, so it keeps its partitions until its session expires.",
-            "is a static member and is expected back.",
+            "is static and is expected back.",
         ],
         _ if client.is_paused => ["is still running, but it has stopped calling poll().", "is not calling poll()."],
         _ if !client.paused.is_empty() => ["has paused partitions with pause().", "has called pause()."],

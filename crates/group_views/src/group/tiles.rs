@@ -114,6 +114,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
             let Some((area, lane)) = layout.slot(card, index).map(|slot| layout.split_slot(slot)) else { continue };
             if let Some(lane) = lane.filter(|_| content != Content::Due) {
                 inflow(model, member.place, row, area, lane).draw(picture, model.input.now);
+            } else if let Some(lane) = lane {
+                let empty = Part::rect(lane, 7.0).fill(Tone::Panel).opacity(0.75);
+                picture.add(Item::new(format!("lane:{}@{name}", model.ledger.rows[row].partition)).with(empty));
             }
             if content == Content::Tile {
                 let has_moved = latest.is_some_and(|since| model.has_moved(row, since));

@@ -16,6 +16,8 @@ use crate::ownership::Kind;
 const POLL_INTERVAL_MILLIS: u64 = 300_000;
 /// A ring stands for at least this long, so that its time is written in seconds.
 const RING_MIN: u64 = 2_000_000;
+/// A shorter wait is over before anyone could skip it.
+const SKIP_MIN: Duration = Duration::from_millis(400);
 /// The room of the ring, the time and "Skip ahead".
 const CHROME: f32 = 166.0;
 
@@ -43,13 +45,13 @@ fn session(model: &Model<'_>, member: &Member<'_>) -> Option<Wait> {
     let later = &model.activities[model.activities.partition_point(|activity| activity.time() < until)..];
     let mut then = later.iter().take_while(|activity| activity.time() == until);
     let expires = then.any(|activity| activity.kind == Kind::IsRemoved && activity.member == Some(member.place));
+    let is_stale = client.state == ClientMemberState::Stale && member.record.is_some_and(|own| own.instance.is_some());
+    let is_silent = is_stale || client.process == ClientProcess::Frozen;
     let what = match member.old_record {
         Some(_) => ["'s old session expires", "'s session ends"],
         // A classic member cannot expire while it waits for its JoinGroup response.
         None if member.record?.is_joining => return None,
-        None if member.is_expected_back() || client.process == ClientProcess::Frozen || expires => {
-            ["'s session expires", "'s session ends"]
-        }
+        None if member.is_expected_back() || is_silent || expires => ["'s session expires", "'s session ends"],
         None => return None,
     };
     let since = model.latest(member.place, &[Kind::Crashes, Kind::Freezes, Kind::Leaves]);
@@ -71,7 +73,12 @@ fn poll_timeout(model: &Model<'_>, member: &Member<'_>) -> Option<Wait> {
     let spec = run.starts.consumer(name, run.snapshot.moment)?;
     let millis = spec.configs.get("max.poll.interval.ms").and_then(|millis| millis.parse().ok());
     let until = since + Duration::from_millis(millis.unwrap_or(POLL_INTERVAL_MILLIS));
-    let what = ["'s poll interval expires", " times out"];
+    // With KIP-848, Java notices the timeout at its next heartbeat, and librdkafka only when it polls again.
+    let (what, until) = match client.is_classic {
+        false if client.is_librdkafka => return None,
+        false if until <= model.input.now => ([" leaves the group", " leaves"], client.heartbeat_due?),
+        _ => (["'s poll interval expires", " times out"], until),
+    };
     (client.is_paused || client.busy_until >= Some(until))
         .then(|| Wait::of(model, member.place, "poll", what, (since, until)))
 }
@@ -139,8 +146,12 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, line: Area, cards: &[Area]
         let width = font::width(&wait.what[0], 12.0, Face::Bold) + CHROME + if is_long { 16.0 } else { -8.0 };
         let width = width.min(line.width);
         let card = wait.member.and_then(|member| cards.get(model.card_of(member)?));
-        // The ring of a session interrupts the wire on which no heartbeats come.
-        let indent = if model.shows(HEARTBEATS) && wait.id.starts_with("session") { 9.0 } else { width / 2.0 };
+        // The ring of a session interrupts the wire on which no heartbeats come. Others stand beside it.
+        let indent = match model.shows(HEARTBEATS) {
+            true if wait.id.starts_with("session") => 9.0,
+            true => -16.0,
+            false => width / 2.0,
+        };
         let x = card.map_or(line.x, |card| card.center().x - indent).min(line.right() - width).max(line.x);
         let area = Area { x, width, ..line };
         if taken.iter().any(|other| other.overlaps(area)) {
@@ -151,6 +162,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, line: Area, cards: &[Area]
         let since = wait.since.min(Time(wait.until.0.saturating_sub(RING_MIN)));
         let what = wait.what.each_ref().map(String::as_str);
         Countdown { id: &id, what: &what, since, until: wait.until }.draw(picture, model.input, area);
+        if wait.until.since(model.input.now) < SKIP_MIN {
+            picture.controls.retain(|control| !area.holds(control.area));
+        }
         taken.push(area);
     }
     taken

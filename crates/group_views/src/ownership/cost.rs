@@ -41,7 +41,7 @@ impl Cost {
             0 => "none".to_owned(),
             _ => format!("{count} × {}", self.each()),
         };
-        [units::count(self.stopped, "partition"), self.stopped.to_string()].map(product)
+        [product(units::count(self.stopped, "partition")).replace('~', "about "), product(self.stopped.to_string())]
     }
 
     /// The same with the result: "2 × 3.0 s = 6.0 s".
@@ -100,6 +100,9 @@ impl Measure {
         if runs.iter().all(|(_, cost)| if self == Measure::Moved { cost.moved == 0 } else { cost.stopped == 0 }) {
             return Outcome::good(format!("No partition has {verb}"));
         }
+        if self.is_time() && runs.len() > 1 {
+            return self.ranking(runs);
+        }
         let list = |is_named: bool, length: usize| {
             let entry = |(name, cost): &(&str, Cost)| match &self.amounts(*cost)[length] {
                 amount if is_named && runs.len() > 1 => format!("{amount} ({name})"),
@@ -118,5 +121,18 @@ impl Measure {
         let mut headline = leads.map(|(lead, is_named, length)| format!("{lead}: {}", list(is_named, length))).to_vec();
         headline.push(self.title().to_owned());
         Outcome { severity: Severity::Warning, headline, detail: Vec::new(), harms: Vec::new() }
+    }
+
+    /// Names the run with the lowest sum, because products are hard to compare at a glance.
+    fn ranking(self, runs: &[(&str, Cost)]) -> Outcome {
+        let least = units::duration(runs.iter().map(|(_, cost)| cost.micros).min().unwrap_or(0));
+        let best: Vec<_> = runs.iter().filter(|(_, cost)| units::duration(cost.micros) == least).collect();
+        let (names, title) = (units::list(best.iter().map(|(name, _)| name)), self.title().to_ascii_lowercase());
+        if best.len() == runs.len() {
+            return Outcome::warning(format!("The runs have the same {title}")).or("The runs cost the same");
+        }
+        Outcome::warning(format!("Least {title} in total: {names}, {}", best[0].1.products()[0]))
+            .or(format!("Least {title} in total: {names}"))
+            .or(format!("Lowest total: {names}"))
     }
 }

@@ -79,6 +79,7 @@ pub fn with_values(input: &Input<'_>, draw: &dyn Fn(&Input<'_>) -> (Picture, Out
     let (mut picture, outcome) = draw(&Input { size: Size::new(width, height - CAPTION), ..*input });
     let wordings = [format!("Assignor: {assignor} · Membership: {membership}"), format!("{assignor} · {membership}")];
     let words = font::first_that_fits(&wordings, 12.0, Face::Sans, width - 24.0);
-    picture.add(Item::new("values").with(text(point(width / 2.0, height - 9.0), words).size(12.0).dim().middle()));
+    picture
+        .add(Item::new("values").with(text(point(width / 2.0, height - 9.0), words).size(12.0).dim().middle()).cause());
     (picture, outcome)
 }

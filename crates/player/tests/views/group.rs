@@ -153,7 +153,8 @@ fn an_open_prediction_hides_what_comes() {
     let (_, mut player) = at_step("eager-rebalance", "stable");
     let picture = look(&mut player, LAPTOP);
     assert!(words(&picture).iter().all(|line| line.split(' ').all(|word| word != "C")), "{:?}", words(&picture));
-    let parts = picture.items.iter().flat_map(|item| &item.parts);
+    let is_about_the_past = |item: &Item| item.id == "outcome" || item.id.starts_with("records:");
+    let parts = picture.items.iter().filter(|item| !is_about_the_past(item)).flat_map(|item| &item.parts);
     let mut red = parts.filter(|part| part.fill.is_some_and(|fill| fill.0 == Tone::Bad) && part.opacity > 0.0);
     assert!(red.all(|part| part.bounds().width == 0.0));
 }

@@ -74,6 +74,8 @@ fn a_partition_is_as_wide_as_its_share_of_the_records() {
     let width = |id: &str| item(&picture, id).parts[0].bounds().width;
     assert!((width("share:orders-2") / width("load:C") - 0.6).abs() < 0.01);
     assert!(is_on(&picture, "share:orders-2", "load:C"));
+    let picture = look(&mut at_step("server-side-assignors", "range").1, LAPTOP);
+    assert_eq!(picture.items.iter().flat_map(|item| &item.label).filter(|label| label.contains("moved to")).count(), 3);
 }
 
 #[test]

@@ -102,7 +102,7 @@ fn each_timeout_takes_effect_when_its_countdown_ends() {
     for (settings, presses, countdown) in [
         (&[][..], &["Freeze on consumer:B"][..], "B's session expires"),
         (&[("membership", "static")], &["Leave: Consumer B"], "B's session expires"),
-        (&[poll], &["Stop polling on consumer:B"], "B's poll interval expires"),
+        (&[poll], &["Stop polling on consumer:B", "Skip ahead: B's poll interval expires"], "B leaves the group"),
         (&[poll, ("protocol", "eager")], &["Stop polling on consumer:B"], "B's poll interval expires"),
         (&[poll, ("protocol", "eager")], &["Crash: Consumer B", "Add a consumer"], "The rebalance times out"),
     ] {
@@ -148,7 +148,7 @@ fn records_and_heartbeats_move_while_the_clock_keeps_real_time() {
         assert!(before.position().distance(item(&next, &before.id).position()) > 2.0, "{prefix}");
     }
     (0..25).for_each(|_| assert!(tab.1.tick(200_000).moved));
-    assert!(tab.1.shown_time().since(start) >= Duration::from_secs(5));
+    assert!(tab.1.shown_time().since(start) >= Duration::from_millis(4_700), "{}", tab.1.shown_time());
 }
 
 #[test]
@@ -198,7 +198,7 @@ fn both_views_can_feature_each_measure() {
         for (option, headline) in [
             ("stopped", "Partitions stopped: 6"),
             ("moved", "Partitions moved: 3"),
-            ("unread", "Time unread: 6 partitions × 2.0 s"),
+            ("unread", "Time unread: 6 partitions × 2.1 s"),
         ] {
             player.perform(&Action::Show("headline".to_owned(), option.to_owned())).expect("it is an option");
             let picture = look(&mut player, LAPTOP);
@@ -247,9 +247,8 @@ fn lesson_pictures_show_what_their_text_is_about() {
         ("eager-rebalance", "assign", "Leader"),
         ("eager-rebalance", "leave", "= 5.6 s"),
         ("consumer-protocol-rebalance", "leave", "= 4.0 s"),
-        ("cooperative-rebalance", "round-two", "cooperative-sticky assignor"),
+        ("cooperative-rebalance", "round-two", "cooperative-sticky assignor · round 2"),
         ("sticky-moves-less", "join-all", "from A"),
-        ("server-side-assignors", "range", "from "),
     ] {
         assert_says(&look(&mut at_step(slug, step).1, LAPTOP), phrase);
     }

@@ -38,7 +38,9 @@ fn three_runs_show_the_cost_of_each_change_at_every_size() {
                 ["title", "change1.total", "change2.total"].map(|name| &picture.facts[&format!("run{number}.{name}")]);
             assert_eq!(facts, [title, join, leave]);
             let is_written = |value: &str| words(&picture).iter().any(|line| line.contains(value));
-            assert!([title, join, leave].into_iter().all(is_written), "{title} on {}", format.name);
+            let products = [["6 × 0.1 s", "6 × ~0.9 s"], ["2 × 3.0 s", "2 × 0.9 s"], ["2 × ~1.5 s", "2 × ~2.0 s"]];
+            let results = [join, leave].into_iter().filter(|_| format.name != "narrow");
+            assert!(results.chain(products[number - 1]).chain([title]).all(is_written), "{title} on {}", format.name);
         }
         assert_eq!(["run1.change1.stopped", "run1.change1.moved"].map(|name| &picture.facts[name]), ["6", "3"]);
         let rows = [1, 2, 3].map(|run| picture.item(&format!("bars{run}:orders-0")).expect("a row").bounds());
@@ -132,9 +134,7 @@ fn red_grows_steadily_and_shows_nothing_in_advance() {
     let (mut runner, mut player) = at_step("protocol-race", "lineup");
     let before = player.picture(LAPTOP).expect("the view draws");
     assert_eq!(red_width(&before, "bars2:orders-2"), 0.0);
-    assert!(
-        words(&before).iter().all(|line| !line.contains("joins")) && words(&before).contains(&"Consumer B".to_owned())
-    );
+    assert!(words(&before).iter().all(|line| !line.contains("joins")) && words(&before).contains(&"B".to_owned()));
     assert!(before.legend.iter().any(|entry| entry.tone == Tone::Bad));
     runner.answer(&mut player, "least", None);
     runner.advance(&mut player);

@@ -97,7 +97,7 @@ fn add_group(picture: &mut Picture, lookup: &Lookup<'_>, card: Area, slot: Area)
     let titles =
         if is_led { ["Group coordinator", "Coordinator", "Leader"] } else { ["No coordinator", "Down", "Down"] };
     let (room, is_tall) = (content_area.width - 6.0, content_area.height >= 76.0);
-    let size = if room >= 170.0 { 16.0 } else { 12.0 };
+    let size = if room >= 170.0 && content_area.height >= 42.0 { 16.0 } else { 12.0 };
     let at = content_area.center().offset(0.0, if is_tall { 4.0 } else { -8.0 });
     let title = text(at, font::first_that_fits(&titles, size, Face::Bold, room)).size(size).bold();
     let status = text(at.offset(0.0, size + 4.0), font::first_that_fits(&status, 12.0, Face::Sans, room)).size(12.0);
