@@ -1,8 +1,8 @@
-//! Buttons that keep their place and size when their action turns into its opposite.
+//! Controls that adapt to little room, and keep their place when their action turns into its opposite.
 
 use actions::Verb;
 use picture::{Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon};
-use viewkit::Offers;
+use viewkit::{Input, Offers};
 
 /// The width of a button that shows only an icon.
 pub const ICON_WIDTH: f32 = 28.0;
@@ -23,4 +23,17 @@ pub fn first_of(offers: &Offers, (item, title): (&str, &str), choices: &[Choice]
     // The accessible name must contain the visible text.
     let label = if button.label.starts_with(words) { button.label } else { format!("{words}: {title}") };
     Some(Control::new(button.id, label, ControlKind::Button(action, style)).at(area))
+}
+
+/// Where the header has no room for a switch, turns it into a menu that shows its value after `prefix`.
+pub fn compact(input: &Input<'_>, switch: Control, prefix: &str) -> Control {
+    match switch.kind {
+        ControlKind::Segments(mut values) if input.size.is_narrow() && input.size.height < 430.0 => {
+            let current = values.iter().find(|value| value.is_on).map_or("…", |value| &value.label);
+            let style = ButtonStyle::text(format!("{prefix}{current}"), ButtonVariant::Plain);
+            values.iter_mut().for_each(|value| value.label = format!("{prefix}{}", value.label));
+            Control { kind: ControlKind::Menu(values, style), ..switch }
+        }
+        _ => switch,
+    }
 }

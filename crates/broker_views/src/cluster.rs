@@ -53,7 +53,7 @@ fn draw(input: &Input<'_>) -> Picture {
     let label = if input.size.width < 760.0 { "Read from" } else { "Consumers read from" };
     let source = variation::current(input.run().scenario, "fetch_from")
         .and_then(|current| switches::choice(input, "fetch_from", label, &values, &current));
-    header::above(input, Vec::from_iter(source), LAYERS, &body)
+    header::above(input, Vec::from_iter(source.map(|source| crate::buttons::compact(input, source, ""))), LAYERS, &body)
 }
 
 fn body(input: &Input<'_>) -> (Picture, Outcome) {

@@ -19,7 +19,11 @@ pub fn confirmed(input: &Input<'_>, mut outcome: Outcome) -> Outcome {
                 | Command::CleanLog { .. }
         )
     {
-        outcome.detail = vec![event.description()];
+        let repeats = recent
+            .filter(|it| matches!(&it.kind, EventKind::CommandApplied { command: other, .. } if other == command))
+            .count();
+        let times = if repeats > 0 { format!(" ({}×)", repeats + 1) } else { String::new() };
+        outcome.detail = vec![event.description() + &times];
     }
     outcome
 }

@@ -10,13 +10,14 @@ use viewkit::{Menu, Offers, click, switches};
 
 use super::clients::{acks_of, producer_names};
 use super::model::{Model, Replica};
-use crate::buttons::Choice;
+use crate::buttons::{self, Choice};
 
 pub const SEND: [Choice; 3] = [
     (Verb::Restart, "Restart", Icon::Restart),
     (Verb::Unfreeze, "Resume", Icon::Chevron),
     (Verb::Send, "Send", Icon::Arrow),
 ];
+const MINIMUM: &str = "topic.min.insync.replicas";
 /// In megabytes a second.
 const THROTTLES: [u64; 4] = [10, 20, 50, 100];
 
@@ -35,8 +36,13 @@ pub fn pause_choices(replica: &Replica<'_>) -> &'static [Choice] {
     }
 }
 
+/// Topic settings apply to the scenario's first topic.
+fn may_switch_minimum(model: &Model<'_>) -> bool {
+    let first = model.input.run().scenario.topics.first();
+    model.input.subject.may_adjust(MINIMUM) && first.is_some_and(|topic| *topic.name == *model.survey.partition.topic)
+}
+
 pub fn switches(model: &Model<'_>) -> Vec<Control> {
-    const MINIMUM: &str = "topic.min.insync.replicas";
     let (input, run, names) = (model.input, model.input.run(), producer_names(model));
     let mut used: Vec<&str> =
         names.iter().filter_map(|name| run.last.producers.iter().rfind(|it| *it.name == **name)).map(acks_of).collect();
@@ -51,13 +57,12 @@ pub fn switches(model: &Model<'_>) -> Vec<Control> {
             if used.len() > 1 { "" } else { &current },
         )
     });
-    // Topic settings apply to the scenario's first topic.
-    let is_first = run.scenario.topics.first().is_some_and(|topic| *topic.name == *model.survey.partition.topic);
     let values = &["1", "2", "3", "4"].map(|it| (it, it))[..model.survey.brokers.len().min(4)];
     let minimum = variation::current(run.scenario, MINIMUM)
-        .filter(|_| is_first && values.len() > 1)
+        .filter(|_| may_switch_minimum(model) && values.len() > 1)
         .and_then(|current| switches::choice(input, MINIMUM, "min.insync.replicas", values, &current));
     let throttle = (model.survey.has_reassignment && may_command(model)).then(|| throttle(model));
+    let acks = acks.map(|acks| if minimum.is_some() { buttons::compact(input, acks, "acks=") } else { acks });
     [throttle, acks, minimum].into_iter().flatten().collect()
 }
 
@@ -85,7 +90,7 @@ pub fn of_producer(model: &Model<'_>, name: &str) -> Offers {
     Offers::of(model.input, |state| actions::producer(state, name, Some(record)))
 }
 
-/// Sets other values of `min.insync.replicas` on the running topic.
+/// Sets other values of `min.insync.replicas` on the running topic, unless that would override a switch.
 pub fn of_minimum(model: &Model<'_>) -> Menu {
     const CONFIG: &str = "min.insync.replicas";
     let entry = |value: usize| {
@@ -96,7 +101,10 @@ pub fn of_minimum(model: &Model<'_>) -> Menu {
             click::run(&[Command::AlterConfigs { topic, broker: None, set, delete: Vec::new() }]),
         )
     };
-    let values = 1..=model.state.filter(|_| may_command(model)).map_or(0, |state| state.replicas.len());
+    let values = 1..=model
+        .state
+        .filter(|_| may_command(model) && !may_switch_minimum(model))
+        .map_or(0, |state| state.replicas.len());
     values.filter(|value| *value != model.min_isr()).map(entry).collect()
 }
 

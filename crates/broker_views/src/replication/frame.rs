@@ -17,7 +17,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         let acks = variation::current(model.input.run().scenario, "producer.acks").map(|acks| format!("acks={acks}, "));
         let words = format!("{}min ISR {}", acks.unwrap_or_default(), model.min_isr());
         let words = text(layout.name.at(0.0, 0.3).offset(6.0, 0.0), words);
-        picture.add(Item::new("configs").with(words.size(12.0).dim().fit(layout.name.width - 6.0)));
+        picture.add(Item::new("configs").with(words.size(12.0).dim().fit(layout.name.width - 6.0)).cause());
     }
     draw_name(picture, model, layout);
     if !model.shows("offsets") && !model.shows("watermark") && !model.survey.is_bulk {

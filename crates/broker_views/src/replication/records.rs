@@ -115,9 +115,9 @@ fn cell(
     let has_two_lines = area.height >= 32.0;
     let verdict = Some(harm::word(Harm::Lost)).filter(|word| is_lost && has_two_lines && fits(word));
     let below = verdict.or(below).filter(|_| has_two_lines);
-    let large = if model.shows("offsets") { 18.0 } else { 14.0 };
+    let (large, width_min) = if model.shows("offsets") { (18.0, 32.0) } else { (14.0, 80.0) };
     let is_large =
-        area.height >= 42.0 && area.width >= 32.0 && font::width(title, large, Face::Bold) + 8.0 <= area.width;
+        area.height >= 42.0 && area.width >= width_min && font::width(title, large, Face::Bold) + 8.0 <= area.width;
     let at = area.center().offset(0.0, if below.is_some() { -8.0 } else { 0.0 });
     let title = text(at, title).size(if is_large { large } else { 12.0 }).bold().middle().tone(tone);
     let mut item =

@@ -8,12 +8,13 @@ use viewkit::{Menu, Offers, click, logs, switches};
 use super::model::Model;
 use super::query::Query;
 
-/// A config with its values in milliseconds. The shortest takes effect within a short run.
-type Switch = (&'static str, [(&'static str, &'static str); 3]);
+/// A config, its name on a phone, and its values in milliseconds. The shortest takes effect within a short run.
+type Switch = (&'static str, &'static str, [(&'static str, &'static str); 3]);
 
-const SEGMENT: Switch = ("segment.ms", [("10000", "10 s"), ("28800000", "8 h"), ("604800000", "7 d")]);
-const RETENTION: Switch = ("retention.ms", [("20000", "20 s"), ("86400000", "1 d"), ("604800000", "7 d")]);
-const TOMBSTONE: Switch = ("delete.retention.ms", [("10000", "10 s"), ("3600000", "1 h"), ("86400000", "1 d")]);
+const SEGMENT: Switch = ("segment.ms", "Roll ", [("10000", "10 s"), ("28800000", "8 h"), ("604800000", "7 d")]);
+const RETENTION: Switch = ("retention.ms", "Keep ", [("20000", "20 s"), ("86400000", "1 d"), ("604800000", "7 d")]);
+const TOMBSTONE: Switch =
+    ("delete.retention.ms", "Keep ", [("10000", "10 s"), ("3600000", "1 h"), ("86400000", "1 d")]);
 const KEYS_MAX: usize = 8;
 
 pub fn switches(model: &Model<'_>) -> Vec<Control> {
@@ -21,14 +22,16 @@ pub fn switches(model: &Model<'_>) -> Vec<Control> {
     let offered: &[Switch] = match model.query {
         // Topic settings apply to the scenario's first topic.
         _ if scenario.topics.first().is_none_or(|topic| *topic.name != *model.log.topic) => &[],
-        Query::Files | Query::Lookup(..) => &[SEGMENT],
+        Query::Lookup(..) => &[],
+        Query::Files => &[SEGMENT],
         Query::Retention => &[SEGMENT, RETENTION],
         Query::Compaction => &[TOMBSTONE],
     };
-    for (config, values) in offered {
+    for (config, short, values) in offered {
         let setting = format!("topic.{config}");
         let current = variation::current(scenario, &setting);
-        controls.extend(current.and_then(|current| switches::choice(model.input, &setting, config, values, &current)));
+        let switch = current.and_then(|current| switches::choice(model.input, &setting, config, values, &current));
+        controls.extend(switch.map(|switch| crate::buttons::compact(model.input, switch, short)));
     }
     controls
 }
