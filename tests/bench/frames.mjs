@@ -31,6 +31,20 @@ export async function frameTimes(page, limit, selector = "body") {
   return { ms, count };
 }
 
+/** The mean frame time of a home tab in the four seconds after a press. */
+export async function tabTime(browser, base, tab, button) {
+  const context = await browser.newContext({ viewport: { width: 1366, height: 680 } });
+  const page = await context.newPage();
+  // Keeps background downloads out of the measurement.
+  await page.addInitScript(() => Object.defineProperty(navigator, "connection", { value: { saveData: true } }));
+  await page.goto(base);
+  await page.getByRole("tab", { name: tab }).click();
+  await page.locator(".figure").getByRole("button", { name: button }).click();
+  const { ms, count } = await frameTimes(page, 4_000, '.showcase-play[aria-label="Pause"]');
+  await context.close();
+  return ms / count;
+}
+
 /** Plays a lesson's main path: the step with the highest mean frame time, and Yew's renders in 2 s at its end. */
 export async function lessonTimes(browser, base, slug) {
   const context = await browser.newContext({ viewport: { width: 1366, height: 680 } });

@@ -3,7 +3,7 @@
 import { setting } from "../node/report.mjs";
 import { launch } from "../browser/chromium.mjs";
 import { serveSite } from "../browser/server.mjs";
-import { LESSONS, MORE_LESSONS, frameTimes, lessonTimes } from "./frames.mjs";
+import { LESSONS, MORE_LESSONS, frameTimes, lessonTimes, tabTime } from "./frames.mjs";
 
 const site = await serveSite(setting("LOGARIUM_DIST"));
 const browser = await launch();
@@ -100,6 +100,9 @@ for (const slug of [...LESSONS, ...MORE_LESSONS]) {
   const { worst, idleRenders } = await lessonTimes(browser, site.base, slug);
   judge(`main-thread ms a frame, ${slug}, step ${worst.number}`, worst.ms, 4);
   judge(`Yew renders at rest, ${slug}`, idleRenders, 0);
+}
+for (const [tab, button] of [["Transactions", "Commit: Producer"], ["Rebalances", "Add a consumer"]]) {
+  judge(`main-thread ms a frame, ${tab} tab`, await tabTime(browser, site.base, tab, button), 4);
 }
 for (const view of ["Topic", "Producer", "Keys"]) await frames("1000 moving records", crowd(1000), view, 12);
 for (const view of ["Group", "Timeline"]) await frames("200 members rebalance", group, view, 12);

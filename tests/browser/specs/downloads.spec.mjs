@@ -11,7 +11,7 @@ const ROUNDS_MAX = 4;
 const OPTIONAL = /\.woff2$|^icons\//;
 const [POSTER, LIVE] = [".poster-figure svg", ".figure svg text"];
 const PLACES = [["page", (slug) => `#/learn/${slug}`], ["frame", (slug) => `frame.html?lesson=${slug}`]];
-const TABS = [["Transactions", "commit-in-two-phases"], ["Rebalances", "consumer-protocol-rebalance"]];
+const TABS = [["Transactions", "transaction"], ["Rebalances", "group"]];
 
 // A frame links some stylesheets that its widget also reads. Only the tests, which have no cache, download them twice.
 const isRepeatedStyle = (path, index, paths) => path.endsWith(".css") && paths.indexOf(path) < index;
@@ -96,13 +96,23 @@ function titleOf(slug) {
   return JSON.parse(siteFile(`assets/posters/${slug}.json`)).title;
 }
 
-for (const [title, slug] of TABS) {
+for (const [title, view] of TABS) {
   test(`the ${title} tab is live after exactly the files that its budget counts`, async ({ page, baseURL, log }) => {
     await saveData(page);
     await page.goto("");
     await page.getByRole("tab", { name: title }).click();
-    await shows(page, `.showcase-head ~ ${LIVE}`);
-    expect(needed(requested(log, baseURL))).toEqual(needed(VISITS.live[`#/ with the tab of ${slug}`]));
+    await shows(page, `[data-sandbox] ${LIVE}`);
+    expect(needed(requested(log, baseURL))).toEqual(needed(VISITS.live[`#/ with the ${view} tab`]));
+  });
+
+  test(`a frame with only the ${view} view shows a poster, and is live after exactly the files that its budget counts`, async ({ page, baseURL, log }) => {
+    await saveData(page);
+    const release = await hold(page, /\/simulator\.wasm$/);
+    await page.goto(`frame.html?view=${view}`);
+    await shows(page, POSTER);
+    release();
+    await shows(page, LIVE);
+    expect(needed(requested(log, baseURL))).toEqual(needed(VISITS.live[`frame.html?view=${view}`]));
   });
 }
 
@@ -130,6 +140,7 @@ for (const [what, address] of [
   ["a lesson page at a later act", () => `#/learn/cooperative-rebalance?act=${JSON.parse(siteFile("assets/posters/cooperative-rebalance.json")).acts.at(-1).id}`],
   ["a lesson page with a terminal", () => "#/learn/create-and-describe"],
   ["a frame", () => "frame.html?lesson=zombie-fencing"],
+  ["a frame with only a view", () => "frame.html?view=group"],
   ["a widget", (host, site) => host(`<!doctype html><link rel="icon" href="data:,"><script type="module" src="${site}logarium.js"></script><logarium-widget lesson="log-not-queue"></logarium-widget>`)],
 ]) {
   test(`${what} is live after at most ${ROUNDS_MAX} rounds of requests`, async ({ page, host, baseURL }) => {
@@ -142,7 +153,7 @@ for (const [title] of TABS) {
     const tab = page.getByRole("tab", { name: title, selected: false });
     const isDone = async () => {
       if (await tab.count()) await tab.click();
-      return page.locator(`.showcase-head ~ ${LIVE}`).count();
+      return page.locator(`[data-sandbox] ${LIVE}`).count();
     };
     expect(await countRounds(page, "", isDone)).toBeLessThanOrEqual(ROUNDS_MAX);
   });
@@ -159,7 +170,7 @@ test("background downloads have a low priority, and stop while a tab waits for i
     };
   });
   const background = () => page.evaluate(() => window.background);
-  const [releaseSimulator, releaseLesson] = [await hold(page, /\/simulator\.wasm$/), await hold(page, /\/lessons\/prepared\//)];
+  const [releaseSimulator, releaseScenario] = [await hold(page, /\/simulator\.wasm$/), await hold(page, /\/scenarios\/prepared\//)];
   await page.goto("");
   await expect.poll(async () => (await background()).at(-1)).toMatch(/simulator\.wasm$/);
   const before = await background();
@@ -168,7 +179,7 @@ test("background downloads have a low priority, and stop while a tab waits for i
   await expect(page.locator(".showcase-note")).toBeAttached();
   await page.clock.runFor(10_000);
   expect(await background()).toEqual(before);
-  releaseLesson();
+  releaseScenario();
   await expect.poll(background).toContainEqual(expect.stringMatching(/tools\.wasm$/));
   expect(log.requestsFor("/simulator.wasm")).toHaveLength(1);
 });

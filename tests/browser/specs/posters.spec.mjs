@@ -5,10 +5,10 @@ import { LAPTOP, PHONE, step } from "../lesson_page.mjs";
 
 const SIMULATOR = /\/simulator\.wasm$/;
 const LESSON_PIECES = ["h1", ".lesson-crumb", ".step-meter", ".step-text", ".caption", ".step-next", ".time", ".poster-figure, .figure"];
-const TAB_PIECES = ["h2", ".showcase-head button", ".poster-figure, .figure"];
+const TAB_PIECES = [".poster-figure, .figure"];
 
 const poster = (page) => page.locator(".site-poster");
-const picture = (page) => page.locator(".site-poster .poster-figure svg");
+const picture = (page) => page.locator(".site-poster .poster-figure > svg:first-child");
 
 /** The text and the box of each piece, and the size that the picture was drawn for. */
 const measure = (root, pieces) =>
@@ -64,7 +64,7 @@ for (const [name, viewport, colorScheme] of [["a laptop", LAPTOP, "light"], ["a 
       await expect(page.locator(".step-next")).toBeFocused();
     });
 
-    for (const [title, noun] of [["Transactions", "commit"], ["Rebalances", "rebalance"]]) {
+    for (const [title, thing] of [["Transactions", "Producer"], ["Rebalances", "Consumer A"]]) {
       test(`the ${title} tab comes alive in the place of its poster, and remembers a click`, async ({ page, axe }) => {
         const release = await hold(page, SIMULATOR);
         await page.goto("");
@@ -73,10 +73,9 @@ for (const [name, viewport, colorScheme] of [["a laptop", LAPTOP, "light"], ["a 
         await expect(page.getByRole("tabpanel").getByRole("status")).toContainText("Loading");
         await axe();
         const before = await measure(poster(page), TAB_PIECES);
-        await page.getByRole("button", { name: `Finish the ${noun}` }).click();
+        await page.getByRole("button", { name: `Crash: ${thing}` }).click();
         release();
-        await expect(page.getByRole("button", { name: `Replay the ${noun}` })).toBeFocused();
-        before[".showcase-head button"].text = `Replay the ${noun}`;
+        await expect(page.getByRole("button", { name: `Restart: ${thing}` })).toBeFocused();
         expect(await measure(page.getByRole("tabpanel"), TAB_PIECES)).toEqual(before);
       });
     }
@@ -101,9 +100,9 @@ test("leaving a tab takes its poster away", async ({ page }) => {
   await hold(page, SIMULATOR);
   await page.goto("");
   await page.getByRole("tab", { name: "Transactions" }).click();
-  await expect(poster(page)).toContainText("A commit is a marker");
+  await expect(poster(page)).toContainText("Trip 3 is written");
   await page.getByRole("tab", { name: "Rebalances" }).click();
-  await expect(poster(page)).toContainText("A rebalance hands partitions over");
+  await expect(poster(page)).toContainText("2 partitions are not being read");
   await page.getByRole("tab", { name: "Keys" }).click();
   await expect(poster(page)).toHaveCount(0);
 });
