@@ -50,6 +50,8 @@ pub struct Motion {
     pub is_cause: bool,
     /// Numbers in its text, such as "1.6 s" or "31 s", count from one picture to the next.
     pub counts: bool,
+    /// The id of an item that must land first, if it arrives in the same motion. Scrolling sideways is no arrival.
+    pub awaits: Option<String>,
 }
 
 impl Item {
@@ -167,6 +169,13 @@ impl Item {
     #[must_use]
     pub fn cause(mut self) -> Item {
         self.motion.is_cause = true;
+        self
+    }
+
+    /// See [`Motion::awaits`].
+    #[must_use]
+    pub fn awaiting(mut self, id: Option<String>) -> Item {
+        self.motion.awaits = id;
         self
     }
 

@@ -11,6 +11,8 @@ use crate::picture::Picture;
 pub const ARRIVAL: f32 = 0.8;
 /// The share of the motion that a fade takes.
 const FADE: f32 = 0.2;
+/// The share of the motion after which an awaited item has landed.
+const LANDING: f32 = 0.6;
 
 /// Starts and ends gently.
 pub fn ease(share: f32) -> f32 {
@@ -35,6 +37,8 @@ pub struct Tween {
     to: Rc<Picture>,
     /// In painting order.
     changes: Vec<Change>,
+    /// The ids of the arriving items that others wait for.
+    awaited: Vec<String>,
 }
 
 #[derive(Clone, Debug)]
@@ -68,7 +72,15 @@ impl Tween {
                 None => Change::Enters(item),
             }));
         }
-        Tween { from, to, changes }
+        let top = |item: &Item| item.parts.first().map_or(0.0, |body| body.bounds().y);
+        let is_arriving = |id: &&String| {
+            places
+                .get(id.as_str())
+                .is_some_and(|&place| before[place].is_none_or(|old| (top(old) - top(&to.items[place])).abs() > 0.25))
+        };
+        let awaited =
+            to.items.iter().filter_map(|item| item.motion.awaits.as_ref()).filter(is_arriving).cloned().collect();
+        Tween { from, to, changes, awaited }
     }
 
     /// Whether it was made from these very pictures.
@@ -79,15 +91,20 @@ impl Tween {
     /// The frame at `share` (0 to 1). Items that do not change are shared with the second picture, so a painter can
     /// skip them by pointer.
     pub fn at(&self, share: f32) -> Picture {
-        let Tween { from, to, changes } = self;
+        let Tween { from, to, changes, awaited } = self;
         if share <= 0.0 || share >= 1.0 {
             return Picture::clone(if share <= 0.0 { from } else { to });
         }
+        let own = |item: &Item| match &item.motion.awaits {
+            Some(id) if awaited.contains(id) => ((share - LANDING) / (1.0 - LANDING)).max(0.0),
+            _ if awaited.contains(&item.id) => (share / LANDING).min(1.0),
+            _ => share,
+        };
         let mut items = Vec::with_capacity(changes.len());
         items.extend(changes.iter().filter_map(|change| match change {
             Change::Stays(item) => Some(Rc::clone(item)),
-            Change::Travels(old, new) => Some(travel(old, new, share)),
-            Change::Enters(item) => enter(item, share),
+            Change::Travels(old, new) => Some(travel(old, new, own(new))),
+            Change::Enters(item) => enter(item, own(item)),
             Change::Leaves(item) => leave(item, share),
         }));
         let words = if share < ARRIVAL { from } else { to };
