@@ -34,4 +34,5 @@ mod topic;
 mod topic_causes;
 mod topic_marks;
 mod transaction;
+mod transaction_play;
 mod wording;

@@ -11,28 +11,28 @@ use views::{SIZE_MIN, Subject, View};
 
 use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
 
-fn picture(player: &mut Player, size: Size) -> Rc<Picture> {
+pub fn picture(player: &mut Player, size: Size) -> Rc<Picture> {
     frames(player, size).pop().expect("the view draws")
 }
 
-fn picture_at(scenario: &Scenario, millis: u64) -> Rc<Picture> {
+pub fn picture_at(scenario: &Scenario, millis: u64) -> Rc<Picture> {
     picture(&mut player_at(scenario, View::Transaction, millis), LAPTOP)
 }
 
-fn item<'a>(picture: &'a Picture, id: &str) -> &'a Item {
+pub fn item<'a>(picture: &'a Picture, id: &str) -> &'a Item {
     picture.item(id).unwrap_or_else(|| panic!("{id} is not in the picture"))
 }
 
-fn is_hatched(item: &Item) -> bool {
+pub fn is_hatched(item: &Item) -> bool {
     item.parts.iter().any(|part| matches!(part.shape, Shape::Hatch(..)) && part.opacity > 0.0)
 }
 
-fn says(picture: &Picture, words: &str) -> bool {
+pub fn says(picture: &Picture, words: &str) -> bool {
     let mut parts = picture.items.iter().flat_map(|item| &item.parts);
     parts.any(|part| matches!(&part.shape, Shape::Text(text) if text.content().contains(words)))
 }
 
-fn choosing(name: &str, choices: &[(&str, &str)]) -> Scenario {
+pub fn choosing(name: &str, choices: &[(&str, &str)]) -> Scenario {
     let mut scenario = scenario(name);
     scenario.choices.extend(choices.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())));
     scenario
@@ -44,7 +44,7 @@ fn written(text: &str) -> Scenario {
 }
 
 /// One transaction of `count` records over a topic with this many partitions.
-fn one_transaction(partitions: u32, count: u32) -> Scenario {
+pub fn one_transaction(partitions: u32, count: u32) -> Scenario {
     written(&format!(
         r#"[[topic]]
         name = "orders"
@@ -125,7 +125,9 @@ fn a_write_with_an_old_epoch_reaches_the_fence_and_bounces_off() {
         let chips = frames.iter().filter_map(|frame| frame.items.iter().find(|item| item.id.starts_with("write:")));
         let distance =
             |at: picture::Point| if fence.width < fence.height { at.x - fence.right() } else { fence.y - at.y };
-        let way: Vec<f32> = chips.map(|chip| distance(chip.position())).collect();
+        // On its way to an upright fence, the record first passes above it.
+        let is_level = |at: &picture::Point| fence.width > fence.height || at.y > fence.y;
+        let way: Vec<f32> = chips.map(|chip| chip.position()).filter(is_level).map(distance).collect();
         let nearest = way.iter().copied().fold(f32::MAX, f32::min);
         assert!(
             nearest > 0.0 && way[0] > nearest + 5.0 && way[way.len() - 1] > nearest + 5.0,
@@ -224,7 +226,8 @@ fn a_focus_leaves_out_other_transactional_ids() {
 fn without_transactions_the_offer_adds_a_producer_that_commits() {
     for scenario in [written(""), scenario("two-sends-one-crash")] {
         let mut player = player_at(&scenario, View::Transaction, 3_000);
-        let offer = picture(&mut player, LAPTOP).controls[0].kind.clone();
+        let offer =
+            picture(&mut player, LAPTOP).controls.iter().find(|it| it.id == "offer").expect("an offer").kind.clone();
         let ControlKind::Button(action, _) = offer else { panic!("the offer is a button") };
         player.perform(&action).expect("the offer is valid");
         player.pause();
@@ -237,11 +240,11 @@ fn without_transactions_the_offer_adds_a_producer_that_commits() {
 fn the_menu_of_a_producer_runs_a_transaction_and_starts_a_rival() {
     let mut player = player_at(&scenario("commit-in-two-phases"), View::Transaction, 3_000);
     let choices = [
-        ("Begin a transaction", "CompleteCommit"),
-        ("Send a record", "Ongoing"),
+        ("Begin", "CompleteCommit"),
+        ("Send", "Ongoing"),
         ("Abort", "CompleteAbort"),
         ("Freeze", "CompleteAbort"),
-        ("Start another producer with this ID", "Empty"),
+        ("Start a second instance", "Empty"),
     ];
     for (label, state) in choices {
         let before = picture(&mut player, LAPTOP);

@@ -73,7 +73,7 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
         }
         // Events of one queue entry share a state, and markers that leave together fly together.
         let is_joined = before.is_some_and(|before| {
-            (before.moment == event.moment && !is_released_by(event, before))
+            before.moment == event.moment
                 || (before.moment.time == event.moment.time && sends_markers(before) && sends_markers(event))
         });
         if matches!(&event.kind, EventKind::MessageSent { message } if message.is_response) {
@@ -99,12 +99,6 @@ fn is_travel(event: &Event) -> bool {
         ) => true,
         _ => false,
     }
-}
-
-/// Whether the last stable offset advances because of a marker, which must be seen to land first.
-fn is_released_by(event: &Event, before: &Event) -> bool {
-    matches!(event.kind, EventKind::Transaction(TransactionEvent::LastStableOffsetAdvanced { .. }))
-        && matches!(before.kind, EventKind::Transaction(TransactionEvent::MarkerAppended { .. }))
 }
 
 fn sends_markers(event: &Event) -> bool {

@@ -77,6 +77,7 @@ impl Rows {
         let (has_list, is_tall) = (model.layers.calls, area.height >= 120.0 && area.width >= 240.0);
         let inner = match () {
             () if is_tall && !has_list && area.height >= 170.0 => area.inset(14.0, 13.0),
+            () if !has_list && area.height >= 170.0 => area.inset(10.0, 10.0),
             () if is_tall || (!has_list && area.height >= 76.0) => area.inset(6.0, 6.0),
             () => area.inset(4.0, 2.5),
         };
@@ -93,7 +94,7 @@ impl Rows {
             30.0.. => (body.height - 4.0).min(42.0),
             _ => 0.0,
         };
-        let inline = width.filter(|width| height == 0.0 && width + name <= inner.width);
+        let inline = width.filter(|width| height == 0.0 && body.height >= 16.0 && width + name <= inner.width);
         let epoch = match model.layers.epochs && producer.transactional_id.is_some() {
             true => {
                 font::width(&epoch_words(producer), epoch_size(model, is_tall), Face::Bold)
@@ -211,7 +212,11 @@ impl Card<'_> {
                 let (lead, job) = self.cursor.activity(is_open);
                 let key = output.key(job);
                 // A key gets its color when it is first sent.
-                let tone = if self.cursor.has_attempted(job) { run.keys.of(Some(&key)).tone } else { Tone::Ink };
+                let tone = if self.cursor.has_attempted(job) && !self.model.colors_producers() {
+                    run.keys.of(Some(&key)).tone
+                } else {
+                    Tone::Ink
+                };
                 return (format!("{lead}\u{a0}"), key, tone);
             }
             _ if is_open => ("In a transaction".to_owned(), Tone::Warn),

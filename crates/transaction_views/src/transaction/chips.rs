@@ -31,13 +31,17 @@ pub fn key_of(record: &Record) -> &str {
 pub fn value_of(record: &Record) -> String {
     match record.internal.as_deref() {
         Some(InternalRecord::Offset(commit)) => format!("{} at {}", commit.partition, commit.offset),
+        Some(InternalRecord::Group(_)) => "group state".to_owned(),
         _ => record.value.as_deref().unwrap_or_default().chars().take(40).collect(),
     }
 }
 
-/// The color of a record's key.
+/// The color of a record: its key's, or its producer's where the transactions of a few ids interleave.
 pub fn tone_of(model: &Model<'_>, record: &Record) -> Tone {
-    model.input.run().keys.of(record.key_text.as_deref()).tone
+    match model.colors_producers() {
+        true => model.participants.tone(&record.producer),
+        false => model.input.run().keys.of(record.key_text.as_deref()).tone,
+    }
 }
 
 /// The first of these lines that fits, if one does.
@@ -50,7 +54,7 @@ pub fn first_fitting(lines: impl IntoIterator<Item = Text>, room: f32) -> Option
 pub fn chip(model: &Model<'_>, area: Area, record: &Record, fate: Option<Fate>) -> Vec<Part> {
     let style = model.input.run().keys.of(record.key_text.as_deref());
     let (is_open, is_aborted) = (fate == Some(Fate::Open), fate == Some(Fate::Aborted));
-    let tone = if is_aborted { Tone::Faint } else { style.tone };
+    let tone = if is_aborted { Tone::Faint } else { tone_of(model, record) };
     let radius = (area.height.min(area.width) * 0.25).min(11.0);
     let fill = if is_open || is_aborted { Tone::Panel.into() } else { tone.shade(Shade::Tint) };
     let has_text = area.width >= 34.0 && area.height >= 15.0;
@@ -70,7 +74,7 @@ pub fn chip(model: &Model<'_>, area: Area, record: &Record, fate: Option<Fate>) 
     let key_width = font::width(key, 1.0, Face::Bold).max(0.1);
     let size = ((area.width - 36.0) / key_width)
         .min(area.height * if has_value { 0.31 } else { 0.5 })
-        .clamp(12.0, 17.0)
+        .clamp(12.0, if area.height >= 34.0 { 17.0 } else { 13.0 })
         .floor();
     let has_sign = style.sign.is_some() && (!has_text || key_width * size + 22.0 <= area.width);
     let lead = if has_sign && has_text { size } else { 0.0 };

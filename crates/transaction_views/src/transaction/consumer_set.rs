@@ -50,9 +50,15 @@ pub enum Delivery {
 pub fn consumer_sets<'a>(partitions: &[Partition<'a>], run: &Run<'a>) -> Vec<ConsumerSet<'a>> {
     let shown: BTreeSet<_> =
         order::set(partitions.iter().map(|partition| (&*partition.at.topic, partition.at.partition)));
+    // A member of a group has its card before it is assigned a partition.
+    let is_subscribed = |name: &str| {
+        let topics = run.starts.consumer(name, run.last.moment).map(|spec| spec.subscribe).unwrap_or_default();
+        topics.iter().any(|topic| shown.iter().any(|(other, _)| other == topic))
+    };
     let reads_shown = |consumer: &&ConsumerSnapshot| {
         consumer.positions.iter().any(|at| shown.contains(&(&*at.topic, at.partition)))
             || consumer.recent.iter().any(|at| shown.contains(&(&*at.topic, at.partition)))
+            || (consumer.positions.is_empty() && is_subscribed(&consumer.name))
     };
     let mut records: Vec<(usize, &LogRecord)> = Vec::new();
     for (lane, partition) in partitions.iter().enumerate() {

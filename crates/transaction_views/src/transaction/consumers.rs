@@ -100,16 +100,18 @@ impl Card<'_> {
         let (model, id) = (self.model, format!("{}:{}", self.consumers.level(), topic.unwrap_or_default()));
         let is_own = |lane: usize| topic.is_none_or(|topic| *model.partitions[lane].at.topic == *topic);
         let expected = (0..model.partitions.len()).filter(|lane| is_own(*lane));
-        let expected = expected.flat_map(|lane| model.partitions[lane].records.values());
-        let key =
-            expected.clone().map(|record| font::width(chips::key_of(record), 12.0, Face::Bold)).fold(26.0, f32::max);
+        let expected: usize = expected.map(|lane| model.partitions[lane].records.len()).sum();
+        let all =
+            model.partitions.iter().flat_map(|one| one.records.values()).filter(|record| record.internal.is_none());
+        let key = all.map(|record| font::width(chips::key_of(record), 12.0, Face::Bold)).fold(26.0, f32::max);
         if let Some(topic) = topic.filter(|_| needs_heading || area.height >= 100.0) {
-            area = heading(picture, &id, topic, area, key + 10.0 + FOLD);
+            area = heading(picture, &id, topic, area, 2.0 * key + 16.0);
         }
         let gap = if area.width >= 220.0 && area.height >= 28.0 { 6.0 } else { 2.0 };
-        let columns =
-            ((area.width + gap) / (key + if area.width >= 220.0 { 24.0 } else { 7.0 } + gap)).floor().max(1.0);
-        let needed = expected.count() + if model.layers.pending { columns as usize } else { 0 };
+        let fitting = |padding: f32| ((area.width + gap) / (key + padding + gap)).floor().max(1.0);
+        let longest = model.partitions.iter().map(|one| one.records.len()).fold(expected, usize::max);
+        let columns = if longest as f32 <= fitting(24.0) && area.width >= 220.0 { fitting(24.0) } else { fitting(6.5) };
+        let needed = expected + if model.layers.pending { columns as usize } else { 0 };
         let rows = needed.div_ceil(columns as usize).min(((area.height + gap) / (CHIP_MIN + gap)) as usize);
         let height = area.row(0, rows.clamp(1, ROWS_MAX), gap).height.min(if model.is_flow() { 32.0 } else { 44.0 });
         let mut width = area.column(0, columns as usize, gap).width.min(key + 48.0);
@@ -118,6 +120,10 @@ impl Card<'_> {
 
         let receipts = || self.consumers.receipts.iter().filter(|receipt| is_own(receipt.lane));
         let received: Vec<_> = receipts().filter(|receipt| receipt.delivery == Delivery::Received).collect();
+        if self.consumers.received == 0 && !model.layers.pending {
+            let words = text(cells.row.at(0.0, 0.5), "Nothing yet").size(12.0).dim().fit(area.width);
+            picture.add(Item::new(format!("empty:{id}")).with(words));
+        }
         let mut hidden = 0;
         if received.len() > cells.capacity(width) {
             width = width.min(area.width - FOLD - gap);
@@ -148,6 +154,7 @@ impl Card<'_> {
             .with_all(chips::chip(self.model, cell, &record.record, None))
             .label(format!("Received {}", chips::describe(&record.record, None)))
             .inside(self.id())
+            .awaiting(partition.latest_marker().filter(|_| self.consumers.is_read_committed))
             .floating();
         let Some(track) = self.tracks.get(receipt.lane).filter(|_| !is_scrolling) else { return item };
         // It enters through the side that faces the lanes, and so never crosses the other card.

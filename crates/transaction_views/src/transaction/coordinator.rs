@@ -44,6 +44,12 @@ pub fn draw<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) ->
     Vec::new()
 }
 
+/// The card changes before its countdown appears, and only after it has gone.
+fn making_room(card: Item, has_countdown: bool) -> Item {
+    let card = card.named(ID, Tone::Ink);
+    if has_countdown { card.cause() } else { card }
+}
+
 /// The state in a word, its color, and a sentence on what the coordinator is doing.
 fn activity(model: &Model<'_>) -> (&'static str, Tone, &'static str) {
     let open = model.log.transactions.iter().copied().find(|known| known.state == TransactionState::Ongoing);
@@ -80,7 +86,7 @@ fn with_state(picture: &mut Picture, model: &Model<'_>, area: Area) {
     if !is_line && countdown.is_none() {
         card = card.with(text(body.at(0.0, 0.5), sentence).dim().fit(body.width));
     }
-    picture.add(card.cause().named(ID, Tone::Ink).label(format!("Transaction coordinator: {word}. {sentence}")));
+    picture.add(making_room(card, countdown.is_some()).label(format!("Transaction coordinator:  {word}. {sentence}")));
     if let Some(countdown) = countdown {
         countdown.draw(picture, model.input, if is_line { beside } else { body });
     }
@@ -102,8 +108,7 @@ fn with_log<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) ->
         }
     };
     let countdown = timeout::countdown(model);
-    let width =
-        countdown.map_or(0.0, |_| (header.width - 130.0).min(if header.width >= 800.0 { 290.0 } else { 176.0 }));
+    let width = countdown.map_or(0.0, |_| (header.width - 130.0).min(186.0));
     let (clock, words) = header.inset(4.0, 0.0).split_right(width, countdown.map_or(0.0, |_| 8.0));
     let titles = titles(model, words, if is_tall { 15.0 } else { 13.0 });
     let (size, mut places) = places(model, row);
@@ -119,7 +124,9 @@ fn with_log<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) ->
             card = card.named(name, tone_of(entry));
         }
     }
-    picture.add(card.cause().named(ID, Tone::Ink).label(format!("Transaction coordinator, {}", whereabouts(model)[0])));
+    picture.add(
+        making_room(card, countdown.is_some()).label(format!("Transaction coordinator, {}", whereabouts(model)[0])),
+    );
     let mut outlets = Vec::new();
     for (turn, (entry, slot)) in places.into_iter().enumerate() {
         let id = if entry.is_written() {
@@ -139,7 +146,7 @@ fn with_log<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) ->
         if is_decision(entry.state) && entry.is_written() {
             let is_blocked =
                 titles.iter().any(|title| title.bounds().inset(-6.0, 0.0).contains(point(slot.center().x, title.at.y)));
-            let top = if is_blocked { area.y } else { slot.y };
+            let top = if is_blocked || slot.center().x > clock.x - 6.0 { area.y } else { slot.y };
             outlets.push(Outlet {
                 entry,
                 at: point(slot.center().x, if layout.is_coordinator_below { top } else { slot.bottom() }),

@@ -59,7 +59,9 @@ fn rows(layout: &mut Layout, model: &Model<'_>, area: Area) -> Area {
 
 /// Connects the producers to the coordinator and the lanes, and the lanes to the consumers, if they are side by side.
 pub fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[Option<Area>]) {
-    let Some(first) = layout.lanes.first().filter(|_| layout.has_columns()) else { return };
+    if !layout.has_columns() {
+        return;
+    }
     let ends = |side: f32| -> Vec<Point> {
         layout.lanes.iter().map(|lane| point(lane.band.at(side, 0.0).x, lane.cells.center().y)).collect()
     };
@@ -72,22 +74,24 @@ pub fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout, car
     let consumers: Vec<_> = layout.consumers.iter().map(|card| port(card, 0.0)).collect();
     let link = Part::line([layout.producers.at(0.5, 1.0), layout.coordinator.at(0.5, 0.0)], Tone::Wire, 1.5);
     let link = if model.participants.ids.is_empty() { link.dash(Dash::Dotted) } else { link };
-    let reach = (first.band.x - layout.producers.right()) * 0.45;
-    let wires = [junction(&producers, &ends(0.0), reach), junction(&ends(1.0), &consumers, reach)];
+    let wires = [junction(&producers, &ends(0.0)), junction(&ends(1.0), &consumers)];
     picture.add(Item::new("wires").with(link).with_all(wires.concat()));
 }
 
-/// Joins every source to every target along one upright line, `reach` to the right of the sources.
-fn junction(sources: &[Point], targets: &[Point], reach: f32) -> Vec<Part> {
-    let (Some(source), Some(target)) = (sources.first(), targets.first()) else { return Vec::new() };
-    let wire = |from: &Point, to: &Point| {
-        let mut points = vec![*from, from.offset(reach, 0.0), point(from.x + reach, to.y), to.offset(-4.0, 0.0)];
-        points.dedup();
-        Part::arrow(points, Tone::Faint, 1.25)
+/// Joins every source to every target through one point, so that no two of them look like a pair.
+fn junction(sources: &[Point], targets: &[Point]) -> Vec<Part> {
+    let (Some(first), Some(last), Some(target)) = (sources.first(), sources.last(), targets.first()) else {
+        return Vec::new();
     };
-    let others = sources[1..].iter().flat_map(|from| {
-        let level = targets[1..].iter().find(|to| (to.y - from.y).abs() < 1.0);
-        [target].into_iter().chain(level).map(move |to| wire(from, to))
-    });
-    targets.iter().map(|to| wire(source, to)).chain(others).collect()
+    let x = |share: f32| first.toward(*target, share).x;
+    let waist = point(x(0.4), if targets.len() == 1 { target.y } else { first.toward(*last, 0.5).y });
+    let bend = |from: Point, x: f32, to: Point| {
+        let mut points = vec![from, point(x, from.y), point(x, to.y), to];
+        points.dedup();
+        points
+    };
+    let inward = sources.iter().map(|from| Part::line(bend(*from, x(0.2), waist), Tone::Faint, 1.25));
+    inward
+        .chain(targets.iter().map(|to| Part::arrow(bend(waist, x(0.6), to.offset(-3.0, 0.0)), Tone::Faint, 1.25)))
+        .collect()
 }

@@ -68,7 +68,7 @@ impl<'a> Track<'a> {
         let item = Item::new(self.id()).with(marks::lane(band)).with(self.title.clone()).named(self.id(), Tone::Ink);
         picture.add(self.with_future_names(item).label(label));
         let stable = Part::rect(band.split_left(edge - band.x, 0.0).0, 10.0).fill(Tone::Accent.shade(Shade::Wash));
-        picture.add(Item::new(format!("stable:{}", partition.name)).with(stable));
+        picture.add(Item::new(format!("stable:{}", partition.name)).with(stable).awaiting(partition.latest_marker()));
         if let Some(area) = self.slots.fold {
             picture.add(self.fold(area));
         }
@@ -160,12 +160,14 @@ impl<'a> Track<'a> {
     fn record(&self, record: &LogRecord, slot: Area) -> Item {
         let id = self.partition.item_id("record", record.offset);
         let tone = chips::tone_of(self.model, &record.record);
-        let mut parts = chips::chip(self.model, slot, &record.record, fate(record));
         let harm = self.model.uneven.harm(self.model.input.run(), self.partition, record);
+        let (area, badge) = harm.map_or((slot, Vec::new()), |harm| self.badge(harm, slot));
+        let mut parts = chips::chip(self.model, area, &record.record, fate(record));
         if harm.is_some() || self.model.uneven.missing_topic(record).is_some() {
-            parts[0] = parts[0].clone().stroke(harm.map_or(Tone::Bad, |harm| harm::severity(harm).tone()), 2.5);
+            let outline = Part { shape: Shape::Rect(slot, (slot.height * 0.25).min(11.0)), ..parts[0].clone() };
+            parts[0] = outline.stroke(harm.map_or(Tone::Bad, |harm| harm::severity(harm).tone()), 2.0);
         }
-        parts.extend(harm.map(|harm| self.badge(harm, slot, &parts)).unwrap_or_default());
+        parts.extend(badge);
         Item::new(&id)
             .with_all(parts)
             .named(format!("key:{}", chips::key_of(&record.record)), tone)
@@ -175,14 +177,17 @@ impl<'a> Track<'a> {
             .floating()
     }
 
-    /// The badge of a harm on the corner of a record, unless it would cover the record's text or the row above.
-    fn badge(&self, harm: Harm, slot: Area, chip: &[Part]) -> Vec<Part> {
-        let badge = harm::badge(harm, point(slot.right() + 3.0, (slot.y - 2.0).max(self.lane.band.y + 6.0)));
-        let number = Area::around(point(slot.center().x, self.lane.ruler.center().y), 36.0, self.lane.ruler.height);
-        let texts = chip.iter().filter(|part| matches!(part.shape, Shape::Text(_))).map(Part::bounds);
-        let is_covering =
-            texts.chain((number.height > 0.0).then_some(number)).any(|text| text.overlaps(badge[1].bounds()));
-        if is_covering || badge[0].bounds().x < slot.center().x { Vec::new() } else { badge }
+    /// The room that the badge of a harm leaves for a record's text, and the badge: on its corner, or else inside it.
+    fn badge(&self, harm: Harm, slot: Area) -> (Area, Vec<Part>) {
+        let corner = harm::badge(harm, slot.at(1.0, 0.0).offset(3.0, -1.0));
+        let width = corner[0].bounds().width;
+        if slot.y - self.lane.band.y >= 7.0 && slot.height >= 50.0 && slot.width / 2.0 >= width + 14.0 {
+            (slot, corner)
+        } else if slot.width >= width + 14.0 && slot.height >= 16.0 {
+            (slot.split_right(width, 0.0).1, harm::badge(harm, slot.at(1.0, 0.5).offset(-2.0, 0.0)))
+        } else {
+            (slot, Vec::new())
+        }
     }
 
     /// A record from before the run, the gap that compaction has left, or the outline of what will be appended.

@@ -19,6 +19,8 @@ const FLOW_PITCH_MAX: f32 = 190.0;
 const LANES_MAX: usize = 8;
 /// The height of the row that stands for the other partitions.
 const OVERFLOW: f32 = 26.0;
+/// The height of the row that says that there are no transactions.
+const NO_COORDINATOR: f32 = 32.0;
 
 /// The places of everything in the picture.
 pub struct Layout {
@@ -109,7 +111,7 @@ impl Layout {
         let is_crowded =
             model.is_fleet() || model.partitions.len() > 2 || (self.is_coordinator_below && model.partitions.len() > 1);
         let top_height = match model.is_fleet() {
-            true => (area.height * 0.42).min(260.0),
+            true => (area.height - 226.0).clamp(area.height * 0.34, area.height * 0.42).min(260.0),
             false => (area.height * if is_crowded { 0.26 } else { 0.33 }).clamp(50.0, 150.0),
         };
         let (top, rest) = area.split_top(top_height, 0.0);
@@ -117,8 +119,9 @@ impl Layout {
         let middle;
         if self.is_coordinator_below {
             self.producers = top;
+            let height = (area.height * if is_crowded { 0.19 } else { 0.22 }).clamp(54.0, 130.0);
             let (coordinator, rest) =
-                rest.split_bottom((area.height * if is_crowded { 0.19 } else { 0.22 }).clamp(54.0, 130.0), 0.0);
+                rest.split_bottom(if model.participants.ids.is_empty() { NO_COORDINATOR } else { height }, 0.0);
             let (bus, rest) = rest.split_bottom(
                 if model.partitions.len() == 1 { (area.height * 0.09).clamp(28.0, 44.0) } else { 16.0 },
                 0.0,
@@ -126,7 +129,11 @@ impl Layout {
             (self.coordinator, self.bus, middle) = (coordinator, bus, rest.split_top(8.0, 0.0).1);
         } else {
             let gap = if area.width >= 860.0 { 84.0 } else { 28.0 };
-            (self.producers, self.coordinator) = top.split_left((area.width * 0.35).clamp(232.0, 360.0), gap);
+            let width = match model.participants.ids.is_empty() {
+                true => area.width - gap - 240.0,
+                false => (area.width * 0.35).clamp(232.0, 360.0),
+            };
+            (self.producers, self.coordinator) = top.split_left(width, gap);
             (self.bus, middle) = rest.split_top(bus_height, 0.0);
         }
         let count = model.consumer_sets.len();
@@ -159,10 +166,13 @@ impl Layout {
             _ if model.is_fleet() => area.height * 0.41,
             1 if is_roomy => 84.0,
             2.. if is_roomy || area.height >= 360.0 => 102.0,
+            3.. if area.height >= if is_one_lane { 230.0 } else { 290.0 } => 96.0,
             1 if area.height >= 265.0 => 76.0,
             _ => 48.0,
         };
-        let coordinator_height = if model.is_fleet() {
+        let coordinator_height = if model.participants.ids.is_empty() {
+            NO_COORDINATOR
+        } else if model.is_fleet() {
             52.0
         } else if area.height >= 360.0 {
             76.0

@@ -44,7 +44,10 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, layout: &Layout, outlets: 
         let route = Route::new(track, layout, outlet.map_or(fallback, |outlet| outlet.at), slot);
         let is_newest = offset + 1 == partition.end_offset();
         let is_wired = outlet.is_some_and(|outlet| wired.iter().any(|other| std::ptr::eq(other, outlet)));
-        if is_wired && (is_newest || route.is_direct) {
+        // The wires of a lone producer go once its next transaction has begun.
+        let is_stale = !layout.is_coordinator_below
+            && track.model.log.latest().is_some_and(|known| marker_of(known.state).is_none());
+        if is_wired && !is_stale && (is_newest || route.is_direct) {
             let wire = Part::arrow(route.whole(), marker_tone(kind), 2.0);
             picture.add(Item::new(partition.item_id("wire", offset)).with(wire));
             if route.is_direct && layout.is_coordinator_below {

@@ -46,8 +46,8 @@ impl<'a> Model<'a> {
     pub fn new(input: &'a Input<'a>, has_switch: bool) -> Model<'a> {
         let run = &excerpt::near(input.run());
         let participants = Participants::new(run.last, excerpt::events(input.run()), input.subject);
-        let mut partitions = partition::partitions(&participants, run, excerpt::ends(input.run()));
-        partition::await_markers(&mut partitions, run.past, input.cue);
+        let partitions = partition::partitions(&participants, run, excerpt::ends(input.run()));
+
         let layers = Layers::of(input.subject);
         let is_foreground = |place: &usize| {
             let producer = participants.producers[*place];
@@ -91,6 +91,11 @@ impl<'a> Model<'a> {
     /// Whether it has the layout of [`super::flow`].
     pub fn is_flow(&self) -> bool {
         !self.layers.has_protocol() && !self.is_fleet()
+    }
+
+    /// Whether records have the colors of their producers, and not of their keys.
+    pub fn colors_producers(&self) -> bool {
+        self.participants.ids.len() > 1 && !self.is_fleet()
     }
 
     /// Whether words such as "open" and "COMMIT" take the place of the offsets under the log.

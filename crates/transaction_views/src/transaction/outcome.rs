@@ -8,6 +8,7 @@ use viewkit::Outcome;
 
 use super::application::noun;
 use super::chips::{capitalized, marker_word};
+use super::consumer_set::Delivery;
 use super::model::Model;
 use super::participants::id_of;
 use super::partition::{Partition, fate};
@@ -19,15 +20,20 @@ const KEY_MAX: usize = 16;
 pub fn outcome(model: &Model<'_>) -> Outcome {
     let is_open = |known: &&TransactionSnapshot| known.state == TransactionState::Ongoing;
     let oldest = model.log.transactions.iter().copied().filter(is_open).min_by_key(|known| known.started);
-    let present = match oldest.or(model.log.latest()) {
+    let mut present = match oldest.or(model.log.latest()) {
         _ if model.participants.ids.is_empty() => without_transactions(model),
         Some(known) => fenced(model, known).unwrap_or_else(|| Transaction::new(model, known).outcome()),
         None => idle(model),
     };
+    // An explanation could answer an open prediction.
+    if !model.input.shows_future {
+        present.detail.clear();
+    }
     let Some(write) = model.uneven.latest_harm() else { return present };
     let mut harm = uneven(model, write);
     // The harm stays in the headline while later transactions come and go.
-    if !model.participants.ids.is_empty() && !present.headline[0].starts_with(&subject(&write.key)) {
+    let has_news = !model.participants.ids.is_empty() || model.uneven.unfinished().is_some();
+    if has_news && !present.headline[0].starts_with(&subject(&write.key)) {
         harm.detail = present.headline.iter().map(|headline| format!("{headline}.")).collect();
     }
     harm
@@ -199,13 +205,17 @@ impl<'a> Transaction<'a> {
         }
         let state = if self.has_records { "written but not committed" } else { "open" };
         let outcome = Outcome::warning(format!("{name} is {state}")).or(format!("{name} is open"));
+        let mut receipts = model.consumer_sets.iter().flat_map(|consumers| &consumers.receipts);
+        if receipts.any(|receipt| receipt.delivery == Delivery::Held) {
+            let outcome = outcome.because("Until it ends, read_committed also waits for the records behind it.");
+            return outcome.because("It also holds back the records behind it.");
+        }
         let is_manual = owner.is_some_and(|owner| engine::pipeline::consumer_of(owner).is_none());
         if is_manual && model.is_flow() && model.input.subject.may_adjust("commands") {
             let outcome = outcome.because("Commit, abort or crash, and watch what each consumer receives.");
             return outcome.because("Commit, abort or crash, and see who gets it.");
         }
-        // The detail would answer a prediction.
-        if model.input.shows_future { outcome.because("read_committed waits for it to end.") } else { outcome }
+        outcome.because("read_committed waits for it to end.")
     }
 
     fn aborted(&self) -> Outcome {

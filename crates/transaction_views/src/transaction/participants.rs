@@ -75,7 +75,7 @@ impl<'a> Participants<'a> {
         producers
             .retain(|one| is_main(one) || (id_of(one).is_none() && own(one).iter().any(|at| touched.contains(at))));
         let has_shared_id = producers.iter().filter(|one| is_main(one) && id_of(one).is_some()).count() > ids.len();
-        let is_colored = layers.calls || layers.epochs;
+        let is_colored = layers.calls || layers.epochs || ids.len() > 1;
         let places = producers.iter().enumerate().map(|(place, one)| (&*one.name, place)).collect();
         Participants { partitions: in_order(last, &touched, focus), producers, ids, has_shared_id, places, is_colored }
     }
@@ -89,6 +89,7 @@ impl<'a> Participants<'a> {
     pub fn tone(&self, producer: &str) -> Tone {
         match self.place(producer) {
             Some(_) if !self.is_colored => Tone::Ink,
+            Some(place) if !self.ids.is_empty() && id_of(self.producers[place]).is_none() => Tone::Dim,
             Some(place) if self.producers.len() > 1 => marks::member_tone(place),
             Some(_) => Tone::Accent,
             None => Tone::Dim,

@@ -6,7 +6,7 @@ use engine::event::{Api, BatchView, MessageView, Record, TopicPartition};
 use engine::snapshot::{Fate, LogRecord, PartitionSnapshot};
 use engine::transaction::{MarkerKind, TransactionEvent};
 use engine::{Event, EventKind, KafkaError, NodeId};
-use viewkit::{Cue, Run};
+use viewkit::Run;
 
 use super::participants::{self, Participants};
 
@@ -49,7 +49,6 @@ pub struct Partition<'a> {
     pub rejection: Option<Rejection<'a>>,
     /// Whether a write is rejected at any time of the run.
     pub ever_rejects: bool,
-    stable_offset: u64,
 }
 
 /// A batch in a Produce request.
@@ -120,24 +119,6 @@ pub fn partitions<'a>(
     tracker.partitions
 }
 
-/// Without followers to wait for, a marker advances the last stable offset in the same queue entry. This holds the
-/// offset back until its own beat.
-pub fn await_markers(partitions: &mut [Partition<'_>], past: &[Event], cue: Option<Cue>) {
-    for event in past.iter().rev().take_while(|event| cue.is_some_and(|cue| event.index > cue.event)) {
-        if let EventKind::Transaction(TransactionEvent::LastStableOffsetAdvanced { partition, .. }) = &event.kind
-            && let Some(partition) = partitions.iter_mut().find(|one| one.at == *partition)
-            && let Some((marker, before)) = partition.log().split_last()
-            && marker_in(marker).is_some()
-            && marker.appended == event.moment
-        {
-            let writer = |record: &LogRecord| record.origin.map(|origin| origin.producer_id);
-            let own = before.iter().rev().filter(|record| writer(record) == writer(marker));
-            let first = own.take_while(|record| marker_in(record).is_none()).last().unwrap_or(marker);
-            partition.stable_offset = partition.stable_offset.min(first.offset);
-        }
-    }
-}
-
 impl<'a> Partition<'a> {
     fn new(at: &TopicPartition, run: &Run<'a>) -> Partition<'a> {
         let state = participants::find(run.snapshot, at);
@@ -162,7 +143,6 @@ impl<'a> Partition<'a> {
             has_ignored_duplicate: false,
             rejection: None,
             ever_rejects: false,
-            stable_offset: state.map_or(0, |state| state.last_stable_offset),
         }
     }
 
@@ -191,7 +171,12 @@ impl<'a> Partition<'a> {
 
     /// The last stable offset.
     pub fn stable_offset(&self) -> u64 {
-        self.stable_offset
+        self.state.map_or(0, |state| state.last_stable_offset)
+    }
+
+    /// The id of the item for the latest marker, which must land before the records that it releases are read.
+    pub fn latest_marker(&self) -> Option<String> {
+        self.markers.range(..self.end_offset()).next_back().map(|(offset, _)| self.item_id("marker", *offset))
     }
 
     /// The first offset of the oldest transaction that has no marker here yet.

@@ -1,6 +1,6 @@
 //! Which producers have a card, and where.
 
-use picture::{Action, Area, Item, Part, Picture, Tone, marks, text};
+use picture::{Action, Area, Face, Item, Part, Picture, Tone, font, marks, text};
 
 use super::model::Model;
 use super::{card, fleet};
@@ -10,7 +10,7 @@ const FIRST: &str = "first-producer";
 /// The height of the row for the producers without a card, in the basic form.
 pub const MORE_HEIGHT: f32 = 24.0;
 /// The smallest card: a name and one call.
-const CARD_MIN: (f32, f32) = (150.0, 42.0);
+const CARD_MIN: (f32, f32) = (150.0, 45.0);
 /// The width between two cards that share a transactional id.
 const LINK: f32 = 200.0;
 
@@ -44,10 +44,16 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) -> Vec<Option<
     }
     if let Some(cell) = cells.get(shown).filter(|_| shown < producers.len()) {
         let more = units::count((producers.len() - shown) as u64, "more producer");
+        let words = font::first_that_fits(
+            &[&more, &format!("{} more", producers.len() - shown)],
+            12.0,
+            Face::Sans,
+            cell.width - 8.0,
+        );
         let next = producers[order[shown]].name.to_string();
         let item = Item::new("more-producers").with(Part::rect(*cell, 10.0).stroke(Tone::Wire, 1.0));
         picture.add(
-            item.with(text(cell.center(), &more).size(12.0).dim().middle().fit(cell.width - 8.0))
+            item.with(text(cell.center(), words).size(12.0).dim().middle())
                 .label(more)
                 .on_click(Action::Show(FIRST.to_owned(), next)),
         );

@@ -20,6 +20,8 @@ const FOLD: f32 = 60.0;
 const TAIL: f32 = 64.0;
 /// The narrowest record, which shows only the sign of its key.
 const DENSE: f32 = 24.0;
+/// Room in a low record for the badge of a harm.
+const BADGE: f32 = 26.0;
 
 /// The slots of one lane.
 pub struct Slots {
@@ -56,7 +58,7 @@ impl Slots {
         let width =
             |offset: u64, widths: Widths| widths.gap + if is_marker(offset) { widths.marker } else { widths.record };
         if model.is_flow() {
-            let (widths, arriving) = (steady_widths(partition, row), u64::from(!partition.arriving.is_empty()));
+            let (widths, arriving) = (steady_widths(model, partition, row), u64::from(!partition.arriving.is_empty()));
             let end = due.unwrap_or(0).max(partition.end_offset() + arriving);
             return Slots::scrolled(partition, row, end, widths.gap, |offset| width(offset, widths));
         }
@@ -137,11 +139,13 @@ impl Slots {
 }
 
 /// Slots that keep their size as the log grows. About three transactions of one record fill the row.
-fn steady_widths(partition: &Partition<'_>, row: Area) -> Widths {
+fn steady_widths(model: &Model<'_>, partition: &Partition<'_>, row: Area) -> Widths {
+    let is_harmed = |record| model.uneven.harm(model.input.run(), partition, record).is_some();
+    let badge = if row.height < 50.0 && partition.log().iter().any(is_harmed) { BADGE } else { 0.0 };
     let needed = partition.records.values().map(|record| {
         let has_value = row.height >= 34.0 || record.internal.is_some();
         let value = if has_value { font::width(&value_of(record), 12.0, Face::Sans) } else { 0.0 };
-        font::width(key_of(record), 12.0, Face::Bold).max(value) + 9.0
+        (font::width(key_of(record), 12.0, Face::Bold) + badge).max(value) + 9.0
     });
     Widths {
         record: needed.fold((row.width / 5.5).min(row.height * 2.2), f32::max).clamp(36.0, 116.0),

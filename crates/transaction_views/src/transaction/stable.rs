@@ -30,7 +30,9 @@ pub fn tag(track: &Track<'_>, edge: f32) -> Area {
 /// The label in the lane's header, where there is no room for a tag.
 pub fn note(track: &Track<'_>) -> Option<Text> {
     let (partition, edge) = (track.partition, track.slots.edge(track.partition.stable_offset()));
-    let is_needed = track.model.layers.offsets || partition.open_from().is_some();
+    let all = &track.model.partitions;
+    let is_example = all[0].at == partition.at && all.iter().all(|other| other.open_from().is_none());
+    let is_needed = track.model.layers.offsets || partition.open_from().is_some() || is_example;
     if !is_needed || !track.has_stable_offset() || tag(track, edge).height > 0.0 {
         return None;
     }
@@ -45,7 +47,7 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, edge: f32, tag: Area) {
     let bottom =
         if tag.height > 0.0 { tag.center().y.max(lane.band.bottom() - 4.0) } else { lane.cells.bottom() + 2.0 };
     let line = Part::line([point(edge, lane.band.y + 1.0), point(edge, bottom)], Tone::Accent, 2.0);
-    let mut item = Item::new(&name).with(line).named(&name, Tone::Accent);
+    let mut item = Item::new(&name).with(line).awaiting(partition.latest_marker()).named(&name, Tone::Accent);
     if tag.height > 0.0 {
         item = item
             .with(Part::rect(tag, 5.0).fill(Tone::Accent))

@@ -42,7 +42,8 @@ pub fn countdown(model: &Model<'_>) -> Option<Countdown<'static>> {
         let (origin, since) = (start.map_or(0, |event| event.moment.time.0), known.started?);
         let due = (since + known.timeout).0.max(model.input.now.0.saturating_sub(1));
         let until = Time(origin + (due.saturating_sub(origin) / every + 1) * every);
-        let what: &[&str] = if every <= 1_000_000 { &["Times out"] } else { &["Timeout check aborts it", "Aborts it"] };
+        // With rare checks, the abort comes well after the timeout.
+        let what: &[&str] = if every <= 1_000_000 { &["Times out"] } else { &["Auto-abort"] };
         Some(Countdown { id: "transaction", what, since, until })
     });
     countdowns.min_by_key(|countdown| countdown.until).filter(|_| model.input.shows_future)

@@ -41,7 +41,7 @@ impl Uneven {
 
     /// The latest job whose other record may still follow.
     pub fn unfinished(&self) -> Option<&UnevenWrite> {
-        self.0.iter().rfind(|write| !write.is_abandoned)
+        self.0.iter().rfind(|write| !write.is_abandoned && !is_repeated(write))
     }
 
     /// The harm whose badge a record wears.

@@ -2,7 +2,7 @@
 
 use engine::event::Record;
 use engine::snapshot::Fate;
-use picture::{Area, Face, Icon, Item, Part, Picture, Point, Text, Tone, font, marks, point, text};
+use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Point, Text, Tone, font, marks, point, text};
 use viewkit::Cue;
 
 use super::beats::IMPACT;
@@ -144,7 +144,7 @@ fn fence(picture: &mut Picture, track: &Track<'_>) -> bool {
     let bar = Part::rect(area, FENCE / 2.0);
     let epoch = fence_epoch(track);
     if epoch.is_none() && partition.rejection.is_none() {
-        picture.add(item.with(bar.fill(Tone::Line)));
+        picture.add(item.with(bar.stroke(Tone::Line, 1.0).dash(Dash::Dashed)));
         return false;
     }
     let word = epoch
@@ -168,6 +168,7 @@ fn fence(picture: &mut Picture, track: &Track<'_>) -> bool {
         });
     picture.add(
         item.with(bar.fill(Tone::Bad))
+            .with_all(lane.side.is_none().then(|| Part::hatch(area, FENCE / 2.0, Tone::Panel)))
             .with_all(note)
             .label(format!("{word}. Writes with an older epoch are rejected"))
             .inside(track.id()),

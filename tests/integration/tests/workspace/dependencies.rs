@@ -90,7 +90,7 @@ const RULES: &[Rule] = &[
     },
     Rule {
         package: "transaction_views",
-        ours: &["actions", "audit", "engine", "picture", "viewkit"],
+        ours: &["actions", "audit", "engine", "picture", "variation", "viewkit"],
         third_party: Some(&[]),
     },
     Rule {

@@ -1,0 +1,203 @@
+//! Playing with the transaction view: its buttons, outcomes and countdown, and the order of cause and effect.
+
+use std::rc::Rc;
+
+use engine::{Duration, Time};
+use picture::{Action, Picture, Size, check};
+use player::{FORMATS, LessonRunner, Player, Sandbox};
+use views::{SIZE_MIN, Subject, View};
+
+use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
+use crate::transaction::{choosing, is_hatched, item, one_transaction, picture, picture_at, says};
+
+const HOME: Size = Size::new(1_284.0, 450.0);
+const PHONE: Size = Size::new(351.0, 470.0);
+const SIZES: [Size; 5] = [HOME, Size::new(638.0, 480.0), PHONE, LAPTOP, SIZE_MIN];
+
+/// The home page's tab.
+struct Tab(LessonRunner, Player);
+
+impl Tab {
+    fn open() -> Tab {
+        let (runner, player) =
+            LessonRunner::open(Sandbox::TRANSACTIONS.opening(scenario("try-transactions"))).expect("it opens");
+        Tab(runner, player)
+    }
+
+    /// Presses buttons or menu entries of the phone's picture, a second apart.
+    fn press(&mut self, labels: &[&str]) -> Rc<Picture> {
+        let Tab(runner, player) = self;
+        for label in labels {
+            let action = match *label {
+                "off" | "on" => Action::Set("transactions".to_owned(), (*label).to_owned()),
+                _ => action(&picture(player, PHONE), label),
+            };
+            runner.perform(player, &action).unwrap_or_else(|error| panic!("{label}: {error}"));
+            player.pause();
+            let now = if let Action::Skip(time) = action { Time(time) } else { player.now() };
+            player.seek(now + Duration::from_secs(1));
+        }
+        assert_legible(player, &labels.join(", "));
+        picture(player, HOME)
+    }
+}
+
+fn action(picture: &Picture, label: &str) -> Action {
+    let button = picture.controls.iter().find(|control| control.label.starts_with(label));
+    let entry = picture.items.iter().flat_map(|item| &item.menu).find(|(other, _)| other == label);
+    button.map(|button| button.actions()[0]).or(entry.map(|(_, action)| action)).expect(label).clone()
+}
+
+fn assert_legible(player: &mut Player, place: &str) {
+    for size in SIZES {
+        assert_eq!(check::flaws(&picture(player, size), &[]), [], "{place} at {size:?}");
+    }
+}
+
+fn outcome(picture: &Picture) -> [&str; 3] {
+    ["outcome.headline", "outcome.severity", "read_committed"].map(|name| &*picture.facts[name])
+}
+
+#[test]
+fn the_buttons_commit_and_abort_one_trip_after_another_until_the_logs_scroll() {
+    let mut tab = Tab::open();
+    let first = tab.press(&[]);
+    assert_eq!(outcome(&first), ["Trip 3 is written but not committed", "warning", "2"]);
+    assert!(["Epoch", "LSO", "broker", "Prepare"].iter().all(|jargon| !says(&first, jargon)));
+    assert_eq!(outcome(&tab.press(&["Commit"])), ["Trip 3 is committed", "good", "4"]);
+    assert_eq!(outcome(&tab.press(&["Send fare", "Abort"])), ["Trip 4 was aborted", "good", "4"]);
+    let last = tab.press(&["Send payout", "Send fare", "Commit"]);
+    assert_eq!(outcome(&last), ["Trip 5 is committed", "good", "6"]);
+    assert!(last.item("earlier:fares-0").is_some());
+    assert!(picture(&mut tab.1, PHONE).item("earlier:read_uncommitted:fares").is_some());
+    let places = |picture: &Picture| -> Vec<_> {
+        picture.controls.iter().filter(|it| !it.id.starts_with("skip")).map(|it| (it.id.clone(), it.area)).collect()
+    };
+    assert_eq!(places(&first), places(&last));
+    let detailed = tab.press(&["Send fare", "Details"]);
+    assert!(["Epoch", "LSO", "broker", "Prepare"].iter().all(|words| says(&detailed, words)));
+    assert!(detailed.items.iter().all(|item| !item.id.starts_with("wire:")), "the last commit's wires are gone");
+}
+
+#[test]
+fn a_restart_retries_the_trip_which_charges_twice_only_without_transactions() {
+    let mut tab = Tab::open();
+    assert_eq!(outcome(&tab.press(&["Crash"])), ["Trip 3 is stuck in an open transaction", "warning", "2"]);
+    assert_eq!(outcome(&tab.press(&["Restart"])), ["Trip 3 was aborted", "good", "2"]);
+    assert_eq!(outcome(&tab.press(&["Send fare", "Send payout", "Commit"])), ["Trip 3 is committed", "good", "4"]);
+    let mut tab = Tab::open();
+    assert_eq!(outcome(&tab.press(&["off"])), ["Trip 2 has a fare but no payout", "bad", "5"]);
+    let twice = tab.press(&["Send fare", "Crash", "Restart", "Send fare", "Send payout"]);
+    assert_eq!(outcome(&twice), ["The fare of trip 4 was written twice", "bad", "8"]);
+    assert!(says(&twice, "2×") && matches!(action(&twice, "Commit"), Action::Refuse(_)));
+    assert_eq!(outcome(&tab.press(&["on"]))[..2], ["Trip 4 is committed", "good"]);
+}
+
+#[test]
+fn the_producer_can_go_on_after_a_timeout() {
+    for recovery in [&[][..], &["Abort"], &["Commit", "Restart"]] {
+        let mut tab = Tab::open();
+        assert_eq!(outcome(&tab.press(&["Skip ahead"])), ["Trip 3 timed out and was aborted", "warning", "2"]);
+        let last = tab.press(&[recovery, &["Send fare", "Send payout", "Commit"]].concat());
+        assert_eq!(outcome(&last), ["Trip 3 is committed", "good", "4"], "after {recovery:?}");
+    }
+}
+
+#[test]
+fn the_countdown_ends_at_the_check_that_aborts() {
+    for name in ["try-transactions", "transaction-limits"] {
+        let Action::Skip(micros) = action(&picture_at(&scenario(name), 4_000), "Skip ahead") else {
+            panic!("it skips")
+        };
+        let states =
+            [micros / 1_000 - 1, micros / 1_000 + 100].map(|at| picture_at(&scenario(name), at).facts["state"].clone());
+        assert_eq!(states, ["Ongoing", "CompleteAbort"], "{name}");
+    }
+}
+
+#[test]
+fn a_second_instance_fences_the_frozen_one() {
+    let mut tab = Tab::open();
+    assert_eq!(outcome(&tab.press(&["Freeze", "Start a second instance"])), ["Producer is fenced", "good", "2"]);
+    assert!(says(&tab.press(&["Unfreeze", "Send fare"]), "Rejected"));
+    let last = tab.press(&["Send fare: producer-2", "Send payout: producer-2", "Commit: producer-2"]);
+    assert_eq!(outcome(&last), ["Trip 3 is committed", "good", "4"]);
+}
+
+#[test]
+fn in_the_lessons_a_bug_is_red_and_its_fix_green_with_the_producers_in_the_same_places() {
+    let [half, twice, fixed] =
+        ["between", "second", "redo"].map(|step| picture(&mut at_step("two-sends-one-crash", step).1, LAPTOP));
+    assert_eq!(outcome(&half), ["trip-9001 has a fare but no payout", "bad", "1"]);
+    assert_eq!(outcome(&twice), ["The fare of trip-9001 was written twice", "bad", "3"]);
+    assert_eq!(outcome(&fixed), ["trip-9001 is committed", "good", "2"]);
+    assert_eq!(outcome(&picture_at(&choosing("zombie-fencing", &[("stall", "20 s")]), 35_000)), outcome(&twice));
+    for id in ["producer:fare-writer", "producer:fare-writer-b"] {
+        let look = |picture: &Picture| (item(picture, id).position().x < LAPTOP.width / 2.0, picture.tone_of(id));
+        assert_eq!(look(&twice), look(&fixed));
+    }
+}
+
+#[test]
+fn a_read_uncommitted_consumer_does_not_learn_of_an_abort() {
+    let mut tab = Tab::open();
+    let (before, after, id) = (tab.press(&[]), tab.press(&["Abort"]), "read_uncommitted:Received:fares-0@4");
+    assert!(item(&before, id).looks_like(item(&after, id)) && !is_hatched(item(&before, id)));
+}
+
+#[test]
+fn interleaved_records_have_the_colors_of_their_producers() {
+    let picture = picture(&mut at_step("abort-and-readers", "committed").1, LAPTOP);
+    let [first, second, other, producer] =
+        ["key:a1", "key:a2", "key:b1", "producer:T1"].map(|name| picture.tone_of(name));
+    assert!(first == producer && second == producer && other != producer);
+}
+
+fn assert_marker_lands_first(frames: &[Rc<Picture>], partition: &str, offset: u64) {
+    let place = |frame: &Picture, id: String| frame.item(&id).map(picture::Item::position);
+    let marker = |frame: &Picture| place(frame, format!("marker:{partition}@{offset}"));
+    let line = |frame: &Picture| place(frame, format!("lso:{partition}"));
+    let slot = marker(frames.last().expect("it plays")).expect("it has landed");
+    let latest = frames.iter().rev().take_while(|frame| marker(frame).is_some());
+    let flight: Vec<_> = latest.filter(|frame| marker(frame).is_some_and(|at| at.distance(slot) > 4.0)).collect();
+    let lines: Vec<_> = flight.iter().filter_map(|frame| line(frame)).map(|at| at.x).collect();
+    assert!(lines.len() > 1 && lines.iter().all(|x| (x - lines[0]).abs() < 1.0), "{partition}@{offset}: {lines:?}");
+}
+
+#[test]
+fn the_last_stable_offset_waits_for_its_marker_and_records_avoid_the_other_consumer() {
+    let mut unreplicated = player_at(&one_transaction(1, 2), View::Transaction, 0);
+    unreplicated.play_until(Time::from_millis(2_000));
+    assert_marker_lands_first(&frames(&mut unreplicated, LAPTOP), "orders-0", 2);
+    for format in &FORMATS[..3] {
+        let (mut runner, mut player) = at_step("two-sends-one-crash", "abort");
+        runner.advance(&mut player);
+        let frames = frames(&mut player, format.size);
+        for (partition, offset) in [("fares-2", 41), ("fares-2", 43), ("driver-payouts-7", 119)] {
+            assert_marker_lands_first(&frames, partition, offset);
+        }
+        for frame in &frames {
+            let card = item(frame, "consumers:read_committed").bounds();
+            let mut others = frame.items.iter().filter(|item| item.id.starts_with("read_uncommitted:Received"));
+            assert!(others.all(|chip| !card.contains(chip.position())), "on {}", format.name);
+        }
+    }
+}
+
+#[test]
+fn every_example_of_the_playground_is_legible_and_accounts_for_its_partitions() {
+    for file in std::fs::read_dir("../playground/examples").expect("the folder exists") {
+        let text = std::fs::read_to_string(file.expect("an entry").path()).expect("a file");
+        let mut example = course::scenario_from_text(&text).expect("it is valid");
+        example.duration = Some(Duration::from_secs(4));
+        let mut player = player_at(&example, View::Transaction, 4_000);
+        player.set_subject(Subject { layers: Some(Vec::new()), is_playground: true, ..Subject::default() });
+        assert_legible(&mut player, &example.name);
+        if example.name == "online-shop" {
+            let (wide, narrow) = (picture(&mut player, HOME), picture(&mut player, SIZE_MIN));
+            assert!(wide.item("consumers:read_committed").is_some());
+            assert!(wide.item("partition:orders-3").is_some() && says(&narrow, "more partitions"));
+            assert!([wide, narrow].iter().all(|it| it.controls.iter().any(|control| control.text() == "Commit")));
+        }
+    }
+}
