@@ -5,8 +5,8 @@
 //!
 //! Layers: `calls` (each producer's calls and its request to the coordinator), `coordinator-log` (its entries, and the
 //! wires to their markers), `epochs`, `offsets` (the last stable offset by name, and offsets instead of words under the
-//! records), `brokers` (who leads and who coordinates), `timeout` (the gauge) and `pending` (outlines of what is still to
-//! be written or received). Without the first two, records flow from left to right.
+//! records), `brokers` (who leads and who coordinates), `timeout` (the gauge) and `pending` (outlines of what is still
+//! to be written or received). Without the first two, records flow from left to right.
 //!
 //! Names for captions: `producer:NAME` (with dashes for spaces), `epoch:NAME`, `call:NAME` (its latest call),
 //! `coordinator`, `state:PrepareCommit` (and the other states), `partition:fares-2`, `lso:fares-2`, `key:KEY`,
@@ -70,7 +70,9 @@ fn draw(input: &Input<'_>) -> Picture {
     }
     let switch = offers::switch(input);
     let has_switch = switch.is_some();
-    header::above(input, Vec::from_iter(switch), LAYERS, &|input| body(input, has_switch))
+    header::above(input, switch.into_iter().chain(offers::size_switch(input)).collect(), LAYERS, &|input| {
+        body(input, has_switch)
+    })
 }
 
 fn body(input: &Input<'_>, has_switch: bool) -> (Picture, Outcome) {

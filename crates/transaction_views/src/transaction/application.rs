@@ -110,9 +110,10 @@ impl Output {
     pub fn send(&self, model: &Model<'_>, name: &str, job: u64) -> Command {
         let own = self.key(job);
         let mut script = model.input.run().scenario.script.iter().map(|scripted| &scripted.command);
-        let scripted = script.find(
-            |command| matches!(command, Command::Send { topic, key: Some(key), .. } if *topic == self.topic && *key == own),
-        );
+        let scripted = script.find(|command| match command {
+            Command::Send { topic, key: Some(key), .. } => *topic == self.topic && *key == own,
+            _ => false,
+        });
         let mut command = scripted.cloned().unwrap_or_else(|| {
             let lanes = model.partitions.iter().filter(|one| *one.at.topic == *self.topic && one.state.is_some());
             let lane = lanes.take(TARGETS_MAX).cycle().nth(job as usize % TARGETS_MAX);

@@ -12,7 +12,7 @@ use super::model::Model;
 /// Wider pictures are centered.
 const WIDTH_MAX: f32 = 1400.0;
 /// The height of a lane with its title: the least, and the most.
-const PITCH: (f32, f32) = (44.0, 140.0);
+const PITCH: (f32, f32) = (41.0, 140.0);
 /// The most in the basic form.
 const FLOW_PITCH_MAX: f32 = 190.0;
 /// Lanes that are drawn in full, at most.
@@ -163,6 +163,8 @@ impl Layout {
         }
         let is_roomy = is_one_lane && area.height >= 290.0;
         let top_height = match model.participants.producers.len() {
+            // Four rows of tiles.
+            13.. if model.is_fleet() && area.height >= 330.0 => (area.height * 0.41).max(148.0),
             _ if model.is_fleet() => area.height * 0.41,
             1 if is_roomy => 84.0,
             2.. if is_roomy || area.height >= 360.0 => 102.0,

@@ -24,6 +24,13 @@ pub fn switch(input: &Input<'_>) -> Option<Control> {
     switches::choice(input, "transactions", "Transactions", &[("off", "Off"), ("on", "On")], &current)
 }
 
+/// The size of a workload's transactions.
+pub fn size_switch(input: &Input<'_>) -> Option<Control> {
+    const SETTING: &str = "records_per_transaction";
+    let current = variation::current(input.run().scenario, SETTING)?;
+    switches::choice(input, SETTING, "Records per transaction", &["1", "10", "100", "500"].map(|it| (it, it)), &current)
+}
+
 /// Adds a transactional producer that commits one record, and a topic for it if there is none.
 pub fn add_producer(input: &Input<'_>) -> Option<Action> {
     if !input.subject.may_adjust("commands") {
