@@ -15,6 +15,7 @@ mod live;
 mod metrics;
 mod migration;
 mod own;
+mod pipeline;
 mod predictions;
 mod presses;
 mod producer;

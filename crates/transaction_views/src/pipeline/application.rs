@@ -17,6 +17,8 @@ pub struct Application {
     /// It uses `copy_to`, so its outputs do not name their inputs and it has no transactions.
     pub is_copier: bool,
     pub is_transactional: bool,
+    /// It commits the offsets of a poll before it processes the records.
+    pub commits_first: bool,
 }
 
 pub struct Instance {
@@ -63,6 +65,7 @@ impl Application {
             instances: Vec::new(),
             is_copier: spec.copy_to.is_some(),
             is_transactional: spec.configs.contains_key(TRANSACTIONAL_ID_PREFIX),
+            commits_first: spec.configs.get("app.commit").is_some_and(|order| order == "before"),
         };
         let client_id = spec.configs.get("client.id").unwrap_or(&spec.name).clone();
         Some((application, Instance { name: spec.name.clone(), client_id, producer }))

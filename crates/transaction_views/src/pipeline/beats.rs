@@ -6,7 +6,7 @@ use engine::{Event, EventKind, NodeId, pipeline};
 use picture::Tone;
 use viewkit::{Beat, Trace};
 
-/// The phase of a timeout's beat, in which its countdown reaches zero.
+/// The phase of a session timeout's beat, in which its countdown reaches zero.
 pub const RUNNING_OUT: u8 = 1;
 
 pub fn keeps(event: &Event) -> bool {
@@ -15,6 +15,7 @@ pub fn keeps(event: &Event) -> bool {
         EventKind::RecordsRead { .. }
         | EventKind::CommandApplied { .. }
         | EventKind::ConsumerFailed { .. }
+        | EventKind::BrokerStarted { .. }
         | EventKind::LeaderLost { .. }
         | EventKind::Group(
             GroupEvent::OffsetsCommitted { .. }
@@ -55,9 +56,9 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                 key(1_000, "A session expired", Tone::Warn).phase(RUNNING_OUT)
             }
             EventKind::Transaction(TransactionEvent::TransactionTimedOut { .. }) => {
-                key(1_000, "The transaction timed out", Tone::Warn).phase(RUNNING_OUT)
+                key(1_000, "The transaction timed out", Tone::Warn)
             }
-            EventKind::RecordsRead { .. } | EventKind::Transaction(_) => return None,
+            EventKind::BrokerStarted { .. } | EventKind::RecordsRead { .. } | EventKind::Transaction(_) => return None,
             _ => Beat::at(event, 200),
         })
     };

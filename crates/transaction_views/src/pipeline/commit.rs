@@ -52,10 +52,17 @@ fn notes(picture: &mut Picture, model: &Model<'_>, lane: &Lane) {
 
 /// Returns where it is.
 fn flag(picture: &mut Picture, model: &Model<'_>, layout: &Layout, lanes: &[Lane], tone: Tone) -> Area {
-    let offsets = || lanes.iter().map(|lane| model.progress[lane.index].committed);
-    let numbers: Vec<String> = offsets().map(|it| it.map_or("none".to_owned(), |it| it.to_string())).collect();
-    let (has_any, numbers) = (offsets().any(|offset| offset.is_some()), numbers.join(", "));
-    let title = format!("Committed {}", units::plural(lanes.len(), "offset"));
+    let number = |lane: &Lane| {
+        let offset = model.progress[lane.index].committed?;
+        Some(if model.inputs.len() == 1 {
+            offset.to_string()
+        } else {
+            format!("{offset} in P{}", model.inputs[lane.index].number)
+        })
+    };
+    let numbers: Vec<String> = lanes.iter().filter_map(number).collect();
+    let (has_any, numbers) = (!numbers.is_empty(), numbers.join(", "));
+    let title = format!("Committed {}", units::plural(model.inputs.len(), "offset"));
     let wordings = match has_any {
         true => vec![format!("{title} {numbers}"), format!("Committed {numbers}"), title],
         false => vec!["No committed offset".to_owned(), "No commit".to_owned()],

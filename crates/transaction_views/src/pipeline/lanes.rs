@@ -68,7 +68,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) -> Lanes 
     let mut inputs = place(model, &model.inputs, layout.input, model.nouns.0);
     for lane in &mut inputs {
         let progress = model.progress[lane.index];
-        lane.scroll(&model.inputs[lane.index], progress.pending.saturating_sub(1), progress.written);
+        lane.scroll(
+            &model.inputs[lane.index],
+            progress.pending.min(progress.written).saturating_sub(1),
+            progress.written,
+        );
     }
     let mut outputs = place(model, &model.outputs, layout.output, model.nouns.1);
     outputs.iter_mut().for_each(|lane| lane.scroll(&model.outputs[lane.index], u64::MAX, 0));
@@ -115,7 +119,7 @@ fn place(model: &Model<'_>, logs: &[Log<'_>], area: Area, noun: &str) -> Vec<Lan
     let inputs = model.run.last.topics.iter().filter(|it| model.inputs.iter().any(|log| log.topic == &*it.name));
     let entries = inputs.flat_map(|topic| topic.partitions.iter().flat_map(|partition| &partition.records).take(64));
     let key = entries.filter_map(|entry| entry.record.key_text.as_deref()).map(width).fold(0.0, f32::max);
-    let pitch = (key + 16.0).max(width(noun) + 10.0).clamp(if area.width >= 420.0 { 58.0 } else { 43.0 }, 88.0);
+    let pitch = (key + 16.0).max(width(noun) + 10.0).clamp(if area.width >= 390.0 { 55.0 } else { 43.0 }, 88.0);
     let lane = |(row, index): (usize, &usize)| Lane::new(*index, area.row(row, shown.len(), GAP), gutter, pitch);
     shown.iter().enumerate().map(lane).collect()
 }
@@ -127,7 +131,7 @@ fn side(picture: &mut Picture, (role, title): (&str, &str), logs: &[Log<'_>], la
     let notes = [
         (lanes.len() < logs.len()).then(|| format!("{} of {} partitions", lanes.len(), logs.len())),
         (earlier > 0).then(|| format!("{} earlier", units::grouped(earlier))),
-        (later > 0).then(|| format!("{} waiting", units::grouped(later))),
+        (later > 0).then(|| format!("{} later", units::grouped(later))),
     ];
     let notes: Vec<String> = notes.into_iter().flatten().collect();
     let name = text(heading.at(0.0, 0.5), title).size(14.0).bold().fit(heading.width * 0.45);

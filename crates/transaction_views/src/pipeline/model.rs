@@ -103,7 +103,7 @@ impl<'a> Model<'a> {
             let latest = own.max_by_key(|(source, entry)| (entry.appended, source.1));
             let written = if self.application.is_copier { end } else { latest.map_or(0, |(source, _)| source.1 + 1) };
             progress.pending = progress.committed.unwrap_or(if self.application.group.is_some() { first } else { end });
-            progress.written = written.max(progress.pending);
+            progress.written = if self.application.commits_first { written } else { written.max(progress.pending) };
         }
         all
     }
@@ -133,7 +133,7 @@ impl<'a> Model<'a> {
         let offsets = self.progress[index].pending..self.progress[index].written;
         let entries = self.inputs[index].records.iter().filter(|entry| offsets.contains(&entry.offset));
         let markers = entries.filter(|entry| entry.origin.is_some_and(|origin| origin.marker.is_some()));
-        offsets.end - offsets.start - markers.count() as u64
+        offsets.end.saturating_sub(offsets.start) - markers.count() as u64
     }
 
     /// `None` until it starts.

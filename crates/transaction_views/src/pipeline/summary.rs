@@ -83,6 +83,9 @@ fn running(model: &Model<'_>) -> Outcome {
         (true, _) => outcome.because("As seen by read_committed consumers."),
         _ if model.application.group.is_none() => outcome.because("Without a group.id, it commits no offsets."),
         _ if !model.input.shows_future => outcome,
+        _ if model.application.commits_first => {
+            outcome.because(format!("It commits first, so a crash can skip {}.", plural(2_u32, input)))
+        }
         (false, 0) => outcome.because(format!("Every processed {input} is committed.")),
         (false, number) => outcome.because(format!("A crash now would repeat {}.", count(number, input))),
     }

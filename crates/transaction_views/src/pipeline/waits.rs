@@ -82,15 +82,10 @@ fn first_join(model: &Model<'_>, group: &GroupSnapshot) -> Option<Wait> {
     Some(Wait { id: "join", what: &["The group starts", "Starts"], since, until })
 }
 
-/// The coordinator looks for expired transactions only periodically, so the look-ahead has the true deadline.
 fn transaction(model: &Model<'_>, instance: &Instance) -> Option<Wait> {
     let id = producer(model, instance)?.transactional_id.as_ref()?;
     let known = model.run.snapshot.transactions.iter().find(|known| known.transactional_id == *id)?;
     let since = known.started.filter(|_| known.state == TransactionState::Ongoing)?;
-    let abort = running_out(model).into_iter().chain(model.run.future).find(|event| {
-        matches!(&event.kind, EventKind::Transaction(TransactionEvent::TransactionTimedOut { transactional_id, open_for, .. })
-            if transactional_id == id && event.moment.time.0.saturating_sub(open_for.0) <= model.input.now.0)
-    });
-    let until = abort.map_or(since + known.timeout, |event| event.moment.time);
+    let (until, _) = crate::deadline::of(model.input, known)?;
     Some(Wait { id: "transaction", what: &["Transaction times out", "Transaction aborts", "Aborts"], since, until })
 }

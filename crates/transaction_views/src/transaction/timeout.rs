@@ -1,7 +1,7 @@
 //! `transaction.timeout.ms`: the countdown to the abort, and a gauge for a run in which a transaction times out.
 
 use engine::transaction::{TransactionEvent, TransactionState};
-use engine::{Event, EventKind, Time};
+use engine::{Event, EventKind};
 use picture::{Area, Item, Part, Shade, Tone, point, text};
 use viewkit::{Countdown, Input};
 
@@ -14,34 +14,14 @@ use super::state_log::marker_of;
 /// Where the limit is on the gauge. The rest is for the time until the coordinator next checks.
 const LIMIT_AT: f32 = 0.8;
 
-/// How often a coordinator looks for transactions that have timed out, and Kafka's default.
-const CHECK_INTERVAL: (&str, u64) = ("transaction.abort.timed.out.transaction.cleanup.interval.ms", 10_000);
-
 /// Counts down to the next abort: the coordinator's first check after an open transaction's timeout.
 pub fn countdown(model: &Model<'_>) -> Option<Countdown<'static>> {
-    let run = model.input.run();
     let open =
         model.log.transactions.iter().filter(|known| {
             known.state == TransactionState::Ongoing && known.pending_state.and_then(marker_of).is_none()
         });
     let countdowns = open.filter_map(|known| {
-        let broker = run.snapshot.brokers.iter().find(|broker| Some(broker.id) == known.coordinator)?;
-        let (name, default) = CHECK_INTERVAL;
-        let set = broker.static_configs.get(name).map(|value| &**value).or(run
-            .scenario
-            .cluster
-            .configs
-            .get(name)
-            .map(String::as_str));
-        let every = set.and_then(|millis| millis.parse().ok()).unwrap_or(default).max(1) * 1_000;
-        // Checks are counted from the start of the broker.
-        let start = model
-            .history
-            .iter()
-            .rfind(|event| matches!(event.kind, EventKind::BrokerStarted { broker: id } if id == broker.id));
-        let (origin, since) = (start.map_or(0, |event| event.moment.time.0), known.started?);
-        let due = (since + known.timeout).0.max(model.input.now.0.saturating_sub(1));
-        let until = Time(origin + (due.saturating_sub(origin) / every + 1) * every);
+        let (since, (until, every)) = (known.started?, crate::deadline::of(model.input, known)?);
         // With rare checks, the abort comes well after the timeout.
         let what: &[&str] = if every <= 1_000_000 { &["Times out"] } else { &["Auto-abort"] };
         Some(Countdown { id: "transaction", what, since, until })
