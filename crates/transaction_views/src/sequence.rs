@@ -4,28 +4,34 @@
 //! protocol. Any other focus shows records and transactions, and a transactional producer as the focus leaves out
 //! everyone who has no part in its transactions.
 //!
+//! Layers: `times` (of the rows) and `waits` (the bars from a request to its response).
+//!
 //! Names for captions: `producer:NAME` and `consumer:NAME` (with dashes for spaces), `broker:1`, `coordinator`,
 //! `partition:fares-2`, `request:EndTxn` and `response:EndTxn` (and the other APIs), `lost`, `record:fares-2@40`,
 //! `state:PrepareCommit` (and the other states of transactions and groups), `marker:COMMIT`, `marker:ABORT`,
-//! `marker:fares-2@41`, `timeout`, `takeover`, `crash`, `playhead` and `outcome`.
+//! `marker:fares-2@41`, `timeout`, `takeover`, `crash`, `countdown`, `playhead` and `outcome`.
 //!
 //! Facts: `outcome` (`commit`, `abort`, `open` or `none`; it includes what is still to come unless a prediction is
 //! open), `in_flight`, and `requests.EndTxn` (sent so far, for each API that was used).
 
 mod arrows;
 mod card;
+mod controls;
 mod excerpt;
 mod frame;
 mod lanes;
 mod notes;
+mod outcome;
 mod participants;
 mod placement;
 mod rows;
 mod scope;
 mod summary;
+mod timeouts;
 
+use actions::Verb;
 use picture::{Picture, marks};
-use viewkit::{Definition, Input};
+use viewkit::{Definition, Input, Offers, header, logs};
 
 use card::Card;
 use excerpt::Excerpt;
@@ -34,7 +40,7 @@ use participants::Participants;
 use placement::Placement;
 use scope::Scope;
 
-pub const LAYERS: &[&str] = &[];
+pub const LAYERS: &[&str] = &["times", "waits"];
 
 pub const DEFINITION: Definition = Definition { keeps: scope::keeps, beats: scope::beats, has_clock: false, draw };
 
@@ -49,16 +55,28 @@ struct Diagram<'a> {
 }
 
 fn draw(input: &Input<'_>) -> Picture {
+    let scope = Scope::new(input.run().last, input.subject);
+    let switches = controls::switches(input, &scope);
+    header::above(input, switches, LAYERS, &|input| (body(input, &scope), outcome::of(input, &scope)))
+}
+
+fn body(input: &Input<'_>, scope: &Scope) -> Picture {
     let run = input.run();
-    let scope = Scope::new(run.last, input.subject);
     let card = Card::selected(input);
     let frame = Frame::new(input.size, card.is_some());
     let (past, future) = scope.nearby(input);
-    let mut participants = Participants::new(past.iter().chain(&future).copied(), &scope, run.last);
+    let mut participants = Participants::new(past.iter().chain(&future).copied(), scope, run.last);
     if participants.lanes.is_empty() {
         let detail = "Requests appear here as arrows as soon as a producer or consumer talks to a broker.";
-        let mut picture = marks::notice(input.size, "No requests yet", detail, None);
-        summary::facts(&mut picture, input, &scope);
+        let topic = run.snapshot.topics.iter().find(|topic| !topic.is_internal);
+        let offers = Offers::of(input, |state| Vec::from_iter(topic.map(|it| actions::add_producer(state, &it.name))));
+        let offer = offers.action(Verb::AddProducer).map(|action| (Verb::AddProducer.label(), action));
+        let mut picture = if topic.is_some() {
+            marks::notice(input.size, "No requests yet", detail, offer)
+        } else {
+            logs::no_topic(input)
+        };
+        summary::facts(&mut picture, input, scope);
         return picture;
     }
     participants.keep(frame.lanes_max());
@@ -72,12 +90,12 @@ fn draw(input: &Input<'_>) -> Picture {
         arrows::draw(&mut picture, &diagram);
         rows::draw(&mut picture, &diagram);
         lanes::playhead(&mut picture, &diagram);
-        summary::footer(&mut picture, &diagram, &scope);
+        summary::footer(&mut picture, &diagram, scope);
     }
     if let Some((card, area)) = diagram.card.as_ref().zip(diagram.frame.card) {
         card.draw(&mut picture, input, area);
     }
-    summary::facts(&mut picture, input, &scope);
-    picture.summary = summary::summary(input, &scope, &past);
+    summary::facts(&mut picture, input, scope);
+    picture.summary = summary::summary(input, scope, &past);
     picture
 }

@@ -25,7 +25,7 @@ pub use added::{with_added, without_added};
 pub use apply::{apply, choose, switch};
 pub use assignor::{ask_for_assignors, works_with};
 pub use carry::{Carrier, carry, is_written_for};
-pub use configs::{has_producer_config, set_library};
+pub use configs::{has_producer_config, of_producer, set_library};
 pub use current::current;
 pub use members::{copy_member, names_after};
 pub use protocol::Protocol;

@@ -19,9 +19,9 @@ test("a crash that is dragged across the commit flips the outcome, and an event 
   await openLesson(page, "crash-anywhere?step=try");
   await drag(page, "grip:playhead", -125);
   await item(page, "bolt:fare-writer-7").click();
-  await expect(item(page, "outcome")).toHaveText("Will abort");
+  await expect(item(page, "outcome")).toContainText("will abort");
   await drag(page, "grip:crash", 120);
-  await expect(item(page, "outcome")).toHaveText("Will commit");
+  await expect(item(page, "outcome")).toContainText("will commit");
 
   await page.getByRole("button", { name: "Events", exact: true }).click();
   await page.locator(".log li", { hasText: "PrepareCommit" }).first().getByRole("button", { name: "Why did this happen?" }).click();

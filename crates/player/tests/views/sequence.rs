@@ -6,6 +6,7 @@ use picture::{Action, ControlKind, Handle, Item, Picture, Size, check};
 use player::{FORMATS, Player};
 use views::{SIZE_MIN, Subject, View};
 
+use crate::pipeline::{Figure, example};
 use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
 
 fn commit_at(millis: u64) -> Player {
@@ -139,4 +140,34 @@ fn every_beat_of_a_commit_is_legible_with_and_without_a_card() {
         }
     }
     assert_eq!(flaws, []);
+}
+
+#[test]
+fn a_crashed_producer_leaves_a_countdown_and_can_be_restarted() {
+    let mut player = commit_at(2_950);
+    let picture = click(&mut player, "Crash fare-writer-7 here");
+    labelled(&picture, "The transaction will abort. fare-writer-7 is down. No EndTxn");
+    labelled(&picture, "The transaction times out in");
+    let picture = click(&mut player, "Restart fare-writer-7 here");
+    labelled(&picture, "Crash fare-writer-7 here");
+    assert_eq!(picture.tone_of("countdown"), None);
+}
+
+#[test]
+fn a_dropped_response_duplicates_a_record_unless_the_producer_is_idempotent() {
+    let mut scenario = example("three-racks");
+    scenario.producers[0].configs.insert("enable.idempotence".to_owned(), "false".to_owned());
+    let mut figure = Figure::at(scenario, View::Sequence, 2_500);
+    figure.press("Drop");
+    labelled(&figure.wait(0), "Next response will be lost");
+    let picture = figure.wait(1_000);
+    assert_eq!(picture.facts["outcome.headline"], "1 record was duplicated");
+    assert!(crate::group::words(&picture).iter().any(|word| word == "2×"));
+    figure.press("Idempotence");
+    labelled(&figure.wait(0), "recognized 1 retry");
+}
+
+#[test]
+fn a_broker_that_takes_over_is_titled_as_the_coordinator() {
+    labelled(&resting(&mut at_step("crash-anywhere", "finish").1), "New coordinator");
 }

@@ -11,7 +11,9 @@ use super::summary::{clock, name};
 
 pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
     let Diagram { excerpt, placement, .. } = diagram;
-    excerpt.messages.iter().for_each(|response| waits(picture, diagram, response));
+    if diagram.input.subject.shows("waits") {
+        excerpt.messages.iter().for_each(|response| waits(picture, diagram, response));
+    }
     let routed =
         || excerpt.messages.iter().zip(&placement.routes).filter_map(|(it, route)| Some((it, route.as_ref()?)));
     routed().for_each(|(message, route)| arrow(picture, diagram, message, route));

@@ -88,7 +88,8 @@ impl<'a> Excerpt<'a> {
             }
             _ => {
                 let titled = participants.lanes[lane].only_partition().map(|(partition, _)| partition);
-                Note::of(event, input.run().keys, &|partition: &TopicPartition| titled == Some(partition))
+                let note = Note::of(event, input.run().keys, &|partition: &TopicPartition| titled == Some(partition));
+                Note { harm: notes::harm(input.run(), event), ..note }
             }
         };
         match self.rows.last_mut().filter(|row| is_open(row) && row.note.is_none() && note.kind != Kind::Crash) {

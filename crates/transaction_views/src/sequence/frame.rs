@@ -25,8 +25,8 @@ impl Frame {
         let width = (size.width * 0.3).clamp(CARD_WIDTH.0, CARD_WIDTH.1);
         let (card, diagram) = if is_beside { size.area().split_right(width, 0.0) } else { (size.area(), size.area()) };
         let is_narrow = diagram.width < 620.0;
-        let (header, rest) = diagram.split_top(if is_narrow { 42.0 } else { 52.0 }, 2.0);
-        let (footer, rows) = rest.split_bottom(34.0, 0.0);
+        let (header, rest) = diagram.split_top(if is_narrow { 42.0 } else { 48.0 }, 2.0);
+        let (footer, rows) = rest.split_bottom(24.0, 0.0);
         Frame {
             header,
             rows,

@@ -1,45 +1,29 @@
-//! The headings and lifelines, and the playhead with its buttons that crash a participant.
+//! The headings and lifelines, and the playhead with its buttons that crash or restart a participant.
 
-use engine::snapshot::{BrokerState, ClientProcess, ProducerState};
-use engine::{Command, NodeId};
+use actions::Verb;
+use engine::NodeId;
+use engine::snapshot::{BrokerState, ClientProcess};
 use picture::{Action, Area, Color, Dash, Face, Handle, Icon, Item, Part, Picture, Point, Shade, Tone, font, marks};
 use picture::{point, text};
-use viewkit::{Input, click};
+use viewkit::Input;
 
-use super::Diagram;
 use super::notes::Kind;
 use super::participants::{Lane, Role};
 use super::summary::{clock, name};
+use super::{Diagram, controls};
 
-/// The state of a process at the playhead.
-#[derive(Clone, Copy, PartialEq)]
-enum ProcessState {
-    /// It cannot be crashed: it has not started or has closed, or it is no process of its own.
-    Absent,
-    Running,
-    Crashed,
-}
-
-fn life(input: &Input<'_>, node: &NodeId) -> ProcessState {
-    let snapshot = input.run().snapshot;
-    let is_down = |process: ClientProcess, is_closed: bool| {
-        Some(process == ClientProcess::Crashed).filter(|has_crashed| *has_crashed || !is_closed)
-    };
-    let found = match node {
-        NodeId::Broker { id } => {
-            snapshot.brokers.iter().find(|it| it.id == *id).map(|it| it.state == BrokerState::Stopped)
-        }
+fn is_down(input: &Input<'_>, node: &NodeId) -> bool {
+    let (state, crashed) = (input.run().snapshot, ClientProcess::Crashed);
+    match node {
+        NodeId::Broker { id } => state.brokers.iter().any(|it| it.id == *id && it.state == BrokerState::Stopped),
         NodeId::Producer { name } => {
-            let producer = snapshot.producers.iter().find(|it| it.name == *name);
-            producer.and_then(|it| is_down(it.process, it.state == ProducerState::Closed))
+            state.producers.iter().rfind(|it| it.name == *name).is_some_and(|it| it.process == crashed)
         }
         NodeId::Consumer { name } => {
-            let consumer = snapshot.consumers.iter().find(|it| it.name == *name);
-            consumer.and_then(|it| is_down(it.process, it.membership.as_ref().is_some_and(|own| own.is_closed)))
+            state.consumers.iter().rfind(|it| it.name == *name).is_some_and(|it| it.process == crashed)
         }
-        NodeId::Controller | NodeId::Admin => None,
-    };
-    found.map_or(ProcessState::Absent, |is_down| if is_down { ProcessState::Crashed } else { ProcessState::Running })
+        NodeId::Controller | NodeId::Admin => false,
+    }
 }
 
 pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
@@ -65,7 +49,7 @@ fn lifetimes(diagram: &Diagram<'_>, place: usize, lane: &Lane) -> Vec<(f32, f32)
     let is_change = |kind: &Kind| matches!(kind, Kind::Crash | Kind::Stop | Kind::Start);
     let was_running = match own().find_map(|(_, row)| row.kind().filter(is_change)) {
         Some(kind) => kind != Kind::Start,
-        None => life(diagram.input, &lane.node) != ProcessState::Crashed,
+        None => !is_down(diagram.input, &lane.node),
     };
     let (mut since, mut stretches) = (was_running.then_some(frame.header.bottom() - 4.0), Vec::new());
     for (index, row) in own() {
@@ -89,6 +73,11 @@ fn describe(diagram: &Diagram<'_>, lane: &Lane) -> (String, String, Tone, Vec<St
     match &lane.node {
         NodeId::Producer { name } => {
             let detail = if own.to_lowercase().contains("producer") { name.as_ref() } else { "Producer" };
+            let spec =
+                run.starts.producer(name, run.last.moment).filter(|it| !it.configs.contains_key("transactional.id"));
+            let is_idempotent =
+                spec.is_some_and(|it| variation::of_producer(&it, "enable.idempotence") == Some("true"));
+            let detail = if is_idempotent { "Idempotent" } else { detail };
             (own.clone(), if detail == own { "" } else { detail }.to_owned(), Tone::Accent, client("producer", name))
         }
         NodeId::Consumer { name } => {
@@ -104,6 +93,12 @@ fn describe(diagram: &Diagram<'_>, lane: &Lane) -> (String, String, Tone, Vec<St
             let has_taken_over = lane.takeover.zip(run.past.last()).is_some_and(|(at, last)| at <= last.index);
             names.extend((lane.role == Role::Coordinator || has_taken_over).then(|| "coordinator".to_owned()));
             match (lane.only_partition(), lane.role) {
+                _ if has_taken_over => {
+                    let tone = lane.only_partition().map_or(Tone::Ink, |(_, key)| run.keys.of(key.as_deref()).tone);
+                    let led = lane.only_partition().map(|(partition, _)| partition.to_string());
+                    let title = if diagram.frame.is_narrow() { "Coordinator" } else { "New coordinator" };
+                    (title.to_owned(), led.unwrap_or(own), tone, names)
+                }
                 (Some((partition, key)), _) => (partition.to_string(), own, run.keys.of(key.as_deref()).tone, names),
                 (None, Role::Coordinator) => ("Coordinator".to_owned(), own, Tone::Ink, names),
                 (None, Role::Leader) => (own, units::count(lane.partitions.len(), "partition"), Tone::Ink, names),
@@ -120,14 +115,18 @@ fn heading(diagram: &Diagram<'_>, lane: &Lane, x: f32) -> Item {
     let width = (frame.pitch(diagram.participants.lanes.len()) - gap).min(170.0);
     let area = Area::new(x - width / 2.0, frame.header.bottom() - 37.0 - gap / 2.0, width, 35.0 + gap / 2.0);
     let (title, detail, tone, names) = describe(diagram, lane);
-    let is_down = life(diagram.input, &lane.node) == ProcessState::Crashed;
+    let is_down = is_down(diagram.input, &lane.node);
     let body = match tone {
-        _ if is_down => marks::card(area).stroke(Tone::Bad, 1.25).dash(Dash::Dashed),
+        _ if is_down => marks::tinted_card(area, Tone::Bad).stroke(Tone::Bad, 1.25).dash(Dash::Dashed),
         Tone::Ink => marks::card(area),
         tone => marks::tinted_card(area, tone),
     };
     let line = |y: f32, words: &str| text(area.center().offset(0.0, y), words).middle();
-    let first = line(if detail.is_empty() { 0.0 } else { -7.5 }, &title).size(size).tone(tone);
+    let first = line(if detail.is_empty() { 0.0 } else { -7.5 }, &title).size(size).tone(if is_down {
+        Tone::Bad
+    } else {
+        tone
+    });
     let first = if font::width(&title, size, Face::Bold) <= width { first.bold() } else { first };
     let said = [title.as_str(), &detail, if is_down { "down" } else { "" }];
     let item = Item::new(format!("lane:{:?}", lane.node))
@@ -158,34 +157,26 @@ pub fn playhead(picture: &mut Picture, diagram: &Diagram<'_>) {
     // The line lies below the messages that cross it.
     picture.add(Item::new("playhead-line").with(line).on_click(drag.clone()));
     picture.add(grip("playhead", point(frame.rows.right() - 13.0, y), Tone::Ink, Handle::Playhead));
-    for (place, lane) in
-        participants.lanes.iter().enumerate().filter(|(_, lane)| life(input, &lane.node) == ProcessState::Running)
-    {
-        let command = match &lane.node {
-            NodeId::Broker { id } => Command::KillBroker { broker: *id },
-            client => Command::Crash { client: client.in_commands() },
+    for (place, lane) in participants.lanes.iter().enumerate() {
+        let Some((verb, action)) = controls::crash_or_restart(input, &lane.node) else { continue };
+        let (icon, tone, words) = if verb == Verb::Crash {
+            (Icon::Bolt, Tone::Bad, "Crash here")
+        } else {
+            (Icon::Restart, Tone::Accent, "Restart")
         };
         let (at, item) = (point(frame.x(place, count), y), Item::new(format!("bolt:{}", lane.node.in_commands())));
         let item = if place == 0 && !frame.is_narrow() && at.x - frame.gutter >= 90.0 {
             // Its words stand on the side that no arrow crosses.
-            let pill =
-                Part::rect(Area::around(at.offset(-39.0, 0.0), 102.0, 24.0), 12.0).fill(Tone::Bad.shade(Shade::Wash));
-            item.with(pill.stroke(Tone::Bad.shade(Shade::Vivid), 1.25))
-                .with(Part::icon(Icon::Bolt, at.offset(-2.0, 0.0), 13.0, Tone::Bad))
-                .with(text(at.offset(-47.0, 0.0), "Crash here").size(12.0).bold().middle().tone(Tone::Bad))
+            let pill = Part::rect(Area::around(at.offset(-39.0, 0.0), 102.0, 24.0), 12.0).fill(tone.shade(Shade::Wash));
+            item.with(pill.stroke(tone.shade(Shade::Vivid), 1.25))
+                .with(Part::icon(icon, at.offset(-2.0, 0.0), 13.0, tone))
+                .with(text(at.offset(-47.0, 0.0), words).size(12.0).bold().middle().tone(tone))
         } else {
-            item.with(Part::circle(at, 11.0).fill(Tone::Panel).stroke(Tone::Wire, 1.0)).with(Part::icon(
-                Icon::Bolt,
-                at,
-                13.0,
-                Tone::Bad,
-            ))
+            let disc = Part::circle(at, 11.0).fill(Tone::Panel).stroke(Tone::Wire, 1.0);
+            item.with(disc).with(Part::icon(icon, at, 13.0, tone))
         };
-        picture.add(
-            item.label(format!("Crash {} here", name(input, &lane.node)))
-                .on_click(click::insert(&[command]))
-                .floating(),
-        );
+        picture
+            .add(item.label(format!("{} {} here", verb.label(), name(input, &lane.node))).on_click(action).floating());
     }
     let time = clock(input.now);
     let x = if frame.is_narrow() { frame.pitch(count) * (count.max(2) - 1) as f32 } else { frame.gutter / 2.0 };

@@ -1,5 +1,6 @@
 //! The events that are written on a lifeline, and their words.
 
+use audit::Harm;
 use engine::event::{BatchView, NodeId, TopicPartition};
 use engine::group::{Callback, GroupEvent, GroupState, RemovalReason};
 use engine::transaction::{Call, MarkerKind, TransactionEvent, TransactionState};
@@ -37,6 +38,7 @@ pub struct Note {
     pub tone: Tone,
     pub kind: Kind,
     pub names: Vec<String>,
+    pub harm: Option<Harm>,
 }
 
 pub fn site(event: &Event) -> Option<Site<'_>> {
@@ -48,6 +50,9 @@ pub fn site(event: &Event) -> Option<Site<'_>> {
         }
         EventKind::RecordsRead { consumer, .. } | EventKind::ConsumerFailed { consumer, .. } => {
             Site::Node(NodeId::Consumer { name: consumer.clone() })
+        }
+        EventKind::CommandApplied { command, .. } => {
+            Site::Node(NodeId::Producer { name: engine::response_dropped_by(command)?.into() })
         }
         EventKind::SendFailed { producer, .. } => Site::Node(NodeId::Producer { name: producer.clone() }),
         EventKind::BrokerStopped { broker, .. }
@@ -111,8 +116,19 @@ pub fn milestone(event: &Event) -> Option<Tone> {
     is_milestone.then(|| Note::of(event, &KeyStyles::default(), &|_| true).tone)
 }
 
+/// The worst harm so far to the records that an event has appended.
+pub fn harm(run: &viewkit::Run<'_>, event: &Event) -> Option<Harm> {
+    let EventKind::BatchAppended { batch, base_offset, .. } = &event.kind else { return None };
+    let records = (*base_offset..).zip(batch.records.iter()).filter(|_| event.moment <= run.snapshot.moment);
+    let stored = |offset| run.audit.harm_at(&batch.partition.topic, batch.partition.partition, offset);
+    let harms = records
+        .filter_map(|(offset, record)| run.audit.is_lost(record).then_some(Harm::Lost).or_else(|| stored(offset)));
+    // A consumer that repeats a record has not made the broker write it twice.
+    harms.filter(|harm| *harm != Harm::Reprocessed).min()
+}
+
 fn plain(wording: impl Into<String>, tone: Tone) -> Note {
-    Note { wordings: vec![wording.into()], tone, kind: Kind::Plain, names: Vec::new() }
+    Note { wordings: vec![wording.into()], tone, kind: Kind::Plain, names: Vec::new(), harm: None }
 }
 
 fn failure(error: &KafkaError) -> Note {
@@ -158,6 +174,7 @@ impl Note {
                     _ => plain(format!("Reads {number}"), tone).or(number),
                 }
             }
+            EventKind::CommandApplied { .. } => plain("Next response will be lost", Tone::Warn).or("Drop a response"),
             EventKind::DuplicateIgnored { .. } => plain("Duplicate ignored", Tone::Warn).or("Duplicate"),
             EventKind::SendFailed { error, .. } | EventKind::ConsumerFailed { error, .. } => failure(error),
             EventKind::BrokerStopped { is_clean: false, .. } => plain("Crash", Tone::Bad).kind(Kind::Crash),
@@ -165,7 +182,7 @@ impl Note {
             EventKind::BrokerStarted { .. } => plain("Started", Tone::Accent).kind(Kind::Start),
             EventKind::BrokerPaused { .. } => plain("Paused", Tone::Warn),
             EventKind::BrokerResumed { .. } => plain("Resumed", Tone::Accent),
-            EventKind::BrokerFenced { .. } => plain("Fenced", Tone::Warn),
+            EventKind::BrokerFenced { .. } => plain("Declared dead (fenced)", Tone::Warn).or("Declared dead"),
             EventKind::Transaction(inner) => Note::of_transaction(inner, is_titled),
             EventKind::Group(inner) => Note::of_group(inner),
             other => plain(other.to_string(), Tone::Dim),
@@ -242,6 +259,11 @@ impl Note {
     /// A request that a broker sends to itself, which has no arrow.
     pub fn to_itself(api: engine::event::Api) -> Note {
         plain(format!("{api} to itself"), Tone::Dim).or(api.to_string()).named(format!("request:{api}"))
+    }
+
+    /// The room that the badge of its harm takes.
+    pub fn badge_width(&self) -> f32 {
+        self.harm.map_or(0.0, |harm| viewkit::harm::badge(harm, picture::Point::default())[0].bounds().width)
     }
 
     fn or(mut self, shorter: impl Into<String>) -> Note {

@@ -166,7 +166,9 @@ impl<'a> Placer<'a> {
         let at = point(self.frame.x(row.lane, self.lanes), 0.0);
         let is_crash = row.kind() == Some(Kind::Crash);
         let (mut area, words) = match &row.note {
-            Some((_, note)) => self.label(&note.wordings, at, CHIP_HEIGHT, if is_crash { 30.0 } else { 10.0 }),
+            Some((_, note)) => {
+                self.label(&note.wordings, at, CHIP_HEIGHT, if is_crash { 30.0 } else { 10.0 + note.badge_width() })
+            }
             None => (Area::around(at, 8.0, 4.0), String::new()),
         };
         area = self.inside(area);

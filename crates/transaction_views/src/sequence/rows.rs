@@ -37,7 +37,7 @@ pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
             let is_clear = y - last_time.0 >= TIME_PITCH && (y - placement.playhead()).abs() > 19.0;
             let area = Area::new(0.0, y - 8.0, diagram.frame.gutter.max(16.0), 16.0);
             let mut stop = Item::new(format!("time:{}", row.moment.sequence)).with(Part::rect(area, 0.0));
-            if is_clear && time != last_time.1 && !diagram.frame.is_narrow() {
+            if is_clear && time != last_time.1 && !diagram.frame.is_narrow() && diagram.input.subject.shows("times") {
                 stop =
                     stop.with(text(area.at(0.0, 0.5).offset(12.0, 0.0), &time).size(12.0).tone(Tone::Faint).fit(62.0));
                 last_time = (y, time);
@@ -59,7 +59,10 @@ pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
 }
 
 fn chip(event: &Event, note: &Note, spot: &Spot, is_past: bool) -> Item {
-    let (body, words) = (Part::rect(spot.area, 7.0), text(spot.area.center(), &spot.words).size(12.0).middle());
+    let (body, words) = (
+        Part::rect(spot.area, 7.0),
+        text(spot.area.center().offset(-note.badge_width() / 2.0, 0.0), &spot.words).size(12.0).middle(),
+    );
     let (body, words) = match note.kind {
         _ if !is_past => {
             (body.fill(Tone::Panel).stroke(note.tone.shade(Shade::Vivid), 1.0).dash(Dash::Dashed), words.dim())
@@ -69,6 +72,8 @@ fn chip(event: &Event, note: &Note, spot: &Spot, is_past: bool) -> Item {
     };
     // The words are part of the id, because the same index means another event once the run has been changed.
     let item = Item::new(format!("event:{}:{}", event.index, note.wordings[0])).with(body).with(words);
+    let badge = note.harm.map(|harm| viewkit::harm::badge(harm, spot.area.at(1.0, 0.5).offset(-2.0, 0.0)));
+    let item = item.with_all(badge.into_iter().flatten());
     note.names.iter().fold(item, |item, name| item.named(name, note.tone))
 }
 

@@ -4,14 +4,11 @@ use std::collections::BTreeMap;
 
 use engine::transaction::{MarkerKind, TransactionEvent, TransactionState};
 use engine::{Event, EventKind, NodeId, Time};
-use picture::{
-    Action, Area, Control, ControlKind, Dash, Face, Icon, Item, Part, Picture, Segment, Shade, Swatch, Tone,
-};
-use picture::{font, point, text};
+use picture::{Area, Dash, Face, Item, Picture, Swatch, Tone, font, point, text};
 use viewkit::Input;
 
-use super::scope::{Scope, memberships};
-use super::{Diagram, notes};
+use super::scope::Scope;
+use super::{Diagram, controls, notes, timeouts};
 
 /// "3.02 s", or less exactly in a long run.
 pub fn clock(time: Time) -> String {
@@ -29,7 +26,7 @@ pub fn name(input: &Input<'_>, node: &NodeId) -> String {
 
 /// How the latest transaction ends.
 #[derive(Clone, Copy, PartialEq)]
-enum Outcome {
+pub enum Ending {
     /// None has begun.
     Nothing,
     /// It does not end within sight.
@@ -38,8 +35,8 @@ enum Outcome {
     Ends(MarkerKind, bool),
 }
 
-impl Outcome {
-    fn of<'a>(input: &Input<'a>, scope: &Scope) -> Option<Outcome> {
+impl Ending {
+    pub fn of<'a>(input: &Input<'a>, scope: &Scope) -> Option<Ending> {
         let Scope::Records(focus) = scope else { return None };
         let logged = |event: &'a Event| match &event.kind {
             EventKind::Transaction(TransactionEvent::TransactionStateLogged { transactional_id, state, .. }) => {
@@ -54,77 +51,42 @@ impl Outcome {
         let state =
             past.find(|(other, state)| *other == id && *state != TransactionState::Empty).map(|(_, state)| state);
         if let Some(marker) = state.filter(|state| state.is_over()).and_then(notes::decision) {
-            return Some(Outcome::Ends(marker, true));
+            return Some(Ending::Ends(marker, true));
         }
         let future = run.future.iter().filter(|_| input.shows_future).filter_map(logged);
         let mut states = future.filter(|(other, _)| *other == id).map(|(_, state)| state);
         // A decision that was written but not replicated can be lost, so the final state counts if it is in sight.
         let last = states.clone().filter(|state| state.is_over()).find_map(notes::decision);
         Some(match last.or(state.and_then(notes::decision)).or_else(|| states.find_map(notes::decision)) {
-            Some(marker) => Outcome::Ends(marker, false),
-            None if state.is_some() => Outcome::Open,
-            None => Outcome::Nothing,
+            Some(marker) => Ending::Ends(marker, false),
+            None if state.is_some() => Ending::Open,
+            None => Ending::Nothing,
         })
     }
 
-    /// Its fact, the words on its badge, and the end of a sentence about the transaction.
-    fn words(self) -> (&'static str, &'static str, &'static str) {
+    /// Its fact, a short headline, and the end of a sentence about the transaction.
+    pub fn words(self) -> (&'static str, &'static str, &'static str) {
         match self {
-            Outcome::Nothing => ("none", "Nothing to decide", "has written nothing"),
-            Outcome::Open => ("open", "Still open", "is still open"),
-            Outcome::Ends(MarkerKind::Commit, true) => ("commit", "Committed", "is committed"),
-            Outcome::Ends(MarkerKind::Commit, false) => ("commit", "Will commit", "will commit"),
-            Outcome::Ends(MarkerKind::Abort, true) => ("abort", "Aborted", "is aborted"),
-            Outcome::Ends(MarkerKind::Abort, false) => ("abort", "Will abort", "will abort"),
+            Ending::Nothing => ("none", "Nothing to decide", "has written nothing"),
+            Ending::Open => ("open", "Still open", "is still open"),
+            Ending::Ends(MarkerKind::Commit, true) => ("commit", "Committed", "is committed"),
+            Ending::Ends(MarkerKind::Commit, false) => ("commit", "Will commit", "will commit"),
+            Ending::Ends(MarkerKind::Abort, true) => ("abort", "Aborted", "is aborted"),
+            Ending::Ends(MarkerKind::Abort, false) => ("abort", "Will abort", "will abort"),
         }
     }
-
-    fn badge(self, area: Area) -> Item {
-        let (tone, icon, is_over) = match self {
-            Outcome::Nothing | Outcome::Open => (Tone::Dim, Icon::Clock, false),
-            Outcome::Ends(MarkerKind::Commit, is_over) => (Tone::Good, Icon::Check, is_over),
-            Outcome::Ends(MarkerKind::Abort, is_over) => (Tone::Bad, Icon::Cross, is_over),
-        };
-        let (ground, ink) = if is_over { (Shade::Text, Tone::Panel) } else { (Shade::Tint, tone) };
-        Item::new("outcome")
-            .with(Part::rect(area, 14.0).fill(tone.shade(ground)))
-            .with(Part::icon(icon, area.at(0.0, 0.5).offset(17.0, 0.0), 13.0, ink))
-            .with(text(area.center().offset(9.0, 0.0), self.words().1).size(14.0).bold().middle().tone(ink))
-            .named("outcome", tone)
-            .label(format!("The transaction {}", self.words().2))
-    }
-}
-
-/// A switch between the group's protocol and the records, if the run has both.
-fn switch(input: &Input<'_>, scope: &Scope) -> Option<Control> {
-    let last = input.run().last;
-    let (_, group) = memberships(last).next()?;
-    let topic = last.topics.iter().find(|topic| !topic.is_internal && !last.producers.is_empty())?;
-    let is_group = matches!(scope, Scope::Group(..));
-    let segment = |label: &str, focus: &str, is_on| Segment {
-        label: label.to_owned(),
-        action: Action::Focus(focus.to_owned()),
-        is_on,
-    };
-    let kind =
-        ControlKind::Segments(vec![segment("Group", group, is_group), segment("Records", &topic.name, !is_group)]);
-    Some(Control { id: "scope".to_owned(), label: "Requests to show".to_owned(), area: Area::default(), kind })
 }
 
 pub fn footer(picture: &mut Picture, diagram: &Diagram<'_>, scope: &Scope) {
     let Diagram { input, excerpt, placement, participants, .. } = diagram;
-    let mut rest = diagram.frame.footer.inset(6.0, 3.0);
-    if let Some(mut control) = switch(input, scope) {
-        (control.area, rest) = rest.split_right(control.natural_width(), 6.0);
-        picture.controls.push(control);
-    }
-    if let Some(outcome) = Outcome::of(input, scope) {
-        let width = font::width(outcome.words().1, 14.0, Face::Bold).max(88.0) + 36.0;
-        if width <= rest.width {
-            let area;
-            (area, rest) = rest.split_right(width, 6.0);
-            picture.add(outcome.badge(area));
-        }
+    let mut rest = diagram.frame.footer.inset(6.0, 1.0);
+    if let Some((countdown, broker)) = timeouts::next(input, scope) {
+        let (lane, width) =
+            (broker.and_then(|id| participants.place(&NodeId::Broker { id })), (rest.width - 110.0).min(340.0));
+        let x = lane.map_or(rest.right(), |lane| diagram.frame.x(lane, participants.lanes.len()) - 9.0);
+        let area = Area { x: x.max(rest.x + 110.0).min(rest.right() - width), width, ..rest };
+        countdown.draw(picture, input, area);
+        rest.width = area.x - rest.x - 4.0;
     }
     let has_earlier = placement.first > 0 || excerpt.is_cut.0;
     let has_later = placement.first + placement.spots.len() < excerpt.rows.len() || excerpt.is_cut.1;
@@ -132,7 +94,12 @@ pub fn footer(picture: &mut Picture, diagram: &Diagram<'_>, scope: &Scope) {
         [has_earlier.then_some("earlier"), has_later.then_some("later")].into_iter().flatten().collect();
     let requests = (!times.is_empty()).then(|| format!("{} requests", units::list(&times)));
     let others = (participants.left_out > 0).then(|| units::count(participants.left_out, "participant"));
-    let missing: Vec<&str> = [&others, &requests].into_iter().flatten().map(String::as_str).collect();
+    let down = controls::processes(input)
+        .iter()
+        .filter(|(node, is_down)| *is_down && participants.place(node).is_none())
+        .count();
+    let down = (down > 0).then(|| format!("{down} crashed"));
+    let missing: Vec<&str> = [&down, &others, &requests].into_iter().flatten().map(String::as_str).collect();
     let said =
         if missing.is_empty() { "Not to scale".to_owned() } else { format!("Not shown: {}", missing.join(", ")) };
     let short = missing.first().map_or(said.clone(), |first| format!("+ {first}"));
@@ -153,7 +120,7 @@ pub fn facts(picture: &mut Picture, input: &Input<'_>, scope: &Scope) {
     }
     requests.into_iter().for_each(|(api, count)| picture.fact(format!("requests.{api}"), count));
     picture.fact("in_flight", input.run().snapshot.in_flight.len());
-    picture.fact("outcome", Outcome::of(input, scope).unwrap_or(Outcome::Nothing).words().0);
+    picture.fact("outcome", Ending::of(input, scope).unwrap_or(Ending::Nothing).words().0);
 }
 
 pub fn summary(input: &Input<'_>, scope: &Scope, past: &[&Event]) -> String {
@@ -171,6 +138,6 @@ pub fn summary(input: &Input<'_>, scope: &Scope, past: &[&Event]) -> String {
         let (from, to) = (name(input, &message.from), name(input, &message.to));
         format!("The latest request is {}, from {from} to {to} at {}.", message.api, clock(message.sent.time))
     });
-    let outcome = Outcome::of(input, scope).map(|outcome| format!("The transaction {}.", outcome.words().2));
+    let outcome = Ending::of(input, scope).map(|outcome| format!("The transaction {}.", outcome.words().2));
     [crash, Some(request), outcome].into_iter().flatten().collect::<Vec<_>>().join(" ")
 }
