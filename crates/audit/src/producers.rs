@@ -16,6 +16,8 @@ const NUMBER_BITS: u32 = 44;
 pub struct FailedSends {
     pub producer: Name,
     pub count: u64,
+    /// Those of them that a full librdkafka queue refused, which the application may have sent again.
+    pub queue_full_count: u64,
     pub last_error: KafkaError,
 }
 
@@ -110,9 +112,13 @@ impl Producers {
 
     pub fn count_failures(&mut self, producer: &Name, count: u64, error: &KafkaError) {
         let (failures, last_error) = (Rc::make_mut(&mut self.failures), error.clone());
+        let queue_full_count = if error.error == "_QUEUE_FULL" { count } else { 0 };
         match failures.iter_mut().find(|it| it.producer == *producer) {
-            Some(known) => (known.count, known.last_error) = (known.count + count, last_error),
-            None => failures.push(FailedSends { producer: Rc::clone(producer), count, last_error }),
+            Some(known) => {
+                (known.count, known.last_error) = (known.count + count, last_error);
+                known.queue_full_count += queue_full_count;
+            }
+            None => failures.push(FailedSends { producer: Rc::clone(producer), count, queue_full_count, last_error }),
         }
     }
 

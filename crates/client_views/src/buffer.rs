@@ -3,7 +3,9 @@
 //! Records flow from the application thread into a producer's pool, where each batch has the color of its partition,
 //! and out to the brokers. These runs have too many events to show one by one, so the view works from
 //! [`Sample`](viewkit::Sample)s.
-//! The focus may name a producer. Compared runs are drawn beside or below each other.
+//! The focus may name a producer. Compared runs are drawn beside or below each other, each with its own outcome.
+//!
+//! Layer: `chart`, the memory in use over time.
 //!
 //! Names: `thread`, `in`, `pool`, `out`, `chart`, `broker:N` and `partition:T-N`. `stuck` is the partitions whose leader
 //! can't be reached while others can, and `healthy` is those others.
@@ -17,54 +19,86 @@
 
 mod brokers;
 mod chart;
+mod expiry;
 mod layout;
 mod model;
+mod outcome;
 mod pipes;
 mod pool;
 mod summary;
+mod switches;
 mod thread;
 
 use picture::{Area, Item, Picture, Tone, marks, text};
-use viewkit::{Definition, Input, logs};
+use viewkit::{Definition, Input, header, logs};
 
 use layout::Layout;
 use model::Model;
 
-pub const LAYERS: &[&str] = &[];
+pub const LAYERS: &[&str] = &["chart"];
 
 pub const DEFINITION: Definition = Definition { keeps: |_| false, beats: |_| Vec::new(), has_clock: true, draw };
 
 fn draw(input: &Input<'_>) -> Picture {
     let models: Vec<Model<'_>> = (0..input.runs.len()).map_while(|side| Model::new(input, side)).collect();
     let Some(first) = models.first() else { return no_producer(input) };
-    let producers: Vec<&str> = first.run.last.producers.iter().map(|producer| &*producer.name).collect();
-    let has_switch = producers.len() > 1 && models.len() == 1;
-    let layouts = Layout::all(input.size, models.len(), has_switch);
-    let mut picture = Picture::new(input.size);
-    for (model, layout) in models.iter().zip(&layouts) {
-        if let Some(mut line) = layout.title {
-            if has_switch {
-                let switch = logs::switcher("producer", &producers, model.name, line.width * 0.6, input.subject);
-                logs::place_right(&mut picture, &mut line, 80.0, switch);
-            }
-            let hidden = if model.side + 1 == layouts.len() { models.len() - layouts.len() } else { 0 };
-            picture.add(title(model, &models, line, hidden));
-        }
-        pipes::draw(&mut picture, model, layout);
-        thread::draw(&mut picture, model, layout);
-        pool::draw(&mut picture, model, layout);
-        brokers::draw(&mut picture, model, layout);
-        layout.chart.into_iter().for_each(|area| chart::draw(&mut picture, model, area));
-    }
+    let mut picture = if models.len() == 1 { single(input, first) } else { compared(input, &models) };
     summary::describe(&mut picture, &models);
     picture
+}
+
+fn single(input: &Input<'_>, model: &Model<'_>) -> Picture {
+    let settings = switches::settings(model);
+    let controls = switches::controls(model, &settings);
+    let has_values = !controls.is_empty();
+    header::above(input, controls, LAYERS, &|input| {
+        let mut picture = Picture::new(input.size);
+        let layout = Layout::single(input, has_values);
+        layout.title.into_iter().for_each(|line| picture.add(switches::values(model, &settings, line)));
+        draw_run(&mut picture, model, &layout);
+        (picture, outcome::of(model))
+    })
+}
+
+fn compared(input: &Input<'_>, models: &[Model<'_>]) -> Picture {
+    let mut picture = Picture::new(input.size);
+    let layouts = Layout::compared(input, models.len());
+    let shown = layouts.len();
+    for (model, mut layout) in models.iter().zip(layouts) {
+        // Pools share a scale, down to the width that their labels need.
+        let largest =
+            models.iter().filter(|other| other.is_queue() == model.is_queue()).map(Model::limit).max().unwrap_or(0);
+        layout.tank.width = (layout.tank.width * model.limit().max(1) as f32 / largest.max(1) as f32).max(140.0);
+        let (mut line, is_last) = (layout.title.unwrap_or_default(), model.side + 1 == shown);
+        if let Some(details) = header::details(input, LAYERS).filter(|_| is_last) {
+            logs::place_right(&mut picture, &mut line, 300.0, details);
+        }
+        let title = title(model, models, line, if is_last { models.len() - shown } else { 0 });
+        let outcome = outcome::of(model).audited(model.run);
+        let rest = line.split_left(title.bounds().width, 6.0).1;
+        picture.add(title);
+        picture.add(outcome.item(&model.id("outcome"), Area { width: rest.width.min(400.0), ..rest }, None));
+        if model.side == 0 {
+            header::add_facts(&mut picture, &outcome);
+        }
+        draw_run(&mut picture, model, &layout);
+    }
+    picture
+}
+
+fn draw_run(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+    pipes::draw(picture, model, layout);
+    thread::draw(picture, model, layout);
+    pool::draw(picture, model, layout);
+    brokers::draw(picture, model, layout);
+    layout.chart.into_iter().for_each(|area| chart::draw(picture, model, area));
 }
 
 /// `hidden` is the number of runs after this one that there is no room for.
 fn title(model: &Model<'_>, models: &[Model<'_>], line: Area, hidden: usize) -> Item {
     let name = summary::title(model, models);
     let note = if hidden > 0 { format!("  {} not shown", units::count(hidden, "run")) } else { String::new() };
-    let words = text(line.at(0.0, 0.5), &name).size(15.0).bold().then(note).size(12.0).dim().fit(line.width);
+    let words = text(line.at(0.0, 0.5), &name).size(14.0).bold().then(note).size(12.0).dim().fit(line.width * 0.6);
     Item::new(model.id("title")).with(words).named(model.id("title"), Tone::Ink).label(name)
 }
 

@@ -21,6 +21,11 @@ impl Offers {
         Offers(if input.subject.may_adjust("commands") { list(input.run().state()) } else { Vec::new() })
     }
 
+    /// Actions that a view offers even in a lesson that allows no other commands.
+    pub fn always(offers: Vec<Offer>) -> Offers {
+        Offers(offers)
+    }
+
     pub fn action(&self, verb: Verb) -> Option<Action> {
         self.0.iter().find(|offer| offer.verb == verb).map(action)
     }

@@ -38,6 +38,8 @@ pub struct Level {
     pub waited: u64,
     /// Whether a call has ever found its memory full.
     pub was_full: bool,
+    /// Whether a batch is waiting for its response.
+    pub is_in_flight: bool,
     pub blocked: Option<CallSnapshot>,
     /// The last error that the application got.
     pub error: Option<Rc<KafkaError>>,
@@ -46,6 +48,11 @@ pub struct Level {
 /// Whether the error says that the record found no room in the producer.
 pub fn is_refusal(error: &KafkaError) -> bool {
     error.error == "_QUEUE_FULL" || error.exception == "BufferExhaustedException"
+}
+
+/// Whether the error says that the record was not acknowledged within the delivery timeout.
+pub fn is_expiry(error: &KafkaError) -> bool {
+    error.error == "_MSG_TIMED_OUT" || error.message.starts_with("Expiring ")
 }
 
 /// The exception class, or librdkafka's name for the error.
@@ -85,6 +92,7 @@ impl Level {
             failed: producer.failed_count,
             waited,
             was_full: waited > 0 || is_waiting || before.is_some_and(|before| before.was_full),
+            is_in_flight: producer.batches.iter().any(|batch| batch.is_in_flight),
             blocked: call.filter(|call| snapshot.moment.time.since(call.since).0 >= BLOCKED_AFTER).cloned(),
             error: before.and_then(|before| before.error.clone()),
         }

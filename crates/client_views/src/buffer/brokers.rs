@@ -1,13 +1,12 @@
 //! The brokers, each with the partitions that it leads for the producer.
 
+use actions::{Offer, Verb};
 use engine::order::Order;
 use engine::snapshot::BrokerSnapshot;
 use engine::{Command, NodeId};
-use picture::{
-    Action, Area, ControlKind, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, font, marks, point, text,
-};
+use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, font, marks, point, text};
+use viewkit::Offers;
 use viewkit::sample::partitions::{self, Outage, Partition};
-use viewkit::{click, logs};
 
 use super::layout::{Layout, PIPE_Y};
 use super::model::Model;
@@ -23,23 +22,21 @@ struct Broker<'a> {
     outage: Option<Outage>,
     /// Its disk has been slowed down.
     is_slow: bool,
+    is_stalled: bool,
     partitions: Vec<&'a Partition<'a>>,
 }
 
 impl Broker<'_> {
-    /// The action that kills it, or ends its outage.
-    fn action(&self, producer: &str) -> (String, Action) {
-        let broker = self.id;
-        let (verb, command) = match self.outage {
-            None => ("Kill", Command::KillBroker { broker }),
-            Some(Outage::Down) => ("Start", Command::StartBroker { broker }),
-            Some(Outage::Paused) => ("Resume", Command::ResumeBroker { broker }),
-            Some(Outage::CutOff) => {
-                let to = NodeId::Broker { id: broker }.in_commands();
-                ("Reconnect", Command::HealLink { from: producer.to_owned(), to })
-            }
-        };
-        (format!("{verb} broker {broker}"), click::run(&[command]))
+    /// Killing it, and what ends its outage. A cut link here is the producer's, not one to the other brokers.
+    fn offers(&self, model: &Model<'_>) -> Offers {
+        let mut offers = actions::broker(model.run.state(), self.id);
+        offers.retain(|offer| matches!(offer.verb, Verb::Kill | Verb::Start | Verb::Unfreeze));
+        if self.outage == Some(Outage::CutOff) {
+            let heal =
+                Command::HealLink { from: model.name.to_owned(), to: NodeId::Broker { id: self.id }.in_commands() };
+            offers.push(Offer { verb: Verb::Reconnect, commands: Ok(vec![heal]) });
+        }
+        Offers::always(offers)
     }
 
     /// From the longest to the shortest.
@@ -50,8 +47,12 @@ impl Broker<'_> {
             Outage::Paused => "paused",
             Outage::CutOff => "cut off",
         });
-        let trouble = outage.or(self.is_slow.then_some("slow"));
-        trouble.map(|trouble| format!("{name} is {trouble}")).into_iter().chain([name]).collect()
+        let trouble = outage.or(self.is_slow.then_some("slow")).or(self.is_stalled.then_some("stalled"));
+        trouble
+            .into_iter()
+            .flat_map(|it| [format!("{name} is {it}"), format!("{} is {it}", self.id)])
+            .chain([name.clone()])
+            .collect()
     }
 }
 
@@ -61,6 +62,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         id: state.id,
         outage: partitions::outage(snapshot, model.name, state.id),
         is_slow: state.produce_time.0 > 0,
+        is_stalled: model.is_stalled && model.partitions.iter().any(|it| it.broker == Some(state.id) && it.held > 0),
         partitions: model.partitions.iter().filter(|partition| partition.broker == Some(state.id)).collect(),
     };
     let mut brokers: Vec<Broker<'_>> = snapshot.brokers.iter().map(broker).collect();
@@ -71,6 +73,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         let (hidden, last) = (brokers.len() + 1 - slots, slot(slots - 1));
         brokers.order_by_key(|broker| (broker.outage.is_none(), broker.partitions.is_empty()));
         brokers.truncate(slots - 1);
+        brokers.order_by_key(|broker| broker.id);
         let wordings = [format!("{hidden} more brokers"), format!("{hidden} more")];
         let words = font::first_that_fits(&wordings, 12.0, Face::Sans, last.width - 8.0);
         let item = Item::new(model.id("more-brokers")).with(marks::lane(last)).label(&wordings[0]);
@@ -92,6 +95,7 @@ fn branch(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, card: A
     let route = [point(x, y), point(x, end.y), end];
     let item = Item::new(model.id(&format!("branch:{}", broker.id)));
     let line = match broker.outage {
+        None if broker.is_stalled => item.with(Part::line(route, Tone::Warn.shade(Shade::Tint), 8.0)),
         None => item.with(Part::line(route, Tone::Good.shade(Shade::Tint), 8.0)),
         Some(_) => item.with(Part::line(route, Tone::Bad, 1.5).dash(Dash::Dotted)),
     };
@@ -108,32 +112,32 @@ fn card(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, area: Are
     let (id, is_large) = (model.id(&format!("broker:{}", broker.id)), area.height >= HEIGHT_MIN);
     let (body, tone) = match broker.outage {
         Some(_) => (marks::tinted_card(area, Tone::Bad).stroke(Tone::Bad, 1.0).dash(Dash::Dashed), Tone::Bad),
-        None if broker.is_slow => (marks::tinted_card(area, Tone::Warn), Tone::Warn),
+        None if broker.is_slow || broker.is_stalled => (marks::tinted_card(area, Tone::Warn), Tone::Warn),
         None => (marks::card(area), Tone::Ink),
     };
-    let inner = if is_large { area.inset(10.0, 6.0) } else { area.inset(5.0, 3.0) };
+    let inner = if is_large { area.inset(10.0, ((area.height - 52.0) / 2.0).max(4.0)) } else { area.inset(4.0, 3.0) };
     let (line, rest) = inner.split_top(if is_large { 20.0 } else { 18.0 }, if is_large { 3.0 } else { 0.0 });
     let (titles, size) = (broker.titles(), if is_large { 13.0 } else { 12.0 });
     let title = font::first_that_fits(&titles, size, Face::Bold, line.width);
     let led: Vec<String> = broker.partitions.iter().map(|partition| model.label(partition)).collect();
     let label = if led.is_empty() { titles[0].clone() } else { format!("{}: {}", titles[0], units::list(&led)) };
-    let (verb, action) = broker.action(model.name);
+    let offers = broker.offers(model);
     let item = Item::new(&id).with(body).with(text(line.at(0.0, 0.5), title).size(size).bold().tone(tone));
-    picture.add(item.named(&id, tone).label(label).offers(&verb, action.clone()));
-    let (row, rest) = rest.split_top(18.0, 4.0);
-    chips(picture, model, broker, row);
-    let mut button = logs::control(&id, &verb, ControlKind::button(action));
-    button.area = rest.split_bottom(rest.height.min(28.0), 0.0).0;
-    if broker.outage.is_some() && rest.height >= 24.0 && button.natural_width() <= rest.width {
-        picture.controls.push(button);
-    }
+    picture.add(offers.attach(item.named(&id, tone).label(label)));
+    let verbs: &[Verb] = match broker.outage {
+        Some(Outage::Paused | Outage::CutOff) => &[Verb::Unfreeze, Verb::Reconnect],
+        _ => &[Verb::Kill, Verb::Start],
+    };
+    let keep = (broker.partitions.len() as f32 * 24.0).min(rest.width - 32.0);
+    let row = offers.place(picture, (&id, &format!("Broker {}", broker.id)), &[verbs], rest, keep);
+    chips(picture, model, broker, Area::around(row.center(), row.width, 18.0));
 }
 
 /// The partitions of a broker, with their names if those fit.
 fn chips(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, row: Area) {
     let count = broker.partitions.len();
     let cell = |index: usize| row.column(index, count.max((row.width / 40.0) as usize), 2.0);
-    if cell(0).width < 6.0 {
+    if cell(0).width < 3.0 {
         let words = text(row.at(0.0, 0.5), units::count(count, "partition")).size(12.0).dim().fit(row.width);
         return picture.add(Item::new(model.id(&format!("partitions:{}", broker.id))).with(words));
     }
@@ -142,8 +146,9 @@ fn chips(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, row: Are
     for (index, partition) in broker.partitions.iter().enumerate() {
         let id = model.id(&format!("partition:{}-{}", partition.topic, partition.number));
         let name = if has_names { model.label(partition) } else { String::new() };
+        let body = Part::rect(cell(index), 5.0).fill(partition.tone.shade(Shade::Strong));
         let item = Item::new(&id)
-            .with(Part::rect(cell(index), 5.0).fill(partition.tone.shade(Shade::Strong)))
+            .with(if partition.is_stuck { body.stroke(Tone::Bad, 2.0) } else { body })
             .with(text(cell(index).center(), name).size(12.0).bold().middle())
             .named(id, partition.tone);
         let (kind, tone) = if partition.is_stuck { ("stuck", Tone::Bad) } else { ("healthy", Tone::Good) };

@@ -1,15 +1,16 @@
 //! Where the parts of the buffer view go. Records flow left to right where there is room, and otherwise downward.
 
 use picture::{Area, Size};
+use viewkit::Input;
 
 /// From this size on, a single run flows left to right.
-const WIDE: Size = Size::new(860.0, 360.0);
+const WIDE: Size = Size::new(900.0, 280.0);
 /// Nothing grows beyond this.
 const SIZE_MAX: Size = Size::new(1_400.0, 720.0);
 /// The least room for a run that flows downward.
 const RUN_MIN: Size = Size::new(280.0, 130.0);
 /// The least height of the tank when other parts ask for room.
-const TANK_MIN: f32 = 44.0;
+const TANK_MIN: f32 = 38.0;
 /// From the top of a wide layout to the middle of its pipes.
 pub const PIPE_Y: f32 = 78.0;
 
@@ -28,19 +29,26 @@ pub struct Layout {
 }
 
 impl Layout {
-    /// One for each run that fits. `has_switch` makes room for a control above a single run.
-    pub fn all(size: Size, runs: usize, has_switch: bool) -> Vec<Layout> {
-        let all = if size.width < 700.0 { size.area().inset(10.0, 5.0) } else { size.area().inset(16.0, 10.0) };
-        let all = Area::around(all.center(), all.width.min(SIZE_MAX.width), all.height.min(SIZE_MAX.height));
-        if runs == 1 {
-            let (title, rest) = if has_switch { all.split_top(28.0, 4.0) } else { (all, all) };
-            let is_wide = size.width >= WIDE.width && rest.height + 20.0 >= WIDE.height;
-            let layout = if is_wide { Layout::across(rest) } else { Layout::downward(rest) };
-            return vec![Layout { title: has_switch.then_some(title), ..layout }];
-        }
+    fn room(size: Size) -> Area {
+        let all = if size.width < 700.0 { size.area().inset(10.0, 4.0) } else { size.area().inset(16.0, 8.0) };
+        Area::around(all.center(), all.width.min(SIZE_MAX.width), all.height.min(SIZE_MAX.height))
+    }
+
+    /// Its title, if it has one, is a line at the bottom.
+    pub fn single(input: &Input<'_>, has_title: bool) -> Layout {
+        let (all, wants_chart) = (Layout::room(input.size), input.subject.shows("chart"));
+        let (title, rest) = if has_title { all.split_bottom(15.0, 3.0) } else { (all, all) };
+        let is_wide = input.size.width >= WIDE.width && rest.height >= WIDE.height;
+        let layout = if is_wide { Layout::across(rest, wants_chart) } else { Layout::downward(rest, wants_chart) };
+        Layout { title: has_title.then_some(title), ..layout }
+    }
+
+    /// One for each run that fits.
+    pub fn compared(input: &Input<'_>, runs: usize) -> Vec<Layout> {
+        let all = Layout::room(input.size);
         let titled = |area: Area| {
-            let (title, rest) = area.split_top(20.0, if area.height > 300.0 { 4.0 } else { 0.0 });
-            Layout { title: Some(title), ..Layout::downward(rest) }
+            let (title, rest) = if area.height > 300.0 { area.split_top(26.0, 4.0) } else { area.split_top(22.0, 0.0) };
+            Layout { title: Some(title), ..Layout::downward(rest, input.subject.shows("chart")) }
         };
         if all.column(0, runs, 28.0).width >= RUN_MIN.width {
             return (0..runs).map(|run| titled(all.column(run, runs, 28.0))).collect();
@@ -49,30 +57,30 @@ impl Layout {
         (0..rows).map(|run| titled(all.row(run, rows, 6.0))).collect()
     }
 
-    fn across(all: Area) -> Layout {
-        let has_chart = all.height >= 400.0;
-        let (chart, rest) = if has_chart { all.split_bottom((all.height * 0.235).floor(), 10.0) } else { (all, all) };
+    fn across(all: Area, wants_chart: bool) -> Layout {
+        let has_chart = wants_chart && all.height >= 356.0;
+        let (chart, rest) = if has_chart { all.split_bottom((all.height * 0.225).floor(), 6.0) } else { (all, all) };
         let (thread, rest) = rest.split_left(204.0, 0.0);
         let (brokers, rest) = rest.split_right(176.0, 0.0);
-        let (inlet, rest) = rest.split_left(108.0, 0.0);
-        let (outlet, pool) = rest.split_right(128.0, 0.0);
+        let (inlet, rest) = rest.split_left(132.0, 0.0);
+        let (outlet, pool) = rest.split_right(158.0, 0.0);
         let (header, tank) = pool.split_top(28.0, 4.0);
         let (pipes, chart) = (Some([inlet, outlet]), has_chart.then_some(chart));
         Layout { is_wide: true, title: None, thread, pipes, header, tank, brokers: Some(brokers), chart }
     }
 
-    fn downward(all: Area) -> Layout {
+    fn downward(all: Area, wants_chart: bool) -> Layout {
         let is_roomy = all.height >= 420.0;
-        let (thread, mut rest) = all.split_top(if is_roomy { 84.0 } else { 58.0 }, 0.0);
-        let (pipe, header) = if all.height >= 300.0 { (26.0, 22.0) } else { (20.0, 20.0) };
+        let (thread, mut rest) = all.split_top(if is_roomy { 84.0 } else { 62.0 }, 0.0);
+        let (pipe, header) = if all.height >= 220.0 { (26.0, 26.0) } else { (20.0, 20.0) };
         let spare = rest.height - header - TANK_MIN - 2.0 * pipe;
         let mut take_bottom = |height: f32, gap: f32| {
             let (area, above) = rest.split_bottom(height, gap);
             rest = above;
             area
         };
-        let chart = (spare >= 170.0).then(|| take_bottom(if is_roomy { 88.0 } else { 78.0 }, 6.0));
-        let brokers = (spare >= 56.0).then(|| take_bottom(44.0, 0.0));
+        let chart = (wants_chart && spare >= 130.0).then(|| take_bottom(if is_roomy { 88.0 } else { 64.0 }, 4.0));
+        let brokers = (spare >= 48.0).then(|| take_bottom(48.0, 0.0));
         let outlet = (spare >= 0.0).then(|| take_bottom(pipe, 0.0));
         let (inlet, rest) = rest.split_top(if outlet.is_some() { pipe } else { 0.0 }, 0.0);
         let (header, tank) = rest.split_top(header, 0.0);

@@ -1,6 +1,7 @@
 //! One producer of one run, as the buffer view sees it.
 
-use engine::scenario::Workload;
+use audit::FailedSends;
+use engine::scenario::{WhenFull, Workload};
 use engine::snapshot::{CallSnapshot, ClientProcess, ProducerSnapshot, ProducerState};
 use engine::transaction::{Call, WaitReason};
 use engine::{KafkaError, Time};
@@ -43,17 +44,9 @@ pub struct Model<'a> {
     pub state: State<'a>,
     /// Records per second into and out of the pool.
     pub rates: (u64, u64),
-}
-
-impl State<'_> {
-    pub fn tone(self) -> Tone {
-        match self {
-            State::Absent | State::Stopped(_) | State::Idle => Tone::Dim,
-            State::Flowing => Tone::Good,
-            State::Throttled(_) | State::Blocked(_) => Tone::Warn,
-            State::Refusing => Tone::Bad,
-        }
-    }
+    /// Batches have been in flight for a second or more, and none was acknowledged.
+    pub is_stalled: bool,
+    pub failures: Option<FailedSends>,
 }
 
 /// Records that found room, out of so many calls and failures.
@@ -83,6 +76,8 @@ impl<'a> Model<'a> {
             history,
             state: State::Absent,
             rates: (0, 0),
+            is_stalled: false,
+            failures: run.audit.failed_sends().into_iter().find(|failed| failed.producer == last.name),
         };
         if present.is_some() {
             model.measure();
@@ -117,6 +112,58 @@ impl<'a> Model<'a> {
         if matches!(self.state, State::Throttled(_)) && stays_full && failed == 0 && level.stuck == 0.0 {
             self.rates.0 = self.rates.1;
         }
+        // So does one that holds no more than the batches being filled and sent.
+        let is_shallow = |level: &Level| level.used * self.capacity() as f32 <= 2.0 * self.partitions.len() as f32;
+        let keeps_up = acknowledged > 0 && before.acknowledged > 0 && is_shallow(level) && is_shallow(before);
+        if self.state == State::Flowing && keeps_up && failed == 0 && level.unreachable == 0 {
+            self.rates.1 = self.rates.0;
+        }
+        let is_running = self.producer.process == ClientProcess::Running;
+        self.is_stalled =
+            is_running && level.is_in_flight && before.is_in_flight && level.acknowledged == before.acknowledged;
+    }
+
+    /// The color of its state.
+    pub fn tone(&self) -> Tone {
+        match self.state {
+            State::Stopped("Crashed") => Tone::Bad,
+            State::Refusing if self.given_up() > 0 => Tone::Bad,
+            State::Absent | State::Stopped(_) | State::Idle => Tone::Dim,
+            State::Flowing => Tone::Good,
+            State::Throttled(_) | State::Blocked(_) | State::Refusing => Tone::Warn,
+        }
+    }
+
+    /// Whether it holds records that cannot be delivered now.
+    pub fn is_held_up(&self) -> bool {
+        let is_cut = self.partitions.iter().any(|partition| !partition.is_reachable && partition.held > 0);
+        self.is_stalled || (is_cut && !matches!(self.state, State::Stopped(_)))
+    }
+
+    /// What the application does with a record that a full queue refuses.
+    pub fn when_full(&self) -> WhenFull {
+        let workload = self.run.starts.last_workload(self.name, self.run.snapshot.moment);
+        workload.map(|workload| workload.when_full).unwrap_or_default()
+    }
+
+    /// The failed sends, without those that the application repeats.
+    pub fn given_up(&self) -> u64 {
+        let repeats = self.when_full() != WhenFull::Drop;
+        self.failures.as_ref().map_or(0, |failed| failed.count - if repeats { failed.queue_full_count } else { 0 })
+    }
+
+    /// A config of the producer in milliseconds, or its default. `None` if its library has no such config.
+    pub fn millis(&self, config: &str) -> Option<u64> {
+        let spec = |snapshot: &engine::Snapshot| self.run.starts.producer(self.name, snapshot.moment);
+        match spec(self.run.snapshot).or_else(|| spec(self.run.last)) {
+            Some(spec) => variation::of_producer(&spec, config)?.parse().ok(),
+            None => self.producer.configs.get(config)?.parse().ok(),
+        }
+    }
+
+    /// Its limit in bytes, or in messages for a queue.
+    pub fn limit(&self) -> u64 {
+        if self.is_queue() { self.capacity() } else { self.producer.buffer.total_bytes }
     }
 
     /// The id of an item, or a name or fact, for this run.
@@ -226,7 +273,7 @@ impl<'a> Model<'a> {
     /// The actions that halve and double a setting within a range, or `None` if it may not be changed.
     pub fn scaling(&self, setting: &str, value: u64, range: (u64, u64), unit: &str) -> Option<[Option<Action>; 2]> {
         let set = |value: u64| Action::Set(setting.to_owned(), format!("{value}{unit}"));
-        let (half, double) = (value / 2, value.saturating_mul(2));
+        let (half, double) = ((value / 2).min(range.1), value.saturating_mul(2));
         let may_adjust = self.input.runs.len() == 1 && self.input.subject.may_adjust(setting);
         may_adjust.then(|| [(half >= range.0).then(|| set(half)), (double <= range.1).then(|| set(double))])
     }

@@ -1,6 +1,5 @@
 //! The pipes into and out of the pool, their rates, and the dots that move through them at those rates.
 
-use engine::Duration;
 use picture::{Action, Area, ControlKind, Face, Icon, Item, Part, Picture, Point, Shade, Tone, font, point, text};
 use viewkit::logs;
 
@@ -14,7 +13,9 @@ pub const BRANCH: f32 = 22.0;
 const DOT_PITCH: f32 = 16.0;
 /// What can be set: records per second, and microseconds that the brokers take for a batch.
 const RATES: (u64, u64) = (1, 20_000);
-const BATCH_TIMES: (u64, u64) = (500, 1_000_000);
+const BATCH_TIMES: (u64, u64) = (1_000, 1_024_000);
+/// The first step for brokers without a limit.
+const FIRST_BATCH_TIME: u64 = 32_000;
 
 struct Pipe {
     /// Its name, and its word.
@@ -25,9 +26,11 @@ struct Pipe {
     total: u64,
     /// The sign on it while it holds records back.
     valve: Option<(Icon, Tone)>,
-    /// What makes it slower and faster, with their labels.
+    /// What halves and doubles its setting, with their labels.
     actions: Option<[Option<Action>; 2]>,
     labels: [&'static str; 2],
+    /// The setting's name, its value and its unit.
+    setting: (&'static str, String, &'static str),
 }
 
 /// Offers those of two actions that exist.
@@ -37,7 +40,9 @@ pub fn with_menu(item: Item, labels: [&str; 2], actions: Option<[Option<Action>;
 }
 
 fn inlet(model: &Model<'_>) -> Pipe {
-    let rate = model.workload().and_then(|workload| workload.rate);
+    let rate = model
+        .workload()
+        .and_then(|it| it.rate.map(u64::from).or_else(|| Some((1_000_000 / it.every?.0.max(1)).max(1))));
     Pipe {
         name: ("in", "In"),
         tone: Tone::Accent,
@@ -45,25 +50,29 @@ fn inlet(model: &Model<'_>) -> Pipe {
         total: Model::entered(&model.level),
         valve: match model.state {
             State::Throttled(_) | State::Blocked(_) => Some((Icon::Pause, Tone::Warn)),
-            State::Refusing => Some((Icon::Cross, Tone::Bad)),
+            State::Refusing => Some((Icon::Cross, model.tone())),
             _ => None,
         },
-        actions: rate.and_then(|rate| model.scaling("rate", u64::from(rate), RATES, "")),
+        actions: rate.and_then(|rate| model.scaling("rate", rate, RATES, "")),
         labels: ["Send half as fast", "Send twice as fast"],
+        setting: ("Send rate", units::grouped(rate.unwrap_or(0)), "sends/s"),
     }
 }
 
 fn outlet(model: &Model<'_>) -> Pipe {
     let is_cut = !model.partitions.is_empty() && model.partitions.iter().all(|partition| !partition.is_reachable);
-    let scaling = |time: Duration| model.scaling("batch_time", time.0, BATCH_TIMES, " us");
+    let time = model.run.scenario.cluster.batch_time.map_or(0, |time| time.0);
+    let actions = model.scaling("batch_time", if time == 0 { FIRST_BATCH_TIME / 2 } else { time }, BATCH_TIMES, " us");
+    let valve = is_cut.then_some((Icon::Cross, Tone::Bad)).or(model.is_stalled.then_some((Icon::Pause, Tone::Warn)));
     Pipe {
         name: ("out", "Out"),
-        tone: if is_cut { Tone::Bad } else { Tone::Good },
+        tone: valve.map_or(Tone::Good, |(_, tone)| tone),
         rate: model.rates.1,
         total: model.level.acknowledged,
-        valve: is_cut.then_some((Icon::Cross, Tone::Bad)),
-        actions: model.run.scenario.cluster.batch_time.and_then(scaling).map(|[faster, slower]| [slower, faster]),
-        labels: ["Make the brokers half as fast", "Make the brokers twice as fast"],
+        valve,
+        actions: actions.map(|[less, more]| [less.filter(|_| time > 0), more]),
+        labels: ["Make the brokers twice as fast", "Make the brokers half as fast"],
+        setting: ("Broker time per batch", units::short_duration(time), "per batch"),
     }
 }
 
@@ -81,6 +90,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         };
         let label = format!("{}: {} records per second", pipe.name.1, units::grouped(pipe.rate));
         let item = Item::new(&id).with(Part::rect(body, 0.0).fill(pipe.tone.shade(Shade::Tint)));
+        let area = stepper(picture, &pipe, &id, area, layout.is_wide);
         let acknowledged = (!is_inlet).then(|| units::grouped(pipe.total));
         let words = if layout.is_wide { above(&pipe, area, acknowledged) } else { beside(&pipe, area, acknowledged) };
         let item = item.with_all(words).named(&id, pipe.tone).label(label);
@@ -92,13 +102,30 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
             let disc = Item::new(format!("{id}:valve")).with(Part::circle(at, radius).fill(tone.shade(Shade::Text)));
             picture.add(disc.with(Part::icon(icon, at, radius, Tone::Panel)).floating());
         }
-        if let Some([less, more]) = pipe.actions.filter(|_| layout.is_wide) {
-            let name = if is_inlet { "Send rate" } else { "Speed of the brokers" };
-            let mut control = logs::control(&id, name, ControlKind::Stepper { value: "rate".to_owned(), less, more });
-            control.area = Area::around(point(area.center().x, area.y + PIPE_Y + 36.0), control.natural_width(), 28.0);
-            picture.controls.push(control);
-        }
     }
+}
+
+/// Places the stepper of a pipe's setting, and returns the room that is left for the pipe's words.
+fn stepper(picture: &mut Picture, pipe: &Pipe, id: &str, area: Area, is_wide: bool) -> Area {
+    let (Some([less, more]), (name, value, unit)) = (pipe.actions.clone(), pipe.setting.clone()) else { return area };
+    let control = logs::control(id, name, ControlKind::Stepper { value, less, more });
+    let width = control.natural_width().max(122.0);
+    let (place, mut rest) = match is_wide {
+        true => (Area::around(point(area.center().x, area.y + PIPE_Y + 34.0), width, 28.0), area),
+        false => area.inset(0.0, 1.0).split_right(width, 4.0),
+    };
+    picture.controls.push(control.at(place));
+    let unit = if is_wide {
+        text(place.at(0.5, 1.0).offset(0.0, 10.0), unit).middle()
+    } else {
+        text(rest.at(1.0, 0.5), unit).end()
+    };
+    let unit = unit.size(12.0).dim();
+    if is_wide || rest.width - unit.width() >= GUTTER + 84.0 {
+        rest.width -= if is_wide { 0.0 } else { unit.width() + (rest.width - 320.0).clamp(4.0, 60.0) };
+        picture.add(Item::new(format!("{id}:unit")).with(unit));
+    }
+    rest
 }
 
 fn above(pipe: &Pipe, area: Area, acknowledged: Option<String>) -> Vec<Part> {
@@ -106,8 +133,8 @@ fn above(pipe: &Pipe, area: Area, acknowledged: Option<String>) -> Vec<Part> {
     let rate = line(PIPE_Y - 43.0, &units::grouped(pipe.rate)).size(20.0).bold().tone(pipe.tone).fit(area.width - 4.0);
     let mut lines = vec![line(PIPE_Y - 63.0, pipe.name.1).dim(), rate, line(PIPE_Y - 23.0, "records/s").dim()];
     if let Some(count) = acknowledged {
-        lines.push(line(PIPE_Y + 70.0, &count).size(15.0).bold().fit(area.width - 4.0));
-        lines.push(line(PIPE_Y + 87.0, "acknowledged").dim());
+        lines.push(line(PIPE_Y + 88.0, &count).size(15.0).bold().fit(area.width - 4.0));
+        lines.push(line(PIPE_Y + 105.0, "acknowledged").dim());
     }
     lines.into_iter().map(Part::from).collect()
 }
@@ -116,7 +143,8 @@ fn beside(pipe: &Pipe, area: Area, acknowledged: Option<String>) -> Vec<Part> {
     let room = area.split_left(GUTTER, 0.0).1;
     let lead = text(room.at(0.0, 0.5), format!("{} ", pipe.name.1)).size(12.0).dim();
     let rate = lead.then(units::grouped(pipe.rate)).size(14.0).bold().tone(pipe.tone);
-    let rate = rate.then(" records/s").size(12.0).dim().fit(room.width);
+    let unit = font::first_that_fits(&[" records/s", "/s"], 12.0, Face::Sans, room.width - rate.width());
+    let rate = rate.then(unit).size(12.0).dim().fit(room.width);
     let total = acknowledged.map(|count| {
         let wordings = [format!("{count} acknowledged"), format!("{count} acked"), String::new()];
         let words = font::first_that_fits(&wordings, 12.0, Face::Bold, room.width - rate.width() - 2.0);

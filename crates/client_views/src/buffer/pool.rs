@@ -6,7 +6,7 @@ use viewkit::sample::partitions;
 
 use super::layout::Layout;
 use super::model::Model;
-use super::pipes;
+use super::{expiry, pipes};
 
 /// The most cells for batches and for messages, and the least area of one. Beyond that, a cell stands for several.
 const CELLS_MAX: (u64, u64) = (2_048, 250);
@@ -73,14 +73,16 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     item = pipes::with_menu(item, ["Halve buffer.memory", "Double buffer.memory"], sizes.clone());
     picture.add(item.with_all(grid.fill(1.0, Tone::Ink.shade(Shade::Wash))));
     let mut room = layout.header;
-    if let Some([less, more]) = sizes.filter(|_| layout.is_wide) {
+    if let Some([less, more]) = sizes {
         let stepper = ControlKind::Stepper { value: model.size(), less, more };
-        logs::place_right(picture, &mut room, 200.0, logs::control("memory", "buffer.memory", stepper));
+        logs::place_right(picture, &mut room, 130.0, logs::control("memory", "buffer.memory", stepper));
     }
     header(picture, model, layout, room);
     bands(picture, model, &grid);
     picture.add(Item::new(model.id("cells")).with_all(grid.lines()));
-    plates(picture, model, grid.area);
+    former_size(picture, model, grid.area);
+    let rest = expiry::draw(picture, model, grid.area);
+    plates(picture, model, rest);
     if model.side == 0 && model.capacity() > 0 && model.input.runs.len() == 1 {
         let cell = units::count(grid.scale, model.unit());
         picture.explain(Swatch::Filled, Tone::Series(0), format!("{cell}, colored by partition"));
@@ -102,11 +104,20 @@ fn header(picture: &mut Picture, model: &Model<'_>, layout: &Layout, room: Area)
     let has_pipe = !layout.is_wide && layout.pipes.is_some();
     let room = room.split_left(if has_pipe { pipes::GUTTER } else { 0.0 }, 0.0).1;
     let (badge, room) = room.split_right(46.0, 4.0);
-    let name = text(room.at(0.0, 0.5), noun(model)).size(if layout.is_wide { 16.0 } else { 14.0 }).bold();
+    let name = text(room.at(0.0, 0.5), if room.width < 96.0 && !model.is_queue() { "Pool" } else { noun(model) })
+        .size(if layout.is_wide { 16.0 } else { 14.0 })
+        .bold();
     let short = format!("{} of {}", units::grouped(model.used()), units::grouped(model.capacity()));
     let has_size = !model.is_queue() && picture.controls.iter().all(|control| control.id != "memory");
     let sized = if has_size { format!("{}, {}", model.size(), usage(model)) } else { usage(model) };
-    let wordings = if model.capacity() > 0 { vec![sized, usage(model), short, String::new()] } else { Vec::new() };
+    let mut wordings = if model.capacity() > 0 { vec![sized, usage(model), short, String::new()] } else { Vec::new() };
+    if let Some(codec) = model.producer.configs.get("compression.type").filter(|codec| &***codec != "none") {
+        wordings = wordings
+            .iter()
+            .map(|it| if it.is_empty() { codec.to_string() } else { format!("{it}, {codec}") })
+            .chain([String::new()])
+            .collect();
+    }
     let detail = font::first_that_fits(&wordings, 12.0, Face::Sans, room.width - name.width() - 4.0);
     let detail = text(name.at.offset(name.width() + 4.0, 0.5), detail).size(12.0).dim();
     picture.add(Item::new(model.id("header")).with(name).with(detail));
@@ -116,25 +127,49 @@ fn header(picture: &mut Picture, model: &Model<'_>, layout: &Layout, room: Area)
     picture.add(Item::new(model.id("gauge")).with_all(pill));
 }
 
-/// Stuck partitions lie at the bottom, and the others follow in their order.
+/// Stuck partitions lie at the bottom in a red outline, and the others follow in their order.
 fn bands(picture: &mut Picture, model: &Model<'_>, grid: &Grid) {
     let (level, total) = (&model.level, model.used().max(1) as f32);
-    let mut bands = vec![("stuck".to_owned(), level.stuck, Tone::Bad)];
-    let mut top = level.stuck;
-    for partition in model.partitions.iter().take(BANDS_MAX) {
-        top += if partition.is_stuck { 0.0 } else { level.used * partition.held as f32 / total };
-        bands.push((format!("{}-{}", partition.topic, partition.number), top.min(level.used), partition.tone));
+    let (mut bands, mut top) = (Vec::new(), 0.0);
+    let those = |is_stuck: bool| model.partitions.iter().filter(move |partition| partition.is_stuck == is_stuck);
+    for partition in those(true).chain(those(false)).take(BANDS_MAX) {
+        top += level.used * partition.held as f32 / total;
+        bands.push((format!("{}-{}", partition.topic, partition.number), level.used.min(top), partition.tone));
     }
     bands.push(("others".to_owned(), level.used, Tone::Dim));
     let mut below = bands.iter().map(|(_, top, _)| *top).rev().skip(1);
     for (name, top, tone) in bands.iter().rev() {
         // An empty band would shine through the edges of the one that covers it.
         let is_empty = *top <= below.next().unwrap_or(0.0) + 1e-5;
-        let color = if is_empty && *name != "stuck" { Tone::Ink.shade(Shade::Wash) } else { tone.shade(Shade::Strong) };
+        let color = if is_empty { Tone::Ink.shade(Shade::Wash) } else { tone.shade(Shade::Strong) };
         let body = Part::rect(grid.area, 0.0);
         let band = Item::new(model.id(&format!("band:{name}"))).with(body).with_all(grid.fill(*top, color));
         picture.add(band.cause());
     }
+    let edge = |part: Part| Part::rect(part.bounds(), 0.0).stroke(Tone::Bad, 3.0).opacity(level.stuck.ceil());
+    let outline = grid.fill(level.stuck, Tone::Bad.into()).map(edge);
+    picture.add(Item::new(model.id("band:stuck")).with(Part::rect(grid.area, 0.0)).with_all(outline).cause());
+}
+
+/// The tank cannot grow with `buffer.memory`, so a line shows how much of it the pool was before.
+fn former_size(picture: &mut Picture, model: &Model<'_>, area: Area) {
+    let mut producers = model.input.baseline.iter().flat_map(|baseline| &baseline.snapshot.producers);
+    let Some(before) = producers.find(|it| *it.name == *model.name).map(|it| it.buffer.total_bytes) else { return };
+    if model.is_queue() || model.is_held_up() || model.level.stuck > 0.0 || !(1..model.limit()).contains(&before) {
+        return;
+    }
+    let (y, words) = (1.0 - before as f32 / model.limit() as f32, format!("Before: {}", units::memory(before)));
+    let center = point(area.center().x, area.at(0.0, y).y.min(area.bottom() - 9.0).max(area.y + 9.0));
+    let item = Item::new(model.id("former-size"))
+        .with(Part::line([area.at(0.0, y), area.at(1.0, y)], Tone::Ink, 2.0))
+        .with_all(marks::pill(
+            Area::around(center, marks::pill_width(&words, 12.0), 18.0),
+            &words,
+            12.0,
+            Tone::Ink,
+            true,
+        ));
+    picture.add(item.label(words).inside(model.id("pool")));
 }
 
 /// Says how much the stuck partitions hold, and how much is left to the others.
@@ -144,9 +179,9 @@ fn plates(picture: &mut Picture, model: &Model<'_>, area: Area) {
         let lines = lines.iter().map(|line| text(area.center(), line).size(12.0).dim().middle());
         return picture.add(Item::new(model.id("unlimited")).with_all(lines));
     }
-    let Some(stuck) = model.stuck_words().filter(|_| area.height >= 70.0 && model.level.stuck > 0.0) else { return };
+    let Some(stuck) = model.stuck_words().filter(|_| area.height >= 42.0 && model.level.stuck > 0.0) else { return };
     let [held, rest] = [true, false].map(|is_stuck| partitions::held(&model.partitions, is_stuck));
-    let is_large = area.height >= 200.0;
+    let is_large = area.height >= 170.0;
     let (size, height) = if is_large { (22.0, 62.0) } else { (14.0, 40.0) };
     let whose = font::first_that_fits(&stuck.map(|words| format!("for {words}")), 12.0, Face::Sans, area.width - 28.0);
     let number = units::count(held, model.unit());
@@ -154,7 +189,8 @@ fn plates(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let width = (font::width(&whose, 12.0, Face::Sans).max(widest) + 20.0).min(area.width - 8.0);
     // The plate floats above the level until there is room for it below.
     let y = if model.level.stuck < 0.5 { area.y + area.height * 0.3 } else { area.y + area.height * 0.7 };
-    let plate = Area::around(point(area.center().x, y), width, height);
+    let plate =
+        Area::around(point(area.center().x, if area.height < 70.0 { area.center().y } else { y }), width, height);
     let line = |y: f32, words: &str| text(plate.at(0.5, y), words).middle().tone(Tone::Panel);
     let item = Item::new(model.id("plate"))
         .with(Part::rect(plate, 10.0).fill(Tone::Bad.shade(Shade::Text)))

@@ -20,7 +20,7 @@ pub fn title(model: &Model<'_>, models: &[Model<'_>]) -> String {
         _ if models.len() == 1 => model.input.subject.label(model.name).to_owned(),
         _ if models.iter().any(|other| library(other) != library(model)) => library(model).to_owned(),
         Some((name, value)) => format!("{name}: {value}"),
-        None => format!("Run {}", model.side + 1),
+        None => viewkit::titles::of(model.input.runs, "").swap_remove(model.side).name,
     }
 }
 

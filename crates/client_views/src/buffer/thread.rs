@@ -1,18 +1,14 @@
 //! The application thread: what its call does, the countdown of a blocked call, and the last error.
 
-use std::f32::consts::TAU;
-
+use actions::Verb;
 use engine::scenario::WhenFull;
-use engine::snapshot::CallSnapshot;
 use engine::transaction::{Call, WaitReason};
 use picture::{Area, Face, Icon, Item, Part, Picture, Point, Shade, Tone, font, marks, point, text};
 use viewkit::sample::error_name;
+use viewkit::{Countdown, Input, Offers};
 
 use super::layout::{Layout, PIPE_Y};
 use super::model::{Model, State};
-
-/// Straight pieces of the countdown's arc.
-const ARC_LEGS: u8 = 32;
 
 /// What the thread does, and why.
 pub fn status(model: &Model<'_>) -> (String, String) {
@@ -37,7 +33,7 @@ pub fn status(model: &Model<'_>) -> (String, String) {
         ),
         State::Refusing => (
             format!("{call} fails at once"),
-            match model.workload().map(|workload| workload.when_full).unwrap_or_default() {
+            match model.when_full() {
                 WhenFull::Drop => "The application drops the record",
                 WhenFull::Retry => "The application polls and retries",
                 WhenFull::Spill => "The application sets the record aside",
@@ -54,29 +50,30 @@ fn limit(model: &Model<'_>) -> Option<String> {
     (!model.is_queue() && !matches!(call.call, Call::Flush | Call::Close)).then(|| format!("max.block.ms={millis}"))
 }
 
-/// The name of the last error, and how often the application has had one.
-fn failure<'a>(model: &'a Model<'_>) -> Option<(&'a str, String)> {
-    let error = model.level.error.as_deref()?;
-    let count = match model.level.failed {
-        0 => "The call failed".to_owned(),
-        failed if error.error == "_QUEUE_FULL" => format!("{} refused", units::count(failed, "call")),
-        failed => format!("{} failed", units::count(failed, "record")),
+/// The name of the last error, what it has cost, and its color.
+fn failure<'a>(model: &'a Model<'_>) -> Option<(&'a str, String, Tone)> {
+    let error = model.level.error.as_deref().or(model.failures.as_ref().map(|failed| &failed.last_error))?;
+    let (cost, tone) = match (model.given_up(), model.when_full()) {
+        (0, _) if model.failures.is_none() => ("The call failed".to_owned(), Tone::Bad),
+        (0, WhenFull::Spill) => ("Records set aside".to_owned(), Tone::Dim),
+        (0, _) => ("Records retried".to_owned(), Tone::Dim),
+        (failed, _) => (format!("{} failed", units::count(failed, "record")), Tone::Bad),
     };
-    Some((error_name(error), count))
+    Some((error_name(error), cost, tone))
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
-    let (area, tone, (status, detail)) = (layout.thread, model.state.tone(), status(model));
+    let (area, tone, (status, detail)) = (layout.thread, model.tone(), status(model));
     let is_tinted = !layout.is_wide && matches!(tone, Tone::Warn | Tone::Bad);
     let body = if is_tinted { marks::tinted_card(area, tone) } else { marks::card(area) };
-    let failed = failure(model).map(|(name, count)| format!(" {count}: {name}.")).unwrap_or_default();
+    let failed = failure(model).map(|(name, count, _)| format!(" {count}: {name}.")).unwrap_or_default();
     let label = format!("Application thread of {}: {status}. {detail}.{failed}", model.input.subject.label(model.name));
     picture.add(Item::new(model.id("thread")).with(body).named(model.id("thread"), tone).label(label));
     if layout.is_wide { card(picture, model, area) } else { strip(picture, model, area) }
 }
 
 fn card(picture: &mut Picture, model: &Model<'_>, area: Area) {
-    let (inner, tone, (status, detail)) = (area.inset(8.0, 8.0), model.state.tone(), status(model));
+    let (inner, tone, (status, detail)) = (area.inset(8.0, 8.0), model.tone(), status(model));
     let line = |y: f32, words: &str| text(point(inner.center().x, area.y + y), words).middle();
     let call = model.call();
     let code = font::first_that_fits(&[format!("producer.{call};"), call], 13.0, Face::MonoBold, inner.width - 8.0);
@@ -94,74 +91,78 @@ fn card(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let (error, rest) = inner.split_bottom(40.0, 2.0);
     let (config, rest) = rest.split_bottom(18.0, 4.0);
     let room = rest.split_top(152.0, 0.0).1;
-    dial(picture, model, room.center(), (room.height / 2.0).min(52.0));
+    if !remedy(picture, model, Area::around(room.center(), room.width, 44.0)) {
+        sign(picture, model, room.center(), room.height / 2.0);
+    }
     if let Some(limit) = limit(model) {
         let words = text(config.center(), limit).size(12.0).mono().dim().middle().fit(config.width);
         picture.add(Item::new(model.id("limit")).with(words));
     }
-    if let Some((name, count)) = failure(model) {
+    if let Some((name, count, tone)) = failure(model) {
         let line = |y: f32, words: &str| text(error.at(0.5, y), words).size(12.0).middle().tone(Tone::Panel);
-        let item = Item::new(model.id("error")).with(Part::rect(error, 8.0).fill(Tone::Bad.shade(Shade::Text)));
+        let item = Item::new(model.id("error")).with(Part::rect(error, 8.0).fill(tone.shade(Shade::Text)));
         let room = error.width - 6.0;
         picture.add(item.with(line(0.3, name).mono().bold().fit(room)).with(line(0.7, &count).fit(room)));
     }
 }
 
 fn strip(picture: &mut Picture, model: &Model<'_>, area: Area) {
-    let (round, room) = area.inset(6.0, 5.0).split_left(area.height - 10.0, 10.0);
-    dial(picture, model, round.center(), round.width / 2.0);
+    let (round, room) = area.inset(6.0, 3.0).split_left(area.height - 22.0, 8.0);
+    sign(picture, model, round.center(), round.width / 2.0);
+    let middle = Area { width: room.width.min(300.0), ..Area::around(room.at(0.5, 0.52), room.width, 22.0) };
+    let has_remedy = remedy(picture, model, middle);
     let (status, detail) = status(model);
     let (large, small) = if area.height > 70.0 { (18.0, 13.0) } else { (14.0, 12.0) };
     let last = match (failure(model), limit(model)) {
-        (Some((name, count)), _) => {
+        (Some((name, count, tone)), _) => {
             let wordings = [format!("{name}: {count}"), name.to_owned()];
             let words = font::first_that_fits(&wordings, small, Face::Bold, room.width);
-            Some(text(room.at(0.0, 0.84), words).size(small).bold().tone(Tone::Bad))
+            Some(text(room.at(0.0, 0.86), words).size(small).bold().tone(tone))
         }
-        (None, limit) => limit.map(|limit| text(room.at(0.0, 0.84), limit).size(small).mono().dim().fit(room.width)),
+        (None, limit) => limit.map(|limit| text(room.at(0.0, 0.86), limit).size(small).mono().dim().fit(room.width)),
     };
     let item = Item::new(model.id("status"))
-        .with(text(room.at(0.0, 0.19), status).size(large).bold().tone(model.state.tone()).fit(room.width))
-        .with(text(room.at(0.0, 0.53), detail).size(small).dim().fit(room.width));
+        .with(text(room.at(0.0, 0.17), status).size(large).bold().tone(model.tone()).fit(room.width))
+        .with_all((!has_remedy).then(|| text(room.at(0.0, 0.52), detail).size(small).dim().fit(room.width)));
     picture.add(item.with_all(last));
 }
 
-/// The countdown of a blocked call, or a sign for any other state.
-fn dial(picture: &mut Picture, model: &Model<'_>, center: Point, radius: f32) {
+fn sign(picture: &mut Picture, model: &Model<'_>, center: Point, radius: f32) {
     let icon = match model.state {
-        State::Blocked(call) if call.deadline.is_some() => return picture.add(countdown(model, call, center, radius)),
         State::Blocked(_) | State::Absent | State::Idle => Icon::Clock,
         State::Stopped(_) => Icon::Bolt,
         State::Flowing => Icon::Check,
         State::Throttled(_) => Icon::Pause,
         State::Refusing => Icon::Cross,
     };
-    let (tone, radius) = (model.state.tone(), radius.min(36.0) - 2.0);
+    let (tone, radius) = (model.tone(), radius.min(36.0) - 2.0);
     let (fill, ink) = if model.state == State::Refusing { (Shade::Text, Tone::Panel) } else { (Shade::Tint, tone) };
     let disc = Part::circle(center, radius).fill(tone.shade(fill));
     picture.add(Item::new(model.id("sign")).with(disc).with(Part::icon(icon, center, radius, ink)));
 }
 
-fn countdown(model: &Model<'_>, call: &CallSnapshot, center: Point, radius: f32) -> Item {
-    let deadline = call.deadline.unwrap_or(call.since);
-    let left = deadline.0.saturating_sub(model.input.now.0);
-    let share = left as f32 / deadline.since(call.since).0.max(1) as f32;
-    let width = (radius / 6.0).max(4.0);
-    let ring = radius - width / 2.0;
-    let on_ring = |leg: u8| {
-        let (sine, cosine) = (TAU * share * f32::from(leg) / f32::from(ARC_LEGS)).sin_cos();
-        center.offset(ring * sine, -ring * cosine)
-    };
-    let (time, size) = (units::duration(left), (radius * 0.42).clamp(12.0, 21.0));
-    let time =
-        font::first_that_fits(&[time.as_str(), time.trim_end_matches(" s")], size, Face::Bold, 2.0 * (radius - width));
-    let is_large = radius >= 34.0;
-    let number = text(center.offset(0.0, if is_large { -5.0 } else { 0.0 }), time).size(size);
-    // Each call has its own ring, so that a new countdown does not wind the last one back.
-    Item::new(model.id(&format!("countdown:{}", call.since.0)))
-        .with(Part::circle(center, ring).stroke(Tone::Warn.shade(Shade::Tint), width))
-        .with(Part::line((0..=ARC_LEGS).map(on_ring).collect::<Vec<_>>(), Tone::Warn, width))
-        .with(number.bold().middle().tone(Tone::Warn))
-        .with_all(is_large.then(|| text(center.offset(0.0, size * 0.6 + 3.0), "left").size(12.0).dim().middle()))
-        .counting()
+/// Draws what ends the thread's standstill, if anything does: the countdown of its call, or a button.
+fn remedy(picture: &mut Picture, model: &Model<'_>, area: Area) -> bool {
+    match model.state {
+        State::Blocked(call) => {
+            let Some(until) = call.deadline else { return false };
+            // Each call has its own ring, so that a new countdown does not wind the last one back.
+            let (id, what) = (model.id(&call.since.0.to_string()), format!("{} gives up", model.call()));
+            // The config gives this deadline, so a prediction may build on it. Only skipping would give the answer away.
+            let (known, controls) = (Input { shows_future: true, ..*model.input }, picture.controls.len());
+            Countdown { id: &id, what: &[&what, "Gives up"], since: call.since, until }.draw(picture, &known, area);
+            if !model.input.shows_future {
+                picture.controls.truncate(controls);
+            }
+            true
+        }
+        State::Stopped(_) if model.side == 0 => {
+            let offers = Offers::of(model.input, |state| actions::producer(state, model.name, None));
+            let title = model.input.subject.label(model.name);
+            let Some(button) = offers.button("thread", title, &[Verb::Restart, Verb::Unfreeze]) else { return false };
+            picture.controls.push(button.at(Area::around(area.center(), 96.0, area.height.min(30.0))));
+            true
+        }
+        _ => false,
+    }
 }

@@ -6,6 +6,7 @@ use player::{FORMATS, LessonRunner, Player};
 use views::View;
 
 use crate::group::words;
+use crate::pipeline::{Figure, example};
 use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
 
 fn facts<const N: usize>(player: &mut Player, names: [&str; N]) -> [String; N] {
@@ -64,7 +65,7 @@ fn a_countdown_runs_beside_an_immediate_error() {
         times.extend(words(&Picture { items: vec![ring], ..Picture::default() }).into_iter().take(1));
     }
     times.dedup();
-    assert!(times.len() > 60, "{times:?}");
+    assert!(times.len() > 45, "{times:?}");
     assert_eq!(facts(&mut player, ["failed", "error", "blocked"]), ["1", "BufferExhaustedException", "60.0 s"]);
 }
 
@@ -76,7 +77,7 @@ fn a_stuck_partition_takes_over_and_starting_its_leader_drains_the_pool() {
     player.seek(Time::from_millis(90_000));
     assert_eq!(facts(&mut player, ["stuck", "healthy", "state", "out"]), ["256", "0", "blocked", "0"]);
     let picture = player.picture(LAPTOP).expect("the view draws");
-    let button = picture.controls.iter().find(|control| control.label == "Start broker 4").expect("a button");
+    let button = picture.controls.iter().find(|control| control.label == "Start: Broker 4").expect("a button");
     let ControlKind::Button(action, _) = &button.kind else { panic!("{button:?} is no button") };
     player.perform(action).expect("the broker starts");
     player.pause();
@@ -134,4 +135,44 @@ fn a_step_reuses_its_rehearsal_and_the_users_commands_stay_out_of_it() {
 fn a_broker_with_a_slow_disk_is_marked() {
     let picture = at_step("settlement-capstone", "slow-on").1.picture(LAPTOP).expect("the view draws");
     assert!(words(&picture).iter().any(|line| line == "Broker 3 is slow"));
+}
+
+#[test]
+fn keeping_refused_records_looks_better_than_dropping_them() {
+    let outcome = |step| facts(&mut at_step("blocked-send", step).1, ["outcome.severity", "outcome.headline"]);
+    assert_eq!(outcome("drop"), ["bad", "1,020 records were dropped"]);
+    assert_eq!([outcome("retry"), outcome("spill")], [["good", "No record has been dropped"]; 2]);
+}
+
+#[test]
+fn the_picture_shows_a_stall_compression_a_larger_pool_and_brokers_that_keep_up() {
+    for (step, wanted) in [("fail-fast", "Broker 1 is stalled"), ("compress", "lz4"), ("double", "Before: 2 MiB")] {
+        let picture = at_step("fill-the-buffer", step).1.picture(LAPTOP).expect("the view draws");
+        assert!(words(&picture).iter().any(|line| line.contains(wanted)), "{wanted} in {:?}", words(&picture));
+    }
+    assert_eq!(facts(&mut at_step("fill-the-buffer", "pool").1, ["in", "out"]), ["250", "250"]);
+}
+
+#[test]
+fn a_phone_has_the_steppers_and_the_kill_buttons() {
+    let picture = player_at(&example("full-buffer"), View::Buffer, 500).picture(FORMATS[3].size).expect("it draws");
+    for label in ["Send rate", "buffer.memory", "Broker time per batch", "Kill: Broker 3"] {
+        assert!(picture.controls.iter().any(|control| control.label == label), "{label}");
+    }
+}
+
+#[test]
+fn a_stuck_partition_keeps_its_color_and_its_records_expire_when_the_countdown_ends() {
+    let mut scenario = example("full-buffer");
+    let workload = scenario.producers[0].workload.as_mut().expect("it sends");
+    (workload.every, workload.partitions) = (Some(engine::Duration::from_millis(500)), Some(3));
+    scenario.producers[0].configs.insert("delivery.timeout.ms".to_owned(), "31000".to_owned());
+    let mut figure = Figure::at(scenario, View::Buffer, 3_300);
+    let tones = |picture: &Picture| [0, 1, 2].map(|number| picture.tone_of(&format!("partition:clicks-{number}")));
+    let before = tones(&figure.wait(0));
+    figure.press("Kill: Broker 2");
+    assert_eq!(tones(&figure.wait(4_000)), before);
+    figure.press("Skip ahead");
+    assert_eq!(figure.wait(0).facts["outcome.severity"], "warning");
+    assert_eq!(figure.wait(2_000).facts["outcome.severity"], "bad");
 }

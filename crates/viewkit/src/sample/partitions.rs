@@ -7,8 +7,8 @@ use engine::snapshot::{BrokerState, ProducerSnapshot, TopicSnapshot};
 use engine::{NodeId, Snapshot};
 use picture::Tone;
 
-/// Red is left to stuck partitions.
-const COLORS: [u8; 11] = [0, 1, 2, 3, 11, 5, 6, 7, 8, 9, 10];
+/// Red is left to the marks on stuck partitions, and gray to free memory.
+const COLORS: [u8; 10] = [0, 1, 2, 3, 6, 5, 8, 7, 9, 10];
 
 /// Why a producer can't reach a broker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,7 +79,7 @@ pub fn of<'a>(snapshot: &'a Snapshot, producer: &ProducerSnapshot) -> Vec<Partit
     }
     if partitions.iter().any(|partition| partition.is_reachable) {
         for partition in partitions.iter_mut().filter(|partition| !partition.is_reachable) {
-            (partition.is_stuck, partition.tone) = (true, Tone::Bad);
+            partition.is_stuck = true;
         }
     }
     partitions
