@@ -186,6 +186,21 @@ export interface AssignResult {
   error: string | null;
 }
 
+/**
+ * What can go wrong with a record.
+ *
+ * - `lost`: The producer reported success, and the partition's leader does not have the record and will not get it.
+ *   Retention, compaction, deletion and aborts do not count, and an offline partition has lost nothing yet.
+ * - `duplicated`: An extra copy in the log of one `send()`, or of the output for one input of a pipeline. Aborted and
+ *   open transactions do not count.
+ * - `reordered`: It was first stored, or first processed by a group, after a later record with the same producer and key.
+ * - `reprocessed`: A group processed the same offset again, without a deliberate seek or reset. Work in an aborted
+ *   transaction does not count.
+ * - `skipped`: A group moved past a record that it never processed, without a deliberate seek or reset. Markers, aborted
+ *   and compacted records, and records from before the group existed do not count.
+ */
+export type Harm = "lost" | "duplicated" | "reordered" | "reprocessed" | "skipped";
+
 /** A simulated cluster that can run forward and rewind. The same scenario, seed and commands give the same run. */
 export class Simulation {
   /**
@@ -221,6 +236,8 @@ export class Simulation {
   events(query?: { from?: number; to?: number; kinds?: Event["kind"][]; limit?: number }): Event[];
   /** The current state. */
   snapshot(): Snapshot;
+  /** How many records have suffered each harm so far. A record counts once for each harm. */
+  audit(): Record<Harm, number>;
   /**
    * Runs a shell snippet with Kafka's tools, which takes simulated time. Variables and files last as long as the
    * simulation.

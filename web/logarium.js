@@ -185,6 +185,10 @@ export class Simulation {
     return this.#call((raw) => raw.snapshot());
   }
 
+  audit() {
+    return this.#call((raw) => raw.audit());
+  }
+
   console(line) {
     return this.#call((raw) => raw.console(String(line)));
   }

@@ -293,6 +293,30 @@ export async function run(t) {
     assert.throws(() => Simulation.fromLink(""), (error) => /^link\./.test(error.code));
   });
 
+  await t.test("audit counts the same after playing, seeking and opening a link", () => {
+    const none = { lost: 0, duplicated: 0, reordered: 0, reprocessed: 0, skipped: 0 };
+    for (const [acks, lost] of [["1", 1], ["all", 0]]) {
+      const simulation = new Simulation({
+        name: "failover",
+        cluster: { brokers: 3 },
+        topic: [{ name: "t", assignment: [[2, 3]] }],
+        producer: [{ name: "p", configs: { acks } }],
+      });
+      simulation.advance(1000);
+      simulation.act({ do: "hold_fetches", broker: 3 });
+      simulation.act({ do: "send", producer: "p", topic: "t", value: "v" });
+      simulation.advance(1000);
+      simulation.act({ do: "kill_broker", broker: 2 });
+      simulation.advance(18000);
+      assert.deepEqual(simulation.audit(), { ...none, lost });
+      assert.deepEqual(Simulation.fromLink(simulation.link()).audit(), { ...none, lost });
+      simulation.seek(3000);
+      assert.deepEqual(simulation.audit(), none);
+      simulation.seek(20000);
+      assert.deepEqual(simulation.audit(), { ...none, lost });
+    }
+  });
+
   await t.test("secrets are dropped with a notice", () => {
     const simulation = new Simulation({ name: "leaky", cluster: { configs: { "ssl.key.password": "hunter2" } } });
     simulation.act({ do: "producer", name: "p", configs: { "sasl.jaas.config": "hunter2" } });

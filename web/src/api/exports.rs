@@ -110,6 +110,7 @@ methods! {
     fn seek(millis: f64) -> Result<(), JsValue>;
     fn events(from: Option<f64>, to: Option<f64>, kinds: Option<Vec<String>>, limit: Option<u32>) -> Result<JsValue, JsValue>;
     fn snapshot() -> JsValue;
+    fn audit() -> JsValue;
     fn undo() -> bool;
     fn branches() -> JsValue;
     fn open_branch(id: f64) -> Result<(), JsValue>;

@@ -2,6 +2,7 @@
 //!
 //! Each method wraps one engine call. `Simulation` in `logarium.js` checks the argument types.
 
+use audit::Harm;
 use course::{LinkScenario, LinkWriter, Settings, Shared};
 use engine::{Command, Event, InputError, Scenario, Time, Timeline, limits};
 use player::RunStats;
@@ -37,6 +38,16 @@ struct Printed {
     exit: i32,
     stdout: String,
     stderr: String,
+}
+
+/// How many records have suffered each harm.
+#[derive(Serialize)]
+struct Harms {
+    lost: u64,
+    duplicated: u64,
+    reordered: u64,
+    reprocessed: u64,
+    skipped: u64,
 }
 
 /// What `new Simulation` holds.
@@ -155,6 +166,18 @@ impl Simulation {
         let message = format!("There is no branch {id} to open.");
         let refused = InputError::new("branch.unknown", message).at("id").hint("branches() lists them.");
         Err(error::to_js(&refused))
+    }
+
+    /// How many records have suffered each harm so far.
+    pub fn audit(&self) -> JsValue {
+        let audit = self.timeline.observer().audit();
+        value::to_js(&Harms {
+            lost: audit.count(Harm::Lost),
+            duplicated: audit.count(Harm::Duplicated),
+            reordered: audit.count(Harm::Reordered),
+            reprocessed: audit.count(Harm::Reprocessed),
+            skipped: audit.count(Harm::Skipped),
+        })
     }
 
     /// The share link of the current moment.
