@@ -13,11 +13,10 @@ use crate::partitions::Partition;
 
 impl Observer for Audit {
     #[inline]
-    fn observe(&mut self, moment: Moment, _events: &[Event]) {
-        self.now = moment.time;
-    }
+    fn observe(&mut self, _moment: Moment, _events: &[Event]) {}
 
     fn inspect(&mut self, simulation: &Simulation, events: &[Event]) {
+        self.now = simulation.now();
         let evidence = Evidence(simulation);
         if !self.works.is_empty() {
             self.catch_up(evidence);

@@ -4,6 +4,7 @@ mod reworded;
 
 use std::collections::BTreeSet;
 
+use audit::Audit;
 use engine::{Duration, Event, Snapshot};
 use serde::{Deserialize, Serialize};
 
@@ -148,6 +149,7 @@ pub enum Condition {
 #[derive(Clone, Copy, Debug)]
 pub struct Observation<'a> {
     pub snapshot: &'a Snapshot,
+    pub audit: &'a Audit,
     /// Events since the step began.
     pub events: &'a [Event],
     pub settings: &'a Settings,
@@ -168,9 +170,9 @@ fn one() -> u64 {
 
 impl Condition {
     pub fn holds(&self, seen: &Observation<'_>) -> bool {
-        let run = Run::new(seen.snapshot, seen.events);
+        let run = Run::new(seen.snapshot, seen.audit, seen.events);
         let has = |path: &[&str], comparison: Comparison, expected: Reading| {
-            state::find(run.snapshot, path).is_some_and(|found| comparison.holds(&found, &expected))
+            run.find(path).is_some_and(|found| comparison.holds(&found, &expected))
         };
         match self {
             Condition::Time { at } => run.now().0 >= at.0,
@@ -249,6 +251,7 @@ mod tests {
         progress.answer("lesson", "asked", Answer::YesNo(true));
         let seen = Observation {
             snapshot: &simulation.snapshot(1),
+            audit: &Audit::default(),
             events: &events,
             settings: &settings,
             printed: "Created topic events.",

@@ -16,8 +16,9 @@ mod recording;
 pub mod records;
 pub mod state;
 
+use audit::{Audit, Harm};
 use engine::log_view::{LogView, Lookup};
-use engine::{Duration, Event, Observer, Scenario, Snapshot, Time, Timeline};
+use engine::{Duration, Event, InputError, Observer, Scenario, Snapshot, Time, Timeline};
 
 pub use reading::{Comparison, Fraction, Reading};
 pub use recording::{Planned, Recording, find_event};
@@ -27,6 +28,8 @@ pub use recording::{Planned, Recording, find_event};
 pub struct Run<'a> {
     /// Queries about stored records see only those that this snapshot was taken with.
     pub snapshot: &'a Snapshot,
+    /// Covers the whole run, whatever the period.
+    pub audit: &'a Audit,
     /// All known events, oldest first.
     history: &'a [Event],
     /// The tail of `history` that lies in the period.
@@ -35,9 +38,9 @@ pub struct Run<'a> {
 }
 
 impl<'a> Run<'a> {
-    /// A run whose period covers all of `events`. For a live run, take both arguments from its [`Timeline`].
-    pub fn new(snapshot: &'a Snapshot, events: &'a [Event]) -> Run<'a> {
-        Run { snapshot, history: events, events, start: Time::ZERO }
+    /// A run whose period covers all of `events`. For a live run, take the arguments from its [`Timeline`].
+    pub fn new(snapshot: &'a Snapshot, audit: &'a Audit, events: &'a [Event]) -> Run<'a> {
+        Run { snapshot, audit, history: events, events, start: Time::ZERO }
     }
 
     /// Starts the period at `start`, including the events of that instant.
@@ -49,6 +52,19 @@ impl<'a> Run<'a> {
     /// Starts the period at `start`, excluding the events of that instant.
     pub fn after(self, start: Duration) -> Run<'a> {
         Run { start: Time(start.0), ..self.since(Duration(start.0.saturating_add(1))) }
+    }
+
+    /// Reads a value by its path: a count such as `audit/lost`, or one of the [`state`].
+    pub fn read(self, path: &str) -> Result<Reading, InputError> {
+        self.find(&state::parts(path)).ok_or_else(|| state::missing(path))
+    }
+
+    /// Like [`Run::read`], for a path that is already split.
+    pub fn find(self, path: &[&str]) -> Option<Reading> {
+        match path {
+            ["audit", name] => Harm::ALL.iter().find(|it| it.name() == *name).map(|it| self.audit.count(*it).into()),
+            _ => state::find(self.snapshot, path),
+        }
     }
 
     pub fn now(self) -> Time {

@@ -26,7 +26,6 @@ pub struct RunStats {
 impl Observer for RunStats {
     fn observe(&mut self, moment: Moment, events: &[Event]) {
         self.instants.observe(moment, events);
-        self.audit.observe(moment, events);
         self.event_count += events.len() as u64;
         for event in events {
             self.tally.count(&event.kind);

@@ -65,7 +65,7 @@ pub enum Measure {
     HoursKept { topic: String, longest: bool },
     /// MB/s that a consumer reads: all of it, or only from brokers outside a rack.
     Traffic { consumer: String, outside: Option<String> },
-    /// Acknowledged records of a topic that its leaders do not have.
+    /// Acknowledged records of a topic that are lost or in an offline partition.
     Lost { topic: String },
     /// Records whose `send()` failed and whose key never reached a topic.
     Dropped { topic: String },
@@ -109,7 +109,7 @@ impl Measure {
         Some(match self {
             Measure::Calculate { of } => of.result().ok()?,
             Measure::Refused { .. } => false.into(),
-            Measure::State { path } => state::read(run.snapshot, path).ok()?,
+            Measure::State { path } => run.read(path).ok()?,
             Measure::Growth { path } => growth(path)?.into(),
             Measure::Rate { path } => ((growth(path)? + recent.seconds() / 2) / recent.seconds()).into(),
             Measure::When { kind } => {

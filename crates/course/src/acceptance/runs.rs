@@ -9,7 +9,7 @@ use crate::query::logs::{self, Replica};
 use crate::query::{Reading, Recording, clients, cluster, records, state};
 
 pub(super) fn finding(check: &Check, recording: &Recording) -> Result<Finding, InputError> {
-    let read = |path: &String| state::read(recording.run().snapshot, path);
+    let read = |path: &String| recording.run().read(path);
     match check {
         Check::State { path, expected, .. } => Ok(Finding::new(expected, read(path)?)),
         Check::States { expected, .. } => {

@@ -80,7 +80,7 @@ fn of_run(question: &Question, recording: &Recording) -> Result<Reading, InputEr
         Question::FirstRun { .. } => records::first_streak(run).into(),
         Question::PartitionsOfKey { key, from, .. } => records::partitions_of_key(run.since(*from), key).into(),
         Question::Value { path, .. } => number(recording, path)?.into(),
-        Question::Holds { path, is, .. } => (state::read(run.snapshot, path)? == *is).into(),
+        Question::Holds { path, is, .. } => (run.read(path)? == *is).into(),
         Question::Acknowledges { producer, from, .. } => records::any_acknowledged(run.after(*from), producer).into(),
         Question::TopicsWithRecords { .. } => logs::topics_with_records(run).into(),
         Question::RecordsOfKey { partition, key, .. } => logs::records_of_key(run, partition, key)
@@ -157,7 +157,7 @@ async fn least_downtime(
 }
 
 fn number(recording: &Recording, path: &str) -> Result<u64, InputError> {
-    let reading = state::read(recording.run().snapshot, path)?;
+    let reading = recording.run().read(path)?;
     reading.number().ok_or_else(|| invalid(format!("{path} is \"{reading}\", not a number")))
 }
 

@@ -2,8 +2,9 @@
 
 use std::cell::OnceCell;
 
+use audit::Audit;
 use engine::log_view::{LogView, Lookup};
-use engine::{Command, Duration, Event, InputError, Scenario, Simulation, Snapshot, Time, limits};
+use engine::{Command, Duration, Event, InputError, Observer, Scenario, Simulation, Snapshot, Time, limits};
 use serde::Deserialize;
 
 use super::events::Filter;
@@ -30,6 +31,7 @@ type Monitor<'a> = &'a mut dyn FnMut(&Simulation, &mut Vec<Event>) -> bool;
 pub struct Recording {
     scenario: Scenario,
     simulation: Simulation,
+    audit: Audit,
     events: Vec<Event>,
     /// Events that no monitor has seen yet.
     fresh: Vec<Event>,
@@ -42,8 +44,8 @@ impl Recording {
     /// A recording in which nothing has happened yet.
     pub fn start(scenario: &Scenario) -> Result<Recording, InputError> {
         let (simulation, scenario) = (Simulation::new(scenario)?, scenario.clone());
-        let (events, fresh, snapshot) = Default::default();
-        Ok(Recording { scenario, simulation, events, fresh, command_count: 0, snapshot })
+        let (audit, events, fresh, snapshot) = Default::default();
+        Ok(Recording { scenario, simulation, audit, events, fresh, command_count: 0, snapshot })
     }
 
     /// Gives all the commands, and runs up to and including `until`.
@@ -75,6 +77,7 @@ impl Recording {
                 return true;
             }
             self.simulation.step(&mut self.fresh);
+            self.audit.inspect(&self.simulation, &self.fresh);
             pause_at_entry(self.simulation.moment().sequence).await;
         }
         false
@@ -82,7 +85,9 @@ impl Recording {
 
     /// Gives a command now. Its events are recorded when the run next advances.
     pub fn act(&mut self, command: &Command) -> Result<(), InputError> {
+        let first = self.fresh.len();
         self.simulation.act(self.command_count, command, &mut self.fresh)?;
+        self.audit.inspect(&self.simulation, &self.fresh[first..]);
         self.command_count += 1;
         Ok(())
     }
@@ -99,7 +104,11 @@ impl Recording {
     }
 
     pub fn run(&self) -> Run<'_> {
-        Run::new(self.snapshot.get_or_init(|| self.simulation.snapshot(limits::SNAPSHOT_RECORDS_MAX)), &self.events)
+        Run::new(
+            self.snapshot.get_or_init(|| self.simulation.snapshot(limits::SNAPSHOT_RECORDS_MAX)),
+            &self.audit,
+            &self.events,
+        )
     }
 
     pub fn events(&self) -> &[Event] {

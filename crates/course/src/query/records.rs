@@ -106,17 +106,19 @@ pub fn received_values<'a>(run: Run<'a>, consumer: Option<&str>, key: &str) -> V
     records.map(|(_, record)| record.value.as_deref().unwrap_or("null")).collect()
 }
 
-/// Counts the acknowledged records of a topic that its leaders do not have.
-pub fn lost(run: Run<'_>, topic: &str) -> Option<usize> {
-    let led = state::topic(run.snapshot, topic)?.partitions.iter().filter(|partition| partition.leader.is_some());
-    let kept = order::set(led.flat_map(|partition| &partition.records).map(|entry| entry.record.id));
-    let missing = run.events.iter().map(|event| match &event.kind {
-        EventKind::BatchAcknowledged { batch, .. } if *batch.partition.topic == *topic => {
-            batch.records.iter().filter(|record| !kept.contains(&record.id)).count()
+/// Counts the acknowledged records of a topic that are lost, or will be if its offline partitions never come back.
+pub fn lost(run: Run<'_>, topic: &str) -> Option<u64> {
+    let partitions = &state::topic(run.snapshot, topic)?.partitions;
+    let is_offline = |of: &TopicPartition| {
+        *of.topic == *topic && partitions.get(of.partition as usize).is_some_and(|it| it.leader.is_none())
+    };
+    let stranded = run.events.iter().map(|event| match &event.kind {
+        EventKind::BatchAcknowledged { batch, .. } if is_offline(&batch.partition) => {
+            batch.records.iter().filter(|record| !run.audit.is_lost(record)).count() as u64
         }
         _ => 0,
     });
-    Some(missing.sum())
+    Some(run.audit.lost_in(topic) + stranded.sum::<u64>())
 }
 
 /// Counts the keys whose `send()` failed and that never reached a topic.

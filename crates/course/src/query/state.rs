@@ -29,8 +29,11 @@ use super::Reading;
 /// # Ok::<(), engine::InputError>(())
 /// ```
 pub fn read(snapshot: &Snapshot, path: &str) -> Result<Reading, InputError> {
-    let missing = || InputError::new("probe.path", format!("\"{path}\" does not match anything in this scenario."));
-    find(snapshot, &parts(path)).ok_or_else(missing)
+    find(snapshot, &parts(path)).ok_or_else(|| missing(path))
+}
+
+pub(super) fn missing(path: &str) -> InputError {
+    InputError::new("probe.path", format!("\"{path}\" does not match anything in this scenario."))
 }
 
 pub(crate) fn parts(path: &str) -> Vec<&str> {

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use course::query::{Reading, state};
+use audit::Audit;
+use course::query::{Reading, Run};
 use course::template::replace_names;
 use course::{Settings, Step, Template};
 use engine::order;
@@ -13,6 +14,7 @@ use picture::{Picture, Tone};
 pub struct Sources<'a> {
     pub picture: Option<&'a Picture>,
     pub snapshot: &'a Snapshot,
+    pub audit: &'a Audit,
     pub settings: &'a Settings,
 }
 
@@ -57,7 +59,7 @@ impl Sources<'_> {
         if let Some(setting) = name.strip_prefix("setting.") {
             return self.settings.get(setting);
         }
-        Some(match state::read(self.snapshot, name).ok()? {
+        Some(match Run::new(self.snapshot, self.audit, &[]).read(name).ok()? {
             Reading::Numbers(numbers) => units::list(numbers.iter().map(u64::to_string)),
             other => other.to_string(),
         })

@@ -396,8 +396,12 @@ impl LessonRunner {
             let is_shown = shown == view && copy.subject() == player.subject();
             let picture = (if is_shown { &*player } else { &copy }).picture_at(stop).await;
             pause().await;
-            let sources =
-                Sources { picture: picture.as_deref(), snapshot: &copy.snapshot(0, 64), settings: &self.settings };
+            let sources = Sources {
+                picture: picture.as_deref(),
+                snapshot: &copy.snapshot(0, 64),
+                audit: copy.timeline(0).observer().audit(),
+                settings: &self.settings,
+            };
             bound = self.step().map(|step| sources.bind_step(step)).unwrap_or_default();
             let is_as_written = self.own == self.opening.settings
                 && self.step().is_some_and(|step| step.select == player.subject().selection);

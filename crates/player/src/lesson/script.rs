@@ -209,6 +209,7 @@ impl Script<'_> {
     ) -> bool {
         done.holds(&Observation {
             snapshot: &player.snapshot(0, RECORDS_SEEN),
+            audit: player.timeline(0).observer().audit(),
             events,
             settings: step.1,
             printed: &taken.printed,

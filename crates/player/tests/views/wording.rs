@@ -28,6 +28,7 @@ fn holds(condition: &Condition, text: &str) -> bool {
     let run = run();
     condition.holds(&Observation {
         snapshot: run.run().snapshot,
+        audit: run.run().audit,
         events: run.events(),
         settings: &Settings::default(),
         printed: text,

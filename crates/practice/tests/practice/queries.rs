@@ -6,6 +6,7 @@ use std::rc::Rc;
 use course::query::{Reading, Run, clients, logs, records};
 use course::{Condition, Lesson, Observation, Planned, Prediction, Progress, Recording, Settings, acceptance};
 use engine::{Duration, Scenario, Time, Timeline};
+use player::RunStats;
 use practice::{Item, Quiz};
 use serde::de::DeserializeOwned;
 
@@ -104,8 +105,8 @@ fn scenario() -> Scenario {
 }
 
 /// The run as a page has it, after the user tried something else and went back.
-fn live() -> Timeline {
-    let mut timeline = Timeline::new(scenario(), ()).expect("the scenario starts");
+fn live() -> Timeline<RunStats> {
+    let mut timeline = Timeline::new(scenario(), RunStats::default()).expect("the scenario starts");
     timeline.seek(Time::from_millis(12_000));
     timeline.act(engine::Command::PauseBroker { broker: 1 }).expect("the broker is running");
     for Planned { at, command } in parse::<Vec<Planned>>(COMMANDS) {
@@ -128,6 +129,7 @@ fn condition_holds(fields: &str) -> bool {
     parse::<Condition>(&format!("{{ {fields} }}")).holds(&Observation {
         snapshot: &timeline.snapshot(10),
         events: &timeline.recent(usize::MAX, &|_| true),
+        audit: timeline.observer().audit(),
         settings: &Settings::default(),
         printed: "",
         refused: "",
@@ -172,7 +174,8 @@ fn a_changed_live_run_reads_like_a_recording_of_its_commands() {
     let recording = Recording::new(&scenario(), &parse::<Vec<Planned>>(COMMANDS), Duration::from_secs(20)).unwrap();
     let mut timeline = live();
     let (snapshot, events) = (timeline.snapshot(10), timeline.recent(usize::MAX, &|_| true));
-    let (live, recorded, start) = (Run::new(&snapshot, &events), recording.run(), Duration::from_secs(7));
+    let (live, recorded, start) =
+        (Run::new(&snapshot, timeline.observer().audit(), &events), recording.run(), Duration::from_secs(7));
     let downtime = clients::downtime(live.since(start), &timeline, "g");
     assert_eq!(downtime, clients::downtime(recorded.since(start), &recording, "g"));
     assert_eq!(measure("what = 'stopped', group = 'g'"), Reading::from(downtime.stopped));
