@@ -2,7 +2,7 @@
 //!
 //! Only `send` commands can relate records, because a workload writes to one topic. A record in the topic that was
 //! written first begins a unit, or repeats the unit with the same key and value. A record in another topic joins the
-//! unit with its key, or else its producer's latest unit.
+//! unit with its key or, if the topics do not share their keys, its producer's latest unit.
 
 use std::rc::Rc;
 
@@ -78,7 +78,9 @@ impl Related {
         let mut units: Vec<Vec<&Send>> = Vec::new();
         // The producer instance and the unit of each send so far.
         let mut joined: Vec<(u32, usize)> = Vec::new();
-        for send in self.sends.iter().filter(|it| topics.contains(&&*it.topic)) {
+        let sends: Vec<&Send> = self.sends.iter().filter(|it| topics.contains(&&*it.topic)).collect();
+        let shares_keys = sends.windows(2).any(|it| it[0].topic != it[1].topic && it[0].record.key == it[1].record.key);
+        for send in sends {
             let (record, begins) = (&send.record, Some(&send.topic) == first_topic);
             let is_same = |unit: &Vec<&Send>| {
                 let differs = |other: &&Send| other.topic == send.topic && other.record.value != record.value;
@@ -86,18 +88,17 @@ impl Related {
             };
             let is_other = |other: &&Send| other.topic == send.topic && other.record.key != record.key;
             let latest = joined.iter().rfind(|it| it.0 == record.id.producer).map(|it| it.1);
-            let latest = latest.filter(|unit| !begins && !units[*unit].iter().any(is_other));
-            let place = match units.iter().rposition(is_same).or(latest) {
-                Some(place) => place,
-                // The beginning of its unit is no longer kept.
-                None if !begins && self.sends.len() == SENDS_MAX => continue,
-                None => {
-                    units.push(Vec::new());
-                    units.len() - 1
-                }
-            };
+            let latest = latest.filter(|unit| !begins && !shares_keys && !units[*unit].iter().any(is_other));
+            let place = latest.or_else(|| units.iter().rposition(is_same)).unwrap_or_else(|| {
+                units.push(Vec::new());
+                units.len() - 1
+            });
             units[place].push(send);
             joined.push((record.id.producer, place));
+        }
+        if self.sends.len() == SENDS_MAX {
+            // The oldest units may have lost their first sends.
+            units.drain(..units.len().div_ceil(4));
         }
         units
     }

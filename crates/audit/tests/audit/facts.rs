@@ -91,3 +91,12 @@ fn a_transaction_is_never_abandoned_half_written() {
     assert!(uneven(run.act("crash", "client = 'p'")).ends_with("false"));
     assert_eq!(uneven(run.wait(1_000)), "");
 }
+
+#[test]
+fn topics_that_share_their_keys_are_related_by_key_alone() {
+    let mut run = Run::new(TRIPS);
+    for (topic, trip) in [("fares", 1), ("payouts", 1), ("fares", 2), ("payouts", 3), ("fares", 3), ("payouts", 4)] {
+        run.act("send", &format!("producer = 'p', topic = '{topic}', key = 'trip-{trip}'")).wait(500);
+    }
+    assert_eq!(uneven(&run), "trip-2 1 0 true, trip-4 0 1 false");
+}

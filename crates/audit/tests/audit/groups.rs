@@ -8,10 +8,7 @@ const EARLIEST: &str = "'auto.offset.reset' = 'earliest'";
 const LATEST: &str = "'auto.offset.reset' = 'latest'";
 
 fn start(topic: &str) -> Run {
-    Run::new(
-        &format!("topic = [{{ name = 't', partitions = 1, {topic} }}]\nproducer = [{{ name = 'p' }}]")
-            .replace(",  }", " }"),
-    )
+    Run::new(&format!("[[producer]]\nname = 'p'\n[[topic]]\nname = 't'\npartitions = 1\n{topic}"))
 }
 
 impl Run {
@@ -58,7 +55,7 @@ fn a_frozen_member_reprocesses_only_if_it_wakes_up() {
 #[test]
 fn a_crash_skips_what_was_committed_before_it_was_processed() {
     let mut run = start("");
-    run.join("A", 1_000, MANUAL).wait(8_000).act("commit_sync", "consumer = 'A', offsets = { t-0 = 5 }");
+    run.join("A", 1_000, &format!("{MANUAL}, 'app.commit' = 'before'")).wait(8_000);
     run.send("abcde").until("records_read").wait(2_500).expect("");
     run.clone().wait(5_000).act("crash", "client = 'A'").join("B", 0, MANUAL).wait(20_000).expect("");
     run.act("crash", "client = 'A'").expect("skipped 3").join("B", 0, MANUAL).wait(20_000).expect("skipped 3");
@@ -167,6 +164,19 @@ fn a_key_that_moves_is_reordered_if_its_old_partition_lags() {
         run.send("ad").wait(500).act("create_partitions", "topic = 't', partitions = 2").wait(10_000);
         run.send("ad").wait(2_000).expect("").act("resume", "consumer = 'A', partitions = ['t-0']");
         run.wait(2_000).expect(expected);
+    }
+}
+
+#[test]
+fn a_restarted_producer_is_the_same_producer() {
+    for (name, expected) in [("p", "reordered 1"), ("other", "")] {
+        let mut run = start("");
+        run.act("create_partitions", "topic = 't', partitions = 2").join("A", 0, EARLIEST).wait(10_000);
+        run.act("pause", "consumer = 'A', partitions = ['t-0']").send("a").wait(500);
+        // librdkafka sends `a` to the other partition.
+        run.act("producer", &format!("name = '{name}', client = 'librdkafka'")).wait(500);
+        run.act("send", &format!("producer = '{name}', topic = 't', key = 'a'")).wait(3_000);
+        run.act("resume", "consumer = 'A', partitions = ['t-0']").wait(2_000).expect(expected);
     }
 }
 

@@ -31,6 +31,14 @@ fn a_crash_before_the_commit_duplicates_the_output() {
 }
 
 #[test]
+fn a_crash_after_an_early_commit_skips_the_rest() {
+    let member = member("client = 'java'", &format!("{OUTPUT}, 'app.commit' = 'before'"));
+    let mut run = start(&member);
+    restart(run.until("batch_acknowledged"), &member).expect("skipped 2");
+    restart(run.wait(1_000), &member).expect("");
+}
+
+#[test]
 fn a_transactional_application_does_no_harm_whenever_it_crashes() {
     for client in ["client = 'java'", "client = 'librdkafka'"] {
         let member = member(client, &format!("{OUTPUT}, 'app.transactional.id.prefix' = 'x'"));

@@ -1,4 +1,4 @@
-//! Measures the engine's cases, and judges the medians of their rounds against the five targets.
+//! Measures the engine's cases, and judges the medians of their rounds against the targets.
 
 use std::collections::BTreeMap;
 
@@ -11,6 +11,9 @@ const MIB: f64 = 1_048_576.0;
 
 /// The cases of `tests/bench/workloads`.
 const LOADED: &str = "loaded 50";
+const LOADED_AUDITED: &str = "audited loaded 50";
+const CONSUMED: &str = "consumed 25";
+const CONSUMED_AUDITED: &str = "audited consumed 25";
 const LOADED_SHORT: &str = "loaded 5";
 const FRAMES: &str = "frames 10";
 const SEEK: &str = "seek";
@@ -23,7 +26,10 @@ const ENDLESS: &str = "endless";
 const ROUNDS_MAX: usize = 9;
 
 /// Each case with its rounds, and whether the baseline runs it too.
-const CASES: [(&str, usize, bool); 9] = [
+const CASES: [(&str, usize, bool); 12] = [
+    (CONSUMED_AUDITED, ROUNDS_MAX, false),
+    (CONSUMED, ROUNDS_MAX, false),
+    (LOADED_AUDITED, ROUNDS_MAX, false),
     (LOADED, ROUNDS_MAX, true),
     (LOADED_SHORT, ROUNDS_MAX, false),
     (FRAMES, 3, true),
@@ -52,7 +58,7 @@ type Row<'a> = (&'a str, usize, Target, &'a dyn Fn(Build) -> f64);
 
 /// Runs every case and prints the table. Returns whether all targets are met.
 pub fn measure(programs: &Programs) -> Result<bool> {
-    println!("measuring the engine (about 9 min)");
+    println!("measuring the engine (about 12 min)");
     let mut figures = Figures::default();
     // Rounds of one case lie far apart, so that a slow phase of the machine spoils only one of them.
     for round in 0..ROUNDS_MAX {
@@ -101,13 +107,17 @@ impl Figures {
         let per_record = |build| self.median(LOADED, build, "bytes") / self.median(LOADED, build, "records");
         let growth = |large, small, name, build| self.median(large, build, name) / self.median(small, build, name);
         let limit = self.median(ENDLESS, Build { is_baseline: false, is_wasm: true }, "limit-bytes") / MIB;
-        let (linear, none) = (Target::AtMost(11.0), Target::None);
-        let rows: [Row; 15] = [
+        let (linear, slight, none) = (Target::AtMost(11.0), Target::AtMost(1.1), Target::None);
+        let rows: [Row; 19] = [
             ("Loaded cluster: seconds for a million records", 2, none, &|it| self.median(LOADED, it, "ms") / 1e3),
             ("  times as fast as the baseline", 2, Target::AtLeast(2.0), &|it| self.speedup(LOADED, it)),
             ("  the same in steps of 16 ms, as when it plays", 2, none, &|it| self.speedup(FRAMES, it)),
             ("Bytes per record", 0, Target::AtMost(400.0), &per_record),
             ("  in the baseline", 0, none, &|it| per_record(baseline(it))),
+            ("With the audit: times the time", 2, slight, &|it| growth(LOADED_AUDITED, LOADED, "ms", it)),
+            ("  times the memory", 2, slight, &|it| growth(LOADED_AUDITED, LOADED, "bytes", it)),
+            ("The same with a group: times the time", 2, slight, &|it| growth(CONSUMED_AUDITED, CONSUMED, "ms", it)),
+            ("  times the memory", 2, slight, &|it| growth(CONSUMED_AUDITED, CONSUMED, "bytes", it)),
             ("Seek in a one-hour run: p95 in ms", 1, Target::AtMost(16.0), &|it| self.median(SEEK, it, "seek-p95-ms")),
             ("Ten times the duration: times the time", 1, linear, &|it| growth(LOADED, LOADED_SHORT, "ms", it)),
             ("  times the memory", 1, linear, &|it| growth(LOADED, LOADED_SHORT, "bytes", it)),

@@ -7,9 +7,9 @@ pub mod scenarios;
 #[cfg(feature = "current")]
 use allocator as _;
 use engine::rng::Stream;
-use engine::{Time, Timeline};
+use engine::{Observer, Time, Timeline};
 
-use scenarios::{busy, loaded, partitioned, run_with_failure, start};
+use scenarios::{busy, loaded, partitioned, run_with_failure, with_group};
 
 const HOUR_MS: u64 = 3_600_000;
 const SEEKS: usize = 300;
@@ -25,8 +25,17 @@ pub trait Host {
     fn report(&self, name: &str, value: f64);
 }
 
-/// Measures one case, such as `loaded 50`; false if there is no such case.
+/// Measures one case, such as `loaded 50` or `audited loaded 50`; false if there is no such case.
 pub fn measure(case: &str, host: &dyn Host) -> bool {
+    #[cfg(feature = "current")]
+    if let Some(case) = case.strip_prefix("audited ") {
+        return measure_with::<audit::Audit>(case, host);
+    }
+    measure_with::<()>(case, host)
+}
+
+fn measure_with<O: Observer + Default>(case: &str, host: &dyn Host) -> bool {
+    let start = |scenario| Timeline::new(scenario, O::default()).expect("the measured cluster is valid");
     let mut words = case.split(' ');
     let name = words.next().unwrap_or_default();
     let numbers: Vec<u32> = words.filter_map(|word| word.parse().ok()).collect();
@@ -34,6 +43,7 @@ pub fn measure(case: &str, host: &dyn Host) -> bool {
     let (started, bytes_before) = (host.now_ms(), host.peak_bytes());
     let mut timeline = match (name, &numbers[..]) {
         ("loaded", &[seconds]) => advanced(start(loaded()), [millis(seconds)]),
+        ("consumed", &[seconds]) => advanced(start(with_group(loaded())), [millis(seconds)]),
         ("frames", &[seconds]) => advanced(start(loaded()), (0..=millis(seconds)).step_by(FRAME_MS)),
         ("seek", []) => advanced(start(busy()), [HOUR_MS]),
         ("partitions", &[brokers, partitions, rate]) => {
@@ -64,7 +74,7 @@ pub fn measure(case: &str, host: &dyn Host) -> bool {
     true
 }
 
-fn advanced(mut timeline: Timeline, millis: impl IntoIterator<Item = u64>) -> Timeline {
+fn advanced<O: Observer>(mut timeline: Timeline<O>, millis: impl IntoIterator<Item = u64>) -> Timeline<O> {
     for millis in millis {
         timeline.advance_to(Time::from_millis(millis));
     }
@@ -72,7 +82,7 @@ fn advanced(mut timeline: Timeline, millis: impl IntoIterator<Item = u64>) -> Ti
 }
 
 /// Seeks to random times in the hour.
-fn seek(timeline: &mut Timeline, host: &dyn Host) {
+fn seek(timeline: &mut Timeline<impl Observer>, host: &dyn Host) {
     let mut random = Stream::new(1, "seek", "");
     let timed = |_| {
         let (time, started) = (Time(random.below(HOUR_MS * 1_000)), host.now_ms());

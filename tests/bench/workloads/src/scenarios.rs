@@ -1,7 +1,7 @@
 //! The clusters that are measured. They use only what the baseline's engine has, too.
 
 use engine::scenario::{ConsumerSpec, KeyPattern, ProducerSpec, TopicSpec, Workload};
-use engine::{Command, Duration, Scenario, Time, Timeline};
+use engine::{Command, Duration, Observer, Scenario, Time, Timeline};
 
 const TOPIC: &str = "events";
 
@@ -52,6 +52,11 @@ pub fn partitioned(brokers: u32, partitions: u32, rate: u32) -> Scenario {
     for workload in scenario.producers.iter_mut().filter_map(|producer| producer.workload.as_mut()) {
         workload.key_pattern = Some(KeyPattern { prefix: "user-".to_string(), first: 1, count: 100_000 });
     }
+    with_group(scenario)
+}
+
+/// Adds a group of four consumers.
+pub fn with_group(mut scenario: Scenario) -> Scenario {
     let configs = [("group.id", "g"), ("auto.offset.reset", "earliest")];
     let consumer = |number| ConsumerSpec {
         name: format!("consumer-{number}"),
@@ -69,7 +74,7 @@ pub fn start(scenario: Scenario) -> Timeline {
 }
 
 /// Runs for 30 s, in which a broker is killed, is fenced, and rejoins.
-pub fn run_with_failure(timeline: &mut Timeline) {
+pub fn run_with_failure(timeline: &mut Timeline<impl Observer>) {
     for (seconds, command) in [(5, Command::KillBroker { broker: 2 }), (20, Command::StartBroker { broker: 2 })] {
         timeline.advance_to(Time::from_millis(seconds * 1_000));
         timeline.act(command).expect("the cluster has this broker");

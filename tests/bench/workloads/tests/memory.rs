@@ -1,9 +1,10 @@
 //! Checks a timeline's estimates against what the allocator counts, and that work grows linearly with partitions.
 
+use audit::Audit;
 use engine::scenario::{CopyTo, Scenario};
 use engine::timeline::memory_bytes_of;
 use engine::{Time, Timeline};
-use workloads::scenarios::{busy, loaded, partitioned, run_with_failure, start};
+use workloads::scenarios::{busy, loaded, partitioned, run_with_failure, start, with_group};
 
 /// The bytes that `make` leaves allocated, with a word for each block's header, and its result.
 fn held<T>(make: impl FnOnce() -> T) -> (u64, T) {
@@ -38,6 +39,21 @@ fn the_estimate_is_near_what_a_run_holds() {
         let (bytes, timeline) = held(|| run(scenario, millis));
         let estimate = timeline.memory_bytes();
         assert!(bytes * 9 / 10 <= estimate && estimate <= bytes * 3 / 2, "{name}: {estimate} for {bytes} bytes");
+    }
+}
+
+#[test]
+fn the_audit_is_small_and_knows_its_size() {
+    for (name, scenario, millis) in [("group", with_group(busy()), 20_000), ("applications", transforming(), 8_000)] {
+        let (plain_bytes, plain) = held(|| run(scenario.clone(), millis));
+        let (audited_bytes, audited) = held(|| {
+            let mut timeline = Timeline::new(scenario.clone(), Audit::default()).expect("the scenario is valid");
+            timeline.advance_to(Time::from_millis(millis));
+            timeline
+        });
+        let (bytes, estimate) = (audited_bytes - plain_bytes, audited.memory_bytes() - plain.memory_bytes());
+        assert!(bytes <= plain_bytes / 10, "{name}: {bytes} bytes on top of {plain_bytes}");
+        assert!(bytes * 2 / 3 <= estimate && estimate <= bytes * 3 / 2, "{name}: {estimate} for {bytes} bytes");
     }
 }
 

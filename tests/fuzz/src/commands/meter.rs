@@ -1,9 +1,10 @@
 //! Counts the work of a run, and panics when there is more than its records explain.
 
+use audit::Audit;
 use engine::event::Api;
 use engine::share::ShareEvent;
 use engine::standstill::DowntimeTracker;
-use engine::{Event, EventKind, Moment, Observer, Time};
+use engine::{Event, EventKind, Moment, Observer, Simulation, Time};
 
 /// Entries and events in one simulated second, besides those that records cause. A client that retries every
 /// millisecond causes about 8,000.
@@ -23,8 +24,9 @@ pub(super) struct Meter {
     now: Time,
     /// Of the last request that was an event: a clue to what repeats.
     last_api: Option<(Api, Time)>,
-    /// The JavaScript API keeps one too.
+    /// The JavaScript API keeps these two as well.
     downtime: DowntimeTracker,
+    audit: Audit,
     idle_at_once: u64,
     work_this_second: u64,
     records_this_second: u64,
@@ -38,6 +40,10 @@ impl Meter {
 }
 
 impl Observer for Meter {
+    fn inspect(&mut self, simulation: &Simulation, events: &[Event]) {
+        self.audit.inspect(simulation, events);
+    }
+
     fn observe(&mut self, moment: Moment, events: &[Event]) {
         if moment.time.millis() / 1_000 != self.now.millis() / 1_000 {
             (self.work_this_second, self.records_this_second) = (0, 0);

@@ -250,9 +250,9 @@ const RULES: &[Rule] = &[
         third_party: None,
     },
     Rule { package: "differential", ours: &["conform", "engine"], third_party: None },
-    Rule { package: "fuzz", ours: &["engine", "partitioner"], third_party: None },
+    Rule { package: "fuzz", ours: &["audit", "engine", "partitioner"], third_party: None },
     Rule { package: "bench", ours: &["allocator", "assignor", "engine", "partitioner"], third_party: None },
-    Rule { package: "workloads", ours: &["allocator", "engine"], third_party: None },
+    Rule { package: "workloads", ours: &["allocator", "audit", "engine"], third_party: None },
     // xtask starts programs of the workspace and links none of them.
     Rule { package: "xtask", ours: &[], third_party: None },
     Rule { package: "bindgen", ours: &[], third_party: None },
