@@ -6,7 +6,6 @@ use engine::Time;
 use engine::event::{Name, Record, TopicPartition};
 use engine::simulation::evidence::heap;
 
-use crate::Audit;
 use crate::collections::{Span, length, list_bytes};
 
 /// How many findings of each harm are kept.
@@ -83,32 +82,5 @@ impl Findings {
     pub fn bytes_beyond(&self, earlier: &Findings) -> u64 {
         let added = self.count.saturating_sub(earlier.count).min(FINDINGS_MAX as u64);
         list_bytes(&self.latest, &earlier.latest) + added * heap::shared::<Record>(1)
-    }
-}
-
-/// Looks up the records in a span, with their offsets. It may return others too.
-type Lookup<'a> = &'a dyn Fn(Span) -> Vec<(u64, Rc<Record>)>;
-
-impl Audit {
-    /// Counts the offsets of a span that have not suffered this harm before.
-    pub(crate) fn report(&mut self, harm: Harm, index: usize, group: Option<usize>, span: Span, lookup: Lookup) {
-        let harmed = &mut self.partitions[index].harmed[harm as usize];
-        let new = harmed.missing(&[span]);
-        harmed.extend(&new);
-        for (first, end) in new {
-            let first_kept = first.max(end.saturating_sub(FINDINGS_MAX as u64));
-            self.found[harm as usize].count += first_kept - first;
-            let records = lookup((first_kept, end));
-            for offset in first_kept..end {
-                self.found[harm as usize].add(Finding {
-                    harm,
-                    time: self.now,
-                    partition: self.partitions.name(index).clone(),
-                    offset: Some(offset),
-                    record: records.iter().find(|it| it.0 == offset).map(|it| Rc::clone(&it.1)),
-                    group: group.map(|group| Rc::clone(&self.groups[group].name)),
-                });
-            }
-        }
     }
 }

@@ -5,104 +5,13 @@
 //! and the deletion of a topic withdraw nothing.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
-mod appends;
-mod availability;
 mod collections;
-mod dispatch;
-mod duplicates;
-mod elections;
 mod findings;
-mod key_order;
-mod losses;
+mod observer;
 mod partitions;
-mod positions;
-mod processing;
 mod producers;
-mod related;
-mod resets;
-mod work;
+mod reader;
 
-use std::rc::Rc;
-
-use engine::event::{Name, Record};
-use engine::{Command, Time};
-
-pub use availability::{Availability, OUTAGE_MIN, Outage};
-use collections::Table;
-use duplicates::Outputs;
-use findings::Findings;
 pub use findings::{Finding, Harm};
-use key_order::KeyOrder;
-use partitions::Partitions;
-use positions::Group;
+pub use observer::{Audit, Availability, OUTAGE_MIN, Outage, UnevenWrite};
 pub use producers::FailedSends;
-use producers::Producers;
-use related::Related;
-pub use related::UnevenWrite;
-use work::Work;
-
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Audit {
-    /// The time of the last entry.
-    now: Time,
-    /// By harm.
-    found: [Findings; 5],
-    partitions: Partitions,
-    producers: Producers,
-    outputs: Outputs,
-    key_order: KeyOrder,
-    related: Related,
-    groups: Rc<Vec<Group>>,
-    works: Vec<Work>,
-    /// Commands that will change a group's offsets if they succeed, with their numbers.
-    resets: Vec<(u64, Rc<Command>)>,
-    /// The offsets that commands have sent to open transactions, by producer id, and then by group and partition.
-    sent_offsets: Table,
-    /// The producer id of each producer, by name.
-    producer_ids: Rc<Vec<(Name, u64)>>,
-    /// Until a log can hold a transaction, an append is judged without reading the log.
-    has_transactions: bool,
-    past_outages: Rc<Vec<Outage>>,
-}
-
-impl Audit {
-    /// How many records have suffered a harm so far. A record counts once, however often and in however many groups.
-    pub fn count(&self, harm: Harm) -> u64 {
-        self.found[harm as usize].count
-    }
-
-    /// The latest findings of a harm, oldest first.
-    pub fn findings(&self, harm: Harm) -> Vec<Finding> {
-        self.found[harm as usize].latest.to_vec()
-    }
-
-    /// The worst harm to the record that the leader has at an offset. That is never `Lost`.
-    pub fn harm_at(&self, topic: &str, partition: u32, offset: u64) -> Option<Harm> {
-        let partition = &self.partitions[self.partitions.find(topic, partition)?];
-        Harm::ALL.into_iter().find(|harm| partition.harmed[*harm as usize].contains(offset))
-    }
-
-    pub fn is_lost(&self, record: &Record) -> bool {
-        self.producers.get(record.id).is_some_and(|producer| producer.lost.contains(record.id.number))
-    }
-
-    /// How many records of a producer are lost, over all its restarts.
-    pub fn lost_by(&self, producer: &str) -> u64 {
-        self.producers.iter().filter(|(_, it)| &*it.name == producer).map(|(_, it)| it.lost_count).sum()
-    }
-
-    /// How many records of an existing topic are lost.
-    pub fn lost_in(&self, topic: &str) -> u64 {
-        self.partitions.of_topic(topic).iter().map(|index| self.partitions[*index].lost_count).sum()
-    }
-
-    /// One entry for each producer that has had a failure.
-    pub fn failed_sends(&self) -> Vec<FailedSends> {
-        self.producers.failures.to_vec()
-    }
-
-    /// How many records lie before the offsets at which a group started.
-    pub fn before_start(&self, group: &str) -> u64 {
-        self.groups.iter().find(|it| &*it.name == group).map_or(0, |it| it.before_start)
-    }
-}

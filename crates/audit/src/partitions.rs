@@ -10,7 +10,7 @@ use engine::simulation::evidence::{Evidence, Log, Replica, heap};
 use engine::topic_names::INTERNAL_TOPICS;
 
 use crate::collections::{Chunks, Ranges, Span, Table, list_bytes};
-use crate::positions::Reader;
+use crate::reader::Reader;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Partitions {

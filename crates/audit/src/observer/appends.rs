@@ -17,7 +17,7 @@ pub fn transaction_of(batch: &Batch) -> Option<u64> {
 
 impl Audit {
     #[inline]
-    pub(crate) fn appended(&mut self, broker: u32, batch: &BatchView, base_offset: u64, evidence: Evidence) {
+    pub(super) fn appended(&mut self, broker: u32, batch: &BatchView, base_offset: u64, evidence: Evidence) {
         let index = self.partitions.index_of(&batch.partition);
         let led = index.filter(|index| self.partitions[*index].leader == Some(broker));
         if led.is_some_and(|index| self.store_plain(index, &batch.records)) {
@@ -64,7 +64,7 @@ impl Audit {
     }
 
     /// Adds a batch of the leader's log. It is not new if an election has brought it in.
-    pub(crate) fn store(&mut self, index: usize, batch: &Batch, log: &Log, is_new: bool) {
+    pub(super) fn store(&mut self, index: usize, batch: &Batch, log: &Log, is_new: bool) {
         let transaction = transaction_of(batch);
         match (transaction, batch.control) {
             (Some(producer_id), Some(control)) => {
@@ -101,7 +101,7 @@ impl Audit {
         self.check_late(index, &late, log);
     }
 
-    pub(crate) fn marker_appended(&mut self, broker: u32, partition: &TopicPartition, offset: u64, evidence: Evidence) {
+    pub(super) fn marker_appended(&mut self, broker: u32, partition: &TopicPartition, offset: u64, evidence: Evidence) {
         if let Some(index) = self.partitions.index_of(partition)
             && self.partitions[index].leader == Some(broker)
             && let Some(replica) = evidence.replica(broker, partition)
@@ -134,7 +134,7 @@ impl Audit {
     }
 
     /// Notes the offsets that compaction has emptied. Any replica counts, because consumers can read from followers.
-    pub(crate) fn cleaned(&mut self, broker: u32, partition: &TopicPartition, evidence: Evidence) {
+    pub(super) fn cleaned(&mut self, broker: u32, partition: &TopicPartition, evidence: Evidence) {
         let (Some(index), Some(replica)) = (self.partitions.index_of(partition), evidence.replica(broker, partition))
         else {
             return;

@@ -61,7 +61,7 @@ pub struct Outage {
 }
 
 impl Producer {
-    pub(crate) fn pause_failed_waits(&mut self, now: Time) {
+    pub(super) fn pause_failed_waits(&mut self, now: Time) {
         let failed = self.routes.iter().filter_map(|(index, route)| match route.wait {
             Wait::Since(since) if self.void.contains(route.last_sent) => Some((index, since)),
             _ => None,
@@ -100,7 +100,7 @@ impl Audit {
     }
 
     #[inline]
-    pub(crate) fn wait_ended(&mut self, instance: u32, index: usize, wait: Wait) {
+    pub(super) fn wait_ended(&mut self, instance: u32, index: usize, wait: Wait) {
         let is_short = matches!(wait, Wait::Since(since) if self.now < since + OUTAGE_MIN);
         if !is_short
             && self.past_outages.len() < FINDINGS_MAX
@@ -117,7 +117,7 @@ impl Audit {
     }
 
     /// A producer has a new record for a partition, whose last one failed at `at`.
-    pub(crate) fn resume_wait(&mut self, instance: u32, index: usize, mut since: Time, at: Time) {
+    pub(super) fn resume_wait(&mut self, instance: u32, index: usize, mut since: Time, at: Time) {
         if at + RESEND_GAP_MAX < self.now {
             self.wait_ended(instance, index, Wait::Failed { since, at });
             since = self.now;
@@ -126,7 +126,7 @@ impl Audit {
     }
 
     /// Nobody waits for a partition that is deleted.
-    pub(crate) fn end_waits_for(&mut self, index: usize) {
+    pub(super) fn end_waits_for(&mut self, index: usize) {
         let waits = self.producers.iter().filter_map(|(instance, it)| Some((instance, it.routes.get(index)?.wait)));
         for (instance, wait) in waits.collect::<Vec<_>>() {
             self.wait_ended(instance, index, wait);
@@ -135,7 +135,7 @@ impl Audit {
     }
 
     /// A process or a link has changed.
-    pub(crate) fn update_connections(&mut self, evidence: Evidence) {
+    pub(super) fn update_connections(&mut self, evidence: Evidence) {
         for (instance, before) in self.producers.clone().iter() {
             let node = NodeId::Producer { name: Rc::clone(&before.name) };
             let is_connected = evidence.is_producer_running(instance) && evidence.reaches_a_broker(&node);

@@ -86,7 +86,7 @@ impl Audit {
         self.works.iter().position(|work| work.consumer.as_ref() == Some(consumer))
     }
 
-    pub(crate) fn polled(&mut self, consumer: &Name, group: &Name, part: &Rc<PolledPart>, evidence: Evidence) {
+    pub(super) fn polled(&mut self, consumer: &Name, group: &Name, part: &Rc<PolledPart>, evidence: Evidence) {
         let (index, group) = (self.partitions.index_of(&part.partition), self.group(group));
         if let Some(index) = index {
             self.reached(index, group, rest(part, 0), evidence);
@@ -99,7 +99,7 @@ impl Audit {
         self.works[place].parts.push((index, Rc::clone(part)));
     }
 
-    pub(crate) fn work_started(
+    pub(super) fn work_started(
         &mut self,
         consumer: &Name,
         each: Duration,
@@ -114,7 +114,7 @@ impl Audit {
         }
     }
 
-    pub(crate) fn work_ended(&mut self, consumer: &Name, is_complete: bool, evidence: Evidence) {
+    pub(super) fn work_ended(&mut self, consumer: &Name, is_complete: bool, evidence: Evidence) {
         let Some(place) = self.work_of(consumer) else { return };
         match self.works[place].stage {
             _ if is_complete => self.do_work(place, u64::MAX, evidence),
@@ -123,21 +123,21 @@ impl Audit {
         }
     }
 
-    pub(crate) fn set_frozen(&mut self, consumer: &Name, is_frozen: bool) {
+    pub(super) fn set_frozen(&mut self, consumer: &Name, is_frozen: bool) {
         if let Some(place) = self.work_of(consumer) {
             self.works[place].is_frozen = is_frozen;
         }
     }
 
     /// A producer has called `commitTransaction`, so the next decision about its id is about this transaction.
-    pub(crate) fn committing(&mut self, producer: &Name) {
+    pub(super) fn committing(&mut self, producer: &Name) {
         let (stage, id) = (Stage::InTransaction { producer: Rc::clone(producer) }, self.producer_id(producer));
         if let (Some(work), Some(producer_id)) = (self.works.iter_mut().find(|work| work.stage == stage), id) {
             work.stage = Stage::Committing { producer_id };
         }
     }
 
-    pub(crate) fn decide_work(&mut self, producer_id: u64, is_committed: bool, evidence: Evidence) {
+    pub(super) fn decide_work(&mut self, producer_id: u64, is_committed: bool, evidence: Evidence) {
         match self.works.iter().position(|work| work.stage == Stage::Committing { producer_id }) {
             Some(place) if is_committed => self.do_work(place, u64::MAX, evidence),
             Some(place) => self.drop_work(place, evidence),
@@ -146,7 +146,7 @@ impl Audit {
     }
 
     /// Processes the records that are due, in the order of their times across all consumers.
-    pub(crate) fn catch_up(&mut self, evidence: Evidence) {
+    pub(super) fn catch_up(&mut self, evidence: Evidence) {
         loop {
             let running = self.works.iter().enumerate().filter_map(|(place, work)| Some((place, work.due()?)));
             let first = running.clone().min_by_key(|(_, (due, _))| *due);
@@ -194,7 +194,7 @@ impl Audit {
     }
 
     /// The offsets that members of a group have polled and may still process.
-    pub(crate) fn in_hand(&self, index: usize, group: usize) -> Ranges {
+    pub(super) fn in_hand(&self, index: usize, group: usize) -> Ranges {
         let mut offsets = Ranges::default();
         for work in self.works.iter().filter(|work| work.group == group) {
             work.remaining().filter(|part| part.0 == index).for_each(|part| offsets.insert(part.1));

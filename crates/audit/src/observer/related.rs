@@ -27,7 +27,7 @@ pub struct UnevenWrite {
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Related {
+pub(super) struct Related {
     /// In the order of their first send.
     topics: Rc<Vec<Name>>,
     sends: Rc<Vec<Send>>,

@@ -58,25 +58,25 @@ fn first_appended_from(log: &Log, time: Time, end: u64) -> u64 {
 
 impl Audit {
     /// Names the order in which a group processes a partition's topic or, without one, in which the topic is stored.
-    pub(crate) fn scope(&self, index: usize, group: Option<usize>) -> u64 {
+    pub(super) fn scope(&self, index: usize, group: Option<usize>) -> u64 {
         let topic = self.partitions.find(&self.partitions.name(index).topic, 0).unwrap_or(index);
         pack(group.map_or(0, |group| group + 1), topic as u64)
     }
 
     #[inline]
-    pub(crate) fn may_have_moved(&self, index: usize, record: &Record) -> bool {
+    pub(super) fn may_have_moved(&self, index: usize, record: &Record) -> bool {
         self.producers.get(record.id).is_some_and(|it| it.moves_keys || self.partitions[index].has_moved_keys)
     }
 
     /// For a record that is stored, or processed by a group, for the first time.
-    pub(crate) fn check_order(&mut self, index: usize, group: Option<usize>, offset: u64, record: &Rc<Record>) {
+    pub(super) fn check_order(&mut self, index: usize, group: Option<usize>, offset: u64, record: &Rc<Record>) {
         if self.key_order.visit(self.scope(index, group), record) {
             self.report_reordered(index, group, offset, record);
         }
     }
 
     /// An election has removed the record, so it is ahead of nothing.
-    pub(crate) fn forget_order(&mut self, index: usize, record: &Record) {
+    pub(super) fn forget_order(&mut self, index: usize, record: &Record) {
         let key = fingerprint(self.scope(index, None), record);
         if let Some(key) = key.filter(|key| self.key_order.0.get(*key) == Some(packed_id(record.id))) {
             self.key_order.0.remove(key);
@@ -84,7 +84,7 @@ impl Audit {
     }
 
     /// Compares the late records of a batch with everything that was appended since they were sent.
-    pub(crate) fn check_late(&mut self, index: usize, late: &[(u64, Rc<Record>)], log: &Log) {
+    pub(super) fn check_late(&mut self, index: usize, late: &[(u64, Rc<Record>)], log: &Log) {
         let sent = late.iter().filter(|it| it.1.key.is_some()).map(|it| it.1.timestamp).min();
         let (Some(sent), Some((last, _))) = (sent, late.last()) else { return };
         let mut order = KeyOrder::default();

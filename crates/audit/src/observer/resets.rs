@@ -14,7 +14,7 @@ impl Audit {
         TopicPartition::split(partition).and_then(|(topic, number)| self.partitions.find(topic, number))
     }
 
-    pub(crate) fn command_applied(&mut self, number: u64, command: &Rc<Command>) {
+    pub(super) fn command_applied(&mut self, number: u64, command: &Rc<Command>) {
         match &**command {
             Command::AlterConsumerGroupOffsets { .. }
             | Command::AlterShareGroupOffsets { .. }
@@ -26,7 +26,7 @@ impl Audit {
         }
     }
 
-    pub(crate) fn command_finished(&mut self, outcome: &Outcome, evidence: Evidence) {
+    pub(super) fn command_finished(&mut self, outcome: &Outcome, evidence: Evidence) {
         let Some(place) = self.resets.iter().position(|(number, _)| *number == outcome.command) else { return };
         let (_, command) = self.resets.remove(place);
         let Some((group, moves)) = self.moves_of(&command) else { return };
@@ -73,7 +73,7 @@ impl Audit {
     }
 
     /// A coordinator has accepted a commit. While a reset is under way, this may be that reset.
-    pub(crate) fn committed(&mut self, name: &Name, offsets: &[(TopicPartition, u64)], evidence: Evidence) {
+    pub(super) fn committed(&mut self, name: &Name, offsets: &[(TopicPartition, u64)], evidence: Evidence) {
         let is_reset = |command: &Command| matches!(command, Command::AlterConsumerGroupOffsets { group, .. } if **group == **name);
         let may_be_reset = self.resets.iter().any(|(_, command)| is_reset(command));
         for (partition, offset) in offsets {
@@ -86,7 +86,7 @@ impl Audit {
     }
 
     /// The work that an aborted transaction's offsets stood for may be done again.
-    pub(crate) fn decide_sent_offsets(&mut self, producer_id: u64, is_committed: bool) {
+    pub(super) fn decide_sent_offsets(&mut self, producer_id: u64, is_committed: bool) {
         for (place, offset) in self.sent_offsets.take_row(producer_id) {
             let (group, index) = unpack(place);
             let reader = self.reader(index as usize, group);
@@ -97,11 +97,11 @@ impl Audit {
         }
     }
 
-    pub(crate) fn producer_id(&self, producer: &str) -> Option<u64> {
+    pub(super) fn producer_id(&self, producer: &str) -> Option<u64> {
         self.producer_ids.iter().find(|(name, _)| &**name == producer).map(|(_, id)| *id)
     }
 
-    pub(crate) fn set_producer_id(&mut self, producer: &Name, id: u64) {
+    pub(super) fn set_producer_id(&mut self, producer: &Name, id: u64) {
         if self.producer_id(producer) != Some(id) {
             let ids = Rc::make_mut(&mut self.producer_ids);
             ids.retain(|(name, _)| name != producer);

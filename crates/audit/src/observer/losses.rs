@@ -14,7 +14,7 @@ use crate::{Audit, Finding, Harm};
 impl Audit {
     /// A producer has chosen a record's partition.
     #[inline]
-    pub(crate) fn sent(&mut self, record: &Rc<Record>, partition: &TopicPartition, may_move: bool, evidence: Evidence) {
+    pub(super) fn sent(&mut self, record: &Rc<Record>, partition: &TopicPartition, may_move: bool, evidence: Evidence) {
         if self.producers.get(record.id).is_none() {
             self.producers.add(record);
             self.update_connections(evidence);
@@ -36,7 +36,7 @@ impl Audit {
 
     /// A producer has reported success. Without an offset it has `acks=0`, and the request has only just left.
     #[inline]
-    pub(crate) fn acknowledged(&mut self, batch: &BatchView, base_offset: Option<u64>) {
+    pub(super) fn acknowledged(&mut self, batch: &BatchView, base_offset: Option<u64>) {
         let (Some(first), Some(index)) = (batch.records.first(), self.partitions.index_of(&batch.partition)) else {
             return;
         };
@@ -57,7 +57,7 @@ impl Audit {
     }
 
     /// The records have failed, or have gone to a deleted topic.
-    pub(crate) fn give_up(&mut self, records: &[Rc<Record>]) {
+    pub(super) fn give_up(&mut self, records: &[Rc<Record>]) {
         let Some(producer) = records.first().and_then(|first| self.producers.get_mut(first.id.producer)) else {
             return;
         };
@@ -68,20 +68,20 @@ impl Audit {
     }
 
     /// What has not been appended of a request never will be.
-    pub(crate) fn discarded(&mut self, message: &MessageView) {
+    pub(super) fn discarded(&mut self, message: &MessageView) {
         for batch in message.batches.iter().filter(|_| !message.is_response) {
             self.judge_batch(batch, None);
         }
     }
 
-    pub(crate) fn judge_batch(&mut self, batch: &BatchView, base_offset: Option<u64>) {
+    pub(super) fn judge_batch(&mut self, batch: &BatchView, base_offset: Option<u64>) {
         let Some(index) = self.partitions.index_of(&batch.partition) else { return };
         for (delta, record) in (0..).zip(batch.records.iter()) {
             self.judge(index, record, base_offset.map(|base| base + delta));
         }
     }
 
-    pub(crate) fn judge(&mut self, index: usize, record: &Rc<Record>, offset: Option<u64>) {
+    pub(super) fn judge(&mut self, index: usize, record: &Rc<Record>, offset: Option<u64>) {
         let (Some(producer), number) = (self.producers.get_mut(record.id.producer), record.id.number) else { return };
         let is_expected = producer.acknowledged.contains(number) && !producer.void.contains(number);
         if is_expected && !producer.stored.contains(number) && producer.lost.add(number) {
@@ -92,7 +92,7 @@ impl Audit {
         }
     }
 
-    pub(crate) fn withdraw_loss(&mut self, index: usize, id: RecordId) {
+    pub(super) fn withdraw_loss(&mut self, index: usize, id: RecordId) {
         if let Some(producer) = self.producers.get_mut(id.producer)
             && producer.lost.take(id.number)
         {
@@ -103,7 +103,7 @@ impl Audit {
     }
 
     /// Nobody expects to read this record.
-    pub(crate) fn void(&mut self, index: usize, id: RecordId) {
+    pub(super) fn void(&mut self, index: usize, id: RecordId) {
         if let Some(producer) = self.producers.get_mut(id.producer) {
             producer.void.add(id.number);
             self.withdraw_loss(index, id);

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use engine::event::{Name, Record, TopicPartition};
+use engine::event::{Name, TopicPartition};
 use engine::simulation::evidence::Evidence;
 
-use crate::collections::{Ranges, Span, Table, length};
+use crate::collections::{Span, length};
 use crate::partitions::records_in;
-use crate::producers::packed_id;
+use crate::reader::Reader;
 use crate::{Audit, Harm};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -18,70 +18,9 @@ pub struct Group {
     pub before_start: u64,
 }
 
-/// One group in one partition.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Reader {
-    pub group: usize,
-    /// The first offset that it is expected to process, once that is known.
-    pub start: Option<u64>,
-    /// Every record before this offset is processed, skipped, excused, dropped or in a member's hands.
-    pub checked: u64,
-    /// The position that a member was given last.
-    pub position: u64,
-    pub committed: u64,
-    /// Somebody has reset the group, so its next position is deliberate.
-    pub is_reset: bool,
-    /// It has processed records out of offset order.
-    pub is_unordered: bool,
-    pub processed: Ranges,
-    /// Processed, and then rewound deliberately or rolled back.
-    pub replayable: Ranges,
-    /// Passed deliberately.
-    pub excused: Ranges,
-    /// Polled by a member that did not get to process them.
-    pub dropped: Ranges,
-    pub skipped: Ranges,
-    /// Processed records that the leader does not have, by id and offset.
-    pub removed: Table,
-}
-
-impl Reader {
-    /// The offsets from `from` on will hold other records.
-    pub fn truncate(&mut self, from: u64, removed: &[(u64, Rc<Record>)]) {
-        for (offset, record) in removed.iter().filter(|it| self.processed.contains(it.0)) {
-            self.removed.insert((packed_id(record.id), *offset), 0);
-        }
-        for offsets in [&mut self.processed, &mut self.replayable, &mut self.excused, &mut self.dropped] {
-            offsets.remove((from, u64::MAX));
-        }
-        (self.checked, self.position) = (self.checked.min(from), self.position.min(from));
-        self.start = self.start.min(Some(from));
-    }
-
-    /// An election has brought a record in, which the group may have processed under an earlier leader.
-    pub fn restore(&mut self, offset: u64, record: &Record) {
-        if self.removed.remove((packed_id(record.id), offset)).is_some() {
-            self.processed.add(offset);
-        }
-    }
-
-    pub fn allow_replay(&mut self, span: Span) {
-        self.replayable.extend(&self.processed.within(span));
-    }
-
-    pub fn bytes_beyond(&self, earlier: &Reader) -> u64 {
-        self.processed.bytes_beyond(&earlier.processed)
-            + self.replayable.bytes_beyond(&earlier.replayable)
-            + self.excused.bytes_beyond(&earlier.excused)
-            + self.dropped.bytes_beyond(&earlier.dropped)
-            + self.skipped.bytes_beyond(&earlier.skipped)
-            + self.removed.bytes_beyond(&earlier.removed)
-    }
-}
-
 impl Audit {
     /// A group's index. It forms with its first assignment, position or commit.
-    pub(crate) fn group(&mut self, name: &str) -> usize {
+    pub(super) fn group(&mut self, name: &str) -> usize {
         self.groups.iter().position(|group| &*group.name == name).unwrap_or_else(|| {
             let group = Group { name: name.into(), older_partitions: self.partitions.count(), before_start: 0 };
             Rc::make_mut(&mut self.groups).push(group);
@@ -90,11 +29,11 @@ impl Audit {
     }
 
     /// The indexes of a partition and a group.
-    pub(crate) fn locate(&mut self, partition: &TopicPartition, group: &str) -> Option<(usize, usize)> {
+    pub(super) fn locate(&mut self, partition: &TopicPartition, group: &str) -> Option<(usize, usize)> {
         Some((self.partitions.index_of(partition)?, self.group(group)))
     }
 
-    pub(crate) fn reader(&mut self, index: usize, group: usize) -> &mut Reader {
+    pub(super) fn reader(&mut self, index: usize, group: usize) -> &mut Reader {
         let readers = &mut self.partitions[index].readers;
         let place = readers.iter().position(|reader| reader.group == group).unwrap_or_else(|| {
             let start = (index >= self.groups[group].older_partitions).then_some(0);
@@ -105,7 +44,7 @@ impl Audit {
     }
 
     /// The group continues at `offset`.
-    pub(crate) fn positioned(
+    pub(super) fn positioned(
         &mut self,
         index: usize,
         group: usize,
@@ -141,7 +80,7 @@ impl Audit {
 
     /// A member has polled the records in a span.
     #[inline]
-    pub(crate) fn reached(&mut self, index: usize, group: usize, (first, end): Span, evidence: Evidence) {
+    pub(super) fn reached(&mut self, index: usize, group: usize, (first, end): Span, evidence: Evidence) {
         let mut reader = self.reader(index, group);
         if reader.start.is_none() || reader.is_reset {
             self.positioned(index, group, first, false, evidence);
@@ -155,7 +94,7 @@ impl Audit {
     }
 
     /// Dropped records are skipped once the group's offset is past them, because nobody will come back for them.
-    pub(crate) fn pass_dropped(&mut self, index: usize, group: usize, evidence: Evidence) {
+    pub(super) fn pass_dropped(&mut self, index: usize, group: usize, evidence: Evidence) {
         let reader = self.reader(index, group);
         let passed = reader.dropped.remove((0, reader.committed.max(reader.position)));
         self.pass(index, group, &passed, evidence);
@@ -177,7 +116,7 @@ impl Audit {
     }
 
     /// The records in a span are not skipped after all, by one group or by any.
-    pub(crate) fn withdraw_skips(&mut self, index: usize, group: Option<usize>, span: Span) {
+    pub(super) fn withdraw_skips(&mut self, index: usize, group: Option<usize>, span: Span) {
         let partition = &mut self.partitions[index];
         let skipped = &mut partition.harmed[Harm::Skipped as usize];
         let mut withdrawn = skipped.within(span);

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use engine::event::{Record, TopicPartition};
 use engine::simulation::evidence::{Evidence, Log, Replica};
 
-use crate::appends::transaction_of;
+use super::appends::transaction_of;
 use crate::collections::Table;
 use crate::partitions::{KeptReplica, records_in};
 use crate::producers::packed_id;
@@ -26,20 +26,20 @@ fn divergence(old: &Log, new: &Log) -> u64 {
 }
 
 impl Audit {
-    pub(crate) fn leader_changing(&mut self, partition: &TopicPartition, evidence: Evidence) {
+    pub(super) fn leader_changing(&mut self, partition: &TopicPartition, evidence: Evidence) {
         if let Some(index) = self.partitions.index_of(partition) {
             self.partitions[index].outgoing = self.partitions.replica(index, evidence).map(KeptReplica);
         }
     }
 
     /// Keeps up with a leader that still appends after its successor was elected.
-    pub(crate) fn keep_outgoing(&mut self, index: usize, replica: &Rc<Replica>) {
+    pub(super) fn keep_outgoing(&mut self, index: usize, replica: &Rc<Replica>) {
         if self.partitions[index].outgoing.is_some() {
             self.partitions[index].outgoing = Some(KeptReplica(Rc::clone(replica)));
         }
     }
 
-    pub(crate) fn leading(&mut self, broker: u32, partition: &TopicPartition, evidence: Evidence) {
+    pub(super) fn leading(&mut self, broker: u32, partition: &TopicPartition, evidence: Evidence) {
         let (Some(index), Some(new)) = (self.partitions.index_of(partition), evidence.replica(broker, partition))
         else {
             return;

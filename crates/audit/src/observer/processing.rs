@@ -22,7 +22,7 @@ fn is_in(log: &Log, stored: &[Entry], (offset, record): &Entry) -> bool {
 
 impl Audit {
     /// `records` are in offset order.
-    pub(crate) fn process(&mut self, index: usize, group: usize, records: &[Entry], evidence: Evidence) {
+    pub(super) fn process(&mut self, index: usize, group: usize, records: &[Entry], evidence: Evidence) {
         let (mut current, mut records) = (Vec::new(), records);
         if self.partitions[index].is_rewritten
             && let (Some(first), Some(last)) = (records.first(), records.last())
@@ -46,7 +46,7 @@ impl Audit {
     }
 
     /// `records` fill the span, or are empty if it holds filler records.
-    pub(crate) fn process_span(
+    pub(super) fn process_span(
         &mut self,
         index: usize,
         group: usize,
@@ -112,7 +112,7 @@ impl Audit {
         }
     }
 
-    pub(crate) fn process_shared(&mut self, index: usize, group: usize, offset: u64, evidence: Evidence) {
+    pub(super) fn process_shared(&mut self, index: usize, group: usize, offset: u64, evidence: Evidence) {
         if let Some(replica) = self.partitions.replica(index, evidence).filter(|it| offset < it.log.log_end_offset) {
             let span = (offset, offset + 1);
             self.process_span(index, group, span, &records_in(&replica.log, span), evidence);

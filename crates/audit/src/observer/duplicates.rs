@@ -62,7 +62,7 @@ impl Audit {
         copies.map(|copy| unpack(copy.0)).find(exists)
     }
 
-    pub(crate) fn add_copy(&mut self, index: usize, offset: u64, record: &Rc<Record>) {
+    pub(super) fn add_copy(&mut self, index: usize, offset: u64, record: &Rc<Record>) {
         self.related.set_copy(record, offset, true);
         let mut is_extra = self.partitions[index].repeats.contains(offset);
         if let Some((origin, input)) = self.outputs.source_of(record) {
@@ -75,7 +75,7 @@ impl Audit {
     }
 
     /// Does nothing for a copy that does not count.
-    pub(crate) fn remove_copy(&mut self, index: usize, offset: u64, record: &Record) {
+    pub(super) fn remove_copy(&mut self, index: usize, offset: u64, record: &Record) {
         self.related.set_copy(record, offset, false);
         let was_extra = self.withdraw_duplicate(index, offset);
         if let Some((origin, input)) = self.outputs.source_of(record)

@@ -6,9 +6,9 @@ use engine::simulation::evidence::{Evidence, Note, heap};
 use engine::transaction::{ClientState, TransactionEvent, TransactionState};
 use engine::{Event, EventKind, Moment, NodeId, Observer, Simulation};
 
+use super::losses::may_move;
 use crate::Audit;
 use crate::collections::list_bytes;
-use crate::losses::may_move;
 use crate::partitions::Partition;
 
 impl Observer for Audit {

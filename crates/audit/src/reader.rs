@@ -1,0 +1,68 @@
+//! What one group has done with the records of one partition.
+
+use std::rc::Rc;
+
+use engine::event::Record;
+
+use crate::collections::{Ranges, Span, Table};
+use crate::producers::packed_id;
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Reader {
+    pub group: usize,
+    /// The first offset that it is expected to process, once that is known.
+    pub start: Option<u64>,
+    /// Every record before this offset is processed, skipped, excused, dropped or in a member's hands.
+    pub checked: u64,
+    /// The position that a member was given last.
+    pub position: u64,
+    pub committed: u64,
+    /// Somebody has reset the group, so its next position is deliberate.
+    pub is_reset: bool,
+    /// It has processed records out of offset order.
+    pub is_unordered: bool,
+    pub processed: Ranges,
+    /// Processed, and then rewound deliberately or rolled back.
+    pub replayable: Ranges,
+    /// Passed deliberately.
+    pub excused: Ranges,
+    /// Polled by a member that did not get to process them.
+    pub dropped: Ranges,
+    pub skipped: Ranges,
+    /// Processed records that the leader does not have, by id and offset.
+    pub removed: Table,
+}
+
+impl Reader {
+    /// The offsets from `from` on will hold other records.
+    pub fn truncate(&mut self, from: u64, removed: &[(u64, Rc<Record>)]) {
+        for (offset, record) in removed.iter().filter(|it| self.processed.contains(it.0)) {
+            self.removed.insert((packed_id(record.id), *offset), 0);
+        }
+        for offsets in [&mut self.processed, &mut self.replayable, &mut self.excused, &mut self.dropped] {
+            offsets.remove((from, u64::MAX));
+        }
+        (self.checked, self.position) = (self.checked.min(from), self.position.min(from));
+        self.start = self.start.min(Some(from));
+    }
+
+    /// An election has brought a record in, which the group may have processed under an earlier leader.
+    pub fn restore(&mut self, offset: u64, record: &Record) {
+        if self.removed.remove((packed_id(record.id), offset)).is_some() {
+            self.processed.add(offset);
+        }
+    }
+
+    pub fn allow_replay(&mut self, span: Span) {
+        self.replayable.extend(&self.processed.within(span));
+    }
+
+    pub fn bytes_beyond(&self, earlier: &Reader) -> u64 {
+        self.processed.bytes_beyond(&earlier.processed)
+            + self.replayable.bytes_beyond(&earlier.replayable)
+            + self.excused.bytes_beyond(&earlier.excused)
+            + self.dropped.bytes_beyond(&earlier.dropped)
+            + self.skipped.bytes_beyond(&earlier.skipped)
+            + self.removed.bytes_beyond(&earlier.removed)
+    }
+}
