@@ -129,6 +129,16 @@ fn careless(seed: u64) -> Recording {
     recording
 }
 
+/// A random group whose first members do not commit on their own, and start at the end.
+fn forgetful(seed: u64) -> Recording {
+    let mut recording = fuzz::groups::record(seed);
+    for consumer in &mut recording.scenario.consumers {
+        let configs = [("enable.auto.commit", "false"), ("auto.offset.reset", "latest")];
+        consumer.configs.extend(configs.map(|(name, value)| (name.to_string(), value.to_string())));
+    }
+    recording
+}
+
 /// A random group whose members write what they read to another topic.
 fn applications(seed: u64) -> Recording {
     let convert = |spec: &mut ConsumerSpec| {
@@ -164,7 +174,8 @@ fn transactions_match_the_recount() {
 
 #[test]
 fn groups_match_the_recount() {
-    compare(seeds(12), fuzz::groups::record, &[Harm::Skipped, Harm::Reprocessed]);
+    compare(seeds(12), fuzz::groups::record, &[Harm::Reprocessed]);
+    compare(seeds(5), forgetful, &[Harm::Skipped]);
 }
 
 #[test]

@@ -171,7 +171,7 @@ fn a_key_that_moves_is_reordered_if_its_old_partition_lags() {
 fn a_restarted_producer_is_the_same_producer() {
     for (name, expected) in [("p", "reordered 1"), ("other", "")] {
         let mut run = start("");
-        run.act("create_partitions", "topic = 't', partitions = 2").join("A", 0, EARLIEST).wait(10_000);
+        run.act("create_partitions", "topic = 't', partitions = 2").wait(500).join("A", 0, EARLIEST).wait(10_000);
         run.act("pause", "consumer = 'A', partitions = ['t-0']").send("a").wait(500);
         // librdkafka sends `a` to the other partition.
         run.act("producer", &format!("name = '{name}', client = 'librdkafka'")).wait(500);
