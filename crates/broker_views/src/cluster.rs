@@ -8,8 +8,8 @@
 //! [`viewkit::Subject::pointed`] get rings with the ids `selected:ID` and `pointed:ID`, and are aggregated last.
 //!
 //! Layers: `offsets` (log end offsets, keys and record counts), `producers` (always shown in a run without consumers),
-//! `coordinators` (the controller, transaction and share coordinators, and group badges), and `rates` (of local fetches,
-//! and the cross-rack totals).
+//! `coordinators` (the controller, transaction and share coordinators, and group badges), and `rates` (of local
+//! fetches, and the cross-rack totals).
 //!
 //! Names and ids: `rack:NAME`, `broker:N`, `topic:T`, `partition:T-N` (on the leader), `replica:T-N@BROKER`,
 //! `producer:NAME`, `consumer:NAME`, `controller`, and the coordinators `group:G`, `transaction:ID` and

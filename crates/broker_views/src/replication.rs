@@ -1,24 +1,24 @@
 //! The `replication` view: when is a record safe and visible?
 //!
-//! One partition, with a row for each replica on one axis of offsets, in the order of the broker ids. Above them are the
-//! records that were sent, each with its acknowledgment. A record flies into the leader's log and on to the followers.
-//! Logs are drawn as bars when they are too long or too far apart for single records.
+//! One partition, with a row for each replica on one axis of offsets, in the order of the broker ids. Above them are
+//! the records that were sent, each with its acknowledgment. A record flies into the leader's log and on to the
+//! followers. Logs are drawn as bars when they are too long or too far apart for single records.
 //!
 //! The focus may name a topic or a partition.
 //!
 //! Layers: `isr` (a frame around the in-sync replicas), `min-isr` (their count against the minimum), `watermark`,
-//! `offsets` (on each record, and the log ends), `epochs`, `fetches` (the followers' wires and states), and `clients` (a
-//! card with arrows for each client, in place of the row of sent records).
+//! `offsets` (on each record, and the log ends), `epochs`, `fetches` (the followers' wires and states), and `clients`
+//! (a card with arrows for each client, in place of the row of sent records).
 //!
-//! Names: `lost`, `isr`, `min-isr`, `high-watermark`, `replicated` and `unreplicated` (the leader's log on either side of the
-//! high watermark), `broker:N`, `log:N`, `log-end:N`, `status:N`, `watermark:N` (what a follower that fetches on request
-//! takes for the high watermark), `key:K`, `divergent`, `epochs`, `producer:NAME`, `consumer:NAME`, `source`
+//! Names: `lost`, `isr`, `min-isr`, `high-watermark`, `replicated` and `unreplicated` (the leader's log on either side
+//! of the high watermark), `broker:N`, `log:N`, `log-end:N`, `status:N`, `watermark:N` (what a follower that fetches on
+//! request takes for the high watermark), `key:K`, `divergent`, `epochs`, `producer:NAME`, `consumer:NAME`, `source`
 //! (the broker that serves a consumer with a rack), `assignment`.
 //!
 //! Facts: `partition`, `leader`, `leader_epoch`, `replicas`, `in_sync` and `min_isr` (counts), `isr`, `down`, `adding`
 //! and `removing` (lists of brokers), `high_watermark`, `log_end`, `unreplicated`, `throttle`, `copied` (the share that
-//! new replicas have), for each row `broker.N`, `log_end.N`, `behind.N`, `size.N` and `diverges.N`, and for each producer
-//! `error.NAME`.
+//! new replicas have), for each row `broker.N`, `log_end.N`, `behind.N`, `size.N` and `diverges.N`, and for each
+//! producer `error.NAME`.
 
 mod actions;
 mod axis;

@@ -47,7 +47,8 @@ pub fn faults(model: &Model<'_>, broker: &BrokerSnapshot) -> Vec<Fault> {
     all.into_iter().filter(|(applies, ..)| *applies).map(|(_, word, icon, tone)| Fault { word, icon, tone }).collect()
 }
 
-/// Puts a button of this width at the right end of a heading, or an icon if that is all that fits. Returns what is left.
+/// Puts a button of this width at the right end of a heading, or an icon if that is all that fits. Returns what is
+/// left.
 fn place_button(
     picture: &mut Picture,
     offers: &Offers,

@@ -91,7 +91,8 @@ pub fn total(flows: &[Flow], crosses_racks: Option<bool>) -> u64 {
 /// By partition: the bytes in the window, and [`Flow::moved`].
 type Transfers = BTreeMap<PartitionKey, (u64, Option<u64>)>;
 
-/// What each client has written or read, and what followers have fetched. The window begins at index `start` of the past.
+/// What each client has written or read, and what followers have fetched. The window begins at index `start` of the
+/// past.
 fn scan(model: &Model<'_>, start: usize) -> (Vec<Transfers>, Replication) {
     let (mut replication, has_racks) = (Replication::default(), model.rack_count() > 1);
     let indexes = order::map(

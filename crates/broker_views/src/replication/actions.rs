@@ -83,7 +83,10 @@ fn throttle(model: &Model<'_>) -> Control {
 
 /// Send writes to the shown partition. The records are called "order A", "order B" and so on.
 pub fn of_producer(model: &Model<'_>, name: &str) -> Offers {
-    let is_send = |event: &&&Event| matches!(&event.kind, EventKind::CommandApplied { command, .. } if matches!(**command, Command::Send { .. }));
+    let is_send = |event: &&&Event| match &event.kind {
+        EventKind::CommandApplied { command, .. } => matches!(**command, Command::Send { .. }),
+        _ => false,
+    };
     let key = format!("order {}", char::from(b'A' + (model.past.iter().filter(is_send).count() % 26) as u8));
     let partition = &model.survey.partition;
     let record = actions::record(name, &partition.topic, Some(&key), Some("order"), Some(partition.partition));

@@ -226,7 +226,9 @@ fn producer(model: &Model<'_>, name: &str, more: usize) -> Card {
     let Some(producer) = now else { return card.says(Tone::Dim, &["Not started"], &[]) };
     let card = Card { offers: actions::of_producer(model, name), menu: actions::other_acks(model, producer), ..card };
     let card = progress(model, producer, card);
-    match model.input.run().audit.lost_by(name) {
+    // The row of sent records has one card for all producers.
+    let names = if model.shows("clients") { vec![name] } else { producer_names(model) };
+    match names.iter().map(|name| model.input.run().audit.lost_by(name)).sum::<u64>() {
         0 => card,
         lost => {
             let headlines = vec![format!("{} lost", records(lost)), format!("{} lost", grouped(lost))];

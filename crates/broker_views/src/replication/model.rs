@@ -226,7 +226,10 @@ impl<'a> Model<'a> {
 
     /// The offset that a follower asked for, if the latest commands made it fetch once.
     pub fn single_fetch(&self, replica: &Replica<'_>) -> Option<u64> {
-        let is_asked = |event: &&Event| matches!(&event.kind, EventKind::CommandApplied { command, .. } if **command == Command::FetchOnce { broker: replica.id });
+        let is_asked = |event: &&Event| match &event.kind {
+            EventKind::CommandApplied { command, .. } => **command == Command::FetchOnce { broker: replica.id },
+            _ => false,
+        };
         let (before, after) = self.past.split_at(replica.is_held().then(|| self.past.iter().rposition(is_asked))??);
         let is_newer = |event: &&Event| {
             matches!(event.kind, EventKind::CommandApplied { .. }) && event.moment.time > after[0].moment.time

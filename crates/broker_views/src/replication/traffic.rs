@@ -74,8 +74,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
     }
 }
 
-/// The last corner of an arrow to a record, and its way from there. If other rows are above the leader's, it passes them
-/// at `x` and stops at that end of the leader's log.
+/// The last corner of an arrow to a record, and its way from there. If other rows are above the leader's, it passes
+/// them at `x` and stops at that end of the leader's log.
 fn detour(layout: &Layout, end: Point, x: f32) -> (Point, Vec<Point>) {
     if layout.leader.lane == layout.rows[0].lane {
         return (end, Vec::new());
@@ -119,7 +119,7 @@ fn draw_divergence(picture: &mut Picture, model: &Model<'_>, layout: &Layout, ba
             Tone::Series(8),
             true,
         ));
-        picture.add(response.enters_from(layout.above(end)).label(&wordings[0]).cause().floating());
+        picture.add(response.label(&wordings[0]).cause().floating());
     }
 }
 

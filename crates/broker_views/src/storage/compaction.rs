@@ -141,8 +141,9 @@ fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], mut are
     }
     picture.add(placeholder("rejected", area, Tone::Bad));
     let horizon = slots.iter().find_map(Slot::delete_horizon);
-    let deadline =
-        waits::cleaning(model).or_else(|| horizon.map_or_else(|| waits::roll(model), |at| waits::tombstone(model, at)));
+    let hidden = slots.first().map_or(0, |slot| slot.offset - model.log.local_log_start_offset);
+    let roll = || waits::roll(model).filter(|_| hidden == 0 || !model.input.size.is_narrow());
+    let deadline = waits::cleaning(model).or_else(|| horizon.map_or_else(roll, |at| waits::tombstone(model, at)));
     if let Some(deadline) = deadline.filter(|_| model.has_policy("compact")) {
         if model.input.size.is_narrow() {
             return deadline.draw(picture, model, area);
@@ -150,7 +151,6 @@ fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], mut are
         deadline.draw(picture, model, area.column(1, 2, 12.0));
         area = area.column(0, 2, 12.0);
     }
-    let hidden = slots.first().map_or(0, |slot| slot.offset - model.log.local_log_start_offset);
     if let Some((horizon, period_ms)) = horizon.zip(model.number("delete.retention.ms")) {
         let kept = model.now_ms().saturating_sub(horizon.saturating_sub(period_ms));
         let gauge = Gauge {
