@@ -50,7 +50,7 @@ impl Grid {
     /// One row of `count` cells that fills the room, for tiles with their records.
     pub fn fill(room: Area, count: usize) -> Option<Grid> {
         let gap = (room.width / count as f32 / 16.0).clamp(3.0, 8.0);
-        let tile = Size::new(room.column(0, count, gap).width.min(240.0), room.height.min(280.0));
+        let tile = Size::new(room.column(0, count, gap).width.min(320.0), room.height.min(280.0));
         (tile.width >= 22.0 && tile.height >= 16.0).then_some(Grid { columns: count, rows: 1, tile, gap })
     }
 

@@ -159,7 +159,7 @@ impl Card<'_> {
         let is_split = buttons.is_some_and(|buttons| buttons.y <= line.y);
         let radius = if is_split || line.width < 200.0 { 12.0 } else { 16.0 };
         let center = point(line.x + radius, if is_split { line.y + 13.0 } else { line.center().y });
-        let left = center.x + radius + 7.0;
+        let left = center.x + radius + if is_split { 5.0 } else { 7.0 };
         let room = buttons.map_or(line.right(), |buttons| buttons.x) - left;
         let name = self.name(point(left, line.y + 13.5), if is_split { 13.0 } else { 15.0 }, room);
         let name = if self.tone == Tone::Faint { name } else { name.tone(Tone::Ink) };

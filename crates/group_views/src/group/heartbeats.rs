@@ -17,7 +17,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let wired = model.members.iter().zip(&layout.cards).take(WIRES_MAX);
     let wired = wired.filter(|(member, _)| member.record.or(member.old_record).is_some());
     let mut hearts = Vec::new();
-    for (member, &card) in wired {
+    for (member, &card) in wired.clone() {
         let (route, tone) = (route(layout, card), model.roster.tone(member.place));
         let heart = heart(model, member, &route);
         let wire = match heart {
@@ -28,7 +28,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         picture.add(Item::new(id).with(wire).named("heartbeats", Tone::Ink));
         hearts.extend(heart);
     }
-    let first = layout.cards.first().filter(|_| layout.has_badge && !layout.is_narrow && !hearts.is_empty());
+    let first =
+        wired.map(|(_, card)| card).next().filter(|_| layout.has_badge && !layout.is_narrow && !hearts.is_empty());
     let caption = first.map(|card| point(card.center().x.min(layout.hub.x) - 14.0, layout.hub.center().y));
     let caption = caption.map(|at| text(at, "Heartbeats").size(12.0).dim().end());
     if let Some(caption) = caption.filter(|caption| caption.bounds().x >= 0.0) {

@@ -97,6 +97,16 @@ fn a_restarted_member_waits_for_its_old_session() {
 }
 
 #[test]
+fn the_outcome_states_both_the_recovery_and_the_records_that_a_crash_repeats() {
+    let mut tab = Tab::healthy(&[]);
+    tab.press("Crash: Consumer B").after(100);
+    let picture = tab.press("Skip ahead: B's session expires").after(15_000);
+    let count = tab.1.timeline(0).observer().audit().count(audit::Harm::Reprocessed);
+    assert_says(&picture, &format!("All 6 partitions are being read; {count} records"));
+    assert_eq!(picture.facts["outcome.severity"], "warning");
+}
+
+#[test]
 fn each_timeout_takes_effect_when_its_countdown_ends() {
     let poll = ("consumer.max.poll.interval.ms", "20000");
     for (settings, presses, countdown) in [

@@ -52,7 +52,7 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, slot: Area) 
 
 /// The room on a card under the broker's name.
 fn content_area(card: Area) -> Area {
-    let padding = (card.width / 24.0).min(14.0);
+    let padding = (card.width / 24.0).min(card.height / 11.0).min(14.0);
     card.inset(padding, padding).split_top((card.height * 0.22).max(22.0), 0.0).1
 }
 
