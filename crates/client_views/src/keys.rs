@@ -139,6 +139,9 @@ fn draw(input: &Input<'_>) -> Picture {
     // A setting changes the scenario, so it cannot change a count that a command sets later.
     let setting = if source.is_first_topic { "partitions".to_owned() } else { format!("partitions.{}", source.topic) };
     let is_settable = source.declared_partitions == Some(reserved_partitions) && input.subject.may_adjust(&setting);
+    // A switch also reaches a producer that the user has restarted.
+    let is_declared = source.is_declared
+        || (input.subject.is_playground && run.scenario.producers.iter().any(|spec| spec.name == source.name));
     let map = KeyMap {
         selected: selection(input, source, &keys),
         keys,
@@ -147,9 +150,9 @@ fn draw(input: &Input<'_>) -> Picture {
         mapping: source.mapping,
         baseline: baseline(input, source, &sources),
         controls: Controls {
-            client: source.is_declared && input.subject.may_adjust(&producer.client_setting),
+            client: is_declared && input.subject.may_adjust(&producer.client_setting),
             partitions: is_settable || input.subject.may_adjust("commands"),
-            keys: source.is_declared && source.workload.is_some() && input.subject.may_adjust("keys"),
+            keys: is_declared && source.workload.is_some() && input.subject.may_adjust("keys"),
         },
         producer: Some(producer),
         reserved_partitions,

@@ -45,6 +45,8 @@ mod summary;
 mod tracks;
 mod waits;
 
+use std::rc::Rc;
+
 use layout::Layout;
 use model::Model;
 use picture::Picture;
@@ -58,10 +60,19 @@ pub const LAYERS: &[&str] = &["offsets", "replicas", "states"];
 pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw };
 
 fn draw(input: &Input<'_>) -> Picture {
-    let values = [("auto", "Auto-commit"), ("before", "Commit first"), ("after", "Process first")];
+    let values = [
+        ("auto", if input.size.width < 900.0 { "Auto" } else { "Auto-commit" }),
+        ("before", "Commit first"),
+        ("after", "Process first"),
+    ];
     let current = variation::current(input.run().scenario, "commit");
     let commit = current.and_then(|current| switches::choice(input, "commit", "Offset commits", &values, &current));
-    viewkit::header::above(input, Vec::from_iter(commit), LAYERS, &body)
+    let mut picture = viewkit::header::above(input, Vec::from_iter(commit), LAYERS, &body);
+    if let Some(line) = outcome::switched_commit(input).and(picture.items.iter_mut().find(|item| item.id == "outcome"))
+    {
+        Rc::make_mut(line).motion.is_cause = true;
+    }
+    picture
 }
 
 fn body(input: &Input<'_>) -> (Picture, Outcome) {

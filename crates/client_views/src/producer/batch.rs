@@ -33,15 +33,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
     let title = text(head.at(0.0, 0.5), &heading).size(size).bold().fit(head.width);
     let beside = head.width - title.width() - 4.0;
     let mut item = Item::new("batch").with(marks::card(area)).with(title).named("batch", Tone::Dim);
-    item = match capacity <= CELLS_MAX {
-        true => {
-            item.with_all((0..capacity).map(|index| Part::rect(cell(grid, index, capacity), 3.0).fill(Color::LANE)))
-        }
-        false => item.with(Part::rect(grid, 3.0).fill(Color::LANE)).with(
-            Part::rect(Area { width: grid.width * held as f32 / capacity as f32, ..grid }, 3.0)
-                .fill(model.tone.shade(Shade::Text)),
-        ),
-    };
+    item = item.with_all(container(grid, held, capacity, model.tone));
     let progress = match model.decision() {
         Some(Decision::Keyless { produced_bytes, threshold_bytes, .. }) if *threshold_bytes > 0 => {
             Some((*produced_bytes, *threshold_bytes))
@@ -84,6 +76,15 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
         picture.add(chip.enters_from(layout.key_chip().center()).exits_along(&pipe[..2]).floating());
     }
     held
+}
+
+/// The empty cells of a batch, or one bar that is filled to scale.
+fn container(grid: Area, held: usize, capacity: usize, tone: Tone) -> Vec<Part> {
+    if capacity <= CELLS_MAX {
+        return (0..capacity).map(|index| Part::rect(cell(grid, index, capacity), 3.0).fill(Color::LANE)).collect();
+    }
+    let filled = Area { width: grid.width * held as f32 / capacity as f32, ..grid };
+    vec![Part::rect(grid, 3.0).fill(Color::LANE), Part::rect(filled, 3.0).fill(tone.shade(Shade::Text))]
 }
 
 /// The place of a record in a batch, to scale.

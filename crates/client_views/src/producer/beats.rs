@@ -2,7 +2,7 @@
 
 use engine::event::Decision;
 use engine::transaction::TransactionEvent;
-use engine::{Event, EventKind, NodeId};
+use engine::{Command, Event, EventKind, NodeId};
 use picture::Tone;
 use viewkit::{Beat, Trace, logs};
 
@@ -37,6 +37,15 @@ fn phases(decision: &Decision, is_in_burst: bool) -> &'static [(SendPhase, u32)]
         _ if is_in_burst => &[(Sent, 450)],
         Decision::Explicit => &[(Key, 300), (Bytes, 550), (Pick, 900), (Sent, 500)],
         Decision::Hashed { .. } => &[(Key, 300), (Bytes, 600), (Hash, 650), (Sign, 650), (Pick, 650), (Sent, 500)],
+    }
+}
+
+fn interrupts(command: &Command, producer: &str) -> bool {
+    match command {
+        Command::SetWorkload { producer: client, workload: None }
+        | Command::Crash { client }
+        | Command::Freeze { client } => client == producer,
+        _ => false,
     }
 }
 
@@ -81,6 +90,9 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
             {
                 is_stale = false;
                 Beat::at(event, 700).key_moment("The producer refreshed its metadata", Tone::Accent)
+            }
+            EventKind::CommandApplied { command, .. } if interrupts(command, &source.producer.name) => {
+                Beat::at(event, 300)
             }
             EventKind::BatchAppended { batch, .. } if &*batch.partition.topic == source.topic => {
                 Beat::at(event, if sent <= SLOW_RECORDS { 900 } else { 550 })

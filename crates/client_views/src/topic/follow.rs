@@ -107,7 +107,7 @@ fn wordings(record: &Record, number: usize) -> [String; 4] {
     let value: String = value.chars().take(24).filter(|sign| !sign.is_control()).collect();
     [
         format!("#{number}: {value}").trim_end_matches([' ', ':']).to_owned(),
-        format!("{number} {value}"),
+        format!("#{number} {}", font::fit(&value, 12.0, Face::Bold, 40.0)),
         format!("#{number}"),
         number.to_string(),
     ]

@@ -41,7 +41,10 @@ fn stepper(model: &Model<'_>, more: Option<Action>, room: f32) -> Control {
     let topic = model.topic();
     let count = topic.partition_count();
     let value = if room >= 345.0 { units::count(count, "partition") } else { count.to_string() };
-    let is_pending = |command: &Command| matches!(command, Command::CreatePartitions { topic: name, partitions, .. } if name == topic.name && *partitions as usize > count);
+    let is_pending = |command: &Command| match command {
+        Command::CreatePartitions { topic: name, partitions, .. } => name == topic.name && *partitions as usize > count,
+        _ => false,
+    };
     let (value, more) = match recent_commands(&model.input).any(is_pending) {
         true => (format!("{value}…"), Some(Action::Refuse("The last partition has not been added yet.".to_owned()))),
         false => (value, more),

@@ -90,7 +90,12 @@ fn explain_unused(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>)
     let (Some(lane), Some(wait)) = (lane, wait) else { return };
     let slot = lane.slot(0);
     let area = Area { width: lane.row.width.min(620.0), ..slot }.split_left(slot.width, 8.0).1;
-    let what = &["Unused until a producer refreshes its metadata", "Metadata refresh", "Refresh"];
+    let what = &[
+        "Unused until a producer refreshes its metadata",
+        "Unused until the metadata refresh",
+        "Metadata refresh",
+        "Refresh",
+    ];
     if area.width >= 130.0 {
         let line = Area::around(area.center(), area.width, area.height.clamp(18.0, 26.0));
         Countdown { id: "unused", what, ..wait.countdown() }.draw(picture, &model.input, line);

@@ -202,7 +202,7 @@ impl<'a> Layout<'a> {
             true => (area.width * share).clamp(160.0, 352.0),
             false => 0.0,
         };
-        let share = if model.may_command() { 0.27 } else { 0.22 };
+        let share = if model.may_command() { 0.285 } else { 0.22 };
         let (left, right) = (width(0.17, !model.producers.is_empty()), width(share, !model.consumers.is_empty()));
         let (producers, rest) = area.split_left(left, left.min(84.0));
         let (consumers, middle) = rest.split_right(right, right.min(56.0));

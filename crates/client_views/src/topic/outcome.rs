@@ -8,7 +8,7 @@ use picture::Tone;
 use units::{agree, count};
 use viewkit::logs::Log;
 use viewkit::sample::error_name;
-use viewkit::{Outcome, harm};
+use viewkit::{Input, Outcome, harm};
 
 use super::model::{Model, is_share};
 use super::producers;
@@ -17,22 +17,41 @@ use super::waits::Timer;
 
 /// An unread record counts as waiting after this many microseconds, so that a steady stream does not flicker.
 const WAITING_AFTER: u64 = 1_000_000;
+/// A switch is explained for this many microseconds.
+const SWITCH_SHOWN: u64 = 3_000_000;
 
 /// `is_out_of_order` is about the followed key.
 pub fn of<'a>(model: &Model<'a>, is_out_of_order: bool) -> Outcome {
     let topics = model.topics.iter();
     let logs: Vec<Log<'a>> =
         topics.flat_map(|topic| (0..topic.partition_count() as u32).map(|number| topic.log(number))).collect();
-    unavailable(model)
+    let outcome = unavailable(model)
         .or_else(|| failure(model))
         .or_else(|| stalled(model))
+        .or_else(|| model.first_unused().and_then(|_| unnoticed(model)))
         .or_else(|| harmed(model))
         .or_else(|| is_out_of_order.then(out_of_order))
         .or_else(|| unnoticed(model))
         .or_else(|| passed_over(model))
         .or_else(|| unreplicated(model, &logs))
         .or_else(|| backlog(model, &logs))
-        .unwrap_or_else(|| healthy(model, &logs))
+        .unwrap_or_else(|| healthy(model, &logs));
+    match switched_commit(&model.input) {
+        Some(sentence) if outcome.harms.is_empty() => Outcome { detail: vec![sentence.to_owned()], ..outcome },
+        _ => outcome,
+    }
+}
+
+/// What the commit switch means, just after it has changed. Its effect shows only when a consumer crashes.
+pub fn switched_commit(input: &Input<'_>) -> Option<&'static str> {
+    let baseline = input.baseline.filter(|it| it.snapshot.moment.time.0.abs_diff(input.now.0) < SWITCH_SHOWN)?;
+    let [before, now] = [&baseline.scenario, input.run().scenario].map(|it| variation::current(it, "commit"));
+    match now.as_deref().filter(|_| now != before)? {
+        "auto" => Some("Consumers now commit on a timer."),
+        "before" => Some("Consumers now commit before they process."),
+        "after" => Some("Consumers now commit after they process."),
+        _ => None,
+    }
 }
 
 fn unavailable(model: &Model<'_>) -> Option<Outcome> {

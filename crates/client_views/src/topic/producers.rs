@@ -190,6 +190,12 @@ pub fn status(input: &Input<'_>, producer: &ProducerSnapshot) -> Option<Status> 
         (.., Some(ClientState::AbortingTransaction)) => Status::new("Aborting", Tone::Warn),
         _ if lost > 0 => Status::new(format!("{lost} lost"), Tone::Bad),
         _ if producer.failed_count > 0 => Status::new(format!("{} failed", producer.failed_count), Tone::Bad),
+        _ if Offers::of(input, |state| actions::producer(state, &producer.name, None))
+            .action(Verb::ResumeSending)
+            .is_some() =>
+        {
+            Status::new("Stopped", Tone::Dim)
+        }
         _ => return None,
     })
 }
