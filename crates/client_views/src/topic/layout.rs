@@ -195,8 +195,12 @@ impl<'a> Layout<'a> {
         let button = if model.may_command() { 38.0 } else { 0.0 };
         let pitch = card_height(model) + 10.0;
         let cards = (model.producers.len() as f32 * pitch).max(model.consumers.len() as f32 * pitch + button);
-        // Buttons keep their places when something is added.
-        let height = if model.may_command() { room } else { rows.total().max(cards).min(room) };
+        // Controls keep their places when something is added, or another topic is shown.
+        let height = if model.may_command() || model.choices.len() > model.topics.len() {
+            room
+        } else {
+            rows.total().max(cards).min(room)
+        };
         let area = area.inset(0.0, (room - height) / 2.0);
         let width = |share: f32, is_needed: bool| match is_needed || model.may_command() {
             true => (area.width * share).clamp(160.0, 352.0),
