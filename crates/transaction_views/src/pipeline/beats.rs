@@ -53,10 +53,10 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                 key(400, &format!("{} crashed", trace.subject.label(name)), Tone::Bad)
             }
             EventKind::Group(GroupEvent::MemberRemoved { reason: RemovalReason::SessionExpired, .. }) => {
-                key(1_000, "A session expired", Tone::Warn).phase(RUNNING_OUT)
+                key(500, "A session expired", Tone::Warn).phase(RUNNING_OUT)
             }
             EventKind::Transaction(TransactionEvent::TransactionTimedOut { .. }) => {
-                key(1_000, "The transaction timed out", Tone::Warn)
+                key(500, "The transaction timed out", Tone::Warn)
             }
             EventKind::BrokerStarted { .. } | EventKind::RecordsRead { .. } | EventKind::Transaction(_) => return None,
             _ => Beat::at(event, 200),

@@ -90,7 +90,7 @@ fn arrow(picture: &mut Picture, model: &Model<'_>, layout: &Layout, lanes: &Lane
     let (is_together, outputs) = (model.application.is_transactional, units::plural(2_u32, model.nouns.1));
     let (caption, margin) = (layout.caption, layout.output.right() + 10.0);
     let start = match (is_together, layout.is_across) {
-        (true, true) => point(marker_x(model, lanes).unwrap_or(layout.output.x + 36.0), layout.output.bottom()),
+        (true, true) => point(marker_x(model, lanes).unwrap_or(layout.output.right() - 6.0), layout.output.bottom()),
         (true, false) => layout.output.at(1.0, 0.5),
         (false, true) => layout.application.at(0.5, 1.0),
         (false, false) => layout.application.at(1.0, 0.5),
