@@ -17,12 +17,24 @@ use super::{pipeline, scale};
 /// The room that controls leave to a topic's title.
 const TITLE_MIN: f32 = 104.0;
 
+/// Whether a request for more partitions is still waiting for the controller.
+fn is_growing(model: &Model<'_>) -> bool {
+    let (name, count) = (model.topic().name, model.topic().partition_count());
+    recent_commands(&model.input).any(|command| match command {
+        Command::CreatePartitions { topic, partitions, .. } => topic == name && *partitions as usize > count,
+        _ => false,
+    })
+}
+
 /// What can be added. A consumer joins the group in focus, else the first group, else a new one.
 fn additions(model: &Model<'_>) -> Offers {
     let groups = model.readers.iter().filter(|reader| reader.is_group).map(|reader| reader.name);
     let (group, topic) = (groups.min_by_key(|group| !model.is_focused(group)).unwrap_or("my-group"), model.topic());
     Offers::of(&model.input, |state| {
         let mut offers = actions::topic(state, topic.name);
+        if let Some(offer) = offers.iter_mut().find(|offer| offer.verb == Verb::AddPartition && is_growing(model)) {
+            offer.commands = Err("The last partition has not been added yet.");
+        }
         offers.extend(topic.now.map(|_| actions::add_consumer(state, group, topic.name)));
         offers
     })
@@ -41,14 +53,7 @@ fn stepper(model: &Model<'_>, more: Option<Action>, room: f32) -> Control {
     let topic = model.topic();
     let count = topic.partition_count();
     let value = if room >= 345.0 { units::count(count, "partition") } else { count.to_string() };
-    let is_pending = |command: &Command| match command {
-        Command::CreatePartitions { topic: name, partitions, .. } => name == topic.name && *partitions as usize > count,
-        _ => false,
-    };
-    let (value, more) = match recent_commands(&model.input).any(is_pending) {
-        true => (format!("{value}…"), Some(Action::Refuse("The last partition has not been added yet.".to_owned()))),
-        false => (value, more),
-    };
+    let value = if is_growing(model) { format!("{value}…") } else { value };
     Control::new("partitions", "Partitions", ControlKind::Stepper { value, less: None, more })
 }
 
