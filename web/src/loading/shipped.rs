@@ -73,7 +73,8 @@ async fn why_missing(name: &str) -> InputError {
         Err(error) => return error,
     };
     let entries = index.iter().flat_map(|index| index.built());
-    let names: Vec<&str> = entries.flat_map(|(_, entry)| entry.scenarios.iter().map(String::as_str)).collect();
+    let of_lessons = entries.flat_map(|(_, entry)| entry.scenarios.iter().map(String::as_str));
+    let names: Vec<&str> = of_lessons.chain(Sandbox::ALL.map(|sandbox| sandbox.scenario)).collect();
     if names.contains(&name) {
         return unreachable(&DataError { path: scenario_path(name), is_missing: false });
     }
