@@ -5,26 +5,26 @@ const item = (page, id) => page.locator(`.showcase [data-id="${id}"]`);
 const tab = (page, name) => page.getByRole("tab", { name });
 const TABS = [
   ["Keys", "key:alice"],
-  ["Transactions", "marker:driver-payouts-7@119"],
+  ["Transactions", "outcome"],
   ["Rebalances", "partition:orders-5"],
 ];
 
-// Clicks, then lists the distinct places of an item, frame by frame, until the item `until` has that text.
-const travel = (button, id, until) =>
+// Clicks, then lists the distinct places of an item, frame by frame, until there are three.
+const travel = (button, id) =>
   button.evaluate(
-    (button, [id, until]) =>
+    (button, id) =>
       new Promise((resolve) => {
         const places = new Set();
         const look = () => {
           const box = document.querySelector(`.showcase [data-id="${id}"]`)?.getBoundingClientRect();
           if (box) places.add(`${Math.round(box.x)},${Math.round(box.y)}`);
-          if (places.size > 3 || (places.size > 1 && button.textContent === until)) resolve(places.size);
+          if (places.size > 2) resolve(places.size);
           else requestAnimationFrame(look);
         };
         button.click();
         look();
       }),
-    [id, until],
+    id,
   );
 
 for (const [name, viewport, colorScheme] of [
@@ -54,12 +54,9 @@ test("on the home page a key, a marker and a partition travel", async ({ page })
   await page.goto("#/");
   await expect(item(page, "key:alice")).not.toHaveAttribute("transform", /translate/);
   expect(await travel(page.getByRole("button", { name: "Java", exact: true }), "key:alice")).toBeGreaterThan(2);
-  for (const [[title, id], noun] of [[TABS[1], "commit"], [TABS[2], "rebalance"]]) {
+  for (const [title, name, id] of [["Transactions", "Commit: Producer", "marker:fares-0@5"], ["Rebalances", "Leave: Consumer A", "partition:orders-0"]]) {
     await tab(page, title).click();
-    await expect(item(page, id)).toBeVisible();
-    expect(await travel(page.getByRole("button", { name: `Finish the ${noun}` }), id, `Replay the ${noun}`)).toBeGreaterThan(2);
-    await page.getByRole("button", { name: `Replay the ${noun}` }).press("Enter");
-    await expect(page.getByRole("button", { name: "Pause" })).toBeFocused();
+    expect(await travel(page.locator(".figure").getByRole("button", { name }), id)).toBeGreaterThan(2);
   }
 });
 
@@ -76,7 +73,9 @@ test("the home tabs and the keys figure work by keyboard", async ({ page }) => {
   await expect(item(page, "outcome")).toContainText("of 17 keys moved");
   await tab(page, "Keys").press("ArrowLeft");
   await expect(tab(page, "Rebalances")).toBeFocused();
-  await expect(page.getByRole("tabpanel", { name: "Rebalances" })).toContainText("A rebalance hands partitions over");
+  await expect(page.getByRole("tabpanel", { name: "Rebalances" })).toContainText("2 partitions are not being read");
+  await page.keyboard.press("Home");
+  await expect(item(page, "key:<b>7"), "the Keys tab keeps its keys").toBeAttached();
 });
 
 test("the home page lists every lesson with its duration, thumbnail and progress", async ({ page, request }) => {

@@ -273,3 +273,11 @@ test.describe("addresses and links", () => {
     await expect(header.getByRole("link", { name: "Embed" })).toBeInViewport({ ratio: 1 });
   });
 });
+
+test("More beside a client setting finds a library that the lesson does not list", async ({ page }) => {
+  await page.goto("#/learn/no-key-sticky");
+  await settings(page).getByRole("button", { name: "More client libraries" }).click();
+  await page.getByRole("textbox", { name: "Language or library" }).fill("aiokafka");
+  await page.keyboard.press("Enter");
+  await expect(settings(page).getByRole("combobox", { name: "Client library" })).toHaveValue("aiokafka");
+});
