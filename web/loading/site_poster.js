@@ -120,7 +120,9 @@ function cover(watched, findParent, html, pictures, signal) {
       dismiss();
       if (pressed()) requestAnimationFrame(() => realButton(pressed())?.click());
     };
-    if ((real(":is(.step-next, .showcase .picture-control)") && real(".figure svg text")) || real("[role=alert]:not(:empty)")) return finish();
+    // A control in a picture is hidden, and cannot take the focus, until a style has placed it.
+    const hasButtons = real(".step-next") || (real(".showcase .picture-control") && !real(".picture-control:not([style])"));
+    if ((hasButtons && real(".figure svg text")) || real("[role=alert]:not(:empty)")) return finish();
     if (real(".figure")) setTimeout(finish, DRAWING_MS);
     if (poster.parentNode === findParent()) return;
     findParent()?.append(poster);
@@ -132,7 +134,7 @@ function cover(watched, findParent, html, pictures, signal) {
     sizes.disconnect();
     poster.remove();
   });
-  changes.observe(watched, { childList: true, subtree: true });
+  changes.observe(watched, { childList: true, subtree: true, attributeFilter: ["style"] });
   if (pictures.length > 0) poster.querySelectorAll(".poster-figure").forEach((figure) => sizes.observe(figure));
   update();
 }
