@@ -39,6 +39,7 @@ const TEACHERS: &[Entry] = &[
 ];
 const REFERENCE: &[Entry] = &[
     ("api", "JavaScript API", "Partitioners and simulations in a browser or in Node."),
+    ("audit", "The audit", "What counts as lost, duplicated, reordered, reprocessed or skipped."),
     ("clients", "Client behavior", "Configs, invalid offsets and consume-transform-produce."),
     ("network-faults", "Network faults", "Delay, jitter and packet loss."),
     ("formats", "Share links", "What a link holds, and how it is encoded."),
