@@ -22,7 +22,7 @@ fn scenarios(view: View) -> &'static [&'static str] {
     match view.id() {
         "keys" => &["growing-topic", "two-libraries"],
         "producer" => &["two-libraries", "no-keys"],
-        "topic" => &["online-shop", "online-shop", "pipeline-at-least-once", "share-group"],
+        "topic" => &["shop", "shop", "pipeline-at-least-once", "share-group"],
         "transaction" => &["try-transactions", "try-transactions", "transactions"],
         "group" | "timeline" => &["try-rebalances", "try-rebalances", "rebalancing"],
         "sequence" => &["transactions", "three-racks"],
@@ -38,6 +38,11 @@ fn open(view: View, seed: u64) -> (LessonRunner, Player) {
     let read = |folder: &str| std::fs::read_to_string(format!("{folder}/{name}.toml"));
     let text = read("../playground/examples").or_else(|_| read("../../static/scenarios")).expect("the scenario exists");
     let mut scenario = course::scenario_from_text(&text).expect("the scenario is valid");
+    if name == "full-buffer" {
+        // Fewer and larger records fill the buffer as quickly, and cost less to replay.
+        let workload = scenario.producers[0].workload.as_mut().expect("it has a workload");
+        (workload.value_size, workload.every) = (Some(400_000), Some(Duration::from_millis(500)));
+    }
     let start = scenario.duration.filter(|_| name.starts_with("try-")).unwrap_or(Duration::from_secs(2));
     scenario.duration = Some(start);
     let opening = Opening {
@@ -146,10 +151,24 @@ fn flaws(view: View, seed: u64) -> Vec<String> {
     found
 }
 
-#[test]
-fn every_press_has_a_visible_effect_or_a_reason_and_leaves_a_true_and_legible_picture() {
-    let views = View::ALL.into_iter().filter(|view| is_chosen(view.id()));
-    let found: Vec<String> =
-        views.flat_map(|view| sampling::seeds(SEEDS).flat_map(move |seed| flaws(view, seed))).collect();
-    assert!(found.is_empty(), "{} flaws:\n{}", found.len(), found[..found.len().min(60)].join("\n"));
+macro_rules! views {
+    ($($id:ident)*) => {
+        const _: () = assert!([$(stringify!($id)),*].len() == View::ALL.len(), "every view has a test");
+        $(
+            #[test]
+            fn $id() {
+                check_presses(stringify!($id));
+            }
+        )*
+    };
 }
+
+/// Every press has a visible effect or a reason, and leaves a true and legible picture.
+fn check_presses(id: &str) {
+    let view = View::from_id(id).expect("there is such a view");
+    let found: Vec<String> =
+        sampling::seeds(SEEDS).filter(|_| is_chosen(id)).flat_map(|seed| flaws(view, seed)).collect();
+    assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+views! { keys producer topic transaction group timeline sequence replication storage buffer cluster pipeline }
