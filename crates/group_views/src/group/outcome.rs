@@ -42,6 +42,9 @@ pub fn with_harm(run: &Run<'_>, own: Outcome) -> Outcome {
     // The headline may have had no room for the state.
     let state = &own.headline[0];
     let cause = match found.harms[0] {
+        Harm::Skipped if run.snapshot.group_offsets.iter().all(|group| group.committed.is_empty()) => {
+            "No offsets were committed, so a new owner starts at the end of the log."
+        }
         Harm::Skipped => "A consumer started beyond records that nobody had processed.",
         _ => "A new owner starts at the last committed offset.",
     };

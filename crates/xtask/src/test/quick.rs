@@ -200,7 +200,7 @@ impl Plan {
             }
             match parts {
                 [_, _, "src", module, ..] if package.ends_with("_views") => {
-                    drop(self.views.insert(module.trim_end_matches(".rs").into()))
+                    self.views.insert(module.trim_end_matches(".rs").into());
                 }
                 [_, "keymap", ..] => drop(self.views.insert("keys".into())),
                 _ => {}
