@@ -1,5 +1,6 @@
 //! The switches of a view. Each replays the run, with the user's commands, under another value of a [`variation`].
 
+use engine::Duration;
 use picture::{
     Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Icon, Item, Picture, Segment, font, text,
 };
@@ -7,6 +8,8 @@ use picture::{
 use crate::Input;
 
 const GAP: f32 = 8.0;
+/// For how long after a switch the outcome explains it.
+const EXPLAINED: Duration = Duration::from_secs(5);
 
 /// Two to four values side by side, each with its label. `None` if the subject does not allow the setting.
 pub fn choice(
@@ -31,6 +34,14 @@ pub fn count(input: &Input<'_>, setting: &str, label: &str, current: u32, max: u
     let (less, more) = ((current > 1).then(|| set(current - 1)), (current < max).then(|| set(current + 1)));
     let kind = ControlKind::Stepper { value: current.to_string(), less, more };
     input.subject.may_adjust(setting).then(|| Control::new(setting, label, kind))
+}
+
+/// The new value of a variation, if the user has just switched it.
+pub fn just_switched(input: &Input<'_>, name: &str) -> Option<String> {
+    let before = input.baseline.filter(|_| input.subject.may_adjust("commands"))?;
+    let (time, value) = (before.snapshot.moment.time, variation::current(input.run().scenario, name));
+    let is_new = (time..time + EXPLAINED).contains(&input.now) && value != variation::current(&before.scenario, name);
+    value.filter(|_| is_new)
 }
 
 /// Lines switches up at the right end of `row`, and leaves `keep` of its width free. Those that do not fit share a

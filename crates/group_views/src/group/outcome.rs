@@ -5,7 +5,7 @@ use engine::Time;
 use engine::group::{GroupState, GroupType};
 use engine::snapshot::ClientProcess;
 use units::{agree, count};
-use viewkit::{Outcome, Run, Severity, harm};
+use viewkit::{Outcome, Run, Severity, harm, switches};
 
 use super::member::Member;
 use super::model::Model;
@@ -16,7 +16,15 @@ const BEHIND: u64 = 4;
 
 /// The chosen measure of the latest rebalance, or else the present state.
 pub fn of(model: &Model<'_>) -> Outcome {
-    let present = present(model);
+    let mut present = present(model);
+    if let Some(protocol) = switches::just_switched(model.input, "protocol") {
+        let rule = match protocol.as_str() {
+            "eager" => "Every rebalance stops all partitions.",
+            "cooperative" => "Only moving partitions stop, in two rounds.",
+            _ => "Only moving partitions stop, with no barrier.",
+        };
+        present.detail = vec![format!("The same actions, replayed with this protocol. {rule}"), rule.to_owned()];
+    }
     match Measure::chosen(model.input.subject) {
         Some(measure) => with_state(measure.outcome(&[("", latest_cost(model))]), &present),
         None => present,
@@ -116,7 +124,9 @@ fn reading(model: &Model<'_>) -> Outcome {
     if !idle.is_empty() && !model.ledger.is_shared {
         return outcome.because(format!("No partition is left for {}.", model.roster.list(&idle)));
     }
-    let cost = latest_cost(model);
+    // From the change itself, so that the figure can be compared between protocols.
+    let cost =
+        model.ledger.measured(Measure::Unread, model.latest_change().max(model.axis.from), Time::MAX, model.input.now);
     if cost.stopped == 0 {
         return outcome;
     }

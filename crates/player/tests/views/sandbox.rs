@@ -15,11 +15,11 @@ fn open(sandbox: &'static Sandbox) -> (LessonRunner, Player) {
 
 /// Presses the first Crash button, turns Details on, and watches for two seconds.
 fn play_with(runner: &mut LessonRunner, player: &mut Player) {
-    let picture = player.picture(TAB).unwrap();
+    let picture = player.picture(TAB).expect("the view is loaded");
     let crash = picture.controls.iter().find(|control| control.label.starts_with("Crash")).map(|it| &it.kind);
     let Some(ControlKind::Button(crash, _)) = crash else { panic!("nothing can be crashed") };
-    runner.perform(player, crash).unwrap();
-    runner.perform(player, &Action::Show(DETAILS.into(), "on".into())).unwrap();
+    runner.perform(player, crash).expect("the sandbox offers it");
+    runner.perform(player, &Action::Show(DETAILS.into(), "on".into())).expect("the sandbox offers it");
     (0..20).for_each(|_| _ = player.tick(100_000));
 }
 

@@ -201,3 +201,10 @@ fn every_example_of_the_playground_is_legible_and_accounts_for_its_partitions() 
         }
     }
 }
+
+#[test]
+fn committing_half_a_trip_is_no_success_and_a_switch_says_that_it_replays() {
+    let mut tab = Tab::open();
+    assert_eq!(outcome(&tab.press(&["Send fare", "Commit"]))[..2], ["Trip 4 has a fare but no payout", "warning"]);
+    assert!(says(&tab.press(&["off"]), "replayed without transactions"));
+}

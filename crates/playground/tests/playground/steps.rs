@@ -108,7 +108,8 @@ impl Page {
             return found;
         }
         let events = timeline.recent(usize::MAX, &|_| true);
-        let (run, audit) = (Run::new(&snapshot, &events), timeline.observer().audit());
+        let audit = timeline.observer().audit();
+        let run = Run::new(&snapshot, audit, &events);
         let downtime =
             |from: &str| clients::downtime(run.since(Duration::from_secs(from.parse().expect(from))), &timeline, "g");
         match *path {

@@ -4,7 +4,7 @@ use audit::UnevenWrite;
 use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState, TransactionSnapshot};
 use engine::transaction::{ClientState, MarkerKind, TransactionEvent, TransactionState};
 use engine::{EventKind, Time};
-use viewkit::Outcome;
+use viewkit::{Outcome, Severity, switches};
 
 use super::application::noun;
 use super::chips::{capitalized, marker_word};
@@ -18,6 +18,22 @@ use super::state_log::{is_decision, marker_of};
 const KEY_MAX: usize = 16;
 
 pub fn outcome(model: &Model<'_>) -> Outcome {
+    let outcome = of_the_data(model);
+    let detail = match switches::just_switched(model.input, "transactions").as_deref() {
+        Some("off") => [
+            "The same actions, replayed without transactions: nothing can be aborted.",
+            "Replayed: nothing can be aborted now.",
+        ],
+        Some(_) => [
+            "The same actions, replayed with transactions: only what is committed counts.",
+            "Replayed: only commits count now.",
+        ],
+        None => return outcome,
+    };
+    Outcome { detail: detail.map(str::to_owned).into(), ..outcome }
+}
+
+fn of_the_data(model: &Model<'_>) -> Outcome {
     let is_open = |known: &&TransactionSnapshot| known.state == TransactionState::Ongoing;
     let oldest = model.log.transactions.iter().copied().filter(is_open).min_by_key(|known| known.started);
     let mut present = match oldest.or(model.log.latest()) {
@@ -25,6 +41,9 @@ pub fn outcome(model: &Model<'_>) -> Outcome {
         Some(known) => fenced(model, known).unwrap_or_else(|| Transaction::new(model, known).outcome()),
         None => idle(model),
     };
+    if let Some(write) = model.uneven.unfinished().filter(|_| present.severity == Severity::Good) {
+        present = Outcome { severity: Severity::Warning, ..uneven(model, write) };
+    }
     // An explanation could answer an open prediction.
     if !model.input.shows_future {
         present.detail.clear();
@@ -66,6 +85,8 @@ fn uneven(model: &Model<'_>, write: &UnevenWrite) -> Outcome {
             [long, format!("{} written {times}", subject(&write.key))]
         },
     );
+    let is_restarted = model.input.subject.may_adjust("commands")
+        && model.input.run().snapshot.producers.iter().all(|producer| producer.sent_count == 0);
     let [cause, brief] = match (repeated.is_some(), model.participants.ids.is_empty()) {
         (true, true) => [
             "The new process started over, and nothing takes back the first attempt.",
@@ -74,6 +95,10 @@ fn uneven(model: &Model<'_>, write: &UnevenWrite) -> Outcome {
         (true, false) => [
             "Both attempts were committed. Kafka cannot tell that they are the same work.",
             "Both attempts were committed.",
+        ],
+        (false, true) if is_restarted => [
+            "The new process starts this work over. Send its first record again.",
+            "It starts over: send the first record again.",
         ],
         (false, true) => [
             "Without a transaction, each record is final on its own, even if the rest never follows.",
