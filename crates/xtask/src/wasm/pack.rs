@@ -55,7 +55,10 @@ fn pack_name(users: &BTreeSet<&str>, bytes: usize) -> String {
         [one, other] if bytes >= OWN_FILE_BYTES => return format!("{one}-{other}"),
         _ if users.contains("home") => "home-shared",
         _ if !is_for_a_tab && users.contains("lesson_page") && users.contains("lesson_widget") => "lesson",
-        _ => "simulator",
+        _ if is_for_a_tab || users.contains("lesson_page") || users.contains("lesson_widget") => "simulator",
+        // The tabs' views and `topic` are the largest, so they must not carry what only the others share.
+        _ if users.contains("topic") => "topic-shared",
+        _ => "views-shared",
     };
     name.to_owned()
 }
@@ -83,6 +86,8 @@ mod tests {
         assert_eq!(name("lesson_page lesson_widget parsers tools"), "lesson");
         assert_eq!(name("lesson_page lesson_widget group tools"), "simulator");
         assert_eq!(name("simulator topic group tools"), "simulator");
+        assert_eq!(name("keys producer topic"), "topic-shared");
+        assert_eq!(name("cluster replication storage"), "views-shared");
         assert_eq!(name("shell simulator tools"), "shell");
         assert_eq!(name("shell widget simulator"), "shell-widget");
     }
