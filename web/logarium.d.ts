@@ -2662,6 +2662,7 @@ export type RawRequest =
  * - `storage`: Storage
  * - `buffer`: Buffer
  * - `cluster`: Cluster
+ * - `pipeline`: Pipeline
  */
 export type View =
   | "keys"
@@ -2674,7 +2675,8 @@ export type View =
   | "replication"
   | "storage"
   | "buffer"
-  | "cluster";
+  | "cluster"
+  | "pipeline";
 
 /** An entry of a partition's index of aborted transactions. */
 export interface AbortedTransaction {
