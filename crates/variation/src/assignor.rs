@@ -2,10 +2,8 @@
 
 use engine::scenario::ConsumerSpec;
 
+use crate::protocol::{REMOTE, STRATEGY, ask_for_assignors};
 use crate::{Protocol, configs};
-
-pub const STRATEGY: &str = "partition.assignment.strategy";
-pub const REMOTE: &str = "group.remote.assignor";
 
 /// The assignor that a member prefers.
 pub fn of_member(member: &ConsumerSpec) -> &'static str {
@@ -41,20 +39,4 @@ pub fn set(member: &mut ConsumerSpec, assignor: &str) {
         Protocol::Consumer => configs::set(&mut member.configs, REMOTE, assignor),
         _ => ask_for_assignors(member, &[assignor]),
     }
-}
-
-/// Sets a classic member's list of assignors, spelled as its library expects.
-pub fn ask_for_assignors(member: &mut ConsumerSpec, assignors: &[&str]) {
-    let list: Vec<&str> = assignors
-        .iter()
-        .map(|assignor| match *assignor {
-            name if !configs::is_java(member) => name,
-            "range" => "RangeAssignor",
-            "roundrobin" => "RoundRobinAssignor",
-            "sticky" => "StickyAssignor",
-            "cooperative-sticky" => "CooperativeStickyAssignor",
-            class => class,
-        })
-        .collect();
-    configs::set(&mut member.configs, STRATEGY, &list.join(","));
 }

@@ -7,7 +7,7 @@ use engine::Command;
 use engine::scenario::ProducerSpec;
 
 use crate::configs::TRANSACTIONAL_ID;
-use crate::transactions::has_id;
+use crate::configs::has_id;
 
 #[derive(Clone, Debug, PartialEq)]
 enum Phase {

@@ -128,7 +128,7 @@ impl<'a> Carrier<'a> {
     fn producer(&mut self, spec: &mut ProducerSpec) {
         let Some(old) = producer_model(self.from, spec) else { return };
         let Some(new) = producers(self.to).find(|new| new.name == old.name) else { return };
-        let is_instance = spec.name == old.name || transactions::has_id(spec);
+        let is_instance = spec.name == old.name || configs::has_id(spec);
         let (old_id, new_id) = (old.configs.get(TRANSACTIONAL_ID), new.configs.get(TRANSACTIONAL_ID));
         if is_instance && spec.client == old.client {
             configs::set_library(spec, &new.client);
@@ -196,7 +196,7 @@ impl<'a> Carrier<'a> {
 
 fn producer_model<'a>(scenario: &'a Scenario, spec: &ProducerSpec) -> Option<&'a ProducerSpec> {
     let id = |spec: &ProducerSpec| spec.configs.get(TRANSACTIONAL_ID).cloned();
-    let is_alike = |other: &&ProducerSpec| transactions::has_id(other) == transactions::has_id(spec);
+    let is_alike = |other: &&ProducerSpec| configs::has_id(other) == configs::has_id(spec);
     (producers(scenario).find(|other| other.name == spec.name)).or_else(|| {
         producers(scenario).filter(is_alike).min_by_key(|other| (id(other) != id(spec), other.client != spec.client))
     })

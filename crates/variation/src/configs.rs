@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use engine::application::{COMMIT, DISABLED_PREFIX};
+use engine::application::{COMMIT, DISABLED_PREFIX, DISABLED_TRANSACTIONAL_ID};
 use engine::client::configs::{self, ConfigLibrary, Definition, canonical_name};
 use engine::pipeline::OUTPUT_TOPIC;
 use engine::scenario::{ConsumerSpec, ProducerSpec};
@@ -162,4 +162,9 @@ pub fn settle_idempotence(configs: &mut Configs, changed: &str) {
         _ if has(&prevents_idempotence) => disable_if(configs, &is_demand),
         _ => enable_if(configs, &is_demand),
     }
+}
+
+/// Whether a producer has a `transactional.id`, even a disabled one.
+pub fn has_id(spec: &ProducerSpec) -> bool {
+    spec.configs.contains_key(TRANSACTIONAL_ID) || spec.configs.contains_key(DISABLED_TRANSACTIONAL_ID)
 }

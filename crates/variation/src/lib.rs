@@ -23,11 +23,11 @@ mod vocabulary;
 
 pub use added::{with_added, without_added};
 pub use apply::{apply, choose, switch};
-pub use assignor::{ask_for_assignors, works_with};
+pub use assignor::works_with;
 pub use carry::{Carrier, carry, is_written_for};
 pub use configs::{has_producer_config, of_producer, set_library};
 pub use current::current;
 pub use members::{copy_member, names_after};
-pub use protocol::Protocol;
+pub use protocol::{Protocol, ask_for_assignors};
 pub use titles::{titles, value_label};
 pub use vocabulary::{SWITCHES, Switch, is_variation};

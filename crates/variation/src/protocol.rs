@@ -3,8 +3,10 @@
 use engine::Scenario;
 use engine::scenario::ConsumerSpec;
 
-use crate::assignor::{REMOTE, STRATEGY, ask_for_assignors};
-use crate::configs;
+use crate::{Switch, configs};
+
+pub const STRATEGY: &str = "partition.assignment.strategy";
+pub const REMOTE: &str = "group.remote.assignor";
 
 /// How a group rebalances.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,7 +36,7 @@ impl Protocol {
 
     /// Its label in a comparison.
     pub fn title(self) -> &'static str {
-        crate::value_label("protocol", self.text())
+        Switch::find("protocol").and_then(|switch| switch.title(self.text())).unwrap_or(self.text())
     }
 
     /// The protocol of the scenario's first group member.
@@ -79,4 +81,20 @@ impl Protocol {
             }
         }
     }
+}
+
+/// Sets a classic member's list of assignors, spelled as its library expects.
+pub fn ask_for_assignors(member: &mut ConsumerSpec, assignors: &[&str]) {
+    let list: Vec<&str> = assignors
+        .iter()
+        .map(|assignor| match *assignor {
+            name if !configs::is_java(member) => name,
+            "range" => "RangeAssignor",
+            "roundrobin" => "RoundRobinAssignor",
+            "sticky" => "StickyAssignor",
+            "cooperative-sticky" => "CooperativeStickyAssignor",
+            class => class,
+        })
+        .collect();
+    configs::set(&mut member.configs, STRATEGY, &list.join(","));
 }

@@ -3,7 +3,7 @@
 //! That concerns a scenario's pipelines. Without any, it concerns the producers that have or had a `transactional.id`,
 //! or else all that can have one. Switched off, an application skips its transactional calls, so they stay in the run.
 
-use engine::application::{COMMIT, DISABLED_TRANSACTIONAL_ID};
+use engine::application::COMMIT;
 use engine::order::Order;
 use engine::pipeline::{OUTPUT_TOPIC, PRODUCER_PREFIX, TRANSACTIONAL_ID_PREFIX};
 use engine::scenario::{ConsumerSpec, ProducerSpec, Scripted};
@@ -11,7 +11,7 @@ use engine::{Command, Duration, Scenario};
 
 use crate::calls::Program;
 use crate::clients::{consumers, producers, producers_mut, script};
-use crate::configs::{self, AUTO_COMMIT, TRANSACTIONAL_ID, prevents_transactions};
+use crate::configs::{self, AUTO_COMMIT, TRANSACTIONAL_ID, has_id, prevents_transactions};
 
 pub fn current(scenario: &Scenario) -> Option<&'static str> {
     let is_on = (pipelines(scenario).map(|spec| spec.configs.contains_key(TRANSACTIONAL_ID_PREFIX)).max())
@@ -21,11 +21,6 @@ pub fn current(scenario: &Scenario) -> Option<&'static str> {
 
 fn pipelines(scenario: &Scenario) -> impl Iterator<Item = &ConsumerSpec> {
     consumers(scenario).filter(|spec| spec.configs.contains_key(OUTPUT_TOPIC))
-}
-
-/// Whether a producer has a `transactional.id`, even a disabled one.
-pub fn has_id(spec: &ProducerSpec) -> bool {
-    spec.configs.contains_key(TRANSACTIONAL_ID) || spec.configs.contains_key(DISABLED_TRANSACTIONAL_ID)
 }
 
 /// The producers that the switch applies to.

@@ -1,10 +1,12 @@
 //! The outcome line: what has happened to the data, in green, amber or red.
 
+pub mod harm;
+
 use audit::Harm;
 pub use picture::Severity;
 use picture::{Area, Face, Item, font, text};
 
-use crate::{Run, harm};
+use crate::Run;
 
 /// Both texts are lists of wordings, longest first. The first one that fits is drawn.
 #[derive(Clone, Debug, PartialEq)]

@@ -86,6 +86,10 @@ impl Simulation {
         if let Some(producer) = config::network::response_dropped_by(command) {
             return self.resolve_drop(command, producer);
         }
+        self.resolve_by_kind(number, command)
+    }
+
+    fn resolve_by_kind(&self, number: u64, command: &Command) -> Result<Act, InputError> {
         match command {
             Command::ShareConsumer(spec) => self.resolve_share_consumer(spec),
             Command::CreateTopic { .. }
