@@ -23,7 +23,7 @@ const WAIT_MIN: u64 = 20_000;
 /// In live play, a quiet period has a picture at this interval.
 const TICK: u64 = 500_000;
 /// Nobody would sit through a longer quiet period, so it is skipped.
-const LIVE_WAIT_MAX: u64 = 120 * SECOND;
+const LIVE_WAIT_MAX: u64 = 900 * SECOND;
 const TICKS_MAX: usize = 20_000;
 
 /// With even pacing, the picture is drawn at least this far apart in simulated time, and at most this many times.

@@ -4,8 +4,6 @@ mod cluster;
 mod consumers;
 mod producers;
 
-use std::mem::discriminant;
-
 use actions::{Starts, State};
 use engine::{Command, Snapshot};
 use picture::Action;
@@ -85,10 +83,6 @@ impl Offer {
         let Effect::Commands(commands) = &self.effect else { return false };
         matches!(commands[..], [Command::KillBroker { .. } | Command::Crash { .. }])
     }
-
-    fn first_command(&self) -> Option<&Command> {
-        if let Effect::Commands(commands) = &self.effect { commands.first() } else { None }
-    }
 }
 
 impl Card {
@@ -114,13 +108,9 @@ impl Card {
         self.rows.iter().flat_map(|row| &row.offers).find(|offer| offer.label == label)
     }
 
-    /// Whether it offers the same already, perhaps in other words.
+    /// Whether it offers the same already.
     fn covers(&self, other: &Offer) -> bool {
-        let is_alike =
-            |own: &Command| other.first_command().is_some_and(|other| discriminant(own) == discriminant(other));
-        (self.sender.is_some() && other.label == actions::Verb::Send.label())
-            || self.offer(&other.label).is_some()
-            || self.rows.iter().flat_map(|row| &row.offers).filter_map(Offer::first_command).any(is_alike)
+        (self.sender.is_some() && other.label == actions::Verb::Send.label()) || self.offer(&other.label).is_some()
     }
 }
 

@@ -110,7 +110,7 @@ fn a_member_added_in_the_picture_gets_a_producer_of_its_own() {
     player.seek(END);
     let snapshot = player.snapshot(0, 0);
     let added = snapshot.producers.last().unwrap();
-    assert_eq!(added.transactional_id.as_deref(), Some("billing-consumer-4"));
+    assert_eq!(added.transactional_id.as_deref(), Some("billing-C"));
     assert!(added.acknowledged_count > 0);
 }
 

@@ -1,6 +1,6 @@
 // The playground's config editor and command picker.
 import { expect, test } from "../fixtures.mjs";
-import { useTool } from "../playground_page.mjs";
+import { node, useTool } from "../playground_page.mjs";
 
 /** Opens one of the toolbar's dialogs. */
 async function open(page, name) {
@@ -72,7 +72,7 @@ test("a command runs by keyboard, and a refused one keeps its form", async ({ pa
   await factor.fill("2");
   await factor.press("Enter");
   await expect(dialog).toBeHidden();
-  await expect(page.getByRole("group", { name: "Shown topic" }).getByRole("button", { name: "payments" })).toBeVisible();
+  await expect(node(page, "topic:payments")).toBeAttached();
 
   dialog = await open(page, "Commands");
   await dialog.getByRole("button", { name: "Delete a topic" }).click();

@@ -1,7 +1,7 @@
 // Every basic action takes at most two clicks from the default example: by mouse, by keyboard and on a phone.
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP, PHONE } from "../lesson_page.mjs";
-import { card, clickItem, enterButton, enterItem, node, openPlayground, rest, tool } from "../playground_page.mjs";
+import { card, clickItem, enterButton, enterItem, node, openPlayground, rest, status, tool } from "../playground_page.mjs";
 
 const byPointer = { open: clickItem, press: (_, button) => button.click() };
 const WAYS = [
@@ -41,6 +41,9 @@ for (const [name, options, way] of WAYS) {
       for (const end of ["Commit", "Abort"]) {
         await act("producer:checkout", "Begin");
         await shows("producer:checkout", /In a transaction/);
+        await act("producer:checkout", "Send");
+        // An abort discards a record that has not left the producer.
+        await expect(status(page)).toContainText(/offset/);
         await act("producer:checkout", end);
         await shows("producer:checkout", /sent/);
       }

@@ -10,6 +10,7 @@ const readout = (page) => page.locator(".readout");
 async function open(t, options) {
   const opened = await t.open(PLAYGROUND, options);
   await opened.page.getByRole("button", { name: "Events", exact: true }).click();
+  await opened.page.getByRole("button", { name: "Details", exact: true }).click();
   await opened.page.locator("main").focus();
   await opened.page.getByRole("treeitem").first().waitFor({ state: "attached" });
   return opened;
@@ -71,6 +72,8 @@ test.describe("stage", () => {
     const { page } = await open(t);
     await page.getByRole("tree").focus();
     const focused = (kind) => page.locator(`[data-node^="${kind}:"][id]`).waitFor({ state: "attached" });
+    await page.locator("[data-node=outcome][id]").waitFor({ state: "attached" });
+    await page.keyboard.press("ArrowDown");
     await focused("broker");
     await page.keyboard.press("ArrowRight");
     await focused("replica");

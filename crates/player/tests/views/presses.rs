@@ -139,7 +139,13 @@ fn flaws(view: View, seed: u64) -> Vec<String> {
                 }
                 let [pressed, usual] = [&mut player, &mut untouched].map(|player| after(player, size, RESPONSE_MICROS));
                 let is_unchanged = look_alike(&pressed, &picture) || look_alike(&pressed, &usual);
-                found.extend(is_unchanged.then(|| format!("{place}: nothing changes in 300 ms")));
+                found.extend(is_unchanged.then(|| {
+                    format!(
+                        "{place}: nothing changes in 300 ms, up to {}: {:?}",
+                        player.now(),
+                        pressed.facts.get("outcome.headline")
+                    )
+                }));
             }
         }
         player.pause();

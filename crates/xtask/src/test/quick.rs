@@ -296,7 +296,7 @@ mod tests {
     #[test]
     fn a_lesson_needs_no_lints() {
         let plan = plan(&["static/lessons/protocol-race.toml"]);
-        assert_eq!(Vec::from_iter(&plan.packages), ["course", "player", "tests", "views", "web"]);
+        assert_eq!(Vec::from_iter(&plan.packages), ["client_views", "course", "player", "tests", "web"]);
         assert_eq!(stage_names(&plan), ["native", "site", "wasm", "released", "browser"]);
         assert_eq!(plan.browser.filters().unwrap(), ["@smoke", "protocol-race"]);
         assert_eq!(plan.options("native").unwrap().lesson.as_deref(), Some("protocol-race"));

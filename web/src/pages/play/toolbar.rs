@@ -58,7 +58,7 @@ pub fn Toolbar(ToolbarProps { playground, onsheet }: &ToolbarProps) -> Html {
         <div class="play-bar" ref={bar}>
             <ViewTabs session={playground.session()} offered={Offered::All} {compact} />
             <button type="button" class="button play-scenario" aria-haspopup="dialog" aria-label={format!("Scenario: {title}")}
-                onclick={opens(Sheet::Scenarios)}><span><small>{ "Scenario" }</small>{ title }</span>{ Icon::Down.html() }</button>
+                onclick={opens(Sheet::Scenarios)}><span><small>{ "Scenario " }</small>{ title }</span>{ Icon::Down.html() }</button>
             <div class="play-tools">
                 { step(Icon::Undo, "Undo", can_undo, Workbench::undo) }
                 { step(Icon::Redo, "Redo", can_redo, Workbench::redo) }
