@@ -1,8 +1,8 @@
 //! The headings of the topic view and the controls beside them.
 
 use actions::Verb;
-use engine::Command;
 use engine::group::{GroupState, GroupType};
+use engine::{Command, Duration};
 use picture::{
     Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, Picture, Segment, Tone, font, marks,
     text,
@@ -11,19 +11,23 @@ use viewkit::Offers;
 use viewkit::logs::{self, Topic};
 
 use super::layout::Layout;
-use super::model::{Model, recent_commands};
-use super::{pipeline, scale};
+use super::model::Model;
+use super::{pipeline, scale, waits};
 
 /// The room that controls leave to a topic's title.
 const TITLE_MIN: f32 = 104.0;
+/// `default.api.timeout.ms`, after which the Admin client gives up.
+const ADMIN_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Whether a request for more partitions is still waiting for the controller.
 fn is_growing(model: &Model<'_>) -> bool {
     let (name, count) = (model.topic().name, model.topic().partition_count());
-    recent_commands(&model.input).any(|command| match command {
-        Command::CreatePartitions { topic, partitions, .. } => topic == name && *partitions as usize > count,
-        _ => false,
-    })
+    let pending = model.run.past.iter().rev().take_while(|event| model.input.now < event.moment.time + ADMIN_TIMEOUT);
+    model.run.refusal.is_none()
+        && pending.filter_map(waits::command).any(|command| match command {
+            Command::CreatePartitions { topic, partitions, .. } => topic == name && *partitions as usize > count,
+            _ => false,
+        })
 }
 
 /// What can be added. A consumer joins the group in focus, else the first group, else a new one.
