@@ -63,7 +63,9 @@ async function play(scenario, view, speed) {
   await page.goto(`${site.base}#/s/${encodeURIComponent(link)}?debug`);
   await page.reload();
   await page.locator("#loading").waitFor({ state: "detached" });
-  await page.getByRole("button", { name: view, exact: true }).click();
+  const [tab, more] = [page.getByRole("button", { name: view, exact: true }), page.getByRole("combobox", { name: "More views" })];
+  await more.waitFor();
+  await ((await tab.isVisible()) ? tab.click() : more.selectOption(view.toLowerCase()));
   if (speed) await page.getByRole("combobox", { name: /speed/i }).selectOption({ label: speed });
   await page.getByRole("button", { name: /^play/i }).first().click();
   return { context, page };
