@@ -172,7 +172,9 @@ mod tests {
     fn check(client: &str, language: Language, expected: &str) {
         let mut producer = producer(client);
         producer.configs.insert("linger.ms".into(), "20".into());
+        producer.configs.insert(engine::application::DISABLED_TRANSACTIONAL_ID.into(), "billing".into());
         let lines = code(Some(language), &producer, &Scenario::empty(1));
+        assert!(lines.iter().all(|line| !line.text.contains("disabled")), "{lines:#?}");
         assert!(lines.iter().any(|line| line.text.contains(expected)), "{expected}: {lines:#?}");
     }
 
