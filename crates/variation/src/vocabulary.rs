@@ -68,7 +68,7 @@ impl Switch {
     }
 }
 
-/// Whether [`crate::apply`] takes this name.
+/// Whether [`crate::apply()`] takes this name.
 pub fn is_variation(name: &str) -> bool {
     match name.split_once('.') {
         Some((kind, _)) => matches!(kind, "client" | "partitions" | "producer" | "consumer" | "topic" | "cluster"),

@@ -154,9 +154,10 @@ mod tests {
     #[test]
     fn a_phrase_cannot_be_reworded_again_without_its_row() {
         let crates = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-        let code = ["protocol", "config", "controller", "broker", "clients", "engine", "console", "course"]
-            .map(|name| sources(&crates.join(name).join("src")))
-            .concat();
+        let code =
+            ["protocol", "config", "controller", "broker", "clients", "engine", "console", "variation", "course"]
+                .map(|name| sources(&crates.join(name).join("src")))
+                .concat();
         for (now, released) in engine_errors::REWORDED.iter().chain(REWORDED) {
             assert!(code.contains(now), "no message says \"{now}\" any more");
             assert!(contains(now, released), "another row changes \"{now}\" first");
