@@ -1,6 +1,6 @@
 //! The ways in which a run can be varied. Settings, switches, comparisons and the titles of compared runs share them.
 //!
-//! A variation is a name and a value, such as `protocol` and `cooperative`. [`current`] reads one from a scenario,
+//! A variation is a name and a value, such as `protocol` and `cooperative`. [`current()`] reads one from a scenario,
 //! [`apply()`] and [`switch`] change one, and [`carry()`] adapts a run's commands to the changed scenario.
 //!
 //! Nothing is remembered between switches. A config that stops applying stays in the scenario under the prefix
