@@ -63,7 +63,7 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
     }
     let outcomes = run_jobs(&jobs);
     let mut total = Count::default();
-    println!();
+    println!("{}", report::RELEASED_FAILURES.get().map_or("", String::as_str));
     for outcome in outcomes {
         println!("{}", outcome.summary);
         total += outcome.count;

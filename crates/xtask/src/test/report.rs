@@ -1,8 +1,12 @@
 //! Counting what test programs say: libtest's result lines and the JSON lines of our Node programs.
 
 use std::ops::AddAssign;
+use std::sync::OnceLock;
 
 use serde_json::Value;
+
+/// What failed in the `released` stage. It is repeated before the summary, because CI may show only the end of a log.
+pub static RELEASED_FAILURES: OnceLock<String> = OnceLock::new();
 
 /// How many cases passed and failed.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -77,9 +81,14 @@ pub fn summary_line(text: &str) -> Count {
     text.lines().rev().find_map(parse).unwrap_or_default()
 }
 
+/// The lines that start with `FAILED`, and their indented reasons.
+pub fn failures(text: &str) -> String {
+    text.split_inclusive('\n').filter(|line| line.starts_with("FAILED ") || line.starts_with("    ")).collect()
+}
+
 #[cfg(test)]
 mod tests {
-    use super::{Count, json_lines, libtest, playwright, summary_line};
+    use super::{Count, failures, json_lines, libtest, playwright, summary_line};
 
     fn check(got: Count, passed: u64, failed: u64) {
         assert_eq!(got, Count { passed, failed });
@@ -112,6 +121,12 @@ mod tests {
     fn the_last_summary_line_is_read() {
         check(summary_line("1 passed, 0 failed\nlinks: 3 checks, 1 s\n12 passed, 3 failed\n"), 12, 3);
         check(summary_line("FAILED it passed, then failed\n"), 0, 0);
+    }
+
+    #[test]
+    fn failures_keep_their_reasons() {
+        let failure = "FAILED stored theme\n    dark is not shown\n";
+        assert_eq!(failures(&format!("links: 3 checks, 1 s\n{failure}3 passed, 1 failed\n")), failure);
     }
 
     #[test]

@@ -74,6 +74,7 @@ pub fn outside(options: &Options) -> Result<Count> {
     let chosen: Vec<PathBuf> = options.runner_arguments().map(|name| cases.join(name)).collect();
     node.arg(options.site()).args(if chosen.is_empty() { vec![cases.to_owned()] } else { chosen });
     let output = command::watch(&mut node, |line| line.starts_with([' ', 'F']))?;
+    report::RELEASED_FAILURES.get_or_init(|| report::failures(&output.text));
     Ok(report::summary_line(&output.text).with_exit(output.success))
 }
 
