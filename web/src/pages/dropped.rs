@@ -11,6 +11,8 @@ use crate::ui::router::{AddressBar, Location, Route};
 thread_local! {
     /// The last file, and how many there have been.
     static KEPT: RefCell<(Option<File>, u32)> = const { RefCell::new((None, 0)) };
+    /// A file that was dropped on the playground while it was loading. Leaving the page discards it.
+    static EARLY: RefCell<Option<File>> = const { RefCell::new(None) };
 }
 
 /// Goes to the page that opens a lesson file.
@@ -28,15 +30,26 @@ pub fn file() -> Option<File> {
     KEPT.with_borrow(|kept| kept.0.clone())
 }
 
+/// The file that has waited for the playground.
+pub fn take_early() -> Option<File> {
+    EARLY.take()
+}
+
 /// Whether a file is named like a lesson or a scenario.
 pub fn is_toml(file: &File) -> bool {
     file.name().to_ascii_lowercase().ends_with(".toml")
 }
 
 /// Opens dropped files that no drop target of the page has taken, until the listeners are dropped.
-pub fn watch() -> Option<[EventListener; 2]> {
+pub fn watch() -> Option<[EventListener; 3]> {
     let (window, options) = (web_sys::window()?, EventListenerOptions::enable_prevent_default());
-    Some(["dragover", "drop"].map(|kind| EventListener::new_with_options(&window, kind, options, catch)))
+    let listen = |kind: &'static str| EventListener::new_with_options(&window, kind, options, catch);
+    Some([listen("dragover"), listen("drop"), EventListener::new(&window, "hashchange", |_| EARLY.set(None))])
+}
+
+fn is_playground_loading() -> bool {
+    let content = || web_sys::window()?.document()?.query_selector("article.play, .notice[role=alert]").ok()?;
+    Location::current().route == Route::Play && content().is_none()
 }
 
 fn catch(event: &Event) {
@@ -46,6 +59,9 @@ fn catch(event: &Event) {
     };
     event.prevent_default();
     let file = data.files().and_then(|files| files.get(0)).filter(|_| event.type_() == "drop");
+    if file.is_some() && is_playground_loading() {
+        return EARLY.set(file);
+    }
     // A file of keys that misses the key lab's field must not close the lab.
     if let Some(file) = file.filter(|file| is_toml(file) || Location::current().route != Route::Keys) {
         open(file);

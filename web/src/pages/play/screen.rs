@@ -2,8 +2,8 @@
 
 use picture::Action;
 use yew::{
-    Callback, DragEvent, Html, classes, component, html, use_callback, use_node_ref, use_reducer, use_reducer_eq,
-    use_state_eq,
+    Callback, DragEvent, Html, classes, component, html, use_callback, use_effect_with, use_node_ref, use_reducer,
+    use_reducer_eq, use_state_eq,
 };
 
 use super::card::Cards;
@@ -13,6 +13,7 @@ use super::panels::Panels;
 use super::sheets::{Sheet, SheetAction, SheetState, Sheets};
 use super::status::Problems;
 use super::toolbar::Toolbar;
+use crate::pages::dropped;
 use crate::ui::drawer::{DrawerAction, DrawerState, Tab};
 use crate::ui::figure::{Figure, Legend, TimeBar};
 use crate::ui::session::{Rate, use_selector};
@@ -39,6 +40,11 @@ pub fn Screen(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let onsheet = use_callback(sheets.dispatcher(), |sheet: Sheet, sheets| sheets.dispatch(SheetAction::Open(sheet)));
     let oninspect = use_callback(drawer.dispatcher(), |(), drawer| {
         drawer.dispatch(DrawerAction::Suggest(Some(Tab::Inspector)));
+    });
+    use_effect_with((playground.clone(), sheets.dispatcher()), |(playground, sheets)| {
+        if let Some(file) = dropped::take_early() {
+            files::open(playground, sheets, file);
+        }
     });
     let ondrag = {
         let (playground, sheets, is_over) = (playground.clone(), sheets.dispatcher(), is_dragged_over.setter());
