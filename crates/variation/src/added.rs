@@ -8,7 +8,8 @@ use crate::calls::producer_of;
 use crate::clients::has_client;
 use crate::current::topic;
 
-/// A scenario that also declares what the commands create. Vary it, and [`crate::carry()`] the commands between the two.
+/// A scenario that also declares what the commands create. Vary it, and [`crate::carry()`] the commands
+/// between the two.
 pub fn with_added(scenario: &Scenario, commands: &[TimedCommand]) -> Scenario {
     let mut whole = scenario.clone();
     for timed in commands {
