@@ -40,7 +40,13 @@ pub const ALL: [TestStage; 17] = [
         about: "commands as Kafka's users bring them",
         run: scripts::outside,
     },
-    TestStage { name: "released", after: &["site"], about: "what earlier releases promised", run: scripts::released },
+    // It runs alone, because some of its checks give a page only 100 ms to react.
+    TestStage {
+        name: "released",
+        after: &["site", "native", "types", "trunk", "wasm", "outside", "package"],
+        about: "what earlier releases promised",
+        run: scripts::released,
+    },
     TestStage { name: "package", after: &["site"], about: "the npm package and its commands", run: scripts::package },
     TestStage { name: "browser", after: &["site", "native", "released"], about: "Playwright", run: scripts::browser },
     // These two use the time in which the browser tests wait for their pages.
