@@ -14,7 +14,7 @@ export default defineConfig({
   testDir: ".",
   testMatch: ["specs/**/*.spec.{mjs,ts}", "suites/*.mjs"],
   // The development build is one module, without posters or a service worker.
-  testIgnore: existsSync(`${setting("LOGARIUM_DIST")}/sw.js`) ? [] : ["specs/deploys.spec.mjs", "specs/downloads.spec.mjs", "specs/late_terminal.spec.mjs", "specs/loading.spec.mjs", "specs/posters.spec.mjs"],
+  testIgnore: existsSync(`${setting("LOGARIUM_DIST")}/sw.js`) ? [] : ["specs/deploys.spec.mjs", "specs/downloads.spec.mjs", "specs/early_drop.spec.mjs", "specs/late_terminal.spec.mjs", "specs/loading.spec.mjs", "specs/posters.spec.mjs"],
   outputDir: "artifacts/results",
   fullyParallel: true,
   workers: 2,

@@ -2,7 +2,7 @@
 import { hold } from "../downloads.mjs";
 import { expect, test } from "../fixtures.mjs";
 
-test("a scenario that is dropped early opens in the playground", async ({ page }) => {
+test("a scenario that is dropped early opens in the playground, and is stored", async ({ page }) => {
   const release = await hold(page, /\/tools\.wasm$/);
   await page.goto("./#/");
   await expect(page.locator(".picture-svg").first()).toBeVisible();
@@ -17,4 +17,5 @@ test("a scenario that is dropped early opens in the playground", async ({ page }
   });
   release();
   await expect(page.locator("article.play")).toContainText("parcels");
+  await expect.poll(() => page.evaluate(() => localStorage.getItem("logarium.play"))).not.toBeNull();
 });
