@@ -328,9 +328,11 @@ pub(super) fn client(name: &str, value: &str) -> Result<String, InputError> {
 
 /// Checks the value of a setting that has a fixed list of them.
 pub(super) fn switch_value(name: &str, value: &str) -> Result<String, InputError> {
+    let expected = if name == "protocol" { "a group protocol".to_owned() } else { format!("a value of {name}") };
     match Switch::find(name).filter(|switch| switch.title(value).is_none()) {
-        Some(switch) => Err(wrong(name, value, &format!("a value of {name}"))
-            .hint(suggest::hint(value, switch.values.iter().map(|(value, _)| *value)))),
+        Some(switch) => {
+            Err(wrong(name, value, &expected).hint(suggest::hint(value, switch.values.iter().map(|(value, _)| *value))))
+        }
         None => Ok(value.to_string()),
     }
 }
@@ -503,6 +505,7 @@ mod tests {
         check("client", "jav", Err("\"jav\" is not a known client library. Did you mean \"java\"? (client)"));
         check("partitions", "0", Err("\"0\" is not a whole number from 1 to 4096. (partitions)"));
         check("commit", "befor", Err("\"befor\" is not a value of commit. Did you mean \"before\"? (commit)"));
+        check("compare", "protocol=eagr", Err("\"eagr\" is not a group protocol. Did you mean \"eager\"? (compare)"));
         check("compare", "skew=101", Err("\"101\" is not a whole number from 1 to 100. (skew)"));
         check("skew", "101", Err("\"101\" is not a whole number from 1 to 100. (skew)"));
         check("key", "nul", Err("\"nul\" is not a kind of key. Did you mean \"null\"? (key)"));
