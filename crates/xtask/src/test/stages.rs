@@ -40,6 +40,7 @@ pub const ALL: [TestStage; 17] = [
         about: "commands as Kafka's users bring them",
         run: scripts::outside,
     },
+    TestStage { name: "package", after: &["site"], about: "the npm package and its commands", run: scripts::package },
     // It runs alone, because some of its checks give a page only 100 ms to react.
     TestStage {
         name: "released",
@@ -47,7 +48,6 @@ pub const ALL: [TestStage; 17] = [
         about: "what earlier releases promised",
         run: scripts::released,
     },
-    TestStage { name: "package", after: &["site"], about: "the npm package and its commands", run: scripts::package },
     TestStage { name: "browser", after: &["site", "native", "released"], about: "Playwright", run: scripts::browser },
     // These two use the time in which the browser tests wait for their pages.
     TestStage { name: "lints", after: &["site", "native", "released"], about: "clippy", run: lints::clippy },
