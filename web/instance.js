@@ -108,7 +108,7 @@ async function start(source, number) {
   let exports = null;
   // One instance never shares its memory with the next: each has glue of its own.
   const glue = createGlue({
-    "./host": { loadText, firstScreenDone, adoptRules },
+    "./host": { loadText, firstScreenDone, adoptRules, siteUrl: () => files.url("index.html").href.split("?")[0] },
     "./__wasm_split.js": partLoaders(module, () => (number === generation ? exports : null)),
   });
   exports = await glue.default({ module_or_path: module });

@@ -123,6 +123,13 @@ impl Claim {
     }
 }
 
+/// Orders two numbers that may have units. One without a unit counts in milliseconds or bytes.
+pub(crate) fn compare(one: &str, other: &str) -> Option<std::cmp::Ordering> {
+    // In millionths, so that "1.1 s" equals "1100 ms".
+    let amount = |text| Quantity::read(text).map(|read| (read.number * read.unit.unwrap_or(1.0) * 1e6).round());
+    amount(one)?.partial_cmp(&amount(other)?)
+}
+
 struct Quantity {
     number: f64,
     /// What the last written digit is worth.

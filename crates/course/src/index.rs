@@ -3,6 +3,9 @@
 use engine::InputError;
 use serde::{Deserialize, Serialize};
 
+/// The lessons of the 15-minute tour, in order.
+pub const TOUR: [&str; 3] = ["one-key-two-libraries", "share-the-work", "two-sends-one-crash"];
+
 /// `lessons/index.json`: every lesson of the course in its order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

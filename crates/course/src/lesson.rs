@@ -3,21 +3,22 @@
 //! Answers and numbers are computed from the simulation, by `predict` and `check`.
 
 mod panel_views;
+mod step;
 mod validate;
 
 use std::collections::BTreeMap;
 
-use engine::{Command, Duration, InputError};
+use engine::InputError;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
 #[cfg(feature = "check")]
 use crate::check::Check;
 use crate::claim::{self, Claim};
-use crate::condition::Condition;
 use crate::panel::Panel;
 use crate::predict::{Prediction, Question};
 use crate::settings::Settings;
+pub use step::{Callout, Step, StepAction, StepQuestion};
 
 /// One lesson. All prose is Markdown with links such as `[offset](glossary:offset)`.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
@@ -35,6 +36,9 @@ pub struct Lesson {
     /// One or two sentences shown when the main path ends.
     #[serde(default)]
     pub takeaway: String,
+    /// The id of the practice item that is offered with the takeaway.
+    #[serde(default)]
+    pub practice: Option<String>,
     /// The acts, in order. The first opens with the page.
     #[serde(rename = "act")]
     pub acts: Vec<Act>,
@@ -102,6 +106,12 @@ pub struct Act {
     /// Lets the learner run commands in the view, such as killing a broker.
     #[serde(default)]
     pub hands_on: bool,
+    /// Limits those commands to the buttons and menu entries whose names start with one of these, such as `Crash`.
+    #[serde(default)]
+    pub buttons: Option<Vec<String>>,
+    /// Configs that decide the result, such as `producer.acks`. They are shown with their current values.
+    #[serde(default)]
+    pub configs: Vec<String>,
     /// The settings that the learner can change in this act, most useful first. The default is all of the lesson's
     /// controls.
     #[serde(default)]
@@ -120,69 +130,6 @@ pub struct Act {
     pub later: Option<String>,
 }
 
-/// One step of a lesson: a caption, and usually a button that makes something happen.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(deny_unknown_fields)]
-pub struct Step {
-    /// An id that is unique in the lesson. In your own file it defaults to `step-1`, `step-2` and so on.
-    #[serde(default)]
-    pub id: String,
-    /// The step's point in a few words. `{name}` here or in the caption is replaced by a value from the end of the
-    /// step: a fact of the view, a path such as `partition/orders-0/leader`, or `setting.NAME`.
-    #[serde(default)]
-    pub heading: Option<String>,
-    /// The step's text, in Markdown. `[words](show:NAME)` highlights the item with that name and gives the words its
-    /// color.
-    pub caption: String,
-    /// The view for this step, if it differs from the lesson's or act's.
-    #[serde(default)]
-    pub view: Option<String>,
-    /// The topic, partition, group or producer to show in this step, if it differs from the lesson's or act's.
-    #[serde(default)]
-    pub focus: Option<String>,
-    /// The layers to draw in this step, if they differ from the lesson's or act's.
-    #[serde(default)]
-    pub layers: Option<Vec<String>>,
-    /// What the outcome line counts in this step, if it differs from the lesson's or act's.
-    #[serde(default)]
-    pub headline: Option<Headline>,
-    /// The id of the item that is selected when the step begins.
-    #[serde(default)]
-    pub select: Option<String>,
-    /// Settings that the learner can change without making the text wrong, because it uses `{name}` for everything that
-    /// they affect.
-    #[serde(default)]
-    pub follows: Vec<String>,
-    /// Values that the text assumes, by the names used in `{name}`. `!0` means any value except 0.
-    #[serde(default)]
-    pub requires: BTreeMap<String, String>,
-    /// Search terms for which the site lists this step first.
-    #[serde(default)]
-    pub finds: Vec<String>,
-    /// The numbers in its heading and caption that are read from the simulation.
-    #[serde(skip)]
-    pub claims: Vec<Claim>,
-    /// The step's button and what it does.
-    #[serde(default)]
-    pub action: Option<StepAction>,
-    /// Items to highlight in the cluster view, such as `producer:orders-service`, `partition:events-2` or `strip`.
-    #[serde(default)]
-    pub point_at: Vec<String>,
-    /// The condition that completes the step. By default the step is complete once its action has run.
-    #[serde(default)]
-    pub done: Option<Condition>,
-    /// The id of a prediction to ask before this step.
-    #[serde(default)]
-    pub ask: Option<String>,
-    /// A multiple-choice question to ask before this step, instead of `ask`.
-    #[serde(default)]
-    pub question: Option<StepQuestion>,
-    /// Marks the step as not available yet, and names the feature that it needs. Such a step cannot have an action.
-    #[serde(default)]
-    pub later: Option<String>,
-}
-
 /// A measure of what a rebalance costs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -194,52 +141,6 @@ pub enum Headline {
     Moved,
     /// How long partitions went unread.
     Unread,
-}
-
-/// A multiple-choice question whose answer the author gives.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(deny_unknown_fields)]
-pub struct StepQuestion {
-    /// The question, in Markdown.
-    pub text: String,
-    /// The answers to choose from, at least two, in plain text.
-    pub choices: Vec<String>,
-    /// The right answer, spelled as in `choices`.
-    pub answer: String,
-    /// Markdown that is shown with the result.
-    #[serde(default)]
-    pub explanation: String,
-}
-
-/// A step's button. It applies settings, resets, opens panels, runs commands, runs the console line and plays, in that
-/// order.
-#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(deny_unknown_fields, default)]
-pub struct StepAction {
-    /// The text of the button.
-    pub label: String,
-    /// Settings that override the act's. The simulation restarts at time 0, without the settings and commands of
-    /// earlier steps.
-    pub settings: Option<Settings>,
-    /// Jumps to the result instead of playing up to it. If this is the first step, it has already run when the act
-    /// opens.
-    pub instant: bool,
-    /// Restarts the simulation at time 0 with the same settings.
-    pub reset: bool,
-    /// Panels to open.
-    pub open: Vec<Panel>,
-    /// The commands to run when the button is pressed.
-    pub commands: Vec<Command>,
-    /// A command line to run in the terminal. `{grow}` is replaced by the setting `grow`.
-    pub console: Option<String>,
-    /// Plays until the next event of this kind, such as `record_partitioned`.
-    pub step_to: Option<String>,
-    /// Plays until this simulated time, measured from the start, such as `5 s`.
-    pub run_to: Option<Duration>,
-    /// Plays until the step's `done` condition holds, or the scenario ends.
-    pub run: bool,
 }
 
 /// A control that lets the learner change a setting.
@@ -308,36 +209,13 @@ impl Act {
     /// terminal among its panels, the output also stays for the following steps that leave the run as it is.
     pub fn shows_command(&self, step: &str) -> bool {
         let Some(index) = self.steps.iter().position(|one| one.id == step) else { return false };
+        if self.steps[index].goal.as_ref().is_some_and(|goal| goal.uses_console()) {
+            return true;
+        }
         let stays = self.panels.contains(&Panel::Terminal);
         let steps = &self.steps[if stays { 0 } else { index }..=index];
         let latest = steps.iter().filter_map(|step| step.action.as_ref()).rfind(|action| action.changes_run());
         latest.is_some_and(|action| action.console.is_some())
-    }
-}
-
-impl Step {
-    /// The panel that is open during the step.
-    pub fn panel(&self) -> Option<Panel> {
-        self.action.as_ref()?.open.iter().copied().rfind(|panel| panel.view().is_none())
-    }
-
-    /// The texts that can have bindings.
-    pub(crate) fn texts_mut(&mut self) -> impl Iterator<Item = &mut String> {
-        let label = self.action.as_mut().map(|action| &mut action.label);
-        self.heading.iter_mut().chain([&mut self.caption]).chain(label)
-    }
-}
-
-impl StepAction {
-    fn changes_run(&self) -> bool {
-        let plays = self.run || self.run_to.is_some() || self.step_to.is_some();
-        plays || self.reset || self.settings.is_some() || self.console.is_some() || !self.commands.is_empty()
-    }
-
-    /// The line for the terminal under the settings in force.
-    pub fn console_line(&self, settings: &Settings) -> Option<String> {
-        let grow = settings.grow.map(|count| count.to_string()).unwrap_or_default();
-        self.console.as_ref().map(|line| line.replace("{grow}", &grow))
     }
 }
 
@@ -374,19 +252,23 @@ impl Lesson {
         Ok(self)
     }
 
-    /// Turns the question of each step into a prediction with the step's id.
+    /// Turns the question of each step into a prediction.
     fn take_questions(&mut self) {
         for step in self.acts.iter_mut().flat_map(|act| &mut act.steps) {
-            let Some(StepQuestion { text, choices, answer, explanation }) = step.question.take() else { continue };
-            step.ask = Some(step.id.clone());
+            let Some(StepQuestion { id, text, choices, answer, replies, explanation, follows }) = step.question.take()
+            else {
+                continue;
+            };
+            let id = id.unwrap_or_else(|| step.id.clone());
+            step.ask = Some(id.clone());
             self.predictions.push(Prediction {
-                id: step.id.clone(),
+                id,
                 question: text,
                 act: None,
-                compute: Question::Given { choices, answer },
+                compute: Question::Given { choices, answer, replies },
                 commands: Vec::new(),
                 after: explanation,
-                follows: None,
+                follows,
             });
         }
     }
@@ -394,12 +276,20 @@ impl Lesson {
     /// Leaves only the words of each claim in the text.
     fn take_claims(&mut self) {
         let mut texts = vec![&mut self.question, &mut self.intro, &mut self.takeaway, &mut self.fine_print];
-        texts.extend(self.predictions.iter_mut().flat_map(|asked| [&mut asked.question, &mut asked.after]));
+        for asked in &mut self.predictions {
+            texts.extend([&mut asked.question, &mut asked.after]);
+            if let Question::Given { replies, .. } = &mut asked.compute {
+                texts.extend(replies);
+            }
+        }
         for act in &mut self.acts {
             texts.push(&mut act.title);
             for step in &mut act.steps {
-                let claims = step.heading.iter_mut().chain([&mut step.caption]).flat_map(claim::take);
+                let callout = step.callout.as_mut().map(|callout| &mut callout.text);
+                let claims = step.heading.iter_mut().chain([&mut step.caption]).chain(callout).flat_map(claim::take);
                 step.claims = claims.filter(Claim::is_live).collect();
+                texts.push(&mut step.watch);
+                texts.extend(step.goal.iter_mut().flat_map(|goal| goal.texts_mut()));
                 texts.extend(step.action.iter_mut().map(|action| &mut action.label));
             }
         }
@@ -412,6 +302,11 @@ impl Lesson {
     pub fn around(scenario: &str) -> Lesson {
         let act = Act { scenario: scenario.to_owned(), ..Act::default() };
         Lesson { acts: vec![act], ..Lesson::default() }
+    }
+
+    /// The steps of the acts that are not optional.
+    pub fn main_path(&self) -> impl Iterator<Item = &Step> {
+        self.acts.iter().filter(|act| !act.deeper && act.later.is_none()).flat_map(|act| &act.steps)
     }
 
     pub fn act(&self, id: &str) -> Option<&Act> {

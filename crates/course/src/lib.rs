@@ -15,6 +15,7 @@ pub mod condition;
 pub mod docs;
 pub mod event_query;
 pub mod glossary;
+pub mod goal;
 pub mod guess;
 pub mod index;
 mod lenient;
@@ -42,8 +43,9 @@ mod typography;
 
 pub use condition::{Condition, Observation};
 pub use glossary::Glossary;
+pub use goal::{Goal, GoalCheck, Move};
 pub use index::{Index, IndexEntry};
-pub use lesson::{Act, Choice, CodeLanguage, Control, Lesson, Step, StepAction, StepQuestion};
+pub use lesson::{Act, Callout, Choice, CodeLanguage, Control, Lesson, Step, StepAction, StepQuestion};
 pub use link::{LinkError, LinkScenario, LinkWriter, Shared};
 pub use markdown::html;
 pub use own::{FileError, LessonFile, OwnLesson};

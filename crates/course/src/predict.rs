@@ -35,8 +35,8 @@ pub struct Prediction {
     /// An explanation in Markdown, shown after the answer. Leave out the result, which can change with the settings.
     #[serde(default)]
     pub after: String,
-    /// The settings under which the question and its explanation stay true. The learner's other changes are undone
-    /// before it is asked. The default is every setting.
+    /// The settings under which the question and its explanation stay true. It is left out if the embedding page
+    /// changes another one. The default is every setting.
     #[serde(default)]
     pub follows: Option<Vec<String>>,
 }
@@ -53,6 +53,8 @@ pub enum Question {
         choices: Vec<String>,
         /// The right one.
         answer: String,
+        /// None, or one for each choice.
+        replies: Vec<String>,
     },
     /// Asks which keys stay in their partition when the partition count changes.
     KeysThatStay {
@@ -298,6 +300,17 @@ impl From<Answer> for Reading {
 }
 
 impl Prediction {
+    /// The author's replies, in the order of the choices.
+    pub fn replies(&self) -> &[String] {
+        if let Question::Given { replies, .. } = &self.compute { replies } else { &[] }
+    }
+
+    /// The author's reply to an answer, in Markdown.
+    pub fn reply(&self, given: &Answer) -> Option<&String> {
+        let Question::Given { choices, replies, .. } = &self.compute else { return None };
+        replies.get(choices.iter().position(|choice| Answer::choice(choice) == *given)?)
+    }
+
     /// The input to offer, for a scenario that has its settings applied.
     pub fn form(&self, scenario: &Scenario) -> Form {
         match &self.compute {

@@ -7,7 +7,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::template::Template;
-use crate::{Lesson, read};
+use crate::{Goal, Lesson, read};
 
 const CODE: &str = "lesson.invalid";
 
@@ -42,9 +42,14 @@ impl Prepared {
 }
 
 fn templates(lesson: &Lesson) -> Vec<Template> {
-    let questions = lesson.predictions.iter().flat_map(|prediction| [&prediction.question, &prediction.after]);
+    let questions = lesson
+        .predictions
+        .iter()
+        .flat_map(|prediction| [&prediction.question, &prediction.after].into_iter().chain(prediction.replies()));
     let fixed = [&lesson.question, &lesson.intro, &lesson.takeaway, &lesson.fine_print].into_iter().chain(questions);
     let steps = lesson.acts.iter().flat_map(|act| &act.steps);
-    let captions = steps.map(|step| Template::of_caption(&step.caption, |_| String::new()));
-    fixed.map(|text| Template::fixed(text)).chain(captions).chain([Template::plain("")]).collect()
+    let texts =
+        steps.flat_map(|step| [&step.caption, &step.watch].into_iter().chain(step.goal.iter().flat_map(Goal::prose)));
+    let captions = texts.map(|text| Template::of_caption(text, |_| String::new()));
+    fixed.map(|text| Template::fixed(text)).chain(captions).collect()
 }

@@ -21,11 +21,6 @@ impl Template {
         Template { markdown: markdown.to_owned(), values: Vec::new() }
     }
 
-    /// A paragraph of plain text.
-    pub fn plain(text: &str) -> Template {
-        Template { markdown: slot(0), values: vec![text.to_owned()] }
-    }
-
     /// A step's caption, with a slot for each `{name}`.
     pub fn of_caption(caption: &str, value_of: impl Fn(&str) -> String) -> Template {
         let mut values = Vec::new();

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use course::{Choice, Control, Settings};
+use course::{Choice, Control, Lesson, Settings};
 use player::{LessonRunner, Opening, Player};
 use views::View;
 
@@ -29,15 +29,32 @@ pub fn adjustable(opening: &Opening, options: &Options) -> Option<Vec<String>> {
     if options.lock.is_empty() && lesson.controls.iter().all(is_offered) {
         return None;
     }
-    let mut names: Vec<String> =
-        lesson.controls.iter().filter(|control| is_offered(control)).map(|control| control.setting.clone()).collect();
+    let mut names = used_settings(lesson);
+    names.retain(|name| lesson.control(name).is_none_or(is_offered));
     if lesson.acts.iter().all(|act| act.steps.is_empty()) {
         let producers = opening.scenarios.values().flat_map(|scenario| &scenario.producers);
         names.extend(producers.map(|producer| format!("client.{}", producer.name)));
-        names.extend(Settings::NAMES.into_iter().chain(["commands"]).map(str::to_owned));
+        names.extend(Settings::NAMES.map(str::to_owned));
     }
     names.retain(|name| !options.locks(name));
     Some(names)
+}
+
+/// What a lesson offers and the page has locked.
+pub fn locked(lesson: &Lesson, options: &Options) -> Vec<String> {
+    used_settings(lesson).into_iter().filter(|name| options.locks(name)).collect()
+}
+
+/// Every setting that a lesson offers somewhere, and `commands`.
+fn used_settings(lesson: &Lesson) -> Vec<String> {
+    let mut names: Vec<String> = lesson.controls.iter().map(|control| control.setting.clone()).collect();
+    for act in &lesson.acts {
+        names.extend(act.controls.iter().chain(act.steps.iter().flat_map(|step| &step.controls)).flatten().cloned());
+        let switches = act.steps.iter().flat_map(|step| &step.goal).flat_map(|goal| goal.switches());
+        names.extend(switches.map(|(name, _)| name.to_owned()));
+    }
+    names.push("commands".to_owned());
+    names
 }
 
 /// The settings in the row above the picture: those that can be changed, and those that are locked.

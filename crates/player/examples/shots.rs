@@ -1,6 +1,6 @@
 //! `cargo xtask shots`: draws lesson steps, or one moment of a scenario, on a contact sheet and prints their flaws.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -17,6 +17,8 @@ type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
 const USAGE: &str = "\
 cargo xtask shots [LESSON...] [OPTIONS]    writes target/shots/LESSON.html; without a lesson, all of them
+  --act IDS         only these acts, or `main` for the main path
+  --names           also print each step's text, facts, item names and moves
   --step ID         only these steps (comma-separated)
   --size NAMES      of laptop, widget, phone, narrow, or WIDTHxHEIGHT (default: laptop,widget,phone)
   --theme NAME      light or dark (default: both)
@@ -26,8 +28,8 @@ cargo xtask shots [LESSON...] [OPTIONS]    writes target/shots/LESSON.html; with
   --previews        instead, update the lessons' durations and thumbnails in static/lessons/previews.json
   --scenario NAME   a shipped scenario or a file instead of a lesson, with --view ID, --at SECONDS, --focus NAME
                     and --layers NAMES (or none)";
-const FLAGS: [&str; 4] = ["moving", "no-text", "png", "previews"];
-const OPTIONS: [&str; 8] = ["layers", "step", "size", "theme", "scenario", "view", "at", "focus"];
+const FLAGS: [&str; 5] = ["names", "moving", "no-text", "png", "previews"];
+const OPTIONS: [&str; 9] = ["act", "layers", "step", "size", "theme", "scenario", "view", "at", "focus"];
 const GAP: f32 = 12.0;
 const CAPTION_HEIGHT: f32 = 60.0;
 
@@ -53,7 +55,13 @@ fn main() -> std::process::ExitCode {
 }
 
 fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).unwrap_or(Path::new(".")).to_owned()
+    let here = std::env::current_dir().unwrap_or_default();
+    let built_in = Path::new(env!("CARGO_MANIFEST_DIR"));
+    here.ancestors()
+        .chain(built_in.ancestors())
+        .find(|it| it.join("static/lessons").is_dir())
+        .unwrap_or(&here)
+        .to_owned()
 }
 
 fn read(folder: &str, name: &str) -> Result<String> {
@@ -81,6 +89,25 @@ fn update_previews(slugs: &[String]) -> Result<()> {
         previews.insert(slug.clone(), Preview::of(&opening, cards[slug]["frame"].as_str())?);
     }
     Ok(fs::write(file, serde_json::to_string_pretty(&previews)? + "\n")?)
+}
+
+/// Prints what an author can use in a step. After a goal's move, only what has changed is listed.
+fn print_names(caption: &str, step: &player::ReviewedStep) {
+    println!("\n== {caption} Ends at {}.", step.player.now());
+    let tried = step.moves.iter().map(|(name, _, picture)| (name.as_str(), picture));
+    let mut before: [BTreeSet<String>; 3] = Default::default();
+    for (name, picture) in tried.chain(step.frames.last().map(|picture| ("the step", picture))) {
+        let now: [BTreeSet<String>; 3] = [
+            picture.facts.iter().map(|(name, value)| format!("{name}={value}")).collect(),
+            picture.items.iter().flat_map(|item| &item.names).map(|(name, _)| name.clone()).collect(),
+            player::offered(picture).into_iter().map(|offer| offer.name).collect(),
+        ];
+        println!("After {name}");
+        for ((kind, now), before) in ["facts", "names", "moves"].iter().zip(&now).zip(&before) {
+            println!("  {kind}: {}", now.difference(before).cloned().collect::<Vec<_>>().join(" | "));
+        }
+        before = now;
+    }
 }
 
 fn without_text(picture: &Picture) -> Picture {
@@ -182,23 +209,38 @@ impl Arguments {
         Ok(rows)
     }
 
-    fn lesson_rows(&self, lesson: Lesson) -> Result<Vec<Row>> {
+    fn lesson_rows(&self, mut lesson: Lesson) -> Result<Vec<Row>> {
+        player::course_flaws(&lesson).iter().for_each(|flaw| println!("{flaw}"));
+        if let Some(wanted) = self.get("act") {
+            lesson.acts.retain(|act| wanted.split(',').any(|id| id == act.id || (id == "main" && !act.deeper)));
+        }
         let (opening, themes) = (opening(lesson)?, self.themes()?);
         let mut rows: BTreeMap<(usize, usize, usize), Row> = BTreeMap::new();
-        for size in self.sizes()? {
-            for (index, step) in player::review(&opening, size, &[])?.iter().enumerate() {
+        for (place, size) in self.sizes()?.into_iter().enumerate() {
+            let others = FORMATS.iter().map(|format| format.size).filter(|other| place == 0 && *other != size);
+            for (index, step) in player::review(&opening, size, &others.collect::<Vec<_>>())?.iter().enumerate() {
                 let (page, id) = (&step.page, step.page.step.as_deref().unwrap_or_default());
                 if self.get("step").is_some_and(|wanted| !wanted.split(',').any(|wanted| wanted == id)) {
                     continue;
                 }
-                step.flaws.iter().for_each(|flaw| println!("{id} at {} x {}: {flaw}", size.width, size.height));
+                step.flaws.iter().for_each(|flaw| println!("{id}: {flaw}"));
                 let (seconds, next) = (step.micros as f64 / 1e6, page.next.as_deref().unwrap_or("the end"));
                 let caption = format!("{id} ({seconds:.1} s). {}: {} [{next}]", page.heading, page.text);
+                if place == 0 && self.get("names").is_some() {
+                    print_names(&caption, step);
+                }
+                let tried = step.moves.iter().take(if self.get("moving").is_some() { usize::MAX } else { 1 });
+                for (number, (name, page, frame)) in tried.enumerate() {
+                    let goal = page.goal.clone().unwrap_or_default();
+                    let caption = format!("{id} after {name}. {}: {}", goal.task, goal.reply.unwrap_or(goal.text).text);
+                    let row = rows.entry((index, 0, number)).or_insert(Row { caption, pictures: Vec::new() });
+                    row.pictures.push(self.drawn(Some(frame), &step.player, size, themes[0]));
+                }
                 let last = step.frames.len().saturating_sub(1);
                 for frame in if self.get("moving").is_some() { 0 } else { last }..=last {
                     for (shade, theme) in themes.iter().enumerate() {
                         let row = rows
-                            .entry((index, shade, frame))
+                            .entry((index, shade + 1, frame))
                             .or_insert(Row { caption: caption.clone(), pictures: Vec::new() });
                         row.pictures.push(self.drawn(step.frames.get(frame), &step.player, size, *theme));
                     }

@@ -9,6 +9,7 @@ use engine::{Snapshot, Time, Timeline};
 use picture::{Picture, Size};
 use views::{Baseline, Cue, Definition, Input, Subject, View};
 
+use crate::annotations::Annotations;
 use crate::look_ahead::LookAhead;
 use crate::pacing::{self, Keyframe, PaceMode};
 use crate::position::Position;
@@ -57,6 +58,7 @@ pub struct DrawOptions<'a> {
     pub subject: &'a Subject,
     pub baseline: Option<&'a Baseline>,
     pub shows_future: bool,
+    pub annotations: &'a Annotations,
 }
 
 #[derive(Clone, Debug)]
@@ -204,6 +206,8 @@ impl Animation {
             subject: options.subject,
             shows_future: options.shows_future,
         };
-        options.view.draw(&input).unwrap_or_default()
+        let mut picture = options.view.draw(&input).unwrap_or_default();
+        options.annotations.apply(&mut picture);
+        picture
     }
 }

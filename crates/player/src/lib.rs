@@ -5,6 +5,7 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod animation;
+mod annotations;
 mod archive;
 pub mod comparison;
 mod cursor;
@@ -15,6 +16,7 @@ pub mod hash_strip;
 mod lesson;
 mod look_ahead;
 pub mod metrics;
+mod offered;
 mod pacing;
 mod player;
 mod position;
@@ -32,9 +34,11 @@ pub use cursor::KeyMoment;
 pub use drag::Drag;
 pub use focus_names::focus_names;
 pub use lesson::{
-    FORMATS, Format, LessonEvent, LessonReport, LessonRunner, Opening, Page, Poster, Preview, Problem, ReviewedStep,
-    Sandbox, Severity, Shipped, Verdict, Verdicts, check_lesson, check_opened, review, shown_names,
+    CheckResult, FORMATS, Format, GoalPage, GoalState, LessonEvent, LessonReport, LessonRunner, Opening, Page, Poster,
+    Preview, Problem, Prose, ReviewedStep, Sandbox, Severity, Shipped, Verdict, Verdicts, check_lesson, check_opened,
+    course_flaws, review, shown_names,
 };
+pub use offered::{Offered, offered};
 pub use pacing::PaceMode;
 pub use player::{Changed, Player};
 pub use position::Position;

@@ -8,6 +8,7 @@ use picture::{Picture, Size, tween};
 use views::{Baseline, Subject, View};
 
 use crate::animation::{DrawOptions, Rehearsal};
+use crate::annotations::Annotations;
 use crate::cursor::Cursor;
 use crate::pacing::PaceMode;
 use crate::position::Position;
@@ -26,6 +27,7 @@ struct ViewOptions {
     subject: Subject,
     baseline: Option<Rc<Baseline>>,
     hides_future: bool,
+    annotations: Annotations,
     size: Option<Size>,
 }
 
@@ -55,6 +57,7 @@ impl ViewOptions {
             subject: &self.subject,
             baseline: self.baseline.as_deref(),
             shows_future: !self.hides_future,
+            annotations: &self.annotations,
         }
     }
 }
@@ -62,7 +65,7 @@ impl ViewOptions {
 impl Viewport {
     /// A copy in another view, which has drawn nothing yet.
     pub fn in_view(&self, view: View) -> Viewport {
-        let options = ViewOptions { view, ..self.options.clone() };
+        let options = ViewOptions { view, annotations: Annotations::default(), ..self.options.clone() };
         Viewport { options, rehearsal: self.rehearsal.clone(), ..Viewport::default() }
     }
 
@@ -111,6 +114,17 @@ impl Viewport {
             self.redraw();
         }
         is_change
+    }
+
+    pub fn annotations(&self) -> &Annotations {
+        &self.options.annotations
+    }
+
+    /// They change at once, or with the blend that is under way.
+    pub fn set_annotations(&mut self, annotations: Annotations) {
+        self.options.annotations = annotations;
+        self.cursor.iter_mut().for_each(Cursor::redraw);
+        self.touch();
     }
 
     pub fn has_rehearsal(&self) -> bool {

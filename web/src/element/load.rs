@@ -132,8 +132,9 @@ impl Loaded {
         let over = if options.is_resumed { Settings::default() } else { options.settings.clone() };
         start.settings = link.settings.with(&over);
         start.act = link.act().map(|act| act.id.clone());
-        start.step =
-            link.step.clone().filter(|id| link.act().is_some_and(|act| act.steps.iter().any(|step| step.id == *id)));
+        start.step = link.step.clone().filter(|id| {
+            link.act().is_some_and(|act| act.steps.iter().any(|step| step.ids().any(|known| known == id)))
+        });
         start.view = start.view.or(link.view.as_deref().and_then(View::from_id));
         start.focus = start.focus.take().or(link.focus.clone());
         // With different settings the queue entries are numbered differently, so only the time is still valid.

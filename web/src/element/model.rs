@@ -195,7 +195,7 @@ impl Model {
         }
         let result = now
             .changed_settings(&before)
-            .try_for_each(|(name, value)| guide.apply(|runner, player| runner.set(player, name, value)));
+            .try_for_each(|(name, value)| guide.apply(|runner, player| runner.configure(player, name, value)));
         if let Some(time) = now.time.filter(|_| before.time != now.time) {
             guide.session().apply(|player| player.seek(time));
         }
@@ -299,6 +299,7 @@ fn checked(host: &Host, mut opening: Opening, options: &Options) -> Opening {
     }
     opening.layers.clone_from(&options.layers);
     opening.has_reset &= !options.locks("reset");
+    opening.locked = settings::locked(&opening.lesson, options);
     opening.adjustable = settings::adjustable(&opening, options);
     opening
 }

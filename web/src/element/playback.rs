@@ -126,7 +126,8 @@ pub fn toggle(guide: &LessonHandle, options: &Options) {
 
 fn play_next_step(runner: &mut LessonRunner, player: &mut Player) {
     let is_complete = |id: &str| runner.progress().is_complete(&runner.lesson().slug, id);
-    if runner.act().steps.is_empty() || runner.step().is_some_and(|step| !is_complete(&step.id)) {
+    if runner.act().steps.is_empty() || runner.step().is_some_and(|step| step.goal.is_none() && !is_complete(&step.id))
+    {
         runner.toggle_play(player);
     } else if runner.page(player).next.is_none() {
         runner.forget(player);

@@ -21,6 +21,7 @@ use crate::ui::lesson::drawer::Drawer;
 use crate::ui::lesson::handle::{LessonHandle, use_lesson};
 use crate::ui::lesson::settings::SettingFields;
 use crate::ui::lesson::step::StepCard;
+use crate::ui::lesson::takeaway::takeaway;
 use crate::ui::lesson::waiting::Waiting;
 use crate::ui::notices::Notices;
 use crate::ui::panels::code::Code;
@@ -81,7 +82,11 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
                         <StepCommand key={generation} guide={guide.clone()} />
                     }
                 </div>
-                if has_steps { <StepCard key={generation} guide={guide.clone()} {onhighlight} is_embedded=true /> }
+                if has_steps {
+                    <StepCard key={generation} guide={guide.clone()} {onhighlight} is_embedded=true>
+                        <div class="closing">{ guide.read(|runner, _| takeaway(runner.lesson(), true)) }</div>
+                    </StepCard>
+                }
             </div>
             <TermDialog />
             <div class="widget-panels">{ panels }</div>

@@ -13,6 +13,10 @@ extern "C" {
     #[wasm_bindgen(catch, js_name = loadText)]
     async fn load_text(path: &str) -> Result<JsValue, JsValue>;
 
+    /// The URL of the site that this module was loaded from.
+    #[wasm_bindgen(js_name = siteUrl)]
+    pub fn site_url() -> String;
+
     /// Waits until downloads no longer compete with the first screen, or the user has scrolled past it.
     #[wasm_bindgen(js_name = firstScreenDone)]
     pub async fn first_screen_done();

@@ -6,6 +6,7 @@ mod keys_tab;
 pub mod sandbox_tab;
 mod showcase;
 
+use ::course::index::TOUR;
 use yew::{Callback, Html, component, html, use_effect_with, use_state, use_state_eq};
 
 use self::showcase::Showcase;
@@ -43,7 +44,8 @@ pub fn HomePage() -> Html {
                 <Showcase />
                 <p class="home-actions">
                     { (*start).clone() }
-                    <a class="button" href="#/play">{ "Open playground" }</a>
+                    <a class="button" href={lesson_address(TOUR[0]) + "?tour=1"}>{ "15-minute tour" }</a>
+                    <a class="button home-playground" href="#/play">{ "Open playground" }</a>
                 </p>
             </div>
             <div class="home-course">

@@ -1,5 +1,6 @@
 //! The lesson page. What it shares with the widget is in [`crate::ui::lesson`].
 
+mod address;
 mod closing;
 mod load;
 pub(crate) mod page;

@@ -10,7 +10,7 @@ use super::not_found::NotFoundPage;
 use super::search::SearchDialog;
 use crate::loading::parts::{Part, lazy, use_loaded};
 use crate::pages::tables;
-use crate::ui::router::{AddressBar, Location, Route, Watch};
+use crate::ui::router::{AddressBar, Location, Route, VISIT, Watch};
 use crate::ui::share;
 use crate::ui::unsaved::Unsaved;
 
@@ -24,7 +24,12 @@ pub fn start(root: web_sys::Element) {
 pub fn App() -> Html {
     let location = use_state(Location::current);
     let setter = location.setter();
-    use_memo((), |()| Watch::new(move |next| setter.set(next)));
+    use_memo((), |()| {
+        Watch::new(move |next| {
+            VISIT.set(VISIT.get() + 1);
+            setter.set(next);
+        })
+    });
     use_memo((), |()| dropped::watch());
     use_arrival(&location.route);
     use_effect_with((*location).clone(), share::scrub_soon);

@@ -5,10 +5,13 @@
 pub mod caption;
 pub mod command;
 pub mod drawer;
+pub mod goal;
 pub mod handle;
 pub mod latest;
 pub mod progress;
 pub mod question;
 pub mod settings;
 pub mod step;
+pub mod takeaway;
+pub mod text;
 pub mod waiting;

@@ -1,8 +1,15 @@
 //! The browser's address bar: reading it, changing it and watching it.
 
+use std::cell::Cell;
+
 pub use address::{Location, Route};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
+
+thread_local! {
+    /// Counts navigations. A page that rewrites its address must still reopen when a link leads to its first one.
+    pub static VISIT: Cell<u32> = const { Cell::new(0) };
+}
 
 /// A location's access to the address bar.
 pub trait AddressBar {

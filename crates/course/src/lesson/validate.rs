@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use engine::{InputError, limits};
 
 use super::{Lesson, Step, StepQuestion};
+use crate::goal::Goal;
 use crate::predict::{Prediction, Question};
 use crate::settings::Settings;
 use crate::suggest;
@@ -13,6 +14,8 @@ use crate::suggest;
 const STEPS_MAX: usize = 200;
 /// Bytes in a heading, a caption or a button's label.
 const TEXT_BYTES_MAX: usize = 10_000;
+/// Moves, checks or mistakes in one goal.
+const MOVES_MAX: usize = 20;
 /// Choices in one question.
 const CHOICES_MAX: usize = 12;
 
@@ -38,8 +41,8 @@ pub(super) fn lesson(lesson: &Lesson) -> Result<(), InputError> {
         }
         for (place, one) in act.steps.iter().enumerate() {
             let path = format!("{path}.step[{place}]");
-            if !steps.insert(&one.id) {
-                return Err(invalid(path, format!("Two steps have the id \"{}\".", one.id), "Rename one of them."));
+            if let Some(id) = one.ids().find(|id| !steps.insert(*id)) {
+                return Err(invalid(path, format!("Two steps have the id \"{id}\"."), "Rename one of them."));
             }
             if steps.len() > STEPS_MAX {
                 return Err(invalid(path, format!("A lesson has at most {STEPS_MAX} steps."), "Split the lesson."));
@@ -75,24 +78,35 @@ fn step(lesson: &Lesson, step: &Step, path: String) -> Result<(), InputError> {
     if step.later.is_some() && step.action.is_some() {
         return Err(invalid(path, "A step that waits cannot also have an action.", "Remove one of the two."));
     }
-    let mut texts = step.heading.iter().chain([&step.caption]).chain(step.action.iter().map(|action| &action.label));
+    let mut texts = step
+        .heading
+        .iter()
+        .chain([&step.caption, &step.watch])
+        .chain(step.goal.iter().flat_map(|goal| goal.prose().chain([&goal.task])))
+        .chain(step.action.iter().map(|action| &action.label));
     if texts.any(|text| text.len() > TEXT_BYTES_MAX) {
         let message = format!("A text of this step is longer than {TEXT_BYTES_MAX} bytes.");
         return Err(invalid(path, message, "Split it into several steps."));
     }
-    if let Some(ask) = step.ask.as_deref().filter(|ask| lesson.prediction(ask).is_none()) {
+    if let Some(ask) = step.ask.iter().chain(&step.asked_before).find(|ask| lesson.prediction(ask).is_none()) {
         let hint = match lesson.predictions.as_slice() {
             [] => "Add a [[prediction]] with that id, or give the step a question instead.".to_owned(),
             known => suggest::hint(ask, known.iter().map(|prediction| prediction.id.as_str())),
         };
         return Err(invalid(format!("{path}.ask"), format!("There is no prediction \"{ask}\"."), hint));
     }
+    step.goal.iter().try_for_each(|written| goal(written, format!("{path}.goal")))?;
+    let id = question_id(step).unwrap_or(&step.id);
+    let steps = lesson.acts.iter().flat_map(|act| &act.steps);
     match &step.question {
         Some(_) if step.ask.is_some() => {
             Err(invalid(path, "A step cannot have both \"ask\" and \"question\".", "Remove one of the two."))
         }
-        Some(_) if lesson.prediction(&step.id).is_some() => {
-            let message = format!("This step has a question, and a prediction has its id \"{}\".", step.id);
+        Some(_)
+            if lesson.prediction(id).is_some()
+                || steps.filter(|other| other.id != step.id).any(|other| question_id(other) == Some(id)) =>
+        {
+            let message = format!("This step has a question, and a prediction has its id \"{id}\".");
             Err(invalid(path, message, "Rename one of them."))
         }
         Some(asked) => question(asked, &path),
@@ -100,8 +114,29 @@ fn step(lesson: &Lesson, step: &Step, path: String) -> Result<(), InputError> {
     }
 }
 
+fn question_id(step: &Step) -> Option<&String> {
+    Some(step.question.as_ref()?.id.as_ref().unwrap_or(&step.id))
+}
+
+fn goal(goal: &Goal, path: String) -> Result<(), InputError> {
+    let has_empty_check = goal.checks.iter().any(|check| check.needs.is_empty() && check.done.is_none());
+    if has_empty_check || (goal.needs.is_empty() && goal.done.is_none() && goal.checks.is_empty()) {
+        let hint = "Add, for example, needs = { \"audit/lost\" = \">0\" }.";
+        return Err(invalid(path, "The goal or one of its checks does not say when it is met.", hint));
+    }
+    if goal.solution.is_empty() {
+        return Err(invalid(path + ".solution", "The solution is empty.", "List the moves that meet the goal."));
+    }
+    let lengths = goal.mistakes.iter().map(|mistake| mistake.moves.len());
+    if lengths.chain([goal.solution.len(), goal.checks.len(), goal.mistakes.len()]).any(|length| length > MOVES_MAX) {
+        let message = format!("A goal has at most {MOVES_MAX} moves, checks and mistakes.");
+        return Err(invalid(path, message, "Split it into several steps."));
+    }
+    Ok(())
+}
+
 fn question(question: &StepQuestion, step: &str) -> Result<(), InputError> {
-    let StepQuestion { choices, answer, .. } = question;
+    let StepQuestion { choices, answer, replies, .. } = question;
     let path = format!("{step}.question.choices");
     if !(2..=CHOICES_MAX).contains(&choices.len()) {
         let message = format!("A question has 2 to {CHOICES_MAX} choices.");
@@ -109,6 +144,10 @@ fn question(question: &StepQuestion, step: &str) -> Result<(), InputError> {
     }
     if (0..choices.len()).any(|place| choices[place].trim().is_empty() || choices[..place].contains(&choices[place])) {
         return Err(invalid(path, "A choice is empty or listed twice.", "Give each choice its own text."));
+    }
+    if !replies.is_empty() && replies.len() != choices.len() {
+        let message = format!("The question has {} choices and {} replies.", choices.len(), replies.len());
+        return Err(invalid(format!("{step}.question.replies"), message, "Write one reply for each choice."));
     }
     if !choices.contains(answer) {
         let hint = suggest::hint(answer, choices.iter().map(String::as_str));

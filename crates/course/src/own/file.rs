@@ -55,6 +55,9 @@ pub struct LessonFile {
     /// Markdown that the lesson page shows after the last step.
     #[serde(default)]
     pub takeaway: String,
+    /// The id of a shipped practice item to offer with the takeaway.
+    #[serde(default)]
+    pub practice: Option<String>,
     /// The question that the learner can answer afterward.
     #[serde(default)]
     pub question: String,
@@ -113,7 +116,10 @@ impl LessonFile {
             for step in &mut act.steps {
                 step_number += 1;
                 fill(&mut step.id, format!("step-{step_number}"));
-                step.caption = dedent(&step.caption);
+                let of_goal = step.goal.iter_mut().flat_map(|goal| goal.texts_mut());
+                for text in of_goal.chain([&mut step.caption, &mut step.watch]) {
+                    *text = dedent(text);
+                }
                 if let Some(question) = &mut step.question {
                     (question.text, question.explanation) = (dedent(&question.text), dedent(&question.explanation));
                 }
@@ -121,6 +127,7 @@ impl LessonFile {
         }
         let mut lesson = Lesson::default();
         (lesson.slug, lesson.group, lesson.question) = (self.slug, self.group, self.question);
+        lesson.practice = self.practice;
         fill(&mut lesson.slug, slug_of(&title));
         (lesson.intro, lesson.takeaway) = (dedent(&self.intro), dedent(&self.takeaway));
         (lesson.fine_print, lesson.code, lesson.counts_acts) = (dedent(&self.fine_print), self.code, self.counts_acts);

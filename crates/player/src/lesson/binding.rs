@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 
 use audit::Audit;
+use course::goal::satisfies;
 use course::query::{Reading, Run};
 use course::template::replace_names;
-use course::{Settings, Step, Template};
+use course::{Callout, Settings, Step, Template};
 use engine::order;
 use engine::{Scenario, Snapshot};
 use picture::{Picture, Tone};
@@ -16,16 +17,31 @@ pub struct Sources<'a> {
     pub snapshot: &'a Snapshot,
     pub audit: &'a Audit,
     pub settings: &'a Settings,
+    /// With those settings applied.
+    pub scenario: &'a Scenario,
+    /// The id of the selected item.
+    pub selection: Option<&'a str>,
+}
+
+/// Markdown with its bindings replaced.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Prose {
+    pub text: String,
+    /// The same text with slots for the values.
+    pub template: Template,
+    /// The color of each `show:` name in the text.
+    pub tones: BTreeMap<String, Tone>,
 }
 
 /// A step's heading and caption, with their bindings replaced.
 #[derive(Clone, Debug, Default)]
 pub struct BoundText {
     pub heading: String,
-    /// Markdown.
-    pub text: String,
-    pub template: Template,
-    pub tones: BTreeMap<String, Tone>,
+    pub caption: Prose,
+    pub watch: Prose,
+    pub callout: Option<Callout>,
+    /// The label of the next step's button.
+    pub next_label: String,
     /// Why the text is not true of the run.
     pub mismatches: Vec<String>,
     /// The names in braces that have no value.
@@ -40,7 +56,7 @@ pub fn shown_names(text: &str) -> Vec<&str> {
 }
 
 /// Plain text as Markdown that reads the same.
-pub fn escape(text: &str) -> String {
+fn escape(text: &str) -> String {
     let mut escaped = String::new();
     for character in text.chars() {
         if "\\`*_[]<>#&".contains(character) {
@@ -51,13 +67,31 @@ pub fn escape(text: &str) -> String {
     escaped
 }
 
+/// The value that a setting has in a scenario.
+pub fn current(scenario: &Scenario, setting: &str) -> Option<String> {
+    match setting.strip_prefix("choice.") {
+        Some(name) => scenario.choices.get(name).cloned(),
+        None => variation::current(scenario, setting),
+    }
+}
+
+fn differs(name: &str, found: Option<String>, wanted: &str) -> String {
+    match found {
+        Some(found) => format!("{name} is {found:?}, not {wanted:?}"),
+        None => format!("{name} has no value"),
+    }
+}
+
 impl Sources<'_> {
-    fn read(&self, name: &str) -> Option<String> {
+    pub fn read(&self, name: &str) -> Option<String> {
         if let Some(fact) = self.picture.and_then(|picture| picture.facts.get(name)) {
             return Some(fact.clone());
         }
         if let Some(setting) = name.strip_prefix("setting.") {
-            return self.settings.get(setting);
+            return self.settings.get(setting).or_else(|| current(self.scenario, setting));
+        }
+        if name == "selected" {
+            return Some(self.selection.unwrap_or("none").to_owned());
         }
         Some(match Run::new(self.snapshot, self.audit, &[]).read(name).ok()? {
             Reading::Numbers(numbers) => units::list(numbers.iter().map(u64::to_string)),
@@ -83,33 +117,52 @@ impl Sources<'_> {
         })
     }
 
-    /// Binds the heading and caption of a step, and checks its claims.
-    pub fn bind_step(&self, step: &Step) -> BoundText {
-        let (mut unbound, mut false_claims) = (Vec::new(), Vec::new());
-        let heading = self.bind(step.heading.as_deref().unwrap_or_default(), false, &mut unbound);
-        let text = self.bind(&step.caption, true, &mut unbound);
-        let template = Template::of_caption(&step.caption, |name| self.read(name).unwrap_or_default());
-        let differs = |name: &str, found: Option<String>, wanted: &str| match found {
-            Some(found) => format!("{name} is {found:?}, not {wanted:?}"),
-            None => format!("{name} has no value"),
-        };
-        for (name, wanted) in &step.requires {
-            let found = self.read(name);
-            let holds = |found: &String| wanted.strip_prefix('!').map_or(found == wanted, |unwanted| found != unwanted);
+    pub fn prose(&self, markdown: &str, unbound: &mut Vec<String>) -> Prose {
+        let text = self.bind(markdown, true, unbound);
+        let tone = |name: &str| Some((name.to_owned(), self.picture?.tone_of(name)?));
+        let tones = order::map(shown_names(&text).into_iter().filter_map(tone));
+        Prose { template: Template::of_caption(markdown, |name| self.read(name).unwrap_or_default()), text, tones }
+    }
+
+    /// A sentence for each of the values that is not as wanted.
+    pub fn unmet(&self, needs: &BTreeMap<String, String>) -> Vec<String> {
+        let mut unmet = Vec::new();
+        for (name, written) in needs {
+            let mut unbound = Vec::new();
+            let (found, wanted) = (self.read(name), self.bind(written, false, &mut unbound));
+            let holds = |found: &String| found == written || (unbound.is_empty() && satisfies(found, &wanted));
             if !found.as_ref().is_some_and(holds) {
-                false_claims.push(differs(name, found, wanted));
+                unmet.push(differs(name, found, &wanted));
             }
         }
+        unmet
+    }
+
+    /// Binds the texts of a step, and checks its claims.
+    pub fn bind_step(&self, step: &Step) -> BoundText {
+        let (mut unbound, mut false_claims) = (Vec::new(), self.unmet(&step.requires));
+        let mut plain = |text: &str| self.bind(text, false, &mut unbound);
+        let heading = plain(step.heading.as_deref().unwrap_or_default());
+        let callout =
+            step.callout.as_ref().map(|callout| Callout { at: plain(&callout.at), text: plain(&callout.text) });
+        let (caption, watch) = (self.prose(&step.caption, &mut unbound), self.prose(&step.watch, &mut unbound));
         for claim in &step.claims {
             let found = self.read(&claim.source);
             if !found.as_ref().is_some_and(|found| claim.states(found)) {
                 false_claims.push(differs(&claim.source, found, &claim.text));
             }
         }
-        let tone = |name: &str| Some((name.to_owned(), self.picture?.tone_of(name)?));
-        let tones = order::map(shown_names(&text).into_iter().filter_map(tone));
         let mismatches = unbound.iter().map(|name| format!("{{{name}}} has no value")).chain(false_claims.clone());
-        BoundText { heading, text, template, tones, mismatches: mismatches.collect(), unbound, false_claims }
+        BoundText {
+            heading,
+            caption,
+            watch,
+            callout,
+            next_label: String::new(),
+            mismatches: mismatches.collect(),
+            unbound,
+            false_claims,
+        }
     }
 }
 

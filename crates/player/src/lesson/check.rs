@@ -136,6 +136,11 @@ fn play(opening: Opening, missing: &mut Vec<InputError>) -> Result<Vec<Vec<Findi
             player.pause();
             player.runs.go(runner.taken.stop);
             findings.extend(check_action(&step, &runner, &mut player));
+            let flaws = runner.prove_goal(&player, &mut |_, _, _| {});
+            findings.extend(flaws.into_iter().map(|flaw| (Severity::Error, flaw)));
+            while runner.has_open_goal() {
+                runner.advance(&mut player);
+            }
             findings.extend(focus(step.focus.as_deref(), &runner.opening));
             findings.extend(runner.take_events().into_iter().filter_map(unanswerable));
             findings.extend(text::check(&step, &runner, &mut player));

@@ -8,12 +8,13 @@ use super::runner::LessonRunner;
 use super::script::uses_console;
 use crate::player::Player;
 
-/// A move that waits for the console.
+/// A move that waits for the console, or for the view of a goal.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Deferred {
     /// The step's button was pressed.
     Advance,
-    Enter(Place),
+    /// A place was asked for, with its goal solved or open.
+    Enter(Place, bool),
 }
 
 impl Opening {
@@ -50,32 +51,60 @@ impl Opening {
     pub(super) fn lacks_console(&self, place: Place) -> bool {
         !(self.has_console)() && self.has_run_console(place)
     }
+
+    /// The views of the goals up to a place. Their solutions are played through the controls of those views.
+    fn goal_views(&self, (act, step): Place) -> impl Iterator<Item = View> {
+        let act = &self.lesson.acts[act];
+        let goals = act.steps[..step.map_or(0, |step| step + 1)].iter().filter(|step| step.goal.is_some());
+        goals.filter_map(|step| View::from_id(step.view.as_ref().or(act.view.as_ref())?))
+    }
+
+    /// Whether a place cannot be reached until the console or a view has loaded.
+    pub(super) fn lacks_part(&self, place: Place) -> bool {
+        self.lacks_console(place) || self.goal_views(place).any(|view| view.definition().is_none())
+    }
 }
 
 impl LessonRunner {
     /// Whether the user has asked for a step that cannot run until the console has loaded. Any other move cancels that.
     pub fn awaits_console(&self) -> bool {
-        self.deferred.is_some()
+        self.awaited_place().is_some_and(|place| self.opening.lacks_console(place))
+    }
+
+    /// The same for the view of a goal.
+    pub fn awaited_view(&self) -> Option<View> {
+        self.opening.goal_views(self.awaited_place()?).find(|view| view.definition().is_none())
+    }
+
+    fn awaited_place(&self) -> Option<Place> {
+        match self.deferred? {
+            Deferred::Advance => self.next_place(),
+            Deferred::Enter(place, _) => Some(place),
+        }
+    }
+
+    fn is_wait_over(&self) -> bool {
+        self.awaited_place().is_some_and(|place| !self.opening.lacks_part(place))
     }
 
     /// Whether the user waits for something that has now loaded: the console, or the view that the text is bound to.
     pub fn can_resume(&self) -> bool {
-        (self.awaits_console() && (self.opening.has_console)())
-            || self.missing_view.is_some_and(|view| view.definition().is_some())
+        self.is_wait_over() || self.missing_view.is_some_and(|view| view.definition().is_some())
     }
 
     /// Takes the step that has waited for the console, or binds the text to the view that was missing.
     pub async fn resume(&mut self, player: &mut Player) {
-        match self.deferred.take_if(|_| (self.opening.has_console)()) {
+        let is_over = self.is_wait_over();
+        match self.deferred.take_if(|_| is_over) {
             Some(Deferred::Advance) => self.advance_in_slices(player).await,
-            Some(Deferred::Enter(place)) => self.enter_act(player, place).await,
+            Some(Deferred::Enter(place, is_solved)) => self.enter_act(player, place, is_solved).await,
             None => self.bind_text(player, player.view()).await,
         }
     }
 
     /// Whether later steps were left out of the rehearsal for lack of the console, which has now loaded.
     pub fn can_complete_rehearsal(&self, player: &Player) -> bool {
-        self.is_rehearsal_short && (self.opening.has_console)() && !self.is_forked(player)
+        self.is_rehearsal_short && (self.opening.has_console)() && !self.is_forked(player) && self.goal.is_none()
     }
 
     /// Rehearses those steps, so that the picture is the one that it would have been with the console.

@@ -25,6 +25,8 @@ pub struct Opening {
     pub act: Option<String>,
     /// The id of a step, to open at its end.
     pub step: Option<String>,
+    /// Opens a goal at the result of its solution.
+    pub is_solved: bool,
     /// Overrides the lesson's view.
     pub view: Option<View>,
     /// Overrides the lesson's focus.
@@ -41,8 +43,10 @@ pub struct Opening {
     pub only_act: bool,
     /// At the end of a step, the play button continues the run instead of replaying the step.
     pub plays_past_steps: bool,
-    /// Settings that views may offer controls for. If absent: those of the lesson, or all for a bare scenario.
+    /// Limits the settings that views offer controls for, which are those of the step, or all for a bare scenario.
     pub adjustable: Option<Vec<String>>,
+    /// What the page has locked. A goal offers everything else that it needs, whatever `adjustable` says.
+    pub locked: Vec<String>,
     /// The commands and the moment of a share link.
     pub saved: Option<(Vec<TimedCommand>, Moment)>,
     /// What the user has completed and answered before.
@@ -66,6 +70,7 @@ impl Opening {
             scenarios,
             act: None,
             step: None,
+            is_solved: false,
             view: None,
             focus: None,
             layers: None,
@@ -75,6 +80,7 @@ impl Opening {
             only_act: false,
             plays_past_steps: false,
             adjustable: None,
+            locked: Vec::new(),
             saved: None,
             progress: Progress::default(),
             verdicts: Verdicts::default(),
@@ -88,13 +94,18 @@ impl Opening {
         let missing = || InputError::new("scenario.unknown", format!("There is no scenario \"{}\".", act.scenario));
         let scenario = self.scenarios.get(&act.scenario).ok_or_else(missing)?;
         let (progress, simulated, has_console) = (&self.progress, &self.simulated, (self.has_console)());
-        Ok(Script { slug: &self.lesson.slug, act, scenario, own, progress, simulated, has_console })
+        Ok(Script { lesson: &self.lesson, act, scenario, own, progress, simulated, has_console })
     }
 
     /// Where an act opens: on its first step if that needs neither a button nor a prediction.
     pub(super) fn first_place(&self, act: usize) -> Place {
         let is_open = |step: &Step| step.ask.is_none() && step.action.as_ref().is_none_or(|action| action.instant);
         (act, self.lesson.acts[act].steps.first().is_some_and(is_open).then_some(0))
+    }
+
+    /// Whether a step id is an alias. An alias stands for a result, so it opens a goal solved.
+    pub(super) fn is_alias(&self, id: &str) -> bool {
+        self.lesson.acts.iter().flat_map(|act| &act.steps).all(|step| step.id != id)
     }
 
     /// A step wins over an act, because a step may move to another act.
@@ -113,8 +124,9 @@ impl Opening {
             acts.iter().position(|act| act.id == id).ok_or_else(|| unknown("act", id, hint()))
         })?;
         let Some(id) = step else { return Ok(self.first_place(act)) };
-        let within =
-            |(index, act): (usize, &Act)| Some((index, Some(act.steps.iter().position(|step| step.id == id)?)));
+        let within = |(index, act): (usize, &Act)| {
+            Some((index, Some(act.steps.iter().position(|step| step.ids().any(|known| known == id))?)))
+        };
         let hint = || suggest::hint(id, acts.iter().flat_map(|act| &act.steps).map(|step| step.id.as_str()));
         acts.iter().enumerate().find_map(within).ok_or_else(|| unknown("step", id, hint()))
     }

@@ -64,7 +64,7 @@ impl Opening {
         if self.step.is_none() {
             self.step = self.last_step_until(at)?;
         }
-        let (runner, mut player) = LessonRunner::open(self)?;
+        let (runner, mut player) = LessonRunner::open(Opening { is_solved: true, ..self })?;
         if let Some(step) = runner.step().filter(|step| step.done.is_none())
             && let Some(refusal) = &runner.taken.refused
         {
@@ -90,6 +90,8 @@ impl Opening {
             }
             let mut taken = at_once(script.take(index, &mut player));
             at_once(script.finish(&mut taken, &mut player));
+            script.open_goal(index, &mut taken);
+            at_once(script.solve(index, &mut taken, &mut player));
             last = Some(step.id.clone());
             if taken.refused.is_some() && step.done.is_none() {
                 break;
@@ -107,6 +109,11 @@ fn check_act(act: &Act, scenario: &Scenario) -> Result<(), InputError> {
     let mut is_unchanged = act.settings == course::Settings::default();
     for (place, step) in act.steps.iter().enumerate() {
         check_view(step.view.as_deref()).map_err(|error| error.at(format!("step[{place}].view")))?;
+        if let Some(goal) = &step.goal {
+            let waits = goal.checks.iter().filter_map(|check| check.wait).chain(goal.play).chain(goal.within);
+            let longest = waits.map(|wait| Time(wait.0)).max().unwrap_or(Time::ZERO);
+            check_length(scenario, longest).map_err(|error| error.at(format!("step[{place}].goal")))?;
+        }
         let Some(action) = &step.action else { continue };
         is_unchanged &= action.commands.is_empty() && action.console.is_none() && action.settings.is_none();
         let Some(until) = action.run_to.map(|until| Time(until.0)) else { continue };

@@ -6,7 +6,8 @@ use course::template::escape_braces;
 use course::{Step, Template};
 use picture::Tone;
 
-use super::binding::escape;
+use super::binding::{self, Prose};
+use super::goal::{GoalPage, GoalState};
 use super::opening::Place;
 use super::runner::LessonRunner;
 use crate::player::Player;
@@ -30,16 +31,24 @@ pub struct Page {
     pub template: Template,
     /// The color of each `show:` name in the text.
     pub tones: BTreeMap<String, Tone>,
-    /// The step's text is not true of what is on screen, so `text` is the view's summary. Offer to reset.
+    /// The step's text describes the lesson's run, and another is on screen. Offer to return.
     pub has_diverged: bool,
+    /// What to watch. It is shown instead of the heading and the text.
+    pub watch: Option<Prose>,
+    /// The heading and the text are empty until the goal is over.
+    pub goal: Option<GoalPage>,
+    /// The configs that decide the result, as `name=value`.
+    pub configs: Vec<String>,
     /// The step is playing.
     pub is_running: bool,
     /// The id of the prediction to ask now, in place of the text.
     pub question: Option<String>,
-    /// The question is about the lesson's run, so asking it undid changes of the user.
+    /// Going on has returned to the lesson's run, which undid changes of the user.
     pub has_undone: bool,
     /// The id of the prediction that this step has settled.
     pub verdict: Option<String>,
+    /// The ids of replaced predictions that the user had answered.
+    pub earlier_verdicts: Vec<String>,
     /// The label of the button; `None` on the last step.
     pub next: Option<String>,
     /// Whether there is a step before.
@@ -55,20 +64,28 @@ impl LessonRunner {
     pub fn page(&self, player: &Player) -> Page {
         let places = self.places();
         let steps = places.iter().filter(|place| place.1.is_some());
-        let has_ended = player.runs.has_reached(self.taken.stop) && !player.transport.is_playing_to(self.taken.stop);
-        let next = self.next_place().map(|_| match self.open_question() {
-            Some(_) if !self.is_asking => "Make a prediction".to_owned(),
-            _ => self.next_label.clone(),
-        });
+        let (has_ended, is_watching) = (self.has_ended(player), self.is_watching(player));
+        let next = match self.goal_state() {
+            Some(GoalState::Open) => Some("Show me".to_owned()),
+            state if is_watching || state == Some(GoalState::Showing) => Some("Skip to the result".to_owned()),
+            _ if self.open_question().is_some() && !self.is_asking => Some("Make a prediction".to_owned()),
+            _ => self.next_place().map(|_| self.bound.next_label.clone()),
+        };
+        let end = self.taken.attempt.as_ref().map_or(self.taken.stop, |attempt| attempt.end);
+        let earlier = self.step().into_iter().flat_map(|step| &step.asked_before);
         let mut page = Page {
             number: steps.clone().filter(|place| **place <= self.place).count(),
             count: steps.count(),
             act: self.act().id.clone(),
             step: self.step().map(|step| step.id.clone()),
             has_diverged: !self.mismatches(player).is_empty(),
-            is_running: player.transport.is_playing_to(self.taken.stop),
+            watch: is_watching.then(|| self.bound.watch.clone()),
+            goal: self.goal.as_ref().map(|goal| goal.page.clone()),
+            configs: self.configs(player),
+            earlier_verdicts: earlier.filter(|id| has_ended && self.is_settled(id)).cloned().collect(),
+            is_running: player.transport.is_playing_to(end),
             question: self.open_question().filter(|_| self.is_asking),
-            has_undone: self.is_asking && self.has_undone,
+            has_undone: self.has_undone && !self.is_on_detour(player),
             verdict: self.step().and_then(|step| step.ask.clone()).filter(|id| has_ended && self.is_settled(id)),
             is_finished: next.is_none() && has_ended && self.step().is_some(),
             next,
@@ -76,14 +93,9 @@ impl LessonRunner {
             problem: self.taken.refused.as_ref().map(ToString::to_string).or_else(|| self.unbound_name()),
             ..Page::default()
         };
-        if page.has_diverged {
-            let summary = player.summary().unwrap_or_default();
-            let summary = if summary.is_empty() { "This run differs from the lesson's.".to_owned() } else { summary };
-            page.heading = "What you see now".to_owned();
-            (page.text, page.template) = (escape(&summary), Template::plain(&summary));
-        } else if page.step.is_some() {
-            (page.heading, page.tones) = (self.bound.heading.clone(), self.bound.tones.clone());
-            (page.text, page.template) = (self.bound.text.clone(), self.bound.template.clone());
+        if page.step.is_some() {
+            let Prose { text, template, tones } = self.bound.caption.clone();
+            (page.heading, page.text, page.template, page.tones) = (self.bound.heading.clone(), text, template, tones);
         } else {
             let text = if self.place.0 == 0 { &self.lesson().intro } else { &self.lesson().question };
             page.heading = self.act().title.clone();
@@ -99,17 +111,24 @@ impl LessonRunner {
         Some(format!("The lesson's text uses {{{name}}}, which has no value in this step."))
     }
 
-    /// Why the step's text is not true of what is on screen. Empty if it is.
-    pub fn mismatches(&self, player: &Player) -> Vec<String> {
-        let mut mismatches = self.bound.mismatches.clone();
-        if self.step().is_some() {
-            if self.is_forked(player) {
-                mismatches.push("the run has other commands".to_owned());
-            } else if player.now() > self.taken.stop.time || !player.runs.has_reached(self.taken.start) {
-                mismatches.push("the playhead is outside the step".to_owned());
-            }
-        }
-        mismatches
+    /// Whether the step is on its way to a result that its text would give away.
+    pub(super) fn is_watching(&self, player: &Player) -> bool {
+        let is_pending = !self.is_reported && !self.has_ended(player) && !self.is_forked(player);
+        is_pending && self.goal.is_none() && !self.bound.watch.text.is_empty()
+    }
+
+    /// The configs that the step shows, as `name=value`.
+    fn configs(&self, player: &Player) -> Vec<String> {
+        let shown = |setting: &String| {
+            let value =
+                binding::current(player.timeline(0).scenario(), setting).or_else(|| self.settings.get(setting))?;
+            Some(format!("{}={value}", setting.split_once('.').map_or(setting.as_str(), |(_, config)| config)))
+        };
+        self.listed_configs().iter().filter_map(shown).collect()
+    }
+
+    pub(super) fn listed_configs(&self) -> &[String] {
+        self.step().and_then(|step| step.configs.as_ref()).unwrap_or(&self.act().configs)
     }
 
     /// Whether the step's `done` condition holds at the playhead; `None` if it has none.

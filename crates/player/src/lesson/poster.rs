@@ -54,7 +54,10 @@ impl Button {
 impl Poster {
     /// Draws an open lesson for a box of each of these sizes.
     pub fn of(runner: &LessonRunner, player: &Player, sizes: &[Size]) -> Poster {
-        let page = runner.page(player);
+        let mut page = runner.page(player);
+        if let Some(goal) = page.goal.take().filter(|goal| !goal.is_over()) {
+            (page.heading, page.text, page.tones) = (goal.task, goal.text.text, goal.text.tones);
+        }
         let still = |&size: &Size| {
             let drawn = Size::new((size.width / size.zoom()).floor(), (size.height / size.zoom()).floor());
             let mut player = player.clone();

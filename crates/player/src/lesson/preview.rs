@@ -11,9 +11,10 @@ use super::opening::Opening;
 use super::review::review;
 
 const SIZE: Size = Size::new(560.0, 300.0);
-/// A learner's pace in technical text, and the time to take in a picture or answer a prediction.
+/// A learner's pace in technical text, and the time to take in a picture, meet a goal or answer a prediction.
 const WORDS_PER_MINUTE: u64 = 130;
 const SECONDS_PER_STEP: u64 = 12;
+const SECONDS_PER_GOAL: u64 = 30;
 const SECONDS_PER_PREDICTION: u64 = 30;
 
 /// An entry of `lessons/previews.json`.
@@ -37,6 +38,7 @@ impl Preview {
         let words: usize = played.clone().map(|step| step.page.text.split_whitespace().count()).sum();
         let seconds = words as u64 * 60 / WORDS_PER_MINUTE
             + played.clone().map(|step| SECONDS_PER_STEP + step.micros / 1_000_000).sum::<u64>()
+            + main.iter().filter(|step| step.goal.is_some()).count() as u64 * SECONDS_PER_GOAL
             + main.iter().filter(|step| step.ask.is_some()).count() as u64 * SECONDS_PER_PREDICTION;
         let shown = steps.iter().find(|step| step.page.step.as_deref() == frame).or(played.last());
         let picture = shown.and_then(|step| step.player.clone().picture(SIZE));

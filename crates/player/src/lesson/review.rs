@@ -1,5 +1,7 @@
 //! Presses every button of a lesson and looks at each step, for the tests and the contact sheet.
 
+mod rules;
+
 use std::rc::Rc;
 
 use engine::InputError;
@@ -9,7 +11,9 @@ use super::binding::shown_names;
 use super::opening::Opening;
 use super::page::Page;
 use super::runner::LessonRunner;
+use super::script::uses_console;
 use crate::player::Player;
+pub use rules::course_flaws;
 
 /// One frame of a 50 Hz screen, in microseconds.
 const FRAME: u64 = 20_000;
@@ -17,7 +21,6 @@ const FRAME: u64 = 20_000;
 const FRAMES_MAX: u64 = 3_000;
 /// Something has to move within this many frames of a click.
 const FRAMES_UNTIL_MOTION: u64 = 15;
-const WORDS_MAX: usize = 60;
 
 /// A step as a learner gets to see it.
 #[derive(Clone, Debug)]
@@ -26,6 +29,8 @@ pub struct ReviewedStep {
     pub page: Page,
     /// Three frames on the way, if it plays, and the last.
     pub frames: Vec<Rc<Picture>>,
+    /// A goal when it is set, and after each move of its solution and its mistakes.
+    pub moves: Vec<(String, Page, Rc<Picture>)>,
     /// The player at its end.
     pub player: Player,
     /// How long it plays at normal speed, in microseconds.
@@ -85,31 +90,75 @@ fn watch(
             flaws.push("nothing moves within 300 ms of the click".to_owned());
         }
     });
+    runner.settle(player);
+    if runner.is_done(player) == Some(false) {
+        flaws.push(format!("its condition does not hold at {}: {:?}", player.now(), runner.taken.refused));
+    }
+    let moves = try_goal(runner, player, &[other_sizes, &[size]].concat(), &mut flaws);
     look(player);
-    runner.sync(player);
     let page = runner.step().map(|_| runner.page(player))?;
     flaws.extend(runner.mismatches(player));
-    if runner.is_done(player) == Some(false) {
-        flaws.push(format!("its condition does not hold at {}: {:?}", player.now(), page.problem));
-    }
-    let words = page.text.split_whitespace().count();
-    if words > WORDS_MAX || page.next.as_ref().is_some_and(|label| label.contains('{')) {
-        flaws.push(format!("it has {words} words, and the button {:?}", page.next));
+    flaws.extend(rules::page_flaws(runner, &page, has_played));
+    if let Some((last, _)) = frames.last() {
+        if runner.bound.callout.is_some() && last.item("callout").is_none() {
+            flaws.push("its callout points at nothing".to_owned());
+        }
+        if before.is_some_and(|before| before.items == last.items) && !runner.step().is_some_and(uses_console) {
+            flaws.push("its picture is that of the step before".to_owned());
+        }
     }
     for (index, (picture, others)) in frames.iter().enumerate() {
+        let is_pending = index + 1 < frames.len() && (page.goal.is_some() || !runner.bound.watch.text.is_empty());
+        let names = shown_names(if is_pending { &runner.bound.watch.text } else { &page.text });
         for frame in others.iter().chain([picture]) {
             let place =
                 format!("frame {} of {} at {} x {}", index + 1, frames.len(), frame.size.width, frame.size.height);
-            flaws.extend(check::flaws(frame, &shown_names(&page.text)).iter().map(|flaw| format!("{place}: {flaw}")));
+            flaws.extend(check::flaws(frame, &names).iter().map(|flaw| format!("{place}: {flaw}")));
         }
     }
     Some(ReviewedStep {
         page,
+        moves,
         frames: frames.into_iter().map(|(picture, _)| picture).collect(),
         player: player.clone(),
         micros: if has_played { count * FRAME } else { 0 },
         flaws,
     })
+}
+
+/// Proves an open goal, and then lets "Show me" meet it. The returned pictures have the last of the sizes.
+fn try_goal(
+    runner: &mut LessonRunner,
+    player: &mut Player,
+    sizes: &[Size],
+    flaws: &mut Vec<String>,
+) -> Vec<(String, Page, Rc<Picture>)> {
+    let mut moves = Vec::new();
+    if !runner.has_open_goal() {
+        return moves;
+    }
+    let mut look = |name: &str, runner: &LessonRunner, player: &mut Player| {
+        let page = runner.page(player);
+        let goal = page.goal.clone().unwrap_or_default();
+        let texts = goal.hint.iter().flat_map(|hint| [hint, &goal.text]).chain(&goal.reply);
+        let names: Vec<&str> = texts.flat_map(|prose| shown_names(&prose.text)).collect();
+        let mut pictures: Vec<_> = sizes.iter().filter_map(|size| player.picture(*size)).collect();
+        for picture in &pictures {
+            let found = check::flaws(picture, &names);
+            flaws.extend(found.iter().map(|flaw| format!("after {name}, {} px wide: {flaw}", picture.size.width)));
+        }
+        moves.extend(pictures.pop().map(|picture| (name.to_owned(), page, picture)));
+    };
+    let (mut hinted, mut copy) = (runner.clone(), player.clone());
+    hinted.hint(&mut copy);
+    look("Hint", &hinted, &mut copy);
+    let unproved = runner.prove_goal(player, &mut look);
+    flaws.extend(unproved.iter().map(InputError::to_string));
+    while runner.has_open_goal() {
+        runner.advance(player);
+    }
+    play(player, |_, _| {});
+    moves
 }
 
 /// Ticks until nothing moves; the number of frames.

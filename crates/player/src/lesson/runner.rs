@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use course::slices::{at_once, pause};
-use course::{Act, Answer, Control, Lesson, Panel, Progress, Settings, Step};
+use course::slices::at_once;
+use course::{Act, Answer, Lesson, Panel, Progress, Settings, Step};
 use engine::timeline::TimedCommand;
 use engine::{InputError, Moment, Scenario};
-use picture::Action;
 use views::View;
 
-use super::binding::{self, BoundText, Sources};
+use super::binding::{self, BoundText};
+use super::goal::OpenGoal;
 use super::needs::Deferred;
 use super::opening::{Opening, Place};
 use super::script::{self, Script, Taken};
@@ -44,14 +44,17 @@ pub struct LessonRunner {
     pub(super) place: Place,
     /// What the user has changed.
     pub(super) own: Settings,
+    /// The part of that which the embedding page has set. It is no detour, and stays for the next step.
+    pub(super) kept: Settings,
     pub(super) settings: Settings,
     pub(super) panels: BTreeSet<Panel>,
     pub(super) taken: Taken,
     /// The [`command_signature`] after the steps so far; `None` for a run that came from a link.
-    pub(super) scripted: Option<(usize, Option<engine::Time>)>,
+    pub(super) scripted: Option<Signature>,
     pub(super) bound: BoundText,
-    /// The label of the next step's button, bound like the text.
-    pub(super) next_label: String,
+    /// The step's text for the lesson's own run, which stays during a detour.
+    pub(super) lesson_text: Option<BoundText>,
+    pub(super) goal: Option<OpenGoal>,
     /// The text's view, if the text was bound without it.
     pub(super) missing_view: Option<View>,
     /// What the user has asked for while the console was missing.
@@ -59,11 +62,12 @@ pub struct LessonRunner {
     /// The rehearsal was made without the console, which the act uses.
     pub(super) is_rehearsal_short: bool,
     pub(super) is_asking: bool,
-    /// Asking the question undid changes of the user.
+    /// Going on to this step or question undid changes of the user.
     pub(super) has_undone: bool,
     /// The predictions that are not asked under the settings that the lesson was opened with.
     pub(super) unfit_questions: Vec<String>,
-    is_reported: bool,
+    /// The step has reached its result.
+    pub(super) is_reported: bool,
     events: Vec<LessonEvent>,
 }
 
@@ -84,10 +88,16 @@ impl LessonRunner {
         }
         let (saved, given) = (opening.saved.take(), opening.settings.clone());
         let script = opening.script(place.0, &given)?;
-        let own = binding::without(&given, &script.written_settings(place.1), |own, written| own == written);
-        let (mut player, taken) = Script { own: &own, ..script }.replay(place.1).await?;
+        let is_solved = opening.is_solved || opening.step.as_ref().is_some_and(|id| opening.is_alias(id));
+        let mut own = binding::without(&given, &script.written_settings(place.1), |own, written| own == written);
+        if saved.is_some() && place.1.is_some_and(|step| script.act.steps[step].goal.is_some()) {
+            // The settings of the link are moves toward the goal.
+            own = Settings::default();
+        }
+        let (mut player, taken) = Script { own: &own, ..script }.replay(place.1, is_solved).await?;
         opening.settings = if saved.is_some() { Settings::default() } else { own.clone() };
         let mut runner = LessonRunner {
+            kept: opening.settings.clone(),
             opening,
             place,
             settings: Settings::default(),
@@ -96,7 +106,8 @@ impl LessonRunner {
             taken: taken.clone(),
             scripted: None,
             bound: BoundText::default(),
-            next_label: String::new(),
+            lesson_text: None,
+            goal: None,
             missing_view: None,
             deferred: None,
             is_rehearsal_short: false,
@@ -114,7 +125,7 @@ impl LessonRunner {
         if let Some((commands, moment)) = saved {
             runner.restore(&mut player, &given, &commands, moment)?;
         }
-        runner.sync(&player);
+        runner.settle_in_slices(&mut player).await;
         Ok((runner, player))
     }
 
@@ -138,16 +149,22 @@ impl LessonRunner {
         } else {
             player.runs.go(Position::at(at))
         }
+        if self.scripted.is_none() {
+            self.adopt_attempt(player);
+        }
         Ok(())
     }
 
-    /// Presses the step's button: asks the next prediction, or takes the next step.
+    /// Presses the step's button: shows a goal's solution, skips to a result, asks a prediction, or takes the next step.
     pub fn advance(&mut self, player: &mut Player) {
         at_once(self.advance_in_slices(player));
     }
 
     /// Takes the next step on copies, so that its runs and its prediction are known when the button is pressed.
     pub async fn prepare_next(mut self, mut player: Player) {
+        if self.has_open_goal() {
+            return;
+        }
         self.is_asking = true;
         self.advance_in_slices(&mut player).await;
         player.prepare().await;
@@ -155,50 +172,64 @@ impl LessonRunner {
 
     /// [`LessonRunner::advance`] with pauses.
     pub async fn advance_in_slices(&mut self, player: &mut Player) {
-        let Some(next) = self.next_place() else { return };
-        let is_forked = self.is_forked(player);
-        if !is_forked && (self.step().is_some() || !player.runs.has_reached(self.taken.stop)) {
-            player.pause();
-            player.runs.go_in_slices(self.taken.stop, None).await;
-            self.sync(player);
+        if self.has_open_goal() {
+            return self.show_solution(player).await;
+        } else if self.is_watching(player) {
+            return self.skip_to_result(player);
         }
+        let Some(next) = self.next_place() else { return };
+        let (was_asking, was_goal) = (self.is_asking, self.goal.is_some());
+        let has_undone = self.return_to_lesson(player).await;
         match self.open_question() {
-            Some(id) if !self.is_asking => {
-                self.has_undone = self.return_to_question(player, &id).await;
-                return self.is_asking = true;
-            }
+            Some(_) if !was_asking => return (self.is_asking, self.has_undone) = (true, has_undone),
             Some(id) => self.answer_in_slices(player, &id, None).await,
             None => {}
         }
-        if self.opening.lacks_console(next) {
+        if self.opening.lacks_part(next) {
             return self.deferred = Some(Deferred::Advance);
         }
-        let (true, Some(index)) = (next.0 == self.place.0, next.1) else { return self.enter_act(player, next).await };
-        // The next text is about the lesson's run, not about one that the user has changed by commands.
-        if is_forked {
-            self.replay_to(player, self.place, self.own.clone()).await.ok();
+        match next {
+            (act, Some(index)) if act == self.place.0 => self.take_step(player, index, was_goal).await,
+            _ => self.enter_act(player, next, false).await,
         }
+        self.has_undone = has_undone;
+    }
+
+    /// Starts the next step of the act.
+    async fn take_step(&mut self, player: &mut Player, index: usize, follows_goal: bool) {
+        let next = (self.place.0, Some(index));
         let action = self.act().steps[index].action.clone().unwrap_or_default();
         if let Some(written) = &action.settings {
-            // The step shows its change against the lesson's run, even if the user has made that change already.
-            let own = binding::without(&self.own, written, |_, _| true);
-            if own != self.own {
-                self.replay_to(player, self.place, own).await.ok();
+            // The step shows its change against the lesson's run, even if the page has made that change already.
+            self.kept = binding::without(&self.kept, written, |_, _| true);
+            if self.kept != self.own {
+                self.replay_to(player, self.place, self.kept.clone()).await.ok();
             }
         }
         let Ok(script) = self.opening.script(next.0, &self.own) else { return };
         let begins_bar = script::begins_bar(&self.act().steps[index], player.now());
         let before = if begins_bar { Vec::new() } else { script.bar(self.place.1, &self.taken) };
         let mut taken = Taken { before, ..script.take(index, player).await };
-        self.place = next;
+        (self.place, self.lesson_text, self.is_reported) = (next, None, false);
         // The step is simulated once, here. Its copies and the playback then find checkpoints.
         script.finish(&mut taken, player).await;
+        script.open_goal(index, &mut taken);
         player.runs.go_in_slices(if action.instant { taken.stop } else { taken.start }, None).await;
         if !action.instant && taken.start != taken.stop {
             player.play_to(taken.stop);
         }
-        self.update_for_place(player, taken, begins_bar).await;
-        self.sync(player);
+        let is_new_bar = begins_bar || follows_goal || taken.attempt.is_some();
+        self.update_for_place(player, taken, is_new_bar).await;
+    }
+
+    /// Jumps to the end of the step, unless the user has changed its run.
+    pub fn skip_to_result(&mut self, player: &mut Player) {
+        if !self.is_forked(player) && !self.has_open_goal() {
+            player.pause();
+            player.runs.go(self.taken.stop);
+            self.sync(player);
+            self.annotate(player);
+        }
     }
 
     /// Goes to the end of the step before.
@@ -211,8 +242,8 @@ impl LessonRunner {
         self.deferred = None;
         match self.previous_place() {
             _ if self.is_asking => self.is_asking = false,
-            Some(place) if place.0 != self.place.0 => self.enter_act(player, place).await,
-            Some(place) => drop(self.replay_to(player, place, self.own.clone()).await),
+            Some(place) if place.0 != self.place.0 => self.enter_act(player, place, true).await,
+            Some(place) => drop(self.replay_to(player, place, self.kept.clone()).await),
             None => {}
         }
     }
@@ -222,7 +253,8 @@ impl LessonRunner {
         if !self.act().steps.is_empty() {
             self.opening.settings = Settings::default();
         }
-        at_once(self.replay_to(player, self.place, self.opening.settings.clone())).ok();
+        self.kept = self.opening.settings.clone();
+        at_once(self.replay(player, self.place, self.kept.clone(), !self.has_open_goal())).ok();
     }
 
     /// The play button: pauses, resumes the step, or plays it again. Without steps it plays the run.
@@ -231,6 +263,8 @@ impl LessonRunner {
         let plays_on = self.step().is_none() || self.opening.plays_past_steps;
         if player.is_playing() {
             player.pause();
+        } else if self.goal.is_some() && !plays_on {
+            self.play_turn(player);
         } else if plays_on && player.runs.has_reached(stop) || self.is_forked(player) {
             // A sandbox has no start to go back to: what lies before its first picture only sets the scene.
             if !player.play() && self.opening.sandbox.is_none() {
@@ -254,7 +288,7 @@ impl LessonRunner {
     /// # Errors
     /// If there is no such act.
     pub fn open_act(&mut self, player: &mut Player, id: &str) -> Result<(), InputError> {
-        self.opening.find(Some(id), None).map(|place| at_once(self.enter_act(player, place)))
+        self.opening.find(Some(id), None).map(|place| at_once(self.enter_act(player, place, false)))
     }
 
     /// Goes to the end of a step, by its id.
@@ -262,22 +296,7 @@ impl LessonRunner {
     /// # Errors
     /// If there is no such step.
     pub fn open_step(&mut self, player: &mut Player, id: &str) -> Result<(), InputError> {
-        self.opening.find(None, Some(id)).map(|place| at_once(self.enter_act(player, place)))
-    }
-
-    /// Does what was asked for in the picture.
-    ///
-    /// # Errors
-    /// That of the setting or the command.
-    pub fn perform(&mut self, player: &mut Player, action: &Action) -> Result<(), InputError> {
-        match action {
-            Action::Set(name, value) if name != views::QUERY => self.set(player, name, value),
-            Action::Set(..) | Action::Select(_) | Action::Focus(_) => {
-                player.perform(action).map(|()| at_once(self.bind_text(player, player.view())))
-            }
-            Action::Reset => self.press_reset(player),
-            _ => player.perform(action),
-        }
+        self.opening.find(None, Some(id)).map(|place| at_once(self.enter_act(player, place, self.opening.is_alias(id))))
     }
 
     /// Answers a prediction, or skips it with `None`. The next press of the button takes its step.
@@ -289,7 +308,9 @@ impl LessonRunner {
     pub async fn answer_in_slices(&mut self, player: &mut Player, id: &str, answer: Option<Answer>) {
         let lesson = Rc::clone(&self.opening.lesson);
         let Some(prediction) = lesson.prediction(id) else { return };
-        self.return_to_question(player, id).await;
+        if self.is_asking && self.is_on_detour(player) {
+            self.return_to_lesson(player).await;
+        }
         let act = prediction.act.as_deref().and_then(|act| lesson.act(act)).unwrap_or(self.act());
         let settings = if act.id == self.act().id { self.settings.clone() } else { act.settings.clone() };
         let Some(scenario) = self.opening.scenarios.get(&act.scenario).cloned() else { return };
@@ -305,20 +326,43 @@ impl LessonRunner {
 
     /// Notices that the step has reached its end. Call it after the player has moved.
     pub fn sync(&mut self, player: &Player) {
-        let Some(step) = self.step().map(|step| step.id.clone()) else { return };
-        if self.is_reported
-            || !player.runs.has_reached(self.taken.stop)
-            || player.transport.is_playing_to(self.taken.stop)
-        {
-            return;
-        }
+        let Some(step) = self.step().filter(|_| !self.is_reported && self.has_ended(player)) else { return };
+        let (act, ids) = (self.act().id.clone(), [&step.aliases[..], std::slice::from_ref(&step.id)].concat());
         self.is_reported = true;
-        self.opening.progress.complete(&self.opening.lesson.slug, &step);
-        let act = self.act().id.clone();
-        self.events.push(LessonEvent::StepCompleted { act: act.clone(), step });
+        // A page may be waiting for one of the steps that this one has replaced.
+        for step in ids {
+            self.opening.progress.complete(&self.opening.lesson.slug, &step);
+            self.events.push(LessonEvent::StepCompleted { act: act.clone(), step });
+        }
         if self.place.1 == self.act().steps.len().checked_sub(1) {
             self.events.push(LessonEvent::ActCompleted { act });
         }
+    }
+
+    /// Whether the step has reached its result.
+    pub(super) fn has_ended(&self, player: &Player) -> bool {
+        let stop = self.taken.stop;
+        !self.has_open_goal() && player.runs.has_reached(stop) && !player.transport.is_playing_to(stop)
+    }
+
+    /// Whether [`LessonRunner::settle`] would change the player.
+    pub fn is_unsettled(&self, player: &Player) -> bool {
+        let annotations = self.annotations(player);
+        self.is_goal_due(player) || *player.viewport().annotations() != annotations
+    }
+
+    /// Reacts to where the player has got to: judges a goal, continues "Show me", and shows or hides the callout.
+    pub fn settle(&mut self, player: &mut Player) {
+        at_once(self.settle_in_slices(player));
+    }
+
+    /// [`LessonRunner::settle`] with pauses.
+    pub async fn settle_in_slices(&mut self, player: &mut Player) {
+        while self.is_goal_due(player) {
+            self.continue_goal(player).await;
+        }
+        self.sync(player);
+        self.annotate(player);
     }
 
     /// What has happened since the last call.
@@ -329,35 +373,56 @@ impl LessonRunner {
     /// Forgets the progress and the answers of this lesson, and starts it again.
     pub fn forget(&mut self, player: &mut Player) {
         self.opening.progress.lessons.remove(&self.opening.lesson.slug);
+        self.is_reported = false;
         self.opening.verdicts.forget(&self.opening.lesson.slug);
-        at_once(self.enter_act(player, self.opening.first_place(if self.opening.only_act { self.place.0 } else { 0 })));
+        at_once(self.enter_act(
+            player,
+            self.opening.first_place(if self.opening.only_act { self.place.0 } else { 0 }),
+            false,
+        ));
     }
 
     /// The settings that the lesson was opened with carry over to another act if they fit it.
-    pub(super) async fn enter_act(&mut self, player: &mut Player, place: Place) {
-        if self.opening.lacks_console(place) {
-            self.deferred = Some(Deferred::Enter(place));
-        } else if self.replay_to(player, place, self.opening.settings.clone()).await.is_err()
-            && let Err(error) = self.replay_to(player, place, Settings::default()).await
-        {
-            self.taken.refused = Some(error);
+    pub(super) async fn enter_act(&mut self, player: &mut Player, place: Place, is_solved: bool) {
+        if self.opening.lacks_part(place) {
+            return self.deferred = Some(Deferred::Enter(place, is_solved));
+        }
+        for settings in [self.opening.settings.clone(), Settings::default()] {
+            self.kept = settings.clone();
+            match self.replay(player, place, settings, is_solved).await {
+                Ok(()) => break,
+                Err(error) => self.taken.refused = Some(error),
+            }
         }
     }
 
-    /// Goes to the end of a step at once.
+    /// Goes to the result of a step at once.
     pub(super) async fn replay_to(
         &mut self,
         player: &mut Player,
         place: Place,
         own: Settings,
     ) -> Result<(), InputError> {
-        let (fresh, taken) = self.opening.script(place.0, &own)?.replay(place.1).await?;
+        self.replay(player, place, own, true).await
+    }
+
+    /// The same, but a goal is left open unless `is_solved`.
+    pub(super) async fn replay(
+        &mut self,
+        player: &mut Player,
+        place: Place,
+        own: Settings,
+        is_solved: bool,
+    ) -> Result<(), InputError> {
+        let (fresh, taken) = self.opening.script(place.0, &own)?.replay(place.1, is_solved).await?;
         let baseline = fresh.viewport().baseline();
         player.replace_with_replay(fresh);
         player.viewport().set_baseline(baseline);
+        if place != self.place {
+            (self.lesson_text, self.is_reported) = (None, false);
+        }
         (self.place, self.own) = (place, own);
         self.update_for_place(player, taken, true).await;
-        self.sync(player);
         Ok(())
     }
 
@@ -369,74 +434,23 @@ impl LessonRunner {
             player.viewport().set_rehearsal(rehearsal);
             self.is_rehearsal_short = !script.has_console && script.act.steps.iter().any(script::uses_console);
         }
-        (self.settings, self.panels) = (script.settings(self.place.1), script.panels(self.place.1));
+        self.settings = taken.attempt.as_ref().map_or_else(|| script.settings(self.place.1), |it| it.settings.clone());
+        self.panels = script.panels(self.place.1);
         (self.taken, self.scripted) = (taken, Some(command_signature(player)));
-        (self.is_asking, self.is_reported, self.deferred) = (false, false, None);
+        (self.is_asking, self.has_undone, self.deferred) = (false, false, None);
         self.unfit_questions = self.find_unfit_questions();
         player.set_subject(self.subject(player.subject()));
         player.set_hides_future(self.has_question_ahead());
-        self.bind_text(player, self.opening.view.unwrap_or(self.written_view(player))).await;
+        player.set_view(self.opening.view.unwrap_or(self.written_view(player)));
+        self.goal = self.entered_goal(player).await;
+        self.bind_text(player, player.view()).await;
+        self.sync(player);
+        self.annotate(player);
     }
 
-    /// Binds the step's text to its own view at its end, and then shows `shown`.
-    pub(super) async fn bind_text(&mut self, player: &mut Player, shown: View) {
-        player.set_view(shown);
-        let view = self.written_view(player);
-        self.missing_view = view.definition().is_none().then_some(view);
-        let Ok(script) = self.opening.script(self.place.0, &self.own) else { return };
-        let mut bound = BoundText::default();
-        self.next_label = self.next_action_label();
-        // An introduction has only its button to bind.
-        if self.step().is_some() || self.next_label.contains(['{', '}']) {
-            let mut copy = player.copy_in_view(view);
-            copy.set_subject(self.subject_of_text(player.subject()));
-            copy.runs.go_in_slices(self.taken.stop, None).await;
-            // In the rehearsal, the end of that instant would include the commands of the next step.
-            let stop = copy.runs.position();
-            let is_shown = shown == view && copy.subject() == player.subject();
-            let picture = (if is_shown { &*player } else { &copy }).picture_at(stop).await;
-            pause().await;
-            let sources = Sources {
-                picture: picture.as_deref(),
-                snapshot: &copy.snapshot(0, 64),
-                audit: copy.timeline(0).observer().audit(),
-                settings: &self.settings,
-            };
-            bound = self.step().map(|step| sources.bind_step(step)).unwrap_or_default();
-            let is_as_written = self.own == self.opening.settings
-                && self.step().is_some_and(|step| step.select == player.subject().selection);
-            if self.lesson().is_own && is_as_written && picture.is_some() {
-                // An unknown name is a typo or plain text, such as `orders-{shard}`. The page reports it.
-                bound.mismatches.clone_from(&bound.false_claims);
-            }
-            let label = sources.bind(&self.next_label, false, &mut bound.unbound);
-            if self.step().is_some() || bound.unbound.is_empty() {
-                self.next_label = label;
-            }
-        }
-        let changed = binding::changed_settings(script.scenario, &script.written_settings(self.place.1), &self.own);
-        let unfollowed = changed.iter().filter(|name| self.step().is_some_and(|step| !step.follows.contains(name)));
-        bound.mismatches.extend(unfollowed.map(|name| format!("{name} was changed")));
-        self.bound = bound;
-    }
-
-    /// The view that the lesson names, or else one that suits the run.
-    fn written_view(&self, player: &Player) -> View {
-        let id = self.step().and_then(|step| step.view.as_deref()).or(self.act().view.as_deref());
-        id.and_then(View::from_id).unwrap_or_else(|| suiting(player))
-    }
-
-    /// The views that the lesson uses on its main path and in the open act, and the one that it was opened in.
-    pub fn views(&self, player: &Player) -> Vec<View> {
-        let acts = self.opening.lesson.acts.iter().filter(|act| !act.deeper || act.id == self.act().id);
-        let ids = acts.flat_map(|act| act.view.iter().chain(act.steps.iter().flat_map(|step| &step.view)));
-        let mut views = Vec::new();
-        for view in ids.filter_map(|id| View::from_id(id)).chain([self.written_view(player)]).chain(self.opening.view) {
-            if !views.contains(&view) {
-                views.push(view);
-            }
-        }
-        views
+    /// The open act under the user's settings.
+    pub(super) fn script(&self) -> Script<'_> {
+        self.opening.script(self.place.0, &self.own).expect("the open act has its scenario")
     }
 
     /// Whether the run has commands that are not the lesson's.
@@ -469,22 +483,6 @@ impl LessonRunner {
         &self.settings
     }
 
-    /// The controls of the act, the most useful first. Those that mean nothing to its scenario are left out.
-    pub fn controls(&self) -> Vec<&Control> {
-        let lesson = &self.opening.lesson;
-        let fits = |control: &&Control| {
-            let with = |choice: &course::Choice| {
-                let mut settings = self.act().settings.clone();
-                settings.set(&control.setting, &choice.value).is_ok() && settings.apply(self.scenario()).is_ok()
-            };
-            control.choices.is_empty() || control.choices.iter().any(with)
-        };
-        match &self.act().controls {
-            Some(settings) => settings.iter().filter_map(|setting| lesson.control(setting)).collect(),
-            None => lesson.controls.iter().filter(fits).collect(),
-        }
-    }
-
     /// The panels that the act and its steps so far have opened.
     pub fn panels(&self) -> &BTreeSet<Panel> {
         &self.panels
@@ -502,12 +500,9 @@ impl LessonRunner {
 }
 
 /// The number of commands and the time of the last, which the user may have dragged.
-fn command_signature(player: &Player) -> (usize, Option<engine::Time>) {
+pub(super) type Signature = (usize, Option<engine::Time>);
+
+pub(super) fn command_signature(player: &Player) -> Signature {
     let commands = player.timeline(0).commands();
     (commands.len(), commands.last().map(|last| last.moment.time))
-}
-
-fn suiting(player: &Player) -> View {
-    let timeline = player.timeline(0);
-    View::suiting(timeline.scenario(), timeline.commands().iter().map(|timed| &*timed.command))[0]
 }

@@ -4,12 +4,13 @@ use std::collections::BTreeSet;
 
 use course::condition::{EVENTS_SEEN_MAX, kind_of};
 use course::slices::{pause, pause_at_entry};
-use course::{Act, Condition, Observation, Progress, Settings, Step, StepAction};
+use course::{Act, Condition, Goal, Lesson, Observation, Progress, Settings, Step, StepAction};
 use engine::order;
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, Event, InputError, Scenario, Time};
 use views::View;
 
+use super::goal::Attempt;
 use crate::animation::Rehearsal;
 use crate::player::Player;
 use crate::position::Position;
@@ -25,7 +26,7 @@ const WAIT_MAX: Duration = Duration::from_secs(600);
 /// An act under the user's own settings.
 #[derive(Clone, Copy)]
 pub struct Script<'a> {
-    pub slug: &'a str,
+    pub lesson: &'a Lesson,
     pub act: &'a Act,
     pub scenario: &'a Scenario,
     pub own: &'a Settings,
@@ -49,6 +50,8 @@ pub struct Taken {
     pub console_error: Option<String>,
     /// Where its time bar begins, and where the earlier steps on that bar ended. Empty if the bar begins with it.
     pub before: Vec<Position>,
+    /// The moves made so far, if the step is a goal.
+    pub attempt: Option<Attempt>,
 }
 
 impl Taken {
@@ -63,6 +66,7 @@ impl Taken {
             refused: None,
             console_error: None,
             before: Vec::new(),
+            attempt: None,
         }
     }
 }
@@ -87,6 +91,7 @@ pub fn restarts(step: &Step) -> bool {
 /// Whether a step runs a command line.
 pub fn uses_console(step: &Step) -> bool {
     step.action.as_ref().is_some_and(|action| action.console.is_some())
+        || step.goal.as_ref().is_some_and(Goal::uses_console)
 }
 
 /// Whether a step that is taken at `now` begins a new time bar.
@@ -98,9 +103,28 @@ pub fn begins_bar(step: &Step, now: Time) -> bool {
 impl Script<'_> {
     /// The settings that the lesson itself has at a step, or before the first.
     pub fn written_settings(&self, step: Option<usize>) -> Settings {
-        let steps = &self.act.steps[..step.map_or(0, |step| step + 1)];
-        let last = steps.iter().rev().find_map(|step| step.action.as_ref()?.settings.as_ref());
-        last.map_or_else(|| self.act.settings.clone(), |over| self.act.settings.with(over))
+        let count = step.map_or(0, |step| step + 1);
+        self.written_until(count, count)
+    }
+
+    /// The lesson's settings after the actions of the first `actions` steps, and the solutions of the first `goals`.
+    fn written_until(&self, actions: usize, goals: usize) -> Settings {
+        let mut settings = self.act.settings.clone();
+        for (index, step) in self.act.steps[..actions].iter().enumerate() {
+            if let Some(over) = step.action.as_ref().and_then(|action| action.settings.as_ref()) {
+                settings = self.act.settings.with(over);
+            }
+            for (name, value) in step.goal.iter().filter(|_| index < goals).flat_map(Goal::switches) {
+                // A setting that is refused is reported when the solution is played.
+                settings = settings.switched(&Settings::default(), self.scenario, name, value).unwrap_or(settings);
+            }
+        }
+        settings
+    }
+
+    /// The settings after a step's action, and before the solution of its goal.
+    pub fn scene_settings(&self, index: usize) -> Settings {
+        self.written_until(index + 1, index).with(self.own)
     }
 
     pub fn settings(&self, step: Option<usize>) -> Settings {
@@ -110,7 +134,7 @@ impl Script<'_> {
     /// Runs a step's commands. The player ends up somewhere between the step's start and its stop.
     pub async fn take(&self, index: usize, player: &mut Player) -> Taken {
         player.pause();
-        let (step, settings) = (&self.act.steps[index], self.settings(Some(index)));
+        let (step, settings) = (&self.act.steps[index], self.scene_settings(index));
         if restarts(step) {
             match new_player(self.scenario, &settings, &[]) {
                 Ok(fresh) => {
@@ -144,8 +168,8 @@ impl Script<'_> {
 
     /// A step's commands under the switches in force and the user's own settings.
     fn adapted(&self, index: usize, commands: &[Command], player: &Player) -> Vec<Command> {
-        let written = Settings { variations: Default::default(), ..self.written_settings(Some(index)) };
-        let is_varied = !commands.is_empty() && written != self.settings(Some(index));
+        let written = Settings { variations: Default::default(), ..self.written_until(index + 1, index) };
+        let is_varied = !commands.is_empty() && written != self.scene_settings(index);
         let Some(Ok(written)) = is_varied.then(|| written.apply(self.scenario)) else { return commands.to_vec() };
         let run = player.timeline(0);
         let mut carrier = variation::Carrier::after(&written, run.scenario(), run.commands(), run.moment());
@@ -164,7 +188,7 @@ impl Script<'_> {
         let (here, horizon) = (player.runs.position(), player.runs.horizon());
         let mut events = player.runs.timelines_mut()[0].recent_from(taken.first_event, EVENTS_SEEN_MAX, &|_| true);
         let known = events.len();
-        let settings = self.settings(Some(index));
+        let settings = self.scene_settings(index);
         let done = self.act.steps[index].done.as_ref().filter(|_| action.run);
         let is_over = |player: &Player, events: &[Event]| match (&action.step_to, done) {
             (Some(kind), _) => events[known..].iter().any(|event| kind_of(event) == kind),
@@ -199,7 +223,7 @@ impl Script<'_> {
         stop
     }
 
-    fn holds(
+    pub fn holds(
         &self,
         done: &Condition,
         step: (usize, &Settings),
@@ -216,7 +240,7 @@ impl Script<'_> {
             refused: &taken.refused.as_ref().map(InputError::to_string).unwrap_or_default(),
             panels: &self.panels(Some(step.0)),
             progress: self.progress,
-            lesson: self.slug,
+            lesson: &self.lesson.slug,
         })
     }
 
@@ -233,13 +257,16 @@ impl Script<'_> {
         order::set(actions.flat_map(|action| &action.open).chain(&self.act.panels).copied())
     }
 
-    /// A player at the end of a step, having taken all steps up to it at once.
-    pub async fn replay(&self, step: Option<usize>) -> Result<(Player, Taken), InputError> {
+    /// A player at the end of a step, having taken all steps up to it at once. If that step is a goal, it is left open
+    /// unless `is_solved`.
+    pub async fn replay(&self, step: Option<usize>, is_solved: bool) -> Result<(Player, Taken), InputError> {
         // Of the runs before the last restart, only the one before it matters, as the baseline.
         let steps = &self.act.steps[..step.map_or(0, |step| step + 1)];
         let fresh = |step: Option<usize>| new_player(self.scenario, &self.settings(step), &[]);
         // A step whose settings are refused leaves the run as it was.
-        let starts = |index: &usize| restarts(&steps[*index]) && fresh(Some(*index)).is_ok();
+        let starts = |index: &usize| {
+            restarts(&steps[*index]) && new_player(self.scenario, &self.scene_settings(*index), &[]).is_ok()
+        };
         let first = (0..steps.len()).rev().filter(starts).nth(1).unwrap_or(0);
         let mut player = fresh(first.checked_sub(1)).or_else(|_| fresh(None))?;
         let mut taken = Taken::nothing(&player);
@@ -248,6 +275,10 @@ impl Script<'_> {
             let before = if is_first { Vec::new() } else { self.bar(Some(index - 1), &taken) };
             taken = Taken { before, ..self.take(index, &mut player).await };
             self.finish(&mut taken, &mut player).await;
+            self.open_goal(index, &mut taken);
+            if is_solved || index + 1 < steps.len() {
+                self.solve(index, &mut taken, &mut player).await;
+            }
         }
         Ok((player, taken))
     }
@@ -255,6 +286,9 @@ impl Script<'_> {
     /// The start of a step's time bar, and the ends of the steps on it up to this one. What an instant step does to set
     /// the scene lies before the bar.
     pub fn bar(&self, step: Option<usize>, taken: &Taken) -> Vec<Position> {
+        if let Some(attempt) = &taken.attempt {
+            return vec![attempt.start, taken.stop];
+        }
         let is_instant =
             step.and_then(|step| self.act.steps[step].action.as_ref()).is_some_and(|action| action.instant);
         let start = [if is_instant { taken.stop } else { taken.start }];
@@ -262,18 +296,21 @@ impl Script<'_> {
     }
 
     /// Rehearses the later steps of a step's time bar on a copy, so that views can reserve room and pace each of them.
-    /// Without the console, it ends before the first command line.
+    /// It ends before a goal, and without the console before the first command line.
     pub async fn rehearse(&self, step: Option<usize>, taken: &Taken, player: &Player) -> Option<Rehearsal> {
         let steps = &self.act.steps;
         if steps.is_empty() {
             return None;
+        }
+        if let Some(attempt) = &taken.attempt {
+            return Some(attempt.rehearsal(self, player, taken.stop));
         }
         let mut stops = self.bar(step, taken);
         let start = stops.remove(0);
         let mut player = player.copy_in_view(player.view());
         player.runs.go_in_slices(taken.stop, None).await;
         for (index, step) in steps.iter().enumerate().skip(step.map_or(0, |step| step + 1)) {
-            if begins_bar(step, player.now()) || (uses_console(step) && !self.has_console) {
+            if step.goal.is_some() || begins_bar(step, player.now()) || (uses_console(step) && !self.has_console) {
                 break;
             }
             let mut later = self.take(index, &mut player).await;

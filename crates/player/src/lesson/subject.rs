@@ -1,65 +1,150 @@
-//! How a step is drawn: its focus, layers and headline, and the switches that the picture offers.
+//! How a step is drawn: its view, focus, layers and headline, the controls that it offers, and its annotations.
 
 use std::collections::BTreeMap;
 
-use picture::{Action, ControlKind};
-use views::{DETAILS, Subject};
+use course::{Choice, Control, Move, Step};
+use views::{DETAILS, Subject, View};
 
 use super::runner::LessonRunner;
+use super::script::Script;
+use crate::annotations::Annotations;
+use crate::offered;
 use crate::player::Player;
+
+impl<'a> Script<'a> {
+    fn step(&self, index: Option<usize>) -> Option<&'a Step> {
+        self.act.steps.get(index?)
+    }
+
+    /// The view that the lesson names.
+    pub fn view(&self, index: Option<usize>) -> Option<View> {
+        View::from_id(self.step(index).and_then(|step| step.view.as_deref()).or(self.act.view.as_deref())?)
+    }
+
+    /// The controls of a step, the most useful first. Those that mean nothing to the scenario are left out.
+    fn controls(&self, index: Option<usize>) -> Vec<&'a Control> {
+        let fits = |control: &&Control| {
+            let with = |choice: &Choice| {
+                let mut settings = self.act.settings.clone();
+                settings.set(&control.setting, &choice.value).is_ok() && settings.apply(self.scenario).is_ok()
+            };
+            control.choices.is_empty() || control.choices.iter().any(with)
+        };
+        match self.listed_settings(index) {
+            Some(settings) => settings.iter().filter_map(|setting| self.lesson.control(setting)).collect(),
+            None => self.lesson.controls.iter().filter(fits).collect(),
+        }
+    }
+
+    fn listed_settings(&self, index: Option<usize>) -> Option<&'a Vec<String>> {
+        self.step(index).and_then(|step| step.controls.as_ref()).or(self.act.controls.as_ref())
+    }
+
+    /// The subject of a step as the lesson has it. What a goal's solution uses is always offered.
+    pub fn subject(&self, index: Option<usize>) -> Subject {
+        let (act, step) = (self.act, self.step(index));
+        let mut adjustable: Vec<String> = self.controls(index).iter().map(|control| control.setting.clone()).collect();
+        adjustable.extend(self.listed_settings(index).into_iter().flatten().cloned());
+        if let Some(goal) = step.and_then(|step| step.goal.as_ref()) {
+            adjustable.extend(goal.switches().map(|(name, _)| name.to_owned()));
+        }
+        let mut moves = act.steps.iter().flat_map(|step| &step.goal).flat_map(|goal| goal.moves());
+        if act.hands_on || moves.any(|made| matches!(made, Move::Press(_))) {
+            adjustable.push("commands".to_owned());
+        }
+        let mut options = BTreeMap::new();
+        if let Some(headline) = step.and_then(|step| step.headline).or(act.headline) {
+            options.insert("headline".to_owned(), headline.id().to_owned());
+        }
+        Subject {
+            focus: step.and_then(|step| step.focus.clone()).or_else(|| act.focus.clone()),
+            selection: step.and_then(|step| step.select.clone()),
+            pointed: step.map(|step| step.point_at.clone()).unwrap_or_default(),
+            labels: act.labels.clone(),
+            adjustable: (!act.steps.is_empty()).then_some(adjustable),
+            layers: step.and_then(|step| step.layers.as_ref()).or(act.layers.as_ref()).cloned(),
+            options,
+            ..Subject::default()
+        }
+    }
+}
 
 impl LessonRunner {
     /// The subject of the current step. Of the subject `before` it, only the user's choice of Details stays.
     pub(super) fn subject(&self, before: &Subject) -> Subject {
-        let (act, step) = (self.act(), self.step());
-        let settings = self.controls().into_iter().map(|control| control.setting.clone());
-        let commands = act.hands_on.then(|| "commands".to_owned());
-        let written = (!act.steps.is_empty()).then(|| settings.chain(commands).collect());
-        let mut options = self.written_options();
+        let mut written = self.script().subject(self.place.1);
         if let Some(details) = before.option(DETAILS) {
-            options.insert(DETAILS.to_owned(), details.to_owned());
+            written.options.insert(DETAILS.to_owned(), details.to_owned());
         }
+        let is_offered = |name: &String| match self.taken.attempt {
+            Some(_) => !self.opening.locked.contains(name),
+            None => self.opening.adjustable.as_ref().is_none_or(|offered| offered.contains(name)),
+        };
+        written.adjustable.iter_mut().for_each(|names| names.retain(is_offered));
         Subject {
-            focus: self.opening.focus.clone().or_else(|| step?.focus.clone()).or_else(|| act.focus.clone()),
-            selection: step.and_then(|step| step.select.clone()),
-            pointed: step.map(|step| step.point_at.clone()).unwrap_or_default(),
-            labels: act.labels.clone(),
-            adjustable: self.opening.adjustable.clone().or(written),
+            focus: self.opening.focus.clone().or(written.focus),
+            selection: self.taken.attempt.as_ref().map_or(written.selection, |attempt| attempt.selection.clone()),
+            adjustable: written.adjustable.or_else(|| self.opening.adjustable.clone()),
             has_reset: self.opening.has_reset,
-            layers: self.opening.layers.clone().or_else(|| self.written_layers()),
-            options,
-            ..Subject::default()
+            layers: self.opening.layers.clone().or(written.layers),
+            ..written
         }
     }
 
     /// What the step's text is bound to. Drawing more or less of a run does not make the text untrue.
     pub(super) fn subject_of_text(&self, shown: &Subject) -> Subject {
-        Subject { layers: self.written_layers(), options: self.written_options(), ..shown.clone() }
+        let Subject { layers, options, .. } = self.script().subject(self.place.1);
+        Subject { layers, options, ..shown.clone() }
     }
 
-    fn written_layers(&self) -> Option<Vec<String>> {
-        self.step().and_then(|step| step.layers.as_ref()).or(self.act().layers.as_ref()).cloned()
+    /// The controls of the step, the most useful first.
+    pub fn controls(&self) -> Vec<&Control> {
+        self.script().controls(self.place.1)
     }
 
-    fn written_options(&self) -> BTreeMap<String, String> {
-        let mut options = BTreeMap::new();
-        if let Some(headline) = self.step().and_then(|step| step.headline).or(self.act().headline) {
-            options.insert("headline".to_owned(), headline.id().to_owned());
+    /// The view that the lesson names, or else one that suits the run.
+    pub(super) fn written_view(&self, player: &Player) -> View {
+        let run = player.timeline(0);
+        let suiting = || View::suiting(run.scenario(), run.commands().iter().map(|timed| &*timed.command))[0];
+        self.script().view(self.place.1).unwrap_or_else(suiting)
+    }
+
+    /// The views that the lesson uses on its main path and in the open act, and the one that it was opened in.
+    pub fn views(&self, player: &Player) -> Vec<View> {
+        let acts = self.opening.lesson.acts.iter().filter(|act| !act.deeper || act.id == self.act().id);
+        let ids = acts.flat_map(|act| act.view.iter().chain(act.steps.iter().flat_map(|step| &step.view)));
+        let mut views = Vec::new();
+        for view in ids.filter_map(|id| View::from_id(id)).chain([self.written_view(player)]).chain(self.opening.view) {
+            if !views.contains(&view) {
+                views.push(view);
+            }
         }
-        options
+        views
+    }
+
+    /// What the picture should have now.
+    pub(super) fn annotations(&self, player: &Player) -> Annotations {
+        let is_true = self.has_ended(player) && self.mismatches(player).is_empty();
+        Annotations {
+            buttons: self.step().and_then(|step| step.buttons.as_ref()).or(self.act().buttons.as_ref()).cloned(),
+            hinted: self.goal.as_ref().and_then(|goal| goal.hinted.clone()),
+            callout: self.bound.callout.clone().filter(|_| is_true),
+        }
+    }
+
+    pub(super) fn annotate(&self, player: &mut Player) {
+        let annotations = self.annotations(player);
+        if *player.viewport().annotations() != annotations {
+            player.viewport().set_annotations(annotations);
+            player.runs.touch();
+        }
     }
 
     /// Whether the picture has a switch for this setting, in its header or in a menu.
     pub fn has_switch(player: &Player, setting: &str) -> bool {
-        if !player.subject().may_adjust(setting) {
-            return false;
-        }
-        let sets = |action: &Action| matches!(action, Action::Set(name, _) if name == setting);
-        let picture = course::slices::at_once(player.picture_at(player.runs.position()));
-        picture.iter().flat_map(|picture| &picture.controls).any(|control| match &control.kind {
-            ControlKind::Segments(values) | ControlKind::Menu(values, _) => values.iter().any(|it| sets(&it.action)),
-            ControlKind::Stepper { less, more, .. } => less.iter().chain(more).any(sets),
-            _ => false,
-        })
+        player.subject().may_adjust(setting)
+            && course::slices::at_once(player.picture_at(player.runs.position())).is_some_and(|picture| {
+                offered::switch_for(&picture, setting).is_some_and(|it| !it.actions().is_empty())
+            })
     }
 }

@@ -2,7 +2,9 @@
 
 use course::slices::at_once;
 use engine::{InputError, Time};
+use picture::Action;
 
+use super::goal::Turn;
 use super::runner::LessonRunner;
 use super::script;
 use crate::player::Player;
@@ -14,6 +16,9 @@ impl LessonRunner {
     /// # Errors
     /// If the value does not fit. Nothing is changed then.
     pub fn set(&mut self, player: &mut Player, name: &str, value: &str) -> Result<(), InputError> {
+        if self.goal.is_some() {
+            return self.take_turn(player, &Turn::Act(Action::Set(name.to_owned(), value.to_owned())));
+        }
         let written = self.opening.script(self.place.0, &self.own)?.written_settings(self.place.1);
         let own = self.own.switched(&written, self.scenario(), name, value)?;
         let (settings, run) = (written.with(&own), player.timeline(0));
@@ -36,6 +41,22 @@ impl LessonRunner {
         player.show_against(Some(before));
         player.set_subject(subject);
         at_once(self.bind_text(player, view));
+        self.annotate(player);
+        Ok(())
+    }
+
+    /// Changes a setting for the embedding page. Unlike the learner's, it stays for the following steps.
+    ///
+    /// # Errors
+    /// If the value does not fit. Nothing is changed then.
+    pub fn configure(&mut self, player: &mut Player, name: &str, value: &str) -> Result<(), InputError> {
+        let kept = self.kept.switched(&self.script().written_settings(self.place.1), self.scenario(), name, value)?;
+        if self.goal.is_some() {
+            at_once(self.replay(player, self.place, kept.clone(), !self.has_open_goal()))?;
+        } else {
+            self.set(player, name, value)?;
+        }
+        self.kept = kept;
         Ok(())
     }
 }

@@ -5,10 +5,10 @@ use std::rc::Rc;
 use course::markdown::caption_html;
 use course::{Index, Panel, Prepared};
 use picture::{Picture, Size};
-use player::{FORMATS, LessonRunner, Opening, Page, ReviewedStep, review};
+use player::{FORMATS, Opening, Page, ReviewedStep, review};
 use views::{SIZE_MIN, View};
 
-use crate::support::{LAPTOP, is_chosen, opening, shipped};
+use crate::support::{is_chosen, opening, shipped};
 
 fn is_skipped(slug: &str) -> bool {
     std::env::var("LESSON").is_ok_and(|only| only != slug)
@@ -59,7 +59,7 @@ fn assert_text_needs_no_parser(prepared: &Prepared, page: &Page) {
 }
 
 fn steps_are_legible(opening: &Opening) {
-    let mut flaws = Vec::new();
+    let mut flaws = player::course_flaws(&opening.lesson);
     let count: usize = opening.lesson.acts.iter().map(|act| act.steps.len()).sum();
     let [first, others @ ..] = FORMATS.map(|format| format.size);
     let steps = review(opening, first, &others).expect("the lesson opens");
@@ -79,34 +79,6 @@ fn steps_are_legible(opening: &Opening) {
     assert!(!opening.lesson.takeaway.is_empty());
 }
 
-/// Under the last choice of each visible control, a step's text either gives way or names only what is there.
-///
-/// Every change replays the act, so of the steps whose text always gives way, only the last of each act is tried.
-fn settings_never_leave_a_false_text(opening: &Opening) {
-    let mut flaws = Vec::new();
-    let steps = opening.lesson.acts.iter().flat_map(|act| act.steps.iter().rev().enumerate());
-    for (from_end, step) in steps.filter(|(from_end, step)| *from_end == 0 || !step.follows.is_empty()) {
-        let opened = LessonRunner::open(Opening { step: Some(step.id.clone()), ..opening.clone() }).expect("it opens");
-        let visible = opened.0.controls().into_iter().take(2);
-        for control in visible.filter(|control| from_end == 0 || step.follows.contains(&control.setting)) {
-            let (mut runner, mut player) = opened.clone();
-            let Some(choice) = control.choices.last() else { continue };
-            if let Err(error) = runner.set(&mut player, &control.setting, &choice.value) {
-                flaws.push(format!("{} with {}: {error}", step.id, control.setting));
-            }
-            let (page, picture) = (runner.page(&player), player.picture(LAPTOP));
-            let names = player::shown_names(&page.text);
-            let found = picture.map(|picture| picture::check::flaws(&picture, &names)).unwrap_or_default();
-            flaws.extend(
-                found.iter().map(|flaw| format!("{} with {}={}: {flaw}", step.id, control.setting, choice.value)),
-            );
-            runner.reset(&mut player);
-            assert_eq!(runner.page(&player).text, opened.0.page(&opened.1).text, "{} after a reset", step.id);
-        }
-    }
-    assert!(flaws.is_empty(), "{}:\n{}", opening.lesson.slug, flaws.join("\n"));
-}
-
 fn chapter(number: usize) {
     let index = Index::from_json(&shipped("lessons/index.json")).expect("the index is valid");
     assert_eq!(index.groups.len(), 8, "every chapter has a test");
@@ -116,7 +88,7 @@ fn chapter(number: usize) {
         let mut views = acts.flat_map(|act| act.steps.iter().map(|step| step.view.as_ref().or(act.view.as_ref())));
         if views.any(|view| view.is_none_or(|id| is_chosen(id))) {
             steps_are_legible(&opening);
-            settings_never_leave_a_false_text(&opening);
+            crate::detours::check(&opening);
         }
     }
 }

@@ -5,6 +5,7 @@ mod broker_goals;
 mod brokers;
 mod buffer;
 mod cluster;
+mod detours;
 mod faults;
 mod formats;
 mod group;

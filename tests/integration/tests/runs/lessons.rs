@@ -15,6 +15,7 @@ use engine::Scenario;
 
 mod accuracy;
 mod claims;
+mod outline;
 mod search;
 
 /// The first chapter of the course.
@@ -82,11 +83,14 @@ fn prose(lesson: &Lesson) -> Vec<(String, String)> {
     for act in &lesson.acts {
         texts.push((format!("act {} title", act.id), act.title.clone()));
         for step in &act.steps {
-            texts.push((format!("step {}", step.id), step.caption.clone()));
+            let of_step =
+                [&step.caption, &step.watch].into_iter().chain(step.goal.iter().flat_map(|goal| goal.prose()));
+            texts.extend(of_step.map(|text| (format!("step {}", step.id), text.clone())));
             texts.extend(step.action.iter().map(|action| (format!("action of {}", step.id), action.label.clone())));
         }
     }
     for prediction in &lesson.predictions {
+        texts.extend(prediction.replies().iter().map(|reply| (format!("reply to {}", prediction.id), reply.clone())));
         texts.push((format!("prediction {}", prediction.id), prediction.question.clone()));
         texts.push((format!("prediction {} after", prediction.id), prediction.after.clone()));
     }

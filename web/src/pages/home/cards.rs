@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+pub use course::progress::Completion;
 use course::{Index, IndexEntry, Lesson};
 use player::Preview;
 use serde::Deserialize;
@@ -30,17 +31,6 @@ pub struct Chapter {
     pub lessons: Vec<(IndexEntry, Card)>,
 }
 
-/// How far the user has got on a lesson's main path.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Completion {
-    /// Completed steps.
-    pub done: usize,
-    /// All steps.
-    pub steps: usize,
-    /// The last step that was completed without a gap before it.
-    pub reached: Option<String>,
-}
-
 /// The chapters of the course.
 pub async fn chapters() -> Result<Vec<Chapter>, String> {
     // The reader in `course` names lines and fields, but belongs to the simulator, which the home page does not wait for.
@@ -67,16 +57,18 @@ pub async fn previews() -> BTreeMap<String, Preview> {
 /// The completion of each lesson that the user has started. Only those lessons' files are loaded.
 pub async fn completions(chapters: &[Chapter]) -> BTreeMap<String, Completion> {
     let progress = progress::load();
+    let text = data::load("lessons/released-paths.json").await;
+    let released: BTreeMap<String, Vec<Vec<String>>> =
+        text.ok().and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default();
     let mut completions = BTreeMap::new();
     for (entry, _) in chapters.iter().flat_map(|chapter| &chapter.lessons) {
-        let Some(done) = progress.lessons.get(&entry.slug).filter(|done| !done.steps.is_empty()) else { continue };
+        if progress.lessons.get(&entry.slug).is_none_or(|done| done.steps.is_empty()) {
+            continue;
+        }
         let text = data::load(&format!("lessons/{}.toml", entry.slug)).await;
         // The lesson's own page reports a file that cannot be read.
         let Some(lesson) = text.ok().and_then(|text| Lesson::from_toml(&text).ok()) else { continue };
-        let steps = || lesson.acts.iter().filter(|act| !act.deeper).flat_map(|act| &act.steps);
-        let is_done = |step: &&course::Step| done.steps.contains(&step.id);
-        let reached = steps().take_while(is_done).last().map(|step| step.id.clone());
-        let completion = Completion { done: steps().filter(is_done).count(), steps: steps().count(), reached };
+        let completion = progress.completion(&lesson, released.get(&entry.slug).map_or(&[], Vec::as_slice));
         completions.insert(entry.slug.clone(), completion);
     }
     completions

@@ -61,7 +61,7 @@ impl Overview {
             self.chapters.iter().flat_map(|chapter| &chapter.lessons).map(|(entry, _)| entry).collect();
         let completion = |entry: &IndexEntry| self.completions.get(&entry.slug);
         // Opening a lesson completes its first step, so one step is not yet a start.
-        let furthest = lessons.iter().rposition(|entry| completion(entry).is_some_and(|it| it.done > 1));
+        let furthest = lessons.iter().rposition(|entry| completion(entry).is_some_and(|it| it.done + it.optional > 1));
         let is_open = |entry: &&&IndexEntry| completion(entry).is_none_or(|it| it.done < it.steps);
         let next = furthest.and_then(|place| lessons[place..].iter().chain(&lessons).find(is_open));
         let Some(entry) = next else { return super::start_button() };
@@ -89,7 +89,8 @@ impl Overview {
     }
 
     fn lesson(&self, number: usize, entry: &IndexEntry, card: &Card) -> Html {
-        let state = match self.completions.get(&entry.slug).filter(|it| it.done > 0) {
+        let state = match self.completions.get(&entry.slug).filter(|it| it.done + it.optional > 0) {
+            Some(Completion { done: 0, .. }) => html! { <span>{ "Started" }</span> },
             Some(Completion { done, steps, .. }) if done == steps => {
                 html! { <span class="home-card-done">{ Icon::Done.html() }{ "Done" }</span> }
             }

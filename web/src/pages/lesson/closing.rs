@@ -2,15 +2,16 @@
 
 use std::rc::Rc;
 
+use course::index::TOUR;
 use course::{Act, Index};
 use player::LessonRunner;
 use yew::{Callback, Html, Properties, component, html};
 
-use super::sharing;
+use super::{address, sharing};
 use crate::ui::icons::Icon;
 use crate::ui::lesson::handle::{LessonHandle, use_lesson};
 use crate::ui::lesson::step::Onward;
-use crate::ui::prose;
+use crate::ui::lesson::takeaway::takeaway;
 use crate::ui::router::{AddressBar, Location, Route};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -31,15 +32,7 @@ pub fn Closing(props: &ClosingProps) -> Html {
         let deeper: Vec<&Act> = lesson.acts.iter().filter(|act| act.deeper && act.later.is_none()).collect();
         html! {
             <div class="closing">
-                if lesson.takeaway.is_empty() && lesson.question.is_empty() {
-                    <h2>{ "You have finished this lesson" }</h2>
-                } else if lesson.takeaway.is_empty() {
-                    <h2>{ "Check your understanding" }</h2>
-                    <p>{ &lesson.question }</p>
-                } else {
-                    <h2>{ "Takeaway" }</h2>
-                    { prose(&lesson.takeaway) }
-                }
+                { takeaway(lesson, false) }
                 if !deeper.is_empty() {
                     <h3>{ "Go deeper" }</h3>
                     <ul class="acts">{ for deeper.iter().map(|act| act_item(guide, runner, act, &Callback::noop())) }</ul>
@@ -49,7 +42,7 @@ pub fn Closing(props: &ClosingProps) -> Html {
                         <button type="button" class="text-link" onclick={onfineprint.reform(|_| ())}>{ "Read the fine print" }</button>
                     }
                     <sharing::PlaygroundLink guide={guide.clone()} />
-                    if let Some(next) = index.neighbors(&lesson.slug).1 {
+                    if let Some(next) = index.neighbors(&lesson.slug).1.filter(|_| address::tour_stop(&lesson.slug).is_none()) {
                         <a class="text-link" href={Location::new(Route::Learn(next.slug.clone())).to_string()}>
                             { format!("Next: {}", next.title) }
                         </a>
@@ -62,11 +55,14 @@ pub fn Closing(props: &ClosingProps) -> Html {
 
 /// The step button at the end: on to the next lesson, or back to the course after the last one.
 pub fn onward(index: &Index, slug: &str) -> Onward {
-    let (label, route) = match index.neighbors(slug).1 {
-        Some(next) => ("Start the next lesson", Route::Learn(next.slug.clone())),
-        None => ("Back to the course", Route::Home),
+    let lesson = |slug: &str| Location::new(Route::Learn(slug.to_owned()));
+    let (label, location) = match (address::tour_stop(slug).map(|stop| TOUR.get(stop + 1)), index.neighbors(slug).1) {
+        (Some(Some(next)), _) => ("Continue the tour", lesson(next).with("tour", "1")),
+        (Some(None), _) => ("Finish the tour", Location::new(Route::Home)),
+        (None, Some(next)) => ("Start the next lesson", lesson(&next.slug)),
+        (None, None) => ("Back to the course", Location::new(Route::Home)),
     };
-    Onward { label: label.into(), onclick: Callback::from(move |()| Location::new(route.clone()).go()) }
+    Onward { label: label.into(), onclick: Callback::from(move |()| location.go()) }
 }
 
 /// A list item that opens an act and says whether it is finished.
@@ -105,5 +101,5 @@ pub fn act_counter(guide: &LessonHandle) -> Html {
 }
 
 fn is_finished(runner: &LessonRunner, act: &Act) -> bool {
-    act.steps.iter().all(|step| step.later.is_some() || runner.progress().is_complete(&runner.lesson().slug, &step.id))
+    act.steps.iter().all(|step| step.later.is_some() || runner.progress().has_done(&runner.lesson().slug, step))
 }

@@ -63,7 +63,7 @@ fn resume(start: &mut Opening, opened: Opened) -> Vec<String> {
     let act = opened.act().cloned().unwrap_or_default();
     let mut notices = opened.notices;
     if let Some(id) = opened.step {
-        if act.steps.iter().any(|step| step.id == id) {
+        if act.steps.iter().any(|step| step.ids().any(|known| *known == id)) {
             start.step = Some(id);
         } else {
             notices.push(format!("This part of the lesson has no step \"{id}\", so another step is shown."));

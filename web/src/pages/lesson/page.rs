@@ -1,8 +1,13 @@
 //! Lays out an open lesson: title, step and settings beside the picture, or around it on a phone.
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use course::Index;
+use course::index::TOUR;
 use engine::Scenario;
 use picture::Action;
+use player::GoalState;
 use yew::{
     AttrValue, Html, Properties, classes, component, hook, html, use_callback, use_effect_with, use_node_ref,
     use_reducer_eq, use_state, use_state_eq,
@@ -10,8 +15,8 @@ use yew::{
 
 use super::closing::{Closing, act_counter, onward};
 use super::load::Loaded;
-use super::sharing;
 use super::sidebar::{Expansion, Sidebar};
+use super::{address, sharing};
 use crate::ui::drawer::{DrawerAction, DrawerState, Tab};
 use crate::ui::figure::{Figure, Legend, Offered, TimeBar, ViewTabs};
 use crate::ui::icons::Icon;
@@ -78,7 +83,8 @@ pub fn LessonView(props: &LessonViewProps) -> Html {
     }
 }
 
-/// Sets the window's title, stores progress, keeps the crash card's link current and closes the lesson on unmount.
+/// Sets the window's title, stores progress, keeps the address and the crash card's link current, and closes the
+/// lesson on unmount.
 #[hook]
 fn use_page_effects(guide: &LessonHandle) {
     use_effect_with(guide.clone(), |guide| {
@@ -86,9 +92,20 @@ fn use_page_effects(guide: &LessonHandle) {
             document.set_title(&guide.read(|runner, _| format!("{} · Logarium", runner.lesson().title)));
         }
         guide.on_event(|guide, _| guide.read(|runner, _| progress::save(runner)));
+        let (watched, shown) = (guide.clone(), RefCell::new(guide.page()));
+        let watcher: Rc<dyn Fn()> = Rc::new(move || {
+            let (before, page) = (shown.replace(watched.page()), watched.page());
+            if (&before.act, &before.step) != (&page.act, &page.step) {
+                watched.read(|runner, _| address::follow(runner));
+            }
+            if before.goal != page.goal && page.goal.as_ref().is_some_and(|goal| goal.state == GoalState::Met) {
+                watched.read(|runner, _| progress::save_goal(runner));
+            }
+        });
+        guide.watch(&watcher);
         let (guide, subscription) = (guide.clone(), sharing::keep_for_crash(guide));
         move || {
-            drop(subscription);
+            drop((subscription, watcher));
             guide.close();
         }
     });
@@ -106,6 +123,9 @@ fn figure_label(scenario: &Scenario) -> String {
 
 /// Such as "Transactions · Lesson 2 of 8".
 pub(crate) fn crumb(index: &Index, slug: &str) -> String {
+    if let Some(stop) = address::tour_stop(slug) {
+        return format!("15-minute tour · Lesson {} of {}", stop + 1, TOUR.len());
+    }
     let Some((group, _)) = index.built().find(|(_, entry)| entry.slug == slug) else { return "Course".to_owned() };
     let built: Vec<_> = group.lessons.iter().filter(|entry| !entry.later).collect();
     let number = built.iter().take_while(|entry| entry.slug != slug).count() + 1;

@@ -96,7 +96,9 @@ pub(crate) fn controls(runner: &LessonRunner) -> (Rc<[Control]>, Rc<[Control]>) 
         .filter(|control| applies_to(&control.setting, runner.scenario()))
         .cloned()
         .collect();
-    let mut rest = visible.split_off(visible.len().min(VISIBLE_MAX));
+    // A goal has its settings in the picture or in its card.
+    let is_goal = runner.step().is_some_and(|step| step.goal.is_some());
+    let mut rest = visible.split_off(if is_goal { 0 } else { visible.len().min(VISIBLE_MAX) });
     if runner.lesson().control("compare").is_none() {
         rest.push(comparison(runner.settings(), runner.scenario()));
     }
@@ -128,12 +130,15 @@ fn outline(guide: &LessonHandle, runner: &LessonRunner, onclose: &Callback<()>) 
     let Lesson { slug, acts, predictions, .. } = &**runner.lesson();
     let acts = || acts.iter().filter(|act| act.later.is_none());
     let steps = || acts().flat_map(|act| &act.steps);
-    let completed = steps().filter(|step| runner.progress().is_complete(slug, &step.id)).count();
+    let completed = steps().filter(|step| runner.progress().has_done(slug, step)).count();
+    let (goals, stored) = (steps().filter(|step| step.goal.is_some()).count(), progress::goals());
+    let met = steps().filter(|step| !runner.lesson().is_own && stored.has_done(slug, step)).count();
     let made: Vec<_> = predictions.iter().filter(|one| runner.verdicts().of(slug, &one.id).is_some()).collect();
     html! {
         <>
             <h2>{ "In this lesson" }<span>{ format!("{completed} of {} steps done", steps().count()) }</span></h2>
             <ul class="acts">{ for acts().map(|act| act_item(guide, runner, act, onclose)) }</ul>
+            if met > 0 { <h2>{ "Goals" }<span>{ format!("{met} of {goals} met by yourself") }</span></h2> }
             if !made.is_empty() {
                 <h2>{ "Your predictions" }</h2>
                 <div>{ for made.iter().map(|prediction| verdict(runner, &prediction.id)) }</div>

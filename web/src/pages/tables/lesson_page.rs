@@ -6,7 +6,7 @@ use crate::loading::parts::{Part, lazy};
 use crate::pages::glossary::GlossaryPage;
 use crate::pages::lesson::{self, Place};
 use crate::pages::shared::SharedPage;
-use crate::ui::router::{Location, Route};
+use crate::ui::router::{Location, Route, VISIT};
 
 /// The site's pages that need the simulator but no tools.
 pub struct LessonPage {
@@ -19,12 +19,12 @@ pub(crate) static LESSON_PAGE: LessonPage = LessonPage { page };
 fn page(location: &Location) -> Html {
     match &location.route {
         Route::Learn(slug) => {
-            html! { <lesson::LessonPage key={location.to_string()} slug={slug.clone()} place={Place::of(location)} /> }
+            html! { <lesson::LessonPage key={VISIT.get()} slug={slug.clone()} place={Place::of(location)} /> }
         }
         Route::Glossary(term) => html! { <GlossaryPage term={term.clone()} /> },
         Route::Shared(link) => {
             let link = link.clone();
-            lazy(Part::Parsers, move || html! { <SharedPage key={link.clone()} link={link.clone()} /> })
+            lazy(Part::Parsers, move || html! { <SharedPage key={VISIT.get()} link={link.clone()} /> })
         }
         _ => Html::default(),
     }

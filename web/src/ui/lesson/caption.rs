@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use course::Template;
 use picture::Tone;
+use player::Prose;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event};
 use yew::{AttrValue, Callback, FocusEvent, Html, MouseEvent, Properties, component, html, use_effect_with};
@@ -41,6 +42,11 @@ pub fn Caption(props: &CaptionProps) -> Html {
             { markdown::caption(text, template, &classes) }
         </div>
     }
+}
+
+pub fn caption(prose: &Prose, onhighlight: &Callback<Option<AttrValue>>) -> Html {
+    let Prose { text, template, tones } = prose.clone();
+    html! { <Caption {text} {template} {tones} {onhighlight} /> }
 }
 
 fn shown_name(event: &Event) -> Option<AttrValue> {

@@ -1,8 +1,10 @@
 //! The command that a lesson's step ran and what it printed, below the picture.
 //!
-//! It only displays text, so it does not wait for the terminal's code.
+//! A goal lets the learner edit the command.
 
-use yew::{Html, Properties, component, html};
+use player::GoalState;
+use web_sys::HtmlTextAreaElement;
+use yew::{Callback, Html, InputEvent, KeyboardEvent, Properties, TargetCast, component, html, use_mut_ref};
 
 use super::handle::{LessonHandle, use_lesson};
 use crate::ui::panels::printed::Printed;
@@ -22,17 +24,54 @@ pub fn StepCommand(StepCommandProps { guide }: &StepCommandProps) -> Html {
     let entry = use_selector(guide.session(), Rate::Table, latest);
     let is_shown =
         state.page.step.as_ref().is_some_and(|step| guide.read(|runner, _| runner.act().shows_command(step)));
-    let Some(entry) = entry.filter(|_| is_shown) else { return Html::default() };
-    let line = entry.line.strip_prefix("$ ").unwrap_or(&entry.line).trim();
-    let printed = entry.output.iter().filter(|(_, text)| !text.is_empty());
+    let goal = state.page.goal.as_ref().filter(|goal| goal.state == GoalState::Open);
+    let entry = entry.filter(|_| is_shown && goal.is_none_or(|goal| goal.has_acted));
+    let (key, command) = match (goal.and_then(|goal| goal.command.clone()), &entry) {
+        (Some(line), _) => (line.clone(), html! { <Editor guide={guide.clone()} {line} /> }),
+        (None, Some(entry)) => {
+            let line = entry.line.strip_prefix("$ ").unwrap_or(&entry.line).trim();
+            let prompt = html! { <p class="prompt"><u>{ "$ " }</u>{ line }</p> };
+            (entry.number.to_string(), html! { <div role="group" aria-label="Command" tabindex="0">{ prompt }</div> })
+        }
+        (None, None) => return Html::default(),
+    };
+    let printed = entry.iter().flat_map(|entry| entry.output.iter()).filter(|(_, text)| !text.is_empty());
     let output: Vec<Html> =
         printed.map(|(is_error, text)| html! { <Printed is_error={*is_error} text={text.clone()} /> }).collect();
     html! {
-        <div key={entry.number} class="terminal step-command">
-            <div role="group" aria-label="Command" tabindex="0"><p class="prompt"><u>{ "$ " }</u>{ line }</p></div>
-            <div role="group" aria-label="Output" tabindex="0">
-                if output.is_empty() { <p class="empty">{ "(no output)" }</p> } else { { for output } }
-            </div>
+        <div {key} class="terminal step-command">
+            { command }
+            if entry.is_some() {
+                <div role="group" aria-label="Output" tabindex="0">
+                    if output.is_empty() { <p class="empty">{ "(no output)" }</p> } else { { for output } }
+                </div>
+            }
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct EditorProps {
+    guide: LessonHandle,
+    line: String,
+}
+
+/// A goal's command line. Enter runs it, and what was typed stays for the next try.
+#[component]
+fn Editor(props: &EditorProps) -> Html {
+    let typed = use_mut_ref(|| props.line.clone());
+    let (value, guide, line) = (typed.borrow().clone(), props.guide.clone(), typed.clone());
+    let run = Callback::from(move |()| guide.apply(|runner, player| runner.run_line(player, &line.borrow())));
+    let onenter = run.filter_reform(|event: KeyboardEvent| {
+        (event.key() == "Enter" && !event.shift_key()).then(|| event.prevent_default())
+    });
+    let oninput =
+        move |event: InputEvent| drop(typed.replace(event.target_unchecked_into::<HtmlTextAreaElement>().value()));
+    html! {
+        <div class="goal-command">
+            <textarea aria-label="Command" rows="3" spellcheck="false" autocapitalize="off" {value} {oninput}
+                onkeydown={move |event| _ = onenter.emit(event)} />
+            <button type="button" class="button primary" onclick={run.reform(|_| ())}>{ "Run" }</button>
         </div>
     }
 }

@@ -82,7 +82,10 @@ fn usual_tabs(guide: &LessonHandle, state: &LessonState) -> Rc<[Tab]> {
 #[hook]
 fn use_suggestions(guide: &LessonHandle, state: &LessonState, drawer: &UseReducerHandle<DrawerState>) {
     let page = &state.page;
-    let runs_command = guide.read(|runner, _| runner.step()?.action.as_ref()?.console.as_ref().and(page.step.clone()));
+    let runs_command = guide.read(|runner, _| {
+        let edited = page.goal.as_ref().and_then(|goal| goal.command.as_ref());
+        edited.or_else(|| runner.step()?.action.as_ref()?.console.as_ref()).and(page.step.clone())
+    });
     let (open, drawer) = (drawer.open, drawer.dispatcher());
     // With the step's id, so that each step opens its panel even if the user has closed it.
     let wanted = guide.read(|runner, _| runner.step()?.panel().map(Tab::Panel).zip(page.step.clone()));

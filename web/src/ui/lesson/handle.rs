@@ -26,10 +26,10 @@ const REST_MS: u32 = 150;
 pub enum Wait {
     /// It is being simulated.
     Simulation,
-    /// It runs a command, and the terminal is being downloaded.
-    Terminal,
+    /// It needs the terminal or the view of a goal, which is being downloaded.
+    Download(Part),
     /// That download failed, with this message.
-    Failed(String),
+    Failed(Part, String),
 }
 
 /// A move through the lesson that may take long.
@@ -80,7 +80,7 @@ struct Inner {
     subscription: RefCell<Option<Subscription>>,
     part_watcher: RefCell<Option<Rc<dyn Fn()>>>,
     is_moving: Cell<bool>,
-    /// How the download of the terminal is going, once a step has waited for it.
+    /// How the download of a part is going, once a step has waited for it.
     download: RefCell<Option<Wait>>,
     /// The state for which the next step has been prepared.
     prepared: RefCell<Weak<LessonState>>,
@@ -193,7 +193,7 @@ impl LessonHandle {
 
     /// Makes a move in slices, and updates the components when it is done.
     pub fn take(&self, next: Move) {
-        self.0.download.borrow_mut().take_if(|wait| *wait != Wait::Terminal);
+        self.0.download.borrow_mut().take_if(|wait| matches!(wait, Wait::Failed(..)));
         self.0.session.apply_in_slices(|player| {
             self.0.is_moving.set(true);
             self.moved(player, next)
@@ -201,7 +201,7 @@ impl LessonHandle {
         self.refresh();
     }
 
-    /// Downloads the terminal again after a failure. The step that waits for it then runs.
+    /// Downloads the part again after a failure. The step that waits for it then runs.
     pub fn retry(&self) {
         self.0.download.take();
         self.refresh();
@@ -249,24 +249,27 @@ impl LessonHandle {
         }
     }
 
-    /// What the user waits for. Starts the download of the terminal if a step needs it.
+    /// What the user waits for. Starts the download of a part that a step needs.
     fn wait(&self) -> Option<Wait> {
         if self.0.is_moving.get() {
             return Some(Wait::Simulation);
         }
-        if !self.0.runner.borrow().awaits_console() {
-            self.0.download.borrow_mut().take_if(|wait| *wait != Wait::Terminal);
-            return None;
-        }
+        let runner = self.0.runner.borrow();
+        let part = runner.awaits_console().then_some(Part::Console).or_else(|| runner.awaited_view().map(Part::View));
+        self.0.download.borrow_mut().take_if(|wait| match wait {
+            Wait::Download(loading) => part.is_some_and(|part| part != *loading),
+            _ => part.is_none(),
+        });
+        let part = part?;
         let start = || {
             let inner = Rc::downgrade(&self.0);
             wasm_bindgen_futures::spawn_local(async move {
-                if let (Err(error), Some(inner)) = (Part::Console.load().await, inner.upgrade()) {
-                    inner.download.replace(Some(Wait::Failed(error.to_string())));
+                if let (Err(error), Some(inner)) = (part.load().await, inner.upgrade()) {
+                    inner.download.replace(Some(Wait::Failed(part, error.to_string())));
                     LessonHandle(inner).refresh();
                 }
             });
-            Wait::Terminal
+            Wait::Download(part)
         };
         Some(self.0.download.borrow_mut().get_or_insert_with(start).clone())
     }
@@ -307,6 +310,9 @@ impl LessonHandle {
         let is_moving = self.0.is_moving.get();
         if !is_moving && self.0.runner.borrow().can_resume() {
             return self.take(Move::Resume);
+        }
+        if !is_moving && self.read(LessonRunner::is_unsettled) {
+            self.0.session.apply(|player| self.0.runner.borrow_mut().settle(player));
         }
         let (mut state, events) = self.0.session.read(|player| {
             let mut runner = self.0.runner.borrow_mut();

@@ -12,6 +12,8 @@ use crate::ui::unsaved::{self, Work};
 
 const PROGRESS: &str = "progress";
 const VERDICTS: &str = "verdicts";
+/// The goals that the learner has met without "Show me", in the format of the progress.
+const GOALS: &str = "goals";
 
 thread_local! {
     /// What the open lesson's runner held when it was opened or last saved.
@@ -57,6 +59,19 @@ pub fn save(runner: &LessonRunner) {
     unsaved::report(Work::Progress, result);
 }
 
+/// The goals that the learner has met, as completed steps.
+pub fn goals() -> Progress {
+    Progress::from_json(&text(GOALS))
+}
+
+/// Stores that the learner has met the goal of the open step.
+pub fn save_goal(runner: &LessonRunner) {
+    let Some(step) = runner.step().filter(|_| !runner.lesson().is_own) else { return };
+    let mut met = Progress::default();
+    met.complete(&runner.lesson().slug, &step.id);
+    unsaved::report(Work::Progress, edit(GOALS, |text| met.add_to_json(text, &Progress::default())));
+}
+
 /// Removes the stored progress and results of a runner's lesson. Call it before [`LessonRunner::forget`].
 pub fn forget(runner: &LessonRunner) {
     if runner.lesson().is_own {
@@ -68,6 +83,7 @@ pub fn forget(runner: &LessonRunner) {
         verdicts.forget(slug);
     });
     let result = edit(PROGRESS, |text| Progress::remove_from_json(text, slug))
+        .and_then(|()| edit(GOALS, |text| Progress::remove_from_json(text, slug)))
         .and_then(|()| edit(VERDICTS, |text| Verdicts::remove_from_json(text, slug)));
     unsaved::report(Work::Progress, result);
 }

@@ -90,9 +90,19 @@ pub fn verdict(runner: &LessonRunner, id: &str) -> Html {
     };
     let (is_right, sentence) = outcome(given, computed);
     // A computed answer is explained by the picture; a given one only by its author's text.
-    let open = matches!(prediction.compute, course::Question::Given { .. }) && !prediction.after.is_empty();
+    let open = matches!(prediction.compute, course::Question::Given { .. })
+        && !prediction.after.is_empty()
+        && prediction.replies().is_empty();
+    let class = if is_right { "verdict right" } else { "verdict" };
+    if let Some(reply) = given.and_then(|given| prediction.reply(given)) {
+        return html! {
+            <div key={id} class={format!("{class} reply")}>
+                <b>{ if is_right { "You were right. " } else { "Not quite. " } }</b>{ prose(reply) }{ prose(&prediction.after) }
+            </div>
+        };
+    }
     html! {
-        <details key={id} class={if is_right { "verdict right" } else { "verdict" }} {open}>
+        <details key={id} {class} {open}>
             <summary>{ sentence }</summary>
             { prose(&prediction.question) }
             { prose(&prediction.after) }

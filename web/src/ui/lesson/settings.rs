@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use course::{Control, Protocol, Settings};
 use engine::Scenario;
+use picture::Action;
 use picture::font::{self, Face};
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_state};
 
@@ -54,7 +55,7 @@ fn Row(props: &RowProps) -> Html {
     let accept = {
         let (guide, name) = (guide.clone(), control.setting.clone());
         Callback::from(move |value: AttrValue| {
-            guide.apply(|runner, player| runner.set(player, &name, &value)).map_err(|error| error.to_string())
+            guide.perform(&Action::Set(name.clone(), value.to_string())).map_err(|error| error.to_string())
         })
     };
     let onselect = {

@@ -6,13 +6,13 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use course::{Form, Prediction};
-use player::{LessonRunner, Page};
+use player::{GoalState, LessonRunner, Page};
 use web_sys::{Element, HtmlElement};
 use yew::{AttrValue, Callback, Component, Context, Html, NodeRef, Properties, classes, html};
 
-use super::caption::Caption;
 use super::handle::{LessonHandle, Move, Wait};
-use super::question::{Question, verdict};
+use super::question::Question;
+use super::text::{return_note, text};
 use super::waiting::Waiting;
 use crate::ui::icons::Icon;
 use course::guess::{Edit, Guess};
@@ -130,10 +130,12 @@ impl Component for StepCard {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let page = &self.page;
+        let (page, guide) = (&self.page, &ctx.props().guide);
+        let goal = page.goal.as_ref().filter(|_| page.question.is_none() && !self.shows_closing);
+        let is_open = goal.is_some_and(|goal| !goal.is_over());
         let can_go_back = page.can_go_back || self.shows_closing;
         html! {
-            <section class="step" part="steps" aria-label="Lesson step" ref={self.root.clone()}
+            <section class={classes!("step", is_open.then_some("has-goal"))} part="steps" aria-label="Lesson step" ref={self.root.clone()}
                 data-act={page.act.clone()} data-step={page.step.clone()} data-state={self.state_name()}
                 role={ctx.props().is_embedded.then_some("group")}>
                 { meter(page, self.shows_closing) }
@@ -146,10 +148,18 @@ impl Component for StepCard {
                     <button type="button" class="button step-back" aria-label="Previous step"
                         aria-disabled={(!can_go_back).then_some("true")}
                         onclick={ctx.link().callback(|_| Message::Back)}>{ Icon::Back.html() }</button>
-                    <button type="button" class="button primary step-next" ref={self.button.clone()}
-                        aria-busy={self.is_waiting.then_some("true")}
+                    if goal.is_some_and(|goal| goal.state == GoalState::Open) {
+                        <button type="button" class="button step-hint" onclick={guide.handler(LessonRunner::hint)}>{ "Hint" }</button>
+                    }
+                    if goal.is_some_and(|goal| goal.has_acted || goal.is_over()) {
+                        <button type="button" class="button step-retry" onclick={guide.handler(LessonRunner::try_again)}>{ "Try again" }</button>
+                    }
+                    <button type="button" class={classes!("button", (!is_open).then_some("primary"), "step-next")}
+                        ref={self.button.clone()} aria-busy={self.is_waiting.then_some("true")}
                         onclick={ctx.link().callback(|_| Message::Next)}>
                         <span>{ self.label(ctx.props()) }</span>{ Icon::Forward.html() }
+                        // Every goal has the same labels, and the focus stays here from one to the next.
+                        if goal.is_some() { <span class="hidden-visually">{ format!(" (step {})", page.number) }</span> }
                     </button>
                 </div>
             </section>
@@ -176,7 +186,7 @@ impl StepCard {
         let page = guide.page();
         self.shows_closing &= page.next.is_none() && (&page.act, &page.step) == (&self.page.act, &self.page.step);
         self.page = page;
-        self.is_waiting = matches!(guide.state().wait, Some(Wait::Simulation | Wait::Terminal));
+        self.is_waiting = matches!(guide.state().wait, Some(Wait::Simulation | Wait::Download(_)));
         if let Some(id) = self.answered.take_if(|_| !self.is_waiting) {
             self.guesses.remove(&id);
         }
@@ -197,6 +207,7 @@ impl StepCard {
             _ if self.shows_closing => "end",
             Page { question: Some(_), .. } => "question",
             Page { is_running: true, .. } => "running",
+            Page { goal: Some(goal), .. } if goal.state == GoalState::Showing => "running",
             _ => "resting",
         }
     }
@@ -234,7 +245,7 @@ impl StepCard {
         } else if self.page.next.is_some() {
             guide.take(Move::Next);
         } else if self.has_closing_ahead(props) {
-            if let Some(id) = self.page.step.as_ref().filter(|_| !self.page.is_finished) {
+            if let Some(id) = self.page.step.as_ref().filter(|_| !self.page.is_finished && self.page.goal.is_none()) {
                 // Skips to the end of the step, which completes it. The id is the runner's own, so it is known.
                 let _ = guide.apply(|runner, player| runner.open_step(player, id));
             }
@@ -256,27 +267,12 @@ impl StepCard {
             return html! {
                 <div key="question">
                     <h2>{ "Make a prediction" }</h2>
-                    if page.has_undone {
-                        <p class="step-problem">{ "This question is about the lesson's run, so your changes were undone." }</p>
-                    }
+                    { return_note(page) }
                     <Question text={prediction.question} {form} {guess} {onedit} {onsubmit} />
                 </div>
             };
         }
-        html! {
-            <div key="text">
-                if !page.heading.is_empty() { <h2>{ &page.heading }</h2> }
-                if let Some(id) = &page.verdict { { guide.read(|runner, _| verdict(runner, id)) } }
-                <Caption text={page.text.clone()} template={page.template.clone()} tones={page.tones.clone()}
-                    {onhighlight} />
-                if let Some(problem) = &page.problem { <p class="step-problem" role="status">{ problem }</p> }
-                if page.has_diverged {
-                    <button type="button" class="button step-reset" onclick={guide.handler(LessonRunner::reset)}>
-                        { "Reset to the lesson's run" }
-                    </button>
-                }
-            </div>
-        }
+        text(guide, page, onhighlight)
     }
 }
 

@@ -1,28 +1,30 @@
-//! Says that a step waits for the terminal to download, and offers another try if that failed.
+//! Says that a step waits for the terminal or a view to download, and offers another try if that failed.
 
 use yew::{Html, Properties, component, html};
 
 use super::handle::{LessonHandle, Wait, use_lesson};
+use crate::loading::parts::Part;
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct WaitingProps {
     pub guide: LessonHandle,
 }
 
-/// Empty unless a step waits for the terminal.
+/// Empty unless a step waits for a download.
 #[component]
 pub fn Waiting(props: &WaitingProps) -> Html {
     let guide = props.guide.clone();
+    let name = |part: &Part| if *part == Part::Console { "terminal" } else { "picture" };
     match &use_lesson(&guide).wait {
         None | Some(Wait::Simulation) => Html::default(),
-        Some(Wait::Terminal) => html! {
+        Some(Wait::Download(part)) => html! {
             <div key="loading" class="step-waiting" role="status">
-                <p>{ "Loading the terminal …" }</p><progress aria-hidden="true" />
+                <p>{ format!("Loading the {} …", name(part)) }</p><progress aria-hidden="true" />
             </div>
         },
-        Some(Wait::Failed(message)) => html! {
+        Some(Wait::Failed(part, message)) => html! {
             <div key="failed" class="step-waiting step-problem" role="alert">
-                <p>{ "This step needs the terminal. " }{ message }</p>
+                <p>{ format!("This step needs the {}. ", name(part)) }{ message }</p>
                 <button type="button" class="button" onclick={move |_| guide.retry()}>{ "Try again" }</button>
             </div>
         },

@@ -27,13 +27,13 @@ pub(super) fn check(step: &Step, runner: &LessonRunner, player: &mut Player) -> 
         let message = format!("The text is not true at the end of this step: {claim}.");
         findings.push(finding(Severity::Error, field, message, "Correct the value, or change the step's action."));
     }
-    for target in markdown::link_targets(&bound.text) {
+    for target in markdown::link_targets(&bound.caption.text) {
         if !markdown::is_allowed(&target) {
             let message = format!("The link to \"{target}\" is shown as plain text.");
             let hint = "A link starts with https://, http://, mailto:, glossary: or show:.";
             findings.push(finding(Severity::Warning, "caption", message, hint));
         } else if let (Some(name), Some(picture)) = (target.strip_prefix("show:"), &picture)
-            && !bound.tones.contains_key(name)
+            && !bound.caption.tones.contains_key(name)
         {
             let message = format!("Nothing in the picture is named \"{name}\", so these words get no color.");
             let names = picture.items.iter().map(|item| &*item.id).filter(|id| picture.tone_of(id).is_some());

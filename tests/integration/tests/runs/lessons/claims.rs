@@ -6,8 +6,23 @@ use course::claim;
 use serde_json::Value;
 
 /// The fields of a lesson file that hold text for the learner.
-const TEXT_FIELDS: [&str; 9] =
-    ["question", "intro", "takeaway", "fine_print", "title", "heading", "caption", "label", "after"];
+const TEXT_FIELDS: [&str; 15] = [
+    "question",
+    "intro",
+    "takeaway",
+    "fine_print",
+    "title",
+    "heading",
+    "caption",
+    "label",
+    "after",
+    "watch",
+    "task",
+    "text",
+    "hint",
+    "reply",
+    "explanation",
+];
 
 #[test]
 fn every_number_in_the_text_is_bound_to_its_value() {
@@ -79,7 +94,7 @@ fn flaws(text: &str) -> Vec<String> {
         for claim in claim::take(&mut text) {
             if !claim.is_live() {
                 flaws.extend(claim.verify(&|source| value(source, &file, act)).err());
-            } else if !["heading", "caption"].contains(&field) {
+            } else if !["heading", "caption", "callout"].contains(&field) {
                 flaws.push(format!("{} cannot be read in the {field}", claim.source));
             }
         }
@@ -99,7 +114,12 @@ fn texts<'a>(table: &'a Value, act: &'a Value) -> Vec<(&'static str, String, &'a
     let mut found: Vec<_> =
         own.filter_map(|field| Some((field, table.get(field)?.as_str()?.to_owned(), act))).collect();
     found.extend(list(table, "act").iter().flat_map(|act| texts(act, act)));
-    let parts = list(table, "step").iter().chain(list(table, "prediction")).chain(table.get("action"));
+    let parts = list(table, "step").iter().chain(list(table, "prediction"));
+    let parts = parts
+        .chain(list(table, "mistake"))
+        .chain(["action", "goal", "question"].iter().filter_map(|name| table.get(name)));
+    found.extend(table["callout"]["text"].as_str().map(|text| ("callout", text.to_owned(), act)));
+    found.extend(list(table, "replies").iter().filter_map(|reply| Some(("reply", reply.as_str()?.to_owned(), act))));
     found.extend(parts.flat_map(|part| texts(part, act)));
     found
 }

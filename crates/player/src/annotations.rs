@@ -1,0 +1,108 @@
+//! What a lesson changes in any view's picture: it hides buttons, points at a control, and adds a callout.
+
+use std::rc::Rc;
+
+use course::Callout;
+use picture::{Action, Area, ControlKind, Item, Part, Picture, Shape, Tone, point, text};
+
+use crate::offered;
+
+const CALLOUT_HEIGHT: f32 = 28.0;
+/// The distance between the places that are tried for a callout.
+const GRID: f32 = 8.0;
+/// Farther from its item, a callout would seem to belong to another.
+const REACH: f32 = 56.0;
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Annotations {
+    /// How the names of the commands that stay begin. `None` keeps all.
+    pub buttons: Option<Vec<String>>,
+    /// The control for this action gets a ring.
+    pub hinted: Option<Action>,
+    pub callout: Option<Callout>,
+}
+
+impl Annotations {
+    pub fn apply(&self, picture: &mut Picture) {
+        if let Some(kept) = &self.buttons {
+            keep_buttons(picture, kept);
+        }
+        if let Some(area) = self.hinted.as_ref().and_then(|action| offered::place_of(picture, action)) {
+            picture.add(ring("hint", area, picture, Tone::Accent));
+        }
+        if let Some(item) = self.callout.as_ref().and_then(|written| callout(picture, written)) {
+            picture.add(item);
+        }
+    }
+}
+
+fn keep_buttons(picture: &mut Picture, kept: &[String]) {
+    let stays = |name: &str, action: &Action| {
+        !matches!(action, Action::Run(_) | Action::Insert(_) | Action::Refuse(_))
+            || kept.iter().any(|start| name.starts_with(start))
+    };
+    picture.controls.retain_mut(|control| match &mut control.kind {
+        ControlKind::Button(action, _) => stays(&control.label, action),
+        ControlKind::Menu(entries, _) => {
+            entries.retain(|entry| stays(&format!("{}: {}", entry.label, control.label), &entry.action));
+            !entries.is_empty()
+        }
+        _ => true,
+    });
+    for item in picture.items.iter_mut().filter(|item| !item.menu.is_empty()) {
+        let Item { id, menu, .. } = Rc::make_mut(item);
+        menu.retain(|(label, action)| stays(&format!("{label}: {id}"), action));
+    }
+}
+
+fn ring(id: &str, around: Area, picture: &Picture, tone: Tone) -> Item {
+    let (area, room) = (around.inset(-3.0, -3.0), picture.size.area().inset(1.5, 1.5));
+    let (x, y) = (area.x.max(room.x), area.y.max(room.y));
+    let area = Area::new(x, y, area.right().min(room.right()) - x, area.bottom().min(room.bottom()) - y);
+    Item::new(id).with(Part::rect(area, 10.0).stroke(tone, 3.0)).floating()
+}
+
+/// A label in the nearest free place. Where there is none, the item gets a ring instead.
+fn callout(picture: &Picture, Callout { at, text: words }: &Callout) -> Option<Item> {
+    let named = || picture.items.iter().find(|item| item.opacity > 0.0 && item.tone_as(at).is_some()).map(Rc::as_ref);
+    let target = picture.item(at).or_else(named)?.bounds();
+    let label = |center| text(center, words).bold().middle().tone(Tone::Panel);
+    let Some(area) = free_place(picture, target, label(target.center()).width() + 20.0) else {
+        return Some(ring("callout", target, picture, Tone::Ink).label(words));
+    };
+    let nearest =
+        |area: Area, to: picture::Point| point(to.x.max(area.x).min(area.right()), to.y.max(area.y).min(area.bottom()));
+    let tip = nearest(target, area.center());
+    let pointer =
+        (!area.overlaps(target)).then(|| Part::arrow([nearest(area.inset(6.0, 2.0), tip), tip], Tone::Ink, 2.0));
+    let body = Item::new("callout").with(Part::rect(area, 8.0).fill(Tone::Ink));
+    Some(body.with_all(pointer).with(label(area.center())).label(words).floating())
+}
+
+/// The best place near a target that covers no text, control or small mark.
+fn free_place(picture: &Picture, target: Area, width: f32) -> Option<Area> {
+    let is_mark = |part: &&Part| match part.shape {
+        Shape::Line(..) => false,
+        Shape::Rect(area, _) | Shape::Hatch(area, _) => area.width * area.height < 2_500.0,
+        _ => true,
+    };
+    let near = target.inset(-REACH - width, -REACH - CALLOUT_HEIGHT);
+    let marks = picture.items.iter().flat_map(|item| &item.parts).filter(is_mark).map(Part::bounds);
+    let taken: Vec<Area> =
+        marks.chain(picture.controls.iter().map(|control| control.area)).filter(|area| area.overlaps(near)).collect();
+    let mut best = (f32::MAX, None);
+    for row in 0..((picture.size.height - CALLOUT_HEIGHT) / GRID) as usize {
+        for column in 0..((picture.size.width - width) / GRID) as usize {
+            let area = Area::new(4.0 + column as f32 * GRID, 4.0 + row as f32 * GRID, width, CALLOUT_HEIGHT);
+            let across = (target.x - area.right()).max(area.x - target.right()).max(0.0);
+            let gap = across + (target.y - area.bottom()).max(area.y - target.bottom()).max(0.0);
+            // The arrow needs some length to be seen.
+            let cost = if gap < 12.0 && !target.holds(area) { 40.0 } else { gap };
+            let cost = cost + area.center().distance(target.center()) / 8.0;
+            if gap <= REACH && cost < best.0 && !taken.iter().any(|other| other.overlaps(area.inset(-2.0, -2.0))) {
+                best = (cost, Some(area));
+            }
+        }
+    }
+    best.1
+}

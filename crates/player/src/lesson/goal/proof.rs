@@ -1,0 +1,150 @@
+//! Tries a goal as a learner would: by waiting, by its solution, and by its mistakes.
+
+use course::slices::at_once;
+use course::{Goal, Move};
+use engine::{Duration, InputError};
+use picture::{Action, ControlKind, Picture};
+
+use super::Turn;
+use crate::lesson::formats::FORMATS;
+use crate::lesson::runner::LessonRunner;
+use crate::offered::{offered, switch_for};
+use crate::player::Player;
+
+/// Waits that outlast the default session, transaction, delivery, poll and metadata timeouts.
+const WAITS: [Duration; 2] = [Duration::from_secs(75), Duration::from_secs(330)];
+/// Turns that are waited one by one, and countdowns that are skipped.
+const TURNS_WAITED: usize = 3;
+
+/// Receives every state that a proof comes to rest in, with the move that led there.
+pub type Look<'a> = &'a mut dyn FnMut(&str, &LessonRunner, &mut Player);
+
+fn flaw(field: &str, message: String, hint: &str) -> InputError {
+    InputError::new("lesson.step", message).at(field).hint(hint)
+}
+
+impl LessonRunner {
+    /// What is wrong with a goal that has just been set. The paths are relative to its step.
+    pub(in crate::lesson) fn prove_goal(&self, player: &Player, look: Look<'_>) -> Vec<InputError> {
+        let (Some(goal), Some(open)) = (self.written_goal(), &self.goal) else { return Vec::new() };
+        let unbound = |name| flaw("goal", format!("The binding \"{{{name}}}\" has no value when the goal is set."), "");
+        let mut flaws: Vec<InputError> = open.unbound.iter().map(unbound).collect();
+        flaws.extend(self.clone().wait_out(goal, &mut player.clone()));
+        match self.after_moves(&goal.solution, player, look) {
+            Ok((runner, player)) if runner.has_open_goal() => {
+                let unmet = at_once(runner.judge(goal, &player)).unmet.join(", and ");
+                let message = format!("The solution does not meet the goal at {}: {unmet}.", player.now());
+                flaws.push(flaw(
+                    "goal.solution",
+                    message,
+                    "Correct the moves or the needs, or give it time with play.",
+                ));
+            }
+            Ok(_) => {}
+            Err(error) => flaws.push(error.at("goal.solution")),
+        }
+        for (number, mistake) in goal.mistakes.iter().enumerate().filter(|(_, mistake)| !mistake.moves.is_empty()) {
+            let field = format!("goal.mistake[{number}]");
+            match self.after_moves(&mistake.moves, player, look) {
+                Ok((runner, _)) if !runner.has_open_goal() => {
+                    flaws.push(flaw(&field, "This mistake meets the goal.".to_owned(), "Make the goal stricter."));
+                }
+                Ok((runner, player)) => {
+                    let observed = at_once(runner.observe(&player, player.runs.position()));
+                    let unmet = observed.sources(&runner.settings).unmet(&mistake.when).into_iter();
+                    flaws.extend(unmet.map(|why| flaw(&field, format!("Its moves do not get its reply: {why}."), "")));
+                }
+                Err(error) => flaws.push(error.at(field)),
+            }
+        }
+        flaws
+    }
+
+    /// An error if the goal is met without a move.
+    fn wait_out(mut self, goal: &Goal, player: &mut Player) -> Option<InputError> {
+        let opened = self.taken.attempt.as_ref()?.opened;
+        for round in 0..=2 * TURNS_WAITED + WAITS.len() {
+            let before = player.now();
+            if round > 2 * TURNS_WAITED {
+                let wait = WAITS[round - 2 * TURNS_WAITED - 1];
+                player.seek(before.max(opened + goal.within.map_or(wait, |within| within.min(wait))));
+            } else if round > TURNS_WAITED {
+                let offers = offered(&player.picture(FORMATS[0].size).unwrap_or_default());
+                let Some(skip) = offers.into_iter().find(|it| matches!(it.action, Action::Skip(_))) else { continue };
+                self.play_out(player, &Turn::Act(skip.action)).ok()?;
+            } else if round > 0 {
+                self.play_out(player, &Turn::Wait).ok()?;
+            }
+            if round > 0 && player.now() == before {
+                continue;
+            }
+            let judgment = at_once(self.judge(goal, player));
+            if judgment.unmet.is_empty() {
+                let message = format!("The goal is met without a move, at {}.", player.now());
+                return Some(flaw("goal", message, "Ask for more in needs, or set a time limit with within."));
+            } else if judgment.is_late {
+                break;
+            }
+        }
+        None
+    }
+
+    fn play_out(&mut self, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
+        self.take_turn(player, turn)?;
+        player.pause();
+        self.taken.attempt.iter().for_each(|attempt| player.runs.go(attempt.end));
+        Ok(())
+    }
+
+    /// Makes moves on copies. Each must have a control at every size.
+    fn after_moves(
+        &self,
+        moves: &[String],
+        player: &Player,
+        look: Look<'_>,
+    ) -> Result<(LessonRunner, Player), InputError> {
+        let (mut runner, mut player) = (self.clone(), player.clone());
+        player.set_reduced_motion(true);
+        for written in moves {
+            if !runner.has_open_goal() {
+                return Err(flaw("", format!("The goal is met before the move \"{written}\"."), "Remove that move."));
+            }
+            let (turn, _) = at_once(runner.script().resolve(runner.place.1, &player, Move::read(written)))?;
+            for format in FORMATS {
+                if !runner.has_control(&player.picture(format.size).unwrap_or_default(), &turn) {
+                    let message = format!("The learner has no control for \"{written}\" at the size {}.", format.name);
+                    return Err(flaw("", message, "Add it to buttons, add a [[control]], or give the goal a command."));
+                }
+            }
+            runner.play_out(&mut player, &turn)?;
+            runner.settle(&mut player);
+            look(written, &runner, &mut player);
+        }
+        Ok((runner, player))
+    }
+
+    fn has_control(&self, picture: &Picture, turn: &Turn) -> bool {
+        match turn {
+            Turn::Wait => true,
+            Turn::Type(_) => self.written_goal().is_some_and(|goal| goal.command.is_some()),
+            Turn::Act(action) if offered(picture).iter().any(|offer| offer.action == *action) => true,
+            Turn::Act(Action::Set(name, value)) => match switch_for(picture, name).map(|control| &control.kind) {
+                Some(ControlKind::Field { prefix, .. }) => value.starts_with(prefix),
+                // A narrow picture moves a stepper into a menu.
+                Some(ControlKind::Menu(..)) => value.parse::<u32>().is_ok() || name.starts_with("client"),
+                Some(ControlKind::Stepper { .. } | ControlKind::Libraries { .. }) => true,
+                Some(_) => name.starts_with("client"),
+                None => self
+                    .goal
+                    .iter()
+                    .flat_map(|goal| &goal.page.settings)
+                    .filter(|control| control.setting == *name)
+                    .any(|control| {
+                        control.choices.is_empty() || control.choices.iter().any(|choice| choice.value == *value)
+                    }),
+            },
+            // The time bar reaches every moment.
+            Turn::Act(action) => matches!(action, Action::Seek(..)),
+        }
+    }
+}

@@ -1,0 +1,88 @@
+//! The rules of the shipped course. A teacher's own lesson need not follow them.
+
+use course::{Goal, Lesson, Question, Step};
+use views::View;
+
+use crate::lesson::page::Page;
+use crate::lesson::runner::LessonRunner;
+
+const STEPS_MAX: usize = 8;
+/// The first goal is one of this many steps.
+const STEPS_UNTIL_GOAL: usize = 3;
+
+/// The limits keep each text fully visible on a phone.
+fn too_long(what: &str, text: &str, most: usize) -> Option<String> {
+    let words = text.split_whitespace().count();
+    (words > most).then(|| format!("its {what} has {words} words, and the limit is {most}"))
+}
+
+/// The rules that a lesson's file breaks.
+pub fn course_flaws(lesson: &Lesson) -> Vec<String> {
+    let rules = [
+        (lesson.main_path().count() <= STEPS_MAX, "the main path has more than eight steps"),
+        (
+            lesson.main_path().take(STEPS_UNTIL_GOAL).any(|step| step.goal.is_some()),
+            "there is no goal by the third step",
+        ),
+        (lesson.practice.is_some(), "the lesson names no practice item"),
+    ];
+    let mut flaws: Vec<String> = rules.iter().filter(|(holds, _)| !holds).map(|(_, flaw)| (*flaw).to_owned()).collect();
+    for act in &lesson.acts {
+        for step in &act.steps {
+            let mut found = question_flaws(lesson, step);
+            found.extend(step.goal.iter().flat_map(goal_flaws));
+            let view = step.view.as_ref().or(act.view.as_ref()).and_then(|id| View::from_id(id));
+            let has_layers = view.is_some_and(|view| !view.layers().is_empty());
+            if !act.deeper && has_layers && step.layers.is_none() && act.layers.is_none() {
+                found.push("it does not choose its layers".to_owned());
+            }
+            flaws.extend(found.iter().map(|flaw| format!("{}: {flaw}", step.id)));
+        }
+    }
+    flaws
+}
+
+fn question_flaws(lesson: &Lesson, step: &Step) -> Vec<String> {
+    let Some(asked) = step.ask.as_ref().and_then(|id| lesson.prediction(id)) else { return Vec::new() };
+    match &asked.compute {
+        Question::Given { choices, replies, .. }
+            if choices.len() <= 4 && !replies.is_empty() && asked.follows.is_some() =>
+        {
+            let choices = choices.iter().filter_map(|choice| too_long("choice", choice, 8));
+            let replies = replies.iter().filter_map(|reply| too_long("reply", reply, 22));
+            choices.chain(replies).chain(too_long("question", &asked.question, 28)).collect()
+        }
+        _ => vec!["its question needs two to four choices, each with a reply, and `follows`".to_owned()],
+    }
+}
+
+fn goal_flaws(goal: &Goal) -> Vec<String> {
+    let limits = [("task", &goal.task, 14), ("goal text", &goal.text, 28), ("hint", &goal.hint, 24)];
+    let replies = goal.mistakes.iter().map(|mistake| ("reply", &mistake.reply, 24));
+    let mut flaws: Vec<String> =
+        limits.into_iter().chain(replies).filter_map(|(what, text, most)| too_long(what, text, most)).collect();
+    if goal.hint.is_empty() || goal.mistakes.iter().all(|mistake| mistake.moves.is_empty()) {
+        flaws.push("its goal needs a hint, and a mistake with moves".to_owned());
+    }
+    flaws
+}
+
+/// The rules that a step breaks at its end.
+pub(super) fn page_flaws(runner: &LessonRunner, page: &Page, has_played: bool) -> Vec<String> {
+    let shares_room = page.goal.is_some() || page.verdict.is_some();
+    let most = match (runner.act().deeper, shares_room) {
+        (true, false) => 60,
+        (false, false) => 50,
+        (_, true) => 38,
+    };
+    let mut flaws = Vec::from_iter(too_long("caption", &page.text, most));
+    flaws.extend(too_long("watch line", &runner.bound.watch.text, 16));
+    flaws.extend(page.next.iter().filter(|label| label.contains('{')).map(|label| format!("its button is {label:?}")));
+    if has_played && page.goal.is_none() && runner.bound.watch.text.is_empty() {
+        flaws.push("it plays without a watch line".to_owned());
+    }
+    if page.configs.len() < runner.listed_configs().len() {
+        flaws.push(format!("of its configs, only {:?} have a value", page.configs));
+    }
+    flaws
+}

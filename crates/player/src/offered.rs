@@ -1,0 +1,75 @@
+//! Everything that a user can do in a picture, by the names that lesson files use for it.
+
+use picture::{Action, Area, Control, ControlKind, Picture};
+
+/// A button, a choice, a menu entry or a click.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Offered {
+    /// As a move in a goal's solution.
+    pub name: String,
+    /// What the user reads on it.
+    pub label: String,
+    pub action: Action,
+    /// The place of its control or item.
+    pub area: Area,
+}
+
+/// What a picture offers, controls first. Disabled buttons and text fields are left out.
+pub fn offered(picture: &Picture) -> Vec<Offered> {
+    let mut all = Vec::new();
+    let mut add = |name: String, label: &str, action: &Action, area: Area| {
+        let name = match action {
+            Action::Refuse(_) | Action::Drag(_) => return,
+            Action::Set(setting, value) => format!("{setting}={value}"),
+            _ => name,
+        };
+        all.push(Offered { name, label: label.to_owned(), action: action.clone(), area });
+    };
+    for Control { label, area, kind, .. } in &picture.controls {
+        match kind {
+            ControlKind::Button(action, _) => add(label.clone(), label, action, *area),
+            ControlKind::Menu(entries, _) | ControlKind::Segments(entries) => {
+                for entry in entries {
+                    add(format!("{}: {label}", entry.label), &entry.label, &entry.action, *area);
+                }
+            }
+            ControlKind::Stepper { less, more, .. } => {
+                for (sign, action) in [('-', less), ('+', more)] {
+                    let name = format!("{label} {sign}");
+                    action.iter().for_each(|action| add(name.clone(), &name, action, *area));
+                }
+            }
+            ControlKind::Field { .. } | ControlKind::Libraries { .. } => {}
+        }
+    }
+    for item in &picture.items {
+        for (label, action) in &item.menu {
+            add(format!("{label}: {}", item.id), label, action, item.bounds());
+        }
+        if let Some(action) = &item.click {
+            add(format!("Click: {}", item.id), "Select", action, item.bounds());
+        }
+    }
+    all
+}
+
+/// The offer with this name, or else the first whose name continues it, as "Skip ahead: session timeout" does.
+pub(crate) fn find<'a>(offers: &'a [Offered], name: &str) -> Option<&'a Offered> {
+    let continues = |offer: &&Offered| offer.name.strip_prefix(name).is_some_and(|rest| rest.starts_with([':', ' ']));
+    offers.iter().find(|offer| offer.name.eq_ignore_ascii_case(name)).or_else(|| offers.iter().find(continues))
+}
+
+/// The control that changes a setting.
+pub(crate) fn switch_for<'a>(picture: &'a Picture, name: &str) -> Option<&'a Control> {
+    picture.controls.iter().find(|control| match &control.kind {
+        ControlKind::Field { setting, .. } | ControlKind::Libraries { setting } => setting == name,
+        _ => control.actions().iter().any(|action| matches!(action, Action::Set(setting, _) if setting == name)),
+    })
+}
+
+/// Where a picture offers an action.
+pub(crate) fn place_of(picture: &Picture, action: &Action) -> Option<Area> {
+    let exact = offered(picture).into_iter().find(|offer| offer.action == *action).map(|offer| offer.area);
+    let Action::Set(name, _) = action else { return exact };
+    exact.or_else(|| Some(switch_for(picture, name)?.area))
+}

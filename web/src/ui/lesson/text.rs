@@ -1,0 +1,52 @@
+//! The text of a step: a goal, what to watch, or the result, with notes on which run it describes.
+
+use player::{GoalState, LessonRunner, Page};
+use yew::{AttrValue, Callback, Html, classes, html};
+
+use super::caption::{Caption, caption};
+use super::goal;
+use super::handle::LessonHandle;
+use super::question::verdict;
+
+/// Says that going on has undone the learner's changes.
+pub fn return_note(page: &Page) -> Html {
+    html! { if page.has_undone { <p class="step-note step-returned">{ "Back on the lesson's run." }</p> } }
+}
+
+pub fn text(guide: &LessonHandle, page: &Page, onhighlight: &Callback<Option<AttrValue>>) -> Html {
+    let body = match (page.goal.as_ref().filter(|goal| !goal.is_over()), &page.watch) {
+        (Some(open), _) => goal::card(guide, open, onhighlight),
+        (None, Some(watch)) => html! { <div class="step-watch">{ caption(watch, onhighlight) }</div> },
+        (None, None) => result(guide, page, onhighlight),
+    };
+    html! {
+        <div key="text">
+            { return_note(page) }
+            { body }
+            if !page.configs.is_empty() {
+                <p class="step-configs">for config in &page.configs { <code>{ config }</code> }</p>
+            }
+            if let Some(problem) = &page.problem { <p class="step-problem" role="status">{ problem }</p> }
+        </div>
+    }
+}
+
+fn result(guide: &LessonHandle, page: &Page, onhighlight: &Callback<Option<AttrValue>>) -> Html {
+    let is_met = page.goal.as_ref().is_some_and(|goal| goal.state == GoalState::Met);
+    let verdicts = page.verdict.iter().chain(&page.earlier_verdicts);
+    html! {
+        <div class={classes!("step-result", page.has_diverged.then_some("diverged"))}>
+            { for page.goal.iter().map(goal::task) }
+            if page.has_diverged {
+                <p class="step-note step-detour">
+                    { if is_met { "This text describes another run. " } else { "This text describes the lesson's run. " } }
+                    <button type="button" class="step-reset" aria-label="Return to the lesson's run"
+                        onclick={guide.handler(LessonRunner::reset)}>{ "Return" }</button>
+                </p>
+            }
+            if !page.heading.is_empty() { <h2>{ &page.heading }</h2> }
+            <>{ for verdicts.map(|id| guide.read(|runner, _| verdict(runner, id))) }</>
+            <Caption text={page.text.clone()} template={page.template.clone()} tones={page.tones.clone()} {onhighlight} />
+        </div>
+    }
+}
