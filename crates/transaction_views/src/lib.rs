@@ -1,6 +1,7 @@
 //! The views of transactions, and of the requests behind them.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
+mod badge;
 mod deadline;
 pub mod pipeline;
 pub mod sequence;

@@ -4,17 +4,19 @@
 //! protocol. Any other focus shows records and transactions, and a transactional producer as the focus leaves out
 //! everyone who has no part in its transactions.
 //!
-//! Layers: `times` (of the rows) and `waits` (the bars from a request to its response).
+//! Layers: `times` (of the rows), `waits` (the bars from a request to its response) and `sequence-numbers`.
 //!
 //! Names for captions: `producer:NAME` and `consumer:NAME` (with dashes for spaces), `broker:1`, `coordinator`,
 //! `partition:fares-2`, `request:EndTxn` and `response:EndTxn` (and the other APIs), `lost`, `record:fares-2@40`,
 //! `state:PrepareCommit` (and the other states of transactions and groups), `marker:COMMIT`, `marker:ABORT`,
-//! `marker:fares-2@41`, `timeout`, `takeover`, `crash`, `countdown`, `playhead` and `outcome`.
+//! `marker:fares-2@41`, `timeout`, `takeover`, `duplicate` (an ignored retry), `crash`, `countdown`, `playhead` and `outcome`.
 //!
 //! Facts: `outcome` (`commit`, `abort`, `open` or `none`; it includes what is still to come unless a prediction is
-//! open), `in_flight`, and `requests.EndTxn` (sent so far, for each API that was used).
+//! open), `in_flight`, `markers` (written so far), `state_at_crash` (the state that a coordinator had logged last when
+//! a producer first crashed, or `none`), and `requests.EndTxn` (sent so far, for each API that was used).
 
 mod arrows;
+mod batches;
 mod card;
 mod controls;
 mod excerpt;
@@ -40,7 +42,7 @@ use participants::Participants;
 use placement::Placement;
 use scope::Scope;
 
-pub const LAYERS: &[&str] = &["times", "waits"];
+pub const LAYERS: &[&str] = &["times", "waits", "sequence-numbers"];
 
 pub const DEFINITION: Definition = Definition { keeps: scope::keeps, beats: scope::beats, has_clock: false, draw };
 

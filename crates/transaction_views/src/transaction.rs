@@ -5,8 +5,9 @@
 //!
 //! Layers: `calls` (each producer's calls and its request to the coordinator), `coordinator-log` (its entries, and the
 //! wires to their markers), `epochs`, `offsets` (the last stable offset by name, and offsets instead of words under the
-//! records), `brokers` (who leads and who coordinates), `timeout` (the gauge) and `pending` (outlines of what is still
-//! to be written or received). Without the first two, records flow from left to right.
+//! records), `brokers` (who leads and who coordinates), `timeout` (the gauge), `pending` (outlines of what is still
+//! to be written or received), `ids` (transactional ids on the cards) and `rates` (bars and facts named `throughput` and
+//! `delay`, for a workload with a `rate`). Without the first two, records flow from left to right.
 //!
 //! Names for captions: `producer:NAME` (with dashes for spaces), `epoch:NAME`, `call:NAME` (its latest call),
 //! `coordinator`, `state:PrepareCommit` (and the other states), `partition:fares-2`, `lso:fares-2`, `key:KEY`,
@@ -17,7 +18,8 @@
 //! Facts: `state`, `epoch`, `decision` (`PrepareCommit` or `PrepareAbort`), `marker` (`COMMIT` or `ABORT`),
 //! `markers_due`, `markers_in_flight`, `markers_written` (around the playhead, in a long run), `rejected` (partitions
 //! whose latest write was rejected), `producers`, `fenced` (producers whose id has a newer owner),
-//! `read_committed` and `read_uncommitted` (records received), `lso.fares-2` and `exception.NAME`.
+//! `read_committed` and `read_uncommitted` (records received), `held` (final records behind an open transaction),
+//! `commits`, `committed_partitions` (of the latest commit), `lso.fares-2` and `exception.NAME`.
 
 mod application;
 mod beats;
@@ -43,6 +45,7 @@ mod overflow;
 mod participants;
 mod partition;
 mod producers;
+mod rates;
 mod slots;
 mod stable;
 mod state_log;
@@ -79,8 +82,10 @@ fn body(input: &Input<'_>, has_switch: bool) -> (Picture, Outcome) {
     let model = Model::new(input, has_switch);
     let layout = Layout::new(&model, input.size);
     let mut picture = Picture::new(input.size);
-    if let Some((timeout, area)) = model.timeout.as_ref().zip(layout.timeout) {
+    if let Some((timeout, area)) = model.timeout.as_ref().zip(layout.gauge) {
         picture.add(timeout.draw(area));
+    } else if let Some((rates, area)) = model.rates.as_ref().zip(layout.gauge) {
+        rates.draw(&mut picture, area);
     }
     let cards = producers::draw(&mut picture, &model, layout.producers);
     let origin = |producer: &str| {

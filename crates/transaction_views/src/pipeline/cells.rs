@@ -5,12 +5,12 @@ use engine::event::Record;
 use engine::snapshot::{Fate, LogRecord};
 use engine::transaction::MarkerKind;
 use picture::{Area, Dash, Face, Item, Part, Picture, Point, Shade, Swatch, Tone, font, marks, point, text};
-use viewkit::harm;
 use viewkit::logs::Log;
 
 use super::lanes::{Lane, Lanes};
 use super::layout::Layout;
 use super::model::{Model, Source, fate};
+use crate::badge::Badge;
 
 const REPEATED: Tone = Tone::Series(8);
 const PLAIN: Tone = Tone::Series(11);
@@ -44,7 +44,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, lanes: &L
                 Some(_) => item.enters_from(cell.lane.cell(cell.offset).at(0.5, -0.3)),
                 // The route also applies when the lane scrolls, so only the newest record has one.
                 None if is_arriving(model, entry) => {
-                    item.enters_from(origin.unwrap_or(layout.input.center())).via([card])
+                    item.enters_from(origin.unwrap_or(layout.input.center())).via(cell.route_from(card, layout))
                 }
                 None => item.enters_from(card),
             };
@@ -70,6 +70,16 @@ fn cells<'a>(lane: &'a Lane, log: &'a Log<'a>, is_input: bool) -> impl Iterator<
 }
 
 impl<'a> Cell<'a> {
+    /// The way from the application to its place. It passes above the earlier records of the lane.
+    fn route_from(&self, card: Point, layout: &Layout) -> Vec<Point> {
+        let above = self.lane.cell(self.offset).at(0.5, -0.55);
+        match layout.is_across {
+            true if self.offset == self.lane.offsets.start => vec![card],
+            true => vec![card, point(self.lane.cells.x - self.lane.pitch / 2.0, above.y), above],
+            false => vec![card, above],
+        }
+    }
+
     fn marker(&self) -> Option<MarkerKind> {
         self.entry?.origin?.marker
     }
@@ -115,6 +125,7 @@ impl<'a> Cell<'a> {
         let (noun, tag) = (if self.is_input { model.nouns.0 } else { model.nouns.1 }, model.tag(record, source));
         // The badge of a repeated input is on its second output.
         let badge = harm.filter(|harm| *harm != Harm::Reprocessed);
+        let badge = badge.map(|harm| Badge { harm, copies: source.map_or(0, |source| model.copies(source)) });
         let has_noun = area.height >= 44.0;
         let is_low = area.height < 32.0;
         let size = if !is_low && font::width(&tag, 18.0, Face::Bold) <= area.width - 4.0 { 18.0 } else { 12.0 };
@@ -123,11 +134,11 @@ impl<'a> Cell<'a> {
         let kind = text(area.center().offset(0.0, -9.0), noun).size(12.0).middle().tone(tone).fit(area.width);
         let strike = Part::line([area.at(0.1, 0.88), area.at(0.9, 0.12)], Tone::Bad, 1.5);
         let corner = area.at(1.0, 0.0).offset(3.0, -1.5);
-        let badge_parts = badge.map(|harm| harm::badge(harm, corner)).map(|parts| match parts[0].bounds().width {
+        let badge_parts = badge.map(|badge| badge.parts(corner)).map(|parts| match parts[0].bounds().width {
             width if width <= self.lane.pitch => parts,
             _ => vec![Part::circle(corner.offset(-6.0, 2.0), 5.0).fill(Tone::Bad)],
         });
-        let harmed = badge.map(|harm| format!(", {}", harm::word(harm))).unwrap_or_default();
+        let harmed = badge.map(|badge| format!(", {}", badge.word())).unwrap_or_default();
         let mut item = (item.with(body).with(words.fit(area.width - 2.0)).with_all(has_noun.then_some(kind)))
             .with_all(is_aborted.then_some(strike))
             .with_all(badge_parts.into_iter().flatten())

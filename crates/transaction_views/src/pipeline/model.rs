@@ -124,6 +124,12 @@ impl<'a> Model<'a> {
         self.derived.iter().filter(|(other, _)| *other == source).count() > 1
     }
 
+    /// How many outputs of an input count: those that are neither aborted nor open.
+    pub fn copies(&self, source: Source) -> usize {
+        let counts = |entry: &LogRecord| fate(entry).is_none_or(|fate| fate == Fate::Committed);
+        self.derived.iter().filter(|(other, entry)| *other == source && counts(entry)).count()
+    }
+
     /// How many inputs have an output and no committed offset.
     pub fn uncommitted(&self) -> u64 {
         (0..self.inputs.len()).map(|index| self.uncommitted_in(index)).sum()

@@ -18,8 +18,12 @@ fn duplicates(model: &Model<'_>) -> Option<Outcome> {
     let (audit, (input, output)) = (model.run.audit, model.nouns);
     let is_own = audit.findings(Harm::Duplicated).iter().all(|it| *it.partition.topic == *model.application.output);
     let number = Some(audit.count(Harm::Duplicated)).filter(|number| *number > 0 && is_own)?;
-    let headline = format!("{} {} written twice", count(number, output), agree(number, "was", "were"));
-    let mut outcome = Outcome::harm(Harm::Duplicated, headline).or(count(number, &format!("duplicate {output}")));
+    let (extra, verb) = (count(number, &format!("duplicate {output}")), agree(number, "was", "were"));
+    let headline = match model.derived.iter().any(|(source, _)| model.copies(*source) > 2) {
+        true => format!("{extra} {verb} written"),
+        false => format!("{} {verb} written twice", count(number, output)),
+    };
+    let mut outcome = Outcome::harm(Harm::Duplicated, headline).or(extra);
     let again = audit.count(Harm::Reprocessed);
     if again > 0 && audit.findings(Harm::Reprocessed).iter().all(|it| model.index_of(&it.partition).is_some()) {
         let again = count(again, input);

@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use engine::event::{MessageView, TopicPartition};
+use engine::event::{Api, MessageView, TopicPartition};
 use engine::{Event, EventKind, Moment};
 use picture::Tone;
 use viewkit::Input;
 
+use super::batches;
 use super::notes::{self, Kind, Note};
 use super::participants::Participants;
 use super::scope::is_routine;
@@ -88,8 +89,14 @@ impl<'a> Excerpt<'a> {
             }
             _ => {
                 let titled = participants.lanes[lane].only_partition().map(|(partition, _)| partition);
-                let note = Note::of(event, input.run().keys, &|partition: &TopicPartition| titled == Some(partition));
-                Note { harm: notes::harm(input.run(), event), ..note }
+                let mut note =
+                    Note::of(event, input.run().keys, &|partition: &TopicPartition| titled == Some(partition));
+                if input.subject.shows("sequence-numbers")
+                    && let Some(number) = batches::sequence_number(input.run(), event)
+                {
+                    note.wordings.insert(0, format!("{}, {number}", note.wordings[0]));
+                }
+                Note { badge: batches::badge(input.run(), event), ..note }
             }
         };
         match self.rows.last_mut().filter(|row| is_open(row) && row.note.is_none() && note.kind != Kind::Crash) {
@@ -124,6 +131,12 @@ impl<'a> Excerpt<'a> {
         let request = details.and_then(|details| details.request);
         self.messages.push(Message { view, lanes, sent: None, ends: None, is_lost: false, request, wordings, tone });
         place
+    }
+
+    /// The row at which the latest `EndTxn` so far was sent.
+    pub fn latest_end_txn(&self) -> Option<usize> {
+        let requests = self.messages.iter().filter(|it| it.view.api == Api::EndTxn && !it.view.is_response);
+        requests.filter_map(|it| Some(it.sent?.1)).rfind(|row| *row < self.present)
     }
 
     /// The request that a response belongs to.

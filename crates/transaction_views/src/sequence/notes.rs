@@ -1,6 +1,5 @@
 //! The events that are written on a lifeline, and their words.
 
-use audit::Harm;
 use engine::event::{BatchView, NodeId, TopicPartition};
 use engine::group::{Callback, GroupEvent, GroupState, RemovalReason};
 use engine::transaction::{Call, MarkerKind, TransactionEvent, TransactionState};
@@ -8,6 +7,8 @@ use engine::{Event, EventKind, KafkaError, Time};
 use picture::Tone;
 use units::count;
 use viewkit::KeyStyles;
+
+use crate::badge::Badge;
 
 /// On whose lifeline an event is written.
 #[derive(Debug)]
@@ -38,7 +39,7 @@ pub struct Note {
     pub tone: Tone,
     pub kind: Kind,
     pub names: Vec<String>,
-    pub harm: Option<Harm>,
+    pub badge: Option<Badge>,
 }
 
 pub fn site(event: &Event) -> Option<Site<'_>> {
@@ -116,19 +117,8 @@ pub fn milestone(event: &Event) -> Option<Tone> {
     is_milestone.then(|| Note::of(event, &KeyStyles::default(), &|_| true).tone)
 }
 
-/// The worst harm so far to the records that an event has appended.
-pub fn harm(run: &viewkit::Run<'_>, event: &Event) -> Option<Harm> {
-    let EventKind::BatchAppended { batch, base_offset, .. } = &event.kind else { return None };
-    let records = (*base_offset..).zip(batch.records.iter()).filter(|_| event.moment <= run.snapshot.moment);
-    let stored = |offset| run.audit.harm_at(&batch.partition.topic, batch.partition.partition, offset);
-    let harms = records
-        .filter_map(|(offset, record)| run.audit.is_lost(record).then_some(Harm::Lost).or_else(|| stored(offset)));
-    // A consumer that repeats a record has not made the broker write it twice.
-    harms.filter(|harm| *harm != Harm::Reprocessed).min()
-}
-
 fn plain(wording: impl Into<String>, tone: Tone) -> Note {
-    Note { wordings: vec![wording.into()], tone, kind: Kind::Plain, names: Vec::new(), harm: None }
+    Note { wordings: vec![wording.into()], tone, kind: Kind::Plain, names: Vec::new(), badge: None }
 }
 
 fn failure(error: &KafkaError) -> Note {
@@ -175,7 +165,9 @@ impl Note {
                 }
             }
             EventKind::CommandApplied { .. } => plain("Next response will be lost", Tone::Warn).or("Drop a response"),
-            EventKind::DuplicateIgnored { .. } => plain("Duplicate ignored", Tone::Warn).or("Duplicate"),
+            EventKind::DuplicateIgnored { .. } => {
+                plain("Duplicate ignored", Tone::Warn).or("Duplicate").named("duplicate")
+            }
             EventKind::SendFailed { error, .. } | EventKind::ConsumerFailed { error, .. } => failure(error),
             EventKind::BrokerStopped { is_clean: false, .. } => plain("Crash", Tone::Bad).kind(Kind::Crash),
             EventKind::BrokerStopped { .. } => plain("Stopped", Tone::Dim).kind(Kind::Stop),
@@ -263,7 +255,7 @@ impl Note {
 
     /// The room that the badge of its harm takes.
     pub fn badge_width(&self) -> f32 {
-        self.harm.map_or(0.0, |harm| viewkit::harm::badge(harm, picture::Point::default())[0].bounds().width)
+        self.badge.map_or(0.0, Badge::width)
     }
 
     fn or(mut self, shorter: impl Into<String>) -> Note {

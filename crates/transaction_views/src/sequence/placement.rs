@@ -83,11 +83,16 @@ impl Placement {
         };
         let share = if input.shows_future { PLAYHEAD_SHARE.0 } else { PLAYHEAD_SHARE.1 };
         let following = first_within(excerpt.present, frame.rows.height * share);
+        // `EndTxn` decides a transaction, so it stays in sight for as long as the playhead fits below it.
+        let decisive = excerpt.latest_end_txn().filter(|row| from(*row).playhead.is_some());
+        let following = decisive.map_or(following, |row| row.min(following));
         if input.shows_future && !excerpt.is_cut.1 {
             let last = first_within(survey.len(), frame.rows.height - PLAYHEAD_HEIGHT);
             let is_whole = |it: &Placement| it.playhead.is_some() && it.first + it.spots.len() == excerpt.rows.len();
             let has_past = |it: &Placement| it.first <= following || it.playhead() - frame.rows.y >= PAST_HEIGHT_MIN;
-            if let Some(placement) = (last..=excerpt.present).take(8).map(from).find(is_whole).filter(has_past) {
+            if let Some(placement) =
+                (last..=decisive.unwrap_or(excerpt.present)).take(8).map(from).find(is_whole).filter(has_past)
+            {
                 return placement;
             }
         }

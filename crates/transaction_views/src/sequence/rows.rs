@@ -72,7 +72,7 @@ fn chip(event: &Event, note: &Note, spot: &Spot, is_past: bool) -> Item {
     };
     // The words are part of the id, because the same index means another event once the run has been changed.
     let item = Item::new(format!("event:{}:{}", event.index, note.wordings[0])).with(body).with(words);
-    let badge = note.harm.map(|harm| viewkit::harm::badge(harm, spot.area.at(1.0, 0.5).offset(-2.0, 0.0)));
+    let badge = note.badge.map(|badge| badge.parts(spot.area.at(1.0, 0.5).offset(-2.0, 0.0)));
     let item = item.with_all(badge.into_iter().flatten());
     note.names.iter().fold(item, |item, name| item.named(name, note.tone))
 }

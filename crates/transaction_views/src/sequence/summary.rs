@@ -119,8 +119,26 @@ pub fn facts(picture: &mut Picture, input: &Input<'_>, scope: &Scope) {
         }
     }
     requests.into_iter().for_each(|(api, count)| picture.fact(format!("requests.{api}"), count));
+    let is_marker =
+        |event: &&Event| matches!(event.kind, EventKind::Transaction(TransactionEvent::MarkerAppended { .. }));
+    picture.fact("markers", input.run().past.iter().filter(is_marker).count());
+    picture.fact("state_at_crash", state_at_crash(input).map_or("none", TransactionState::name));
     picture.fact("in_flight", input.run().snapshot.in_flight.len());
     picture.fact("outcome", Ending::of(input, scope).unwrap_or(Ending::Nothing).words().0);
+}
+
+fn state_at_crash(input: &Input<'_>) -> Option<TransactionState> {
+    let mut latest = None;
+    for event in input.run().events() {
+        match &event.kind {
+            EventKind::Transaction(TransactionEvent::TransactionStateLogged { state, .. }) => latest = Some(*state),
+            EventKind::Transaction(TransactionEvent::ClientCrashed { client: NodeId::Producer { .. } }) => {
+                return latest;
+            }
+            _ => {}
+        }
+    }
+    None
 }
 
 pub fn summary(input: &Input<'_>, scope: &Scope, past: &[&Event]) -> String {

@@ -174,6 +174,11 @@ impl Card<'_> {
             .tone(model.participants.tone(&producer.name));
         let name = name.fit(rows.title.width * if is_inline { 0.55 } else { 1.0 });
         let line = if is_inline { rows.title.split_left(name.width(), 4.0).1 } else { rows.body.inset(3.0, 0.0) };
+        let id = id_of(producer).filter(|_| model.layers.ids);
+        let id = id.map(|id| text(line.at(1.0, 0.5), format!("ID: {id}")).size(12.0).end());
+        let id = first_fitting(id, line.width - 50.0);
+        let line = Area { width: line.width - id.as_ref().map_or(0.0, |id| id.width() + 2.0), ..line };
+        parts.extend(id.map(Part::from));
         let ((lead, words, tone), size) = (self.status(), if rows.is_tall { 13.0 } else { 12.0 });
         let status =
             |lead: &str| text(line.at(0.0, 0.5), lead).size(size).dim().then(&words).size(size).bold().tone(tone);

@@ -65,14 +65,22 @@ impl Card<'_> {
             _ => (area.inset(5.0, 3.0), 12.0, 19.0),
         };
         let (header, list) = inner.split_top(title_height, 0.0);
-        let title = text(header.at(0.0, 0.45), consumers.level()).size(size).bold().tone(tone).fit(header.width);
+        // A consumer that the lesson has named is called by that name, and its isolation level comes second.
+        let (name, note) = match consumers.names[..] {
+            [name] if self.model.input.subject.label(name) != name => {
+                (self.model.input.subject.label(name), consumers.level())
+            }
+            _ => (consumers.level(), &*who),
+        };
+        let note = if name != consumers.level() && self.model.participants.ids.is_empty() { &who } else { note };
+        let title = text(header.at(0.0, 0.45), name).size(size).bold().tone(tone).fit(header.width);
         let counts = [format!("{} received", consumers.received), consumers.received.to_string()];
         let counts = counts.map(|count| text(header.at(1.0, 0.45), count).size(12.0).bold().end().tone(tone));
         let count = first_fitting(counts, header.width - title.width() - 2.0)
             .filter(|_| self.model.layers.pending || !consumers.is_complete);
         let room = header.width - count.as_ref().map_or(0.0, |count| count.width() + 4.0);
         let title =
-            first_fitting([title.clone().then(format!("\u{a0}\u{a0}{who}")).size(12.0).dim()], room).unwrap_or(title);
+            first_fitting([title.clone().then(format!("\u{a0}\u{a0}{note}")).size(12.0).dim()], room).unwrap_or(title);
         let card = Item::new(self.id()).with(marks::card(area)).with(title).with_all(count).named(self.id(), tone);
         let card = consumers
             .names

@@ -165,8 +165,7 @@ fn without_transactions(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let offer = offer.filter(|button| button.natural_width() <= area.width);
     let height = if offer.is_some() { (area.height - 4.0).min(54.0) } else { 18.0 };
     let block = Area::around(area.center(), area.width - 12.0, height);
-    let wordings =
-        ["No transactions, so nothing ties records together", "No transactions, no coordinator", "No transactions"];
+    let wordings = ["No transactions, so nothing ties records together", "No transactions"];
     let sentence =
         text(block.at(0.5, 0.0).offset(0.0, 9.0), font::first_that_fits(&wordings, 13.0, Face::Sans, block.width))
             .dim()

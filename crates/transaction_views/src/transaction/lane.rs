@@ -1,6 +1,5 @@
 //! A partition's lane: its title, its records and the labels under them.
 
-use audit::Harm;
 use engine::snapshot::{ClientProcess, Fate, LogRecord, ProducerSnapshot};
 use engine::transaction::MarkerKind;
 use picture::{Area, Dash, Item, Part, Picture, Point, Shade, Shape, Text, Tone, marks, point, text};
@@ -13,6 +12,7 @@ use super::model::Model;
 use super::partition::{Partition, fate, marker_in};
 use super::slots::Slots;
 use super::stable;
+use crate::badge::Badge;
 
 /// A partition with its place in the picture.
 pub struct Track<'a> {
@@ -160,12 +160,12 @@ impl<'a> Track<'a> {
     fn record(&self, record: &LogRecord, slot: Area) -> Item {
         let id = self.partition.item_id("record", record.offset);
         let tone = chips::tone_of(self.model, &record.record);
-        let harm = self.model.uneven.harm(self.model.input.run(), self.partition, record);
+        let harm = self.model.uneven.badge(self.model.input.run(), self.partition, record);
         let (area, badge) = harm.map_or((slot, Vec::new()), |harm| self.badge(harm, slot));
         let mut parts = chips::chip(self.model, area, &record.record, fate(record));
         if harm.is_some() || self.model.uneven.missing_topic(record).is_some() {
             let outline = Part { shape: Shape::Rect(slot, (slot.height * 0.25).min(11.0)), ..parts[0].clone() };
-            parts[0] = outline.stroke(harm.map_or(Tone::Bad, |harm| harm::severity(harm).tone()), 2.0);
+            parts[0] = outline.stroke(harm.map_or(Tone::Bad, |it| harm::severity(it.harm).tone()), 2.0);
         }
         parts.extend(badge);
         Item::new(&id)
@@ -178,13 +178,13 @@ impl<'a> Track<'a> {
     }
 
     /// The room that the badge of a harm leaves for a record's text, and the badge: on its corner, or else inside it.
-    fn badge(&self, harm: Harm, slot: Area) -> (Area, Vec<Part>) {
-        let corner = harm::badge(harm, slot.at(1.0, 0.0).offset(3.0, -1.0));
-        let width = corner[0].bounds().width;
+    fn badge(&self, badge: Badge, slot: Area) -> (Area, Vec<Part>) {
+        let corner = badge.parts(slot.at(1.0, 0.0).offset(3.0, -1.0));
+        let width = badge.width();
         if slot.y - self.lane.band.y >= 7.0 && slot.height >= 50.0 && slot.width / 2.0 >= width + 14.0 {
             (slot, corner)
         } else if slot.width >= width + 14.0 && slot.height >= 16.0 {
-            (slot.split_right(width, 0.0).1, harm::badge(harm, slot.at(1.0, 0.5).offset(-2.0, 0.0)))
+            (slot.split_right(width, 0.0).1, badge.parts(slot.at(1.0, 0.5).offset(-2.0, 0.0)))
         } else {
             (slot, Vec::new())
         }

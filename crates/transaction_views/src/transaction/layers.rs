@@ -2,7 +2,8 @@
 
 use viewkit::Subject;
 
-pub const LAYERS: &[&str] = &["calls", "coordinator-log", "epochs", "offsets", "brokers", "timeout", "pending"];
+pub const LAYERS: &[&str] =
+    &["calls", "coordinator-log", "epochs", "offsets", "brokers", "timeout", "pending", "ids", "rates"];
 
 /// One flag for each of [`LAYERS`].
 #[derive(Clone, Copy)]
@@ -14,13 +15,15 @@ pub struct Layers {
     pub brokers: bool,
     pub timeout: bool,
     pub pending: bool,
+    pub ids: bool,
+    pub rates: bool,
 }
 
 impl Layers {
     pub fn of(subject: &Subject) -> Layers {
-        let [calls, coordinator_log, epochs, offsets, brokers, timeout, pending] =
+        let [calls, coordinator_log, epochs, offsets, brokers, timeout, pending, ids, rates] =
             std::array::from_fn(|index| subject.shows(LAYERS[index]));
-        Layers { calls, coordinator_log, epochs, offsets, brokers, timeout, pending }
+        Layers { calls, coordinator_log, epochs, offsets, brokers, timeout, pending, ids, rates }
     }
 
     /// Whether the cards of the producers or the coordinator list the steps of the protocol.

@@ -25,7 +25,7 @@ const NO_COORDINATOR: f32 = 32.0;
 /// The places of everything in the picture.
 pub struct Layout {
     /// For the gauge, if the model has one and the picture has room for it.
-    pub timeout: Option<Area>,
+    pub gauge: Option<Area>,
     pub producers: Area,
     pub coordinator: Area,
     /// The strip between the coordinator and the lanes along which markers travel.
@@ -76,13 +76,13 @@ impl Layout {
         let area = size.area().inset(padding.x, padding.y);
         let area = Area::around(area.center(), area.width.min(WIDTH_MAX), area.height.min(height_max));
         let gauge = area.split_top(if area.height >= 420.0 { 42.0 } else { 30.0 }, area.height * 0.025);
-        let (timeout, area) = match model.timeout {
-            Some(_) if area.height >= 300.0 => (Some(gauge.0), gauge.1),
+        let (gauge, area) = match model.timeout.is_some() || model.rates.is_some() {
+            true if area.height >= 300.0 => (Some(gauge.0), gauge.1),
             _ => (None, area),
         };
         let empty = Area::default();
         let mut layout = Layout {
-            timeout,
+            gauge,
             producers: empty,
             coordinator: empty,
             bus: empty,

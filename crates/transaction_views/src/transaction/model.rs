@@ -1,17 +1,18 @@
 //! Everything that the picture shows, whatever its size, and the same in words.
 
-use engine::Event;
 use engine::snapshot::ProducerSnapshot;
-use engine::transaction::{MarkerKind, TransactionState};
+use engine::transaction::{MarkerKind, TransactionEvent, TransactionState};
+use engine::{Event, EventKind};
 use picture::{Picture, Swatch, Tone};
 use viewkit::Input;
 
 use super::calls::{self, Line};
 use super::chips::{marker_tone, marker_word};
-use super::consumer_set::{self, ConsumerSet};
+use super::consumer_set::{self, ConsumerSet, Delivery};
 use super::layers::Layers;
 use super::participants::{Participants, id_of};
 use super::partition::{self, Partition, Rejection};
+use super::rates::Rates;
 use super::state_log::{self, StateLog};
 use super::timeout::Timeout;
 use super::uneven::Uneven;
@@ -39,6 +40,7 @@ pub struct Model<'a> {
     pub partitions: Vec<Partition<'a>>,
     pub consumer_sets: Vec<ConsumerSet<'a>>,
     pub timeout: Option<Timeout>,
+    pub rates: Option<Rates>,
 }
 
 impl<'a> Model<'a> {
@@ -70,6 +72,7 @@ impl<'a> Model<'a> {
             foreground: (0..participants.producers.len()).filter(is_foreground).collect(),
             is_superseded: fleet::superseded(&running),
             timeout: layers.timeout.then(|| Timeout::new(&participants, input)).flatten(),
+            rates: layers.rates.then(|| Rates::new(&participants, input.run())).flatten(),
             calls: calls::lines(&participants, run.past),
             log: StateLog::new(&participants, run),
             consumer_sets: consumer_set::consumer_sets(&partitions, run),
@@ -248,6 +251,17 @@ impl<'a> Model<'a> {
             picture.fact("decision", entry.state.name());
             picture.fact("marker", marker_word(kind));
         }
+        let is_commit = |event: &&Event| {
+            matches!(&event.kind,
+            EventKind::Transaction(TransactionEvent::TransactionStateLogged { transactional_id, state, .. })
+                if *state == TransactionState::CompleteCommit && self.participants.ids.contains(&**transactional_id))
+        };
+        picture.fact("commits", self.input.run().past.iter().filter(is_commit).count());
+        let commit = self.log.written().rfind(|entry| entry.state == TransactionState::PrepareCommit);
+        picture.fact("committed_partitions", commit.map_or(0, |entry| entry.partition_count));
+        let receipts = self.consumer_sets.iter().flat_map(|consumer_set| &consumer_set.receipts);
+        picture.fact("held", receipts.filter(|receipt| receipt.delivery == Delivery::Held).count());
+        self.rates.iter().for_each(|rates| rates.add_facts(picture));
         for consumer_set in &self.consumer_sets {
             picture.fact(consumer_set.level(), consumer_set.received);
         }

@@ -140,7 +140,7 @@ impl Slots {
 
 /// Slots that keep their size as the log grows. About three transactions of one record fill the row.
 fn steady_widths(model: &Model<'_>, partition: &Partition<'_>, row: Area) -> Widths {
-    let is_harmed = |record| model.uneven.harm(model.input.run(), partition, record).is_some();
+    let is_harmed = |record| model.uneven.badge(model.input.run(), partition, record).is_some();
     let badge = if row.height < 50.0 && partition.log().iter().any(is_harmed) { BADGE } else { 0.0 };
     let needed = partition.records.values().map(|record| {
         let has_value = row.height >= 34.0 || record.internal.is_some();

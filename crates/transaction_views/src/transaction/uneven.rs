@@ -7,6 +7,7 @@ use viewkit::Run;
 use super::application;
 use super::participants::{Participants, id_of};
 use super::partition::{Partition, fate};
+use crate::badge::Badge;
 
 /// The jobs of the application whose records are not exactly once in each of its topics, oldest first.
 pub struct Uneven(Vec<UnevenWrite>);
@@ -44,12 +45,14 @@ impl Uneven {
         self.0.iter().rfind(|write| !write.is_abandoned && !is_repeated(write))
     }
 
-    /// The harm whose badge a record wears.
-    pub fn harm(&self, run: &Run<'_>, partition: &Partition<'_>, record: &LogRecord) -> Option<Harm> {
+    /// The badge that a record wears.
+    pub fn badge(&self, run: &Run<'_>, partition: &Partition<'_>, record: &LogRecord) -> Option<Badge> {
         let at = &partition.at;
         let mut copies = self.0.iter().filter(|write| is_part_of(write, record)).flat_map(|write| &write.copies);
-        let is_twice = copies.any(|(topic, copies)| *topic == at.topic && *copies > 1);
-        run.audit.harm_at(&at.topic, at.partition, record.offset).or(is_twice.then_some(Harm::Duplicated))
+        let repeated = copies.find(|(topic, copies)| *topic == at.topic && *copies > 1);
+        let repeated = repeated.map(|(_, copies)| Badge { harm: Harm::Duplicated, copies: *copies as usize });
+        let harm = run.audit.harm_at(&at.topic, at.partition, record.offset);
+        harm.map(|harm| Badge::in_log(harm, &record.record, partition.log())).or(repeated)
     }
 
     /// The topic that never got the record that belongs with this one.

@@ -1,0 +1,36 @@
+//! What the log adds to the note on a batch: its harm and its sequence number.
+
+use audit::Harm;
+use engine::event::BatchView;
+use engine::snapshot::LogRecord;
+use engine::{Event, EventKind, Snapshot};
+use viewkit::Run;
+
+use crate::badge::Badge;
+
+fn log<'a>(snapshot: &'a Snapshot, batch: &BatchView) -> &'a [LogRecord] {
+    let topic = snapshot.topics.iter().find(|topic| topic.name == batch.partition.topic);
+    topic.and_then(|topic| topic.partitions.get(batch.partition.partition as usize)).map_or(&[], |it| &it.records)
+}
+
+/// The worst harm so far to the records that an event has appended.
+pub fn badge(run: &Run<'_>, event: &Event) -> Option<Badge> {
+    let EventKind::BatchAppended { batch, base_offset, .. } = &event.kind else { return None };
+    let records = (*base_offset..).zip(batch.records.iter()).filter(|_| event.moment <= run.snapshot.moment);
+    let stored = |offset| run.audit.harm_at(&batch.partition.topic, batch.partition.partition, offset);
+    let harms = records
+        .filter_map(|(offset, record)| run.audit.is_lost(record).then_some(Harm::Lost).or_else(|| stored(offset)));
+    // A consumer that repeats a record has not made the broker write it twice.
+    let harm = harms.filter(|harm| *harm != Harm::Reprocessed).min()?;
+    Some(Badge::in_log(harm, batch.records.first()?, log(run.snapshot, batch)))
+}
+
+/// Such as "sequence 3", if an idempotent producer sent the batch outside of a transaction.
+pub fn sequence_number(run: &Run<'_>, event: &Event) -> Option<String> {
+    let (EventKind::BatchAppended { batch, .. } | EventKind::DuplicateIgnored { batch, .. }) = &event.kind else {
+        return None;
+    };
+    let first = batch.records.first()?;
+    let stored = log(run.snapshot, batch).iter().chain(log(run.last, batch)).find(|it| it.record.id == first.id)?;
+    Some(format!("sequence {}", stored.origin.filter(|origin| origin.fate.is_none())?.sequence?))
+}

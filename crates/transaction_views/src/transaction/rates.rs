@@ -1,0 +1,90 @@
+//! What the size of a workload's transactions costs: its throughput, and how long `read_committed` consumers wait.
+
+use engine::transaction::{TransactionEvent, TransactionState};
+use engine::{Event, EventKind, Time};
+use picture::{Area, Item, Part, Picture, Shade, Tone, text};
+use viewkit::Run;
+
+use super::chips::first_fitting;
+use super::participants::Participants;
+
+const SECOND: u64 = 1_000_000;
+/// The delay that fills its bar. It is fixed, so that runs with different sizes share a scale.
+const DELAY_FULL: u64 = 4 * SECOND;
+
+pub struct Rates {
+    /// Records per second that the workload tries to send.
+    demand: u64,
+    /// Records per second from the first transaction's start to the latest commit.
+    throughput: u64,
+    /// In microseconds, from the start of the latest committed transaction until its markers were written.
+    delay: u64,
+}
+
+impl Rates {
+    /// `None` unless the only producer has a transactional workload with a `rate`.
+    pub fn new(participants: &Participants<'_>, run: &Run<'_>) -> Option<Rates> {
+        let [producer] = participants.producers[..] else { return None };
+        let id = producer.transactional_id.as_ref()?;
+        let workload = run.starts.last_workload(&producer.name, run.last.moment)?;
+        let demand =
+            u64::from(workload.records_per_transaction.and(workload.rate)?) * u64::from(workload.burst.unwrap_or(1));
+        let mut rates = Rates { demand, throughput: 0, delay: 0 };
+        let (mut first, mut opened, mut open, mut committed) = (None::<Time>, None::<Time>, 0, 0);
+        for Event { kind, moment, .. } in run.past {
+            match kind {
+                EventKind::BatchAppended { batch, .. } if !batch.partition.topic.starts_with("__") => {
+                    open += batch.records.iter().filter(|record| record.producer == producer.name).count() as u64;
+                }
+                EventKind::Transaction(TransactionEvent::TransactionStateLogged {
+                    transactional_id, state, ..
+                }) if transactional_id == id => {
+                    let since = |start: Option<Time>| start.map_or(0, |start| moment.time.0 - start.0);
+                    match state {
+                        TransactionState::Ongoing => {
+                            (first, opened) = (first.or(Some(moment.time)), opened.or(Some(moment.time)))
+                        }
+                        TransactionState::CompleteCommit if opened.is_some() => {
+                            committed += std::mem::take(&mut open);
+                            rates.throughput = (committed * SECOND / since(first).max(1)).min(demand);
+                            rates.delay = since(opened.take());
+                        }
+                        state if state.is_over() => (open, opened) = (0, None),
+                        _ => {}
+                    }
+                }
+                _ => {}
+            }
+        }
+        Some(rates)
+    }
+
+    pub fn add_facts(&self, picture: &mut Picture) {
+        picture.fact("throughput", self.throughput);
+        picture.fact("delay", units::duration(self.delay));
+    }
+
+    /// Two bars side by side.
+    pub fn draw(&self, picture: &mut Picture, area: Area) {
+        let (rate, delay) = (format!("{} of {}", self.throughput, self.demand), units::duration(self.delay));
+        let rate = [format!("Throughput: {rate} records/s"), format!("{rate} records/s")];
+        let delay = [format!("Delay for read_committed: {delay}"), format!("Delay: {delay}")];
+        let bars = [
+            ("throughput", rate, self.throughput as f32 / self.demand.max(1) as f32, Tone::Accent),
+            ("delay", delay, self.delay as f32 / DELAY_FULL as f32, Tone::Warn),
+        ];
+        for (place, (name, wordings, share, tone)) in bars.into_iter().enumerate() {
+            let (line, track) = area.column(place, 2, 16.0).split_top(area.height * 0.58, 0.0);
+            let size = if area.height >= 40.0 && area.width >= 600.0 { 15.0 } else { 12.0 };
+            let titles = wordings.iter().map(|words| text(line.at(0.0, 0.45), words).size(size).bold().tone(tone));
+            let item = Item::new(name)
+                .with(Part::rect(track, 4.0).fill(Tone::Dim.shade(Shade::Wash)))
+                .with(
+                    Part::rect(Area { width: track.width * share.min(1.0), ..track }, 4.0)
+                        .fill(tone.shade(Shade::Vivid)),
+                )
+                .with_all(first_fitting(titles, line.width));
+            picture.add(item.named(name, tone).label(&wordings[0]));
+        }
+    }
+}
