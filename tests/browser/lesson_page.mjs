@@ -44,7 +44,7 @@ export async function advanceTo(page, state) {
   }
 }
 
-/** What does not fit on the page, as sentences. Only a phone may scroll the step's text. */
+/** What does not fit on the page, as sentences. */
 export function layoutFlaws(page, { textMayScroll = false } = {}) {
   return page.evaluate((textMayScroll) => {
     const flaws = [];

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 
 import { LESSONS } from "../../bench/frames.mjs";
 import { expect, test } from "../course_page.mjs";
-import { LAPTOP, PHONE, advanceTo, layoutFlaws, nextButton, openLesson, painted, pictureFlaws, settled, speedUp, step } from "../lesson_page.mjs";
+import { LAPTOP, PHONE, layoutFlaws, nextButton, openLesson, painted, pictureFlaws, settled, speedUp, step } from "../lesson_page.mjs";
 
 const read = (file) => readFileSync(new URL(`../../../static/lessons/${file}`, import.meta.url), "utf8");
 const GROUPS = JSON.parse(read("index.json")).groups.map((group) => ({ ...group, lessons: group.lessons.filter((lesson) => !lesson.later) }));
@@ -16,7 +16,7 @@ test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: "reduce" } });
 
 async function expectToFit(page, viewport) {
   const place = `${await step(page).getAttribute("data-step")} (${await step(page).getAttribute("data-state")})`;
-  const flaws = [...(await layoutFlaws(page, { textMayScroll: viewport === PHONE })), ...(await pictureFlaws(page))];
+  const flaws = [...(await layoutFlaws(page, { textMayScroll: viewport === PHONE && place.endsWith("(end)") })), ...(await pictureFlaws(page))];
   expect.soft(flaws, `at step ${place}`).toEqual([]);
 }
 
@@ -57,30 +57,19 @@ for (const { slug, title } of PLAYED) {
   }
 }
 
-/** Clicks a button and waits for the text that it leads to, but not for the playback. Returns the step card's data. */
+/** Clicks a button, waits for the text that it leads to, and skips the playback. Returns the step card's data. */
 function skipWith(page, selector) {
   return page.evaluate(async (selector) => {
     const card = document.querySelector(".lesson .step");
-    const place = () => `${card.dataset.act} ${card.dataset.step} ${card.querySelector(".question, .closing")?.className}`;
-    const before = place();
-    card.querySelector(selector).click();
-    do await new Promise(requestAnimationFrame);
-    while (place() === before || card.querySelector(".step-next[aria-busy]"));
+    const next = card.querySelector(".step-next");
+    for (let button = card.querySelector(selector); button; button = next.textContent.startsWith("Skip to the result") && next) {
+      const before = card.textContent;
+      button.click();
+      do await new Promise(requestAnimationFrame);
+      while (card.textContent === before || next.hasAttribute("aria-busy"));
+    }
     return { ...card.dataset };
   }, selector);
-}
-
-/** Gives the longest answer to the open question, because the result repeats it. */
-function answerAtLength(page) {
-  return page.locator(".question-choices").evaluate((choices) => {
-    const field = choices.querySelector("input");
-    if (field) {
-      field.value = choices.textContent.match(/\d+$/)[0];
-      field.dispatchEvent(new InputEvent("input", { bubbles: true }));
-    }
-    const buttons = [...choices.querySelectorAll("button")].filter((button) => button.textContent !== "None");
-    for (const button of buttons.sort((one, other) => one.textContent.length - other.textContent.length)) button.click();
-  });
 }
 
 /** Checks the layout of every page from here to the closing one. Returns the ids of the steps on the way. */
@@ -89,32 +78,30 @@ async function expectPathToFit(page, slug) {
   let card = await step(page).evaluate(({ dataset }) => ({ ...dataset }));
   for (;;) {
     ids.push(card.step);
-    expect.soft(await layoutFlaws(page), `${slug}, act ${card.act}, step ${card.step} (${card.state})`).toEqual([]);
-    if (card.state === "end") return ids.filter(Boolean);
-    if (card.state === "question") {
-      await answerAtLength(page);
-      await skipWith(page, ".step-next");
-      // The result appears at the end of the step, which is where going back leads.
-      await skipWith(page, ".step-next");
-      card = await skipWith(page, ".step-back");
-      await expect(step(page).locator(".verdict summary")).toHaveText(/^You /);
-    } else {
-      card = await skipWith(page, ".step-next");
+    for (const isSecond of [false, true]) {
+      if (isSecond) await page.setViewportSize(page.viewportSize().width === PHONE.width ? LAPTOP : PHONE);
+      const { width } = page.viewportSize();
+      const flaws = await layoutFlaws(page, { textMayScroll: card.state === "end" && width === PHONE.width });
+      expect.soft(flaws, `${slug}, act ${card.act}, step ${card.step} (${card.state}), ${width} px`).toEqual([]);
     }
+    if (card.state === "end") return ids.filter(Boolean);
+    const isQuestion = card.state === "question";
+    if (isQuestion) {
+      await page.locator(".question-choices button").first().dispatchEvent("click");
+      await expect(nextButton(page)).toHaveText("Check my answer");
+    }
+    card = await skipWith(page, ".step-next");
+    if (isQuestion) await expect(step(page).locator(".verdict")).toHaveText(/^(You were right|Not quite)\. \S/);
   }
 }
 
 for (const { title: chapter, lessons } of GROUPS) {
-  test(`every step, question, answer and closing page fits a laptop: ${chapter}`, async ({ page, axe }) => {
+  test(`every step, goal, question, answer and closing page fits a laptop and a phone: ${chapter}`, async ({ page, axe }) => {
+    test.slow();
     for (const { slug, title } of lessons) {
       await page.goto(`#/learn/${slug}`);
       await expect(page.locator("#app").getByRole("heading", { level: 1 })).toHaveText(title);
       await expect(page.locator(".lesson .picture-svg g").first()).toBeAttached();
-      await page.setViewportSize(PHONE);
-      await painted(page);
-      expect.soft(await layoutFlaws(page, { textMayScroll: true }), `${slug} on a phone`).toEqual([]);
-      await page.setViewportSize(LAPTOP);
-      await painted(page);
       if (slug === lessons.at(-1).slug) await axe();
 
       // Painting takes time and does not affect the text.
@@ -180,17 +167,6 @@ test.describe("a step shows its command and the output", () => {
     }
     await axe();
   });
-});
-
-test("a question undoes a setting that its wording does not allow, and says so", async ({ page }) => {
-  await openLesson(page, "high-watermark");
-  await speedUp(page);
-  await page.locator(".lesson-settings").getByRole("radio", { name: "1", exact: true }).press("Space");
-  await advanceTo(page, "question");
-  await expect(step(page)).toContainText("your changes were undone");
-  await step(page).getByRole("button", { name: "No", exact: true }).click();
-  await nextButton(page).click();
-  await expect(step(page).locator(".verdict summary")).toHaveText("You were right: no.");
 });
 
 test("the checks of layout and picture can fail", async ({ page }) => {

@@ -8,6 +8,7 @@ mod cluster;
 mod detours;
 mod faults;
 mod formats;
+mod goals;
 mod group;
 mod group_aspects;
 mod keys;

@@ -92,7 +92,7 @@ fn buttons_lead_through_a_prediction_to_the_end_and_back() {
 }
 
 #[test]
-fn a_text_follows_a_setting_or_gives_way_to_the_summary() {
+fn a_text_follows_a_setting_or_stays_and_is_marked() {
     let (mut runner, mut player) = open("look");
     runner.set(&mut player, "partitions", "6").unwrap();
     assert_eq!(runner.page(&player).text, "The topic has 6 partitions.");
@@ -101,19 +101,29 @@ fn a_text_follows_a_setting_or_gives_way_to_the_summary() {
     for (name, value) in [("partitions", "1"), ("client", "librdkafka")] {
         runner.set(&mut player, name, value).unwrap();
         let page = runner.page(&player);
-        assert!(page.has_diverged && page.text.replace('\\', "") == player.summary().unwrap(), "{page:?}");
+        assert!(page.has_diverged && page.text == "The topic has 3 partitions.", "{page:?}");
         runner.reset(&mut player);
         assert_eq!(runner.page(&player).text, "The topic has 3 partitions.");
     }
 }
 
 #[test]
-fn a_text_gives_way_when_the_playhead_leaves_its_step() {
+fn a_text_is_marked_when_the_playhead_leaves_its_step() {
     let (runner, mut player) = open("grow");
     player.seek(Time::from_millis(1_000));
     assert!(runner.page(&player).has_diverged);
     player.seek(Time::from_millis(3_500));
     assert!(!runner.page(&player).has_diverged);
+}
+
+#[test]
+fn a_setting_of_the_page_stays_and_one_of_the_learner_is_undone() {
+    let (mut runner, mut player) = open("send");
+    runner.configure(&mut player, "seed", "9").unwrap();
+    runner.set(&mut player, "client", "sarama").unwrap();
+    runner.advance(&mut player);
+    assert_eq!(runner.settings().entries(), [("seed".to_owned(), "9".to_owned())]);
+    assert!(runner.page(&player).has_undone);
 }
 
 #[test]

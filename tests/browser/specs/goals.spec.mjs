@@ -1,0 +1,138 @@
+// Goals, detours and the tour, as a learner meets them.
+import { readFileSync } from "node:fs";
+
+import { expect, test } from "../course_page.mjs";
+import { LAPTOP, PHONE, advanceTo, layoutFlaws, nextButton, openLesson, pictureFlaws, pressNext, settled, speedUp, step } from "../lesson_page.mjs";
+
+const read = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
+const button = (root, name) => root.getByRole("button", { name });
+
+test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: "reduce" } });
+
+for (const [name, viewport, colorScheme] of [["laptop", LAPTOP, "light"], ["phone", PHONE, "dark"]]) {
+  test(`a goal is met by keyboard on a ${name}, with a hint, a reply and another try`, async ({ page, axe }) => {
+    await page.setViewportSize(viewport);
+    await page.emulateMedia({ colorScheme });
+    await openLesson(page, "share-the-work?step=too-many");
+    await speedUp(page);
+    const add = async (members) => {
+      await button(page, "Add a consumer").press("Enter");
+      await expect(page.locator(`.picture-svg [data-names~="consumer:${"ABCDE"[members - 1]}"]`).first()).toBeAttached();
+      await settled(page);
+      expect([...(await layoutFlaws(page)), ...(await pictureFlaws(page))]).toEqual([]);
+    };
+    await expect(button(page, "Try again")).toHaveCount(0);
+    await button(page, "Hint").press("Enter");
+    await expect(page.locator(".goal-hint")).toContainText("never split");
+    await add(3);
+    await button(page, "Try again").press("Enter");
+    await expect(nextButton(page)).toBeFocused();
+    await add(3);
+    await add(4);
+    await expect(page.locator(".goal-reply")).toContainText("still has a partition");
+    await axe();
+    await add(5);
+    await expect(step(page)).toContainText(/Goal met.*5 consumers/);
+    await axe();
+    const stored = (key) => page.evaluate((key) => JSON.parse(localStorage.getItem(key)).lessons["share-the-work"], key);
+    expect((await stored("logarium.goals")).steps).toEqual(["too-many"]);
+    expect(Object.keys(await stored("logarium.progress")).sort()).toEqual(["answers", "steps"]);
+  });
+
+  test(`a detour on a ${name} keeps the text, and the next step returns and says so`, async ({ page, axe }) => {
+    await page.setViewportSize(viewport);
+    await page.emulateMedia({ colorScheme });
+    await openLesson(page, "share-the-work?step=helped");
+    const text = await page.locator(".caption").textContent();
+    await button(page, "Crash: Consumer A").click();
+    await expect(step(page)).toContainText("This text describes the lesson's run.");
+    await expect(page.locator(".caption")).toHaveText(text);
+    expect(await layoutFlaws(page)).toEqual([]);
+    await axe();
+    await pressNext(page);
+    await expect(step(page)).toContainText("Back on the lesson's run.");
+    await expect(button(page, "Crash: Consumer A")).toBeVisible();
+  });
+}
+
+test("a step done by hand asks its question, says what to watch, and then replies", async ({ page }) => {
+  await openLesson(page, "share-the-work");
+  await button(page, "Add a consumer").click();
+  await button(page, "A copy of every record").click();
+  await pressNext(page);
+  await expect(page.locator(".step-watch")).toBeVisible();
+  await expect(page.locator(".verdict, .step-result")).toHaveCount(0);
+  await expect(page.locator(".verdict")).toContainText("Not quite. That takes a different group.id");
+});
+
+test("the address follows the step, and a link to the first address still leads there", async ({ page }) => {
+  await openLesson(page, "share-the-work?step=helped");
+  await pressNext(page);
+  await expect(page).toHaveURL(/share-the-work\?act=scale&step=too-many$/);
+  await page.goto("#/learn/share-the-work?step=helped");
+  await expect(step(page)).toHaveAttribute("data-step", "helped");
+  await pressNext(page);
+  await page.reload();
+  await expect(step(page)).toHaveAttribute("data-step", "too-many");
+});
+
+test("the tour leads through three lessons and back home", async ({ page }) => {
+  await page.goto("#/");
+  await page.getByRole("link", { name: "15-minute tour" }).click();
+  for (const number of [1, 2, 3]) {
+    await expect(page.locator(".lesson-crumb")).toHaveText(`15-minute tour · Lesson ${number} of 3`);
+    await advanceTo(page, "end");
+    await expect(page.getByRole("link", { name: "Practice this" })).toHaveAttribute("href", /^#\/practice\/\w+$/);
+    await nextButton(page).click();
+  }
+  await expect(page.locator(".home-card-done")).toHaveCount(3);
+});
+
+test("a lesson that was finished in the last release is still done", async ({ page }) => {
+  const steps = JSON.parse(read("static/lessons/released-paths.json"))["share-the-work"].at(-1);
+  const progress = JSON.stringify({ lessons: { "share-the-work": { steps, answers: {} } } });
+  await page.addInitScript((progress) => localStorage.setItem("logarium.progress", progress), progress);
+  await page.goto("#/");
+  await expect(page.locator('.lesson-card[href$="share-the-work"]')).toContainText("Done");
+});
+
+test("a goal's command line can be edited, and keeps what was typed", async ({ page, axe }) => {
+  await openLesson(page, "create-and-describe");
+  await speedUp(page);
+  const line = page.getByRole("textbox", { name: "Command" });
+  while (!(await line.count())) await pressNext(page);
+  const given = await line.inputValue();
+  for (const factor of [9, 3]) {
+    const typed = given.replace(/--replication-factor \d+/, `--replication-factor ${factor}`);
+    await line.fill(typed);
+    await line.press("Enter");
+    if (factor === 9) {
+      await expect(page.getByRole("group", { name: "Output" })).toContainText("cannot be reached");
+      await expect(line).toHaveValue(typed);
+      await axe();
+    }
+  }
+  await expect(step(page)).toContainText("Goal met");
+});
+
+for (const width of [640, 343]) {
+  test(`the step's button finishes a lesson in a ${width} px widget, and every text fits`, async ({ course }) => {
+    const widget = await course('<logarium-widget lesson="two-sends-one-crash" speed="100"></logarium-widget>', { width });
+    const card = widget.locator("[part=steps]");
+    while ((await card.getAttribute("data-state")) !== "end") {
+      const before = await card.textContent();
+      await nextButton(card).click();
+      await expect(card).not.toHaveText(before);
+      await expect(card).not.toHaveAttribute("data-state", "running");
+      expect(await card.locator(".step-text").evaluate((text) => text.scrollHeight - text.clientHeight)).toBeLessThan(2);
+    }
+    await expect(card).toContainText("Takeaway");
+    await expect(card.getByRole("link", { name: "Practice this" })).toHaveAttribute("href", /^http.*index\.html#\/practice\//);
+  });
+}
+
+test("a teacher's goal is met in a widget", async ({ course }) => {
+  const widget = await course(`<logarium-widget speed="100"><script type="application/toml">${read("examples/my-goal.toml")}</script></logarium-widget>`, { width: 640 });
+  await button(widget, /^Kill.*1$/).click();
+  await expect(widget.locator("[part=steps]")).toContainText(/Goal met.*Broker 2 had every record/);
+});
