@@ -18,6 +18,7 @@ use viewkit::logs::Topic;
 use viewkit::{Beat, Definition, Input, Offers, Outcome, Trace, click, header};
 
 use self::source::Source;
+use crate::buttons::is_listed;
 
 pub const LAYERS: &[&str] = &[];
 
@@ -151,7 +152,8 @@ fn draw(input: &Input<'_>) -> Picture {
         baseline: baseline(input, source, &sources),
         controls: Controls {
             client: is_declared && input.subject.may_adjust(&producer.client_setting),
-            partitions: is_settable || input.subject.may_adjust("commands"),
+            partitions: is_settable
+                || (input.subject.may_adjust("commands") && is_listed(input.subject, Verb::AddPartition)),
             keys: is_declared && source.workload.is_some() && input.subject.may_adjust("keys"),
         },
         producer: Some(producer),

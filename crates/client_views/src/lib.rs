@@ -2,6 +2,7 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 pub mod buffer;
+mod buttons;
 pub mod keys;
 pub mod producer;
 pub mod topic;

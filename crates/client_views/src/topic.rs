@@ -7,6 +7,7 @@
 //! left out. The focus `T:whole` or `T-N:whole` draws the whole logs of topic T to scale.
 //!
 //! The selection `key:K` or `keyless` numbers those records and lists them in the order in which they were read.
+//! `sent:PRODUCER` does the same for all records of a producer.
 //! `offset:N` frames that offset in every log. A partition or a broker is highlighted together with its replicas.
 //!
 //! Names: `topic:T`, `partition:T-N`, `key:K`, `keyless`, `marker:T-N`, `next:T-N` (the slot of the next record),
@@ -16,7 +17,8 @@
 //! Facts, about the first topic shown: `topic`, `partitions`, `records`, `log_start` and `log_end` (sums over its
 //! partitions), `in_flight`, `skipped`, `duplicates`, for each consumer `position.NAME`, `lag.NAME` and `read.NAME`,
 //! and for each producer `knows.NAME` (its partition count) and `sends_to.NAME`. About a selected key: `received`,
-//! `received.list` and `order` (`in order`, `out of order` or `duplicates`).
+//! `received.list` and `order` (`in order`, `out of order` or `duplicates`). `used` counts the partitions with
+//! records, and `lag` is the sum over all consumers.
 //!
 //! A topic T that a consume-transform-produce application writes to has a badge with the number of its duplicates.
 //! Its name is `duplicates:T`, and the number is the fact `duplicates.T`.

@@ -9,6 +9,7 @@ use viewkit::{Countdown, Offers, logs};
 use super::layout::{Form, Layout};
 use super::model::{Model, SendPhase};
 use super::sending::{self, Sending};
+use crate::buttons::is_listed;
 use crate::topic;
 
 /// The narrowest key field.
@@ -166,7 +167,8 @@ fn draw_title(picture: &mut Picture, model: &Model<'_>, mut room: Area) {
         let set = |count: u32| Action::Set(setting.clone(), count.to_string());
         ((count > 1).then(|| set(count - 1)), (count < PARTITIONS_MAX).then(|| set(count + 1)))
     } else {
-        (None, Offers::of(&model.input, |state| actions::topic(state, topic.name)).action(Verb::AddPartition))
+        let grow = Offers::of(&model.input, |state| actions::topic(state, topic.name)).action(Verb::AddPartition);
+        (None, grow.filter(|_| is_listed(model.input.subject, Verb::AddPartition)))
     };
     if less.is_some() || more.is_some() {
         let value = if room.width >= 400.0 { partitions.clone() } else { count.to_string() };

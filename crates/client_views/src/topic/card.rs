@@ -5,6 +5,7 @@ use picture::{Action, Area, Dash, Face, Icon, Item, Part, Picture, Tone, font, m
 use viewkit::{Input, Offers};
 
 use super::waits::Wait;
+use crate::buttons::is_listed;
 
 /// From this width on, a line holds two things.
 const WIDE: f32 = 150.0;
@@ -143,7 +144,9 @@ impl Card {
             None => row.width * 0.45,
         };
         picture.controls.extend(skip.map(|skip| skip.at(Area { width: keep - 4.0, ..self.buttons })));
-        let rest = client.offers.place(picture, (&client.id, client.name), client.buttons, row, keep);
+        let mut buttons = client.buttons.to_vec();
+        buttons.retain(|verbs| verbs.iter().any(|verb| is_listed(input.subject, *verb)));
+        let rest = client.offers.place(picture, (&client.id, client.name), &buttons, row, keep);
         self.reserve(row.split_left(rest.width, 0.0).1);
     }
 

@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use engine::event::{Record, RecordId, TopicPartition};
-use engine::{Event, EventKind};
+use engine::snapshot::ProducerSnapshot;
+use engine::{Command, Event, EventKind};
 use picture::marks::{self, Emphasis, KeyStyle};
 use picture::{Area, Face, Item, Part, Picture, Shade, Swatch, Tone, font, text};
 use viewkit::logs::{self, Topic};
@@ -18,9 +19,10 @@ const CHIPS_MAX: usize = 12;
 /// No slot grows wider than this, so longer labels get no room and show only their number.
 const LABEL_MAX: f32 = 84.0;
 
-/// The selected key, or all records without one.
+/// The records of the selected key, all records without one, or all that a producer has sent.
 pub struct Followed<'a> {
-    pub key: Option<&'a str>,
+    key: Option<&'a str>,
+    sender: Option<&'a str>,
     /// From 1, in the order of `send()`. It includes the look-ahead.
     numbers: BTreeMap<RecordId, usize>,
     /// The width at 12 px of the longest label among the first records.
@@ -43,10 +45,11 @@ pub fn name(key: Option<&str>) -> String {
 }
 
 impl<'a> Followed<'a> {
-    /// `None` unless a key is selected.
+    /// `None` unless records are selected.
     pub fn new(input: &Input<'a>, topics: &[Topic<'a>]) -> Option<Followed<'a>> {
         let (run, selection) = (input.run(), input.subject.selection.as_deref()?);
-        let key = if selection == "keyless" { None } else { Some(selection.strip_prefix("key:")?) };
+        let sender = selection.strip_prefix("sent:");
+        let key = if selection == "keyless" || sender.is_some() { None } else { Some(selection.strip_prefix("key:")?) };
         let partitions = topics.iter().filter_map(|topic| topic.now).flat_map(|topic| &topic.partitions);
         let stored = partitions.flat_map(|state| &state.records).map(|entry| &*entry.record);
         let sent = run.events().filter_map(|event| match &event.kind {
@@ -56,8 +59,11 @@ impl<'a> Followed<'a> {
             _ => None,
         });
         let preloaded = stored.filter(|record| record.producer.is_empty() && record.key.is_some());
-        let mut followed = Followed { key, numbers: BTreeMap::new(), label_width: 0.0 };
-        for record in preloaded.chain(sent).filter(|record| logs::key_of(record) == key) {
+        let mut followed = Followed { key, sender, numbers: BTreeMap::new(), label_width: 0.0 };
+        for record in preloaded.chain(sent) {
+            if !followed.includes(record) {
+                continue;
+            }
             let number = followed.numbers.len() + 1;
             followed.numbers.entry(record.id).or_insert(number);
             if number <= CHIPS_MAX {
@@ -68,9 +74,21 @@ impl<'a> Followed<'a> {
         Some(followed)
     }
 
+    pub fn includes(&self, record: &Record) -> bool {
+        self.sender.map_or(logs::key_of(record) == self.key, |sender| *record.producer == *sender)
+    }
+
+    /// What Send writes: the followed key, with the next value of the producer's workload.
+    pub fn next_record(&self, model: &Model<'_>, producer: &ProducerSnapshot) -> Option<Command> {
+        let spec = model.run.scenario.producers.iter().find(|spec| *spec.name == *producer.name);
+        let values = spec.and_then(|spec| spec.workload.as_ref()).map_or(&[][..], |workload| &workload.values);
+        let value = values.get(producer.sent_count as usize).or(values.last()).map_or("order", String::as_str);
+        self.sender.is_none().then(|| actions::record(&producer.name, model.topic().name, self.key, Some(value), None))
+    }
+
     /// A record's place in the order of sending, if it is followed.
     pub fn number(&self, record: &Record) -> Option<usize> {
-        self.numbers.get(&record.id).copied().filter(|_| logs::key_of(record) == self.key)
+        self.numbers.get(&record.id).copied().filter(|_| self.includes(record))
     }
 
     /// The color of its records. They show their number in place of the key's sign.
@@ -121,7 +139,8 @@ pub fn label(record: &Record, number: usize, size: f32, room: f32) -> String {
 /// The row of the followed records in the order in which they were read, and whether that is the order of sending.
 pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
     let Some(followed) = &model.followed else { return };
-    let (style, key) = (followed.style(model.run), logs::key_label(followed.key));
+    let sender = followed.sender.map(|name| model.input.subject.label(name));
+    let (style, key) = (followed.style(model.run), sender.unwrap_or(logs::key_label(followed.key)));
     picture.explain(Swatch::Filled, style.tone, format!("{key}, numbered in the order of sending"));
     logs::keep_name(picture, &name(followed.key), layout.headers[1], style.tone);
     let arrivals = followed.arrivals(model, model.run.past.iter());
@@ -148,7 +167,7 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
         (None, Some(_)) => ("In order", Tone::Good),
     };
     let outcome = text(head.at(1.0, 0.5), verdict).size(13.0).bold().tone(tone).end();
-    let who = followed.key.map_or("Keyless data", |_| key);
+    let who = followed.key.or(sender).map_or("Keyless data", |_| key);
     let title = text(head.at(0.0, 0.5), who).size(13.0).bold().tone(style.tone).then(" was read in this order");
     let item = Item::new("received").with(marks::card(area)).with(title.size(12.0).fit(head.width - 100.0));
     let item = item.with(outcome).named("received", style.tone);

@@ -13,6 +13,7 @@ use viewkit::logs::{self, Topic};
 use super::layout::Layout;
 use super::model::Model;
 use super::{pipeline, scale, waits};
+use crate::buttons::is_listed;
 
 /// The room that controls leave to a topic's title.
 const TITLE_MIN: f32 = 104.0;
@@ -84,7 +85,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
             let entries = offers.menu().into_iter().map(|(label, action)| Segment { label, action, is_on: false });
             controls.push(Control::new("add", "Add", ControlKind::Menu(entries.collect(), ButtonStyle::default())));
         }
-        controls.push(stepper(model, more, room.width));
+        controls.extend(is_listed(model.input.subject, Verb::AddPartition).then(|| stepper(model, more, room.width)));
     }
     controls.extend(key_field(model));
     controls.into_iter().for_each(|control| logs::place_right(picture, &mut room, TITLE_MIN, control));

@@ -18,6 +18,7 @@ use super::{links, pipeline};
 
 /// The width of a chip that waits on a wire or in a card.
 const CHIP: f32 = 66.0;
+const PAUSE: &[Verb] = &[Verb::StopSending, Verb::ResumeSending];
 
 /// Where records leave a card.
 pub fn outlet(layout: &Layout<'_>, card: Area) -> Point {
@@ -138,7 +139,7 @@ fn route_of_key(model: &Model<'_>, layout: &Layout<'_>, producer: &ProducerSnaps
     let followed = model.followed.as_ref().filter(|_| layout.is_beside && is_running(producer))?;
     let (record, sent_to, decision) = model.run.past.iter().rev().find_map(|event| match &event.kind {
         EventKind::RecordPartitioned { record, producer: sender, partition, decision, .. }
-            if *sender == producer.name && logs::key_of(record) == followed.key =>
+            if *sender == producer.name && followed.includes(record) =>
         {
             Some((record, partition, decision))
         }
@@ -247,8 +248,7 @@ fn draw_card(
     let is_send = |command: &Command| matches!(command, Command::Send { producer: name, .. } if name == producer.name);
     let has_sent = details.is_none() && is_running(now) && recent_commands(&model.input).next().is_some_and(is_send);
     let state = has_sent.then(|| Status::new(format!("{} sent", now.sent_count), Tone::Accent)).or(state);
-    let followed = model.followed.as_ref();
-    let send = followed.map(|it| actions::record(producer.name, model.topic().name, it.key, Some("order"), None));
+    let send = model.followed.as_ref().and_then(|followed| followed.next_record(model, now));
     let client = Client {
         id: format!("producer:{}", producer.name),
         name,
@@ -261,7 +261,7 @@ fn draw_card(
         offers: Offers::of(&model.input, |state| actions::producer(state, producer.name, send)),
         buttons: match area.width < 200.0 && !is_running(now) {
             true => &[&[Verb::Restart, Verb::Unfreeze]],
-            false => &[&[Verb::Send], &[Verb::Crash, Verb::Restart], &[Verb::Commit], &[Verb::Unfreeze]],
+            false => &[&[Verb::Send], &[Verb::Crash, Verb::Restart], &[Verb::Commit], &[Verb::Unfreeze], PAUSE],
         },
     };
     card.draw(picture, &model.input, &client, Vec::from_iter(details), label);

@@ -16,6 +16,7 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
     picture.fact("topic", topic.name);
     picture.fact("partitions", logs.len());
     picture.fact("records", records);
+    picture.fact("used", logs.iter().filter(|log| log.record_count > 0).count());
     picture.fact("log_start", logs.iter().map(|log| log.start).sum::<u64>());
     picture.fact("log_end", logs.iter().map(|log| log.end).sum::<u64>());
     picture.fact("in_flight", in_flight);
@@ -42,6 +43,7 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
         readers.extend(shares.then(|| format!("{name} has read {}", units::count(consumer.read_count, "record"))));
         total_lag += lag;
     }
+    picture.fact("lag", total_lag);
     let partitions = units::count(logs.len(), "partition");
     let mut summary = match topic.now {
         Some(_) => format!("Topic {} holds {} in {partitions}", topic.name, units::count(records, "record")),

@@ -1,0 +1,16 @@
+//! The actions that a lesson step lists. The others take no room, so that the listed ones get a button.
+
+use actions::Verb;
+use viewkit::Subject;
+
+/// The option that lists how the names of those actions begin, one per line.
+const OPTION: &str = "buttons";
+
+/// Whether the step may offer this action on any item.
+pub fn is_listed(subject: &Subject, verb: Verb) -> bool {
+    let is_named = |start: &str| {
+        let is_stepper = verb == Verb::AddPartition && start.starts_with("Partitions");
+        is_stepper || verb.label().starts_with(start) || start.starts_with(verb.label())
+    };
+    subject.option(OPTION).is_none_or(|listed| listed.lines().any(is_named))
+}
