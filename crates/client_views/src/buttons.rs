@@ -14,3 +14,8 @@ pub fn is_listed(subject: &Subject, verb: Verb) -> bool {
     };
     subject.option(OPTION).is_none_or(|listed| listed.lines().any(is_named))
 }
+
+/// Whether the user can give any command.
+pub fn has_any(subject: &Subject) -> bool {
+    subject.may_adjust("commands") && subject.option(OPTION) != Some("")
+}

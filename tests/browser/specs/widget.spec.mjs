@@ -153,8 +153,9 @@ test.describe("widget", () => {
     await frame.getByRole("button", { name: "Make a prediction" }).click();
     await frame.getByRole("group", { name: "Your answer" }).getByRole("button").first().click();
     await frame.getByRole("button", { name: "Check my answer" }).click();
-    await frame.getByRole("button", { name: "Use murmur2_random" }).click();
-    for (const message of [{ type: "logarium-resize", height: 680 }, { type: "logarium-predict", prediction: "change" }, { type: "logarium-step", step: "librdkafka", done: true }, { type: "logarium-complete" }]) {
+    await frame.getByRole("button", { name: "Continue" }).click();
+    await frame.getByRole("button", { name: "Show me" }).click();
+    for (const message of [{ type: "logarium-resize", height: 680 }, { type: "logarium-predict", prediction: "rewrite" }, { type: "logarium-step", step: "librdkafka", done: true }, { type: "logarium-complete" }]) {
       await expect.poll(() => heard(page)).toContainEqual(expect.objectContaining(message));
     }
   });

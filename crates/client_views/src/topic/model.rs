@@ -356,7 +356,7 @@ impl<'a> Model<'a> {
 
     /// Whether the user may give commands.
     pub fn may_command(&self) -> bool {
-        self.input.subject.may_adjust("commands")
+        crate::buttons::has_any(self.input.subject)
     }
 
     /// Whether the focus names this client or group.

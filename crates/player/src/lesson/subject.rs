@@ -56,6 +56,9 @@ impl<'a> Script<'a> {
         if let Some(headline) = step.and_then(|step| step.headline).or(act.headline) {
             options.insert("headline".to_owned(), headline.id().to_owned());
         }
+        if let Some(buttons) = step.and_then(|step| step.buttons.as_ref()).or(act.buttons.as_ref()) {
+            options.insert("buttons".to_owned(), buttons.join("\n"));
+        }
         Subject {
             focus: step.and_then(|step| step.focus.clone()).or_else(|| act.focus.clone()),
             selection: step.and_then(|step| step.select.clone()),
