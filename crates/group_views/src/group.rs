@@ -13,6 +13,8 @@
 //! groups), `unowned` (the partitions in transit) and `history` (the bars and their total).
 //!
 //! Facts: `group`, `state`, `epoch`, `assignor`, `count.NAME`, `split` (all counts, as "4 and 2"),
+//! `imbalance` (the largest count minus the smallest), `separated` (partitions whose owner differs from that of the
+//! same partition of the first topic),
 //! `members`, `partitions`, `owned`, `unowned` (counts), `unowned.list`, `waits_for`
 //! (members that the barrier waits for), `owns.NAME` and `target.NAME` (lists such as "P2 and P5", or "nothing"),
 //! `epoch.NAME`, and for the whole axis `total`, `stopped` and `moved`. The last three also exist as `last.total`,
@@ -157,6 +159,21 @@ fn split(model: &Model<'_>) -> String {
     units::list(present.map(|member| member.held.len().to_string()))
 }
 
+/// How even the assignment is, and whether it suits a join of the group's topics.
+fn add_balance_facts(picture: &mut Picture, model: &Model<'_>) {
+    let counts = model.members.iter().filter(|member| member.record.is_some()).map(|member| member.held.len());
+    picture.fact("imbalance", counts.clone().max().unwrap_or(0) - counts.min().unwrap_or(0));
+    // Rows of one topic are in order, so a partition number is at most the length of this list.
+    let (mut first_owners, mut separated) = (Vec::new(), 0);
+    for (row, place) in model.ledger.rows.iter().zip(&model.partitions) {
+        match first_owners.get(row.partition.partition as usize) {
+            Some(first) => separated += usize::from(*first != place.owners.first()),
+            None => first_owners.push(place.owners.first()),
+        }
+    }
+    picture.fact("separated", separated);
+}
+
 fn add_facts(picture: &mut Picture, model: &Model<'_>) {
     let list = |rows: &[usize]| if rows.is_empty() { "nothing".to_owned() } else { model.ledger.list(rows) };
     let (unowned, now) = (model.unowned(), model.input.now);
@@ -165,6 +182,7 @@ fn add_facts(picture: &mut Picture, model: &Model<'_>) {
     picture.fact("epoch", model.group.map_or(0, |group| group.epoch));
     picture.fact("assignor", model.group.map_or("", |group| &group.assignor));
     picture.fact("split", split(model));
+    add_balance_facts(picture, model);
     picture.fact("members", model.group.map_or(0, |group| group.members.len()));
     picture.fact("partitions", model.ledger.count());
     picture.fact("owned", model.owned_count());

@@ -42,7 +42,7 @@ pub fn role(model: &Model<'_>, replica: &Replica<'_>) -> &'static str {
         true if replica.is_down() => "Dead leader",
         true if model.former_leader().is_some() => "New leader",
         true => "Leader",
-        false if replica.is_down() && model.shows("isr") && state.elr.contains(&replica.id) => "Down, in ELR",
+        false if replica.is_down() && model.shows("fetches") && state.elr.contains(&replica.id) => "Down, in ELR",
         false if replica.is_down() && model.former_leader() == Some(replica.id) => "Down, was leader",
         false if replica.is_down() => "Down",
         false if state.adding.contains(&replica.id) => "New replica",
@@ -61,7 +61,7 @@ pub fn status(model: &Model<'_>, replica: &Replica<'_>) -> Status {
         None if replica.is_leader => return leading(model, replica),
         None => following(model, replica),
     };
-    if state.elr.contains(&replica.id) && model.shows("isr") {
+    if state.elr.contains(&replica.id) && model.shows("fetches") {
         Status { detail: "Eligible leader".to_owned(), ..status }
     } else {
         status

@@ -1,6 +1,6 @@
 //! The load of each member: its partitions side by side, each as wide as its share of all records written so far.
 //!
-//! Names: `load` and `load:NAME`. Facts: `load.NAME` and `load.TOPIC-N`, such as "68%".
+//! Names: `load` and `load:NAME`. Facts: `load.NAME`, `load.TOPIC-N` and `highest_load`, such as "68%".
 
 use engine::order::Order;
 use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Tone, font, point, text};
@@ -61,6 +61,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
             left = area.right();
         }
     }
+    picture.fact("highest_load", percent(model.members.iter().map(load).fold(0.0, f32::max)));
     for member in &model.members {
         picture.fact(format!("load.{}", model.roster.names[member.place]), percent(load(member)));
     }

@@ -7,7 +7,7 @@ use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Text, Tone, font, po
 
 use super::layout::Layout;
 use super::model::Model;
-use crate::ownership::{Aspect, Inflow, unowned};
+use crate::ownership::{Aspect, Inflow, Measure, unowned};
 
 /// With more partitions than this, the outlines of a card are one item.
 const OUTLINED_MAX: usize = 48;
@@ -106,7 +106,9 @@ impl Slots {
 
 /// Adds the tiles and outlines on the cards.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &Slots) {
-    let latest = (layout.is_lane || Aspect::of(model.input.subject) == Aspect::Load).then(|| model.latest_change());
+    let subject = model.input.subject;
+    let is_about_moves = Measure::chosen(subject) == Some(Measure::Moved) || Aspect::of(subject) == Aspect::Load;
+    let latest = (layout.is_lane || is_about_moves).then(|| model.latest_change());
     for (card, (member, slots)) in model.members.iter().zip(&slots.0).enumerate() {
         let (tone, name) = (model.roster.tone(member.place), model.roster.names[member.place]);
         let mut outlines = Vec::new();
