@@ -2663,6 +2663,7 @@ export type RawRequest =
  * - `buffer`: Buffer
  * - `cluster`: Cluster
  * - `pipeline`: Pipeline
+ * - `sizing`: Sizing
  */
 export type View =
   | "keys"
@@ -2676,7 +2677,8 @@ export type View =
   | "storage"
   | "buffer"
   | "cluster"
-  | "pipeline";
+  | "pipeline"
+  | "sizing";
 
 /** An entry of a partition's index of aborted transactions. */
 export interface AbortedTransaction {

@@ -96,5 +96,6 @@ async fn load_view(view: View) -> Result<(&'static Simulator, &'static Definitio
         View::Buffer => points::buffer().await,
         View::Cluster => points::cluster().await,
         View::Pipeline => points::pipeline().await,
+        View::Sizing => points::sizing().await,
     }
 }

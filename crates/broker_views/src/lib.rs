@@ -5,5 +5,6 @@ mod buttons;
 pub mod cluster;
 mod receipt;
 pub mod replication;
+pub mod sizing;
 pub mod storage;
 mod timers;

@@ -27,7 +27,7 @@ pub enum Panel {
     Window,
     /// Stands for the `storage` view.
     Shelf,
-    /// The sizing calculator.
+    /// Stands for the `sizing` view.
     Sizing,
     /// Stands for the `transaction` view.
     TransactionBoard,
@@ -103,6 +103,7 @@ impl Panel {
             Panel::ByteMeter => Some("producer"),
             Panel::Readers | Panel::Window => Some("topic"),
             Panel::Shelf => Some("storage"),
+            Panel::Sizing => Some("sizing"),
             Panel::TransactionBoard | Panel::Shards => Some("transaction"),
             Panel::Timeline => Some("sequence"),
             Panel::Buffer => Some("buffer"),

@@ -37,7 +37,7 @@ pub struct Settings {
     pub compare: Option<Side>,
     /// `partitions`: partition count of the first topic.
     pub partitions: Option<u32>,
-    /// `partitions.NAME`, `members` and the [`variation::SWITCHES`], by name.
+    /// `partitions.NAME`, `members`, `sizing.*` and the [`variation::SWITCHES`], by name.
     pub variations: BTreeMap<String, String>,
     /// `grow`: the partition count that a lesson's commands grow the first topic to. The scenario is unchanged.
     pub grow: Option<u32>,
@@ -139,7 +139,14 @@ impl Settings {
             let choice = result.choices.get_mut(name).ok_or_else(|| unknown("choice", "choice", name, &names))?;
             choice.clone_from(value);
         }
-        self.variations.iter().for_each(|(name, value)| variation::choose(&mut result, name, value));
+        for (name, value) in &self.variations {
+            if name.starts_with("sizing.") {
+                // Only a view reads these. As choices they travel with the scenario, and leave its run alone.
+                result.choices.insert(name.clone(), value.clone());
+            } else {
+                variation::choose(&mut result, name, value);
+            }
+        }
         Ok(result)
     }
 

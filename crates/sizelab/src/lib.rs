@@ -7,4 +7,6 @@ mod plan;
 
 pub use drawing::draw;
 pub use fields::FIELDS;
-pub use plan::{BATCH_SIZE, BUFFER_MEMORY, Binds, COUNT_MAX, FRIENDLY_COUNTS, Milli, Plan, Sizing};
+pub use plan::{
+    BATCH_SIZE, BUFFER_MEMORY, Binds, COUNT_MAX, FRIENDLY_COUNTS, GROWTH_MAX, Milli, Plan, RATE_MAX, Sizing,
+};

@@ -17,6 +17,12 @@ pub const BATCH_SIZE: u64 = 16_384;
 /// The largest count that is calculated with; a cluster has room for more, a reader has not.
 pub const COUNT_MAX: u32 = 4_000;
 
+/// The largest rate of a `sizing.*` setting, in bytes per second.
+pub const RATE_MAX: u64 = 1_000_000_000_000;
+
+/// The largest value of the setting `sizing.growth`.
+pub const GROWTH_MAX: u64 = 100;
+
 /// A number with three decimals, kept as thousandths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Milli(pub u64);

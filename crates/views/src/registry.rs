@@ -2,7 +2,7 @@
 
 use std::sync::OnceLock;
 
-use broker_views::{cluster, replication, storage};
+use broker_views::{cluster, replication, sizing, storage};
 use client_views::{buffer, keys, producer, topic};
 use engine::{Command, Scenario};
 use group_views::{group, timeline};
@@ -42,11 +42,13 @@ pub enum View {
     Cluster,
     /// Is each input processed exactly once?
     Pipeline,
+    /// How many partitions do I need?
+    Sizing,
 }
 
 impl View {
     /// In the order of their tabs.
-    pub const ALL: [View; 12] = [
+    pub const ALL: [View; 13] = [
         View::Keys,
         View::Producer,
         View::Topic,
@@ -59,6 +61,7 @@ impl View {
         View::Buffer,
         View::Cluster,
         View::Pipeline,
+        View::Sizing,
     ];
 
     fn names(self) -> (&'static str, &'static str) {
@@ -75,6 +78,7 @@ impl View {
             View::Buffer => ("buffer", "Buffer"),
             View::Cluster => ("cluster", "Cluster"),
             View::Pipeline => ("pipeline", "Pipeline"),
+            View::Sizing => ("sizing", "Sizing"),
         }
     }
 
@@ -103,6 +107,7 @@ impl View {
             View::Buffer => &buffer::DEFINITION,
             View::Cluster => &cluster::DEFINITION,
             View::Pipeline => &pipeline::DEFINITION,
+            View::Sizing => &sizing::DEFINITION,
         }
     }
 
@@ -121,6 +126,7 @@ impl View {
             View::Buffer => buffer::LAYERS,
             View::Cluster => cluster::LAYERS,
             View::Pipeline => pipeline::LAYERS,
+            View::Sizing => sizing::LAYERS,
         }
     }
 
@@ -148,13 +154,17 @@ impl View {
     pub fn draw(self, input: &Input<'_>) -> Option<Picture> {
         let code = self.definition()?;
         let draw = |input: &Input<'_>| self.draw_with(code.draw, input);
-        let shows_clients = !matches!(self, View::Keys | View::Replication | View::Storage | View::Cluster);
+        let shows_clients =
+            !matches!(self, View::Keys | View::Replication | View::Storage | View::Cluster | View::Sizing);
         Some(if shows_clients { no_coordinator::explained(input, &draw) } else { draw(input) })
     }
 
     fn draw_with(self, draw: fn(&Input<'_>) -> Picture, input: &Input<'_>) -> Picture {
         if input.size.width >= SIZE_MIN.width && input.size.height >= SIZE_MIN.height {
-            let compares = matches!(self, View::Keys | View::Group | View::Timeline | View::Buffer | View::Pipeline);
+            let compares = matches!(
+                self,
+                View::Keys | View::Group | View::Timeline | View::Buffer | View::Pipeline | View::Sizing
+            );
             let is_playground = input.subject.is_playground;
             let one = |input: &Input<'_>| if is_playground { playground::selectable(draw(input)) } else { draw(input) };
             return match self {
@@ -200,6 +210,7 @@ impl View {
             (View::Storage, true),
             (View::Buffer, !producers.is_empty()),
             (View::Cluster, true),
+            (View::Sizing, true),
         ];
         views.into_iter().filter(|(_, suits)| *suits).map(|(view, _)| view).collect()
     }

@@ -157,9 +157,9 @@ test.describe("drawer", () => {
     await expect(printed).toContainText("MINE");
   });
 
-  test("the sizing lab opens in it, and the capstone counts its checks", async ({ page }) => {
+  test("the sizing lesson has its steppers in the picture, and the capstone counts its checks", async ({ page }) => {
     await openLesson(page, "size-a-topic?step=rates");
-    await expect(page.getByRole("group", { name: "Sizing lab panel" }).locator("input").first()).toBeInViewport();
+    await expect(page.getByRole("group", { name: "Partitions", exact: true }).getByRole("button").first()).toBeInViewport();
     await openLesson(page, "settlement-capstone");
     await expect(page.locator(".act-counter")).toHaveText(/^0 of \d+ checks passed$/);
     await speedUp(page);

@@ -1,7 +1,6 @@
 //! The sizing lab: turns measured rates into a partition count, and shows what that count costs.
 //!
-//! `sizelab` does the computation. The page keeps its inputs in the URL, while a lesson shows the same
-//! calculator without touching the URL.
+//! `sizelab` does the computation. The page keeps its inputs in the URL.
 
 mod cost;
 
@@ -9,8 +8,8 @@ use engine::InputError;
 use picture::{Action, Size};
 use sizelab::{FIELDS, FRIENDLY_COUNTS, Plan, Sizing};
 use yew::{
-    AttrValue, Callback, Html, InputEvent, Properties, TargetCast, UseStateHandle, component, html, use_callback,
-    use_memo, use_state,
+    AttrValue, Callback, Html, InputEvent, TargetCast, UseStateHandle, component, html, use_callback, use_memo,
+    use_state,
 };
 
 use crate::ui::controls::{TextField, unique_name};
@@ -37,40 +36,26 @@ pub fn SizePage() -> Html {
     let visit = use_state(unique_name);
     let setter = visit.setter();
     use_memo((), |()| Watch::new(move |_| setter.set(unique_name())));
-    html! { <article class="lab size"><Calculator key={(*visit).clone()} keeps_address=true /></article> }
+    html! { <article class="lab size"><Calculator key={(*visit).clone()} /></article> }
 }
 
-/// The calculator in a lesson, beginning with the lesson's example.
-#[component]
-pub fn SizePanel() -> Html {
-    html! { <section class="lab size size-panel" aria-label="Sizing calculator"><Calculator keeps_address=false /></section> }
-}
-
-#[derive(Clone, Debug, PartialEq, Properties)]
-struct CalculatorProps {
-    /// Whether the inputs are kept in the URL.
-    keeps_address: bool,
-}
-
-/// The numbers that the calculator works with, and where they are kept.
+/// The numbers that the calculator works with.
 #[derive(Clone)]
 struct Numbers {
     state: UseStateHandle<Sizing>,
     /// What could not be read in the address.
     problems: UseStateHandle<Vec<String>>,
-    keeps_address: bool,
 }
 
-/// The picture, the fields and the cost. Only the page has a heading.
+/// The picture, the fields and the cost.
 #[component]
-fn Calculator(props: &CalculatorProps) -> Html {
-    let keeps_address = props.keeps_address;
-    let opened = use_memo((), |()| if keeps_address { from_address() } else { Default::default() });
+fn Calculator() -> Html {
+    let opened = use_memo((), |()| from_address());
     let state = use_state(|| opened.0);
     let problems = use_state(|| opened.1.clone());
     let slider = use_state(unique_name);
     let sizing = *state;
-    let numbers = Numbers { state, problems, keeps_address };
+    let numbers = Numbers { state, problems };
     let plan = sizing.plan();
     let draw = use_callback(sizing, |size: Size, sizing| match sizing.plan() {
         Ok(plan) => sizelab::draw(sizing, &plan, size),
@@ -79,14 +64,12 @@ fn Calculator(props: &CalculatorProps) -> Html {
     let on_action = use_callback((), |_: Action, ()| Ok(()));
     html! {
         <>
-            if keeps_address { <Notices notices={(*numbers.problems).clone()} /> }
+            <Notices notices={(*numbers.problems).clone()} />
             <div class="lab-first">
-                if keeps_address {
-                    <header class="lab-head">
-                        <h1>{ "Sizing lab" }</h1>
-                        <p>{ "How many partitions does your topic need? A group can use at most one consumer per partition, so slow consumers often decide." }</p>
-                    </header>
-                }
+                <header class="lab-head">
+                    <h1>{ "Sizing lab" }</h1>
+                    <p>{ "How many partitions does your topic need? A group can use at most one consumer per partition, so slow consumers often decide." }</p>
+                </header>
                 <section class="lab-figure figure-card" aria-label="The answer">
                     if let Ok(plan) = &plan {
                         <PictureFigure {draw} {on_action} label="Partitions that producers and consumers need" />
@@ -128,7 +111,7 @@ fn number(numbers: &Numbers, name: &'static str, label: &'static str, example: &
     html! { <TextField key={name} {label} {value} {accept} placeholder={example} size=8 /> }
 }
 
-/// The controls that try another count than the recommended one. `id` is unique, as a page may show two calculators.
+/// The controls that try another count than the recommended one.
 fn chosen(numbers: &Numbers, plan: &Plan, id: &str) -> Html {
     let oninput = {
         let numbers = numbers.clone();
@@ -163,9 +146,7 @@ impl Numbers {
     fn take(&self, next: Sizing) {
         self.state.set(next);
         self.problems.set(Vec::new());
-        if self.keeps_address {
-            address(&next).replace();
-        }
+        address(&next).replace();
     }
 }
 

@@ -103,4 +103,5 @@ parts! {
     buffer: ViewCode = (&SIMULATOR, View::Buffer.code());
     cluster: ViewCode = (&SIMULATOR, View::Cluster.code());
     pipeline: ViewCode = (&SIMULATOR, View::Pipeline.code());
+    sizing: ViewCode = (&SIMULATOR, View::Sizing.code());
 }

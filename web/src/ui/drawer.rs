@@ -105,7 +105,7 @@ impl Reducible for DrawerState {
             DrawerAction::Resize => DrawerState { is_large: !self.is_large, ..*self },
             DrawerAction::Suggest(Some(tab)) => {
                 // These are labs of their own, which do not use the picture.
-                let is_large = matches!(tab, Tab::Panel(Panel::Sizing | Panel::AssignorBench));
+                let is_large = matches!(tab, Tab::Panel(Panel::AssignorBench));
                 DrawerState { open: Some(tab), is_large, is_automatic: true }
             }
             DrawerAction::Suggest(None) if self.is_automatic => DrawerState::default(),

@@ -54,7 +54,6 @@ pub fn panel_title(panel: Panel) -> &'static str {
         Panel::KeyBytes => "Key bytes",
         Panel::ResidueWheel => "Remainders",
         Panel::Terminal => "Terminal",
-        Panel::Sizing => "Sizing lab",
         Panel::Counter => "Counters",
         Panel::AssignorBench => "Assignors",
         _ => panel.name(),

@@ -1,6 +1,6 @@
 //! Turns the panels of an act that stand for a view into that view.
 
-use super::Act;
+use super::{Act, Step};
 use crate::panel::Panel;
 
 /// Gives an act and its steps the views that their panels stand for, unless they name a view themselves. A panel
@@ -13,15 +13,23 @@ pub(super) fn replace_by_views(act: &mut Act) {
         *focus = focus.take().or(panel.focus().map(str::to_owned));
     };
     let mut open = act.panels.iter().copied().find(is_view).filter(|_| act.view.is_none());
+    // `sizing` was released as a panel beside the picture, so text about that picture keeps it.
+    let unless = |open: Option<Panel>, is_kept: bool| open.filter(|panel| *panel != Panel::Sizing || !is_kept);
     // Steps inherit the act's focus, so only an act without steps takes the panel's.
     match act.steps.is_empty() {
         true => show(open, &mut act.view, &mut act.focus),
-        false => show(open, &mut act.view, &mut None),
+        false => show(unless(open, act.steps.iter().any(uses_picture)), &mut act.view, &mut None),
     }
     for step in &mut act.steps {
         open = step.action.iter().flat_map(|action| &action.open).copied().rfind(is_view).or(open);
-        show(open, &mut step.view, &mut step.focus);
+        show(unless(open, uses_picture(step)), &mut step.view, &mut step.focus);
     }
+}
+
+/// Whether a caption points at an item or binds a view's fact. Other bindings have a `/` or a `:`.
+fn uses_picture(step: &Step) -> bool {
+    let mut bindings = step.caption.split('{').skip(1).filter_map(|rest| rest.split('}').next());
+    step.caption.contains("(show:") || bindings.any(|name| !name.contains('/') && !name.contains(':'))
 }
 
 #[cfg(test)]

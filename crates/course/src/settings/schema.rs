@@ -76,6 +76,11 @@ fn description(name: &str) -> &'static str {
         "commit" => "When consumers commit offsets: `auto`, or `before` or `after` they process each poll.",
         "transactions" => "Whether pipelines, or else producers, write in transactions: `off` or `on`.",
         "fetch_from" => "Whether consumers read from the `leader` or from a replica in their own `rack`.",
+        "sizing.peak" => "The peak traffic in the `sizing` view, in bytes per second.",
+        "sizing.growth" => "The factor by which the `sizing` view multiplies the peak.",
+        "sizing.produce" => "The bytes per second that one partition takes in the `sizing` view.",
+        "sizing.consume" => "The bytes per second that one consumer processes in the `sizing` view.",
+        "sizing.second" => "Like `sizing.consume`, for a second group. 0 hides that group.",
         other => panic!("the setting {other} needs a description"),
     }
 }

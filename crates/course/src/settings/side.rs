@@ -41,7 +41,7 @@ pub(super) fn side(text: &str) -> Result<Side, InputError> {
     let (name, list) = split.unwrap_or((if is_count { "partitions" } else { "client" }, text));
     let (kind, rest) = name.split_once('.').map_or((name, ""), |(kind, _)| (kind, ".NAME"));
     let comparable = || NAMES.into_iter().filter(|known| !matches!(*known, "compare" | "grow"));
-    if !comparable().any(|known| known.strip_prefix(kind) == Some(rest)) {
+    if !comparable().any(|known| known == name || known.strip_prefix(kind) == Some(rest)) {
         return Err(wrong("compare", name, "something that can be compared").hint(suggest::hint(name, comparable())));
     }
     let read = |value: &str| match kind {

@@ -17,7 +17,7 @@ use super::{KeyKind, Settings, Side};
 use crate::suggest;
 
 /// The names of all settings. `NAME` is a placeholder, such as for a producer, a consumer or a Kafka config.
-pub const NAMES: [&str; 37] = [
+pub const NAMES: [&str; 42] = [
     "client",
     "client.NAME",
     "compare",
@@ -49,6 +49,11 @@ pub const NAMES: [&str; 37] = [
     "processing",
     "members",
     "partitions.NAME",
+    "sizing.consume",
+    "sizing.growth",
+    "sizing.peak",
+    "sizing.produce",
+    "sizing.second",
     "protocol",
     "assignor",
     "membership",
@@ -66,7 +71,7 @@ pub(super) const SEED_MAX: u64 = (1 << 53) - 1;
 
 impl Settings {
     /// Every name that [`Settings::set`] accepts.
-    pub const NAMES: [&'static str; 37] = NAMES;
+    pub const NAMES: [&'static str; 42] = NAMES;
 
     /// Parses and sets one setting. An empty value clears it.
     ///
@@ -95,6 +100,11 @@ impl Settings {
             }
             Some(("partitions", _)) => {
                 self.variations.insert(name.to_string(), count(name, value)?.to_string());
+            }
+            Some(("sizing", what)) if NAMES.contains(&name) => {
+                let max = if what == "growth" { sizelab::GROWTH_MAX } else { sizelab::RATE_MAX };
+                self.variations
+                    .insert(name.to_string(), number(name, value, (what != "second").into(), max)?.to_string());
             }
             Some(("metadata_age", producer)) => {
                 self.metadata_age.insert(producer.to_string(), duration(name, value)?);
@@ -181,7 +191,7 @@ impl Settings {
             match kind {
                 "client" => self.clients.retain(|known, _| known != owner),
                 "metadata_age" => self.metadata_age.retain(|known, _| known != owner),
-                "partitions" => drop(self.variations.remove(name)),
+                "partitions" | "sizing" => drop(self.variations.remove(name)),
                 "behind" => self.behind.retain(|known, _| known != owner),
                 "feature" => self.features.retain(|known, _| known != owner),
                 _ => {

@@ -30,6 +30,7 @@ mod runner;
 mod sampling;
 mod sandbox;
 mod sequence;
+mod sizing;
 mod slices;
 mod storage;
 mod support;

@@ -29,6 +29,7 @@ fn scenarios(view: View) -> &'static [&'static str] {
         "pipeline" => &["billing-app", "billing-app", "pipeline-at-least-once", "pipeline-exactly-once"],
         "buffer" => &["full-buffer", "three-racks", "three-racks"],
         "cluster" => &["cross-rack", "three-racks"],
+        "sizing" => &["size-a-topic", "shop"],
         _ => &["three-racks", "growing-topic"],
     }
 }
@@ -177,4 +178,4 @@ fn check_presses(id: &str) {
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
-views! { keys producer topic transaction group timeline sequence replication storage buffer cluster pipeline }
+views! { keys producer topic transaction group timeline sequence replication storage buffer cluster pipeline sizing }

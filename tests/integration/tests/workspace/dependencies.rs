@@ -95,7 +95,7 @@ const RULES: &[Rule] = &[
     },
     Rule {
         package: "broker_views",
-        ours: &["actions", "audit", "engine", "picture", "variation", "viewkit"],
+        ours: &["actions", "audit", "engine", "picture", "sizelab", "variation", "viewkit"],
         third_party: Some(&[]),
     },
     Rule {

@@ -4,7 +4,6 @@ use course::{Panel, Settings};
 use yew::{Html, html};
 
 use crate::pages::assign::AssignorBench;
-use crate::pages::size::SizePanel;
 use crate::ui::panels::counter::Counter;
 use crate::ui::panels::hash_steps::HashSteps;
 use crate::ui::panels::key_bytes::KeyBytes;
@@ -22,7 +21,6 @@ pub fn lesson_panel(panel: Panel, session: &Session, settings: &Settings) -> Opt
         Panel::KeyBytes => html! { <KeyBytes {session} /> },
         Panel::ResidueWheel => html! { <ResidueWheel {session} grow={settings.grow} /> },
         Panel::Terminal => html! { <Terminal {session} /> },
-        Panel::Sizing => html! { <SizePanel /> },
         Panel::Counter => html! { <Counter {session} /> },
         Panel::AssignorBench => html! { <AssignorBench /> },
         _ => return None,

@@ -96,5 +96,6 @@ fn glyph(view: View) -> &'static str {
         View::Buffer => "M3 2.5v11h10v-11M3 8h10M3 11h10",
         View::Cluster => "M2.5 2.5h11v4.5h-11zM2.5 9h11v4.5h-11z",
         View::Pipeline => "M1 8h4M11 8h4M5 4.5h6v7H5z",
+        View::Sizing => "M2 4h8M2 8h12M2 12h5M10 2v12",
     }
 }

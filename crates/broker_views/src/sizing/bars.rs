@@ -1,0 +1,158 @@
+//! Demand and capacity as bars on one scale. A capacity bar has one block for each available partition.
+
+use picture::{Area, Face, Item, Part, Picture, Shade, Swatch, Tone, font, marks, point, text};
+use units::{byte_rate, count, grouped};
+use viewkit::Input;
+
+use super::controls;
+use super::model::{Model, Rate, Side};
+
+const HEADING: f32 = 30.0;
+const ROW_MIN: f32 = HEADING + 16.0;
+const ROW_MAX: f32 = 120.0;
+/// Narrower blocks are drawn as one bar.
+const BLOCK_MIN: f32 = 4.0;
+/// Holds the widest round rate, so that the buttons stay under the pointer.
+const STEPPER_WIDTH: f32 = 146.0;
+
+/// What is written around one bar.
+struct Words<'a> {
+    id: &'a str,
+    title: &'a str,
+    tone: Tone,
+    /// The arithmetic, longest wording first.
+    sums: [String; 2],
+    rate: Rate,
+    /// What the rate is of, such as "per consumer".
+    per: String,
+    total: u64,
+    is_bottleneck: bool,
+}
+
+/// The place of one bar.
+struct Row {
+    heading: Area,
+    track: Area,
+    /// The rate at the right end of the track.
+    scale: u64,
+}
+
+impl Row {
+    fn span(&self, from: u64, to: u64) -> Area {
+        let x = |rate: u64| self.track.at((rate as f32 / self.scale as f32).min(1.0), 0.0).x;
+        Area::new(x(from), self.track.y, x(to) - x(from), self.track.height)
+    }
+}
+
+/// A round rate with room for the peak to double. It does not depend on the partition count.
+pub fn scale(model: &Model<'_>) -> u64 {
+    let least = model.demand().max(2 * model.peak.bytes) * 5 / 4;
+    let power = 10_u64.pow(least.ilog10());
+    [2, 5].into_iter().map(|digit| digit * power).find(|round| *round >= least).unwrap_or(10 * power)
+}
+
+pub fn height_min(model: &Model<'_>) -> f32 {
+    ROW_MIN * (model.sides.len() + 1) as f32
+}
+
+pub fn draw(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, scale: u64, area: Area) {
+    let pitch = (area.height / (model.sides.len() + 1) as f32).min(ROW_MAX);
+    let extra = (pitch - ROW_MIN).max(0.0);
+    let row = |index: usize| {
+        let whole = Area { y: area.y + pitch * index as f32, height: pitch - 1.0 - extra * 0.3, ..area };
+        let (heading, rest) = whole.split_top(HEADING, extra * 0.08);
+        Row { heading, track: rest.split_right(if input.size.is_narrow() { 80.0 } else { 104.0 }, 0.0).1, scale }
+    };
+    draw_demand(picture, input, model, &row(0));
+    for (index, side) in model.sides.iter().enumerate() {
+        draw_side(picture, input, model, (side, marks::member_tone(index)), &row(index + 1));
+    }
+    picture.explain(Swatch::Hatched, Tone::Bad, "Demand that is not met");
+}
+
+fn draw_demand(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, row: &Row) {
+    let (peak, growth, total) = (byte_rate(model.peak.bytes), model.growth, model.demand());
+    let sums = match growth {
+        1 => [format!("{peak} at the peak"), peak],
+        _ => [format!("{peak} at the peak × {growth} for growth"), format!("{peak} × {growth}")],
+    };
+    let bar = Item::new("demand")
+        .with(marks::lane(row.track))
+        .with(Part::rect(row.span(0, total), 4.0).fill(Tone::Ink.shade(Shade::Soft)))
+        .with(Part::rect(row.span(0, model.peak.bytes), 4.0).fill(Tone::Ink.shade(Shade::Vivid)));
+    let bar = model.writers.iter().fold(bar, |bar, (name, _)| bar.named(format!("producer:{name}"), Tone::Ink));
+    picture.add(bar.named("demand", Tone::Ink).label(format!("Demand: {}", sums[0])).cause());
+    let (rate, per) = (model.peak, "at the peak".to_owned());
+    let words = Words { id: "peak", title: "Demand", tone: Tone::Ink, sums, rate, per, total, is_bottleneck: false };
+    draw_words(picture, input, &words, row);
+}
+
+fn draw_side(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, (side, tone): (&Side, Tone), row: &Row) {
+    let (id, rate, total, demand) = (side.id, side.rate, model.capacity(side), model.demand());
+    let (blocks, each, is_bottleneck) = (total / rate.bytes, byte_rate(rate.bytes), model.bottleneck().id == id);
+    let need =
+        if input.subject.shows("need") { format!(", needs {}", grouped(model.need(side))) } else { String::new() };
+    let most = if side.unit == "consumer" { "up to " } else { "" };
+    let sums =
+        [format!("{most}{}", count(blocks, side.unit)), grouped(blocks)].map(|it| format!("{it} × {each}{need}"));
+    let filled = Part::rect(row.span(0, total), 4.0).fill(tone.shade(Shade::Solid));
+    let bar = Item::new(id).with(marks::lane(row.track)).with(filled).named(id, tone);
+    let (bar, role) = if is_bottleneck { (bar.named("bottleneck", tone), ", the bottleneck") } else { (bar, "") };
+    picture.add(bar.label(format!("{}{role}: {} ({})", side.title, byte_rate(total), sums[0])).cause());
+
+    let edge = |rate: u64, beyond: f32| {
+        let x = row.span(0, rate).right();
+        [point(x, row.track.y - beyond), point(x, row.track.bottom() + beyond)]
+    };
+    if row.span(0, rate.bytes).width >= BLOCK_MIN && rate.bytes < row.scale {
+        let lines =
+            (1..row.scale.div_ceil(rate.bytes)).map(|nth| Part::line(edge(nth * rate.bytes, 0.0), Tone::Panel, 1.0));
+        picture.add(Item::new(format!("blocks:{id}")).with_all(lines).cause());
+    }
+    if total > row.scale {
+        let end = row.track.at(1.0, 0.5);
+        let arrow = Part::arrow([end.offset(-20.0, 0.0), end.offset(-4.0, 0.0)], Tone::Panel, 2.0);
+        picture.add(Item::new(format!("beyond:{id}")).with(arrow));
+    }
+    if total < demand {
+        let gap = row.span(total, demand);
+        let parts = [Part::rect(gap, 0.0).fill(Tone::Bad.shade(Shade::Wash)), Part::hatch(gap, 0.0, Tone::Bad)];
+        let item = Item::new(format!("shortfall:{id}")).with_all(parts).named("shortfall", Tone::Bad);
+        picture.add(item.label(format!("{} short of the demand", byte_rate(demand - total))).inside(id).cause());
+    }
+    picture.add(Item::new(format!("target:{id}")).with(Part::line(edge(demand, 1.0), Tone::Ink, 3.0)).cause());
+    let words =
+        Words { id, title: &side.title, tone, sums, rate, per: format!("per {}", side.unit), total, is_bottleneck };
+    draw_words(picture, input, &words, row);
+}
+
+fn draw_words(picture: &mut Picture, input: &Input<'_>, words: &Words<'_>, row: &Row) {
+    let (mut line, mut item) = (row.heading, Item::new(format!("words:{}", words.id)));
+    let is_wide = line.width >= 760.0;
+    let label = format!("{}: rate {}", words.title, words.per);
+    if let Some(stepper) = controls::rate(input, words.id, &label, words.rate.bytes) {
+        let area;
+        (area, line) = line.split_right(stepper.natural_width().max(STEPPER_WIDTH), 4.0);
+        picture.controls.push(stepper.at(area.inset(0.0, 1.0)));
+        if !input.size.is_narrow() {
+            let caption = text(line.at(1.0, 0.5).offset(-4.0, 0.0), &words.per).dim().end();
+            line.width -= caption.width() + 8.0;
+            item = item.with(caption);
+        }
+    }
+    let (size, small, y) = if is_wide { (16.0, 13.0, 0.5) } else { (12.0, 12.0, 0.25) };
+    let marks: &[&str] = if words.is_bottleneck { &[" · bottleneck", " · limit"] } else { &[""] };
+    let titles: Vec<String> = marks.iter().map(|mark| format!("{}{mark}", words.title)).collect();
+    let title = font::first_that_fits(&titles, size, Face::Bold, if is_wide { line.width * 0.55 } else { line.width });
+    let title = text(line.at(0.0, y), title).size(size).bold().tone(words.tone);
+    let at = if is_wide { title.at.offset(title.width() + 6.0, 0.0) } else { line.at(0.0, 0.75) };
+    let note = if words.rate.is_assumed { " (assumed rate)" } else { "" };
+    let [long, short] = &words.sums;
+    let least = if words.rate.is_assumed { "assumed rate" } else { short.rsplit(", ").next().unwrap_or(short) };
+    let sums = [format!("{long}{note}"), format!("{short}{note}"), least.to_owned()];
+    let sum = text(at, font::first_that_fits(&sums, small, Face::Sans, line.right() - at.x)).size(small).dim();
+    let size = if input.size.is_narrow() || row.track.height < 20.0 { 12.0 } else { 16.0 };
+    let total = text(point(row.heading.right(), row.track.center().y), byte_rate(words.total)).size(size).bold().end();
+    let total = total.tone(words.tone).fit(row.heading.right() - row.track.right());
+    picture.add(item.with(title).with(sum).with(total).cause());
+}
