@@ -22,6 +22,7 @@
 
 mod actions;
 mod axis;
+mod bandwidth;
 mod beats;
 mod cards;
 mod clients;
@@ -46,6 +47,7 @@ mod wording;
 use picture::{Picture, Size, marks};
 use viewkit::{Definition, Input, Outcome, header, logs};
 
+use bandwidth::Bandwidth;
 use layout::Layout;
 use model::Model;
 use survey::Survey;
@@ -67,7 +69,8 @@ fn draw(input: &Input<'_>) -> Picture {
 
 fn body(model: &Model<'_>, size: Size) -> (Picture, Outcome) {
     let cards = clients::cards(model);
-    let layout = Layout::new(model, size, cards.len());
+    let bandwidth = Bandwidth::of(model);
+    let layout = Layout::new(model, if bandwidth.is_some() { Bandwidth::rest(size) } else { size }, cards.len());
     let mut picture = Picture::new(size);
     frame::draw(&mut picture, model, &layout);
     watermark::draw_stem(&mut picture, model, &layout);
@@ -84,6 +87,9 @@ fn body(model: &Model<'_>, size: Size) -> (Picture, Outcome) {
         sends::draw(&mut picture, model, &layout, &cards);
     }
     records::draw(&mut picture, model, &layout, &cards);
+    if let Some(bandwidth) = bandwidth {
+        bandwidth.draw(&mut picture, model);
+    }
     summary::describe(&mut picture, model, &cards);
     (picture, crate::receipt::confirmed(model.input, outcome::of(model, &cards)))
 }

@@ -6,8 +6,8 @@
 //! lookup such as `offset:52000` or `timestamp:1767224601000`, which `/1` or `/2` stops after that step. Without one, a
 //! compacted topic opens on compaction, a topic with retention configs of its own on retention, and any other on files.
 //!
-//! Layers: `indexes` (the index files beside each segment), `figures` (the numbers under the retention picture) and
-//! `zones` (the clean and dirty parts of a compacted log).
+//! Layers: `indexes` (the index files beside each segment), `figures` (the numbers under the retention picture),
+//! `zones` (the clean and dirty parts of a compacted log) and `table` (what a consumer has built from it).
 //!
 //! Every picture has the name `partition:T-N` and the facts `picture` (`files`, `lookup`, `retention` or `compaction`),
 //! `segments` and `records`.
@@ -17,7 +17,7 @@
 //! | Files | `segment:BASE`, `active`, `closed`, `index`, `timeindex`, `txnindex`, `size`, `age` | `active_base`, `age_ms` |
 //! | Lookup | `segment:BASE`, `chosen`, `search`, `entry`, `skipped`, `found` | `target`, `offset`, `segment`, `entries`, `entry_offset`, `entry_byte`, `skipped`, `byte` |
 //! | Retention | `segment:BASE`, `active`, `limit`, `newest`, `deleted`, `disk`, `remote`, `consumer:NAME` | `limit`, `oldest_ms`, `remote_segments` |
-//! | Compaction | `record:OFFSET`, `key:KEY`, `tombstone`, `gap`, `active`, `closed`, `clean`, `dirty`, `lso`, `latest`, `countdown`, `rejected`, `consumer:NAME` | `gaps`, `tombstones` |
+//! | Compaction | `record:OFFSET`, `key:KEY`, `tombstone`, `gap`, `active`, `closed`, `clean`, `dirty`, `lso`, `latest`, `table`, `countdown`, `rejected`, `consumer:NAME` | `gaps`, `tombstones`, `stale`, `records.KEY`, `values.KEY` |
 
 mod beats;
 mod commands;
@@ -41,7 +41,7 @@ use model::Model;
 use query::Query;
 pub use query::{QUERY, parse_query};
 
-pub const LAYERS: &[&str] = &["indexes", "figures", "zones"];
+pub const LAYERS: &[&str] = &["indexes", "figures", "zones", "table"];
 
 pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw };
 

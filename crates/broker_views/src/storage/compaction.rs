@@ -3,6 +3,7 @@
 mod log;
 mod outcome;
 mod slots;
+mod table;
 
 use engine::EventKind;
 use picture::{Area, Face, Item, Part, Picture, Shade, Swatch, Tone, font, marks, point, text};
@@ -14,10 +15,13 @@ use super::waits;
 use super::widgets::{ACTIVE, Gauge, PIN, consumer_pin, line, note, placeholder};
 use super::wording::{elapsed, period};
 use log::Grid;
-use slots::{Content, Slot};
+use slots::Slot;
+use table::Table;
 
 /// Columns come in fours, so that a few more records do not shift the others.
 const COLUMNS: (u64, u64) = (12, 32);
+/// The newest offsets that facts and the outcome are about, however many fit.
+const SURVEYED: u64 = 64;
 const HEIGHT_MAX: f32 = 400.0;
 const ZONES: f32 = 22.0;
 
@@ -25,25 +29,38 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) -> Outcome {
     let body = body.inset(0.0, (body.height - HEIGHT_MAX).max(0.0) / 2.0);
     let gap = ((body.height - 220.0) / 12.0).clamp(2.0, 12.0);
     let (status, rest) = body.split_bottom(Gauge::HEIGHT, gap);
-    let (table, rest) = rest.split_bottom(if body.height >= 280.0 { 50.0 } else { 26.0 }, gap);
+    // It takes the place of the latest values, so it is drawn only where it is named.
+    let shows_received =
+        model.consumer().is_some() && model.input.subject.layers.iter().flatten().any(|layer| layer == "table");
+    let is_tall = body.height >= if shows_received { 210.0 } else { 280.0 };
+    let (table, rest) = rest.split_bottom(if is_tall { 54.0 } else { 26.0 }, gap);
     let has_pin = model.has_consumers() && body.height >= 260.0;
     let (pin_row, rest) = rest.split_bottom(if has_pin { PIN } else { 0.0 }, if has_pin { 9.0 } else { 0.0 });
     let has_zones = model.input.subject.shows("zones");
     let (zones, area) = rest.split_top(if has_zones { ZONES } else { 0.0 }, 4.0);
     let grid = grid(model, area);
-    let slots = slots::read(model, grid.first..model.log.log_end_offset);
+    let end = model.log.log_end_offset;
+    let slots = slots::read(model, end.saturating_sub(SURVEYED).max(model.log.local_log_start_offset)..end);
+    let in_view = &slots[slots.partition_point(|slot| slot.offset < grid.first)..];
     if has_zones {
         draw_zones(picture, model, grid, zones);
     }
     log::draw_segments(picture, model, grid);
-    log::draw_slots(picture, model, grid, &slots);
+    log::draw_slots(picture, model, grid, in_view);
     if let Some((name, position)) = model.consumer().filter(|_| has_pin) {
         let at = grid.chip(position.clamp(grid.first, model.log.log_end_offset)).center();
         let label = model.input.subject.label(name);
         picture.add(consumer_pin(name, label, position, point(at.x, area.bottom() + 1.0), pin_row).inside(model.id()));
     }
-    draw_latest(picture, model, &slots, table);
-    draw_status(picture, model, &slots, status);
+    let received = Table::received(model, &slots);
+    if shows_received {
+        received.draw_received(picture, model, table);
+    } else {
+        Table::latest(&slots).draw(picture, model, "latest", ["Latest value of each key", "Latest"], table);
+    }
+    add_key_facts(picture, &slots);
+    picture.fact("stale", received.stale.len());
+    draw_status(picture, model, &slots, grid.first - model.log.local_log_start_offset, status);
     picture.explain(Swatch::Outline, Tone::Dim, "Removed");
     picture.explain(Swatch::Filled, Tone::Dim, "Tombstone");
     let log = &model.log;
@@ -55,7 +72,15 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) -> Outcome {
         true => format!("{} holds {records}. Compaction has removed {}.", model.name, grouped(gaps)),
         false => format!("{} holds {records}. Its cleanup.policy does not include compact.", model.name),
     };
-    outcome::of(model, &slots, gaps)
+    outcome::of(model, &slots, gaps, &received.stale)
+}
+
+fn add_key_facts(picture: &mut Picture, slots: &[Slot]) {
+    for key in slots.iter().filter_map(Slot::key) {
+        let records = slots.iter().filter(|slot| !slot.is_gap() && slot.key() == Some(key));
+        picture.fact(format!("values.{key}"), records.clone().filter(|slot| !slot.is_tombstone()).count());
+        picture.fact(format!("records.{key}"), records.count());
+    }
 }
 
 /// As many of the newest offsets as fit with readable keys.
@@ -97,37 +122,8 @@ fn draw_zones(picture: &mut Picture, model: &Model<'_>, grid: Grid, row: Area) {
     }
 }
 
-/// The table that a consumer would build from the records in view.
-fn draw_latest(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], area: Area) {
-    let mut latest = std::collections::BTreeMap::new();
-    for slot in slots {
-        if let (Some(key), Content::Record { record, counts: true, .. }) = (slot.key(), &slot.content) {
-            latest.insert(key, (!slot.is_tombstone()).then(|| record.value.as_deref().unwrap_or("…")));
-        }
-    }
-    let is_tall = area.height > 40.0;
-    let (heading, row) = if is_tall { area.split_top(18.0, 2.0) } else { area.split_left(50.0, 4.0) };
-    let title = line(heading.at(0.0, 0.5), &["Latest value of each key", "Latest"], 12.0, Face::Bold, heading.width);
-    let item = Item::new("latest").with(Part::rect(area, 8.0)).with(title).named("latest", Tone::Ink);
-    picture.add(item.label("Latest value of each key").inside(model.id()));
-    let (mut room, total, size) = (row, latest.len(), if row.width >= 560.0 { 14.0 } else { 12.0 });
-    for (place, (key, value)) in latest.into_iter().enumerate() {
-        let words = value.map_or(format!("{key} deleted"), |value| format!("{key}={value}"));
-        let tone = value.map_or(Tone::Dim, |_| model.run.keys.of(Some(key)).tone);
-        let width = (marks::pill_width(&words, size) + size * 2.0 - 28.0).min(160.0);
-        if width + if place + 1 < total { 32.0 } else { 0.0 } > room.width {
-            let more = [format!("{} more", total - place), format!("+{}", total - place)];
-            return picture.add(Item::new("latest-more").with(note(room.at(0.0, 0.5), &more, room.width)));
-        }
-        let chip;
-        (chip, room) = room.split_left(width, size / 2.0 - 2.0);
-        let item = Item::new(format!("latest:{key}")).with_all(marks::pill(chip, &words, size, tone, false));
-        picture.add(item.label(words).inside("latest"));
-    }
-}
-
 /// The last line: a refused record, else a countdown beside the oldest tombstone's age or what is out of view.
-fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], mut area: Area) {
+fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], hidden: u64, mut area: Area) {
     let is_write = |kind: &&EventKind| matches!(kind, EventKind::SendFailed { .. } | EventKind::BatchAppended { .. });
     if let Some(EventKind::SendFailed { error, .. }) = model.run.past.iter().rev().map(|it| &it.kind).find(is_write)
         && error.message.contains(&model.name)
@@ -141,7 +137,6 @@ fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], mut are
     }
     picture.add(placeholder("rejected", area, Tone::Bad));
     let horizon = slots.iter().find_map(Slot::delete_horizon);
-    let hidden = slots.first().map_or(0, |slot| slot.offset - model.log.local_log_start_offset);
     let roll = || waits::roll(model).filter(|_| hidden == 0 || !model.input.size.is_narrow());
     let deadline = waits::cleaning(model).or_else(|| horizon.map_or_else(roll, |at| waits::tombstone(model, at)));
     if let Some(deadline) = deadline.filter(|_| model.has_policy("compact")) {

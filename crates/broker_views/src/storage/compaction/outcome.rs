@@ -6,11 +6,16 @@ use viewkit::Outcome;
 use super::slots::Slot;
 use crate::storage::model::Model;
 
-pub fn of(model: &Model<'_>, slots: &[Slot], removed: u64) -> Outcome {
+pub fn of(model: &Model<'_>, slots: &[Slot], removed: u64, stale: &[&str]) -> Outcome {
     if !model.has_policy("compact") {
         return Outcome::good("Every value of each key is kept")
             .or("Not compacted")
             .because("cleanup.policy does not include compact.");
+    }
+    if !stale.is_empty() {
+        return Outcome::bad(format!("The consumer missed the deletion of {}", units::list_at_most(stale, 3)))
+            .or("A deletion was missed")
+            .because("The tombstone was removed before it was read.");
     }
     let is_replaced = |slot: &Slot| slots.iter().any(|later| later.offset > slot.offset && later.key() == slot.key());
     let keyed = || slots.iter().filter(|slot| slot.key().is_some());
