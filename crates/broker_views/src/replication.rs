@@ -18,7 +18,7 @@
 //! Facts: `partition`, `leader`, `leader_epoch`, `replicas`, `in_sync` and `min_isr` (counts), `isr`, `down`, `adding`
 //! and `removing` (lists of brokers), `high_watermark`, `log_end`, `unreplicated`, `throttle`, `copied` (the share that
 //! new replicas have), for each row `broker.N`, `log_end.N`, `behind.N`, `size.N` and `diverges.N`, and for each
-//! producer `error.NAME`.
+//! producer `error.NAME`. `throttled` is `yes` while one of the brokers has a throttle, even if it slows nothing.
 
 mod actions;
 mod axis;

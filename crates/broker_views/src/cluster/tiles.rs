@@ -1,7 +1,8 @@
 //! A tile for each replica, and the crown that travels to each partition's leader.
 
+use actions::Verb;
 use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Point, Shade, Size, Text, Tone, font, point, text};
-use viewkit::logs;
+use viewkit::{Offers, logs};
 
 use super::layout::Layout;
 use super::model::{Model, Replica, Role};
@@ -184,6 +185,11 @@ fn leadership(model: &Model<'_>, replica: Replica<'_>, area: Area, form: &Form) 
         None => vec![outline.stroke(tone.shade(Shade::Text), 1.0)],
     };
     let replicas = units::count(partition.replicas.len(), "replica");
+    let is_offered = partition.replicas.first() != Some(&leader) && !model.input.subject.is_playground;
+    let actions =
+        |state: actions::State<'_>| actions::partition(state, model.topics[replica.key.0].name, partition.partition);
+    let election = is_offered.then(|| Offers::of(model.input, actions).action(Verb::ElectPreferred)).flatten();
+    let item = election.into_iter().fold(item, |item, action| item.offers(Verb::ElectPreferred.label(), action));
     item.with_all(parts)
         .label(format!("Partition {name}: led by broker {leader}, {} of {replicas} in sync", partition.isr.len()))
 }

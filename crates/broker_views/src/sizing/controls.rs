@@ -79,7 +79,10 @@ fn partitions(input: &Input<'_>, model: &Model<'_>) -> Vec<Control> {
     let stepper = |less, more| {
         Control::new("partitions", "Partitions", ControlKind::Stepper { value: units::grouped(count), less, more })
     };
-    if variation::current(scenario, &setting) == Some(count.to_string()) && input.subject.may_adjust(&setting) {
+    if variation::current(scenario, &setting) == Some(count.to_string()) {
+        if !input.subject.may_adjust(&setting) {
+            return Vec::new();
+        }
         let set = |count: u64| Action::Set(setting.clone(), count.to_string());
         let stepper = stepper(less.map(set), more.map(set));
         return vec![Control::new("count", "Count", ControlKind::Field { setting, prefix: String::new() }), stepper];

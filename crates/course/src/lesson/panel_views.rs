@@ -37,6 +37,20 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_sizing_panel_leaves_the_picture_to_text_that_uses_it() {
+        let mut act: Act = serde_json::from_str(
+            r#"{ "id": "a", "title": "", "scenario": "", "view": "keys", "step": [
+                { "id": "opens", "caption": "{topic/t/partitions}", "action": { "open": ["sizing"] } },
+                { "id": "binds", "caption": "{moved}" },
+                { "id": "points", "caption": "[a](show:key:a)" }
+            ] }"#,
+        )
+        .unwrap();
+        replace_by_views(&mut act);
+        assert!(act.steps.iter().map(|step| step.view.as_deref()).eq([Some("sizing"), None, None]));
+    }
+
+    #[test]
     fn a_panel_that_stands_for_a_view_shows_it_until_the_next_one_opens() {
         let mut act: Act = serde_json::from_str(
             r#"{ "id": "a", "title": "", "scenario": "", "panels": ["terminal", "coordinator-hash"], "step": [

@@ -48,6 +48,12 @@ impl<'a> Script<'a> {
         if let Some(goal) = step.and_then(|step| step.goal.as_ref()) {
             adjustable.extend(goal.switches().map(|(name, _)| name.to_owned()));
         }
+        // The panel was released as a calculator with its own inputs.
+        let opened = act.steps.iter().flat_map(|step| &step.action).flat_map(|action| &action.open);
+        if act.panels.iter().chain(opened).any(|panel| *panel == course::Panel::Sizing) {
+            let inputs = course::Settings::NAMES.iter().filter(|name| name.starts_with("sizing."));
+            adjustable.extend(inputs.map(|name| (*name).to_owned()));
+        }
         let mut moves = act.steps.iter().flat_map(|step| &step.goal).flat_map(|goal| goal.moves());
         if act.hands_on || moves.any(|made| matches!(made, Move::Press(_))) {
             adjustable.push("commands".to_owned());
