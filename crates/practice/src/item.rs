@@ -19,6 +19,8 @@ pub struct Item {
     pub view: Option<String>,
     /// What the view is about.
     pub focus: Option<String>,
+    /// The layers of the view to draw. The default is all.
+    pub layers: Option<Vec<String>>,
     /// Display labels by client name.
     #[serde(default)]
     pub labels: BTreeMap<String, String>,
@@ -41,7 +43,7 @@ pub struct Link {
     pub text: String,
     /// The lesson's slug.
     pub lesson: String,
-    /// The step's id.
+    /// The step's id, or one of its aliases.
     pub step: String,
 }
 

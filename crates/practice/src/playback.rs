@@ -50,6 +50,7 @@ impl Playback {
             "scenario": scenario.name,
             "view": excerpt.view.or(item.view.as_ref()),
             "focus": excerpt.focus.or(item.focus.as_ref()),
+            "layers": item.layers,
             "labels": item.labels,
             "step": [
                 { "id": "from", "caption": "", "action": { "instant": true, "run_to": microseconds(excerpt.from) } },

@@ -5,7 +5,7 @@ use practice::Quiz;
 use crate::{catalog, item, show};
 
 /// What each question of an item computes, separated by ` | `.
-const ANSWERS: [(&str, &str); 33] = [
+const ANSWERS: [(&str, &str); 38] = [
     ("A1", "5 | 15 | 20"),
     ("A2", "19"),
     ("A3", "50.3 | pay, cart"),
@@ -18,6 +18,11 @@ const ANSWERS: [(&str, &str); 33] = [
     ("A10", "ok | CommitFailedException"),
     ("A11", "yes | yes | orders-0, orders-1"),
     ("A12", "3 | 45"),
+    ("A13", "2 | 1; 1 | 2"),
+    ("A14", "none | a1, b1"),
+    ("A15", "aborted | 2 | 1"),
+    ("A16", "aborted | ProducerFencedException | 2"),
+    ("A17", "6 | 4 | 6"),
     ("D1", "120"),
     ("D2", "6 | 0"),
     ("D3", "1 | 3 | a1"),
