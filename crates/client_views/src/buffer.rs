@@ -12,8 +12,9 @@
 //!
 //! Facts: `state` (`absent`, `stopped`, `idle`, `flowing`, `throttled`, `blocked` or `refusing`), `size`, `capacity`,
 //! `used`, `stuck` and `healthy` (in batches, or messages for librdkafka), `partitions`, `in` and `out` (records in the
-//! last second), `acknowledged`, `failed` and `error`. Once they apply: `full_at`, `left` (until the blocked call gives
-//! up) and `blocked` (the longest wait so far).
+//! last second), `acknowledged`, `failed`, `dropped` (failed and not sent again), `error`, `down` (stopped brokers) and
+//! `order` (`out of order` once records were set aside, else `in order`). Once they apply: `full_at`, `left` (until the
+//! blocked call gives up) and `blocked` (the longest wait so far).
 //!
 //! Names and facts of the second and third run start with `run2.` and `run3.`.
 

@@ -4,7 +4,7 @@ use audit::FailedSends;
 use engine::scenario::{WhenFull, Workload};
 use engine::snapshot::{CallSnapshot, ClientProcess, ProducerSnapshot, ProducerState};
 use engine::transaction::{Call, WaitReason};
-use engine::{KafkaError, Time};
+use engine::{Command, KafkaError, Time};
 use picture::{Action, Tone};
 use viewkit::sample::partitions::{self, Partition};
 use viewkit::sample::{Level, is_refusal};
@@ -148,8 +148,16 @@ impl<'a> Model<'a> {
 
     /// The failed sends, without those that the application repeats.
     pub fn given_up(&self) -> u64 {
-        let repeats = self.when_full() != WhenFull::Drop;
-        self.failures.as_ref().map_or(0, |failed| failed.count - if repeats { failed.queue_full_count } else { 0 })
+        let Some(failed) = &self.failures else { return 0 };
+        let is_own_send =
+            |command: &&Command| matches!(command, Command::Send { producer, .. } if producer == self.name);
+        let repeated = match self.when_full() {
+            WhenFull::Drop => 0,
+            _ if self.is_queue() || !is_refusal(&failed.last_error) => failed.queue_full_count,
+            // A Java workload does not repeat a record by itself, so its scenario has to script the calls.
+            _ => self.run.scenario.script.iter().map(|it| &it.command).filter(is_own_send).count() as u64,
+        };
+        failed.count.saturating_sub(repeated)
     }
 
     /// A config of the producer in milliseconds, or its default. `None` if its library has no such config.
@@ -237,7 +245,10 @@ impl<'a> Model<'a> {
     /// The start and the end of the longest blocked call so far.
     pub fn longest_wait(&self) -> Option<(Time, Time)> {
         let ends = self.past().skip(1).map(|(time, _)| time).chain([self.input.now]);
-        let waits = self.past().zip(ends).filter_map(|((_, level), end)| Some((level.blocked_since()?, end)));
+        let waits = self.past().zip(ends).filter_map(|((_, level), end)| {
+            // The next sample may come well after the call has timed out.
+            level.blocked.as_ref().map(|call| (call.since, call.deadline.map_or(end, |deadline| deadline.min(end))))
+        });
         waits.max_by_key(|(start, end)| end.since(*start))
     }
 

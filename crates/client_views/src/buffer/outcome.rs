@@ -70,7 +70,8 @@ fn healthy(model: &Model<'_>) -> Outcome {
         (true, WhenFull::Spill) => outcome
             .because("Refused records are set aside and sent later, so newer ones overtake them.")
             .because("Refused records are sent later, out of order."),
-        (true, _) => outcome.because("Refused records are retried in order."),
+        (true, _) if model.is_queue() => outcome.because("Refused records are retried in order."),
+        (true, _) => outcome.because("Refused records are sent again."),
         _ if model.capacity() == 0 => outcome,
         _ => outcome.because(format!("The producer holds {}.", pool::usage(model))),
     }

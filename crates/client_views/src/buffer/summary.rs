@@ -1,5 +1,7 @@
 //! The buffer view in words: the titles of runs, the summary and the facts.
 
+use engine::scenario::WhenFull;
+use engine::snapshot::BrokerState;
 use picture::Picture;
 use viewkit::sample::error_name;
 use viewkit::sample::partitions;
@@ -51,6 +53,8 @@ pub fn describe(picture: &mut Picture, models: &[Model<'_>]) {
             ("out", model.rates.1),
             ("acknowledged", model.level.acknowledged),
             ("failed", model.level.failed),
+            ("dropped", model.given_up()),
+            ("down", model.run.snapshot.brokers.iter().filter(|it| it.state == BrokerState::Stopped).count() as u64),
         ];
         counts.into_iter().for_each(|(name, count)| fact(name, units::grouped(count)));
         let (state, deadline) = match model.state {
@@ -63,6 +67,8 @@ pub fn describe(picture: &mut Picture, models: &[Model<'_>]) {
             State::Refusing => ("refusing", None),
         };
         fact("state", state.to_owned());
+        let is_overtaken = model.when_full() == WhenFull::Spill && model.given_up() < model.level.failed;
+        fact("order", if is_overtaken { "out of order" } else { "in order" }.to_owned());
         fact("size", model.size());
         fact("error", model.level.error.as_deref().map_or("none", error_name).to_owned());
         let times = [
