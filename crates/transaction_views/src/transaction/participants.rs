@@ -16,6 +16,8 @@ use super::layers::Layers;
 const IDLE_PARTITIONS: usize = 2;
 /// In the playground and the basic form, a topic with up to this many partitions is shown whole.
 const WHOLE_TOPIC_MAX: usize = 6;
+/// In the basic form, more partitions than this in all would crowd out those that were written to.
+const WHOLE_TOPICS_MAX: usize = 8;
 
 /// The participants of a whole run, so that they keep their places from its start to its end.
 pub struct Participants<'a> {
@@ -70,7 +72,9 @@ impl<'a> Participants<'a> {
         touched.extend(focused.iter().filter(|at| find(last, at).is_some()));
         let siblings =
             if subject.is_playground || !layers.has_protocol() { small_topics(last, &touched) } else { Vec::new() };
-        touched.extend(&siblings);
+        if subject.is_playground || siblings.len() <= WHOLE_TOPICS_MAX {
+            touched.extend(&siblings);
+        }
         // A producer without transactions matters where its records queue up behind an open one.
         producers
             .retain(|one| is_main(one) || (id_of(one).is_none() && own(one).iter().any(|at| touched.contains(at))));
