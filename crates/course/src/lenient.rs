@@ -92,6 +92,16 @@ pub(crate) fn plain_json(text: &str) -> Option<String> {
     String::from_utf8(bytes).ok()
 }
 
+/// A time such as `1.5 s`, in microseconds.
+pub fn read_micros(text: &str) -> Option<u64> {
+    scaled(&text.to_lowercase(), &TIME_UNITS)
+}
+
+/// A size or rate such as `2 MiB`, in bytes.
+pub fn read_bytes(text: &str) -> Option<u64> {
+    scaled(text.trim_end_matches("/s"), &SIZE_UNITS)
+}
+
 /// Rewrites the values of a scenario's tree.
 pub(crate) fn normalize(tree: &mut Value) {
     match tree {
@@ -110,10 +120,10 @@ pub(crate) fn normalize_field(field: &str, value: &mut Value) {
         // The keys of these maps are the user's names, not fields.
         ("choices" | "coordinators" | "offsets", _) => None,
         (_, Value::String(text)) if DURATION_FIELDS.contains(&field) => {
-            scaled(&text.to_lowercase(), &TIME_UNITS).map(|micros| format!("{micros} us").into())
+            read_micros(text).map(|micros| format!("{micros} us").into())
         }
         (_, Value::String(text)) if SIZE_FIELDS.contains(&field) => {
-            scaled(text.trim_end_matches("/s"), &SIZE_UNITS).map(|bytes| format!("{bytes} B").into())
+            read_bytes(text).map(|bytes| format!("{bytes} B").into())
         }
         (_, Value::String(text)) if COUNT_FIELDS.contains(&field) => text.trim().parse::<u64>().ok().map(Value::from),
         (_, Value::Number(number)) if COUNT_FIELDS.contains(&field) => {

@@ -45,6 +45,7 @@ pub use condition::{Condition, Observation};
 pub use glossary::Glossary;
 pub use goal::{Goal, GoalCheck, Move};
 pub use index::{Index, IndexEntry};
+pub use lenient::{read_bytes, read_micros};
 pub use lesson::{Act, Callout, Choice, CodeLanguage, Control, Lesson, Step, StepAction, StepQuestion};
 pub use link::{LinkError, LinkScenario, LinkWriter, Shared};
 pub use markdown::html;

@@ -27,7 +27,7 @@ mod switching;
 mod text;
 mod verdicts;
 
-pub use binding::{Prose, shown_names};
+pub use binding::{Bindings, Prose, shown_names};
 pub use check::{LessonReport, Problem, Severity, check_lesson, check_opened};
 pub use formats::{FORMATS, Format};
 pub use goal::{CheckResult, GoalPage, GoalState};

@@ -34,9 +34,9 @@ pub use cursor::KeyMoment;
 pub use drag::Drag;
 pub use focus_names::focus_names;
 pub use lesson::{
-    CheckResult, FORMATS, Format, GoalPage, GoalState, LessonEvent, LessonReport, LessonRunner, Opening, Page, Poster,
-    Preview, Problem, Prose, ReviewedStep, Sandbox, Severity, Shipped, Verdict, Verdicts, check_lesson, check_opened,
-    course_flaws, review, shown_names,
+    Bindings, CheckResult, FORMATS, Format, GoalPage, GoalState, LessonEvent, LessonReport, LessonRunner, Opening,
+    Page, Poster, Preview, Problem, Prose, ReviewedStep, Sandbox, Severity, Shipped, Verdict, Verdicts, check_lesson,
+    check_opened, course_flaws, review, shown_names,
 };
 pub use offered::{Offered, offered};
 pub use pacing::PaceMode;

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use course::{Panel, Settings, claim};
+use course::{Goal, GoalCheck, Move, Panel, Settings, claim};
 use engine::{Duration, InputError};
 use serde::Deserialize;
 use serde_json::Value;
 
+use crate::field::Field;
 use crate::measure::Measure;
 
 /// Questions, a challenge or a prompt. All prose is Markdown.
@@ -95,10 +96,11 @@ pub struct Question {
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Challenge {
-    /// What is wrong.
-    pub problem: String,
-    /// What counts as solved.
-    pub goal: String,
+    /// A goal as in a lesson, with checks. Its names are the tests' measures, and `setting.ID` for a field. Each
+    /// paragraph of its hint is shown by itself.
+    pub goal: Goal,
+    /// Why the fix works. It is shown once the goal is met, so it has to be true of every fix. It may use those names.
+    pub explanation: String,
     /// How long the system has been running when the learner takes over.
     pub start: Duration,
     /// Tabs for the drawer. A widget has a drawer only if there are any.
@@ -115,37 +117,12 @@ pub struct Challenge {
     /// What the system has to withstand.
     #[serde(rename = "test")]
     pub tests: Vec<Test>,
-    /// From the vaguest to the most direct.
-    pub hints: Vec<String>,
-    /// The worked solution.
-    pub solution: String,
-    /// The same for the page to carry out: `FIELD=VALUE`, or the id of an action.
-    pub moves: Vec<String>,
-}
-
-/// The value of a placeholder. Changing it runs the system again from the start.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Field {
-    /// The name of the placeholder.
-    pub id: String,
-    /// Plain text.
-    pub label: String,
-    /// Its value at first.
-    pub value: String,
-    /// Values and their labels. Without any, the value is typed.
-    #[serde(default)]
-    pub choices: Vec<(String, String)>,
-    /// The smallest and the largest value of a whole number.
-    pub range: Option<(u64, u64)>,
 }
 
 /// A button that does something to the running system. Its strings may hold placeholders.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Action {
-    /// For [`Challenge::moves`].
-    pub id: String,
     /// The text of the button.
     pub label: String,
     /// The engine's commands.
@@ -182,25 +159,43 @@ pub struct Test {
     /// If this is `retry`, applications send every record again that failed.
     #[serde(default)]
     pub on_failure: String,
-    /// When the checks are read.
+    /// When the measures are read.
     pub until: Duration,
-    /// What has to be true then.
-    #[serde(rename = "check")]
-    pub checks: Vec<Check>,
+    /// Where the picture of a failing test stops, if the system looks healthy again by the end.
+    pub worst: Option<Duration>,
+    /// By the names that the goal uses.
+    pub measures: BTreeMap<String, Measure>,
 }
 
-/// An outcome that a fix has to achieve, whichever way.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Check {
-    /// The outcome in a few words of plain text.
-    pub text: String,
-    /// What is read at the end of the test.
-    pub measures: Vec<Measure>,
-    /// Conditions such as `{0} >= {1}`, with `=`, `<=` or `>=`. `{0}` is the first reading.
-    pub wants: Vec<String>,
-    /// What was found, with the readings in it.
-    pub found: String,
+impl Challenge {
+    /// The index of the test whose measures a check needs.
+    pub(crate) fn test_of(&self, check: &GoalCheck) -> Option<usize> {
+        self.tests.iter().position(|test| check.needs.keys().all(|name| test.measures.contains_key(name)))
+    }
+
+    /// A move in the words of its control.
+    pub(crate) fn describe(&self, made: Move<'_>) -> String {
+        match made {
+            Move::Set(id, value) => {
+                let field = self.fields.iter().find(|field| field.id == id);
+                let choice = field.and_then(|field| field.choices.iter().find(|choice| choice.0 == value));
+                format!("{}: {}", field.map_or(id, |field| &field.label), choice.map_or(value, |choice| &choice.1))
+            }
+            Move::Press(words) | Move::Type(words) => words.to_owned(),
+            Move::Wait => "Wait".to_owned(),
+        }
+    }
+
+    /// Whether its goal is judged by its tests alone, and sets nothing that only a lesson would heed.
+    fn is_judged_by_tests(&self) -> bool {
+        let Goal { needs, done: None, play: None, within: None, command: None, checks, .. } = &self.goal else {
+            return false;
+        };
+        let reads_test = |check: &GoalCheck| {
+            check.after.is_empty() && check.wait.is_none() && check.done.is_none() && self.test_of(check).is_some()
+        };
+        needs.is_empty() && checks.iter().all(reads_test)
+    }
 }
 
 impl Item {
@@ -213,6 +208,10 @@ impl Item {
         let kinds = [!item.questions.is_empty(), item.challenge.is_some(), item.prompt.is_some()];
         if kinds.into_iter().filter(|has| *has).count() != 1 {
             return Err(InputError::new("practice.invalid", "An item has either questions, a challenge or a prompt."));
+        }
+        if !item.challenge.iter().all(Challenge::is_judged_by_tests) {
+            let message = "A challenge is judged only by its checks, and each needs the measures of one test.";
+            return Err(InputError::new("practice.invalid", message));
         }
         for Question { choices, explanation, .. } in &mut item.questions {
             for text in choices.iter_mut().map(|(_, words)| words).chain([explanation]) {

@@ -3,11 +3,12 @@
 //! A [`Quiz`] or an [`Attempt`] decides what is on screen and returns it as a [`Playback`], which the lesson runner plays.
 //! Nothing here loads files or knows a browser.
 //!
-//! A learner's commands become part of the scenario's script, and each check runs a copy of that system through a
-//! fault. So checks judge outcomes, not configs.
+//! A challenge is a lesson's goal with several checks. They read tests, each of which runs a copy of the learner's
+//! system through a fault. So checks judge outcomes, not configs.
 
 mod attempt;
 mod catalog;
+mod field;
 mod item;
 mod measure;
 mod playback;
@@ -15,9 +16,10 @@ mod quiz;
 mod run;
 mod template;
 
-pub use attempt::{Attempt, Finding};
+pub use attempt::Attempt;
 pub use catalog::{Catalog, Entry, Section, Status};
-pub use item::{Action, Challenge, Check, Field, Guard, Item, Link, Prompt, Question, Test};
+pub use field::Field;
+pub use item::{Action, Challenge, Guard, Item, Link, Prompt, Question, Test};
 pub use measure::{Calculation, Measure};
 pub use playback::Playback;
 pub use quiz::{Quiz, Verdict};

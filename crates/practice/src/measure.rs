@@ -98,7 +98,7 @@ fn unreadable() -> InputError {
 }
 
 impl Measure {
-    fn read(&self, trial: &Trial) -> Option<Reading> {
+    pub(crate) fn read(&self, trial: &Trial) -> Option<Reading> {
         let (source, run) = (&trial.recording, trial.recording.run());
         let recent = run.after(trial.start);
         let growth = |path: &str| {

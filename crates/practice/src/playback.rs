@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use course::Lesson;
-use engine::{Duration, InputError, Scenario};
+use engine::{Duration, InputError, Scenario, Time};
 use player::{LessonRunner, Opening, Player};
 use serde_json::json;
 
@@ -16,6 +16,7 @@ pub struct Playback {
     /// Opens at the first moment.
     pub opening: Opening,
     start: Start,
+    end: Time,
 }
 
 /// How a playback begins.
@@ -25,6 +26,8 @@ pub(crate) enum Start {
     Hidden,
     Paused,
     Playing,
+    /// Paused at its end.
+    Finished,
 }
 
 /// The part of a scenario that is shown, and in which view if not the item's.
@@ -63,10 +66,10 @@ impl Playback {
         scenario.duration = Some(excerpt.until);
         let mut scenarios = BTreeMap::new();
         scenarios.insert(scenario.name.clone(), scenario);
-        let plays_past_steps = !excerpt.repeats || start != Start::Playing;
+        let plays_past_steps = !excerpt.repeats || start == Start::Hidden;
         let opening =
             Opening { adjustable: Some(Vec::new()), plays_past_steps, ..Opening::new(Rc::new(lesson), scenarios) };
-        Ok(Playback { opening, start })
+        Ok(Playback { opening, start, end: Time(excerpt.until.0) })
     }
 
     /// Starts the playback on a runner that was opened with [`Playback::opening`].
@@ -75,6 +78,11 @@ impl Playback {
             Start::Hidden => player.set_hides_future(true),
             Start::Paused => {}
             Start::Playing => runner.advance(player),
+            Start::Finished => {
+                runner.advance(player);
+                player.pause();
+                player.seek(self.end);
+            }
         }
     }
 

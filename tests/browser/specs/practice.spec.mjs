@@ -42,9 +42,10 @@ test.describe("practice", () => {
   test("a widget reports each change to a challenge, and then its completion", async ({ page, course, axe }) => {
     const widget = await course('<logarium-widget practice="C9"></logarium-widget>');
     expect((await widget.boundingBox()).height).toBe(680);
-    await widget.getByLabel("max.block.ms").fill("2000");
+    await widget.getByLabel("max.block.ms").fill("2 s");
     await page.keyboard.press("Enter");
-    await expect(widget.getByRole("button", { name: "Fails: No record is lost" })).toBeVisible();
+    await expect(widget.getByRole("group", { name: "Checks" })).toContainText("Not met: No record is lost");
+    await expect(widget.locator(".goal-reply")).toContainText("dropped its record");
     await widget.getByRole("radio", { name: "Keep and retry" }).check();
     await expect.poll(() => heard(page)).toMatchObject([
       { kind: "predict", prediction: "C9", answer: { block: "2000", handler: "drop" }, correct: false },
@@ -52,5 +53,22 @@ test.describe("practice", () => {
       { kind: "complete", practice: "C9", correct: true },
     ]);
     await axe();
+  });
+
+  test("a challenge opens on its failure, and Show me explains the fix without counting as solved", async ({ page, course }) => {
+    const widget = await course('<logarium-widget practice="C9"></logarium-widget>');
+    await expect(widget.locator(".practice-story")).toContainText("Failing test");
+    await expect(widget.locator(".figure")).toContainText("Blocked in send()");
+    await widget.getByRole("button", { name: "Hint" }).press("Enter");
+    await page.keyboard.press("Enter");
+    await expect(widget.locator(".goal-hint")).toContainText("Hint 2 of 2");
+    await widget.getByLabel("buffer.memory").fill("2 MiB");
+    await page.keyboard.press("Enter");
+    await expect(widget.getByLabel("buffer.memory")).toHaveValue("2097152");
+    await widget.getByRole("button", { name: "Try again" }).click();
+    await expect(widget.getByLabel("buffer.memory")).toHaveValue("1048576");
+    await widget.getByRole("button", { name: "Show me" }).click();
+    await expect(widget.locator(".practice-task")).toContainText("here after 2000 ms");
+    expect((await heard(page)).at(-1)).toMatchObject({ kind: "complete", practice: "C9", correct: false });
   });
 });

@@ -6,10 +6,12 @@ use audit::Audit;
 use course::goal::satisfies;
 use course::query::{Reading, Run};
 use course::template::replace_names;
-use course::{Callout, Settings, Step, Template};
+use course::{Callout, Goal, GoalCheck, Settings, Step, Template};
 use engine::order;
 use engine::{Scenario, Snapshot};
 use picture::{Picture, Tone};
+
+use super::goal::CheckResult;
 
 /// What the names in a text are read from, all at the end of its step.
 pub struct Sources<'a> {
@@ -82,25 +84,17 @@ fn differs(name: &str, found: Option<String>, wanted: &str) -> String {
     }
 }
 
-impl Sources<'_> {
-    pub fn read(&self, name: &str) -> Option<String> {
-        if let Some(fact) = self.picture.and_then(|picture| picture.facts.get(name)) {
-            return Some(fact.clone());
-        }
-        if let Some(setting) = name.strip_prefix("setting.") {
-            return self.settings.get(setting).or_else(|| current(self.scenario, setting));
-        }
-        if name == "selected" {
-            return Some(self.selection.unwrap_or("none").to_owned());
-        }
-        Some(match Run::new(self.snapshot, self.audit, &[]).read(name).ok()? {
-            Reading::Numbers(numbers) => units::list(numbers.iter().map(u64::to_string)),
-            other => other.to_string(),
-        })
+/// Values by name, which texts are bound to and goals are judged by: those of a step's run, or of a challenge's tests.
+pub trait Bindings {
+    fn read(&self, name: &str) -> Option<String>;
+
+    /// The color of the item with this name.
+    fn tone_of(&self, _name: &str) -> Option<Tone> {
+        None
     }
 
     /// Replaces each `{name}`. Values are user text: they stay text in Markdown. `{{` and `}}` stand for braces.
-    pub fn bind(&self, template: &str, is_markdown: bool, unbound: &mut Vec<String>) -> String {
+    fn bind(&self, template: &str, is_markdown: bool, unbound: &mut Vec<String>) -> String {
         replace_names(template, &mut |name, written| {
             let is_in_target = written.rsplit_once("](").is_some_and(|(_, target)| !target.contains(')'));
             let is_in_code = written.matches('`').count() % 2 == 1;
@@ -117,15 +111,15 @@ impl Sources<'_> {
         })
     }
 
-    pub fn prose(&self, markdown: &str, unbound: &mut Vec<String>) -> Prose {
+    fn prose(&self, markdown: &str, unbound: &mut Vec<String>) -> Prose {
         let text = self.bind(markdown, true, unbound);
-        let tone = |name: &str| Some((name.to_owned(), self.picture?.tone_of(name)?));
+        let tone = |name: &str| Some((name.to_owned(), self.tone_of(name)?));
         let tones = order::map(shown_names(&text).into_iter().filter_map(tone));
         Prose { template: Template::of_caption(markdown, |name| self.read(name).unwrap_or_default()), text, tones }
     }
 
     /// A sentence for each of the values that is not as wanted.
-    pub fn unmet(&self, needs: &BTreeMap<String, String>) -> Vec<String> {
+    fn unmet(&self, needs: &BTreeMap<String, String>) -> Vec<String> {
         let mut unmet = Vec::new();
         for (name, written) in needs {
             let mut unbound = Vec::new();
@@ -138,6 +132,44 @@ impl Sources<'_> {
         unmet
     }
 
+    /// A line of a goal's checklist, judged by its `needs`.
+    fn check(&self, check: &GoalCheck) -> CheckResult {
+        let mut unbound = Vec::new();
+        let found = self.bind(&check.found, false, &mut unbound);
+        let found = if unbound.is_empty() { found } else { String::new() };
+        CheckResult { text: check.text.clone(), found, is_met: self.unmet(&check.needs).is_empty() }
+    }
+
+    /// The reply to the first of a goal's mistakes that the values show.
+    fn reply(&self, goal: &Goal) -> Option<Prose> {
+        let mistake = goal.mistakes.iter().find(|it| !it.reply.is_empty() && self.unmet(&it.when).is_empty())?;
+        Some(self.prose(&mistake.reply, &mut Vec::new()))
+    }
+}
+
+impl Bindings for Sources<'_> {
+    fn read(&self, name: &str) -> Option<String> {
+        if let Some(fact) = self.picture.and_then(|picture| picture.facts.get(name)) {
+            return Some(fact.clone());
+        }
+        if let Some(setting) = name.strip_prefix("setting.") {
+            return self.settings.get(setting).or_else(|| current(self.scenario, setting));
+        }
+        if name == "selected" {
+            return Some(self.selection.unwrap_or("none").to_owned());
+        }
+        Some(match Run::new(self.snapshot, self.audit, &[]).read(name).ok()? {
+            Reading::Numbers(numbers) => units::list(numbers.iter().map(u64::to_string)),
+            other => other.to_string(),
+        })
+    }
+
+    fn tone_of(&self, name: &str) -> Option<Tone> {
+        self.picture?.tone_of(name)
+    }
+}
+
+impl Sources<'_> {
     /// Binds the texts of a step, and checks its claims.
     pub fn bind_step(&self, step: &Step) -> BoundText {
         let (mut unbound, mut false_claims) = (Vec::new(), self.unmet(&step.requires));

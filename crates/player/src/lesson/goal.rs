@@ -9,7 +9,7 @@ use course::{Control, Goal, Move};
 use engine::InputError;
 use picture::Action;
 
-use super::binding::{self, Prose};
+use super::binding::{self, Bindings, Prose};
 use super::runner::{LessonRunner, Signature, command_signature};
 use crate::offered::switch_for;
 use crate::player::Player;

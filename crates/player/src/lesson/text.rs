@@ -8,7 +8,7 @@ use engine::Snapshot;
 use picture::Picture;
 use views::View;
 
-use super::binding::{self, BoundText, Sources};
+use super::binding::{self, Bindings, BoundText, Sources};
 use super::runner::LessonRunner;
 use crate::player::Player;
 use crate::position::Position;

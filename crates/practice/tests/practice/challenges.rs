@@ -1,10 +1,11 @@
 //! Each challenge fails untouched and with tempting wrong fixes, and passes with its solution and with other real fixes.
 
-use engine::{Scenario, Time};
-use player::Player;
-use practice::Attempt;
+use course::Move;
+use engine::{InputError, Scenario, Time};
+use player::{FORMATS, GoalState, Player};
+use practice::{Attempt, Item};
 
-use crate::{item, show};
+use crate::{item, read, show};
 
 fn terminal() -> Player {
     Player::new(vec![(Scenario::empty(1), Vec::new())]).expect("an empty scenario is valid")
@@ -12,30 +13,54 @@ fn terminal() -> Player {
 
 /// `+` for each check that passes and `-` for each that fails.
 fn marks(attempt: &Attempt) -> String {
-    attempt.findings().iter().map(|finding| if finding.passes { '+' } else { '-' }).collect()
+    attempt.page().checks.iter().map(|check| if check.is_met { '+' } else { '-' }).collect()
 }
 
-/// `cases` are moves separated by spaces, and the marks that they earn.
+/// Makes moves that are separated by `; `.
+fn after(start: &Attempt, moves: &str) -> Result<Attempt, InputError> {
+    let mut attempt = start.clone();
+    moves.split("; ").try_for_each(|made| attempt.make(Move::read(made), &mut terminal())).map(|()| attempt)
+}
+
+/// The proofs of a lesson's goal: waiting does not meet it, its solution does, and its mistakes get their replies.
+fn prove(id: &str, start: &Attempt) {
+    let goal = &start.challenge().goal;
+    assert_eq!(marks(&after(start, "wait").expect(id)), marks(start), "{id} after waiting");
+    assert!(start.explanation().is_none() && !goal.uses_console() && !goal.mistakes.is_empty(), "{id}");
+    let solved = after(start, &goal.solution.join("; ")).expect(id);
+    assert_eq!(solved.page().state, GoalState::Met, "{id}: {:?}", solved.page().checks);
+    assert!(!solved.explanation().expect(id).contains('{'), "{id}");
+    for mistake in &goal.mistakes {
+        let page = after(start, &mistake.moves.join("; ")).expect(id).page().clone();
+        let reply = page.reply.unwrap_or_default().text;
+        assert_eq!(page.state, GoalState::Open, "{id}: {mistake:?}");
+        let opening = mistake.reply.split('{').next().unwrap_or_default();
+        assert!(reply.starts_with(opening) && !reply.contains('{'), "{id}: {mistake:?} gets {reply:?}");
+    }
+}
+
+/// `cases` are further moves, and the marks that they earn.
 #[track_caller]
 fn check(id: &str, untouched: &str, cases: &[(&str, &str)]) {
     let start = Attempt::new(item(id)).expect(id);
-    let (solution, solved) = (start.challenge().moves.join(" "), "+".repeat(untouched.len()));
-    assert!(untouched.contains('-') && cases.iter().any(|case| case.1.contains('-')), "{id} needs a wrong fix");
-    let mut wrong = Vec::new();
-    for (moves, expected) in [("", untouched), (&solution, &solved)].iter().chain(cases) {
-        let mut attempt = start.clone();
-        let applied = attempt.apply(&moves.split_whitespace().collect::<Vec<_>>(), &mut terminal());
-        if applied.is_err() || marks(&attempt) != *expected {
-            let found: Vec<_> = attempt.findings().iter().map(|finding| &finding.found).collect();
-            wrong.push(format!("{id} after \"{moves}\" is {}, not {expected}: {applied:?} {found:?}", marks(&attempt)));
-        }
+    assert_eq!(marks(&start), untouched, "{:?}", start.page().checks);
+    assert!(!start.passes(start.watched().expect("it opens on a test")));
+    prove(id, &start);
+    for (moves, expected) in cases {
+        let attempt = after(&start, moves).expect(moves);
+        assert_eq!(marks(&attempt), *expected, "{id} after {moves}: {:?}", attempt.page().checks);
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     for test in (0..start.challenge().tests.len()).map(Some).chain([None]) {
         let mut attempt = start.clone();
         attempt.watch(test);
         assert_eq!(show(&attempt.playback().expect(id)).1.is_playing(), test.is_some());
     }
+}
+
+fn fact(attempt: &Attempt, name: &str) -> String {
+    let (_, mut player) = show(&attempt.playback().expect("it is valid"));
+    assert!(!player.is_playing());
+    player.picture(FORMATS[0].size).expect("the view draws").facts.get(name).cloned().unwrap_or_default()
 }
 
 #[test]
@@ -45,17 +70,17 @@ fn c1_the_second_group_decides_the_count() {
 
 #[test]
 fn c2_racks_need_a_reassignment() {
-    check("C2", "----", &[("a=a b=b c=c", "----"), ("a=x b=y c=z reassign", "++++")]);
+    check("C2", "----", &[("a=a; b=b; c=c", "----"), ("a=x; b=y; c=z; Generate a plan", "++++")]);
 }
 
 #[test]
 fn c3_every_config_is_needed() {
     let cases = [
-        ("replicas=3 acks=1 min=2 unclean=false", "-+--"),
-        ("replicas=3 acks=all min=1 unclean=false", "++-+"),
-        ("replicas=3 acks=all min=2 unclean=true", "+++-"),
-        ("replicas=3 acks=all min=3 unclean=false", "+-++"),
-        ("replicas=2 acks=all min=2 unclean=false", "+-++"),
+        ("replicas=3; acks=1; min=2; unclean=false", "-+--"),
+        ("replicas=3; acks=all; min=1; unclean=false", "++-+"),
+        ("replicas=3; acks=all; min=2; unclean=true", "+++-"),
+        ("replicas=3; acks=all; min=3; unclean=false", "+-++"),
+        ("replicas=2; acks=all; min=2; unclean=false", "+-++"),
     ];
     check("C3", "-+--", &cases);
 }
@@ -63,10 +88,10 @@ fn c3_every_config_is_needed() {
 #[test]
 fn c4_segments_have_to_roll() {
     let cases = [
-        ("topic=logins value=43200000 alter", "+-"),
-        ("topic=logins value=60000 alter", "+-"),
-        ("config=segment.ms value=3600000 alter", "+-"),
-        ("topic=logins config=segment.ms value=3600000 alter", "++"),
+        ("topic=logins; value=43200000; Set this config", "+-"),
+        ("topic=logins; value=60000; Set this config", "+-"),
+        ("config=segment.ms; value=3600000; Set this config", "+-"),
+        ("topic=logins; config=segment.ms; value=3600000; Set this config", "++"),
     ];
     check("C4", "+-", &cases);
 }
@@ -74,10 +99,10 @@ fn c4_segments_have_to_roll() {
 #[test]
 fn c5_only_a_migration_in_the_right_order_is_safe() {
     let cases = [
-        ("grow", "+-+-"),
-        ("acl=events create copy producer consumer", "++-+"),
-        ("create copy producer", "++--"),
-        ("acl=events.v2 create copy consumer producer", "+++-"),
+        ("Grow", "+-+-"),
+        ("acl=events; Create; Start a copier; Switch the producer; Switch the consumer", "++-+"),
+        ("Create; Start a copier; Switch the producer", "++--"),
+        ("acl=events.v2; Create; Start a copier; Switch the consumer; Switch the producer", "+++-"),
     ];
     check("C5", "-++-", &cases);
 }
@@ -85,9 +110,9 @@ fn c5_only_a_migration_in_the_right_order_is_safe() {
 #[test]
 fn c6_the_throttle_has_to_fit_and_to_go() {
     let cases = [
-        ("execute wait verify", "+-+"),
-        ("throttle=50 execute verify wait wait wait", "++-"),
-        ("throttle=48 execute wait wait wait verify", "+++"),
+        ("Execute; Wait an hour; Run --verify", "+-+"),
+        ("throttle=50; Execute; Run --verify; Wait an hour; Wait an hour; Wait an hour", "++-"),
+        ("throttle=48; Execute; Wait an hour; Wait an hour; Wait an hour; Run --verify", "+++"),
     ];
     check("C6", "--+", &cases);
 }
@@ -95,14 +120,14 @@ fn c6_the_throttle_has_to_fit_and_to_go() {
 #[test]
 fn c7_follower_fetching_needs_both_sides() {
     let selector = "selector=org.apache.kafka.common.replica.RackAwareReplicaSelector";
-    check("C7", "-+", &[("rack=zone-c", "-+"), (selector, "-+"), (&format!("{selector} rack=zone-a"), "-+")]);
+    check("C7", "-+", &[("rack=zone-c", "-+"), (selector, "-+"), (&format!("{selector}; rack=zone-a"), "-+")]);
 }
 
 #[test]
 fn c8_each_fault_has_its_own_fix() {
     let cases = [
-        ("transactions=on partitioner=fnv1a_random clean", "+----"),
-        ("id=shard partitioner=murmur2 block=1000 intake=slowed", "--+-+"),
+        ("transactions=on; partitioner=fnv1a_random; Compact", "+----"),
+        ("id=shard; partitioner=murmur2; block=1000; intake=slowed", "--+-+"),
         ("block=5000", "-----"),
         ("intake=slowed", "-----"),
     ];
@@ -115,7 +140,7 @@ fn c9_a_short_timeout_needs_a_retry() {
         ("block=2000", "+-+"),
         ("handler=retry", "-++"),
         ("memory=33554432", "++-"),
-        ("block=500 handler=retry memory=2097152", "+++"),
+        ("block=500; handler=retry; memory=2097152", "+++"),
     ];
     check("C9", "-++", &cases);
 }
@@ -124,8 +149,8 @@ fn c9_a_short_timeout_needs_a_retry() {
 fn c10_a_timeout_does_not_replace_fencing() {
     let cases = [
         ("new=fares-x7k2", "--+"),
-        ("isolation=read_committed timeout=10000", "+-+"),
-        ("isolation=read_committed new=fares-x7k2", "+++"),
+        ("isolation=read_committed; timeout=10000", "+-+"),
+        ("isolation=read_committed; new=fares-x7k2", "+++"),
     ];
     check("C10", "--+", &cases);
 }
@@ -148,16 +173,71 @@ fn a_fix_typed_in_the_terminal_counts_even_while_a_test_is_shown() {
 #[test]
 fn a_refused_change_leaves_the_attempt_as_it_was() {
     for (id, refused, reason) in [
-        ("C9", "block=soon", "Type a whole number from 100 to 600000."),
+        ("C9", "block=soon", "Type a whole number from 100 to 600000 ms, or a time such as 30 s."),
+        ("C9", "block=2 MiB", "a time such as"),
+        ("C9", "memory=2 GiB", "from 16384 to 1073741824 bytes"),
         ("C3", "acks=2", "Choose one of the listed values."),
-        ("C5", "create", "already exists"),
-        ("C5", "grow", "TopicAuthorizationException"),
+        ("C5", "Create", "already exists"),
+        ("C5", "Grow", "TopicAuthorizationException"),
     ] {
         let mut attempt = Attempt::new(item(id)).expect(id);
-        attempt.apply(&attempt.challenge().moves.clone(), &mut terminal()).expect(id);
+        attempt.show_solution(&mut terminal()).expect(id);
         let values = attempt.values().clone();
-        let error = attempt.apply(&[refused], &mut terminal()).expect_err(refused);
+        let error = attempt.make(Move::read(refused), &mut terminal()).expect_err(refused);
         assert!(error.to_string().contains(reason), "{error}");
-        assert!(attempt.is_solved() && *attempt.values() == values);
+        assert!(attempt.page().is_over() && *attempt.values() == values);
+    }
+}
+
+#[test]
+fn a_field_converts_units() {
+    for (id, moves, field, value) in [
+        ("C9", "memory=2 MiB", "memory", "2097152"),
+        ("C9", "memory=1.5mib", "memory", "1572864"),
+        ("C9", "block=1,500 ms", "block", "1500"),
+        ("C9", "block=1,5 seconds", "block", "1500"),
+        ("C4", "value=1 day", "value", "86400000"),
+        ("C4", "config=segment.bytes; value=2 MB", "value", "2000000"),
+        ("C6", "throttle=0.05 GB/s", "throttle", "50"),
+    ] {
+        assert_eq!(after(&Attempt::new(item(id)).expect(id), moves).expect(moves).values()[field], value);
+    }
+}
+
+#[test]
+fn a_broken_system_opens_on_a_picture_of_the_harm() {
+    let looks_fine = |id: &&str| fact(&Attempt::new(item(id)).expect(id), "outcome.severity") == "good";
+    let healthy: Vec<_> = ["C1", "C2", "C3", "C4", "C8", "C9", "C10"].into_iter().filter(looks_fine).collect();
+    assert_eq!(healthy, [""; 0]);
+}
+
+#[test]
+fn a_switch_shows_the_test_that_it_changes_and_the_picture_agrees_with_the_check() {
+    let attempt = after(&Attempt::new(item("C8")).expect("it is valid"), "partitioner=murmur2").expect("a choice");
+    assert_eq!(attempt.watched(), Some(2));
+    let attempt = after(&Attempt::new(item("C9")).expect("it is valid"), "block=2 s; memory=2 MiB").expect("numbers");
+    assert_eq!([&attempt.page().checks[0].found, &fact(&attempt, "blocked")], ["Longest call: 2000 ms", "2.0 s"]);
+    assert_eq!(fact(&after(&attempt, "handler=retry").expect("a choice"), "outcome.severity"), "good");
+}
+
+#[test]
+fn hints_come_in_turn_and_a_shown_solution_never_counts_as_the_learners() {
+    let mut attempt = Attempt::new(item("C9")).expect("it is valid");
+    for opening in ["**Hint 1 of 2.** When", "**Hint 2 of 2.** A", "**Hint 1 of 2.** When"] {
+        attempt.hint();
+        assert!(attempt.page().hint.as_ref().is_some_and(|hint| hint.text.starts_with(opening)));
+    }
+    attempt.show_solution(&mut terminal()).expect("it is valid");
+    assert_eq!(attempt.page().shown, ["max.block.ms: 2000", "If send() fails: Keep and retry"]);
+    let redone = after(&attempt, "block=5 s; block=1 s").expect("numbers");
+    assert_eq!(redone.page().state, GoalState::Shown);
+    assert!(redone.explanation().is_some_and(|text| text.contains("after 1000 ms")));
+}
+
+#[test]
+fn a_goal_that_the_tests_cannot_judge_is_refused() {
+    for (right, wrong) in [("needs = { longest", "needs = { longets"), ("solution =", "within = '1 s'\nsolution =")] {
+        let error = Item::from_toml(&read("practice/C9.toml").replace(right, wrong)).expect_err(wrong);
+        assert!(error.to_string().contains("judged only by its checks"), "{error}");
     }
 }

@@ -2,7 +2,7 @@
 
 use practice::Link;
 use web_sys::{Element, HtmlElement};
-use yew::{AttrValue, Component, Context, Html, NodeRef, Properties, html};
+use yew::{AttrValue, Component, Context, Html, NodeRef, Properties, classes, html};
 
 use crate::ui::icons::Icon;
 use crate::ui::lesson::step::Onward;
@@ -20,6 +20,9 @@ pub struct CardProps {
     /// A button before it.
     #[prop_or_default]
     pub second: Option<Onward>,
+    /// An open goal's Hint button. The main button is then a plain one.
+    #[prop_or_default]
+    pub hint: Option<Onward>,
     /// In a widget the card is no landmark, because a page may have several widgets.
     pub is_embedded: bool,
     /// The text and the controls.
@@ -57,19 +60,18 @@ impl Component for Card {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let CardProps { meter, button, second, is_embedded, children, .. } = ctx.props();
+        let CardProps { meter, button, second, hint, is_embedded, children, .. } = ctx.props();
+        let plain = |it: &Onward| html! { <button type="button" class="button" onclick={it.onclick.reform(|_| ())}>{ &it.label }</button> };
         html! {
-            <section class="step practice-card" part="steps" aria-label="Exercise" role={is_embedded.then_some("group")} ref={self.root.clone()}>
+            <section class={classes!("step", "practice-card", hint.is_some().then_some("has-goal"))} part="steps" aria-label="Exercise" role={is_embedded.then_some("group")} ref={self.root.clone()}>
                 <p class="step-meter" role="status"><span>{ meter }</span></p>
                 <div class="step-text" role="group" aria-label="Exercise text" tabindex="0" ref={self.text.clone()}>
                     if *is_embedded && !is_sandboxed() { <Unsaved only={Work::Progress} /> }
                     { children.clone() }
                 </div>
                 <div class="step-buttons">
-                    if let Some(second) = second {
-                        <button type="button" class="button" onclick={second.onclick.reform(|_| ())}>{ &second.label }</button>
-                    }
-                    <button type="button" class="button primary step-next" ref={self.button.clone()} onclick={button.onclick.reform(|_| ())}>
+                    { second.as_ref().map(plain) }{ hint.as_ref().map(plain) }
+                    <button type="button" class={classes!("button", "step-next", hint.is_none().then_some("primary"))} ref={self.button.clone()} onclick={button.onclick.reform(|_| ())}>
                         <span>{ &button.label }</span>{ Icon::Forward.html() }
                     </button>
                 </div>

@@ -2,14 +2,16 @@
 
 use std::rc::Rc;
 
-use practice::{Action, Attempt, Field, Finding};
-use yew::{AttrValue, Callback, Html, classes, component, html};
+use course::Move;
+use player::GoalState;
+use practice::{Action, Attempt, Field, Test};
+use yew::{AttrValue, Callback, Html, component, html};
 
 use super::card::{Card, button, links};
 use super::handle::{PracticeHandle, Task};
 use super::view::PracticeViewProps;
 use crate::ui::controls::{Choice, Segments, Select, TextField};
-use crate::ui::icons::Icon;
+use crate::ui::lesson::goal;
 use crate::ui::prose;
 
 /// Choices whose labels are longer than this together go into a menu.
@@ -20,27 +22,29 @@ const SEGMENT_CHARACTERS_MAX: usize = 20;
 pub fn ChallengeCard(props: &PracticeViewProps) -> Html {
     let (handle, task) = (&props.handle, props.handle.task());
     let Task::Challenge(attempt) = &*task else { return Html::default() };
-    let (challenge, findings) = (attempt.challenge(), attempt.findings());
-    let (watching, restarting) = (handle.clone(), handle.clone());
-    let main = match findings.iter().find(|finding| !finding.passes).map(|finding| finding.test) {
-        Some(test) => button("Watch it fail", move || watching.watch(Some(test))),
-        None => props.last_button(),
-    };
-    let second = (!(attempt.is_solved() && props.is_embedded())).then(|| button("Reset", move || restarting.restart()));
-    let passing = findings.iter().filter(|finding| finding.passes).count();
-    let solved = if attempt.is_solved() { "Solved: " } else { "" };
-    let meter = format!("{solved}{passing} of {} checks pass", findings.len());
+    let (challenge, page) = (attempt.challenge(), attempt.page());
+    let (hinting, solving, restarting) = (handle.clone(), handle.clone(), handle.clone());
+    let main = if page.is_over() { props.last_button() } else { button("Show me", move || solving.solve()) };
+    let can_retry = page.has_acted && !(page.is_over() && props.is_embedded());
+    let second = can_retry.then(|| button("Try again", move || restarting.restart()));
+    let hint = (!page.is_over()).then(|| button("Hint", move || hinting.hint()));
+    let passing = page.checks.iter().filter(|check| check.is_met).count();
+    let meter =
+        format!("{}{passing} of {} checks pass", if page.is_over() { "Solved: " } else { "" }, page.checks.len());
     html! {
-        <Card {meter} place={(0, false)} button={main} {second} is_embedded={props.is_embedded()}>
-            <div class="practice-task">
-                { prose(&challenge.problem) }
-                <div class={classes!("practice-goal", attempt.is_solved().then_some("right"))}>{ prose(&challenge.goal) }</div>
+        <Card {meter} place={(attempt.hints_given(), page.is_over())} button={main} {second} {hint} is_embedded={props.is_embedded()}>
+            <div class="practice-task" aria-live="polite">
+                { goal::task(page) }
+                if let Some(hint) = &page.hint { <div class="goal-hint">{ prose(&hint.text) }</div> }
+                { prose(attempt.explanation().as_ref().unwrap_or(&page.text.text)) }
+                if page.state == GoalState::Shown { <p class="goal-hint">{ page.shown.join(" → ") }</p> }
             </div>
             <div class="practice-means">
                 { for challenge.fields.iter().map(|one| field(handle, attempt, one)) }
                 <div class="practice-actions">{ for challenge.actions.iter().map(|one| action(handle, one)) }</div>
                 if let Some(problem) = handle.problem() { <p class="step-problem" role="alert">{ problem }</p> }
-                { help(handle, attempt) }
+                if let Some(reply) = &page.reply { <div class="goal-reply" role="status">{ prose(&reply.text) }</div> }
+                if page.is_over() || page.hint.is_some() { { links(&handle.item().links) } }
             </div>
         </Card>
     }
@@ -55,7 +59,7 @@ fn field(handle: &PracticeHandle, attempt: &Attempt, field: &Field) -> Html {
         let accept = Callback::from(move |value: AttrValue| handle.set(&id, &value).map_err(|error| error.to_string()));
         html! { <TextField {label} size=12 {value} {accept} /> }
     } else {
-        let onselect = Callback::from(move |value: AttrValue| handle.choose(&id, &value));
+        let onselect = Callback::from(move |value: AttrValue| handle.make(Move::Set(&id, &value)));
         if choices.iter().map(|choice| choice.label.len()).sum::<usize>() <= SEGMENT_CHARACTERS_MAX {
             html! { <Segments legend={label} {choices} selected={value} {onselect} /> }
         } else {
@@ -66,40 +70,21 @@ fn field(handle: &PracticeHandle, attempt: &Attempt, field: &Field) -> Html {
 }
 
 fn action(handle: &PracticeHandle, action: &Action) -> Html {
-    let (handle, id) = (handle.clone(), action.id.clone());
-    html! { <button type="button" class="button" onclick={move |_| handle.act(&id)}>{ &action.label }</button> }
+    let (handle, label) = (handle.clone(), action.label.clone());
+    html! { <button type="button" class="button" onclick={move |_| handle.make(Move::Press(&label))}>{ &action.label }</button> }
 }
 
-/// Each hint holds the next one, and the last holds the solution, so they open in order.
-fn help(handle: &PracticeHandle, attempt: &Attempt) -> Html {
-    let (challenge, solving) = (attempt.challenge(), handle.clone());
-    let solution = html! {
-        <details class="practice-fold">
-            <summary>{ "Worked solution" }</summary>
-            { prose(&challenge.solution) }
-            <p><button type="button" class="button" onclick={move |_| solving.solve()}>{ "Apply the solution" }</button></p>
-            { links(&handle.item().links) }
-        </details>
-    };
-    challenge.hints.iter().enumerate().rfold(solution, |rest, (index, hint)| {
-        let title = format!("Hint {} of {}", index + 1, challenge.hints.len());
-        html! { <details class="practice-fold"><summary>{ title }</summary>{ prose(hint) }{ rest }</details> }
-    })
-}
-
-/// One button for each check, which plays its test.
+/// The checklist, with a button over each test's checks that plays the test.
 pub fn checks(handle: &PracticeHandle, attempt: &Attempt) -> Html {
-    let check = |finding: &Finding| {
-        let (handle, test) = (handle.clone(), finding.test);
-        let (icon, state) = if finding.passes { (Icon::Done, "Passes: ") } else { (Icon::Close, "Fails: ") };
+    let of_test = |(index, test): (usize, &Test)| {
+        let handle = handle.clone();
         html! {
-            <button type="button" class={classes!("practice-check", finding.passes.then_some("right"))} title="Watch this test"
-                aria-current={(attempt.watched() == Some(test)).then_some("true")} onclick={move |_| handle.watch(Some(test))}>
-                { icon.html() }
-                <b><span class="hidden-visually">{ state }</span>{ &finding.text }</b>
-                <span>{ &finding.found }</span>
-            </button>
+            <div class="practice-test">
+                { goal::checklist(&attempt.checks_of(index)) }
+                <button type="button" title="Watch this test" aria-label={format!("Watch this test: {}", test.story)}
+                    aria-current={(attempt.watched() == Some(index)).then_some("true")} onclick={move |_| handle.watch(Some(index))} />
+            </div>
         }
     };
-    html! { <div class="practice-checks" role="group" aria-label="Checks">{ for attempt.findings().iter().map(check) }</div> }
+    html! { <div class="practice-checks" role="group" aria-label="Checks">{ for attempt.challenge().tests.iter().enumerate().map(of_test) }</div> }
 }

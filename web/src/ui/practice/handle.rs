@@ -3,8 +3,9 @@
 use std::cell::{Cell, Ref, RefCell};
 use std::rc::Rc;
 
+use course::Move;
 use engine::InputError;
-use player::Player;
+use player::{GoalState, Player};
 use practice::{Attempt, Catalog, Entry, Item, Playback, Quiz, Status};
 use serde::Serialize;
 use yew::{Callback, hook, use_effect_with, use_force_update};
@@ -61,8 +62,6 @@ struct Inner {
     task: RefCell<Task>,
     /// Absent while there is no picture.
     guide: RefCell<Option<(LessonHandle, Subscription)>>,
-    /// The page has carried out the worked solution, so passing the checks does not count.
-    is_assisted: Cell<bool>,
     /// Why the last action or command was refused.
     problem: RefCell<Option<String>>,
     revision: Cell<u32>,
@@ -113,7 +112,6 @@ impl PracticeHandle {
             task: RefCell::new(untouched(&item)?),
             item,
             guide: RefCell::default(),
-            is_assisted: Cell::new(false),
             problem: RefCell::default(),
             revision: Cell::new(0),
             on_change: RefCell::default(),
@@ -192,31 +190,31 @@ impl PracticeHandle {
         self.settle(self.show());
     }
 
-    /// Changes a challenge's field. The field shows the error.
+    /// Shows a challenge's next hint.
+    pub fn hint(&self) {
+        if let Task::Challenge(attempt) = &mut *self.0.task.borrow_mut() {
+            attempt.hint();
+        }
+        self.settle(Ok(()));
+    }
+
+    /// Changes a challenge's text field. The field shows the error.
     pub fn set(&self, id: &str, value: &str) -> Result<(), InputError> {
-        self.change(|attempt, _| attempt.set(id, value)).map(|()| self.settle(Ok(())))
+        self.change(|attempt, player| attempt.make(Move::Set(id, value), player)).map(|()| self.settle(Ok(())))
     }
 
-    /// Changes a field that has choices.
-    pub fn choose(&self, id: &str, value: &str) {
-        self.settle(self.change(|attempt, _| attempt.set(id, value)));
+    /// Makes any other move in a challenge.
+    pub fn make(&self, made: Move<'_>) {
+        self.settle(self.change(|attempt, player| attempt.make(made, player)));
     }
 
-    /// Presses the button of a challenge's action.
-    pub fn act(&self, id: &str) {
-        self.settle(self.change(|attempt, player| attempt.act(id, player)));
-    }
-
-    /// Starts a challenge again and carries out its worked solution.
+    /// Starts a challenge again and carries out its solution.
     pub fn solve(&self) {
-        self.restart();
-        self.0.is_assisted.set(true);
-        self.settle(self.change(|attempt, player| attempt.apply(&attempt.challenge().moves.clone(), player)));
+        self.settle(self.change(Attempt::show_solution));
     }
 
     /// Drops all answers and changes.
     pub fn restart(&self) {
-        self.0.is_assisted.set(false);
         self.settle(untouched(&self.0.item).and_then(|task| {
             self.0.task.replace(task);
             self.show()
@@ -235,17 +233,17 @@ impl PracticeHandle {
 
     fn change(&self, job: impl FnOnce(&mut Attempt, &mut Player) -> Result<(), InputError>) -> Result<(), InputError> {
         let Some(guide) = self.guide() else { return Ok(()) };
-        let (was_solved, is_solved, fields) = match &mut *self.0.task.borrow_mut() {
+        let (was_solved, page, fields) = match &mut *self.0.task.borrow_mut() {
             Task::Challenge(attempt) => {
-                let was_solved = attempt.is_solved();
+                let was_solved = attempt.page().is_over();
                 guide.session().apply(|player| job(attempt, player))?;
-                (was_solved, attempt.is_solved(), attempt.values().clone())
+                (was_solved, attempt.page().clone(), attempt.values().clone())
             }
             _ => return Ok(()),
         };
-        self.report(Report::Answered { part: 1, answer: Given::Fields(fields), is_right: is_solved });
-        if is_solved && !was_solved {
-            self.complete(!self.0.is_assisted.get());
+        self.report(Report::Answered { part: 1, answer: Given::Fields(fields), is_right: page.is_over() });
+        if page.is_over() && !was_solved {
+            self.complete(page.state == GoalState::Met);
         }
         self.show()
     }

@@ -59,7 +59,7 @@ fn figure_section(props: &PracticeViewProps, guide: &LessonHandle) -> Html {
     let (is_asking, story) = match &*handle.task() {
         Task::Quiz(quiz) => (quiz.verdict().is_none(), None),
         Task::Challenge(attempt) => {
-            (false, attempt.watched().map(|test| attempt.challenge().tests[test].story.clone()))
+            (false, attempt.watched().map(|test| (attempt.passes(test), attempt.challenge().tests[test].story.clone())))
         }
         Task::Prompt => (false, None),
     };
@@ -81,9 +81,9 @@ fn figure_section(props: &PracticeViewProps, guide: &LessonHandle) -> Html {
     let place = if is_embedded { classes!("widget-stage") } else { classes!("lesson-stage", "figure-card") };
     html! {
         <section class={classes!(place, "practice-stage")} part="stage" aria-label="Simulation" role={is_embedded.then_some("group")}>
-            if let Some(story) = story {
+            if let Some((passes, story)) = story {
                 <div class="practice-story">
-                    <p role="status"><b>{ "Test: " }</b>{ story }</p>
+                    <p role="status"><b>{ if passes { "Passing test: " } else { "Failing test: " } }</b>{ story }</p>
                     <button type="button" class="button" onclick={move |_| leaving.watch(None)}>{ "Close the test" }</button>
                 </div>
             } else if !is_embedded {

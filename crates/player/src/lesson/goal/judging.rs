@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use course::condition::EVENTS_SEEN_MAX;
 use course::{Condition, Goal, GoalCheck};
 
-use crate::lesson::binding::Prose;
+use crate::lesson::binding::{Bindings, Prose};
 use crate::lesson::runner::LessonRunner;
 use crate::lesson::script::Taken;
 use crate::lesson::text::Observed;
@@ -42,19 +42,14 @@ impl LessonRunner {
             let mut tried = self.try_on_copy(check, &observed.player).await;
             let observed = tried.as_mut().unwrap_or(&mut observed);
             let missing = self.unmet(observed, &taken, &check.needs, check.done.as_ref());
-            let mut unbound = Vec::new();
-            let found = observed.sources(&self.settings).bind(&check.found, false, &mut unbound);
-            let found = if unbound.is_empty() { found } else { String::new() };
-            checks.push(CheckResult { text: check.text.clone(), found, is_met: missing.is_empty() });
+            checks.push(CheckResult { is_met: missing.is_empty(), ..observed.sources(&self.settings).check(check) });
             unmet.extend(missing);
         }
         let deadline = taken.attempt.and_then(|attempt| attempt.deadline);
         if deadline.is_some_and(|deadline| player.now() > deadline) {
             unmet.push("its time is up".to_owned());
         }
-        let sources = observed.sources(&self.settings);
-        let mistake = goal.mistakes.iter().find(|it| !it.reply.is_empty() && sources.unmet(&it.when).is_empty());
-        let reply = mistake.filter(|_| !unmet.is_empty()).map(|it| sources.prose(&it.reply, &mut Vec::new()));
+        let reply = observed.sources(&self.settings).reply(goal).filter(|_| !unmet.is_empty());
         let is_late = !unmet.is_empty() && deadline.is_some_and(|deadline| player.now() >= deadline);
         Judgment { unmet, checks, reply, is_late }
     }

@@ -6,6 +6,7 @@ use engine::{Duration, InputError};
 use picture::{Action, ControlKind, Picture};
 
 use super::Turn;
+use crate::lesson::binding::Bindings;
 use crate::lesson::formats::FORMATS;
 use crate::lesson::runner::LessonRunner;
 use crate::offered::{offered, switch_for};
