@@ -19,7 +19,7 @@ const clickInSlices = (page, ...selectors) => page.evaluate(async (selectors) =>
 }, selectors);
 
 test("a second press takes the step after the one that is being prepared", async ({ page }) => {
-  await openLesson(page, "fill-the-buffer");
+  await openLesson(page, "fill-the-buffer?act=overflow");
   await speedUp(page);
   await clickInSlices(page, ".step-next", ".step-next");
   await expect(step(page)).toContainText("Step 3 of");
@@ -31,7 +31,7 @@ test("a second press takes the step after the one that is being prepared", async
 });
 
 test("a change of view and the play button wait for the step", async ({ page }) => {
-  await openLesson(page, "fill-the-buffer");
+  await openLesson(page, "fill-the-buffer?act=overflow");
   await clickInSlices(page, ".step-next", ".view-tabs button", ".time-play");
   await expect(step(page)).toContainText("Step 2 of");
   await expect(page.locator(".time-play")).toHaveAccessibleName("Play");
@@ -39,7 +39,7 @@ test("a change of view and the play button wait for the step", async ({ page }) 
 });
 
 test("a widget's methods see the step that is being prepared", async ({ page }) => {
-  await page.goto("frame.html?lesson=fill-the-buffer");
+  await page.goto("frame.html?lesson=fill-the-buffer&lesson-act=overflow");
   const widget = page.locator("logarium-widget");
   await widget.evaluate((widget) => widget.ready.then(() => null));
   await page.locator(".step[data-step]").waitFor();

@@ -92,6 +92,7 @@ fn the_pool_can_be_resized_in_the_picture() {
     let menu = &picture.item("pool").expect("the pool").menu;
     assert_eq!(menu[1].1, Action::Set("producer.buffer.memory".to_owned(), "4194304".to_owned()));
     runner.perform(&mut player, &menu[1].1).expect("the size fits");
+    player.seek(Time::from_millis(13_800));
     assert_eq!(facts(&mut player, ["capacity", "state"]), ["256", "flowing"]);
 }
 
@@ -99,7 +100,7 @@ fn the_pool_can_be_resized_in_the_picture() {
 fn the_future_is_hidden_while_a_prediction_is_open() {
     let (mut runner, mut player) = at_step("one-dead-leader", "grows");
     assert!(player.picture(LAPTOP).expect("the view draws").item("future").is_none());
-    runner.answer(&mut player, "fills", None);
+    runner.answer(&mut player, "share", None);
     player.tick(1_000_000);
     assert!(player.picture(LAPTOP).expect("the view draws").item("future").is_some());
 }
