@@ -19,7 +19,9 @@
 //! (members that the barrier waits for), `owns.NAME` and `target.NAME` (lists such as "P2 and P5", or "nothing"),
 //! `epoch.NAME`, and for the whole axis `total`, `stopped` and `moved`. The last three also exist as `last.total`,
 //! `last.stopped` and `last.moved`, counted from the latest change of membership. `unread` counts the partitions that
-//! are not being read, and `backlog` the records that wait.
+//! are not being read, and `backlog` the records that wait. `idle` names the first member without a partition, and
+//! `last.taken` counts the partitions that the latest change took from running members. `poll_timeouts` and `emptied`
+//! count how often a member has exceeded `max.poll.interval.ms`, and how often the last member has gone.
 
 mod arrangement;
 pub mod assignments;
@@ -46,7 +48,8 @@ pub(crate) mod waits;
 
 use std::rc::Rc;
 
-use engine::Time;
+use engine::group::{ClientMemberState, GroupEvent, GroupState};
+use engine::{EventKind, Time};
 use picture::{Area, Picture};
 use viewkit::{Beat, Definition, Input, Outcome, Trace};
 
@@ -204,5 +207,32 @@ fn add_facts(picture: &mut Picture, model: &Model<'_>) {
         picture.fact(format!("{prefix}total"), units::duration(cost.micros));
         picture.fact(format!("{prefix}stopped"), cost.stopped);
         picture.fact(format!("{prefix}moved"), cost.moved);
+    }
+    let idle = model.members.iter().find(|member| member.record.is_some() && member.held.is_empty());
+    picture.fact("idle", idle.map_or("none", |member| model.roster.names[member.place]));
+    add_past_facts(picture, model);
+}
+
+fn add_past_facts(picture: &mut Picture, model: &Model<'_>) {
+    let (since, mut taken, mut poll_timeouts, mut emptied) = (model.latest_change(), 0, 0, 0);
+    for activity in model.past() {
+        match &activity.event.kind {
+            EventKind::Group(GroupEvent::ClientMemberStateChanged { state: ClientMemberState::Stale, .. }) => {
+                poll_timeouts += 1
+            }
+            EventKind::Group(GroupEvent::GroupStateChanged { before: Some(_), state: GroupState::Empty, .. }) => {
+                emptied += 1
+            }
+            _ if activity.kind == Kind::GivesUp && activity.time() >= since => {
+                let card = activity.member.and_then(|member| model.card_of(member));
+                if card.is_some_and(|card| !model.members[card].client.has_ended()) {
+                    taken += activity.partitions.len();
+                }
+            }
+            _ => {}
+        }
+    }
+    for (name, count) in [("last.taken", taken), ("poll_timeouts", poll_timeouts), ("emptied", emptied)] {
+        picture.fact(name, count);
     }
 }

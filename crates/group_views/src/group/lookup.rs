@@ -149,14 +149,17 @@ pub fn draw(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
 
 fn outcome(lookup: &Lookup<'_>) -> Outcome {
     let mut offsets = lookup.input.run().snapshot.group_offsets.iter();
-    let stored = offsets.find(|offsets| &*offsets.group == lookup.group).map_or(0, |offsets| offsets.committed.len());
+    let stored = offsets.find(|offsets| &*offsets.group == lookup.group).map_or(&[][..], |offsets| &offsets.committed);
     match lookup.leader(lookup.number) {
         _ if lookup.phase < LookupPhase::Leader => {
             Outcome::warning("The coordinator is not known yet").or("No coordinator yet")
         }
         Some(id) => {
             let outcome = Outcome::good(format!("Broker {id} is the coordinator"));
-            outcome.because(format!("It holds {} for this group.", units::count(stored, "committed offset")))
+            outcome.because(match stored {
+                [(_, offset)] => format!("It holds the committed offset {offset}."),
+                _ => format!("It holds {} for this group.", units::count(stored.len(), "committed offset")),
+            })
         }
         None => Outcome::bad("The group has no coordinator")
             .or("No coordinator")

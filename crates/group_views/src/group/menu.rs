@@ -1,7 +1,7 @@
 //! What a user can do to the group and to each of its members.
 
 use actions::Verb;
-use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Item, Picture};
+use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Item, Picture, Segment};
 use viewkit::Offers;
 
 use super::member::Member;
@@ -61,6 +61,16 @@ fn offers(model: &Model<'_>, member: &Member<'_>) -> Offers {
     })
 }
 
+/// A menu of the ways to restart a stopped member with other assignors or another protocol.
+pub fn migrations(model: &Model<'_>, member: &Member<'_>) -> Option<Control> {
+    let ways = offers(model, member).menu().into_iter().filter(|_| member.client.has_ended());
+    let entries: Vec<_> = ways.map(|(label, action)| Segment { label, action, is_on: false }).collect();
+    let id = format!("{}/migrate", model.roster.id(member.place));
+    let style = ButtonStyle::text("Restart with", ButtonVariant::Primary);
+    let label = format!("Restart with: {}", model.roster.title(member.place));
+    (entries.len() > 1).then(|| Control::new(id, label, ControlKind::Menu(entries, style)))
+}
+
 /// Gives a member's card its menu, and puts its buttons in `room`.
 pub fn for_member(
     picture: &mut Picture,
@@ -80,6 +90,13 @@ pub fn for_member(
         .collect();
     let item = offers.attach(item);
     let Some(mut room) = room else { return item };
+    // A lesson that lists this button first gives it the whole room.
+    if model.input.subject.option("buttons").is_some_and(|listed| listed.starts_with(Verb::StopPolling.label()))
+        && let Some(pause) = offers.button(&item.id, &title, &[Verb::StopPolling, Verb::ResumePolling])
+        && pause.natural_width() <= room.width
+    {
+        buttons = vec![pause];
+    }
     let is_tight = buttons.iter().map(|button| button.natural_width() + 4.0).sum::<f32>() > room.width + 4.0;
     if let (true, [_, Control { kind: ControlKind::Button(_, style), .. }]) = (is_tight, &mut buttons[..]) {
         *style = ButtonStyle::icon(Icon::Bolt);

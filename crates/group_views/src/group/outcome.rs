@@ -2,14 +2,14 @@
 
 use audit::Harm;
 use engine::Time;
-use engine::group::{GroupState, GroupType};
+use engine::group::{ClientMemberState, GroupState, GroupType};
 use engine::snapshot::ClientProcess;
 use units::{agree, count};
 use viewkit::{Outcome, Run, Severity, harm, switches};
 
 use super::member::Member;
 use super::model::Model;
-use crate::ownership::{Cost, Measure};
+use crate::ownership::{Backlog, Cost, Measure};
 
 /// A slow member with this many unread records is falling behind.
 const BEHIND: u64 = 4;
@@ -90,6 +90,11 @@ pub fn worst(models: &[Model<'_>], names: &[&str]) -> Outcome {
 
 fn present(model: &Model<'_>) -> Outcome {
     let (total, rows) = (model.ledger.count(), model.unread());
+    if let Some(outcome) =
+        rows.is_empty().then(|| model.members.iter().find_map(|member| expelled(model, member))).flatten()
+    {
+        return outcome;
+    }
     let outcome = match rows.len() {
         _ if total == 0 => {
             return Outcome::warning("There is nothing to read").because("The group's topics do not exist.");
@@ -101,6 +106,19 @@ fn present(model: &Model<'_>) -> Outcome {
     };
     let blamed = model.members.iter().find_map(|member| fault(model, member));
     Outcome { detail: blamed.unwrap_or_else(|| handover(model, &rows)).to_vec(), ..outcome }
+}
+
+/// A member is out of the group against its will, which the others' reading would hide.
+fn expelled(model: &Model<'_>, member: &Member<'_>) -> Option<Outcome> {
+    let (client, name) = (&member.client, model.roster.label(member.place));
+    let cause = match client.error {
+        Some(error) => format!("It failed with {error}."),
+        None if client.state == ClientMemberState::Stale && !client.has_ended() => {
+            "It exceeded max.poll.interval.ms.".to_owned()
+        }
+        None => return None,
+    };
+    Some(Outcome::warning(format!("{name} is out of the group")).or("A consumer is out").because(cause))
 }
 
 fn reading(model: &Model<'_>) -> Outcome {
@@ -124,10 +142,18 @@ fn reading(model: &Model<'_>) -> Outcome {
     if !idle.is_empty() && !model.ledger.is_shared {
         return outcome.because(format!("No partition is left for {}.", model.roster.list(&idle)));
     }
+    let waiting: u64 = model.backlogs.iter().map(Backlog::unread).sum();
+    // A warning here would hide the one about repeated records.
+    if model.members.iter().any(|member| unread(member) >= 2 * BEHIND)
+        && model.input.run().audit.count(Harm::Reprocessed) == 0
+    {
+        return Outcome::warning(format!("{} are waiting", count(waiting, "record")))
+            .because(format!("{}.", outcome.headline[0]));
+    }
     // From the change itself, so that the figure can be compared between protocols.
     let cost =
         model.ledger.measured(Measure::Unread, model.latest_change().max(model.axis.from), Time::MAX, model.input.now);
-    if cost.stopped == 0 {
+    if cost.stopped == 0 || !(model.shows(super::HISTORY) || model.input.subject.may_adjust("protocol")) {
         return outcome;
     }
     let [long, short] = cost.products();
@@ -145,6 +171,9 @@ fn fault(model: &Model<'_>, member: &Member<'_>) -> Option<[String; 2]> {
             "restarted as a new member. The group waits for its old session to expire.",
             "must wait for its old session.",
         ],
+        ClientProcess::Running if client.state == ClientMemberState::Stale && !client.has_ended() => {
+            ["exceeded max.poll.interval.ms.", "polled too late."]
+        }
         _ if !holds => return None,
         ClientProcess::Crashed => [
             "crashed, but it keeps its partitions until its session expires.",

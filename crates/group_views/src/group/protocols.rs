@@ -1,13 +1,16 @@
 //! What each member supports, in its order of preference, and what the group uses as a result.
 //!
-//! Names: `protocol` (the group's), `supports:NAME` and `lists` (all of those). Facts: `protocol`, which is an assignor or "KIP-848".
+//! Names: `protocol` (the group's), `supports:NAME` and `lists` (all of those).
+//!
+//! Facts: `protocol`, which is an assignor or "KIP-848", `supports.NAME` (a list), and `cooperative`, which counts the
+//! members that list only cooperative-sticky.
 
 use engine::group::GroupType;
 use picture::{Area, Face, Item, Picture, Tone, font, marks, text};
 
 use super::member::Member;
 use super::model::Model;
-use super::rows;
+use super::{menu, rows};
 
 const KIP_848: &str = "KIP-848";
 const COOPERATIVE: &str = "cooperative-sticky";
@@ -57,6 +60,13 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
         }
     };
     picture.fact("protocol", used);
+    let mut cooperative = 0;
+    for member in &model.members {
+        let names = supported(model, member);
+        cooperative += usize::from(member.record.is_some() && names == [COOPERATIVE]);
+        picture.fact(format!("supports.{}", model.roster.names[member.place]), units::list(&names));
+    }
+    picture.fact("cooperative", cooperative);
     let (title, area) = area.split_top(rows::TITLE + 2.0, 2.0);
     let title = rows::add_clock(picture, model.input.now, title);
     let (size, pill_width) = (if model.input.size.is_narrow() { 13.0 } else { 15.0 }, marks::pill_width);
@@ -82,6 +92,10 @@ fn add_row(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, used: 
     room = Area::around(room.center(), room.width - 8.0, room.height.min(28.0));
     if !member.has_started {
         return picture.add(row);
+    }
+    if let Some(mut ways) = menu::migrations(model, member).filter(|_| room.height >= 24.0) {
+        (ways.area, room) = room.split_right(ways.natural_width(), 6.0);
+        picture.controls.push(ways);
     }
     let (names, end) = (supported(model, member), room.at(1.0, 0.5));
     let size = if room.height >= 28.0 && room.width >= 400.0 { 14.0 } else { 12.0 };

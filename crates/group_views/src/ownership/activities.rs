@@ -159,9 +159,11 @@ fn read_group(event: &GroupEvent) -> Option<(About<'_>, Kind)> {
         }
         GroupEvent::ConsumerClosed { consumer } => (About::Consumer(consumer), Kind::Leaves),
         GroupEvent::AssignmentChanged { consumer, .. }
-        | GroupEvent::ClientMemberStateChanged { consumer, state: ClientMemberState::Joining, .. } => {
-            (About::Consumer(consumer), Kind::Other)
-        }
+        | GroupEvent::ClientMemberStateChanged {
+            consumer,
+            state: ClientMemberState::Joining | ClientMemberState::Stale,
+            ..
+        } => (About::Consumer(consumer), Kind::Other),
         _ => return None,
     })
 }

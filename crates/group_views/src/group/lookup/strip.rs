@@ -16,6 +16,7 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, source: Area
     let x = cell(lookup.number).center().x.clamp(bar.x + SLOT_WIDTH / 2.0, bar.right() - SLOT_WIDTH / 2.0);
     let slot = Area::around(point(x, bar.center().y), SLOT_WIDTH, bar.height + 12.0);
     let is_found = lookup.phase >= LookupPhase::Partition;
+    let has_leaders = cell(0).width >= 10.0 && area.bottom() - bar.bottom() >= 36.0;
 
     let mut item = Item::new("offsets").with(Part::rect(bar, 3.0).fill(Tone::Ink.shade(Shade::Trace)));
     for number in (0..lookup.partitions.len().min(lookup.count)).filter(|_| lookup.count <= CELLS_MAX) {
@@ -26,6 +27,15 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, source: Area
         let is_shown = fits && !(is_found && slot.overlaps(area));
         let label = label(number.to_string()).tone(if is_led { Tone::Ink } else { Tone::Panel });
         item = item.with(Part::rect(area, 2.0).fill(color)).with_all(is_shown.then_some(label));
+        let leader = lookup.leader(number).filter(|_| !(is_found && slot.overlaps(area)) && has_leaders);
+        let below = |id: u32| {
+            text(area.at(0.5, 1.0).offset(0.0, 9.0), id.to_string()).size(12.0).middle().tone(brokers::tone(id))
+        };
+        item = item.with_all(leader.map(below).filter(|id| id.width() <= area.width));
+    }
+    if has_leaders {
+        let key = |side| text(bar.at(side, 1.0).offset(0.0, 25.0), "Leader").size(12.0).dim();
+        item = item.with(if is_found && x < bar.center().x { key(1.0).end() } else { key(0.0) });
     }
     // The caption keeps to the side that the arrow does not come down on.
     let caption = |at| text(at, OFFSETS).size(if lookup.input.size.is_narrow() { 12.0 } else { 14.0 }).mono();
