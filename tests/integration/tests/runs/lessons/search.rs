@@ -13,7 +13,7 @@ fn a_query_leads_to_a_step_whose_text_names_it() {
         ("ProducerFencedException", "zombie-fencing"),
         ("CommitFailedException", "revoked-or-lost"),
         ("NotEnoughReplicasException", "min-isr"),
-        ("max.poll.interval.ms", "revoked-or-lost"),
+        ("max.poll.interval.ms", "poll-timeout"),
         ("linger.ms", "no-key-sticky"),
         ("lag", "partitions-and-offsets"),
         ("duplicates", "revoked-or-lost"),
