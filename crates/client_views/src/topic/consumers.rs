@@ -60,7 +60,9 @@ fn latest_call(model: &Model<'_>, name: &str) -> Option<String> {
 fn status(model: &Model<'_>, consumer: &ConsumerSnapshot, has_body: bool) -> Status {
     let (lag, read) = (Model::lag(consumer, &model.topics), consumer.read_count);
     let (usual, processing) = model.run.starts.processing(&consumer.name, model.run.snapshot.moment);
-    let hindered = |word: &str| match consumer.positions.is_empty() {
+    // Beside a single log, the track shows what is left to read.
+    let is_plain = model.topics.len() == 1 && model.topic().lane_count() == 1 && !model.input.subject.shows("offsets");
+    let hindered = |word: &str| match is_plain || consumer.positions.is_empty() {
         true => Status::new(word, Tone::Warn),
         false => Status::new(format!("{word} · lag {lag}"), Tone::Warn).or(word),
     };
@@ -69,6 +71,7 @@ fn status(model: &Model<'_>, consumer: &ConsumerSnapshot, has_body: bool) -> Sta
         (ClientProcess::Frozen, ..) => Status::new("Frozen", Tone::Warn),
         _ if consumer.error.is_some() => Status::new("Failed", Tone::Bad),
         _ if is_closed(consumer) => Status::new("Closed", Tone::Dim),
+        (_, Some(call), _) if is_plain => Status::new(call, Tone::Accent),
         (_, Some(call), _) => Status::new(format!("{call} · lag {lag}"), Tone::Accent).or(call),
         _ if consumer.is_paused && processing > usual => hindered("Slow, paused"),
         _ if consumer.is_paused => hindered("Paused"),
@@ -78,6 +81,7 @@ fn status(model: &Model<'_>, consumer: &ConsumerSnapshot, has_body: bool) -> Sta
         (.., Some(topic)) => {
             Status::new(format!("Reads {topic}"), Tone::Dim).or(format!("On {topic}")).or("Other topic").or("Busy")
         }
+        _ if is_plain => Status::new(format!("{read} read"), Tone::Dim),
         _ if has_body || model.topics.len() > 1 || model.topic().lane_count() == 1 => {
             Status::new(format!("{read} read · lag {lag}"), Tone::Dim).or(format!("Lag {lag}")).or(lag.to_string())
         }
@@ -203,7 +207,7 @@ fn assignment(
 ) -> Vec<Part> {
     let line = |words: String| vec![text(area.at(0.0, 0.5), words).size(12.0).dim().fit(area.width).into()];
     if layout.is_single {
-        return line(consumer.group.map_or("No group".to_owned(), |group| format!("Group {group}")));
+        return line(consumer.group.map_or("Consumer".to_owned(), |group| format!("Group {group}")));
     }
     if model.is_gone(now) {
         return line("No partitions".to_owned());

@@ -33,6 +33,7 @@ pub fn of<'a>(model: &Model<'a>, is_out_of_order: bool) -> Outcome {
         .or_else(|| is_out_of_order.then(out_of_order))
         .or_else(|| unnoticed(model))
         .or_else(|| passed_over(model))
+        .or_else(|| deleted_unread(model, &logs))
         .or_else(|| unreplicated(model, &logs))
         .or_else(|| backlog(model, &logs))
         .unwrap_or_else(|| healthy(model, &logs));
@@ -162,6 +163,21 @@ fn passed_over(model: &Model<'_>) -> Option<Outcome> {
     let records = count(spans().filter(|span| span.reader == Some(reader)).map(Span::count).sum::<u64>(), "record");
     let outcome = Outcome::warning(format!("{} will not read {records}", model.reader_title(reader)));
     Some(outcome.or(format!("{records} left unread")).because("Reading started at a later offset."))
+}
+
+/// The start of a log has moved past the position of a consumer that is not polling.
+fn deleted_unread<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Outcome> {
+    (0..model.readers.len()).find_map(|reader| {
+        let missed = |log: &Log<'a>| {
+            let (place, position) = model.owner(log, reader)?;
+            log.start.checked_sub(position).filter(|_| model.consumers[place].now.is_some_and(|now| now.is_paused))
+        };
+        let number: u64 = logs.iter().filter_map(missed).sum();
+        (number > 0).then(|| {
+            Outcome::warning(format!("{} deleted unread", count(number, "record")))
+                .because(format!("{} is behind the start of the log.", model.reader_title(reader)))
+        })
+    })
 }
 
 /// Records are stuck above the high watermark.

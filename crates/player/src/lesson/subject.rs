@@ -102,8 +102,11 @@ impl LessonRunner {
 
     /// What the step's text is bound to. Drawing more or less of a run does not make the text untrue.
     pub(super) fn subject_of_text(&self, shown: &Subject) -> Subject {
-        let Subject { layers, options, .. } = self.script().subject(self.place.1);
-        Subject { layers, options, ..shown.clone() }
+        let Subject { layers, options, selection, .. } = self.script().subject(self.place.1);
+        // A goal about the step's own selection can still be met after the learner has selected something else.
+        let goal = self.step().and_then(|step| step.goal.as_ref());
+        let written = selection.filter(|_| goal.is_some_and(|goal| !goal.needs.contains_key("selected")));
+        Subject { layers, options, selection: written.or_else(|| shown.selection.clone()), ..shown.clone() }
     }
 
     /// The controls of the step, the most useful first.

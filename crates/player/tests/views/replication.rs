@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use engine::Time;
+use engine::{Command, Time};
 use picture::{Action, ControlKind, Item, Picture, Point, Size, Tone, check};
 use player::{FORMATS, Player};
 use views::{Subject, View};
 
-use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
+use crate::support::{LAPTOP, at_step, frames, opening, player_at, scenario};
 
 /// The frames of the step after `before`.
 fn frames_after(slug: &str, before: &str) -> Vec<Rc<Picture>> {
@@ -71,7 +71,8 @@ fn a_dead_leader_leaves_the_isr_and_every_row_keeps_its_place() {
     assert!(dead.iter().all(|at| *at == dead[0]) && heir.iter().all(|at| *at == heir[0]));
     let producer = find(&frames[0], "producer:").expect("there is a producer");
     assert_eq!(producer.tone_as(&producer.id), Some(Tone::Bad), "it cannot write");
-    assert!(places(&frames, "slot:1")[0].x < places(&frames, "slot:2")[0].x);
+    let gauged = frames_after("replication-factor", "start");
+    assert!(places(&gauged, "slot:1")[0].x < places(&gauged, "slot:2")[0].x);
     let last = &frames[frames.len() - 1];
     assert!(frames.iter().all(|frame| frame.facts["high_watermark"] == "4"), "not the dead leader's checkpoint");
     assert!(is_in_frame(&frames[0], 2) && !is_in_frame(last, 2));
@@ -90,7 +91,7 @@ fn an_open_prediction_hides_the_countdown() {
     };
     let (mut runner, mut player) = at_step("high-watermark", "freeze");
     assert!(status(&mut player).contains("No fetch for 20.0 s"), "{}", status(&mut player));
-    runner.answer(&mut player, "leaves", None);
+    runner.answer(&mut player, "leaves-outcome", None);
     assert!(status(&mut player).contains("Leaves the ISR in 25 s"), "{}", status(&mut player));
 }
 
@@ -134,7 +135,10 @@ fn a_new_replica_grows_under_a_throttle_and_replaces_the_old_one() {
 #[test]
 fn a_consumer_with_a_rack_is_wired_to_the_replica_that_serves_it() {
     for (step, broker) in [("far-close-up", "broker:4"), ("near-close-up", "broker:2")] {
-        let picture = at_step("placement-and-locality", step).1.picture(LAPTOP).expect("the view draws");
+        let (_, mut player) = at_step("placement-and-locality", step);
+        player.set_view(View::Replication);
+        player.set_subject(Subject { layers: None, ..player.subject().clone() });
+        let picture = player.picture(LAPTOP).expect("the view draws");
         let place = |id: &str| picture.item(id).map(Item::position);
         assert_eq!(place("source").expect("there is a ring"), place(broker).expect("it has a card"), "{step}");
     }
@@ -180,12 +184,36 @@ fn replicas_and_configs_can_be_changed_in_the_picture() {
 }
 
 #[test]
-fn a_hands_on_act_offers_its_buttons_and_gives_way_to_them() {
+fn a_hands_on_act_offers_its_buttons_and_keeps_its_text() {
     let (mut runner, mut player) = at_step("replication-factor", "three-replicas");
     let written = runner.page(&player).text;
     assert_eq!(choose(&mut player, "broker:2", "Kill", 10).facts["leader"], "3");
     runner.sync(&player);
-    assert_ne!(runner.page(&player).text, written);
+    assert_eq!(runner.page(&player).text, written);
+    assert!(!runner.mismatches(&player).is_empty());
+}
+
+#[test]
+fn killing_or_starting_the_broker_by_hand_counts_as_the_step() {
+    let first = ["partitions-and-offsets", "create-and-describe", "replication-factor"];
+    for slug in first.into_iter().chain(["min-isr", "leader-epochs", "placement-and-locality"]) {
+        let lesson = opening(slug).lesson;
+        for pair in lesson.acts.iter().flat_map(|act| act.steps.windows(2)).filter(|pair| pair[0].goal.is_none()) {
+            let (verb, broker) = match pair[1].action.as_ref().and_then(|action| action.commands.first()) {
+                Some(Command::KillBroker { broker }) => ("Kill", broker),
+                Some(Command::StopBroker { broker }) => ("Stop", broker),
+                Some(Command::StartBroker { broker }) => ("Start", broker),
+                _ => continue,
+            };
+            let (mut runner, mut player) = at_step(slug, &pair[0].id);
+            let picture = player.picture(LAPTOP).expect("the view draws");
+            let card = picture.item(&format!("broker:{broker}")).expect(&pair[1].id);
+            let (_, action) = card.menu.iter().find(|(label, _)| label == verb).expect(&pair[1].id);
+            runner.perform(&mut player, action).expect("the command is valid");
+            let has_advanced = runner.step().is_some_and(|step| step.id == pair[1].id);
+            assert!(has_advanced || runner.page(&player).question.is_some(), "{slug}: {}", pair[1].id);
+        }
+    }
 }
 
 #[test]

@@ -144,7 +144,7 @@ fn an_act_that_opens_with_a_command_waits_until_the_user_moves_elsewhere() {
     assert!(LessonRunner::open(start).is_err_and(|error| error.code == "file.unreachable"));
     let (mut runner, mut player) = open(without_console("create-and-describe"));
     runner.open_act(&mut player, "names").expect("the act exists");
-    assert_eq!((runner.awaits_console(), runner.act().id.as_str()), (true, "three"));
+    assert_eq!((runner.awaits_console(), runner.act().id.as_str()), (true, "survive"));
     runner.reset(&mut player);
     assert!(!runner.awaits_console());
     runner.open_act(&mut player, "names").expect("the act exists");

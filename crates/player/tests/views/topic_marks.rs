@@ -87,8 +87,23 @@ fn selections_and_whole_logs_fit_every_size() {
 }
 
 #[test]
+fn records_that_expire_before_they_are_read_are_reported() {
+    assert_eq!(picture_at("log-not-queue", "expired").facts["outcome.headline"], "2 records deleted unread");
+}
+
+#[test]
+fn a_goal_about_followed_records_survives_another_selection() {
+    let (mut runner, mut player) = at_step("partitions-and-offsets", "one-log");
+    for action in [Action::Select("consumer:A".to_owned()), Action::Set("choice.spread".to_owned(), "1".to_owned())] {
+        runner.perform(&mut player, &action).expect("it is valid");
+    }
+    assert!(runner.page(&player).goal.is_some_and(|goal| goal.is_over()));
+}
+
+#[test]
 fn brokers_stand_in_their_racks_at_every_size() {
     let (_, mut player) = at_step("placement-and-locality", "rows");
+    player.set_view(View::Topic);
     for format in FORMATS {
         let picture = player.picture(format.size).expect("the view draws");
         let rack_of = |broker: u32| {
