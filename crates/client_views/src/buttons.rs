@@ -9,10 +9,19 @@ const OPTION: &str = "buttons";
 /// Whether the step may offer this action on any item.
 pub fn is_listed(subject: &Subject, verb: Verb) -> bool {
     let is_named = |start: &str| {
-        let is_stepper = verb == Verb::AddPartition && start.starts_with("Partitions");
-        is_stepper || verb.label().starts_with(start) || start.starts_with(verb.label())
+        let is_control = match verb {
+            Verb::AddPartition => start.starts_with("Partitions"),
+            Verb::AddConsumer => "+ Consumer".starts_with(start),
+            _ => false,
+        };
+        is_control || verb.label().starts_with(start) || start.starts_with(verb.label())
     };
     subject.option(OPTION).is_none_or(|listed| listed.lines().any(is_named))
+}
+
+/// Whether the step offers only the actions that it lists.
+pub fn are_limited(subject: &Subject) -> bool {
+    subject.option(OPTION).is_some()
 }
 
 /// Whether the user can give any command.

@@ -11,6 +11,7 @@
 //! `fullest` (the first partition with the most records) and `most` (their number). About the newest record: `key`,
 //! `bytes` (their number), `rule` (`hash`, `explicit`, `keyless`, `failed` or `waiting`), `partition` and `offset`;
 //! and if it was hashed `function`, `hash`, `sign_bit`, `sign_rule` (`mask` for Java's, else `other`) and `dividend`.
+//! `other_forms` counts the partitions that hold its key as other bytes.
 //! Without a key: `batched` (records in the newest batch) and `produced` (bytes that count toward the next switch).
 //!
 //! Layers: `code` (the `send()` call) and `offsets` (of the records in the logs).

@@ -32,6 +32,7 @@ fn placed(model: &Model<'_>, decision: &Decision) -> Outcome {
         .or(format!("It {verb} to partition {partition}"));
     let (known, count) = (model.divisor(), model.topic.partition_count());
     let warning = |outcome: Outcome| Outcome { severity: Severity::Warning, ..outcome };
+    let others = super::forms::others(model);
     match decision {
         _ if is_on_its_way && model.topic.log(partition).is_offline() => {
             warning(outcome.because("It waits, because that partition has no leader."))
@@ -40,6 +41,9 @@ fn placed(model: &Model<'_>, decision: &Decision) -> Outcome {
             outcome.because(format!("The producer knew of only {known} of {}.", units::count(count, "partition"))),
         ),
         Decision::Explicit => outcome.because("The application named the partition."),
+        Decision::Hashed { .. } if !others.is_empty() => {
+            warning(outcome.because(format!("Partition {} has this key as other bytes.", others[0])))
+        }
         Decision::Hashed { .. } => outcome.because(format!("That is the hash of its bytes, modulo {known}.")),
         Decision::Keyless { .. } if model.key.is_some() => outcome.because("This client does not hash the key."),
         Decision::Keyless { .. } => outcome.because("Without a key, the client is free to choose."),

@@ -3,7 +3,7 @@
 use engine::event::Record;
 use engine::snapshot::LogRecord;
 use picture::marks::{self, Emphasis, KeyStyle};
-use picture::{Color, Dash, Item, Part, Picture, Shade, Swatch, Tone, point, text};
+use picture::{Color, Dash, Face, Item, Part, Picture, Shade, Swatch, Tone, font, point, text};
 use viewkit::logs::{self, Lane, RecordIds};
 
 use super::layout::{Form, Layout};
@@ -43,9 +43,25 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
             true => item.enters_from(bend),
             false => item,
         };
-        lane.draw(picture, &model.input, ids, has_key, down_the_pipe);
+        lane.draw(picture, &model.input, ids, has_key, |item, entry| {
+            down_the_pipe(numbered(model, lane, item, entry), entry)
+        });
     }
     picture.explain(Swatch::Outline, tone, "Next offset");
+}
+
+/// Labels the producer's keyless records in the order of sending, so that its runs on each partition can be seen.
+fn numbered(model: &Model<'_>, lane: &Lane<'_>, mut item: Item, entry: &LogRecord) -> Item {
+    let record = &entry.record;
+    let is_plain = entry.offset < lane.log.high_watermark && entry.origin.is_none_or(|origin| origin.fate.is_none());
+    if record.key.is_none() && is_plain && model.record.is_some_and(|newest| newest.id.producer == record.id.producer) {
+        let number = record.id.number + 1;
+        let (wordings, room) = ([format!("#{number}"), number.to_string(), String::new()], lane.content(entry.offset));
+        let label = font::first_that_fits(&wordings, lane.cells.font_size, Face::Bold, room.width - 4.0);
+        let chip = lane.chip(entry.offset, &label, KeyStyle::KEYLESS, Emphasis::Plain);
+        item.parts.splice(..chip.len(), chip);
+    }
+    item
 }
 
 fn background(model: &Model<'_>, lane: &Lane<'_>) -> Item {

@@ -30,6 +30,7 @@ pub fn offers(model: &Model<'_>, key: Option<&str>, encoding: Option<Encoding>) 
 }
 
 /// Whether commands have decided what the producer sends, so that the scenario's settings may not reach its record.
+/// It is false where the user may not send the record again in another form.
 pub fn is_by_hand(model: &Model<'_>) -> bool {
     let is_own = |command: &Command| match command {
         Command::Send { producer: name, .. }
@@ -38,6 +39,7 @@ pub fn is_by_hand(model: &Model<'_>) -> bool {
         _ => false,
     };
     model.input.subject.may_adjust("commands")
+        && !crate::buttons::are_limited(model.input.subject)
         && model
             .run
             .past

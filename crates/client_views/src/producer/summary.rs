@@ -32,6 +32,7 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
         landed.into_iter().for_each(|entry| picture.fact("offset", entry.offset));
     }
     if let Some(hashed) = model.hashed() {
+        picture.fact("other_forms", super::forms::others(model).len());
         picture.fact("function", hashed.function.label());
         picture.fact("hash", &hashed.raw);
         picture.fact("sign_bit", u8::from(hashed.value.signed().is_some_and(|hash| hash < 0)));

@@ -1,5 +1,6 @@
 //! Where the topic view puts things: clients beside the logs where it is wide, and above and below them otherwise.
 
+use actions::Verb;
 use engine::snapshot::BrokerState;
 use picture::{Area, Point, Size, point};
 use viewkit::logs::{self, Cells, Lane, Log, Overflow, Topic};
@@ -7,6 +8,7 @@ use viewkit::logs::{self, Cells, Lane, Log, Overflow, Topic};
 use super::model::Model;
 use super::racks::Racks;
 use super::{card, scale};
+use crate::buttons::is_listed;
 
 /// From this width on, the clients of several partitions stand beside the logs.
 const BESIDE_MIN: f32 = 820.0;
@@ -208,6 +210,8 @@ impl<'a> Layout<'a> {
         };
         let share = if model.may_command() { 0.285 } else { 0.22 };
         let (left, right) = (width(0.17, !model.producers.is_empty()), width(share, !model.consumers.is_empty()));
+        let stays_empty = model.consumers.is_empty() && !is_listed(model.input.subject, Verb::AddConsumer);
+        let right = if stays_empty { 0.0 } else { right };
         let (producers, rest) = area.split_left(left, left.min(84.0));
         let (consumers, middle) = rest.split_right(right, right.min(56.0));
         let columns = [producers, middle, consumers].map(|column| column.split_top(HEADER, 8.0));
@@ -215,7 +219,7 @@ impl<'a> Layout<'a> {
         let [producers, middle, consumers] = columns.map(|(_, body)| body.split_top(height, 0.0).0);
         self.logs = Area::around(middle.center(), middle.width, rows.total());
         let (add, consumers) = if button > 0.0 { consumers.split_bottom(30.0, 8.0) } else { (consumers, consumers) };
-        self.add_consumer = (button > 0.0).then_some(add);
+        self.add_consumer = (button > 0.0 && !stays_empty).then_some(add);
         self.place_cards(model, producers, consumers);
         let row = if !model.may_command()
             && brokers <= BROKERS

@@ -65,6 +65,10 @@ impl<'a> Script<'a> {
         if let Some(buttons) = step.and_then(|step| step.buttons.as_ref()).or(act.buttons.as_ref()) {
             options.insert("buttons".to_owned(), buttons.join("\n"));
         }
+        // A goal is judged by these records, so selecting a card for its menu must not change them.
+        if let Some(select) = step.filter(|step| step.goal.is_some()).and_then(|step| step.select.clone()) {
+            options.insert("follow".to_owned(), select);
+        }
         Subject {
             focus: step.and_then(|step| step.focus.clone()).or_else(|| act.focus.clone()),
             selection: step.and_then(|step| step.select.clone()),
