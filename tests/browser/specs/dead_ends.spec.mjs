@@ -10,7 +10,7 @@ test("an unknown address is named, and a damaged link is explained", async ({ pa
 });
 
 test("a crash offers a link to the same place", async ({ page, log, axe }) => {
-  await page.goto("#/learn/grow-the-topic");
+  await page.goto("#/learn/grow-the-topic?act=to-six");
   await page.locator("#app[data-link]").waitFor();
   await page.evaluate(() => {
     const error = new WebAssembly.RuntimeError("unreachable");

@@ -80,7 +80,7 @@ test("the home tabs and the keys figure work by keyboard", async ({ page }) => {
 
 test("the home page lists every lesson with its duration, thumbnail and progress", async ({ page, request }) => {
   const { groups } = await (await request.get("lessons/index.json")).json();
-  const progress = { lessons: { "grow-the-topic": { steps: ["before", "alter", "shrink"] } } };
+  const progress = { lessons: { "grow-the-topic": { steps: ["too-small", "one-more", "shrink"] } } };
   await page.addInitScript((text) => localStorage.setItem("logarium.progress", text), JSON.stringify(progress));
   const previews = new Promise((held) => void page.route("**/previews.json?*", held));
   await page.goto("#/");
@@ -90,10 +90,10 @@ test("the home page lists every lesson with its duration, thumbnail and progress
   const cards = course.getByRole("link");
   await expect(course.getByRole("heading", { level: 3 })).toHaveText(groups.map(({ title }) => title));
   await expect(cards.filter({ hasText: /\d min/ })).toHaveCount(groups.flatMap(({ lessons }) => lessons).length);
-  await expect(cards.filter({ hasText: "Adding partitions moves keys" })).toContainText("2 of 8 steps");
+  await expect(cards.filter({ hasText: "Adding partitions moves keys" })).toContainText("2 of 5 steps");
   await expect(course.locator("svg.thumbnail")).toHaveCount(await cards.count());
   await page.getByRole("link", { name: "Continue the course" }).click();
-  await expect(page.getByRole("region", { name: "Lesson step" })).toHaveAttribute("data-step", "alter");
+  await expect(page.getByRole("region", { name: "Lesson step" })).toHaveAttribute("data-step", "one-more");
 });
 
 test("search opens by keyboard and leads from a pasted exception to its step", async ({ page, axe }) => {

@@ -139,7 +139,7 @@ test("with blocked storage, the theme and a lesson's progress are reported once"
   await expect(banner(page)).toContainText("Your theme could not be saved, because this browser blocks storage.");
   await theme.click();
   await page.setViewportSize({ width: 375, height: 700 });
-  await openLesson(page, "key-bytes");
+  await openLesson(page, "key-to-partition?act=six-keys");
   await speedUp(page);
   await page.locator(".step-next").click();
   await expect(banner(page)).toContainText("Your progress could not be saved");
@@ -172,12 +172,12 @@ test("a lesson keeps the steps of another tab, and what it cannot read", async (
   await openLesson(page, "key-bytes");
   await speedUp(page);
   await advanceTo(page, "question");
-  await button(page, "Yes").click();
+  await button(page, "Possibly to another partition").click();
   await button(page, "Check my answer").click();
   await settled(page);
   const after = [await stored(page, "progress"), await stored(page, "verdicts")];
   const { steps, answers } = after[0].lessons["key-bytes"];
-  expect([steps[0], steps.includes("int32"), Object.keys(answers).length]).toEqual([7, true, 2]);
+  expect([steps[0], steps.includes("as-string"), Object.keys(answers).length]).toEqual([7, true, 2]);
   expect(after).toMatchObject([{ ...progress, lessons: { ...progress.lessons, "key-bytes": { answers: { odd: {} }, seen: 1 } } }, verdicts]);
 
   await speedUp(second);

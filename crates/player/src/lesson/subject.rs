@@ -65,7 +65,7 @@ impl<'a> Script<'a> {
         if let Some(buttons) = step.and_then(|step| step.buttons.as_ref()).or(act.buttons.as_ref()) {
             options.insert("buttons".to_owned(), buttons.join("\n"));
         }
-        // A goal is judged by these records, so selecting a card for its menu must not change them.
+        // The records of a goal stay in the picture while a card is selected for its menu.
         if let Some(select) = step.filter(|step| step.goal.is_some()).and_then(|step| step.select.clone()) {
             options.insert("follow".to_owned(), select);
         }

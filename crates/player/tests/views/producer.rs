@@ -167,3 +167,16 @@ fn a_record_is_sent_with_or_without_a_key_and_lands_when_linger_ms_ends() {
         }
     }
 }
+
+#[test]
+fn keyless_records_are_numbered_in_the_order_of_sending() {
+    let picture = draw(&mut at_step("no-key-sticky", "runs").1, LAPTOP);
+    assert!((1..=15).all(|number| shows(&picture, &format!("#{number}"))));
+}
+
+#[test]
+fn the_outcome_warns_of_a_key_that_is_stored_as_other_bytes() {
+    for (step, tone) in [("as-integer", picture::Tone::Good), ("as-string", picture::Tone::Warn)] {
+        assert_eq!(draw(&mut at_step("key-bytes", step).1, LAPTOP).tone_of("outcome"), Some(tone), "{step}");
+    }
+}

@@ -34,6 +34,13 @@ fn a_selected_partition_is_highlighted_with_its_leader() {
 }
 
 #[test]
+fn a_goal_keeps_following_its_key_when_a_card_is_selected() {
+    let (_, mut player) = at_step("split-history", "drain-first");
+    player.perform(&Action::Select("consumer:A".to_owned())).expect("a selection is never refused");
+    assert_eq!(frames(&mut player, LAPTOP).pop().expect("a picture").facts["order"], "in order");
+}
+
+#[test]
 fn a_followed_record_flies_into_the_row_of_read_records_ahead_of_older_ones() {
     let (mut runner, mut player) = at_step("split-history", "overtaken");
     runner.toggle_play(&mut player);
