@@ -47,7 +47,8 @@ pub fn offered(picture: &Picture) -> Vec<Offered> {
             add(format!("{label}: {}", item.id), label, action, item.bounds());
         }
         if let Some(action) = &item.click {
-            add(format!("Click: {}", item.id), "Select", action, item.bounds());
+            let label = if matches!(action, Action::Seek(..)) { "Move the playhead" } else { "Select" };
+            add(format!("Click: {}", item.id), label, action, item.bounds());
         }
     }
     all
@@ -67,9 +68,12 @@ pub(crate) fn switch_for<'a>(picture: &'a Picture, name: &str) -> Option<&'a Con
     })
 }
 
-/// Where a picture offers an action.
+/// Where a picture offers an action. A button or an item comes before a menu that has it too.
 pub(crate) fn place_of(picture: &Picture, action: &Action) -> Option<Area> {
-    let exact = offered(picture).into_iter().find(|offer| offer.action == *action).map(|offer| offer.area);
+    let button = picture.controls.iter().find(|it| matches!(&it.kind, ControlKind::Button(own, _) if own == action));
+    let item = || picture.items.iter().find(|item| item.click.as_ref() == Some(action)).map(|item| item.bounds());
+    let any = || offered(picture).into_iter().find(|offer| offer.action == *action).map(|offer| offer.area);
+    let exact = button.map(|button| button.area).or_else(item).or_else(any);
     let Action::Set(name, _) = action else { return exact };
     exact.or_else(|| Some(switch_for(picture, name)?.area))
 }

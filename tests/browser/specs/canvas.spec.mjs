@@ -52,7 +52,7 @@ const difference = (page, shots) =>
     return one.filter((value, index) => Math.abs(value - other[index]) > 64).length / one.length;
   }, shots.map((shot) => shot.toString("base64")));
 
-for (const [lesson, colorScheme] of [["crash-anywhere", "light"], ["commit-in-two-phases", "dark"]]) {
+for (const [lesson, colorScheme] of [["crash-anywhere?act=no-crash", "light"], ["commit-in-two-phases?act=markers", "dark"]]) {
   test(`the canvas and the SVG show the same picture in ${lesson}`, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
     await page.goto(`#/learn/${lesson}`);

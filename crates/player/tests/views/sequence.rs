@@ -171,3 +171,13 @@ fn a_dropped_response_duplicates_a_record_unless_the_producer_is_idempotent() {
 fn a_broker_that_takes_over_is_titled_as_the_coordinator() {
     labelled(&resting(&mut at_step("crash-anywhere", "finish").1), "New coordinator");
 }
+
+#[test]
+fn end_txn_stays_in_sight_until_the_commit_is_complete() {
+    for millis in [2_010, 2_070, 2_200] {
+        let mut player = player_at(&scenario("crash-anywhere-trip"), View::Sequence, millis);
+        for format in FORMATS {
+            labelled(&player.picture(format.size).unwrap(), "EndTxn request");
+        }
+    }
+}

@@ -159,7 +159,7 @@ fn an_open_prediction_hides_the_slots_of_what_is_to_come() {
     };
     let (mut runner, mut player) = at_step("commit-in-two-phases", "send");
     assert_eq!(outlines(&picture(&mut player, LAPTOP)), 0);
-    runner.answer(&mut player, "markers", None);
+    runner.answer(&mut player, "returns-when", None);
     assert_eq!(outlines(&picture(&mut player, LAPTOP)), 3);
 }
 

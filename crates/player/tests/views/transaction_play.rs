@@ -208,3 +208,23 @@ fn committing_half_a_trip_is_no_success_and_a_switch_says_that_it_replays() {
     assert_eq!(outcome(&tab.press(&["Send fare", "Commit"]))[..2], ["Trip 4 has a fare but no payout", "warning"]);
     assert!(says(&tab.press(&["off"]), "replayed without transactions"));
 }
+
+#[test]
+fn a_badge_counts_every_copy() {
+    let mut tab = Tab::open();
+    let thrice = tab.press(&["off", "Send fare", "Crash", "Restart", "Send fare", "Crash", "Restart", "Send fare"]);
+    assert!(says(&thrice, "3×") && !says(&thrice, "2×"));
+}
+
+#[test]
+fn tiny_transactions_look_worse_than_those_of_a_good_size() {
+    let [tiny, good] = ["too-small", "right-size"].map(|step| {
+        let (mut runner, mut player) = at_step("transaction-limits", step);
+        let size = if step == "too-small" { "1" } else { "100" };
+        runner.set(&mut player, "records_per_transaction", size).expect("it is a valid size");
+        picture(&mut player, PHONE)
+    });
+    let bar = |picture: &Picture, id: &str| item(picture, id).parts[1].bounds().width;
+    assert!(bar(&tiny, "throughput") * 5.0 < bar(&good, "throughput") && bar(&tiny, "delay") < bar(&good, "delay"));
+    assert_eq!([&tiny, &good].map(|it| &*it.facts["outcome.severity"]), ["warning", "good"]);
+}

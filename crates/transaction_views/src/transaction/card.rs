@@ -102,7 +102,9 @@ impl Rows {
             }
             false => 0.0,
         };
-        header = buttons.place_process(picture, header, name + inline.unwrap_or(epoch));
+        // A name that has its row to itself needs no gap for what would follow it.
+        let spare = if has_list || inline.is_some() || epoch > 0.0 { 0.0 } else { 14.0 };
+        header = buttons.place_process(picture, header, name + inline.unwrap_or(epoch) - spare);
         let calls;
         (calls, header, body) = match (inline, width) {
             (Some(width), _) => {

@@ -88,7 +88,9 @@ impl<'a> Model<'a> {
 
     /// Whether there are so many producers that each is drawn as a tile.
     pub fn is_fleet(&self) -> bool {
-        self.foreground.len() > fleet::CARDS_MAX
+        // Ids are there to be compared, and the basic form has room for only two cards on a phone.
+        let most = if self.layers.ids && !self.layers.has_protocol() { 2 } else { fleet::CARDS_MAX };
+        self.foreground.len() > most
     }
 
     /// Whether it has the layout of [`super::flow`].
@@ -98,7 +100,7 @@ impl<'a> Model<'a> {
 
     /// Whether records have the colors of their producers, and not of their keys.
     pub fn colors_producers(&self) -> bool {
-        self.participants.ids.len() > 1 && !self.is_fleet()
+        (self.participants.ids.len() > 1 || (self.layers.ids && self.is_flow())) && !self.is_fleet()
     }
 
     /// Whether words such as "open" and "COMMIT" take the place of the offsets under the log.

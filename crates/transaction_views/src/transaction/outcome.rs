@@ -12,13 +12,15 @@ use super::consumer_set::Delivery;
 use super::model::Model;
 use super::participants::id_of;
 use super::partition::{Partition, fate};
+use super::rates::Rates;
 use super::state_log::{is_decision, marker_of};
 
 /// A longer key does not fit in a headline.
 const KEY_MAX: usize = 16;
 
 pub fn outcome(model: &Model<'_>) -> Outcome {
-    let outcome = of_the_data(model);
+    let steady = model.rates.as_ref().filter(|rates| rates.is_steady);
+    let outcome = steady.map_or_else(|| of_the_data(model), Rates::outcome);
     let detail = match switches::just_switched(model.input, "transactions").as_deref() {
         Some("off") => [
             "The same actions, replayed without transactions: nothing can be aborted.",

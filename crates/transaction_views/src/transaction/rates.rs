@@ -1,9 +1,10 @@
 //! What the size of a workload's transactions costs: its throughput, and how long `read_committed` consumers wait.
 
+use engine::snapshot::ClientProcess;
 use engine::transaction::{TransactionEvent, TransactionState};
 use engine::{Event, EventKind, Time};
 use picture::{Area, Item, Part, Picture, Shade, Tone, text};
-use viewkit::Run;
+use viewkit::{Outcome, Run};
 
 use super::chips::first_fitting;
 use super::participants::Participants;
@@ -11,6 +12,8 @@ use super::participants::Participants;
 const SECOND: u64 = 1_000_000;
 /// The delay that fills its bar. It is fixed, so that runs with different sizes share a scale.
 const DELAY_FULL: u64 = 4 * SECOND;
+/// The share of its demand, in percent, below which a producer counts as held back.
+const KEEPING_UP: u64 = 75;
 
 pub struct Rates {
     /// Records per second that the workload tries to send.
@@ -19,6 +22,8 @@ pub struct Rates {
     throughput: u64,
     /// In microseconds, from the start of the latest committed transaction until its markers were written.
     delay: u64,
+    /// The producer is running, and its latest transaction to end was committed.
+    pub is_steady: bool,
 }
 
 impl Rates {
@@ -29,7 +34,7 @@ impl Rates {
         let workload = run.starts.last_workload(&producer.name, run.last.moment)?;
         let demand =
             u64::from(workload.records_per_transaction.and(workload.rate)?) * u64::from(workload.burst.unwrap_or(1));
-        let mut rates = Rates { demand, throughput: 0, delay: 0 };
+        let mut rates = Rates { demand, throughput: 0, delay: 0, is_steady: false };
         let (mut first, mut opened, mut open, mut committed) = (None::<Time>, None::<Time>, 0, 0);
         for Event { kind, moment, .. } in run.past {
             match kind {
@@ -48,15 +53,36 @@ impl Rates {
                             committed += std::mem::take(&mut open);
                             rates.throughput = (committed * SECOND / since(first).max(1)).min(demand);
                             rates.delay = since(opened.take());
+                            rates.is_steady = true;
                         }
-                        state if state.is_over() => (open, opened) = (0, None),
+                        state if state.is_over() => (open, opened, rates.is_steady) = (0, None, false),
                         _ => {}
                     }
                 }
                 _ => {}
             }
         }
+        let present = run.snapshot.producers.iter().rfind(|it| it.name == producer.name);
+        rates.is_steady &= present.is_some_and(|it| it.process == ClientProcess::Running);
         Some(rates)
+    }
+
+    /// Replaces the state of the latest transaction, which changes too often to be read.
+    pub fn outcome(&self) -> Outcome {
+        let (rate, delay) = (units::count(self.throughput, "record"), units::duration(self.delay));
+        if self.throughput * 100 < self.demand * KEEPING_UP {
+            Outcome::warning(format!("Only {rate} a second"))
+                .or("Falling behind")
+                .because("The producer cannot send while it commits.")
+        } else if self.delay >= SECOND {
+            Outcome::warning(format!("Consumers wait up to {delay}"))
+                .or(format!("{delay} delay"))
+                .because("No record is delivered before its commit.")
+        } else {
+            Outcome::good(format!("{rate} a second"))
+                .or(format!("{rate}/s"))
+                .because(format!("Consumers wait up to {delay}."))
+        }
     }
 
     pub fn add_facts(&self, picture: &mut Picture) {

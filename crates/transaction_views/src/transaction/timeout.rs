@@ -26,7 +26,8 @@ pub fn countdown(model: &Model<'_>) -> Option<Countdown<'static>> {
         let what: &[&str] = if every <= 1_000_000 { &["Times out"] } else { &["Auto-abort"] };
         Some(Countdown { id: "transaction", what, since, until })
     });
-    countdowns.min_by_key(|countdown| countdown.until).filter(|_| model.input.shows_future)
+    let is_steady = model.rates.as_ref().is_some_and(|rates| rates.is_steady);
+    countdowns.min_by_key(|countdown| countdown.until).filter(|_| model.input.shows_future && !is_steady)
 }
 
 /// How long the transaction of one id has been open, in microseconds.
