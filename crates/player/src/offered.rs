@@ -20,7 +20,7 @@ pub fn offered(picture: &Picture) -> Vec<Offered> {
     let mut add = |name: String, label: &str, action: &Action, area: Area| {
         let name = match action {
             Action::Refuse(_) | Action::Drag(_) => return,
-            Action::Set(setting, value) => format!("{setting}={value}"),
+            Action::Set(setting, value) if setting != views::QUERY => format!("{setting}={value}"),
             _ => name,
         };
         all.push(Offered { name, label: label.to_owned(), action: action.clone(), area });

@@ -74,11 +74,16 @@ fn throttle(model: &Model<'_>) -> Control {
         let action = Offers::of(model.input, |state| vec![actions::throttle(state, rate)]).action(Verb::Throttle)?;
         Some(Segment { label: megabytes.to_string(), action, is_on: current == Some(rate) })
     };
-    Control::new(
-        "throttle",
-        "Throttle in MB/s",
-        ControlKind::Segments(THROTTLES.into_iter().filter_map(segment).collect()),
-    )
+    let rates = THROTTLES.into_iter().filter_map(segment);
+    let with_unit = |rate: Segment| Segment { label: format!("{} MB/s", rate.label), ..rate };
+    match model.input.size.is_narrow() {
+        true => Control::new(
+            "throttle",
+            "Throttle",
+            ControlKind::Menu(rates.map(with_unit).collect(), picture::ButtonStyle::default()),
+        ),
+        false => Control::new("throttle", "Throttle in MB/s", ControlKind::Segments(rates.collect())),
+    }
 }
 
 /// Send writes to the shown partition. The records are called "order A", "order B" and so on.

@@ -119,6 +119,11 @@ fn safe(model: &Model<'_>) -> Outcome {
             .or(format!("{percent}% copied"))
             .because(pace);
     }
+    let running = || model.replicas.iter().filter(|replica| !replica.is_down());
+    if let Some((id, rate)) = running().find_map(|replica| Some((replica.id, model.throttle(replica)?))) {
+        return Outcome::warning(format!("Broker {id} is out of sync"))
+            .because(format!("It is throttled to {}.", units::byte_rate(rate)));
+    }
     let total = model.state.map_or(0, |state| state.replicas.len());
     if total == 1 {
         return Outcome::warning("Every record is on only one broker")

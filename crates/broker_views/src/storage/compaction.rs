@@ -19,7 +19,7 @@ use slots::Slot;
 use table::Table;
 
 /// Columns come in fours, so that a few more records do not shift the others.
-const COLUMNS: (u64, u64) = (12, 32);
+const COLUMNS: (u64, u64) = (8, 32);
 /// The newest offsets that facts and the outcome are about, however many fit.
 const SURVEYED: u64 = 64;
 const HEIGHT_MAX: f32 = 400.0;

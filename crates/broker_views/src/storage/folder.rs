@@ -16,6 +16,8 @@ use super::wording::{elapsed, period};
 /// The smallest card, side by side and stacked.
 const WIDTH_MIN: f32 = 180.0;
 const HEIGHT_MIN: f32 = 70.0;
+/// Without its index files.
+const BARE_HEIGHT_MIN: f32 = 46.0;
 const HEIGHT_MAX: f32 = 310.0;
 const SLOTS_MAX: usize = 6;
 
@@ -37,7 +39,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) -> Outcome {
     let is_low = model.input.subject.shows("indexes") && body.height < if is_stacked { 305.0 } else { 290.0 };
     let body = if is_low { body } else { waits::draw_below(picture, model, waits::roll(model), body) };
     let (gauges, cards) = body.split_bottom(gauges_height, if is_stacked { 6.0 } else { 22.0 });
-    let fitting = if is_stacked { (cards.height + gap) / (HEIGHT_MIN + gap) } else { cards.width / (WIDTH_MIN + gap) };
+    let height_min = if model.input.subject.shows("indexes") { HEIGHT_MIN } else { BARE_HEIGHT_MIN };
+    let fitting = if is_stacked { (cards.height + gap) / (height_min + gap) } else { cards.width / (WIDTH_MIN + gap) };
     let slots = (segments.len() + coming.len()).min((fitting as usize).min(SLOTS_MAX)).max(2);
     let slot = |place: usize| if is_stacked { cards.row(place, slots, gap) } else { cards.column(place, slots, gap) };
     let shown = segment::window(segments.len(), slots, None);

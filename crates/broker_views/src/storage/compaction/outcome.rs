@@ -15,7 +15,8 @@ pub fn of(model: &Model<'_>, slots: &[Slot], removed: u64, stale: &[&str]) -> Ou
     if !stale.is_empty() {
         return Outcome::bad(format!("The consumer missed the deletion of {}", units::list_at_most(stale, 3)))
             .or("A deletion was missed")
-            .because("The tombstone was removed before it was read.");
+            .because("The tombstone was removed before it was read.")
+            .because("The tombstone expired unread.");
     }
     let is_replaced = |slot: &Slot| slots.iter().any(|later| later.offset > slot.offset && later.key() == slot.key());
     let keyed = || slots.iter().filter(|slot| slot.key().is_some());

@@ -75,7 +75,8 @@ pub fn draw_index(picture: &mut Picture, search: &Search<'_>, area: Area) -> Are
             continue;
         };
         let how = if place == 1 { Use::Checked } else { Use::Unneeded };
-        let item = cell(format!("entry:{entry:?}"), column(place), [&key, &value], how).inside("step:2");
+        let id = entry.map_or("entry:none".to_owned(), |entry| format!("entry:{entry}"));
+        let item = cell(id, column(place), [&key, &value], how).inside("step:2");
         picture.add(match entry {
             _ if place == 1 => item.named("entry", SEARCH),
             Some(entry) => item.on_click(Query::offset(search.entry_offset(entry)).action()),
