@@ -11,7 +11,7 @@ test.use({ viewport: LAPTOP });
 
 test("a lesson is live without the terminal, and its command runs when that arrives", async ({ page, axe }) => {
   const release = await hold(page, TERMINAL);
-  await openLesson(page, "move-replicas");
+  await openLesson(page, "move-replicas?act=big");
   await expect(step(page)).toHaveAttribute("data-state", "resting");
   await nextButton(page).click();
   await expect(waiting(page)).toBeVisible();
@@ -28,13 +28,13 @@ test("a lesson is live without the terminal, and its command runs when that arri
 
 test("the terminal is requested without a click", async ({ page }) => {
   const requested = page.waitForRequest(TERMINAL);
-  await openLesson(page, "move-replicas");
+  await openLesson(page, "move-replicas?act=big");
   await requested;
 });
 
 test("a failed download of the terminal offers a retry, on the site and in a widget", async ({ page, log }) => {
   await saveData(page);
-  for (const address of ["#/learn/move-replicas", "frame.html?lesson=move-replicas"]) {
+  for (const address of ["#/learn/move-replicas?act=big", "frame.html?lesson=move-replicas&act=big"]) {
     await page.route(TERMINAL, (route) => route.abort());
     await page.goto(address);
     await page.locator(".step[data-step] .step-next").click();

@@ -124,7 +124,8 @@ fn every_lesson_opens_without_the_console_and_catches_up_with_it() {
 
 #[test]
 fn a_step_with_a_command_waits_for_the_console_and_then_runs() {
-    let (mut late, mut usual) = (open(without_console("move-replicas")), open(opening("move-replicas")));
+    let with_tool = |opening| open(Opening { act: Some("big".to_owned()), ..opening });
+    let (mut late, mut usual) = (with_tool(without_console("move-replicas")), with_tool(opening("move-replicas")));
     let first = seen(&mut late).page;
     late.0.advance(&mut late.1);
     assert!(late.0.awaits_console() && !late.0.can_resume());
