@@ -9,6 +9,7 @@ export { LogariumError };
 const adopted = Symbol("a simulation made elsewhere");
 const encoder = new TextEncoder();
 const LESSON_NAME = "lesson.toml";
+const SEARCH_FILES = ["search/entries.json", "search/symptoms.toml", "search/vocabulary.toml"];
 
 let opened = null;
 let opening = null;
@@ -24,13 +25,14 @@ export default function init(options = {}) {
 }
 
 async function open(source) {
-  const [glue, scenarios, lessons] = await Promise.all([
+  const [glue, scenarios, lessons, ...searchFiles] = await Promise.all([
     instanceWith(["widget", "tools"], source),
     loadText("scenarios/index.json"),
     loadText("lessons/index.json"),
+    ...SEARCH_FILES.map((path) => loadText(path)),
   ]);
   guard(() => glue.api_open(scenarios, lessons));
-  opened = { glue, generation: currentGeneration() };
+  opened = { glue, searchFiles, generation: currentGeneration() };
 }
 
 function api() {
@@ -107,6 +109,11 @@ export function views() {
 
 export function lessons() {
   return guard(() => api().api_lessons());
+}
+
+export function search(query) {
+  if (typeof query !== "string") throw new LogariumError("query.invalid", "The query must be a string.", { path: "query" });
+  return JSON.parse(guard(() => api().api_search(query, opened.searchFiles)));
 }
 
 // A cluster that runs in simulated time, forward and back.

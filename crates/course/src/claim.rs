@@ -80,7 +80,7 @@ pub fn take(text: &mut String) -> Vec<Claim> {
 }
 
 /// Replaces everything from each `open` to the next `close` by `left`.
-pub(crate) fn cut(text: &str, open: &str, close: char, left: &str) -> String {
+fn cut(text: &str, open: &str, close: char, left: &str) -> String {
     let mut parts = text.split(open);
     let first = parts.next().unwrap_or_default().to_owned();
     parts.fold(first, |all, part| all + left + part.split_once(close).map_or(part, |(_, rest)| rest))

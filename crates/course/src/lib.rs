@@ -31,7 +31,6 @@ pub mod query;
 pub mod read;
 pub mod scenario_file;
 mod scrub;
-pub mod search;
 pub mod settings;
 pub mod slices;
 pub mod stored;

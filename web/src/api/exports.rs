@@ -7,7 +7,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 use super::simulation::Simulation;
-use super::{assign, catalog, import, key_file, keys, lesson, picture, poster};
+use super::{assign, catalog, import, key_file, keys, lesson, picture, poster, search};
 use crate::loading::parts::tables;
 
 tables! {
@@ -48,6 +48,7 @@ functions! {
     fn api_open(scenarios: &str, lessons: &str) -> Result<(), JsValue> = catalog::open;
     fn api_scenarios() -> JsValue = catalog::scenarios;
     fn api_lessons() -> JsValue = catalog::lessons;
+    fn api_search(query: &str, files: &js_sys::Array) -> Result<String, JsValue> = search::find;
     fn api_views() -> JsValue = picture::views;
     fn api_assign(assignor: &str, input: &str) -> Result<JsValue, JsValue> = assign::assign_json;
     fn api_read_keys(file: &js_sys::Uint8Array) -> Result<String, JsValue> = key_file::read_keys;

@@ -14,6 +14,7 @@ pub mod lesson;
 pub mod panic;
 pub mod picture;
 pub mod poster;
+pub mod search;
 pub mod simulation;
 pub mod value;
 

@@ -2,27 +2,23 @@
 
 use std::rc::Rc;
 
-use course::Lesson;
-use course::search::{Entry, Search, Target};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
-use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
+use search::{Entry, FILES, Search, Target};
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlDialogElement, HtmlElement, HtmlInputElement};
 use yew::{
     AttrValue, Callback, Html, InputEvent, KeyboardEvent, MouseEvent, TargetCast, component, html, use_effect_with,
     use_mut_ref, use_node_ref, use_state, use_state_eq,
 };
 
-use super::home::cards;
 use crate::loading::data;
 use crate::pages::tables;
-use crate::ui::glossary;
 use crate::ui::icons::Icon;
 use crate::ui::router::{Location, Route};
 
 const DIALOG: &str = "search-dialog";
-const EXAMPLES: &str =
-    "Try an exception such as ProducerFencedException, a config such as linger.ms, or a word such as lag.";
+const EXAMPLES: &str = "Describe a symptom such as “duplicate messages”, paste a log line, or name a config.";
 
 /// Returns the rows of the results for a query.
 pub type Finder = Rc<dyn Fn(&str) -> Vec<Html>>;
@@ -92,14 +88,14 @@ pub fn SearchDialog() -> Html {
         (Some(Err(error)), _) => error.clone(),
         _ if query.trim().is_empty() => EXAMPLES.to_owned(),
         (None, _) => "Loading the course…".to_owned(),
-        (_, 0) => "Nothing found. Try fewer words.".to_owned(),
+        (_, 0) => "Nothing found. Try other words.".to_owned(),
         (_, count) => units::count(count, "result"),
     };
     html! {
         <dialog id={DIALOG} class="search" aria-label="Search" ref={dialog} {onclick} {onkeydown}>
             <div class="search-field">
                 { Icon::Inspector.html() }
-                <input type="text" role="searchbox" aria-label="Search the course" placeholder="Lessons, configs and exceptions"
+                <input type="text" role="searchbox" aria-label="Search the course" placeholder="Symptom, log line or config"
                     autocomplete="off" autocapitalize="off" spellcheck="false" {oninput} {onfocus} />
                 <button type="button" class="icon" aria-label="Close search">{ Icon::Close.html() }</button>
             </div>
@@ -111,10 +107,8 @@ pub fn SearchDialog() -> Html {
 
 fn result(entry: &Entry) -> Html {
     let (kind, location) = match &entry.target {
-        Target::Lesson { slug, step: None } => ("Lesson", Some(Location::new(Route::Learn(slug.clone())))),
-        Target::Lesson { slug, step: Some(step) } => {
-            ("Step", Some(Location::new(Route::Learn(slug.clone())).with("step", step)))
-        }
+        Target::Lesson(slug) => ("Lesson", Some(Location::new(Route::Learn(slug.clone())))),
+        Target::Step(slug, step) => ("Step", Some(Location::new(Route::Learn(slug.clone())).with("step", step))),
         Target::Term(slug) => ("Glossary", Some(Location::new(Route::Glossary(slug.clone())))),
         Target::Config => ("Config", None),
     };
@@ -166,19 +160,13 @@ fn shortcuts() -> Option<EventListener> {
     }))
 }
 
-/// Reads every lesson, the glossary and the configs.
+/// Downloads the files of the search and builds its index.
 pub async fn load() -> Result<Finder, String> {
-    let lessons: Vec<_> = cards::chapters().await?.into_iter().flat_map(|chapter| chapter.lessons).collect();
-    let paths: Vec<String> = lessons.iter().map(|(entry, _)| format!("lessons/{}.toml", entry.slug)).collect();
-    // All files are requested at once. One that fails is requested again below, which reports the error.
-    let request = |path: String| future_to_promise(async move { Ok(JsValue::from(data::load(&path).await.is_ok())) });
-    let _ = JsFuture::from(js_sys::Promise::all(&paths.iter().cloned().map(request).collect::<js_sys::Array>())).await;
-    let mut search = Search::default();
-    for (path, (_, card)) in paths.iter().zip(&lessons) {
-        let text = data::load(path).await.map_err(|error| error.to_string())?;
-        search.add_lesson(&Lesson::from_toml(&text).map_err(|error| error.to_string())?, &card.keywords);
+    FILES.into_iter().for_each(|path| data::prefetch(path.to_owned()));
+    let mut texts = FILES.map(|_| Rc::from(""));
+    for (text, path) in texts.iter_mut().zip(FILES) {
+        *text = data::load(path).await.map_err(|error| error.to_string())?;
     }
-    search.add_glossary(&glossary::load().await?);
-    search.add_configs();
+    let search = Search::new(texts.each_ref().map(|text| &**text))?;
     Ok(Rc::new(move |query| search.find(query).into_iter().map(result).collect()))
 }

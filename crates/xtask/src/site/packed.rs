@@ -97,6 +97,9 @@ pub fn write_for_bundlers(site: &Staged) -> Result<()> {
 
 /// Files that are needed together share a pack.
 fn pack_of(site: &Staged, path: &str) -> &'static str {
+    if path.starts_with("search/") {
+        return "tools";
+    }
     let Some(asset) = path.strip_prefix("assets/") else { return "data" };
     let is_in = |part: &str| site.parts.get(part).is_some_and(|files| files.iter().any(|file| file == asset));
     match asset.split_once('/') {

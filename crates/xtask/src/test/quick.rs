@@ -116,7 +116,8 @@ impl Plan {
         for file in changed {
             plan.add_file(file, graph);
         }
-        if let [file] = changed {
+        // An edit to a lesson also changes its search entries.
+        if let [file] | [file, "static/search/entries.json"] = changed {
             plan.lesson = lesson_slug(file).map(String::from);
         }
         plan
@@ -147,6 +148,10 @@ impl Plan {
                 self.wasm.add(&["api", "determinism"]);
                 self.released.add(&["ids", "links", "storage", "places"]);
                 self.browser.add(&[SMOKE_TAG, stem]);
+            }
+            ["static", "search", ..] => {
+                self.packages.extend(["search".into(), "tests".into()]);
+                self.wasm.add(&["search"]);
             }
             ["static", "practice", ..] => {
                 self.packages.insert("practice".into());

@@ -9,4 +9,5 @@ mod lessons;
 mod link_replay;
 mod links;
 mod scenario_index;
+mod search_index;
 mod secrets;

@@ -54,6 +54,7 @@ const RULES: &[Rule] = &[
     },
     Rule { package: "allocator", ours: &[], third_party: Some(&["talc"]) },
     Rule { package: "decode", ours: &[], third_party: Some(&[]) },
+    Rule { package: "search", ours: &["order"], third_party: Some(&["rust-stemmers", "serde", "serde_json", "toml"]) },
     Rule { package: "secrets", ours: &["engine"], third_party: Some(&[]) },
     Rule {
         package: "console",
@@ -204,6 +205,7 @@ const RULES: &[Rule] = &[
             "player",
             "playground",
             "practice",
+            "search",
             "secrets",
             "decode",
             "shell",
@@ -240,6 +242,7 @@ const RULES: &[Rule] = &[
             "keymap",
             "views",
             "player",
+            "search",
             "shell",
         ],
         third_party: None,

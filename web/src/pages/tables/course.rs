@@ -6,7 +6,7 @@ use crate::loading::parts::Task;
 use crate::pages::home::cards::{self, Chapter, Completion};
 use crate::pages::search;
 
-/// The functions that parse every lesson of the course.
+/// The functions that read the whole course.
 pub struct Course {
     /// Builds the search index.
     pub search: fn() -> Task<Result<search::Finder, String>>,

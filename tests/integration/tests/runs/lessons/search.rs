@@ -1,14 +1,12 @@
 //! Search leads to the step where a thing happens, and every lesson has its card.
 
-use course::search::{Search, Target};
+use search::{FILES, Search, Target};
 use serde_json::Value;
 
 #[test]
 fn a_query_leads_to_a_step_whose_text_names_it() {
-    let (lessons, mut search) = (super::lessons(), Search::default());
-    lessons.values().for_each(|(lesson, _)| search.add_lesson(lesson, ""));
-    search.add_glossary(&super::glossary());
-    search.add_configs();
+    let (lessons, texts) = (super::lessons(), FILES.map(|path| super::text(&super::folder(path))));
+    let search = Search::new(texts.each_ref().map(String::as_str)).unwrap();
     let cases = [
         ("ProducerFencedException", "zombie-fencing"),
         ("CommitFailedException", "revoked-or-lost"),
@@ -19,7 +17,7 @@ fn a_query_leads_to_a_step_whose_text_names_it() {
         ("duplicates", "revoked-or-lost"),
     ];
     for (query, expected) in cases {
-        let Target::Lesson { slug, step: Some(id) } = &search.find(query)[0].target else { panic!("{query}: no step") };
+        let Target::Step(slug, id) = &search.find(query)[0].target else { panic!("{query}: no step") };
         assert_eq!(slug, expected);
         let step =
             lessons[slug].0.acts.iter().flat_map(|act| &act.steps).find(|step| step.id == *id).expect("it exists");
