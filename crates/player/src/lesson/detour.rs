@@ -1,8 +1,10 @@
 //! What the learner does in the picture: a move toward a goal, the next step done by hand, or else a detour.
 
+use std::collections::BTreeSet;
+
 use course::slices::at_once;
 use course::{Settings, StepAction};
-use engine::{Command, InputError};
+use engine::{Command, InputError, order};
 use picture::Action;
 
 use super::binding;
@@ -70,6 +72,16 @@ impl LessonRunner {
             }
     }
 
+    /// Whether the learner has just run the next step's command line in the terminal.
+    pub(super) fn has_typed_next_step(&self, player: &Player) -> bool {
+        let entry = player.terminal.transcript().last().filter(|entry| Some(entry.number) != self.seen_entry);
+        let line = || {
+            self.act().steps.get(self.place.1.map_or(0, |step| step + 1))?.action.as_ref()?.console_line(&self.settings)
+        };
+        let is_free = !self.has_open_goal() && !self.is_asking && !player.terminal.is_busy();
+        is_free && entry.is_some_and(|entry| line().is_some_and(|line| arguments(&line) == arguments(&entry.line)))
+    }
+
     /// Whether the learner has changed the run.
     pub(super) fn is_on_detour(&self, player: &Player) -> bool {
         self.is_forked(player) || self.own != self.kept
@@ -120,4 +132,10 @@ fn gives(next: &StepAction, player: &Player, given: &[Command]) -> bool {
     let scripted = player.timeline(0).scenario().script.iter().filter(|entry| is_due(entry.at.0));
     let commands = next.commands.iter().chain(scripted.map(|entry| &entry.command));
     next.settings.is_none() && !given.is_empty() && commands.take(given.len()).eq(given)
+}
+
+/// The tool and the options of a command line, in any order. Every bootstrap server leads to the same cluster.
+fn arguments(line: &str) -> BTreeSet<String> {
+    let words: Vec<&str> = line.split_whitespace().filter(|word| !["$", "\\"].contains(word)).collect();
+    order::set(words.join(" ").split(" --").filter(|part| !part.starts_with("bootstrap-server")).map(str::to_owned))
 }

@@ -10,12 +10,13 @@ use engine::InputError;
 use picture::Action;
 
 use super::binding::{self, Bindings, Prose};
-use super::runner::{LessonRunner, Signature, command_signature};
+use super::runner::{LessonRunner, Signature, command_signature, last_entry};
 use crate::offered::switch_for;
 use crate::player::Player;
 use crate::position::Position;
 pub(super) use attempt::{Attempt, Turn};
 pub use judging::CheckResult;
+pub(super) use proof::WAIT_MAX;
 
 /// Settings in a goal's card.
 const SETTINGS_MAX: usize = 2;
@@ -75,7 +76,7 @@ pub(super) struct OpenGoal {
 type Fingerprint = (Position, Signature, Option<u64>);
 
 fn fingerprint(player: &Player) -> Fingerprint {
-    (player.runs.position(), command_signature(player), player.terminal.transcript().last().map(|entry| entry.number))
+    (player.runs.position(), command_signature(player), last_entry(player))
 }
 
 impl GoalPage {

@@ -9,6 +9,7 @@ use engine::scenario::Workload;
 use engine::{InputError, Scenario, Time, limits};
 use views::View;
 
+use super::goal::WAIT_MAX;
 use super::layers;
 use super::opening::Opening;
 use super::runner::LessonRunner;
@@ -110,9 +111,15 @@ fn check_act(act: &Act, scenario: &Scenario) -> Result<(), InputError> {
     for (place, step) in act.steps.iter().enumerate() {
         check_view(step.view.as_deref()).map_err(|error| error.at(format!("step[{place}].view")))?;
         if let Some(goal) = &step.goal {
-            let waits = goal.checks.iter().filter_map(|check| check.wait).chain(goal.play).chain(goal.within);
+            let waits = goal
+                .checks
+                .iter()
+                .filter_map(|check| check.wait)
+                .chain(goal.play)
+                .chain([goal.within.unwrap_or(WAIT_MAX)]);
             let longest = waits.map(|wait| Time(wait.0)).max().unwrap_or(Time::ZERO);
-            check_length(scenario, longest).map_err(|error| error.at(format!("step[{place}].goal")))?;
+            let hint = "Limit the goal with within and play, or give the workload a count.";
+            check_length(scenario, longest).map_err(|error| error.at(format!("step[{place}].goal")).hint(hint))?;
         }
         let Some(action) = &step.action else { continue };
         is_unchanged &= action.commands.is_empty() && action.console.is_none() && action.settings.is_none();

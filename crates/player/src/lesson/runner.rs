@@ -61,6 +61,8 @@ pub struct LessonRunner {
     pub(super) deferred: Option<Deferred>,
     /// The rehearsal was made without the console, which the act uses.
     pub(super) is_rehearsal_short: bool,
+    /// The number of the terminal's last entry when the step began.
+    pub(super) seen_entry: Option<u64>,
     pub(super) is_asking: bool,
     /// Going on to this step or question undid changes of the user.
     pub(super) has_undone: bool,
@@ -111,6 +113,7 @@ impl LessonRunner {
             missing_view: None,
             deferred: None,
             is_rehearsal_short: false,
+            seen_entry: None,
             is_asking: false,
             has_undone: false,
             unfit_questions: Vec::new(),
@@ -348,7 +351,7 @@ impl LessonRunner {
     /// Whether [`LessonRunner::settle`] would change the player.
     pub fn is_unsettled(&self, player: &Player) -> bool {
         let annotations = self.annotations(player);
-        self.is_goal_due(player) || *player.viewport().annotations() != annotations
+        self.is_goal_due(player) || self.has_typed_next_step(player) || *player.viewport().annotations() != annotations
     }
 
     /// Reacts to where the player has got to: judges a goal, continues "Show me", and shows or hides the callout.
@@ -358,6 +361,12 @@ impl LessonRunner {
 
     /// [`LessonRunner::settle`] with pauses.
     pub async fn settle_in_slices(&mut self, player: &mut Player) {
+        if self.has_typed_next_step(player) {
+            self.seen_entry = last_entry(player);
+            self.skip_to_result(player);
+            self.advance(player);
+            self.has_undone = false;
+        }
         while self.is_goal_due(player) {
             self.continue_goal(player).await;
         }
@@ -438,6 +447,7 @@ impl LessonRunner {
         self.panels = script.panels(self.place.1);
         (self.taken, self.scripted) = (taken, Some(command_signature(player)));
         (self.is_asking, self.has_undone, self.deferred) = (false, false, None);
+        self.seen_entry = last_entry(player);
         self.unfit_questions = self.find_unfit_questions();
         player.set_subject(self.subject(player.subject()));
         player.set_hides_future(self.has_question_ahead());
@@ -505,4 +515,8 @@ pub(super) type Signature = (usize, Option<engine::Time>);
 pub(super) fn command_signature(player: &Player) -> Signature {
     let commands = player.timeline(0).commands();
     (commands.len(), commands.last().map(|last| last.moment.time))
+}
+
+pub(super) fn last_entry(player: &Player) -> Option<u64> {
+    player.terminal.transcript().last().map(|entry| entry.number)
 }

@@ -111,6 +111,18 @@ fn killing_the_leader_by_hand_counts_as_the_button_and_another_kill_is_a_detour(
 }
 
 #[test]
+fn typing_the_command_of_the_next_step_counts_as_its_button() {
+    let step = "[[step]]\ncaption = 'Created.'\naction.console = 'kafka-topics.sh --bootstrap-server a:1 --create --topic new'";
+    let mut open = open(&format!("{}{step}", FILE.split("[step.goal]").next().unwrap()));
+    for (topic, number) in [("other", 1), ("new", 2)] {
+        open.1.run_console(&format!("kafka-topics.sh --topic {topic}  --create --bootstrap-server localhost:9092"));
+        rest(&mut open);
+        assert_eq!(open.0.page(&open.1).number, number);
+    }
+    assert!(!open.0.page(&open.1).has_diverged);
+}
+
+#[test]
 fn check_reports_a_goal_that_is_free_unreachable_or_loose() {
     let problems = |text: &str| check_lesson("mine", text.as_bytes(), &|name| Ok(scenario(name))).problems;
     assert_eq!(problems(FILE), []);
@@ -121,6 +133,7 @@ fn check_reports_a_goal_that_is_free_unreachable_or_loose() {
         ("Kill: broker:1", "Kil: broker:1", "has no control", "solution"),
         ("heading =", "buttons = ['Stop']\nheading =", "The learner has no control", "solution"),
         ("Kill: broker:2", "Stop: broker:1", "mistake meets the goal", "[[step.goal.mistake]]"),
+        (r#"keys = ["a", "b"], every = "1 s""#, "rate = 100000", "the limit is", "[step.goal]"),
         ("needs =", "#", "does not say when it is met", "[step.goal]"),
     ] {
         let text = FILE.replace(from, to);

@@ -13,7 +13,8 @@ use crate::offered::{offered, switch_for};
 use crate::player::Player;
 
 /// Waits that outlast the default session, transaction, delivery, poll and metadata timeouts.
-const WAITS: [Duration; 2] = [Duration::from_secs(75), Duration::from_secs(330)];
+const WAITS: [Duration; 2] = [Duration::from_secs(75), WAIT_MAX];
+pub const WAIT_MAX: Duration = Duration::from_secs(330);
 /// Turns that are waited one by one, and countdowns that are skipped.
 const TURNS_WAITED: usize = 3;
 
