@@ -2,6 +2,7 @@
 //!
 //! Answers and numbers are computed from the simulation, by `predict` and `check`.
 
+mod completion;
 mod panel_views;
 mod step;
 mod validate;
@@ -18,6 +19,7 @@ use crate::claim::{self, Claim};
 use crate::panel::Panel;
 use crate::predict::{Prediction, Question};
 use crate::settings::Settings;
+pub use completion::Completion;
 pub use step::{Callout, Step, StepAction, StepQuestion};
 
 /// One lesson. All prose is Markdown with links such as `[offset](glossary:offset)`.

@@ -10,19 +10,7 @@ use super::status::PENDING;
 use super::wording::{self, ids, records};
 
 pub fn describe(picture: &mut Picture, model: &Model<'_>, cards: &[Card]) {
-    picture.explain(Swatch::Filled, Tone::Accent, "Replicated");
-    picture.explain(
-        Swatch::Hatched,
-        PENDING,
-        if model.shows("watermark") { "Above the high watermark" } else { "Not replicated yet" },
-    );
-    picture.explain(Swatch::Outline, PENDING, "Not fetched");
-    if model.shows_epochs() {
-        picture.explain(Swatch::Hatched, Tone::Bad, "Divergent");
-    }
-    if model.survey.has_single_fetches {
-        picture.explain(Swatch::Dot, Tone::Accent, "A follower's own high watermark");
-    }
+    add_legend(picture, model);
     let partition = &model.survey.partition;
     picture.fact("partition", partition);
     for replica in &model.replicas {
@@ -80,4 +68,20 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, cards: &[Card]) {
         wording::brokers(&isr),
         grouped(model.high_watermark)
     );
+}
+
+fn add_legend(picture: &mut Picture, model: &Model<'_>) {
+    picture.explain(Swatch::Filled, Tone::Accent, "Replicated");
+    picture.explain(
+        Swatch::Hatched,
+        PENDING,
+        if model.shows("watermark") { "Above the high watermark" } else { "Not replicated yet" },
+    );
+    picture.explain(Swatch::Outline, PENDING, "Not fetched");
+    if model.shows_epochs() {
+        picture.explain(Swatch::Hatched, Tone::Bad, "Divergent");
+    }
+    if model.survey.has_single_fetches {
+        picture.explain(Swatch::Dot, Tone::Accent, "A follower's own high watermark");
+    }
 }

@@ -147,7 +147,9 @@ fn is_declared(source: &Source, all: &[Source]) -> bool {
 
 #[test]
 fn every_static_file_is_asked_for() {
-    let all = sources::all();
+    let mut all = Vec::from_iter(sources::all());
+    // Most are named in an index, so those are searched first.
+    all.sort_by_key(|source| !source.path.contains("/index."));
     let broken: Vec<String> = all
         .iter()
         .filter(|source| source.path.starts_with("static/"))
