@@ -147,7 +147,7 @@ fn is_declared(source: &Source, all: &[Source]) -> bool {
 
 #[test]
 fn every_static_file_is_asked_for() {
-    let mut all = Vec::from_iter(sources::all());
+    let mut all = sources::all();
     // Most are named in an index, so those are searched first.
     all.sort_by_key(|source| !source.path.contains("/index."));
     let broken: Vec<String> = all
