@@ -32,6 +32,8 @@ test.describe("practice", () => {
     await expect(page.locator(".step-meter")).toHaveText("1 of 2 checks pass");
     expect(await scrolls(page)).toBe(false);
     await axe();
+    await expect(page.locator(".figure [role=treeitem]").first()).toBeAttached();
+    await page.getByRole("button", { name: "Close the test" }).click();
     await page.getByRole("button", { name: "Terminal" }).click();
     await page.locator(".terminal textarea").fill("kafka-configs.sh --bootstrap-server b:9092 --alter --topic logins --add-config segment.ms=3600000");
     await page.keyboard.press("Enter");
