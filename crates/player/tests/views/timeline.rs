@@ -136,7 +136,7 @@ fn red_grows_steadily_and_shows_nothing_in_advance() {
     assert_eq!(red_width(&before, "bars2:orders-2"), 0.0);
     assert!(words(&before).iter().all(|line| !line.contains("joins")) && words(&before).contains(&"B".to_owned()));
     assert!(before.legend.iter().any(|entry| entry.tone == Tone::Bad));
-    runner.answer(&mut player, "least", None);
+    runner.answer(&mut player, "quickest", None);
     runner.advance(&mut player);
     let mut widths: Vec<f32> =
         frames(&mut player, LAPTOP).iter().map(|frame| red_width(frame, "bars2:orders-2")).collect();
