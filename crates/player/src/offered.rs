@@ -68,6 +68,29 @@ pub(crate) fn switch_for<'a>(picture: &'a Picture, name: &str) -> Option<&'a Con
     })
 }
 
+/// The switches that had no room in the header and are in its menu, as a lesson's controls.
+pub(crate) fn hidden_switches(picture: &Picture) -> Vec<course::Control> {
+    let mut controls: Vec<course::Control> = Vec::new();
+    let menu = picture.controls.iter().find(|control| control.id == "options").map(|control| &control.kind);
+    let Some(ControlKind::Menu(entries, _)) = menu else { return controls };
+    for entry in entries {
+        let (Action::Set(setting, value), Some((label, words))) = (&entry.action, entry.label.split_once(": ")) else {
+            continue;
+        };
+        if controls.last().is_none_or(|last| last.setting != *setting) {
+            let (setting, label) = (setting.clone(), label.to_owned());
+            controls.push(course::Control { setting, label, choices: Vec::new(), all_clients: false, embedded: None });
+        }
+        // A stepper has no entry for its current value, and becomes a field.
+        let is_choice =
+            entries.iter().any(|it| it.is_on && matches!(&it.action, Action::Set(name, _) if name == setting));
+        if let Some(control) = controls.last_mut().filter(|_| is_choice) {
+            control.choices.push(course::Choice { value: value.clone(), label: Some(words.to_owned()) });
+        }
+    }
+    controls
+}
+
 /// Where a picture offers an action. A button or an item comes before a menu that has it too.
 pub(crate) fn place_of(picture: &Picture, action: &Action) -> Option<Area> {
     let button = picture.controls.iter().find(|it| matches!(&it.kind, ControlKind::Button(own, _) if own == action));

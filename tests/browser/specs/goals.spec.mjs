@@ -65,6 +65,14 @@ test("a step done by hand asks its question, says what to watch, and then replie
   await expect(page.locator(".verdict")).toContainText("Not quite. That takes a different group.id");
 });
 
+test("on a phone, a goal's card has the switch that the picture has no room for", async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  await openLesson(page, "two-sends-one-crash?step=harmless");
+  await step(page).getByRole("radio", { name: "On", exact: true }).press("Space");
+  await expect(button(page, "Try again")).toBeVisible();
+  expect(await layoutFlaws(page)).toEqual([]);
+});
+
 test("the address follows the step, and a link to the first address still leads there", async ({ page }) => {
   await openLesson(page, "share-the-work?step=helped");
   await pressNext(page);

@@ -10,8 +10,9 @@ use engine::InputError;
 use picture::Action;
 
 use super::binding::{self, Bindings, Prose};
+use super::formats::FORMATS;
 use super::runner::{LessonRunner, Signature, command_signature, last_entry};
-use crate::offered::switch_for;
+use crate::offered::{hidden_switches, switch_for};
 use crate::player::Player;
 use crate::position::Position;
 pub(super) use attempt::{Attempt, Turn};
@@ -50,6 +51,8 @@ pub struct GoalPage {
     pub shown: Vec<String>,
     /// The settings to choose from for which the picture has no switch.
     pub settings: Vec<Control>,
+    /// Those that a narrow picture hides in a menu, where a learner would not look.
+    pub hidden_settings: Vec<Control>,
     /// A command line to edit.
     pub command: Option<String>,
     /// The run has changed since the goal was set.
@@ -106,14 +109,14 @@ impl LessonRunner {
     /// The goal of a step that has just been entered.
     pub(super) async fn entered_goal(&self, player: &Player) -> Option<OpenGoal> {
         let (goal, attempt) = (self.written_goal()?, self.taken.attempt.as_ref()?);
-        let observed = self.observe(player, self.taken.stop).await;
+        let mut observed = self.observe(player, self.taken.stop).await;
         let (sources, mut unbound) = (observed.sources(&self.settings), Vec::new());
         let has_checks = !goal.checks.is_empty() && !attempt.is_solved;
         let lacks_switch = |control: &&Control| {
             player.subject().may_adjust(&control.setting)
                 && sources.picture.is_none_or(|picture| switch_for(picture, &control.setting).is_none())
         };
-        let page = GoalPage {
+        let mut page = GoalPage {
             state: if attempt.is_solved { GoalState::Shown } else { GoalState::Open },
             task: goal.task.clone(),
             text: sources.prose(&goal.text, &mut unbound),
@@ -123,6 +126,12 @@ impl LessonRunner {
             ..GoalPage::default()
         };
         let (hint, (_, commands, entry)) = (sources.prose(&goal.hint, &mut unbound), fingerprint(player));
+        if !attempt.is_solved && goal.switches().next().is_some() {
+            let [.., narrow] = FORMATS;
+            observed.player.prepare().await;
+            page.hidden_settings = hidden_switches(&observed.player.picture(narrow.size).unwrap_or_default());
+            page.hidden_settings.truncate(SETTINGS_MAX - page.settings.len());
+        }
         let judged = Some((self.taken.stop, commands, entry));
         Some(OpenGoal { page, hinted: None, hint, unbound, commands: commands.0, judged })
     }

@@ -1,5 +1,7 @@
 //! A goal's card: its task, its checklist, and what helps the learner on.
 
+use std::rc::Rc;
+
 use player::{CheckResult, GoalPage, GoalState};
 use yew::{AttrValue, Callback, Html, classes, html};
 
@@ -50,7 +52,8 @@ pub fn card(guide: &LessonHandle, goal: &GoalPage, onhighlight: &Callback<Option
             <div class={format!("goal-{kind}")}>{ words }</div>
             if goal.is_late { <p class="goal-reply">{ "Time is up. Try again." }</p> }
             { checklist(&goal.checks) }
-            <SettingFields guide={guide.clone()} controls={std::rc::Rc::from(goal.settings.clone())} />
+            <SettingFields guide={guide.clone()} controls={Rc::from(goal.settings.clone())} />
+            <div class="goal-narrow"><SettingFields guide={guide.clone()} controls={Rc::from(goal.hidden_settings.clone())} /></div>
         </div>
     }
 }

@@ -109,6 +109,8 @@ impl Component for StepCard {
         self.follow(guide);
         match message {
             Message::Changed => {}
+            // An impatient second press must not give away a goal that has not been on screen.
+            Message::Next if self.place() != before && self.page.goal.as_ref().is_some_and(|goal| !goal.is_over()) => {}
             Message::Next => self.next(ctx.props()),
             Message::Back if self.shows_closing => self.shows_closing = false,
             Message::Back if self.page.can_go_back => guide.take(Move::Back),
