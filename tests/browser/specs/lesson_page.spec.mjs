@@ -19,9 +19,17 @@ async function choose(page, label, value) {
   return row.getByRole("textbox").press("Enter");
 }
 
+const ASKS_A_NUMBER = `title = "How many?"
+scenario.topic = [{ name = "orders", partitions = 3 }]
+prediction = [{ id = "count", question = "How many?", compute = { what = "value", path = "topic/orders/partitions", at = "1 s", most = 30 } }]
+step = [{ caption = "A topic." }, { id = "names", ask = "count", caption = "Its partitions." }]`;
+
 test.describe("predictions", () => {
   test("a question replaces the text, refuses a bad number and shows its result after the step", async ({ page, axe }) => {
-    await openLesson(page, "partitions-and-offsets");
+    // The course asks only for choices, but a teacher's file can ask for a number.
+    await page.goto("#/open");
+    await page.locator("input[type=file]").setInputFiles({ name: "mine.toml", mimeType: "text/plain", buffer: Buffer.from(ASKS_A_NUMBER) });
+    await expect(step(page)).toBeVisible();
     await speedUp(page);
     await advanceTo(page, "question");
     await expect(caption(page)).toHaveCount(0);
@@ -43,23 +51,23 @@ test.describe("predictions", () => {
     await openLesson(page, "key-bytes");
     await speedUp(page);
     await advanceTo(page, "question");
-    await button(page, "Yes").click();
+    await button(page, "Possibly to another partition").click();
     await button(page, "Previous step").click();
     await advanceTo(page, "question");
-    await expect(button(page, "Yes")).toHaveAttribute("aria-pressed", "true");
+    await expect(button(page, "Possibly to another partition")).toHaveAttribute("aria-pressed", "true");
     await button(page, "Check my answer").click();
     await settled(page);
     const stored = (name) => page.evaluate((name) => JSON.parse(localStorage.getItem(`logarium.${name}`)), name);
     const { steps, answers } = (await stored("progress")).lessons["key-bytes"];
-    expect([steps.includes("int32"), Object.values(answers)]).toEqual([true, [true]]);
-    expect(Object.values((await stored("verdicts"))["key-bytes"])).toEqual([{ Ok: expect.any(Boolean) }]);
+    expect([steps.includes("as-string"), Object.values(answers)]).toEqual([true, [["Possibly to another partition"]]]);
+    expect(Object.values((await stored("verdicts"))["key-bytes"])).toEqual([{ Ok: ["Possibly to another partition"] }]);
 
     await page.reload();
     await button(page, "More settings").click();
-    await expect(settings(page)).toContainText(`${steps.length} of 11 steps done`);
+    await expect(settings(page)).toContainText(`${steps.length} of 16 steps done`);
     await expect(settings(page).locator(".verdict")).toHaveCount(1);
     await button(page, "Start the lesson again").click();
-    expect([(await stored("progress")).lessons, await stored("verdicts")]).toEqual([{ "key-bytes": { answers: {}, steps: ["account"] } }, {}]);
+    expect([(await stored("progress")).lessons, await stored("verdicts")]).toEqual([{ "key-bytes": { answers: {}, steps: ["as-integer"] } }, {}]);
   });
 });
 
@@ -79,13 +87,13 @@ test.describe("text and picture", () => {
     await expect(page.locator(".picture-svg")).not.toContainText("Partition 5");
   });
 
-  test("a setting that the step does not follow brings the view's summary and a reset button", async ({ page }) => {
+  test("a setting that the step does not follow marks the text and offers a way back", async ({ page }) => {
     await openLesson(page, "one-key-two-libraries?step=librdkafka");
     const original = await caption(page).innerText();
     await button(page, "More settings").click();
     await choose(page, "Compare with", "sarama");
-    await expect(step(page).getByRole("heading")).toHaveText("What you see now");
-    await expect(caption(page)).toHaveText(await page.locator(".picture-svg").getAttribute("aria-label"));
+    await expect(step(page).locator(".step-detour")).toContainText("the lesson's run");
+    await expect(caption(page)).toHaveText(original, { useInnerText: true });
     await page.locator(".step-reset").press("Enter");
     await expect(caption(page)).toHaveText(original, { useInnerText: true });
     await expect(nextButton(page)).toBeFocused();
@@ -107,7 +115,7 @@ test.describe("text and picture", () => {
   });
 
   test("two settings are visible, and a refused value stays in its field", async ({ page }) => {
-    await openLesson(page, "order-per-key");
+    await openLesson(page, "order-per-key?act=numbered");
     expect(await page.locator(".setting:visible").count()).toBeLessThanOrEqual(2);
     await button(page, "More settings").click();
     const field = settings(page).getByRole("textbox").first();
@@ -208,7 +216,7 @@ test.describe("addresses and links", () => {
       await expect(page.getByRole("alert")).toContainText(`no ${option} "<b>${option}"`);
     }
     await page.getByRole("link", { name: "Open it from the start" }).click();
-    await expect(step(page)).toHaveAttribute("data-act", "minimum");
+    await expect(step(page)).toHaveAttribute("data-act", "floor");
   });
 
   test("a copied link and the crash card's link restore the step, the view and the time", async ({ page, context }) => {
@@ -275,7 +283,7 @@ test.describe("addresses and links", () => {
 });
 
 test("More beside a client setting finds a library that the lesson does not list", async ({ page }) => {
-  await page.goto("#/learn/no-key-sticky");
+  await page.goto("#/learn/no-key-sticky?act=busy");
   await settings(page).getByRole("button", { name: "More client libraries" }).click();
   await page.getByRole("textbox", { name: "Language or library" }).fill("aiokafka");
   await page.keyboard.press("Enter");
