@@ -2,18 +2,20 @@
 // @ts-check
 import { files, isPublishedSite, parts } from "../build.js";
 import { afterPoster, counted, once } from "./downloads.js";
+import { rejoin } from "./streams.js";
 
-/** @type {Map<string, Promise<WebAssembly.Module[]>>} */
+/** @type {Map<string, Promise<WebAssembly.Module>>} */
 const compiled = new Map();
 /** @type {Map<string, Promise<unknown>>} */
 const stylesheets = new Map();
 
 /**
- * A file is a wasm module without code, whose custom sections are the splitter's modules.
+ * A file is a wasm module without code, whose custom sections are the pieces of the real one.
  * @param {Promise<WebAssembly.Module>} file
  */
 async function unpack(file) {
-  return Promise.all(WebAssembly.Module.customSections(await file, "chunk").map((chunk) => WebAssembly.compile(chunk)));
+  const pieces = WebAssembly.Module.customSections(await file, "piece");
+  return WebAssembly.compile(rejoin(pieces.map((piece) => new Uint8Array(piece))));
 }
 
 /**
@@ -64,9 +66,9 @@ export function partLoaders(main, running) {
   };
   /** @param {string} file */
   const install = async (file) => {
-    const modules = await counted(once(compiled, file, compile));
+    const module = await counted(once(compiled, file, compile));
     const imports = { __wasm_split: running() ?? {} };
-    return Promise.all(modules.map((module) => WebAssembly.instantiate(module, imports)));
+    return WebAssembly.instantiate(module, imports);
   };
   /** @param {string} name */
   const loader = (name) => async (/** @type {number} */ callback, /** @type {number} */ data) => {

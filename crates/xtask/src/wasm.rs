@@ -14,6 +14,7 @@ use crate::{binary, command, files, node, npm, tool_cache, workspace};
 
 const PROGRAM: &str = "logarium_wasm";
 const OPTIMIZER: &str = "crates/xtask/scripts/optimize.mjs";
+const STREAMS: &str = "web/loading/streams.js";
 
 impl Effort {
     /// The folder with the last module that was built with this effort.
@@ -44,7 +45,7 @@ pub fn build(toolchain: Toolchain, effort: Effort, diagnostics: Diagnostics) -> 
     let bindgen = binary::bindgen()?;
     let splitter = (effort == Effort::Publish).then(binary::splitter).transpose()?;
     let modified = fs::metadata(&compiled).and_then(|file| file.modified()).context("cargo wrote no module")?;
-    let optimizer = (workspace::tool_version("binaryen")?, files::read_text(&workspace::root().join(OPTIMIZER))?);
+    let optimizer = (workspace::tool_version("binaryen")?, scripts()?);
     let steps = [include_str!("wasm/glue.rs"), include_str!("wasm/pack.rs")];
     let inputs = format!("{modified:?} {bindgen:?} {splitter:?} {optimizer:?} {steps:?}");
     let stamp = effort.folder().with_extension("inputs");
@@ -64,11 +65,20 @@ pub fn build(toolchain: Toolchain, effort: Effort, diagnostics: Diagnostics) -> 
     fs::remove_file(new.join("main.js")).context("cannot remove main.js")?;
     if effort == Effort::Publish {
         println!("shrinking the module with wasm-opt (about 1 min)");
+        let packs = pack::plan(&new)?;
+        packs.link(&new)?;
         optimize(&new)?;
-        pack::pack(&new)?;
+        packs.encode(&new)?;
     }
     with_module(effort, |folder| files::replace(folder, &new))?;
     files::write(&stamp, inputs.as_bytes())
+}
+
+/// The text of every script that shapes the published module.
+fn scripts() -> Result<Vec<String>> {
+    let (root, folder) = (workspace::root(), workspace::root().join(pack::SCRIPTS));
+    let of_packs = files::relative(&folder)?.into_iter().map(|name| folder.join(name));
+    of_packs.chain([root.join(OPTIMIZER), root.join(STREAMS)]).map(|path| files::read_text(&path)).collect()
 }
 
 /// Runs wasm-opt on every module in a folder.

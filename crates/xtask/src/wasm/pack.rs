@@ -9,14 +9,35 @@ use std::path::Path;
 
 use anyhow::{Context, Result};
 
-use crate::files;
+use crate::{command, files};
 
-const EMPTY_MODULE: &[u8] = b"\0asm\x01\0\0\0";
-/// A module of this size that only two parts share is worth a request of its own.
-const OWN_FILE_BYTES: usize = 6_000;
+/// The scripts that link and encode the packs.
+pub const SCRIPTS: &str = "crates/xtask/scripts/wasm";
+/// A module of this size before wasm-opt that only two parts share is worth a request of its own.
+const OWN_FILE_BYTES: u64 = 10_000;
 
-/// Replaces the modules that `parts.json` lists with packs, and rewrites that list.
-pub fn pack(folder: &Path) -> Result<()> {
+/// The splitter's modules by the file name of their pack.
+pub struct Packs(BTreeMap<String, Vec<String>>);
+
+impl Packs {
+    /// Replaces the modules of each pack with one module.
+    pub fn link(&self, folder: &Path) -> Result<()> {
+        self.run("link", folder)
+    }
+
+    /// Rearranges each pack so that it compresses well. Only `web/loading/parts.js` can read the result.
+    pub fn encode(&self, folder: &Path) -> Result<()> {
+        self.run("encode", folder)
+    }
+
+    fn run(&self, step: &str, folder: &Path) -> Result<()> {
+        let packs = serde_json::json!(self.0).to_string();
+        command::run_quietly(command::new("node").arg(format!("{SCRIPTS}/pack.mjs")).arg(step).arg(folder).arg(packs))
+    }
+}
+
+/// Assigns the modules that `parts.json` lists to packs, and lists the packs there instead.
+pub fn plan(folder: &Path) -> Result<Packs> {
     let list = folder.join("parts.json");
     let parts: BTreeMap<String, Vec<String>> =
         serde_json::from_slice(&files::read(&list)?).context("cannot read parts.json")?;
@@ -24,23 +45,21 @@ pub fn pack(folder: &Path) -> Result<()> {
     for (part, modules) in &parts {
         modules.iter().for_each(|module| _ = users.entry(module).or_default().insert(part));
     }
-    let mut packs: BTreeMap<String, Vec<u8>> = BTreeMap::new();
+    let mut packs: BTreeMap<String, Vec<String>> = BTreeMap::new();
     let mut packs_of: BTreeMap<&str, BTreeSet<String>> =
         parts.keys().map(|part| (part.as_str(), BTreeSet::new())).collect();
     for (module, users) in users {
-        let path = folder.join(module);
-        let section = custom_section("chunk", &files::read(&path)?);
-        let name = format!("{}.wasm", pack_name(&users, section.len()));
-        packs.entry(name.clone()).or_insert_with(|| EMPTY_MODULE.into()).extend(section);
+        let file = fs::metadata(folder.join(module)).with_context(|| format!("cannot read {module}"))?;
+        let name = format!("{}.wasm", pack_name(&users, file.len()));
+        packs.entry(name.clone()).or_default().push(module.to_owned());
         users.iter().for_each(|part| _ = packs_of.entry(part).or_default().insert(name.clone()));
-        fs::remove_file(&path).with_context(|| format!("cannot remove {module}"))?;
     }
-    packs.iter().try_for_each(|(name, bytes)| files::write(&folder.join(name), bytes))?;
-    files::write(&list, serde_json::json!(packs_of).to_string().as_bytes())
+    files::write(&list, serde_json::json!(packs_of).to_string().as_bytes())?;
+    Ok(Packs(packs))
 }
 
 /// The pack for a module that these parts use. The earlier a part loads, the less it may get that it does not need.
-fn pack_name(users: &BTreeSet<&str>, bytes: usize) -> String {
+fn pack_name(users: &BTreeSet<&str>, bytes: u64) -> String {
     // `tools` needs nearly everything anyway.
     let others: Vec<&str> = users.iter().copied().filter(|part| *part != "tools").collect();
     // The home page's tabs load the simulator and one of these views, and no lesson.
