@@ -15,8 +15,8 @@ await api.default();
 const [glue, { parts }] = [await (await script("instance.js")).instance(), await script("build.js")];
 
 /**
- * An act, the parts that it waits for, and those of its steps that also wait for the console.
- * @typedef {{ id: string, steps: string[], withConsole?: string[], parts: string[] }} Act
+ * An act, and the parts that it waits for when it opens at its start and at each step.
+ * @typedef {{ id: string, places: { step: string | null, parts: string[] }[] }} Act
  */
 
 /** @typedef {import("./poster_markup.mjs").Still} Still */
@@ -62,6 +62,22 @@ function write(name, poster) {
 /** @param {string[]} names */
 const filesOfParts = (names) => [...new Set(names.flatMap((name) => parts[name]))].map((file) => `assets/${file}`);
 
+/**
+ * Groups the steps of an act that wait for the same files. The first group is that of the act's start.
+ * @param {Act} act
+ * @param {(parts: string[]) => string[]} filesOf
+ */
+function groupedByFiles({ id, places }, filesOf) {
+  /** @type {{ id: string, steps: string[], files: string[] }[]} */
+  const groups = [];
+  for (const { step, parts } of places) {
+    const files = filesOf(parts);
+    if (groups.at(-1)?.files.join() !== files.join()) groups.push({ id, steps: [], files });
+    if (step !== null) groups.at(-1)?.steps.push(step);
+  }
+  return groups;
+}
+
 mkdirSync(join(site, "lessons/prepared"));
 /** @type {Record<"page" | "widget" | "tab" | "view", Record<string, string[]>>} */
 const needs = { page: {}, widget: {}, tab: {}, view: {} };
@@ -73,11 +89,7 @@ for (const { slug } of api.lessons()) {
   /** @param {string[]} names */
   const files = (names) => filesOfParts(names).concat(data);
   /** @param {string[]} common */
-  const actsWith = (...common) =>
-    acts.flatMap((/** @type {Act} */ { id, steps, withConsole = [], parts }) => [
-      { id, steps: steps.filter((step) => !withConsole.includes(step)), files: files([...common, ...parts]) },
-      ...(withConsole.length > 0 ? [{ id, steps: withConsole, files: files([...common, ...parts, "console"]) }] : []),
-    ]);
+  const actsWith = (...common) => acts.flatMap((/** @type {Act} */ act) => groupedByFiles(act, (parts) => files([...common, ...parts])));
 
   const [widgetActs, pageActs] = [actsWith("widget", "lesson_widget"), actsWith("shell", "lesson_page")];
   const [text, question] = [poster.text, poster.question].map((html) => plainWords(html, poster.tones));

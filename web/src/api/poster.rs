@@ -53,11 +53,12 @@ fn opening(text: &str) -> Result<Opening, InputError> {
 
 fn of_lesson(opening: Opening, index: &str, sizes: &[Size]) -> Result<Value, InputError> {
     let describe = |act: &Act| {
-        let steps: Vec<&String> = act.steps.iter().map(|step| &step.id).collect();
-        let needs_console = |id: &&String| Opening { step: Some((*id).clone()), ..opening.clone() }.needs_console();
-        let with_console: Vec<&String> = steps.iter().copied().filter(needs_console).collect();
-        let parts = parts(&Opening { act: Some(act.id.clone()), ..opening.clone() });
-        json!({ "id": act.id, "steps": steps, "withConsole": with_console, "parts": parts })
+        let at = |step: Option<&String>| {
+            let place = Opening { act: Some(act.id.clone()), step: step.cloned(), ..opening.clone() };
+            json!({ "step": step, "parts": parts(&place) })
+        };
+        let places = std::iter::once(None).chain(act.steps.iter().map(|step| Some(&step.id)));
+        json!({ "id": act.id, "places": Vec::from_iter(places.map(at)) })
     };
     let acts: Vec<Value> = opening.lesson.acts.iter().map(describe).collect();
     let (runner, player) = LessonRunner::open(opening)?;

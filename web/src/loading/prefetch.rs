@@ -20,7 +20,7 @@ pub async fn load_for(opening: &Opening) -> Result<(), InputError> {
     Ok(())
 }
 
-/// The parts that can load after the lesson has opened: the console, and the views of its other acts.
+/// The parts that can load after the lesson has opened: the console, and the views of its other steps.
 pub fn later_parts(opening: &Opening) -> Vec<Part> {
     let views = opening.later_views().into_iter().map(Part::View);
     opening.uses_console().then_some(Part::Console).into_iter().chain(views).collect()

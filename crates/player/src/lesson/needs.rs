@@ -1,6 +1,6 @@
 //! What has to be loaded before a lesson opens, and how an open lesson catches up with what arrives later.
 
-use course::Act;
+use course::{Act, Step};
 use views::View;
 
 use super::opening::{Opening, Place};
@@ -18,19 +18,19 @@ pub(super) enum Deferred {
 }
 
 impl Opening {
-    /// The views of the act that it opens in, which the runner draws to bind the text.
+    /// The views that its act names up to the step that it opens on. The runner draws them to bind the text.
     pub fn views(&self) -> Vec<View> {
-        let place = self.find(self.act.as_deref(), self.step.as_deref());
-        let Some(act) = place.ok().and_then(|(act, _)| self.lesson.acts.get(act)) else { return Vec::new() };
+        let Ok((act, step)) = self.find(self.act.as_deref(), self.step.as_deref()) else { return Vec::new() };
+        let Some(act) = self.lesson.acts.get(act) else { return Vec::new() };
         let saved = self.saved.iter().flat_map(|(commands, _)| commands).map(|timed| &*timed.command);
         let scenario = self.scenarios.get(&act.scenario).filter(|_| self.view.is_none() && act.view.is_none());
         let suiting = scenario.map(|scenario| View::suiting(scenario, saved)[0]);
-        named_views(act).chain(self.view).chain(suiting).collect()
+        named_views(act, &act.steps[..step.map_or(0, |step| step + 1)]).chain(self.view).chain(suiting).collect()
     }
 
     /// The views that any act names. They can load after the lesson has opened.
     pub fn later_views(&self) -> Vec<View> {
-        self.lesson.acts.iter().flat_map(named_views).collect()
+        self.lesson.acts.iter().flat_map(|act| named_views(act, &act.steps)).collect()
     }
 
     /// Whether any step runs a command line. The console can load after the lesson has opened.
@@ -117,9 +117,9 @@ impl LessonRunner {
     }
 }
 
-fn named_views(act: &Act) -> impl Iterator<Item = View> {
-    let opened = act.steps.iter().filter_map(|step| step.action.as_ref()).flat_map(|action| &action.open);
+fn named_views<'a>(act: &'a Act, steps: &'a [Step]) -> impl Iterator<Item = View> {
+    let opened = steps.iter().filter_map(|step| step.action.as_ref()).flat_map(|action| &action.open);
     let of_panels = act.panels.iter().chain(opened).filter_map(|panel| View::from_id(panel.view()?));
-    let ids = act.view.iter().chain(act.steps.iter().filter_map(|step| step.view.as_ref()));
+    let ids = act.view.iter().chain(steps.iter().filter_map(|step| step.view.as_ref()));
     ids.filter_map(|id| View::from_id(id)).chain(of_panels)
 }

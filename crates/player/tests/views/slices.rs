@@ -153,3 +153,14 @@ fn an_act_that_opens_with_a_command_waits_until_the_user_moves_elsewhere() {
     at_once(runner.resume(&mut player));
     assert_eq!((runner.act().id.as_str(), player.terminal.transcript().len()), ("names", 1));
 }
+
+#[test]
+fn an_opening_waits_for_no_view_of_a_later_step() {
+    let mut start = opening("zombie-fencing");
+    let last = Rc::make_mut(&mut start.lesson).acts[0].steps.last_mut().expect("the act has steps");
+    last.view = Some("storage".to_owned());
+    let step = Some(last.id.clone());
+    assert!(start.views().contains(&View::Transaction) && !start.views().contains(&View::Storage));
+    assert!(start.later_views().contains(&View::Storage));
+    assert!(Opening { step, ..start }.views().contains(&View::Storage));
+}
