@@ -13,6 +13,7 @@ import { sandboxView } from "./element_ready.js";
  * @property {string} question
  * @property {string} heading
  * @property {string} text
+ * @property {string[]} configs
  * @property {number} step
  * @property {number} steps
  * @property {string | null} button
@@ -133,6 +134,7 @@ function step(data, isFirstFrame, status) {
   caption.innerHTML = isFirstFrame ? data.text : data.question;
   colorWords(caption);
   const text = make("div", "step-text", make("h2", "", isFirstFrame ? data.heading : data.title), caption);
+  if (isFirstFrame && data.configs.length > 0) text.append(make("p", "step-configs", ...data.configs.map((config) => make("code", "", config))));
   text.tabIndex = 0;
   if (!isFirstFrame || !data.button) return make("div", "step", text);
   const button = make("button", "button primary step-next", make("span", "", data.button));

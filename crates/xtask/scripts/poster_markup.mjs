@@ -5,7 +5,7 @@
 // @ts-check
 
 /**
- * @typedef {{ title: string, question: string, heading: string, text: string, step: number, steps: number, button: string | null }} Poster
+ * @typedef {{ title: string, question: string, heading: string, text: string, configs: string[], step: number, steps: number, button: string | null }} Poster
  * @typedef {{ label: string, value: string, choices: string[], chosen: number | null, isRow: boolean, isClient: boolean }} Setting
  * @typedef {{ id: string, label: string, area: number[] }} Button
  * @typedef {{ width: number, height: number, drawn: number[], light: string, dark: string, buttons: Button[] }} Still
@@ -34,7 +34,8 @@ export const TAB_SIZES = [[357, 492], [718, 570], [1284, 450], [1284, 570], [151
 export function pageSizes({ hasOpenDrawer, command }) {
   if (hasOpenDrawer) return [[375, 282], [768, 420], [1012, 281], [1486, 390]];
   const sizes = [[375, 392], [768, 716], [1012, 480], [1486, 750]];
-  if (!command) return sizes;
+  // On a phone, a long text takes room from the picture, 40 px at a time.
+  if (!command) return [[375, 312], [375, 352], ...sizes];
   // On one column, the step gives up 40 px for a command.
   return sizes.map(([width, height]) => [width, Math.max(280, height + (width <= 860 ? 40 : 0) - commandHeight(command, width))]);
 }
@@ -110,11 +111,12 @@ function head({ title }, { crumb, view }) {
  * @param {Poster} poster
  * @param {Page} page
  */
-function firstStep({ heading, text, step, steps, button }, { countsActs, actCount }) {
+function firstStep({ heading, text, configs, step, steps, button }, { countsActs, actCount }) {
   const pips = Array.from({ length: steps }, (_, index) => (index < step ? '<i class="on"></i>' : "<i></i>")).join("");
   const meter = `<p class="step-meter"><span>${step > 0 ? `Step ${step} of ${steps}` : "Introduction"}</span>${pips}</p>`;
   const counter = countsActs ? `<p class="act-counter">0 of ${actCount} checks passed</p>` : "";
-  const content = `${counter}${heading ? `<h2>${escape(heading)}</h2>` : ""}<div class="caption">${text}</div>`;
+  const shown = configs.map((config) => `<code>${escape(config)}</code>`).join("");
+  const content = `${counter}${heading ? `<h2>${escape(heading)}</h2>` : ""}<div class="caption">${text}</div>${shown && `<p class="step-configs">${shown}</p>`}`;
   const back = `<span class="button step-back" inert>${icon(BACK)}</span>`;
   const next = `<button type="button" class="button primary step-next"><span>${escape(button ?? "")}</span>${icon(FORWARD)}</button>`;
   return `${meter}${stepText(content)}${button ? `<div class="step-buttons">${back}${next}</div>` : ""}`;

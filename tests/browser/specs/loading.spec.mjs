@@ -122,6 +122,6 @@ test("a lesson opens before the view of a later act has arrived, and its text is
   }).toPass({ intervals: [0] });
   release();
   await expect(page.locator('.figure[data-view="timeline"] .picture-svg')).toBeVisible();
-  await expect(step).not.toContainText("What you see now");
+  await expect(step.locator(".step-detour")).toHaveCount(0);
   await expect(step).not.toContainText("{");
 });

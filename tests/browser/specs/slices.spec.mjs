@@ -18,10 +18,10 @@ const clickInSlices = (page, ...selectors) => page.evaluate(async (selectors) =>
   performance.now = now;
 }, selectors);
 
-test("a second press takes the step after the one that is being prepared", async ({ page }) => {
+test("further presses skip to the result of the step that is being prepared, and take the next", async ({ page }) => {
   await openLesson(page, "fill-the-buffer?act=overflow");
   await speedUp(page);
-  await clickInSlices(page, ".step-next", ".step-next");
+  await clickInSlices(page, ".step-next", ".step-next", ".step-next");
   await expect(step(page)).toContainText("Step 3 of");
   await settled(page);
   const text = await page.locator(".step-text").textContent();

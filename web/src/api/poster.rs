@@ -57,7 +57,7 @@ fn of_lesson(opening: Opening, index: &str, sizes: &[Size]) -> Result<Value, Inp
             let place = Opening { act: Some(act.id.clone()), step: step.cloned(), ..opening.clone() };
             json!({ "step": step, "parts": parts(&place) })
         };
-        let places = std::iter::once(None).chain(act.steps.iter().map(|step| Some(&step.id)));
+        let places = std::iter::once(None).chain(act.steps.iter().flat_map(|step| step.ids().map(Some)));
         json!({ "id": act.id, "places": Vec::from_iter(places.map(at)) })
     };
     let acts: Vec<Value> = opening.lesson.acts.iter().map(describe).collect();

@@ -19,6 +19,7 @@ pub struct Poster {
     text: String,
     /// The CSS color of each name in the text's `data-show` attributes.
     tones: BTreeMap<String, String>,
+    configs: Vec<String>,
     step: usize,
     steps: usize,
     button: Option<String>,
@@ -71,6 +72,7 @@ impl Poster {
             heading: page.heading,
             text: course::markdown::caption_html(&page.text, &|name| page.tones.contains_key(name).then(String::new)),
             tones: page.tones.iter().map(|(name, tone)| (name.clone(), tone.shade(Shade::Text).css())).collect(),
+            configs: page.configs,
             step: page.number,
             steps: page.count,
             button: page.next,
