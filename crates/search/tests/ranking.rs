@@ -25,7 +25,7 @@ fn entries() -> Vec<Entry> {
 /// A line of a set has the right lessons, a bar, and the query.
 #[test]
 fn a_right_lesson_is_among_the_first_three_for_85_percent_of_each_set() {
-    let (entries, mut shares) = (entries(), Vec::new());
+    let mut shares = Vec::new();
     for file in fs::read_dir("tests/queries").unwrap() {
         let path = file.unwrap().path();
         let text = fs::read_to_string(&path).unwrap();
@@ -33,10 +33,6 @@ fn a_right_lesson_is_among_the_first_three_for_85_percent_of_each_set() {
         for line in text.lines().filter(|line| !line.starts_with('#')) {
             let (right, query) = line.split_once(" | ").unwrap();
             assert!(right.split(' ').all(|slug| TEXTS[1].contains(&format!("[{slug}]"))), "{line}");
-            // Symptoms can be written before their lesson.
-            if !right.split(' ').all(|slug| entries.iter().any(|entry| entry.target.lesson() == Some(slug))) {
-                continue;
-            }
             let lessons = first_three(query);
             count += 1;
             match lessons.iter().position(|lesson| right.split(' ').any(|slug| slug == *lesson)) {
