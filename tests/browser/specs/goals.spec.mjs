@@ -55,14 +55,21 @@ for (const [name, viewport, colorScheme] of [["laptop", LAPTOP, "light"], ["phon
   });
 }
 
-test("a step done by hand asks its question, says what to watch, and then replies", async ({ page }) => {
+test("doing the next step by hand counts as its button", async ({ page }) => {
   await openLesson(page, "share-the-work");
   await button(page, "Add a consumer").click();
+  await expect(step(page)).toHaveAttribute("data-step", "helped");
+  await expect(page.locator(".step-detour")).toHaveCount(0);
+});
+
+test("a step asks its question, says what to watch, and then replies", async ({ page }) => {
+  await openLesson(page, "share-the-work");
+  await pressNext(page);
   await button(page, "A copy of every record").click();
   await pressNext(page);
   await expect(page.locator(".step-watch")).toBeVisible();
-  await expect(page.locator(".verdict, .step-result")).toHaveCount(0);
-  await expect(page.locator(".verdict")).toContainText("Not quite. That takes a different group.id");
+  await expect(step(page).locator(".verdict, .step-result")).toHaveCount(0);
+  await expect(step(page).locator(".verdict")).toContainText("Not quite. That takes a different group.id");
 });
 
 test("on a phone, a goal's card has the switch that the picture has no room for", async ({ page }) => {

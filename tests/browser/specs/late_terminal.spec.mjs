@@ -34,7 +34,7 @@ test("the terminal is requested without a click", async ({ page }) => {
 
 test("a failed download of the terminal offers a retry, on the site and in a widget", async ({ page, log }) => {
   await saveData(page);
-  for (const address of ["#/learn/move-replicas?act=big", "frame.html?lesson=move-replicas&act=big"]) {
+  for (const address of ["#/learn/move-replicas?act=big", "frame.html?lesson=move-replicas&lesson-act=big"]) {
     await page.route(TERMINAL, (route) => route.abort());
     await page.goto(address);
     await page.locator(".step[data-step] .step-next").click();

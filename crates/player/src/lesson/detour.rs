@@ -21,10 +21,7 @@ impl LessonRunner {
     pub fn perform(&mut self, player: &mut Player, action: &Action) -> Result<(), InputError> {
         match action {
             Action::Reset => self.press_reset(player)?,
-            _ if self.is_next_step(player, action) => {
-                self.skip_to_result(player);
-                self.advance(player);
-            }
+            _ if self.is_next_step(player, action) => self.take_by_hand(player),
             _ if self.goal.is_some() => self.take_turn(player, &Turn::Act(action.clone()))?,
             Action::Set(name, value) if name != views::QUERY => self.set(player, name, value)?,
             Action::Set(..) | Action::Select(_) | Action::Focus(_) => {
@@ -40,6 +37,13 @@ impl LessonRunner {
         }
         self.settle(player);
         Ok(())
+    }
+
+    /// Takes the next step at once. A control must do what it says, so a question before that step is skipped.
+    pub(super) fn take_by_hand(&mut self, player: &mut Player) {
+        self.skip_to_result(player);
+        self.is_asking = self.open_question().is_some();
+        self.advance(player);
     }
 
     /// Whether an action does what the step's button would do.

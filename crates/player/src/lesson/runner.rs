@@ -363,8 +363,7 @@ impl LessonRunner {
     pub async fn settle_in_slices(&mut self, player: &mut Player) {
         if self.has_typed_next_step(player) {
             self.seen_entry = last_entry(player);
-            self.skip_to_result(player);
-            self.advance(player);
+            self.take_by_hand(player);
             self.has_undone = false;
         }
         while self.is_goal_due(player) {
