@@ -185,16 +185,21 @@ fn open_button(dock: Option<Element>) -> Option<HtmlElement> {
     dock?.query_selector("[aria-expanded=true]").ok()??.dyn_into().ok()
 }
 
-/// Opens the inspector when something without a card of actions is selected in the cluster view.
+/// Opens the inspector when something without a card of actions is selected in the cluster view, if `is_wanted`.
 #[hook]
-pub fn use_inspector_for_selection(session: &Session, drawer: UseReducerDispatcher<DrawerState>) {
+pub fn use_inspector_for_selection(
+    session: &Session,
+    drawer: UseReducerDispatcher<DrawerState>,
+    is_wanted: Rc<dyn Fn() -> bool>,
+) {
     use_effect_with(session.clone(), move |session| {
         let (source, last) = (session.clone(), RefCell::new(session.selection()));
         let subscription = session.listen(Rate::Table, move |_| {
             let selection = source.selection();
             let is_new = last.replace(selection.clone()) != selection;
             let (view, has_cards) = source.read(|player| (player.view(), player.subject().is_playground));
-            if is_new && view == View::Cluster && selection.is_some_and(|id| !(has_cards && views::has_card(&id))) {
+            let lacks_card = selection.is_some_and(|id| !(has_cards && views::has_card(&id)));
+            if is_new && view == View::Cluster && lacks_card && is_wanted() {
                 drawer.dispatch(DrawerAction::Suggest(Some(Tab::Inspector)));
             }
         });

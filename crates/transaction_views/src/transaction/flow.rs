@@ -33,7 +33,9 @@ fn columns(layout: &mut Layout, model: &Model<'_>, area: Area) -> Area {
 }
 
 fn rows(layout: &mut Layout, model: &Model<'_>, area: Area) -> Area {
-    let cards = model.foreground.len().min(if area.height >= 330.0 { 2 } else { 1 });
+    let is_sparse = model.partitions.len() <= 1 && layout.gauge.is_none();
+    let needed_for_two = if is_sparse { 300.0 } else { 330.0 };
+    let cards = model.foreground.len().min(if area.height >= needed_for_two { 2 } else { 1 });
     let more = if model.participants.producers.len() > cards { MORE_HEIGHT + 4.0 } else { 0.0 };
     let height = more + if cards > 1 { 130.0 } else { (area.height * 0.215).clamp(62.0, 88.0) };
     let (top, mut rest) = area.split_top(height, 4.0);

@@ -29,7 +29,7 @@ pub struct PanelsProps {
 #[component]
 pub fn Panels(PanelsProps { playground, state, on_branch }: &PanelsProps) -> Html {
     let session = playground.session();
-    use_inspector_for_selection(&session, state.dispatcher());
+    use_inspector_for_selection(&session, state.dispatcher(), Rc::new(|| true));
     let panel = state.open.map(|tab| {
         let own = match tab {
             TERMINAL => html! { <Terminal session={session.clone()} has_files=true /> },

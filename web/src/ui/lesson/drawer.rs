@@ -37,7 +37,14 @@ pub fn Drawer(props: &DrawerProps) -> Html {
     let own = use_reducer_eq(DrawerState::default);
     let state = props.state.as_ref().unwrap_or(&own);
     use_suggestions(guide, &lesson, state);
-    use_inspector_for_selection(guide.session(), state.dispatcher());
+    let watched = guide.clone();
+    // A goal, or a selection that the step makes, needs the room for the picture.
+    let is_wanted = move || {
+        watched.read(|runner, player| {
+            runner.step().is_none_or(|step| step.goal.is_none() && step.select != player.subject().selection)
+        })
+    };
+    use_inspector_for_selection(guide.session(), state.dispatcher(), Rc::new(is_wanted));
     let tabs = props.tabs.clone().unwrap_or_else(|| usual_tabs(guide, &lesson));
     let session = guide.session();
     let panel = state.open.map(|tab| {

@@ -20,7 +20,7 @@ pub enum Task {
     /// Answering questions.
     Quiz(Quiz),
     /// Repairing a system.
-    Challenge(Attempt),
+    Challenge(Box<Attempt>),
     /// Explaining something.
     Prompt,
 }
@@ -86,7 +86,7 @@ pub async fn catalog() -> Result<Catalog, InputError> {
 
 fn untouched(item: &Rc<Item>) -> Result<Task, InputError> {
     Ok(match (&item.challenge, &item.prompt) {
-        (Some(_), _) => Task::Challenge(Attempt::new(Rc::clone(item))?),
+        (Some(_), _) => Task::Challenge(Box::new(Attempt::new(Rc::clone(item))?)),
         (None, Some(_)) => Task::Prompt,
         (None, None) => Task::Quiz(Quiz::new(Rc::clone(item))),
     })
