@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use course::{Choice, Control, Move, Step};
+use picture::Action;
 use views::{DETAILS, Subject, View};
 
 use super::runner::LessonRunner;
 use super::script::Script;
 use crate::annotations::Annotations;
-use crate::offered;
 use crate::player::Player;
 
 impl<'a> Script<'a> {
@@ -158,9 +158,11 @@ impl LessonRunner {
 
     /// Whether the picture has a switch for this setting, in its header or in a menu.
     pub fn has_switch(player: &Player, setting: &str) -> bool {
-        player.subject().may_adjust(setting)
-            && course::slices::at_once(player.picture_at(player.runs.position())).is_some_and(|picture| {
-                offered::switch_for(&picture, setting).is_some_and(|it| !it.actions().is_empty())
-            })
+        if !player.subject().may_adjust(setting) {
+            return false;
+        }
+        let picture = course::slices::at_once(player.picture_at(player.runs.position())).unwrap_or_default();
+        let sets = |action: &Action| matches!(action, Action::Set(name, _) if name == setting);
+        picture.controls.iter().any(|control| control.actions().into_iter().any(sets))
     }
 }
