@@ -77,8 +77,8 @@ test.describe("text and picture", () => {
     await button(page, "More settings").click();
     const original = await caption(page).innerText();
     expect(original).toContain("Java");
-    await choose(page, "Client", "librdkafka");
     await choose(page, "Partitions", "6");
+    await choose(page, "Client", "librdkafka");
     await expect(page.locator(".picture-svg")).toContainText("Partition 5");
     await expect(caption(page)).toContainText("librdkafka");
     await expect(caption(page)).not.toContainText(/\b(3|three) partitions/i);
