@@ -86,7 +86,7 @@ test.describe("widget", () => {
   });
 
   test("without its text, the play button leads through zombie-fencing", async ({ page, course }) => {
-    const widget = await course(tag('lesson="zombie-fencing" step="a" steps="none" speed="100"'));
+    const widget = await course(tag('lesson="zombie-fencing" lesson-act="wakes" steps="none" speed="100"'));
     await widget.getByRole("button", { name: "Play" }).click();
     await expect.poll(() => heard(page)).toContainEqual({ kind: "step", step: "fence", done: true });
   });

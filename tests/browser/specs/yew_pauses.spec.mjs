@@ -42,7 +42,7 @@ const button = (within, name) => within.getByRole("button", { name, exact: true 
 test("one-key-two-libraries loses no click when Yew pauses between renders", async ({ page }) => {
   await openLesson(page, "one-key-two-libraries?step=java");
   await speedUp(page);
-  await atOnce(page, button(page.locator(".figure"), "librdkafka"), page.locator(".step-next"), page.locator(".step-next"));
+  await atOnce(page, button(page.locator(".figure"), "librdkafka"), page.locator(".step-back"), page.locator(".step-next"));
   await expect(step(page)).toHaveAttribute("data-step", "librdkafka");
   await advanceTo(page, "end");
   await expect(step(page).getByRole("heading", { name: "Takeaway" })).toBeVisible();

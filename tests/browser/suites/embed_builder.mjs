@@ -30,8 +30,8 @@ test.describe("embed builder", () => {
     await reads(element, /lesson="one-key-two-libraries" lock="cluster">/);
     await controls.getByLabel("undo").check();
     await page.getByRole("radio", { name: "dark" }).check();
-    await reads(element, /lesson="one-key-two-libraries" controls="client partitions play step speed undo branch" lock="cluster" theme="dark"/);
-    await reads(page.locator(".snippet pre").nth(1), /frame\.html\?lesson=one-key-two-libraries&amp;controls=client\+partitions\+play\+step\+speed\+undo\+branch&amp;lock=cluster&amp;theme=dark/);
+    await reads(element, /lesson="one-key-two-libraries" controls="client partitions play step speed undo branch producer" lock="cluster" theme="dark"/);
+    await reads(page.locator(".snippet pre").nth(1), /frame\.html\?lesson=one-key-two-libraries&amp;controls=client\+partitions\+play\+step\+speed\+undo\+branch\+producer&amp;lock=cluster&amp;theme=dark/);
     await page.locator("logarium-widget[lock=cluster]").waitFor();
     assert.equal(opened.requestsFor("/main.wasm").length, 1, "page and preview share one module");
   });

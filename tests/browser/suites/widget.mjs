@@ -215,7 +215,7 @@ test.describe("widget", () => {
   });
 
   test("panels adds a terminal, and shows the views that other names stand for", async () => {
-    const opened = await open(page(t, '<logarium-widget lesson="grow-the-topic" panels="terminal shelf groups"></logarium-widget>'));
+    const opened = await open(page(t, '<logarium-widget scenario="grow-the-topic" panels="terminal shelf groups"></logarium-widget>'));
     const widget = opened.page.locator("logarium-widget");
     await opened.page.evaluate(() => document.querySelector("logarium-widget").seek(2));
     await widget.locator(".figure[data-view=storage] .picture-svg", { hasText: "on broker" }).waitFor();
