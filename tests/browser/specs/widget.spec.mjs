@@ -19,7 +19,8 @@ test.describe("widget", () => {
         expect([picture.width, picture.height]).toEqual([width - 2, 400]);
         const outside = await widget.locator(".time > :visible, .step-buttons, .picture-control").evaluateAll((all, frame) => all.filter((node) => {
           const { left, right, bottom } = node.getBoundingClientRect();
-          return left < frame.x || right > frame.x + frame.width || bottom > frame.y + frame.height;
+          // The next step may have removed a control since it was found.
+          return node.isConnected && (left < frame.x || right > frame.x + frame.width || bottom > frame.y + frame.height);
         }).map((node) => node.className), frame);
         expect(outside).toEqual([]);
         expect(await heightOf(widget)).toBe(frame.height);
