@@ -36,7 +36,9 @@ fn state((runner, player): &Open) -> impl PartialEq + use<> {
 
 /// What the picture and the visible settings offer that changes the run.
 fn changes((runner, player): &mut Open) -> Vec<(String, Action)> {
-    let offers = offered(&player.picture(LAPTOP).unwrap()).into_iter().map(|offer| (offer.name, offer.action));
+    let offers = offered(&player.picture(LAPTOP).expect("the view is loaded"))
+        .into_iter()
+        .map(|offer| (offer.name, offer.action));
     let mut all: Vec<_> =
         offers.filter(|(_, it)| matches!(it, Action::Run(_) | Action::Insert(_) | Action::Set(..))).collect();
     for control in runner.controls().into_iter().take(2) {
@@ -73,7 +75,7 @@ fn wander(open: &mut Open, flaws: &mut Vec<String>) -> String {
         let is_of_this_run = !page.has_diverged && page.goal.as_ref().is_none_or(|goal| goal.state != GoalState::Met);
         let names = if is_of_this_run { shown_names(&page.text) } else { Vec::new() };
         for format in FORMATS {
-            let found = check::flaws(&player.picture(format.size).unwrap(), &names);
+            let found = check::flaws(&player.picture(format.size).expect("the view is loaded"), &names);
             flaws.extend(found.iter().map(|flaw| format!("{route} ({}): {flaw}", format.name)));
         }
         player.picture(LAPTOP);
@@ -92,7 +94,9 @@ fn follow(open: &Open, flaws: &mut Vec<String>) {
         let page = runner.page(&player);
         let names = if page.has_diverged { Vec::new() } else { shown_names(&page.text) };
         flaws.extend(
-            check::flaws(&player.picture(LAPTOP).unwrap(), &names).iter().map(|flaw| format!("{route}: {flaw}")),
+            check::flaws(&player.picture(LAPTOP).expect("the view is loaded"), &names)
+                .iter()
+                .map(|flaw| format!("{route}: {flaw}")),
         );
     }
 }
@@ -100,7 +104,8 @@ fn follow(open: &Open, flaws: &mut Vec<String>) {
 pub fn check(opening: &Opening) {
     let mut flaws = Vec::new();
     for (_, act) in opening.lesson.acts.iter().enumerate().filter(|(index, act)| *index == 0 || act.deeper) {
-        let mut straight = LessonRunner::open(Opening { act: Some(act.id.clone()), ..opening.clone() }).unwrap();
+        let mut straight =
+            LessonRunner::open(Opening { act: Some(act.id.clone()), ..opening.clone() }).expect("the act opens");
         straight.1.set_reduced_motion(true);
         let mut has_next = true;
         while has_next {

@@ -11,11 +11,12 @@ const FILE: &str = include_str!("../../../../examples/my-goal.toml");
 type Open = (LessonRunner, Player);
 
 fn opening(text: &str) -> Opening {
-    Opening::of_own(&OwnLesson::read("mine", text.as_bytes()).unwrap(), &|name| Ok(scenario(name))).unwrap()
+    Opening::of_own(&OwnLesson::read("mine", text.as_bytes()).expect("the file is valid"), &|name| Ok(scenario(name)))
+        .expect("the lesson is valid")
 }
 
 fn open(text: &str) -> Open {
-    LessonRunner::open(opening(text)).unwrap()
+    LessonRunner::open(opening(text)).expect("the lesson opens")
 }
 
 fn rest((runner, player): &mut Open) -> GoalPage {
@@ -28,9 +29,9 @@ fn rest((runner, player): &mut Open) -> GoalPage {
 }
 
 fn press(open: &mut Open, name: &str) -> GoalPage {
-    let offers = offered(&open.1.picture(LAPTOP).unwrap());
+    let offers = offered(&open.1.picture(LAPTOP).expect("the view is loaded"));
     let offer = offers.iter().find(|offer| offer.name.starts_with(name)).unwrap_or_else(|| panic!("{offers:?}"));
-    open.0.perform(&mut open.1, &offer.action).unwrap();
+    open.0.perform(&mut open.1, &offer.action).expect("the action is accepted");
     rest(open)
 }
 
