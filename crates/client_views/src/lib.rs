@@ -3,6 +3,7 @@
 
 pub mod buffer;
 mod buttons;
+mod idle;
 pub mod keys;
 pub mod producer;
 pub mod topic;

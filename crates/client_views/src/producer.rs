@@ -14,7 +14,8 @@
 //! `other_forms` counts the partitions that hold its key as other bytes.
 //! Without a key: `batched` (records in the newest batch) and `produced` (bytes that count toward the next switch).
 //!
-//! Layers: `code` (the `send()` call) and `offsets` (of the records in the logs).
+//! Layers: `code` (the `send()` call), `offsets` (of the records in the logs) and `empty-partitions` (a lane for each,
+//! however many there are).
 
 mod accumulator;
 mod batch;
@@ -38,7 +39,7 @@ use viewkit::{Definition, Input, Outcome};
 use layout::Layout;
 use model::{Model, Source};
 
-pub const LAYERS: &[&str] = &["code", "offsets"];
+pub const LAYERS: &[&str] = &["code", "offsets", "empty-partitions"];
 
 pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw };
 

@@ -12,7 +12,7 @@
 //!
 //! Names: `topic:T`, `partition:T-N`, `key:K`, `keyless`, `marker:T-N`, `next:T-N` (the slot of the next record),
 //! `deleted:T-N`, `producer:NAME`, `consumer:NAME`, `position:CONSUMER`, `committed:GROUP`, `broker:N`, `rack:NAME`,
-//! `skipped` and `duplicates` (such records); by focus or selection also `lag`, `received` and `offset:N`.
+//! `skipped`, `duplicates` and `locked` (such records); by focus or selection also `lag`, `received` and `offset:N`.
 //!
 //! Facts, about the first topic shown: `topic`, `partitions`, `records`, `log_start` and `log_end` (sums over its
 //! partitions), `in_flight`, `skipped`, `duplicates`, for each consumer `position.NAME`, `lag.NAME` and `read.NAME`,
@@ -23,8 +23,8 @@
 //! A topic T that a consume-transform-produce application writes to has a badge with the number of its duplicates.
 //! Its name is `duplicates:T`, and the number is the fact `duplicates.T`.
 //!
-//! Layers: `offsets` (on records and tracks; a single log always has them), `replicas` (the followers on each broker)
-//! and `states` (the group's state and its rebalance callbacks).
+//! Layers: `offsets` (on records and tracks; a single log always has them), `replicas` (the followers on each broker),
+//! `states` (the group's state and its rebalance callbacks) and `empty-partitions` (a lane for each, however many).
 
 mod beats;
 mod brokers;
@@ -36,6 +36,7 @@ mod incidents;
 mod lanes;
 mod layout;
 mod links;
+mod locks;
 mod model;
 mod outcome;
 mod pipeline;
@@ -57,7 +58,7 @@ use viewkit::logs::RecordIds;
 use viewkit::{Definition, Input, Outcome, switches};
 pub(crate) use waits::metadata_refresh;
 
-pub const LAYERS: &[&str] = &["offsets", "replicas", "states"];
+pub const LAYERS: &[&str] = &["offsets", "replicas", "states", "empty-partitions"];
 
 pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw };
 
@@ -97,6 +98,7 @@ fn body(input: &Input<'_>) -> (Picture, Outcome) {
     tracks::draw(&mut picture, &model, &layout);
     if !model.is_scaled {
         lanes::draw_records(&mut picture, &model, &layout, &mut ids);
+        locks::draw(&mut picture, &model, &layout);
     }
     follow::draw(&mut picture, &model, &layout);
     producers::draw_bundles(&mut picture, &model, &layout, &mut ids);

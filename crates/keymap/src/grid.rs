@@ -6,7 +6,7 @@ use order::Order;
 use picture::font::{self, Face};
 use picture::{Area, Point, marks, point};
 
-use crate::outcome::Outcome;
+use crate::outcome::{Change, Outcome};
 
 /// The least distance from one row to the next.
 const PITCH_MIN: f32 = 18.0;
@@ -106,8 +106,9 @@ impl Grid {
             }
         }
         // Not every key can be named. The others keep a slim column if that leaves room for enough names.
+        // A comparison draws most keys twice, which is too dense for that.
         let sized = |key: usize| (key, width(key, 12.0, false) + if is_narrow { 3.0 } else { 6.0 });
-        let slim = if is_narrow || self.span > 1 || total > COLUMNS_MAX {
+        let slim = if is_narrow || outcome.change == Change::Comparison || self.span > 1 || total > COLUMNS_MAX {
             None
         } else {
             with_slim(outcome, room.width, &sized)

@@ -67,7 +67,8 @@ fn healthy(model: &Model<'_>) -> Outcome {
     }
     let outcome = Outcome::good("No record has been dropped").or("Nothing dropped");
     match (model.failures.is_some(), model.when_full()) {
-        (true, WhenFull::Spill) => outcome
+        (true, WhenFull::Spill) => Outcome::warning("No record is dropped, but the order changes")
+            .or("The order changes")
             .because("Refused records are set aside and sent later, so newer ones overtake them.")
             .because("Refused records are sent later, out of order."),
         (true, _) if model.is_queue() => outcome.because("Refused records are retried in order."),

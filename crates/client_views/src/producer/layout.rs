@@ -4,6 +4,7 @@ use picture::{Area, Point, point};
 use viewkit::logs::{self, Cells, Lane, Log, Overflow};
 
 use super::model::{Model, SendPhase, SendState};
+use crate::idle;
 
 const WIDTH_MAX: f32 = 1_360.0;
 const TITLE: f32 = 26.0;
@@ -38,6 +39,8 @@ pub struct Layout<'a> {
     pub title: Area,
     pub lanes: Vec<Lane<'a>>,
     pub overflow: Option<Overflow>,
+    /// The overflow holds only partitions that stay empty.
+    pub is_folded: bool,
     /// The distance between the outlets of the last station, if each lane has one.
     pub outlet_pitch: Option<f32>,
     has_buttons: bool,
@@ -55,7 +58,10 @@ impl<'a> Layout<'a> {
         let (count, gap) = (model.topic.lane_count(), if form == Form::Roomy { 5.0 } else { 3.0 });
         let room = area.height - card_height - TITLE - gap * 2.0;
         let capacity = (((room + 2.0) / LANE_MIN) as usize).clamp(2, LANES_MAX);
-        let rows = count.clamp(1, capacity);
+        let unfolded = idle::unfolded(&model.input, &model.topic).filter(|used| used.len() < capacity);
+        let unfolded = unfolded
+            .filter(|used| !matches!(model.state, SendState::Placed { partition, .. } if !used.contains(&partition)));
+        let rows = unfolded.as_ref().map_or(count.clamp(1, capacity), |used| used.len() + 1);
         let logs_height = room.min(LANE_MAX * rows as f32);
         let area = Area::around(area.center(), area.width.min(WIDTH_MAX), area.height - room + logs_height);
         let (card, below) = area.split_top(card_height, gap);
@@ -70,6 +76,7 @@ impl<'a> Layout<'a> {
             title,
             lanes: Vec::new(),
             overflow: None,
+            is_folded: unfolded.is_some(),
             outlet_pitch: None,
             has_buttons: model.input.subject.may_adjust("commands"),
         };

@@ -8,6 +8,7 @@ use viewkit::logs::{self, Lane, RecordIds};
 
 use super::layout::{Form, Layout};
 use super::model::{Model, SendPhase, SendState};
+use crate::idle;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {
     let (tone, chosen) = (model.tone, model.partition());
@@ -24,7 +25,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
         picture.add(Item::new(format!("pipe:{partition}")).with(lit));
     }
     layout.lanes.iter().for_each(|lane| picture.add(background(model, lane)));
-    layout.overflow.iter().for_each(|overflow| picture.add(overflow.item(&model.topic)));
+    if let Some(overflow) = &layout.overflow {
+        picture.add(if layout.is_folded { idle::row(overflow, &model.topic) } else { overflow.item(&model.topic) });
+    }
     for (index, lane) in existing() {
         let (number, next, [start, bend, _]) = (lane.log.number, lane.slot(lane.log.end), layout.pipe(index));
         if chosen == Some(number) && model.bundles.iter().any(|bundle| bundle.partition == number) {

@@ -61,7 +61,7 @@ fn status(model: &Model<'_>, consumer: &ConsumerSnapshot, has_body: bool) -> Sta
     let (lag, read) = (Model::lag(consumer, &model.topics), consumer.read_count);
     let (usual, processing) = model.run.starts.processing(&consumer.name, model.run.snapshot.moment);
     // Beside a single log, the track shows what is left to read.
-    let is_plain = model.topics.len() == 1 && model.topic().lane_count() == 1 && !model.input.subject.shows("offsets");
+    let is_plain = model.is_plain();
     let hindered = |word: &str| match is_plain || consumer.positions.is_empty() {
         true => Status::new(word, Tone::Warn),
         false => Status::new(format!("{word} · lag {lag}"), Tone::Warn).or(word),

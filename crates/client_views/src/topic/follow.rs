@@ -120,12 +120,13 @@ impl<'a> Followed<'a> {
     }
 }
 
-fn wordings(record: &Record, number: usize) -> [String; 4] {
+fn wordings(record: &Record, number: usize) -> [String; 5] {
     let value = record.value.as_deref().unwrap_or("null");
     let value: String = value.chars().take(24).filter(|sign| !sign.is_control()).collect();
     [
         format!("#{number}: {value}").trim_end_matches([' ', ':']).to_owned(),
-        format!("#{number} {}", font::fit(&value, 12.0, Face::Bold, 40.0)),
+        format!("#{number} {value}"),
+        format!("#{number} {}…", String::from_iter(value.chars().take(3))),
         format!("#{number}"),
         number.to_string(),
     ]

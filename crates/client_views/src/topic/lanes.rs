@@ -9,6 +9,7 @@ use viewkit::logs::{self, Lane, RecordIds};
 use super::layout::Layout;
 use super::model::Model;
 use super::{brokers, follow, producers};
+use crate::idle;
 
 pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let offline = audit::Availability::of(model.run.snapshot).unreadable;
@@ -37,7 +38,7 @@ pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layou
         let shown = layout.lanes.last().map_or(0, |lane| lane.log.number);
         let next = overflow.hidden.iter().find(|number| **number > shown).or(overflow.hidden.first());
         let page = Action::Focus(format!("{}-{}", topic.name, next.copied().unwrap_or(0)));
-        picture.add(overflow.item(topic).on_click(page));
+        picture.add(if layout.is_folded { idle::row(overflow, topic) } else { overflow.item(topic).on_click(page) });
     }
     if let Some(area) = layout.note {
         let note = format!("Positions of {} of {} groups and consumers", layout.tracks.0, model.readers.len());

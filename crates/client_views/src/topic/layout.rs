@@ -9,6 +9,7 @@ use super::model::Model;
 use super::racks::Racks;
 use super::{card, scale};
 use crate::buttons::is_listed;
+use crate::idle;
 
 /// From this width on, the clients of several partitions stand beside the logs.
 const BESIDE_MIN: f32 = 820.0;
@@ -38,6 +39,8 @@ pub struct Layout<'a> {
     /// The headings of the other topics.
     pub headings: Vec<Area>,
     pub overflow: Option<Overflow>,
+    /// The overflow holds only partitions that stay empty.
+    pub is_folded: bool,
     /// Tracks under each log, and their pitch.
     pub tracks: (usize, f32),
     /// Where to say that some tracks are left out.
@@ -70,6 +73,7 @@ struct Rows {
     tracks: usize,
     track_pitch: f32,
     has_overflow: bool,
+    is_folded: bool,
     has_note: bool,
     headings: usize,
 }
@@ -120,6 +124,7 @@ impl Rows {
             tracks: readers,
             track_pitch: TRACK_THIN,
             has_overflow: false,
+            is_folded: false,
             has_note: false,
             headings,
         };
@@ -147,6 +152,12 @@ impl Rows {
         rows
     }
 
+    /// Lanes above a row of empty partitions, if they all fit.
+    fn folded(room: f32, lanes: usize, readers: usize, has_labels: bool) -> Option<Rows> {
+        let rows = Rows::new(room - LINE - 6.0, lanes, readers, 0, has_labels);
+        (!rows.has_overflow).then_some(Rows { has_overflow: true, is_folded: true, ..rows })
+    }
+
     fn lane_height(&self) -> f32 {
         self.height + self.track_pitch * self.tracks as f32
     }
@@ -168,7 +179,11 @@ impl<'a> Layout<'a> {
         };
         let readers = model.topics.iter().filter_map(sample).max().unwrap_or(0);
         let has_labels = lanes == 1 || model.input.subject.shows("offsets");
-        let rows = |room: f32| Rows::new(room, lanes, readers, model.topics.len() - 1, has_labels);
+        let unfolded = idle::unfolded(&model.input, model.topic()).filter(|_| model.topics.len() == 1);
+        let rows = |room: f32| {
+            let folded = unfolded.as_ref().and_then(|used| Rows::folded(room, used.len(), readers, has_labels));
+            folded.unwrap_or_else(|| Rows::new(room, lanes, readers, model.topics.len() - 1, has_labels))
+        };
         let is_beside = size.width >= BESIDE_MIN && (lanes > 1 || size.height < 336.0);
         let mut layout = Layout { is_beside, is_single: lanes == 1, ..Layout::default() };
         let area = size
@@ -278,7 +293,7 @@ impl<'a> Layout<'a> {
 
     fn place_lanes(&mut self, model: &Model<'a>, rows: Rows) {
         let focus = model.input.subject.focus.as_deref().map(|focus| focus.trim_end_matches(scale::SUFFIX));
-        let focus = focus.and_then(|focus| logs::focused_topic(model.run.last, focus));
+        let focus = focus.and_then(|focus| logs::focused_topic(model.run.last, focus)).filter(|_| !rows.is_folded);
         let from_focus = focus.and_then(|(_, number)| number).map_or(0..0, |first| first..first + rows.lanes as u32);
         let tile = match model.topics.iter().map(Topic::lane_count).max() {
             _ if self.is_single => 0.0,
@@ -300,6 +315,7 @@ impl<'a> Layout<'a> {
                 self.overflow = Some(Overflow::new(next(LINE, rows.gap), topic, &numbers));
             }
         }
+        self.is_folded = rows.is_folded;
         self.note = rows.has_note.then(|| next(LINE - rows.gap, 0.0));
         self.tracks = (rows.tracks, rows.track_pitch);
         let padding = if model.input.size.is_narrow() { 5.0 } else { (rows.height * 0.12).max(6.0) };

@@ -139,6 +139,11 @@ fn writes<'a>(scenario: &'a Scenario, producer: &'a ProducerSnapshot) -> Vec<&'a
     planned.into_iter().chain(last).chain(producer.metadata.keys().map(|topic| &**topic)).collect()
 }
 
+/// Whether a consumer is subscribed to other topics only.
+pub fn ignores(consumer: &ConsumerSnapshot, topic: &str) -> bool {
+    consumer.membership.as_ref().is_some_and(|it| !it.topics.is_empty() && it.topics.iter().all(|own| &**own != topic))
+}
+
 fn reads(consumer: &ConsumerSnapshot) -> Reads<'_> {
     let subscribed = consumer.membership.iter().flat_map(|membership| &membership.topics);
     let mut reads: Reads<'_> = order::set(subscribed.map(|topic| (&**topic, None)));
@@ -236,7 +241,8 @@ impl<'a> Model<'a> {
     fn choose_colors(&mut self) {
         let are_compared =
             self.readers_of(&self.topic().log(0)).count() > 1 || !self.run.last.share_consumers.is_empty();
-        self.colors_consumers = (are_compared || self.is_scaled) && self.followed.is_none();
+        self.colors_consumers =
+            (are_compared || (self.is_scaled && !self.readers.is_empty())) && self.followed.is_none();
         if !self.colors_consumers {
             self.consumers.iter_mut().for_each(|consumer| consumer.tone = Tone::Ink);
             self.readers.iter_mut().for_each(|reader| reader.tone = Tone::Ink);
@@ -352,6 +358,16 @@ impl<'a> Model<'a> {
             Some(log.high_watermark.saturating_sub(at.position.max(log.log_start_offset)))
         });
         lags.sum()
+    }
+
+    /// Whether there is a single log, in the basic form.
+    pub fn is_plain(&self) -> bool {
+        self.topics.len() == 1 && self.topic().lane_count() == 1 && !self.input.subject.shows("offsets")
+    }
+
+    /// The consumers of a reader that have started.
+    pub fn members(&self, reader: usize) -> impl Iterator<Item = &'a ConsumerSnapshot> {
+        self.consumers.iter().filter(move |consumer| consumer.reader == reader).filter_map(|consumer| consumer.now)
     }
 
     /// Whether the user may give commands.

@@ -3,6 +3,7 @@
 use audit::{Availability, Harm};
 use engine::event::TopicPartition;
 use engine::group::GroupState;
+use engine::share::RecordState;
 use engine::snapshot::{ClientProcess, ConsumerSnapshot};
 use picture::Tone;
 use units::{agree, count};
@@ -10,10 +11,10 @@ use viewkit::logs::Log;
 use viewkit::sample::error_name;
 use viewkit::{Input, Outcome, harm};
 
-use super::model::{Model, is_share};
-use super::producers;
+use super::model::{Model, ignores, is_share};
 use super::spans::{Kind, Span};
 use super::waits::Timer;
+use super::{locks, producers};
 
 /// An unread record counts as waiting after this many microseconds, so that a steady stream does not flicker.
 const WAITING_AFTER: u64 = 1_000_000;
@@ -28,6 +29,7 @@ pub fn of<'a>(model: &Model<'a>, is_out_of_order: bool) -> Outcome {
     let outcome = unavailable(model)
         .or_else(|| failure(model))
         .or_else(|| stalled(model))
+        .or_else(|| locked(model))
         .or_else(|| model.first_unused().and_then(|_| unnoticed(model)))
         .or_else(|| harmed(model))
         .or_else(|| is_out_of_order.then(out_of_order))
@@ -47,7 +49,7 @@ pub fn of<'a>(model: &Model<'a>, is_out_of_order: bool) -> Outcome {
 pub fn switched_commit(input: &Input<'_>) -> Option<&'static str> {
     let baseline = input.baseline.filter(|it| it.snapshot.moment.time.0.abs_diff(input.now.0) < SWITCH_SHOWN)?;
     let [before, now] = [&baseline.scenario, input.run().scenario].map(|it| variation::current(it, "commit"));
-    match now.as_deref().filter(|_| now != before)? {
+    match now.as_deref().filter(|_| before.is_some() && now != before)? {
         "auto" => Some("Consumers now commit on a timer."),
         "before" => Some("Consumers now commit before they process."),
         "after" => Some("Consumers now commit after they process."),
@@ -93,7 +95,7 @@ fn stalled(model: &Model<'_>) -> Option<Outcome> {
         let mut members = model.run.snapshot.groups.iter().flat_map(|group| &group.members);
         let held = members.find(|member| member.member == membership.member)?.assigned.len();
         let (state, end) = match (wait.timer, now.process) {
-            (Timer::Metadata, _) => return None,
+            (Timer::Metadata | Timer::Lock, _) => return None,
             (Timer::Poll, _) => ("is not polling", "max.poll.interval.ms"),
             (_, ClientProcess::Crashed) => ("has crashed", "its session"),
             (_, ClientProcess::Frozen) => ("is frozen", "its session"),
@@ -109,6 +111,15 @@ fn stalled(model: &Model<'_>) -> Option<Outcome> {
     })
 }
 
+/// A member of a share group has stopped while it holds records.
+fn locked(model: &Model<'_>) -> Option<Outcome> {
+    let stopped = model.consumers.iter().filter_map(|it| it.now).filter(|now| now.process != ClientProcess::Running);
+    let (now, held) = stopped.map(|now| (now, locks::held(model, now).len())).find(|(_, held)| *held > 0)?;
+    let outcome = Outcome::warning(format!("{} {} locked", count(held, "record"), agree(held, "is", "are")));
+    let (name, them) = (model.input.subject.label(&now.name), agree(held, "it", "them"));
+    Some(outcome.because(format!("{name} has stopped, and still holds {them}.")))
+}
+
 fn harmed(model: &Model<'_>) -> Option<Outcome> {
     Harm::ALL.into_iter().find_map(|harm| {
         let cause = match harm {
@@ -116,6 +127,9 @@ fn harmed(model: &Model<'_>) -> Option<Outcome> {
             Harm::Duplicated => "The same data was written to the log again.",
             Harm::Skipped => "The group's offset moved past unprocessed data.",
             Harm::Reordered => "A later record with the same key came first.",
+            Harm::Reprocessed if !model.run.last.share_consumers.is_empty() => {
+                "What is not acknowledged is delivered again."
+            }
             Harm::Reprocessed => "The work since the last commit was repeated.",
         };
         Some(harm::outcome(model.run.audit, harm)?.because(cause))
@@ -196,10 +210,12 @@ fn unreplicated(model: &Model<'_>, logs: &[Log<'_>]) -> Option<Outcome> {
 fn unread<'a>(model: &Model<'a>, log: &Log<'a>, reader: usize) -> (u64, Option<&'a ConsumerSnapshot>) {
     let (name, owner) = (model.readers[reader].name, model.owner(log, reader));
     let mut shares = model.run.snapshot.share_partitions.iter();
-    let shared = shares.find(|share| log.is(&share.partition) && &*share.group == name).and_then(|it| it.start_offset);
+    let share = shares.find(|share| log.is(&share.partition) && &*share.group == name);
+    let delivered = share.iter().flat_map(|it| &it.in_flight).filter(|it| it.state != RecordState::Available).count();
+    let shared = share.and_then(|it| it.start_offset);
     let position = shared.or(owner.map(|(_, position)| position)).or_else(|| model.committed(name, log));
     let position = position.unwrap_or(0).max(log.start);
-    let lag = log.high_watermark.saturating_sub(position);
+    let lag = log.high_watermark.saturating_sub(position + delivered as u64);
     let next = log.records.iter().find(|entry| entry.offset == position);
     let is_fresh = lag < 3 && next.is_some_and(|entry| model.input.now.0 < entry.appended.time.0 + WAITING_AFTER);
     (
@@ -212,7 +228,7 @@ fn unread<'a>(model: &Model<'a>, log: &Log<'a>, reader: usize) -> (u64, Option<&
 fn backlog<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Outcome> {
     let mut lags = vec![(0, 0, None); model.readers.len()];
     for log in logs {
-        for reader in model.readers_of(log) {
+        for reader in model.readers_of(log).filter(|it| model.members(*it).any(|now| !ignores(now, log.topic))) {
             let ((lag, owner), (sum, most, slowest)) = (unread(model, log, reader), &mut lags[reader]);
             *sum += lag;
             if lag > *most {
@@ -234,6 +250,9 @@ fn backlog<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Outcome> {
         }
         Some((now, name)) if now.is_read_committed && is_open => format!("{name} waits for an open transaction."),
         Some((_, name)) => format!("{name} has the most left to read."),
+        None if model.members(reader).all(|now| now.is_paused && !actions::has_ended(now)) => {
+            format!("{title} is not polling.")
+        }
         None => format!("{title} has no consumer for {}.", agree(lag, "it", "them")),
     };
     let records = count(lag, "record");

@@ -1,8 +1,9 @@
 //! Whole logs as bars on one scale, for questions about how many records there are rather than which.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
+use std::ops::Range;
 
-use picture::{Area, Face, Item, Part, Picture, Shade, Swatch, Tone, font, text};
+use picture::{Area, Color, Face, Item, Part, Picture, Shade, Swatch, Tone, font, text};
 use viewkit::logs::{self, Lane};
 
 use super::layout::Layout;
@@ -14,19 +15,21 @@ pub const SUFFIX: &str = ":whole";
 pub const COUNT_WIDTH: f32 = 46.0;
 /// Bars show their single records from this many pixels each, up to so many in all.
 const TICKS: (f32, u64) = (4.0, 320);
-/// The most keys that are written on a bar.
+/// The most keys that a bar is divided between.
 const KEYS_MAX: usize = 3;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let lanes = || layout.lanes.iter().filter(|lane| lane.log.state.is_some());
     let has_ticks = lanes().map(|lane| lane.log.final_end).sum::<u64>() <= TICKS.1;
-
+    let mut has_keys = false;
     for lane in lanes() {
         let log = &lane.log;
         let bar = lane.frame(log.start.min(log.end)..log.end);
         let body = Part::rect(bar, 4.0).fill(Tone::Dim.shade(Shade::Soft));
         picture.add(Item::new(format!("bar:{}", log.name)).with(body));
-        keys(model, lane, bar).into_iter().for_each(|keys| picture.add(keys));
+        let (keys, progress) = (keys(model, lane, bar), progress(model, lane).filter(|_| layout.is_single));
+        has_keys |= keys.is_some();
+        keys.into_iter().flatten().chain(progress.into_iter().flatten()).for_each(|part| picture.add(part));
         if let Some(lag) = lag(model, lane) {
             picture.add(lag);
         }
@@ -44,21 +47,63 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
             );
         }
     }
-    picture.explain(Swatch::Filled, Tone::Dim, "Records, up to the log end offset");
+    let legend = if has_keys { "Records, by each key's recent share" } else { "Records, up to the log end offset" };
+    picture.explain(Swatch::Filled, Tone::Dim, legend);
     if let Some(tone) = picture.tone_of("lag") {
         picture.explain(Swatch::Filled, tone, "Lag, in its consumer's color");
     }
     logs::keep_name(picture, "lag", layout.logs, Tone::Warn);
 }
 
-/// The keys of a log's newest records, if they are few. Consumers need the bar for their lag.
-fn keys(model: &Model<'_>, lane: &Lane<'_>, bar: Area) -> Option<Item> {
-    let keys: BTreeSet<&str> =
-        lane.log.records.iter().map(|entry| logs::key_of(&entry.record)).collect::<Option<_>>()?;
-    let is_few = (1..=KEYS_MAX).contains(&keys.len());
-    let words = text(bar.at(0.0, 0.45).offset(6.0, 0.0), Vec::from_iter(keys).join(", ")).size(13.0).bold();
-    let is_shown = is_few && model.readers.is_empty() && bar.holds(words.bounds());
-    is_shown.then(|| Item::new(format!("keys:{}", lane.log.name)).with(words))
+/// A part of a bar, with the first wording that fits.
+fn stretch(id: String, area: Area, fill: Color, wordings: &[String]) -> Item {
+    let fits = |wording: &&String| area.height >= 16.0 && font::width(wording, 13.0, Face::Bold) + 4.0 <= area.width;
+    let label = text(area.center(), wordings.iter().find(fits).map_or("", String::as_str));
+    Item::new(id).with(Part::rect(area, 4.0).fill(fill)).with(label.size(13.0).bold().middle())
+}
+
+/// Divides a bar by each key's share of the newest records, if the keys are few. Consumers need the bar for their lag.
+fn keys(model: &Model<'_>, lane: &Lane<'_>, bar: Area) -> Option<Vec<Item>> {
+    let (log, mut counts) = (&lane.log, BTreeMap::<&str, usize>::new());
+    for entry in log.records {
+        *counts.entry(logs::key_of(&entry.record)?).or_default() += 1;
+    }
+    let mut x = bar.x;
+    let share = |(key, count): (&str, usize)| {
+        let area = Area { x, width: bar.width * count as f32 / log.records.len() as f32, ..bar };
+        let tone = model.run.keys.of(Some(key)).tone;
+        x = area.right();
+        stretch(format!("share:{}:{key}", log.name), area, tone.shade(Shade::Strong), &[key.to_owned()])
+            .named(format!("key:{key}"), tone)
+    };
+    ((1..=KEYS_MAX).contains(&counts.len()) && model.readers.is_empty())
+        .then(|| counts.into_iter().map(share).collect())
+}
+
+/// What the only group of a log has committed, and what it has read beyond that.
+fn progress<'a>(model: &Model<'a>, lane: &Lane<'a>) -> Option<[Item; 2]> {
+    let (log, [reader]) = (&lane.log, &model.readers[..]) else { return None };
+    if !reader.is_group || !model.run.last.share_consumers.is_empty() {
+        return None;
+    }
+    let within = |offset: u64| offset.max(log.start).min(log.end);
+    let (committed, owner) = (within(model.committed(reader.name, log).unwrap_or(0)), model.owner(log, 0));
+    let position = owner.map(|(_, position)| position).filter(|position| *position > 0).map_or(committed, within);
+    let tone = owner.map_or(reader.tone, |(place, _)| model.consumers[place].tone);
+    let is_twice = model.owners(log, 0).filter(|(_, other)| *other >= position).count() > 1;
+    let part = |id: &str, offsets: Range<u64>, fill: Color, words: [&str; 2]| {
+        let count = offsets.end - offsets.start;
+        let wordings = [format!("{count} {}", words[0]), format!("{count} {}", words[1]), count.to_string()];
+        let mut spans = model.spans.iter().filter(|span| span.is_in(log));
+        let is_marked = spans.any(|span| span.offsets.start < offsets.end && offsets.start < span.offsets.end);
+        stretch(format!("{id}:{}", log.name), lane.frame(offsets), fill, if is_marked { &[] } else { &wordings })
+    };
+    let middle = committed.min(position);
+    let read = if is_twice { ["read twice", "twice"] } else { ["read, not committed", "read"] };
+    Some([
+        part("done", within(0)..middle, Tone::Good.shade(Shade::Soft), ["records committed", "committed"]),
+        part("uncommitted", middle..position, tone.shade(Shade::Soft), read),
+    ])
 }
 
 /// The records that the only reader of a log has yet to read. It has no width while there are none.
@@ -72,10 +117,7 @@ fn lag<'a>(model: &Model<'a>, lane: &Lane<'a>) -> Option<Item> {
     let offsets = committed.unwrap_or(position).max(log.start).min(end)..end;
     let (count, area) = (offsets.end - offsets.start, lane.frame(offsets.clone()));
     let is_marked = model.spans.iter().any(|span| span.is_in(log) && span.offsets.end > offsets.start);
-    let wordings = [format!("lag {count}"), String::new()];
-    let wording = font::first_that_fits(&wordings, 13.0, Face::Bold, if is_marked { 0.0 } else { area.width - 6.0 });
-    let label = text(area.center(), if area.height >= 16.0 { &wording } else { "" }).size(13.0).bold().middle();
-    let item = Item::new(format!("lag:{}", log.name)).with(Part::rect(area, 4.0).fill(tone.shade(Shade::Strong)));
-    let item = item.with(label);
+    let wordings = Vec::from_iter((!is_marked).then(|| format!("lag {count}")));
+    let item = stretch(format!("lag:{}", log.name), area, tone.shade(Shade::Strong), &wordings);
     Some(if count > 0 { item.named("lag", tone) } else { item })
 }

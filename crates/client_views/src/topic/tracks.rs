@@ -1,8 +1,6 @@
 //! The tracks under a log: how far each group or consumer has read, and what it has committed.
 
 use engine::EventKind;
-use engine::share::RecordState;
-use engine::snapshot::{InFlightRecord, SharePartitionSnapshot};
 use picture::{Area, Color, Dash, Face, Icon, Item, Part, Picture, Shade, Swatch, Tone, font, marks, point, text};
 use viewkit::logs::Lane;
 
@@ -24,7 +22,6 @@ struct Track<'a, 'b> {
     /// Who is at which offset: a consumer's name and label, or those of a share group.
     position: Option<(&'a str, &'a str, u64)>,
     committed: Option<u64>,
-    share: Option<&'a SharePartitionSnapshot>,
     /// The latest stretch that the reader skipped or repeated. A log that is drawn to scale labels that itself.
     span: Option<&'b Span<'a>>,
     skipped: Vec<&'b Span<'a>>,
@@ -40,7 +37,7 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
         }
     }
     // Stems pass behind the tracks above their own.
-    tracks.iter().for_each(|track| picture.add(track.bar(model)));
+    tracks.iter().for_each(|track| picture.add(track.bar()));
     tracks.iter().filter_map(Track::stem).for_each(|stem| picture.add(stem));
     for track in &tracks {
         let marks = track.marks();
@@ -81,18 +78,7 @@ impl<'a, 'b> Track<'a, 'b> {
         let spans = || model.spans.iter().filter(|span| span.reader == Some(place) && span.is_in(log));
         let span = spans().next_back().filter(|_| !model.is_scaled);
         let skipped = spans().filter(|span| span.kind.is_unread() && span.offsets.end > lane.first()).collect();
-        Track {
-            lane,
-            reader,
-            span,
-            skipped,
-            key: format!("{}:{place}", log.name),
-            area,
-            tone,
-            position,
-            committed,
-            share,
-        }
+        Track { lane, reader, span, skipped, key: format!("{}:{place}", log.name), area, tone, position, committed }
     }
 
     fn is_labelled(&self) -> bool {
@@ -105,7 +91,7 @@ impl<'a, 'b> Track<'a, 'b> {
     }
 
     /// Solid under what was read, and dotted over the lag. It holds the names of the marks that are missing.
-    fn bar(&self, model: &Model<'_>) -> Item {
+    fn bar(&self) -> Item {
         let (y, left, end) = (self.area.center().y, self.area.x + 4.0, self.x(self.lane.log.end));
         let reached = self.position.map_or(left, |(.., offset)| self.x(offset));
         let width = if self.is_labelled() { 5.0 } else { 3.0 };
@@ -122,7 +108,7 @@ impl<'a, 'b> Track<'a, 'b> {
         read.push(stretch(from, reached));
         let opacity = if self.position.is_some() { 1.0 } else { 0.0 };
         let mut item = Item::new(format!("track:{}", self.key)).with(Part::rect(self.area, 0.0));
-        item = item.with(lag.opacity(opacity)).with_all(read).with_all(self.acquired(model));
+        item = item.with(lag.opacity(opacity)).with_all(read);
         if self.position.is_none() {
             item = item.named(format!("position:{}", self.reader.name), self.tone);
         }
@@ -130,25 +116,6 @@ impl<'a, 'b> Track<'a, 'b> {
             item = item.named(format!("committed:{}", self.reader.name), self.tone);
         }
         item
-    }
-
-    /// In a share group, a bar under each record that is locked, in the color of the member that holds it.
-    fn acquired(&self, model: &Model<'_>) -> Vec<Part> {
-        let records = self.share.into_iter().flat_map(|share| &share.in_flight);
-        let visible = records.filter(|record| (self.lane.first()..self.lane.log.end).contains(&record.offset));
-        let bar = |record: &InFlightRecord| {
-            let mut members = model.run.snapshot.share_consumers.iter();
-            let holder = members.find(|member| Some(&member.member) == record.member.as_ref());
-            let holder = holder.and_then(|holder| model.consumers.iter().find(|each| each.name == &*holder.name));
-            let tone = match record.state {
-                RecordState::Available => return None,
-                RecordState::Acquired => holder.map_or(self.tone, |holder| holder.tone),
-                RecordState::Acknowledged | RecordState::Archived => Tone::Wire,
-            };
-            let slot = self.lane.slot(record.offset);
-            Some(Part::line([slot.at(0.1, 1.0).offset(0.0, 2.0), slot.at(0.9, 1.0).offset(0.0, 2.0)], tone, 3.0))
-        };
-        visible.filter_map(bar).collect()
     }
 
     /// The arrow from a labelled position up to the record that is read next.

@@ -1,4 +1,4 @@
-//! What clients and brokers wait for: a metadata refresh, the end of a session, or `max.poll.interval.ms`.
+//! What clients and brokers wait for: a metadata refresh, the end of a session or a record lock, or `max.poll.interval.ms`.
 
 use engine::event::WarningReason;
 use engine::group::{GroupEvent, GroupType};
@@ -10,16 +10,19 @@ use viewkit::{Countdown, Input};
 
 use super::card::Status;
 use super::model::Model;
-use super::producers;
+use super::{locks, producers};
 
 /// The default of `metadata.max.age.ms`, of its librdkafka counterpart, and of `max.poll.interval.ms`.
 const FIVE_MINUTES_MS: u64 = 300_000;
+/// A timeout is near within this many microseconds.
+const NEAR: u64 = 60_000_000;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Timer {
     Metadata,
     Session,
     Poll,
+    Lock,
 }
 
 pub struct Wait {
@@ -31,13 +34,14 @@ pub struct Wait {
 
 impl Wait {
     fn new(timer: Timer, name: &str, since: Time, until: Time) -> Wait {
-        Wait { timer, id: format!("{}:{name}", ["metadata", "session", "poll"][timer as usize]), since, until }
+        Wait { timer, id: format!("{}:{name}", ["metadata", "session", "poll", "lock"][timer as usize]), since, until }
     }
 
     pub fn countdown(&self) -> Countdown<'_> {
         let what: &[&str] = match self.timer {
             Timer::Metadata => &["Metadata refresh", "Refresh"],
             Timer::Session => &["Session expires", "Timeout"],
+            Timer::Lock => &["Lock expires", "Timeout"],
             Timer::Poll => &["max.poll.interval.ms expires", "Poll timeout", "Timeout"],
         };
         Countdown { id: &self.id, what, since: self.since, until: self.until }
@@ -117,7 +121,9 @@ fn session(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Wait> {
         ) => client == name,
         _ => false,
     });
-    Some(Wait::new(Timer::Session, name, stop.map_or(Time::ZERO, |event| event.moment.time), until))
+    let lock = locks::held(model, consumer).iter().filter_map(|record| record.locked_until).min();
+    let (timer, until) = lock.filter(|lock| *lock < until).map_or((Timer::Session, until), |lock| (Timer::Lock, lock));
+    Some(Wait::new(timer, name, stop.map_or(Time::ZERO, |event| event.moment.time), until))
 }
 
 /// The poll timeout of a member that will not be back in time.
@@ -136,7 +142,9 @@ fn poll(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Wait> {
         None => last_poll(model, consumer)?.0.saturating_add(limit),
     };
     let is_pending = model.input.now.0 < until && until <= back;
-    is_pending.then(|| Wait::new(Timer::Poll, name, Time(until.saturating_sub(limit)), Time(until)))
+    // The plainest form has not introduced groups, so a pause is only a pause until the timeout is near.
+    let is_distant = consumer.is_paused && model.is_plain() && until > model.input.now.0 + NEAR;
+    (is_pending && !is_distant).then(|| Wait::new(Timer::Poll, name, Time(until.saturating_sub(limit)), Time(until)))
 }
 
 /// When a consumer left `poll()`: to process its latest records, or because it stopped polling while it was idle.

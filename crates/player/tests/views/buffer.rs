@@ -142,7 +142,8 @@ fn a_broker_with_a_slow_disk_is_marked() {
 fn keeping_refused_records_looks_better_than_dropping_them() {
     let outcome = |step| facts(&mut at_step("blocked-send", step).1, ["outcome.severity", "outcome.headline"]);
     assert_eq!(outcome("drop"), ["bad", "1,020 records were dropped"]);
-    assert_eq!([outcome("retry"), outcome("spill")], [["good", "No record has been dropped"]; 2]);
+    assert_eq!(outcome("retry"), ["good", "No record has been dropped"]);
+    assert_eq!(outcome("spill"), ["warning", "No record is dropped, but the order changes"]);
 }
 
 #[test]

@@ -174,3 +174,32 @@ fn skipped_records_have_no_trail() {
 fn an_offset_out_of_range_is_shown() {
     assert_eq!(picture_at("log-not-queue", "too-late").facts["outcome.headline"], "Offset was reset");
 }
+
+#[test]
+fn many_empty_partitions_share_a_row_until_details_are_on() {
+    let label = |picture: &Picture| picture.item("more-partitions").and_then(|item| item.label.clone());
+    assert_eq!(label(&picture_at("key-bytes", "int32")).as_deref(), Some("8 empty partitions"));
+    let (_, mut player) = at_step("first-offset", "unnoticed");
+    assert_eq!(label(&player.picture(LAPTOP).expect("a picture")).as_deref(), Some("7 empty partitions"));
+    player.perform(&Action::Show("details".to_owned(), "on".to_owned())).expect("an option is never refused");
+    assert_eq!(label(&frames(&mut player, LAPTOP).pop().expect("a picture")), None);
+}
+
+#[test]
+fn a_log_to_scale_is_divided_by_key_or_at_the_committed_offset() {
+    let width = |picture: &Picture, id: &str| picture.item(id).expect(id).bounds().width;
+    let skew = picture_at("order-per-key", "skew");
+    assert!(width(&skew, "share:orders-2:US") > 0.8 * width(&skew, "bar:orders-2"));
+    let ahead = picture_at("revoked-or-lost", "uncommitted");
+    assert!((width(&ahead, "uncommitted:orders-0") / width(&ahead, "done:orders-0") - 0.4).abs() < 0.01);
+}
+
+#[test]
+fn a_locked_record_names_its_holder() {
+    for (step, holder) in [("frozen", "A"), ("lock", "B")] {
+        let picture = picture_at("share-the-work", step);
+        let locked = picture.items.iter().filter(|item| item.tone_as("locked").is_some());
+        let labels = Vec::from_iter(locked.filter_map(|item| item.label.clone()));
+        assert_eq!(labels, [format!("Offset 1: locked by Worker {holder}")]);
+    }
+}

@@ -1,0 +1,34 @@
+//! Folds the partitions that stay empty into one row, unless the layer `empty-partitions` is on.
+
+use picture::{Face, Item, font, text};
+use viewkit::Input;
+use viewkit::logs::{Overflow, Topic};
+
+/// Fewer empty partitions than this keep their lanes.
+const FOLDED_MIN: usize = 6;
+
+/// The partitions that keep a lane, if the others are folded. Which ones get records could answer an open prediction,
+/// and a user with buttons can write to any of them.
+pub fn unfolded(input: &Input<'_>, topic: &Topic<'_>) -> Option<Vec<u32>> {
+    let subject = input.subject;
+    if subject.shows("empty-partitions") || !input.shows_future || crate::buttons::has_any(subject) {
+        return None;
+    }
+    let used = Vec::from_iter((0..topic.lane_count() as u32).filter(|number| topic.log(*number).final_end > 0));
+    (!used.is_empty() && used.len() + FOLDED_MIN <= topic.lane_count()).then_some(used)
+}
+
+/// The row of the folded partitions, which names them if there is room.
+pub fn row(folded: &Overflow, topic: &Topic<'_>) -> Item {
+    let mut item = folded.item(topic);
+    let existing = folded.hidden.iter().filter(|number| (**number as usize) < topic.partition_count());
+    let names = Vec::from_iter(existing.map(|number| format!("P{number}")));
+    if names.is_empty() {
+        return item;
+    }
+    let count = units::count(names.len(), "empty partition");
+    let wordings = [format!("{count}: {}", units::list(&names)), count.clone()];
+    let wording = font::first_that_fits(&wordings, 12.0, Face::Sans, folded.area.width - 20.0);
+    item.parts.truncate(1);
+    item.with(text(folded.area.at(0.0, 0.5).offset(10.0, 0.0), wording).size(12.0).dim()).label(count)
+}
