@@ -8,6 +8,9 @@
 //! the group leader), `states` (the names of states and callbacks) and `future` (bars for the whole time bar and their
 //! sums, in place of the last minute). The option `headline` is `stopped`, `moved` or `unread`.
 //!
+//! Layers that are drawn only where named: `caches` (lost by the latest moves), `cleared-caches` (lost by any
+//! revocation), `turns` (tiles land one at a time) and `applications` (each label needs every partition).
+//!
 //! Names: `records`, `records:TOPIC-N`, `heartbeats`, `heartbeat:NAME`, `countdown`,
 //! `consumer:NAME`, `partition:TOPIC-N` (its tile), `bar:TOPIC-N`, `coordinator`, `state`, `barrier` (classic
 //! groups), `unowned` (the partitions in transit) and `history` (the bars and their total).
@@ -22,10 +25,12 @@
 //! are not being read, and `backlog` the records that wait. `idle` names the first member without a partition, and
 //! `last.taken` counts the partitions that the latest change took from running members. `poll_timeouts` and `emptied`
 //! count how often a member has exceeded `max.poll.interval.ms`, and how often the last member has gone.
+//! `running` counts the members that are alive and polling.
 
 mod arrangement;
 pub mod assignments;
 mod barrier;
+mod caches;
 mod cards;
 mod header;
 mod heartbeats;
@@ -51,27 +56,39 @@ use std::rc::Rc;
 use engine::group::{ClientMemberState, GroupEvent, GroupState};
 use engine::{EventKind, Time};
 use picture::{Area, Picture};
-use viewkit::{Beat, Definition, Input, Outcome, Trace};
+use viewkit::{Beat, Definition, Input, Outcome, Subject, Trace};
 
 use crate::ownership::{self, Aspect, Backlog, FUTURE, Kind, Measure, Pace, Roster, switches};
 use layout::Layout;
 pub(crate) use model::Model;
 
-const PACE: Pace = Pace { handover: 1_000, other: 450, is_key: |kind| kind != Kind::Other };
+const PACE: Pace = Pace { handover: 1_000, other: 450, turn: None, is_key: |kind| kind != Kind::Other };
 
-const HEARTBEATS: &str = "heartbeats";
+pub(crate) const HEARTBEATS: &str = "heartbeats";
 const HISTORY: &str = "history";
 const EPOCHS: &str = "epochs";
 const STATES: &str = "states";
-pub const LAYERS: &[&str] = &[HEARTBEATS, HISTORY, EPOCHS, STATES, FUTURE];
+const CACHES: &str = "caches";
+const CLEARED_CACHES: &str = "cleared-caches";
+const TURNS: &str = "turns";
+const APPLICATIONS: &str = "applications";
+pub const LAYERS: &[&str] = &[HEARTBEATS, HISTORY, EPOCHS, STATES, FUTURE, CACHES, CLEARED_CACHES, TURNS, APPLICATIONS];
+/// The layers that "Details" turns on. The others are not true of every group.
+const DETAIL_LAYERS: &[&str] = &[HEARTBEATS, HISTORY, EPOCHS, STATES, FUTURE];
 
 pub const DEFINITION: Definition =
     Definition { keeps: |event| ownership::keeps(event) || lookup::keeps(event), beats, has_clock: true, draw };
+
+/// Whether a layer was asked for by name, and not as one of all.
+fn is_named(subject: &Subject, layer: &str) -> bool {
+    subject.layers.as_ref().is_some_and(|named| named.len() < LAYERS.len() && named.iter().any(|name| name == layer))
+}
 
 fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     // Without epochs and states, little changes between handovers, so the clock hardly stops.
     let has_details = trace.subject.shows(STATES) || trace.subject.shows(EPOCHS);
     let pace = if has_details { PACE } else { Pace { handover: 700, other: 100, ..PACE } };
+    let pace = Pace { turn: is_named(trace.subject, TURNS).then_some(500), ..pace };
     if Aspect::of(trace.subject) == Aspect::Coordinator { lookup::beats(trace) } else { ownership::beats(trace, pace) }
 }
 
@@ -87,7 +104,7 @@ fn draw(input: &Input<'_>) -> Picture {
     }
     controls.extend(switches::variations(input));
     controls.extend(switches::headline(input, Measure::chosen(input.subject), Some("Being read now")));
-    viewkit::header::above(input, controls, LAYERS, &|input| {
+    viewkit::header::above(input, controls, DETAIL_LAYERS, &|input| {
         switches::with_values(input, &|input| draw_members(input, group, aspect))
     })
 }
@@ -112,11 +129,9 @@ fn draw_members<'a>(input: &Input<'a>, group: &'a str, aspect: Aspect) -> (Pictu
         heartbeats::draw(&mut picture, &model, &layout);
     }
     header::draw(&mut picture, &model, &layout);
-    // Countdowns choose their places before the barrier's label does, but are painted over its line.
+    // Countdowns choose their places before the barrier's label does, but are painted over its line and the trails.
     let mut countdowns = Picture::new(input.size);
     let taken = waits::draw(&mut countdowns, &model, layout.waits, &layout.cards, "");
-    barrier::draw(&mut picture, &model, &layout, &taken);
-    countdowns.items.into_iter().for_each(|item| picture.add(Rc::unwrap_or_clone(item)));
     cards::draw(&mut picture, &model, &layout);
     menu::add_button(&mut picture, &model, layout.add);
     picture.controls.extend(countdowns.controls);
@@ -129,6 +144,8 @@ fn draw_members<'a>(input: &Input<'a>, group: &'a str, aspect: Aspect) -> (Pictu
     let slots = tiles::Slots::new(&model, &layout);
     tiles::draw(&mut picture, &model, &layout, &slots);
     transit::draw(&mut picture, &model, &layout, &slots);
+    barrier::draw(&mut picture, &model, &layout, &taken);
+    countdowns.items.into_iter().for_each(|item| picture.add(Rc::unwrap_or_clone(item)));
     let shown = model.members.iter().filter(|member| member.has_started || input.shows_future);
     ownership::explain(&mut picture, &roster, &shown.map(|member| member.place).collect::<Vec<_>>());
     picture.summary = summary(&model);
@@ -187,6 +204,8 @@ fn add_facts(picture: &mut Picture, model: &Model<'_>) {
     picture.fact("split", split(model));
     add_balance_facts(picture, model);
     picture.fact("members", model.group.map_or(0, |group| group.members.len()));
+    let joined = model.members.iter().filter(|member| member.record.is_some());
+    picture.fact("running", joined.filter(|member| member.client.is_running() && !member.client.is_paused).count());
     picture.fact("partitions", model.ledger.count());
     picture.fact("owned", model.owned_count());
     picture.fact("unowned", unowned.len());

@@ -2,10 +2,10 @@
 //!
 //! Runs and changes of membership are numbered from 1.
 //!
-//! Layers: `future` (the axis spans the time bar, not only what has happened) and `counts` (the other measures under
-//! each total). The option `headline` is `stopped`, `moved` or `unread`.
+//! Layers: `future` (the axis spans the time bar, not only what has happened), `counts` (the other measures under
+//! each total) and `heartbeats`. The option `headline` is `stopped`, `moved` or `unread`.
 //!
-//! Names: `records`, `countdown`,
+//! Names: `records`, `countdown`, `heartbeats`,
 //! `run:N`, `total:N` (that run's totals), `unowned` (all totals), `change:N`, `consumer:NAME` and
 //! `bar:TOPIC-N`.
 //!
@@ -16,6 +16,7 @@
 //! "2 partitions × 3.0 s".
 
 mod callout;
+mod heartbeats;
 mod ruler;
 mod side;
 mod totals;
@@ -24,17 +25,21 @@ use engine::Time;
 use picture::{Action, Area, Dash, Face, Item, Part, Picture, Tone, font, point, text};
 use viewkit::{Definition, Input, Outcome, header};
 
-use crate::group::{self, Model, outcome, waits};
+use crate::group::{self, HEARTBEATS, Model, outcome, waits};
 use crate::ownership::{self, Axis, Bars, FUTURE, Inflow, Kind, Measure, Pace, Roster, switches};
 use side::Side;
 
-const PACE: Pace = Pace { handover: 120, other: 40, is_key: Kind::is_pinned };
+const PACE: Pace = Pace { handover: 120, other: 40, turn: None, is_key: Kind::is_pinned };
 
 const COUNTS: &str = "counts";
-pub const LAYERS: &[&str] = &[FUTURE, COUNTS];
+pub const LAYERS: &[&str] = &[FUTURE, COUNTS, HEARTBEATS];
 
-pub const DEFINITION: Definition =
-    Definition { keeps: ownership::keeps, beats: |trace| ownership::beats(trace, PACE), has_clock: true, draw };
+pub const DEFINITION: Definition = Definition {
+    keeps: |event| ownership::keeps(event) || heartbeats::sender(event).is_some(),
+    beats: |trace| ownership::beats(trace, PACE),
+    has_clock: true,
+    draw,
+};
 
 /// The height of the pins and ticks above the runs.
 const RULER: f32 = 32.0;
@@ -131,7 +136,9 @@ fn draw_runs(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
             let is_waiting = !waits::draw(&mut picture, model, room, &[], &format!("{}:", side.number)).is_empty();
             line = if is_waiting { rest } else { line };
         }
-        picture.add(title(input, side, line));
+        let title = title(input, side, line);
+        let spare = line.split_left(title.bounds().width, 8.0).1;
+        picture.add(title);
         inline.into_iter().for_each(|totals| picture.add(totals));
         let (id, ledger, now) = (format!("bars{}", side.number), side.ledger, input.now);
         let bars = Bars { id: &id, ledger, roster: &roster, axis, area: rows, now, shows_future: false, avoids: None };
@@ -141,6 +148,9 @@ fn draw_runs(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
             &ledger.measured(Measure::Unread, axis.from, Time::MAX, now).products()[0],
         );
         draw_bars(&mut picture, input, side, bars);
+        if input.subject.shows(HEARTBEATS) {
+            heartbeats::draw(&mut picture, model, &bars, spare);
+        }
     }
     match layout.panel {
         Some(panel) => totals::panel(&mut picture, input, &roster, &sides, panel),

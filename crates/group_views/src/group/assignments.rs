@@ -244,7 +244,7 @@ impl Lane<'_> {
                 Some(_) => (Look::Owned(position.tone), "assigned"),
             };
             let inscription =
-                TileLabel { partition: &partition, short, has_one_topic: plan.topics.len() == 1, note: None };
+                TileLabel { partition: &partition, short, has_one_topic: plan.topics.len() == 1, topic, note: None };
             let mut tile = tiles::inscribed(&inscription, area, look);
             // In a share group, a partition has a tile on the card of each of its consumers.
             if self.outcome.owners(own).next() != position.member {

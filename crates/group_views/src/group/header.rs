@@ -63,7 +63,7 @@ fn badge(model: &Model<'_>, layout: &Layout) -> Item {
     }
     let (title, size) = if layout.is_narrow { ("Coordinator", 12.0) } else { ("Group coordinator", 14.0) };
     let title = text(layout.hub.center().offset(10.0, 0.0), title).size(size).bold().middle();
-    let crown = Part::icon(Icon::Crown, title.at.offset(-title.width() / 2.0 - 8.0, 0.0), size + 2.0, Tone::Warn);
+    let crown = Part::icon(Icon::Crown, title.at.offset(-title.width() / 2.0 - 8.0, 0.0), size + 2.0, Tone::Ink);
     let body = Part::rect(layout.hub, 9.0).fill(Tone::Panel).stroke(Tone::Wire, 1.0);
     menu::for_group(item.with(body).with(crown).with(title).label("Group coordinator"), model)
 }
@@ -96,7 +96,11 @@ fn coordinator(model: &Model<'_>, layout: &Layout, area: Area) -> Item {
     let mut details = vec![
         join(&[group.clone(), count.clone(), assignor.clone(), round(model)]),
         join(&[count.clone(), assignor.clone(), round(model)]),
-        join(&[count.clone(), assignor]),
+        join(&[round(model).or(count.clone()), assignor]),
+        join(&[
+            round(model).or(count.clone()),
+            model.group.map(|group| group.assignor.to_string()).filter(|name| !name.is_empty()),
+        ]),
         join(&[group, count.clone()]),
         join(&[Some(name.to_owned()), count.clone()]),
         count.unwrap_or_default(),
@@ -115,7 +119,7 @@ fn coordinator(model: &Model<'_>, layout: &Layout, area: Area) -> Item {
     let title = text(area.at(0.0, 0.5).offset(24.0, 0.0), title).size(size).bold();
     let detail = font::first_that_fits(&details, 13.0, Face::Sans, room - title.width() - 2.0);
     let detail = text(title.at.offset(title.width() + 2.0, 0.5), detail).dim();
-    let crown = Part::icon(Icon::Crown, area.at(0.0, 0.5).offset(9.0, 0.0), 17.0, Tone::Warn);
+    let crown = Part::icon(Icon::Crown, area.at(0.0, 0.5).offset(9.0, 0.0), 17.0, Tone::Ink);
 
     let item = Item::new("coordinator").with(crown).with(title).with(detail).named("coordinator", Tone::Ink);
     menu::for_group(item.label(label), model)

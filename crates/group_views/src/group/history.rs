@@ -63,7 +63,7 @@ fn sums(model: &Model<'_>) -> Vec<String> {
     let (total, last) = (cost(Time::ZERO), cost(model.latest_change()));
     let ([long, short], [last_long, last_short]) = (total.equations(), last.equations());
     match last.micros {
-        _ if total.stopped == 0 => Vec::new(),
+        _ if total.micros == 0 => Vec::new(),
         micros if micros == 0 || micros == total.micros => {
             vec![format!("Without an owner: {long}"), format!("No owner: {short}"), short]
         }

@@ -8,7 +8,9 @@ use engine::snapshot::GroupSnapshot;
 use viewkit::Input;
 
 use super::member::{self, Member};
-use crate::ownership::{Activity, Axis, Backlog, FUTURE, Kind, Ledger, Roster, Row, Span, activities, backlogs};
+use crate::ownership::{
+    Activity, Axis, Backlog, FUTURE, Kind, Ledger, Roster, Row, Span, TOGETHER, activities, backlogs,
+};
 
 /// Members beyond this many get no card.
 const CARDS_MAX: usize = 240;
@@ -87,6 +89,7 @@ impl<'a> Model<'a> {
         let mut members = member::all(&model);
         model.partitions = model.ledger.rows.iter().map(|row| model.locate(row, &members)).collect();
         model.distribute(&mut members);
+        model.hold_back(&mut members);
         model.find_readers(&members);
         let mut takes_part = vec![false; members.len()];
         let on_axis = model.activities.iter().filter(|activity| model.axis.holds(activity.time()));
@@ -100,6 +103,21 @@ impl<'a> Model<'a> {
         members.truncate(CARDS_MAX);
         model.members = members;
         model
+    }
+
+    /// While tiles land one at a time, the last of those just assigned are still in transit.
+    fn hold_back(&mut self, members: &mut [Member<'_>]) {
+        let Some(cue) = self.input.cue.filter(|cue| cue.phase > 0) else { return };
+        let start = Time(self.input.now.0.saturating_sub(TOGETHER));
+        let gets = self.past().iter().filter(|activity| activity.kind == Kind::Gets && activity.time() >= start);
+        let assigned = gets.flat_map(|activity| activity.partitions);
+        let mut rows: Vec<usize> = assigned.filter_map(|partition| self.ledger.place(partition)).collect();
+        rows.order();
+        for row in rows.into_iter().rev().take(cue.phase.into()) {
+            let gap = self.ledger.rows[row].within(start, self.input.now).iter().find(|span| span.owner.is_none());
+            self.partitions[row] = Ownership { unowned_since: gap.map(|gap| gap.from), ..Ownership::default() };
+            members.iter_mut().for_each(|member| member.held.retain(|held| *held != row));
+        }
     }
 
     fn drop_departed(&self, members: &mut Vec<Member<'_>>) {

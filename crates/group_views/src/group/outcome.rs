@@ -99,7 +99,7 @@ fn present(model: &Model<'_>) -> Outcome {
         _ if total == 0 => {
             return Outcome::warning("There is nothing to read").because("The group's topics do not exist.");
         }
-        0 => return reading(model),
+        0 => return shortfall(model).unwrap_or_else(|| reading(model)),
         all if all == total => Outcome::warning("No partition is being read"),
         some => Outcome::warning(format!("{} {} not being read", count(some, "partition"), agree(some, "is", "are")))
             .or(format!("{} not read", count(some, "partition"))),
@@ -119,6 +119,26 @@ fn expelled(model: &Model<'_>, member: &Member<'_>) -> Option<Outcome> {
         None => return None,
     };
     Some(Outcome::warning(format!("{name} is out of the group")).or("A consumer is out").because(cause))
+}
+
+/// The application that reads the fewest partitions, unless it reads all. Labels such as "Billing 1" and "Billing 2"
+/// are one application.
+fn shortfall(model: &Model<'_>) -> Option<Outcome> {
+    if !super::is_named(model.input.subject, super::APPLICATIONS) {
+        return None;
+    }
+    let is_suffix = |sign: char| sign.is_ascii_digit() || matches!(sign, ' ' | '-');
+    let application = |member: &Member<'_>| model.roster.label(member.place).trim_end_matches(is_suffix);
+    let started = || model.members.iter().filter(|member| member.has_started);
+    let held = |name: &str| started().filter(|own| application(own) == name).map(|own| own.held.len()).sum::<usize>();
+    let name = started().rev().map(application).min_by_key(|name| held(name))?;
+    let (read, total) = (held(name), model.ledger.count());
+    (read < total).then(|| {
+        Outcome::warning(format!("{name} reads {read} of {}", count(total, "partition")))
+            .or(format!("{name} misses records"))
+            .because("It shares its group.id with another application.")
+            .because("It shares its group.id.")
+    })
 }
 
 fn reading(model: &Model<'_>) -> Outcome {
@@ -213,6 +233,7 @@ fn handover(model: &Model<'_>, rows: &[usize]) -> [String; 2] {
             "A consumer has to load each partition that it is assigned before it reads.",
             "Consumers are loading their partitions.",
         ],
+        () if model.input.cue.is_some_and(|cue| cue.phase > 0) => ["Partitions are being assigned."; 2],
         () if model.state() == GroupState::Stable
             && places().all(|place| place.unowned_since.is_none() && place.destination.is_none()) =>
         {

@@ -49,7 +49,9 @@ fn activity(model: &Model<'_>, member: &Member<'_>) -> Status {
             }
             0 if model.group.is_none() => plain(["Looking for the coordinator", "No coordinator", "Joining"]),
             0 if member.record.is_none() => plain(["Joining the group", "Joining"]),
-            0 if model.state() != GroupState::Stable => plain(["Waiting for an assignment", "Waiting"]),
+            0 if model.state() != GroupState::Stable || !member.target.is_empty() => {
+                plain(["Waiting for an assignment", "Waiting"])
+            }
             0 => plain(["Idle: it has no partition", "Idle"]),
             count => plain([&format!("Reads {}", units::count(count, "partition")), "Reading"]),
         })

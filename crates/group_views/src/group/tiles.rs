@@ -5,6 +5,7 @@ use engine::event::TopicPartition;
 use engine::order::Order;
 use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Text, Tone, font, point, text};
 
+use super::caches;
 use super::layout::Layout;
 use super::model::Model;
 use crate::ownership::{Aspect, Inflow, Measure, unowned};
@@ -30,6 +31,8 @@ pub struct TileLabel<'a> {
     /// "P3"; with several topics "o-3" for `orders-3`.
     pub short: String,
     pub has_one_topic: bool,
+    /// The place of its topic among those of the group, which decides the shape of its corners.
+    pub topic: usize,
     /// "28 unread", "from A". It is left out where it does not fit.
     pub note: Option<String>,
 }
@@ -41,6 +44,7 @@ impl<'a> TileLabel<'a> {
             partition: &ledger.rows[row].partition,
             short: ledger.short(row),
             has_one_topic: ledger.has_one_topic(),
+            topic: ledger.topic_place(row),
             note: model.pile(row).map(|count| format!("{} unread", units::grouped(count))),
         }
     }
@@ -113,7 +117,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
         let (tone, name) = (model.roster.tone(member.place), model.roster.names[member.place]);
         let mut outlines = Vec::new();
         for (index, &(row, content)) in slots.iter().enumerate() {
-            let Some((area, lane)) = layout.slot(card, index).map(|slot| layout.split_slot(slot)) else { continue };
+            let Some(mut slot) = layout.slot(card, index) else { continue };
+            if content != Content::Due {
+                slot = caches::draw(picture, model, member.place, row, slot);
+            }
+            let (area, lane) = layout.split_slot(slot);
             if let Some(lane) = lane.filter(|_| content != Content::Due) {
                 inflow(model, member.place, row, area, lane).draw(picture, model.input.now);
             } else if let Some(lane) = lane {
@@ -131,8 +139,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
                 continue;
             }
             let dash = if area.height < 16.0 { Dash::Solid } else { Dash::Dashed };
-            let edge = Part::rect(area, radius(area)).stroke(tone.shade(Shade::Vivid), 1.0).dash(dash);
             let mut inscription = TileLabel::of(model, row);
+            let edge = Part::rect(area, radius(&inscription, area)).stroke(tone.shade(Shade::Vivid), 1.0).dash(dash);
             inscription.note.take_if(|_| content == Content::Due);
             let words = labels(&inscription, area, false).map(|label| label.tone(tone));
             let id = format!("slot:{}@{name}", model.ledger.rows[row].partition);
@@ -204,8 +212,8 @@ fn resting(model: &Model<'_>, layout: &Layout, member: usize, row: usize, area: 
     item.label(format!("{partition}, {state} {}{note}", model.roster.title(member))).inside(model.roster.id(member))
 }
 
-fn radius(area: Area) -> f32 {
-    area.height.min(area.width) * 0.22
+fn radius(inscription: &TileLabel<'_>, area: Area) -> f32 {
+    area.height.min(area.width) * [0.22, 0.0, 0.4][inscription.topic % 3]
 }
 
 /// The partition and its note, side by side or on two lines, if they fit.
@@ -257,7 +265,7 @@ pub fn inscribed(inscription: &TileLabel<'_>, area: Area, look: Look) -> Item {
     let words = labels(inscription, area, true);
     let written = words.iter().filter(|label| label.width() > 0.0).map(Text::bounds).reduce(Area::union);
     let patch = written.map_or(Area::around(area.center(), 0.0, 0.0), |written| written.inset(-1.0, 0.0));
-    let [red, stripes] = unowned(area, radius(area));
+    let [red, stripes] = unowned(area, radius(inscription, area));
     let patch = Part::rect(patch, 5.0).fill(Tone::Bad);
     let (tone, ink, parts) = match look {
         Look::Unowned => (Tone::Bad, Tone::Panel, [red, stripes, patch]),

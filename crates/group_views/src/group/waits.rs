@@ -20,6 +20,8 @@ const RING_MIN: u64 = 2_000_000;
 const SKIP_MIN: Duration = Duration::from_millis(400);
 /// The room of the ring, the time and "Skip ahead".
 const CHROME: f32 = 166.0;
+/// The part of it that is not needed where the user may not act.
+const SKIP_WIDTH: f32 = 80.0;
 
 pub struct Wait {
     id: String,
@@ -144,7 +146,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, line: Area, cards: &[Area]
     for wait in all(model).iter().filter(|_| line.width >= 110.0) {
         let is_long = wait.until.since(wait.since) > Duration::from_secs(99);
         let width = font::width(&wait.what[0], 12.0, Face::Bold) + CHROME + if is_long { 16.0 } else { -8.0 };
-        let width = width.min(line.width);
+        let width = (width - if model.input.subject.may_adjust("commands") { 0.0 } else { SKIP_WIDTH }).min(line.width);
         let card = wait.member.and_then(|member| cards.get(model.card_of(member)?));
         // The ring of a session interrupts the wire on which no heartbeats come. Others stand beside it.
         let indent = match model.shows(HEARTBEATS) {

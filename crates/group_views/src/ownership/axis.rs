@@ -1,10 +1,13 @@
 //! The time axis under ownership bars: where a time is, and which times get a label.
 
-use engine::Time;
+use engine::group::GroupEvent;
+use engine::{EventKind, Time};
 use picture::{Area, Text, point, text};
 use viewkit::Input;
 
 const SECOND: u64 = 1_000_000;
+/// An older join is not taken for the cause of a handover.
+const HANDOVER_MAX: u64 = 10 * SECOND;
 /// Distances between ticks, in milliseconds. Beyond the last one they double.
 const STEPS: [u64; 20] = [
     1, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 30_000, 60_000, 120_000, 300_000, 600_000,
@@ -28,6 +31,7 @@ impl Axis {
     pub fn new(input: &Input<'_>, group: &str) -> Axis {
         let (from, to) = (input.window.0.min(input.now), input.window.1.max(input.now));
         let to = to.max(Time(from.0.saturating_add(SECOND)));
+        let from = unfinished_join(input, group, from).unwrap_or(from);
         let lead_in = Time(from.0.saturating_sub(to.since(from).0 / 6));
         let gaps = input.runs.iter().flat_map(|run| run.ownership.spans(group)).filter(|span| span.owner.is_none());
         let settled = gaps.filter_map(|span| span.to).filter(|end| *end < from).map(|end| Time(end.0 + 1));
@@ -84,6 +88,22 @@ impl Axis {
     pub fn keep_inside(&self, x: f32, width: f32) -> f32 {
         x.max(self.left + width / 2.0).min(self.left + self.width - width / 2.0)
     }
+}
+
+/// The join whose handover compared runs are in the middle of at `time`. Their totals must cover all of it.
+fn unfinished_join(input: &Input<'_>, group: &str, time: Time) -> Option<Time> {
+    let mut spans = input.runs.iter().flat_map(|run| run.ownership.spans(group));
+    if input.runs.len() == 1
+        || !spans.any(|span| span.owner.is_none() && span.from < time && span.to.is_none_or(|to| time < to))
+    {
+        return None;
+    }
+    let earlier = input.run().past.iter().rev().filter(|event| event.moment.time < time);
+    let mut recent = earlier.take_while(|event| time.since(event.moment.time).0 <= HANDOVER_MAX);
+    recent.find_map(|event| match &event.kind {
+        EventKind::Group(GroupEvent::MemberJoined { group: own, .. }) if **own == *group => Some(event.moment.time),
+        _ => None,
+    })
 }
 
 fn tick_label(time: Time, step: u64) -> String {

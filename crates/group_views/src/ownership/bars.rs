@@ -21,6 +21,7 @@ const GAP_WIDTH_MIN: f32 = 4.0;
 const SHARERS_MAX: usize = 4;
 
 /// The bars of one run.
+#[derive(Clone, Copy)]
 pub struct Bars<'a> {
     /// What the ids of its items start with.
     pub id: &'a str,

@@ -6,6 +6,9 @@ use viewkit::{Beat, Trace};
 
 use super::{Activity, Kind, Roster, TOGETHER, activities, changes, group_of};
 
+/// More partitions than this always land together.
+const TURNS_MAX: usize = 12;
+
 /// How a view spends display time.
 #[derive(Clone, Copy)]
 pub struct Pace {
@@ -13,6 +16,8 @@ pub struct Pace {
     pub handover: u32,
     /// Milliseconds for any other motion.
     pub other: u32,
+    /// Milliseconds for each partition, if they land one at a time. A phase counts those that have yet to land.
+    pub turn: Option<u32>,
     /// What gets a dot on the time bar.
     pub is_key: fn(Kind) -> bool,
 }
@@ -35,6 +40,13 @@ pub fn beats(trace: &Trace<'_>, pace: Pace) -> Vec<Beat> {
         beats.extend(motion.iter().map(|activity| Beat::at(activity.event, millis).joined(true)));
         beats[first].is_joined = false;
         beats[last].key_moment = key_moment(motion, &roster, pace);
+        let gets = motion.iter().filter(|activity| activity.kind == Kind::Gets);
+        let count: usize = gets.map(|activity| activity.partitions.len()).sum();
+        if let Some(millis) = pace.turn.filter(|_| (2..=TURNS_MAX).contains(&count)) {
+            let (event, waiting) = (motion[motion.len() - 1].event, count as u8 - 1);
+            beats[last].cue.phase = waiting;
+            beats.extend((0..waiting).rev().map(|phase| Beat::at(event, millis).phase(phase)));
+        }
         rest = later;
     }
     beats

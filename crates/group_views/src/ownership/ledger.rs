@@ -172,6 +172,11 @@ impl Ledger {
         (number < topic.count).then_some(topic.first_row + number)
     }
 
+    /// The place of a row's topic, in alphabetical order.
+    pub fn topic_place(&self, row: usize) -> usize {
+        self.topics.partition_point(|topic| topic.first_row + topic.count <= row)
+    }
+
     pub fn has_one_topic(&self) -> bool {
         self.topics.len() == 1
     }

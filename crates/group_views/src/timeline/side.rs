@@ -54,6 +54,7 @@ impl<'a> Side<'a> {
                 peak: measure.value(ledger.measured(measure, from, to, horizon)),
             };
             let (periods, total) = (periods(&pins, axis, &tally), tally(axis.from, Time::MAX));
+            let title = Title { name: input.subject.label(&title.name).to_owned(), ..title };
             Side { number: index + 1, title, ledger, pins, periods, total }
         };
         titles::of(input.runs, models[0].roster.group).into_iter().enumerate().map(side).collect()

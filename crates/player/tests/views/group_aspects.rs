@@ -110,3 +110,32 @@ fn every_aspect_is_legible_for_any_group_at_any_size() {
         }
     }
 }
+
+#[test]
+fn a_cache_is_lost_by_a_move_or_by_a_listener_that_clears_all() {
+    let lost = |slug: &str, step: &str| {
+        let picture = look(&mut at_step(slug, step).1, LAPTOP);
+        let lost = picture.items.iter().filter_map(|chip| chip.label.as_ref()?.strip_suffix(": Cache lost"));
+        lost.map(str::to_owned).collect::<Vec<_>>()
+    };
+    assert_eq!(lost("sticky-moves-less", "needless"), ["orders-2", "orders-4", "orders-5"]);
+    assert!(lost("cooperative-rebalance", "habit").is_empty());
+    assert!(lost("cooperative-rebalance", "clear").contains(&"orders-0".to_owned()));
+}
+
+#[test]
+fn round_robin_tiles_land_one_at_a_time() {
+    let (mut runner, mut player) = at_step("range-vs-round-robin", "range");
+    runner.advance(&mut player);
+    let seen = frames(&mut player, LAPTOP);
+    let mut owned: Vec<&str> = seen.iter().map(|frame| frame.facts["owned"].as_str()).collect();
+    owned.dedup();
+    assert!(owned.ends_with(&["0", "1", "2", "3", "4", "5", "6"]), "{owned:?}");
+}
+
+#[test]
+fn tiles_of_different_topics_differ_in_shape() {
+    let picture = look(&mut at_step("range-vs-round-robin", "even").1, LAPTOP);
+    let is_square = |id: &str| matches!(item(&picture, id).parts[0].shape, picture::Shape::Rect(_, ..0.1));
+    assert_eq!(["partition:orders-0", "partition:payments-0"].map(is_square), [false, true]);
+}

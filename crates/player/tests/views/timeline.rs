@@ -132,6 +132,8 @@ fn runs_are_titled_by_what_differs() {
 #[test]
 fn red_grows_steadily_and_shows_nothing_in_advance() {
     let (mut runner, mut player) = at_step("protocol-race", "lineup");
+    // With all layers, the axis holds still.
+    runner.perform(&mut player, &Action::Show(views::DETAILS.into(), "on".into())).expect("it is offered");
     let before = player.picture(LAPTOP).expect("the view draws");
     assert_eq!(red_width(&before, "bars2:orders-2"), 0.0);
     assert!(words(&before).iter().all(|line| !line.contains("joins")) && words(&before).contains(&"B".to_owned()));
@@ -161,4 +163,24 @@ fn many_partitions_are_shown_as_a_count() {
         assert!(picture.items.len() < 50 && picture.item("bars1:counts").is_some());
         assert_eq!(picture.facts["run1.change2.total"], "100.0 s");
     }
+}
+
+#[test]
+fn heartbeat_ticks_end_with_a_crash() {
+    let picture = player_at(&crowd(2, 2), View::Timeline, 40_000).picture(LAPTOP).expect("the view draws");
+    let last_tick = |row: &str| {
+        let row = picture.item(row).expect("a row").bounds();
+        let ticks = picture.items.iter().filter(|tick| tick.id.contains(":heartbeat:")).map(|tick| tick.position());
+        ticks.filter(|at| row.contains(*at)).map(|at| at.x).reduce(f32::max).expect("a tick")
+    };
+    let (one, other) = (last_tick("bars1:orders-0"), last_tick("bars1:orders-1"));
+    let crash = picture.items.iter().find(|pin| pin.id.ends_with("crashes")).expect("a pin").bounds().right();
+    assert!(one.min(other) < crash && crash < one.max(other), "{one} and {other} around {crash}");
+}
+
+#[test]
+fn a_comparison_that_opens_during_a_handover_shows_all_of_it() {
+    let picture = at_step("protocol-race", "contest").1.picture(LAPTOP).expect("the view draws");
+    assert!(words(&picture).contains(&"C joins".to_owned()));
+    assert_eq!(picture.facts["run1.stopped"], "6");
 }
