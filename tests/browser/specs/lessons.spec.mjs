@@ -72,6 +72,15 @@ function skipWith(page, selector) {
   }, selector);
 }
 
+/**
+ * Painting takes time and does not affect the text, and after a resize the picture keeps its old width for a frame.
+ * A stylesheet also hides the picture that replaces a poster. Returns a function that shows it again.
+ */
+async function hidePicture(page) {
+  await page.evaluate(async () => void document.adoptedStyleSheets.push(await new CSSStyleSheet().replace(".lesson .figure > * { display: none }")));
+  return () => page.evaluate(() => void document.adoptedStyleSheets.pop());
+}
+
 /** Checks the layout of every page from here to the closing one. Returns the ids of the steps on the way. */
 async function expectPathToFit(page, slug) {
   const ids = [];
@@ -104,8 +113,7 @@ for (const { title: chapter, lessons } of GROUPS) {
       await expect(page.locator(".lesson .picture-svg g").first()).toBeAttached();
       if (slug === lessons.at(-1).slug) await axe();
 
-      // Painting takes time and does not affect the text.
-      await page.locator(".lesson .figure > *").evaluateAll((parts) => parts.forEach((part) => void (part.style.display = "none")));
+      const showPicture = await hidePicture(page);
       const ids = await expectPathToFit(page, slug);
       const deeperActs = await page.locator(".closing .acts li").count();
       for (let act = 1; act <= deeperActs; act += 1) {
@@ -113,6 +121,7 @@ for (const { title: chapter, lessons } of GROUPS) {
         ids.push(...(await expectPathToFit(page, slug)));
       }
       expect(new Set(ids).size, `steps of ${slug}`).toBe(read(`${slug}.toml`).match(/^\[\[act\.step\]\]/gm).length);
+      await showPicture();
     }
   });
 }
