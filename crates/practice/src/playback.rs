@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use course::Lesson;
-use engine::{Duration, InputError, Scenario, Time};
+use engine::{Duration, InputError, Scenario};
 use player::{LessonRunner, Opening, Player};
 use serde_json::json;
 
@@ -16,7 +16,6 @@ pub struct Playback {
     /// Opens at the first moment.
     pub opening: Opening,
     start: Start,
-    end: Time,
 }
 
 /// How a playback begins.
@@ -69,7 +68,7 @@ impl Playback {
         let plays_past_steps = !excerpt.repeats || start == Start::Hidden;
         let opening =
             Opening { adjustable: Some(Vec::new()), plays_past_steps, ..Opening::new(Rc::new(lesson), scenarios) };
-        Ok(Playback { opening, start, end: Time(excerpt.until.0) })
+        Ok(Playback { opening, start })
     }
 
     /// Starts the playback on a runner that was opened with [`Playback::opening`].
@@ -80,8 +79,7 @@ impl Playback {
             Start::Playing => runner.advance(player),
             Start::Finished => {
                 runner.advance(player);
-                player.pause();
-                player.seek(self.end);
+                runner.skip_to_result(player);
             }
         }
     }

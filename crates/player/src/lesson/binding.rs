@@ -69,14 +69,6 @@ fn escape(text: &str) -> String {
     escaped
 }
 
-/// The value that a setting has in a scenario.
-pub fn current(scenario: &Scenario, setting: &str) -> Option<String> {
-    match setting.strip_prefix("choice.") {
-        Some(name) => scenario.choices.get(name).cloned(),
-        None => variation::current(scenario, setting),
-    }
-}
-
 fn differs(name: &str, found: Option<String>, wanted: &str) -> String {
     match found {
         Some(found) => format!("{name} is {found:?}, not {wanted:?}"),
@@ -153,7 +145,7 @@ impl Bindings for Sources<'_> {
             return Some(fact.clone());
         }
         if let Some(setting) = name.strip_prefix("setting.") {
-            return self.settings.get(setting).or_else(|| current(self.scenario, setting));
+            return self.settings.get(setting).or_else(|| variation::current(self.scenario, setting));
         }
         if name == "selected" {
             return Some(self.selection.unwrap_or("none").to_owned());

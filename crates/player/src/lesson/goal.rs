@@ -9,7 +9,7 @@ use course::{Control, Goal, Move};
 use engine::InputError;
 use picture::Action;
 
-use super::binding::{self, Bindings, Prose};
+use super::binding::{Bindings, Prose};
 use super::formats::FORMATS;
 use super::runner::{LessonRunner, Signature, command_signature, last_entry};
 use crate::offered::{hidden_switches, switch_for};
@@ -272,7 +272,7 @@ impl LessonRunner {
     pub fn hint(&mut self, player: &mut Player) {
         let Some(written) = self.written_goal().filter(|_| self.has_open_goal()) else { return };
         let value_of =
-            |name: &str| self.settings.get(name).or_else(|| binding::current(player.timeline(0).scenario(), name));
+            |name: &str| self.settings.get(name).or_else(|| variation::current(player.timeline(0).scenario(), name));
         let action = |written| match at_once(self.script().resolve(self.place.1, player, written)).ok()?.0 {
             Turn::Act(Action::Set(name, value)) if value_of(&name).as_ref() == Some(&value) => None,
             Turn::Act(action) => Some(action),

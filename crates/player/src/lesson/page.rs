@@ -6,7 +6,7 @@ use course::template::escape_braces;
 use course::{Step, Template};
 use picture::Tone;
 
-use super::binding::{self, Prose};
+use super::binding::Prose;
 use super::goal::{GoalPage, GoalState};
 use super::opening::Place;
 use super::runner::LessonRunner;
@@ -121,7 +121,7 @@ impl LessonRunner {
     fn configs(&self, player: &Player) -> Vec<String> {
         let shown = |setting: &String| {
             let value =
-                binding::current(player.timeline(0).scenario(), setting).or_else(|| self.settings.get(setting))?;
+                variation::current(player.timeline(0).scenario(), setting).or_else(|| self.settings.get(setting))?;
             Some(format!("{}={value}", setting.split_once('.').map_or(setting.as_str(), |(_, config)| config)))
         };
         self.listed_configs().iter().filter_map(shown).collect()

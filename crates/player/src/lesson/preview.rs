@@ -32,7 +32,7 @@ impl Preview {
     /// # Errors
     /// If the lesson cannot be opened.
     pub fn of(opening: &Opening, frame: Option<&str>) -> Result<Preview, InputError> {
-        let main: Vec<_> = opening.lesson.acts.iter().filter(|act| !act.deeper).flat_map(|act| &act.steps).collect();
+        let main: Vec<_> = opening.lesson.main_path().collect();
         let steps = review(opening, SIZE, &[])?;
         let played = steps.iter().take(main.len());
         let words: usize = played.clone().map(|step| step.page.text.split_whitespace().count()).sum();

@@ -38,9 +38,13 @@ pub fn restore(opening: &mut Opening) {
 
 /// Adds to the stored progress.
 pub fn update(add: impl FnOnce(&mut Progress)) {
+    add_to(PROGRESS, add);
+}
+
+fn add_to(name: &str, add: impl FnOnce(&mut Progress)) {
     let mut added = Progress::default();
     add(&mut added);
-    unsaved::report(Work::Progress, edit(PROGRESS, |text| added.add_to_json(text, &Progress::default())));
+    unsaved::report(Work::Progress, edit(name, |text| added.add_to_json(text, &Progress::default())));
 }
 
 /// Stores what a runner has added to its progress and results.
@@ -67,9 +71,7 @@ pub fn goals() -> Progress {
 /// Stores that the learner has met the goal of the open step.
 pub fn save_goal(runner: &LessonRunner) {
     let Some(step) = runner.step().filter(|_| !runner.lesson().is_own) else { return };
-    let mut met = Progress::default();
-    met.complete(&runner.lesson().slug, &step.id);
-    unsaved::report(Work::Progress, edit(GOALS, |text| met.add_to_json(text, &Progress::default())));
+    add_to(GOALS, |met| _ = met.complete(&runner.lesson().slug, &step.id));
 }
 
 /// Removes the stored progress and results of a runner's lesson. Call it before [`LessonRunner::forget`].
