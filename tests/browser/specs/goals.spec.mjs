@@ -120,6 +120,10 @@ test("a goal's command line can be edited, and keeps what was typed", async ({ p
   for (const factor of [9, 3]) {
     const typed = given.replace(/--replication-factor \d+/, `--replication-factor ${factor}`);
     await line.fill(typed);
+    await button(page, "Events").click();
+    await expect(line).toHaveCount(0);
+    await button(page, "Events").click();
+    await expect(line).toHaveValue(typed);
     await line.press("Enter");
     if (factor === 9) {
       await expect(page.getByRole("group", { name: "Output" })).toContainText("cannot be reached");

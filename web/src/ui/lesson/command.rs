@@ -2,9 +2,12 @@
 //!
 //! A goal lets the learner edit the command.
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use player::GoalState;
 use web_sys::HtmlTextAreaElement;
-use yew::{Callback, Html, InputEvent, KeyboardEvent, Properties, TargetCast, component, html, use_mut_ref};
+use yew::{Callback, Html, InputEvent, KeyboardEvent, Properties, TargetCast, component, html, use_memo};
 
 use super::handle::{LessonHandle, use_lesson};
 use crate::ui::panels::printed::Printed;
@@ -13,21 +16,29 @@ use crate::ui::session::{Rate, Session, use_selector};
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct StepCommandProps {
     pub guide: LessonHandle,
+    /// A panel has its place. What was typed is kept meanwhile.
+    #[prop_or_default]
+    pub is_covered: bool,
 }
 
 /// Empty on a step that is not about a command. The command and its output scroll separately, so that a long one never
 /// hides the other.
 #[component]
-pub fn StepCommand(StepCommandProps { guide }: &StepCommandProps) -> Html {
+pub fn StepCommand(StepCommandProps { guide, is_covered }: &StepCommandProps) -> Html {
     let state = use_lesson(guide);
     let latest = |session: &Session| session.read(|player| player.terminal.transcript().last().cloned());
     let entry = use_selector(guide.session(), Rate::Table, latest);
+    let given = state.page.goal.as_ref().and_then(|goal| goal.command.clone());
+    let typed = use_memo(given, |given| RefCell::new(given.clone().unwrap_or_default()));
+    if *is_covered {
+        return Html::default();
+    }
     let is_shown =
         state.page.step.as_ref().is_some_and(|step| guide.read(|runner, _| runner.act().shows_command(step)));
     let goal = state.page.goal.as_ref().filter(|goal| goal.state == GoalState::Open);
     let entry = entry.filter(|_| is_shown && goal.is_none_or(|goal| goal.has_acted));
     let (key, command) = match (goal.and_then(|goal| goal.command.clone()), &entry) {
-        (Some(line), _) => (line.clone(), html! { <Editor guide={guide.clone()} {line} /> }),
+        (Some(line), _) => (line, editor(guide, typed)),
         (None, Some(entry)) => {
             let line = entry.line.strip_prefix("$ ").unwrap_or(&entry.line).trim();
             let prompt = html! { <p class="prompt"><u>{ "$ " }</u>{ line }</p> };
@@ -50,17 +61,9 @@ pub fn StepCommand(StepCommandProps { guide }: &StepCommandProps) -> Html {
     }
 }
 
-#[derive(PartialEq, Properties)]
-struct EditorProps {
-    guide: LessonHandle,
-    line: String,
-}
-
 /// A goal's command line. Enter runs it, and what was typed stays for the next try.
-#[component]
-fn Editor(props: &EditorProps) -> Html {
-    let typed = use_mut_ref(|| props.line.clone());
-    let (value, guide, line) = (typed.borrow().clone(), props.guide.clone(), typed.clone());
+fn editor(guide: &LessonHandle, typed: Rc<RefCell<String>>) -> Html {
+    let (value, guide, line) = (typed.borrow().clone(), guide.clone(), typed.clone());
     let run = Callback::from(move |()| guide.apply(|runner, player| runner.run_line(player, &line.borrow())));
     let onenter = run.filter_reform(|event: KeyboardEvent| {
         (event.key() == "Enter" && !event.shift_key()).then(|| event.prevent_default())

@@ -55,7 +55,7 @@ pub fn Drawer(props: &DrawerProps) -> Html {
     let is_closed = state.open.is_none_or(|tab| !tabs.contains(&tab));
     html! {
         <>
-            if is_closed { <StepCommand guide={guide.clone()} /> }
+            <StepCommand guide={guide.clone()} is_covered={!is_closed} />
             <Dock {tabs} state={state.clone()} {aside}>{ panel }</Dock>
         </>
     }
