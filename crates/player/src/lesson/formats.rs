@@ -18,3 +18,6 @@ pub const FORMATS: [Format; 4] = [
     Format { name: "phone", size: Size::new(375.0, 392.0) },
     Format { name: "narrow", size: Size::new(341.0, 400.0) },
 ];
+
+/// On a phone, a long text takes room from the picture. A goal's controls must stay.
+pub const PHONE_WITH_LONG_TEXT: Format = Format { name: "phone with a long text", size: Size::new(375.0, 305.0) };

@@ -7,7 +7,7 @@ use picture::{Action, ControlKind, Picture};
 
 use super::Turn;
 use crate::lesson::binding::Bindings;
-use crate::lesson::formats::FORMATS;
+use crate::lesson::formats::{FORMATS, PHONE_WITH_LONG_TEXT};
 use crate::lesson::runner::LessonRunner;
 use crate::offered::{offered, switch_for};
 use crate::player::Player;
@@ -112,7 +112,7 @@ impl LessonRunner {
                 return Err(flaw("", format!("The goal is met before the move \"{written}\"."), "Remove that move."));
             }
             let (turn, _) = at_once(runner.script().resolve(runner.place.1, &player, Move::read(written)))?;
-            for format in FORMATS {
+            for format in FORMATS.into_iter().chain([PHONE_WITH_LONG_TEXT]) {
                 if !runner.has_control(&player.picture(format.size).unwrap_or_default(), &turn) {
                     let message = format!("The learner has no control for \"{written}\" at the size {}.", format.name);
                     return Err(flaw("", message, "Add it to buttons, add a [[control]], or give the goal a command."));
