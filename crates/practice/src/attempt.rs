@@ -22,6 +22,8 @@ pub struct Attempt {
     page: GoalPage,
     scene: Scene,
     hints_given: usize,
+    /// The labels of the buttons that were pressed.
+    pressed: Vec<String>,
 }
 
 /// What the picture shows.
@@ -44,7 +46,7 @@ impl Attempt {
         let (goal, readings) = (&system.challenge.goal, system.measure()?);
         let (text, checks) = (readings.prose(&goal.text, &mut Vec::new()), checks(&system, &readings));
         let page = GoalPage { task: goal.task.clone(), text, checks, ..GoalPage::default() };
-        let mut attempt = Attempt { system, readings, page, scene: Scene::System, hints_given: 0 };
+        let mut attempt = Attempt { system, readings, page, scene: Scene::System, hints_given: 0, pressed: Vec::new() };
         let failing = (0..attempt.challenge().tests.len()).find(|test| !attempt.passes(*test));
         attempt.scene = failing.map_or(Scene::System, |test| Scene::Test(test, Start::Finished));
         Ok(attempt)
@@ -96,12 +98,31 @@ impl Attempt {
         self.hints_given
     }
 
-    /// Shows the next paragraph of the goal's hint, and after the last one the first again.
+    /// Shows the next paragraph of the goal's hint, and after the last one the first again. It highlights a control.
     pub fn hint(&mut self) {
         let hints: Vec<&str> = self.challenge().goal.hint.split("\n\n").collect();
         let index = self.hints_given % hints.len();
         let hint = format!("**Hint {} of {}.** {}", index + 1, hints.len(), hints[index]);
         (self.page.hint, self.hints_given) = (Some(self.readings.prose(&hint, &mut Vec::new())), index + 1);
+        self.page.hinted = self.next_control();
+    }
+
+    /// The field or the button of the solution's first move that is still to make.
+    fn next_control(&self) -> Option<String> {
+        let mut pressed = self.pressed.iter();
+        self.challenge().goal.moves().find_map(|made| match made {
+            Move::Set(id, value) => {
+                (self.system.with_value(id, value).ok()?.values != *self.values()).then(|| id.to_owned())
+            }
+            Move::Press(name) if !pressed.any(|label| label.starts_with(name)) => {
+                Some(self.action(name)?.label.clone())
+            }
+            _ => None,
+        })
+    }
+
+    fn action(&self, name: &str) -> Option<&Action> {
+        self.challenge().actions.iter().find(|action| action.label.starts_with(name))
     }
 
     /// Sets a field, presses the button whose label starts with these words, runs a command line, or waits.
@@ -112,14 +133,13 @@ impl Attempt {
     pub fn make(&mut self, made: Move<'_>, terminal: &mut Player) -> Result<(), InputError> {
         let action = match made {
             Move::Set(id, value) => return self.switch(id, value),
-            Move::Press(name) => {
-                let action = self.challenge().actions.iter().find(|action| action.label.starts_with(name));
-                action.ok_or_else(|| refused("There is no such button."))?.clone()
-            }
+            Move::Press(name) => self.action(name).ok_or_else(|| refused("There is no such button."))?.clone(),
             Move::Type(line) => Action { console: vec![line.to_owned()], ..Action::default() },
             Move::Wait => Action::default(),
         };
-        self.judge(self.system.after(&action, terminal)?, Scene::Effect(self.system.now))
+        self.judge(self.system.after(&action, terminal)?, Scene::Effect(self.system.now))?;
+        self.pressed.push(action.label);
+        Ok(())
     }
 
     /// Takes over the commands that were given to the player of the last playback, in the picture or the terminal.
@@ -187,7 +207,7 @@ impl Attempt {
     /// Continues with a changed system, unless its tests cannot run.
     fn judge(&mut self, system: System, scene: Scene) -> Result<(), InputError> {
         let (readings, page) = (system.measure()?, &mut self.page);
-        (page.checks, page.has_acted) = (checks(&system, &readings), true);
+        (page.checks, page.has_acted, page.hinted) = (checks(&system, &readings), true, None);
         page.state = match page.checks.iter().all(|check| check.is_met) {
             false => GoalState::Open,
             true if page.shown.is_empty() => GoalState::Met,

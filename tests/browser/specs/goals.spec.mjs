@@ -75,6 +75,8 @@ test("a step asks its question, says what to watch, and then replies", async ({ 
 test("on a phone, a goal's card has the switch that the picture has no room for", async ({ page }) => {
   await page.setViewportSize(PHONE);
   await openLesson(page, "two-sends-one-crash?step=harmless");
+  await button(page, "Hint").click();
+  await expect(step(page).locator(".hinted")).toContainText("Transactions");
   await step(page).getByRole("radio", { name: "On", exact: true }).press("Space");
   await expect(button(page, "Try again")).toBeVisible();
   expect(await layoutFlaws(page)).toEqual([]);

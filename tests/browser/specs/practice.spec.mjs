@@ -64,6 +64,7 @@ test.describe("practice", () => {
     await widget.getByRole("button", { name: "Hint" }).press("Enter");
     await page.keyboard.press("Enter");
     await expect(widget.locator(".goal-hint")).toContainText("Hint 2 of 2");
+    await expect(widget.locator(".hinted")).toContainText("max.block.ms");
     await widget.getByLabel("buffer.memory").fill("2 MiB");
     await page.keyboard.press("Enter");
     await expect(widget.getByLabel("buffer.memory")).toHaveValue("2097152");

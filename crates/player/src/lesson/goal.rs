@@ -44,6 +44,8 @@ pub struct GoalPage {
     pub text: Prose,
     /// Present once the learner has asked for it.
     pub hint: Option<Prose>,
+    /// The setting, or the label of the button, that the hint points at in the card.
+    pub hinted: Option<String>,
     /// Why the last move did not work.
     pub reply: Option<Prose>,
     pub checks: Vec<CheckResult>,
@@ -83,6 +85,11 @@ fn fingerprint(player: &Player) -> Fingerprint {
 }
 
 impl GoalPage {
+    /// Whether the hint is shown and points at this setting or button.
+    pub fn hints_at(&self, name: &str) -> bool {
+        self.hint.is_some() && self.hinted.as_deref() == Some(name)
+    }
+
     /// Whether the explanation is shown.
     pub fn is_over(&self) -> bool {
         matches!(self.state, GoalState::Met | GoalState::Shown)
@@ -280,6 +287,7 @@ impl LessonRunner {
         };
         let hinted = written.moves().find_map(action);
         if let Some(goal) = &mut self.goal {
+            goal.page.hinted = if let Some(Action::Set(name, _)) = &hinted { Some(name.clone()) } else { None };
             (goal.page.hint, goal.page.reply, goal.hinted) = (Some(goal.hint.clone()), None, hinted);
         }
         self.annotate(player);

@@ -27,7 +27,15 @@ fn prove(id: &str, start: &Attempt) {
     let goal = &start.challenge().goal;
     assert_eq!(marks(&after(start, "wait").expect(id)), marks(start), "{id} after waiting");
     assert!(start.explanation().is_none() && !goal.uses_console() && !goal.mistakes.is_empty(), "{id}");
-    let solved = after(start, &goal.solution.join("; ")).expect(id);
+    let mut solved = start.clone();
+    for made in goal.moves() {
+        solved.hint();
+        if let Move::Set(name, _) | Move::Press(name) = made {
+            let hinted = solved.page().hinted.clone().unwrap_or_default();
+            assert!(hinted.starts_with(name), "{id}: before {made:?}, the hint points at {hinted:?}");
+        }
+        solved.make(made, &mut terminal()).expect(id);
+    }
     assert_eq!(solved.page().state, GoalState::Met, "{id}: {:?}", solved.page().checks);
     assert!(!solved.explanation().expect(id).contains('{'), "{id}");
     for mistake in &goal.mistakes {

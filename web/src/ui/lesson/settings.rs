@@ -6,7 +6,7 @@ use course::{Control, Protocol, Settings};
 use engine::Scenario;
 use picture::Action;
 use picture::font::{self, Face};
-use yew::{AttrValue, Callback, Html, Properties, component, html, use_state};
+use yew::{AttrValue, Callback, Html, Properties, classes, component, html, use_state};
 
 use super::handle::{LessonHandle, use_lesson};
 use crate::ui::controls::{Choice, Segments, Select, TextField};
@@ -35,7 +35,8 @@ pub fn SettingFields(props: &SettingFieldsProps) -> Html {
     let state = use_lesson(guide);
     let row = |control: &Control| {
         let value = guide.read(|runner, _| effective(&control.setting, &state.settings, runner.scenario()));
-        html! { <Row key={control.setting.clone()} guide={guide.clone()} control={control.clone()} {value} locked={*locked} /> }
+        let is_hinted = state.page.goal.as_ref().is_some_and(|goal| goal.hints_at(&control.setting));
+        html! { <Row key={control.setting.clone()} guide={guide.clone()} control={control.clone()} {value} {is_hinted} locked={*locked} /> }
     };
     controls.iter().map(row).collect()
 }
@@ -45,12 +46,13 @@ struct RowProps {
     guide: LessonHandle,
     control: Control,
     value: AttrValue,
+    is_hinted: bool,
     locked: bool,
 }
 
 #[component]
 fn Row(props: &RowProps) -> Html {
-    let RowProps { guide, control, value, locked } = props;
+    let RowProps { guide, control, value, is_hinted, locked } = props;
     let error = use_state(|| None::<String>);
     let accept = {
         let (guide, name) = (guide.clone(), control.setting.clone());
@@ -76,7 +78,7 @@ fn Row(props: &RowProps) -> Html {
         html! { <Select legend={label} {choices} selected={value} {onselect} /> }
     };
     html! {
-        <div class="setting">
+        <div class={classes!("setting", is_hinted.then_some("hinted"))}>
             { field }
             if !locked && is_client(&control.setting) { <LibraryPicker {onpick} /> }
             if let Some(error) = &*error { <p class="field-error" role="alert">{ error }</p> }

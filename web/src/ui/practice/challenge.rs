@@ -5,7 +5,7 @@ use std::rc::Rc;
 use course::Move;
 use player::GoalState;
 use practice::{Action, Attempt, Field, Test};
-use yew::{AttrValue, Callback, Html, component, html};
+use yew::{AttrValue, Callback, Html, classes, component, html};
 
 use super::card::{Card, button, links};
 use super::handle::{PracticeHandle, Task};
@@ -41,7 +41,7 @@ pub fn ChallengeCard(props: &PracticeViewProps) -> Html {
             </div>
             <div class="practice-means">
                 { for challenge.fields.iter().map(|one| field(handle, attempt, one)) }
-                <div class="practice-actions">{ for challenge.actions.iter().map(|one| action(handle, one)) }</div>
+                <div class="practice-actions">{ for challenge.actions.iter().map(|one| action(handle, attempt, one)) }</div>
                 if let Some(problem) = handle.problem() { <p class="step-problem" role="alert">{ problem }</p> }
                 if let Some(reply) = &page.reply { <div class="goal-reply" role="status">{ prose(&reply.text) }</div> }
                 if page.is_over() || page.hint.is_some() { { links(&handle.item().links) } }
@@ -66,12 +66,13 @@ fn field(handle: &PracticeHandle, attempt: &Attempt, field: &Field) -> Html {
             html! { <Select legend={label} {choices} selected={value} {onselect} /> }
         }
     };
-    html! { <div class="setting">{ control }</div> }
+    html! { <div class={classes!("setting", attempt.page().hints_at(&field.id).then_some("hinted"))}>{ control }</div> }
 }
 
-fn action(handle: &PracticeHandle, action: &Action) -> Html {
+fn action(handle: &PracticeHandle, attempt: &Attempt, action: &Action) -> Html {
     let (handle, label) = (handle.clone(), action.label.clone());
-    html! { <button type="button" class="button" onclick={move |_| handle.make(Move::Press(&label))}>{ &action.label }</button> }
+    let class = classes!("button", attempt.page().hints_at(&label).then_some("hinted"));
+    html! { <button type="button" {class} onclick={move |_| handle.make(Move::Press(&label))}>{ &action.label }</button> }
 }
 
 /// The checklist, with a button over each test's checks that plays the test.
