@@ -181,3 +181,12 @@ fn end_txn_stays_in_sight_until_the_commit_is_complete() {
         }
     }
 }
+
+#[test]
+fn only_a_retried_marker_gets_a_retry_arrow() {
+    for (step, expected) in [("whole", 1), ("decision", 0), ("finish", 0)] {
+        let picture = resting(&mut at_step("crash-anywhere", step).1);
+        let retries = labels(&picture).into_iter().filter(|label| label.contains("WriteTxnMarkers retry"));
+        assert_eq!(retries.count(), expected, "{step}");
+    }
+}

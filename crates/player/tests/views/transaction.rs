@@ -393,3 +393,11 @@ fn a_long_run_keeps_its_first_offset_and_its_latest_calls() {
     assert_eq!(item(&picture, "earlier:fares-0").label.as_deref(), Some(&*earlier));
     assert!(says(&picture, "commitTransaction()") && picture.facts["read_committed"] == "500");
 }
+
+#[test]
+fn the_timeout_gauge_ends_at_one_of_the_coordinators_checks() {
+    let picture = picture(&mut at_step("transaction-limits", "scan").1, LAPTOP);
+    let parts = &item(&picture, "timeout").parts;
+    let last_check = parts.last().expect("it has parts").bounds().center().x;
+    assert!((parts[2].bounds().right() - last_check).abs() < 2.0, "{parts:?}");
+}

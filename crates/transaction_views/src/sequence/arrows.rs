@@ -22,7 +22,10 @@ pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
 
 /// The id of a message's name, which is what a click selects.
 fn id(message: &Message<'_>) -> String {
-    format!("message:{}:{}", message.view.id, message.view.api)
+    match message.sent.filter(|_| message.is_retry) {
+        Some((write, _)) => format!("event:{}:retry", write.index),
+        None => format!("message:{}:{}", message.view.id, message.view.api),
+    }
 }
 
 /// Bars from a request to its response, on the lifeline of the broker that holds it and of a client that waits for it.
@@ -121,11 +124,15 @@ fn tag(picture: &mut Picture, diagram: &Diagram<'_>, message: &Message<'_>, rout
 fn spoken(diagram: &Diagram<'_>, message: &Message<'_>) -> String {
     let (input, view) = (diagram.input, message.view);
     let kind = if view.is_response { format!("response, {},", message.wordings[0]) } else { "request".to_owned() };
-    let (from, to) = (name(input, &view.from), name(input, &view.to));
-    let state = if view.sent > input.run().snapshot.moment { ", still to come" } else { "" };
+    let (kind, sent, to) = match message.sent.filter(|_| message.is_retry) {
+        Some((write, _)) => ("retry", write.moment, &diagram.participants.lanes[message.lanes.1].node),
+        None => (&*kind, view.sent, &view.to),
+    };
+    let (from, to) = (name(input, &view.from), name(input, to));
+    let state = if sent > input.run().snapshot.moment { ", still to come" } else { "" };
     format!(
         "{}: {} {kind} from {from} to {to}{}{state}",
-        clock(view.sent.time),
+        clock(sent.time),
         view.api,
         if message.is_lost { ", lost" } else { "" }
     )

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use engine::event::{Api, MessageView, TopicPartition};
-use engine::{Event, EventKind, Moment};
+use engine::transaction::TransactionEvent;
+use engine::{Event, EventKind, Moment, NodeId};
 use picture::Tone;
 use viewkit::Input;
 
@@ -33,6 +34,8 @@ pub struct Message<'a> {
     /// The row at which it arrives or is lost.
     pub ends: Option<usize>,
     pub is_lost: bool,
+    /// It repeats `view`, possibly to another broker, and its event in `sent` is the write that it caused.
+    pub is_retry: bool,
     /// For a response, the id of its request.
     pub request: Option<u64>,
     /// From the longest to the shortest.
@@ -88,6 +91,9 @@ impl<'a> Excerpt<'a> {
                 return self.rows.push(Row { arrival: Some(place), ..fresh });
             }
             _ => {
+                if !self.rows.last().is_some_and(is_open) {
+                    self.add_retry(input, participants, event, lane);
+                }
                 let titled = participants.lanes[lane].only_partition().map(|(partition, _)| partition);
                 let mut note =
                     Note::of(event, input.run().keys, &|partition: &TopicPartition| titled == Some(partition));
@@ -103,6 +109,26 @@ impl<'a> Excerpt<'a> {
             Some(row) => row.note = Some((event, note)),
             None => self.rows.push(Row { note: Some((event, note)), ..fresh }),
         }
+    }
+
+    /// Retries of `WriteTxnMarkers` have no events, so the one that succeeds is drawn from the marker that it writes.
+    fn add_retry(&mut self, input: &Input<'a>, participants: &Participants, event: &'a Event, lane: usize) {
+        let Some(view) = retried_request(input, event) else { return };
+        let Some(sender) = participants.place(&view.from).filter(|sender| *sender != lane) else { return };
+        let (row, moment) = (self.rows.len(), event.moment);
+        self.rows.push(Row { lane: sender, moment, arrival: None, note: None });
+        self.rows.push(Row { lane, moment, arrival: Some(self.messages.len()), note: None });
+        self.messages.push(Message {
+            view,
+            lanes: (sender, lane),
+            sent: Some((event, row)),
+            ends: Some(row + 1),
+            is_lost: false,
+            is_retry: true,
+            request: None,
+            wordings: vec!["Retry".to_owned()],
+            tone: view.end.map_or(Tone::Ink, notes::tone_of),
+        });
     }
 
     /// The place of a message, which is added if it is new.
@@ -129,7 +155,17 @@ impl<'a> Excerpt<'a> {
         };
         let lanes = (participants.place(&view.from).unwrap_or(0), participants.place(&view.to).unwrap_or(0));
         let request = details.and_then(|details| details.request);
-        self.messages.push(Message { view, lanes, sent: None, ends: None, is_lost: false, request, wordings, tone });
+        self.messages.push(Message {
+            view,
+            lanes,
+            sent: None,
+            ends: None,
+            is_lost: false,
+            is_retry: false,
+            request,
+            wordings,
+            tone,
+        });
         place
     }
 
@@ -143,6 +179,25 @@ impl<'a> Excerpt<'a> {
     pub fn request_of(&self, response: &Message<'_>) -> Option<&Message<'a>> {
         Some(&self.messages[*self.places.get(&response.request?)?])
     }
+}
+
+/// The coordinator's request for the marker that this event appends, if that request was lost or refused earlier.
+fn retried_request<'a>(input: &Input<'a>, event: &Event) -> Option<&'a MessageView> {
+    let EventKind::Transaction(TransactionEvent::MarkerAppended { partition, producer_id, .. }) = &event.kind else {
+        return None;
+    };
+    let run = input.run();
+    let id = run.last.transactions.iter().find(|known| known.producer_id == *producer_id)?.coordinator?;
+    let mut earlier = run.events().rev().skip_while(|other| other.index > event.index);
+    let (request, ended) = earlier.find_map(|other| match &other.kind {
+        EventKind::MessageArrived { message } | EventKind::MessageLost { message }
+            if message.markers.contains(partition) =>
+        {
+            Some((&**message, other.moment.time))
+        }
+        _ => None,
+    })?;
+    (ended < event.moment.time && request.from == NodeId::Broker { id }).then_some(request)
 }
 
 impl Row<'_> {

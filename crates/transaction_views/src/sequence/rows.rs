@@ -36,7 +36,9 @@ pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
             let (y, time) = (spot.area.center().y, clock(row.moment.time));
             let is_clear = y - last_time.0 >= TIME_PITCH && (y - placement.playhead()).abs() > 19.0;
             let area = Area::new(0.0, y - 8.0, diagram.frame.gutter.max(16.0), 16.0);
-            let mut stop = Item::new(format!("time:{}", row.moment.sequence)).with(Part::rect(area, 0.0));
+            // A goal's move names the first row of a millisecond by the start of this id.
+            let id = format!("time:{}ms:{}", row.moment.time.0 / 1_000, row.moment.sequence);
+            let mut stop = Item::new(id).with(Part::rect(area, 0.0));
             if is_clear && time != last_time.1 && !diagram.frame.is_narrow() && diagram.input.subject.shows("times") {
                 stop =
                     stop.with(text(area.at(0.0, 0.5).offset(12.0, 0.0), &time).size(12.0).tone(Tone::Faint).fit(62.0));

@@ -153,7 +153,7 @@ impl<'a> Card<'a> {
     }
 
     fn send(&mut self, event: &Event, record: &'a Record) {
-        match self.0.last_mut() {
+        match self.0.last_mut().filter(|line| !line.then_froze) {
             Some(line) if line.call == Call::Send && line.command.is_none() && line.progress == Progress::Returned => {
                 line.count += 1
             }

@@ -117,6 +117,9 @@ fn without_transactions(model: &Model<'_>) -> Outcome {
     if let Some([long, short]) = model.uneven.unfinished().map(half_written) {
         return Outcome::warning(long + " yet").or(short + " yet").because("A crash now would leave it half written.");
     }
+    if let Some(outcome) = model.partitions.iter().find_map(|partition| doubled(model, partition)) {
+        return outcome;
+    }
     let outcome = match model.partitions.iter().any(|partition| partition.end_offset() > partition.first_offset) {
         true => Outcome::good("Each record is written on its own").or("Records are written singly"),
         false => Outcome::good("Nothing is written yet"),
@@ -124,6 +127,21 @@ fn without_transactions(model: &Model<'_>) -> Outcome {
     outcome
         .because("Without a transaction, consumers get each record at once.")
         .because("Consumers get each record at once.")
+}
+
+/// Two producers take turns writing equal records. The audit finds no duplicates, since a workload repeats by design.
+fn doubled(model: &Model<'_>, partition: &Partition<'_>) -> Option<Outcome> {
+    let mut records = partition.log().iter().rev().map(|entry| &entry.record);
+    let last = records.next().filter(|last| last.key.is_some() && last.value.is_some())?;
+    let mut equal = records.filter(|it| it.key == last.key && it.value == last.value);
+    let other = equal.next().filter(|it| it.producer != last.producer)?;
+    equal.any(|it| it.producer == last.producer).then(|| {
+        let mut names = [other, last].map(|it| model.title(&it.producer));
+        names.rotate_left(usize::from(other.id.producer > last.id.producer));
+        Outcome::warning(format!("{} write the same records", units::list(&names)))
+            .or("Two producers, same records")
+            .because("Without a transactional ID, neither is fenced.")
+    })
 }
 
 fn idle(model: &Model<'_>) -> Outcome {

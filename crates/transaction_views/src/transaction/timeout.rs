@@ -13,6 +13,8 @@ use super::state_log::marker_of;
 
 /// Where the limit is on the gauge. The rest is for the time until the coordinator next checks.
 const LIMIT_AT: f32 = 0.8;
+/// With more checks than this within the limit, they are not marked.
+const CHECKS_MAX: u64 = 12;
 
 /// Counts down to the next abort: the coordinator's first check after an open transaction's timeout.
 pub fn countdown(model: &Model<'_>) -> Option<Countdown<'static>> {
@@ -37,6 +39,8 @@ pub struct Timeout {
     open_for: Option<u64>,
     /// The coordinator has aborted it, and no other has begun.
     has_expired: bool,
+    /// The time from its start to the coordinator's first check, and between checks.
+    checks: Option<(u64, u64)>,
 }
 
 /// The id, how long its transaction was open, and its limit.
@@ -65,7 +69,19 @@ impl Timeout {
         let known = run.snapshot.transactions.iter().find(|known| *known.transactional_id == *id);
         let started = known.filter(|known| known.state == TransactionState::Ongoing).and_then(|known| known.started);
         let open_for = expired.or(started.map(|started| input.now.0.saturating_sub(started.0)));
-        Some(Timeout { limit, open_for, has_expired: expired.is_some() })
+        let checks = known.filter(|_| open_for.is_some()).and_then(|known| {
+            let (check, every) = crate::deadline::of(input, known)?;
+            Some((check.since(known.started?).0 % every, every)).filter(|_| limit / every <= CHECKS_MAX)
+        });
+        Some(Timeout { limit, open_for, has_expired: expired.is_some(), checks })
+    }
+
+    /// A mark for each of the coordinator's checks.
+    fn ticks(&self, track: Area) -> impl Iterator<Item = Part> {
+        let times =
+            self.checks.into_iter().flat_map(|(first, every)| (0..2 * CHECKS_MAX).map(move |nth| first + nth * every));
+        let shares = times.map(|time| time as f32 / self.limit.max(1) as f32 * LIMIT_AT).filter(|share| *share < 1.0);
+        shares.map(move |share| Part::line([track.at(share, 0.0), track.at(share, 1.0)], Tone::Dim, 1.5))
     }
 
     /// A bar that grows toward the limit and turns red beyond it, under a line of text.
@@ -84,7 +100,9 @@ impl Timeout {
         let limit = units::duration(self.limit);
         let at = point(late.x - 6.0, title.at.y);
         let limits = [format!("transaction.timeout.ms: {limit}"), format!("Timeout: {limit}"), limit.clone()];
-        let limits = limits.map(|wording| text(at, wording).size(size.min(13.0)).end());
+        let checked =
+            self.checks.map(|(_, every)| format!("Checked every {} · {}", units::short_duration(every), limits[0]));
+        let limits = checked.into_iter().chain(limits).map(|wording| text(at, wording).size(size.min(13.0)).end());
         let note = first_fitting(limits, at.x - title.bounds().right() - 6.0);
         let radius = track.height * 0.3;
         Item::new("timeout")
@@ -97,6 +115,7 @@ impl Timeout {
             .with(Part::line([point(late.x, line.y + 2.0), allowed.at(1.0, 1.0)], Tone::Ink, 2.0))
             .with(title)
             .with_all(note)
+            .with_all(self.ticks(track))
             .counting()
             .named("timeout", tone)
             .label(format!("{time}{verdict}. The transaction timeout is {limit}"))

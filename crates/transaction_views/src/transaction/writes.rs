@@ -122,6 +122,15 @@ fn fence_epoch(track: &Track<'_>) -> Option<u16> {
     })
 }
 
+/// A rail with posts, because a horizontal bar would read as progress.
+fn pickets(area: Area) -> Vec<Part> {
+    let gaps = (area.width / 14.0).ceil().max(1.0);
+    let posts =
+        (0..=gaps as u32).map(|nth| Area::new(area.x + (area.width - 3.0) * nth as f32 / gaps, area.y, 3.0, 11.0));
+    let rail = Area { y: area.y + 4.0, height: 2.0, ..area };
+    [rail].into_iter().chain(posts).map(|piece| Part::rect(piece, 1.0).fill(Tone::Bad)).collect()
+}
+
 /// Returns whether there is a fence now.
 fn fence(picture: &mut Picture, track: &Track<'_>) -> bool {
     let (partition, lane) = (track.partition, &track.lane);
@@ -144,7 +153,9 @@ fn fence(picture: &mut Picture, track: &Track<'_>) -> bool {
     let bar = Part::rect(area, FENCE / 2.0);
     let epoch = fence_epoch(track);
     if epoch.is_none() && partition.rejection.is_none() {
-        picture.add(item.with(bar.stroke(Tone::Line, 1.0).dash(Dash::Dashed)));
+        let outline =
+            if lane.side.is_some() { bar } else { Part::line([area.at(0.0, 1.0), area.at(1.0, 1.0)], Tone::Line, 1.0) };
+        picture.add(item.with(outline.stroke(Tone::Line, 1.0).dash(Dash::Dashed)));
         return false;
     }
     let word = epoch
@@ -167,8 +178,7 @@ fn fence(picture: &mut Picture, track: &Track<'_>) -> bool {
             Text { at: note.at.offset(shift.x, shift.y), ..note }
         });
     picture.add(
-        item.with(bar.fill(Tone::Bad))
-            .with_all(lane.side.is_none().then(|| Part::hatch(area, FENCE / 2.0, Tone::Panel)))
+        item.with_all(if lane.side.is_some() { vec![bar.fill(Tone::Bad)] } else { pickets(area) })
             .with_all(note)
             .label(format!("{word}. Writes with an older epoch are rejected"))
             .inside(track.id()),
