@@ -9,7 +9,9 @@
 //!
 //! Layers: `offsets` (log end offsets, keys and record counts), `producers` (always shown in a run without consumers),
 //! `coordinators` (the controller, transaction and share coordinators, and group badges), and `rates` (of local
-//! fetches, and the cross-rack totals).
+//! fetches, and the cross-rack totals). Where `rates` is named, the outcome line is about fetch traffic and latency too.
+//!
+//! The label `zone:N` puts broker N, if it has no `broker.rack`, in a zone that Kafka does not know of.
 //!
 //! Names and ids: `rack:NAME`, `broker:N`, `topic:T`, `partition:T-N` (on the leader), `replica:T-N@BROKER`,
 //! `producer:NAME`, `consumer:NAME`, `controller`, and the coordinators `group:G`, `transaction:ID` and
@@ -17,7 +19,7 @@
 //!
 //! Facts: `brokers`, `brokers.down`, `racks`, `controller`, `partitions`, `leaderless`, `under_replicated`, `leaders.N`
 //! and `replicas.N` for each broker, and the rates `cross_rack.fetch`, `cross_rack.produce` and
-//! `cross_rack.replication`.
+//! `cross_rack.replication`. `latency.leader` and `latency.follower` are the time from `send()` to a consumer.
 
 mod beats;
 mod brokers;

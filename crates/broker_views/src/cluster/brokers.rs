@@ -84,9 +84,10 @@ pub fn rack_id(name: Option<&str>) -> String {
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let spacing = layout.grid.spacing;
     for ((name, count), frame) in model.racks.iter().zip(&layout.grid.frames) {
-        let title = name.map_or("No rack".to_owned(), |name| format!("Rack {name}"));
+        let rack = name.filter(|_| model.brokers.iter().any(|broker| broker.state.rack.as_deref() == *name));
+        let title = rack.map_or(name.unwrap_or("No rack").to_owned(), |name| format!("Rack {name}"));
         let row = frame.inset(spacing.padding + 3.0, 0.0).split_top(spacing.title, 0.0).0;
-        let offers = Offers::of(model.input, |state| name.map(|name| actions::rack(state, name)).unwrap_or_default());
+        let offers = Offers::of(model.input, |state| rack.map(|name| actions::rack(state, name)).unwrap_or_default());
         let row = place_button(picture, &offers, (&rack_id(*name), &title), (&FAIL, 76.0), row);
         let size = if row.height > 30.0 { 15.0 } else { 12.0 };
         let shown = font::first_that_fits(&[title.as_str(), name.unwrap_or("none")], size, Face::Bold, row.width);

@@ -106,7 +106,8 @@ impl<'a> Model<'a> {
             let mut slots = slots.remove(&state.id).unwrap_or_default();
             slots.order();
             slots.dedup();
-            Broker { state, rack: state.rack.as_deref().filter(|rack| !rack.is_empty()), slots }
+            let zone = || input.subject.labels.get(&format!("zone:{}", state.id)).map(String::as_str);
+            Broker { state, rack: state.rack.as_deref().filter(|rack| !rack.is_empty()).or_else(zone), slots }
         };
         let mut brokers: Vec<_> = run.snapshot.brokers.iter().map(broker).collect();
         brokers.order_by_key(|broker| (broker.rack.is_none(), broker.rack, broker.state.id));

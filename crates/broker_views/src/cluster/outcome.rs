@@ -57,6 +57,13 @@ fn available(model: &Model<'_>, traffic: &Traffic, total: usize) -> Outcome {
         let outcome = Outcome::warning(format!("Writes to {partitions} are delayed")).or("Writes are delayed");
         return explained(model, outcome, &stalled, "an unresponsive replica in the ISR");
     }
+    if let Some(outcome) = locality(model, traffic).or_else(|| lopsided(model, total).filter(|_| short.is_empty())) {
+        return if short.is_empty() {
+            outcome
+        } else {
+            explained(model, outcome, &short, "replicas that are out of sync")
+        };
+    }
     let all = if total == 1 { "The partition".to_owned() } else { format!("All {}", count(total, "partition")) };
     let still = if short.is_empty() { "" } else { "still " };
     let outcome = Outcome::good(format!("{all} can {still}be read and written"))
@@ -75,6 +82,43 @@ fn available(model: &Model<'_>, traffic: &Traffic, total: usize) -> Outcome {
         }
         [] => outcome.because("No consumer reads from another rack."),
     }
+}
+
+/// What fetching costs in traffic or latency. Reads across racks are normal, unless `rates` is named as the subject.
+fn locality(model: &Model<'_>, traffic: &Traffic) -> Option<Outcome> {
+    model.input.subject.layers.iter().flatten().find(|layer| *layer == "rates")?;
+    if let [(_, rate @ 1..), ..] = traffic.cross_rack {
+        let rate = units::byte_rate(rate);
+        let outcome = Outcome::warning(format!("Consumers fetch {rate} from other racks"));
+        return Some(outcome.or(format!("{rate} across racks")).because("Traffic between zones usually costs money."));
+    }
+    for (client, flows) in model.clients.iter().zip(&traffic.flows).filter(|(client, _)| !client.is_producer()) {
+        let mut racks = flows.iter().filter(|flow| flow.rate > 0).filter_map(|flow| model.brokers[flow.broker].rack);
+        if racks.next().is_some_and(|first| racks.any(|rack| rack != first)) {
+            let cause = format!("{} fetches from several racks.", model.input.subject.label(client.name));
+            return Some(Outcome::warning("Reads cross racks").because(cause));
+        }
+    }
+    let [leader, follower] = traffic.latencies(model);
+    let (follower, outcome) =
+        (follower?, Outcome::good("Followers serve the consumers in their racks").or("Followers serve local reads"));
+    Some(match leader.filter(|leader| *leader != follower) {
+        Some(leader) => outcome
+            .because(format!("A record arrives after {leader} from a leader, and after {follower} from a follower."))
+            .because(format!("Leader: {leader}. Follower: {follower}.")),
+        None => outcome.because("Each replica is chosen by client.rack."),
+    })
+}
+
+/// One broker leads everything, although some partitions prefer another.
+fn lopsided(model: &Model<'_>, total: usize) -> Option<Outcome> {
+    let leader = model.partitions().next()?.leader?;
+    let leads_all = total > 1 && model.partitions().filter(|state| state.leader == Some(leader)).count() == total;
+    (leads_all && model.partitions().any(|state| state.replicas.first() != Some(&leader))).then(|| {
+        Outcome::warning(format!("Broker {leader} leads every partition"))
+            .or(format!("Broker {leader} leads them all"))
+            .because("The other brokers only follow.")
+    })
 }
 
 /// Adds "Broker 4 is down, so P1 and P2 have ...".

@@ -31,6 +31,9 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, traffic: &Traffic) {
     for (kind, rate) in traffic.cross_rack {
         picture.fact(format!("cross_rack.{kind}"), units::byte_rate(rate));
     }
+    for (name, latency) in ["latency.leader", "latency.follower"].into_iter().zip(traffic.latencies(model)) {
+        picture.fact(name, latency.as_deref().unwrap_or("none"));
+    }
     let place = if racks > 0 { format!(" in {}", count(racks, "rack")) } else { String::new() };
     let verb = agree(brokers, "holds", "hold");
     picture.summary = format!("{}{place} {verb} {}.", count(brokers, "broker"), count(partitions, "partition"));

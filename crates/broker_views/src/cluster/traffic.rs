@@ -30,6 +30,8 @@ pub struct Flow {
     pub rate: u64,
     /// The event, if records moved in the beat that is being drawn.
     pub moved: Option<u64>,
+    /// The age of the latest record when it arrived, in microseconds.
+    age: Option<u64>,
 }
 
 pub struct Traffic {
@@ -54,8 +56,8 @@ impl Traffic {
             let flow = |(key, broker): (PartitionKey, Option<u32>)| {
                 let broker = model.broker_index(broker.or(model.partition(key)?.leader)?)?;
                 let crosses_racks = client.rack.zip(model.brokers[broker].rack).map(|(own, other)| own != other);
-                let (bytes, moved) = moved.get(&key).copied().unwrap_or_default();
-                Some(Flow { key, broker, crosses_racks, rate: rate(bytes), moved })
+                let (bytes, moved, age) = moved.get(&key).copied().unwrap_or_default();
+                Some(Flow { key, broker, crosses_racks, rate: rate(bytes), moved, age })
             };
             let routes: Vec<_> = match (client.state, client.exists && !clients::has_ended(client)) {
                 (_, false) => Vec::new(),
@@ -81,6 +83,18 @@ impl Traffic {
             cross_rack: [("fetch", crossing[0]), ("produce", crossing[1]), ("replication", rate(replicated))],
         }
     }
+
+    /// The shortest time from `send()` to a consumer, by way of a leader and of a follower.
+    pub fn latencies(&self, model: &Model<'_>) -> [Option<String>; 2] {
+        let leads = |flow: &Flow| {
+            model.partition(flow.key).and_then(|it| it.leader) == Some(model.brokers[flow.broker].state.id)
+        };
+        [true, false].map(|is_leader| {
+            let consumers = model.clients.iter().zip(&self.flows).filter(|(client, _)| !client.is_producer());
+            let flows = consumers.flat_map(|(_, flows)| flows).filter(|flow| leads(flow) == is_leader);
+            flows.filter_map(|flow| flow.age).min().map(units::short_duration)
+        })
+    }
 }
 
 /// The rate of the flows that cross racks, that do not, or of which it is unknown.
@@ -88,8 +102,8 @@ pub fn total(flows: &[Flow], crosses_racks: Option<bool>) -> u64 {
     flows.iter().filter(|flow| flow.crosses_racks == crosses_racks).map(|flow| flow.rate).sum()
 }
 
-/// By partition: the bytes in the window, and [`Flow::moved`].
-type Transfers = BTreeMap<PartitionKey, (u64, Option<u64>)>;
+/// By partition: the bytes in the window, [`Flow::moved`] and [`Flow::age`].
+type Transfers = BTreeMap<PartitionKey, (u64, Option<u64>, Option<u64>)>;
 
 /// What each client has written or read, and what followers have fetched. The window begins at index `start` of the
 /// past.
@@ -108,10 +122,11 @@ fn scan(model: &Model<'_>, start: usize) -> (Vec<Transfers>, Replication) {
         }
         let mut add = |client: (bool, &str), partition: &TopicPartition, records: &[Rc<Record>]| {
             let Some((client, key)) = indexes.get(&client).zip(model.key_of(partition)) else { return };
-            let (bytes, moved) = transfers[*client].entry(key).or_default();
+            let (bytes, moved, age) = transfers[*client].entry(key).or_default();
             if place >= start {
                 *bytes += records.iter().map(size).sum::<u64>();
                 *moved = is_in_beat(event).then_some(event.index);
+                *age = records.last().map(|record| event.moment.time.0.saturating_sub(record.timestamp.0));
             }
         };
         match &event.kind {

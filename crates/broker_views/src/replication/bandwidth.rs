@@ -1,6 +1,7 @@
 //! How a reassignment shares the leader's network with its clients.
 //!
-//! Name: `bandwidth`. Facts: `bandwidth.free` (bytes per second), and during a move `move.left` and `move.left_ms`.
+//! Name: `bandwidth`. Facts: `bandwidth.free` (bytes per second), and during a move `move.rate`, `move.left` and
+//! `move.left_ms`.
 
 use engine::scenario::Brokers;
 use picture::{Area, Face, Item, Part, Picture, Shade, Size, Tone, font, text};
@@ -17,6 +18,9 @@ pub struct Bandwidth {
     total: u64,
     /// The most that new replicas may take.
     moving: u64,
+    /// What they get. Simplified: a response waits for the leader's throttle and then for the link, whereas Kafka
+    /// counts the transfer time toward the throttle's window.
+    pub pace: u64,
 }
 
 impl Bandwidth {
@@ -26,8 +30,9 @@ impl Bandwidth {
         let (leader, state) = (model.leader().filter(|_| model.survey.has_reassignment)?, model.state?);
         let total = brokers.iter().find(|broker| broker.id == leader.id)?.bandwidth?.0.max(1);
         let new = model.replicas.iter().filter(|it| state.adding.contains(&it.id) && !it.is_down() && !it.is_held());
-        let moving = new.map(|replica| model.throttle(replica).unwrap_or(total).min(total)).max();
-        Some(Bandwidth { total, moving: moving.unwrap_or(0) })
+        let moving = new.map(|replica| model.throttle(replica).unwrap_or(total).min(total)).max().unwrap_or(0);
+        let served = model.throttle_as("leader", leader).map(|rate| 1.0 / (1.0 / rate as f64 + 1.0 / total as f64));
+        Some(Bandwidth { total, moving, pace: served.map_or(moving, |rate| moving.min(rate as u64)) })
     }
 
     /// The size that it leaves to the rest of the picture.
@@ -38,8 +43,9 @@ impl Bandwidth {
     pub fn draw(&self, picture: &mut Picture, model: &Model<'_>) {
         let (size, free) = (picture.size, self.total - self.moving);
         picture.fact("bandwidth.free", free);
-        if let Some((percent, state)) = model.copied_percent().zip(model.state).filter(|_| self.moving > 0) {
-            let seconds = (state.size_bytes / 100 * (100 - percent)).div_ceil(self.moving);
+        if let Some((percent, state)) = model.copied_percent().zip(model.state).filter(|_| self.pace > 0) {
+            let seconds = (state.size_bytes / 100 * (100 - percent)).div_ceil(self.pace);
+            picture.fact("move.rate", byte_rate(self.pace));
             picture.fact("move.left", units::short_duration(seconds.saturating_mul(1_000_000)));
             picture.fact("move.left_ms", seconds.saturating_mul(1_000));
         }
@@ -49,7 +55,7 @@ impl Bandwidth {
         let area = size.area().split_bottom(HEIGHT, 0.0).0.inset(if size.is_narrow() { 10.0 } else { 20.0 }, 2.0);
         let (line, bar) = area.split_top(17.0, 1.0);
         let [total, moving, free] = [self.total, self.moving, free].map(byte_rate);
-        let taken = [format!("The move takes {moving} of the leader's {total}"), format!("Move: {moving}")];
+        let taken = [format!("The move may take {moving} of the leader's {total}"), format!("Move: {moving}")];
         let left = [format!("{free} left for clients"), format!("Clients: {free}")];
         let words = |x: f32, wordings: &[String]| {
             text(line.at(x, 0.5), font::first_that_fits(wordings, 13.0, Face::Bold, line.width / 2.0)).bold()

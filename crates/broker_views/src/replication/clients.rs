@@ -2,7 +2,7 @@
 
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, PositionSnapshot, ProducerSnapshot, ProducerState};
 use engine::{EventKind, KafkaError, Snapshot, Time};
-use picture::{Icon, Tone};
+use picture::Tone;
 use units::grouped;
 use viewkit::{Menu, Offers};
 
@@ -41,8 +41,6 @@ pub struct Card {
     pub headlines: Vec<String>,
     pub details: Vec<String>,
     pub tone: Tone,
-    /// Whom an `acks=all` write waits for.
-    pub checklist: Vec<(Icon, String, Tone)>,
     pub link: Link,
     pub offers: Offers,
     /// What its menu has besides the offers.
@@ -51,8 +49,8 @@ pub struct Card {
 
 impl Card {
     fn new(id: String, titles: Vec<(String, String)>) -> Card {
-        let (headlines, details, checklist, offers, menu) = Default::default();
-        Card { id, titles, headlines, details, tone: Tone::Dim, checklist, link: Link::None, offers, menu }
+        let (headlines, details, offers, menu) = Default::default();
+        Card { id, titles, headlines, details, tone: Tone::Dim, link: Link::None, offers, menu }
     }
 
     fn says(self, tone: Tone, headlines: &[&str], details: &[&str]) -> Card {
@@ -293,10 +291,9 @@ fn progress(model: &Model<'_>, producer: &ProducerSnapshot, card: Card) -> Card 
     let link = Link::Wrote { offset, is_acknowledged: waited.is_none() };
     match waited.map(seconds) {
         Some(waited) => {
-            let checklist = if acks_of(producer) == "all" { checklist(model, offset) } else { Vec::new() };
             let retry = writes.retried.map(|error| format!("Retrying: {}", name_of(error)));
             let details: Vec<&str> = retry.as_deref().into_iter().chain(waiting).collect();
-            Card { link, checklist, ..card }.says(PENDING, &[&format!("Waiting for {waited}"), "Waiting"], &details)
+            Card { link, ..card }.says(PENDING, &[&format!("Waiting for {waited}"), "Waiting"], &details)
         }
         None if acks_of(producer) == "0" => {
             Card { link, ..card }.says(Tone::Dim, &["Sent"], &["It asks for no ack", "No acks"])
@@ -307,15 +304,4 @@ fn progress(model: &Model<'_>, producer: &ProducerSnapshot, card: Card) -> Card 
             &totals,
         ),
     }
-}
-
-fn checklist(model: &Model<'_>, offset: u64) -> Vec<(Icon, String, Tone)> {
-    let members = model.replicas.iter().filter(|replica| replica.is_in_sync);
-    let lines = members.map(|replica| match replica.id {
-        id if replica.end() <= offset => (Icon::Clock, format!("Broker {id} doesn't have it"), PENDING),
-        id if model.is_unconfirmed(replica) => (Icon::Clock, format!("Broker {id} hasn't confirmed"), PENDING),
-        id => (Icon::Check, format!("Broker {id} has the batch"), Tone::Good),
-    });
-    let too_few = (!model.has_enough()).then(|| (Icon::Cross, "Too few are in sync".to_owned(), Tone::Bad));
-    lines.chain(too_few).collect()
 }

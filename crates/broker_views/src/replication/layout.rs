@@ -136,7 +136,7 @@ impl Layout {
     }
 }
 
-/// The last of two cards is the producer's, and gets room for its checklist.
+/// The last of two cards is the producer's, and reaches over the end of the log.
 fn split_cards(area: Area, count: usize, form: Form, gap: f32) -> Vec<Area> {
     if count == 2 && form == Form::Wide {
         let (first, second) = area.split_left(area.width * 0.3, gap);

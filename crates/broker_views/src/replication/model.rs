@@ -136,6 +136,19 @@ impl<'a> Model<'a> {
         is_stopped || replica.is_held() || self.is_cut_off(replica) || self.session(replica.id).is_some()
     }
 
+    /// The stalled followers that hold back the high watermark.
+    pub fn awaited(&self) -> Vec<u32> {
+        let stalled = self.replicas.iter().filter(|it| it.is_in_sync && !it.is_leader && self.is_stalled(it));
+        let awaited = stalled.filter(|it| self.behind(it) > 0 || self.is_unconfirmed(it));
+        awaited.filter(|_| self.end > self.high_watermark).map(|it| it.id).collect()
+    }
+
+    /// Whether a broker of this partition has a replication throttle, in use or not.
+    pub fn has_throttle(&self) -> bool {
+        let mut configs = self.replicas.iter().flat_map(|replica| &replica.broker.configs);
+        configs.any(|(name, value)| name.ends_with("replication.throttled.rate") && !value.is_empty())
+    }
+
     /// Whether writes are replicated without delay.
     pub fn is_flowing(&self) -> bool {
         self.is_served() && self.has_enough() && !self.replicas.iter().any(|it| it.is_in_sync && self.is_stalled(it))
@@ -206,16 +219,19 @@ impl<'a> Model<'a> {
 
     /// The lowest throttle, in bytes a second, that applies to a replica while it is out of sync.
     pub fn throttle(&self, replica: &Replica<'_>) -> Option<u64> {
-        let topic = self.snapshot.topics.iter().find(|topic| topic.name == self.survey.partition.topic)?;
-        let rate = |side: &str, broker: &BrokerSnapshot| {
-            let own = format!("{}:{}", self.survey.partition.partition, broker.id);
-            let listed = topic.configs.get(&*format!("{side}.replication.throttled.replicas"))?;
-            let rate = format!("{side}.replication.throttled.rate");
-            let rate = broker.configs.get(&*rate).or(self.snapshot.broker_defaults.get(&*rate))?;
-            rate.parse::<u64>().ok().filter(|_| listed.split(',').any(|entry| [&*own, "*"].contains(&entry.trim())))
-        };
-        let rates = [rate("follower", replica.broker), self.leader().and_then(|leader| rate("leader", leader.broker))];
+        let rates =
+            [self.throttle_as("follower", replica), self.leader().and_then(|it| self.throttle_as("leader", it))];
         rates.into_iter().flatten().min().filter(|_| !replica.is_in_sync && replica.log.is_some())
+    }
+
+    /// The rate that is configured for a replica as `leader` or as `follower`.
+    pub fn throttle_as(&self, side: &str, replica: &Replica<'_>) -> Option<u64> {
+        let topic = self.snapshot.topics.iter().find(|topic| topic.name == self.survey.partition.topic)?;
+        let own = format!("{}:{}", self.survey.partition.partition, replica.id);
+        let listed = topic.configs.get(&*format!("{side}.replication.throttled.replicas"))?;
+        let rate = format!("{side}.replication.throttled.rate");
+        let rate = replica.broker.configs.get(&*rate).or(self.snapshot.broker_defaults.get(&*rate))?;
+        rate.parse::<u64>().ok().filter(|_| listed.split(',').any(|entry| [&*own, "*"].contains(&entry.trim())))
     }
 
     /// Whether a fetch that was asked for by a command is on its way to the leader.

@@ -7,8 +7,9 @@ use picture::Tone;
 use units::{agree, count};
 use viewkit::{Outcome, harm};
 
+use super::bandwidth::Bandwidth;
 use super::clients::{Card, Link};
-use super::model::{Model, Replica};
+use super::model::Model;
 use super::wording::{brokers, record_name, records};
 
 pub fn of(model: &Model<'_>, cards: &[Card]) -> Outcome {
@@ -67,12 +68,9 @@ fn unavailable(model: &Model<'_>, cards: &[Card]) -> Option<Outcome> {
 }
 
 fn at_risk(model: &Model<'_>) -> Option<Outcome> {
-    let is_awaited = |it: &&Replica<'_>| {
-        it.is_in_sync && !it.is_leader && model.is_stalled(it) && (model.behind(it) > 0 || model.is_unconfirmed(it))
-    };
-    let awaited: Vec<u32> = model.replicas.iter().filter(is_awaited).map(|replica| replica.id).collect();
+    let awaited = model.awaited();
     let (leader, pending) = (model.leader()?.id, model.end - model.high_watermark);
-    if awaited.is_empty() || pending == 0 {
+    if awaited.is_empty() {
         let alone = Outcome::warning(format!("Only broker {leader} is in sync"));
         return (model.isr_tone() == Tone::Warn)
             .then(|| alone.because("New records are acknowledged with one replica."));
@@ -112,6 +110,7 @@ fn safe(model: &Model<'_>) -> Outcome {
         let throttle = model.replicas.iter().find_map(|replica| model.throttle(replica));
         let left = model.state.map_or(0, |state| state.size_bytes) / 100 * (100 - percent);
         let pace = throttle.map_or("Replication is not throttled.".to_owned(), |rate| {
+            let rate = Bandwidth::of(model).map(|it| it.pace).filter(|pace| *pace > 0).unwrap_or(rate);
             let time = units::short_duration(left.div_ceil(rate.max(1)).saturating_mul(1_000_000));
             format!("At {}, the rest takes about {time}.", units::byte_rate(rate))
         });
@@ -129,6 +128,13 @@ fn safe(model: &Model<'_>) -> Outcome {
         return Outcome::warning("Every record is on only one broker")
             .or("Only one replica")
             .because("The partition goes offline if that broker fails.");
+    }
+    let mut partitions = model.snapshot.topics.iter().flat_map(|topic| &topic.partitions);
+    if model.has_throttle() && partitions.all(|partition| partition.adding.is_empty()) {
+        return Outcome::warning("A throttle is set, but no replica is moving")
+            .or("A throttle is still set")
+            .because("It can slow down a follower that has to catch up.")
+            .because("It can slow down a recovery.");
     }
     let (state, subject) =
         (format!("{in_sync} of {total} replicas {} in sync.", agree(in_sync, "is", "are")), model.input.subject);

@@ -5,7 +5,7 @@ use picture::{Icon, Tone};
 use units::grouped;
 
 use super::model::{Model, Replica};
-use super::wording::{records, seconds};
+use super::wording::{brokers, records, seconds};
 
 /// The color of what is stored but not replicated, and of whoever holds it up.
 pub const PENDING: Tone = Tone::Series(1);
@@ -98,11 +98,14 @@ fn fault(model: &Model<'_>, replica: &Replica<'_>) -> Option<Status> {
 
 fn leading(model: &Model<'_>, replica: &Replica<'_>) -> Status {
     let Some(state) = model.state else { return Status::new("", "", "", Tone::Dim) };
+    let awaited = model.awaited();
     if !model.has_enough() {
         Status::new("Too few followers", "Too few", "Below the minimum", Tone::Bad)
     } else if model.shows_epochs() {
         let epoch = state.leader_epoch;
         Status::new(&format!("Leader epoch {epoch}"), &format!("Epoch {epoch}"), "Takes the writes", Tone::Ink)
+    } else if !awaited.is_empty() {
+        Status::new("Waiting for a fetch", "Waiting", format!("From {}", brokers(&awaited)), PENDING)
     } else if state.removing.contains(&replica.id) {
         Status::new("Being replaced", "Leaving", "Leads until then", Tone::Ink)
     } else {
@@ -114,7 +117,8 @@ fn leading(model: &Model<'_>, replica: &Replica<'_>) -> Status {
 fn following(model: &Model<'_>, replica: &Replica<'_>) -> Status {
     let (behind, fetching) = (model.behind(replica), format!("Next offset {}", grouped(replica.end())));
     if model.leader().is_none() {
-        return Status::new("May not lead", "May not lead", "Not in ISR or ELR", Tone::Bad);
+        let place = if model.shows("fetches") { "Not in ISR or ELR" } else { "Out of the ISR" };
+        return Status::new("May not lead", "May not lead", place, Tone::Bad);
     }
     if let Some(offset) = replica.diverges {
         return Status::new(

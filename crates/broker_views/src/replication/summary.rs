@@ -49,9 +49,7 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, cards: &[Card]) {
         picture.fact(name, grouped(value));
     }
     picture.fact("throttle", throttle.map_or("none".to_owned(), units::byte_rate));
-    let mut configs = model.replicas.iter().flat_map(|replica| &replica.broker.configs);
-    let is_throttled = configs.any(|(name, value)| name.ends_with("replication.throttled.rate") && !value.is_empty());
-    picture.fact("throttled", if is_throttled { "yes" } else { "no" });
+    picture.fact("throttled", if model.has_throttle() { "yes" } else { "no" });
     picture.fact("copied", model.copied_percent().map_or("none".to_owned(), |percent| format!("{percent}%")));
     let Some(leader) = state.leader else {
         picture.summary = format!("{partition} has no leader, so nobody can write to it or read from it.");

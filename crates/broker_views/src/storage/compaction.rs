@@ -72,7 +72,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) -> Outcome {
         true => format!("{} holds {records}. Compaction has removed {}.", model.name, grouped(gaps)),
         false => format!("{} holds {records}. Its cleanup.policy does not include compact.", model.name),
     };
-    outcome::of(model, &slots, gaps, &received.stale)
+    let split = outcome::split_keys(model, &slots);
+    outcome::of(model, &slots, gaps, &received.stale, &split)
 }
 
 fn add_key_facts(picture: &mut Picture, slots: &[Slot]) {

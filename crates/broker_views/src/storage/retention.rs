@@ -101,6 +101,11 @@ fn outcome(model: &Model<'_>, axis: &Axis) -> Outcome {
         Some((limit, _)) => {
             Outcome::warning(format!("Records past {} are still on the disk", limit.config)).or("Kept past the limit")
         }
+        None if !model.has_policy("delete")
+            && model.replica.topic.configs.get("retention.ms").is_some_and(|ms| &**ms != "-1") =>
+        {
+            Outcome::warning("retention.ms has no effect")
+        }
         None => Outcome::good("No record has been deleted").or("Nothing deleted"),
     };
     outcome.because(why)

@@ -8,7 +8,7 @@ use picture::{Action, Area, Picture, Shape, Size, check};
 use player::{FORMATS, LessonRunner, Opening, Player};
 use views::{SHOWN_RUN, SIZE_MIN, Subject, View};
 
-use crate::support::{LAPTOP, frames, player_at, scenario};
+use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
 
 const CROSS_RACK: &str = include_str!("../../../playground/examples/cross-rack.toml");
 const RACK_AWARE: &str =
@@ -280,4 +280,20 @@ fn a_rate_does_not_cover_the_wires_of_another_client() {
     let rate = area(&picture, "rate:consumer:consumer-2");
     let others: Vec<_> = picture.items.iter().filter(|item| item.id.starts_with("wire:consumer:consumer-1")).collect();
     assert!(!others.is_empty() && others.iter().all(|wire| !wire.bounds().overlaps(rate)));
+}
+
+#[test]
+fn labels_draw_zones_that_kafka_does_not_know_of() {
+    let picture = legible(&mut at_step("operations-drill", "lost-zone-see").1, LAPTOP);
+    assert_eq!(words(&picture, "rack:Zone A"), "Zone A");
+    let is_inside = |id| area(&picture, "rack:Zone A").holds(area(&picture, id));
+    assert_eq!(["broker:1", "broker:2", "broker:3"].map(is_inside), [true, true, false]);
+}
+
+#[test]
+fn a_consumer_without_a_rack_that_reads_from_several_is_a_warning() {
+    let mut player =
+        player_at(&parse(&CROSS_RACK.replace("client.rack", "app.rack").replace("2 min", "7 s")), View::Cluster, 6_000);
+    player.set_subject(Subject { layers: Some(vec!["rates".to_owned()]), ..Subject::default() });
+    assert_eq!(legible(&mut player, LAPTOP).facts["outcome.headline"], "Reads cross racks");
 }

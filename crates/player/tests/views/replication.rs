@@ -229,3 +229,22 @@ fn an_accepted_write_does_not_run_through_the_error_of_another() {
     let written = picture.items.iter().rfind(|item| item.id.starts_with("record:1:")).expect("a write was accepted");
     assert!(!(error.x..error.right()).contains(&(written.position().x + 8.0)));
 }
+
+#[test]
+fn the_leader_says_whom_it_waits_for() {
+    let picture = at_step("high-watermark", "second-fetch").1.picture(LAPTOP).expect("it draws");
+    let label = picture.item("broker:1").and_then(|item| item.label.as_deref());
+    assert_eq!(label, Some("Broker 1: Leader. Waiting for a fetch. From broker 3"));
+}
+
+#[test]
+fn a_throttled_move_ends_when_estimated_and_leaves_a_warning() {
+    let (_, mut player) = at_step("move-replicas", "morning");
+    let mut fact = |millis: u64, name: &str| {
+        player.seek(Time::from_millis(millis));
+        frames(&mut player, LAPTOP).pop().expect("it draws").facts[name].clone()
+    };
+    let end = 3_600_000 + fact(3_600_000, "move.left_ms").parse::<u64>().expect("a number");
+    assert_eq!(fact(end - 600_000, "adding"), "4");
+    assert_eq!(fact(end + 600_000, "outcome.headline"), "A throttle is set, but no replica is moving");
+}

@@ -6,7 +6,27 @@ use viewkit::Outcome;
 use super::slots::Slot;
 use crate::storage::model::Model;
 
-pub fn of(model: &Model<'_>, slots: &[Slot], removed: u64, stale: &[&str]) -> Outcome {
+/// A key that has a value here, with its latest value in another partition and that partition's number.
+type SplitKey<'a> = (&'a str, &'a str, u32);
+
+/// Only each partition's newest records are searched.
+pub fn split_keys<'a>(model: &'a Model<'_>, slots: &'a [Slot]) -> Vec<SplitKey<'a>> {
+    let is_latest = |slot: &&Slot| !slot.is_gap() && !slot.is_tombstone() && !is_replaced(slot, slots);
+    let elsewhere = |key: &'a str| {
+        let mut others = model.replica.topic.partitions.iter().filter(|it| it.partition != model.log.partition);
+        others.find_map(|other| {
+            let latest = other.records.iter().rfind(|it| it.record.key_text.as_deref() == Some(key))?;
+            Some((key, latest.record.value.as_deref()?, other.partition))
+        })
+    };
+    slots.iter().filter(is_latest).filter_map(Slot::key).filter_map(elsewhere).collect()
+}
+
+fn is_replaced(slot: &Slot, slots: &[Slot]) -> bool {
+    slots.iter().any(|later| later.offset > slot.offset && later.key() == slot.key())
+}
+
+pub fn of(model: &Model<'_>, slots: &[Slot], removed: u64, stale: &[&str], split: &[SplitKey<'_>]) -> Outcome {
     if !model.has_policy("compact") {
         return Outcome::good("Every value of each key is kept")
             .or("Not compacted")
@@ -18,10 +38,18 @@ pub fn of(model: &Model<'_>, slots: &[Slot], removed: u64, stale: &[&str]) -> Ou
             .because("The tombstone was removed before it was read.")
             .because("The tombstone expired unread.");
     }
-    let is_replaced = |slot: &Slot| slots.iter().any(|later| later.offset > slot.offset && later.key() == slot.key());
+    if let Some((key, value, partition)) = split.first() {
+        let keys = format!("{} {} split", count(split.len(), "key"), agree(split.len(), "is", "are"));
+        return Outcome::bad(format!("{key} has a value here, and {value} in partition {partition}"))
+            .or(format!("{key} is also in P{partition}"))
+            .or(&keys)
+            .because(format!("{keys} between this partition and others."))
+            .because(format!("Its value there is {value}."));
+    }
     let keyed = || slots.iter().filter(|slot| slot.key().is_some());
-    let gone: Vec<&str> = keyed().filter(|slot| slot.is_gap() && !is_replaced(slot)).filter_map(Slot::key).collect();
-    let is_outdated = keyed().any(|slot| !slot.is_gap() && is_replaced(slot));
+    let gone: Vec<&str> =
+        keyed().filter(|slot| slot.is_gap() && !is_replaced(slot, slots)).filter_map(Slot::key).collect();
+    let is_outdated = keyed().any(|slot| !slot.is_gap() && is_replaced(slot, slots));
     let outcome = match removed {
         _ if !gone.is_empty() => {
             let keys = format!(
