@@ -27,6 +27,7 @@ pub mod panel;
 pub mod predict;
 mod prepared;
 pub mod progress;
+pub mod quantities;
 pub mod query;
 pub mod read;
 pub mod scenario_file;

@@ -1,5 +1,7 @@
 //! A lesson's first frame and text, which a page or a widget shows while the simulator loads.
 
+use course::markdown::caption_html;
+use course::quantities::keep_together;
 use std::collections::BTreeMap;
 
 use picture::{Area, Control, ControlKind, Shade, Size, Theme};
@@ -70,7 +72,7 @@ impl Poster {
             title: runner.lesson().title.clone(),
             question: course::html(&runner.lesson().question),
             heading: page.heading,
-            text: course::markdown::caption_html(&page.text, &|name| page.tones.contains_key(name).then(String::new)),
+            text: keep_together(&caption_html(&page.text, &|name| page.tones.contains_key(name).then(String::new))),
             tones: page.tones.iter().map(|(name, tone)| (name.clone(), tone.shade(Shade::Text).css())).collect(),
             configs: page.configs,
             step: page.number,
