@@ -91,6 +91,7 @@ impl Animation {
                 LookAhead::new(timeline, &rehearsed, end.moment(side), definition.keeps).await
             });
         }
+        sides.iter_mut().for_each(|side| side.keys.continue_from(&subject.earlier_keys));
         let cut = sides.iter().enumerate().filter_map(|(side, ahead)| Some((ahead.cut?, side))).min();
         if let Some((moment, side)) = cut {
             end = Position::after(moment.time);

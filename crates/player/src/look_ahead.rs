@@ -43,7 +43,7 @@ pub struct LookAhead {
     warnings: Vec<(u64, WarningReason)>,
     last: Snapshot,
     ownership: DowntimeTracker,
-    keys: KeyStyles,
+    pub keys: KeyStyles,
     starts: Starts,
     /// That of the latest snapshot.
     refusal: Option<KafkaError>,

@@ -111,6 +111,8 @@ pub struct Subject {
     pub top: Option<u64>,
     /// Display labels by client name, such as "Zombie" for `writer-1`.
     pub labels: BTreeMap<String, String>,
+    /// The styles that keys had earlier in the lesson, which they keep.
+    pub earlier_keys: KeyStyles,
     /// Settings that the view may offer controls for. `None` allows all.
     pub adjustable: Option<Vec<String>>,
     /// In the playground, everything that has actions can be selected, links too, and every view compares runs.

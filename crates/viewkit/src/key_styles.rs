@@ -31,6 +31,17 @@ impl KeyStyles {
         styles
     }
 
+    /// Keys that `earlier` has keep their style, and the others take the first styles that are left.
+    pub fn continue_from(&mut self, earlier: &KeyStyles) {
+        let taken = Vec::from_iter(self.0.keys().filter_map(|key| earlier.0.get(key).copied()));
+        let new = Vec::from_iter(self.0.iter().filter(|(key, _)| !earlier.0.contains_key(*key)).map(|it| *it.1));
+        for (key, style) in &mut self.0 {
+            let rank = new.iter().filter(|other| **other < *style).count();
+            let free = || (0..LISTED_MAX).filter(|style| !taken.contains(style)).nth(rank);
+            *style = earlier.0.get(key).copied().or_else(free).unwrap_or(*style);
+        }
+    }
+
     /// The style of a key, given as the text that it is shown as.
     pub fn of(&self, key: Option<&str>) -> KeyStyle {
         let Some(key) = key else { return KeyStyle::KEYLESS };

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use course::{Choice, Control, Move, Step};
 use picture::Action;
-use views::{DETAILS, Subject, View};
+use views::{DETAILS, KeyStyles, Subject, View};
 
 use super::runner::LessonRunner;
 use super::script::Script;
@@ -100,8 +100,17 @@ impl LessonRunner {
             adjustable: written.adjustable.or_else(|| self.opening.adjustable.clone()),
             has_reset: self.opening.has_reset,
             layers: self.opening.layers.clone().or(written.layers),
+            earlier_keys: self.keys_of_first_act().unwrap_or_default(),
             ..written
         }
+    }
+
+    /// `None` in the first act itself.
+    fn keys_of_first_act(&self) -> Option<KeyStyles> {
+        let act = self.lesson().acts[..self.place.0].first()?;
+        let scenario = act.settings.apply(self.opening.scenarios.get(&act.scenario)?).ok()?;
+        let actions = act.steps.iter().flat_map(|step| &step.action);
+        Some(KeyStyles::new(&scenario, actions.flat_map(|action| &action.commands)))
     }
 
     /// What the step's text is bound to. Drawing more or less of a run does not make the text untrue.
