@@ -1,5 +1,7 @@
 //! The outcome line of the topic view: what keeps records from being written or read, or else what has harmed them.
 
+use std::collections::BTreeMap;
+
 use audit::{Availability, Harm};
 use engine::event::TopicPartition;
 use engine::group::GroupState;
@@ -38,6 +40,7 @@ pub fn of<'a>(model: &Model<'a>, is_out_of_order: bool) -> Outcome {
         .or_else(|| deleted_unread(model, &logs))
         .or_else(|| unreplicated(model, &logs))
         .or_else(|| backlog(model, &logs))
+        .or_else(|| split_key(model, &logs))
         .unwrap_or_else(|| healthy(model, &logs));
     match switched_commit(&model.input) {
         Some(sentence) if outcome.harms.is_empty() => Outcome { detail: vec![sentence.to_owned()], ..outcome },
@@ -258,6 +261,24 @@ fn backlog<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Outcome> {
     let records = count(lag, "record");
     let outcome = Outcome::warning(format!("{records} {} waiting to be read", agree(lag, "is", "are")));
     Some(outcome.or(format!("{records} unread")).because(cause))
+}
+
+/// A key whose recent records are in two partitions of a topic that has grown.
+fn split_key(model: &Model<'_>, logs: &[Log<'_>]) -> Option<Outcome> {
+    let mut homes = BTreeMap::new();
+    let topics = &model.run.scenario.topics;
+    let is_added = |log: &&Log<'_>| {
+        topics.iter().any(|spec| spec.name == log.topic && spec.partitions.is_some_and(|count| log.number >= count))
+    };
+    let topic = logs.iter().find(is_added)?.topic;
+    let (key, first, second) = logs.iter().filter(|log| log.topic == topic).find_map(|log| {
+        let mut keys = log.records.iter().filter_map(|entry| entry.record.key_text.as_deref());
+        keys.find_map(|key| {
+            homes.insert(key, log.number).filter(|it| *it != log.number).map(|it| (key, it, log.number))
+        })
+    })?;
+    let outcome = Outcome::warning(format!("{key} has records in P{first} and P{second}")).or("A key is split");
+    Some(outcome.because("The topic has grown, and old records stay where they are.").because("The topic has grown."))
 }
 
 fn healthy(model: &Model<'_>, logs: &[Log<'_>]) -> Outcome {

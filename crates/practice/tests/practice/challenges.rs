@@ -113,6 +113,8 @@ fn c5_only_a_migration_in_the_right_order_is_safe() {
         ("acl=events.v2; Create; Start a copier; Switch the consumer; Switch the producer", "+++-"),
     ];
     check("C5", "-++-", &cases);
+    let grown = after(&Attempt::new(item("C5")).expect("it is valid"), "Grow; wait; acl=events").expect("moves");
+    assert_eq!(fact(&grown, "outcome.severity"), "warning");
 }
 
 #[test]
@@ -215,7 +217,7 @@ fn a_field_converts_units() {
 #[test]
 fn a_broken_system_opens_on_a_picture_of_the_harm() {
     let looks_fine = |id: &&str| fact(&Attempt::new(item(id)).expect(id), "outcome.severity") == "good";
-    let healthy: Vec<_> = ["C1", "C2", "C3", "C4", "C8", "C9", "C10"].into_iter().filter(looks_fine).collect();
+    let healthy: Vec<_> = ["C1", "C2", "C3", "C4", "C7", "C8", "C9", "C10"].into_iter().filter(looks_fine).collect();
     assert_eq!(healthy, [""; 0]);
 }
 
