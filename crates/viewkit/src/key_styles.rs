@@ -31,15 +31,26 @@ impl KeyStyles {
         styles
     }
 
-    /// Keys that `earlier` has keep their style, and the others take the first styles that are left.
+    /// Keys that `earlier` has keep their style if it is free, and the others take the first styles that are left.
     pub fn continue_from(&mut self, earlier: &KeyStyles) {
-        let taken = Vec::from_iter(self.0.keys().filter_map(|key| earlier.0.get(key).copied()));
-        let new = Vec::from_iter(self.0.iter().filter(|(key, _)| !earlier.0.contains_key(*key)).map(|it| *it.1));
+        let (mut is_taken, mut others) = ([false; LISTED_MAX], [const { None }; LISTED_MAX]);
         for (key, style) in &mut self.0 {
-            let rank = new.iter().filter(|other| **other < *style).count();
-            let free = || (0..LISTED_MAX).filter(|style| !taken.contains(style)).nth(rank);
-            *style = earlier.0.get(key).copied().or_else(free).unwrap_or(*style);
+            if let Some(kept) = earlier.0.get(key).filter(|kept| !is_taken[**kept]) {
+                (*style, is_taken[*kept]) = (*kept, true);
+            } else {
+                let place = *style;
+                others[place] = Some(style);
+            }
         }
+        let free = (0..LISTED_MAX).filter(|style| !is_taken[*style]);
+        others.into_iter().flatten().zip(free).for_each(|(style, free)| *style = free);
+    }
+
+    /// These styles together with those of a run that continues from them.
+    pub fn followed_by(mut self, mut next: KeyStyles) -> KeyStyles {
+        next.continue_from(&self);
+        self.0.extend(next.0);
+        self
     }
 
     /// The style of a key, given as the text that it is shown as.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use course::{Choice, Control, Move, Step};
+use course::{Act, Choice, Control, Move, Step};
 use picture::Action;
 use views::{DETAILS, KeyStyles, Subject, View};
 
@@ -100,17 +100,19 @@ impl LessonRunner {
             adjustable: written.adjustable.or_else(|| self.opening.adjustable.clone()),
             has_reset: self.opening.has_reset,
             layers: self.opening.layers.clone().or(written.layers),
-            earlier_keys: self.keys_of_first_act().unwrap_or_default(),
+            earlier_keys: self.keys_of_earlier_acts(),
             ..written
         }
     }
 
-    /// `None` in the first act itself.
-    fn keys_of_first_act(&self) -> Option<KeyStyles> {
-        let act = self.lesson().acts[..self.place.0].first()?;
-        let scenario = act.settings.apply(self.opening.scenarios.get(&act.scenario)?).ok()?;
-        let actions = act.steps.iter().flat_map(|step| &step.action);
-        Some(KeyStyles::new(&scenario, actions.flat_map(|action| &action.commands)))
+    fn keys_of_earlier_acts(&self) -> KeyStyles {
+        let keys_of = |act: &Act| {
+            let scenario = act.settings.apply(self.opening.scenarios.get(&act.scenario)?).ok()?;
+            let actions = act.steps.iter().flat_map(|step| &step.action);
+            Some(KeyStyles::new(&scenario, actions.flat_map(|action| &action.commands)))
+        };
+        let earlier = self.lesson().acts[..self.place.0].iter();
+        earlier.filter_map(keys_of).fold(KeyStyles::default(), KeyStyles::followed_by)
     }
 
     /// What the step's text is bound to. Drawing more or less of a run does not make the text untrue.

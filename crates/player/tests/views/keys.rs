@@ -130,10 +130,9 @@ fn without_keys_the_offer_adds_some() {
 
 #[test]
 fn a_key_keeps_its_color_in_an_act_with_another_scenario() {
-    let opening = opening("split-history");
-    let tone_in = |act: usize| {
-        let (_, mut player) = at_step("split-history", &opening.lesson.acts[act].steps[1].id);
+    let tone_at = |step: &str| {
+        let (_, mut player) = at_step("split-history", step);
         player.picture(LAPTOP).unwrap().tone_of("key:user-3").expect("the key is drawn")
     };
-    assert_eq!(tone_in(1), tone_in(0));
+    assert_eq!(["before", "balance"].map(tone_at), [tone_at("behind"); 2]);
 }

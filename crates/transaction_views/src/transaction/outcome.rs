@@ -138,7 +138,7 @@ fn doubled(model: &Model<'_>, partition: &Partition<'_>) -> Option<Outcome> {
     equal.any(|it| it.producer == last.producer).then(|| {
         let mut names = [other, last].map(|it| model.title(&it.producer));
         names.rotate_left(usize::from(other.id.producer > last.id.producer));
-        Outcome::warning(format!("{} write the same records", units::list(&names)))
+        Outcome::warning(format!("{} write the same records", units::list(names)))
             .or("Two producers, same records")
             .because("Without a transactional ID, neither is fenced.")
     })
