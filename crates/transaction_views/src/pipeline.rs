@@ -27,7 +27,7 @@ mod summary;
 mod waits;
 
 use picture::{Action, ButtonStyle, Control, ControlKind, Picture, Segment};
-use viewkit::{Definition, Input, Outcome, header, side_by_side, switches};
+use viewkit::{Definition, Input, Outcome, header, switches};
 
 use application::Application;
 use layout::Layout;
@@ -38,7 +38,7 @@ pub const LAYERS: &[&str] = &["epochs"];
 pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw };
 
 fn draw(input: &Input<'_>) -> Picture {
-    comparison::stacked(input).unwrap_or_else(|| side_by_side::draw(input, &single, viewkit::SIZE_MIN.height))
+    comparison::stacked(input).unwrap_or_else(|| comparison::unstacked(input))
 }
 
 fn single(input: &Input<'_>) -> Picture {

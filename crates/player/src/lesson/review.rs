@@ -4,6 +4,7 @@ mod rules;
 
 use std::rc::Rc;
 
+use course::slices::at_once;
 use engine::InputError;
 use picture::{Picture, Size, check};
 
@@ -98,6 +99,7 @@ fn watch(
     look(player);
     let page = runner.step().map(|_| runner.page(player))?;
     flaws.extend(runner.mismatches(player));
+    flaws.extend(other_sizes.last().into_iter().flat_map(|size| mismatches_at(*size, runner, player)));
     flaws.extend(rules::page_flaws(runner, &page, has_played));
     if let Some((last, _)) = frames.last() {
         if runner.bound.callout.is_some() && last.item("callout").is_none() {
@@ -124,6 +126,14 @@ fn watch(
         micros: if has_played { count * FRAME } else { 0 },
         flaws,
     })
+}
+
+/// A text is bound to the picture on screen, so a fact that a view lacks at some size makes it untrue there.
+fn mismatches_at(size: Size, runner: &LessonRunner, player: &Player) -> Vec<String> {
+    let mut player = player.clone();
+    player.picture(size);
+    let bound = at_once(runner.bound_to(&player, runner.taken.stop, runner.settings()));
+    bound.mismatches.iter().map(|mismatch| format!("{} px wide: {mismatch}", size.width)).collect()
 }
 
 /// Proves an open goal, and then lets "Show me" meet it. The returned pictures have the last of the sizes.

@@ -86,7 +86,7 @@ impl LessonRunner {
         }
     }
 
-    async fn bound_to(&self, player: &Player, stop: Position, settings: &Settings) -> BoundText {
+    pub(super) async fn bound_to(&self, player: &Player, stop: Position, settings: &Settings) -> BoundText {
         let observed = self.observe(player, stop).await;
         let (sources, label) = (observed.sources(settings), self.next_action_label());
         let mut bound = self.step().map(|step| sources.bind_step(step)).unwrap_or_default();

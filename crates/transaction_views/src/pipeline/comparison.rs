@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use picture::{Area, Control, Item, Part, Picture, Size, Tone, text};
-use viewkit::{Input, header, switches, titles};
+use viewkit::{Input, header, side_by_side, switches, titles};
 
 use super::application::Application;
 use super::layout::ACROSS_MIN;
@@ -45,8 +45,22 @@ pub fn stacked(input: &Input<'_>) -> Option<Picture> {
     Some(picture)
 }
 
+/// The runs side by side or one at a time. A text needs the facts of all of them, whichever is drawn.
+pub fn unstacked(input: &Input<'_>) -> Picture {
+    let mut picture = side_by_side::draw(input, &super::single, viewkit::SIZE_MIN.height);
+    for side in 1..input.runs.len() {
+        let facts = super::single(&Input { runs: &input.runs[side..=side], cue: None, ..*input }).facts;
+        facts.into_iter().for_each(|(name, value)| picture.fact(of_run(side, name), value));
+    }
+    picture
+}
+
+fn of_run(side: usize, name: String) -> String {
+    if side == 0 { name } else { format!("run{}.{name}", side + 1) }
+}
+
 fn insert(whole: &mut Picture, part: Picture, top: f32, side: usize, title: &str) {
-    let own = |id: String| if side == 0 { id } else { format!("run{}.{id}", side + 1) };
+    let own = |id: String| of_run(side, id);
     for item in part.items {
         let item = Rc::unwrap_or_clone(item).moved(0.0, top);
         let parent = item.parent.map(own).or_else(|| item.label.as_ref().map(|_| format!("run:{side}")));
