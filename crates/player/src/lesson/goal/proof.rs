@@ -113,7 +113,11 @@ impl LessonRunner {
             }
             let (turn, _) = at_once(runner.script().resolve(runner.place.1, &player, Move::read(written)))?;
             for format in FORMATS.into_iter().chain([PHONE_WITH_LONG_TEXT]) {
-                if !runner.has_control(&player.picture(format.size).unwrap_or_default(), &turn) {
+                let picture = player.picture(format.size).unwrap_or_default();
+                let may_page = format == PHONE_WITH_LONG_TEXT;
+                if !(runner.has_control(&picture, &turn)
+                    || may_page && runner.has_it_on_next_page(&player, &picture, &turn))
+                {
                     let message = format!("The learner has no control for \"{written}\" at the size {}.", format.name);
                     return Err(flaw("", message, "Add it to buttons, add a [[control]], or give the goal a command."));
                 }
@@ -123,6 +127,15 @@ impl LessonRunner {
             look(written, &runner, &mut player);
         }
         Ok((runner, player))
+    }
+
+    /// Whether a click on an item such as "1 more producer" brings the control into the picture.
+    fn has_it_on_next_page(&self, player: &Player, picture: &Picture, turn: &Turn) -> bool {
+        let clicks = picture.items.iter().filter_map(|item| item.click.as_ref());
+        clicks.filter(|click| matches!(click, Action::Show(..))).any(|click| {
+            let mut copy = player.clone();
+            copy.perform(click).is_ok() && self.has_control(&copy.picture(picture.size).unwrap_or_default(), turn)
+        })
     }
 
     fn has_control(&self, picture: &Picture, turn: &Turn) -> bool {
