@@ -70,7 +70,7 @@ impl Measure {
 
     pub fn title(self) -> &'static str {
         match self {
-            Measure::Stopped => "Partitions stopped",
+            Measure::Stopped => "Partitions that stopped",
             Measure::Moved => "Partitions moved",
             Measure::Unowned => "Time without an owner",
             Measure::Unread => "Time unread",

@@ -21,6 +21,8 @@ pub(super) use proof::WAIT_MAX;
 
 /// Settings in a goal's card.
 const SETTINGS_MAX: usize = 2;
+/// After this many moves more than the solution has, the card suggests starting over.
+const SPARE_MOVES: usize = 2;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum GoalState {
@@ -59,6 +61,8 @@ pub struct GoalPage {
     pub command: Option<String>,
     /// The run has changed since the goal was set.
     pub has_acted: bool,
+    /// The learner has given far more commands than the solution, and an early one may have put the goal out of reach.
+    pub is_astray: bool,
     /// The goal's time is up.
     pub is_late: bool,
 }
@@ -74,6 +78,8 @@ pub(super) struct OpenGoal {
     unbound: Vec<String>,
     /// The number of commands after the last turn.
     commands: usize,
+    /// The turns in which the learner gave commands. Unlike a switch, those cannot be taken back.
+    lasting_moves: usize,
     judged: Option<Fingerprint>,
 }
 
@@ -140,7 +146,7 @@ impl LessonRunner {
             page.hidden_settings.truncate(SETTINGS_MAX - page.settings.len());
         }
         let judged = Some((self.taken.stop, commands, entry));
-        Some(OpenGoal { page, hinted: None, hint, unbound, commands: commands.0, judged })
+        Some(OpenGoal { page, hinted: None, hint, unbound, commands: commands.0, lasting_moves: 0, judged })
     }
 
     /// Makes the run of a link the learner's attempt.
@@ -172,6 +178,7 @@ impl LessonRunner {
         }
         (self.taken.attempt, self.has_undone) = (Some(attempt), false);
         if let Some(goal) = &mut self.goal {
+            goal.lasting_moves += usize::from(matches!(turn, Turn::Act(Action::Run(_)) | Turn::Type(_)));
             (goal.commands, goal.judged) = (command_signature(player).0, None);
         }
         Ok(())
@@ -221,10 +228,11 @@ impl LessonRunner {
         let judgment = self.judge(&written, player).await;
         let has_selected = written.needs.contains_key("selected") && player.subject().selection.is_some();
         let has_waited = player.now() > self.taken.stop.time;
-        let Some(OpenGoal { page, judged, commands, .. }) = &mut self.goal else { return };
+        let Some(OpenGoal { page, judged, commands, lasting_moves, .. }) = &mut self.goal else { return };
         (*judged, *commands) = (Some(fingerprint(player)), command_signature(player).0);
         page.has_acted |= has_selected || has_waited;
         (page.checks, page.is_late) = (judgment.checks, judgment.is_late);
+        page.is_astray = *lasting_moves > written.solution.len() + SPARE_MOVES;
         page.reply = judgment.reply.filter(|_| page.has_acted);
         if judgment.unmet.is_empty() {
             self.end_goal(player, GoalState::Met).await;

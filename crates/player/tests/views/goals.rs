@@ -49,6 +49,14 @@ fn a_mistake_gets_its_reply_and_another_way_than_the_solution_counts() {
 }
 
 #[test]
+fn a_long_attempt_is_noticed_and_can_still_succeed() {
+    let mut open = at_step("two-sends-one-crash", "whole-trip");
+    let moves = ["Send fare", "Commit", "Send payout", "Commit", "Send fare", "Send payout"];
+    assert_eq!(moves.map(|name| press(&mut open, name).is_astray), [false, false, false, false, false, true]);
+    assert_eq!(press(&mut open, "Commit").state, GoalState::Met);
+}
+
+#[test]
 fn a_command_from_outside_the_picture_is_a_move_too() {
     let mut open = open(FILE);
     open.1.act(None, &Command::KillBroker { broker: 1 }).unwrap();

@@ -206,7 +206,7 @@ fn both_views_can_feature_each_measure() {
     for view in [View::Group, View::Timeline] {
         let mut player = player_at(&example("growing-group"), view, 25_000);
         for (option, headline) in [
-            ("stopped", "Partitions stopped: 6"),
+            ("stopped", "Partitions that stopped: 6"),
             ("moved", "Partitions moved: 3"),
             ("unread", "Time unread: 6 partitions × 2.1 s"),
         ] {

@@ -44,6 +44,9 @@ pub fn card(guide: &LessonHandle, goal: &GoalPage, onhighlight: &Callback<Option
         _ if goal.state == GoalState::Showing => ("shown", html! { <p>{ goal.shown.join(" → ") }</p> }),
         (Some(reply), _) => ("reply", caption(reply, onhighlight)),
         (None, Some(hint)) => ("hint", caption(hint, onhighlight)),
+        (None, None) if goal.is_astray && !goal.is_late => {
+            ("reply", html! { <p>{ "Not there yet. If an earlier move is in the way, press Try again." }</p> })
+        }
         (None, None) => ("text", caption(&goal.text, onhighlight)),
     };
     html! {
