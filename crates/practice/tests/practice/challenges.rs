@@ -113,7 +113,7 @@ fn c5_only_a_migration_in_the_right_order_is_safe() {
         ("acl=events.v2; Create; Start a copier; Switch the consumer; Switch the producer", "+++-"),
     ];
     check("C5", "-++-", &cases);
-    let grown = after(&Attempt::new(item("C5")).expect("it is valid"), "Grow; wait; acl=events").expect("moves");
+    let grown = after(&Attempt::new(item("C5")).expect("it is valid"), "Grow; acl=events.v2").expect("moves");
     assert_eq!(fact(&grown, "outcome.severity"), "warning");
 }
 
