@@ -1,7 +1,8 @@
 //! Byte rates: replication throttles and the bandwidth of a broker.
 //!
 //! Kafka's quota managers measure rates over sampled windows and delay the excess. Simplified: throttled traffic flows
-//! at exactly the configured rate, so a reassignment takes its size divided by that rate.
+//! at exactly the configured rate, so a reassignment takes its size divided by that rate. Where a broker's bandwidth
+//! is limited, the transfer time is added to that.
 
 use protocol::time::{Duration, Time};
 
