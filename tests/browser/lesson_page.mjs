@@ -38,10 +38,19 @@ export async function pressNext(page) {
 
 /** Presses the step's button until the page is in this state. */
 export async function advanceTo(page, state) {
-  while ((await step(page).getAttribute("data-state")) !== state) {
-    await expect(step(page), `the lesson ended before any ${state}`).not.toHaveAttribute("data-state", "end");
+  for (let current; (current = await step(page).getAttribute("data-state")) !== state; ) {
+    expect(current, `the lesson ended before any ${state}`).not.toBe("end");
     await pressNext(page);
   }
+}
+
+/**
+ * Expects a page and a picture without flaws, once every panel has loaded. A panel that arrives resizes the figure, and
+ * the picture follows a frame later, so a single measurement could fall between the two.
+ */
+export async function expectNoFlaws(page, { message, textMayScroll } = {}) {
+  await expect(page.locator(".lesson .part-waiting"), message).toHaveCount(0);
+  await expect.poll(async () => [...(await layoutFlaws(page, { textMayScroll })), ...(await pictureFlaws(page))], message).toEqual([]);
 }
 
 /** What does not fit on the page, as sentences. */

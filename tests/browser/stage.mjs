@@ -96,8 +96,9 @@ export class Stage {
 
   // No rule of axe is broken in the page as it stands.
   async assertAccessible(opened) {
-    const source = await readFile(join(this.#axe, "axe.min.js"), "utf8");
-    await opened.page.evaluate(source);
+    if (await opened.page.evaluate(() => !globalThis.axe)) {
+      await opened.page.evaluate(await readFile(join(this.#axe, "axe.min.js"), "utf8"));
+    }
     const broken = await opened.page.evaluate(async () => {
       // Every rule runs; only what breaks one is described, since naming each node that passes is slow.
       const { violations } = await globalThis.axe.run(document, { resultTypes: ["violations"] });

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 
 import { expect, test } from "../course_page.mjs";
-import { LAPTOP, PHONE, advanceTo, layoutFlaws, nextButton, openLesson, pictureFlaws, pressNext, settled, speedUp, step } from "../lesson_page.mjs";
+import { LAPTOP, PHONE, advanceTo, expectNoFlaws, layoutFlaws, nextButton, openLesson, pressNext, settled, speedUp, step } from "../lesson_page.mjs";
 
 const read = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
 const button = (root, name) => root.getByRole("button", { name });
@@ -19,7 +19,7 @@ for (const [name, viewport, colorScheme] of [["laptop", LAPTOP, "light"], ["phon
       await button(page, "Add a consumer").press("Enter");
       await expect(page.locator(`.picture-svg [data-names~="consumer:${"ABCDE"[members - 1]}"]`).first()).toBeAttached();
       await settled(page);
-      expect([...(await layoutFlaws(page)), ...(await pictureFlaws(page))]).toEqual([]);
+      await expectNoFlaws(page);
     };
     await expect(button(page, "Try again")).toHaveCount(0);
     await button(page, "Hint").press("Enter");
@@ -35,7 +35,7 @@ for (const [name, viewport, colorScheme] of [["laptop", LAPTOP, "light"], ["phon
     await expect(step(page)).toContainText(/Goal met.*5 consumers/);
     await axe();
     const stored = (key) => page.evaluate((key) => JSON.parse(localStorage.getItem(key)).lessons["share-the-work"], key);
-    expect((await stored("logarium.goals")).steps).toEqual(["too-many"]);
+    await expect(async () => expect((await stored("logarium.goals")).steps).toEqual(["too-many"])).toPass();
     expect(Object.keys(await stored("logarium.progress")).sort()).toEqual(["answers", "steps"]);
   });
 
@@ -47,7 +47,7 @@ for (const [name, viewport, colorScheme] of [["laptop", LAPTOP, "light"], ["phon
     await button(page, "Crash: Consumer A").click();
     await expect(step(page)).toContainText("This text describes the lesson's run.");
     await expect(page.locator(".caption")).toHaveText(text);
-    expect(await layoutFlaws(page)).toEqual([]);
+    await expect.poll(() => layoutFlaws(page)).toEqual([]);
     await axe();
     await pressNext(page);
     await expect(step(page)).toContainText("Back on the lesson's run.");
@@ -66,9 +66,14 @@ test("a step asks its question, says what to watch, and then replies", async ({ 
   await openLesson(page, "share-the-work");
   await pressNext(page);
   await button(page, "A copy of every record").click();
-  await pressNext(page);
-  await expect(page.locator(".step-watch")).toBeVisible();
-  await expect(step(page).locator(".verdict, .step-result")).toHaveCount(0);
+  await expect(nextButton(page)).toHaveText("Check my answer");
+  // The step plays only for a moment, so the page itself looks at every frame.
+  const earlyResults = await step(page).evaluate(async (card) => {
+    card.querySelector(".step-next").click();
+    while (!card.querySelector(".step-watch")?.checkVisibility()) await new Promise(requestAnimationFrame);
+    return card.querySelectorAll(".verdict, .step-result").length;
+  });
+  expect(earlyResults).toBe(0);
   await expect(step(page).locator(".verdict")).toContainText("Not quite. That takes a different group.id");
 });
 
@@ -79,7 +84,7 @@ test("on a phone, a goal's card has the switch that the picture has no room for"
   await expect(step(page).locator(".hinted")).toContainText("Transactions");
   await step(page).getByRole("radio", { name: "On", exact: true }).press("Space");
   await expect(button(page, "Try again")).toBeVisible();
-  expect(await layoutFlaws(page)).toEqual([]);
+  await expect.poll(() => layoutFlaws(page)).toEqual([]);
 });
 
 test("the address follows the step, and a link to the first address still leads there", async ({ page }) => {
@@ -114,10 +119,9 @@ test("a lesson that was finished in the last release is still done", async ({ pa
 });
 
 test("a goal's command line can be edited, and keeps what was typed", async ({ page, axe }) => {
-  await openLesson(page, "create-and-describe");
+  await openLesson(page, "create-and-describe?step=durable");
   await speedUp(page);
   const line = page.getByRole("textbox", { name: "Command" });
-  while (!(await line.count())) await pressNext(page);
   const given = await line.inputValue();
   for (const factor of [9, 3]) {
     const typed = given.replace(/--replication-factor \d+/, `--replication-factor ${factor}`);
@@ -145,7 +149,7 @@ for (const width of [640, 343]) {
       await nextButton(card).click();
       await expect(card).not.toHaveText(before);
       await expect(card).not.toHaveAttribute("data-state", "running");
-      expect(await card.locator(".step-text").evaluate((text) => text.scrollHeight - text.clientHeight)).toBeLessThan(2);
+      await expect.poll(() => card.locator(".step-text").evaluate((text) => text.scrollHeight - text.clientHeight)).toBeLessThan(2);
     }
     await expect(card).toContainText("Takeaway");
     await expect(card.getByRole("link", { name: "Practice this" })).toHaveAttribute("href", /^http.*index\.html#\/practice\//);

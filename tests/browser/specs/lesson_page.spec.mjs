@@ -56,6 +56,7 @@ test.describe("predictions", () => {
     await advanceTo(page, "question");
     await expect(button(page, "Possibly to another partition")).toHaveAttribute("aria-pressed", "true");
     await button(page, "Check my answer").click();
+    await expect(step(page).locator(".verdict")).toBeVisible();
     await settled(page);
     const stored = (name) => page.evaluate((name) => JSON.parse(localStorage.getItem(`logarium.${name}`)), name);
     const { steps, answers } = (await stored("progress")).lessons["key-bytes"];
@@ -67,7 +68,7 @@ test.describe("predictions", () => {
     await expect(settings(page)).toContainText(`${steps.length} of 16 steps done`);
     await expect(settings(page).locator(".verdict")).toHaveCount(1);
     await button(page, "Start the lesson again").click();
-    expect([(await stored("progress")).lessons, await stored("verdicts")]).toEqual([{ "key-bytes": { answers: {}, steps: ["as-integer"] } }, {}]);
+    await expect.poll(async () => [(await stored("progress")).lessons, await stored("verdicts")]).toEqual([{ "key-bytes": { answers: {}, steps: ["as-integer"] } }, {}]);
   });
 });
 
@@ -142,7 +143,7 @@ test.describe("drawer", () => {
     for (const name of ["Events", "Terminal", "Code", "Metrics", "Inspector", "Fine print"]) {
       await button(page, name).click();
       await expect(page.getByRole("group", { name: `${name} panel` })).toHaveText(/\w{4}/);
-      expect(await layoutFlaws(page), name).toEqual([]);
+      await expect.poll(() => layoutFlaws(page), name).toEqual([]);
     }
     await expect(page.locator(".drawer-panel")).toContainText("not affiliated");
     await page.locator(".drawer-panel").press("Escape");
@@ -193,7 +194,7 @@ test.describe("drawer", () => {
     await expect(page.locator(".picture-svg")).toBeInViewport({ ratio: 1 });
     await button(page, "Panels").click();
     await expect(page.getByRole("group", { name: "Events panel" })).toBeInViewport({ ratio: 1 });
-    expect(await layoutFlaws(page, { textMayScroll: true })).toEqual([]);
+    await expect.poll(() => layoutFlaws(page, { textMayScroll: true })).toEqual([]);
     await button(page, "Panels").click();
     await page.getByRole("combobox", { name: "View" }).selectOption("topic");
     await expect(page.locator(".picture-svg")).toContainText("orders");

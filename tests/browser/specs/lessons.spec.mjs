@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 
 import { LESSONS } from "../../bench/frames.mjs";
 import { expect, test } from "../course_page.mjs";
-import { LAPTOP, PHONE, layoutFlaws, nextButton, openLesson, painted, pictureFlaws, settled, speedUp, step } from "../lesson_page.mjs";
+import { LAPTOP, PHONE, expectNoFlaws, layoutFlaws, nextButton, openLesson, painted, pictureFlaws, settled, speedUp, step } from "../lesson_page.mjs";
 
 const read = (file) => readFileSync(new URL(`../../../static/lessons/${file}`, import.meta.url), "utf8");
 const GROUPS = JSON.parse(read("index.json")).groups.map((group) => ({ ...group, lessons: group.lessons.filter((lesson) => !lesson.later) }));
@@ -16,8 +16,7 @@ test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: "reduce" } });
 
 async function expectToFit(page, viewport) {
   const place = `${await step(page).getAttribute("data-step")} (${await step(page).getAttribute("data-state")})`;
-  const flaws = [...(await layoutFlaws(page, { textMayScroll: viewport === PHONE && place.endsWith("(end)") })), ...(await pictureFlaws(page))];
-  expect.soft(flaws, `at step ${place}`).toEqual([]);
+  await expectNoFlaws(page, { message: `at step ${place}`, textMayScroll: viewport === PHONE && place.endsWith("(end)") });
 }
 
 for (const { slug, title } of PLAYED) {
@@ -40,6 +39,7 @@ for (const { slug, title } of PLAYED) {
           await expectToFit(page, viewport);
           await expect(page.locator(".step-reset"), "the lesson's own path tells its story").toHaveCount(0);
           await page.keyboard.press("Enter");
+          await painted(page);
         }
         expect(await hasFocus(), "the same button has the focus").toBe(true);
         await expect(step(page).getByRole("heading", { name: "Takeaway" })).toBeVisible();
@@ -51,6 +51,7 @@ for (const { slug, title } of PLAYED) {
       await axe();
       for (const deeper of await step(page).getByRole("list").getByRole("button").all()) {
         await deeper.press("Enter");
+        await expect(step(page)).not.toHaveAttribute("data-state", "end");
         await walkToTheEnd();
       }
     });
@@ -90,8 +91,8 @@ async function expectPathToFit(page, slug) {
     for (const isSecond of [false, true]) {
       if (isSecond) await page.setViewportSize(page.viewportSize().width === PHONE.width ? LAPTOP : PHONE);
       const { width } = page.viewportSize();
-      const flaws = await layoutFlaws(page, { textMayScroll: card.state === "end" && width === PHONE.width });
-      expect.soft(flaws, `${slug}, act ${card.act}, step ${card.step} (${card.state}), ${width} px`).toEqual([]);
+      const flaws = () => layoutFlaws(page, { textMayScroll: card.state === "end" && width === PHONE.width });
+      await expect.poll(flaws, `${slug}, act ${card.act}, step ${card.step} (${card.state}), ${width} px`).toEqual([]);
     }
     if (card.state === "end") return ids.filter(Boolean);
     const isQuestion = card.state === "question";
@@ -140,9 +141,9 @@ test.describe("a step shows its command and the output", () => {
       const box = root.getByRole("group", { name, exact: true });
       await expect(box).toContainText(text);
       await expect(box).toBeInViewport({ ratio: 1 });
-      expect(await box.evaluate((box) => box.clientHeight >= Math.min(box.scrollHeight, 48)), `${name} has room`).toBe(true);
+      await expect.poll(() => box.evaluate((box) => box.clientHeight >= Math.min(box.scrollHeight, 48)), `${name} has room`).toBe(true);
     }
-    expect((await root.locator(".figure").boundingBox()).height).toBeGreaterThanOrEqual(280);
+    await expect.poll(async () => (await root.locator(".figure").boundingBox())?.height).toBeGreaterThanOrEqual(280);
   }
 
   test("on the lesson page", async ({ page, axe }) => {
@@ -182,7 +183,7 @@ test("the checks of layout and picture can fail", async ({ page }) => {
   await openLesson(page, "key-to-partition");
   await settled(page);
   const flaws = async () => [...(await layoutFlaws(page)), ...(await pictureFlaws(page))].join("\n");
-  expect(await flaws()).toBe("");
+  await expectNoFlaws(page);
   const spoilers = [
     [/the page scrolls[^]*\.step-next is not on screen/, ".lesson", "height", "1400px"],
     [/the text scrolls/, ".caption", "height", "900px"],

@@ -18,7 +18,7 @@ test.describe("practice", () => {
     await expect(page.locator(".practice-verdict")).toHaveText("Correct: 6");
     await expect(page.locator(".step-next")).toBeFocused();
     await expect(page.locator(".time")).toBeVisible();
-    expect(await scrolls(page)).toBe(false);
+    await expect.poll(() => scrolls(page)).toBe(false);
     await axe();
     await page.getByRole("link", { name: "Practice", exact: true }).click();
     await page.reload();
@@ -30,7 +30,7 @@ test.describe("practice", () => {
     await page.setViewportSize({ width: 375, height: 700 });
     await page.goto("#/practice/C4");
     await expect(page.locator(".step-meter")).toHaveText("1 of 2 checks pass");
-    expect(await scrolls(page)).toBe(false);
+    await expect.poll(() => scrolls(page)).toBe(false);
     await axe();
     await expect(page.locator(".figure [role=treeitem]").first()).toBeAttached();
     await page.getByRole("button", { name: "Close the test" }).click();
@@ -72,6 +72,6 @@ test.describe("practice", () => {
     await expect(widget.getByLabel("buffer.memory")).toHaveValue("1048576");
     await widget.getByRole("button", { name: "Show me" }).click();
     await expect(widget.locator(".practice-task")).toContainText("here after 2000 ms");
-    expect((await heard(page)).at(-1)).toMatchObject({ kind: "complete", practice: "C9", correct: false });
+    await expect.poll(async () => (await heard(page)).at(-1)).toMatchObject({ kind: "complete", practice: "C9", correct: false });
   });
 });

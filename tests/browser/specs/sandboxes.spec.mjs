@@ -170,7 +170,7 @@ test("the group view by itself follows its attributes, also after Reset and outs
   });
   expect(await counts()).toEqual([4, 4]);
   await button(page, "Reset").click();
-  expect(await counts()).toEqual([4, 3]);
+  await expect.poll(counts).toEqual([4, 3]);
   await widget.evaluate((element) => (element.lock = "all"));
   await expect(button(page, /Crash|Add a consumer|Eager|Reset/)).toHaveCount(0);
   expect(await heard(page)).toEqual([]);

@@ -27,6 +27,8 @@ async function kill(page, broker) {
 /** Leaves no room for one more character. */
 function fillStorage(page) {
   return page.evaluate(() => {
+    // Every write copies the whole value, so most of the room is taken by an item that is written once.
+    localStorage.setItem("ballast", "x".repeat(5_000_000));
     let text = "";
     for (let size = 1 << 23; size >= 1; size >>= 1) {
       try {

@@ -15,8 +15,7 @@ test.describe("widget", () => {
       const next = widget.locator(".step-next");
       for (let isLast = false; !isLast; ) {
         isLast = (await next.innerText()) === "Start again";
-        const picture = await widget.locator(".picture-svg").boundingBox();
-        expect([picture.width, picture.height]).toEqual([width - 2, 400]);
+        await expect.poll(() => widget.locator(".picture-svg").boundingBox()).toMatchObject({ width: width - 2, height: 400 });
         const outside = await widget.locator(".time > :visible, .step-buttons, .picture-control").evaluateAll((all, frame) => all.filter((node) => {
           const { left, right, bottom } = node.getBoundingClientRect();
           // The next step may have removed a control since it was found.
