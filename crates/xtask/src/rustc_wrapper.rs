@@ -28,7 +28,9 @@ pub fn run(compiler: &str, arguments: &[String]) -> Result<ExitCode> {
 
 fn adjusted(arguments: &[String]) -> impl Iterator<Item = &str> {
     let is_test = arguments.iter().any(|argument| argument == "--test");
-    arguments.iter().map(move |argument| if is_test && argument == "opt-level=1" { "opt-level=0" } else { argument })
+    arguments
+        .iter()
+        .map(move |argument| if is_test && argument.starts_with("opt-level=") { "opt-level=0" } else { argument })
 }
 
 #[cfg(test)]
@@ -41,7 +43,7 @@ mod tests {
             let arguments: Vec<String> = line.split(' ').map(String::from).collect();
             Vec::from_iter(adjusted(&arguments)).join(" ")
         };
-        assert_eq!(adjust("lib.rs -C opt-level=1 --test"), "lib.rs -C opt-level=0 --test");
+        assert_eq!(adjust("lib.rs -C opt-level=2 --test"), "lib.rs -C opt-level=0 --test");
         assert_eq!(adjust("lib.rs -C opt-level=1"), "lib.rs -C opt-level=1");
     }
 }
