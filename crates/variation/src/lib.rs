@@ -29,5 +29,5 @@ pub use configs::{has_producer_config, of_producer, set_library};
 pub use current::current;
 pub use members::{copy_member, names_after};
 pub use protocol::{Protocol, ask_for_assignors};
-pub use titles::{titles, value_label};
+pub use titles::{title, titles, value_label};
 pub use vocabulary::{SWITCHES, Switch, is_variation};

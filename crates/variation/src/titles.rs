@@ -40,7 +40,8 @@ fn names(scenario: &Scenario) -> Vec<String> {
     names
 }
 
-fn title(name: &str, value: &str) -> String {
+/// The title of a run in which a variation has this value.
+pub fn title(name: &str, value: &str) -> String {
     let labeled = |name: &str| {
         let capital: String = name.chars().take(1).flat_map(char::to_uppercase).chain(name.chars().skip(1)).collect();
         format!("{}: {value}", capital.replace('_', " "))

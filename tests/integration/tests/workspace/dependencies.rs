@@ -75,6 +75,11 @@ const RULES: &[Rule] = &[
     Rule { package: "variation", ours: &["engine", "partitioner"], third_party: Some(&[]) },
     Rule { package: "actions", ours: &["engine", "variation"], third_party: Some(&[]) },
     Rule {
+        package: "figure",
+        ours: &["actions", "course", "engine", "keymap", "partitioner", "picture", "secrets", "variation"],
+        third_party: Some(&[]),
+    },
+    Rule {
         package: "viewkit",
         ours: &["actions", "audit", "engine", "keymap", "partitioner", "picture", "variation"],
         third_party: Some(&["serde_json"]),
@@ -107,6 +112,8 @@ const RULES: &[Rule] = &[
     Rule {
         package: "player",
         ours: &[
+            "decode",
+            "figure",
             "actions",
             "audit",
             "variation",
@@ -185,6 +192,7 @@ const RULES: &[Rule] = &[
     Rule {
         package: "web",
         ours: &[
+            "figure",
             "variation",
             "audit",
             "address",

@@ -1,0 +1,98 @@
+//! Checks Kafka configs. A client would ignore a misspelled one, and the figure would then show the wrong thing.
+
+use std::collections::BTreeMap;
+
+use engine::client::configs::{self, ConfigLibrary, Definition};
+
+use crate::names::did_you_mean;
+use crate::options::{Options, Setting};
+use crate::problem::{Problem, Report};
+use crate::story::Story;
+use crate::verbs::Role;
+
+const LIBRARIES: [ConfigLibrary; 2] = [ConfigLibrary::Java, ConfigLibrary::Librdkafka];
+
+pub fn map(options: &Options) -> BTreeMap<String, String> {
+    let mut map = BTreeMap::new();
+    map.extend(options.configs().map(|config| (config.name.clone(), config.value.text.clone())));
+    map
+}
+
+/// Whether the coordinator keeps this config for a group, rather than each member for itself.
+pub fn is_of_group(name: &str) -> bool {
+    configs::group_definitions().iter().any(|known| known.name == name)
+}
+
+pub fn check_configs(story: &Story, report: &mut Report) {
+    let lists = [
+        (Role::Topic, &story.topics),
+        (Role::Producer, &story.producers),
+        (Role::Consumer, &story.consumers),
+        (Role::Cluster, &story.brokers),
+    ];
+    let declared = lists.into_iter().flat_map(|(role, things)| things.iter().map(move |it| (role, &it.options)));
+    let acted = story.acts.iter().map(|act| (act.role, &act.options));
+    let mut seen = Vec::new();
+    for (role, options) in declared.chain(acted).chain([(Role::Cluster, &story.cluster)]) {
+        for config in options.configs() {
+            if !seen.contains(&config.place) {
+                seen.push(config.place);
+                report.take(check(
+                    if options.has("to") && is_of_output(&config.name) { Role::Producer } else { role },
+                    config,
+                    options.text("client"),
+                ));
+            }
+        }
+    }
+}
+
+/// Whether a config on a pipeline's line is meant for its producer.
+pub fn is_of_output(name: &str) -> bool {
+    configs::consumer_definition(name).is_none() && configs::definition(ConfigLibrary::Java, name).is_some()
+}
+
+fn names(role: Role) -> Vec<&'static str> {
+    let definitions: Vec<&Definition> = match role {
+        Role::Producer => LIBRARIES.into_iter().flat_map(configs::definitions).collect(),
+        Role::Consumer => configs::consumer_definitions()
+            .iter()
+            .chain(configs::librdkafka_consumer_definitions())
+            .chain(configs::group_definitions())
+            .collect(),
+        Role::Topic => configs::topic_definitions().iter().collect(),
+        _ => configs::broker_definitions().iter().chain(configs::dynamic_only_definitions()).collect(),
+    };
+    definitions.into_iter().map(|definition| definition.name).collect()
+}
+
+fn check(role: Role, config: &Setting, client: Option<&str>) -> Result<(), Problem> {
+    let (name, value, known) = (config.name.as_str(), &config.value.text, names(role));
+    if !known.contains(&name) {
+        let owner = [Role::Topic, Role::Producer, Role::Consumer, Role::Cluster]
+            .into_iter()
+            .find(|it| names(*it).contains(&name));
+        let hint = match owner {
+            Some(owner) => format!("Put it on a {} line.", owner.noun()),
+            None if secrets::is_known(name) => return Ok(()),
+            None => did_you_mean(name, &known).unwrap_or("Use Kafka's name for it, or remove it.".to_owned()),
+        };
+        return Err(config.place.problem(format!("\"{name}\" is not a {} config.", role.noun()), hint));
+    }
+    let library = client.and_then(partitioner::client).map_or(ConfigLibrary::Java, ConfigLibrary::of);
+    let checked = match role {
+        Role::Producer if configs::definition(library, name).is_some() => configs::validate(library, name, value),
+        Role::Consumer if library == ConfigLibrary::Java && configs::consumer_definition(name).is_some() => {
+            configs::validate_consumer(name, value)
+        }
+        Role::Topic => configs::validate_topic(name, value),
+        Role::Cluster if configs::broker_definitions().iter().any(|known| known.name == name) => {
+            configs::validate_broker(name, value)
+        }
+        // The engine checks the others when their owner starts.
+        _ => return Ok(()),
+    };
+    checked
+        .map(drop)
+        .map_err(|it| config.value.place.problem(it.kafka_error().message, "Use a value that Kafka accepts."))
+}

@@ -1,0 +1,150 @@
+//! A parsed figure, and what can be made of it.
+
+use keymap::KeyMap;
+
+use crate::expect::{self, Facts};
+use crate::names::{did_you_mean, usual};
+use crate::output::{Compiled, Switch};
+use crate::problem::{Place, Problem, Report};
+use crate::story::Story;
+use crate::syntax::{self, Statement};
+use crate::variants::{Picked, Variants};
+use crate::vocabulary::VIEWS;
+use crate::{compile, keys, limits, read, verbs};
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Figure {
+    statements: Vec<Statement>,
+    variants: Variants,
+    view: &'static str,
+    caption: Option<String>,
+    is_key_map: bool,
+    warnings: Vec<Problem>,
+}
+
+/// Whether a text is meant as a figure, even a broken one, and not as TOML or JSON.
+pub fn is_figure(text: &str) -> bool {
+    let lines = text
+        .split(['\n', '\r'])
+        .map(|line| line.trim_matches(|sign: char| sign.is_whitespace() || syntax::INVISIBLE.contains(&sign)));
+    let mut lines = lines.filter(|line| !line.is_empty() && !line.starts_with(['#', '`'])).peekable();
+    let is_data = |line: &str| {
+        !line.starts_with(char::is_alphanumeric)
+            || line.split_once('=').is_some_and(|(name, _)| !name.trim().contains(char::is_whitespace))
+    };
+    let Some(first) = lines.peek().filter(|line| !is_data(line)) else { return false };
+    let views: Vec<&str> = VIEWS.iter().map(|view| usual(view.spellings)).collect();
+    let is_statement = |line: &str| {
+        let words: Vec<&str> = line.split_whitespace().take(2).collect();
+        matches!(words[..], [first, second] if read::keyword(first).is_some() || verbs::is_verb(second))
+    };
+    did_you_mean(first.split(|sign: char| !sign.is_alphanumeric()).next().unwrap_or_default(), &views).is_some()
+        || lines.take(20).take_while(|line| !is_data(line)).any(is_statement)
+}
+
+/// Reads a figure, with every value of its switches. Kafka configs are checked when it is compiled.
+pub fn parse(text: &str) -> Result<Figure, Vec<Problem>> {
+    parse_and(text, |_, _| {})
+}
+
+/// Like [`parse`], and reports wrong configs together with the other errors. It needs the simulator's tables.
+pub fn parse_with_configs(text: &str) -> Result<Figure, Vec<Problem>> {
+    parse_and(text, compile::check_configs)
+}
+
+fn parse_and(text: &str, check: fn(&Story, &mut Report)) -> Result<Figure, Vec<Problem>> {
+    if text.len() > limits::TEXT_BYTES {
+        let message = format!("The figure is too long. The limit is {} bytes.", units::grouped(limits::TEXT_BYTES));
+        return Err(vec![
+            Place::START.problem(message, "Use ranges such as user-1..50, or split it into several figures."),
+        ]);
+    }
+    let mut report = Report::default();
+    let mut statements = syntax::statements(text, &mut report);
+    if statements.is_empty() {
+        report.error(Place::START.problem("The figure is empty.", "Start with a view, as in: keys alice,bob"));
+    }
+    let variants = Variants::find(&mut statements, &mut report);
+    let mut figure = Figure { statements, variants, view: "", caption: None, is_key_map: true, warnings: Vec::new() };
+    for choices in figure.variants.samples() {
+        let sides = figure.read(&choices, &mut report);
+        sides.iter().for_each(|story| check(story, &mut report));
+        figure.view = sides[0].view_id();
+        figure.caption =
+            figure.caption.or(sides[0].options.text("caption").filter(|it| !it.is_empty()).map(str::to_owned));
+        figure.is_key_map &= keys::suffices(&sides);
+        if figure.view == "keys" {
+            report.take(keys::map(&sides));
+        }
+    }
+    Ok(Figure { warnings: report.finish()?, ..figure })
+}
+
+impl Figure {
+    /// The id of its view.
+    pub fn view(&self) -> &'static str {
+        self.view
+    }
+
+    /// Plain text.
+    pub fn caption(&self) -> Option<&str> {
+        self.caption.as_deref()
+    }
+
+    pub fn warnings(&self) -> &[Problem] {
+        &self.warnings
+    }
+
+    pub fn switches(&self) -> &[Switch] {
+        &self.variants.switches
+    }
+
+    /// Whether [`Figure::key_map`] shows all of it.
+    pub fn is_key_map(&self) -> bool {
+        self.is_key_map
+    }
+
+    pub fn key_map(&self, choices: &[usize]) -> Result<KeyMap, Vec<Problem>> {
+        keys::map(&self.sides(choices)?).map_err(|problem| vec![problem])
+    }
+
+    /// `choices` has the index of a value for each switch. Those that are missing are 0.
+    pub fn compile(&self, choices: &[usize]) -> Result<Compiled, Vec<Problem>> {
+        let report = Report { errors: Vec::new(), warnings: self.warnings.clone() };
+        compile::compile(&self.sides(choices)?, &self.variants, report)
+    }
+
+    /// Compiles every value of every switch, and checks the `expect` lines. Returns all warnings.
+    pub fn check(&self, facts: Facts<'_>) -> Result<Vec<Problem>, Vec<Problem>> {
+        let mut report = Report::default();
+        for choices in self.variants.samples() {
+            let compiled = self.compile(&choices).map_err(|errors| errors.into_iter().for_each(|it| report.error(it)));
+            let Ok(compiled) = compiled else { continue };
+            compiled.warnings.iter().for_each(|warning| report.warn(warning.clone()));
+            let map = self.is_key_map.then(|| self.key_map(&choices)).transpose()?;
+            let terms = self.statements.iter().filter(|it| it.is_expectation()).flat_map(|it| &it.terms[1..]);
+            let terms = terms.filter(|term| choices.is_empty() || term.switch == Some(choices.len() - 1));
+            for side in 0..compiled.runs.len() {
+                let expected: Vec<Picked<'_>> = terms.clone().map(|term| Picked::new(term, &choices, side)).collect();
+                expect::check(&expected, &compiled, side, map.as_ref(), facts, &mut report);
+            }
+        }
+        report.finish()
+    }
+
+    fn read(&self, choices: &[usize], report: &mut Report) -> Vec<Story> {
+        (0..self.variants.sides()).map(|side| read::story(&self.statements, choices, side, report)).collect()
+    }
+
+    fn sides(&self, choices: &[usize]) -> Result<Vec<Story>, Vec<Problem>> {
+        let mut report = Report::default();
+        for (index, choice) in choices.iter().enumerate() {
+            if *choice >= self.switches().get(index).map_or(1, |switch| switch.values.len()) {
+                let message = format!("choices[{index}] is {choice}, but the figure has no such choice.");
+                report.error(Place::START.problem(message, "Give each switch the index of a value, counted from 0."));
+            }
+        }
+        let sides = self.read(choices, &mut report);
+        report.finish().map(|_| sides)
+    }
+}

@@ -1,0 +1,48 @@
+//! The key map of a `keys` figure in which nothing happens.
+
+use keymap::{Baseline, KeyMap};
+
+use crate::problem::Problem;
+use crate::story::{Story, Thing};
+
+/// Whether a key map can show everything in these sides. It compares at most two mappings of the same keys.
+pub fn suffices(sides: &[Story]) -> bool {
+    sides.iter().all(|story| {
+        let has_configs = story.producers.iter().chain(&story.topics).any(|it| it.options.configs().next().is_some());
+        story.view_id() == "keys"
+            && story.acts.is_empty()
+            && story.consumers.is_empty()
+            && story.producers.len() * sides.len() <= 2
+            && story.options.items("keys") == sides[0].options.items("keys")
+            && !story.options.has("show")
+            && !has_configs
+    })
+}
+
+/// Keys move from the first side, or the first producer, to the second.
+pub fn map(sides: &[Story]) -> Result<KeyMap, Problem> {
+    let mut maps = sides.iter().flat_map(|story| story.producers.iter().map(move |producer| of(story, producer)));
+    let first = maps.next().transpose()?.unwrap_or_default();
+    let Some(second) = maps.next().transpose()? else { return Ok(first) };
+    let is_resized = first.mapping.partitions != second.mapping.partitions;
+    let baseline = if is_resized { Baseline::Earlier(first.mapping) } else { Baseline::Beside(first.mapping, None) };
+    Ok(KeyMap { baseline: Some(baseline), ..second })
+}
+
+pub fn of(story: &Story, producer: &Thing) -> Result<KeyMap, Problem> {
+    let mut map = KeyMap::default();
+    let keys = partitioner::key_list::write(story.options.items("keys").iter().map(String::as_str));
+    map.set("keys", &keys)
+        .map_err(|error| story.place.problem(error.message, "List keys like this: keys alice,bob"))?;
+    for (name, option) in [("client", "client"), ("key_encoding", "encoding")] {
+        if let Some(value) = producer.options.get(option).map(|setting| &setting.value) {
+            map.set(name, &value.text)
+                .map_err(|error| value.place.problem(error.message, "Change it, or leave it out."))?;
+        }
+    }
+    if let Some(topic) = story.topics.first() {
+        (map.topic, map.mapping.partitions) = (Some(topic.name.clone()), story.partition_count(topic));
+    }
+    map.selected = story.options.text("select").map(|key| key.strip_prefix("key:").unwrap_or(key).to_owned());
+    Ok(map)
+}

@@ -1,0 +1,28 @@
+//! The figure language of `docs/figures.md`, which compiles to ordinary scenarios.
+//!
+//! `syntax` splits the text into terms, `variants` picks one value of every `|` and `vs`, `read` turns the result into
+//! a `story`, and `compile` makes a scenario of that. [`parse`] and [`Figure::key_map`] never reach the simulator, so
+//! a page can draw a `keys` figure without downloading it.
+#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
+
+mod compile;
+mod expect;
+mod figure;
+mod keys;
+mod limits;
+mod names;
+mod options;
+mod output;
+mod problem;
+mod quantity;
+mod read;
+mod story;
+mod syntax;
+mod variants;
+mod verbs;
+mod vocabulary;
+
+pub use expect::Facts;
+pub use figure::{Figure, is_figure, parse, parse_with_configs};
+pub use output::{Compiled, Run, Switch};
+pub use problem::Problem;

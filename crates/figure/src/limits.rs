@@ -1,0 +1,18 @@
+//! How large a figure can be. `docs/figures.md` lists these.
+
+pub const TEXT_BYTES: usize = 20_000;
+/// Of all ranges together.
+pub const RANGE_NAMES: usize = 10_000;
+pub const NAME_BYTES: usize = 249;
+pub const SWITCHES: usize = 4;
+pub const SWITCH_VALUES: usize = 8;
+pub const SIDES: usize = 3;
+/// Of each kind: topics, described partitions, producers, consumers and groups.
+pub const THINGS: usize = 100;
+pub const ACTIONS: usize = 500;
+pub const RECORDS: u64 = 2_000_000;
+/// Consumers poll all the time, so their idle hours are not free.
+pub const SECONDS_WITH_CONSUMERS: u64 = 3_600;
+pub const DAYS: u64 = 30;
+/// Queue entries up to the last action.
+pub const ENTRIES: u64 = 2_000_000;

@@ -1,0 +1,52 @@
+//! What a figure compiles to.
+
+use std::collections::BTreeMap;
+
+use engine::{Duration, Scenario};
+
+use crate::problem::Problem;
+
+/// A choice that the reader can make.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Switch {
+    /// Such as "Partitions", or the name of a config.
+    pub label: String,
+    /// As the author wrote them.
+    pub values: Vec<String>,
+}
+
+/// One side of a `vs`, or the only run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Run {
+    /// Empty without a `vs`.
+    pub title: String,
+    pub scenario: Scenario,
+}
+
+/// A figure with a value for each of its switches.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Compiled {
+    /// One to three.
+    pub runs: Vec<Run>,
+    /// Where playing starts.
+    pub from: Duration,
+    /// Where the figure opens, and where `expect` is checked.
+    pub at: Duration,
+    /// Where playing ends. It is `at`, unless the author has set that.
+    pub until: Duration,
+    /// Whether anything happens, so that a time bar is needed.
+    pub has_actions: bool,
+    /// The layers to draw; `None` for all.
+    pub layers: Option<Vec<String>>,
+    pub focus: Option<String>,
+    /// The selected item, such as `offset:52000`.
+    pub select: Option<String>,
+    /// `stopped`, `moved` or `unread`.
+    pub headline: Option<String>,
+    /// Named as in a widget's `panels`.
+    pub panels: Vec<String>,
+    /// Display names of clients.
+    pub labels: BTreeMap<String, String>,
+    /// Those of the text, and those that running it has revealed.
+    pub warnings: Vec<Problem>,
+}

@@ -1,0 +1,259 @@
+//! Splits text into statements and terms. Secrets are dropped here, so that nothing later can repeat one.
+
+use crate::names::{self, is_one_of};
+use crate::problem::{Place, Problem, Report};
+use crate::{limits, quantity};
+
+const DOUBLE_QUOTES: &str = "\"“”„«»";
+const SINGLE_QUOTES: &str = "'‘’‚";
+pub const INVISIBLE: [char; 3] = ['\u{feff}', '\u{200b}', '\u{2060}'];
+
+/// A word, a text in quotes, or a list of them.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Value {
+    pub place: Place,
+    /// As written, without quotes and without spaces around commas.
+    pub text: String,
+    /// With ranges expanded. Never empty.
+    pub items: Vec<String>,
+    pub is_quoted: bool,
+}
+
+/// `value` or `name=value`, with alternatives.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Term {
+    pub place: Place,
+    /// Empty if it has none.
+    pub name: String,
+    /// `=`, or in an `expect` another comparison.
+    pub operator: &'static str,
+    /// Never empty.
+    pub values: Vec<Value>,
+    pub is_versus: bool,
+    /// The index of the switch that picks its value.
+    pub switch: Option<usize>,
+}
+
+/// A line, or a part of one between semicolons.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Statement {
+    /// Never empty.
+    pub terms: Vec<Term>,
+    pub is_chained: bool,
+}
+
+impl Statement {
+    pub fn is_expectation(&self) -> bool {
+        self.terms.first().is_some_and(|term| term.name.is_empty() && is_one_of(&term.values[0].text, "expect"))
+    }
+}
+
+pub fn statements(text: &str, report: &mut Report) -> Vec<Statement> {
+    let (mut statements, mut room) = (Vec::new(), limits::RANGE_NAMES);
+    for (index, line) in text.replace("\r\n", "\n").split(['\n', '\r', '\u{2028}']).enumerate() {
+        let line = line.replace(INVISIBLE, "");
+        if !line.trim_start().starts_with("```") {
+            let mut scanner = Scanner {
+                rest: &line,
+                place: Place { line: index + 1, column: 1 },
+                room: &mut room,
+                compares: false,
+                report,
+            };
+            scanner.line(&mut statements);
+        }
+    }
+    statements
+}
+
+struct Scanner<'a> {
+    rest: &'a str,
+    place: Place,
+    room: &'a mut usize,
+    /// Whether `<`, `>` and `!` are operators.
+    compares: bool,
+    report: &'a mut Report,
+}
+
+impl<'a> Scanner<'a> {
+    /// Takes some bytes, and skips the spaces and any comment after them.
+    fn take(&mut self, length: usize) -> &'a str {
+        let (taken, rest) = (&self.rest[..length], self.rest[length..].trim_start());
+        self.place.column += self.rest[..self.rest.len() - rest.len()].chars().count();
+        self.rest = if rest.starts_with('#') { "" } else { rest };
+        taken
+    }
+
+    fn eat(&mut self, sign: &str) -> bool {
+        self.rest.starts_with(sign) && !self.take(sign.len()).is_empty()
+    }
+
+    /// The next word without quotes; empty before punctuation.
+    fn peek(&self) -> &'a str {
+        let ends =
+            |sign: char| sign.is_whitespace() || ",;|=".contains(sign) || (self.compares && "<>!".contains(sign));
+        self.rest.split(ends).next().unwrap_or_default().trim_end_matches('#')
+    }
+
+    fn is_at_name(&self) -> bool {
+        self.rest[self.peek().len()..].trim_start().starts_with('=')
+    }
+
+    fn quotes(&self) -> Option<&'static str> {
+        [DOUBLE_QUOTES, SINGLE_QUOTES].into_iter().find(|quotes| self.rest.starts_with(|sign| quotes.contains(sign)))
+    }
+
+    fn line(&mut self, statements: &mut Vec<Statement>) {
+        self.take(0);
+        if is_one_of(self.peek().trim_end_matches(':'), "caption title") {
+            return statements.push(Statement { terms: vec![self.caption()], is_chained: false });
+        }
+        let first = statements.len();
+        while !self.rest.is_empty() {
+            let mut statement = Statement { terms: Vec::new(), is_chained: statements.len() > first };
+            while !self.rest.is_empty() && !self.eat(";") {
+                self.compares = statement.is_expectation();
+                let (before, term) = (self.place, self.term());
+                statement.terms.extend(self.report.take(term).flatten());
+                if self.place == before {
+                    self.take(self.rest.find(char::is_whitespace).unwrap_or(self.rest.len()));
+                }
+            }
+            statements.extend((!statement.terms.is_empty()).then_some(statement));
+        }
+    }
+
+    /// The rest of the line is prose, with or without quotes.
+    fn caption(&mut self) -> Term {
+        let place = self.place;
+        self.take(self.peek().len());
+        self.eat("=");
+        let prose = self.rest.split(" # ").next().unwrap_or_default().trim_end();
+        let quoted = self.quotes().and_then(|quotes| self.quoted(quotes).ok()).filter(|_| self.rest.is_empty());
+        let text = self.without_credentials(quoted.unwrap_or_else(|| prose.to_owned()), place);
+        let values = vec![Value { place, items: vec![text.clone()], text, is_quoted: true }];
+        Term { place, name: "caption".to_owned(), operator: "=", values, is_versus: false, switch: None }
+    }
+
+    /// `None` for a secret.
+    fn term(&mut self) -> Result<Option<Term>, Problem> {
+        let (place, first) = (self.place, self.value()?);
+        let mut term =
+            Term { place, name: String::new(), operator: "=", values: Vec::new(), is_versus: false, switch: None };
+        if self.rest.starts_with('=') && self.skip_secret(&first) {
+            return Ok(None);
+        }
+        let operators: &[&str] = if self.compares { &["==", "=", "!=", ">=", "<=", ">", "<"] } else { &["="] };
+        match operators.iter().find(|operator| self.eat(operator)) {
+            Some(_) if self.peek().is_empty() || (self.quotes().is_none() && self.is_at_name()) => {
+                return Err(place.problem(format!("\"{}\" has no value.", first.text), "Write one after the = sign."));
+            }
+            Some(operator) => (term.name, term.operator, term.values) = (first.text, operator, vec![self.value()?]),
+            None => term.values.push(first),
+        }
+        loop {
+            let is_versus = is_one_of(self.peek(), "vs vs. versus");
+            if !is_versus && !self.rest.starts_with('|') {
+                break;
+            }
+            if term.values.len() > 1 && is_versus != term.is_versus {
+                self.report
+                    .error(self.place.problem("One value cannot have both | and vs.", "Use only one of them here."));
+            }
+            term.is_versus = is_versus;
+            self.take(self.peek().len().max(1));
+            if self.is_at_name() && self.peek().eq_ignore_ascii_case(&term.name) {
+                self.take(term.name.len());
+                self.eat("=");
+            }
+            term.values.push(self.value()?);
+        }
+        if term.name.contains('.') && term.values.iter().any(|value| secrets::is_secret(&term.name, &value.text)) {
+            self.dropped(&term.name, place);
+            return Ok(None);
+        }
+        Ok(Some(term))
+    }
+
+    /// Skips `=` and the value, which may contain any punctuation, if it is a secret.
+    fn skip_secret(&mut self, name: &Value) -> bool {
+        let raw = |rest: &'a str| rest.split_whitespace().next().unwrap_or_default();
+        let value = if name.text.contains('.') { raw(&self.rest[1..]) } else { "" };
+        if self.compares || !secrets::is_secret(&name.text, value) {
+            return false;
+        }
+        while ["=", "|", "vs "].iter().any(|sign| self.eat(sign)) {
+            let is_prose = self.peek().contains("LoginModule") || self.peek().contains("-----");
+            let is_closed = self.quotes().is_some_and(|quotes| self.quoted(quotes).is_ok());
+            // A JAAS login has spaces and quotes of its own.
+            if is_prose && (!is_closed || self.rest.contains('"')) {
+                self.take(self.rest.len());
+            } else if !is_closed {
+                self.take(raw(self.rest).len());
+            }
+        }
+        self.dropped(&name.text, name.place);
+        true
+    }
+
+    fn dropped(&mut self, name: &str, place: Place) {
+        let hint = "Remove it from the text, which every reader of the page can see.";
+        self.report.warn(place.problem(format!("The secret in {name} was dropped."), hint));
+    }
+
+    fn without_credentials(&mut self, text: String, place: Place) -> String {
+        secrets::hide_url_credentials(&text).inspect(|_| self.dropped("this URL", place)).unwrap_or(text)
+    }
+
+    fn value(&mut self) -> Result<Value, Problem> {
+        let mut value = Value { place: self.place, text: String::new(), items: Vec::new(), is_quoted: true };
+        loop {
+            let (place, quotes) = (self.place, self.quotes());
+            let word = if let Some(quotes) = quotes { self.quoted(quotes)? } else { self.word()? };
+            let word = self.without_credentials(word, place);
+            value.text.push_str(&word);
+            value.is_quoted &= quotes.is_some();
+            let names = quotes.is_none().then(|| names::expand(&word, place, self.room));
+            value.items.extend(names.and_then(|names| self.report.take(names)).unwrap_or_else(|| vec![word]));
+            // A comma may also stand between two options.
+            if !self.eat(",") || self.rest.is_empty() || (self.quotes().is_none() && self.is_at_name()) {
+                return Ok(value);
+            }
+            value.text.push(',');
+        }
+    }
+
+    fn word(&mut self) -> Result<String, Problem> {
+        if self.peek().is_empty() {
+            return Err(self
+                .place
+                .problem("A value is missing here.", "Add one, or put text that contains , ; | or = in quotes."));
+        }
+        let mut word = self.take(self.peek().len()).replace(['‐', '‑', '–'], "-");
+        if !self.peek().is_empty() && !self.is_at_name() && quantity::continues(&word, self.peek()) {
+            word = format!("{word} {}", self.take(self.peek().len()));
+        }
+        Ok(word)
+    }
+
+    /// A quote in the middle of a word, such as an apostrophe, does not end the text.
+    fn quoted(&mut self, quotes: &str) -> Result<String, Problem> {
+        let (place, mut text, mut signs) = (self.place, String::new(), self.rest.chars());
+        signs.next();
+        while let Some(sign) = signs.next() {
+            let rest = signs.as_str();
+            if sign == '\\' && rest.starts_with(|next| next == '\\' || quotes.contains(next)) {
+                text.extend(signs.next());
+            } else if quotes.contains(sign)
+                && rest.chars().next().is_none_or(|next| next.is_whitespace() || ",;|=#".contains(next))
+            {
+                self.take(self.rest.len() - rest.len());
+                return Ok(text);
+            } else {
+                text.push(sign);
+            }
+        }
+        self.take(self.rest.len());
+        Err(place.problem("This quote is never closed.", "Add the closing quote on the same line."))
+    }
+}

@@ -1,0 +1,29 @@
+//! Figure text, from parsing to the results of its runs.
+
+mod actions;
+mod examples;
+mod fuzz;
+mod problems;
+mod text;
+
+use figure::{Compiled, Problem};
+
+#[track_caller]
+fn compile(text: &str, choices: &[usize]) -> Compiled {
+    figure::parse(text)
+        .and_then(|figure| figure.compile(choices))
+        .unwrap_or_else(|errors| panic!("{text}\n{errors:#?}"))
+}
+
+/// The warnings, or the errors. The facts of pictures are tested in `player`.
+fn check(text: &str) -> Result<Vec<Problem>, Vec<Problem>> {
+    figure::parse_with_configs(text)?.check(&mut |_, _| Vec::new())
+}
+
+/// Each figure runs without a warning and meets its expectations.
+#[track_caller]
+fn assert_hold<'a>(figures: impl IntoIterator<Item = &'a str>) {
+    let results = figures.into_iter().map(|text| (text, check(text)));
+    let failed: Vec<_> = results.filter(|(_, result)| *result != Ok(Vec::new())).collect();
+    assert!(failed.is_empty(), "{failed:#?}");
+}
