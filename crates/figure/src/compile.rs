@@ -21,6 +21,9 @@ use crate::vocabulary::PANELS;
 
 pub use configs::check_configs;
 
+/// In one `send`, or in ten seconds of a stream.
+const MANY_RECORDS: u64 = 50;
+
 pub fn compile(sides: &[Story], variants: &Variants, mut report: Report) -> Result<Compiled, Vec<Problem>> {
     for story in sides {
         check_configs(story, &mut report);
@@ -36,7 +39,7 @@ pub fn compile(sides: &[Story], variants: &Variants, mut report: Report) -> Resu
         }
     }
     let options = &story.options;
-    let (from, at) = (options.number("from").unwrap_or(0), options.number("at"));
+    let (from, at) = (options.number("from").or(lead_in(story, &runs)).unwrap_or(0), options.number("at"));
     let until = options.number("until").unwrap_or(rest.max(from + SECOND).max(at.unwrap_or(0)));
     for run in &mut runs {
         run.scenario.duration = Some(Duration(until.max(1_000)));
@@ -58,7 +61,7 @@ pub fn compile(sides: &[Story], variants: &Variants, mut report: Report) -> Resu
         layers: layers(story),
         focus: report.take(focus(story)).flatten(),
         select: selection(story),
-        headline: options.text("headline").map(str::to_owned),
+        headline: headline(story).map(str::to_owned),
         panels: listed(options.items("show"), PANELS),
         runs,
         ..Compiled::default()
@@ -67,6 +70,23 @@ pub fn compile(sides: &[Story], variants: &Variants, mut report: Report) -> Resu
         compiled.labels.extend(client.options.text("label").map(|label| (client.name.clone(), label.to_owned())));
     }
     Ok(Compiled { warnings: report.finish()?, ..compiled })
+}
+
+/// A timeline starts shortly before its first action, if the group has formed by then.
+fn lead_in(story: &Story, runs: &[Run]) -> Option<u64> {
+    let first = runs.iter().filter_map(|run| Some(run.scenario.script.first()?.at.0)).min()?;
+    let first = ["at", "until"].into_iter().filter_map(|name| story.options.number(name)).fold(first, u64::min);
+    (story.view_id() == "timeline" && first >= 9 * SECOND).then(|| first - 2 * SECOND)
+}
+
+/// By default a timeline counts what the varied option is meant to reduce.
+fn headline(story: &Story) -> Option<&str> {
+    let is_varied = |name| story.consumers.iter().any(|it| it.options.get(name).is_some_and(|it| it.is_varied));
+    let crashes = story.acts.iter().any(|act| act.is(actions::Verb::Crash));
+    let usual =
+        [("protocol", "stopped"), ("membership", if crashes { "unread" } else { "moved" }), ("assignor", "moved")];
+    let usual = usual.into_iter().find(|(name, _)| story.view_id() == "timeline" && is_varied(name));
+    story.options.text("headline").or(usual.map(|(_, headline)| headline))
 }
 
 fn check_times(story: &Story, report: &mut Report) {
@@ -104,8 +124,7 @@ fn layers(story: &Story) -> Option<Vec<String>> {
 
 fn focus(story: &Story) -> Result<Option<String>, Problem> {
     let Some(value) = story.options.get("focus").map(|setting| &setting.value) else {
-        let is_about_one = matches!(story.view_id(), "replication" | "storage");
-        return Ok(story.partitions.first().filter(|_| is_about_one).map(|partition| partition.name.clone()));
+        return Ok(usual_focus(story));
     };
     let things = [&story.topics, &story.producers, &story.consumers].into_iter().flatten();
     let ids = things.clone().flat_map(|it| ["group", "transactional.id"].map(|id| it.options.text(id))).flatten();
@@ -121,6 +140,22 @@ fn focus(story: &Story) -> Result<Option<String>, Problem> {
         format!("The figure has no \"{}\" to focus on.", value.text),
         course::suggest::hint(&value.text, known),
     ))
+}
+
+fn usual_focus(story: &Story) -> Option<String> {
+    match story.view_id() {
+        "replication" | "storage" => story.partitions.first().map(|partition| partition.name.clone()),
+        // Skew and lag only show where whole logs are drawn to scale.
+        "topic" => {
+            let mut sends = story.acts.iter().map(|act| &act.options);
+            let many = sends.find(|it| {
+                let count = it.number("count").or(it.number("rate").map(|hourly| hourly / 360));
+                it.has("skew") || count.unwrap_or(it.items("keys").len() as u64) >= MANY_RECORDS
+            })?;
+            Some(format!("{}:whole", story.target(many.items("topic").first()?).0))
+        }
+        _ => None,
+    }
 }
 
 fn selection(story: &Story) -> Option<String> {

@@ -25,8 +25,7 @@ pub fn check(
     let (run, mut recording, mut drawn) = (&compiled.runs[side], None, None);
     for Picked { term, value } in expected {
         let name = &term.name;
-        let found = if name.contains('/') || is_one_of(name, HARMS) {
-            let path = if name.contains('/') { name.clone() } else { format!("audit/{}", name.to_ascii_lowercase()) };
+        let found = if let Some(path) = path(name, &run.scenario) {
             let recording = recording.get_or_insert_with(|| Recording::new(&run.scenario, &[], compiled.at).ok());
             let reading = recording.as_ref().and_then(|recording| recording.run().read(&path).ok());
             reading
@@ -35,7 +34,12 @@ pub fn check(
         } else {
             let drawn = drawn.get_or_insert_with(|| match map {
                 Some(map) => map.draw(picture::Size { width: 800.0, height: 450.0 }).facts.into_iter().collect(),
-                None => facts(compiled, side),
+                // Some views number their runs even if there is only one.
+                None => Vec::from_iter(
+                    facts(compiled, side)
+                        .into_iter()
+                        .map(|(name, value)| (name.trim_start_matches("run1.").to_owned(), value)),
+                ),
             });
             let known = || {
                 Vec::from_iter(
@@ -59,6 +63,18 @@ pub fn check(
                 report.error(value.place.problem(message, hint));
             }
         }
+    }
+}
+
+/// The query that a name stands for; `None` for a fact of the picture.
+fn path(name: &str, scenario: &engine::Scenario) -> Option<String> {
+    let lower = name.to_ascii_lowercase();
+    let group = scenario.consumers.iter().find_map(|consumer| consumer.configs.get("group.id"));
+    match group {
+        _ if name.contains('/') => Some(name.to_owned()),
+        _ if is_one_of(name, HARMS) => Some(format!("audit/{lower}")),
+        Some(group) if is_one_of(name, "members idle") => Some(format!("group/{group}/{lower}")),
+        _ => None,
     }
 }
 

@@ -77,6 +77,11 @@ fn parse_and(text: &str, check: fn(&Story, &mut Report)) -> Result<Figure, Vec<P
             report.take(keys::map(&sides));
         }
     }
+    if let Some(third) =
+        figure.variants.versus.as_ref().and_then(|term| term.values.get(2)).filter(|_| figure.view == "keys")
+    {
+        report.error(third.place.problem("The keys view compares two values.", "Use | to make this a switch."));
+    }
     Ok(Figure { warnings: report.finish()?, ..figure })
 }
 

@@ -10,7 +10,10 @@ pub fn is_one_of(word: &str, spellings: &str) -> bool {
     fn letters(word: &str) -> impl Iterator<Item = u8> {
         word.bytes().filter(|sign| !b"-_".contains(sign)).map(|sign| sign.to_ascii_lowercase())
     }
-    spellings.split(' ').any(|known| !known.is_empty() && letters(known).eq(letters(word)))
+    let Some(first) = letters(word).next() else { return false };
+    spellings.split(' ').any(|known| {
+        known.as_bytes().first().is_some_and(|own| own.eq_ignore_ascii_case(&first)) && letters(known).eq(letters(word))
+    })
 }
 
 /// The first of several spellings, which is the documented one.

@@ -108,6 +108,10 @@ impl Story {
         })
     }
 
+    pub fn has_drain(&self) -> bool {
+        self.cluster.has("drain") || self.acts.iter().any(|act| act.options.has("drain"))
+    }
+
     pub fn acts_of(&self, role: Role, name: &str) -> impl Iterator<Item = &Act> {
         self.acts.iter().filter(move |act| act.role == role && act.subjects.iter().any(|subject| subject == name))
     }

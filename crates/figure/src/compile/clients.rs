@@ -84,6 +84,13 @@ pub fn producer(story: &Story, name: &str, options: &Options, report: &mut Repor
         ));
     }
     refresh_often(story, client, &mut spec.configs);
+    if story.has_drain() && variation::has_producer_config(client, "batch.num.messages") {
+        // With unlimited requests in flight, librdkafka would never fill the batches that `drain` counts.
+        default(&mut spec.configs, "batch.size", "16384");
+        if !spec.configs.contains_key("max.in.flight") {
+            default(&mut spec.configs, "max.in.flight.requests.per.connection", "5");
+        }
+    }
     Ok(spec)
 }
 
@@ -185,6 +192,11 @@ fn share_consumer(spec: ConsumerSpec, options: &Options) -> ShareConsumerSpec {
         ["release-every", "reject-every"].map(|name| options.number(name).map(|it| it as u32));
     if release_every.or(reject_every).is_some() {
         default(&mut configs, "share.acknowledgement.mode", "explicit");
+    }
+    if processing.is_some() {
+        // Otherwise the first member would take a whole batch, and the others nothing.
+        default(&mut configs, "share.acquire.mode", "record_limit");
+        default(&mut configs, "max.poll.records", "1");
     }
     let acknowledge = Acknowledging { release_every, reject_every, ..Acknowledging::default() };
     ShareConsumerSpec { name, subscribe, configs, processing, acknowledge, ..ShareConsumerSpec::default() }

@@ -37,7 +37,7 @@ pub fn scenario(story: &Story) -> Scenario {
         set(name, &if name.ends_with("isr") { 1 } else { story.broker_count }.to_string());
     }
     if !story.consumers.is_empty() && !matches!(story.view_id(), "group" | "timeline" | "sequence") {
-        set("group.initial.rebalance.delay.ms", "0");
+        set("group.initial.rebalance.delay.ms", "100");
     }
     if story.consumers.iter().any(|it| it.options.text("fetch_from") == Some("rack")) {
         set("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector");

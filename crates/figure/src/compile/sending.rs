@@ -27,8 +27,7 @@ fn is_in_bytes(options: &Options, name: &str) -> bool {
 
 /// Records have a size where bytes matter.
 fn size(story: &Story, options: &Options) -> Option<u64> {
-    let matters =
-        matches!(story.view_id(), "buffer" | "sizing") || story.cluster.has("drain") || is_in_bytes(options, "rate");
+    let matters = matches!(story.view_id(), "buffer" | "sizing") || story.has_drain() || is_in_bytes(options, "rate");
     options.number("size").or((matters && !options.has("value")).then_some(USUAL_SIZE))
 }
 
@@ -122,9 +121,8 @@ pub fn batch_time(story: &Story, options: &Options) -> Option<Duration> {
     let first = |name: &str| sent.items(name).first().map_or(0, |text| text.len() as u64);
     let size = size(story, &sent).unwrap_or(first("value")) + first("keys");
     let of_producer = |name: &str| story.producers.iter().find_map(|it| it.options.text(name));
-    let is_librdkafka = variation::has_producer_config(of_producer("client").unwrap_or("java"), "batch.num.messages");
     let config = |name: &str, usual: u32| u64::from(of_producer(name).and_then(|it| it.parse().ok()).unwrap_or(usual));
-    let room = config("batch.size", if is_librdkafka { 1_000_000 } else { 16_384 }).saturating_sub(BATCH_HEADER_BYTES);
+    let room = config("batch.size", 16_384).saturating_sub(BATCH_HEADER_BYTES);
     let records = (room / (size + RECORD_HEADER_BYTES)).min(config("batch.num.messages", 10_000)).max(1);
     let amount = if is_in_bytes(options, "drain") { records * size } else { records };
     Some(Duration((amount.saturating_mul(HOUR) / hourly).max(1)))

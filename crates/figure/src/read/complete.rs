@@ -21,7 +21,7 @@ impl Reader<'_> {
             self.add(|story| &mut story.topics, &name, place, &only("partitions"));
         }
         if self.story.view_id() == "keys" {
-            let name = self.story.producers.first().map_or("producer", |producer| &producer.name).to_owned();
+            let name = self.story.producers.first().map_or("app", |producer| &producer.name).to_owned();
             self.add(|story| &mut story.producers, &name, place, &only("client encoding"));
         }
         self.count_brokers();

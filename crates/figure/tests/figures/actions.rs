@@ -21,6 +21,27 @@ fn an_action_waits_for_the_one_before_it() {
 }
 
 #[test]
+fn a_timeline_is_about_its_actions_and_what_is_compared() {
+    let compiled = compile("timeline\ngroup A,B membership=dynamic vs static\nB restart", &[]);
+    assert_eq!((compiled.from.millis(), compiled.headline.as_deref()), (8_000, Some("moved")));
+}
+
+#[test]
+fn long_logs_are_drawn_to_scale() {
+    let focus = |options| compile(&format!("topic\np send t a,b {options}"), &[]).focus;
+    assert_eq!(["count=9", "rate=5/s"].map(focus), [None, Some("t:whole".to_owned())]);
+}
+
+#[test]
+fn each_side_has_the_facts_of_its_own_picture() {
+    let check = |expected: &str| {
+        let figure = figure::parse(&format!("timeline\ngroup members=1 vs 2\nexpect moved={expected}")).unwrap();
+        figure.check(&mut |_, side| vec![("run1.moved".to_owned(), side.to_string())]).is_ok()
+    };
+    assert_eq!(["0 vs 1", "1 vs 0", "0"].map(check), [true, false, false]);
+}
+
+#[test]
 fn switches_combine_with_each_other_and_with_vs() {
     let text = "topic\ntopic a partitions=1|2\ntopic b partitions=3|4\ntopic c partitions=5 vs 6";
     let figure = figure::parse(text).unwrap();

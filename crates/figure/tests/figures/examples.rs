@@ -32,7 +32,7 @@ fn the_twelve_open_on_their_results() {
         "producer/app/acknowledged>70000 producer/app/acknowledged<=72000 producer/app/buffer_available<100000",
         "partition/page-views-0/leader=3 partition/page-views-0/high_watermark>14 lost=0",
         "partition/orders-7/log_end_offset=60000 replica/orders-7/1/active_base_offset=41210",
-        "group/analytics/members=1|3|4|8 group/analytics/idle=0|0|0|2",
+        "group/analytics/members=1|3|4|8 idle=0|0|0|2",
     ];
     let texts: Vec<_> = twelve().iter().zip(results).map(|(text, result)| format!("{text}\nexpect {result}")).collect();
     assert_eq!(texts.len(), 12);

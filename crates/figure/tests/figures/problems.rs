@@ -37,6 +37,7 @@ fn contradictions_and_excess_are_refused_at_their_line() {
         ("keys user-1..999999999", "10,000"),
         ("keys a1..6000,b1..6000", "10,000"),
         ("keys a0..99999999999999999999999", "10,000"),
+        ("keys a partitions=1 vs 2 vs 3", "two values"),
         ("keys a5..1", "not a range"),
         ("group\ngroup c1..101", "at most 100"),
         ("group\ngroup A\n2h A leave", "at most 1 h"),
