@@ -43,7 +43,9 @@ fn config(options: &Options, name: &str, default_seconds: u64) -> u64 {
 /// When retention will have been enforced, in the view that shows it.
 fn retention(story: &Story, options: &Options) -> u64 {
     let applies = story.view_id() == "storage" && (options.has("retention.ms") || options.has("retention.bytes"));
-    let age = if story.consumers.is_empty() && !story.acts.is_empty() { config(options, "retention.ms", 0) } else { 0 };
+    // Records that are there at the start are old already. Those that a producer sends have to age first.
+    let age =
+        if story.consumers.is_empty() && !story.producers.is_empty() { config(options, "retention.ms", 0) } else { 0 };
     if applies { age + config(&story.cluster, "log.retention.check.interval.ms", 300) + 31 * SECOND } else { 0 }
 }
 
