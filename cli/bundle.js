@@ -3,14 +3,15 @@
 import { readFile } from "node:fs/promises";
 import { join, parse } from "node:path";
 
+import { isArticle } from "./article.js";
 import { Failure } from "./errors.js";
 import { outputPath, readInput, writeOutput } from "./files.js";
-import { publishedText, withoutValues } from "./lesson_text.js";
+import { decode, publishedText, withoutValues } from "./lesson_text.js";
 import { checkFile, hasErrors } from "./problems.js";
 import { loadApi, siteFolder } from "./site.js";
 
 /** How the check's warnings about secrets start. The simulation drops a secret, but the file's text still has it. */
-const SECRET_WARNING = /^(A secret|Secrets) /;
+const SECRET_WARNING = /^(A secret|Secrets|The secret) /;
 /** The names in the check's warning about unknown configs, whose values could be secrets too. */
 const UNKNOWN_NAMES = /^The values? of (?:an )?unknown configs? (?:is|are) not stored: (.*?)(?: and \d+ more)?\. /;
 
@@ -26,6 +27,7 @@ export const bundle = {
   async run([file], values) {
     const output = await outputPath(values.output, file, [".html", ".htm"]);
     const bytes = await readInput(file);
+    if (isArticle(file) || (await isFigure(bytes))) throw new Failure(`Cannot bundle ${file}: only a lesson or scenario file can be bundled.`);
     const report = await checkFile(file, bytes);
     if (hasErrors(report)) throw new Failure(`Cannot bundle ${file}: it has errors.`);
     if (report.problems.some(({ message }) => SECRET_WARNING.test(message))) {
@@ -36,6 +38,19 @@ export const bundle = {
     await writeOutput(output, withLesson(page, report.title ?? parse(file).name, text));
   },
 };
+
+/**
+ * What keeps comments and secrets out of the page knows only TOML and JSON.
+ * @param {Buffer} bytes
+ */
+async function isFigure(bytes) {
+  const api = await loadApi();
+  try {
+    return Boolean(api.compileFigure(decode(bytes)));
+  } catch {
+    return false;
+  }
+}
 
 /**
  * Replaces the values that the check warns about, until it has no such warning.

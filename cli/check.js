@@ -1,4 +1,4 @@
-// `logarium check`: validates lesson files.
+// `logarium check`: validates lessons, figures and Markdown files.
 // @ts-check
 import { Failure } from "./errors.js";
 import { readInput } from "./files.js";
@@ -7,7 +7,7 @@ import { checkFile, hasErrors, success } from "./problems.js";
 /** @type {import("./main.js").Command} */
 export const check = {
   usage: "FILE...",
-  summary: "Validate lessons, play every step, and report errors with file and line.",
+  summary: "Play lessons, figures or the figures in Markdown files, and report errors with file and line.",
   details: "Warnings are printed, but only errors make the command fail.",
   operands: { name: "FILE", min: 1, max: Infinity },
   options: {},

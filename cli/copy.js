@@ -12,20 +12,24 @@ const MANIFEST = ".logarium-files.json";
 const CONFLICTS_LISTED = 5;
 /** The folder of one build's scripts, styles and wasm. */
 const BUILD_FOLDER = /^assets\/[^/]+\//;
+/** Other packagings of the same code, the docs, and files for editors. `index.html` stays, because widgets link to it. */
+export const NOT_FOR_WIDGETS = /^(bundler|course-example|docs)\/|^(embed\.html|logarium\.html|logarium_wasm_bg\.wasm)$|\.(d\.ts|schema\.json)$/;
 
 /** @typedef {Map<string, string | null>} Hashes */
 
 /** @type {import("./main.js").Command} */
 export const copy = {
-  usage: "DIR",
+  usage: "DIR [--widgets]",
   summary: "Copy the static files into a course site.",
-  details: "Run it again to update them. If a file of yours is in the way, it stops and changes nothing.",
+  details: `Run it again to update them. If a file of yours is in the way, it stops and changes nothing.
+
+  --widgets  Copy only what figures, widgets and frame.html need, and the pages that they link to.`,
   operands: { name: "DIR", min: 1, max: 1 },
-  options: {},
-  async run([folder]) {
+  options: { widgets: { type: "boolean" } },
+  async run([folder], { widgets }) {
     let count;
     try {
-      count = await update(folder);
+      count = await update(folder, (await siteFiles()).filter((file) => !widgets || !NOT_FOR_WIDGETS.test(file)));
     } catch (error) {
       throw error instanceof Failure ? error : new Failure(`Cannot copy to ${folder}: ${explain(error)}.`);
     }
@@ -39,12 +43,15 @@ For a page elsewhere, change src to the address of logarium.js. Open the page th
   },
 };
 
-/** @param {string} folder */
-async function update(folder) {
+/**
+ * @param {string} folder
+ * @param {string[]} files
+ */
+async function update(folder, files) {
   const site = siteFolder();
   if (isInside(site, folder)) throw new Failure(`${folder} is inside the package. Choose a folder of your site.`);
   const earlier = await readManifest(folder);
-  const wanted = await hashes(site, await siteFiles());
+  const wanted = await hashes(site, files);
   const present = await hashes(folder, [...wanted.keys(), ...earlier.keys()]);
   const isOurs = (/** @type {string} */ file) => earlier.has(file) && present.get(file) === earlier.get(file);
 

@@ -23,7 +23,7 @@ export async function readInput(file) {
 export async function outputPath(output, input, extensions) {
   if (!output) throw new UsageError(`Name the output file with -o OUT${extensions[0]}.`);
   if (!extensions.includes(extname(output).toLowerCase())) {
-    throw new UsageError(`The name of the output file must end in ${extensions[0]}, but it is "${output}".`);
+    throw new UsageError(`The name of the output file must end in ${extensions.join(" or ")}, but it is "${output}".`);
   }
   const [from, to] = await Promise.all([input, output].map((file) => stat(file, { bigint: true }).catch(() => null)));
   if (from && to && from.dev === to.dev && from.ino === to.ino) {
@@ -34,14 +34,14 @@ export async function outputPath(output, input, extensions) {
 
 /**
  * @param {string} file
- * @param {string} text
+ * @param {string | Uint8Array} content
  */
-export async function writeOutput(file, text) {
+export async function writeOutput(file, content) {
   try {
     await mkdir(dirname(file), { recursive: true });
-    await writeFile(file, text);
+    await writeFile(file, content);
   } catch (error) {
     throw new Failure(`Cannot write ${file}: ${explain(error)}.`);
   }
-  console.log(`Wrote ${file} (${Math.ceil(Buffer.byteLength(text) / 1024).toLocaleString("en")} KB).`);
+  console.log(`Wrote ${file} (${Math.ceil(Buffer.byteLength(content) / 1024).toLocaleString("en")} KB).`);
 }

@@ -8,9 +8,12 @@ import { siteFiles, siteFolder } from "./site.js";
 /** @typedef {import("node:http").ServerResponse} Response */
 
 /** @type {Record<string, string>} */
-const CONTENT_TYPES = {
+export const CONTENT_TYPES = {
   ".css": "text/css; charset=utf-8",
+  ".gif": "image/gif",
   ".html": "text/html; charset=utf-8",
+  ".jpeg": "image/jpeg",
+  ".jpg": "image/jpeg",
   ".js": "text/javascript; charset=utf-8",
   ".json": "application/json",
   ".png": "image/png",

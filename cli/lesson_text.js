@@ -36,7 +36,7 @@ export function withoutValues(text, names) {
  * Follows the `decode` crate, so that the page shows the text that was checked.
  * @param {Buffer} bytes
  */
-function decode(bytes) {
+export function decode(bytes) {
   const start = bytes.toString("hex", 0, 2);
   if (start === "fffe" || bytes[1] === 0) return new TextDecoder("utf-16le").decode(bytes);
   if (start === "feff" || bytes[0] === 0) return new TextDecoder("utf-16be").decode(bytes);

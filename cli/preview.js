@@ -1,10 +1,12 @@
-// The lesson preview of `logarium serve FILE`: frame.html with the lesson, reloaded whenever the file changes.
+// The preview of `logarium serve FILE`: an article, or frame.html with a lesson or figure, reloaded whenever the file changes.
 // @ts-check
 import { randomUUID } from "node:crypto";
 import { watchFile } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 
+import { isArticle } from "./article.js";
+import { articlePage } from "./article_page.js";
 import { checkAndReport } from "./check.js";
 import { explain } from "./errors.js";
 import { readInput } from "./files.js";
@@ -37,6 +39,7 @@ export class Preview {
 
   /** The address of the preview page, relative to the server. */
   get address() {
+    if (isArticle(this.#file)) return `${PREVIEW_PATH}article.html`;
     const source = `file/${encodeURIComponent(basename(this.#file))}`;
     return `${PREVIEW_PATH}frame.html?src=${encodeURI(source)}`;
   }
@@ -59,7 +62,10 @@ export class Preview {
   async respond(path, response) {
     switch (path) {
       case "frame.html":
-        return send(response, 200, await this.#page(), ".html");
+        return this.#sendPage(response, () => readFile(join(siteFolder(), "frame.html"), "utf8"));
+      case "article.html":
+        // A page that says the file is gone still reloads when it is back.
+        return this.#sendPage(response, async () => articlePage(this.#file, await readInput(this.#file).catch((error) => Buffer.from(explain(error)))));
       case "reload.js":
         return send(response, 200, await readFile(new URL("reload.js", import.meta.url)), ".js");
       case "changes":
@@ -74,10 +80,13 @@ export class Preview {
     }
   }
 
-  async #page() {
+  /**
+   * @param {Response} response
+   * @param {() => Promise<string>} read Called after the revision is noted, so that no save is missed.
+   */
+  async #sendPage(response, read) {
     const script = `<script type="module" src="reload.js?revision=${this.#revision}"></script>`;
-    const html = await readFile(join(siteFolder(), "frame.html"), "utf8");
-    return html.replace("</head>", `${script}\n</head>`);
+    send(response, 200, (await read()).replace("</head>", `${script}\n</head>`), ".html");
   }
 
   /** @param {Response} response */

@@ -1,31 +1,58 @@
-// Checks a lesson file and prints its problems in the `file:line: message` form that editors and CI systems link.
+// Checks a file and prints its problems in the `file:line: message` form that editors and CI systems link.
 // @ts-check
-import { basename } from "node:path";
-
+import { inputName, isArticle, readArticle } from "./article.js";
 import { Failure, explain } from "./errors.js";
 import { loadApi } from "./site.js";
 
-/** @typedef {ReturnType<typeof import("../web/logarium.js").checkLesson>} Report */
+/**
+ * @typedef {{ severity: "error" | "warning", line: number | null, column?: number, message: string, hint: string | null }} Problem
+ * @typedef {{ title: string | null, steps: number, figures?: number, problems: Problem[] }} Report
+ */
 
 /**
- * Reads the lesson, plays every step, and prints the problems to standard error.
+ * Plays a lesson, a figure or the figures of a Markdown file, and prints the problems to standard error.
  * @param {string} file
- * @param {Uint8Array} bytes
+ * @param {Buffer} bytes
  */
 export async function checkFile(file, bytes) {
-  const api = await loadApi();
-  let report;
-  try {
-    report = api.checkLesson(bytes, { name: basename(file) });
-  } catch (error) {
-    throw new Failure(`Cannot check ${file}: ${explain(error)}`);
-  }
-  for (const { severity, line, message, hint } of report.problems) {
-    const place = line === null ? file : `${file}:${line}`;
+  const report = isArticle(file) ? await checkArticle(file, bytes) : await checkText(file, bytes);
+  for (const { severity, line, column, message, hint } of report.problems) {
+    const place = [file, line, column].filter(Boolean).join(":");
     console.error(printable(`${place}: ${severity === "warning" ? "warning: " : ""}${message}`));
     if (hint) console.error(printable(`  hint: ${hint}`));
   }
   return report;
+}
+
+/**
+ * @param {string} file
+ * @param {string | Buffer} input
+ * @returns {Promise<Report>}
+ */
+async function checkText(file, input) {
+  const api = await loadApi();
+  try {
+    return api.checkLesson(input, { name: inputName(file) });
+  } catch (error) {
+    throw new Failure(`Cannot check ${file}: ${explain(error)}`);
+  }
+}
+
+/**
+ * @param {string} file
+ * @param {Buffer} bytes
+ * @returns {Promise<Report>}
+ */
+async function checkArticle(file, bytes) {
+  const { fences } = await readArticle(file, bytes);
+  const problems = [];
+  for (const fence of fences) {
+    for (const problem of (await checkText(file, fence.text)).problems) {
+      const line = problem.line ?? 0;
+      problems.push({ ...problem, line: fence.line + line, column: problem.column && problem.column + (fence.indents[line - 1] ?? 0) });
+    }
+  }
+  return { title: null, steps: 0, figures: fences.length, problems };
 }
 
 /** @param {Report} report */
@@ -38,9 +65,19 @@ export function hasErrors(report) {
  * @param {string} file
  * @param {Report} report
  */
-export function success(file, { steps, problems: { length: warnings } }) {
-  const verdict = warnings === 0 ? "ok" : `valid, but with ${warnings} ${warnings === 1 ? "warning" : "warnings"}`;
-  return `${file}: ${verdict}${steps > 0 ? `, ${steps} ${steps === 1 ? "step" : "steps"} played` : ""}`;
+export function success(file, { steps, figures, problems: { length: warnings } }) {
+  if (figures === 0) return `${file}: no logarium fences to check`;
+  const verdict = warnings === 0 ? "ok" : `valid, but with ${counted(warnings, "warning")}`;
+  if (figures) return `${file}: ${verdict}, ${counted(figures, "figure")} checked`;
+  return `${file}: ${verdict}${steps > 0 ? `, ${counted(steps, "step")} played` : ""}`;
+}
+
+/**
+ * @param {number} count
+ * @param {string} noun
+ */
+export function counted(count, noun) {
+  return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 /**

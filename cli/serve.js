@@ -1,4 +1,4 @@
-// `logarium serve`: serves the site, and optionally a lesson preview, to this machine only.
+// `logarium serve`: serves the site, and optionally the preview of a file, to this machine only.
 // @ts-check
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -15,7 +15,7 @@ const DEFAULT_PORT = 9192;
 /** @type {import("./main.js").Command} */
 export const serve = {
   usage: "[FILE] [--port N]",
-  summary: "Serve the playground, or preview a lesson and reload it when it changes.",
+  summary: "Serve the playground, or preview a lesson, figure or Markdown file and reload it when it changes.",
   details: `
   --port N    The port. The default is ${DEFAULT_PORT}, or a free port if that is taken. 0 picks a free port.
   --no-open   Do not open a browser. It is only opened when the output is a terminal.`,

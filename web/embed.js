@@ -14,8 +14,15 @@ widget.append(fallback);
 
 const attributes = attributesOf(location.search, widget.constructor.observedAttributes ?? []);
 for (const [name, value] of attributes) widget.setAttribute(name, value);
+const isBundled = adoptBundledLesson(widget);
+// In a frame, the host may take its height from the widget instead.
+if (isBundled && parent === window && !widget.hasAttribute("height")) {
+  const tallWindow = matchMedia("(min-height: 681px) and (min-width: 640px)");
+  tallWindow.onchange = () => (widget.height = tallWindow.matches ? "fill" : null);
+  tallWindow.onchange();
+}
 // The page alone, as a check of a new host, shows the first lesson.
-if (!adoptBundledLesson(widget) && attributes.length === 0) widget.setAttribute("lesson", "one-key-two-libraries");
+if (!isBundled && attributes.length === 0) widget.setAttribute("lesson", "one-key-two-libraries");
 
 // A host page that knows the widget's height can give the frame that height.
 function tell(type, detail) {

@@ -5,7 +5,7 @@ import {
   cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, realpathSync, symlinkSync, writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, dirname, join } from "node:path";
+import { basename, delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
@@ -27,6 +27,8 @@ export class Machine {
       HOME: this.folder,
       npm_config_audit: "false",
       npm_config_fund: "false",
+      npm_config_offline: "true",
+      npm_config_omit_lockfile_registry_resolved: "false",
       npm_config_update_notifier: "false",
     };
 
@@ -86,10 +88,23 @@ export class Machine {
     if (!tools) {
       const manifest = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
       this.write(`${name}/package.json`, JSON.stringify({ ...manifest, devDependencies: {} }));
-      this.write(`${name}/package-lock.json`, JSON.stringify({ lockfileVersion: 3, packages: {} }));
+      this.write(`${name}/package-lock.json`, JSON.stringify({ lockfileVersion: 3, packages: this.#libraries(folder) }));
     }
     const git = ["git", "-c", "user.name=Test", "-c", "user.email=test@example.org"];
     for (const args of [["init"], ["add", "--all"], ["commit", "--message=Test"]]) this.succeed(folder, [...git, ...args]);
     return folder;
+  }
+
+  // Installs the package's own dependencies in a checkout, as the real build does. Their entries for the lock file
+  // name local tarballs, so that npm needs no registry.
+  #libraries(checkout) {
+    const { packages } = JSON.parse(readFileSync(join(ROOT, "package-lock.json"), "utf8"));
+    const libraries = Object.entries(packages).filter(([path, { dev }]) => path && !dev);
+    return Object.fromEntries(libraries.map(([path, entry]) => {
+      const tarball = join(this.folder, `${basename(path)}.tar`);
+      cpSync(join(ROOT, path), join(checkout, path), { recursive: true });
+      this.succeed(join(checkout, dirname(path)), ["tar", "-cf", tarball, basename(path)]);
+      return [path, { ...entry, resolved: `file:${tarball}`, integrity: undefined }];
+    }));
   }
 }

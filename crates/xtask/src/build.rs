@@ -3,7 +3,7 @@
 use anyhow::{Result, bail};
 
 use crate::effort::Effort;
-use crate::{budget, node, progress, site, wasm_target, workspace};
+use crate::{budget, node, npm, progress, site, wasm_target, workspace};
 
 /// Runs `build [--dev]`.
 pub fn run(arguments: &[String]) -> Result<()> {
@@ -25,7 +25,8 @@ pub fn development() -> Result<()> {
 
 /// Builds the site for publishing and prints its sizes. Returns the exceeded budgets, which only `test` enforces.
 pub fn release() -> Result<Vec<String>> {
-    node::ensure()?;
+    // The command line imports two of these packages, and `npm pack` puts them into the tarball.
+    npm::ensure_dev_packages()?;
     let dist = workspace::dist();
     let (site, visits) = site::assemble(wasm_target::ensure()?, Effort::Publish, &dist)?;
     println!("the site is in {}", dist.display());

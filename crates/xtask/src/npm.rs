@@ -8,7 +8,7 @@ use anyhow::Result;
 
 use crate::{command, files, node, tool_cache, workspace};
 
-/// Installs the test and lint tools of `package-lock.json`, unless that was already done for this lock file.
+/// Installs the libraries and tools of `package-lock.json`, unless that was already done for this lock file.
 pub fn ensure_dev_packages() -> Result<()> {
     ensure_packages("")
 }

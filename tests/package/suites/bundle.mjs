@@ -25,15 +25,18 @@ export async function run({ browser, project, lesson, logarium, write, read, tes
     await page.goto(address);
     await page.getByRole("button", { name: "Send the keys" }).click();
     assert.equal(await page.title(), title);
+    await page.setViewportSize({ width: 1280, height: 1000 });
+    await page.waitForFunction(() => document.querySelector("logarium-widget").offsetHeight === 1000);
     assert.deepEqual(unexpected, []);
     await page.close();
   });
 
-  await test("a lesson with a secret or an error is refused", () => {
+  await test("a lesson with a secret or an error is refused, and so is a figure", () => {
     const cases = [
       [lesson.replace('name = "shop",', '$& configs = { "ssl.key.password" = "hunter2" },'), /would publish a secret/],
       [lesson.replace('run_to = "3 s"', 'console = "export SSL_KEY_PASSWORD=hunter2"'), /would publish a secret/],
       [lesson.replace("partitions = 3", "partitions = 0"), /^refused\.toml:5: /],
+      ["keys alice # hunter2", /only a lesson or scenario file/],
     ];
     for (const [text, message] of cases) {
       write("refused.toml", text);

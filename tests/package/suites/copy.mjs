@@ -1,7 +1,7 @@
 // `logarium copy` updates its own files and never destroys the user's.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 
 export const name = "copy";
@@ -15,6 +15,15 @@ export async function run({ project, logarium, write, read, test }) {
     const list = (folder) => readdirSync(join(project, folder), { recursive: true });
     const expected = [...list("node_modules/logarium/dist"), ".logarium-files.json", "notes.txt"];
     assert.deepEqual(list("public/kafka").sort(), expected.sort());
+  });
+
+  await test("--widgets copies less than half, with the code and data of every widget", () => {
+    assert.equal(logarium("copy", "small", "--widgets").status, 0);
+    const size = (folder) => readdirSync(folder, { recursive: true }).reduce((sum, file) => sum + statSync(join(folder, file)).size, 0);
+    const site = join(project, "node_modules/logarium/dist");
+    assert.ok(size(join(project, "small")) < size(site) / 2);
+    const needed = readdirSync(site, { recursive: true }).filter((file) => /^(assets|lessons|practice|scenarios|search|glossary|frame|index|logarium\.js)/.test(file));
+    assert.deepEqual(needed.filter((file) => !existsSync(join(project, "small", file))), []);
   });
 
   await test("an update replaces and removes only unchanged files of the earlier copy", () => {

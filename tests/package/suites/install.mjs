@@ -26,8 +26,8 @@ export async function run({ machine, project, read, test }) {
   const importsWork = (folder) => assert.deepEqual(JSON.parse(node(folder, USES_BOTH_IMPORTS)), ["events", 3, 3, 3, 3, true]);
   const manifest = JSON.parse(read("node_modules/logarium/package.json"));
 
-  await test("the package holds the site, the command and the licenses, and no install script", () => {
-    const expected = ["LICENSE-APACHE", "LICENSE-MIT", "NOTICE", "README.md", "cli", "dist", "package.json"];
+  await test("the package holds the site, the command, its libraries and the licenses, and no install script", () => {
+    const expected = ["LICENSE-APACHE", "LICENSE-MIT", "NOTICE", "README.md", "cli", "dist", "node_modules", "package.json"];
     assert.deepEqual(readdirSync(join(project, "node_modules/logarium")).sort(), expected);
     assert.doesNotMatch(read("package-lock.json"), /hasInstallScript/);
   });

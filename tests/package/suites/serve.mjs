@@ -72,6 +72,19 @@ export async function run({ machine, browser, project, bin, lesson, logarium, wr
     });
   });
 
+  await test("a Markdown file is previewed with its text, images and figures", async () => {
+    const article = (key) => `# Week 3\n\n![A dot](<a dot.svg>)\n\n~~~logarium\nkeys ${key}\n~~~\n`;
+    write("drafts/a dot.svg", '<svg xmlns="http://www.w3.org/2000/svg" width="7" height="7"/>');
+    await serving([write("drafts/week 3.md", article("alice"))], async (address, page, printed) => {
+      await printed(/week 3\.md: ok, 1 figure checked/);
+      await page.goto(address.href);
+      await page.getByRole("heading", { name: "Week 3" }).waitFor();
+      await page.waitForFunction(() => document.images[0].naturalWidth === 7);
+      write("drafts/week 3.md", article("carol,dave"));
+      await page.locator(".picture-svg", { hasText: "carol" }).waitFor();
+    });
+  });
+
   await test("a missing file ends the command", () => {
     const { status, stderr } = logarium("serve", "missing.toml", "--port", "0");
     assert.deepEqual([status, stderr], [1, "logarium: Cannot read missing.toml: no such file or directory.\n"]);

@@ -50,6 +50,7 @@ pub fn types(_: &Options) -> Result<Count> {
 
 /// Runs the suites of `tests/wasm`. A filter is the name of a suite.
 pub fn wasm(options: &Options) -> Result<Count> {
+    npm::ensure_dev_packages()?;
     let mut node = node_suite::plain("tests/wasm/run.mjs", &options.site())?;
     let mut suites: Vec<String> = options.runner_arguments().cloned().collect();
     if options.dev && suites.is_empty() {

@@ -1,0 +1,16 @@
+// Loads the libraries that only some commands need. The package has them inside it, but a checkout may not.
+// @ts-check
+import { Failure, errorCode } from "./errors.js";
+
+export const loadMarkdownIt = () => import("markdown-it").catch(explainMissing);
+
+export const loadResvg = () => import("@resvg/resvg-wasm").catch(explainMissing);
+
+/**
+ * @param {unknown} error
+ * @returns {never}
+ */
+function explainMissing(error) {
+  if (errorCode(error) !== "ERR_MODULE_NOT_FOUND") throw error;
+  throw new Failure("A library is missing. Run `npm ci` in Logarium's repository, and pack it again if you installed a tarball.");
+}

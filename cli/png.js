@@ -1,0 +1,50 @@
+// Turns one of our SVG pictures into a PNG, with the fonts that it was laid out for.
+// @ts-check
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+
+import { Failure } from "./errors.js";
+import { readInput } from "./files.js";
+import { loadResvg } from "./libraries.js";
+import { siteFiles, siteFolder } from "./site.js";
+
+const PIXELS_MAX = 8000 * 8000;
+const FONT_SIGNATURES = ["\0\x01\0\0", "true", "ttcf", "OTTO", "wOF2"];
+/** Characters that the subsets in `static/fonts` do not cover. */
+const OUTSIDE_FONTS = /[^\s -\xffıŒœ–—‘’‚“”„•…′″‹›€™↑↓−]/gu;
+
+/**
+ * The characters of a picture that need another font.
+ * @param {string} svg
+ */
+export function missingCharacters(svg) {
+  return [...new Set(svg.replace(/<title>.*?<\/title>|<[^>]*>/gs, "").match(OUTSIDE_FONTS))];
+}
+
+/**
+ * Returns a function from SVG to PNG. Call this only once.
+ * @param {number} scale
+ * @param {string[]} fallbacks Font files for the characters that ours lack.
+ */
+export async function pngEncoder(scale, fallbacks) {
+  const { Resvg, initWasm } = await loadResvg();
+  await initWasm(readFile(new URL(import.meta.resolve("@resvg/resvg-wasm/index_bg.wasm"))));
+  const fonts = (await siteFiles()).filter((file) => /^assets\/.*\.woff2$/.test(file));
+  const fontBuffers = await Promise.all([...fonts.map((file) => join(siteFolder(), file)), ...fallbacks].map(readFont));
+  return (/** @type {string} */ svg) => {
+    const picture = new Resvg(svg, { font: { fontBuffers }, fitTo: { mode: "zoom", value: scale } });
+    if (picture.width * picture.height * scale ** 2 > PIXELS_MAX) throw new Failure("The PNG would be too large. Lower --scale, --width or --height.");
+    const image = picture.render();
+    const png = image.asPng();
+    image.free();
+    picture.free();
+    return png;
+  };
+}
+
+/** @param {string} file */
+async function readFont(file) {
+  const bytes = await readInput(file);
+  if (!FONT_SIGNATURES.includes(bytes.toString("latin1", 0, 4))) throw new Failure(`${file} is not a TrueType, OpenType or WOFF2 font.`);
+  return bytes;
+}

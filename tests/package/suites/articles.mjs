@@ -1,0 +1,65 @@
+// `check` and `render` with Markdown files and figures, and PNG output.
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+
+export const name = "articles";
+
+const FIGURE = "keys cust-1..6\ntopic orders partitions=6 vs 8\nexpect moved=5\n";
+const fence = (text, indent = "") => `\`\`\`logarium\n${text}\`\`\`\n`.replace(/^(?=.)/gm, indent);
+
+export async function run({ project, logarium, write, read, test }) {
+  const installed = (file) => import(pathToFileURL(join(project, "node_modules/logarium", file)));
+  write("article.md", `# Keys\n\n${fence(FIGURE)}\n${fence("keys alice,東京\n")}`);
+  write("figure.txt", FIGURE);
+
+  await test("a fence is found wherever Markdown has one, and nowhere else", async () => {
+    const { readArticle } = await installed("cli/article.js");
+    const keys = (indent) => fence("keys a\n", indent);
+    const cases = [
+      ["a.md", `---\ntitle: |\n  ~~~\n---\n${keys()}`.replaceAll("\n", "\r\n"), [[5, 0]]],
+      ["a.md", `1. Item\n\n${keys("   ")}\n~~~ logarium title="x"\nkeys a\n~~~`, [[3, 3], [7, 0]]],
+      ["a.md", `!!! note\n${keys("    ")}\n${keys()}`, [[2, 4], [6, 0]]],
+      ["a.mdx", `<Tabs>\n${keys("    ")}</Tabs>`, [[2, 4]]],
+      ["a.md", `~~~markdown\n${keys()}~~~\n\n<!--\n${keys()}-->\n\n${keys("    ")}`, []],
+    ];
+    for (const [file, source, places] of cases) {
+      const { fences } = await readArticle(file, Buffer.from(source));
+      assert.deepEqual(fences, places.map(([line, indent]) => ({ text: "keys a\n", line, indents: [indent] })), source);
+    }
+  });
+
+  await test("check reports every fence's problems at their places in the file", () => {
+    write("bad.md", `# Keys\n\n${fence(FIGURE.replace("=5", "=2"))}\n${fence("keys a\ntopic t partitons=3\n", "> ")}\n${fence("grup\n")}`);
+    write("plain.md", "# No figure\n");
+    const { status, stdout, stderr } = logarium("check", "bad.md", "article.md", "figure.txt", "plain.md");
+    assert.match(stderr, /^bad\.md:6:\d+: .*moved/m);
+    assert.match(stderr, /^bad\.md:11:11: .*partitons.*\n {2}hint: .*partitions/m);
+    assert.match(stderr, /^bad\.md:15:1: .*grup/m);
+    assert.deepEqual([status, stdout], [1, "article.md: ok, 2 figures checked\nfigure.txt: ok\nplain.md: no logarium fences to check\n"]);
+  });
+
+  await test("render draws each figure of an article, or one, as SVG or PNG", () => {
+    const all = logarium("render", "article.md", "-o", "figures/keys.png");
+    assert.match(all.stderr, /^figures\/keys-2\.png: warning: .*東 京.*--font.*\n$/);
+    assert.equal(logarium("render", "article.md", "--figure", "1", "-o", "figures/one.svg").status, 0);
+    assert.deepEqual(readdirSync(join(project, "figures")).sort(), ["keys-1.png", "keys-2.png", "one.svg"]);
+    const [png, svg] = [readFileSync(join(project, "figures/keys-1.png")), read("figures/one.svg")];
+    assert.match(svg, /cust-6/);
+    assert.deepEqual([png.toString("latin1", 1, 4), png.readUInt32BE(16)], ["PNG", 2 * /width="(\d+)"/.exec(svg)[1]]);
+  });
+
+  await test("render takes the id of a shipped lesson", () => {
+    const { status, stderr } = logarium("render", "key-to-partition", "-o", "shipped.svg");
+    assert.equal(status, 0, stderr);
+    assert.match(read("shipped.svg"), /murmur2/);
+  });
+
+  await test("a PNG has all four of our fonts", async () => {
+    const toPng = await (await installed("cli/png.js")).pngEncoder(1, []);
+    const texts = ["Inter", "JetBrains Mono"].flatMap((family) => [400, 600].map((weight) => `<text y="15" font-family="'${family}'" font-weight="${weight}">key</text>`));
+    const pictures = ["", ...texts].map((text) => toPng(`<svg xmlns="http://www.w3.org/2000/svg" width="40" height="20">${text}</svg>`).join());
+    assert.equal(new Set(pictures).size, 5);
+  });
+}
