@@ -35,7 +35,7 @@ test.describe("widget", () => {
   }
 
   test("three widgets of the course example share one module and one style sheet", async () => {
-    const opened = await open("course-example/");
+    const opened = await open("course-example/lessons.html");
     for (const place of [0, 1, 2]) {
       await opened.page.locator("logarium-widget").nth(place).scrollIntoViewIfNeeded();
       await opened.page.evaluate((place) => document.querySelectorAll("logarium-widget")[place].ready.then(() => null), place);
@@ -54,7 +54,7 @@ test.describe("widget", () => {
 
   for (const [look, options] of [["dark", { colorScheme: "dark" }], ["320", { viewport: { width: 320, height: 640 }, hasTouch: true }]]) {
     test(`the course example can be read (${look})`, async () => {
-      const opened = await open("course-example/", options);
+      const opened = await open("course-example/lessons.html", options);
       await t.assertNoSidewaysScroll(opened);
       await t.screenshot(opened, `course-example-${look}`);
       await t.assertAccessible(opened);
@@ -62,7 +62,7 @@ test.describe("widget", () => {
   }
 
   test("without scripts the teacher's words stay", async () => {
-    const opened = await t.open("course-example/", { javaScriptEnabled: false });
+    const opened = await t.open("course-example/lessons.html", { javaScriptEnabled: false });
     assert.equal(await opened.page.getByText("Java’s client hashes them with murmur2").isVisible(), true);
   });
 

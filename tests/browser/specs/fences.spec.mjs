@@ -1,0 +1,61 @@
+// `logarium` code blocks become figures. The markup is what the tools in tests/browser/hosts write.
+import { expect, test } from "../course_page.mjs";
+
+const TEXT = 'keys "<b>",bob\n\ntopic orders partitions=3\n';
+const CODE = TEXT.replace("<", "&lt;");
+const prismLine = (line) => `<div class="token-line"><span class="token plain">${line || "\n"}</span><br></div>`;
+const BLOCKS = {
+  commonmark: `<pre><code class="language-logarium">${CODE}</code></pre>`,
+  mkdocs: `<pre class="logarium"><code>${CODE}</code></pre>`,
+  mdbook: `<pre><div class="buttons"><button class="clip-button">Copy</button></div><code class="language-logarium hljs">${CODE}</code></pre>`,
+  reveal: `<pre class="code-wrapper"><code class="logarium">${CODE}</code></pre>`,
+  docusaurus: `<div class="language-logarium theme-code-block"><div><pre class="prism-code language-logarium"><code>${CODE.trim().split("\n").map(prismLine).join("")}</code></pre><button>Copy</button></div></div>`,
+};
+
+const figures = (page) => page.locator("logarium-widget").evaluateAll((widgets) => widgets.map((widget) => widget.getAttribute("figure")));
+
+test("each host's block becomes a figure, and other code stays", async ({ page, course }) => {
+  const others = `<pre><code class="language-toml">a = 1</code></pre><div contenteditable>${BLOCKS.commonmark}</div>`;
+  const first = await course(Object.values(BLOCKS).join("") + others);
+  await expect.poll(() => figures(page)).toEqual(Object.values(BLOCKS).map(() => TEXT));
+  await expect(first.locator(".picture-svg")).toContainText("<b>");
+  await expect(page.locator("pre:visible")).toHaveText(["a = 1", TEXT]);
+  await expect(page.getByRole("button", { name: "Copy", exact: true })).toHaveCount(0);
+});
+
+test("a figure waits for hydration, and then follows its block", async ({ page, course }) => {
+  const head = '<script>document.documentElement.dataset.hasHydrated = "false"</script>';
+  // Far below the screen, no widget loads.
+  await course(`<article style="margin-top: 9000px">${BLOCKS.docusaurus}</article>`, { head, waits: false });
+  const article = page.locator("article");
+  await expect.poll(() => article.innerHTML()).toBe(BLOCKS.docusaurus.replace("b>", "b&gt;"));
+
+  const changes = [
+    [() => (document.documentElement.dataset.hasHydrated = "true"), [TEXT]],
+    [(root) => root.firstChild.remove(), []],
+    [(root, html) => root.insertAdjacentHTML("beforeend", html), [TEXT]],
+    [(root) => (root.querySelector("code").firstChild.data = "keys carol"), ["keys carol"]],
+    [(root) => (root.innerHTML += ""), ["keys carol"]],
+    [(root) => Object.assign(root.querySelector("code"), { className: "language-toml", textContent: "a = 1" }), []],
+  ];
+  for (const [change, expected] of changes) {
+    await article.evaluate(change, BLOCKS.commonmark);
+    await expect.poll(() => figures(page), String(change)).toEqual(expected);
+  }
+  await expect(page.getByText("a = 1")).toBeVisible();
+});
+
+test("the example article draws its twelve figures on a phone", async ({ page, log, axe }) => {
+  await page.setViewportSize({ width: 360, height: 800 });
+  await page.goto("course-example/");
+  const widgets = page.locator("logarium-widget");
+  await expect(widgets).toHaveCount(12);
+  for (const widget of await widgets.all()) {
+    await widget.evaluate((element) => element.scrollIntoView());
+    await expect(widget.locator(".picture-svg text").first()).toBeVisible();
+  }
+  await expect(page.locator(".widget-message")).toHaveCount(0);
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
+  expect(log.requestsFor("/main.wasm")).toHaveLength(1);
+  await axe();
+});
