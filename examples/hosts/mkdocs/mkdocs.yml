@@ -1,4 +1,5 @@
 site_name: Streaming with Kafka
+nav: [index.md, transactions.md, groups.md]
 theme:
   name: material
   font: false
@@ -10,5 +11,7 @@ theme:
 extra_javascript:
   - path: logarium/logarium.js
     type: module
-# Otherwise Logarium's own Markdown files become pages of your site.
-exclude_docs: logarium/**/*.md
+markdown_extensions:
+  - pymdownx.superfences:
+      custom_fences:
+        - { name: logarium, class: logarium }

@@ -1,6 +1,6 @@
-// MkDocs Material and mdBook: the dark-mode switch, the keyboard shortcuts and the fallback text.
+// MkDocs Material and mdBook: fences, the dark-mode switch, the keyboard shortcuts and the fallback text.
 import { setting } from "../../node/report.mjs";
-import { PANEL, expect, expectPicture, test } from "./example.mjs";
+import { FIGURES, PANEL, expect, expectFigure, expectNavigationInPlace, expectPicture, test } from "./example.mjs";
 
 // Without the `<div>` that the guide recommends, Markdown wraps the widget in a paragraph.
 const BARE_WIDGET = '\n<logarium-widget view="keys"><p>Text in a bare widget.</p></logarium-widget>\n\nText after it.\n';
@@ -13,6 +13,7 @@ const BOOKS = {
     switchToDark: (page) => page.getByTitle("Switch to dark mode").click(),
     search: (page) => page.locator(".md-search__input:focus"),
     nextPage: "n",
+    warnings: [],
   },
   mdbook: {
     sources: "src",
@@ -24,18 +25,22 @@ const BOOKS = {
     },
     search: (page) => page.locator("input[type=search]:focus"),
     nextPage: "ArrowRight",
+    warnings: [/Could not find the language 'logarium'/, /Falling back to no-highlight mode/],
   },
 };
 
 for (const [name, host] of Object.entries(BOOKS)) {
-  test(name, async ({ example }) => {
+  test(name, async ({ example, stage }) => {
     const book = await example(name);
     await book.addSite(`${host.sources}/logarium`);
     await book.edit(`${host.sources}/index.md`, (text) => text + BARE_WIDGET);
     await host.build(book);
-    const page = await book.open(host.output, "");
+    const opened = await stage.open(await book.serve(host.output));
+    const { page } = opened;
     const widget = page.locator("logarium-widget").first();
     await expectPicture(widget);
+    await expectFigure(page, FIGURES.keys);
+    expect(opened.take()).toEqual(host.warnings.map((warning) => expect.stringMatching(warning)));
 
     await test.step("the fallback text is hidden", async () => {
       await expect(page.getByText("The producer hashes each key")).toBeHidden();
@@ -67,3 +72,15 @@ for (const [name, host] of Object.entries(BOOKS)) {
     });
   });
 }
+
+test("mkdocs with instant navigation", async ({ example, stage }) => {
+  const book = await example("mkdocs");
+  await book.addSite("docs/logarium");
+  // Instant navigation follows only the links in the sitemap, so the build has to know the address.
+  const address = `${await book.serve(".")}site/`;
+  await book.edit("mkdocs.yml", (text) => text.replace("theme:", `site_url: ${address}\ntheme:\n  features: [navigation.instant, content.code.copy]`));
+  await BOOKS.mkdocs.build(book);
+  const { page } = await stage.open(address);
+  await expectFigure(page, FIGURES.keys);
+  await expectNavigationInPlace(page);
+});

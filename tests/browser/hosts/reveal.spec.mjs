@@ -1,5 +1,5 @@
 // reveal.js: a widget fits its slide at any scale, and shares the keyboard with the deck.
-import { expect, expectPicture, test } from "./example.mjs";
+import { FIGURES, expect, expectFigure, expectPicture, test } from "./example.mjs";
 
 const slide = (page) => page.evaluate(() => globalThis.Reveal.getIndices().h);
 
@@ -42,11 +42,16 @@ test("reveal", async ({ example }) => {
       await expectToFit(page, lesson);
       await lesson.locator(".step-text h2").click();
       await page.keyboard.press("Space");
-      await expect(lesson.getByRole("heading", { name: "Make a prediction" })).toBeVisible();
+      await expect(lesson.getByText(/^Step 2 of/)).toBeVisible();
       expect(await slide(page)).toBe(1);
       await page.getByRole("heading", { name: "Zombie fencing", exact: true }).click();
       await page.keyboard.press("Space");
       expect(await slide(page)).toBe(2);
+    });
+
+    await test.step("a fence in a Markdown slide is a figure, and all of it is on the screen", async () => {
+      await expectFigure(page, FIGURES.group);
+      await expect(page.locator("logarium-widget[figure]")).toBeInViewport({ ratio: 0.99 });
     });
   }
 });
