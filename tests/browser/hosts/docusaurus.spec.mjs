@@ -14,7 +14,7 @@ test("docusaurus", async ({ example }) => {
 
   await test.step("the figure follows the dark-mode switch, which renders the code block again", async () => {
     await page.getByRole("button", { name: /dark and light mode/ }).click();
-    await expect(page.locator(".widget-body")).toHaveCSS("background-color", PANEL.dark);
+    await expect(page.locator("logarium-widget figure").first()).toHaveCSS("background-color", PANEL.dark);
     await expectFigure(page, FIGURES.keys);
   });
 
