@@ -74,6 +74,6 @@ test.describe("docs examples", () => {
 
 async function expectToWork(widget) {
   await widget.evaluate((element) => customElements.whenDefined("logarium-widget").then(() => element.ready).then(() => null));
-  await expect(widget.locator(".widget-body")).toBeVisible();
+  await expect(widget.locator(".widget-body, .widget-figure")).toBeVisible();
   await expect(widget.locator(".widget-message")).toHaveCount(0);
 }
