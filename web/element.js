@@ -6,16 +6,20 @@ import { misspelledAttributes } from "./widget/element_attributes.js";
 import { readHeight, reserve } from "./widget/element_box.js";
 import { reclaimChildren } from "./widget/element_children.js";
 import { containInput } from "./widget/element_input.js";
-import { loadLessonFile, watchInlineLesson } from "./widget/element_lesson.js";
+import { hasFigure, loadLessonFile, watchInlineLesson } from "./widget/element_lesson.js";
 import { Poster } from "./widget/element_poster.js";
 import { Readiness, contentKey, isKeysOnly } from "./widget/element_ready.js";
 import { followScheme } from "./widget/element_scheme.js";
 import { adoptStyles, restoreStyles } from "./element_styles.js";
 import { Successor } from "./widget/element_successor.js";
 import { loadNextWhenIdle, stopWatchingNear, watchNear } from "./element_watch.js";
+import { presentWidget } from "./widget/present.js";
 import { defineNotice, isTooOld } from "./support.js";
 
-const TEXTS = ["lesson", "lesson-act", "scenario", "src", "practice", "client", "compare", "controls", "lock", "panels", "theme", "view", "keys", "topic", "steps", "layers"];
+// The site loads this file on demand. A direct import would become a shared chunk, which every visit preloads.
+export { presentLesson } from "./widget/present.js";
+
+const TEXTS = ["figure", "lesson", "lesson-act", "scenario", "src", "practice", "client", "compare", "controls", "lock", "panels", "theme", "view", "keys", "topic", "steps", "layers"];
 const NUMBERS = ["partitions", "seed", "t", "speed", "until"];
 const FLAGS = ["autoplay", "loop"];
 // These are also the names of methods.
@@ -115,6 +119,21 @@ class LogariumWidget extends Base {
     this.#whenReady((handle) => handle.seek(seconds));
   }
 
+  next() {
+    this.#needSimulation("next");
+    this.#whenReady((handle) => handle.turn(true));
+  }
+
+  previous() {
+    this.#needSimulation("previous");
+    this.#whenReady((handle) => handle.turn(false));
+  }
+
+  present() {
+    const turn = (forward) => this.#whenReady((handle) => handle.turn(forward));
+    this.#whenReady(() => presentWidget(this, this.#parts.box, turn));
+  }
+
   reset() {
     this.#whenReady((handle) => handle.reset());
   }
@@ -191,6 +210,7 @@ class LogariumWidget extends Base {
     const root = box.appendChild(document.createElement("div"));
     root.className = "widget";
     containInput(root, files.url("index.html").href);
+    root.addEventListener("click", ({ target }) => target.closest("[data-present]") && this.present());
     const fallback = box.appendChild(document.createElement("slot"));
     this.#parts = { shadow, box, messages, progress, root, fallback, poster: new Poster(this, fallback) };
   }
@@ -210,7 +230,8 @@ class LogariumWidget extends Base {
     try {
       // The poster is small, and would otherwise have to share the connection with the module.
       if (!resume) await this.#parts.poster.showAndPreload();
-      const [glue, file] = await Promise.all([instanceWith(["widget"]), loadLessonFile(this), adoptStyles(shadow, loadText)]);
+      const parts = hasFigure(this) || this.hasAttribute("src") ? ["widget", "figure"] : ["widget"];
+      const [glue, file] = await Promise.all([instanceWith(parts), loadLessonFile(this), adoptStyles(shadow, loadText)]);
       if (this.#mounting !== mounting) return;
       this.#file = file;
       const host = {
@@ -227,7 +248,7 @@ class LogariumWidget extends Base {
   // The cause may be a deploy: this build's files are gone, or it cannot read the new lessons. The new build takes over.
   async #cannotShow(error) {
     const mounting = this.#mounting;
-    const isPagesFault = error.path === "src" || String(error.code).startsWith("widget.");
+    const isPagesFault = error.path === "src" || /^(widget|figure)\./.test(error.code);
     const tag = files.updates && !isPagesFault ? await files.updates.loadSuccessor() : null;
     if (mounting !== this.#mounting) return;
     if (!tag) return this.#failed(error);
@@ -276,7 +297,8 @@ class LogariumWidget extends Base {
       if (mounting !== this.#mounting) return;
       if (kind === "ready") this.#becameReady();
       if (kind === "error") {
-        const error = new LogariumError(detail.code, detail.message, detail);
+        const cause = detail.figure ?? detail;
+        const error = new LogariumError(cause.code, cause.message, cause);
         return detail.fatal ? this.#cannotShow(error) : this.#failed(error, false);
       }
       this.#dispatch(kind, detail);
@@ -305,21 +327,21 @@ class LogariumWidget extends Base {
 
   // A problem is told in the widget, in the console and to the page; the teacher's text stays if nothing else can be shown.
   #failed(error, isFatal = true) {
-    const { code = "logarium.failed", message, path, hint } = error;
+    const { code = "logarium.failed", message, path, hint, problems } = error;
     const canRetry = isFatal && ["file.unreachable", "file.missing"].includes(code);
     if (isFatal) {
       if (!canRetry) this.#parts.poster.remove();
       this.#parts.progress.hidden = true;
       this.#parts.box.classList.add("failed");
       this.#waiting = [];
-      this.#ready.reject(new LogariumError(code, message, { path, hint }));
+      this.#ready.reject(new LogariumError(code, message, { path, hint, problems }));
       if (this.#handle) loadNextWhenIdle();
     }
-    this.#problems.push(message);
+    this.#problems.push(...(problems ? message.split("\n") : [message]));
     this.#showProblems();
     if (canRetry) this.#parts.messages.lastChild.append(" ", button("Try again", () => this.#retry()));
     console.error(`<logarium-widget>: ${message}`, this);
-    this.#dispatch("error", { code, message, path, hint });
+    this.#dispatch("error", { code, message, path, hint, ...(problems && { problems }) });
   }
 
   #showProblems() {

@@ -6,7 +6,7 @@ export class LogariumError extends Error {
   /**
    * @param {string} code
    * @param {string} message
-   * @param {{ path?: string, hint?: string }} [details]
+   * @param {{ path?: string, hint?: string, problems?: object[] }} [details]
    */
   constructor(code, message, details = {}) {
     super(message);
@@ -14,5 +14,6 @@ export class LogariumError extends Error {
     this.code = code;
     if (details.path) this.path = details.path;
     if (details.hint) this.hint = details.hint;
+    if (details.problems?.length) this.problems = details.problems;
   }
 }

@@ -60,18 +60,40 @@ export function scenarios(): { name: string; title: string }[];
 export function importScenario(input: string | Uint8Array): { scenario: Scenario; notes: string[] };
 
 /**
- * Reads a lesson or scenario file and plays every step. A bad file is reported in `problems`, never by throwing.
- * `name` is the file name to use in messages.
+ * Reads a lesson or scenario file and plays every step, or checks figure text and its `expect` lines. A bad file is
+ * reported in `problems`, never by throwing. `name` is the file name to use in messages.
  */
 export function checkLesson(input: string | Uint8Array, options?: { name?: string }): {
-  /** Null for a scenario file, or if the file cannot be read. */
+  /** Null for a scenario file or a figure, or if the file cannot be read. */
   title: string | null;
   steps: number;
-  problems: { severity: "error" | "warning"; line: number | null; message: string; hint: string | null }[];
+  problems: { severity: "error" | "warning"; line: number | null; column?: number; message: string; hint: string | null }[];
+};
+
+/** A problem in figure text. Lines and columns count from 1. */
+export interface FigureProblem {
+  severity: "error" | "warning";
+  line: number;
+  column: number;
+  message: string;
+  hint: string | null;
+}
+
+/**
+ * Compiles figure text. `choices` picks a value for each switch, by index; the default is the first.
+ * @throws LogariumError with `problems` if the text is invalid
+ */
+export function compileFigure(text: string, options?: { choices?: number[] }): {
+  view: View;
+  /** One for each side of a `vs`. */
+  runs: Scenario[];
+  /** When the figure rests, in milliseconds. */
+  at: number;
+  switches: { label: string; values: string[] }[];
 };
 
 /**
- * Draws a lesson or scenario file as a standalone SVG document.
+ * Draws a lesson file, a scenario file or figure text as a standalone SVG document.
  * @throws LogariumError if the file or an option is invalid
  */
 export function renderLesson(input: string | Uint8Array, options?: {
@@ -88,6 +110,17 @@ export function renderLesson(input: string | Uint8Array, options?: {
   /** The name of a topic, partition, group or producer. */
   focus?: string;
 }): string;
+
+/**
+ * A looping GIF of the same input, 800 pixels wide by default. `at` or `step` is where it ends.
+ * `rasterize` turns each frame's SVG document into RGBA pixels, and can cancel by throwing.
+ * @throws LogariumError if the file or an option is invalid
+ */
+export function renderGif(
+  input: string | Uint8Array,
+  rasterize: (svg: string, index: number, count: number) => { width: number; height: number; data: Uint8Array | Uint8ClampedArray },
+  options?: Parameters<typeof renderLesson>[1],
+): Uint8Array;
 
 /** The views that `Simulation.svg` and the widget accept. */
 export function views(): { id: View; title: string }[];
@@ -274,6 +307,8 @@ export class LogariumError extends Error {
   path?: string;
   /** How to fix the error. The message includes it too. */
   hint?: string;
+  /** With the code `figure.invalid`: every mistake in the figure text. */
+  problems?: FigureProblem[];
 }
 
 /**
@@ -286,7 +321,9 @@ export interface LogariumWidget extends HTMLElement {
   /** The content to show. Set one of `lesson`, `scenario` and the `link` attribute. */
   lesson: string | null;
   scenario: string | null;
-  /** The URL of your own lesson or scenario file, to show instead. */
+  /** Figure text, to show instead. */
+  figure: string | null;
+  /** The URL of your own lesson, scenario or figure file, to show instead. */
   src: string | null;
   /** Id of a question, challenge or interview prompt, such as `C9`, to show instead. */
   practice: string | null;
@@ -336,6 +373,12 @@ export interface LogariumWidget extends HTMLElement {
   pause(): void;
   step(): Event[];
   stepBack(): Event[];
+  /** Goes to a lesson's next step, or else to the next key moment. */
+  next(): void;
+  /** Goes to a lesson's previous step, or else to the previous key moment. */
+  previous(): void;
+  /** Shows the widget full screen and enlarged, or ends that. Call it from a click or a key press. */
+  present(): void;
   /** Seeks to a time in seconds, as in the attribute `t`. */
   seek(seconds: number): void;
   act(command: Command): Outcome;
@@ -351,8 +394,8 @@ export interface LogariumWidget extends HTMLElement {
  */
 export interface LogariumWidgetEvents {
   /**
-   * `scenario` keeps its released type, but is null for `view="keys"` by itself and for a practice item without a
-   * picture.
+   * `scenario` keeps its released type, but is null for `view="keys"` by itself, for a figure, and for a practice item
+   * without a picture.
    */
   "logarium-ready": CustomEvent<{ lesson: string | null; scenario: string }>;
   "logarium-event": CustomEvent<Event>;
@@ -364,7 +407,7 @@ export interface LogariumWidgetEvents {
   "logarium-predict": CustomEvent<{ prediction: string; answer: unknown; correct: boolean; practice?: string; part?: number }>;
   /** With `practice`: `lesson` is the item's id, and `correct` says whether the learner solved it. */
   "logarium-complete": CustomEvent<{ lesson: string; practice?: string; correct?: boolean }>;
-  "logarium-error": CustomEvent<{ code: string; message: string; path?: string; hint?: string }>;
+  "logarium-error": CustomEvent<{ code: string; message: string; path?: string; hint?: string; problems?: FigureProblem[] }>;
 }
 
 declare global {

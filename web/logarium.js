@@ -3,12 +3,14 @@
 import { LogariumError, currentGeneration, guard, instanceWith, loadText } from "./instance.js";
 import { partitionerApi } from "./partitioner_api.js";
 import { defineWidget } from "./element.js";
+import { watchFences } from "./widget/fences.js";
 
 export { LogariumError };
 
 const adopted = Symbol("a simulation made elsewhere");
 const encoder = new TextEncoder();
 const LESSON_NAME = "lesson.toml";
+const GIF_WIDTH = 800;
 const SEARCH_FILES = ["search/entries.json", "search/symptoms.toml", "search/vocabulary.toml"];
 
 let opened = null;
@@ -89,12 +91,34 @@ export function checkLesson(input, options = {}) {
 }
 
 export function renderLesson(input, options = {}) {
+  const request = renderRequest(input, options);
+  return guard(() => api().api_render_lesson(...request));
+}
+
+export function renderGif(input, rasterize, options = {}) {
+  if (typeof rasterize !== "function") throw new LogariumError("input.invalid", "`rasterize` must be a function.", { path: "rasterize" });
+  const request = renderRequest(input, { ...options, width: options?.width ?? GIF_WIDTH });
+  return guard(() => api().api_render_gif(...request, rasterize));
+}
+
+function renderRequest(input, options) {
   const { name = LESSON_NAME, view, at, step, width, height, theme, focus, ...others } = options ?? {};
   refuseOthers("options", others, ["name", "view", "at", "step", "width", "height", "theme", "focus"]);
   const bytes = fileBytes(input);
   const time = at === undefined || at === null ? undefined : milliseconds(at, "options.at");
   const picture = json({ view, theme, focus, width: pixels(width, "options.width"), height: pixels(height, "options.height") }, "options");
-  return guard(() => api().api_render_lesson(String(name), bytes, step?.toString(), time, picture));
+  return [String(name), bytes, step?.toString(), time, picture];
+}
+
+export function compileFigure(text, options = {}) {
+  const { choices = [], ...others } = options ?? {};
+  refuseOthers("options", others, ["choices"]);
+  if (typeof text !== "string") throw new LogariumError("input.invalid", "The figure text must be a string.", { path: "text" });
+  if (!Array.isArray(choices) || !choices.every((choice) => Number.isInteger(choice) && choice >= 0 && choice < 2 ** 32)) {
+    throw new LogariumError("options.choices", "Choices are a list with the index of a value for each switch.", { path: "options.choices" });
+  }
+  const figure = JSON.parse(guard(() => api().api_compile_figure(text, Uint32Array.from(choices))));
+  return { ...figure, runs: figure.runs.map((run) => JSON.parse(run)) };
 }
 
 function fileBytes(input) {
@@ -274,3 +298,4 @@ function json(value, what) {
 }
 
 defineWidget();
+watchFences();

@@ -15,6 +15,13 @@ onCrash((message) => showCrash(message));
 // The embed builder shows real widgets; the element is loaded when that page asks for it.
 root.addEventListener("logarium-define-widget", async () => (await import("./element.js")).defineWidget());
 
+// A Present button names a widget by its id, or lies in the lesson page.
+root.addEventListener("click", async ({ target }) => {
+  const button = target.closest("[data-present]");
+  if (button?.dataset.present) document.getElementById(button.dataset.present).present?.();
+  else if (button) (await import("./element.js")).presentLesson(button.closest(".lesson"));
+});
+
 if (!isTooOld()) start();
 
 async function start() {

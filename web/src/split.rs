@@ -11,7 +11,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 use crate::api::exports;
 use crate::element::tables as element;
-use crate::loading::parsers::LOADED_PARSERS;
+use crate::loading::parsers::{FIGURE_COMPILER, LOADED_PARSERS};
 use crate::loading::parts::{self, Failed, Part};
 use crate::pages::tables::simulator::Simulator;
 use crate::pages::tables::{self as pages};
@@ -26,6 +26,7 @@ pub async fn load_part(name: String) -> Result<(), JsValue> {
         "shell" => Part::Shell,
         "home" => Part::Home,
         "widget" => Part::Widget,
+        "figure" => Part::Figure,
         "lesson_page" => Part::LessonPage,
         "tools" => Part::Tools,
         _ => return Err(format!("Scripts cannot load the part {name}.").into()),
@@ -46,9 +47,14 @@ async fn install(part: Part) -> Result<(), Failed> {
             keep(&element::WIDGET, widget);
             keep(&exports::LOADED_KEYS_API, api);
         }
+        Part::Figure => keep(&element::FIGURE, points::figure().await?),
         Part::Simulator => keep(&pages::SIMULATOR, points::simulator().await?),
         Part::LessonPage => keep(&pages::LESSON_PAGE, with_simulator(points::lesson_page().await?)),
         Part::LessonWidget => keep(&element::LESSON_WIDGET, with_simulator(points::lesson_widget().await?)),
+        Part::FigurePlayer => {
+            keep(&element::FIGURE_PLAYER, with_simulator(points::figure_player().await?));
+            keep(&FIGURE_COMPILER, element::figure_player().scenario);
+        }
         Part::Parsers => keep_parsing(with_simulator(points::parsers().await?)),
         Part::Console => with_simulator(points::console().await?).install(),
         Part::View(view) => view.install(with_simulator(load_view(view).await?)),

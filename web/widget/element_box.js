@@ -1,6 +1,6 @@
 // The height of a widget, which is known from its attributes and reserved before anything loads.
 // @ts-check
-import { inlineLesson } from "./element_lesson.js";
+import { hasFigure, inlineLesson } from "./element_lesson.js";
 import { sandboxView } from "./element_ready.js";
 import { adoptRules } from "../sheets.js";
 
@@ -13,13 +13,14 @@ const HEIGHT_MAX = 4000;
 // With `fill`, a container that has no height of its own gets the default one.
 const RULES = `
   :host { display: block; }
+  :host([data-fence]) { margin-block: 1em; }
   :host([hidden]) { display: none; }
   :host([height="fill"]) { block-size: 100%; }
   .widget-box { position: relative; display: flex; flex-direction: column; min-block-size: var(--widget-height); }
   .widget-box > slot:not([hidden]) { display: block; }
   :host([height]:not([height="fill"])) .widget-box:has(> slot[hidden]) { block-size: var(--widget-height); }
   :host([height="fill"]) .widget-box { block-size: 100%; min-block-size: 0; contain: size; contain-intrinsic-block-size: var(--widget-height); }
-  .widget-box.failed { min-block-size: 0; }
+  .widget-box.failed, :host(:not([height])) .widget-box:has(.widget-figure) { min-block-size: 0; }
   @media print { .widget-box { min-block-size: 0; break-inside: avoid; } }
 `;
 
@@ -51,6 +52,7 @@ function defaultHeight(element) {
   /** @param {string} name */
   const text = (name) => element.getAttribute(name)?.trim();
   const listsSteps = text("panels")?.split(/[\s,]+/).includes("steps") ?? true;
+  if (hasFigure(element)) return HEIGHTS.picture;
   if (text("practice")) return HEIGHTS.step;
   if (sandboxView(element)) return HEIGHTS.sandbox;
   // Whether a link or a file holds a lesson is not known before it is read.

@@ -3,7 +3,10 @@
 import { LogariumError } from "../instance.js";
 
 const INLINE_TYPE = "application/toml";
-const SOURCES = ["lesson", "scenario", "link", "practice", "src"];
+const FIGURE_SCRIPT = 'script[type="text/logarium"]';
+/** The scripts that hold a lesson or a figure. */
+export const INLINE_SCRIPT = `:is(script[type="${INLINE_TYPE}"], ${FIGURE_SCRIPT})`;
+const SOURCES = ["figure", "lesson", "scenario", "link", "practice", "src"];
 // The wasm module refuses a larger file, so the download stops there.
 const BYTES_MAX = 4 * 1024 * 1024;
 const TIMEOUT_MS = 60_000;
@@ -13,7 +16,15 @@ const TIMEOUT_MS = 60_000;
  * @param {Element} element
  */
 export function inlineLesson(element) {
-  return element.querySelector(`:scope > script[type="${INLINE_TYPE}"]`)?.textContent?.replace(/^[ \t]*\r?\n/, "") ?? null;
+  return element.querySelector(`:scope > ${INLINE_SCRIPT}`)?.textContent?.replace(/^[ \t]*\r?\n/, "") ?? null;
+}
+
+/**
+ * Whether a widget is known to show a figure before any file is read.
+ * @param {Element} element
+ */
+export function hasFigure(element) {
+  return Boolean(element.getAttribute("figure")?.trim() || element.getAttribute("src")?.endsWith(".logarium") || element.querySelector(`:scope > ${FIGURE_SCRIPT}`));
 }
 
 /**
@@ -58,7 +69,10 @@ export async function loadLessonFile(element) {
   if (src && inline !== null) {
     throw new LogariumError("widget.attribute", "A widget can show only one lesson. Remove either src or the script inside it.", { path: "src" });
   }
-  if (inline !== null) return entries("inline lesson", [new TextEncoder().encode(inline)]);
+  if ((src || inline !== null) && element.getAttribute("figure")?.trim()) {
+    throw new LogariumError("widget.attribute", `A widget can show only one thing at a time. Remove either figure or ${src ? "src" : "the script inside it"}.`, { path: "figure" });
+  }
+  if (inline !== null) return entries(hasFigure(element) ? "inline.logarium" : "inline lesson", [new TextEncoder().encode(inline)]);
   if (!src) return {};
   const url = address(src);
   return entries(fileName(url), await download(url));

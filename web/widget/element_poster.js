@@ -47,7 +47,7 @@ export class Poster {
     const element = this.#element;
     /** @param {string} name */
     const text = (name) => element.getAttribute(name)?.trim() ?? "";
-    const slug = ["link", "practice", "src"].some(text) ? "" : text("lesson");
+    const slug = ["figure", "link", "practice", "src"].some(text) ? "" : text("lesson");
     const sandbox = sandboxView(element);
     const [name, exists] = sandbox ? [`view/${sandbox}`, posters.length > 0] : [slug, posters.includes(slug)];
     const changes = sandbox ? [...CHANGES.filter((other) => other !== "view"), "lock", "controls"] : CHANGES;

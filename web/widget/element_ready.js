@@ -3,7 +3,7 @@
 import { inlineLesson } from "./element_lesson.js";
 
 // A change to one of these opens something else. A ready widget applies all other changes in place.
-const SOURCES = ["lesson", "scenario", "link", "practice", "src"];
+const SOURCES = ["figure", "lesson", "scenario", "link", "practice", "src"];
 const POSITIONS = ["lesson-act", "step", "topic"];
 
 /**
@@ -84,7 +84,7 @@ function viewByItself(element) {
  * @param {Element} element
  */
 export function contentKey(element) {
-  return isKeysOnly(element) ? "keys" : JSON.stringify([sandboxView(element), inlineLesson(element), ...[...SOURCES, ...POSITIONS].map((name) => text(element, name))]);
+  return isKeysOnly(element) ? "keys" : JSON.stringify([sandboxView(element), inlineLesson(element), element.getAttribute("figure"), ...[...SOURCES, ...POSITIONS].map((name) => text(element, name))]);
 }
 
 /**

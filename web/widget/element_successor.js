@@ -2,8 +2,9 @@
 //
 // The two builds share no code. They meet only at the element's public interface, which releases keep.
 // @ts-check
+import { INLINE_SCRIPT } from "./element_lesson.js";
 
-const PARTS = "stage, controls, time, strip, log, panels, steps";
+const PARTS = "stage, controls, time, strip, log, panels, steps, caption";
 
 /** Has the methods of the wasm module's `WidgetHandle`, and takes its place. */
 export class Successor {
@@ -34,7 +35,7 @@ export class Successor {
   mount(place, ready, failed) {
     const { signal } = (this.#mounted = new AbortController());
     this.set_attributes();
-    this.#inner.replaceChildren(...[...this.#outer.querySelectorAll(":scope > script[type='application/toml']")].map((script) => script.cloneNode(true)));
+    this.#inner.replaceChildren(...[...this.#outer.querySelectorAll(`:scope > ${INLINE_SCRIPT}`)].map((script) => script.cloneNode(true)));
     place.before(this.#inner);
     // The event must find the outer widget ready. A widget that was only moved sends none.
     this.#inner.addEventListener("logarium-ready", ready, { signal });
@@ -53,6 +54,7 @@ export class Successor {
   play = () => this.#inner.play();
   pause = () => this.#inner.pause();
   seek = (/** @type {number} */ seconds) => this.#inner.seek(seconds);
+  turn = (/** @type {boolean} */ forward) => (forward ? this.#inner.next() : this.#inner.previous());
   reset = () => this.#inner.reset();
   step = () => this.#inner.step();
   step_back = () => this.#inner.stepBack();

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
+use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 
 /// A rendered page.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -73,6 +73,9 @@ pub fn render(name: &str, markdown: &str, pictures: Pictures) -> DocPage {
         Event::End(TagEnd::Image) => [None, None],
         // What may scroll sideways must be reachable by keyboard.
         Event::Start(Tag::CodeBlock(_)) => [html("<pre tabindex=\"0\"><code>"), None],
+        Event::End(TagEnd::CodeBlock) => {
+            [Some(event.clone()), live_figure(&events[..index]).and_then(|tag| html(&tag))]
+        }
         // Alignment would need inline styles, which the site's policy forbids.
         Event::Start(Tag::Table(_)) => {
             [html("<div class=\"table-frame\" tabindex=\"0\">"), Some(Event::Start(Tag::Table(Vec::new())))]
@@ -84,6 +87,22 @@ pub fn render(name: &str, markdown: &str, pictures: Pictures) -> DocPage {
     let mut html = String::new();
     pulldown_cmark::html::push_html(&mut html, shown.flatten());
     DocPage { html, ..page }
+}
+
+/// The widget for the code block that these events end in, if that is a `logarium` fence.
+fn live_figure(events: &[Event<'_>]) -> Option<String> {
+    let mut text = String::new();
+    for event in events.iter().rev() {
+        match event {
+            Event::Text(line) => text.insert_str(0, line),
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(language))) if &**language == "logarium" => {
+                let text = text.replace('&', "&amp;").replace('"', "&quot;");
+                return Some(format!("<logarium-widget figure=\"{text}\"></logarium-widget>"));
+            }
+            _ => break,
+        }
+    }
+    None
 }
 
 /// Whether a relative path stays in the folder. Such a path needs no escaping.

@@ -131,6 +131,11 @@ pub(crate) fn normalize_field(field: &str, value: &mut Value) {
         }
         (_, scalar) if TEXT_FIELDS.contains(&field) => text_of(scalar).map(Value::from),
         (_, Value::Array(items)) if TEXT_LIST_FIELDS.contains(&field) => texts_of(items).map(Value::from),
+        ("topic", Value::Array(topics)) => {
+            topics.iter_mut().for_each(normalize);
+            topics.iter_mut().filter_map(Value::as_object_mut).for_each(drop_implied_counts);
+            None
+        }
         (_, other) => {
             normalize(other);
             None
@@ -138,6 +143,17 @@ pub(crate) fn normalize_field(field: &str, value: &mut Value) {
     };
     if let Some(rewritten) = rewritten {
         *value = rewritten;
+    }
+}
+
+/// Removes the counts of a topic that agree with its assignment.
+fn drop_implied_counts(topic: &mut Map<String, Value>) {
+    let Some(assignment) = topic.get("assignment").and_then(Value::as_array) else { return };
+    let replicas = assignment.first().and_then(Value::as_array).map_or(0, Vec::len);
+    for (field, implied) in [("partitions", assignment.len()), ("replication_factor", replicas)] {
+        if topic.get(field).and_then(Value::as_u64) == Some(implied as u64) {
+            topic.remove(field);
+        }
     }
 }
 

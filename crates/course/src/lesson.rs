@@ -306,6 +306,16 @@ impl Lesson {
         Lesson { acts: vec![act], ..Lesson::default() }
     }
 
+    /// Whether it is a teacher's file and not a copy of a shipped lesson, which plays as the original does.
+    pub fn is_custom(&self) -> bool {
+        self.is_own && self.group.is_empty()
+    }
+
+    /// Whether a teacher has listed exactly the values to offer. A picture's own switch would offer others.
+    pub fn limits_choices(&self, control: &Control) -> bool {
+        self.is_custom() && !control.choices.is_empty() && !control.all_clients
+    }
+
     /// The steps of the acts that are not optional.
     pub fn main_path(&self) -> impl Iterator<Item = &Step> {
         self.acts.iter().filter(|act| !act.deeper && act.later.is_none()).flat_map(|act| &act.steps)

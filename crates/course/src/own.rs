@@ -5,6 +5,8 @@
 mod braces;
 mod brokers;
 mod error;
+mod fields;
+mod figure_text;
 mod file;
 mod first_format;
 mod shorthand;
@@ -19,6 +21,7 @@ use serde_json::Value;
 
 pub use brokers::missing_coordinators;
 pub use error::FileError;
+pub use figure_text::{FigureCompiler, FigureProblems, FigureScenario, NEEDS_COMPILER};
 pub use file::LessonFile;
 use source::Source;
 pub use source::check_size;
@@ -68,14 +71,26 @@ impl OwnLesson {
     /// assert_eq!(error.to_string(), "hello.toml, line 5: \"veiw\" is not a field here. Did you mean \"view\"?");
     /// ```
     pub fn read(name: &str, bytes: &[u8]) -> Result<OwnLesson, FileError> {
+        OwnLesson::read_with(name, bytes, |_| {
+            Err(vec![(1, InputError::new(NEEDS_COMPILER, "The scenario is figure text, which cannot be read here."))])
+        })
+    }
+
+    /// Like [`OwnLesson::read`], for a lesson whose scenario may be figure text.
+    pub fn read_with(name: &str, bytes: &[u8], compile: FigureCompiler) -> Result<OwnLesson, FileError> {
         let (source, guess) = Source::decode(name, bytes)?;
         let mut tree = read::any_tree(source.text()).map_err(|refused| source.syntax_error(&refused))?;
         let mut dropped = Dropped::default();
         scrub(&mut tree, Unknown::Keep, &mut dropped);
-        let undeclared = topics::undeclared(&tree);
+        let figure = read_figure(&source, &tree, compile)?;
+        let of_figure = figure.iter().flat_map(|figure| &figure.scenario.topics).map(|topic| topic.name.as_str());
+        let undeclared = topics::undeclared(&tree, of_figure.collect());
         let is_first_format = first_format::matches(&tree);
-        let (mut lesson, scenario, layout) =
-            if has_lesson_fields(&tree) { read_lesson(&source, tree)? } else { read_scenario(&source, tree)? };
+        let (mut lesson, scenario, layout) = if has_lesson_fields(&tree) {
+            read_lesson(&source, tree, figure.as_ref())?
+        } else {
+            read_scenario(&source, tree)?
+        };
         let notices = dropped.notice().into_iter().chain(terminal_secret(&lesson)).chain(guess).collect();
         lesson.is_own = true;
         // The topics of shipped scenarios are not known here.
@@ -88,7 +103,8 @@ impl OwnLesson {
             let steps = lesson.acts.iter_mut().flat_map(|act| &mut act.steps);
             steps.flat_map(Step::texts_mut).for_each(|text| *text = braces::escape_json(text));
         }
-        let warnings = warnings.into_iter().map(|error| source.locate(error)).collect();
+        let of_figure = figure.into_iter().flat_map(|figure| figure_text::locate(&source, figure.warnings));
+        let warnings = of_figure.chain(warnings.into_iter().map(|error| source.locate(error))).collect();
         let own = OwnLesson { lesson: Rc::new(lesson), scenario, notices, warnings, layout, source };
         if let Some(Err(error)) = own.scenario.as_ref().map(Simulation::new) {
             return Err(own.locate_in_scenario(error));
@@ -145,14 +161,26 @@ fn has_lesson_fields(tree: &Value) -> bool {
 
 type Content = (Lesson, Option<Scenario>, Layout);
 
-fn read_lesson(source: &Source, mut tree: Value) -> Result<Content, FileError> {
+/// One word is the name of a shipped scenario, and more are figure text.
+fn read_figure(source: &Source, tree: &Value, compile: FigureCompiler) -> Result<Option<FigureScenario>, FileError> {
+    let text = tree.get("scenario").and_then(Value::as_str).filter(|text| text.contains(char::is_whitespace));
+    text.map(compile).transpose().map_err(|problems| {
+        let mut errors = figure_text::locate(source, problems).into_iter();
+        let first = errors.next().unwrap_or_else(|| source.empty());
+        FileError { others: errors.collect(), ..first }
+    })
+}
+
+fn read_lesson(source: &Source, mut tree: Value, figure: Option<&FigureScenario>) -> Result<Content, FileError> {
     let shipped = shorthand::lesson(&mut tree);
-    let mut file: LessonFile = read::typed(source.text(), &tree).map_err(|refused| source.type_error(&refused))?;
+    let mut file: LessonFile = fields::typed(source, &mut tree)?;
     let layout = if file.acts.is_empty() { Layout::Steps } else { Layout::Acts };
-    let mut scenario = file.scenario.take();
+    let mut scenario = file.scenario.take().or(figure.map(|figure| figure.scenario.clone()));
     let lesson = file.into_lesson(scenario.as_ref(), shipped).and_then(Lesson::prepared);
-    let lesson = lesson.map_err(|error| source.locate(in_layout(error, layout)))?;
-    if let Some(scenario) = scenario.as_mut().filter(|_| !tree.get("scenario").is_some_and(are_given)) {
+    let mut lesson = lesson.map_err(|error| source.locate(in_layout(error, layout)))?;
+    if let Some(figure) = figure {
+        lesson.acts.iter_mut().filter(|act| act.scenario == figure.scenario.name).for_each(|act| figure.frame(act));
+    } else if let Some(scenario) = scenario.as_mut().filter(|_| !tree.get("scenario").is_some_and(are_given)) {
         brokers::add_brokers(scenario, &lesson.acts);
     }
     Ok((lesson, scenario, layout))
@@ -163,7 +191,7 @@ fn read_scenario(source: &Source, mut tree: Value) -> Result<Content, FileError>
         return Err(source.empty());
     }
     shorthand::scenario(&mut tree);
-    let mut scenario: Scenario = read::typed(source.text(), &tree).map_err(|refused| source.type_error(&refused))?;
+    let mut scenario: Scenario = fields::typed(source, &mut tree)?;
     if !are_given(&tree) {
         brokers::add_brokers(&mut scenario, &[]);
     }

@@ -9,7 +9,7 @@ use serde_json::Value;
 use toml::de::DeTable;
 
 use crate::scrub::{Unknown, scrub};
-use crate::tree::Path;
+use crate::tree::{Path, Segment};
 use crate::{brokers, lenient, suggest, traced, tree};
 
 /// A syntax or deserialization error.
@@ -71,7 +71,20 @@ pub(crate) fn any_tree(text: &str) -> Result<Value, Refused> {
 
 /// Reads what [`any_tree`] made of a text, which may have been edited since.
 pub(crate) fn typed<T: DeserializeOwned>(text: &str, tree: &Value) -> Result<T, Refused> {
-    traced::read(tree).map_err(|(message, path)| Refused::new(message, &path, line_of(text, &path)))
+    traced::read(tree).map_err(|(mut message, mut path)| {
+        if is_in_flat_script_entry(tree, &path) {
+            path.segments.pop();
+            (message, path.ends_at_name) = ("missing field `command`".to_owned(), false);
+        }
+        Refused::new(message, &path, line_of(text, &path))
+    })
+}
+
+/// Whether a field is in a script entry that has the command's own fields instead of `command`.
+fn is_in_flat_script_entry(tree: &Value, path: &Path<'_>) -> bool {
+    let [.., Segment::Key("script"), Segment::Index(index), _] = path.segments[..] else { return false };
+    let entry = &tree.get("scenario").unwrap_or(tree)["script"][index];
+    entry.get("do").is_some() && entry.get("command").is_none()
 }
 
 /// The line of a place in TOML or JSON, or of as much of its path as the text has.
@@ -130,12 +143,16 @@ impl Refused {
         let message = self.message.as_str();
         let error = match names.as_slice() {
             [given, allowed @ ..] if message.starts_with("unknown field") => {
-                let hint = suggest::hint(given, allowed.iter().copied());
+                let hint = suggest::full_hint(given, allowed.iter().copied());
                 InputError::new("scenario.unknown_field", format!("\"{given}\" is not a field here.")).hint(hint)
             }
             [given, allowed @ ..] if message.starts_with("unknown variant") => {
                 let hint = suggest::hint(given, allowed.iter().copied());
                 InputError::new(code, format!("\"{given}\" is not an allowed value.")).hint(hint)
+            }
+            ["command"] if message.starts_with("missing field") && self.path.contains("script[") => {
+                InputError::new(code, "The field \"command\" is missing.")
+                    .hint("Write { at = \"20 s\", command = { do = ... } }.")
             }
             [given, ..] if message.starts_with("missing field") => {
                 InputError::new(code, format!("The field \"{given}\" is missing."))

@@ -9,10 +9,18 @@ const LISTED_MAX: usize = 12;
 
 /// A hint such as `Did you mean "client"?`, or the list of names if none is near.
 pub fn hint<'a>(given: &str, allowed: impl IntoIterator<Item = &'a str>) -> String {
-    let names: Vec<&str> = allowed.into_iter().collect();
-    match nearest(given, &names) {
+    hint_with(given, &Vec::from_iter(allowed), listed)
+}
+
+/// Like [`hint`], but it leaves no name out.
+pub fn full_hint<'a>(given: &str, allowed: impl IntoIterator<Item = &'a str>) -> String {
+    hint_with(given, &Vec::from_iter(allowed), |names| names.join(", "))
+}
+
+fn hint_with(given: &str, names: &[&str], list: fn(&[&str]) -> String) -> String {
+    match nearest(given, names) {
         Some(name) => format!("Did you mean \"{name}\"?"),
-        None => format!("Allowed: {}.", listed(&names)),
+        None => format!("Allowed: {}.", list(names)),
     }
 }
 

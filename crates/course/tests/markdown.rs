@@ -59,6 +59,13 @@ fn a_doc_page_has_githubs_anchors_and_no_dead_links() {
 }
 
 #[test]
+fn a_figure_fence_is_followed_by_its_widget() {
+    let html = docs::render("figures", "```logarium\nkeys \"a&b\"\n```\n```sh\nls\n```", Pictures::Shown).html;
+    assert!(html.contains("</pre>\n<logarium-widget figure=\"keys &quot;a&amp;b&quot;\n\">"), "{html}");
+    assert_eq!(html.matches("<logarium-widget").count(), 1);
+}
+
+#[test]
 fn a_doc_page_shows_only_pictures_from_its_own_folder() {
     let html = |path: &str, pictures| docs::render("views", &format!("![Six keys]({path})"), pictures).html;
     let shown = html("pictures/keys.webp", Pictures::Shown);

@@ -9,7 +9,7 @@ use player::Sandbox;
 use crate::options::Options;
 
 /// The lesson that the page opens with.
-const FIRST_LESSON: &str = "one-key-two-libraries";
+pub const FIRST_LESSON: &str = "one-key-two-libraries";
 /// Attributes that are passed through from the page's URL, because the form has no field for them.
 const KEPT: [&str; 12] =
     ["link", "scenario", "lesson-act", "step", "view", "focus", "t", "compare", "seed", "topic", "steps", "layers"];

@@ -1,7 +1,9 @@
-//! What a widget's attributes mean, and how the embed builder writes them. Nothing here needs a browser.
+//! What a widget's attributes mean, and how the builder and the editor write them. Nothing here needs a browser.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 pub mod choices;
+pub mod draft;
 pub mod options;
 pub mod settings;
+pub mod site;
 pub mod topic;

@@ -66,6 +66,8 @@ pub struct Options {
     pub source: Option<Source>,
     /// The id of a question or challenge, which is opened instead of a source.
     pub practice: Option<String>,
+    /// Figure text, which is opened instead of a source.
+    pub figure: Option<String>,
     /// Set if a view by itself stands for a sandbox. The source is then its scenario.
     pub sandbox: Option<&'static Sandbox>,
     /// Id of the lesson's act; the first one by default.
@@ -118,11 +120,13 @@ impl Options {
         let (settings, setting_texts) = reader.settings();
         let time = reader.time("t");
         let panels = reader.words("panels", &[&PANELS[..], &Panel::ALL.map(Panel::name)[..]].concat());
-        let practice = reader.practice();
+        let figure = reader.figure();
+        let practice = reader.practice().filter(|_| figure.is_none());
         let mut options = Options {
             is_resumed: resume.is_some(),
-            source: if practice.is_some() { None } else { reader.source(view, resume) },
+            source: if practice.is_some() || figure.is_some() { None } else { reader.source(view, resume) },
             practice,
+            figure,
             sandbox: reader.sandbox(),
             layers: reader.layers(view),
             act: reader.text("lesson-act"),
@@ -173,9 +177,14 @@ impl Options {
         }
     }
 
+    /// Whether there is a source, a practice item or a figure.
+    pub fn names_content(&self) -> bool {
+        self.source.is_some() || self.practice.is_some() || self.figure.is_some()
+    }
+
     /// Whether it is the keys view by itself, without a simulation.
     pub fn is_keys_only(&self) -> bool {
-        self.source.is_none() && self.practice.is_none() && self.view == Some(View::Keys)
+        !self.names_content() && self.view == Some(View::Keys)
     }
 
     /// Whether both open the same place of the same files.
@@ -202,7 +211,7 @@ impl Options {
     /// Whether a setting's control is shown, given whether the lesson offers it in a widget.
     pub fn shows_setting(&self, setting: &str, is_offered: bool) -> bool {
         match &self.controls {
-            Some(named) => named.contains(kind_of(setting)),
+            Some(named) => is_named(named, setting),
             None => is_offered,
         }
     }
@@ -211,9 +220,26 @@ impl Options {
     pub fn locks(&self, name: &str) -> bool {
         let kind = kind_of(name);
         self.lock.contains("all")
-            || self.lock.contains(kind)
+            || is_named(&self.lock, name)
             || (self.lock.contains("cluster") && CLUSTER.contains(&kind))
     }
+}
+
+/// If the widget's file is figure text, makes that the attribute `figure`. [`Options::read`] leaves this out, because
+/// recognizing a figure needs its vocabulary, which most widgets do not download.
+pub fn adopt_figure_file(attributes: &mut BTreeMap<String, String>) {
+    let reader = Reader { attributes, problems: Vec::new(), to_number: |_| None };
+    if let Some(Source::File { name, bytes, .. }) = reader.file(None)
+        && let Some(text) = player::figures::text_of(&name, &bytes)
+    {
+        attributes.remove("file");
+        attributes.insert("figure".to_owned(), text);
+    }
+}
+
+/// A setting is named in full or by its kind. `protocol` also names `choice.protocol`.
+fn is_named(names: &BTreeSet<String>, setting: &str) -> bool {
+    [setting, kind_of(setting), setting.trim_start_matches("choice.")].iter().any(|name| names.contains(*name))
 }
 
 /// `client.NAME` is controlled under the name `client`.
@@ -261,6 +287,17 @@ mod tests {
     fn a_practice_item_takes_the_place_of_a_source() {
         assert_eq!(check("practice=C9", &[]).practice.as_deref(), Some("C9"));
         assert_eq!(check("practice=C9\nlesson=a", &["practice"]).source, None);
+    }
+
+    #[test]
+    fn figure_text_comes_from_its_attribute_or_a_file() {
+        for (file, is_figure) in [("keys a,b", true), ("title = 'keys'", false)] {
+            let mut attributes = [("file-name".into(), "a.txt".into()), ("file".into(), file.into())].into();
+            adopt_figure_file(&mut attributes);
+            let (options, _) = Options::read(&attributes, |_| None);
+            assert_eq!((options.figure.as_deref(), options.source.is_none()), (is_figure.then_some(file), is_figure));
+        }
+        check("figure=keys a\nlesson=a\npartitions=4\nautoplay", &["lesson", "partitions"]);
     }
 
     #[test]

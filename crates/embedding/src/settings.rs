@@ -10,7 +10,7 @@ use crate::options::Options;
 
 /// What a widget without a lesson offers for a partition count.
 const COUNTS: [&str; 5] = ["3", "4", "6", "8", "12"];
-/// Settings in the row unless `controls` names more.
+/// Settings in a shipped lesson's row unless `controls` names more.
 const ROW_MAX: usize = 2;
 /// The views whose pictures have controls for all their settings.
 const VIEWS_WITH_CONTROLS: [View; 2] = [View::Keys, View::Producer];
@@ -26,11 +26,12 @@ pub fn adjustable(opening: &Opening, options: &Options) -> Option<Vec<String>> {
         return Some(Vec::new());
     }
     let lesson = &opening.lesson;
-    if options.lock.is_empty() && lesson.controls.iter().all(is_offered) {
+    let suits_picture = |control: &Control| is_offered(control) && !lesson.limits_choices(control);
+    if options.lock.is_empty() && lesson.controls.iter().all(suits_picture) {
         return None;
     }
     let mut names = used_settings(lesson);
-    names.retain(|name| lesson.control(name).is_none_or(is_offered));
+    names.retain(|name| lesson.control(name).is_none_or(suits_picture));
     if lesson.acts.iter().all(|act| act.steps.is_empty()) {
         let producers = opening.scenarios.values().flat_map(|scenario| &scenario.producers);
         names.extend(producers.map(|producer| format!("client.{}", producer.name)));
@@ -59,14 +60,16 @@ fn used_settings(lesson: &Lesson) -> Vec<String> {
 
 /// The settings in the row above the picture: those that can be changed, and those that are locked.
 pub fn rows(runner: &LessonRunner, player: &Player, options: &Options) -> (Rc<[Control]>, Rc<[Control]>) {
-    let view = player.view();
+    let (view, lesson) = (player.view(), runner.lesson());
     let mut shown = shown(&runner.controls(), options);
     if options.controls.is_none() {
         let has_row = !VIEWS_WITH_CONTROLS.contains(&view) && !needs_full_height(runner, view);
-        shown.retain(|control| has_row || options.locks(&control.setting));
+        // The field for keys is no switch, so it would not be recognized below.
+        let is_declared = |it: &Control| lesson.is_custom() && (it.setting != "keys" || lesson.limits_choices(it));
+        shown.retain(|control| has_row || is_declared(control) || options.locks(&control.setting));
     }
     shown.retain(|control| !LessonRunner::has_switch(player, &control.setting));
-    if options.controls.is_none() {
+    if options.controls.is_none() && !lesson.is_custom() {
         shown.truncate(ROW_MAX);
     }
     let (locked, editable): (Vec<_>, Vec<_>) = shown.into_iter().partition(|control| options.locks(&control.setting));

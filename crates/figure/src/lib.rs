@@ -8,6 +8,7 @@
 mod compile;
 mod expect;
 mod figure;
+mod highlight;
 mod keys;
 mod limits;
 mod names;
@@ -24,5 +25,9 @@ mod vocabulary;
 
 pub use expect::Facts;
 pub use figure::{Figure, is_figure, parse, parse_with_configs};
+pub use highlight::highlight;
 pub use output::{Compiled, Run, Switch};
 pub use problem::Problem;
+
+/// Twelve figures, separated by blank lines. Each starts with its number as a comment.
+pub const EXAMPLES: &str = include_str!("examples.txt");

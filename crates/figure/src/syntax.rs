@@ -4,8 +4,8 @@ use crate::names::{self, is_one_of};
 use crate::problem::{Place, Problem, Report};
 use crate::{limits, quantity};
 
-const DOUBLE_QUOTES: &str = "\"“”„«»";
-const SINGLE_QUOTES: &str = "'‘’‚";
+pub const DOUBLE_QUOTES: &str = "\"“”„«»";
+pub const SINGLE_QUOTES: &str = "'‘’‚";
 pub const INVISIBLE: [char; 3] = ['\u{feff}', '\u{200b}', '\u{2060}'];
 
 /// A word, a text in quotes, or a list of them.

@@ -76,6 +76,9 @@ pub const LAYERS: &[&str] = &[HEARTBEATS, HISTORY, EPOCHS, STATES, FUTURE, CACHE
 /// The layers that "Details" turns on. The others are not true of every group.
 const DETAIL_LAYERS: &[&str] = &[HEARTBEATS, HISTORY, EPOCHS, STATES, FUTURE];
 
+/// While this option is `true`, nothing will happen, so there is no clock and no room for partitions in transit.
+pub const STILL: &str = "still";
+
 pub const DEFINITION: Definition =
     Definition { keeps: |event| ownership::keeps(event) || lookup::keeps(event), beats, has_clock: true, draw };
 

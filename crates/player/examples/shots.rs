@@ -10,6 +10,7 @@ use std::rc::Rc;
 use course::Lesson;
 use engine::{Duration, Scenario, Time};
 use picture::{Picture, Shape, Size, Theme, check};
+use player::figures::Still;
 use player::{FORMATS, LessonRunner, Opening, Player, Preview};
 use views::View;
 
@@ -27,9 +28,10 @@ cargo xtask shots [LESSON...] [OPTIONS]    writes target/shots/LESSON.html; with
   --png             also a PNG of the sheet, by way of Chromium
   --previews        instead, update the lessons' durations and thumbnails in static/lessons/previews.json
   --scenario NAME   a shipped scenario or a file instead of a lesson, with --view ID, --at SECONDS, --focus NAME
-                    and --layers NAMES (or none)";
+                    and --layers NAMES (or none)
+  --figure FILE     figure text, or the logarium fences of a Markdown file, as high as they need to be; with --at";
 const FLAGS: [&str; 5] = ["names", "moving", "no-text", "png", "previews"];
-const OPTIONS: [&str; 9] = ["act", "layers", "step", "size", "theme", "scenario", "view", "at", "focus"];
+const OPTIONS: [&str; 10] = ["figure", "act", "layers", "step", "size", "theme", "scenario", "view", "at", "focus"];
 const GAP: f32 = 12.0;
 const CAPTION_HEIGHT: f32 = 60.0;
 
@@ -161,6 +163,10 @@ impl Arguments {
             let stem = Path::new(name).file_stem().unwrap_or_default().to_string_lossy();
             return self.write(&stem, &self.scenario_rows(name)?);
         }
+        if let Some(name) = self.get("figure") {
+            let stem = Path::new(name).file_stem().unwrap_or_default().to_string_lossy();
+            return self.write(&stem, &self.figure_rows(&fs::read_to_string(name)?)?);
+        }
         let index = course::Index::from_json(&fs::read_to_string(root().join("static/lessons/index.json"))?)?;
         let all = index.built().map(|(_, entry)| entry.slug.clone()).collect();
         let names = if self.lessons.is_empty() { &all } else { &self.lessons };
@@ -205,6 +211,25 @@ impl Arguments {
                 row.pictures.push(self.drawn(frame.as_ref(), &player, size, theme));
             }
             rows.push(row);
+        }
+        Ok(rows)
+    }
+
+    fn figure_rows(&self, file: &str) -> Result<Vec<Row>> {
+        let fences = Vec::from_iter(file.split("```logarium\n").skip(1).filter_map(|rest| rest.split("```").next()));
+        let at = self.get("at").map(str::parse::<f64>).transpose()?.map(|seconds| Time((seconds * 1e6) as u64));
+        let mut rows = Vec::new();
+        for (number, text) in (1..).zip(if fences.is_empty() { vec![file] } else { fences }) {
+            let still = Still::new(text, at, None).map_err(|error| format!("figure {number}: {}", error.message))?;
+            let pictures: Vec<Picture> = self.sizes()?.iter().map(|size| still.picture(size.width, None)).collect();
+            for picture in &pictures {
+                let Size { width, height } = picture.size;
+                check::flaws(picture, &[]).iter().for_each(|flaw| println!("{number} at {width} x {height}: {flaw}"));
+            }
+            for theme in self.themes()? {
+                let pictures = pictures.iter().map(|picture| (picture.size, picture::svg(picture, theme))).collect();
+                rows.push(Row { caption: text.trim().replace('\n', " / "), pictures });
+            }
         }
         Ok(rows)
     }

@@ -7,6 +7,9 @@ use picture::{Action, Area, ControlKind, Item, Part, Picture, Shape, Tone, point
 
 use crate::offered;
 
+/// How the ids begin of the items that are only controls.
+const DRAWN_BUTTON: &str = "bolt:";
+const DRAWN_GRIP: &str = "grip:";
 const CALLOUT_HEIGHT: f32 = 28.0;
 /// The distance between the places that are tried for a callout.
 const GRID: f32 = 8.0;
@@ -17,6 +20,8 @@ const REACH: f32 = 56.0;
 pub struct Annotations {
     /// How the names of the commands that stay begin. `None` keeps all.
     pub buttons: Option<Vec<String>>,
+    /// Nothing in the picture gives a command.
+    pub is_read_only: bool,
     /// The control for this action gets a ring.
     pub hinted: Option<Action>,
     pub callout: Option<Callout>,
@@ -27,6 +32,10 @@ impl Annotations {
         if let Some(kept) = &self.buttons {
             keep_buttons(picture, kept);
         }
+        if self.is_read_only {
+            keep_buttons(picture, &[]);
+            picture.items.retain(|item| !item.id.starts_with(DRAWN_BUTTON));
+        }
         if let Some(area) = self.hinted.as_ref().and_then(|action| offered::place_of(picture, action)) {
             picture.add(ring("hint", area, picture, Tone::Accent));
         }
@@ -34,6 +43,13 @@ impl Annotations {
             picture.add(item);
         }
     }
+}
+
+/// A picture for a file, where nothing can be pressed or dragged.
+pub fn without_controls(mut picture: Picture) -> Picture {
+    picture.controls.clear();
+    picture.items.retain(|item| !item.id.starts_with(DRAWN_BUTTON) && !item.id.starts_with(DRAWN_GRIP));
+    picture
 }
 
 fn keep_buttons(picture: &mut Picture, kept: &[String]) {

@@ -11,6 +11,8 @@ pub mod comparison;
 mod cursor;
 mod drag;
 pub mod event_filter;
+pub mod figures;
+mod film;
 mod focus_names;
 pub mod hash_strip;
 mod lesson;
@@ -29,14 +31,16 @@ mod terminal;
 mod transport;
 mod viewport;
 
+pub use annotations::without_controls;
 pub use archive::causes;
 pub use cursor::KeyMoment;
 pub use drag::Drag;
+pub use film::Film;
 pub use focus_names::focus_names;
 pub use lesson::{
     Bindings, CheckResult, FORMATS, Format, GoalPage, GoalState, LessonEvent, LessonReport, LessonRunner, Opening,
     Page, Poster, Preview, Problem, Prose, ReviewedStep, Sandbox, Severity, Shipped, Verdict, Verdicts, check_lesson,
-    check_opened, course_flaws, review, shown_names,
+    check_opened, course_flaws, figure_scenario, read_own, review, shown_names,
 };
 pub use offered::{Offered, offered};
 pub use pacing::PaceMode;

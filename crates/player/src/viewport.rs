@@ -148,6 +148,11 @@ impl Viewport {
         Some(self.cursor.as_mut()?.still((position, None), self.options.for_drawing()))
     }
 
+    /// The same at any size, without changing what is on screen.
+    pub fn sketch(&mut self, position: Position, size: Size) -> Option<Picture> {
+        Some(self.cursor.as_mut()?.animation.draw(position, None, DrawOptions { size, ..self.options.for_drawing() }))
+    }
+
     /// The playhead has moved.
     fn touch(&mut self) {
         self.is_current = false;

@@ -5,6 +5,7 @@ mod form;
 mod prefill;
 mod rehearsal;
 mod table;
+mod title;
 
 pub use field::{Field, Kind, Names};
 pub use form::{Form, read_command};
@@ -13,6 +14,7 @@ pub(crate) use prefill::group_ids;
 pub use rehearsal::{REFUSED_BY_KAFKA, check};
 pub(crate) use rehearsal::{kafka_refusal, rehearse, settled};
 pub use table::SECTIONS;
+pub use title::title;
 
 /// One thing that can be done. A command may have several entries.
 #[derive(Debug, PartialEq, Eq)]

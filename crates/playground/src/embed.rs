@@ -88,7 +88,7 @@ impl Embed {
     /// A sandboxed frame, for hosts that allow no scripts. `title` is what a screen reader calls it.
     pub fn frame(&self, site: &str, title: &str) -> String {
         format!(
-            "<iframe title=\"{}\" width=\"{FRAME_WIDTH}\" height=\"{}\" loading=\"lazy\" style=\"max-width: 100%; border: 0\"\n  \
+            "<iframe title=\"{}\" width=\"{FRAME_WIDTH}\" height=\"{}\" loading=\"lazy\" allowfullscreen style=\"max-width: 100%; border: 0\"\n  \
              sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\"\n  src=\"{}\"></iframe>",
             html(title),
             self.height(),
@@ -109,8 +109,11 @@ impl Embed {
     }
 }
 
-/// A widget with its lesson inside. `lesson` must not contain `</script`, which holds for an [`crate::recording::Export`].
+/// A widget with its lesson inside. `lesson` must have neither `</script` nor strings of several lines, which holds for
+/// an [`crate::recording::Export`].
 pub fn inline_lesson(site: &str, lesson: &str) -> String {
+    // In Markdown, a blank line would end the HTML block.
+    let lesson: String = lesson.split_inclusive('\n').filter(|line| !line.trim().is_empty()).collect();
     let lesson = format!("<script type=\"application/toml\">\n{lesson}</script>");
     format!("{}\n<logarium-widget>\n{lesson}\n{FALLBACK}\n</logarium-widget>\n", script(site))
 }

@@ -111,6 +111,8 @@ pub struct Subject {
     pub top: Option<u64>,
     /// Display labels by client name, such as "Zombie" for `writer-1`.
     pub labels: BTreeMap<String, String>,
+    /// What a figure calls its compared runs. With titles, every view draws all runs.
+    pub titles: Vec<String>,
     /// The styles that keys had earlier in the lesson, which they keep.
     pub earlier_keys: KeyStyles,
     /// Settings that the view may offer controls for. `None` allows all.

@@ -1,4 +1,5 @@
 //! Draws a view once for each compared run: side by side, or one at a time with a switch where that is too narrow.
+//! The runs of a figure are stacked instead, if there is room.
 
 use std::rc::Rc;
 
@@ -26,14 +27,21 @@ pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, height_min:
         return view(input);
     }
     let group = input.run().last.groups.first().map_or("", |group| &group.group);
-    let titles: Vec<String> = titles::of(input.runs, group).into_iter().map(|title| title.name).collect();
+    let titles: Vec<String> = titles::of(input, group).into_iter().map(|title| title.name).collect();
     let mut picture = Picture::new(input.size);
-    if whole.width / count as f32 >= SIZE_MIN.width && whole.height - HEADING >= height_min {
+    let is_beside = whole.width / count as f32 >= SIZE_MIN.width && whole.height - HEADING >= height_min;
+    if is_beside || (!input.subject.titles.is_empty() && whole.height / count as f32 - HEADING >= height_min) {
         for (side, title) in titles.iter().enumerate() {
-            let (heading, body) = whole.column(side, count, 0.0).split_top(HEADING, 0.0);
+            let cell = if is_beside { whole.column(side, count, 0.0) } else { whole.row(side, count, 0.0) };
+            let (heading, body) = cell.split_top(HEADING, 0.0);
+            let ends = if is_beside {
+                [heading.at(0.0, 0.3), body.at(0.0, 0.98)]
+            } else {
+                [heading.at(0.02, 0.0), heading.at(0.98, 0.0)]
+            };
             let name =
                 text(heading.center().offset(0.0, 4.0), title).size(14.0).bold().middle().fit(heading.width - 16.0);
-            let divider = (side > 0).then(|| Part::line([heading.at(0.0, 0.3), body.at(0.0, 0.98)], Tone::Wire, 1.0));
+            let divider = (side > 0).then(|| Part::line(ends, Tone::Wire, 1.0));
             picture.add(Item::new(format!("run:{side}")).with(name).with_all(divider).label(title));
             insert(&mut picture, one(side, Size::new(body.width, body.height)), body, side, title);
         }
@@ -47,6 +55,12 @@ pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, height_min:
     insert(&mut picture, one(shown, Size::new(body.width, body.height)), body, 0, &titles[shown]);
     picture.controls.push(switch(&titles, shown, row.inset(8.0, 2.0)));
     picture
+}
+
+/// The height that a figure needs to give each of its runs the height of `size`.
+pub fn height_for(count: usize, size: Size) -> f32 {
+    let rows = if size.width / count as f32 >= SIZE_MIN.width { 1 } else { count };
+    (size.height + HEADING) * rows as f32
 }
 
 /// The first run with a note that it is the only one drawn, where there is no room for a heading or a switch.

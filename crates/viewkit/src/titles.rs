@@ -4,7 +4,7 @@ use engine::Scenario;
 use engine::group::GroupType;
 use engine::scenario::ConsumerSpec;
 
-use crate::Run;
+use crate::{Input, Run};
 
 #[derive(Clone, PartialEq)]
 pub struct Title {
@@ -17,8 +17,17 @@ fn title(name: impl Into<String>, detail: &str) -> Title {
     Title { name: name.into(), detail: detail.to_owned() }
 }
 
-/// A title for each run: the first respect in which they all differ. A single run is titled by its protocol.
-pub fn of(runs: &[Run<'_>], group: &str) -> Vec<Title> {
+/// A title for each run: the subject's, or else one that is derived from the runs.
+pub fn of(input: &Input<'_>, group: &str) -> Vec<Title> {
+    let mut titles = derived(input.runs, group);
+    if input.subject.titles.len() == titles.len() {
+        titles.iter_mut().zip(&input.subject.titles).for_each(|(title, name)| title.name.clone_from(name));
+    }
+    titles
+}
+
+/// The first respect in which the runs all differ. A single run is titled by its protocol.
+fn derived(runs: &[Run<'_>], group: &str) -> Vec<Title> {
     let by = |describe: &dyn Fn(&Run<'_>) -> Title| {
         let titles: Vec<Title> = runs.iter().map(describe).collect();
         let differ = titles.iter().enumerate().all(|(index, title)| !titles[..index].contains(title));

@@ -9,7 +9,7 @@ mod playground;
 mod registry;
 
 pub use broker_views::storage::{QUERY, parse_query};
-pub use group_views::group::assignments;
+pub use group_views::group::{STILL, assignments};
 pub use playground::has_card;
 pub use registry::View;
 pub use viewkit::side_by_side::SHOWN_RUN;

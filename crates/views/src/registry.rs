@@ -6,7 +6,7 @@ use broker_views::{cluster, replication, sizing, storage};
 use client_views::{buffer, keys, producer, topic};
 use engine::{Command, Scenario};
 use group_views::{group, timeline};
-use picture::{Picture, marks};
+use picture::{Picture, Size, marks};
 use transaction_views::{pipeline, sequence, transaction};
 use viewkit::{Definition, Input, SIZE_MIN, side_by_side};
 
@@ -159,17 +159,25 @@ impl View {
         Some(if shows_clients { no_coordinator::explained(input, &draw) } else { draw(input) })
     }
 
+    /// The height that a figure needs for its runs, if one picture needs `size`.
+    pub fn height_for_runs(self, count: usize, size: Size) -> f32 {
+        let is_one_picture = count == 1 || (self.compares() && !matches!(self, View::Pipeline | View::Sizing));
+        if is_one_picture { size.height } else { side_by_side::height_for(count, size) }
+    }
+
+    /// Whether it lays out compared runs itself.
+    fn compares(self) -> bool {
+        matches!(self, View::Keys | View::Group | View::Timeline | View::Buffer | View::Pipeline | View::Sizing)
+    }
+
     fn draw_with(self, draw: fn(&Input<'_>) -> Picture, input: &Input<'_>) -> Picture {
         if input.size.width >= SIZE_MIN.width && input.size.height >= SIZE_MIN.height {
-            let compares = matches!(
-                self,
-                View::Keys | View::Group | View::Timeline | View::Buffer | View::Pipeline | View::Sizing
-            );
             let is_playground = input.subject.is_playground;
+            let draws_all = is_playground || !input.subject.titles.is_empty();
             let one = |input: &Input<'_>| if is_playground { playground::selectable(draw(input)) } else { draw(input) };
             return match self {
                 View::Cluster => side_by_side::draw(input, &one, cluster::HEIGHT_MIN),
-                _ if is_playground && !compares => side_by_side::draw(input, &one, SIZE_MIN.height),
+                _ if draws_all && !self.compares() => side_by_side::draw(input, &one, SIZE_MIN.height),
                 _ => one(input),
             };
         }

@@ -1,6 +1,6 @@
 // `pictures.mjs [NAME...]`: regenerates the pictures of the docs from the built site. `pictures.json` lists them:
 // `pages` by their address or by a run to open, `views` by the attributes of a widget, and `renders` by the options of
-// `renderLesson`.
+// `renderLesson` or `renderGif`.
 // @ts-check
 import { Buffer } from "node:buffer";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -8,6 +8,7 @@ import { dirname, join } from "node:path";
 import process from "node:process";
 import { pathToFileURL } from "node:url";
 
+import { rasterizer } from "../../../cli/png.js";
 import { launch } from "../../../tests/browser/chromium.mjs";
 import { seal, unpack } from "../../../tests/browser/links.mjs";
 import { serveSite } from "../../../tests/browser/server.mjs";
@@ -43,20 +44,25 @@ if (unknown) {
 const dist = setting("LOGARIUM_DIST");
 const api = await import(pathToFileURL(join(dist, "logarium.js")).href);
 await api.default();
+const { toPixels } = await rasterizer(1, [], dist);
 const browser = await launch();
 const site = await serveSite(dist);
 try {
   for (const name of wanted) {
-    if (name in renders) write(`docs/${name}`, render(renders[name]));
+    if (name in renders) write(`docs/${name}`, render(name, renders[name]));
     else write(`docs/pictures/${name}.webp`, await (name in pages ? capturePage(pages[name]) : captureView(name)));
   }
 } finally {
   await Promise.all([browser.close(), site.close()]);
 }
 
-/** @param {{ src: string }} options */
-function render({ src, ...options }) {
-  return Buffer.from(api.renderLesson(readFileSync(src), options));
+/**
+ * @param {string} name
+ * @param {{ src: string }} options
+ */
+function render(name, { src, ...options }) {
+  const input = readFileSync(src);
+  return Buffer.from(name.endsWith(".gif") ? api.renderGif(input, toPixels, options) : api.renderLesson(input, options));
 }
 
 /** @param {Catalog["pages"][string]} place */

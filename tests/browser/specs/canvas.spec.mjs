@@ -40,6 +40,19 @@ test("the canvas shows a key on its way, and gives way to the SVG at rest", { ta
   await expect(widget.locator(".picture-svg")).toHaveCSS("opacity", "1");
 });
 
+test("widgets share one worker, which outlives the first and ends with the last", async ({ page, course }) => {
+  const first = await course(KEYS + KEYS);
+  const second = page.locator("logarium-widget").last();
+  const moveOnCanvas = (widget) => expect(async () => expect((await topsOfChip(widget)).slice(1, -1).some((top) => top > 0)).toBe(true)).toPass();
+  await moveOnCanvas(first);
+  await moveOnCanvas(second);
+  await expect.poll(() => page.workers().length).toBe(1);
+  await first.evaluate((element) => element.remove());
+  await moveOnCanvas(second);
+  await second.evaluate((element) => element.remove());
+  await expect.poll(() => page.workers().length).toBe(0);
+});
+
 // The share of pixels that differ clearly between two screenshots.
 const difference = (page, shots) =>
   page.evaluate(async (shots) => {

@@ -1,5 +1,5 @@
 // Loading the published site: a widget and its poster, failed downloads, old browsers and offline use.
-import { hold, pathOf, VERSION, VISITS } from "../downloads.mjs";
+import { hold, pathOf, siteFile, VERSION, VISITS } from "../downloads.mjs";
 import { DIST, expect, test } from "../fixtures.mjs";
 import { serveSite } from "../server.mjs";
 
@@ -124,4 +124,12 @@ test("a lesson opens before the view of a later act has arrived, and its text is
   await expect(page.locator('.figure[data-view="timeline"] .picture-svg')).toBeVisible();
   await expect(step.locator(".step-detour")).toHaveCount(0);
   await expect(step).not.toContainText("{");
+});
+
+test("the parser of figure text does not pull the engine into a keys figure", async ({ page, host, baseURL, log }) => {
+  await page.goto(host(coursePage(baseURL, '<logarium-widget figure="keys alice,bob"></logarium-widget>')));
+  await expect(page.locator(".picture-svg")).toContainText("alice");
+  const paths = log.requests.filter((url) => url.endsWith(".wasm")).map((url) => pathOf(url, baseURL));
+  expect(paths).toContain("assets/figure.wasm");
+  expect(paths.reduce((sum, path) => sum + siteFile(path).length, 0)).toBeLessThan(siteFile("assets/simulator.wasm").length / 2);
 });

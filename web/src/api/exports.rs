@@ -7,7 +7,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 use super::simulation::Simulation;
-use super::{assign, catalog, import, key_file, keys, lesson, picture, poster, search};
+use super::{assign, catalog, figures, import, key_file, keys, lesson, picture, poster, search};
 use crate::loading::parts::tables;
 
 tables! {
@@ -53,9 +53,12 @@ functions! {
     fn api_assign(assignor: &str, input: &str) -> Result<JsValue, JsValue> = assign::assign_json;
     fn api_read_keys(file: &js_sys::Uint8Array) -> Result<String, JsValue> = key_file::read_keys;
     fn api_import_scenario(bytes: &[u8]) -> Result<String, JsValue> = import::import_scenario;
+    fn api_compile_figure(text: &str, choices: &[u32]) -> Result<String, JsValue> = figures::compile_figure;
     fn api_check_lesson(name: &str, bytes: &[u8]) -> String = lesson::check_lesson;
     fn api_render_lesson(name: &str, bytes: &[u8], step: Option<String>, at: Option<f64>, options: &str) -> Result<String, JsValue> =
         lesson::render_lesson;
+    fn api_render_gif(name: &str, bytes: &[u8], step: Option<String>, at: Option<f64>, options: &str, rasterize: &js_sys::Function) -> Result<Vec<u8>, JsValue> =
+        lesson::render_gif;
     fn api_poster(lesson: &str, index: &str, sizes: &[u32]) -> Result<String, JsValue> = poster::poster;
     fn api_sandboxes(sizes: &[u32]) -> Result<String, JsValue> = poster::sandboxes;
     fn api_prepared_lesson(lesson: &str) -> Result<String, JsValue> = poster::prepared;

@@ -1,16 +1,20 @@
-//! `checkLesson` and `renderLesson`: a teacher's file, checked or drawn for a script.
+//! `checkLesson`, `renderLesson` and `renderGif`: a teacher's file, checked or drawn for a script.
 
-use course::OwnLesson;
+use course::slices::at_once;
 use engine::{InputError, Time};
-use player::Opening;
+use player::figures::Still;
+use player::{Film, Opening};
 use wasm_bindgen::JsValue;
 
-use super::{catalog, error, picture};
+use super::{catalog, error, figures, picture};
 
 /// The report, as JSON.
 pub fn check_lesson(name: &str, bytes: &[u8]) -> String {
-    let report = player::check_lesson(name, bytes, &catalog::scenario);
-    serde_json::to_string(&report).expect("a report is made of text and numbers")
+    let report = match player::figures::text_of(name, bytes) {
+        Some(text) => serde_json::to_string(&player::figures::check(&text)),
+        None => serde_json::to_string(&player::check_lesson(name, bytes, &catalog::scenario)),
+    };
+    report.expect("a report is made of text and numbers")
 }
 
 /// An SVG document. `options` are those of `Simulation.svg`, as JSON.
@@ -21,10 +25,50 @@ pub fn render_lesson(
     at_ms: Option<f64>,
     options: &str,
 ) -> Result<String, JsValue> {
-    let render = || -> Result<String, InputError> {
-        let opening = Opening::of_own(&OwnLesson::read(name, bytes)?, &catalog::scenario)?;
-        let player = Opening { step, ..opening }.still(at_ms.map(|ms| Time((ms * 1e3).round() as u64)))?;
-        picture::draw(player, options)
-    };
+    if let Some(text) = figure_text(name, bytes, step.is_some())? {
+        return figures::render(&text, at_ms.map(time), options);
+    }
+    let render = || picture::draw(opening(name, bytes, step)?.still(at_ms.map(time))?, options);
     render().map_err(|error| error::to_js(&error))
+}
+
+/// A GIF that ends on the picture of [`render_lesson`].
+pub fn render_gif(
+    name: &str,
+    bytes: &[u8],
+    step: Option<String>,
+    at_ms: Option<f64>,
+    options: &str,
+    rasterize: &js_sys::Function,
+) -> Result<Vec<u8>, JsValue> {
+    let (at, refuse) = (at_ms.map(time), |error: InputError| error::to_js(&error));
+    let options = picture::Options::read(options).map_err(refuse)?;
+    let (width, height) = (options.width().map_err(refuse)?, options.height().map_err(refuse)?);
+    let film = if let Some(text) = figure_text(name, bytes, step.is_some())? {
+        let mut still = Still::new(&text, at, options.view.as_deref()).map_err(figures::to_js)?;
+        still.player().map(|player| options.frame(player)).transpose().map_err(refuse)?;
+        at_once(still.film(width, height)).map_err(figures::to_js)?
+    } else {
+        let mut player = opening(name, bytes, step).and_then(|opening| opening.paused(at)).map_err(refuse)?;
+        options.frame(&mut player).map_err(refuse)?;
+        at_once(Film::leading_to(player, width, height))
+    };
+    saving::gif_by_script(&film, options.theme().map_err(refuse)?, rasterize)
+}
+
+fn time(millis: f64) -> Time {
+    Time((millis * 1e3).round() as u64)
+}
+
+fn figure_text(name: &str, bytes: &[u8], has_step: bool) -> Result<Option<String>, JsValue> {
+    match player::figures::text_of(name, bytes) {
+        Some(_) if has_step => {
+            Err(error::to_js(&InputError::new("options.step", "A figure has no steps.").at("options.step")))
+        }
+        text => Ok(text),
+    }
+}
+
+fn opening(name: &str, bytes: &[u8], step: Option<String>) -> Result<Opening, InputError> {
+    Ok(Opening { step, ..Opening::of_own(&player::read_own(name, bytes)?, &catalog::scenario)? })
 }

@@ -7,6 +7,7 @@ pub mod assign;
 pub mod catalog;
 pub mod error;
 pub mod exports;
+pub mod figures;
 pub mod import;
 pub mod key_file;
 pub mod keys;

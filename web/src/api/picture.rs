@@ -1,5 +1,7 @@
 //! The list of views, and the picture of a script's simulation as an SVG document.
 
+use std::rc::Rc;
+
 use course::suggest;
 use engine::{InputError, Timeline};
 use picture::{Size, Theme};
@@ -18,8 +20,8 @@ const LENGTHS: std::ops::RangeInclusive<f32> = 100.0..=8_000.0;
 
 /// The options of `Simulation.svg`, whose shapes `logarium.js` has checked.
 #[derive(Deserialize)]
-struct Options {
-    view: Option<String>,
+pub struct Options {
+    pub view: Option<String>,
     width: Option<u32>,
     height: Option<u32>,
     theme: Option<String>,
@@ -46,32 +48,52 @@ pub fn svg(timeline: &Timeline<RunStats>, options: &str) -> Result<String, Input
 
 /// A player's picture, with its own view and focus unless the options name others.
 pub fn draw(mut player: Player, options: &str) -> Result<String, InputError> {
-    let options: Options = course::read::json(options).map_err(|refused| refused.input_error("options.invalid"))?;
-    let view = options.view.as_deref().map_or(Ok(player.view()), |id| {
-        View::from_id(id).ok_or_else(|| unknown("options.view", "view", id, View::ALL.map(View::id)))
-    })?;
-    let theme = match options.theme.as_deref() {
-        None | Some("light") => Theme::Light,
-        Some("dark") => Theme::Dark,
-        Some(other) => return Err(unknown("options.theme", "theme", other, ["light", "dark"])),
-    };
-    let size = Size::new(
-        length(options.width, "options.width")?.unwrap_or(SIZE.width),
-        length(options.height, "options.height")?.unwrap_or(SIZE.height),
-    );
-    if let Some(focus) = &options.focus {
-        let names = player::focus_names(player.timeline(0));
-        if !names.contains(focus) {
-            let what = "topic, partition, group or producer";
-            return Err(unknown("options.focus", what, focus, names.iter().map(String::as_str)));
+    let options = Options::read(options)?;
+    options.frame(&mut player)?;
+    let (theme, size) = (options.theme()?, Size::new(options.width()?, options.height()?.unwrap_or(SIZE.height)));
+    let drawn = Rc::unwrap_or_clone(player.picture(size).unwrap_or_default());
+    Ok(picture::svg(&player::without_controls(drawn), theme))
+}
+
+impl Options {
+    pub fn read(json: &str) -> Result<Options, InputError> {
+        course::read::json(json).map_err(|refused| refused.input_error("options.invalid"))
+    }
+
+    pub fn theme(&self) -> Result<Theme, InputError> {
+        match self.theme.as_deref() {
+            None | Some("light") => Ok(Theme::Light),
+            Some("dark") => Ok(Theme::Dark),
+            Some(other) => Err(unknown("options.theme", "theme", other, ["light", "dark"])),
         }
     }
-    player.set_view(view);
-    // A file has nothing to click.
-    let subject = player.subject().clone();
-    let focus = options.focus.or(subject.focus);
-    player.set_subject(Subject { focus, adjustable: Some(Vec::new()), ..subject });
-    Ok(player.svg(size, theme))
+
+    pub fn width(&self) -> Result<f32, InputError> {
+        Ok(length(self.width, "options.width")?.unwrap_or(SIZE.width))
+    }
+
+    pub fn height(&self) -> Result<Option<f32>, InputError> {
+        length(self.height, "options.height")
+    }
+
+    /// Gives a player the view and the focus, and keeps no room for switches.
+    pub fn frame(&self, player: &mut Player) -> Result<(), InputError> {
+        let view = self.view.as_deref().map_or(Ok(player.view()), |id| {
+            View::from_id(id).ok_or_else(|| unknown("options.view", "view", id, View::ALL.map(View::id)))
+        })?;
+        if let Some(focus) = &self.focus {
+            let names = player::focus_names(player.timeline(0));
+            if !names.contains(focus) {
+                let what = "topic, partition, group or producer";
+                return Err(unknown("options.focus", what, focus, names.iter().map(String::as_str)));
+            }
+        }
+        player.set_view(view);
+        let subject = player.subject().clone();
+        let focus = self.focus.clone().or(subject.focus);
+        player.set_subject(Subject { focus, adjustable: Some(Vec::new()), ..subject });
+        Ok(())
+    }
 }
 
 fn unknown<'a>(path: &'static str, what: &str, given: &str, known: impl IntoIterator<Item = &'a str>) -> InputError {

@@ -1,4 +1,4 @@
-//! What the three kinds of widget have in common: keys by themselves, a simulation, and a practice item.
+//! What the kinds of widget have in common: keys by themselves, a simulation, a figure and a practice item.
 
 use std::rc::Rc;
 
@@ -37,6 +37,7 @@ pub trait Simulation {
     fn play(&self);
     fn pause(&self);
     fn seek(&self, time: Time);
+    fn turn(&self, forward: bool);
     fn step(&self) -> JsValue;
     fn step_back(&self) -> JsValue;
     fn act(&self, json: &str) -> Result<JsValue, InputError>;

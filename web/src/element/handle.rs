@@ -66,6 +66,11 @@ impl WidgetHandle {
         Ok(())
     }
 
+    /// Goes to the next or the previous step, or else key moment.
+    pub fn turn(&self, forward: bool) {
+        self.simulation().iter().for_each(|simulation| simulation.turn(forward));
+    }
+
     /// One event forward, on every side. Returns the events.
     pub fn step(&self) -> JsValue {
         self.simulation().map_or(JsValue::NULL, |simulation| simulation.step())
@@ -125,7 +130,7 @@ impl WidgetHandle {
     /// Opens what the options name, in place of what was shown.
     fn open(&self, (options, problems): (Options, Vec<InputError>)) {
         self.state.replace(State::Gone);
-        let is_empty = options.source.is_none() && options.practice.is_none() && !options.is_keys_only();
+        let is_empty = !options.names_content() && !options.is_keys_only();
         problems.iter().for_each(|problem| self.host.problem(problem, is_empty));
         if is_empty {
             return;
@@ -149,7 +154,10 @@ impl WidgetHandle {
 }
 
 async fn show(mount: Mount) -> Mounted {
-    if mount.options.practice.is_some() {
+    if mount.options.figure.is_some() {
+        Part::Figure.load().await?;
+        (tables::figure().open)(mount).await
+    } else if mount.options.practice.is_some() {
         Part::Tools.load().await?;
         (tables::tools().practice)(mount).await
     } else if mount.options.source.is_some() {
@@ -172,6 +180,10 @@ pub fn read(attributes: JsValue) -> (Options, Vec<InputError>) {
     for entry in Object::entries(attributes.unchecked_ref()) {
         let [name, value] = [0, 1].map(|at| entry.unchecked_ref::<Array>().get(at).as_string().unwrap_or_default());
         texts.insert(name, value);
+    }
+    // `element.js` has loaded this part if the file can be a figure.
+    if Part::Figure.is_loaded() {
+        (tables::figure().adopt_file)(&mut texts);
     }
     Options::read(&texts, |text| Some(JsValue::from(text).unchecked_into_f64()))
 }

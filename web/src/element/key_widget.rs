@@ -11,7 +11,7 @@ use picture::{Action, Size};
 use yew::{Callback, Html, Properties, component, html, use_callback, use_effect_with, use_force_update};
 
 use super::content::{Content, Mount, Mounted, Rendered, Simulation};
-use crate::ui::figure::PictureFigure;
+use crate::ui::figure::{OnAction, PictureFigure};
 
 /// Shows the keys that the attributes name.
 pub fn open(mount: &Mount) -> Mounted {
@@ -157,13 +157,24 @@ pub fn KeyWidget(props: &KeyWidgetProps) -> Html {
         move || keys.0.borrow_mut().on_change = Callback::noop()
     });
     let map = props.keys.map();
-    let selected = map.selected.as_ref().map(|key| format!("key:{key}"));
-    let draw = use_callback(map, |size: Size, map| map.draw(size));
     let on_action =
         use_callback(props.keys.clone(), |action, keys| keys.perform(&action).map_err(|error| error.message));
     html! {
         <div class="figure-card widget-body" part="stage">
-            <PictureFigure {draw} {on_action} {selected} label="Keys and their partitions" />
+            <KeyPicture {map} {on_action} />
         </div>
     }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct KeyPictureProps {
+    pub map: Rc<KeyMap>,
+    pub on_action: OnAction,
+}
+
+#[component]
+pub fn KeyPicture(KeyPictureProps { map, on_action }: &KeyPictureProps) -> Html {
+    let selected = map.selected.as_ref().map(|key| format!("key:{key}"));
+    let draw = use_callback(Rc::clone(map), |size: Size, map| map.draw(size));
+    html! { <PictureFigure {draw} on_action={on_action.clone()} {selected} label="Keys and their partitions" /> }
 }

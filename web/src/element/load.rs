@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use course::own::MISSPELLED_TOPIC;
 use course::{Lesson, LinkScenario, Settings};
-use embedding::options::{Options, Source};
+use embedding::options::{Options, Source, Steps};
 use embedding::topic;
 use engine::{InputError, Moment, Scenario};
 use player::Opening;
@@ -123,6 +123,8 @@ impl Loaded {
         let names_place = options.act.is_some() || options.step.is_some();
         if self.is_link && (options.is_resumed || !names_place) {
             self.resume(&mut start, options)?;
+        } else if start.step.is_none() && options.steps != Steps::Omitted {
+            start.step = options.until.or(options.time).and_then(|time| start.step_at(time));
         }
         Ok(start)
     }

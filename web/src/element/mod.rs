@@ -3,6 +3,7 @@
 //! The life cycle, error messages and the crash card are in `element.js`. Start reading at [`handle`].
 
 pub(crate) mod content;
+pub(crate) mod figure_widget;
 pub mod handle;
 mod host;
 pub(crate) mod key_widget;
@@ -11,6 +12,7 @@ pub(crate) mod model;
 mod playback;
 pub(crate) mod practice_widget;
 mod reports;
+mod running;
 pub(crate) mod simulation_widget;
 pub(crate) mod tables;
 pub(crate) mod view;

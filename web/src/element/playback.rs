@@ -119,23 +119,7 @@ pub fn toggle(guide: &LessonHandle, options: &Options) {
     match options.steps {
         Steps::Omitted if options.step.is_none() => guide.session().toggle_play(),
         // There is no other button that leads to the next step.
-        Steps::Hidden if options.step.is_none() && !is_playing => guide.apply(play_next_step),
+        Steps::Hidden if options.step.is_none() && !is_playing => guide.apply(LessonRunner::play_next_step),
         _ => guide.toggle_play(),
-    }
-}
-
-fn play_next_step(runner: &mut LessonRunner, player: &mut Player) {
-    let is_complete = |id: &str| runner.progress().is_complete(&runner.lesson().slug, id);
-    if runner.act().steps.is_empty() || runner.step().is_some_and(|step| step.goal.is_none() && !is_complete(&step.id))
-    {
-        runner.toggle_play(player);
-    } else if runner.page(player).next.is_none() {
-        runner.forget(player);
-    } else {
-        runner.advance(player);
-        // A prediction cannot be asked without the text, so it is skipped.
-        if runner.page(player).question.is_some() {
-            runner.advance(player);
-        }
     }
 }

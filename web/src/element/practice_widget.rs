@@ -4,13 +4,15 @@ use std::rc::Rc;
 
 use embedding::options::Options;
 use engine::InputError;
+use player::Player;
 use serde::Serialize;
 use yew::{Callback, Html, Properties, classes, component, html};
 
 use super::content::{Content, Mount, Mounted, Rendered, Simulation};
 use super::host::Host;
-use super::simulation_widget::Running;
+use super::running::{Driver, Running};
 use crate::ui::glossary::TermDialog;
+use crate::ui::lesson::handle::LessonHandle;
 use crate::ui::practice::handle::{Given, PracticeHandle, Report, use_practice};
 use crate::ui::practice::view::PracticeView;
 
@@ -49,6 +51,18 @@ struct Shown {
     _app: Rendered<PracticeWidget>,
 }
 
+impl Driver for LessonHandle {
+    fn play(&self) {
+        if !self.session().read(Player::is_playing) {
+            self.toggle_play();
+        }
+    }
+
+    fn pause(&self) {
+        self.session().apply(Player::pause);
+    }
+}
+
 impl Content for Shown {
     fn reset(&self) -> Result<(), InputError> {
         self.handle.restart();
@@ -60,7 +74,8 @@ impl Content for Shown {
     }
 
     fn simulation(&self) -> Option<Box<dyn Simulation>> {
-        Some(Box::new(Running { guide: self.handle.guide()?, model: None }))
+        let guide = self.handle.guide()?;
+        Some(Box::new(Running { session: guide.session().clone(), driver: Rc::new(guide) }))
     }
 }
 

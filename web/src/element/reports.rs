@@ -51,6 +51,12 @@ pub fn follow(host: &Host, guide: &LessonHandle) -> Subscription {
     })
 }
 
+/// Reports only the events of the simulation.
+pub fn follow_events(host: &Host, session: &Session) -> Subscription {
+    let (host, watched, reported) = (host.clone(), session.clone(), Cell::new(session.event_count(0)));
+    session.listen(Rate::Frame, move |_| report_events(&host, &watched, &reported))
+}
+
 fn report_lesson_event(host: &Host, guide: &LessonHandle, event: &LessonEvent) {
     match event {
         LessonEvent::StepCompleted { step, .. } => host.emit("step", &StepDetail { step, done: true }),

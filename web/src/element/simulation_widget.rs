@@ -2,19 +2,17 @@
 
 use std::rc::Rc;
 
-use embedding::options::Options;
-use engine::{Event, InputError, Time, limits};
-use player::Player;
-use wasm_bindgen::JsValue;
+use embedding::options::{Options, Steps};
+use engine::{Command, InputError};
+use player::LessonRunner;
 
 use super::content::{Content, Mount, Mounted, Rendered, Simulation};
 use super::load::load;
 use super::model::Model;
+use super::running::{Driver, Running};
 use super::view::{WidgetProps, WidgetView};
-use crate::api::simulation::DescribedEvent;
-use crate::api::{error, value};
 use crate::loading::parts::Part;
-use crate::ui::lesson::handle::LessonHandle;
+use crate::ui::lesson::handle::Move;
 
 /// Loads what the attributes name and shows it.
 pub async fn open(mount: Mount) -> Mounted {
@@ -53,7 +51,7 @@ impl Content for Shown {
     fn simulation(&self) -> Option<Box<dyn Simulation>> {
         // A method sees the result of the last press of a button.
         self.model.guide().session().finish_work();
-        Some(Box::new(Running { guide: self.model.guide(), model: Some(self.model.clone()) }))
+        Some(Box::new(Running { session: self.model.guide().session().clone(), driver: Rc::new(self.model.clone()) }))
     }
 }
 
@@ -63,62 +61,41 @@ impl Drop for Shown {
     }
 }
 
-/// A lesson that runs in a widget. That of a practice item has no model.
-pub struct Running {
-    pub guide: LessonHandle,
-    pub model: Option<Model>,
-}
-
-impl Running {
-    fn moved(&self, step: fn(&mut Player) -> Vec<(usize, Event)>) -> JsValue {
-        let events = self.guide.session().apply(step);
-        value::to_js(&events.iter().map(|(_, event)| DescribedEvent::new(event)).collect::<Vec<_>>())
-    }
-}
-
-impl Simulation for Running {
+impl Driver for Model {
     fn play(&self) {
-        match &self.model {
-            Some(model) => model.play(),
-            None if !self.guide.session().read(Player::is_playing) => self.guide.toggle_play(),
-            None => {}
-        }
+        Model::play(self);
     }
 
     fn pause(&self) {
-        match &self.model {
-            Some(model) => model.pause(),
-            None => self.guide.session().apply(Player::pause),
+        Model::pause(self);
+    }
+
+    fn turn(&self, forward: bool) -> bool {
+        let (guide, steps) = (self.guide(), self.options().steps);
+        if steps == Steps::Omitted || guide.read(|runner, _| runner.act().steps.is_empty()) {
+            return false;
         }
+        if !forward {
+            guide.take(Move::Back);
+            return true;
+        }
+        guide.apply(LessonRunner::skip_to_result);
+        guide.take(Move::Next);
+        if steps == Steps::Hidden {
+            guide.session().finish_work();
+            // A prediction cannot be asked without the text, so it is skipped.
+            if guide.page().question.is_some() {
+                guide.take(Move::Next);
+            }
+        }
+        true
     }
 
-    fn seek(&self, time: Time) {
-        self.guide.session().apply(|player| player.seek(time));
-    }
-
-    fn step(&self) -> JsValue {
-        self.moved(|player| player.step_event(true))
-    }
-
-    fn step_back(&self) -> JsValue {
-        self.moved(|player| player.step_event(false))
-    }
-
-    fn act(&self, json: &str) -> Result<JsValue, InputError> {
-        let command = match &self.model {
-            Some(model) => model.read_command(json)?,
-            None => course::read::json_without_secrets(json, &mut secrets::Dropped::default())
-                .map_err(|refused| error::from_command_json(&refused))?,
-        };
-        let outcomes = self.guide.session().apply(|player| player.act(None, &command))?;
-        Ok(outcomes.first().map_or(JsValue::NULL, value::to_js))
-    }
-
-    fn snapshot(&self) -> JsValue {
-        value::to_js(&self.guide.session().read(|player| player.snapshot(0, limits::SNAPSHOT_RECORDS_MAX)))
+    fn read_command(&self, json: &str) -> Result<Command, InputError> {
+        Model::read_command(self, json)
     }
 
     fn link(&self) -> Option<String> {
-        self.model.as_ref().map(Model::link)
+        Some(Model::link(self))
     }
 }

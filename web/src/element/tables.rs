@@ -1,14 +1,20 @@
 //! Entry points to the widget code that is in a separate [part](crate::loading::parts).
 
-use embedding::options::Options;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use course::Settings;
+use embedding::options::{Options, adopt_figure_file};
 use engine::InputError;
+use player::figures::FigureError;
 use wasm_bindgen::JsValue;
 use yew::Html;
 
 use super::content::{Mount, Mounted};
-use super::model::Model;
+use super::figure_widget::{self, Stage, State};
 use super::{handle, key_widget, practice_widget, simulation_widget, view};
 use crate::loading::parts::{Task, tables};
+use crate::ui::session::Session;
 
 /// What other pages use without the simulator.
 pub struct Widget {
@@ -21,20 +27,46 @@ pub struct Widget {
 /// Opens a widget with a lesson, a scenario or a link.
 pub type LessonWidget = fn(Mount) -> Task<Mounted>;
 
+/// A widget with figure text.
+#[derive(Clone, Copy)]
+pub struct FigureWidget {
+    pub adopt_file: fn(&mut BTreeMap<String, String>),
+    pub open: fn(Mount) -> Task<Mounted>,
+}
+
+type Staged = Result<Rc<dyn Stage>, FigureError>;
+
+/// What a figure needs the simulator for.
+#[derive(Clone, Copy)]
+pub struct FigurePlayer {
+    pub parse: fn(&str) -> Result<figure::Figure, Vec<figure::Problem>>,
+    pub open: fn(Rc<State>) -> Task<Staged>,
+    pub scenario: course::own::FigureCompiler,
+}
+
 /// What a widget needs the tools for.
 pub struct Tools {
-    /// The panels below a widget, for a generation of its model.
-    pub panels: fn(&Model, u32) -> Html,
+    /// The named panels below a widget, for a generation of its run.
+    pub panels: fn(&Session, &Settings, &[String], u32) -> Html,
     /// A widget with a question or a challenge.
     pub practice: fn(Mount) -> Task<Mounted>,
 }
 
 pub const WIDGET_CODE: Widget = Widget { options: handle::read, keys: key_widget::open };
 pub const LESSON_WIDGET_CODE: LessonWidget = |mount| Box::pin(simulation_widget::open(mount));
+pub const FIGURE_CODE: FigureWidget =
+    FigureWidget { adopt_file: adopt_figure_file, open: |mount| Box::pin(figure_widget::open(mount)) };
+pub const FIGURE_PLAYER_CODE: FigurePlayer = FigurePlayer {
+    parse: figure::parse_with_configs,
+    scenario: player::figure_scenario,
+    open: |state| Box::pin(figure_widget::run::open(state)),
+};
 pub const TOOLS_CODE: Tools = Tools { panels: view::panels, practice: |mount| Box::pin(practice_widget::open(mount)) };
 
 tables! {
     widget, WIDGET: &'static Widget;
     lesson_widget, LESSON_WIDGET: LessonWidget;
+    figure, FIGURE: FigureWidget;
+    figure_player, FIGURE_PLAYER: FigurePlayer;
     tools, TOOLS: &'static Tools;
 }

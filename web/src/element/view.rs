@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use course::Panel;
+use course::{Panel, Settings};
 use embedding::options::{Options, Steps};
 use embedding::settings;
 use views::View;
@@ -28,6 +28,7 @@ use crate::ui::panels::code::Code;
 use crate::ui::panels::describe::Describe;
 use crate::ui::panels::log::Log;
 use crate::ui::panels::strip::HashStrip;
+use crate::ui::session::Session;
 use crate::ui::statistics;
 
 /// More view tabs than this do not fit a phone, and become a drop-down list.
@@ -58,13 +59,15 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
     let has_drawer = has_steps && options.panels.is_none() && state.view == View::Cluster && !state.panels.is_empty();
     let tabs: Rc<[Tab]> = state.panels.iter().copied().map(Tab::Panel).collect();
     let panels = options.has_panels().then(|| {
-        let model = model.clone();
-        lazy(Part::Tools, move || (tables::tools().panels)(&model, generation))
+        let (guide, named) = (guide.clone(), Vec::from_iter(options.panels.iter().flatten().cloned()));
+        lazy(Part::Tools, move || {
+            (tables::tools().panels)(guide.session(), &guide.state().settings, &named, generation)
+        })
     });
     html! {
         <>
             <Notices notices={model.notices()} />
-            <div class="figure-card widget-body" tabindex="-1">
+            <div class="figure-card widget-body" tabindex="-1" data-one-picture={guide.read(|runner, _| runner.is_one_picture()).then_some("")}>
                 <div class="widget-stage" part="stage" role="group" aria-label={label.clone()}>
                     <div class="widget-controls" part="controls">
                         { view_tabs(&guide, &options) }
@@ -74,7 +77,9 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
                     </div>
                     <Figure session={session.clone()} {on_action} highlight={(*highlight).clone()}
                         strip={options.panels.is_none()} {label} />
-                    <TimeBar session={session.clone()} parts={bar_parts(&options)} {on_toggle_play} />
+                    if options.controls.as_ref().is_none_or(|named| !named.is_empty()) {
+                        <TimeBar session={session.clone()} parts={bar_parts(&options)} present={options.controls.is_none()} {on_toggle_play} />
+                    }
                     if !has_steps { <Waiting guide={guide.clone()} /> }
                     if has_drawer {
                         <Drawer key={generation} guide={guide.clone()} {tabs} />
@@ -101,7 +106,7 @@ fn label(guide: &LessonHandle) -> AttrValue {
     })
 }
 
-fn bar_parts(options: &Options) -> BarParts {
+pub fn bar_parts(options: &Options) -> BarParts {
     BarParts {
         play: options.shows("play"),
         step: options.shows("step"),
@@ -123,21 +128,17 @@ fn view_tabs(guide: &LessonHandle, options: &Options) -> Html {
     }
 }
 
-/// The panels that the `panels` attribute names, one below the other.
-pub fn panels(model: &Model, generation: u32) -> Html {
-    let (guide, options) = (model.guide(), model.options());
-    let Some(named) = &options.panels else { return Html::default() };
-    let state = guide.state();
-    let session = guide.session();
+/// The panels with these names, one below the other.
+pub fn panels(session: &Session, settings: &Settings, named: &[String], generation: u32) -> Html {
     let of_lessons =
-        options.named_panels().filter_map(|panel| Some((panel.name(), lesson_panel(panel, session, &state.settings)?)));
+        Panel::ALL.into_iter().filter_map(|panel| Some((panel.name(), lesson_panel(panel, session, settings)?)));
     let strip = [("strip", html! { <HashStrip session={session.clone()} /> })];
     let last = [
         ("code", html! { <Code session={session.clone()} /> }),
         ("describe", html! { <Describe session={session.clone()} /> }),
         ("log", html! { <Log session={session.clone()} filters=false /> }),
     ];
-    let shown = strip.into_iter().chain(of_lessons).chain(last).filter(|(name, _)| named.contains(*name));
+    let shown = strip.into_iter().chain(of_lessons).chain(last).filter(|(name, _)| named.iter().any(|it| it == name));
     shown
         .map(|(name, panel)| html! { <div key={format!("{name}-{generation}")} class="widget-panel">{ panel }</div> })
         .collect()

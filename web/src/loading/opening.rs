@@ -84,7 +84,13 @@ pub async fn lesson(slug: &str) -> Result<Opened, InputError> {
 /// The first mistake that is found without playing the steps.
 pub async fn own(name: &str, bytes: &[u8]) -> Result<(OwnLesson, Opening), FileError> {
     let parsers = load_parsers().await.map_err(|error| FileError::new(name, error))?;
-    let own = (parsers.read_own)(name, bytes)?;
+    let own = match (parsers.read_own)(name, bytes) {
+        Err(error) if error.cause.code == course::own::NEEDS_COMPILER => {
+            super::parts::Part::FigurePlayer.load().await.map_err(|error| FileError::new(name, error))?;
+            (parsers.read_own_with)(name, bytes, super::parsers::figure_compiler())?
+        }
+        read => read?,
+    };
     let mut found = Vec::new();
     for name in own.lesson.scenarios() {
         if own.scenario.as_ref().is_none_or(|inline| inline.name != name) {

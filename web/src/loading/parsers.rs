@@ -1,6 +1,7 @@
 //! The table of [`crate::loading::parts::Part::Parsers`].
 
 use course::link::{self, Replay};
+use course::own::FigureCompiler;
 use course::{FileError, Glossary, Lesson, LinkError, OwnLesson, Shared};
 use engine::{InputError, Scenario};
 use player::{Opening, Shipped};
@@ -18,6 +19,7 @@ pub struct Parsers {
     pub markdown: fn(&str, ClassOf<'_>) -> String,
     /// Reads a teacher's file, given its name and bytes.
     pub read_own: fn(&str, &[u8]) -> Result<OwnLesson, FileError>,
+    pub read_own_with: fn(&str, &[u8], FigureCompiler) -> Result<OwnLesson, FileError>,
     pub open_own: fn(&OwnLesson, Shipped<'_>) -> Result<Opening, FileError>,
     pub decode_link: fn(&str) -> Result<Shared, LinkError>,
     pub replay_link: fn(&Shared, &Scenario) -> Result<Replay, InputError>,
@@ -29,6 +31,7 @@ pub(crate) static PARSERS: Parsers = Parsers {
     glossary: Glossary::from_toml,
     markdown: course::markdown::caption_html,
     read_own: OwnLesson::read,
+    read_own_with: OwnLesson::read_with,
     open_own: Opening::of_own,
     decode_link: link::decode,
     replay_link: link::replay,
@@ -36,6 +39,7 @@ pub(crate) static PARSERS: Parsers = Parsers {
 
 tables! {
     parsers, LOADED_PARSERS: &'static Parsers;
+    figure_compiler, FIGURE_COMPILER: FigureCompiler;
 }
 
 /// Loads [`Part::Parsers`], unless that has been done.

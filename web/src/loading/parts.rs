@@ -29,12 +29,16 @@ pub enum Part {
     Home,
     /// A widget's attributes, `view="keys"`, and the functions of `partitioner.js`.
     Widget,
+    /// The parser of figure text, and a figure that is only a key map.
+    Figure,
     /// The engine and the player.
     Simulator,
     /// The lesson page and the glossary.
     LessonPage,
     /// A widget with a simulation.
     LessonWidget,
+    /// Compiling and playing any other figure.
+    FigurePlayer,
     /// Reading TOML, Markdown and share links: a teacher's files, search, and the glossary's texts.
     Parsers,
     /// One view.

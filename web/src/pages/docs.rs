@@ -32,10 +32,12 @@ const LEARNERS: &[Entry] = &[
     ("labs", "Labs", "Try your own keys, groups and throughput."),
 ];
 const TEACHERS: &[Entry] = &[
+    ("figures", "Figures", "A live picture from a few lines of Markdown."),
     ("embedding", "Embedding", "The widget's attributes, methods and events."),
-    ("hosts", "Course hosts", "MkDocs, mdBook, reveal.js, React, Jupyter, Moodle and Canvas."),
+    ("hosts", "Course hosts", "MkDocs, mdBook, reveal.js, Docusaurus, React, Jupyter, Moodle and Canvas."),
     ("lessons", "Writing lessons", "One file with a scenario, its steps and its questions."),
-    ("command-line", "Command line", "Serve, check, render and bundle lessons."),
+    ("scenarios", "Scenario files", "Brokers, topics, clients and scripted commands."),
+    ("command-line", "Command line", "Serve, check and render articles, figures and lessons."),
 ];
 const REFERENCE: &[Entry] = &[
     ("api", "JavaScript API", "Partitioners and simulations in a browser or in Node."),
@@ -137,6 +139,9 @@ async fn load(name: &str) -> Result<DocPage, String> {
         return Err(format!("There is no page \"{name}\"."));
     }
     let text = data::load(&format!("docs/{name}.md")).await.map_err(|error| error.to_string())?;
+    if text.contains("```logarium") {
+        super::embed::want_widget();
+    }
     // `logarium.html` holds the site's text files in this element, and can request nothing else.
     let packed = web_sys::window().and_then(|window| window.document()?.get_element_by_id("logarium-files"));
     Ok(docs::render(name, &text, if packed.is_some() { Pictures::Described } else { Pictures::Shown }))

@@ -1,27 +1,28 @@
-//! The embed builder: pick, lock, preview and copy. The preview is the real custom element.
-//!
-//! Reading order: [`choices`] (what was picked), then the form below.
+//! `#/embed`: the figure editor, or the builder that embeds a lesson. Both preview with the real custom element.
 
 use std::cell::Cell;
 use std::rc::Rc;
 
 use course::Index;
+use editor::{Editor, Snippet};
 use embedding::choices::{self, Choices, LOCKS, Offered, PANELS};
+use embedding::draft;
 use engine::InputError;
 use player::Sandbox;
 use playground::embed::Embed;
 use wasm_bindgen::JsCast;
 use yew::virtual_dom::VTag;
 use yew::{
-    AttrValue, Callback, Html, NodeRef, Properties, TargetCast, UseStateHandle, component, hook, html, use_effect_with,
+    AttrValue, Callback, Html, NodeRef, TargetCast, UseStateHandle, component, hook, html, use_effect_with,
     use_node_ref, use_state,
 };
 
 use super::lesson;
 use crate::loading::opening;
 use crate::ui::controls::{Choice, Segments, Select, TextField, copy};
-use crate::ui::router::{AddressBar, Location};
-use crate::ui::share;
+use crate::ui::export::FigureDownloads;
+use crate::ui::router::{AddressBar, Location, Route};
+use crate::ui::{share, store, unsaved};
 
 /// The controls that a lesson offers, or why it cannot be opened; none while it loads.
 type Offer = Option<Result<Rc<[Offered]>, AttrValue>>;
@@ -59,13 +60,30 @@ impl Draft {
 
 #[component]
 pub fn EmbedPage() -> Html {
+    use_effect_with((), |()| want_widget());
+    let location = use_state(Location::current);
+    if !draft::opens_editor(&location) {
+        return html! { <Builder /> };
+    }
+    let stored = draft::Draft::new(store::get("figure"), store::get("earlier-figure"));
+    let onsave = |draft::Draft { text, earlier }| {
+        let result = store::set("earlier-figure", earlier.as_deref()).and_then(|()| store::set("figure", Some(&text)));
+        unsaved::report(unsaved::Work::Figure, result);
+        // A reload must open the draft, and not the link that it began as.
+        Location::current().option("figure").into_iter().for_each(|_| Location::new(Route::Embed).replace());
+    };
+    let downloads = |(text, disabled): (AttrValue, bool)| html! { <FigureDownloads {text} {disabled} /> };
+    html! { <Editor {stored} linked={draft::linked(&location)} href={share::href()} {onsave} clipboard={clipboard()} {downloads} /> }
+}
+
+#[component]
+fn Builder() -> Html {
     let index = use_state(|| None::<Result<Rc<Index>, AttrValue>>);
     let widget_box = use_node_ref();
     let choices = use_state(|| Choices::of(&Location::current()));
     {
         let index = index.clone();
         use_effect_with((), move |()| {
-            want_widget();
             wasm_bindgen_futures::spawn_local(async move {
                 index.set(Some(lesson::index().await.map(Rc::new).map_err(|error| error.to_string().into())));
             });
@@ -83,7 +101,7 @@ pub fn EmbedPage() -> Html {
     html! {
         <div class="embed-page">
             <h1 class="page-title">{ "Embed" }</h1>
-            <p class="lead">{ "Pick what your readers see and what they may change. The preview is the widget itself, in a column of 640 pixels." }</p>
+            <p class="lead">{ "Pick what your readers see and what they may change. The preview is the widget itself, in a column of 640 pixels. You can also " }<a href="#/embed">{ "make a figure of your own" }</a>{ "." }</p>
             <div class="embed-builder">
                 { match &*index {
                     None => html! { <p class="loading-line" role="status">{ "Loading the list of lessons …" }</p> },
@@ -100,7 +118,7 @@ pub fn EmbedPage() -> Html {
                     }
                 </section>
             </div>
-            { for snippets(&current, title).into_iter().map(|(title, text)| html! { <Snippet key={title} {title} {text} /> }) }
+            { for snippets(&current, title).into_iter().map(|(title, text)| html! { <Snippet key={title} {title} {text} clipboard={clipboard()} /> }) }
             <p class="embed-docs">
                 { "Read the " }<a href="#/docs/hosts">{ "guide for your course host" }</a>
                 { ", look up " }<a href="#/docs/embedding">{ "the widget's attributes and events" }</a>
@@ -142,8 +160,8 @@ async fn offered(slug: &str) -> Result<Rc<[Offered]>, InputError> {
     Ok(choices::offered(controls).into())
 }
 
-/// The element is loaded when this page asks for it; `main.js` listens.
-fn want_widget() {
+/// The element is loaded when a page asks for it; `main.js` listens.
+pub(super) fn want_widget() {
     let root =
         web_sys::window().and_then(|window| window.document()).and_then(|document| document.get_element_by_id("app"));
     if let (Some(root), Ok(event)) = (root, web_sys::Event::new("logarium-define-widget")) {
@@ -169,7 +187,7 @@ fn link_of(preview: &NodeRef) -> Option<String> {
 }
 
 fn snippets(choices: &Choices, title: Option<&str>) -> [(&'static str, String); 4] {
-    let (embed, site) = (Embed(choices.attributes()), share::site_folder());
+    let (embed, site) = (Embed(choices.attributes()), embedding::site::folder(&share::href()));
     [
         ("Script tag", embed.element(&site)),
         (
@@ -181,35 +199,8 @@ fn snippets(choices: &Choices, title: Option<&str>) -> [(&'static str, String); 
     ]
 }
 
-#[derive(Clone, PartialEq, Properties)]
-struct SnippetProps {
-    title: &'static str,
-    text: String,
-}
-
-/// A text to copy.
-#[component]
-fn Snippet(props: &SnippetProps) -> Html {
-    let said = use_state(|| "");
-    let onclick = {
-        let (text, said) = (props.text.clone(), said.clone());
-        Callback::from(move |_| {
-            let said = said.clone();
-            copy(&text, move |done| {
-                said.set(if done { "Copied." } else { "The browser did not allow copying; select the text instead." })
-            });
-        })
-    };
-    html! {
-        <section class="snippet">
-            <div class="panel-head">
-                <h2>{ props.title }</h2>
-                <button class="button" {onclick}>{ "Copy" }</button>
-                <span role="status">{ *said }</span>
-            </div>
-            <pre tabindex="0">{ &props.text }</pre>
-        </section>
-    }
+fn clipboard() -> editor::Clipboard {
+    Callback::from(|(text, done): (String, Callback<bool>)| copy(&text, move |is_copied| done.emit(is_copied)))
 }
 
 /// Everything that can be picked.

@@ -85,9 +85,11 @@ parts! {
     shell: Shell = shell::start;
     home: (pages::CourseList, &'static Saving) = (course::list, &SAVING_CODE);
     widget: (&'static Widget, &'static KeysApi) = (&WIDGET_CODE, &KEYS_API);
+    figure: element::FigureWidget = element::FIGURE_CODE;
     simulator: &'static Simulator = &SIMULATOR;
     lesson_page: WithSimulator<&'static LessonPage> = (&SIMULATOR, &LESSON_PAGE);
     lesson_widget: WithSimulator<LessonWidget> = (&SIMULATOR, LESSON_WIDGET_CODE);
+    figure_player: WithSimulator<element::FigurePlayer> = (&SIMULATOR, element::FIGURE_PLAYER_CODE);
     parsers: WithSimulator<&'static Parsing> = (&SIMULATOR, &PARSING);
     console: WithSimulator<&'static Interpreter> = (&SIMULATOR, Interpreter::CODE);
     tools: WithSimulator<&'static Tools> = (&SIMULATOR, &TOOLS);

@@ -29,6 +29,7 @@ mod tabs;
 mod time_bar;
 mod track;
 mod tree;
+mod worker;
 
 pub use colors::tone_class;
 pub use legend::Legend;

@@ -277,7 +277,7 @@ impl Session {
     /// The frame on screen as an SVG document. It is empty while the view is loading.
     pub fn svg(&self, theme: picture::Theme) -> String {
         let picture = self.picture().or_else(|| self.apply(|player| player.picture(UNPAINTED)));
-        picture.map(|picture| picture::svg(&picture, theme)).unwrap_or_default()
+        picture.map(|picture| (super::tables::saving().svg)(&picture, theme)).unwrap_or_default()
     }
 
     /// Plays, from the start if the end was reached; or pauses.

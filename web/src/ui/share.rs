@@ -15,15 +15,12 @@ pub const REMEMBERED: &str = "play";
 /// The absolute URL of a link.
 pub fn absolute(link: &str) -> String {
     let hash = Location::new(Route::Shared(link.to_owned())).to_string();
-    let href = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
-    format!("{}{hash}", href.split('#').next().unwrap_or_default())
+    format!("{}{hash}", href().split('#').next().unwrap_or_default())
 }
 
-/// The URL of the folder that this page was loaded from, with a slash at its end.
-pub fn site_folder() -> String {
-    let href = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
-    let page = href.split(['#', '?']).next().unwrap_or_default();
-    format!("{}/", page.rsplit_once('/').map_or(page, |(folder, _)| folder))
+/// The URL of this page.
+pub fn href() -> String {
+    web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default()
 }
 
 /// Runs [`scrub_links`] if there is any link to look at. Reading one needs the simulator.

@@ -2,11 +2,12 @@
 
 use course::{Panel, Settings};
 use picture::{Picture, Theme};
+use saving::{Format, Request};
 use wasm_bindgen::JsValue;
 use yew::{AttrValue, Html};
 
 use super::drawer::SessionPanelProps;
-use super::export::save::{self, Format};
+use super::export::PAGE;
 use super::session::Session;
 use crate::loading::parts::{Task, tables};
 
@@ -21,8 +22,8 @@ pub struct Saving {
 }
 
 pub(crate) static SAVING_CODE: Saving = Saving {
-    svg: picture::svg,
-    save: |name, document, format| Box::pin(async move { save::save(&name, &document, format).await }),
+    svg: |picture, theme| picture::svg(&player::without_controls(picture.clone()), theme),
+    save: |name, document, format| Box::pin(async move { saving::save(&PAGE, &name, &document, format).await }),
 };
 
 /// The panels around a figure. They come with `Part::Tools`.
@@ -31,6 +32,8 @@ pub struct Panels {
     pub differences: fn(&Session) -> Html,
     /// How the last record got its partition.
     pub strip: fn(&Session) -> Html,
+    /// Saves a figure or a GIF, and shows the progress.
+    pub download: fn(Request) -> Html,
     /// The content of a drawer.
     pub session_panel: fn(SessionPanelProps) -> Html,
     /// A panel that a lesson opens.

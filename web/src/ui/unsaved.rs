@@ -19,6 +19,8 @@ pub enum Work {
     Run,
     /// The lesson that is being recorded.
     Recording,
+    /// The text in the figure editor.
+    Figure,
 }
 
 struct Failure {
@@ -58,6 +60,7 @@ impl Failure {
         let (subject, advice) = match self.work {
             Work::Theme => ("Your theme", ""),
             Work::Progress => ("Your progress", ""),
+            Work::Figure => ("This figure", " To keep it, press Share."),
             Work::Run => ("This run", " To keep it, press Share."),
             Work::Recording => ("The recording", " To keep it, save the lesson file before you leave the playground."),
         };

@@ -20,9 +20,10 @@ pub fn title(model: &Model<'_>, models: &[Model<'_>]) -> String {
         choices.find(|(name, value)| models.iter().any(|other| other.run.scenario.choices.get(*name) != Some(value)));
     match choice {
         _ if models.len() == 1 => model.input.subject.label(model.name).to_owned(),
+        _ if model.side < model.input.subject.titles.len() => model.input.subject.titles[model.side].clone(),
         _ if models.iter().any(|other| library(other) != library(model)) => library(model).to_owned(),
         Some((name, value)) => format!("{name}: {value}"),
-        None => viewkit::titles::of(model.input.runs, "").swap_remove(model.side).name,
+        None => viewkit::titles::of(model.input, "").swap_remove(model.side).name,
     }
 }
 

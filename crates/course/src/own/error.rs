@@ -13,12 +13,14 @@ pub struct FileError {
     pub line: Option<usize>,
     /// The message, the suggested fix and the path of the field.
     pub cause: Box<InputError>,
+    /// Further mistakes that the same reading has found.
+    pub others: Vec<FileError>,
 }
 
 impl FileError {
     /// An error about the whole file.
     pub fn new(file: &str, cause: InputError) -> FileError {
-        FileError { file: file.to_owned(), line: None, cause: Box::new(cause) }
+        FileError { file: file.to_owned(), line: None, cause: Box::new(cause), others: Vec::new() }
     }
 
     fn place(&self) -> String {

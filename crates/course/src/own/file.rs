@@ -20,6 +20,7 @@ pub struct LessonFile {
     /// The lesson's heading.
     pub title: String,
     /// The cluster, topics and clients at time 0, with the fields of a scenario file. Its `name` is optional here.
+    /// A string is figure text, or the name of a shipped scenario.
     #[serde(default)]
     pub scenario: Option<Scenario>,
     /// The steps, in order. A lesson has either these or acts.
@@ -67,7 +68,7 @@ pub struct LessonFile {
     /// The lesson's name in the widget's events. By default it is made from the title.
     #[serde(default)]
     pub slug: String,
-    /// The group of a shipped lesson. It has no effect in your own file.
+    /// The group of a shipped lesson. In your own file it marks a copy of one, which keeps its layout in a widget.
     #[serde(default)]
     pub group: String,
     /// The languages of the code panel, in order of preference.

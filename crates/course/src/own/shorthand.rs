@@ -7,12 +7,15 @@ use crate::lenient;
 /// The name of a scenario that has none.
 const SCENARIO_NAME: &str = "my-scenario";
 
-/// Prepares a lesson. If `scenario` is the name of a shipped scenario, it is removed and returned.
+/// Prepares a lesson. If `scenario` is a string, it is removed and returned.
 pub(super) fn lesson(tree: &mut Value) -> Option<String> {
     let fields = tree.as_object_mut()?;
     // Editors find the schema of a JSON file by this field.
     fields.remove("$schema");
     items(fields, "step").for_each(step);
+    for control in items(fields, "control") {
+        control.get_mut("choices").and_then(Value::as_array_mut).into_iter().flatten().for_each(choice);
+    }
     for act in items(fields, "act") {
         items(act, "step").for_each(step);
     }
@@ -45,6 +48,14 @@ fn step(step: &mut Map<String, Value>) {
             Value::Array(choices) => choices.iter_mut().for_each(as_text),
             other => as_text(other),
         }
+    }
+}
+
+/// `3` and `{ value = 3 }`.
+fn choice(choice: &mut Value) {
+    match lenient::text_of(choice) {
+        Some(value) => *choice = serde_json::json!({ "value": value }),
+        None => choice.get_mut("value").into_iter().for_each(as_text),
     }
 }
 

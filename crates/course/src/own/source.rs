@@ -101,11 +101,14 @@ impl Source {
         let name = message.split('`').nth(1).unwrap_or_default();
         if message.starts_with("unknown variant") && field.starts_with("commands[") {
             cause.message = format!("There is no command \"{name}\".");
+            if !cause.hint.starts_with("Did") {
+                cause.hint += " See docs/scenarios.md for the others.";
+            }
         } else if message.starts_with("unknown field") && !cause.hint.starts_with("Did") {
             if let Some(hint) = misplaced(name, &refused.path) {
                 cause.hint = hint;
             }
-        } else if message.starts_with("missing field") {
+        } else if message.starts_with("missing field") && cause.hint.is_empty() {
             cause.hint = format!("Add {name} = ... here.");
         } else if cause.hint.is_empty() {
             cause.hint = expected(message, field);

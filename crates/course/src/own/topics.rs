@@ -21,9 +21,9 @@ struct Topics<'a> {
     configures_creation: bool,
 }
 
-/// One error for each undeclared topic in the tree of a file, at its first use.
-pub(super) fn undeclared(tree: &Value) -> Vec<InputError> {
-    let mut topics = Topics::default();
+/// One error for each undeclared topic in the tree of a file, at its first use. `declared` are those of figure text.
+pub(super) fn undeclared<'a>(tree: &'a Value, declared: Vec<&'a str>) -> Vec<InputError> {
+    let mut topics = Topics { declared, ..Topics::default() };
     topics.visit(tree, "");
     let Topics { declared, used, console_lines, configures_creation } = topics;
     if configures_creation {

@@ -42,9 +42,12 @@ pub(super) fn side(text: &str) -> Result<Side, InputError> {
     let (kind, rest) = name.split_once('.').map_or((name, ""), |(kind, _)| (kind, ".NAME"));
     let comparable = || NAMES.into_iter().filter(|known| !matches!(*known, "compare" | "grow"));
     if !comparable().any(|known| known == name || known.strip_prefix(kind) == Some(rest)) {
-        return Err(wrong("compare", name, "something that can be compared").hint(suggest::hint(name, comparable())));
+        return Err(
+            wrong("compare", name, "something that can be compared").hint(suggest::full_hint(name, comparable()))
+        );
     }
     let read = |value: &str| match kind {
+        "client" if split.is_none() => client("compare", value).map_err(|error| without_name(value, error)),
         "client" => client("compare", value),
         "partitions" => Ok(count("compare", value)?.to_string()),
         "seed" => Ok(number("compare", value, 0, SEED_MAX)?.to_string()),
@@ -55,4 +58,21 @@ pub(super) fn side(text: &str) -> Result<Side, InputError> {
         return Err(wrong("compare", list, "one value, or two with a plus sign between them"));
     }
     Ok(Side { name: name.to_owned(), values })
+}
+
+/// The error for a value that is no client, and so probably belongs to another setting.
+fn without_name(value: &str, as_client: InputError) -> InputError {
+    let lower = value.to_ascii_lowercase();
+    let is_meant = |known: &str| known.replace('-', "") == lower.trim_end_matches("assignor").replace('-', "");
+    let meant = variation::SWITCHES
+        .iter()
+        .find_map(|switch| Some((switch.name, switch.values.iter().find(|(known, _)| is_meant(known))?.0)));
+    match meant {
+        Some((name, known)) => wrong("compare", value, "a comparison").hint(format!("Write \"{name}={known}\".")),
+        None if as_client.hint.starts_with("Did") => as_client,
+        None => {
+            let hint = format!("{} To compare another setting, write NAME=VALUE.", as_client.hint);
+            as_client.hint(hint)
+        }
+    }
 }

@@ -312,7 +312,7 @@ pub(crate) fn is_config(name: &str) -> bool {
 
 fn unknown(name: &str) -> InputError {
     InputError::new("settings.unknown", format!("\"{}\" is not a setting.", short(name)))
-        .hint(suggest::hint(name, NAMES))
+        .hint(suggest::full_hint(name, NAMES))
         .at(short(name))
 }
 

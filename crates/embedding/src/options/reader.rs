@@ -11,6 +11,8 @@ use super::{SETTINGS, Source, Steps, ToNumber};
 
 /// Bounds of the attribute `speed`, in thousandths.
 const SPEED: std::ops::RangeInclusive<f64> = 100.0..=100_000.0;
+/// Besides the settings.
+const NOT_FOR_FIGURES: &str = "lesson scenario link practice lesson-act step view focus layers topic panels lock";
 
 /// Reads one attribute at a time, and collects what is wrong.
 pub struct Reader<'a> {
@@ -36,13 +38,26 @@ impl Reader<'_> {
         Some(id)
     }
 
+    /// Figure text wins over every attribute that says what to show.
+    pub fn figure(&mut self) -> Option<String> {
+        // Not trimmed, so that lines and columns are those that the author sees.
+        let text = self.text("figure").and(self.attributes.get("figure"))?.clone();
+        for name in NOT_FOR_FIGURES.split(' ').chain(SETTINGS) {
+            if self.text(name).is_some() {
+                let message = format!("The {name} attribute does not apply to a figure.");
+                self.refuse(name, message, "Remove it. The figure's text says what to show.".to_owned());
+            }
+        }
+        Some(text)
+    }
+
     fn refuse(&mut self, attribute: &'static str, message: String, hint: String) {
         let error = InputError::new("widget.attribute", message).at(attribute).hint(hint);
         self.problems.push(error);
     }
 
     /// `file` has one character for each byte. Neither it nor `file-name` is an attribute of the element.
-    fn file(&self, resume: Option<String>) -> Option<Source> {
+    pub fn file(&self, resume: Option<String>) -> Option<Source> {
         let bytes = self.attributes.get("file")?.chars().map(|byte| byte as u8).collect();
         Some(Source::File { name: self.text("file-name")?, bytes, resume })
     }
@@ -68,7 +83,7 @@ impl Reader<'_> {
             0 => self.refuse(
                 "lesson",
                 "This widget has nothing to show.".to_string(),
-                "Add a lesson, src, scenario, link or practice attribute, or set view to keys, transaction or group."
+                "Add a figure, lesson, src, scenario, link or practice attribute, or set view to keys, transaction or group."
                     .to_string(),
             ),
             1 => {}
@@ -202,7 +217,7 @@ impl Reader<'_> {
         let text = self.attributes.get(attribute)?.clone();
         let mut words = BTreeSet::new();
         for word in text.split([' ', ',', '\n', '\t']).filter(|word| !word.is_empty()) {
-            if known.contains(&word) {
+            if known.contains(&word) || (matches!(attribute, "controls" | "lock") && is_full_setting(word)) {
                 words.insert(word.to_string());
                 continue;
             }
@@ -211,6 +226,12 @@ impl Reader<'_> {
         }
         Some(words)
     }
+}
+
+/// Whether a word is a setting with a dot in its name, such as `producer.acks`.
+fn is_full_setting(word: &str) -> bool {
+    let is_kind = |kind: &str| word.len() > kind.len() && word.starts_with(kind);
+    Settings::NAMES.iter().any(|name| name.strip_suffix("NAME").map_or(*name == word, is_kind))
 }
 
 /// The link itself, also if a whole address was pasted.

@@ -7,7 +7,7 @@ use engine::Duration;
 use crate::{assert_hold, compile};
 
 pub fn twelve() -> Vec<&'static str> {
-    include_str!("twelve.txt").split("\n\n").collect()
+    figure::EXAMPLES.split("\n\n").collect()
 }
 
 pub fn documented() -> Vec<&'static str> {

@@ -8,7 +8,7 @@
 use std::rc::Rc;
 
 use picture::{Action, Area, Control, Face, Item, Part, Picture, Size, Swatch, Tone, font, point, text};
-use viewkit::{Input, Outcome, titles};
+use viewkit::{Input, Outcome, Severity, titles};
 
 use super::arrangement::Grid;
 use super::layout::{ADD_WIDTH, Layout};
@@ -25,7 +25,7 @@ const LISTED_MAX: usize = 4;
 /// The run, the group and the title of each lane.
 fn choose<'a>(input: &Input<'a>, group: &'a str) -> Vec<(usize, &'a str, String)> {
     if input.runs.len() > 1 {
-        let titles = titles::of(input.runs, group).into_iter().enumerate();
+        let titles = titles::of(input, group).into_iter().enumerate();
         return titles.map(|(run, title)| (run, group, title.name)).collect();
     }
     let Some(topic) = input.subject.focus.as_deref() else { return Vec::new() };
@@ -71,12 +71,27 @@ pub fn draw<'a>(input: &Input<'a>, group: &'a str) -> Option<(Picture, Outcome)>
     let costs: Vec<_> = names.iter().copied().zip(costs).collect();
     let measured =
         Measure::chosen(input.subject).map(|measure| super::outcome::with_state(measure.outcome(&costs), &worst));
-    Some((picture, super::outcome::with_harm(input.run(), measured.unwrap_or(worst))))
+    // A figure has no text that would say how its healthy runs differ.
+    let uneven = models.iter().zip(&input.subject.titles).find_map(|(model, title)| uneven(model, title));
+    let stated = measured.or(uneven.filter(|_| worst.severity == Severity::Good));
+    Some((picture, super::outcome::with_harm(input.run(), stated.unwrap_or(worst))))
+}
+
+/// The outcome of a run in which one member has at least two partitions more than another.
+fn uneven(model: &Model<'_>, title: &str) -> Option<Outcome> {
+    let counts = model.members.iter().filter(|member| member.record.is_some()).map(|member| member.held.len());
+    let (most, least) = (counts.clone().max()?, counts.min()?);
+    (most > least + 1).then(|| {
+        Outcome::warning(format!("{title}: one consumer has {most} partitions, another {least}"))
+            .or(format!("{title}: an uneven split"))
+            .or("One split is uneven")
+    })
 }
 
 /// The clock, the button that adds a member, and a countdown or a key to the tiles.
 fn add_footer(picture: &mut Picture, input: &Input<'_>, models: &[Model<'_>], line: Area) {
-    let mut line = rows::add_clock(picture, input.now, line);
+    let is_still = input.subject.option(super::STILL) == Some("true");
+    let mut line = if is_still { line } else { rows::add_clock(picture, input.now, line) };
     if input.runs.len() > 1 && input.subject.may_adjust("commands") {
         let (button, rest) = line.split_right(if input.size.is_narrow() { 32.0 } else { ADD_WIDTH }, 6.0);
         menu::add_button(picture, &models[0], button);

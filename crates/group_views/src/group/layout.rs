@@ -95,7 +95,13 @@ impl Layout {
             tile_max,
             ..Layout::default()
         };
-        let zone = if is_narrow { layout.split_narrow(body) } else { layout.split_wide(body, size, count) };
+        let has_transit =
+            has_badge || model.input.subject.option(super::STILL) != Some("true") || !model.unowned().is_empty();
+        let zone = if is_narrow {
+            layout.split_narrow(body, has_transit)
+        } else {
+            layout.split_wide(body, size, count, has_transit)
+        };
         let demand = Demand { zone, count, capacity: model.capacity(), tile_max, is_narrow, has_buttons };
         let tile_count = if model.ledger.is_shared { count * demand.capacity } else { model.ledger.rows.len() };
         if let Some((cards, has_tiles)) = demand.arrange(tile_count + count <= ITEMS_MAX) {
@@ -105,9 +111,9 @@ impl Layout {
     }
 
     /// Places what surrounds the cards on a phone, and returns the room for them.
-    fn split_narrow(&mut self, body: Area) -> Area {
+    fn split_narrow(&mut self, body: Area, has_transit: bool) -> Area {
         let (line, rest) = body.split_bottom(26.0, 4.0);
-        let (transit, rest) = rest.split_right(TRANSIT_WIDTH, 0.0);
+        let (transit, rest) = rest.split_right(if has_transit { TRANSIT_WIDTH } else { 0.0 }, 0.0);
         let (barrier, zone) = rest.split_right(8.0, 0.0);
         (self.transit, self.barrier, self.hub) = (transit, barrier, self.header);
         (self.add, self.waits) = line.split_left(if self.has_buttons { ADD_WIDTH } else { 0.0 }, 6.0);
@@ -119,9 +125,9 @@ impl Layout {
     }
 
     /// The same in a wide picture.
-    fn split_wide(&mut self, body: Area, size: Size, count: usize) -> Area {
-        let (transit, rest) =
-            body.split_top((size.height * if self.has_badge { 0.09 } else { 0.12 }).clamp(34.0, 100.0), 0.0);
+    fn split_wide(&mut self, body: Area, size: Size, count: usize, has_transit: bool) -> Area {
+        let height = (size.height * if self.has_badge { 0.09 } else { 0.12 }).clamp(34.0, 100.0);
+        let (transit, rest) = body.split_top(if has_transit { height } else { 0.0 }, 0.0);
         let (barrier, mut zone) = rest.split_top(26.0, 0.0);
         (self.transit, self.barrier, self.waits) = (transit, barrier, barrier);
         if self.has_buttons {

@@ -57,7 +57,7 @@ impl<'a> Side<'a> {
             let title = Title { name: input.subject.label(&title.name).to_owned(), ..title };
             Side { number: index + 1, title, ledger, pins, periods, total }
         };
-        titles::of(input.runs, models[0].roster.group).into_iter().enumerate().map(side).collect()
+        titles::of(input, models[0].roster.group).into_iter().enumerate().map(side).collect()
     }
 }
 

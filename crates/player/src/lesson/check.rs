@@ -4,9 +4,11 @@ mod text;
 
 use course::own::{MISSPELLED_TOPIC, missing_coordinators};
 use course::{FileError, OwnLesson, Step};
+use engine::order::Order;
 use engine::{Event, EventKind, InputError, KafkaError, Time};
 use serde::Serialize;
 
+use super::figure_text::read_own;
 use super::opening::Opening;
 use super::own::Shipped;
 use super::runner::{LessonEvent, LessonRunner};
@@ -62,14 +64,18 @@ fn finding(severity: Severity, field: &str, message: impl Into<String>, hint: im
 /// Reads a file and plays it. `name` is the file's.
 pub fn check_lesson(name: &str, bytes: &[u8], shipped: Shipped<'_>) -> LessonReport {
     let mut report = LessonReport::default();
-    let opened = OwnLesson::read(name, bytes).and_then(|own| {
+    let opened = read_own(name, bytes).and_then(|own| {
         report.title = own.title().map(str::to_owned);
         Ok((Opening::of_own(&own, shipped)?, own))
     });
     match opened {
         Ok((opening, own)) => return check_opened(&own, &opening),
-        Err(error) => report.add(Severity::Error, error),
+        Err(mut first) => {
+            let others = std::mem::take(&mut first.others);
+            [first].into_iter().chain(others).for_each(|error| report.add(Severity::Error, error));
+        }
     }
+    report.problems.order_by(|one, other| one.line.cmp(&other.line));
     report
 }
 

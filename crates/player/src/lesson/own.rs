@@ -57,7 +57,15 @@ impl Opening {
     ///
     /// # Errors
     /// There is no such step, a step on the way is refused, or the time is too late.
-    pub fn still(mut self, at: Option<Time>) -> Result<Player, InputError> {
+    pub fn still(self, at: Option<Time>) -> Result<Player, InputError> {
+        let player = self.paused(at)?;
+        // A still picture needs no room for what later steps add.
+        player.viewport().set_rehearsal(None);
+        Ok(player)
+    }
+
+    /// [`Opening::still`] with the lesson's time bar, for a [`crate::Film`].
+    pub fn paused(mut self, at: Option<Time>) -> Result<Player, InputError> {
         let (act, _) = self.find(None, self.step.as_deref())?;
         if let Some(at) = at {
             check_length(self.script(act, &self.settings)?.scenario, at).map_err(|error| error.at("options.at"))?;
@@ -71,8 +79,6 @@ impl Opening {
         {
             return Err(InputError::new("lesson.step", format!("The step \"{}\" fails: {refusal}", step.id)));
         }
-        // A still picture needs no room for what later steps add.
-        player.viewport().set_rehearsal(None);
         if let Some(at) = at.or(runner.step().is_none().then(|| player.runs.horizon())) {
             player.seek(at);
         }
@@ -144,7 +150,7 @@ fn check_time(until: Time) -> Result<(), InputError> {
     Err(InputError::new("time.out_of_range", message).hint("Use an earlier time."))
 }
 
-fn check_length(scenario: &Scenario, until: Time) -> Result<(), InputError> {
+pub(crate) fn check_length(scenario: &Scenario, until: Time) -> Result<(), InputError> {
     check_time(until)?;
     let workloads = scenario.producers.iter().flat_map(|producer| &producer.workload);
     let records = workloads.fold(0, |sum: u64, workload| sum.saturating_add(records_until(workload, until)));

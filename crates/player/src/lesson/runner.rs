@@ -276,9 +276,7 @@ impl LessonRunner {
             }
         } else if !player.runs.has_reached(stop) {
             player.play_to(stop);
-        } else if start == stop
-            || self.step().and_then(|step| step.action.as_ref()).is_some_and(|action| action.instant)
-        {
+        } else if start == stop || self.place.1.is_some_and(|step| self.script().sets_scene(step)) {
             self.advance(player);
         } else {
             player.runs.go(start);

@@ -283,15 +283,20 @@ impl Script<'_> {
         Ok((player, taken))
     }
 
+    /// Whether a step only sets the scene. In a custom lesson, an instant step that no action follows is the result.
+    pub fn sets_scene(&self, index: usize) -> bool {
+        let steps = &self.act.steps[index..];
+        let is_last = steps[1..].iter().all(|step| step.action.is_none() && step.goal.is_none());
+        steps[0].action.as_ref().is_some_and(|action| action.instant) && !(is_last && self.lesson.is_custom())
+    }
+
     /// The start of a step's time bar, and the ends of the steps on it up to this one. What an instant step does to set
     /// the scene lies before the bar.
     pub fn bar(&self, step: Option<usize>, taken: &Taken) -> Vec<Position> {
         if let Some(attempt) = &taken.attempt {
             return vec![attempt.start, taken.stop];
         }
-        let is_instant =
-            step.and_then(|step| self.act.steps[step].action.as_ref()).is_some_and(|action| action.instant);
-        let start = [if is_instant { taken.stop } else { taken.start }];
+        let start = [if step.is_some_and(|step| self.sets_scene(step)) { taken.stop } else { taken.start }];
         [if taken.before.is_empty() { &start[..] } else { &taken.before }, &[taken.stop]].concat()
     }
 

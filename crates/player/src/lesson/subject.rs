@@ -154,6 +154,7 @@ impl LessonRunner {
         let is_true = self.has_ended(player) && self.mismatches(player).is_empty();
         Annotations {
             buttons: self.step().and_then(|step| step.buttons.as_ref()).or(self.act().buttons.as_ref()).cloned(),
+            is_read_only: false,
             hinted: self.goal.as_ref().and_then(|goal| goal.hinted.clone()),
             callout: self.bound.callout.clone().filter(|_| is_true),
         }

@@ -148,6 +148,11 @@ impl Player {
         self.prepared().still(position)
     }
 
+    /// The resting picture at a position and a size. It is empty until the view is loaded.
+    pub(crate) fn sketch(&self, position: Position, size: Size) -> Picture {
+        self.prepared().sketch(position, size).unwrap_or_default()
+    }
+
     /// Looks ahead and draws the present picture, with pauses. Otherwise the next call that needs them does it at once.
     pub async fn prepare(&mut self) {
         if let Some((extent, definition)) = self.missing_animation() {

@@ -7,6 +7,7 @@ mod buffer;
 mod cluster;
 mod detours;
 mod faults;
+mod figures;
 mod formats;
 mod goals;
 mod group;

@@ -1,13 +1,13 @@
 //! Writes a recording as a lesson file, and plays that file to check it.
 
 use course::{OwnLesson, Settings, Side};
-use engine::{Command, Duration, InputError, Scenario, Snapshot};
+use engine::{Duration, InputError, Scenario, Snapshot};
 use player::{LessonRunner, Opening, Player};
 use serde_json::{Map, Value, json};
 
 use super::plan::{Action, Plan};
 use super::{RecordedStep, Recording, text, toml};
-use crate::commands::SECTIONS;
+use crate::commands::title;
 
 /// The newest records of each partition that the check compares.
 const RECORDS_COMPARED: usize = 200;
@@ -81,12 +81,6 @@ fn action_fields(action: &Action) -> Map<String, Value> {
     }));
     fields.retain(|_, value| !value.is_null());
     fields
-}
-
-/// What the command picker calls a command.
-fn title(command: &Command) -> Option<&'static str> {
-    let json = json!(command);
-    SECTIONS.iter().flat_map(|(_, entries)| *entries).find(|entry| json["do"] == entry.command).map(|entry| entry.title)
 }
 
 /// An action with several commands gets a table of its own, because an inline table must fit on one line.

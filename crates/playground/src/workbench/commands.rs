@@ -8,6 +8,8 @@ use player::Player;
 
 use crate::recording::finish_instant;
 
+/// How long a recorded run goes on after its last key moment.
+const RESULT_SHOWN: Duration = Duration::from_secs(5);
 /// How long a restart waits for `close()`: its default timeout, and a second more.
 const CLOSE_WAIT: Duration = Duration::from_secs(31);
 /// The queue entries that this wait may take.
@@ -31,7 +33,16 @@ pub fn give(player: &mut Player, commands: &[Command], is_recording: bool) -> Re
         numbers.get_or_insert(number..number).end = number + 1;
     }
     player.play();
+    if is_recording {
+        pause_at_result(player);
+    }
     Ok(numbers.unwrap_or_default())
+}
+
+/// Idle time passes quickly, so a run that played on would reach its end while the author thinks about the caption.
+fn pause_at_result(player: &mut Player) {
+    let last = player.key_moments().iter().map(|moment| moment.time).fold(player.now(), Ord::max);
+    player.play_until((last + RESULT_SHOWN).min(player.runs.horizon()));
 }
 
 /// Lets simulated time pass until these commands have returned.

@@ -288,3 +288,43 @@ fn a_crash_in_the_middle_of_an_instant_gets_a_warning() {
     let warnings = page.bench.recording.export(&page.player, None).expect("it has steps").warnings;
     assert!(matches!(&warnings[..], [only] if only.starts_with("From step 2 on")), "{warnings:?}");
 }
+
+#[test]
+fn a_new_consumer_names_the_button_and_the_run_pauses_after_its_rebalance() {
+    let mut page = Page::example("online-shop");
+    page.player.set_view(View::Group);
+    let first = page.caption("Start", "");
+    let mut consumer = page.player.timeline(0).scenario().consumers[0].clone();
+    consumer.name = "newcomer".to_owned();
+    page.bench.give(&mut page.player, vec![Command::Consumer(consumer)], None).expect("it is valid");
+    let start = page.player.now();
+    while page.player.is_playing() {
+        page.player.tick(1_000_000);
+    }
+    assert!((5_001..20_000).contains(&page.player.now().since(start).0.div_ceil(1_000)), "{}", page.player.now());
+    let second = page.caption("One more", "Two\n\nparagraphs");
+    let (text, _) = page.check_export(&[first, second]);
+    assert!(text.contains("label = \"Start a consumer in a group\""), "{text}");
+
+    let snippet = playground::embed::inline_lesson("logarium/", &text);
+    assert!(snippet.lines().all(|line| !line.trim().is_empty()), "a blank line ends HTML in Markdown");
+    let inline = snippet.split_once("toml\">").and_then(|(_, rest)| rest.split_once("</script>")).unwrap().0;
+    assert_eq!(open(inline).0.lesson(), open(&text).0.lesson());
+}
+
+#[test]
+fn commands_with_the_same_verb_get_their_own_titles() {
+    for (fields, title) in [
+        ("do = 'consumer'\nname = 'c'\nassign = ['t']", "Start a consumer without a group"),
+        (
+            "do = 'consumer'\nname = 'c'\nsubscribe = ['t']\nconfigs = { 'group.id' = 'g', 'app.output.topic' = 'u' }",
+            "Start a consume-transform-produce application",
+        ),
+        ("do = 'set_workload'\nproducer = 'p'", "Stop a producer's workload"),
+        ("do = 'alter_configs'\ntopic = 't'", "Alter topic configs"),
+        ("do = 'alter_configs'\nbroker = 1", "Alter broker configs"),
+        ("do = 'alter_configs'\ndelete = ['clients/a/producer_byte_rate']", "Alter client quotas"),
+    ] {
+        assert_eq!(playground::commands::title(&course::read::toml(fields).expect(fields)), Some(title));
+    }
+}

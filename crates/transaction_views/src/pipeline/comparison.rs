@@ -20,7 +20,7 @@ pub fn stacked(input: &Input<'_>) -> Option<Picture> {
     let all: Vec<Vec<Application>> = input.runs.iter().map(Application::all).collect();
     let shown: Vec<&Application> =
         all.iter().map(|it| Application::focused(it, input.subject)).collect::<Option<_>>()?;
-    let titles = titles::of(input.runs, shown[0].group.as_deref().unwrap_or_default());
+    let titles = titles::of(input, shown[0].group.as_deref().unwrap_or_default());
     let mut picture = Picture::new(input.size);
     let controls = super::chooser(&all[0], shown[0]).into_iter().chain(header::details(input, super::LAYERS));
     let row = Area::new(20.0, 12.0, whole.width - 40.0, 30.0);

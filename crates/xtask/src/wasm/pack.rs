@@ -58,8 +58,21 @@ pub fn plan(folder: &Path) -> Result<Packs> {
     Ok(Packs(packs))
 }
 
-/// The pack for a module that these parts use. The earlier a part loads, the less it may get that it does not need.
+/// The pack for a module that these parts use. What figures need of another pack gets a file beside it, so that no
+/// other visit grows, and a figure does not load a large pack for a few functions.
 fn pack_name(users: &BTreeSet<&str>, bytes: u64) -> String {
+    let (figures, others): (BTreeSet<&str>, _) = users.iter().partition(|part| part.starts_with("figure"));
+    let name = pack_without_figures(&others, bytes);
+    match (figures.first().copied(), name.as_str()) {
+        (None, _) | (_, "shell" | "widget" | "shell-widget") | (Some("figure_player"), "simulator") => name,
+        (Some(first), "tools") => first.to_owned(),
+        (_, "simulator") => "figure-shared".to_owned(),
+        (Some(first), _) => format!("{name}-{first}"),
+    }
+}
+
+/// The earlier a part loads, the less it may get that it does not need.
+fn pack_without_figures(users: &BTreeSet<&str>, bytes: u64) -> String {
     // `tools` needs nearly everything anyway.
     let others: Vec<&str> = users.iter().copied().filter(|part| *part != "tools").collect();
     // The home page's tabs load the simulator and one of these views, and no lesson.
@@ -109,6 +122,17 @@ mod tests {
         assert_eq!(name("cluster replication storage"), "views-shared");
         assert_eq!(name("shell simulator tools"), "shell");
         assert_eq!(name("shell widget simulator"), "shell-widget");
+    }
+
+    #[test]
+    fn a_figure_loads_only_its_share_of_other_packs() {
+        let name = |users: &'static str| pack_name(&users.split(' ').collect(), 1_000);
+        assert_eq!(name("figure figure_player tools"), "figure");
+        assert_eq!(name("figure_player tools"), "figure_player");
+        assert_eq!(name("figure figure_player simulator group topic"), "figure-shared");
+        assert_eq!(name("figure_player simulator group topic"), "simulator");
+        assert_eq!(name("figure console tools"), "console-figure");
+        assert_eq!(name("figure widget"), "widget");
     }
 
     #[test]

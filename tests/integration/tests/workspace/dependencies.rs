@@ -185,17 +185,29 @@ const RULES: &[Rule] = &[
     },
     Rule {
         package: "embedding",
-        ours: &["address", "course", "engine", "keymap", "player", "playground", "views"],
+        ours: &["address", "course", "engine", "figure", "keymap", "player", "playground", "secrets", "views"],
         third_party: Some(&[]),
+    },
+    Rule {
+        package: "editor",
+        ours: &["embedding", "figure", "player", "playground"],
+        third_party: Some(&["gloo-timers", "web-sys", "yew"]),
     },
     Rule { package: "address", ours: &[], third_party: Some(&[]) },
     Rule {
+        package: "saving",
+        ours: &["course", "engine", "picture", "player"],
+        third_party: Some(&["gif", "js-sys", "wasm-bindgen", "wasm-bindgen-futures", "web-sys", "yew"]),
+    },
+    Rule {
         package: "web",
         ours: &[
+            "saving",
             "figure",
             "variation",
             "audit",
             "address",
+            "editor",
             "embedding",
             "allocator",
             "partitioner",

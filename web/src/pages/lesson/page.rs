@@ -76,7 +76,7 @@ pub fn LessonView(props: &LessonViewProps) -> Html {
                 <div class="figure-bar"><ViewTabs session={session.clone()} {offered} /><Legend session={session.clone()} /></div>
                 <Figure session={session.clone()} {on_action} highlight={(*highlight).clone()}
                     strip=true label={title.clone()} />
-                <TimeBar session={session.clone()} page_keys=true {on_toggle_play} />
+                <TimeBar session={session.clone()} page_keys=true present=true {on_toggle_play} />
                 <Drawer guide={guide.clone()} state={drawer} />
             </section>
         </article>

@@ -8,7 +8,7 @@ use yew::{AttrValue, Callback, Html, Properties, component, html, use_mut_ref, u
 
 use crate::loading::opening::write_link;
 use crate::ui::controls::copy;
-use crate::ui::export::{Attributes, ExportMenu};
+use crate::ui::export::{Attributes, ExportMenu, run_of};
 use crate::ui::icons::Icon;
 use crate::ui::lesson::handle::{LessonHandle, use_lesson};
 use crate::ui::router::{Location, Route};
@@ -49,7 +49,11 @@ pub fn embed(guide: &LessonHandle) -> Callback<(), Attributes> {
 pub fn export_menu(guide: &LessonHandle) -> Html {
     let (session, name) = (guide.session().clone(), guide.read(|runner, _| runner.lesson().slug.clone()));
     let svg = Callback::from(move |theme| session.svg(theme));
-    html! { <ExportMenu {name} {svg} embed={embed(guide)} /> }
+    html! {
+        <ExportMenu {name} {svg} source={run_of(guide.session().clone())} embed={embed(guide)}>
+            <button type="button" data-present="">{ "Present" }</button>
+        </ExportMenu>
+    }
 }
 
 /// Keeps the crash card's link current: every few seconds while playing, and at once while paused.

@@ -11,7 +11,7 @@ use yew::{AttrValue, Callback, Html, component, html, use_callback};
 use super::files;
 use super::handle::{Playground, PlaygroundProps};
 use crate::ui::controls::{Choice, Select};
-use crate::ui::export::ExportMenu;
+use crate::ui::export::{ExportMenu, run_of};
 use crate::ui::icons::Icon;
 use crate::ui::session::{Rate, use_selector};
 
@@ -46,7 +46,7 @@ pub fn StatusLine(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     html! {
         <div class="play-status">
             <p role="status" title={line.clone()}>{ line }</p>
-            <ExportMenu {name} {svg} {embed} />
+            <ExportMenu {name} {svg} source={run_of(playground.session())} {embed} />
         </div>
     }
 }

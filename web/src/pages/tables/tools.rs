@@ -16,7 +16,7 @@ use crate::pages::size::SizePage;
 use crate::ui::drawer::SessionPanel;
 use crate::ui::panels::differences::Differences;
 use crate::ui::panels::strip::HashStrip;
-use crate::ui::router::{Location, Route};
+use crate::ui::router::{Location, Route, VISIT};
 use crate::ui::tables::Panels;
 
 /// Entry points to everything that a lesson does not need.
@@ -33,6 +33,7 @@ pub(crate) static PANELS: Panels = Panels {
     differences: |session| html! { <Differences session={session.clone()} /> },
     strip: |session| html! { <HashStrip session={session.clone()} /> },
     session_panel: |props| html! { <SessionPanel key={props.tab.name()} ..props.clone() /> },
+    download: |request| html! { <saving::Download page={&crate::ui::export::PAGE} {request} /> },
     lesson_panel,
 };
 
@@ -44,7 +45,7 @@ fn page(location: &Location) -> Html {
         Route::Keys => html! { <KeysPage /> },
         Route::Assign => html! { <AssignPage /> },
         Route::Size => html! { <SizePage /> },
-        Route::Embed => html! { <EmbedPage /> },
+        Route::Embed => html! { <EmbedPage key={VISIT.get()} /> },
         Route::Docs(page) => {
             html! { <DocsPage page={page.clone()} section={location.option("section").map(str::to_owned)} /> }
         }

@@ -4,38 +4,30 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use gloo_events::EventListener;
-use js_sys::{Array, Reflect};
+use js_sys::Array;
 use picture::{Mirror, Picture, Size, markup};
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Blob, BlobPropertyBag, CssStyleDeclaration, Element, HtmlCanvasElement, Url, Worker};
+use web_sys::{CssStyleDeclaration, Element, HtmlCanvasElement};
 
 use super::fonts;
+use super::worker::Channel;
 
-const WORKER: &str = include_str!("canvas_worker.js");
 /// A higher device pixel ratio costs memory with no visible gain.
 const PIXEL_RATIO_MAX: f64 = 3.0;
 
-/// A canvas just before an `<svg>`, and its worker. Both go when it is dropped.
+/// A canvas just before an `<svg>`. It is removed when it is dropped.
 pub struct Canvas {
     element: HtmlCanvasElement,
-    worker: Worker,
+    worker: Channel,
     mirror: Mirror,
     /// For each of the mirror's colors, the style of an element that is filled with it.
     probes: Vec<CssStyleDeclaration>,
     /// The colors last sent to the worker.
     colors: Vec<String>,
     scale: (Size, f64),
-    progress: Rc<Progress>,
-    is_shown: bool,
-    _listeners: [EventListener; 2],
-}
-
-#[derive(Default)]
-struct Progress {
     /// Changes of scale that the worker has not drawn yet.
-    pending: Cell<u32>,
-    has_failed: Cell<bool>,
+    pending: Rc<Cell<u32>>,
+    is_shown: bool,
 }
 
 impl Canvas {
@@ -49,24 +41,13 @@ impl Canvas {
         element.set_class_name("picture-canvas");
         element.set_attribute("aria-hidden", "true")?;
         let offscreen = element.transfer_control_to_offscreen()?;
-        let worker = start_worker()?;
-        let start = Array::of5(&"start".into(), &offscreen, &faces, &sans.into(), &mono.into());
-        worker.post_message_with_transfer(&start, &Array::of1(&offscreen))?;
+        let pending = Rc::new(Cell::new(0_u32));
+        let drawn = Rc::clone(&pending);
+        let worker = Channel::open(&offscreen, &faces, move || drawn.set(drawn.get().saturating_sub(1)))?;
+        worker.post("families", &Array::of2(&sans.into(), &mono.into()))?;
         svg.before_with_node_1(&element)?;
-        let progress = Rc::new(Progress::default());
-        let (drawn, failed) = (Rc::clone(&progress), Rc::clone(&progress));
-        let _listeners = [
-            EventListener::new(&worker, "message", move |event| {
-                if Reflect::get(event, &"data".into()).is_ok_and(|data| data == "no fonts") {
-                    drawn.has_failed.set(true);
-                } else {
-                    drawn.pending.set(drawn.pending.get().saturating_sub(1));
-                }
-            }),
-            EventListener::new(&worker, "error", move |_| failed.has_failed.set(true)),
-        ];
         let (mirror, probes, colors, scale) = Default::default();
-        Ok(Canvas { element, worker, mirror, probes, colors, scale, progress, is_shown: false, _listeners })
+        Ok(Canvas { element, worker, mirror, probes, colors, scale, pending, is_shown: false })
     }
 
     /// Catches up with the theme and the zoom. This makes the browser compute styles, so it is not for every frame.
@@ -80,26 +61,25 @@ impl Canvas {
         let density = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio());
         let ratio = ((zoom * density * 100.0).round() / 100.0).clamp(1.0, PIXEL_RATIO_MAX);
         if self.send_colors(0)? | (std::mem::replace(&mut self.scale, (size, ratio)) != (size, ratio)) {
-            self.progress.pending.set(self.progress.pending.get() + 1);
-            let message = Array::of4(&"scale".into(), &size.width.into(), &size.height.into(), &ratio.into());
-            self.worker.post_message(&message)?;
+            self.pending.set(self.pending.get() + 1);
+            self.worker.post("scale", &Array::of3(&size.width.into(), &size.height.into(), &ratio.into()))?;
         }
         Ok(())
     }
 
     /// Sends a picture to the worker. With resting pictures too, the canvas is up to date when a motion begins.
     pub fn send(&mut self, picture: &Picture) -> Result<(), JsValue> {
-        if self.progress.has_failed.get() {
+        if self.worker.has_failed() {
             return Err("the worker has failed".into());
         }
         let Some(changes) = self.mirror.changes(picture) else { return Ok(()) };
         self.add_probes()?;
-        self.worker.post_message(&Array::of2(&"changes".into(), &changes.into()))
+        self.worker.post("changes", &changes.into())
     }
 
     /// Shows the canvas in place of the SVG if that is wanted and it has been drawn at this size. Returns whether it is shown.
     pub fn reveal(&mut self, size: Size, is_wanted: bool) -> Result<bool, JsValue> {
-        let is_shown = is_wanted && self.progress.pending.get() == 0 && self.scale.0 == size;
+        let is_shown = is_wanted && self.pending.get() == 0 && self.scale.0 == size;
         if std::mem::replace(&mut self.is_shown, is_shown) != is_shown {
             self.element.toggle_attribute_with_force("data-shown", is_shown)?;
         }
@@ -127,27 +107,15 @@ impl Canvas {
         self.colors.truncate(first);
         self.colors.extend(colors);
         let list: Array = self.colors.iter().map(JsValue::from).collect();
-        self.worker.post_message(&Array::of2(&"colors".into(), &list))?;
+        self.worker.post("colors", &list)?;
         Ok(true)
     }
 }
 
 impl Drop for Canvas {
     fn drop(&mut self) {
-        self.worker.terminate();
         self.element.remove();
     }
-}
-
-/// From a blob, because a worker's script must have the page's origin and a widget's files need not.
-fn start_worker() -> Result<Worker, JsValue> {
-    let kind = BlobPropertyBag::new();
-    kind.set_type("text/javascript");
-    let script = Blob::new_with_str_sequence_and_options(&Array::of1(&WORKER.into()), &kind)?;
-    let url = Url::create_object_url_with_blob(&script)?;
-    let worker = Worker::new(&url);
-    Url::revoke_object_url(&url)?;
-    worker
 }
 
 fn computed(element: &Element) -> Result<CssStyleDeclaration, JsValue> {

@@ -1,5 +1,5 @@
 // @ts-check
-// The worker that draws a moving picture. It gets SVG elements from `picture::Mirror` and draws them as a browser would.
+// The worker that draws moving pictures. It gets SVG elements from `picture::Mirror` and draws them as a browser would.
 
 /**
  * @typedef {{ tag: string, fill?: number, stroke?: number, children?: Markup[] } & Record<string, string>} Markup
@@ -8,21 +8,31 @@
  * @typedef {{ transform: DOMMatrix, opacity: number, parts: Part[] }} Item
  * @typedef {[index: number, oldIndex: number, transform: string, opacity: number, parts: (Markup | null)[]]} Change
  * @typedef {[family: string, weight: string, url: string]} Font
- * @typedef {["start", OffscreenCanvas, Font[], string, string] | ["scale", number, number, number]
- *   | ["colors", string[]] | ["changes", string]} Message
+ * @typedef {[number, "fonts", Font[]] | [number, "open", OffscreenCanvas] | [number, "close", null]
+ *   | [number, "families" | "colors", string[]] | [number, "scale", number[]] | [number, "changes", string]} Message
  */
 
-/** @type {Context} */
-let context;
-/** @type {Item[]} */
-const items = [];
-/** @type {string[]} */
-let colors = [];
-let families = { sans: "", mono: "" };
-let scale = new DOMMatrix();
-/** Each "scale" message is answered once a frame has been drawn after it. */
-let answersOwed = 0;
-let isDrawingDue = false;
+/** One canvas and what is on it. */
+class Scene {
+  /** @type {Item[]} */
+  items = [];
+  /** @type {string[]} */
+  colors = [];
+  /** Sans and mono. @type {string[]} */
+  families = [];
+  scale = new DOMMatrix();
+  /** Each "scale" message is answered once a frame has been drawn after it. */
+  answersOwed = 0;
+  isDrawingDue = false;
+
+  /** @param {OffscreenCanvas} canvas */
+  constructor(canvas) {
+    this.context = /** @type {Context} */ (canvas.getContext("2d"));
+  }
+}
+
+/** @type {Map<number, Scene>} */
+const scenes = new Map();
 /** Messages wait here while the fonts load. @type {Promise<unknown>} */
 let queue = Promise.resolve();
 
@@ -33,25 +43,27 @@ addEventListener("message", ({ data }) => {
 addEventListener("unhandledrejection", ({ reason }) => reportError(reason));
 
 /** @param {Message} message */
-async function receive(message) {
-  if (message[0] === "start") return start(message[1], message[2], message[3], message[4]);
-  if (message[0] === "scale") {
-    const [, width, height, ratio] = message;
-    Object.assign(context.canvas, { width: Math.round(width * ratio), height: Math.round(height * ratio) });
-    scale = new DOMMatrix().scale(context.canvas.width / width, context.canvas.height / height);
-    answersOwed += 1;
+async function receive([id, kind, value]) {
+  if (kind === "fonts") return loadFonts(value);
+  if (kind === "open") scenes.set(id, new Scene(value));
+  if (kind === "close") scenes.delete(id);
+  const scene = scenes.get(id);
+  if (!scene) return;
+  if (kind === "scale") {
+    const [[width, height, ratio], { canvas }] = [value, scene.context];
+    Object.assign(canvas, { width: Math.round(width * ratio), height: Math.round(height * ratio) });
+    scene.scale = new DOMMatrix().scale(canvas.width / width, canvas.height / height);
+    scene.answersOwed += 1;
   }
-  if (message[0] === "colors") colors = message[1];
-  if (message[0] === "changes") change(JSON.parse(message[1]));
+  if (kind === "colors" || kind === "families") scene[kind] = value;
+  if (kind === "changes") change(scene, JSON.parse(value));
   // If drawing is slower than the page, the changes of several frames are drawn together.
-  if (!isDrawingDue) setTimeout(draw);
-  isDrawingDue = true;
+  if (!scene.isDrawingDue) setTimeout(() => draw(id, scene));
+  scene.isDrawingDue = true;
 }
 
-/** @param {OffscreenCanvas} canvas @param {Font[]} fonts @param {string} sans @param {string} mono */
-async function start(canvas, fonts, sans, mono) {
-  context = /** @type {Context} */ (canvas.getContext("2d"));
-  families = { sans, mono };
+/** @param {Font[]} fonts */
+async function loadFonts(fonts) {
   const loaded = /** @type {Set<FontFace>} */ (Reflect.get(globalThis, "fonts"));
   const faces = fonts.map(([family, weight, url]) => new FontFace(family, `url("${url}")`, { weight }));
   try {
@@ -62,18 +74,21 @@ async function start(canvas, fonts, sans, mono) {
   }
 }
 
-/** @param {[number, ...Change[]]} changes */
-function change([count, ...changes]) {
+/** @param {Scene} scene @param {[number, ...Change[]]} changes */
+function change(scene, [count, ...changes]) {
+  const { items } = scene;
   const before = [...items];
   items.length = count;
   for (const [index, oldIndex, transform, opacity, parts] of changes) {
     const old = before[oldIndex]?.parts;
-    items[index] = { transform: matrix(transform), opacity, parts: parts.map((markup, place) => (markup ? part(markup) : old[place])) };
+    items[index] = { transform: matrix(transform), opacity, parts: parts.map((markup, place) => (markup ? part(scene, markup) : old[place])) };
   }
 }
 
-function draw() {
-  isDrawingDue = false;
+/** @param {number} id @param {Scene} scene */
+function draw(id, scene) {
+  const { context, items, scale } = scene;
+  scene.isDrawingDue = false;
   context.resetTransform();
   context.clearRect(0, 0, context.canvas.width, context.canvas.height);
   Object.assign(context, { lineCap: "round", lineJoin: "round", textRendering: "geometricPrecision" });
@@ -81,7 +96,7 @@ function draw() {
     context.setTransform(scale.multiply(transform));
     for (const paint of parts) paint(context, opacity);
   }
-  for (; answersOwed > 0; answersOwed -= 1) postMessage("drawn");
+  for (; scene.answersOwed > 0; scene.answersOwed -= 1) postMessage(id);
 }
 
 /** An SVG `transform`. A worker's DOMMatrix cannot parse one. @param {string} transform */
@@ -96,9 +111,9 @@ function matrix(transform) {
   return result;
 }
 
-/** @param {Markup} markup @returns {Part} */
-function part(markup) {
-  const paint = markup.tag === "text" ? text(markup) : shape(markup);
+/** @param {Scene} scene @param {Markup} markup @returns {Part} */
+function part(scene, markup) {
+  const paint = markup.tag === "text" ? text(scene, markup) : shape(scene, markup);
   const ownOpacity = Number(markup.opacity ?? 1);
   return (context, opacity) => {
     context.globalAlpha = opacity * ownOpacity;
@@ -106,8 +121,8 @@ function part(markup) {
   };
 }
 
-/** @param {Markup} markup @returns {(context: Context) => void} */
-function shape(markup) {
+/** @param {Scene} scene @param {Markup} markup @returns {(context: Context) => void} */
+function shape(scene, markup) {
   const { tag, fill, stroke, transform } = markup;
   const path = new Path2D(markup.d);
   if (tag === "circle" && +markup.r > 0) path.arc(+markup.cx, +markup.cy, +markup.r, 0, 2 * Math.PI);
@@ -123,11 +138,11 @@ function shape(markup) {
       context.transform(own.a, own.b, own.c, own.d, own.e, own.f);
     }
     if (fill !== undefined) {
-      context.fillStyle = colors[fill];
+      context.fillStyle = scene.colors[fill];
       context.fill(path);
     }
     if (stroke !== undefined && width > 0) {
-      context.strokeStyle = colors[stroke];
+      context.strokeStyle = scene.colors[stroke];
       context.lineWidth = width;
       context.setLineDash(dashes);
       context.stroke(path);
@@ -136,12 +151,13 @@ function shape(markup) {
   };
 }
 
-/** @param {Markup} markup @returns {(context: Context) => void} */
-function text(markup) {
+/** @param {Scene} scene @param {Markup} markup @returns {(context: Context) => void} */
+function text(scene, markup) {
+  const { context, families: [sans, mono] } = scene;
   let width = 0;
   context.textRendering = "geometricPrecision";
   const spans = (markup.children ?? [markup]).map((span) => {
-    const font = `${span["font-weight"] ?? 400} ${span["font-size"]}px ${span.class === "mono" ? families.mono : families.sans}`;
+    const font = `${span["font-weight"] ?? 400} ${span["font-size"]}px ${span.class === "mono" ? mono : sans}`;
     const [content, offset] = [span.content ?? "", width];
     context.font = font;
     width += context.measureText(content).width;
@@ -151,7 +167,7 @@ function text(markup) {
   return (context) => {
     for (const { font, content, offset, fill } of spans) {
       context.font = font;
-      context.fillStyle = colors[fill];
+      context.fillStyle = scene.colors[fill];
       context.fillText(content, left + offset, +markup.y);
     }
   };

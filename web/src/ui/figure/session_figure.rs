@@ -46,7 +46,9 @@ pub fn Figure(props: &FigureProps) -> Html {
         let session = session.clone();
         (is_wanted && view == View::Cluster).then(|| lazy(Part::Tools, move || render(&session)))
     };
-    let above = panel(sides > 1, |session| (tables::panels().differences)(session));
+    let above = panel(sides > 1 && session.read(|player| player.subject().titles.is_empty()), |session| {
+        (tables::panels().differences)(session)
+    });
     let below = panel(props.strip, |session| (tables::panels().strip)(session));
     let props = props.clone();
     let picture = lazy(Part::View(view), move || html! { <SessionPicture ..props.clone() /> });

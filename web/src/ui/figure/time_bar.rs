@@ -50,6 +50,9 @@ pub struct TimeBarProps {
     /// Whether the shortcuts work on the whole page, not just inside the enclosing `.figure-card`.
     #[prop_or_default]
     pub page_keys: bool,
+    /// Whether it has the button that starts `web/widget/present.js`.
+    #[prop_or_default]
+    pub present: bool,
     /// Plays or pauses. Without it, the session does.
     #[prop_or_default]
     pub on_toggle_play: Option<Callback<()>>,
@@ -125,6 +128,9 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
             if parts.speed {
                 { speed_picker(session, status.speed) }
                 { for status.pace.map(|pace| pace_toggle(session, pace)) }
+            }
+            if props.present {
+                <button type="button" class="time-button time-present" data-present="" aria-label="Present" title="Present">{ icon("M2 3h12v8H2zM8 11v3M5 14h6") }</button>
             }
             if parts.help {
                 <button type="button" class="time-button time-help" aria-label="Keyboard shortcuts" title="Keyboard shortcuts (?)" onclick={move |_| help::open(&opened)}>{ "?" }</button>

@@ -80,7 +80,7 @@ fn Row(props: &RowProps) -> Html {
     html! {
         <div class={classes!("setting", is_hinted.then_some("hinted"))}>
             { field }
-            if !locked && is_client(&control.setting) { <LibraryPicker {onpick} /> }
+            if !locked && is_client(&control.setting) && !guide.read(|runner, _| runner.lesson().limits_choices(control)) { <LibraryPicker {onpick} /> }
             if let Some(error) = &*error { <p class="field-error" role="alert">{ error }</p> }
         </div>
     }

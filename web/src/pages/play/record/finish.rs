@@ -95,12 +95,13 @@ fn download(Export { title, text, warnings }: Export, outcome: UseStateSetter<Ou
 }
 
 fn copy_snippet(Export { text, warnings, .. }: Export, outcome: UseStateSetter<Outcome>) {
-    let snippet = inline_lesson(&share::site_folder(), &text);
+    let snippet = inline_lesson(&embedding::site::folder(&share::href()), &text);
     copy(&snippet.clone(), move |is_copied| {
         let sentence = match is_copied {
             true => "Copied. Paste it into the HTML of your page.",
             false => "The browser did not allow copying. Select the snippet below instead.",
         };
-        outcome.set(Outcome { sentence: sentence.to_owned(), warnings, snippet: Some(snippet) });
+        let sentence = format!("{sentence} {}", embedding::site::advice(&snippet));
+        outcome.set(Outcome { sentence, warnings, snippet: Some(snippet) });
     });
 }

@@ -1,0 +1,63 @@
+//! A lesson's scenario as figure text. The caller supplies the compiler, which depends on this crate.
+
+use std::collections::BTreeMap;
+
+use engine::{InputError, Scenario};
+
+use super::error::FileError;
+use super::source::Source;
+use crate::lesson::{Act, Headline};
+
+/// The code of the error for figure text that is read without a compiler.
+pub const NEEDS_COMPILER: &str = "lesson.figure_text";
+
+/// Problems with their lines in the figure text, from 1.
+pub type FigureProblems = Vec<(usize, InputError)>;
+pub type FigureCompiler = fn(&str) -> Result<FigureScenario, FigureProblems>;
+
+/// What a lesson takes from figure text.
+#[derive(Debug)]
+pub struct FigureScenario {
+    pub scenario: Scenario,
+    pub view: &'static str,
+    pub focus: Option<String>,
+    pub select: Option<String>,
+    pub layers: Option<Vec<String>>,
+    pub headline: Option<String>,
+    pub labels: BTreeMap<String, String>,
+    pub warnings: FigureProblems,
+}
+
+impl FigureScenario {
+    /// Fills in what an act leaves open. Only the labels apply in another view.
+    pub(super) fn frame(&self, act: &mut Act) {
+        for (name, label) in &self.labels {
+            act.labels.entry(name.clone()).or_insert_with(|| label.clone());
+        }
+        let view = act.view.get_or_insert_with(|| self.view.to_owned());
+        if view != self.view {
+            return;
+        }
+        let mut headlines = [Headline::Stopped, Headline::Moved, Headline::Unread].into_iter();
+        act.headline = act.headline.or(headlines.find(|it| Some(it.id()) == self.headline.as_deref()));
+        for step in act.steps.iter_mut().filter(|step| step.view.as_deref().is_none_or(|view| view == self.view)) {
+            step.focus = step.focus.take().or(act.focus.clone()).or(self.focus.clone());
+            step.layers = step.layers.take().or(act.layers.clone()).or(self.layers.clone());
+            step.select = step.select.take().or(self.select.clone());
+        }
+    }
+}
+
+/// Gives problems their lines in the file.
+pub(super) fn locate(source: &Source, problems: FigureProblems) -> Vec<FileError> {
+    let start = source.locate(InputError::new("lesson.invalid", "").at("scenario"));
+    let opening = start.line.and_then(|line| source.text().lines().nth(line - 1)).unwrap_or_default();
+    let after_quotes = opening.split_once("\"\"\"").or(opening.split_once("'''")).map(|(_, rest)| rest);
+    // TOML drops a line end right after the opening quotes.
+    let below = |line: usize| after_quotes.map_or(0, |rest| line.saturating_sub(usize::from(!rest.is_empty())));
+    let located = |(line, error): (usize, InputError)| FileError {
+        line: start.line.map(|first| first + below(line)),
+        ..FileError::new(&start.file, error.at("scenario"))
+    };
+    problems.into_iter().map(located).collect()
+}

@@ -1,0 +1,12 @@
+//! Plays figure text. A key map needs no simulation; any other figure is a [`FigureRun`] on a [`crate::Player`].
+
+mod height;
+mod keys;
+mod report;
+mod run;
+mod still;
+
+pub use keys::{key_map, key_map_height};
+pub use report::{FigureError, FigureProblem, FigureReport, text_of};
+pub use run::FigureRun;
+pub use still::{Still, check};

@@ -1,0 +1,26 @@
+//! A figure that is only a key map. Nothing here may reach the engine, which its widget does not download.
+
+use figure::Figure;
+use keymap::{Baseline, Controls, KeyMap};
+use picture::Size;
+
+use super::height::{self, HEIGHTS};
+use super::report::FigureError;
+
+/// The key map for these choices. Without a `vs`, it shows which keys have moved since the map `before`.
+///
+/// # Errors
+/// If the choices do not fit together.
+pub fn key_map(figure: &Figure, choices: &[usize], before: Option<&KeyMap>) -> Result<KeyMap, FigureError> {
+    let mut map = figure.key_map(choices)?;
+    map.controls = Controls { client: false, partitions: false, keys: false };
+    if let Some(before) = before.filter(|before| map.baseline.is_none() && before.mapping != map.mapping) {
+        map.baseline = Some(Baseline::Earlier(before.mapping));
+    }
+    Ok(map)
+}
+
+/// The height that a key map needs at a width.
+pub fn key_map_height(map: &KeyMap, width: f32) -> f32 {
+    height::lowest(&HEIGHTS, &mut |height| map.draw(Size::new(width, height)))
+}

@@ -1,0 +1,102 @@
+//! The frames of an animation for a file, at the pace of the screen and without controls.
+
+use std::rc::Rc;
+
+use course::slices::pause;
+use picture::{Picture, Size, tween};
+
+use crate::annotations::{Annotations, without_controls};
+use crate::player::Player;
+use crate::position::Position;
+use crate::terminal::Terminal;
+use crate::transport::Transport;
+
+const FRAME_MS: u32 = 80;
+/// How long the start of a run stays, and how long a result does.
+const START_MS: u32 = 600;
+const RESULT_MS: u32 = 2_000;
+/// A run with more frames plays faster.
+const FRAMES_MAX: usize = 300;
+/// The frames from one result to the next.
+const TWEEN_FRAMES: u32 = 14;
+
+/// Pictures of one size, each with the milliseconds that it stays.
+#[derive(Clone, Debug, Default)]
+pub struct Film(Vec<(Picture, u32)>);
+
+impl Film {
+    /// The size unless another is asked for.
+    pub const SIZE: Size = Size::new(800.0, 480.0);
+
+    pub fn frames(&self) -> &[(Picture, u32)] {
+        &self.0
+    }
+
+    /// Each result turns into the next.
+    pub fn through(results: &[Picture]) -> Film {
+        let mut film = Film::default();
+        for (index, result) in results.iter().enumerate() {
+            film.add(result.clone(), RESULT_MS);
+            let Some(next) = results.get(index + 1) else { break };
+            for frame in 1..TWEEN_FRAMES {
+                film.add(tween(result, next, frame as f32 / TWEEN_FRAMES as f32), FRAME_MS);
+            }
+        }
+        film
+    }
+
+    /// Plays the time bar up to the playhead, or to the end of the step that is playing. A playhead at the start
+    /// gives all that the time bar can reach.
+    pub async fn leading_to(mut player: Player, width: f32, height: Option<f32>) -> Film {
+        let mut end = player.transport.stop().unwrap_or(player.runs.position());
+        player.viewport().is_held = false;
+        player.prepare().await;
+        player.seek_progress(0.0);
+        if player.runs.has_reached(end) {
+            player.seek_progress(1.0);
+            end = player.runs.position();
+            player.seek_progress(0.0);
+        }
+        let needed = player.view().height_for_runs(player.sides(), Size::new(width, Film::SIZE.height));
+        Film::playing(player, end, Size::new(width, height.unwrap_or(needed))).await
+    }
+
+    /// Plays from the playhead to a position.
+    pub(crate) async fn playing(mut player: Player, end: Position, size: Size) -> Film {
+        (player.transport, player.terminal) = (Transport::default(), Terminal::default());
+        player.set_reduced_motion(false);
+        let annotations = Annotations { hinted: None, ..player.viewport().annotations().clone() };
+        player.viewport().set_annotations(Annotations { callout: None, ..annotations.clone() });
+        player.play_to(end);
+        player.prepare().await;
+        player.viewport().cut();
+        let (mut pictures, mut micros) = (Vec::new(), u64::from(FRAME_MS) * 1_000);
+        while player.is_playing() {
+            pictures.extend(player.picture(size));
+            player.tick(micros);
+            if pictures.len() == FRAMES_MAX {
+                (pictures, micros) = (pictures.into_iter().step_by(2).collect(), micros.saturating_mul(2));
+            }
+            pause().await;
+        }
+        let mut film = Film::default();
+        for (index, picture) in pictures.into_iter().enumerate() {
+            film.add(Rc::unwrap_or_clone(picture), if index == 0 { START_MS } else { FRAME_MS });
+        }
+        player.viewport().set_annotations(annotations);
+        film.add(player.sketch(end, size), RESULT_MS);
+        film
+    }
+
+    pub(crate) fn map(self, change: impl Fn(Picture) -> Picture) -> Film {
+        Film(self.0.into_iter().map(|(picture, millis)| (change(picture), millis)).collect())
+    }
+
+    fn add(&mut self, picture: Picture, millis: u32) {
+        let picture = without_controls(picture);
+        match self.0.last_mut() {
+            Some((last, stay)) if last.items == picture.items => *stay += millis,
+            _ => self.0.push((picture, millis)),
+        }
+    }
+}

@@ -1,0 +1,103 @@
+//! Figure text on a player: its result, replaying, switches, comparisons, its height and its still picture.
+
+use course::slices::at_once;
+use engine::Time;
+use picture::{Action, Size, Theme, check};
+use player::Player;
+use player::figures::{self, FigureRun, Still};
+
+use crate::support::{LAPTOP, frames};
+
+const JOIN: &str = "timeline from=5s\ntopic orders partitions=2 | 6\ngroup A,B\n8s B join";
+
+fn run(text: &str, choices: &[usize]) -> FigureRun {
+    FigureRun::new(&figure::parse(text).expect("valid text"), choices).expect("it compiles")
+}
+
+fn owned(player: &Player) -> Vec<usize> {
+    let snapshot = player.snapshot(0, 0);
+    snapshot.groups[0].members.iter().map(|member| member.assigned.len()).collect()
+}
+
+#[test]
+fn it_opens_on_its_result_and_replays_with_the_readers_choice() {
+    let mut player = at_once(run(JOIN, &[]).open());
+    assert_eq!((owned(&player), player.is_playing()), (vec![1, 1], false));
+    let chosen = run(JOIN, &[1]);
+    at_once(chosen.show(&mut player, true));
+    assert_eq!((owned(&player), player.progress()), (vec![3, 3], 1.0));
+    for _ in 0..2 {
+        chosen.play(&mut player);
+        assert_eq!((player.now(), owned(&player), player.progress()), (Time::from_millis(5_000), vec![6], 0.0));
+        assert!(frames(&mut player, LAPTOP).len() > 20);
+        assert_eq!((player.now(), owned(&player)), (chosen.end(), vec![3, 3]));
+    }
+}
+
+#[test]
+fn both_sides_are_drawn_at_any_width() {
+    let run = run("topic\ntopic t partitions=2 vs 3\np send t a,b", &[]);
+    let mut player = at_once(run.open());
+    for width in [638.0, 341.0] {
+        let picture = player.picture(Size::new(width, run.height(&player, width))).unwrap();
+        let [first, second] = ["run:0", "run:1"].map(|id| picture.item(id).unwrap());
+        assert_eq!(second.label.as_ref(), Some(&run.compiled.runs[1].title));
+        assert_eq!(second.bounds().y > first.bounds().bottom(), width < 600.0);
+        assert_eq!(check::flaws(&picture, &[]), []);
+    }
+}
+
+#[test]
+fn a_comparison_of_assignors_states_the_uneven_split() {
+    let headline = |partitions: u32| {
+        let text = format!("group\ntopic a,b partitions={partitions}\ngroup c1,c2 assignor=roundrobin vs range");
+        Still::new(&text, None, None).unwrap().picture(638.0, None).facts["outcome.headline"].clone()
+    };
+    assert_eq!(headline(3), "Range: one consumer has 4 partitions, another 2");
+    assert_eq!(headline(4), "All 8 partitions are being read");
+}
+
+#[test]
+fn a_reader_cannot_change_the_story() {
+    for view in views::View::ALL {
+        let mut player = at_once(run(&format!("{}\np send t a\ngroup c", view.id()), &[]).open());
+        let mut offers = player::offered(&player.picture(LAPTOP).unwrap());
+        offers.retain(|offer| matches!(offer.action, Action::Run(_) | Action::Insert(_)));
+        assert_eq!(offers, [], "{view:?}");
+    }
+}
+
+#[test]
+fn a_larger_figure_is_higher() {
+    let height = |partitions: u32| {
+        let text = format!("topic\ntopic t partitions={partitions}\np send t user-1..12");
+        Still::new(&text, None, None).unwrap().picture(638.0, None).size.height
+    };
+    assert!(height(2) <= 400.0 && height(2) < height(10), "{} and {}", height(2), height(10));
+}
+
+#[test]
+fn a_switch_in_a_key_map_shows_what_has_moved() {
+    let figure = figure::parse("keys cust-1..6\ntopic orders partitions=6 | 8").unwrap();
+    let before = figures::key_map(&figure, &[], None).unwrap();
+    let picture = figures::key_map(&figure, &[1], Some(&before)).unwrap().draw(LAPTOP);
+    assert_eq!((&*picture.facts["moved"], picture.controls.len()), ("5", 0));
+}
+
+#[test]
+fn a_still_has_the_caption_and_no_controls() {
+    let text = "storage find=52000\npartition orders-7 offset=60000 segments=41210\ncaption \"A <fetch>\"";
+    let picture = Still::new(text, None, None).unwrap().picture(700.0, Some(500.0));
+    assert_eq!((picture.size.height, picture.controls.len()), (500.0, 0));
+    assert!(picture::svg(&picture, Theme::Light).contains("A &lt;fetch"));
+    assert_eq!(check::flaws(&picture, &[]), []);
+}
+
+#[test]
+fn an_expectation_is_checked_against_the_picture() {
+    let lines = |count: u32| {
+        let report = figures::check(&format!("group\ntopic t partitions=2\ngroup a,b,c\nexpect imbalance={count}"));
+        Vec::from_iter(report.problems.iter().map(|problem| problem.line))
+    };
+    assert_eq!((lines(1), lines(2)), (vec![], vec![4]));
+}

@@ -1,0 +1,13 @@
+//! Saves pictures as SVG, PNG and GIF. Pictures come from `player`, and the browser or a script turns them into pixels.
+//!
+//! The home page uses [`save`] and [`theme`], so they must not reach the simulator or the GIF encoder.
+
+mod bitmap;
+mod download;
+mod encoder;
+mod file;
+mod palette;
+
+pub use bitmap::gif_by_script;
+pub use download::{Download, DownloadProps, Request, Source};
+pub use file::{Format, Page, save, theme};

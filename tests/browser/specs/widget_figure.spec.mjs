@@ -1,0 +1,74 @@
+// Figure text in a widget. Each test has a new page, so on the published build it also proves that its parts load in time.
+import { expect, heard, test, timeOf } from "../course_page.mjs";
+
+const tag = (text, attributes = "") => `<logarium-widget figure='${text}' ${attributes}></logarium-widget>`;
+const KEYS = "keys cust-1..6\ntopic orders partitions=6 | 8";
+const JOIN = 'timeline from=5s\ntopic orders partitions=2 | 6\ngroup A,B\n8s B join\ncaption "B <b>joins</b>"';
+const partitionsOf = (widget) => widget.evaluate((element) => element.snapshot().topics.find(({ name }) => name === "orders").partitions.length);
+const requested = (log, ...parts) => parts.flatMap((part) => log.requestsFor(`/${part}.wasm`));
+
+test("a figure opens on its result, and replays with the reader's choice", { tag: "@smoke" }, async ({ course, log, axe }) => {
+  const widget = await course(tag(JOIN, 'speed="0.1"'));
+  await expect(widget.locator("figcaption")).toHaveText("B <b>joins</b>");
+  await expect.poll(() => timeOf(widget)).toBeGreaterThan(8000);
+  await widget.getByRole("radio", { name: "2" }).press("ArrowRight");
+  await expect(widget.locator(".picture-svg")).toContainText("P5");
+  await axe();
+  const [end, before, after, start] = await widget.evaluate((element) =>
+    ["pause", "previous", "next", "play"].map((method) => (element[method](), element.snapshot().time)));
+  expect([before < end, after, start]).toEqual([true, end, 5000]);
+  await widget.getByRole("button", { name: "Pause" }).click();
+  await widget.evaluate((element) => (element.speed = 100));
+  await widget.getByRole("button", { name: "Play" }).click();
+  await expect.poll(async () => [await timeOf(widget), await partitionsOf(widget)]).toEqual([end, 6]);
+  await widget.evaluate((element) => element.reset());
+  await expect(widget.getByRole("radio", { name: "2" })).toBeChecked();
+  await expect.poll(() => partitionsOf(widget)).toBe(2);
+  expect(requested(log, "tools", "console", "parsers", "lesson")).toEqual([]);
+});
+
+test("a keys figure works without the simulator, from a script or a file", async ({ page, course, log }) => {
+  await course(`<logarium-widget><script type="text/logarium">\n${KEYS}</script></logarium-widget>
+    <logarium-widget src="data:,${encodeURIComponent(KEYS)}" height="500"></logarium-widget>`);
+  const widgets = await page.locator("logarium-widget").all();
+  for (const widget of widgets) {
+    await widget.getByRole("radio", { name: "8" }).check();
+    await expect(widget.locator('[data-id="outcome"]')).toContainText("5 of 6");
+  }
+  await expect(widgets[1].locator("figure")).toHaveCSS("height", "500px");
+  expect(requested(log, "simulator", "figure_player", "tools")).toEqual([]);
+});
+
+test("all mistakes are listed, and corrected text is drawn with its panels", async ({ page, course, log }) => {
+  const widget = await course(tag("group\ntopic orders partitons=3\ngroup c1 assignor=rnage"), { waits: false });
+  await expect(widget.locator(".widget-message")).toHaveText([/^Line 2, column 14: .*partitions/, /^Line 3, column 19: .*range/]);
+  await log.hear(/Line 2, column 14/);
+  await expect.poll(() => heard(page)).toMatchObject([{ code: "figure.invalid", problems: [{ line: 2 }, { line: 3 }] }]);
+  await widget.evaluate((element) => (element.figure = "group\ntopic orders partitions=3\ngroup c1"));
+  await expect(widget.locator(".picture-svg")).toContainText("c1");
+  await expect(widget.locator(".widget-message, .time")).toHaveCount(0);
+  await expect.poll(() => widget.evaluate((element) => element.offsetHeight)).toBeLessThan(400);
+  await widget.evaluate((element) => (element.figure = "producer show=describe\ntopic events partitions=3\np send events a"));
+  await expect(widget.locator(".widget-panel")).toContainText("PartitionCount: 3");
+});
+
+test("next() and previous() go through a lesson's steps", async ({ course }) => {
+  const widget = await course(`<logarium-widget><script type="application/toml">
+    title = "Steps"
+    scenario.topic = [{ name = "orders", partitions = 1 }]
+    step = [{ caption = "One." }, { caption = "Two." }, { caption = "Three." }]
+  </script></logarium-widget>`);
+  await widget.evaluate((element) => (element.next(), element.next(), element.next()));
+  await expect(widget.locator(".step-text")).toContainText("Three.");
+  await widget.evaluate((element) => element.previous());
+  await expect(widget.locator(".step-text")).toContainText("Two.");
+});
+
+test("the reference page shows a live figure after each example", async ({ page }) => {
+  // Otherwise the figures off screen would load too.
+  await page.addInitScript(() => Object.defineProperty(navigator.connection, "saveData", { value: true }));
+  await page.goto("#/docs/figures");
+  const widget = page.locator(".docs-text pre + logarium-widget").first();
+  await widget.scrollIntoViewIfNeeded();
+  await expect(widget.locator(".picture-svg text").first()).toBeVisible();
+});

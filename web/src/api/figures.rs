@@ -1,0 +1,51 @@
+//! `compileFigure`, and `renderLesson` with figure text.
+
+use engine::{InputError, Time};
+use js_sys::Reflect;
+use player::figures::{FigureError, Still};
+use serde_json::json;
+use wasm_bindgen::JsValue;
+
+use super::{error, picture, value};
+
+/// The compiled figure, as JSON.
+pub fn compile_figure(text: &str, choices: &[u32]) -> Result<String, JsValue> {
+    let figure = figure::parse_with_configs(text).map_err(to_js)?;
+    let (switches, choices) = (figure.switches(), Vec::from_iter(choices.iter().map(|choice| *choice as usize)));
+    for (index, choice) in choices.iter().enumerate() {
+        let message = match switches.get(index) {
+            Some(switch) if *choice < switch.values.len() => continue,
+            Some(switch) => format!("The switch \"{}\" takes an index below {}.", switch.label, switch.values.len()),
+            None => "There are more choices than the figure has switches.".to_owned(),
+        };
+        return Err(error::to_js(&InputError::new("options.choices", message).at("options.choices")));
+    }
+    let compiled = figure.compile(&choices).map_err(to_js)?;
+    // As text, because the module has the code to write a scenario that way already.
+    let runs = compiled.runs.iter().map(|run| serde_json::to_string(&run.scenario).expect("a scenario is plain data"));
+    let result = json!({
+        "view": figure.view(),
+        "runs": Vec::from_iter(runs),
+        "at": compiled.at.0 as f64 / 1e3,
+        "switches": Vec::from_iter(switches.iter().map(|it| json!({ "label": it.label, "values": it.values }))),
+    });
+    Ok(result.to_string())
+}
+
+/// An SVG document. `options` are those of `Simulation.svg`, as JSON.
+pub fn render(text: &str, at: Option<Time>, options: &str) -> Result<String, JsValue> {
+    let options = picture::Options::read(options).map_err(|error| error::to_js(&error))?;
+    let mut still = Still::new(text, at, options.view.as_deref()).map_err(to_js)?;
+    let mut draw = || {
+        still.player().map(|player| options.frame(player)).transpose()?;
+        Ok(::picture::svg(&still.picture(options.width()?, options.height()?), options.theme()?))
+    };
+    draw().map_err(|error| error::to_js(&error))
+}
+
+pub(super) fn to_js(error: impl Into<FigureError>) -> JsValue {
+    let FigureError { code, message, problems } = error.into();
+    let object = error::to_js(&InputError::new(code, message));
+    Reflect::set(&object, &"problems".into(), &value::to_js(&problems)).expect("an error object takes properties");
+    object
+}

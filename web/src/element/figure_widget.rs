@@ -1,0 +1,153 @@
+//! A widget with figure text: its switches, its picture, its caption and its panels.
+//!
+//! Only [`run`] may reach the simulator, and only through its table, so that a key map loads without it.
+
+mod keys;
+pub mod run;
+mod view;
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use embedding::options::Options;
+use engine::InputError;
+use figure::Figure;
+use player::figures::FigureError;
+use serde::Serialize;
+use views::View;
+use yew::{Callback, Html};
+
+use self::view::{FigureWidget, FigureWidgetProps};
+use super::content::{Content, Mount, Mounted, Rendered, Simulation};
+use super::host::Host;
+use super::tables;
+use crate::loading::parts::Part;
+
+/// What draws a figure: a key map or a simulation.
+pub trait Stage {
+    /// Shows the result of these choices, or with `None` goes back to how it opened.
+    fn choose(self: Rc<Self>, choices: Option<&[usize]>) -> Result<(), FigureError>;
+    /// The height that the picture needs.
+    fn height(&self, width: f32) -> f32;
+    fn pieces(self: Rc<Self>) -> Pieces;
+    /// The simulated time of the picture.
+    fn now(&self) -> Option<engine::Time> {
+        None
+    }
+    /// Applies the attributes that have changed.
+    fn update(&self, _before: &Options) {}
+    fn simulation(self: Rc<Self>) -> Option<Box<dyn Simulation>> {
+        None
+    }
+}
+
+/// What a stage adds to the widget.
+#[derive(Default)]
+pub struct Pieces {
+    picture: Html,
+    time_bar: Html,
+    panels: Html,
+    warnings: Vec<figure::Problem>,
+}
+
+/// What the widget and its stage share.
+pub struct State {
+    figure: Figure,
+    host: Host,
+    options: RefCell<Options>,
+    choices: RefCell<Vec<usize>>,
+    /// Why the reader's last choice was refused.
+    refusal: RefCell<Option<String>>,
+    /// Incremented whenever the picture may need another height.
+    generation: Cell<u32>,
+    on_change: RefCell<Callback<()>>,
+}
+
+impl State {
+    fn notify(&self) {
+        let on_change = self.on_change.borrow().clone();
+        on_change.emit(());
+    }
+
+    fn refit(&self) {
+        self.generation.set(self.generation.get() + 1);
+        self.notify();
+    }
+}
+
+/// Reads the figure text, loads what it needs and shows it.
+pub async fn open(mount: Mount) -> Mounted {
+    #[derive(Serialize)]
+    struct Refused {
+        figure: FigureError,
+        fatal: bool,
+    }
+    match load(&mount).await {
+        _ if !(mount.is_wanted)() => Ok(None),
+        Ok(props) => {
+            let app = Rendered::new(&mount, props.clone());
+            mount.ready(None, None);
+            Ok(Some(Rc::new(Shown { _app: app, props })))
+        }
+        Err(figure) => {
+            mount.host.emit("error", &Refused { figure, fatal: true });
+            Ok(None)
+        }
+    }
+}
+
+async fn load(mount: &Mount) -> Result<FigureWidgetProps, FigureError> {
+    let text = mount.options.figure.as_deref().unwrap_or_default();
+    let is_config = |before: &str| before.split_whitespace().next_back().is_some_and(|name| name.contains('.'));
+    let figure = match figure::parse(text) {
+        // Only the simulator knows Kafka's configs, and their mistakes belong in the same list.
+        Err(_) if text.rsplit('=').skip(1).any(is_config) && Part::FigurePlayer.load().await.is_ok() => {
+            (tables::figure_player().parse)(text)
+        }
+        parsed => parsed,
+    }?;
+    let state = Rc::new(State {
+        choices: RefCell::new(vec![0; figure.switches().len()]),
+        figure,
+        host: mount.host.clone(),
+        options: RefCell::new(mount.options.clone()),
+        refusal: RefCell::default(),
+        generation: Cell::new(0),
+        on_change: RefCell::default(),
+    });
+    if state.figure.is_key_map() {
+        return Ok(FigureWidgetProps { stage: keys::open(Rc::clone(&state))?, state });
+    }
+    let view = Part::View(View::from_id(state.figure.view()).unwrap_or_default());
+    // Both downloads start at once. The second request for the view reports its error.
+    wasm_bindgen_futures::spawn_local(async move { drop(view.load().await) });
+    Part::FigurePlayer.load().await?;
+    view.load().await?;
+    Ok(FigureWidgetProps { stage: (tables::figure_player().open)(Rc::clone(&state)).await?, state })
+}
+
+struct Shown {
+    _app: Rendered<FigureWidget>,
+    props: FigureWidgetProps,
+}
+
+impl Content for Shown {
+    fn reset(&self) -> Result<(), InputError> {
+        let FigureWidgetProps { state, stage } = &self.props;
+        state.choices.borrow_mut().fill(0);
+        state.refusal.take();
+        Rc::clone(stage).choose(None).map_err(|error| InputError::new(error.code, error.message))
+    }
+
+    fn set_options(&self, options: &Options) -> Option<Result<(), InputError>> {
+        let FigureWidgetProps { state, stage } = &self.props;
+        let before = Some(state.options.replace(options.clone())).filter(|before| before.figure == options.figure)?;
+        stage.update(&before);
+        state.notify();
+        Some(Ok(()))
+    }
+
+    fn simulation(&self) -> Option<Box<dyn Simulation>> {
+        Rc::clone(&self.props.stage).simulation()
+    }
+}

@@ -1,0 +1,168 @@
+//! The stage of a simulated figure.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use course::slices::Slices;
+use course::{LinkScenario, LinkWriter, Settings, Shared};
+use embedding::options::Options;
+use picture::Action;
+use player::Player;
+use player::figures::{FigureError, FigureRun};
+use yew::{Callback, html};
+
+use super::{Pieces, Stage, State};
+use crate::element::content::Simulation;
+use crate::element::playback::Clip;
+use crate::element::running::{Driver, Running};
+use crate::element::{reports, tables, view};
+use crate::loading::opening::write_link;
+use crate::loading::parts::{Part, lazy};
+use crate::ui::figure::{Figure, TimeBar};
+use crate::ui::frame_loop;
+use crate::ui::session::{Session, Subscription};
+
+struct RunStage {
+    state: Rc<State>,
+    run: RefCell<Rc<FigureRun>>,
+    session: Session,
+    clip: RefCell<Option<Rc<Clip>>>,
+    reports: RefCell<Option<Subscription>>,
+}
+
+/// Simulates the figure up to its result. Its view must be loaded.
+pub async fn open(state: Rc<State>) -> Result<Rc<dyn Stage>, FigureError> {
+    let run = Rc::new(FigureRun::new(&state.figure, &[])?);
+    let session = Session::new(frame_loop::in_slices(Slices::new(run.open())).await);
+    let stage = RunStage { state, run: run.into(), session, clip: RefCell::default(), reports: RefCell::default() };
+    stage.start();
+    Ok(Rc::new(stage))
+}
+
+impl RunStage {
+    fn run(&self) -> Rc<FigureRun> {
+        Rc::clone(&self.run.borrow())
+    }
+
+    fn clip(&self) -> Option<Rc<Clip>> {
+        self.clip.borrow().clone()
+    }
+
+    /// Applies the time attributes to a run that has just opened.
+    fn start(&self) {
+        let (options, run) = (self.state.options.borrow().clone(), self.run());
+        self.session.apply(|player| {
+            options.speed.into_iter().for_each(|speed| player.transport.set_speed(speed));
+            options.time.into_iter().for_each(|time| player.seek(time));
+        });
+        self.reports.replace(Some(reports::follow_events(&self.state.host, &self.session)));
+        let time = options.time.or(Some(run.start()).filter(|start| start.0 > 0));
+        let until = options.until.or(options.loops.then(|| run.end()));
+        let options = Options { time, until, ..options };
+        self.clip.replace(Clip::new(&self.session, &options).filter(|_| run.compiled.has_actions));
+        match self.clip() {
+            Some(clip) => clip.restart(),
+            None if options.autoplay && run.compiled.has_actions => self.play(),
+            None => {}
+        }
+    }
+}
+
+impl Drop for RunStage {
+    fn drop(&mut self) {
+        self.session.close();
+    }
+}
+
+impl Stage for RunStage {
+    fn choose(self: Rc<Self>, choices: Option<&[usize]>) -> Result<(), FigureError> {
+        let run = Rc::new(FigureRun::new(&self.state.figure, choices.unwrap_or(&[]))?);
+        let (stage, is_switch) = (Rc::downgrade(&self), choices.is_some());
+        self.session.apply_in_slices(|mut player| {
+            Slices::new(async move {
+                run.show(&mut player, is_switch).await;
+                let then = move || {
+                    let Some(stage) = stage.upgrade() else { return };
+                    stage.run.replace(run);
+                    stage.start();
+                    stage.state.refit();
+                };
+                Some((player, Box::new(then) as Box<dyn FnOnce()>))
+            })
+        });
+        Ok(())
+    }
+
+    fn height(&self, width: f32) -> f32 {
+        self.session.read(|player| self.run().height(player, width))
+    }
+
+    fn pieces(self: Rc<Self>) -> Pieces {
+        let (run, session, stage) = (self.run(), self.session.clone(), Rc::clone(&self));
+        let (parts, generation) = (view::bar_parts(&self.state.options.borrow()), self.state.generation.get());
+        let label = session.read(|player| player.view().title());
+        let on_action = Callback::from(move |action| {
+            let done = stage.session.apply(|player| stage.run().perform(player, &action));
+            if matches!(action, Action::Show(..)) {
+                stage.state.refit();
+            }
+            done.map_err(|error| error.to_string())
+        });
+        let on_toggle_play = Callback::from(move |()| {
+            self.session.finish_work();
+            if self.session.read(Player::is_playing) { self.pause() } else { self.play() }
+        });
+        let (shown, named) = (session.clone(), run.compiled.panels.clone());
+        let panels = move || (tables::tools().panels)(&shown, &Settings::default(), &named, generation);
+        Pieces {
+            picture: html! { <Figure session={session.clone()} {on_action} {label} /> },
+            time_bar: html! { if run.compiled.has_actions { <TimeBar {session} {parts} {on_toggle_play} /> } },
+            panels: html! { if !run.compiled.panels.is_empty() { { lazy(Part::Tools, panels) } } },
+            warnings: run.compiled.warnings.clone(),
+        }
+    }
+
+    fn now(&self) -> Option<engine::Time> {
+        Some(self.session.read(Player::now))
+    }
+
+    fn update(&self, before: &Options) {
+        let timing = |options: &Options| (options.time, options.until, options.loops, options.autoplay);
+        let now = self.state.options.borrow().clone();
+        if timing(before) != timing(&now) {
+            self.start();
+        } else if let Some(speed) = now.speed.filter(|_| before.speed != now.speed) {
+            self.session.apply(|player| player.transport.set_speed(speed));
+        }
+    }
+
+    fn simulation(self: Rc<Self>) -> Option<Box<dyn Simulation>> {
+        self.session.finish_work();
+        Some(Box::new(Running { session: self.session.clone(), driver: self }))
+    }
+}
+
+impl Driver for RunStage {
+    fn play(&self) {
+        match self.clip() {
+            Some(clip) => clip.play(),
+            None => self.session.apply(|player| self.run().play(player)),
+        }
+    }
+
+    fn pause(&self) {
+        match self.clip() {
+            Some(clip) => clip.pause(),
+            None => self.session.apply(Player::pause),
+        }
+    }
+
+    fn link(&self) -> Option<String> {
+        let head = Shared::new(LinkScenario::Full(Box::new(self.session.scenario(0))));
+        Some(self.session.read(|player| {
+            let head =
+                Shared { view: Some(player.view().id().to_owned()), focus: player.subject().focus.clone(), ..head };
+            write_link(&mut LinkWriter::default(), head, player)
+        }))
+    }
+}

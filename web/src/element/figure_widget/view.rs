@@ -1,0 +1,106 @@
+//! The layout of a figure's widget, its switches, and fitting its height to the picture.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use picture::Size;
+use player::figures::FigureProblem;
+use web_sys::HtmlElement;
+use yew::{
+    AttrValue, Callback, Html, NodeRef, Properties, component, html, use_effect_with, use_force_update, use_memo,
+    use_node_ref,
+};
+
+use super::{Pieces, Stage, State};
+use crate::ui::controls::{Choice, Segments};
+use crate::ui::export::ExportMenu;
+use crate::ui::figure::observe::use_resize;
+use crate::ui::notices::Notices;
+
+/// The height follows the width once that has stopped changing for this long.
+const RESIZE_MS: u32 = 80;
+
+#[derive(Clone, Properties)]
+pub struct FigureWidgetProps {
+    pub state: Rc<State>,
+    pub stage: Rc<dyn Stage>,
+}
+
+impl PartialEq for FigureWidgetProps {
+    fn eq(&self, other: &FigureWidgetProps) -> bool {
+        Rc::ptr_eq(&self.state, &other.state)
+    }
+}
+
+#[component]
+pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
+    let (update, state, room) = (use_force_update(), &props.state, use_node_ref());
+    use_effect_with(props.clone(), move |props| {
+        // The state may have changed between the render and this effect.
+        update.force_update();
+        props.state.on_change.replace(Callback::from(move |()| update.force_update()));
+        let state = Rc::clone(&props.state);
+        move || drop(state.on_change.take())
+    });
+    let on_size = use_memo(state.generation.get(), |_| fitter(Rc::clone(&props.stage), room.clone()));
+    use_resize(&room, &on_size);
+    let Pieces { picture, time_bar, panels, warnings } = Rc::clone(&props.stage).pieces();
+    let notices: Vec<String> = warnings.iter().map(|problem| FigureProblem::warning(problem).to_string()).collect();
+    let refusal = state.refusal.borrow().clone();
+    html! {
+        <>
+            <figure class="figure-card widget-figure" part="stage" tabindex="-1">
+                <div class="widget-controls" part="controls">
+                    { for (0..state.figure.switches().len()).map(|index| switch(props, index)) }
+                </div>
+                if let Some(refusal) = refusal { <p class="widget-message" role="alert">{ refusal }</p> }
+                <div class="widget-picture" ref={room}>{ picture }</div>
+                { time_bar }
+                if let Some(caption) = state.figure.caption() { <figcaption part="caption">{ caption }</figcaption> }
+                { menu(props.clone()) }
+            </figure>
+            <Notices {notices} />
+            <div class="widget-panels">{ panels }</div>
+        </>
+    }
+}
+
+fn menu(FigureWidgetProps { state, stage }: FigureWidgetProps) -> Html {
+    let name = state.figure.view();
+    let source = Callback::from(move |()| {
+        let text = state.options.borrow().figure.clone().unwrap_or_default();
+        saving::Source::Figure(text, state.choices.borrow().clone(), stage.now())
+    });
+    html! { <ExportMenu {name} {source}><button type="button" data-present="">{ "Present" }</button></ExportMenu> }
+}
+
+/// Sets the picture's height for each new width. Only the first call, which no observer makes, may do so at once.
+fn fitter(stage: Rc<dyn Stage>, room: NodeRef) -> Callback<Size> {
+    let (fitted, timer) = (Cell::new(None), RefCell::new(None));
+    Callback::from(move |Size { width, .. }| {
+        let (stage, room) = (Rc::clone(&stage), room.cast::<HtmlElement>().filter(|_| width > 0.0));
+        let height = move || format!("{}px", stage.height(width) as u32);
+        // Only a computed style is read-only.
+        let fit = move || drop(room.map(|room| room.style().set_property("--picture-height", &height())));
+        match fitted.replace(Some(width)) {
+            None => fit(),
+            Some(before) if before != width => drop(timer.replace(Some(Timeout::new(RESIZE_MS, fit)))),
+            Some(_) => {}
+        }
+    })
+}
+
+fn switch(props: &FigureWidgetProps, index: usize) -> Html {
+    let FigureWidgetProps { state, stage } = props.clone();
+    let (switch, selected) = (&props.state.figure.switches()[index], state.choices.borrow()[index].to_string());
+    let values = switch.values.iter().enumerate();
+    let choices: Rc<[Choice]> = values.map(|(place, value)| Choice::new(place.to_string(), value.clone())).collect();
+    let onselect = Callback::from(move |value: AttrValue| {
+        state.choices.borrow_mut()[index] = value.parse().unwrap_or(0);
+        let choices = state.choices.borrow().clone();
+        state.refusal.replace(Rc::clone(&stage).choose(Some(&choices)).err().map(|error| error.message));
+        state.notify();
+    });
+    html! { <Segments legend={switch.label.clone()} {choices} {selected} {onselect} /> }
+}
