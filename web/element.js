@@ -130,7 +130,14 @@ class LogariumWidget extends Base {
   }
 
   present() {
-    const turn = (forward) => this.#whenReady((handle) => handle.turn(forward));
+    const turn = (forward) => this.#whenReady((handle) => {
+      const before = forward && this.#parts.root.querySelector(".widget-figure .time") && handle.link();
+      handle.turn(forward);
+      if (!before || before !== handle.link()) return;
+      // A figure opens at its end, where playing rewinds it.
+      handle.play();
+      handle.pause();
+    });
     this.#whenReady(() => presentWidget(this, this.#parts.box, turn));
   }
 

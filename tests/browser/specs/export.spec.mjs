@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 import { expect, test } from "../fixtures.mjs";
 import { PHONE, openLesson } from "../lesson_page.mjs";
 import { card, clickItem, node, openPlayground, rest, tool, moreTools, useTool } from "../playground_page.mjs";
+import { published } from "../snippets.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 
@@ -19,7 +20,7 @@ async function saved(page, act) {
 
 /** Opens the first snippet of the embed page on a page of another origin. */
 async function paste(page, host) {
-  await page.goto(host(await page.locator(".snippet pre").first().innerText()));
+  await page.goto(host(published(await page.locator(".snippet pre").first().innerText(), page)));
 }
 
 test("a recording survives a reload, and its snippet plays on another site", async ({ page, host, axe }) => {
@@ -46,9 +47,9 @@ test("a recording survives a reload, and its snippet plays on another site", asy
   const file = await saved(page, () => button(page, "Save lesson file").click());
   await button(page, "Copy embed snippet").click();
   const snippet = await page.getByLabel("Embed snippet").inputValue();
-  expect(snippet).toContain(file.toString());
+  expect(snippet).toContain(file.toString().replaceAll("\n\n", "\n"));
 
-  await page.goto(host(snippet));
+  await page.goto(host(published(snippet, page)));
   await expect(page.locator(".step-text")).toContainText("All is well");
   await page.locator(".step-next").click();
   await expect(page.locator(".step-text")).toContainText(heading);

@@ -1,6 +1,7 @@
 // The two runs to play with: as tabs of the home page, and as widgets that name only their view.
 import { expect, heard, test, timeOf } from "../course_page.mjs";
 import { LAPTOP, PHONE } from "../lesson_page.mjs";
+import { published } from "../snippets.mjs";
 
 const [OPEN, UNREAD, READ] = [/^Trip 3 is written but not committed/, /^2 partitions are not being read/, /^All 6 partitions are being read/];
 
@@ -181,6 +182,6 @@ test("the embed builder offers a sandbox, and its frame opens it", async ({ page
   await says(page, UNREAD);
   await page.getByRole("combobox", { name: "Lesson" }).selectOption("transaction");
   await expect(page.locator(".snippet pre").first()).toContainText('<logarium-widget view="transaction">');
-  await page.goto(/"(http[^"]*)"/.exec(await page.locator(".snippet pre").nth(2).textContent())[1]);
+  await page.goto(/"(http[^"]*)"/.exec(published(await page.locator(".snippet pre").nth(2).textContent(), page))[1]);
   await says(page, OPEN);
 });

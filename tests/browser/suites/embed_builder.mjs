@@ -10,7 +10,7 @@ test.describe("embed builder", () => {
 
   const reads = (locator, expected) => t.eventually(async () => assert.match(await locator.innerText(), expected));
 
-  async function open(address = "#/embed", options = {}) {
+  async function open(address = "#/embed?lesson=one-key-two-libraries", options = {}) {
     const opened = await t.open(address, options);
     // On a small screen the preview lies below the form and loads when it comes near.
     await opened.page.locator("logarium-widget").scrollIntoViewIfNeeded();
@@ -46,7 +46,7 @@ test.describe("embed builder", () => {
 
   for (const [look, options] of [["light", {}], ["320", { viewport: { width: 320, height: 700 }, hasTouch: true }]]) {
     test(`the page can be read (${look})`, async () => {
-      const opened = await open("#/embed", options);
+      const opened = await open("#/embed?lesson=one-key-two-libraries", options);
       await opened.page.getByRole("heading", { name: "Jupyter" }).waitFor();
       await t.assertNoSidewaysScroll(opened);
       await t.screenshot(opened, look);

@@ -1,0 +1,82 @@
+// The figure editor at #/embed, and presenting a figure or a lesson.
+import { expect, test } from "../fixtures.mjs";
+import { openLesson } from "../lesson_page.mjs";
+import { published } from "../snippets.mjs";
+
+const PROJECTOR = { width: 1920, height: 1080 };
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+
+/** The size on screen of the smallest label; 0 without any. */
+const smallestLabel = (page) => page.locator(".picture-svg text").evaluateAll((labels) =>
+  labels.length && Math.min(...labels.map((label) => parseFloat(getComputedStyle(label).fontSize) * label.getScreenCTM().a)));
+
+test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: "reduce" }));
+
+test("on a phone, text is checked, drawn, kept and shared without its secret", async ({ page, host, axe }) => {
+  const [text, picture, copied] = [page.getByLabel("Figure text"), page.locator(".picture-svg"), page.getByLabel("Text to copy")];
+  const clean = "keys oslo,lima\nproducer p ssl.key.password=***";
+  await page.addInitScript(() => navigator.clipboard && (navigator.clipboard.writeText = () => Promise.reject(new Error("refused"))));
+  await page.setViewportSize({ width: 320, height: 700 });
+  await page.goto("#/embed?figure=keys%20bern&v=1");
+  await expect(picture).toContainText("bern");
+  await text.fill("keys oslo\ntopic t partitons=3");
+  await page.getByRole("button", { name: /Line 2, column 9.*partitions/ }).click();
+  await expect(text).toHaveJSProperty("selectionStart", 18);
+  await expect(picture).toContainText("bern");
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+  await axe();
+
+  await text.fill(clean.replace("***", "hunter2"));
+  await expect(picture).toContainText("oslo");
+  await button(page, "Share").click();
+  await expect(copied).toHaveValue(/#\/embed\?figure=keys%20oslo.*password%3D%2A%2A%2A&v=1$/);
+  await button(page, "Copy Markdown").click();
+  await expect(copied).toHaveValue(`\`\`\`logarium\n${clean}\n\`\`\`\n`);
+  await button(page, "Growing a topic").click();
+  await expect(picture).toContainText("6 keys");
+  await page.reload();
+  await expect(text).toHaveValue(/^keys cust/);
+  await button(page, "Restore your earlier text").click();
+  await expect(text).toHaveValue(clean);
+  await expect(picture).toContainText("oslo");
+  await button(page, "Copy HTML").click();
+  await expect(copied).toHaveValue(/^<script/);
+  await page.goto(host(published(await copied.inputValue(), page)));
+  await expect(picture).toContainText("oslo");
+});
+
+test("a figure is presented with large labels, and the page keys step through it from its start", async ({ page }) => {
+  const widget = page.locator("logarium-widget");
+  await page.setViewportSize(PROJECTOR);
+  await page.goto(`#/embed?figure=${encodeURIComponent("transaction until=3s\np begin; send fares a; commit")}&v=1`);
+  await expect(page.locator(".picture-svg")).toContainText("fares");
+  await button(page, "Present").click();
+  await expect.poll(() => smallestLabel(page)).toBeGreaterThanOrEqual(20);
+  const time = () => widget.evaluate((element) => element.snapshot().time);
+  await expect.poll(time).toBeGreaterThan(0);
+  await page.keyboard.press("PageDown");
+  await expect.poll(time).toBe(0);
+  await page.keyboard.press("PageDown");
+  await expect.poll(time).toBeGreaterThan(0);
+  await page.keyboard.press("PageUp");
+  await expect.poll(time).toBe(0);
+  await page.keyboard.press("Escape");
+  await expect(widget).not.toHaveAttribute("height");
+  await expect.poll(() => page.evaluate(() => document.fullscreenElement)).toBeNull();
+});
+
+test("a lesson is presented with large labels, and the page keys turn its steps", async ({ page }) => {
+  await page.setViewportSize(PROJECTOR);
+  await openLesson(page, "zombie-fencing");
+  await button(page, "Present").click();
+  await expect.poll(() => smallestLabel(page)).toBeGreaterThanOrEqual(20);
+  await expect(page.locator(".step-next")).toBeInViewport({ ratio: 0.9 });
+  const text = page.locator(".step-text h2");
+  const first = await text.textContent();
+  await page.keyboard.press("PageDown");
+  await expect(text).not.toHaveText(first);
+  await page.keyboard.press("PageUp");
+  await expect(text).toHaveText(first);
+  await button(page, "Exit").click();
+  await expect(page.locator(".site-header")).toBeVisible();
+});
