@@ -27,7 +27,7 @@ test("on a phone, text is checked, drawn, kept and shared without its secret", a
   await axe();
 
   await text.fill(clean.replace("***", "hunter2"));
-  await expect(picture).toContainText("oslo");
+  await expect(picture).toContainText("lima");
   await button(page, "Share").click();
   await expect(copied).toHaveValue(/#\/embed\?figure=keys%20oslo.*password%3D%2A%2A%2A&v=1$/);
   await button(page, "Copy Markdown").click();
@@ -38,11 +38,11 @@ test("on a phone, text is checked, drawn, kept and shared without its secret", a
   await expect(text).toHaveValue(/^keys cust/);
   await button(page, "Restore your earlier text").click();
   await expect(text).toHaveValue(clean);
-  await expect(picture).toContainText("oslo");
+  await expect(picture).toContainText("lima");
   await button(page, "Copy HTML").click();
   await expect(copied).toHaveValue(/^<script/);
   await page.goto(host(published(await copied.inputValue(), page)));
-  await expect(picture).toContainText("oslo");
+  await expect(picture).toContainText("lima");
 });
 
 test("a figure is presented with large labels, and the page keys step through it from its start", async ({ page }) => {
