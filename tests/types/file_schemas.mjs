@@ -20,12 +20,14 @@ export function scenarioSchema({ scenario }) {
 /** The schema of a lesson file. */
 export function lessonSchema({ lesson, views }) {
   const root = { ...lenient(lesson), title: "Logarium lesson" };
-  const { Act, Scenario, Step, StepQuestion } = Object.assign(root.definitions, { View: views });
+  const { Act, Choice, Control, Scenario, Step, StepQuestion } = Object.assign(root.definitions, { View: views });
   delete Scenario.required;
   root.properties.$schema = { type: "string", description: "The URL of this schema, in a lesson that is written in JSON." };
-  const shipped = { type: "string", description: "The name of a scenario that ships with Logarium." };
-  root.properties.scenario = { description: root.properties.scenario.description, anyOf: [ref("Scenario"), shipped] };
+  const text = { type: "string", description: "Figure text, or the name of a scenario that ships with Logarium." };
+  root.properties.scenario = { description: root.properties.scenario.description, anyOf: [ref("Scenario"), text] };
   for (const { properties } of [root, Act, Step]) properties.view = { description: properties.view.description, ...ref("View") };
+  Object.assign(Choice.properties.value, SCALAR);
+  Control.properties.choices.items = { anyOf: [ref("Choice"), SCALAR] };
   Object.assign(StepQuestion.properties.choices.items, SCALAR);
   Object.assign(StepQuestion.properties.answer, SCALAR);
   return root;

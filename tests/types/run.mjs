@@ -39,6 +39,7 @@ const LESSON = `
 title = "Why my keys moved"
 view = "keys"
 settings = { partitions = 3, "producer.acks" = "all" }
+control = [{ setting = "partitions", "label" = "Partitions", choices = [3, { value = 6 }] }]
 [scenario]
 topic = [{ name = "orders", partitions = 3, configs = { retention.ms = 5000 } }]
 producer = [{ name = "shop", workload = { topic = "orders", keys = ["alice", 7], every = "0.5 s" } }]

@@ -71,6 +71,22 @@ test.describe("own lessons", () => {
     await expect(widget.getByRole("heading", { name: "Edited, new remainders" })).toBeVisible();
   });
 
+  test("a lesson with figure text opens at t as one picture with a caption", async ({ course }) => {
+    const widget = await course(`<logarium-widget t="2" controls=""><script type="application/toml">
+      title = "Growth"
+      scenario = """
+      topic
+      topic orders partitions=3
+      """
+      [[step]]
+      caption = "Now there are {topic/orders/partitions}."
+      action = { commands = [{ do = "create_partitions", topic = "orders", partitions = 5 }], run_to = "2 s" }
+    </script></logarium-widget>`);
+    await expect(widget.locator(".caption")).toHaveText("Now there are 5.");
+    await expect(widget.locator(".step-next")).toBeHidden();
+    await expect(widget.locator(".track")).toHaveCount(0);
+  });
+
   test("a dropped file opens in the lesson page and stores no progress", async ({ page, axe }) => {
     await page.goto("#/glossary");
     await drop(page.getByRole("heading", { name: "Glossary" }), "mine.toml", LESSON.replace("caption", "captoin"));
