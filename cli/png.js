@@ -1,4 +1,4 @@
-// Turns one of our SVG pictures into a PNG, with the fonts that it was laid out for.
+// Turns one of our SVG pictures into a PNG or into pixels, with the fonts that it was laid out for.
 // @ts-check
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -22,24 +22,29 @@ export function missingCharacters(svg) {
 }
 
 /**
- * Returns a function from SVG to PNG. Call this only once.
+ * Returns functions from SVG to PNG and to pixels. Call this only once.
  * @param {number} scale
  * @param {string[]} fallbacks Font files for the characters that ours lack.
  */
-export async function pngEncoder(scale, fallbacks) {
+export async function rasterizer(scale, fallbacks, site = siteFolder()) {
   const { Resvg, initWasm } = await loadResvg();
   await initWasm(readFile(new URL(import.meta.resolve("@resvg/resvg-wasm/index_bg.wasm"))));
-  const fonts = (await siteFiles()).filter((file) => /^assets\/.*\.woff2$/.test(file));
-  const fontBuffers = await Promise.all([...fonts.map((file) => join(siteFolder(), file)), ...fallbacks].map(readFont));
-  return (/** @type {string} */ svg) => {
+  const fonts = (await siteFiles(site)).filter((file) => /^assets\/.*\.woff2$/.test(file));
+  const fontBuffers = await Promise.all([...fonts.map((file) => join(site, file)), ...fallbacks].map(readFont));
+  /**
+   * @template T
+   * @param {(image: ReturnType<InstanceType<typeof Resvg>["render"]>) => T} read
+   */
+  const drawing = (read) => (/** @type {string} */ svg) => {
     const picture = new Resvg(svg, { font: { fontBuffers }, fitTo: { mode: "zoom", value: scale } });
-    if (picture.width * picture.height * scale ** 2 > PIXELS_MAX) throw new Failure("The PNG would be too large. Lower --scale, --width or --height.");
+    if (picture.width * picture.height * scale ** 2 > PIXELS_MAX) throw new Failure("The bitmap would be too large. Lower --scale, --width or --height.");
     const image = picture.render();
-    const png = image.asPng();
+    const result = read(image);
     image.free();
     picture.free();
-    return png;
+    return result;
   };
+  return { toPng: drawing((image) => image.asPng()), toPixels: drawing(({ width, height, pixels }) => ({ width, height, data: pixels })) };
 }
 
 /** @param {string} file */

@@ -1,12 +1,13 @@
-// `logarium render`: draws one moment of a lesson, scenario or figure as an SVG or PNG file.
+// `logarium render`: draws a lesson, scenario or figure as an SVG, PNG or GIF file.
 // @ts-check
 import { statSync } from "node:fs";
 import { extname, join } from "node:path";
+import process from "node:process";
 
 import { inputName, isArticle, readArticle } from "./article.js";
 import { Failure, UsageError, explain } from "./errors.js";
 import { outputPath, readInput, writeOutput } from "./files.js";
-import { missingCharacters, pngEncoder } from "./png.js";
+import { missingCharacters, rasterizer } from "./png.js";
 import { checkFile, counted, hasErrors, printable } from "./problems.js";
 import { loadApi, siteFolder } from "./site.js";
 
@@ -15,10 +16,10 @@ const UNITS_MS = new Map(Object.entries({ us: 0.001, ms: 1, s: 1000, min: 60_000
 /** @type {import("./main.js").Command} */
 export const render = {
   usage: "FILE [--view V] [--at T] -o OUT.svg",
-  summary: "Draw a lesson, scenario or figure as a still picture for slides and print.",
+  summary: "Draw a lesson, scenario or figure as a still picture or an animated GIF.",
   details: `FILE may also be the id of a shipped lesson, or a Markdown file. Several figures become OUT-1.svg, OUT-2.svg and so on.
 
-  -o, --output OUT.svg  The file to write. With OUT.png, it is a bitmap.
+  -o, --output OUT.svg  The file to write. OUT.png is a bitmap, and OUT.gif an animation.
   --figure N            Draw only this figure of a Markdown file, counted from 1.
   --view V              The view, such as keys, topic, transaction or group.
   --at T                The simulated time: seconds, or a duration such as 1500ms or 2min.
@@ -26,8 +27,8 @@ export const render = {
   --focus NAME          The topic, partition, group or producer that the view is about.
   --width N, --height N The largest size of the picture, in pixels.
   --theme light|dark    The colors.
-  --scale 1|2|3|4       Enlarges a PNG. The default is 2, or 1 with --width or --height.
-  --font FILE           A font for characters outside Latin-1 in a PNG. It may be repeated.`,
+  --scale 1|2|3|4       Enlarges a bitmap. The default is 1, or 2 for a PNG without --width or --height.
+  --font FILE           A font for characters outside Latin-1 in a bitmap. It may be repeated.`,
   operands: { name: "FILE", min: 1, max: 1 },
   options: {
     output: { type: "string", short: "o" },
@@ -43,7 +44,8 @@ export const render = {
     font: { type: "string", multiple: true },
   },
   async run([file], values) {
-    const output = await outputPath(values.output, file, [".svg", ".png"]);
+    const output = await outputPath(values.output, file, [".svg", ".png", ".gif"]);
+    const format = extname(output).toLowerCase();
     const api = await loadApi();
     const options = {
       name: inputName(file),
@@ -55,19 +57,29 @@ export const render = {
       step: values.step,
       focus: values.focus,
     };
-    const scale = Number(oneOf("scale", values.scale, ["1", "2", "3", "4"]) ?? (options.width || options.height ? 1 : 2));
+    const scale = Number(oneOf("scale", values.scale, ["1", "2", "3", "4"]) ?? (format === ".gif" || options.width || options.height ? 1 : 2));
     const isShipped = api.lessons().some(({ slug }) => slug === file) && !statSync(file, { throwIfNoEntry: false })?.isFile();
     const bytes = await readInput(isShipped ? join(siteFolder(), "lessons", `${file}.toml`) : file);
     const inputs = await inputsOf(file, bytes, values.figure);
+    const bitmaps = format === ".svg" ? null : await rasterizer(scale, values.font ?? []);
+    const names = inputs.map((_, index) => (inputs.length === 1 ? output : output.replace(/\.\w+$/, `-${index + 1}$&`)));
     let pictures;
     try {
-      pictures = inputs.map((input) => api.renderLesson(input, options));
+      pictures = inputs.map((input, index) => {
+        if (bitmaps && format === ".gif") return animate(names[index], (draw) => api.renderGif(input, draw, options), bitmaps.toPixels);
+        const svg = api.renderLesson(input, options);
+        return { content: bitmaps?.toPng(svg) ?? svg, missing: bitmaps ? missingCharacters(svg) : [] };
+      });
     } catch (error) {
       // The check lists every problem of the file with its line. If there is none, an option was at fault.
       const cause = !isShipped && hasErrors(await checkFile(file, bytes)) ? "it has errors." : printable(explain(error));
       throw new Failure(`Cannot render ${file}: ${cause}`);
     }
-    await writePictures(output, pictures, scale, values.font ?? []);
+    for (const [index, { content, missing }] of pictures.entries()) {
+      const warning = `${names[index]}: warning: The built-in fonts lack ${missing.join(" ")}. Add a font with --font FILE, or write SVG.`;
+      if (missing.length > 0 && !values.font) console.error(warning);
+      await writeOutput(names[index], content);
+    }
   },
 };
 
@@ -91,20 +103,22 @@ async function inputsOf(file, bytes, number) {
 }
 
 /**
- * @param {string} output
- * @param {string[]} pictures
- * @param {number} scale
- * @param {string[]} fonts
+ * Makes a GIF and reports its progress: on one line of a terminal, and otherwise after each quarter.
+ * @template Pixels
+ * @param {string} name
+ * @param {(draw: (svg: string, index: number, count: number) => Pixels) => Uint8Array} encode
+ * @param {(svg: string) => Pixels} toPixels
  */
-async function writePictures(output, pictures, scale, fonts) {
-  const extension = extname(output);
-  const toPng = extension.toLowerCase() === ".png" ? await pngEncoder(scale, fonts) : null;
-  for (const [index, svg] of pictures.entries()) {
-    const file = pictures.length === 1 ? output : `${output.slice(0, -extension.length)}-${index + 1}${extension}`;
-    const missing = toPng && fonts.length === 0 ? missingCharacters(svg).join(" ") : "";
-    if (missing) console.error(`${file}: warning: The built-in fonts lack ${missing}. Add a font with --font FILE, or write SVG.`);
-    await writeOutput(file, toPng?.(svg) ?? svg);
-  }
+function animate(name, encode, toPixels) {
+  const missing = new Set();
+  const content = encode((svg, index, count) => {
+    const line = `${name}: frame ${index + 1} of ${count}`;
+    if (process.stderr.isTTY) process.stderr.write(`\r${line}${index + 1 === count ? "\n" : ""}`);
+    else if ((count - index - 1) % Math.ceil(count / 4) === 0) console.error(line);
+    for (const character of missingCharacters(svg)) missing.add(character);
+    return toPixels(svg);
+  });
+  return { content, missing: [...missing] };
 }
 
 /**

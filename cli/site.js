@@ -17,8 +17,7 @@ export function siteFolder() {
 }
 
 /** The paths of the site's files, relative to its folder and with forward slashes. */
-export async function siteFiles() {
-  const folder = siteFolder();
+export async function siteFiles(folder = siteFolder()) {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   const files = entries.filter((entry) => entry.isFile());
   return files.map((file) => relative(folder, join(file.parentPath, file.name)).replaceAll(sep, "/")).sort();

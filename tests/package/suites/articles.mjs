@@ -1,4 +1,4 @@
-// `check` and `render` with Markdown files and figures, and PNG output.
+// `check` and `render` with Markdown files and figures, and bitmaps.
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -50,6 +50,13 @@ export async function run({ project, logarium, write, read, test }) {
     assert.deepEqual([png.toString("latin1", 1, 4), png.readUInt32BE(16)], ["PNG", 2 * /width="(\d+)"/.exec(svg)[1]]);
   });
 
+  await test("render writes a GIF, and reports its progress", () => {
+    const { status, stderr } = logarium("render", "article.md", "--figure", "1", "-o", "keys.gif");
+    assert.match(stderr, /^keys\.gif: frame (\d\d) of \1$/m);
+    const gif = readFileSync(join(project, "keys.gif"));
+    assert.deepEqual([status, gif.toString("latin1", 0, 6), gif.readUInt16LE(6)], [0, "GIF89a", 800]);
+  });
+
   await test("render takes the id of a shipped lesson", () => {
     const { status, stderr } = logarium("render", "key-to-partition", "-o", "shipped.svg");
     assert.equal(status, 0, stderr);
@@ -57,7 +64,7 @@ export async function run({ project, logarium, write, read, test }) {
   });
 
   await test("a PNG has all four of our fonts", async () => {
-    const toPng = await (await installed("cli/png.js")).pngEncoder(1, []);
+    const { toPng } = await (await installed("cli/png.js")).rasterizer(1, []);
     const texts = ["Inter", "JetBrains Mono"].flatMap((family) => [400, 600].map((weight) => `<text y="15" font-family="'${family}'" font-weight="${weight}">key</text>`));
     const pictures = ["", ...texts].map((text) => toPng(`<svg xmlns="http://www.w3.org/2000/svg" width="40" height="20">${text}</svg>`).join());
     assert.equal(new Set(pictures).size, 5);

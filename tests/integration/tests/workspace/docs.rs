@@ -10,6 +10,7 @@ use crate::sources::{self, assert_none, read, root};
 
 /// Pictures ship in the site and in the npm package.
 const PICTURE_BYTES_MAX: u64 = 100_000;
+const ANIMATION_BYTES_MAX: u64 = 500_000;
 
 fn file_names(folder: &str) -> Vec<String> {
     let entries = fs::read_dir(root().join(folder)).expect("the folder exists").flatten();
@@ -103,5 +104,15 @@ fn every_picture_is_generated_shown_and_small() {
         assert!(pages.iter().any(|page| page.text.contains(&format!("pictures/{file})"))), "no page shows {file}");
         let bytes = fs::metadata(root().join("docs/pictures").join(&file)).unwrap().len();
         assert!(bytes <= PICTURE_BYTES_MAX, "{file} has {bytes} bytes");
+    }
+}
+
+#[test]
+fn every_animation_is_generated_shown_and_small() {
+    for path in file_names("docs/animations").into_iter().map(|file| format!("animations/{file}")) {
+        assert!(read("crates/xtask/scripts/pictures.json").contains(&path), "pictures.json lacks {path}");
+        assert!(read("README.md").contains(&path), "README.md does not show {path}");
+        let bytes = fs::metadata(root().join("docs").join(&path)).unwrap().len();
+        assert!(bytes <= ANIMATION_BYTES_MAX, "{path} has {bytes} bytes");
     }
 }
