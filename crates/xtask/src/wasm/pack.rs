@@ -58,16 +58,18 @@ pub fn plan(folder: &Path) -> Result<Packs> {
     Ok(Packs(packs))
 }
 
-/// The pack for a module that these parts use. What figures need of another pack gets a file beside it, so that no
-/// other visit grows, and a figure does not load a large pack for a few functions.
+/// The pack for a module that these parts use. What figures share with a large pack is kept out of that pack, in few
+/// files: each one costs a request and an instantiation.
 fn pack_name(users: &BTreeSet<&str>, bytes: u64) -> String {
     let (figures, others): (BTreeSet<&str>, _) = users.iter().partition(|part| part.starts_with("figure"));
     let name = pack_without_figures(&others, bytes);
     match (figures.first().copied(), name.as_str()) {
-        (None, _) | (_, "shell" | "widget" | "shell-widget") | (Some("figure_player"), "simulator") => name,
+        (None, _) | (_, "shell" | "widget" | "shell-widget") => name,
         (Some(first), "tools") => first.to_owned(),
-        (_, "simulator") => "figure-shared".to_owned(),
-        (Some(first), _) => format!("{name}-{first}"),
+        (Some("figure"), _) => "figure-shared".to_owned(),
+        (_, "lesson" | "lesson_widget") => format!("{name}-figure_player"),
+        _ if users.contains("home") => "home-shared".to_owned(),
+        _ => "simulator".to_owned(),
     }
 }
 
@@ -131,7 +133,9 @@ mod tests {
         assert_eq!(name("figure_player tools"), "figure_player");
         assert_eq!(name("figure figure_player simulator group topic"), "figure-shared");
         assert_eq!(name("figure_player simulator group topic"), "simulator");
-        assert_eq!(name("figure console tools"), "console-figure");
+        assert_eq!(name("figure console tools"), "figure-shared");
+        assert_eq!(name("figure_player home"), "home-shared");
+        assert_eq!(name("figure_player lesson_page lesson_widget"), "lesson-figure_player");
         assert_eq!(name("figure widget"), "widget");
     }
 
