@@ -48,6 +48,13 @@ fn both_sides_are_drawn_at_any_width() {
 }
 
 #[test]
+fn a_chosen_producer_id_is_drawn() {
+    let text = "transaction\nproducer p id=4001\np begin; send t a; commit";
+    let picture = Still::new(text, None, None).unwrap().picture(800.0, None);
+    assert!(format!("{:?}", picture.items).contains("id 4001"));
+}
+
+#[test]
 fn a_comparison_of_assignors_states_the_uneven_split() {
     let headline = |partitions: u32| {
         let text = format!("group\ntopic a,b partitions={partitions}\ngroup c1,c2 assignor=roundrobin vs range");

@@ -24,7 +24,14 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, place: usize, area: Area) 
         };
         let item = Item::new(format!("call:{}", line.event))
             .with(Part::rect(cell, 7.0).fill(tone.shade(Shade::Tint)).opacity(if is_last { 0.8 } else { 0.0 }))
-            .with_all(line_parts(line, cell.inset(7.0, 0.0), tone, is_last, model.shows_epochs()))
+            .with_all(line_parts(
+                line,
+                cell.inset(7.0, 0.0),
+                tone,
+                is_last,
+                model.shows_epochs(),
+                shown_id(model, name),
+            ))
             .label(words)
             .cause()
             .inside(format!("producer:{name}"));
@@ -32,7 +39,20 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, place: usize, area: Area) 
     }
 }
 
-fn line_parts(line: &Line<'_>, area: Area, tone: Tone, is_last: bool, shows_epochs: bool) -> Vec<Part> {
+/// The producer id, if the author has chosen it and named the layer `ids`.
+fn shown_id(model: &Model<'_>, name: &str) -> Option<u64> {
+    model.input.run().scenario.cluster.first_producer_id?;
+    model.producer(name)?.producer_id.filter(|_| model.layers.ids && model.input.subject.layers.is_some())
+}
+
+fn line_parts(
+    line: &Line<'_>,
+    area: Area,
+    tone: Tone,
+    is_last: bool,
+    shows_epochs: bool,
+    id: Option<u64>,
+) -> Vec<Part> {
     let method = line.call.method();
     let verb = method.trim_end_matches("Transactions").trim_end_matches("Transaction").trim_end_matches("To");
     let code = match (line.count, line.key) {
@@ -58,11 +78,13 @@ fn line_parts(line: &Line<'_>, area: Area, tone: Tone, is_last: bool, shows_epoc
         let (code, error) = fitting.unwrap_or_else(|| (styled(""), errors[1].clone().fit(area.width)));
         return vec![code.into(), error.into()];
     }
-    let word = match (line.progress, line.epoch.filter(|_| shows_epochs), line.offset) {
+    let id = id.filter(|_| line.call == Call::InitTransactions);
+    let word = match (line.progress, line.epoch.filter(|_| shows_epochs), line.offset, id) {
         _ if line.then_froze => "then froze".to_owned(),
         (Progress::Waiting, ..) => if line.call == Call::Send { "sending" } else { "waiting" }.to_owned(),
-        (_, Some(epoch), _) => format!("got epoch {epoch}"),
-        (_, _, Some(offset)) => format!("offset {offset}"),
+        (_, Some(epoch), ..) => format!("got epoch {epoch}"),
+        (_, _, Some(offset), _) => format!("offset {offset}"),
+        (.., Some(id)) => format!("id {id}"),
         _ => if is_last && line.call != Call::Send { "returned" } else { "" }.to_owned(),
     };
     let short = if line.call == Call::Send { code.clone() } else { verb.to_owned() };
