@@ -67,7 +67,8 @@ fn pack_name(users: &BTreeSet<&str>, bytes: u64) -> String {
         (None, _) | (_, "shell" | "widget" | "shell-widget") => name,
         (Some(first), "tools") => first.to_owned(),
         (Some("figure"), _) => "figure-shared".to_owned(),
-        (_, "lesson" | "lesson_widget") => format!("{name}-figure_player"),
+        (_, "lesson" | "lesson-shared") => "lesson-shared".to_owned(),
+        (_, "lesson_widget") => "lesson_widget-shared".to_owned(),
         _ if users.contains("home") => "home-shared".to_owned(),
         _ => "simulator".to_owned(),
     }
@@ -88,7 +89,7 @@ fn pack_without_figures(users: &BTreeSet<&str>, bytes: u64) -> String {
         ["lesson_page", "lesson_widget"] => "lesson",
         [one, other] if bytes >= OWN_FILE_BYTES => return format!("{one}-{other}"),
         _ if users.contains("home") => "home-shared",
-        _ if !is_for_a_tab && users.contains("lesson_page") && users.contains("lesson_widget") => "lesson",
+        _ if !is_for_a_tab && users.contains("lesson_page") && users.contains("lesson_widget") => "lesson-shared",
         _ if is_for_a_tab || users.contains("lesson_page") || users.contains("lesson_widget") => "simulator",
         // The tabs' views and `topic` are the largest, so they must not carry what only the others share.
         _ if users.contains("topic") => "topic-shared",
@@ -117,7 +118,8 @@ mod tests {
         let name = |users: &'static str| pack_name(&users.split(' ').collect(), 1_000);
         assert_eq!(name("topic tools"), "topic");
         assert_eq!(name("topic group tools"), "simulator");
-        assert_eq!(name("lesson_page lesson_widget parsers tools"), "lesson");
+        assert_eq!(name("lesson_page lesson_widget parsers tools"), "lesson-shared");
+        assert_eq!(name("lesson_page lesson_widget tools"), "lesson");
         assert_eq!(name("lesson_page lesson_widget group tools"), "simulator");
         assert_eq!(name("simulator topic group tools"), "simulator");
         assert_eq!(name("keys producer topic"), "topic-shared");
@@ -135,7 +137,7 @@ mod tests {
         assert_eq!(name("figure_player simulator group topic"), "simulator");
         assert_eq!(name("figure console tools"), "figure-shared");
         assert_eq!(name("figure_player home"), "home-shared");
-        assert_eq!(name("figure_player lesson_page lesson_widget"), "lesson-figure_player");
+        assert_eq!(name("figure_player lesson_page lesson_widget"), "lesson-shared");
         assert_eq!(name("figure widget"), "widget");
     }
 
