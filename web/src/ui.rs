@@ -1,27 +1,18 @@
 //! The components that pages and widgets share: the figure, panels, sessions and controls. They never import a page.
 
-pub mod controls;
 pub mod drawer;
-pub mod dropdown;
 pub mod export;
 pub mod figure;
-pub mod frame_loop;
 pub mod glossary;
-pub mod icons;
 pub mod lesson;
 mod markdown;
-pub mod notices;
-pub mod overlay;
 pub mod panels;
 pub mod practice;
-pub mod reveal;
-pub mod router;
 pub mod session;
 pub mod share;
-pub mod statistics;
-pub mod store;
 pub(crate) mod tables;
-pub mod theme;
-pub mod unsaved;
 
 pub use markdown::prose;
+pub use pagekit::{
+    controls, dropdown, frame_loop, icons, notices, overlay, reveal, router, statistics, store, theme, unsaved,
+};

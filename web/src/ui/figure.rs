@@ -34,6 +34,7 @@ mod worker;
 pub use colors::tone_class;
 pub use legend::Legend;
 pub use libraries::LibraryPicker;
+pub use pagekit::icons::icon;
 pub use picture_figure::{PictureFigure, PictureFigureProps};
 pub use placed::place_beside;
 pub use savable::SavableFigure;
@@ -41,15 +42,10 @@ pub use session_figure::{Figure, FigureProps};
 pub use tabs::{Offered, ViewTabs};
 pub use time_bar::{BarParts, TimeBar};
 
-use yew::{Callback, Html, html};
+use yew::Callback;
 
 /// Carries out what a user asks for in a picture. The figure shows the message of an error.
 pub type OnAction = Callback<picture::Action, Result<(), String>>;
-
-/// A decorative icon from a path that is stroked in a 16 by 16 box.
-pub fn icon(path: &'static str) -> Html {
-    html! { <svg class="line-icon" viewBox="0 0 16 16" width="16" height="16" aria-hidden="true"><path d={path} /></svg> }
-}
 
 /// The value of an ARIA state.
 fn aria(is_true: bool) -> &'static str {

@@ -65,7 +65,7 @@ const RULES: &[Rule] = &[
     Rule {
         package: "import",
         ours: &["console", "course", "decode", "engine", "secrets"],
-        third_party: Some(&["saphyr-parser", "serde_json"]),
+        third_party: Some(&["hcl-edit", "saphyr-parser", "serde_json"]),
     },
     Rule { package: "snippets", ours: &["engine", "partitioner"], third_party: Some(&[]) },
     Rule { package: "picture", ours: &["order"], third_party: Some(&[]) },
@@ -193,6 +193,11 @@ const RULES: &[Rule] = &[
         ours: &["embedding", "figure", "player", "playground"],
         third_party: Some(&["gloo-timers", "web-sys", "yew"]),
     },
+    Rule {
+        package: "pagekit",
+        ours: &["address", "course"],
+        third_party: Some(&["gloo-timers", "js-sys", "wasm-bindgen", "wasm-bindgen-futures", "web-sys", "yew"]),
+    },
     Rule { package: "address", ours: &[], third_party: Some(&[]) },
     Rule {
         package: "saving",
@@ -206,8 +211,8 @@ const RULES: &[Rule] = &[
             "figure",
             "variation",
             "audit",
-            "address",
             "editor",
+            "pagekit",
             "embedding",
             "allocator",
             "partitioner",

@@ -1,4 +1,4 @@
-//! Scrolls an element into view. `session.rs` decides when.
+//! Scrolls an element into view.
 
 use web_sys::{Element, ScrollBehavior, ScrollToOptions};
 

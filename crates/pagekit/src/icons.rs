@@ -1,8 +1,11 @@
 //! The icons of the site's header, the lesson page and the playground.
 
-use yew::Html;
+use yew::{Html, html};
 
-use super::figure::icon;
+/// A decorative icon from a path that is stroked in a 16 by 16 box.
+pub fn icon(path: &'static str) -> Html {
+    html! { <svg class="line-icon" viewBox="0 0 16 16" width="16" height="16" aria-hidden="true"><path d={path} /></svg> }
+}
 
 /// A stroked icon, 16 pixels square.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
