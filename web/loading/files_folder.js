@@ -23,7 +23,7 @@ export function fromFolder(folder, version) {
   return {
     url,
     text: async (path, priority) => new TextDecoder().decode(await read(url(path), priority).catch(refreshAfter(path))),
-    module: (path, priority) => compile(url(path), priority).catch(refreshAfter(path)),
+    module: (path, priority, decode) => compile(url(path), priority, decode).catch(refreshAfter(path)),
     updates,
   };
 }
@@ -31,20 +31,21 @@ export function fromFolder(folder, version) {
 /**
  * @param {URL} url
  * @param {RequestPriority} [priority]
+ * @param {import("../build.js").Decode} [decode]
  */
-export async function compile(url, priority) {
-  if (url.protocol === "file:") return WebAssembly.compile(await read(url));
+export async function compile(url, priority, decode) {
+  if (url.protocol === "file:") return read(url).then(decode).then(WebAssembly.compile);
   const response = await request(url, priority);
   // Some hosts serve wasm as plain bytes, which cannot be compiled while they arrive.
   const isTyped = response.headers.get("Content-Type") === "application/wasm";
-  const compiling = isTyped ? WebAssembly.compileStreaming(response) : response.arrayBuffer().then(WebAssembly.compile);
+  const compiling = isTyped && !decode ? WebAssembly.compileStreaming(response) : response.arrayBuffer().then(decode).then(WebAssembly.compile);
   return compiling.catch((cause) => Promise.reject(unreachable(url, cause)));
 }
 
 /**
  * @param {URL} url
  * @param {RequestPriority} [priority]
- * @returns {Promise<BufferSource>}
+ * @returns {Promise<ArrayBuffer | Uint8Array>}
  */
 async function read(url, priority) {
   if (url.protocol !== "file:") return (await request(url, priority)).arrayBuffer().catch((cause) => Promise.reject(unreachable(url, cause)));

@@ -20,7 +20,7 @@ export function fromPacks(packOf) {
     text,
     // Packed files refer to no other file.
     url: (path) => new URL(path, document.baseURI),
-    module: async (path) => WebAssembly.compile(await unpack(await text(path))),
+    module: (path, _priority, decode) => text(path).then(unpack).then(decode).then(WebAssembly.compile),
   };
 }
 

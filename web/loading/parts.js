@@ -10,19 +10,10 @@ const compiled = new Map();
 const stylesheets = new Map();
 
 /**
- * A file is a wasm module without code, whose custom sections are the pieces of the real one.
- * @param {Promise<WebAssembly.Module>} file
- */
-async function unpack(file) {
-  const pieces = WebAssembly.Module.customSections(await file, "piece");
-  return WebAssembly.compile(rejoin(pieces.map((piece) => new Uint8Array(piece))));
-}
-
-/**
  * @param {string} file
  * @param {RequestPriority} [priority]
  */
-const download = (file, priority) => unpack(afterPoster().then(() => files.module(`assets/${file}`, priority)));
+const download = (file, priority) => afterPoster().then(() => files.module(`assets/${file}`, priority, rejoin));
 
 /**
  * Starts to download a part, without waiting for the main module.
@@ -62,7 +53,7 @@ export function partLoaders(main, running) {
   /** @param {string} file */
   const compile = (file) => {
     const [inside] = WebAssembly.Module.customSections(main, file);
-    return inside ? unpack(WebAssembly.compile(inside)) : download(file);
+    return inside ? WebAssembly.compile(rejoin(inside)) : download(file);
   };
   /** @param {string} file */
   const install = async (file) => {

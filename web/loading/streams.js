@@ -5,6 +5,9 @@
 // survive the trip: an instruction that the table misreads only compresses worse.
 // @ts-check
 
+// The lengths of a module's header, and of a section's name.
+const [HEADER_BYTES, NAME_BYTES] = [8, 6];
+
 const [OPCODE, LOCAL, BRANCH, OFFSET, I32, I64] = [0, 1, 2, 3, 4, 5];
 // A state is a stream, or one of these immediates, which compress best beside their opcodes.
 const [ALIGNMENT, OTHER] = [6, 7];
@@ -48,18 +51,36 @@ export function separate(module, codeStart, codeEnd) {
 }
 
 /**
- * The module that `separate` made these pieces of.
- * @param {Uint8Array[]} pieces
+ * Restores a module from a file of its pieces. It reads them in place, because copying megabytes takes as long as
+ * joining them.
+ * @param {ArrayBuffer | Uint8Array} file A wasm module that has only a custom section named "piece" for each.
  */
-export function rejoin(pieces) {
-  let length = 0;
-  const ends = Int32Array.from(pieces, (piece) => (length += piece.length));
-  const source = new Uint8Array(length);
-  pieces.forEach((piece, index) => source.set(piece, ends[index] - piece.length));
-  const module = source.slice();
-  // Each stream starts where the piece before it ends.
-  interleave(source, ends, module.subarray(ends[0], ends.at(-2)));
+export function rejoin(file) {
+  const source = file instanceof Uint8Array ? file : new Uint8Array(file);
+  const pieces = [...piecesOf(source)];
+  const [head, tail] = [pieces[0], pieces[pieces.length - 1]];
+  const module = new Uint8Array(pieces.reduce((sum, piece) => sum + piece.length, 0));
+  const codeEnd = module.length - tail.length;
+  module.set(head);
+  module.set(tail, codeEnd);
+  const starts = Int32Array.from(pieces.slice(1), (piece) => piece.byteOffset - source.byteOffset);
+  interleave(source, starts, module.subarray(head.length, codeEnd));
   return module;
+}
+
+/** @param {Uint8Array} file */
+function* piecesOf(file) {
+  let position = HEADER_BYTES;
+  do {
+    const id = file[position++];
+    let length = 0;
+    for (let weight = 1, byte = 128; byte >= 128; weight *= 128) {
+      byte = file[position++];
+      length += (byte & 127) * weight;
+    }
+    if (id !== 0 || position + length > file.length) throw new Error("the file is damaged");
+    yield file.subarray(position + NAME_BYTES, (position += length));
+  } while (position < file.length);
 }
 
 /**

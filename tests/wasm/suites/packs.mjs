@@ -1,7 +1,7 @@
 // The build's steps that rewrite wasm, on small modules. Every other suite runs their real output.
 import assert from "node:assert/strict";
 
-import { list, sized } from "../../../crates/xtask/scripts/wasm/binary.mjs";
+import { fileOfPieces, list, sized } from "../../../crates/xtask/scripts/wasm/binary.mjs";
 import { merge } from "../../../crates/xtask/scripts/wasm/merge.mjs";
 import { bySimilarity } from "../../../crates/xtask/scripts/wasm/order.mjs";
 import { readPart, writePart } from "../../../crates/xtask/scripts/wasm/part.mjs";
@@ -53,6 +53,11 @@ export async function run(t) {
 
   await t.test("any bytes are restored from their pieces", () => {
     const pairs = new Uint8Array(Uint16Array.from({ length: 65_536 }, (_, index) => index).buffer);
-    for (const [start, end] of [[0, pairs.length], [0, 0], [65, 70_001]]) assert.deepEqual(rejoin(separate(pairs, start, end)), pairs);
+    for (const [start, end] of [[0, pairs.length], [0, 0], [65, 70_001]]) assert.deepEqual(rejoin(fileOfPieces(separate(pairs, start, end))), pairs);
+  });
+
+  await t.test("a file that is cut off, empty or a web page is refused", () => {
+    const file = fileOfPieces(separate(new Uint8Array(300), 10, 200));
+    for (const bytes of [file.subarray(0, -1), new Uint8Array(), new TextEncoder().encode("<!doctype html>")]) assert.throws(() => rejoin(bytes), /damaged/);
   });
 }

@@ -1,13 +1,12 @@
 // `pack.mjs link|encode FOLDER PACKS`: the steps of a pack before and after wasm-opt. `PACKS` is JSON: the splitter's
 // modules by the name of their pack.
 // @ts-check
-import { Buffer } from "node:buffer";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import process from "node:process";
 
 import { rejoin, separate } from "../../../../web/loading/streams.js";
-import { HEADER, readSections, SECTION, section, sized } from "./binary.mjs";
+import { fileOfPieces, readSections, SECTION } from "./binary.mjs";
 import { merge } from "./merge.mjs";
 import { bySimilarity } from "./order.mjs";
 import { readPart, writePart } from "./part.mjs";
@@ -32,9 +31,9 @@ function encode(name) {
   const code = readSections(module).get(SECTION.code);
   if (!code || !WebAssembly.validate(module)) throw new Error(`${name} is not a valid module`);
   const start = code.byteOffset - module.byteOffset;
-  const pieces = separate(module, start, start + code.length);
-  if (!module.equals(rejoin(pieces))) throw new Error(`${name} cannot be restored from its pieces`);
-  return Buffer.concat([HEADER, ...pieces.map((piece) => section(SECTION.custom, Buffer.concat([sized(Buffer.from("piece")), piece])))]);
+  const file = fileOfPieces(separate(module, start, start + code.length));
+  if (!module.equals(rejoin(file))) throw new Error(`${name} cannot be restored from its pieces`);
+  return file;
 }
 
 for (const [name, modules] of Object.entries(JSON.parse(packs))) {
