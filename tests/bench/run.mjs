@@ -3,6 +3,7 @@
 import { setting } from "../node/report.mjs";
 import { launch } from "../browser/chromium.mjs";
 import { serveSite } from "../browser/server.mjs";
+import { articleTime } from "./article.mjs";
 import { LESSONS, MORE_LESSONS, frameTimes, lessonTimes, tabTime } from "./frames.mjs";
 
 const site = await serveSite(setting("LOGARIUM_DIST"));
@@ -98,6 +99,7 @@ async function frames(what, scenario, view, most) {
   await context.close();
 }
 
+judge("main-thread s to load and scroll the example article", await articleTime(browser, site.base), 2);
 for (const slug of [...LESSONS, ...MORE_LESSONS]) {
   const { worst, idleRenders } = await lessonTimes(browser, site.base, slug);
   judge(`main-thread ms a frame, ${slug}, step ${worst.number}`, worst.ms, 4);

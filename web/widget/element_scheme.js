@@ -39,18 +39,27 @@ function* ancestors(element) {
 }
 
 /**
- * By the nearest opaque background. A canvas reads any CSS color.
+ * By the nearest opaque background.
  * @param {Element} element
  */
 function backgroundScheme(element) {
-  const canvas = new OffscreenCanvas(1, 1).getContext("2d", { willReadFrequently: true });
-  if (!canvas) return null;
   for (const ancestor of ancestors(element)) {
-    canvas.clearRect(0, 0, 1, 1);
-    canvas.fillStyle = getComputedStyle(ancestor).backgroundColor;
-    canvas.fillRect(0, 0, 1, 1);
-    const [red, green, blue, alpha] = canvas.getImageData(0, 0, 1, 1).data;
-    if (alpha > 127) return 0.3 * red + 0.6 * green + 0.1 * blue < 128 ? "dark" : "light";
+    const [red, green, blue, alpha = 1] = channels(getComputedStyle(ancestor).backgroundColor);
+    if (alpha >= 0.5) return 0.3 * red + 0.6 * green + 0.1 * blue < 128 ? "dark" : "light";
   }
   return null;
+}
+
+/**
+ * The numbers of a computed color, as in `rgba()`. A canvas reads any color space, but is slow to create.
+ * @param {string} color
+ */
+function channels(color) {
+  if (color.startsWith("rgb")) return color.slice(color.indexOf("(") + 1, -1).split(",").map(Number);
+  const canvas = new OffscreenCanvas(1, 1).getContext("2d", { willReadFrequently: true });
+  if (!canvas) return [0, 0, 0, 0];
+  canvas.fillStyle = color;
+  canvas.fillRect(0, 0, 1, 1);
+  const [red, green, blue, alpha] = canvas.getImageData(0, 0, 1, 1).data;
+  return [red, green, blue, alpha / 255];
 }

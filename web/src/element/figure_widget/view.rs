@@ -9,7 +9,7 @@ use player::figures::FigureProblem;
 use web_sys::HtmlElement;
 use yew::{
     AttrValue, Callback, Html, NodeRef, Properties, component, html, use_effect_with, use_force_update, use_memo,
-    use_node_ref,
+    use_node_ref, use_state_eq,
 };
 
 use super::{Pieces, Stage, State};
@@ -36,6 +36,9 @@ impl PartialEq for FigureWidgetProps {
 #[component]
 pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
     let (update, state, room) = (use_force_update(), &props.state, use_node_ref());
+    // The picture waits for the first effects, which set its height. Otherwise it would be drawn twice.
+    let is_fitted = use_state_eq(|| false);
+    use_effect_with(is_fitted.setter(), |is_fitted| is_fitted.set(true));
     use_effect_with(props.clone(), move |props| {
         // The state may have changed between the render and this effect.
         update.force_update();
@@ -55,7 +58,7 @@ pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
                     { for (0..state.figure.switches().len()).map(|index| switch(props, index)) }
                 </div>
                 if let Some(refusal) = refusal { <p class="widget-message" role="alert">{ refusal }</p> }
-                <div class="widget-picture" ref={room}>{ picture }</div>
+                <div class="widget-picture" ref={room}>if *is_fitted { { picture } }</div>
                 { time_bar }
                 if let Some(caption) = state.figure.caption() { <figcaption part="caption">{ caption }</figcaption> }
                 { menu(props.clone()) }

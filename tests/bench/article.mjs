@@ -1,0 +1,33 @@
+// Main-thread CPU time for loading the example article and scrolling through its figures.
+
+const VISITS = 5;
+
+/** The median of several first visits, in seconds. */
+export async function articleTime(browser, base) {
+  const times = [];
+  for (let visit = 0; visit < VISITS; visit += 1) times.push(await visitTime(browser, base));
+  return times.sort((a, b) => a - b)[VISITS >> 1];
+}
+
+async function visitTime(browser, base) {
+  const page = await browser.newPage({ viewport: { width: 1366, height: 680 } });
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send("Performance.enable", { timeDomain: "threadTicks" });
+  await page.goto(`${base}course-example/`);
+  // Playwright's locators would run on the thread that is measured.
+  const count = await page.evaluate(async () => {
+    const widgets = document.querySelectorAll("logarium-widget");
+    for (const widget of widgets) {
+      widget.scrollIntoView();
+      await widget.ready;
+      do await new Promise((resolve) => setTimeout(resolve, 100));
+      while (!widget.shadowRoot.querySelector(".picture-svg text"));
+    }
+    return widgets.length;
+  });
+  if (count < 12) throw new Error(`the article has only ${count} figures`);
+  await page.waitForTimeout(500);
+  const { metrics } = await devtools.send("Performance.getMetrics");
+  await page.close();
+  return metrics.find(({ name }) => name === "ThreadTime").value;
+}
