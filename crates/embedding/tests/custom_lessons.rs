@@ -52,6 +52,13 @@ fn declared_controls_appear_with_their_own_choices() {
 }
 
 #[test]
+fn the_picture_leaves_declared_choices_to_the_lesson_page() {
+    let own = player::read_own("t.toml", PRODUCER.as_bytes()).unwrap();
+    let (runner, player) = LessonRunner::open(Opening::of_own(&own, &|_| unreachable!()).unwrap()).unwrap();
+    assert_eq!((runner.controls().len(), &player.subject().adjustable), (3, &Some(Vec::new())));
+}
+
+#[test]
 fn every_press_of_play_plays_and_keeps_the_readers_switch() {
     let instant = format!("{PRODUCER}action.instant = true");
     let two_steps = format!("{PRODUCER}[[step]]\ncaption = ''\naction.run_to = '4 s'");

@@ -45,6 +45,8 @@ impl<'a> Script<'a> {
         let (act, step) = (self.act, self.step(index));
         let mut adjustable: Vec<String> = self.controls(index).iter().map(|control| control.setting.clone()).collect();
         adjustable.extend(self.listed_settings(index).into_iter().flatten().cloned());
+        // A switch in the picture would offer more than the choices that a teacher has declared.
+        adjustable.retain(|name| self.lesson.control(name).is_none_or(|control| !self.lesson.limits_choices(control)));
         if let Some(goal) = step.and_then(|step| step.goal.as_ref()) {
             adjustable.extend(goal.switches().map(|(name, _)| name.to_owned()));
         }
