@@ -19,7 +19,7 @@ import { defineNotice, isTooOld } from "./support.js";
 // The site loads this file on demand. A direct import would become a shared chunk, which every visit preloads.
 export { presentLesson } from "./widget/present.js";
 
-const TEXTS = ["figure", "lesson", "lesson-act", "scenario", "src", "practice", "client", "compare", "controls", "lock", "panels", "theme", "view", "keys", "topic", "steps", "layers"];
+const TEXTS = ["figure", "lesson", "lesson-act", "lesson-text", "scenario", "src", "practice", "client", "compare", "controls", "lock", "panels", "theme", "view", "keys", "topic", "steps", "layers"];
 const NUMBERS = ["partitions", "seed", "t", "speed", "until"];
 const FLAGS = ["autoplay", "loop"];
 // These are also the names of methods.

@@ -1,4 +1,4 @@
-// A teacher's own lesson file for a widget: fetched from `src`, or taken from a script element inside the widget.
+// A teacher's own lesson file for a widget: fetched from `src`, or taken from `lesson-text` or a script inside it.
 // @ts-check
 import { LogariumError } from "../instance.js";
 
@@ -6,7 +6,7 @@ const INLINE_TYPE = "application/toml";
 const FIGURE_SCRIPT = 'script[type="text/logarium"]';
 /** The scripts that hold a lesson or a figure. */
 export const INLINE_SCRIPT = `:is(script[type="${INLINE_TYPE}"], ${FIGURE_SCRIPT})`;
-const SOURCES = ["figure", "lesson", "scenario", "link", "practice", "src"];
+const SOURCES = ["figure", "lesson", "lesson-text", "scenario", "link", "practice", "src"];
 // The wasm module refuses a larger file, so the download stops there.
 const BYTES_MAX = 4 * 1024 * 1024;
 const TIMEOUT_MS = 60_000;
@@ -16,7 +16,8 @@ const TIMEOUT_MS = 60_000;
  * @param {Element} element
  */
 export function inlineLesson(element) {
-  return element.querySelector(`:scope > ${INLINE_SCRIPT}`)?.textContent?.replace(/^[ \t]*\r?\n/, "") ?? null;
+  const text = element.getAttribute("lesson-text") || element.querySelector(`:scope > ${INLINE_SCRIPT}`)?.textContent;
+  return text?.replace(/^[ \t]*\r?\n/, "") ?? null;
 }
 
 /**
@@ -66,11 +67,12 @@ export function adoptBundledLesson(element) {
 export async function loadLessonFile(element) {
   if (!namesSource(element)) await childrenParsed(element);
   const [src, inline] = [element.getAttribute("src")?.trim(), inlineLesson(element)];
+  const inlineName = element.getAttribute("lesson-text") ? "lesson-text" : "the script inside it";
   if (src && inline !== null) {
-    throw new LogariumError("widget.attribute", "A widget can show only one lesson. Remove either src or the script inside it.", { path: "src" });
+    throw new LogariumError("widget.attribute", `A widget can show only one lesson. Remove either src or ${inlineName}.`, { path: "src" });
   }
   if ((src || inline !== null) && element.getAttribute("figure")?.trim()) {
-    throw new LogariumError("widget.attribute", `A widget can show only one thing at a time. Remove either figure or ${src ? "src" : "the script inside it"}.`, { path: "figure" });
+    throw new LogariumError("widget.attribute", `A widget can show only one thing at a time. Remove either figure or ${src ? "src" : inlineName}.`, { path: "figure" });
   }
   if (inline !== null) return entries(hasFigure(element) ? "inline.logarium" : "inline lesson", [new TextEncoder().encode(inline)]);
   if (!src) return {};

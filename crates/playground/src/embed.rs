@@ -109,13 +109,14 @@ impl Embed {
     }
 }
 
-/// A widget with its lesson inside. `lesson` must have neither `</script` nor strings of several lines, which holds for
-/// an [`crate::recording::Export`].
+/// A widget with its lesson in an attribute, which is the one form that HTML, Markdown and MDX all leave alone.
+/// `lesson` must have no strings of several lines, which holds for an [`crate::recording::Export`].
 pub fn inline_lesson(site: &str, lesson: &str) -> String {
-    // In Markdown, a blank line would end the HTML block.
+    // In Markdown, the `div` begins an HTML block, and a blank line would end it.
     let lesson: String = lesson.split_inclusive('\n').filter(|line| !line.trim().is_empty()).collect();
-    let lesson = format!("<script type=\"application/toml\">\n{lesson}</script>");
-    format!("{}\n<logarium-widget>\n{lesson}\n{FALLBACK}\n</logarium-widget>\n", script(site))
+    let lesson = lesson.replace('&', "&amp;").replace('\'', "&#39;").replace('<', "&lt;");
+    let widget = format!("<logarium-widget lesson-text='\n{lesson}'>\n{FALLBACK}\n</logarium-widget>");
+    format!("{}\n<div>\n{widget}\n</div>\n", script(site))
 }
 
 fn script(site: &str) -> String {

@@ -1,6 +1,8 @@
 // What leaves the site: a recorded lesson, embed snippets and saved pictures.
 import { readFile } from "node:fs/promises";
 
+import MarkdownIt from "markdown-it";
+
 import { expect, test } from "../fixtures.mjs";
 import { PHONE, openLesson } from "../lesson_page.mjs";
 import { card, clickItem, node, openPlayground, rest, tool, moreTools, useTool } from "../playground_page.mjs";
@@ -47,9 +49,9 @@ test("a recording survives a reload, and its snippet plays on another site", asy
   const file = await saved(page, () => button(page, "Save lesson file").click());
   await button(page, "Copy embed snippet").click();
   const snippet = await page.getByLabel("Embed snippet").inputValue();
-  expect(snippet).toContain(file.toString().replaceAll("\n\n", "\n"));
 
-  await page.goto(host(published(snippet, page)));
+  await page.goto(host(new MarkdownIt({ html: true }).render(published(snippet, page))));
+  await expect(page.locator("logarium-widget")).toHaveAttribute("lesson-text", `\n${file.toString().replaceAll("\n\n", "\n")}`);
   await expect(page.locator(".step-text")).toContainText("All is well");
   await page.locator(".step-next").click();
   await expect(page.locator(".step-text")).toContainText(heading);

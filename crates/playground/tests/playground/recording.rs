@@ -302,14 +302,14 @@ fn a_new_consumer_names_the_button_and_the_run_pauses_after_its_rebalance() {
         page.player.tick(1_000_000);
     }
     assert!((5_001..20_000).contains(&page.player.now().since(start).0.div_ceil(1_000)), "{}", page.player.now());
-    let second = page.caption("One more", "Two\n\nparagraphs");
+    let second = page.caption("One more", "Two\n\nparagraphs, and A's &lt;");
     let (text, _) = page.check_export(&[first, second]);
     assert!(text.contains("label = \"Start a consumer in a group\""), "{text}");
 
     let snippet = playground::embed::inline_lesson("logarium/", &text);
     assert!(snippet.lines().all(|line| !line.trim().is_empty()), "a blank line ends HTML in Markdown");
-    let inline = snippet.split_once("toml\">").and_then(|(_, rest)| rest.split_once("</script>")).unwrap().0;
-    assert_eq!(open(inline).0.lesson(), open(&text).0.lesson());
+    let inline = snippet.split('\'').nth(1).unwrap().replace("&#39;", "'").replace("&amp;", "&");
+    assert_eq!(open(&inline).0.lesson(), open(&text).0.lesson());
 }
 
 #[test]
