@@ -31,10 +31,29 @@ pub struct Element {
 
 /// A number to a tenth of a pixel.
 pub fn number(value: f32) -> String {
+    let mut text = String::new();
+    push_number(&mut text, value);
+    text
+}
+
+/// A moving picture has thousands of numbers in each frame, for which `format!` is too slow.
+fn push_number(text: &mut String, value: f32) {
     let tenths = (value * 10.0).round() as i32;
-    let (sign, whole, tenth) =
-        (if tenths < 0 { "-" } else { "" }, tenths.unsigned_abs() / 10, tenths.unsigned_abs() % 10);
-    if tenth == 0 { format!("{sign}{whole}") } else { format!("{sign}{whole}.{tenth}") }
+    if tenths < 0 {
+        text.push('-');
+    }
+    push_digits(text, tenths.unsigned_abs() / 10);
+    if tenths % 10 != 0 {
+        text.push('.');
+        push_digits(text, tenths.unsigned_abs() % 10);
+    }
+}
+
+fn push_digits(text: &mut String, number: u32) {
+    if number >= 10 {
+        push_digits(text, number / 10);
+    }
+    text.push(char::from(b'0' + (number % 10) as u8));
 }
 
 /// The `transform` of an item's group; empty if it needs none.
@@ -115,7 +134,11 @@ fn span_element(span: &Span) -> Element {
 }
 
 fn pair(at: Point) -> String {
-    format!("{} {}", number(at.x), number(at.y))
+    let mut text = String::with_capacity(16);
+    push_number(&mut text, at.x);
+    text.push(' ');
+    push_number(&mut text, at.y);
+    text
 }
 
 fn hatch(area: Area, radius: f32) -> String {
