@@ -1,0 +1,224 @@
+//! Puts a harmful run into words, and saves it as a link.
+
+use std::rc::Rc;
+
+use audit::OUTAGE_MIN;
+use course::link::{self, LinkScenario, Position, SavedCommand, Shared, Within};
+use engine::event::{Name, TopicPartition};
+use engine::pipeline::OUTPUT_TOPIC;
+use engine::timeline::TimedCommand;
+use engine::{Command, Duration, Moment, Scenario, Snapshot, Time};
+use units::{agree, count, duration};
+
+use crate::aim::{partition_state, process};
+use crate::cue::Cue;
+use crate::fault::Effect;
+use crate::report::{Fault, Finding, Kind, Replay};
+use crate::trial::{Injection, Trial};
+
+/// A link opens this long after the harm, when its consequence shows too.
+const AFTERMATH: Duration = Duration::from_secs(1);
+/// Sends that fail at once only count as an outage with the next failure.
+const OUTAGE_AFTERMATH: Duration = Duration::from_secs(5);
+
+/// What the audit says about one kind.
+struct Verdict {
+    /// The harm is done by then.
+    time: Time,
+    partition: Option<TopicPartition>,
+    offset: Option<u64>,
+    text: String,
+}
+
+pub fn finding(kind: Kind, trial: &Trial) -> Finding {
+    let verdict = verdict(kind, trial);
+    let (mut faults, mut sentences) = (Vec::<Fault>::new(), Vec::new());
+    for injection in &trial.injections {
+        let (clause, label) = clause(injection, verdict.partition.as_ref());
+        let time = injection.fault.at;
+        let when = match faults.last().map(|before| time.since(before.time)) {
+            None => format!("At {}", duration(time.0)),
+            Some(Duration::ZERO) => "At the same time".to_owned(),
+            Some(gap) => format!("{} later", duration(gap.0)),
+        };
+        faults.push(Fault { time, sentence: format!("{when}, {clause}."), label });
+    }
+    if faults.is_empty() {
+        let beyond = if trial.scenario.script.is_empty() { "" } else { " beyond the scenario's own commands" };
+        sentences.push(format!("This needs no fault{beyond}."));
+    }
+    let mut healed = trial.schedule();
+    healed.retain(|fault| fault.until < verdict.time);
+    healed.sort_by_key(|fault| fault.until);
+    sentences.extend(
+        healed.iter().filter_map(|it| Some(format!("At {}, {}.", duration(it.until.0), recovery(&it.effect)?))),
+    );
+    sentences.push(verdict.text.clone());
+    Finding { kind, faults, description: sentences.join(" "), replay: replay(kind, trial, &verdict), remedy: None }
+}
+
+fn name(partition: &TopicPartition) -> String {
+    format!("{}-{}", partition.topic, partition.partition)
+}
+
+fn verdict(kind: Kind, trial: &Trial) -> Verdict {
+    let (audit, end) = (&trial.run.audit, trial.run.now());
+    let Some(harm) = kind.harm() else {
+        let outage = audit.unavailable(end).into_iter().min_by_key(|it| it.since).expect("the run shows an outage");
+        let text = format!(
+            "From {}, {} gets no acknowledgement from {} for {}, although it can reach a running broker.",
+            duration(outage.since.0),
+            outage.producer,
+            name(&outage.partition),
+            duration(outage.until.since(outage.since).0)
+        );
+        let time = outage.until.min(outage.since + OUTAGE_MIN + OUTAGE_AFTERMATH);
+        return Verdict { time, partition: Some(outage.partition), offset: None, text };
+    };
+    let first = audit.findings(harm).into_iter().next();
+    let total = audit.count(harm);
+    let sum =
+        format!("By the end of the run, {} {} {}.", count(total, "record"), agree(total, "is", "are"), harm.name());
+    let text = match &first {
+        Some(first) if total == 1 => example(kind, first),
+        Some(first) => format!("{} {sum}", example(kind, first)),
+        None => sum,
+    };
+    let time = trial.run.harmed_since[harm as usize].map_or(end, |since| end.min(since + AFTERMATH));
+    Verdict { time, offset: first.as_ref().and_then(|it| it.offset), partition: first.map(|it| it.partition), text }
+}
+
+fn example(kind: Kind, found: &audit::Finding) -> String {
+    let (partition, time) = (name(&found.partition), duration(found.time.0));
+    let producer = found.record.as_ref().map_or("the producer", |record| &record.producer);
+    let place = found.offset.map_or_else(|| partition.clone(), |offset| format!("offset {offset} of {partition}"));
+    let group = found.group.as_ref().map_or_else(|| "a group".to_owned(), |group| format!("the group {group}"));
+    match kind {
+        Kind::Lost if found.offset.is_none() => {
+            format!("At {time}, a record that {producer} has reported as sent fails to reach the log of {partition}.")
+        }
+        Kind::Lost => format!(
+            "The record at {place} is acknowledged to {producer}. At {time} it is lost, because the new leader does not have it."
+        ),
+        Kind::Duplicated => format!("At {time}, {producer} writes a second copy of a record, at {place}."),
+        Kind::Skipped => format!("At {time}, {group} moves past {place} without having processed it."),
+        Kind::Reordered if found.group.is_none() => {
+            format!("At {time}, a record from {producer} is stored at {place}, after a later one with the same key.")
+        }
+        Kind::Reordered => format!("At {time}, {group} processes {place} after a later record with the same key."),
+        _ => format!("At {time}, {group} processes {place} a second time."),
+    }
+}
+
+/// A broker in a sentence and in a label, by its role for the harmed partition.
+fn broker(id: u32, state: &Snapshot, partition: Option<&TopicPartition>) -> (String, String) {
+    match partition.and_then(|partition| Some((name(partition), partition_state(state, partition)?))) {
+        Some((name, it)) if it.leader == Some(id) => (format!("the leader of {name} (broker {id})"), "Leader".into()),
+        Some((name, it)) if it.replicas.contains(&id) => {
+            (format!("a follower of {name} (broker {id})"), "Follower".into())
+        }
+        _ => (format!("broker {id}"), format!("Broker {id}")),
+    }
+}
+
+/// What happens, and a label for it.
+fn clause(Injection { fault, state, seen }: &Injection, partition: Option<&TopicPartition>) -> (String, String) {
+    let of_broker = |id: &u32, what: &str, label: &str| {
+        let (subject, role) = broker(*id, state, partition);
+        let cue = seen.iter().find(|it| role == "Leader" && it.partition.as_ref() == partition);
+        (format!("{subject} {what}{}", cue.map_or("", |it| phrase(it.cue))), format!("{role} {label}"))
+    };
+    let of_client = |name: &Name, what: &str, label: &str| {
+        let cue = seen.iter().find(|it| it.client.clone().is_some_and(|client| process(state, client) == *name));
+        let role = if state.producers.iter().any(|it| it.name == *name) { "Producer" } else { "Consumer" };
+        let subject = if name.starts_with(&role.to_lowercase()) { String::new() } else { role.to_lowercase() + " " };
+        (format!("{subject}{name} {what}{}", cue.map_or("", |it| phrase(it.cue))), format!("{role} {label}"))
+    };
+    match &fault.effect {
+        Effect::Kill(id) => of_broker(id, "is killed", "killed"),
+        Effect::Stop(id) => of_broker(id, "is shut down", "stopped"),
+        Effect::CutOff { broker, peers, from_controller } => {
+            let others = peers.first().map(|_| "the other brokers").into_iter();
+            let ends = units::list(others.chain(from_controller.then_some("the controller")));
+            of_broker(broker, &format!("is cut off from {ends}"), "cut off")
+        }
+        Effect::LoseRack { rack, brokers } => {
+            let noun = agree(brokers.len(), "broker", "brokers");
+            (format!("rack {rack} is lost, with {noun} {}", units::list(brokers)), "Rack lost".into())
+        }
+        Effect::Disconnect(name) => {
+            (format!("a Produce request from {name} is dropped, and the connection breaks"), "Request dropped".into())
+        }
+        Effect::DropResponse(name) => {
+            (format!("a Produce response to {name} is dropped, and the connection breaks"), "Response dropped".into())
+        }
+        Effect::DropMessage { client, broker, is_response: false } => {
+            (format!("a request from {client} to broker {broker} is dropped"), "Request dropped".into())
+        }
+        Effect::DropMessage { client, broker, .. } => {
+            (format!("a response from broker {broker} to {client} is dropped"), "Response dropped".into())
+        }
+        Effect::Crash(name) => of_client(name, "crashes", "crashed"),
+        Effect::Freeze(name) => of_client(name, "freezes", "frozen"),
+    }
+}
+
+fn phrase(cue: Cue) -> &'static str {
+    match cue {
+        Cue::Sent => " while a Produce request is in flight",
+        Cue::Appended => " just after a record is written",
+        Cue::Acknowledged => " just after an acknowledgement",
+        Cue::Polled => " before it has processed the records of a poll",
+        Cue::Processed => " just after processing a record",
+        Cue::Committing | Cue::Committed => " during a commit",
+        Cue::Failover => "",
+    }
+}
+
+fn recovery(effect: &Effect) -> Option<String> {
+    Some(match effect {
+        Effect::Kill(broker) | Effect::Stop(broker) => format!("broker {broker} restarts"),
+        Effect::CutOff { broker, .. } => format!("the links of broker {broker} are restored"),
+        Effect::LoseRack { rack, .. } => format!("rack {rack} comes back"),
+        Effect::Crash(name) => format!("{name} restarts"),
+        Effect::Freeze(name) => format!("{name} resumes"),
+        Effect::Disconnect(_) | Effect::DropResponse(_) | Effect::DropMessage { .. } => return None,
+    })
+}
+
+/// The view that shows the harm, and its focus.
+fn view(kind: Kind, scenario: &Scenario, partition: Option<&TopicPartition>) -> (&'static str, Option<String>) {
+    let topic = partition.map(|partition| partition.topic.to_string());
+    let mut outputs = scenario.consumers.iter().filter_map(|spec| spec.configs.get(OUTPUT_TOPIC));
+    match kind {
+        Kind::Lost | Kind::Unavailable => ("replication", partition.map(name)),
+        Kind::Duplicated if outputs.any(|output| Some(output) == topic.as_ref()) => ("pipeline", partition.map(name)),
+        _ => ("topic", topic),
+    }
+}
+
+fn replay(kind: Kind, trial: &Trial, verdict: &Verdict) -> Replay {
+    let time = trial.injections.iter().map(|injection| injection.fault.at).fold(verdict.time, Time::max);
+    let scenario = Scenario { duration: Some(Duration(time.0 + time.0 / 4)), ..Scenario::clone(&trial.scenario) };
+    let mut commands = Vec::new();
+    trial.injections.iter().for_each(|injection| injection.fault.schedule(&scenario, &mut commands));
+    let timed = |(time, command): (Time, Command)| TimedCommand {
+        moment: Moment { time, sequence: 0 },
+        command: Rc::new(command),
+    };
+    let commands: Vec<TimedCommand> = commands.into_iter().map(timed).collect();
+    let (view, focus) = view(kind, &scenario, verdict.partition.as_ref());
+    let end_of = |time| Position { time, within: Within::End };
+    let saved = |it: &TimedCommand| SavedCommand { moment: end_of(it.moment.time), command: Rc::clone(&it.command) };
+    let link = link::encode(&Shared {
+        scenario_hash: Some(link::scenario_hash(&scenario)),
+        view: Some(view.to_owned()),
+        focus: focus.clone(),
+        commands: commands.iter().map(saved).collect(),
+        moment: end_of(time),
+        ..Shared::new(LinkScenario::Full(Box::new(scenario.clone())))
+    });
+    let selection = verdict.offset.filter(|_| view == "topic").map(|offset| format!("offset:{offset}"));
+    let moment = Moment { time, sequence: u64::MAX };
+    Replay { scenario, commands, moment, view: view.to_owned(), focus, selection, link }
+}

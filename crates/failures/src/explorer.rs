@@ -1,0 +1,194 @@
+//! Runs the schedules for one scenario, and shrinks those that do harm.
+
+use std::collections::{BTreeSet, VecDeque};
+use std::rc::Rc;
+
+use engine::rng::Stream;
+use engine::{InputError, Scenario, Time};
+
+use crate::fault::{KINDS, TimedFault};
+use crate::plans::Plans;
+use crate::report::{Finding, Kind};
+use crate::run::{Run, Traffic};
+use crate::timing::Timing;
+use crate::trial::{Status, Trial};
+use crate::{configs, describe, scale};
+
+/// The work after which the run of the scenario as given is cut short.
+const GIVEN_WORK_MAX: u64 = 200_000;
+/// After this many plans in a row without a new schedule, a setup has none left.
+const MISSES_MAX: u32 = 500;
+/// How many runs of one kind are shrunk although they are no shorter than its finding.
+const RESHRINKS_MAX: u32 = 6;
+
+/// A small scenario, run up to where its faults begin.
+struct Subject {
+    start: Trial,
+    plans: Plans,
+    tried: BTreeSet<Vec<TimedFault>>,
+}
+
+/// Why a trial is run. The numbers are indexes of subjects.
+enum Purpose {
+    /// The scenario as given, with its own workloads and commands.
+    Given,
+    WarmUp,
+    WithoutFaults,
+    Explore {
+        subject: usize,
+        is_new: bool,
+    },
+    /// The schedule of `best` without the fault at `removed`.
+    Shrink {
+        subject: usize,
+        kind: Kind,
+        best: Rc<Trial>,
+        removed: usize,
+    },
+}
+
+#[derive(Default)]
+pub struct Results {
+    pub runs: u32,
+    /// By kind: the shortest finding, and how many runs showed the kind.
+    pub findings: [Option<Finding>; 6],
+    pub harmful_runs: [u32; 6],
+    pub tried_kinds: [bool; KINDS.len()],
+    pub assumptions: Vec<String>,
+    pub configs: Vec<String>,
+    /// Of each small scenario without faults.
+    pub traffic: Vec<Traffic>,
+    /// The small scenarios whose records do not get through even without faults.
+    pub stalled: u32,
+    /// Counts changes to the findings, configs and assumptions.
+    pub revision: u32,
+}
+
+pub struct Explorer {
+    pub results: Results,
+    runs_max: u32,
+    seed: u64,
+    subjects: Vec<Subject>,
+    queue: VecDeque<(Purpose, Trial)>,
+    turn: usize,
+    misses: u32,
+    reshrinks: [u32; 6],
+}
+
+impl Explorer {
+    pub fn new(scenario: &Scenario, runs_max: u32, seed: u64) -> Result<Explorer, InputError> {
+        let (run, timing) = (Run::new(scenario)?, Timing::of(scenario));
+        let last = scenario.script.iter().map(|it| Time::ZERO + it.at).fold(run.simulation.horizon(), Time::max);
+        let end = (last + timing.expiry + timing.delivery + timing.delivery).min(engine::limits::TIME_MAX);
+        let mut queue = VecDeque::from([(Purpose::Given, Trial::new(Rc::new(scenario.clone()), run, end))]);
+        let (scenarios, assumptions) = scale::scale(scenario);
+        for small in scenarios {
+            let (run, end) = (Run::new(&small)?, Time::ZERO + Timing::of(&small).warm_up);
+            queue.push_back((Purpose::WarmUp, Trial::new(Rc::new(small), run, end)));
+        }
+        let results = Results { assumptions, ..Results::default() };
+        Ok(Explorer { results, runs_max, seed, subjects: Vec::new(), queue, turn: 0, misses: 0, reshrinks: [0; 6] })
+    }
+
+    pub fn is_done(&self) -> bool {
+        self.queue.is_empty() && (self.results.runs >= self.runs_max || self.misses >= MISSES_MAX)
+    }
+
+    /// Does one slice of work. It must not be done yet.
+    pub fn step(&mut self) {
+        let (mut purpose, mut trial) = self.queue.pop_front().unwrap_or_else(|| {
+            let subject = self.turn % self.subjects.len();
+            (self.turn, self.misses) = (subject + 1, self.misses + 1);
+            let Subject { start, plans, .. } = &mut self.subjects[subject];
+            (Purpose::Explore { subject, is_new: false }, start.with_plan(plans.draw()))
+        });
+        let mut status = trial.advance();
+        match &mut purpose {
+            Purpose::Given if status == Status::Running && trial.run.work > GIVEN_WORK_MAX => {
+                let time = units::duration(trial.run.now().0);
+                self.results.assumptions.push(format!("Your own workload ran without faults for its first {time}."));
+                status = Status::Finished;
+            }
+            Purpose::Explore { subject, is_new } if !*is_new && trial.has_all_faults() => {
+                *is_new = self.subjects[*subject].tried.insert(trial.schedule());
+                if !*is_new {
+                    return;
+                }
+            }
+            _ => {}
+        }
+        match (purpose, status) {
+            (purpose, Status::Running) => self.queue.push_front((purpose, trial)),
+            (Purpose::Shrink { subject, kind, .. }, Status::Finished) if trial.shows(kind) => {
+                self.shrink(subject, kind, Rc::new(trial), 0);
+            }
+            (Purpose::Shrink { subject, kind, best, removed }, _) => self.shrink(subject, kind, best, removed + 1),
+            (_, Status::Impossible) => {}
+            (Purpose::Given, _) => self.keep_all(&trial),
+            (Purpose::WarmUp, _) => self.add_subject(trial),
+            (Purpose::WithoutFaults, _) => self.take_baseline(&trial),
+            (Purpose::Explore { subject, .. }, _) => self.judge(subject, &Rc::new(trial)),
+        }
+    }
+
+    fn add_subject(&mut self, start: Trial) {
+        let random = Stream::new(self.seed, "faults", &self.subjects.len().to_string());
+        let plans = Plans::new(&start.scenario, start.timing, random);
+        configs::add(&start.scenario, &start.run.simulation, &mut self.results.configs);
+        self.queue.push_back((Purpose::WithoutFaults, start.with_schedule(Vec::new(), Time::ZERO)));
+        self.subjects.push(Subject { start, plans, tried: BTreeSet::new() });
+    }
+
+    fn take_baseline(&mut self, trial: &Trial) {
+        let (traffic, topic) = (trial.run.traffic, &trial.scenario.topics[0].name);
+        let is_unread = traffic.read == 0 && !trial.scenario.consumers.is_empty();
+        if traffic.acknowledged == 0 || is_unread {
+            let verb = if traffic.acknowledged == 0 { "acknowledged" } else { "consumed" };
+            let warning = format!("No record of {topic} is {verb} even without faults, so its runs show little.");
+            self.results.assumptions.push(warning);
+            self.results.stalled += 1;
+        }
+        self.results.traffic.push(traffic);
+        self.results.revision += 1;
+        self.keep_all(trial);
+    }
+
+    fn judge(&mut self, subject: usize, trial: &Rc<Trial>) {
+        (self.results.runs, self.misses) = (self.results.runs + 1, 0);
+        trial.injections.iter().for_each(|it| self.results.tried_kinds[it.fault.effect.kind()] = true);
+        for kind in Kind::ALL.into_iter().filter(|kind| trial.shows(*kind)) {
+            self.results.harmful_runs[kind as usize] += 1;
+            let (shortest, reshrinks) = (self.shortest(kind), &mut self.reshrinks[kind as usize]);
+            if trial.injections.len() < shortest || (shortest > 1 && *reshrinks < RESHRINKS_MAX) {
+                *reshrinks += 1;
+                self.shrink(subject, kind, Rc::clone(trial), 0);
+            }
+        }
+    }
+
+    /// Tries `best` without its fault at `removed`. Those before that one are known to be needed.
+    fn shrink(&mut self, subject: usize, kind: Kind, best: Rc<Trial>, removed: usize) {
+        let mut schedule = best.schedule();
+        if removed == schedule.len() {
+            return self.keep(kind, &best);
+        }
+        schedule.remove(removed);
+        let trial = self.subjects[subject].start.with_schedule(schedule, best.run.now());
+        self.queue.push_front((Purpose::Shrink { subject, kind, best, removed }, trial));
+    }
+
+    fn shortest(&self, kind: Kind) -> usize {
+        self.results.findings[kind as usize].as_ref().map_or(usize::MAX, |finding| finding.faults.len())
+    }
+
+    fn keep_all(&mut self, trial: &Trial) {
+        Kind::ALL.into_iter().filter(|kind| trial.shows(*kind)).for_each(|kind| self.keep(kind, trial));
+    }
+
+    fn keep(&mut self, kind: Kind, trial: &Trial) {
+        if trial.injections.len() < self.shortest(kind) {
+            self.results.findings[kind as usize] = Some(describe::finding(kind, trial));
+            self.results.revision += 1;
+        }
+    }
+}

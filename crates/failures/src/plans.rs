@@ -1,0 +1,137 @@
+//! Which faults to try: first a list that covers each weak point once, then random combinations.
+
+use engine::event::Name;
+use engine::rng::Stream;
+use engine::scenario::Brokers;
+use engine::{Duration, Scenario};
+
+use crate::aim::Action::{
+    self, Crash, CutFromController, CutFromPeers, Disconnect, DropMessage, DropResponse, Freeze, Isolate, Kill,
+    LoseRack, Stop,
+};
+use crate::aim::Aim;
+use crate::aim::Role::{Coordinator, Follower, Leader};
+use crate::cue::Cue::{self, Acknowledged, Appended, Committed, Committing, Failover, Polled, Processed, Sent};
+use crate::timing::{SEND_INTERVAL, Timing, has_transactions};
+
+pub const FAULTS_MAX: usize = 3;
+const NONE: Duration = Duration::ZERO;
+const BRIEF: Duration = Duration::from_secs(2);
+
+/// Up to three faults. Their roles refer to one partition of the topic.
+pub struct Plan {
+    pub topic: Name,
+    pub aims: Vec<Aim>,
+}
+
+pub struct Plans {
+    /// The next one last.
+    listed: Vec<Plan>,
+    random: Stream,
+    timing: Timing,
+    topics: Vec<Name>,
+    /// The cues that concern a client and can occur.
+    cues: Vec<Cue>,
+    has_racks: bool,
+}
+
+impl Plans {
+    pub fn new(scenario: &Scenario, timing: Timing, random: Stream) -> Plans {
+        let topics: Vec<Name> = scenario.topics.iter().map(|topic| topic.name.as_str().into()).collect();
+        let mut cues = vec![Sent, Appended, Acknowledged];
+        if !scenario.consumers.is_empty() || !scenario.share_consumers.is_empty() {
+            cues.extend([Polled, Processed, Committing, Committed]);
+        } else if has_transactions(scenario) {
+            cues.extend([Committing, Committed]);
+        }
+        let has_racks =
+            matches!(&scenario.cluster.brokers, Brokers::List(all) if all.iter().any(|it| it.rack.is_some()));
+        let mut listed = Vec::new();
+        for aims in weak_points(timing).into_iter().rev() {
+            listed.extend(topics.iter().map(|topic| Plan { topic: topic.clone(), aims: aims.clone() }));
+        }
+        Plans { listed, random, timing, topics, cues, has_racks }
+    }
+
+    pub fn draw(&mut self) -> Plan {
+        self.listed.pop().unwrap_or_else(|| {
+            let count = pick(&mut self.random, &[1, 2, 2, FAULTS_MAX, FAULTS_MAX, FAULTS_MAX]);
+            let aims = (0..count).map(|index| self.aim(index == 0)).collect();
+            Plan { topic: pick(&mut self.random, &self.topics), aims }
+        })
+    }
+
+    fn aim(&mut self, is_first: bool) -> Aim {
+        let (random, Timing { fencing, lag, outage, expiry, .. }) = (&mut self.random, self.timing);
+        let (number, client_cue) = (random.below(12) as usize, pick(random, &self.cues));
+        let third = if self.cues.contains(&Committing) { Coordinator(number) } else { Leader };
+        let role = pick(random, &[Leader, Leader, Follower(number), Follower(number), third]);
+        let some_time = Duration::from_millis(500 * (1 + random.below(16)));
+        let lasts = pick(random, &[BRIEF, some_time, fencing, fencing, outage, lag, expiry]);
+        let wait = pick(random, &[NONE, some_time, some_time, if is_first { some_time } else { fencing }]);
+        let broker_cue = pick(random, &[Some(client_cue), Some(client_cue), Some(Failover), None]);
+        let broker_cue = if is_first { Some(client_cue) } else { broker_cue };
+        let message_cue = if matches!(client_cue, Committing | Committed) { client_cue } else { Sent };
+        let (cue, action, lasts) = match random.below(13) {
+            0 if self.has_racks => (broker_cue, LoseRack(role), lasts),
+            0..=2 => (broker_cue, Kill(role), lasts),
+            3 | 4 => (broker_cue, Stop(role), lasts),
+            5..=7 => (broker_cue, pick(random, &[Isolate(role), CutFromPeers(role), CutFromController(role)]), lasts),
+            8 => pick(random, &[(Some(Sent), Disconnect, NONE), (Some(Sent), DropResponse, NONE)]),
+            9 => (Some(message_cue), DropMessage, NONE),
+            _ => (Some(client_cue), pick(random, &[Crash, Freeze]), lasts),
+        };
+        Aim { wait, cue, action, lasts }
+    }
+}
+
+fn pick<T: Clone>(random: &mut Stream, choices: &[T]) -> T {
+    choices[random.below(choices.len() as u64) as usize].clone()
+}
+
+/// The shortest and plainest first, because the first finding of a length is kept.
+fn weak_points(Timing { fencing, lag, outage, expiry, .. }: Timing) -> Vec<Vec<Aim>> {
+    let on = |cue, action: Action, lasts| Aim { wait: NONE, cue: Some(cue), action, lasts };
+    let after = |wait, action: Action, lasts| Aim { wait, cue: None, action, lasts };
+    let sum = |one: Duration, other: Duration| Duration(one.0 + other.0);
+    let singles = [
+        on(Processed, Crash, BRIEF),
+        on(Polled, Crash, BRIEF),
+        on(Appended, Crash, BRIEF),
+        on(Sent, DropResponse, NONE),
+        on(Acknowledged, Kill(Leader), outage),
+        on(Appended, Kill(Leader), outage),
+        on(Sent, Disconnect, NONE),
+        on(Acknowledged, CutFromController(Leader), sum(fencing, BRIEF)),
+        on(Acknowledged, Isolate(Leader), fencing),
+        on(Acknowledged, Kill(Follower(0)), outage),
+        on(Acknowledged, Kill(Coordinator(0)), outage),
+        on(Acknowledged, LoseRack(Leader), outage),
+        on(Acknowledged, LoseRack(Follower(0)), outage),
+        on(Acknowledged, LoseRack(Follower(1)), outage),
+        on(Acknowledged, Stop(Leader), fencing),
+        on(Polled, Freeze, expiry),
+        on(Committing, Crash, BRIEF),
+        on(Committing, DropMessage, NONE),
+        on(Sent, DropMessage, NONE),
+    ];
+    let mut plans = Vec::from_iter(singles.map(|aim| vec![aim]));
+    let stop_follower = on(Acknowledged, Stop(Follower(0)), fencing);
+    let kill_leader = Aim { wait: SEND_INTERVAL, ..on(Acknowledged, Kill(Leader), sum(outage, fencing)) };
+    plans.extend([
+        // Too few replicas remain.
+        vec![on(Acknowledged, Kill(Follower(0)), outage), after(BRIEF, Kill(Follower(0)), outage)],
+        // The leader fails while it is ahead of its followers, before or after they have left the ISR.
+        vec![on(Acknowledged, CutFromPeers(Leader), fencing), kill_leader],
+        vec![stop_follower, kill_leader],
+        vec![on(Acknowledged, CutFromPeers(Leader), sum(lag, BRIEF)), after(lag, Kill(Leader), outage)],
+        vec![stop_follower, after(BRIEF, Stop(Follower(0)), fencing), kill_leader],
+        // The only replica that may lead is the last to return.
+        vec![
+            on(Acknowledged, Kill(Follower(0)), outage),
+            after(BRIEF, Kill(Follower(0)), sum(fencing, BRIEF)),
+            after(fencing, Kill(Leader), outage),
+        ],
+    ]);
+    plans
+}

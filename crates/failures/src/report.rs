@@ -1,0 +1,119 @@
+//! What a search has found, as data.
+
+use audit::Harm;
+use engine::timeline::TimedCommand;
+use engine::{Moment, Scenario, Time};
+use serde::Serialize;
+
+/// A harm of the audit, or an outage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Kind {
+    Lost,
+    Duplicated,
+    Skipped,
+    Reordered,
+    Reprocessed,
+    Unavailable,
+}
+
+impl Kind {
+    /// The worst first.
+    pub const ALL: [Kind; 6] =
+        [Kind::Lost, Kind::Duplicated, Kind::Skipped, Kind::Reordered, Kind::Reprocessed, Kind::Unavailable];
+
+    pub fn harm(self) -> Option<Harm> {
+        Harm::ALL.get(self as usize).copied()
+    }
+
+    /// Its name in the JavaScript API and on the command line.
+    pub fn name(self) -> &'static str {
+        self.harm().map_or("unavailable", Harm::name)
+    }
+
+    pub fn title(self) -> &'static str {
+        match self {
+            Kind::Lost => "Lose an acknowledged record",
+            Kind::Duplicated => "Write a record twice",
+            Kind::Skipped => "Skip a record",
+            Kind::Reordered => "Reorder a key",
+            Kind::Reprocessed => "Process a record twice",
+            Kind::Unavailable => "Stop writes",
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Report {
+    /// The distinct schedules that have been run, without those for shrinking and remedies.
+    pub runs: u32,
+    /// How the searched scenario differs from the given one, in sentences.
+    pub assumptions: Vec<String>,
+    /// The configs that matter most, such as `acks=1`.
+    pub configs: Vec<String>,
+    /// The kinds of fault in those runs, such as "killed brokers".
+    pub fault_kinds: Vec<String>,
+    /// What was tried, that disks survive, and that "not found" is not a proof.
+    pub caveat: String,
+    /// At most one of each kind, the worst first.
+    pub findings: Vec<Finding>,
+}
+
+impl Report {
+    pub fn finding(&self, kind: Kind) -> Option<&Finding> {
+        self.findings.iter().find(|finding| finding.kind == kind)
+    }
+}
+
+/// A run that does harm, and no longer does if any one of its faults is removed.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Finding {
+    pub kind: Kind,
+    /// In time order. Empty if the harm needs no fault.
+    pub faults: Vec<Fault>,
+    pub description: String,
+    pub replay: Replay,
+    pub remedy: Option<Remedy>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Fault {
+    pub time: Time,
+    pub sentence: String,
+    /// For the time bar, such as "Leader killed".
+    pub label: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Replay {
+    pub scenario: Scenario,
+    /// The faults and their recoveries.
+    pub commands: Vec<TimedCommand>,
+    /// The harm is done by then. It is the end of its instant.
+    pub moment: Moment,
+    pub view: String,
+    pub focus: Option<String>,
+    /// The name of an item of that view.
+    pub selection: Option<String>,
+    /// A share link's text, as `course::link::decode` reads it.
+    pub link: String,
+}
+
+/// A config change with which a second search did not find the harm.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Remedy {
+    pub changes: Vec<Change>,
+    pub runs: u32,
+    /// What got worse in those runs, in sentences.
+    pub cost: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Change {
+    /// As people write it, such as `acks=all`.
+    pub text: String,
+    /// The name of a variation, such as `producer.acks`.
+    pub name: String,
+    pub value: String,
+}

@@ -1,0 +1,80 @@
+//! A simulation with its audit. It keeps only the events of its last entry.
+
+use audit::{Audit, Harm};
+use engine::{Command, Event, EventKind, InputError, Observer, Scenario, Simulation, Time};
+
+/// What the clients of a run have got done.
+#[derive(Clone, Copy, Default)]
+pub struct Traffic {
+    pub acknowledged: u64,
+    /// The time from `send` to the acknowledgement, summed over those records.
+    pub latency_micros: u64,
+    pub read: u64,
+    /// Messages between all nodes.
+    pub messages: u64,
+}
+
+#[derive(Clone)]
+pub struct Run {
+    pub simulation: Simulation,
+    pub audit: Audit,
+    pub events: Vec<Event>,
+    /// By harm: since when the audit has counted it without interruption.
+    pub harmed_since: [Option<Time>; 5],
+    pub traffic: Traffic,
+    /// Entries and events so far, as a measure of CPU time.
+    pub work: u64,
+    commands: u64,
+}
+
+impl Run {
+    pub fn new(scenario: &Scenario) -> Result<Run, InputError> {
+        let (simulation, audit, traffic) = (Simulation::new(scenario)?, Audit::default(), Traffic::default());
+        Ok(Run { simulation, audit, events: Vec::new(), harmed_since: [None; 5], traffic, work: 0, commands: 0 })
+    }
+
+    pub fn now(&self) -> Time {
+        self.simulation.now()
+    }
+
+    /// Handles one entry that is due by `time`. If there is none, moves the clock there and returns false.
+    pub fn step(&mut self, time: Time) -> bool {
+        self.events.clear();
+        if self.simulation.next_time().is_none_or(|next| next > time) {
+            self.simulation.wait_until(time);
+            return false;
+        }
+        self.simulation.step(&mut self.events);
+        self.observe();
+        true
+    }
+
+    pub fn act(&mut self, command: &Command) -> Result<(), InputError> {
+        self.events.clear();
+        self.simulation.act(self.commands, command, &mut self.events)?;
+        self.commands += 1;
+        self.observe();
+        Ok(())
+    }
+
+    fn observe(&mut self) {
+        let now = self.now();
+        self.work += 1 + self.events.len() as u64;
+        self.audit.inspect(&self.simulation, &self.events);
+        for (since, harm) in self.harmed_since.iter_mut().zip(Harm::ALL) {
+            *since = if self.audit.count(harm) > 0 { since.or(Some(now)) } else { None };
+        }
+        for event in &self.events {
+            match &event.kind {
+                EventKind::BatchAcknowledged { batch, .. } => {
+                    self.traffic.acknowledged += batch.records.len() as u64;
+                    self.traffic.latency_micros +=
+                        batch.records.iter().map(|it| now.since(it.timestamp).0).sum::<u64>();
+                }
+                EventKind::RecordsRead { records, .. } => self.traffic.read += records.len() as u64,
+                EventKind::MessageSent { .. } => self.traffic.messages += 1,
+                _ => {}
+            }
+        }
+    }
+}

@@ -1,0 +1,240 @@
+//! Makes a small scenario of each flow, and says what it assumes.
+
+use engine::application::COMMIT;
+use engine::pipeline::OUTPUT_TOPIC;
+use engine::scenario::{BrokerSpec, Brokers, ConsumerSpec, ProducerSpec, ShareConsumerSpec, TopicSpec, Workload};
+use engine::topic_names::INTERNAL_TOPICS;
+use engine::{Duration, Scenario};
+
+use crate::flows::{Flow, flows, spread};
+use crate::setup::{Configs, Member, Setup};
+use crate::timing::{SEND_INTERVAL, Timing};
+
+/// With more, a default search would leave too few runs for each.
+const FLOWS_MAX: usize = 24;
+const BROKERS_MAX: usize = 6;
+/// One for each partition that is kept.
+const KEYS: [&str; 3] = ["alice", "bob", "carol"];
+/// Faults happen between instants, so messages and processing must take time.
+const DELAY: Duration = Duration::from_millis(2);
+const PROCESSING: Duration = Duration::from_millis(100);
+
+/// The scenarios to search, and the assumptions behind them. In each, the first producer has the only workload.
+pub fn scale(scenario: &Scenario) -> (Vec<Scenario>, Vec<String>) {
+    let setup = Setup::new(scenario);
+    let (flows, has_alike) = flows(&setup);
+    let mut scaler = Scaler { setup: &setup, assumptions: Vec::new() };
+    let interval = units::duration(SEND_INTERVAL.0);
+    scaler.assume(format!("Runs with faults use a small workload: one record every {interval}, into empty topics."));
+    if !scenario.script.is_empty() {
+        scaler
+            .assume("They start from a healthy cluster with the topics, clients and configs that your commands leave.");
+    }
+    if has_alike {
+        scaler.assume("Of topics and clients with the same reliability configs, one stands for all.");
+    }
+    if flows.len() > FLOWS_MAX {
+        let count = flows.len();
+        scaler.assume(format!("Only {FLOWS_MAX} of the {count} combinations of clients and topics were searched."));
+    } else if flows.len() > 1 {
+        scaler.assume(format!("The runs are divided among {} combinations of clients and topics.", flows.len()));
+    }
+    if flows.iter().all(|flow| flow.stages.is_empty()) {
+        scaler.assume("There is no consumer group, so no run can skip a record or process one twice.");
+    }
+    if !flows.iter().any(Flow::has_keys) {
+        scaler.assume("Your records have no keys, so their order is not checked.");
+    }
+    let scenarios = flows.iter().take(FLOWS_MAX).map(|flow| scaler.scenario(flow)).collect();
+    (scenarios, scaler.assumptions)
+}
+
+struct Scaler<'a> {
+    setup: &'a Setup,
+    assumptions: Vec<String>,
+}
+
+impl Scaler<'_> {
+    fn assume(&mut self, sentence: impl Into<String>) {
+        let sentence = sentence.into();
+        if !self.assumptions.contains(&sentence) {
+            self.assumptions.push(sentence);
+        }
+    }
+
+    fn scenario(&mut self, flow: &Flow) -> Scenario {
+        let mut scenario = self.setup.base.clone();
+        if scenario.network.delay == Duration::ZERO {
+            scenario.network.delay = DELAY;
+            self.assume(format!("A message takes {} to cross the network.", units::duration(DELAY.0)));
+        }
+        for name in [&flow.workload.topic].into_iter().chain(flow.members().filter_map(Member::output)) {
+            if !scenario.topics.iter().any(|topic| topic.name == *name) {
+                scenario.topics.push(self.topic(name));
+            }
+        }
+        scenario.producers.push(flow.producer.clone().unwrap_or_else(|| self.producer(&flow.workload.topic)));
+        for forwarder in flow.members().filter_map(|member| self.setup.producer(member.forwarder()?)) {
+            if !scenario.producers.contains(forwarder) {
+                scenario.producers.push(forwarder.clone());
+            }
+        }
+        for stage in &flow.stages {
+            let group = stage.members[0].configs().get("group.id");
+            let size = self.setup.members.iter().filter(|it| it.configs().get("group.id") == group).count();
+            if let Some(group) = group.filter(|_| size > stage.members.len()) {
+                self.assume(format!("The group {group} runs with {} of its {size} members.", stage.members.len()));
+            }
+            for member in &stage.members {
+                match member {
+                    Member::Consumer(spec) => scenario.consumers.push(self.consumer(spec, &stage.topic)),
+                    Member::Share(spec) => scenario.share_consumers.push(self.share_consumer(spec, &stage.topic)),
+                }
+            }
+        }
+        self.reduce_brokers(&mut scenario);
+        self.reduce_internal_topics(&mut scenario);
+        scenario.producers[0].workload = Some(workload(flow, &scenario));
+        scenario
+    }
+
+    fn topic(&mut self, name: &str) -> TopicSpec {
+        let given = self.setup.topic(name);
+        let mut topic = given.cloned().unwrap_or_else(|| TopicSpec { name: name.to_owned(), ..TopicSpec::default() });
+        // Pasted client configs say nothing about replicas, and their producers send nothing.
+        let is_unused = self.setup.writes.iter().all(|(_, workload)| workload.count == Some(0));
+        if topic.replication_factor.is_none() && topic.assignment.is_none() && (given.is_none() || is_unused) {
+            let brokers = brokers(&self.setup.base).len() as u32;
+            let factor = self.setup.number("default.replication.factor").unwrap_or(3).clamp(1, brokers);
+            self.assume(format!("The topic {name} has a replication factor of {factor}."));
+            topic.replication_factor = Some(factor);
+        }
+        let count = partition_count(&topic);
+        if count > KEYS.len() {
+            self.assume(format!(
+                "The topic {name} has {} partitions instead of {}.",
+                KEYS.len(),
+                units::grouped(count)
+            ));
+            topic.partitions = topic.partitions.map(|_| KEYS.len() as u32);
+            if let Some(assignment) = &mut topic.assignment {
+                assignment.sort_by_key(|replicas| spread(self.setup, replicas));
+                assignment.truncate(KEYS.len());
+            }
+        }
+        topic
+    }
+
+    fn producer(&mut self, topic: &str) -> ProducerSpec {
+        self.assume(format!("A Java producer with default configs writes to {topic}."));
+        let mut name = "producer".to_owned();
+        while self.setup.producer(&name).is_some() || self.setup.members.iter().any(|it| it.name() == name) {
+            name.push_str("-2");
+        }
+        let (client, configs, only) = ("java".to_owned(), Configs::new(), Vec::new());
+        ProducerSpec { name, client, configs, workload: None, metadata_age: None, random_start: None, only }
+    }
+
+    fn processing(&mut self, given: Option<Duration>) -> Duration {
+        given.filter(|time| *time > Duration::ZERO).unwrap_or_else(|| {
+            self.assume(format!("A consumer takes {} to process a record.", units::duration(PROCESSING.0)));
+            PROCESSING
+        })
+    }
+
+    fn consumer(&mut self, given: &ConsumerSpec, topic: &str) -> ConsumerSpec {
+        let mut spec = ConsumerSpec { pattern: None, re2j: None, start: None, only: Vec::new(), ..given.clone() };
+        let (topics, has_group) = (vec![topic.to_owned()], given.configs.contains_key("group.id"));
+        (spec.subscribe, spec.assign) =
+            if given.assign.is_empty() && has_group { (topics, Vec::new()) } else { (Vec::new(), topics) };
+        spec.processing = Some(self.processing(given.processing));
+        let is = |name: &str, value: &str| given.configs.get(name).is_some_and(|it| it.eq_ignore_ascii_case(value));
+        let is_manual = is("enable.auto.commit", "false") || is("enable.auto.offset.store", "false");
+        if is_manual && has_group && !given.configs.contains_key(COMMIT) && !given.configs.contains_key(OUTPUT_TOPIC) {
+            self.assume("A consumer that manages its own offsets commits after it has processed each poll.");
+            spec.configs.remove("enable.auto.offset.store");
+            spec.configs.insert("enable.auto.commit".to_owned(), "false".to_owned());
+            spec.configs.insert(COMMIT.to_owned(), "after".to_owned());
+        }
+        if is("auto.offset.reset", "none") || is("auto.offset.reset", "error") {
+            self.assume("A consumer without a reset policy uses auto.offset.reset=earliest, because its group is new.");
+            spec.configs.insert("auto.offset.reset".to_owned(), "earliest".to_owned());
+        }
+        spec
+    }
+
+    fn share_consumer(&mut self, given: &ShareConsumerSpec, topic: &str) -> ShareConsumerSpec {
+        let (subscribe, processing) = (vec![topic.to_owned()], Some(self.processing(given.processing)));
+        ShareConsumerSpec { subscribe, processing, is_manual: false, start: None, only: Vec::new(), ..given.clone() }
+    }
+
+    /// Keeps the brokers that an assignment names, and then takes from each rack in turn.
+    fn reduce_brokers(&mut self, scenario: &mut Scenario) {
+        let all = brokers(scenario);
+        let assigned: Vec<u32> =
+            scenario.topics.iter().flat_map(|it| it.assignment.iter().flatten()).flatten().copied().collect();
+        let internal = INTERNAL_TOPICS.map(|topic| engine::brokers_needed(topic, &scenario.cluster));
+        let factors = scenario.topics.iter().filter_map(|topic| topic.replication_factor).chain(internal);
+        let needed = factors.map(|factor| factor as usize).fold(BROKERS_MAX, usize::max);
+        let (mut kept, mut others): (Vec<_>, Vec<_>) = all.iter().cloned().partition(|it| assigned.contains(&it.id));
+        others.sort_by_key(|own| all.iter().filter(|it| it.rack == own.rack && it.id < own.id).count());
+        others.truncate(needed.saturating_sub(kept.len()));
+        kept.extend(others);
+        if kept.len() < all.len() {
+            self.assume(format!("The cluster has {} brokers instead of {}.", kept.len(), all.len()));
+            scenario.cluster.coordinators.retain(|_, id| kept.iter().any(|broker| broker.id == *id));
+            scenario.cluster.brokers = Brokers::List(all.into_iter().filter(|it| kept.contains(it)).collect());
+        }
+    }
+
+    fn reduce_internal_topics(&mut self, scenario: &mut Scenario) {
+        let has_shares = !scenario.share_consumers.is_empty();
+        for (name, is_used) in [
+            ("offsets.topic.num.partitions", has_shares || !scenario.consumers.is_empty()),
+            ("transaction.state.log.num.partitions", crate::timing::has_transactions(scenario)),
+            ("share.coordinator.state.topic.num.partitions", has_shares),
+        ] {
+            if is_used {
+                self.assume("Kafka's internal topics have one partition each.");
+                scenario.cluster.coordinators.clear();
+                scenario.cluster.configs.insert(name.to_owned(), "1".to_owned());
+                if let Brokers::List(brokers) = &mut scenario.cluster.brokers {
+                    brokers.iter_mut().for_each(|broker| drop(broker.configs.remove(name)));
+                }
+            }
+        }
+    }
+}
+
+fn brokers(scenario: &Scenario) -> Vec<BrokerSpec> {
+    let plain = |id| BrokerSpec { id, rack: None, produce_time: None, bandwidth: None, configs: Configs::new() };
+    match &scenario.cluster.brokers {
+        Brokers::Count(count) => (1..=*count).map(plain).collect(),
+        Brokers::List(brokers) => brokers.clone(),
+    }
+}
+
+fn partition_count(topic: &TopicSpec) -> usize {
+    topic.assignment.as_ref().map_or(topic.partitions.unwrap_or(1) as usize, Vec::len)
+}
+
+fn workload(flow: &Flow, scenario: &Scenario) -> Workload {
+    let (given, topic) = (&flow.workload, &scenario.topics[0]);
+    let (count, partitions) = (Timing::of(scenario).record_count(), partition_count(topic));
+    let is_transactional = scenario.producers[0].configs.contains_key("transactional.id");
+    Workload {
+        topic: topic.name.clone(),
+        keys: KEYS.iter().take(partitions).filter(|_| flow.has_keys()).map(|key| (*key).to_owned()).collect(),
+        values: (1..=count).filter(|_| given.value_size.is_none()).map(|number| format!("#{number}")).collect(),
+        value_size: given.value_size,
+        compressed_percent: given.compressed_percent,
+        // Partitions that were placed by hand may differ in what they survive, so each must get records.
+        partitions: topic.assignment.as_ref().map(|_| partitions as u32),
+        every: Some(SEND_INTERVAL),
+        count: Some(count),
+        records_per_transaction: is_transactional.then_some(1),
+        init_on_fence: is_transactional && given.init_on_fence,
+        when_full: given.when_full,
+        ..Workload::default()
+    }
+}

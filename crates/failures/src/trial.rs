@@ -1,0 +1,208 @@
+//! One run with faults, in slices, until the faults have healed and the timeouts have passed.
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use engine::event::{Name, TopicPartition};
+use engine::snapshot::ClientProcess;
+use engine::{Command, Duration, Scenario, Snapshot, Time};
+
+use crate::aim::Aim;
+use crate::cue::{Sighting, sight};
+use crate::fault::TimedFault;
+use crate::plans::Plan;
+use crate::report::Kind;
+use crate::run::Run;
+use crate::timing::Timing;
+
+/// The work of one slice, which takes about a millisecond.
+const SLICE_WORK: u64 = 4_000;
+
+/// A fault that has happened, with the state just before it and the cues of its instant.
+#[derive(Clone)]
+pub struct Injection {
+    pub fault: TimedFault,
+    pub state: Rc<Snapshot>,
+    pub seen: Vec<Sighting>,
+}
+
+#[derive(PartialEq)]
+pub enum Status {
+    Running,
+    Finished,
+    /// The run refused a fault or a recovery, or no fault found a victim.
+    Impossible,
+}
+
+/// What happens when the run reaches its deadline.
+#[derive(Clone)]
+enum Next {
+    /// It starts to look for the cue.
+    Watch(Aim),
+    /// The cue has come, or will no longer be waited for.
+    Strike(Aim, Option<Sighting>),
+    Inject(TimedFault),
+    /// The run goes on if a producer still has records.
+    Drain,
+    End,
+}
+
+#[derive(Clone)]
+pub struct Trial {
+    pub scenario: Rc<Scenario>,
+    pub run: Run,
+    pub injections: Vec<Injection>,
+    pub timing: Timing,
+    next: Next,
+    deadline: Time,
+    earliest_end: Time,
+    aims: VecDeque<Aim>,
+    faults: VecDeque<TimedFault>,
+    commands: Vec<(Time, Command)>,
+    topic: Name,
+    /// The partition of that topic which the first cue concerned.
+    partition: Option<u32>,
+    /// The cues of the latest instant with an entry.
+    seen: (Time, Vec<Sighting>),
+}
+
+impl Trial {
+    /// A run without faults.
+    pub fn new(scenario: Rc<Scenario>, run: Run, end: Time) -> Trial {
+        Trial {
+            timing: Timing::of(&scenario),
+            scenario,
+            run,
+            injections: Vec::new(),
+            next: Next::End,
+            deadline: end,
+            earliest_end: end,
+            aims: VecDeque::new(),
+            faults: VecDeque::new(),
+            commands: Vec::new(),
+            topic: Name::default(),
+            partition: None,
+            seen: (Time::ZERO, Vec::new()),
+        }
+    }
+
+    /// A copy that goes on with a plan.
+    pub fn with_plan(&self, plan: Plan) -> Trial {
+        let mut trial = Trial { aims: plan.aims.into(), topic: plan.topic, ..self.clone() };
+        trial.take_next();
+        trial
+    }
+
+    /// A copy that goes on with faults at fixed times, at least until `end`.
+    pub fn with_schedule(&self, faults: Vec<TimedFault>, end: Time) -> Trial {
+        let mut trial = Trial { faults: faults.into(), earliest_end: end, ..self.clone() };
+        trial.take_next();
+        trial
+    }
+
+    pub fn schedule(&self) -> Vec<TimedFault> {
+        self.injections.iter().map(|injection| injection.fault.clone()).collect()
+    }
+
+    pub fn has_all_faults(&self) -> bool {
+        matches!(self.next, Next::Drain | Next::End)
+    }
+
+    pub fn shows(&self, kind: Kind) -> bool {
+        match kind.harm() {
+            Some(harm) => self.run.audit.count(harm) > 0,
+            None => {
+                !self.injections.iter().any(|injection| injection.fault.stalls_requests())
+                    && !self.run.audit.unavailable(self.run.now()).is_empty()
+            }
+        }
+    }
+
+    /// Does one slice of work. A slice also ends with each fault.
+    pub fn advance(&mut self) -> Status {
+        let limit = self.run.work + SLICE_WORK;
+        while self.run.work < limit {
+            let due = self.commands.first().map(|(time, _)| *time).filter(|time| *time <= self.deadline);
+            if self.run.step(due.unwrap_or(self.deadline)) {
+                if !self.has_all_faults() {
+                    self.look();
+                }
+            } else if due.is_none() {
+                return self.reach_deadline();
+            } else if self.run.act(&self.commands.remove(0).1).is_err() {
+                return Status::Impossible;
+            }
+        }
+        Status::Running
+    }
+
+    fn look(&mut self) {
+        let (instant, seen) = &mut self.seen;
+        if std::mem::replace(instant, self.run.now()) < self.run.now() {
+            seen.clear();
+        }
+        let known = seen.len();
+        sight(&self.run, seen);
+        let Next::Strike(aim, found @ None) = &mut self.next else { return };
+        let is_own =
+            |it: &TopicPartition| it.topic == self.topic && self.partition.is_none_or(|own| own == it.partition);
+        *found = seen[known..]
+            .iter()
+            .find(|it| Some(it.cue) == aim.cue && it.partition.as_ref().is_none_or(is_own))
+            .cloned();
+        if let Some(found) = found {
+            self.partition = self.partition.or(found.partition.as_ref().map(|it| it.partition));
+            self.deadline = self.run.now();
+        }
+    }
+
+    fn reach_deadline(&mut self) -> Status {
+        let now = self.run.now();
+        match std::mem::replace(&mut self.next, Next::End) {
+            Next::Watch(aim) => {
+                self.deadline = now + aim.cue.map_or(Duration::ZERO, |_| self.timing.patience);
+                self.next = Next::Strike(aim, None);
+            }
+            Next::Strike(aim, seen) => {
+                let state = self.run.simulation.snapshot(0);
+                let partition = TopicPartition { topic: self.topic.clone(), partition: self.partition.unwrap_or(0) };
+                let is_free = |new: &TimedFault| {
+                    self.injections.iter().all(|old| old.fault.until <= now || !old.fault.effect.overlaps(&new.effect))
+                };
+                match aim.resolve(&state, &partition, seen.as_ref()).filter(is_free) {
+                    Some(fault) => self.inject(fault, state),
+                    None if self.injections.is_empty() => return Status::Impossible,
+                    None => self.take_next(),
+                }
+            }
+            Next::Inject(fault) => self.inject(fault, self.run.simulation.snapshot(0)),
+            Next::Drain => {
+                let producers = self.run.simulation.snapshot(0).producers;
+                if producers.iter().any(|it| it.process == ClientProcess::Running && !it.batches.is_empty()) {
+                    self.deadline = now + self.timing.delivery;
+                }
+            }
+            Next::End => return Status::Finished,
+        }
+        Status::Running
+    }
+
+    fn inject(&mut self, fault: TimedFault, state: Snapshot) {
+        fault.schedule(&self.scenario, &mut self.commands);
+        let seen = if self.seen.0 == fault.at { self.seen.1.clone() } else { Vec::new() };
+        self.injections.push(Injection { fault, state: Rc::new(state), seen });
+        self.take_next();
+    }
+
+    fn take_next(&mut self) {
+        let now = self.run.now();
+        (self.deadline, self.next) = if let Some(aim) = self.aims.pop_front() {
+            (now + aim.wait, Next::Watch(aim))
+        } else if let Some(fault) = self.faults.pop_front() {
+            (fault.at, Next::Inject(fault))
+        } else {
+            let healed = self.injections.iter().map(|injection| injection.fault.until).fold(now, Time::max);
+            (self.earliest_end.max(healed + self.timing.expiry), Next::Drain)
+        };
+    }
+}
