@@ -46,7 +46,7 @@ fn is_example(text: &str) -> bool {
 
 /// The problems of a text, and whether it can be drawn, as it can with a failed `expect`.
 pub fn check(text: &str) -> (Vec<FigureProblem>, bool) {
-    // A check runs every value of every switch. The tests of `figure` do that for the examples.
+    // A check runs every value of every switch. Tests do that for the examples.
     let problems = if is_example(text) { Vec::new() } else { figures::check(text).problems };
     let can_draw = problems.iter().all(|problem| problem.severity != Severity::Error)
         || figure::parse_with_configs(text).and_then(|figure| figure.compile(&[])).is_ok();

@@ -64,3 +64,13 @@ fn a_snippet_has_no_local_address() {
     }
     assert_eq!(site::folder("https://localhost.example/a/index.html?b=/#/embed"), "https://localhost.example/a/");
 }
+
+#[test]
+fn the_editors_own_examples_meet_their_expectations() {
+    let own = Vec::from_iter(examples().into_iter().filter(|example| !figure::EXAMPLES.contains(example.text)));
+    assert!(!own.is_empty());
+    for example in own {
+        let problems = player::figures::check(example.text).problems;
+        assert!(problems.is_empty(), "{}: {problems:?}", example.title);
+    }
+}

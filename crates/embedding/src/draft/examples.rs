@@ -1,11 +1,12 @@
 //! What the editor offers to start from.
 
 /// Pieces of figure text, and what each does.
-pub const CHEAT_SHEET: [(&str, &str); 6] = [
+pub const CHEAT_SHEET: [(&str, &str); 7] = [
     ("group", "The first line names the view"),
     ("a | b", "Gives the reader a switch"),
     ("a vs b", "Draws both, side by side"),
     ("8s c3 join", "An action, which adds a time bar"),
+    ("p send t a,b", "Sends the keys a and b to the topic t"),
     ("linger.ms=5", "A name with dots is a Kafka config"),
     ("expect moved=2", "Checks a number in the figure"),
 ];
@@ -26,6 +27,23 @@ const OFFERED: [(usize, &str, [&str; 3]); 12] = [
     (12, "Idle members", ["bb oo gg --", "bb oo gg   ", "bb oo      "]),
 ];
 
+/// Results that need more than the obvious actions.
+const HARDER: [Example; 2] = [
+    Example {
+        title: "A lost record",
+        text: "replication\nproducer p acks=1 vs all\n1s p send orders a,b\n2s broker-2,broker-3 pause-fetching\n\
+            3s p send orders c\n4s broker-1 crash\n5s broker-2,broker-3 resume-fetching\n\
+            caption With acks=all, the producer sends c again to the new leader.\nexpect lost=1 vs 0",
+        sketch: ["--- --- rrr", "bbb bbb    ", "bbb bbb    "],
+    },
+    Example {
+        title: "A lagging group",
+        text: "topic until=10s\ntopic orders partitions=1\ngroup A name=billing\ngroup B name=reports processing=3s\n\
+            shop send orders rate=1/s\nexpect group/reports/lag>4",
+        sketch: ["- - - - - -", "bbbbbbbbbbb", "ooo        "],
+    },
+];
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Example {
     pub title: &'static str,
@@ -35,9 +53,10 @@ pub struct Example {
 }
 
 /// The examples, in the order of the page.
-pub fn examples() -> [Example; 12] {
-    OFFERED.map(|(number, title, sketch)| {
+pub fn examples() -> [Example; 14] {
+    let offered = OFFERED.map(|(number, title, sketch)| {
         let numbered = figure::EXAMPLES.split("\n\n").nth(number - 1).and_then(|text| text.split_once('\n'));
         Example { title, text: numbered.map_or("", |(_, text)| text.trim_end()), sketch }
-    })
+    });
+    std::array::from_fn(|index| offered.get(index).copied().unwrap_or_else(|| HARDER[index - offered.len()]))
 }
