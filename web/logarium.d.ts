@@ -60,6 +60,53 @@ export function scenarios(): { name: string; title: string }[];
 export function importScenario(input: string | Uint8Array): { scenario: Scenario; notes: string[] };
 
 /**
+ * Searches a setup for schedules of up to three faults that harm its data. The same seed gives the same result.
+ * @param scenario A scenario, the name of a built-in one, or any text that `importScenario` reads.
+ * @throws {LogariumError} if the scenario or an option is invalid.
+ */
+export function findFailures(
+  scenario: Scenario | string,
+  options?: {
+    /** The most fault schedules to try, up to 100,000. The default is 1,000. */
+    runs?: number;
+    seed?: number;
+    /** Also looks for a config change for each finding, which takes further searches. They do not count in `runs`. */
+    remedies?: boolean;
+    /** Called after each run. Return false to cancel and get what was found so far. */
+    onProgress?: (runs: number, findings: Finding[]) => boolean | void;
+  },
+): FailureReport;
+
+/** The result of `findFailures`. */
+export interface FailureReport {
+  /** The number of distinct fault schedules that were tried. */
+  runs: number;
+  /** At most one of each kind, the worst first. A missing kind is not a proof that it cannot happen. */
+  findings: Finding[];
+  /** The configs that matter most, such as `acks=1`. */
+  configs: string[];
+  /** How the searched setup differs from the given one, in sentences. */
+  assumptions: string[];
+  /** The kinds of fault that were tried, such as "killed brokers". */
+  faultKinds: string[];
+  /** The limits of the search, in sentences. */
+  caveat: string;
+}
+
+/** A run that does harm, and no longer does if any one of its faults is removed. */
+export interface Finding {
+  /** `unavailable`: a producer that can reach a live broker has had no acknowledgement from a partition for 30 s. */
+  kind: Harm | "unavailable";
+  /** One sentence for each fault, in time order. Empty if the harm needs no fault. */
+  faults: string[];
+  description: string;
+  /** A share link to the run, at a moment when the harm is done. */
+  link: string;
+  /** With the option `remedies`: config changes with which so many runs did not find this harm, and what they cost. */
+  remedy: { changes: string[]; runs: number; cost: string } | null;
+}
+
+/**
  * Reads a lesson or scenario file and plays every step, or checks figure text and its `expect` lines. A bad file is
  * reported in `problems`, never by throwing. `name` is the file name to use in messages.
  */
@@ -329,6 +376,8 @@ export interface LogariumWidget extends HTMLElement {
   practice: string | null;
   /** Attribute `lesson-act`: id of the lesson's act; the first one by default. */
   lessonAct: string | null;
+  /** Attribute `lesson-text`: the text of your own lesson file. */
+  lessonText: string | null;
   /** Client id of the first producer. */
   client: string | null;
   /** The second side of a comparison: a client id or a partition count. */

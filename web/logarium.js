@@ -11,6 +11,7 @@ const adopted = Symbol("a simulation made elsewhere");
 const encoder = new TextEncoder();
 const LESSON_NAME = "lesson.toml";
 const GIF_WIDTH = 800;
+const RUNS_MAX = 100_000;
 const SEARCH_FILES = ["search/entries.json", "search/symptoms.toml", "search/vocabulary.toml"];
 
 let opened = null;
@@ -28,7 +29,7 @@ export default function init(options = {}) {
 
 async function open(source) {
   const [glue, scenarios, lessons, ...searchFiles] = await Promise.all([
-    instanceWith(["widget", "tools"], source),
+    instanceWith(["widget", "tools", "failures"], source),
     loadText("scenarios/index.json"),
     loadText("lessons/index.json"),
     ...SEARCH_FILES.map((path) => loadText(path)),
@@ -81,6 +82,22 @@ export function scenarios() {
 export function importScenario(input) {
   const bytes = fileBytes(input);
   return JSON.parse(guard(() => api().api_import_scenario(bytes)));
+}
+
+export function findFailures(scenario, options = {}) {
+  if (typeof options !== "object") throw new LogariumError("options.invalid", "Options are an object, such as { runs: 100 }.", { path: "options" });
+  const { runs, seed, remedies, onProgress, ...others } = options ?? {};
+  refuseOthers("options", others, ["runs", "seed", "remedies", "onProgress"]);
+  refuseBadSeed(seed);
+  if (runs !== undefined && !(Number.isInteger(runs) && runs > 0 && runs <= RUNS_MAX)) {
+    throw new LogariumError("options.runs", `The number of runs is a whole number from 1 to ${RUNS_MAX}.`, { path: "options.runs" });
+  }
+  if (onProgress !== undefined && typeof onProgress !== "function") {
+    throw new LogariumError("options.invalid", "`onProgress` must be a function.", { path: "options.onProgress" });
+  }
+  const isText = typeof scenario === "string";
+  const request = [isText ? scenario : json(scenario, "scenario"), JSON.stringify({ runs, seed, remedies: Boolean(remedies), isText })];
+  return JSON.parse(guard(() => api().api_find_failures(...request, (done, findings) => onProgress?.(done, JSON.parse(findings)))));
 }
 
 export function checkLesson(input, options = {}) {
@@ -152,9 +169,7 @@ export class Simulation {
     }
     const { seed, ...others } = options ?? {};
     refuseOthers("options", others, ["seed"]);
-    if (seed !== undefined && !(Number.isSafeInteger(seed) && seed >= 0)) {
-      throw new LogariumError("options.seed", "A seed is a whole number from 0 to 9007199254740991.", { path: "options.seed" });
-    }
+    refuseBadSeed(seed);
     const glue = api();
     this.#raw =
       typeof scenario === "string"
@@ -275,6 +290,12 @@ function pixels(length, path) {
   if (length === undefined || length === null) return undefined;
   if (Number.isFinite(length)) return Math.min(Math.max(Math.floor(length), 0), 0x7fffffff);
   throw new LogariumError(path, "A width or height is a number of pixels.", { path });
+}
+
+function refuseBadSeed(seed) {
+  if (seed !== undefined && !(Number.isSafeInteger(seed) && seed >= 0)) {
+    throw new LogariumError("options.seed", "A seed is a whole number from 0 to 9007199254740991.", { path: "options.seed" });
+  }
 }
 
 function refuseOthers(path, others, known) {

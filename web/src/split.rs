@@ -29,6 +29,7 @@ pub async fn load_part(name: String) -> Result<(), JsValue> {
         "figure" => Part::Figure,
         "lesson_page" => Part::LessonPage,
         "tools" => Part::Tools,
+        "failures" => Part::Failures,
         _ => return Err(format!("Scripts cannot load the part {name}.").into()),
     };
     part.load().await.map_err(|error| crate::api::error::to_js(&error))
@@ -58,6 +59,11 @@ async fn install(part: Part) -> Result<(), Failed> {
         Part::Parsers => keep_parsing(with_simulator(points::parsers().await?)),
         Part::Console => with_simulator(points::console().await?).install(),
         Part::View(view) => view.install(with_simulator(load_view(view).await?)),
+        Part::Failures => {
+            let (_, finder, api) = with_simulator(points::failures().await?);
+            keep(&pages::FINDER, finder);
+            keep(&exports::LOADED_FAILURES_API, api);
+        }
         Part::Tools => {
             let tools = with_simulator(points::tools().await?);
             (tools.install)();

@@ -134,6 +134,14 @@ impl Cursor {
         (self.animation.arrivals[self.reached()] as f32 + within) / self.animation.micros().max(1) as f32
     }
 
+    pub fn progress_at(&self, time: Time) -> Option<f32> {
+        let Animation { keyframes, arrivals, .. } = &self.animation;
+        let next = keyframes.iter().position(|keyframe| keyframe.position.time >= time)?;
+        let [from, to] = [next.saturating_sub(1), next].map(|index| keyframes[index].position.time.0);
+        let early = ((to - time.0) as f32 / (to - from).max(1) as f32).min(1.0) * keyframes[next].micros as f32;
+        Some((arrivals[next] as f32 - early).max(0.0) / self.animation.micros().max(1) as f32)
+    }
+
     pub fn key_moments(&self) -> Vec<KeyMoment> {
         let labelled =
             self.animation.keyframes.iter().enumerate().filter(|(_, keyframe)| keyframe.key_moment.is_some());

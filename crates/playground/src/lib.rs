@@ -15,4 +15,4 @@ mod workbench;
 
 pub use change::Change;
 pub use entity::Entity;
-pub use workbench::{Opening, Progress, Report, Workbench, error_text};
+pub use workbench::{Opening, Progress, Report, Workbench, current_setup, error_text};

@@ -6,6 +6,7 @@
 //! Undo keeps whole timelines, which share their checkpoints, so it also restores branches.
 
 mod commands;
+mod current;
 mod history;
 mod opening;
 mod report;
@@ -21,6 +22,7 @@ use secrets::Dropped;
 
 use crate::Change;
 use crate::recording::{self, Recording};
+pub use current::current_setup;
 use history::History;
 pub use opening::Opening;
 use report::Status;
@@ -211,6 +213,27 @@ impl Workbench {
             let version = Version::around(first, Position::after(player.now()), self.setup.clone())?;
             self.begin(player, Phase::Running(version), Purpose::Switch);
         }
+        Ok(())
+    }
+
+    /// Starts replaying the run with a variation of its [`current_setup`].
+    ///
+    /// # Errors
+    /// The variation fails, or changes nothing.
+    pub fn vary(
+        &mut self,
+        player: &mut Player,
+        variation: &dyn Fn(&Scenario) -> Result<Scenario, InputError>,
+    ) -> Result<(), InputError> {
+        let setup = current_setup(player.timeline(0));
+        let varied = variation(&setup)?;
+        if varied == setup {
+            let error = InputError::new("scenario.unchanged", "Your setup has nothing that this change applies to.");
+            return Err(error.hint("Add the client or topic first."));
+        }
+        let first = current::restarted(player.timeline(0), varied)?;
+        let version = Version::around(first, Position::after(player.now()), self.setup.clone())?;
+        self.begin(player, Phase::Running(version), Purpose::Change);
         Ok(())
     }
 

@@ -7,12 +7,13 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 use super::simulation::Simulation;
-use super::{assign, catalog, figures, import, key_file, keys, lesson, picture, poster, search};
+use super::{assign, catalog, figures, find_failures, import, key_file, keys, lesson, picture, poster, search};
 use crate::loading::parts::tables;
 
 tables! {
     keys_api, LOADED_KEYS_API: &'static KeysApi;
     api, LOADED_API: &'static Api;
+    failures_api, LOADED_FAILURES_API: &'static FailuresApi;
 }
 
 macro_rules! functions {
@@ -68,6 +69,12 @@ functions! {
         |json, seed| Simulation::from_data(json, seed).map(ApiSimulation::new);
     fn simulation_from_link(link: &str) -> Result<ApiSimulation, JsValue> =
         |link| Simulation::from_link(link).map(ApiSimulation::new);
+}
+
+functions! {
+    FailuresApi, FAILURES_API, failures_api() =>
+    fn api_find_failures(scenario: &str, options: &str, on_progress: &js_sys::Function) -> Result<String, JsValue> =
+        find_failures::find_failures;
 }
 
 /// What `new Simulation` holds.

@@ -1,6 +1,6 @@
 //! `importScenario`: what the playground builds from a paste or a file, for scripts.
 
-use engine::InputError;
+use engine::{InputError, Scenario};
 use import::file;
 use wasm_bindgen::JsValue;
 
@@ -17,16 +17,22 @@ pub fn import_scenario(bytes: &[u8]) -> Result<String, JsValue> {
 }
 
 fn import_json(bytes: &[u8]) -> Result<String, InputError> {
-    let pasted = file::read(&file::decode(bytes)?);
-    let (scenario, mut notes, skipped) = (pasted.scenario?, pasted.report.notes, pasted.report.skipped);
+    let (scenario, notes) = with_notes(&file::decode(bytes)?)?;
     if scenario.seed.max(scenario.cluster.placement.unwrap_or(0)) > SAFE_INTEGER_MAX {
         let message = format!("JavaScript cannot hold a seed or a placement above {SAFE_INTEGER_MAX}.");
         return Err(InputError::new("scenario.invalid", message).hint("Use a smaller number."));
     }
-    notes.extend(skipped.iter().take(SKIPPED_MAX).map(|it| format!("Skipped in line {}: {}", it.number, it.reason)));
+    let notes = serde_json::Value::from(notes);
+    Ok(format!(r#"{{"scenario":{},"notes":{notes}}}"#, course::scenario_to_json(&scenario)))
+}
+
+/// The scenario, and what was guessed, left out or skipped.
+pub fn with_notes(text: &file::FileText) -> Result<(Scenario, Vec<String>), InputError> {
+    let pasted = file::read(text);
+    let (scenario, mut notes, skipped) = (pasted.scenario?, pasted.report.notes, pasted.report.skipped);
+    notes.extend(skipped.iter().take(SKIPPED_MAX).map(|it| format!("Skipped in line {}: {}", it.place(), it.reason)));
     if skipped.len() > SKIPPED_MAX {
         notes.push(format!("{} more lines were skipped.", skipped.len() - SKIPPED_MAX));
     }
-    let notes = serde_json::Value::from(notes);
-    Ok(format!(r#"{{"scenario":{},"notes":{notes}}}"#, course::scenario_to_json(&scenario)))
+    Ok((scenario, notes))
 }

@@ -8,6 +8,7 @@ pub mod catalog;
 pub mod error;
 pub mod exports;
 pub mod figures;
+pub mod find_failures;
 pub mod import;
 pub mod key_file;
 pub mod keys;

@@ -4,15 +4,15 @@ use std::cell::RefCell;
 
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
-use web_sys::{DragEvent, Event, File};
+use web_sys::{DragEvent, Event, File, FileList};
 
 use crate::ui::router::{AddressBar, Location, Route};
 
 thread_local! {
     /// The last file, and how many there have been.
     static KEPT: RefCell<(Option<File>, u32)> = const { RefCell::new((None, 0)) };
-    /// A file that was dropped on the playground while it was loading. Leaving the page discards it.
-    static EARLY: RefCell<Option<File>> = const { RefCell::new(None) };
+    /// Files that were dropped on the playground while it was loading. Leaving the page discards them.
+    static EARLY: RefCell<Vec<File>> = const { RefCell::new(Vec::new()) };
 }
 
 /// Goes to the page that opens a lesson file.
@@ -30,8 +30,13 @@ pub fn file() -> Option<File> {
     KEPT.with_borrow(|kept| kept.0.clone())
 }
 
-/// The file that has waited for the playground.
-pub fn take_early() -> Option<File> {
+/// The files of a drop or an input, which stay valid after its event.
+pub fn all(list: Option<FileList>) -> Vec<File> {
+    (0..).map_while(|index| list.as_ref()?.get(index)).collect()
+}
+
+/// The files that have waited for the playground.
+pub fn take_early() -> Vec<File> {
     EARLY.take()
 }
 
@@ -44,7 +49,7 @@ pub fn is_toml(file: &File) -> bool {
 pub fn watch() -> Option<[EventListener; 3]> {
     let (window, options) = (web_sys::window()?, EventListenerOptions::enable_prevent_default());
     let listen = |kind: &'static str| EventListener::new_with_options(&window, kind, options, catch);
-    Some([listen("dragover"), listen("drop"), EventListener::new(&window, "hashchange", |_| EARLY.set(None))])
+    Some([listen("dragover"), listen("drop"), EventListener::new(&window, "hashchange", |_| EARLY.set(Vec::new()))])
 }
 
 fn is_playground_loading() -> bool {
@@ -60,7 +65,7 @@ fn catch(event: &Event) {
     event.prevent_default();
     let file = data.files().and_then(|files| files.get(0)).filter(|_| event.type_() == "drop");
     if file.is_some() && is_playground_loading() {
-        return EARLY.set(file);
+        return EARLY.set(all(data.files()));
     }
     // A file of keys that misses the key lab's field must not close the lab.
     if let Some(file) = file.filter(|file| is_toml(file) || Location::current().route != Route::Keys) {

@@ -8,6 +8,7 @@ mod compare;
 mod dialog;
 mod editor;
 mod files;
+mod find;
 mod handle;
 mod history;
 mod last_run;

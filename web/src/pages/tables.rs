@@ -16,6 +16,9 @@ pub type Shell = fn(web_sys::Element);
 /// Renders the list of lessons, which reports the button that starts or continues the course.
 pub type CourseList = fn(Callback<Html>) -> Html;
 
+/// Renders the failure search.
+pub type Finder = fn(finder::PanelProps) -> Html;
+
 /// Loads [`Part::Parsers`], unless that has been done.
 pub async fn load_course() -> Result<&'static course::Course, InputError> {
     Part::Parsers.load().await.map(|()| course())
@@ -23,6 +26,7 @@ pub async fn load_course() -> Result<&'static course::Course, InputError> {
 
 tables! {
     course, COURSE: &'static course::Course;
+    finder, FINDER: Finder;
     shell, SHELL: Shell;
     course_list, COURSE_LIST: CourseList;
     simulator, SIMULATOR: &'static simulator::Simulator;

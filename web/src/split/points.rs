@@ -4,7 +4,7 @@
 use player::Interpreter;
 use views::{Definition, View};
 
-use crate::api::exports::{API, Api, KEYS_API, KeysApi};
+use crate::api::exports::{API, Api, FAILURES_API, FailuresApi, KEYS_API, KeysApi};
 use crate::element::tables::{self as element, LESSON_WIDGET_CODE, LessonWidget, WIDGET_CODE, Widget};
 use crate::loading::parsers::{PARSERS, Parsers};
 use crate::loading::parts::Failed;
@@ -45,6 +45,13 @@ static TOOLS: Tools = Tools {
     element: &element::TOOLS_CODE,
     api: &API,
 };
+
+/// It refers to all of the tools, so that it divides no other part's code.
+type Failures = (&'static Tools, pages::Finder, &'static FailuresApi);
+
+fn finder_panel(props: finder::PanelProps) -> yew::Html {
+    yew::html! { <finder::Panel ..props /> }
+}
 
 fn install() {
     for view in View::ALL {
@@ -93,6 +100,7 @@ parts! {
     parsers: WithSimulator<&'static Parsing> = (&SIMULATOR, &PARSING);
     console: WithSimulator<&'static Interpreter> = (&SIMULATOR, Interpreter::CODE);
     tools: WithSimulator<&'static Tools> = (&SIMULATOR, &TOOLS);
+    failures: WithSimulator<Failures> = (&SIMULATOR, (&TOOLS, finder_panel, &FAILURES_API));
     keys: ViewCode = (&SIMULATOR, View::Keys.code());
     producer: ViewCode = (&SIMULATOR, View::Producer.code());
     topic: ViewCode = (&SIMULATOR, View::Topic.code());

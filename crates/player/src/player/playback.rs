@@ -103,6 +103,11 @@ impl Player {
         self.prepared().cursor().map_or(by_time, Cursor::progress)
     }
 
+    /// The place of a time on the time bar, unless it is beyond the end.
+    pub fn progress_at(&mut self, time: Time) -> Option<f32> {
+        self.prepared().cursor()?.progress_at(time)
+    }
+
     /// Pauses at a place on the time bar. In a lesson it stops short of steps that were not taken yet.
     pub fn seek_progress(&mut self, progress: f32) {
         self.pause();

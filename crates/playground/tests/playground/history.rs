@@ -141,3 +141,24 @@ fn undo_steps_and_long_work_stay_within_the_memory_limit() {
     let error = page.bench.advance(&mut page.player, &mut || true).expect_err("the new run is too large");
     assert_eq!((error.code, mark(&page)), ("run.memory_limit", before));
 }
+
+#[test]
+fn a_variation_of_the_current_setup_reaches_a_client_that_a_command_started() {
+    let mut page = Page::open(Opening::empty());
+    let commands = r#"[{"do":"producer","name":"p","configs":{"acks":"1"}},{"do":"kill_broker","broker":2}]"#;
+    page.bench.perform(&mut page.player, &picture::Action::Run(commands.to_owned())).expect("they are accepted");
+    let setup = |page: &Page| playground::current_setup(page.player.timeline(0));
+    let safer = |setup: &engine::Scenario| course::Settings::switch_scenario(setup, "producer.acks", "all");
+    let before = setup(&page);
+    assert_eq!(before.script.len(), 1, "a fault is not part of the setup");
+
+    page.bench.vary(&mut page.player, &safer).expect("the producer changes");
+    page.finish();
+    assert_eq!(Ok(setup(&page)), safer(&before));
+    assert_eq!((page.player.timeline(0).scenario().script.len(), page.player.timeline(0).commands().len()), (0, 2));
+    assert_eq!(page.bench.vary(&mut page.player, &safer).map_err(|error| error.code), Err("scenario.unchanged"));
+
+    page.bench.undo(&mut page.player);
+    page.finish();
+    assert_eq!(setup(&page), before);
+}

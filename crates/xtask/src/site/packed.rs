@@ -106,7 +106,7 @@ fn pack_of(site: &Staged, path: &str) -> &'static str {
         Some(("posters", _)) => "posters",
         Some(_) => "styles",
         None if asset == "main.wasm" || is_in("widget") => "main",
-        None if !["tools.wasm", "console.wasm"].contains(&asset) => "simulator",
+        None if !["tools.wasm", "console.wasm", "failures.wasm"].contains(&asset) => "simulator",
         None => "tools",
     }
 }

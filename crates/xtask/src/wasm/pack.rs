@@ -61,7 +61,12 @@ pub fn plan(folder: &Path) -> Result<Packs> {
 /// The pack for a module that these parts use. What figures share with a large pack is kept out of that pack, in few
 /// files: each one costs a request and an instantiation.
 fn pack_name(users: &BTreeSet<&str>, bytes: u64) -> String {
-    let (figures, others): (BTreeSet<&str>, _) = users.iter().partition(|part| part.starts_with("figure"));
+    if users.iter().all(|part| *part == "failures") {
+        return "failures".to_owned();
+    }
+    // The failure search comes on top of `tools`, so it has no say in where shared code goes.
+    let (figures, others): (BTreeSet<&str>, _) =
+        users.iter().filter(|part| **part != "failures").partition(|part| part.starts_with("figure"));
     let name = pack_without_figures(&others, bytes);
     match (figures.first().copied(), name.as_str()) {
         (None, _) | (_, "shell" | "widget" | "shell-widget") => name,
@@ -117,6 +122,7 @@ mod tests {
     fn a_module_goes_with_the_first_part_that_needs_it() {
         let name = |users: &'static str| pack_name(&users.split(' ').collect(), 1_000);
         assert_eq!(name("topic tools"), "topic");
+        assert_eq!(["failures", "failures tools", "failures topic tools"].map(name), ["failures", "tools", "topic"]);
         assert_eq!(name("topic group tools"), "simulator");
         assert_eq!(name("lesson_page lesson_widget parsers tools"), "lesson-shared");
         assert_eq!(name("lesson_page lesson_widget tools"), "lesson");

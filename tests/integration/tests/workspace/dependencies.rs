@@ -73,6 +73,11 @@ const RULES: &[Rule] = &[
     Rule { package: "keymap", ours: &["order", "partitioner", "picture"], third_party: Some(&[]) },
     Rule { package: "audit", ours: &["engine"], third_party: Some(&[]) },
     Rule { package: "variation", ours: &["engine", "partitioner"], third_party: Some(&[]) },
+    Rule {
+        package: "failures",
+        ours: &["audit", "course", "engine", "variation"],
+        third_party: Some(&["regex-lite", "serde"]),
+    },
     Rule { package: "actions", ours: &["engine", "variation"], third_party: Some(&[]) },
     Rule {
         package: "figure",
@@ -198,6 +203,7 @@ const RULES: &[Rule] = &[
         ours: &["address", "course"],
         third_party: Some(&["gloo-timers", "js-sys", "wasm-bindgen", "wasm-bindgen-futures", "web-sys", "yew"]),
     },
+    Rule { package: "finder", ours: &["engine", "failures", "pagekit"], third_party: Some(&["gloo-timers", "yew"]) },
     Rule { package: "address", ours: &[], third_party: Some(&[]) },
     Rule {
         package: "saving",
@@ -212,6 +218,8 @@ const RULES: &[Rule] = &[
             "variation",
             "audit",
             "editor",
+            "failures",
+            "finder",
             "pagekit",
             "embedding",
             "allocator",

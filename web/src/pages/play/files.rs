@@ -1,9 +1,8 @@
 //! Opens and saves scenario files. Nothing is sent anywhere.
 
-use course::scenario_file::is_scenario;
 use engine::InputError;
 use import::Pasted;
-use import::file::{self, FileText};
+use import::file::{self, FileText, is_scenario};
 use playground::Opening;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::UseReducerDispatcher;
@@ -44,15 +43,24 @@ pub fn safe_name(name: &str) -> String {
     if stem.is_empty() { "scenario".to_owned() } else { stem.to_owned() }
 }
 
-/// Opens a scenario file, or shows it as text with its error. Any other file goes to the paste dialog.
-pub fn open(playground: &Playground, sheets: &UseReducerDispatcher<SheetState>, file: web_sys::File) {
+/// Opens a scenario file, or shows it as text with its error. Other files, or several, go to the paste dialog.
+pub fn open(playground: &Playground, sheets: &UseReducerDispatcher<SheetState>, mut files: Vec<web_sys::File>) {
     let (playground, sheets) = (playground.clone(), sheets.clone());
     spawn_local(async move {
+        if files.len() > 1 {
+            return match read_all(&files).await {
+                Ok(text) => sheets.dispatch(SheetAction::Paste(text)),
+                Err(error) => playground.report(Err(error)),
+            };
+        }
+        let Some(file) = files.pop() else { return };
         match read(&file).await {
             Err(error) => playground.report(Err(error)),
             Ok(text) if text.text.trim().is_empty() => playground.say(Err(format!("{} is empty.", file.name()))),
             Ok(text) if course::own::is_lesson(&text.text) => crate::pages::dropped::open(file),
-            Ok(text) if !is_scenario(&text.text) => sheets.dispatch(SheetAction::Paste(text)),
+            Ok(text) if !is_scenario(&text.text) => {
+                sheets.dispatch(SheetAction::Paste(file::join(vec![(file.name(), text)])))
+            }
             Ok(text) => {
                 let Pasted { scenario, report } = file::read(&text);
                 match scenario
@@ -64,6 +72,19 @@ pub fn open(playground: &Playground, sheets: &UseReducerDispatcher<SheetState>, 
             }
         }
     });
+}
+
+/// The files as one text, with a heading before each.
+pub async fn read_all(files: &[web_sys::File]) -> Result<FileText, InputError> {
+    let mut texts = Vec::new();
+    for file in files {
+        let named = |mut error: InputError| {
+            error.message = format!("{}: {}", file.name(), error.message);
+            error
+        };
+        texts.push((file.name(), read(file).await.map_err(named)?));
+    }
+    Ok(file::join(texts))
 }
 
 async fn read(file: &web_sys::File) -> Result<FileText, InputError> {

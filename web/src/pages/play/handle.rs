@@ -37,6 +37,7 @@ pub struct PlaygroundProps {
 
 struct Inner {
     session: Session,
+    is_stored: bool,
     bench: RefCell<Workbench>,
     next_slice: RefCell<Option<Timeout>>,
     saving: RefCell<Option<Subscription>>,
@@ -62,9 +63,19 @@ impl AsRef<Session> for Playground {
 impl Playground {
     /// With nothing open. It lives until [`Playground::close`].
     pub fn new() -> Playground {
+        Playground::create(true)
+    }
+
+    /// One whose run never replaces the stored one.
+    pub fn unsaved() -> Playground {
+        Playground::create(false)
+    }
+
+    fn create(is_stored: bool) -> Playground {
         let session = Session::new(Workbench::blank_player());
         let playground = Playground(Rc::new(Inner {
             session: session.clone(),
+            is_stored,
             bench: RefCell::default(),
             next_slice: RefCell::default(),
             saving: RefCell::default(),
@@ -213,6 +224,9 @@ impl Playground {
         if self.0.session.read(|player| self.0.bench.borrow_mut().follow(player)) {
             self.0.last_run.borrow_mut().note_change();
             self.0.session.apply(|_| ());
+        }
+        if !self.0.is_stored {
+            return;
         }
         self.0.session.read(|player| self.0.bench.borrow_mut().recording.follow_terminal(player));
         let link = self.link();

@@ -9,12 +9,15 @@ use import::file::{self, FileText};
 use import::{Pasted, Skipped};
 use units::count;
 use wasm_bindgen::JsCast;
-use web_sys::{ClipboardEvent, HtmlDialogElement, HtmlTextAreaElement};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{ClipboardEvent, HtmlDialogElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::{
     Callback, Event, Html, InputEvent, KeyboardEvent, Properties, TargetCast, component, hook, html, use_effect_with,
     use_memo, use_node_ref, use_state, use_state_eq,
 };
 
+use super::files;
+use crate::pages::dropped;
 use crate::ui::frame_loop::time_slice;
 
 /// Skipped lines that are listed. The others are counted.
@@ -36,6 +39,8 @@ pub struct PasteDialogProps {
     pub file: Option<Rc<FileText>>,
     /// Replaces the current scenario.
     pub on_build: Accept,
+    /// Replaces it and starts the failure search.
+    pub on_search: Accept,
     /// Adds to the current scenario, usually with `import::merge`. Without it there is no such button.
     #[prop_or_default]
     pub on_add: Option<Accept>,
@@ -46,7 +51,7 @@ pub struct PasteDialogProps {
 /// A text box and what was understood of its text. The text stays after it has been used.
 #[component]
 pub fn PasteDialog(props: &PasteDialogProps) -> Html {
-    let PasteDialogProps { is_open, file, on_build, on_add, onclose } = props;
+    let PasteDialogProps { is_open, file, on_build, on_search, on_add, onclose } = props;
     let dialog = use_node_ref();
     use_effect_with((dialog.clone(), *is_open), |(dialog, is_open)| show(dialog.cast(), *is_open));
     let input = use_state(Rc::<FileText>::default);
@@ -82,6 +87,7 @@ pub fn PasteDialog(props: &PasteDialogProps) -> Html {
         <dialog class="help paste" aria-labelledby="paste-title" ref={dialog} onclose={onclose.reform(|_: Event| ())} onkeydown={keep_keys}>
             <h2 id="paste-title">{ "Paste tool output or configs" }</h2>
             { text_box(&input.text, oninput.reform(|text| Rc::new(FileText { text, note: None }))) }
+            <AddFiles input={Rc::clone(&input)} onchange={oninput} />
             <div id="paste-found" role="status">
                 if input.text.trim().is_empty() {
                     <p>{ "The text stays in this browser. Passwords and keys are removed." }</p>
@@ -94,12 +100,53 @@ pub fn PasteDialog(props: &PasteDialogProps) -> Html {
             if let Some(problem) = &*problem { <p class="field-error" role="alert">{ problem }</p> }
             <p class="button-row">
                 <button class="button primary" disabled={built.is_none()} onclick={using(on_build)}>{ "Build this cluster" }</button>
+                <button class="button" disabled={built.is_none()} onclick={using(on_search)}>{ "Find a failure" }</button>
                 if let Some(on_add) = on_add {
                     <button class="button" disabled={cannot_add} onclick={using(on_add)}>{ "Add to the current scenario" }</button>
                 }
                 <button class="button" onclick={onclose.reform(|_| ())}>{ "Close" }</button>
             </p>
         </dialog>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct AddFilesProps {
+    input: Rc<FileText>,
+    onchange: Callback<Rc<FileText>>,
+}
+
+/// Appends files to the text, as it is when they have been read.
+#[component]
+fn AddFiles(props: &AddFilesProps) -> Html {
+    let current = yew::use_mut_ref(Rc::<FileText>::default);
+    current.replace(Rc::clone(&props.input));
+    let problem = use_state_eq(|| None::<String>);
+    let handles = (current, props.onchange.clone(), problem.setter());
+    let onchange = move |event: Event| {
+        let (current, onchange, problem) = handles.clone();
+        let field: HtmlInputElement = event.target_unchecked_into();
+        let chosen = dropped::all(field.files());
+        field.set_value("");
+        spawn_local(async move {
+            let added = files::read_all(&chosen).await;
+            problem.set(added.as_ref().err().map(ToString::to_string));
+            if let Ok(FileText { text, note }) = added {
+                let before = Rc::clone(&current.borrow());
+                let text = if before.text.is_empty() { text } else { format!("{}\n{text}", before.text) };
+                onchange.emit(Rc::new(FileText { text, note: note.or(before.note.clone()) }));
+            }
+        });
+    };
+    html! {
+        <p class="button-row">
+            <label class="button file-button">{ "Add files" }<input type="file" multiple=true class="hidden-visually" {onchange} /></label>
+            if let Some(problem) = &*problem {
+                <span class="field-error" role="alert">{ problem }</span>
+            } else {
+                <span class="hint">{ "Several files combine into one setup." }</span>
+            }
+        </p>
     }
 }
 
@@ -155,7 +202,7 @@ fn text_box(text: &str, onchange: Callback<String>) -> Html {
     html! {
         <>
             <label class="field">
-                <span>{ "Output of kafka-topics.sh or kafka-consumer-groups.sh with --describe, a broker or client config, a Compose file, a reassignment plan, or a scenario" }</span>
+                <span>{ "Output of kafka-topics.sh or kafka-consumer-groups.sh with --describe, a broker or client config, a Compose, Strimzi or Terraform file, a Spring Boot or Quarkus config, a reassignment plan, or a scenario" }</span>
                 <textarea rows="8" spellcheck="false" autocomplete="off" autocapitalize="off" wrap="off" readonly={is_cut}
                     value={shown.to_owned()} aria-describedby="paste-found" {oninput} {onpaste} />
             </label>
@@ -216,14 +263,15 @@ fn summary(sources: &[&str], scenario: &Scenario) -> String {
 }
 
 fn skipped(lines: &[Skipped]) -> Html {
+    let has_files = lines.iter().any(|line| line.file.is_some());
     let row = |line: &Skipped| {
-        html! { <tr><td class="number">{ line.number }</td><td class="mono">{ &line.text }</td><td>{ &line.reason }</td></tr> }
+        html! { <tr><td class="number">{ line.number }</td><td class="mono">{ &line.text }</td><td>{ &line.reason }</td> if has_files { <td>{ line.file.clone().unwrap_or_default() }</td> } </tr> }
     };
     html! {
         <>
             <div class="table-frame paste-skipped" tabindex="0" role="region" aria-label="Skipped lines">
                 <table class="table">
-                    <thead><tr><th scope="col" class="number">{ "Line" }</th><th scope="col">{ "Skipped text" }</th><th scope="col">{ "Reason" }</th></tr></thead>
+                    <thead><tr><th scope="col" class="number">{ "Line" }</th><th scope="col">{ "Skipped text" }</th><th scope="col">{ "Reason" }</th> if has_files { <th scope="col">{ "File" }</th> } </tr></thead>
                     <tbody>{ for lines.iter().take(SKIPPED_MAX).map(row) }</tbody>
                 </table>
             </div>

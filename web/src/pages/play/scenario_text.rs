@@ -10,7 +10,7 @@ use super::handle::Playground;
 use super::sheets::{Sheet, SheetAction, SheetsProps};
 
 #[component]
-pub fn ScenarioText(SheetsProps { playground, state }: &SheetsProps) -> Html {
+pub fn ScenarioText(SheetsProps { playground, state, .. }: &SheetsProps) -> Html {
     let area = use_node_ref();
     let own = use_memo((), |()| course::scenario_to_toml(&playground.session().scenario(0)));
     let text = state.draft.clone().unwrap_or_else(|| own.to_string().into());

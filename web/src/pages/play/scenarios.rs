@@ -22,7 +22,7 @@ use crate::ui::controls::{Choice, Select};
 use crate::ui::notices::TRADEMARK;
 
 #[component]
-pub fn Scenarios(SheetsProps { playground, state }: &SheetsProps) -> Html {
+pub fn Scenarios(SheetsProps { playground, state, .. }: &SheetsProps) -> Html {
     let close = {
         let state = state.dispatcher();
         Callback::from(move |()| state.dispatch(SheetAction::Close(Sheet::Scenarios)))
@@ -50,10 +50,10 @@ pub fn Scenarios(SheetsProps { playground, state }: &SheetsProps) -> Html {
     let onfile = {
         let (playground, state, close) = (playground.clone(), state.dispatcher(), close.clone());
         move |event: Event| {
-            if let Some(file) = event.target_unchecked_into::<HtmlInputElement>().files().and_then(|files| files.get(0))
-            {
+            let chosen = crate::pages::dropped::all(event.target_unchecked_into::<HtmlInputElement>().files());
+            if !chosen.is_empty() {
                 close.emit(());
-                files::open(&playground, &state, file);
+                files::open(&playground, &state, chosen);
             }
         }
     };
@@ -63,7 +63,7 @@ pub fn Scenarios(SheetsProps { playground, state }: &SheetsProps) -> Html {
             <h3>{ "Bring your own" }</h3>
             <div class="button-row">
                 { leads_to("Paste tool output or configs", Sheet::Paste) }
-                <label class="button file-button">{ "Open a file" }<input type="file" class="hidden-visually" onchange={onfile} /></label>
+                <label class="button file-button">{ "Open a file" }<input type="file" multiple=true class="hidden-visually" onchange={onfile} /></label>
                 <button type="button" class="button" onclick={open.reform(|_| Opening::empty())}>{ "Start empty" }</button>
                 <LessonScenarios playground={playground.clone()} onopen={close.clone()} />
             </div>

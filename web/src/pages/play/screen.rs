@@ -2,28 +2,121 @@
 
 use picture::Action;
 use yew::{
-    Callback, DragEvent, Html, classes, component, html, use_callback, use_effect_with, use_node_ref, use_reducer,
-    use_reducer_eq, use_state_eq,
+    Callback, DragEvent, Html, Properties, UseReducerHandle, classes, component, hook, html, use_callback,
+    use_effect_with, use_node_ref, use_reducer, use_reducer_eq, use_state_eq,
 };
 
 use super::card::Cards;
 use super::files;
-use super::handle::PlaygroundProps;
+use super::find::{FaultMarks, Finder, Watched, focus};
+use super::handle::{Playground, PlaygroundProps};
 use super::panels::Panels;
+use super::progress::ProgressDialog;
 use super::sheets::{Sheet, SheetAction, SheetState, Sheets};
 use super::status::Problems;
 use super::toolbar::Toolbar;
 use crate::pages::dropped;
 use crate::ui::drawer::{DrawerAction, DrawerState, Tab};
 use crate::ui::figure::{Figure, Legend, TimeBar};
+use crate::ui::icons::Icon;
 use crate::ui::session::{Rate, use_selector};
 
 /// The whole page below the site's header. A file can be dropped anywhere on it.
 #[component]
 pub fn Screen(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
-    let session = playground.session();
     let (sheets, drawer) = (use_reducer(SheetState::default), use_reducer_eq(DrawerState::default));
-    let (is_dragged_over, figure_box) = (use_state_eq(|| false), use_node_ref());
+    let (is_dragged_over, ondrag) = use_drop(playground, &sheets);
+    let (is_finding, find_button) = (use_state_eq(|| false), use_node_ref());
+    let watched = use_state_eq(|| None::<Watched>);
+    let on_show = use_callback(watched.setter(), |next, watched| watched.set(next));
+    let watched = (*watched).clone();
+    use_effect_with(watched.clone(), |watched| {
+        let watched = watched.clone();
+        move || watched.iter().for_each(|watched| watched.playground.close())
+    });
+    let (shown, key) = watched.as_ref().map_or((playground, "own"), |watched| (&watched.playground, &watched.id));
+    let on_branch = use_callback(shown.clone(), |id: u64, playground| {
+        playground.report(playground.update(|bench, player| bench.open_branch(player, id)));
+    });
+    let onsheet = use_callback((sheets.dispatcher(), on_show.clone()), |sheet: Sheet, (sheets, on_show)| {
+        // Dialogs work on the user's own run.
+        if !matches!(sheet, Sheet::Link(_)) {
+            on_show.emit(None);
+        }
+        sheets.dispatch(SheetAction::Open(sheet));
+    });
+    let oninspect = use_callback(drawer.dispatcher(), |(), drawer| {
+        drawer.dispatch(DrawerAction::Suggest(Some(Tab::Inspector)));
+    });
+    let on_find = use_callback(is_finding.setter(), |(), is_finding| is_finding.set(true));
+    let onclose = use_callback(
+        (is_finding.setter(), on_show.clone(), find_button.clone()),
+        |(), (is_finding, on_show, button)| {
+            is_finding.set(false);
+            on_show.emit(None);
+            focus(button);
+        },
+    );
+    let toggle = {
+        let (is_finding, on_find, onclose) = (is_finding.clone(), on_find.clone(), onclose.clone());
+        move |_| if *is_finding { onclose.emit(()) } else { on_find.emit(()) }
+    };
+    let find = html! {
+        <button type="button" class="button play-find" aria-label="Find a failure" aria-expanded={is_finding.to_string()}
+            ref={find_button} onclick={toggle}>{ Icon::Command.html() }<span>{ "Find a failure" }</span></button>
+    };
+    let onback = watched.is_some().then(|| on_show.reform(|()| None));
+    html! {
+        <article class={classes!("play", "figure-card", is_dragged_over.then_some("dragged-over"))}
+            ondragover={ondrag.clone()} ondragleave={ondrag.clone()} ondrop={ondrag}>
+            <h1 class="hidden-visually">{ "Playground" }</h1>
+            <Toolbar playground={shown.clone()} onsheet={&onsheet} {find} {onback} />
+            <div class={classes!("play-body", is_finding.then_some("split"))}>
+                <Stage {key} playground={shown.clone()} watched={watched.clone()} {onsheet} {oninspect} on_branch={&on_branch} />
+                if *is_finding { <Finder playground={playground.clone()} shown={shown.clone()} {on_show} {onclose} /> }
+            </div>
+            <Panels {key} playground={shown.clone()} state={drawer} {on_branch} />
+            <Sheets playground={playground.clone()} state={sheets} {on_find} />
+        </article>
+    }
+}
+
+/// Whether a file is being dragged over the page, and the handler for all drag events.
+#[hook]
+fn use_drop(playground: &Playground, sheets: &UseReducerHandle<SheetState>) -> (bool, Callback<DragEvent>) {
+    let is_dragged_over = use_state_eq(|| false);
+    use_effect_with((playground.clone(), sheets.dispatcher()), |(playground, sheets)| {
+        files::open(playground, sheets, dropped::take_early());
+    });
+    let ondrag = {
+        let (playground, sheets, is_over) = (playground.clone(), sheets.dispatcher(), is_dragged_over.setter());
+        Callback::from(move |event: DragEvent| {
+            let Some(data) = event.data_transfer().filter(|data| data.types().includes(&"Files".into(), 0)) else {
+                return;
+            };
+            event.prevent_default();
+            is_over.set(event.type_() == "dragover");
+            if event.type_() == "drop" {
+                files::open(&playground, &sheets, dropped::all(data.files()));
+            }
+        })
+    };
+    (*is_dragged_over, ondrag)
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct StageProps {
+    playground: Playground,
+    watched: Option<Watched>,
+    onsheet: Callback<Sheet>,
+    oninspect: Callback<()>,
+    on_branch: Callback<u64>,
+}
+
+/// The picture and its time bar.
+#[component]
+fn Stage(StageProps { playground, watched, onsheet, oninspect, on_branch }: &StageProps) -> Html {
+    let (session, figure_box) = (playground.session(), use_node_ref());
     let has_details = use_selector(&session, Rate::Frame, |session| {
         session.read(|player| player.subject().option(views::DETAILS) == Some("on"))
     });
@@ -34,45 +127,20 @@ pub fn Screen(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
         });
         result.map_err(|error| error.to_string())
     });
-    let on_branch = use_callback(playground.clone(), |id: u64, playground| {
-        playground.report(playground.update(|bench, player| bench.open_branch(player, id)));
-    });
-    let onsheet = use_callback(sheets.dispatcher(), |sheet: Sheet, sheets| sheets.dispatch(SheetAction::Open(sheet)));
-    let oninspect = use_callback(drawer.dispatcher(), |(), drawer| {
-        drawer.dispatch(DrawerAction::Suggest(Some(Tab::Inspector)));
-    });
-    use_effect_with((playground.clone(), sheets.dispatcher()), |(playground, sheets)| {
-        if let Some(file) = dropped::take_early() {
-            files::open(playground, sheets, file);
-        }
-    });
-    let ondrag = {
-        let (playground, sheets, is_over) = (playground.clone(), sheets.dispatcher(), is_dragged_over.setter());
-        Callback::from(move |event: DragEvent| {
-            let Some(data) = event.data_transfer().filter(|data| data.types().includes(&"Files".into(), 0)) else {
-                return;
-            };
-            event.prevent_default();
-            is_over.set(event.type_() == "dragover");
-            if let Some(file) = data.files().and_then(|files| files.get(0)).filter(|_| event.type_() == "drop") {
-                files::open(&playground, &sheets, file);
-            }
-        })
-    };
+    let marks = watched.clone().map(|watched| html! { <FaultMarks ..watched /> });
     html! {
-        <article class={classes!("play", "figure-card", is_dragged_over.then_some("dragged-over"))}
-            ondragover={ondrag.clone()} ondragleave={ondrag.clone()} ondrop={ondrag}>
-            <h1 class="hidden-visually">{ "Playground" }</h1>
-            <Toolbar playground={playground.clone()} onsheet={onsheet.clone()} />
+        <div class="play-main">
             <div class="play-stage" ref={figure_box.clone()}>
                 <Figure session={session.clone()} {on_action} label="The simulation" />
-                <Cards playground={playground.clone()} {figure_box} {onsheet} {oninspect} />
+                if watched.is_some() {
+                    <ProgressDialog playground={playground.clone()} />
+                } else {
+                    <Cards playground={playground.clone()} {figure_box} {onsheet} {oninspect} />
+                }
                 <Problems playground={playground.clone()} />
             </div>
             if has_details { <Legend session={session.clone()} /> }
-            <TimeBar {session} page_keys=true on_branch={on_branch.clone()} />
-            <Panels playground={playground.clone()} state={drawer} {on_branch} />
-            <Sheets playground={playground.clone()} state={sheets} />
-        </article>
+            <TimeBar {session} page_keys=true on_branch={on_branch.clone()} {marks} />
+        </div>
     }
 }

@@ -81,17 +81,22 @@ pub struct SheetsProps {
     pub playground: Playground,
     /// What is open.
     pub state: UseReducerHandle<SheetState>,
+    /// Opens "Find a failure".
+    pub on_find: Callback<()>,
 }
 
 /// The open dialog. The paste dialog stays mounted, so that it keeps its text.
 #[component]
 pub fn Sheets(props: &SheetsProps) -> Html {
-    let SheetsProps { playground, state } = props;
+    let SheetsProps { playground, state, on_find } = props;
     let on_change = use_callback(playground.clone(), |change: Change, playground| {
         playground.update(|bench, player| bench.change(player, change))
     });
     let on_build = use_callback(playground.clone(), |(scenario, notices), playground| {
         playground.open(Opening { notices, ..Opening::new(scenario) })
+    });
+    let on_search = use_callback((on_build.clone(), on_find.clone()), |pasted, (on_build, on_find)| {
+        on_build.emit(pasted).map(|()| on_find.emit(()))
     });
     let on_add = use_callback(playground.clone(), |(pasted, notices), playground| {
         let merged = import::merge(playground.session().scenario(0), &pasted);
@@ -141,7 +146,7 @@ pub fn Sheets(props: &SheetsProps) -> Html {
     html! {
         <>
             <div>{ for dialog }</div>
-            <PasteDialog is_open={state.open == Some(Sheet::Paste)} file={state.file.clone()} {on_build} {on_add} onclose={closes(Sheet::Paste)} />
+            <PasteDialog is_open={state.open == Some(Sheet::Paste)} file={state.file.clone()} {on_build} {on_search} {on_add} onclose={closes(Sheet::Paste)} />
         </>
     }
 }

@@ -25,11 +25,15 @@ pub struct ToolbarProps {
     pub playground: Playground,
     /// Opens a dialog.
     pub onsheet: Callback<Sheet>,
+    /// The button "Find a failure".
+    pub find: Html,
+    /// While a finding is shown, returns to the user's run.
+    pub onback: Option<Callback<()>>,
 }
 
 /// The bar. Ctrl+Z and Ctrl+Shift+Z work on the whole page.
 #[component]
-pub fn Toolbar(ToolbarProps { playground, onsheet }: &ToolbarProps) -> Html {
+pub fn Toolbar(ToolbarProps { playground, onsheet, find, onback }: &ToolbarProps) -> Html {
     let (title, (can_undo, can_redo), compares) = use_selector(playground, Rate::Table, |playground| {
         playground.read(|bench, _| (bench.title().to_owned(), bench.can_undo_and_redo(), bench.comparison().is_some()))
     });
@@ -57,13 +61,18 @@ pub fn Toolbar(ToolbarProps { playground, onsheet }: &ToolbarProps) -> Html {
     html! {
         <div class="play-bar" ref={bar}>
             <ViewTabs session={playground.session()} offered={Offered::All} {compact} />
-            <button type="button" class="button play-scenario" aria-haspopup="dialog" aria-label={format!("Scenario: {title}")}
-                onclick={opens(Sheet::Scenarios)}><span><small>{ "Scenario " }</small>{ title }</span>{ Icon::Down.html() }</button>
+            if let Some(onback) = onback {
+                <button type="button" class="button primary play-scenario" onclick={onback.reform(|_| ())}>{ Icon::Back.html() }<span>{ "Back to your run" }</span></button>
+            } else {
+                <button type="button" class="button play-scenario" aria-haspopup="dialog" aria-label={format!("Scenario: {title}")}
+                    onclick={opens(Sheet::Scenarios)}><span><small>{ "Scenario " }</small>{ title }</span>{ Icon::Down.html() }</button>
+            }
             <div class="play-tools">
                 { step(Icon::Undo, "Undo", can_undo, Workbench::undo) }
                 { step(Icon::Redo, "Redo", can_redo, Workbench::redo) }
                 if compares { { tool(Icon::Compare, "Comparing", true, opens(Sheet::Compare)) } }
                 if is_recording { { tool(Icon::Record, "Caption", true, record.clone()) } }
+                { find.clone() }
                 { tool(Icon::Settings, "Settings", false, opens(Sheet::Settings(None))) }
                 <Dropdown label="More tools" class="play-more" icon={icon(picture::Icon::More.path())}>
                     <button type="button" onclick={opens(Sheet::Compare)}>{ Icon::Compare.html() }{ "Compare" }</button>

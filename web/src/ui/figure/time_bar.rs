@@ -59,6 +59,9 @@ pub struct TimeBarProps {
     /// Goes back to a branch. Without it, the player does.
     #[prop_or_default]
     pub on_branch: Option<Callback<u64>>,
+    /// What to draw over the track.
+    #[prop_or_default]
+    pub marks: Option<Html>,
 }
 
 impl TimeBarProps {
@@ -83,11 +86,14 @@ struct Status {
 }
 
 fn status_of(player: &Player) -> Status {
+    // A command at time 0 sets aside only the start of the cluster, which is nothing to go back to.
+    let mut branches = player.timeline(0).branches().into_iter();
+    let branch = branches.rfind(|branch| branch.command_count > 0 || branch.end.time > Time::ZERO);
     Status {
         is_playing: player.is_playing(),
         speed: player.transport.speed(),
         pace: (player.view() == View::Cluster || player.mode() == PaceMode::Even).then(|| player.mode()),
-        fork: player.timeline(0).branches().last().map(|branch| (branch.id, branch.forked.time)),
+        fork: branch.map(|branch| (branch.id, branch.forked.time)),
     }
 }
 
@@ -123,7 +129,7 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
                     { button(session, NEXT_MOMENT, "Next key moment", |player| player.next_mark(true)) }
                 </div>
             }
-            <Track session={session.clone()} />
+            <Track session={session.clone()} marks={props.marks.clone()} />
             { for status.fork.filter(|_| parts.branches).map(|(id, time)| branch_button(props, id, time)) }
             if parts.speed {
                 { speed_picker(session, status.speed) }

@@ -24,6 +24,7 @@ const REACH: f64 = 8.0;
 #[derive(Clone, PartialEq, Properties)]
 pub struct TrackProps {
     pub session: Session,
+    pub marks: Option<Html>,
 }
 
 #[derive(Clone, PartialEq)]
@@ -80,6 +81,7 @@ pub fn Track(props: &TrackProps) -> Html {
                     { for dots.iter().map(dot) }
                     <rect class="track-head" y="50%" width="8" height="24" rx="4" ref={slider.head.clone()} />
                 </svg>
+                { props.marks.clone() }
                 <span class="track-label" aria-hidden="true" ref={slider.label.clone()} />
             </div>
             <span class="readout" ref={slider.readout.clone()} />

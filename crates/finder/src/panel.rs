@@ -1,0 +1,104 @@
+//! The search's progress, a row for each kind of failure, and what was assumed.
+
+use std::rc::Rc;
+
+use engine::Scenario;
+use failures::{Finding, Kind, Options, Phase, Progress};
+use pagekit::controls::{Choice, Select};
+use units::count;
+use yew::{AttrValue, Callback, Html, Properties, UseStateHandle, component, html, use_state};
+
+use crate::job::{Job, use_job};
+use crate::row::{Row, Variation};
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct PanelProps {
+    pub setup: Rc<Scenario>,
+    /// Whether a finding is playing, for which the search slows down.
+    pub gives_way: bool,
+    pub on_watch: Callback<Finding>,
+    pub on_apply: Callback<Variation>,
+}
+
+/// Searches for as long as it is mounted.
+#[component]
+pub fn Panel(PanelProps { setup, gives_way, on_watch, on_apply }: &PanelProps) -> Html {
+    let runs = use_state(|| Options::default().runs);
+    let job = use_job(setup, *runs, *gives_way);
+    let chosen = use_state(|| None::<(Rc<Scenario>, Option<Kind>)>);
+    let job = match job {
+        Ok(job) => job,
+        Err(error) => return html! { <p class="finder-progress field-error" role="alert">{ error.to_string() }</p> },
+    };
+    let Job { progress, report, is_running, .. } = &job;
+    // Until the user turns to a finding, the worst one is open.
+    let open = match &*chosen {
+        Some((searched, kind)) if searched == setup => *kind,
+        _ => report.findings.first().map(|finding| finding.kind),
+    };
+    let setup = Rc::clone(setup);
+    let on_open = Callback::from(move |kind| chosen.set(Some((Rc::clone(&setup), kind))));
+    let not_found = match progress.phase {
+        Phase::Searching if *is_running => "Not found yet".to_owned(),
+        _ => format!("Not found in {}", count(progress.runs as usize, "run")),
+    };
+    let without_remedy = match progress.phase {
+        Phase::Done => "No config change was found that prevents this.",
+        _ if *is_running => "Looking for a config change…",
+        _ => "Continue the search to look for a config change.",
+    };
+    let row = |kind: Kind| match report.finding(kind) {
+        Some(finding) => html! {
+            <Row key={kind.name()} finding={finding.clone()} is_open={open == Some(kind)} {without_remedy}
+                on_open={&on_open} {on_watch} {on_apply} />
+        },
+        None => html! {
+            <li key={kind.name()} data-kind={kind.name()} class="finder-title"><b>{ kind.title() }</b><span>{ &not_found }</span></li>
+        },
+    };
+    html! {
+        <>
+            { progress_line(&job) }
+            <p class="finder-configs">{ for report.configs.iter().map(|config| html! { <code>{ config }</code> }) }</p>
+            <ul class="finder-rows">{ for Kind::ALL.map(row) }</ul>
+            <div class="finder-notes">
+                <p>{ &report.caveat }{ " " }<a href="#/docs/failures" target="_blank">{ "How the search works" }</a></p>
+                { runs_picker(runs) }
+                if !report.assumptions.is_empty() {
+                    <h3>{ "Assumptions" }</h3>
+                    <ul>{ for report.assumptions.iter().map(|sentence| html! { <li>{ sentence }</li> }) }</ul>
+                }
+            </div>
+        </>
+    }
+}
+
+fn runs_picker(runs: UseStateHandle<u32>) -> Html {
+    let choices: Rc<[Choice]> =
+        [Choice::new("100", "100"), Choice::new("1000", "1,000"), Choice::new("10000", "10,000")].into();
+    let selected = runs.to_string();
+    let onselect = move |value: AttrValue| value.parse().into_iter().for_each(|value| runs.set(value));
+    html! { <Select legend="Fault schedules" {choices} {selected} {onselect} /> }
+}
+
+fn progress_line(Job { progress, report, is_running, toggle }: &Job) -> Html {
+    let Progress { phase, runs, runs_max, remedy_runs, .. } = *progress;
+    let schedules = count(runs as usize, "fault schedule");
+    let (state, line) = match phase {
+        Phase::Done => ("Finished", format!("Tried {schedules} with your current configs.")),
+        _ if !is_running => ("Cancelled", format!("Cancelled after {schedules}.")),
+        Phase::Searching => ("Searching", format!("Tried {schedules} so far…")),
+        Phase::Remedies => ("Searching", format!("Trying a config change: {}…", count(remedy_runs as usize, "run"))),
+    };
+    let done = if phase == Phase::Searching { runs } else { remedy_runs };
+    html! {
+        <div class="finder-progress">
+            <p>{ line }</p>
+            <span class="hidden-visually" role="status">{ format!("{state}. Found {}.", count(report.findings.len(), "failure")) }</span>
+            if phase != Phase::Done {
+                <progress class="engine" aria-label="Progress of the search" max={runs_max.to_string()} value={done.to_string()} />
+                <button type="button" class="button" onclick={toggle.reform(|_| ())}>{ if *is_running { "Cancel" } else { "Continue" } }</button>
+            }
+        </div>
+    }
+}

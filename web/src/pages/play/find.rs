@@ -1,0 +1,120 @@
+//! Connects "Find a failure" to the playground. A finding plays in a second playground, so the user's run stays as it is.
+
+use std::rc::Rc;
+
+use engine::InputError;
+use failures::{Fault, Finding};
+use finder::{PanelProps, Variation};
+use gloo_timers::callback::Timeout;
+use player::Player;
+use playground::Opening;
+use views::{Subject, View};
+use web_sys::HtmlElement;
+use yew::{Callback, Html, KeyboardEvent, NodeRef, Properties, component, html, use_effect_with, use_node_ref};
+
+use super::handle::Playground;
+use crate::loading::parts::{Part, lazy};
+use crate::pages::tables;
+use crate::ui::controls::unique_name;
+use crate::ui::figure::observe::use_width;
+use crate::ui::icons::Icon;
+use crate::ui::session::{Rate, use_selector, use_session};
+
+/// A finding that is shown in place of the user's run.
+#[derive(Clone, PartialEq, Properties)]
+pub struct Watched {
+    pub playground: Playground,
+    /// Tells its components from those of other runs.
+    pub id: String,
+    faults: Vec<Fault>,
+}
+
+impl Watched {
+    /// Plays from the start until the harm is done.
+    fn play(Finding { faults, replay, .. }: Finding) -> Result<Watched, InputError> {
+        let playground = Playground::unsaved();
+        let (view, focus, commands) = (View::from_id(&replay.view), replay.focus, replay.commands);
+        let opened = playground.update(|bench, player| {
+            bench.open(player, Opening { view, focus, commands, ..Opening::new(replay.scenario) })?;
+            bench.advance(player, &mut || true)?;
+            bench.say(Ok("This is a run of the search. Your own run is kept.".to_owned()));
+            // As in a lesson, quiet periods are skipped.
+            player.set_subject(Subject {
+                is_playground: false,
+                selection: replay.selection,
+                ..player.subject().clone()
+            });
+            player.play_until(replay.moment.time);
+            Ok::<_, InputError>(())
+        });
+        opened.inspect_err(|_| playground.close())?;
+        // In a narrow window, the picture is above the panel.
+        web_sys::window().iter().for_each(|window| window.scroll_to_with_x_and_y(0.0, 0.0));
+        Ok(Watched { playground, id: unique_name(), faults })
+    }
+}
+
+/// The numbered faults, for the track of the time bar.
+#[component]
+pub fn FaultMarks(Watched { playground, faults, .. }: &Watched) -> Html {
+    let (session, node) = (playground.session(), use_node_ref());
+    use_session(&session, Rate::Table);
+    let width = *use_width(&node);
+    let place = |fault: &Fault| session.query(|player| player.progress_at(fault.time));
+    let faults = Vec::from_iter(faults.iter().map_while(|fault| Some((place(fault)?, fault.label.as_str()))));
+    html! { <div class="fault-marks" aria-hidden="true" ref={node}><svg>{ finder::marks(&faults, width as f32) }</svg></div> }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct FinderProps {
+    /// The user's own.
+    pub playground: Playground,
+    /// The one on screen.
+    pub shown: Playground,
+    /// Shows a finding, or the user's run again.
+    pub on_show: Callback<Option<Watched>>,
+    pub onclose: Callback<()>,
+}
+
+/// The panel beside the picture. It loads the search.
+#[component]
+pub fn Finder(FinderProps { playground, shown, on_show, onclose }: &FinderProps) -> Html {
+    let setup = use_selector(playground, Rate::Table, |it| {
+        it.read(|_, player| Rc::new(::playground::current_setup(player.timeline(0))))
+    });
+    let is_playing = use_selector(shown, Rate::Table, |it| it.session().read(Player::is_playing));
+    use_effect_with((Rc::clone(&setup), on_show.clone()), |(_, on_show)| on_show.emit(None));
+    let heading = use_node_ref();
+    use_effect_with(heading.clone(), |heading| {
+        // A dialog that has led here closes first.
+        let heading = heading.clone();
+        let timer = Timeout::new(0, move || focus(&heading));
+        move || drop(timer)
+    });
+    let own = playground.clone();
+    let on_watch = on_show.reform(move |finding| {
+        own.session().apply(Player::pause);
+        Watched::play(finding).map_err(|error| own.report(Err(error))).ok()
+    });
+    let (own, focused) = (playground.clone(), heading.clone());
+    let on_apply = on_show.reform(move |variation: Variation| {
+        own.report(own.update(|bench, player| bench.vary(player, &variation)));
+        focus(&focused);
+        None
+    });
+    let panel = PanelProps { setup, gives_way: is_playing && shown != playground, on_watch, on_apply };
+    let onkeydown = onclose.filter_reform(|event: KeyboardEvent| (event.key() == "Escape").then_some(()));
+    html! {
+        <section class="finder" aria-labelledby="finder-heading" onkeydown={move |event| _ = onkeydown.emit(event)}>
+            <div class="finder-head">
+                <h2 id="finder-heading" tabindex="-1" ref={heading}>{ "Find a failure" }</h2>
+                <button type="button" class="icon" aria-label="Close" onclick={onclose.reform(|_| ())}>{ Icon::Close.html() }</button>
+            </div>
+            { lazy(Part::Failures, move || tables::finder()(panel.clone())) }
+        </section>
+    }
+}
+
+pub fn focus(node: &NodeRef) {
+    node.cast::<HtmlElement>().iter().for_each(|element| drop(element.focus()));
+}
