@@ -8,6 +8,7 @@ import { bundle } from "./bundle.js";
 import { check } from "./check.js";
 import { copy } from "./copy.js";
 import { Failure, UsageError, explain } from "./errors.js";
+import { failures } from "./failures.js";
 import { render } from "./render.js";
 import { serve } from "./serve.js";
 
@@ -22,7 +23,7 @@ import { serve } from "./serve.js";
  */
 
 /** @type {Map<string, Command>} */
-const COMMANDS = new Map(Object.entries({ serve, copy, check, render, bundle }));
+const COMMANDS = new Map(Object.entries({ serve, copy, check, render, bundle, failures }));
 
 function help() {
   const lines = [...COMMANDS].map(([name, { usage, summary }]) => `  ${name} ${usage}\n      ${summary}`);

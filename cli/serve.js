@@ -10,7 +10,7 @@ import { send, siteSender } from "./http.js";
 import { PREVIEW_PATH, Preview } from "./preview.js";
 
 const HOST = "127.0.0.1";
-const DEFAULT_PORT = 9192;
+export const DEFAULT_PORT = 9192;
 
 /** @type {import("./main.js").Command} */
 export const serve = {

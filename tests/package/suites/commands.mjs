@@ -10,7 +10,7 @@ export async function run({ project, lesson, logarium, write, read, test }) {
   write("lessons/typo.toml", lesson.replace('view = "topic"', 'veiw = "topic"'));
 
   await test("the help lists every command, and each has its own", () => {
-    assert.match(logarium("--help").stdout, /serve \[FILE\].*copy DIR.*check FILE.*render FILE.*bundle FILE/s);
+    assert.match(logarium("--help").stdout, /serve \[FILE\].*copy DIR.*check FILE.*render FILE.*bundle FILE.*failures FILE/s);
     const { status, stdout } = logarium("render", "--help");
     assert.equal(status, 0);
     assert.match(stdout, /--theme light\|dark/);
@@ -24,6 +24,8 @@ export async function run({ project, lesson, logarium, write, read, test }) {
       ["check --fast good.toml", /--fast/],
       ["copy a b", /also got "b"/],
       ["serve --port http", /--port takes a number/],
+      ["failures good.toml --fail-on lost,loss", /--fail-on takes any of lost,.*"loss"/],
+      ["failures good.toml --runs 0", /--runs takes a whole number/],
       ["bundle good.toml", /-o OUT\.html/],
       ["bundle good.toml -o good.toml", /must end in \.html/],
       ["render good.toml --at soon -o a.svg", /--at takes seconds/],

@@ -1,0 +1,37 @@
+// `logarium failures`.
+import assert from "node:assert/strict";
+import { inflateRawSync } from "node:zlib";
+
+export const name = "failures";
+
+const LINK_HEADER_BYTES = 5;
+
+export async function run({ logarium, write, test }) {
+  write("producer.properties", Buffer.from("\ufeffacks=1\r\nssl.key.password=PLACEHOLDER\r\n", "utf16le"));
+  write("topic.txt", `Topic: payments\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2
+\tTopic: payments\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\n`);
+  const search = (...args) => logarium("failures", "producer.properties", "topic.txt", "--runs", "20", ...args);
+
+  await test("files make one setup, without their secrets, and --fail-on sets the exit code", () => {
+    const { status, stdout, stderr } = search("--json", "--fail-on", "lost,skipped");
+    assert.match(stderr, /--fail-on lists: lost/);
+    const { runs, findings } = JSON.parse(stdout);
+    assert.deepEqual([status, runs, findings[0].kind], [1, 20, "lost"]);
+    const linked = String(inflateRawSync(Buffer.from(findings[0].link, "base64url").subarray(LINK_HEADER_BYTES)));
+    assert.match(linked, /payments/);
+    assert.doesNotMatch(stdout + linked, /PLACEHOLDER/);
+  });
+
+  await test("the report has the faults, a remedy, a link and its limits", () => {
+    const { status, stdout } = search("--remedies");
+    assert.match(stdout, /lost: found with \d fault.*\n {2}1\. .*With acks=all.*#\/s\/.*Not found in 20 runs.*not a proof/s);
+    assert.equal(status, 0);
+  });
+
+  await test("a file that is no setup is an error", () => {
+    write("letter.txt", "Dear team, all is well");
+    const { status, stdout, stderr } = logarium("failures", "letter.txt");
+    assert.match(stderr, /^logarium: Cannot search letter\.txt: /);
+    assert.deepEqual([status, stdout], [1, ""]);
+  });
+}
