@@ -9,7 +9,7 @@ use engine::{Command, Duration, InputError, Scenario, Simulation};
 
 use crate::draft::Draft;
 use crate::report::list;
-use crate::{Report, health, layout, members};
+use crate::{Report, health, layout, members, topics};
 
 /// Brokers of a cluster whose size the text does not show. It is also the default replication factor of internal topics.
 const DEFAULT_BROKERS: u32 = 3;
@@ -20,6 +20,7 @@ const OFFSETS_FACTOR: &str = "offsets.topic.replication.factor";
 const TRANSACTIONS_FACTOR: &str = "transaction.state.log.replication.factor";
 
 pub(crate) async fn scenario(draft: &mut Draft) -> Result<Scenario, InputError> {
+    topics::connect_clients(draft);
     layout::limit(draft);
     let down = health::down_brokers(draft);
     let brokers = brokers(draft, &down)?;
@@ -69,7 +70,7 @@ fn brokers(draft: &mut Draft, down: &BTreeSet<u32>) -> Result<Brokers, InputErro
     ]);
     let needed = needs.max().unwrap_or(1).max(named as u32);
     if needed > BROKERS_MAX {
-        let message = format!("The text needs {needed} brokers, but the limit is {BROKERS_MAX}.");
+        let message = format!("The text needs at least {needed} brokers, but the limit is {BROKERS_MAX}.");
         return Err(InputError::new("import.too_large", message).hint("Use fewer topics."));
     }
     let wanted = [default, factor(OFFSETS_FACTOR), factor(TRANSACTIONS_FACTOR)].into_iter().max().unwrap_or(1);

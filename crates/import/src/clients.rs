@@ -1,19 +1,21 @@
-//! Turns the configs of a Java, librdkafka or Spring client into a producer, a consumer, or both.
+//! Turns the configs of a Java, librdkafka, Spring or Quarkus client into a producer, a consumer, or both.
 
 use std::collections::BTreeMap;
 
 use engine::client::configs::{ConfigLibrary, consumer_definitions, definitions};
 use engine::limits::{CONSUMERS_MAX, PRODUCERS_MAX};
-use engine::scenario::{ConsumerSpec, ProducerSpec};
+use engine::scenario::{ConsumerSpec, ProducerSpec, Workload};
 
 use crate::Report;
-use crate::draft::Draft;
+use crate::draft::{Draft, check_topic_name};
 use crate::names::{self, Config, Role, is_in};
 
 pub(crate) const JAVA_SOURCE: &str = "A Java client config";
 const AUTO_COMMIT: &str = "enable.auto.commit";
-/// Partitions of the topic that is added for a client.
-const PARTITIONS: u32 = 3;
+pub(crate) const SUBSCRIPTION_IS_GUESSED: &str = "A config does not say what a consumer reads, so it subscribes to";
+/// The auto-commit interval that stands in for a commit after each poll. A shorter one would fill the run with commits
+/// of an idle consumer.
+pub(crate) const AFTER_POLL_MS: u64 = 200;
 /// The group of a consumer that has no `group.id`.
 const GUESSED_GROUP: &str = "group";
 
@@ -70,7 +72,13 @@ const JAVA_ONLY: [&str; 14] = [
 pub(crate) struct Application {
     /// The source in the report, if the format implies the Java client.
     pub java_source: Option<&'static str>,
-    pub topic: Option<String>,
+    /// A producer writes to the first.
+    pub topics: Vec<String>,
+    pub pattern: Option<String>,
+    /// The name of a Quarkus channel, after which its clients are named.
+    pub channel: Option<String>,
+    /// The client to build if the configs fit both.
+    pub role: Option<Role>,
     /// The number of consumers, if it is not 1.
     pub concurrency: Option<u32>,
     /// How the framework commits unless `enable.auto.commit` is true.
@@ -93,23 +101,24 @@ pub(crate) fn add(configs: Vec<Config>, application: Application, draft: &mut Dr
     }
     let (client, source) = if votes > 0 { ("librdkafka", "A librdkafka client config") } else { ("java", JAVA_SOURCE) };
     draft.report.found(application.java_source.unwrap_or(source));
-    let roles = roles(&configs, &mut draft.report);
-    let topics = match application.topic.map(|name| draft.topic(&name)) {
-        Some(Ok(topic)) => {
-            topic.count.get_or_insert(PARTITIONS);
-            vec![topic.name.clone()]
-        }
-        _ => draft.any_topics(PARTITIONS),
-    };
+    let roles = roles(&configs, application.role, &mut draft.report);
+    let (mut topics, channel) = (application.topics, application.channel.as_deref());
+    let mut refuse = |reason| draft.report.note(format!("A topic of a client was left out. {reason}"));
+    topics.retain(|name| check_topic_name(name).map_err(&mut refuse).is_ok());
     let used = usable(configs, &roles, &mut draft.report);
     if roles.contains(&Role::Producer) {
-        add_producer(client.to_string(), values(&used, Role::Producer, &mut draft.report), draft);
+        let configs = values(&used, Role::Producer, &mut draft.report);
+        add_producer(client.to_string(), configs, channel.unwrap_or("producer"), topics.first(), draft);
     }
     if roles.contains(&Role::Consumer) {
         let mut configs = values(&used, Role::Consumer, &mut draft.report);
         set_commits(&mut configs, application.commits, &mut draft.report);
         let client = Some(client.to_string());
-        let consumer = ConsumerSpec { client, subscribe: topics, configs, ..ConsumerSpec::default() };
+        if channel.is_none() {
+            draft.report.note_list(SUBSCRIPTION_IS_GUESSED, &topics);
+        }
+        let (name, pattern) = (channel.unwrap_or("consumer").to_string(), application.pattern);
+        let consumer = ConsumerSpec { name, pattern, client, subscribe: topics, configs, ..ConsumerSpec::default() };
         add_consumers(consumer, application.concurrency.unwrap_or(1).max(1), draft);
     }
 }
@@ -144,7 +153,7 @@ fn librdkafka_vote(config: &Config) -> i32 {
 }
 
 /// The role that a config is for; `None` if it is for both or unknown.
-fn role(config: &Config) -> Option<Role> {
+pub(crate) fn role(config: &Config) -> Option<Role> {
     let name = config.name.as_str();
     let is_producer = is_in(definitions(ConfigLibrary::Java), name)
         || names::is_librdkafka_only(name) && LIBRDKAFKA_PRODUCER.iter().any(|start| name.starts_with(start));
@@ -158,20 +167,26 @@ fn role(config: &Config) -> Option<Role> {
 
 /// The clients to build. Hosted clusters hand out one template for both roles, and it sets `session.timeout.ms`, so
 /// that config alone does not add a consumer to a producer.
-fn roles(configs: &[Config], report: &mut Report) -> Vec<Role> {
+fn roles(configs: &[Config], hint: Option<Role>, report: &mut Report) -> Vec<Role> {
     let has = |wanted: Role, except: &str| {
         configs.iter().any(|it| role(it) == Some(wanted) && (it.name != except || it.role.is_some()))
     };
-    let is_producer = has(Role::Producer, "");
+    let is_producer =
+        has(Role::Producer, "") || hint == Some(Role::Producer) && !has(Role::Consumer, "session.timeout.ms");
     match (is_producer, has(Role::Consumer, if is_producer { "session.timeout.ms" } else { "" })) {
         (true, true) => vec![Role::Producer, Role::Consumer],
         (true, false) => vec![Role::Producer],
         (false, true) => vec![Role::Consumer],
+        (false, false) if hint == Some(Role::Consumer) => vec![Role::Consumer],
         (false, false) => {
             report.note("The configs fit both a producer and a consumer. A producer is built.");
             vec![Role::Producer]
         }
     }
+}
+
+pub(crate) fn is_about_connections(name: &str) -> bool {
+    ABOUT_CONNECTIONS.iter().any(|start| name.starts_with(start))
 }
 
 /// The configs that go to a client. The others are reported.
@@ -182,7 +197,7 @@ fn usable(mut configs: Vec<Config>, roles: &[Role], report: &mut Report) -> Vec<
         if config.value.is_none() {
             return false;
         }
-        if ABOUT_CONNECTIONS.iter().any(|start| name.starts_with(start)) {
+        if is_about_connections(name) {
             connection.extend((!connection.contains(name)).then(|| name.clone()));
         } else if !names::is_client(name) {
             let subject = if name.contains(['.', '-', '_']) { name } else { "This" };
@@ -215,12 +230,20 @@ fn values(configs: &[Config], wanted: Role, report: &mut Report) -> BTreeMap<Str
     values
 }
 
-fn add_producer(client: String, configs: BTreeMap<String, String>, draft: &mut Draft) {
+fn add_producer(
+    client: String,
+    configs: BTreeMap<String, String>,
+    name: &str,
+    topic: Option<&String>,
+    draft: &mut Draft,
+) {
     if draft.producers.len() >= PRODUCERS_MAX as usize {
         return draft.report.note(format!("Only the first {PRODUCERS_MAX} producers are built."));
     }
-    let name = draft.client_name(configs.get("client.id").map_or("producer", String::as_str));
-    let (workload, metadata_age, random_start) = (None, None, None);
+    let name = draft.client_name(configs.get("client.id").map_or(name, String::as_str));
+    // A workload without records keeps the topic for a failure search.
+    let workload = topic.map(|topic| Workload { topic: topic.clone(), count: Some(0), ..Workload::default() });
+    let (metadata_age, random_start) = (None, None);
     draft.producers.push(ProducerSpec {
         name,
         client,
@@ -237,7 +260,6 @@ fn add_consumers(mut consumer: ConsumerSpec, count: u32, draft: &mut Draft) {
         consumer.configs.insert("group.id".to_string(), GUESSED_GROUP.to_string());
         draft.report.note(format!("The consumer has no group.id, so its group is called {GUESSED_GROUP}."));
     }
-    draft.report.note_list("A config does not say what a consumer reads, so it subscribes to", &consumer.subscribe);
     for number in 0..count {
         if draft.consumers.len() >= CONSUMERS_MAX as usize {
             return draft.report.note(format!("Only the first {CONSUMERS_MAX} consumers are built."));
@@ -247,7 +269,7 @@ fn add_consumers(mut consumer: ConsumerSpec, count: u32, draft: &mut Draft) {
         for name in ["client.id", "group.instance.id"].into_iter().filter(|_| count > 1) {
             consumer.configs.entry(name.to_string()).and_modify(|id| id.push_str(&format!("-{number}")));
         }
-        consumer.name = draft.client_name(consumer.configs.get("client.id").map_or("consumer", String::as_str));
+        consumer.name = draft.client_name(consumer.configs.get("client.id").unwrap_or(&consumer.name));
         draft.consumers.push(consumer);
     }
 }

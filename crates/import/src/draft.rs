@@ -42,6 +42,8 @@ pub(crate) struct Draft {
 pub(crate) struct Topic {
     pub name: String,
     pub id: Option<String>,
+    /// Whether it comes from a manifest, which never lists partitions.
+    pub is_declared: bool,
     /// The declared number of partitions.
     pub count: Option<u32>,
     /// The declared replication factor.
@@ -92,9 +94,7 @@ impl Draft {
         if let Some(index) = self.topics.iter().rposition(|topic| topic.name == name) {
             return Ok(&mut self.topics[index]);
         }
-        if name.is_empty() || name.len() > NAME_LENGTH_MAX || !name.chars().all(is_name_letter) {
-            return Err("Expected a topic name of letters, digits, dots, underscores and dashes.".to_string());
-        }
+        check_topic_name(name)?;
         // Leave room for the three internal topics.
         let limit = TOPICS_MAX as usize - 3;
         let index = self.topics.len();
@@ -160,6 +160,13 @@ impl Draft {
         }
         name
     }
+}
+
+pub(crate) fn check_topic_name(name: &str) -> Result<(), String> {
+    if name.is_empty() || name.len() > NAME_LENGTH_MAX || !name.chars().all(is_name_letter) {
+        return Err("Expected a topic name of letters, digits, dots, underscores and dashes.".to_string());
+    }
+    Ok(())
 }
 
 pub(crate) fn check_partition(number: u32) -> Result<u32, String> {

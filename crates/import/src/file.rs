@@ -4,11 +4,11 @@
 
 use std::rc::Rc;
 
-use course::scenario_file::{FILE_BYTES_MAX, is_scenario, with_line};
+use course::scenario_file::{FILE_BYTES_MAX, with_line};
 use decode::Encoding;
 use engine::{InputError, Simulation};
 
-use crate::{Pasted, Reading, Report};
+use crate::{Pasted, Reading, Report, sections, terraform};
 
 /// The source in the report of a scenario file.
 pub const SCENARIO_FILE: &str = "A scenario";
@@ -39,9 +39,26 @@ pub fn decode(bytes: &[u8]) -> Result<FileText, InputError> {
     Ok(FileText { text: decoded.text.into_owned(), note })
 }
 
+/// Whether a text is meant as one scenario file. Terraform and Strimzi's JSON have a `name` too.
+pub fn is_scenario(text: &str) -> bool {
+    let text = without_heading(text);
+    let is_foreign =
+        |line: &str| sections::heading(line).is_some() || terraform::opens_block(line) || line.contains("strimzi.io/");
+    if text.lines().any(is_foreign) { is_valid_scenario(text) } else { course::scenario_file::is_scenario(text) }
+}
+
+pub(crate) fn is_valid_scenario(text: &str) -> bool {
+    course::scenario_file::is_scenario(text) && course::read_scenario(text).is_ok()
+}
+
+fn without_heading(text: &str) -> &str {
+    text.split_once('\n').filter(|(first, _)| sections::heading(first).is_some()).map_or(text, |(_, rest)| rest)
+}
+
 /// Reads a text of any kind. A scenario in the result is one that the engine accepts.
 pub fn read(input: &FileText) -> Pasted {
-    let pasted = if is_scenario(&input.text) { scenario_file(&input.text) } else { crate::read(&input.text) };
+    let pasted =
+        if is_scenario(&input.text) { scenario_file(without_heading(&input.text)) } else { crate::read(&input.text) };
     with_note(pasted, input)
 }
 
@@ -62,7 +79,7 @@ fn with_note(mut pasted: Pasted, input: &FileText) -> Pasted {
 fn scenario_file(text: &str) -> Pasted {
     let mut report = Report { sources: vec![SCENARIO_FILE], ..Report::default() };
     let file = course::read_scenario(text);
-    // Other formats have a `name` too, such as Terraform and the JSON of Kafka Connect.
+    // Other formats have a `name` too, such as the JSON of Kafka Connect.
     if file.is_err()
         && let Some(pasted) = crate::read_if_recognized(text)
     {
@@ -75,4 +92,13 @@ fn scenario_file(text: &str) -> Pasted {
         Ok(scenario)
     });
     Pasted { scenario, report }
+}
+
+/// Joins named files into one text that [`read`] builds into one setup. Their order does not matter.
+pub fn join(mut files: Vec<(String, FileText)>) -> FileText {
+    files.sort_by(|(a, _), (b, _)| a.cmp(b));
+    let texts =
+        files.iter().map(|(name, file)| format!("==> {} <==\n{}\n", name.replace(['\n', '\r'], " "), file.text));
+    let notes = files.iter().filter_map(|(name, file)| Some(format!("{name}: {}", file.note.as_ref()?)));
+    FileText { text: texts.collect(), note: notes.reduce(|all, note| format!("{all} {note}")) }
 }

@@ -4,34 +4,110 @@ use engine::InputError;
 
 use crate::draft::Draft;
 use crate::report::{Report, unreadable};
+use crate::sections::Section;
 use crate::settings::{self, Setting};
-use crate::{compose, names, plain, properties, spring, unsupported, yaml};
+use crate::{brokers, compose, names, plain, properties, quarkus, spring, strimzi, terraform, unsupported, yaml};
 
-/// Reads the lines that are not tool output. They may hold a tree, in YAML or JSON, and properties beside it.
-pub(crate) async fn read(mut lines: Vec<String>, draft: &mut Draft) -> Result<(), InputError> {
-    let by_text = unsupported::by_text(&lines).await;
-    // What is said about single lines would only mislead if the format is then refused.
-    let mut about_lines = Report::default();
-    let trees = match yaml::take(&mut lines).await {
+/// The parts of files that only have a meaning together with those of other files.
+#[derive(Default)]
+struct Shared {
+    terraform: Vec<terraform::File>,
+    resources: Vec<strimzi::Resource>,
+    compose: Vec<yaml::Node>,
+    env: Vec<Setting>,
+    nodes: Vec<brokers::Node>,
+}
+
+/// The rest of a file, as names and values.
+struct Parsed<'a> {
+    section: &'a Section,
+    /// Those of properties come first, and then those of trees.
+    documents: Vec<Vec<Setting>>,
+    first_tree: usize,
+    is_unknown_tree: bool,
+    by_text: Option<&'static str>,
+    /// What is said about single lines would only mislead if the format is then refused.
+    about_lines: Report,
+}
+
+/// Reads the lines that are not tool output, and returns why parts were left out. A damaged file is an error, because
+/// the others would build a different setup without it.
+pub(crate) async fn read(
+    mut lines: Vec<String>,
+    sections: &[Section],
+    draft: &mut Draft,
+) -> Result<Vec<InputError>, InputError> {
+    let (mut shared, mut files, mut refusals) = (Shared::default(), Vec::new(), Vec::new());
+    let mut sections: Vec<&Section> = sections.iter().collect();
+    sections.sort_by_key(|it| ["override", "patch", ".auto."].iter().any(|word| it.is_called(word)));
+    for section in sections {
+        let lines = &mut lines[section.lines.clone()];
+        shared.terraform.extend(terraform::take(lines, section).map_err(|error| in_file(error, section))?);
+        let by_text = unsupported::by_text(lines).await;
+        match (parse(lines, section, by_text, &mut shared, draft).await, by_text) {
+            (Ok(file), _) => files.push(file),
+            (Err(_), Some(format)) if format != unsupported::STRIMZI => {
+                refusals.push(in_file(refuse(format, &mut draft.report), section));
+            }
+            (Err(error), _) if section.name.is_empty() => refusals.push(error),
+            (Err(error), _) => return Err(in_file(error, section)),
+        }
+    }
+    strimzi::read(shared.resources, draft).await;
+    terraform::read(&shared.terraform, draft).await?;
+    if !shared.compose.is_empty() {
+        for file in files.iter_mut().filter(|file| file.section.name.ends_with(".env")) {
+            shared.env.extend(take_env(&mut file.documents));
+        }
+        compose::read(&shared.compose, &shared.env, draft).await;
+    }
+    files.sort_by_key(|file| file.section.profile().is_some());
+    while !files.is_empty() {
+        let mut file = files.remove(0);
+        let section = file.section;
+        let profiles = files.extract_if(.., |other| other.section.is_profile_of(section)).collect();
+        add_profiles(&mut file, profiles);
+        refusals.extend(interpret(file, &mut shared.nodes, draft).await.err().map(|error| in_file(error, section)));
+    }
+    brokers::add(shared.nodes, brokers::SOURCE, draft).await;
+    Ok(refusals)
+}
+
+fn in_file(mut error: InputError, section: &Section) -> InputError {
+    error.message = section.about(&error.message);
+    error
+}
+
+/// A file may hold a tree, in YAML or JSON, and properties beside it.
+async fn parse<'a>(
+    lines: &mut [String],
+    section: &'a Section,
+    by_text: Option<&'static str>,
+    shared: &mut Shared,
+    draft: &mut Draft,
+) -> Result<Parsed<'a>, InputError> {
+    let (mut about_lines, offset) = (Report::default(), section.lines.start);
+    if !section.name.is_empty() && crate::file::is_valid_scenario(&lines.join("\n")) {
+        return Err(unreadable("A scenario is a whole setup.".to_string()).hint("Use it without other files."));
+    }
+    let mut trees = match yaml::take(lines).await {
         None => Vec::new(),
-        Some(yaml) => match yaml::documents(yaml, &mut about_lines).await {
-            Ok(trees) => trees,
-            Err(error) => return Err(by_text.map_or(error, |format| refuse(format, &mut draft.report))),
-        },
+        Some(yaml) => yaml::documents(yaml, offset, &mut about_lines).await?,
     };
-    let mut documents = properties::documents(&lines, &mut about_lines).await;
+    let mut documents = properties::documents(lines, &mut about_lines).await;
     documents.iter_mut().for_each(|settings| settings::limit(settings, draft));
+    documents.iter_mut().flatten().for_each(|setting| setting.line += offset);
+    about_lines.skipped.iter_mut().for_each(|line| line.number += offset);
+    let resources = if by_text == Some(unsupported::HELM_TEMPLATE) { Vec::new() } else { strimzi::take(&mut trees) };
     let (compose_files, mut trees): (Vec<_>, Vec<_>) = trees.into_iter().partition(compose::is_compose);
     if !compose_files.is_empty() {
-        // Variables beside a Compose file are its `.env` file.
-        let take = |settings: &mut Vec<Setting>| {
-            settings.extract_if(.., |it| compose::is_env_name(&it.name)).collect::<Vec<_>>()
-        };
-        let env: Vec<Setting> = documents.iter_mut().flat_map(take).collect();
-        compose::read(&compose_files, &env, draft).await;
+        shared.env.extend(take_env(&mut documents));
         trees.extend(compose_files.iter().filter_map(spring_part));
     }
-    let mut is_unknown_tree = false;
+    let by_text = by_text.filter(|_| compose_files.is_empty() && resources.is_empty());
+    shared.compose.extend(compose_files);
+    shared.resources.extend(resources);
+    let (first_tree, mut is_unknown_tree) = (documents.len(), false);
     for tree in &trees {
         let mut settings = Vec::new();
         tree.flatten("", 1, &mut settings);
@@ -39,23 +115,64 @@ pub(crate) async fn read(mut lines: Vec<String>, draft: &mut Draft) -> Result<()
         is_unknown_tree |= is_nested(tree) && !has_kafka_names(&settings);
         documents.push(settings);
     }
-    let first_tree = documents.len() - trees.len();
-    let by_text = by_text.filter(|_| compose_files.is_empty());
+    Ok(Parsed { section, documents, first_tree, is_unknown_tree, by_text, about_lines })
+}
+
+/// Variables beside a Compose file are its `.env` file.
+fn take_env(documents: &mut [Vec<Setting>]) -> Vec<Setting> {
+    documents.iter_mut().flat_map(|settings| settings.extract_if(.., |it| compose::is_env_name(&it.name))).collect()
+}
+
+/// Adds files such as `application-prod.yml` to their application's, as if their profiles were written there.
+fn add_profiles(file: &mut Parsed, profiles: Vec<Parsed>) {
+    let settings = || profiles.iter().chain([&*file]).flat_map(|file| file.documents.iter().flatten());
+    let is_quarkus = settings().any(|setting| quarkus::is_own(&setting.name));
+    let setting = |name: &str, of: &Section| Setting {
+        line: of.lines.start,
+        name: name.to_string(),
+        value: of.profile().unwrap_or_default().to_string(),
+    };
+    if let ([only], false) = (&profiles[..], is_quarkus) {
+        file.documents[0].insert(0, setting("spring.profiles.default", only.section));
+    }
+    for mut profile in profiles {
+        let condition = setting("spring.config.activate.on-profile", profile.section);
+        for mut settings in profile.documents.into_iter().filter(|settings| !settings.is_empty()) {
+            if is_quarkus {
+                let general = settings.iter_mut().filter(|it| !it.name.starts_with('%'));
+                general.for_each(|it| it.name = format!("%{}.{}", condition.value, it.name));
+            } else {
+                settings.push(condition.clone());
+            }
+            file.documents.push(settings);
+        }
+        file.about_lines.notes.append(&mut profile.about_lines.notes);
+        file.about_lines.skipped.append(&mut profile.about_lines.skipped);
+    }
+}
+
+async fn interpret(file: Parsed<'_>, nodes: &mut Vec<brokers::Node>, draft: &mut Draft) -> Result<(), InputError> {
+    let Parsed { section, mut documents, first_tree, is_unknown_tree, by_text, mut about_lines } = file;
     match recognize(&documents, by_text) {
         Format::Unsupported(format) => return Err(refuse(format, &mut draft.report)),
         Format::Plain if is_unknown_tree => {
-            let message = "This YAML or JSON is not a Compose file, a Spring Boot config or a list of Kafka's configs.";
+            let message = "This YAML or JSON is not a Compose file, a Strimzi resource, a Spring Boot or Quarkus \
+                           config, or a list of Kafka's configs.";
             return Err(unreadable(message.to_string()));
         }
         Format::Plain => {
             // An empty value in a tree is null.
             documents[first_tree..].iter_mut().for_each(|settings| settings.retain(|it| !it.value.is_empty()));
-            plain::read(documents.concat(), draft).await;
+            nodes.extend(plain::read(documents.concat(), section, draft).await);
         }
         Format::Spring { prefix } => {
             documents.iter_mut().flatten().for_each(|setting| setting.name.insert_str(0, prefix));
-            read_broker_beside_spring(&mut documents[..first_tree], draft).await;
+            nodes.extend(plain::read(take_broker(&mut documents[..first_tree]), section, draft).await);
             spring::read(documents, draft).await;
+        }
+        Format::Quarkus => {
+            nodes.extend(plain::read(take_broker(&mut documents[..first_tree]), section, draft).await);
+            quarkus::read(documents.concat(), draft).await;
         }
     }
     about_lines.notes.iter().for_each(|note| draft.report.note(note));
@@ -70,6 +187,7 @@ enum Format {
     Spring {
         prefix: &'static str,
     },
+    Quarkus,
     Unsupported(&'static str),
 }
 
@@ -84,8 +202,12 @@ fn recognize(documents: &[Vec<Setting>], by_text: Option<&'static str>) -> Forma
             .filter(|it| unsupported::wraps_files(it))
             .map_or(Format::Spring { prefix: "" }, Format::Unsupported);
     }
+    if names.iter().any(|name| quarkus::is_about_messaging(name)) {
+        return by_text.filter(|it| unsupported::wraps_files(it)).map_or(Format::Quarkus, Format::Unsupported);
+    }
     match by_text.or_else(|| unsupported::by_names(&names)) {
         Some(format) => Format::Unsupported(format),
+        None if names.iter().any(|name| quarkus::is_own(name)) => Format::Quarkus,
         None => spring::missing_prefix(&names).map_or(Format::Plain, |prefix| Format::Spring { prefix }),
     }
 }
@@ -113,11 +235,7 @@ fn has_kafka_names(settings: &[Setting]) -> bool {
 }
 
 /// Takes the configs of a `server.properties` that was pasted together with an application's file.
-async fn read_broker_beside_spring(documents: &mut [Vec<Setting>], draft: &mut Draft) {
-    for settings in documents {
-        if settings.iter().any(|setting| names::ID_NAMES.contains(&setting.name.as_str())) {
-            let own = settings.extract_if(.., |setting| names::is_server(&setting.name)).collect();
-            plain::read(own, draft).await;
-        }
-    }
+fn take_broker(documents: &mut [Vec<Setting>]) -> Vec<Setting> {
+    let marked = documents.iter_mut().filter(|it| it.iter().any(|it| names::BROKER_MARKS.contains(&it.name.as_str())));
+    marked.flat_map(|settings| settings.extract_if(.., |setting| names::is_server(&setting.name))).collect()
 }

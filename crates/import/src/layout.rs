@@ -47,7 +47,7 @@ pub(crate) fn limit(draft: &mut Draft) {
 pub(crate) fn fill(topic: &mut Topic, brokers: &[u32], report: &mut Report) {
     let name = &topic.name;
     let Some((first, known)) = topic.partitions.first_key_value() else {
-        if topic.factor.is_some() {
+        if topic.factor.is_some() && !topic.is_declared {
             report.note(format!("The text lists no partitions of {name}, so the controller places its replicas."));
         }
         return;

@@ -1,6 +1,6 @@
 //! Builds a scenario from pasted tool output and config files. `docs/pasting.md` lists what is read.
 //!
-//! One text may mix several kinds. Each reader of tool output takes the lines that it recognizes and adds to a `Draft`.
+//! One text may hold several files. Each reader of tool output takes the lines it recognizes and adds to a `Draft`.
 //! `formats` then decides what the remaining lines are, and passes them to that format's reader or refuses them by
 //! name. Whatever is guessed, changed or left out is reported.
 
@@ -24,12 +24,17 @@ mod names;
 mod placeholders;
 mod plain;
 mod properties;
+mod quarkus;
 mod reading;
 mod reassignment;
 mod report;
+mod sections;
 mod settings;
 mod spring;
+mod strimzi;
 mod table;
+mod terraform;
+mod topics;
 mod unsupported;
 mod yaml;
 

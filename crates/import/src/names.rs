@@ -7,6 +7,9 @@ use engine::client::configs::{
 use crate::Report;
 
 pub(crate) const ID_NAMES: [&str; 2] = ["node.id", "broker.id"];
+/// Names that nobody puts into a client's file by mistake.
+pub(crate) const BROKER_MARKS: [&str; 5] =
+    ["node.id", "broker.id", "process.roles", "log.dirs", "default.replication.factor"];
 
 /// Consumer configs that librdkafka has and the Java client does not.
 const LIBRDKAFKA_CONSUMER: [&str; 10] = [
@@ -56,7 +59,7 @@ pub(crate) fn is_about_host(name: &str) -> bool {
     ABOUT_HOSTS.iter().any(|start| name.starts_with(start))
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Role {
     Producer,
     Consumer,

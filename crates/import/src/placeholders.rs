@@ -1,4 +1,4 @@
-//! Expands `${...}` by the rules of Compose or of Spring, which differ in how they write a default.
+//! Expands `${...}` by the rules of Compose, Spring or Quarkus, which differ in how they write a default.
 
 use std::collections::BTreeMap;
 
@@ -17,6 +17,8 @@ pub(crate) enum Syntax {
     Compose,
     /// `${name}` and `${name:default}`, so the default of `${name:-1}` is -1. Names are relaxed.
     Spring,
+    /// The same, but names are exact.
+    Quarkus,
 }
 
 /// What placeholders can refer to. It holds no secrets.
@@ -117,12 +119,12 @@ impl Variables {
     fn append_placeholder(&self, inside: &str, out: &mut Expansion) {
         let end = match self.syntax {
             Syntax::Compose => inside.find(|letter| !is_variable_letter(letter)),
-            Syntax::Spring => inside.find(':'),
+            Syntax::Spring | Syntax::Quarkus => inside.find(':'),
         };
         let (name, modifier) = inside.split_at(end.unwrap_or(inside.len()));
         let value = self.values.get(&self.key(name)).map(String::as_str);
         let chosen = match (self.syntax, modifier.strip_prefix(':')) {
-            (Syntax::Spring, default) => value.or(default),
+            (Syntax::Spring | Syntax::Quarkus, default) => value.or(default),
             // After a colon, an empty variable counts as not set.
             (Syntax::Compose, Some(operator)) => shell_choice(value.filter(|value| !value.is_empty()), operator),
             (Syntax::Compose, None) => shell_choice(value, modifier),

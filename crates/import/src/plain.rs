@@ -8,12 +8,14 @@ use crate::clients::{self, Application};
 use crate::draft::Draft;
 use crate::names::{self, Config, ID_NAMES, Role, is_in};
 use crate::placeholders::{Syntax, Variables};
+use crate::sections::Section;
 use crate::settings::Setting;
 
 /// The topic that gets configs which only topics have.
 const TOPIC: &str = "pasted";
 
-pub(crate) async fn read(settings: Vec<Setting>, draft: &mut Draft) {
+/// Returns the nodes that have an id, to be compared with those of other files.
+pub(crate) async fn read(settings: Vec<Setting>, section: &Section, draft: &mut Draft) -> Vec<Node> {
     let variables = Variables::new(Syntax::Compose, &settings);
     let mut configs = Vec::new();
     for setting in settings {
@@ -26,12 +28,14 @@ pub(crate) async fn read(settings: Vec<Setting>, draft: &mut Draft) {
         };
         configs.push(Config { role, ..Config::new(setting.line, name, value, &mut draft.report) });
     }
-    let (client, server) = split(configs);
+    let (client, server) = split(configs, section);
     let server = add_topic(server, draft);
-    brokers::add(split_files(server), brokers::SOURCE, draft).await;
+    let (nodes, fragments) = split_files(server).into_iter().partition(|node| node.id().is_some());
+    brokers::add(fragments, brokers::SOURCE, draft).await;
     if !client.is_empty() {
-        clients::add(client, Application::default(), draft);
+        clients::add(client, Application { role: section.role(), ..Application::default() }, draft);
     }
+    nodes
 }
 
 /// Kafka's name for a setting, and the role that its prefix names.
@@ -54,19 +58,25 @@ pub(crate) fn translate(written: &str) -> (String, Option<Role>) {
 }
 
 /// Splits a file into client configs and broker configs. Many names exist on both sides, so those that exist on only
-/// one decide for the whole file, unless it has both a broker id and bootstrap servers.
-fn split(configs: Vec<Config>) -> (Vec<Config>, Vec<Config>) {
+/// one decide for the whole file, unless it has the marks of both, or its name decides.
+fn split(configs: Vec<Config>, section: &Section) -> (Vec<Config>, Vec<Config>) {
     let has = |names: &[&str]| configs.iter().any(|config| names.contains(&config.name.as_str()));
-    if has(&ID_NAMES) && has(&["bootstrap.servers"]) {
+    let is_one_file = section.role().is_some() || section.is_called("server.");
+    if !is_one_file && has(&names::BROKER_MARKS) && has(&["bootstrap.servers", "acks", "group.id"]) {
         return configs.into_iter().partition(Config::is_client_only);
     }
     let client_count = configs.iter().filter(|config| config.is_client_only()).count();
     let broker_count = configs.iter().filter(|config| config.is_broker_only()).count();
-    if client_count > broker_count || has(&["bootstrap.servers"]) {
-        (configs, Vec::new())
-    } else {
-        (Vec::new(), configs)
-    }
+    let is_client = match section.role() {
+        Some(_) => !has(&ID_NAMES),
+        None if broker_count > 0 && (section.is_called("server.") || section.is_called("broker")) => false,
+        None => {
+            has(&["bootstrap.servers"])
+                || client_count > broker_count
+                || broker_count == 0 && section.is_called("client")
+        }
+    };
+    if is_client { (configs, Vec::new()) } else { (Vec::new(), configs) }
 }
 
 /// Applies the configs that are a topic's, and returns the others.

@@ -6,6 +6,7 @@ use course::slices::pause;
 use crate::Report;
 use crate::lines::{is_command, is_name_letter};
 use crate::names::{self, letters};
+use crate::quarkus;
 use crate::settings::Setting;
 
 /// The settings of each document. Only Spring Boot gives a meaning to the lines `#---` that separate them.
@@ -19,7 +20,8 @@ pub(crate) async fn documents(lines: &[String], report: &mut Report) -> Vec<Vec<
             documents.push(std::mem::take(&mut settings));
         }
         // Other programs have more characters in their names, by which they are recognized.
-        let is_name = entry.name.chars().all(|letter| is_name_letter(letter) || "[]%>".contains(letter));
+        let is_name = entry.name.chars().all(|letter| is_name_letter(letter) || "[]%>".contains(letter))
+            || quarkus::is_own(&entry.name);
         // Java also takes a space as the separator, but so does any sentence.
         let is_word = !entry.name.contains('.') && !names::is_client(&entry.name);
         let is_prose =

@@ -7,12 +7,16 @@ use engine::{InputError, Scenario};
 
 use crate::draft::Draft;
 use crate::report::{Report, unreadable};
-use crate::{build, compose, describe, formats, groups, lines, listings, logged, members, reassignment, spring};
+use crate::{
+    build, compose, describe, formats, groups, lines, listings, logged, members, reassignment, sections, spring,
+};
 
 /// Bytes of a text that is read.
 const TEXT_BYTES_MAX: usize = 4 * 1024 * 1024;
 /// Lines of a text that is read.
 const LINES_MAX: usize = 100_000;
+/// Files of a text that is read.
+const FILES_MAX: usize = 1_000;
 /// Pauses between two calls of `has_time`, which may cost more than reading a line.
 const PAUSES_PER_CHECK: usize = 16;
 
@@ -36,7 +40,7 @@ pub fn read(text: &str) -> Pasted {
 }
 
 /// For a text that looked like a scenario file and is not a valid one. Returns a result only if the text is clearly in
-/// another format, such as Terraform. Otherwise the error of the scenario reader says more.
+/// another format, such as Kafka Connect. Otherwise the error of the scenario reader says more.
 pub fn read_if_recognized(text: &str) -> Option<Pasted> {
     const SCENARIO_LINES: [&str; 8] =
         ["[[topic", "[[producer", "[[consumer", "[[script", "[[cluster", "[cluster", "[network]", "cluster = {"];
@@ -74,6 +78,11 @@ async fn read_all(text: &str) -> Pasted {
         return Pasted { scenario: Err(error), report: Report::default() };
     }
     let mut lines = lines::clean(&text).await;
+    let sections = sections::take(&mut lines);
+    if sections.len() > FILES_MAX + 1 {
+        let message = format!("The text has more than {FILES_MAX} files, which is the limit.");
+        return Pasted { scenario: Err(InputError::new("import.too_large", message)), report: Report::default() };
+    }
     let mut draft = Draft::default();
     describe::read(&mut lines, &mut draft).await;
     listings::read(&mut lines, &mut draft).await;
@@ -81,11 +90,13 @@ async fn read_all(text: &str) -> Pasted {
     let groups = groups::read(&mut lines, &mut draft).await;
     members::add(groups, &mut draft).await;
     logged::read(&mut lines, &mut draft).await;
-    let scenario = match formats::read(lines, &mut draft).await {
-        Err(error) if draft.is_empty() => Err(error),
-        Ok(()) if draft.is_empty() => Err(nothing_read(&draft)),
-        rest => {
-            if let Err(error) = rest {
+    let refusals = formats::read(lines, &sections, &mut draft).await;
+    draft.report.locate(&sections);
+    let scenario = match refusals {
+        Err(error) => Err(error),
+        Ok(refusals) if draft.is_empty() => Err(refusals.into_iter().next().unwrap_or_else(|| nothing_read(&draft))),
+        Ok(refusals) => {
+            for error in refusals {
                 draft.report.note(format!("A part of the text was left out. {}", error.message));
             }
             build::scenario(&mut draft).await
@@ -111,8 +122,8 @@ fn nothing_read(Draft { report, why_empty, .. }: &Draft) -> InputError {
     if let Some(cause) = why_empty {
         return unreadable(format!("There is nothing to build. {cause}"));
     }
-    let first = report.skipped.iter().min_by_key(|line| line.number);
-    let cause = first.map(|line| format!("Line {}: {}", line.number, line.reason)).or_else(|| report.dropped.notice());
+    let first = report.skipped.first();
+    let cause = first.map(|line| format!("Line {}: {}", line.place(), line.reason)).or_else(|| report.dropped.notice());
     let cause = cause.unwrap_or_else(|| "The text names no broker, topic, partition or client.".to_string());
     unreadable(format!("Nothing was understood. {cause}"))
 }

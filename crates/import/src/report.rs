@@ -5,6 +5,8 @@ use std::fmt::Display;
 use engine::InputError;
 use secrets::{Dropped, HIDDEN};
 
+use crate::sections::Section;
+
 /// Notes that are kept. One more says that there are others.
 const NOTES_MAX: usize = 100;
 /// Characters that are kept of a skipped line, a reason or a note.
@@ -30,12 +32,21 @@ pub struct Report {
 /// A line, or a part of one, that was not used.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Skipped {
-    /// Counted from 1.
+    /// The name of its file, if the text gives one.
+    pub file: Option<String>,
+    /// Counted from 1 in its file.
     pub number: usize,
     /// Cut off at its first secret.
     pub text: String,
     /// One sentence.
     pub reason: String,
+}
+
+impl Skipped {
+    /// What follows the word "line": `7`, or `7 of server.properties`.
+    pub fn place(&self) -> String {
+        self.file.as_ref().map_or(self.number.to_string(), |file| format!("{} of {file}", self.number))
+    }
 }
 
 impl Report {
@@ -66,12 +77,21 @@ impl Report {
             None if secrets::is_secret_name(text) => HIDDEN.to_string(),
             None => shorten(text.trim()),
         };
-        self.skipped.push(Skipped { number, text, reason: shorten(reason.as_ref()) });
+        self.skipped.push(Skipped { file: None, number, text, reason: shorten(reason.as_ref()) });
+    }
+
+    /// Turns lines of the whole text into lines of its files.
+    pub(crate) fn locate(&mut self, sections: &[Section]) {
+        self.skipped.sort_by_key(|line| line.number);
+        for line in &mut self.skipped {
+            if let Some(section) = sections.iter().rfind(|it| it.lines.start < line.number && !it.name.is_empty()) {
+                (line.file, line.number) = (Some(section.name.clone()), line.number - section.lines.start);
+            }
+        }
     }
 
     pub(crate) fn finish(mut self) -> Report {
         self.notes.splice(0..0, self.dropped.notice());
-        self.skipped.sort_by_key(|line| line.number);
         self
     }
 }
@@ -80,7 +100,8 @@ impl Report {
 pub(crate) fn unreadable(message: String) -> InputError {
     InputError::new("import.unreadable", message).hint(
         "Use the output of kafka-topics.sh or kafka-consumer-groups.sh with --describe, a broker's or client's \
-         properties, a Compose file, a Spring Boot config, a reassignment plan, or a scenario.",
+         properties, a Compose, Strimzi or Terraform file, a Spring Boot or Quarkus config, a reassignment plan, \
+         or a scenario.",
     )
 }
 

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use course::slices::pause;
 
-use crate::clients::{self, Application, Commits};
+use crate::clients::{self, AFTER_POLL_MS, Application, Commits};
 use crate::draft::Draft;
 use crate::names::{self, Config, Role, letters};
 use crate::placeholders::{Syntax, Variables};
@@ -16,9 +16,6 @@ use crate::settings::Setting;
 /// The source in the report.
 pub(crate) const SOURCE: &str = "A Spring Boot config";
 
-/// The auto-commit interval that stands in for a commit after each poll. A shorter one would fill the run with commits
-/// of an idle consumer.
-const AFTER_POLL_MS: u64 = 200;
 /// The default of `listener.ack-time`.
 const ACK_TIME_MS: u64 = 5_000;
 
@@ -63,7 +60,7 @@ enum Property {
 }
 
 /// The rest of a name after a prefix. Case, dashes and underscores do not matter, as in Spring's relaxed binding.
-fn strip<'a>(name: &'a str, prefix: &str) -> Option<&'a str> {
+pub(crate) fn strip<'a>(name: &'a str, prefix: &str) -> Option<&'a str> {
     let mut rest = name;
     for wanted in prefix.chars().filter(char::is_ascii_alphanumeric) {
         rest = rest.trim_start_matches(['.', '-', '_']).strip_prefix([wanted, wanted.to_ascii_uppercase()])?;
@@ -131,9 +128,10 @@ pub(crate) async fn read(documents: Vec<Vec<Setting>>, draft: &mut Draft) {
     configs.append(&mut raw);
     let application = Application {
         java_source: Some(SOURCE),
-        topic: own.remove("template.default-topic"),
+        topics: own.remove("template.default-topic").into_iter().collect(),
         concurrency: own.get("listener.concurrency").and_then(|count| count.parse().ok()),
         commits: Some(commits(own.get("listener.ack-mode"), own.get("listener.ack-time"))),
+        ..Application::default()
     };
     clients::add(configs, application, draft);
 }

@@ -2,10 +2,14 @@
 
 mod compose;
 mod configs;
+mod files;
 mod formats;
 mod fuzz;
 mod groups;
+mod quarkus;
 mod spring;
+mod strimzi;
+mod terraform;
 mod topics;
 
 use std::collections::BTreeMap;
@@ -44,6 +48,17 @@ impl Built {
     #[track_caller]
     fn assert_note(&self, part: &str) {
         assert!(self.report.notes.iter().any(|note| note.contains(part)), "{:#?}", self.report.notes);
+    }
+
+    /// Each topic of the running cluster, as `name partitions x replicas configs`.
+    fn topics(&self) -> Vec<String> {
+        let snapshot = self.at(0);
+        let topics = snapshot.topics.iter().filter(|it| !it.name.starts_with("__")).map(|it| {
+            format!("{} {}x{} {}", it.name, it.partitions.len(), it.partitions[0].replicas.len(), pairs(&it.configs))
+        });
+        let mut topics: Vec<String> = topics.map(|line| line.trim().to_string()).collect();
+        topics.sort();
+        topics
     }
 
     fn skipped(&self) -> Vec<usize> {

@@ -10,9 +10,9 @@ use crate::names::{ID_NAMES, letters};
 const LINES_MAX: usize = 1_000;
 const LINE_BYTES_MAX: usize = 400;
 
-const STRIMZI: &str = "a Strimzi resource for Kubernetes";
+pub(crate) const STRIMZI: &str = "a Strimzi resource without the kind Kafka, KafkaNodePool or KafkaTopic";
 const KUBERNETES: &str = "a Kubernetes resource";
-const HELM_TEMPLATE: &str = "a Helm template";
+pub(crate) const HELM_TEMPLATE: &str = "a Helm template";
 const CONNECT: &str = "a Kafka Connect config";
 const APP_SETTINGS: &str = "the appsettings.json of a .NET application";
 const STREAMS: &str = "a Kafka Streams config";
@@ -27,19 +27,7 @@ const BY_TEXT: &[Marks] = &[
     (STRIMZI, &["apiVersion*strimzi.io/", "^kind: KafkaTopic$", "^kind: KafkaNodePool$", "^kind: KafkaUser$"]),
     ("a Confluent for Kubernetes resource", &["apiVersion*platform.confluent.io/"]),
     (KUBERNETES, &["^apiVersion:", "^- apiVersion:", "\"apiVersion\"*:", "^- name: KAFKA_"]),
-    (
-        "a Terraform file",
-        &[
-            "^resource \"",
-            "^provider \"",
-            "^module \"*{",
-            "^variable \"*{",
-            "^data \"*{",
-            "^terraform {",
-            "^locals {",
-            "^+ resource \"",
-        ],
-    ),
+    ("the output of a Terraform plan", &["^+ resource \"", "^~ resource \""]),
     ("an AWS CloudFormation template", &["AWS::MSK::", "AWSTemplateFormatVersion"]),
     (
         "an Ansible playbook or inventory",
@@ -120,7 +108,6 @@ const BY_TEXT: &[Marks] = &[
 
 /// Marks of a setting's dotted name in lower case.
 const BY_NAMES: &[Marks] = &[
-    ("a Quarkus or MicroProfile config", &["^quarkus.", "^mp.messaging.", "^%*."]),
     ("a Micronaut config", &["^micronaut.", "^kafka.consumers.", "^kafka.producers."]),
     ("a MirrorMaker 2 config", &["->", "^source.cluster.alias$"]),
     (
@@ -130,7 +117,14 @@ const BY_NAMES: &[Marks] = &[
     ("a ksqlDB config", &["^ksql."]),
     (
         STREAMS,
-        &["^application.id$", "^processing.guarantee$", "^num.stream.threads$", "^default.*.serde$", "^kafka.streams."],
+        &[
+            "^application.id$",
+            "^processing.guarantee$",
+            "^num.stream.threads$",
+            "^default.*.serde$",
+            "^kafka.streams.",
+            "kafka-streams.",
+        ],
     ),
     ("a Schema Registry config", &["^kafkastore.", "^schema.registry.kafkastore."]),
     ("a ZooKeeper config", &["^clientport$", "^ticktime$", "^zookeeper.client.port$"]),

@@ -99,12 +99,17 @@ impl Node {
 }
 
 /// The documents of a text. A line with a syntax error is skipped if that cannot move other lines to another parent.
-pub(crate) async fn documents(mut lines: Vec<String>, report: &mut Report) -> Result<Vec<Node>, InputError> {
+/// `offset` is added to the line of each entry.
+pub(crate) async fn documents(
+    mut lines: Vec<String>,
+    offset: usize,
+    report: &mut Report,
+) -> Result<Vec<Node>, InputError> {
     let (mut skipped, mut parsed_bytes) = (Vec::new(), 0);
     loop {
         let joined = lines.join("\n");
         parsed_bytes += joined.len();
-        let error = match parse(&joined).await {
+        let error = match parse(&joined, offset).await {
             Ok(documents) => {
                 // The line may be a part of a secret that nothing marks as one, so it is not quoted.
                 skipped
@@ -162,13 +167,13 @@ struct Level {
     height: usize,
 }
 
-async fn parse(text: &str) -> Result<Vec<Node>, Failure> {
+async fn parse(text: &str, offset: usize) -> Result<Vec<Node>, Failure> {
     let (mut documents, mut levels, mut size) = (Vec::new(), Vec::<Level>::new(), 0);
     let mut anchors = BTreeMap::<usize, Measured>::new();
     for event in Parser::new_from_str(text) {
         pause().await;
         let (event, span) = event.map_err(Failure::Syntax)?;
-        let mut line = span.start.line();
+        let mut line = offset + span.start.line();
         let (finished, anchor) = match event {
             Event::MappingStart(anchor, _) | Event::SequenceStart(anchor, _) if levels.len() < DEPTH_MAX => {
                 let is_map = matches!(event, Event::MappingStart(..));

@@ -24,3 +24,17 @@ test("a config file is previewed before it is built, and a scenario file simply 
   await fromScenarios(page, "Edit as text");
   await expect(text).toHaveValue(/Zürich/);
 });
+
+test("files that are opened together or added later combine into one setup", async ({ page }) => {
+  await page.goto("#/play");
+  await openFile(page, [file("terraform-topics.tf"), file("strimzi-node-pools.yaml")]);
+  const dialog = page.getByRole("dialog", { name: /^Paste/ });
+  await expect(dialog.getByRole("status")).toContainText("3 topics, 11 partitions, 3 broker configs, brokers 3, 10, 11, 12");
+  await dialog.getByLabel("Add files").setInputFiles({ name: "app.jar", mimeType: "application/zip", buffer: Buffer.from([80, 75, 3, 4, 0, 0]) });
+  await expect(dialog.getByRole("alert")).toContainText("app.jar");
+  await dialog.getByLabel("Add files").setInputFiles(file("quarkus-application.properties"));
+  await expect(dialog.getByRole("status")).toContainText("1 producer, 2 consumers, 3 topics");
+  await expect(dialog.getByRole("row", { name: /^9 failure-strategy.* quarkus-application\.properties$/ })).toBeVisible();
+  await dialog.getByRole("button", { name: "Build this cluster" }).click();
+  await expect(page.locator("article.play .play-stage")).toContainText("parcel_scans");
+});

@@ -5,9 +5,9 @@ use crate::read_if_recognized;
 
 /// A part of the format's name, and a text in it.
 const UNSUPPORTED: &[(&str, &str)] = &[
-    ("Strimzi", "apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nspec:\n  kafka:\n    replicas: 5"),
+    ("Strimzi", "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaConnect\nspec:\n  replicas: 5"),
     ("Strimzi", "spec:\n  kafka:\n    config:\n      min.insync.replicas: 2"),
-    ("Strimzi", r#"{"apiVersion": "kafka.strimzi.io/v1", "kind": "KafkaTopic", "metadata": {"name": "a"}}"#),
+    ("Strimzi", r#"{"apiVersion": "kafka.strimzi.io/v1", "kind": "KafkaUser", "metadata": {"name": "a"}}"#),
     ("Confluent for", "apiVersion: platform.confluent.io/v1beta1\nkind: Kafka\nspec:\n  replicas: 3"),
     ("Kubernetes", "apiVersion: v1\nkind: ConfigMap\ndata:\n  server.properties: |\n    node.id=1"),
     ("Kubernetes", "env:\n  - name: KAFKA_NODE_ID\n    value: \"1\""),
@@ -17,19 +17,13 @@ const UNSUPPORTED: &[(&str, &str)] = &[
         "kafka:\n  image: confluentinc/cp-kafka\n  brokers: 5\n  configurationOverrides:\n    num.partitions: 3",
     ),
     ("Helm template", "spec:\n  replicas: {{ .Values.count }}\n{{- if .Values.a }}"),
-    (
-        "Terraform",
-        "resource \"kafka_topic\" \"a\" {\n  name = \"a\"\n  config = {\n    \"retention.ms\" = \"1\"\n  }\n}",
-    ),
-    ("Terraform", "resource \"aws_msk_configuration\" \"a\" {\n  server_properties = <<E\nnum.partitions = 3\nE\n}"),
+    ("Terraform plan", "  + resource \"kafka_topic\" \"a\" {\n      + name = \"a\"\n    }"),
     ("CloudFormation", "Resources:\n  A:\n    Type: AWS::MSK::Cluster"),
     ("Ansible", "- hosts: all\n  vars:\n    kafka_num_partitions: 3"),
     ("Ansible", "all:\n  vars:\n    kafka_broker_custom_properties:\n      num.partitions: 3"),
     ("Ansible", "kafka_broker_id: 1\nkafka_num_partitions: 3"),
     ("Jinja", "broker.id={{ id }}\nnum.partitions=3"),
-    ("Quarkus", "kafka.bootstrap.servers=a:1\nmp.messaging.incoming.a.group.id=g"),
-    ("Quarkus", "%dev.kafka.bootstrap.servers=a:1"),
-    ("Quarkus", "mp:\n  messaging:\n    outgoing:\n      a:\n        acks: 1"),
+    ("Kafka Streams", "quarkus.kafka-streams.topics=a\nkafka.bootstrap.servers=a:1"),
     ("Micronaut", "kafka:\n  bootstrap:\n    servers: a:1\n  consumers:\n    default:\n      max.poll.records: 5"),
     ("Spring Cloud Stream", "spring:\n  kafka.bootstrap-servers: a\n  cloud.stream.bindings.in-0.group: g"),
     ("Kafka Connect", r#"{"name": "sink", "config": {"connector.class": "FileStreamSink", "topics": "a"}}"#),

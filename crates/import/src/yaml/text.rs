@@ -42,7 +42,8 @@ pub(crate) async fn take(lines: &mut [String]) -> Option<Vec<String>> {
     let (mut taken, mut is_continued) = (Vec::new(), false);
     for line in lines {
         pause().await;
-        let is_word = line.starts_with(|letter: char| letter.is_alphanumeric() || letter == '$');
+        let is_word = line.starts_with(|letter: char| letter.is_alphanumeric() || letter == '$')
+            || line.starts_with('%') && line.contains('=');
         let stays = !is_json && (is_continued || is_word && after_key(line).is_none());
         is_continued = stays && line.ends_with('\\');
         let own = if stays { String::new() } else { std::mem::take(line) };

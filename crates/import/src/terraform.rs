@@ -1,0 +1,131 @@
+//! Reads the topics and brokers that Terraform files declare. All the files are one module.
+
+mod providers;
+mod scope;
+mod text;
+mod value;
+
+use course::slices::pause;
+use engine::InputError;
+use engine::limits::TOPICS_MAX;
+use hcl_edit::expr::Expression;
+use hcl_edit::structure::{Block, Body};
+
+use crate::Report;
+use crate::draft::Draft;
+use providers::Instance;
+use scope::Scope;
+pub(crate) use text::{File, opens_block, take};
+use value::Value;
+
+/// The source in the report.
+const SOURCE: &str = "A Terraform file";
+
+pub(crate) async fn read(files: &[File], draft: &mut Draft) -> Result<(), InputError> {
+    if files.is_empty() {
+        return Ok(());
+    }
+    draft.report.found(SOURCE);
+    let mut scope = scope(files, &mut draft.report);
+    let (mut others, mut room) = (Vec::new(), TOPICS_MAX as usize);
+    for (file, block) in files.iter().flat_map(|file| file.body.blocks().map(move |block| (file, block))) {
+        pause().await;
+        match (block.ident.as_str(), &labels(block)[..]) {
+            ("resource", [kind, label]) if providers::is_read(kind) => {
+                for (label, arguments) in instances(block, label, room, &mut scope, draft) {
+                    pause().await;
+                    room -= 1;
+                    Instance { kind, label, line: file.line(block), arguments }.add(draft).await;
+                }
+            }
+            ("resource", labels) => others.push(labels.join(".")),
+            ("module", [name]) => draft.leave_out(format!(
+                "The Terraform module {name} is not called. Add its files, and its arguments as a .tfvars file."
+            )),
+            _ => {}
+        }
+    }
+    draft.report.note_list("These Terraform resources are not simulated, so they are left out", &others);
+    draft.why_empty.get_or_insert("The Terraform file declares no valid Kafka topic.".to_string());
+    if scope.is_exhausted() {
+        let error = InputError::new("import.too_large", "The Terraform expressions are too large to evaluate.");
+        return Err(error.hint("Use only the topics that you need."));
+    }
+    Ok(())
+}
+
+fn labels(block: &Block) -> Vec<&str> {
+    block.labels.iter().map(|label| label.as_str()).collect()
+}
+
+fn argument<'a>(block: &'a Block, name: &str) -> Option<&'a Expression> {
+    block.body.get_attribute(name).map(|attribute| &attribute.value)
+}
+
+/// Collects variables, locals and the arguments of resources. A value outside a block sets a variable.
+fn scope<'a>(files: &'a [File], report: &mut Report) -> Scope<'a> {
+    let (mut scope, mut sensitive) = (Scope::default(), Vec::new());
+    let arguments = |owner: String, body: &'a Body| {
+        body.attributes().map(move |it| (format!("{owner}.{}", it.key.as_str()), &it.value))
+    };
+    for block in files.iter().flat_map(|file| file.body.blocks()) {
+        report_secrets(&block.body, report);
+        match (block.ident.as_str(), &labels(block)[..]) {
+            ("variable", [name]) => {
+                let address = format!("var.{name}");
+                scope.definitions.extend(argument(block, "default").map(|value| (address.clone(), value)));
+                scope.types.extend(argument(block, "type").map(|kind| (address.clone(), kind)));
+                if argument(block, "sensitive").and_then(Expression::as_bool) == Some(true) {
+                    sensitive.push(address);
+                }
+            }
+            ("locals", _) => scope.definitions.extend(arguments("local".to_string(), &block.body)),
+            ("resource", labels @ [kind, _]) if providers::is_read(kind) => {
+                scope.definitions.extend(arguments(labels.join("."), &block.body));
+            }
+            _ => {}
+        }
+    }
+    if scope.definitions.keys().any(|address| address.starts_with("var.")) {
+        report.note("Terraform's variables have their defaults, unless a .tfvars file sets them.");
+    }
+    let mut assigned = std::collections::BTreeSet::new();
+    for (address, value) in files.iter().flat_map(|file| arguments("var".to_string(), &file.body)) {
+        if !assigned.insert(address.clone()) {
+            report.note(format!("{address} is set more than once, and the last value is used."));
+        }
+        scope.definitions.insert(address, value);
+    }
+    sensitive.iter().filter(|it| scope.definitions.remove(*it).is_some()).for_each(|it| report.dropped.add(it));
+    scope.definitions.retain(|address, value| !report.dropped.catches(address, value.as_str().unwrap_or_default()));
+    scope
+}
+
+fn report_secrets(body: &Body, report: &mut Report) {
+    for (name, value) in body.attributes().filter_map(|it| Some((it.key.as_str(), it.value.as_str()?))) {
+        report.dropped.catches(name, value);
+    }
+    body.blocks().for_each(|block| report_secrets(&block.body, report));
+}
+
+/// The label and the arguments of each instance that `for_each` or `count` asks for, up to `room` of them.
+fn instances(block: &Block, label: &str, room: usize, scope: &mut Scope, draft: &mut Draft) -> Vec<(String, Value)> {
+    let address = labels(block).join(".");
+    let (name, keys) = match (argument(block, "for_each"), argument(block, "count")) {
+        (Some(each), _) => ("each", scope.evaluate(each)),
+        (None, Some(count)) => ("count", scope.evaluate(count).and_then(|count| value::call("range", &[count]))),
+        (None, None) => ("", Ok(Value::List([Ok(Value::Null)].into()))),
+    };
+    let entries = keys.as_ref().map(Value::entries).unwrap_or_default();
+    if let Err(cause) = keys {
+        draft.leave_out(format!(
+            "The Terraform resource {address} is left out because its instances depend on {cause}."
+        ));
+    } else if entries.is_empty() {
+        draft.leave_out(format!("The Terraform resource {address} has no instances."));
+    } else if entries.len() > room {
+        draft.report.note(format!("Only the first {TOPICS_MAX} instances of Terraform resources are read."));
+    }
+    let label = |key: &str| if name.is_empty() { label.to_string() } else { format!("{label}-{key}") };
+    entries.into_iter().take(room).map(|entry| (label(&entry.0), scope.instance(&block.body, name, entry))).collect()
+}

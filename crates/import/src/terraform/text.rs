@@ -1,0 +1,119 @@
+//! Finds the Terraform in a pasted text, and parses it.
+
+use std::collections::BTreeSet;
+
+use engine::InputError;
+use hcl_edit::Span;
+use hcl_edit::structure::Body;
+
+use crate::report::unreadable;
+use crate::sections::Section;
+
+/// Bytes of one file. The parser cannot pause.
+const BYTES_MAX: usize = 256 * 1024;
+
+/// A parsed `.tf` or `.tfvars` file.
+pub(crate) struct File {
+    pub(super) body: Body,
+    line_ends: Vec<usize>,
+    first_line: usize,
+}
+
+impl File {
+    /// Where a part of the file starts in the whole text.
+    pub(super) fn line(&self, part: &impl Span) -> usize {
+        let start = part.span().map_or(0, |span| span.start);
+        self.first_line + self.line_ends.partition_point(|end| *end < start)
+    }
+}
+
+/// Whether a line starts one of Terraform's top-level blocks.
+pub(crate) fn opens_block(line: &str) -> bool {
+    let Some((head, _)) = line.split_once('{').filter(|(head, _)| !head.contains(['=', ':'])) else { return false };
+    let mut words = head.split_whitespace();
+    matches!(
+        (words.next(), words.count()),
+        (Some("resource" | "data"), 2)
+            | (Some("variable" | "provider" | "module" | "output"), 1)
+            | (Some("terraform" | "locals"), 0)
+    )
+}
+
+/// Takes the lines that are Terraform: all those of a file that is named so, and otherwise its blocks.
+pub(crate) fn take(lines: &mut [String], section: &Section) -> Result<Option<File>, InputError> {
+    let own: Vec<String> = if section.name.ends_with(".tf") || section.name.ends_with(".tfvars") {
+        lines.iter_mut().map(std::mem::take).collect()
+    } else if lines.iter().any(|line| opens_block(line)) {
+        take_blocks(lines)
+    } else {
+        return Ok(None);
+    };
+    // Articles mark what they leave out with dots.
+    let text: String =
+        own.iter().flat_map(|it| [if matches!(it.trim(), "..." | "…") { "" } else { it }, "\n"]).collect();
+    if text.len() > BYTES_MAX {
+        let message = format!("The Terraform file has more than {BYTES_MAX} bytes, which is the limit.");
+        return Err(InputError::new("import.too_large", message).hint("Use only the topics that you need."));
+    }
+    let body = hcl_edit::parser::parse_body(&text).map_err(|error| {
+        let message = format!("Line {} is not valid Terraform: {}.", error.location().line(), error.message());
+        unreadable(message).hint("Check the file with terraform validate.")
+    })?;
+    let line_ends = text.match_indices('\n').map(|(at, _)| at).collect();
+    Ok(Some(File { body, line_ends, first_line: section.lines.start + 1 }))
+}
+
+/// Takes blocks, comments and the values of declared variables. Other formats in the same text stay behind.
+fn take_blocks(lines: &mut [String]) -> Vec<String> {
+    let declared = lines.iter().filter_map(|line| line.trim().strip_prefix("variable ")?.split('{').next());
+    let variables: BTreeSet<String> = declared.map(|name| name.trim_matches([' ', '"']).to_string()).collect();
+    let mut open = Open::default();
+    let take = |line: &mut String| {
+        let is_own = open != Open::default()
+            || opens_block(line)
+            || ["//", "/*", "import {", "moved {", "removed {", "check \""]
+                .iter()
+                .any(|it| line.trim_start().starts_with(it))
+            || line.split_once('=').is_some_and(|(name, _)| variables.contains(name.trim()));
+        let own = if is_own { std::mem::take(line) } else { String::new() };
+        open.follow(&own);
+        own
+    };
+    lines.iter_mut().map(take).collect()
+}
+
+/// What continues on the next line.
+#[derive(Default, PartialEq)]
+struct Open {
+    brackets: usize,
+    is_comment: bool,
+    heredoc: Option<String>,
+}
+
+impl Open {
+    fn follow(&mut self, line: &str) {
+        if self.heredoc.is_some() {
+            self.heredoc.take_if(|end| end == line.trim());
+            return;
+        }
+        let (mut letters, mut is_quoted) = (line.chars(), false);
+        while let Some(letter) = letters.next() {
+            match (letter, letters.clone().next()) {
+                ('*', Some('/')) if self.is_comment => self.is_comment = false,
+                _ if self.is_comment => {}
+                ('\\', _) => drop(letters.next()),
+                ('"', _) => is_quoted = !is_quoted,
+                _ if is_quoted => {}
+                ('#', _) | ('/', Some('/')) => break,
+                ('/', Some('*')) => self.is_comment = true,
+                ('<', Some('<')) => {
+                    self.heredoc = Some(letters.as_str().trim_matches(['<', '-', ' ']).to_string());
+                    break;
+                }
+                ('{' | '[', _) => self.brackets += 1,
+                ('}' | ']', _) => self.brackets = self.brackets.saturating_sub(1),
+                _ => {}
+            }
+        }
+    }
+}

@@ -1,0 +1,50 @@
+//! The channels of Quarkus applications.
+
+use super::{build, file, pairs};
+
+#[test]
+fn channels_become_clients_with_smallryes_defaults() {
+    let built = build(&file("quarkus-application.properties"));
+    let ([producer], [consumer, _]) = (&built.scenario.producers[..], &built.scenario.consumers[..]) else {
+        panic!("{:?}", built.scenario)
+    };
+    assert_eq!(pairs(&producer.configs), "acks=1 linger.ms=20 reconnect.backoff.max.ms=10000");
+    assert_eq!(producer.workload.as_ref().unwrap().topic, "prod.routes");
+    assert_eq!(pairs(&consumer.configs), "auto.commit.interval.ms=5000 enable.auto.commit=true group.id=sorter");
+    assert_eq!(consumer.subscribe, ["parcel_scans"]);
+    assert_eq!(built.skipped(), [9]);
+    ["SmallRye's default", "smallrye-amqp", "not used: dev,test"].into_iter().for_each(|it| built.assert_note(it));
+}
+
+#[test]
+fn the_most_specific_value_applies() {
+    let cases = [
+        ("kafka.acks=all", "all"),
+        ("mp.messaging.connector.smallrye-kafka.acks=0\nkafka.acks=all", "0"),
+        ("%prod.@.acks=all\n@.acks=0", "all"),
+        ("quarkus.profile=eu\n%eu.@.acks=0\n%prod.@.acks=all", "0"),
+        ("MP_MESSAGING_OUTGOING_A_B_ACKS=0\n@.acks=all", "0"),
+        ("app.acks=0\n@.acks=${ACKS:${app.acks}}", "0"),
+        ("@.transactional.id=t", "all"),
+        ("\"%prod\":\n  mp:\n    messaging:\n      outgoing:\n        a-b:\n          acks: all", "all"),
+        ("==> application-prod.properties <==\nkafka.acks=all\n==> application-dev.properties <==\n@.acks=0", "all"),
+    ];
+    for (text, acks) in cases {
+        let text =
+            format!("==> application.properties <==\n@.topic=t\n{text}").replace('@', "mp.messaging.outgoing.a-b");
+        let producers = build(&text).scenario.producers;
+        assert_eq!(producers.iter().map(|it| &it.configs["acks"]).collect::<Vec<_>>(), [acks], "{text}");
+    }
+}
+
+#[test]
+fn a_consumer_follows_its_attributes() {
+    let consumer = |attributes: &str| {
+        build(&format!("mp.messaging.incoming:\n  a: {{{attributes}}}")).scenario.consumers.remove(0)
+    };
+    assert_eq!(consumer("commit-strategy: latest").configs["auto.commit.interval.ms"], "200");
+    assert_eq!(consumer("commit-strategy: ignore").configs["enable.auto.commit"], "false");
+    assert_eq!(consumer("topic: '${UNSET}'").subscribe, ["events"]);
+    assert_eq!(consumer("topics: [b, c]").subscribe, ["b", "c"]);
+    assert_eq!(consumer("topic: 'b.*', pattern: true").pattern.as_deref(), Some("b.*"));
+}
