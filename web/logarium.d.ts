@@ -40,6 +40,32 @@ export function partitionMany(client: string, keys: Iterable<Uint8Array | string
  */
 export function readKeys(file: Uint8Array): { keys: { key: string | null; count: number }[]; notes: string[] };
 
+/** Clients that agree on every sample, with the key encoding and the partition count under which they match. */
+export interface ClientMatch {
+  /** Ids from `clients()`. */
+  clients: string[];
+  /** How the keys were serialized: `text` (as given), `int32`, `int64`, `uuid`, `json`, `avro-SCHEMA_ID` and so on. */
+  encoding: string;
+  partitions: number;
+  /** How many samples they explain, including repeated ones. */
+  matched: number;
+}
+
+/**
+ * Which clients would have put these keys there, best first. `partitions` is the topic's current count, if you know it.
+ * Samples with a null key are left out.
+ * @throws LogariumError `input.invalid`, `input.too_large`, `key.type`, `partitions.out_of_range`
+ */
+export function identifyClients(
+  samples: { key: string | Uint8Array | null; partition: number }[],
+  options?: { partitions?: number },
+): (ClientMatch & {
+  /** False if chance could explain this many matches. */
+  certain: boolean;
+  /** What explains the other samples: a second writer, or the count before the topic was grown. */
+  rest?: ClientMatch;
+})[];
+
 /**
  * Assigns partitions to the members of a group with one of these assignors: `client-range`, `client-roundrobin`,
  * `client-sticky`, `client-cooperative-sticky`, `server-uniform`, `server-range`, `share-simple`, and

@@ -1,6 +1,7 @@
 // The door for pages and scripts: the JavaScript API and, in a browser, the element `<logarium-widget>`.
 // No rule of Kafka is here: each call goes to the wasm module, which is loaded when it is first needed.
 import { LogariumError, currentGeneration, guard, instanceWith, loadText } from "./instance.js";
+import { identify } from "./identify_api.js";
 import { partitionerApi } from "./partitioner_api.js";
 import { defineWidget } from "./element.js";
 import { watchFences } from "./widget/fences.js";
@@ -68,6 +69,10 @@ export function readKeys(file) {
     });
   }
   return JSON.parse(guard(() => api().api_read_keys(file)));
+}
+
+export function identifyClients(samples, options) {
+  return identify(api, samples, options);
 }
 
 export function assign(assignor, input) {

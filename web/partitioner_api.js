@@ -51,7 +51,7 @@ function keyBytes(key) {
 }
 
 /** @param {number} partitions */
-function partitionCount(partitions) {
+export function partitionCount(partitions) {
   if (Number.isInteger(partitions) && partitions >= 1 && partitions <= 0x7fffffff) return partitions;
   throw new LogariumError("partitions.out_of_range", "A partition count is a whole number from 1 to 2147483647.", {
     path: "partitions",
@@ -62,7 +62,7 @@ function partitionCount(partitions) {
  * All keys in one buffer, and where each ends: one call into wasm instead of one per key.
  * @param {Iterable<string | Uint8Array>} keys
  */
-function pack(keys) {
+export function pack(keys) {
   if (!keys || typeof keys[Symbol.iterator] !== "function" || typeof keys === "string") {
     throw new LogariumError("key.type", "Keys are a list of Uint8Array or string.", { path: "keys" });
   }

@@ -75,7 +75,7 @@ impl Comparison {
     /// The input of the `keys` view. It takes the same time for a thousand keys as for a million.
     pub fn key_map(self, keys: &Keys, encoding: KeyEncoding) -> KeyMap {
         let key = |index: usize| {
-            let label = label(&encoding.show(keys.key(index)), keys.line(index));
+            let label = label(&encoding.show(keys.key(index)), format_args!("line {}", keys.line(index)));
             Key { route: Route::Bytes(keys.key(index).to_vec()), ..Key::new(label, KeyStyle::nth(index)) }
         };
         let count = Comparison::sample_size(keys);
@@ -90,9 +90,9 @@ impl Comparison {
     }
 }
 
-/// The text is also the chip's id, so a key that cannot be shown as it is gets its line number to stay distinct.
-fn label(text: &str, line: u32) -> String {
+/// The text is also the chip's id, so a key that cannot be shown as it is gets its place to stay distinct.
+pub(crate) fn label(text: &str, place: std::fmt::Arguments<'_>) -> String {
     let visible = |letter: char| if letter.is_control() { '␣' } else { letter };
     let shown: String = text.chars().take(LABEL_LENGTH_MAX).map(visible).collect();
-    if shown == text { shown } else { format!("{shown}… (line {line})") }
+    if shown == text { shown } else { format!("{shown}… ({place})") }
 }

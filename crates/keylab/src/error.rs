@@ -4,7 +4,7 @@
 
 use thiserror::Error;
 
-use crate::{KeyError, limits};
+use crate::{KeyError, SampleError, limits};
 
 /// Why reading stopped.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
@@ -36,6 +36,15 @@ pub enum InputError {
         /// The line at which the limit was reached.
         line: u32,
     },
+    /// Keys without partitions, or the reverse, where both are needed.
+    #[error(
+        "expected a key and a partition in each record. Run the console consumer with print.key=true and \
+         print.partition=true, run kcat with -J, or give a table the columns \"key\" and \"partition\""
+    )]
+    NoPartitions,
+    /// More samples than the lab holds.
+    #[error("{0}")]
+    Samples(#[from] SampleError),
     /// A column that does not exist.
     #[error("line {line}: there is no column {wanted}; the columns are {}", columns.join(", "))]
     UnknownColumn {
@@ -52,9 +61,12 @@ impl InputError {
     /// The code of the error in the JavaScript API.
     pub fn code(&self) -> &'static str {
         match self {
-            Self::NotText(_) | Self::Unsupported(_) | Self::Workbook(_) | Self::UnknownColumn { .. } => {
-                "keys.unreadable"
-            }
+            Self::NotText(_)
+            | Self::Unsupported(_)
+            | Self::Workbook(_)
+            | Self::UnknownColumn { .. }
+            | Self::NoPartitions => "keys.unreadable",
+            Self::Samples(error) => error.code(),
             Self::TooManyKeys { .. } | Self::TooManyKeyBytes { .. } | Self::TooManyBytes { .. } => "keys.too_large",
         }
     }
@@ -109,6 +121,9 @@ pub enum Reason {
     /// The count is not a whole number.
     #[error("Expected a whole number of 0 or more as the count.")]
     CountNotANumber,
+    /// The partition is missing or out of range.
+    #[error("Expected a whole number below {max} as the partition.", max = limits::PARTITIONS_MAX)]
+    NotAPartition,
     /// The count is too large.
     #[error("The count is larger than {max}.", max = limits::COUNT_MAX)]
     CountTooLarge,

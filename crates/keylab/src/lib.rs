@@ -3,6 +3,7 @@
 //! [`Parser`] reads keys from pieces of a file, [`Analysis`] places them in steps, [`Report`] says where clients
 //! agree, what moves when the count changes and how even the load is, [`Selection`] filters and sorts for a table,
 //! [`Comparison`] draws a sample with the `keys` view, [`Export`] writes CSV and [`Settings`] become a link.
+//! [`identify()`] and [`Diagnosis`] go the other way, from [`Samples`] to the clients that wrote them.
 //!
 //! ```
 //! use keylab::{Analysis, ParseOptions, Parser, Plan};
@@ -20,7 +21,7 @@
 //! ```
 //!
 //! Reading order: [`limits`], `encoding`, `read`, `keys`, `plan`, `analysis`, `report`,
-//! `selection`, `export`, `settings`.
+//! `selection`, `export`, `settings`, `samples`, `identify`.
 //!
 //! Deliberately not here: the browser. Every piece of work is cut into steps that the caller drives, so the same
 //! code runs in a page without blocking it, in a worker, and natively. Counts are integers; a percentage is made
@@ -31,11 +32,13 @@ mod comparison;
 mod encoding;
 mod error;
 mod export;
+mod identify;
 mod keys;
 pub mod limits;
 mod plan;
 mod read;
 mod report;
+mod samples;
 mod selection;
 mod settings;
 
@@ -44,9 +47,11 @@ pub use comparison::Comparison;
 pub use encoding::{KeyEncoding, KeyError};
 pub use error::{InputError, Reason, SkippedLine, SkippedLines};
 pub use export::{Export, ExportOptions};
+pub use identify::{Candidate, ConfigLine, Diagnosis, Example, Remedy, Task, Verdict, Writer, identify};
 pub use keys::Keys;
 pub use plan::{Place, Plan, PlanError};
 pub use read::{Column, Format, Header, Layout, ParseOptions, Parsed, Parser, PreviewRow};
 pub use report::{Load, Overlap, Report, Share};
+pub use samples::{SampleError, Samples};
 pub use selection::{Filter, Order, Selection};
 pub use settings::{LinkError, Settings, keys_from_link, keys_to_link};

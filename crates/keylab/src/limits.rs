@@ -76,3 +76,15 @@ pub const PICTURE_KEYS_MAX: usize = 1_000;
 
 /// Bytes of those keys together, for the same reason. It leaves room for several keys of the largest size.
 pub const PICTURE_KEY_BYTES_MAX: usize = 4 * KEY_LENGTH_MAX;
+
+/// Distinct pairs of a key and a partition from which clients are identified. A few hundred usually settle it.
+pub const SAMPLES_MAX: usize = 100_000;
+
+/// Bytes of their keys together. Each is hashed about a hundred times.
+pub const SAMPLE_KEY_BYTES_MAX: usize = 16 << 20;
+
+/// Bytes of a file with samples. It is held in memory, to be read again when the partition count changes.
+pub const SAMPLE_FILE_BYTES_MAX: u64 = 64 << 20;
+
+/// Partition counts that are tried when the count is unknown, unless the samples suggest a higher one.
+pub const COUNTS_TRIED: u32 = 1_000;

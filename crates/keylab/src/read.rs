@@ -24,6 +24,8 @@ mod noise;
 mod number_format;
 mod oddities;
 mod options;
+mod placed;
+mod placed_line;
 mod plain_xml;
 mod rows;
 mod sample;
@@ -45,13 +47,15 @@ use self::rows::{Split, Splitter};
 use self::sheet::Output;
 use self::stored::StoredCell;
 use self::workbook::Workbook;
-use crate::{InputError, Keys, SkippedLines, limits};
+use crate::{InputError, Keys, Samples, SkippedLines, limits};
 
 /// What an input held.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Parsed {
     /// The distinct keys.
     pub keys: Keys,
+    /// The keys with their partitions. Only [`Parser::with_partitions`] reads them.
+    pub samples: Samples,
     /// Records without a key. They are not part of `keys`.
     pub keyless_records: u64,
     /// How the input was read.
@@ -120,6 +124,7 @@ impl Parser {
     pub fn new(options: ParseOptions) -> Self {
         let text = TextReader {
             options,
+            has_partitions: false,
             split: None,
             pending: String::new(),
             stored: Vec::new(),
@@ -127,6 +132,13 @@ impl Parser {
             body: None,
         };
         Self { source: Source::Unknown(Vec::new()), text, bytes_read: 0 }
+    }
+
+    /// A reader of records that each have a key and a partition.
+    pub fn with_partitions() -> Self {
+        let mut parser = Self::new(ParseOptions { count_column: None, ..ParseOptions::default() });
+        parser.text.has_partitions = true;
+        parser
     }
 
     /// Reads a piece.
@@ -225,6 +237,7 @@ fn encoding_note(encoding: Encoding) -> Option<&'static str> {
 /// Turns decoded text into keys.
 struct TextReader {
     options: ParseOptions,
+    has_partitions: bool,
     /// Set if the text was made from a workbook, so that its format is known.
     split: Option<Split>,
     /// Text that has not been split into rows yet.
@@ -257,7 +270,8 @@ impl TextReader {
         if !self.options.is_literal() && self.split.is_none() {
             binary::check_text(head.text)?;
         }
-        let table = layout::Table::detect(head, self.split.clone(), &self.stored, &self.options)?;
+        let detect = if self.has_partitions { placed::detect } else { layout::Table::detect };
+        let table = detect(head, self.split.clone(), &self.stored, &self.options)?;
         Ok((Splitter::new(table.split.clone(), self.options.is_literal()), Collector::new(table, &self.options)))
     }
 

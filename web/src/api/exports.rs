@@ -7,7 +7,9 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 use super::simulation::Simulation;
-use super::{assign, catalog, figures, find_failures, import, key_file, keys, lesson, picture, poster, search};
+use super::{
+    assign, catalog, figures, find_failures, identify, import, key_file, keys, lesson, picture, poster, search,
+};
 use crate::loading::parts::tables;
 
 tables! {
@@ -53,6 +55,8 @@ functions! {
     fn api_views() -> JsValue = picture::views;
     fn api_assign(assignor: &str, input: &str) -> Result<JsValue, JsValue> = assign::assign_json;
     fn api_read_keys(file: &js_sys::Uint8Array) -> Result<String, JsValue> = key_file::read_keys;
+    fn api_identify_clients(bytes: &[u8], ends: &[u32], partitions: &[u32], count: Option<u32>) -> Result<String, JsValue> =
+        identify::identify_clients;
     fn api_import_scenario(bytes: &[u8]) -> Result<String, JsValue> = import::import_scenario;
     fn api_compile_figure(text: &str, choices: &[u32]) -> Result<String, JsValue> = figures::compile_figure;
     fn api_check_lesson(name: &str, bytes: &[u8]) -> String = lesson::check_lesson;

@@ -9,6 +9,7 @@ pub mod error;
 pub mod exports;
 pub mod figures;
 pub mod find_failures;
+mod identify;
 pub mod import;
 pub mod key_file;
 pub mod keys;

@@ -1,10 +1,12 @@
 //! The key lab page, which compares the user's keys across clients and partition counts without a simulation.
 
 mod agreement;
+mod diagnosis;
 mod figure;
 mod filters;
 mod findings;
 mod format;
+mod identify;
 mod input;
 mod job;
 mod lab;
@@ -24,6 +26,7 @@ use self::figure::KeyFigure;
 use self::filters::filters;
 use self::findings::findings;
 use self::format::format_options;
+use self::identify::Identify;
 use self::input::InputPanel;
 use self::lab::{Lab, Outcome, Phase, Shared, View, sample};
 use self::load::LoadChart;
@@ -34,7 +37,7 @@ use self::progress::progress;
 use self::share::SharePanel;
 use self::table::KeyTable;
 use crate::ui::controls::{Choice, Segments};
-use crate::ui::router::{Location, Route, Watch};
+use crate::ui::router::{AddressBar, Location, Route, Watch};
 
 /// The lab of an open page. It follows the address, and its jobs end when it is dropped.
 struct OpenLab {
@@ -48,12 +51,13 @@ impl OpenLab {
         if !open_address(&lab) {
             lab.put_text(&sample());
         }
-        lab.listen(changed);
+        lab.listen(changed.clone());
         let watch = Watch::new({
             let lab = lab.clone();
             move |location: Location| {
                 if location.route == Route::Keys {
                     open_address(&lab);
+                    changed.emit(());
                 }
             }
         });
@@ -73,12 +77,37 @@ pub fn KeysPage() -> Html {
     // Not in an effect, where the sample could replace what was typed after the first render.
     let lab = use_memo((), |()| OpenLab::new(Callback::from(move |()| redraw.force_update()))).lab.clone();
     let report = use_node_ref();
+    let is_identifying = is_identifying();
+    // The link between the two screens disappears with its screen, and must not take the focus with it.
+    let was_identifying = yew::use_mut_ref(|| is_identifying);
+    yew::use_effect_with(is_identifying, move |is_identifying| {
+        if was_identifying.replace(*is_identifying) != *is_identifying {
+            super::shell::focus_content();
+            if let Some(window) = web_sys::window() {
+                window.scroll_to_with_x_and_y(0.0, 0.0);
+            }
+        }
+    });
+    html! {
+        <>
+            if !is_identifying { { comparison(lab, report) } }
+            <Identify is_shown={is_identifying} />
+        </>
+    }
+}
+
+fn is_identifying() -> bool {
+    Location::current().option("mode") == Some("identify")
+}
+
+fn comparison(lab: Lab, report: yew::NodeRef) -> Html {
     let view = lab.view();
     let parsed = view.outcome.as_ref().map(|outcome| outcome.parsed.clone());
     html! {
         <div class="lab keys">
             <div class="lab-first">
                 <header class="lab-head">
+                    <a class="keys-switch" href="#/keys?mode=identify">{ "Which client wrote this?" }</a>
                     <h1>{ "Key lab" }</h1>
                     <p>{ "See where your own keys go, and which ones move. They never leave this page." }</p>
                 </header>
@@ -105,7 +134,7 @@ pub fn KeysPage() -> Html {
 /// Opens the settings in the address. Returns whether it has any; without them the lab stays as it is.
 fn open_address(lab: &Lab) -> bool {
     let hash = web_sys::window().and_then(|window| window.location().hash().ok()).unwrap_or_default();
-    hash.split_once('?').inspect(|(_, text)| lab.open_link(text)).is_some()
+    !is_identifying() && hash.split_once('?').inspect(|(_, text)| lab.open_link(text)).is_some()
 }
 
 /// The picture, or what is missing for one.

@@ -69,7 +69,7 @@ fn skip(event: MouseEvent) {
     focus_content();
 }
 
-fn focus_content() {
+pub fn focus_content() {
     let main = web_sys::window().and_then(|window| window.document()?.get_element_by_id("main"));
     if let Some(main) = main.and_then(|main| main.dyn_into::<web_sys::HtmlElement>().ok()) {
         // It fails only for an element that cannot take the focus; this one has a tabindex.

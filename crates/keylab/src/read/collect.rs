@@ -4,13 +4,14 @@ use std::borrow::Cow;
 
 use super::layout::{PreviewRow, Table};
 use super::oddities::{Oddities, Oddity};
+use super::placed_line::partition_in;
 use super::rows::{Field, Fields, Row, Split};
 use super::stored::{self, StoredCell};
 use super::totals::Totals;
 use super::{count, literal, names};
 use crate::error::excerpt;
 use crate::keys::KeysBuilder;
-use crate::{InputError, KeyEncoding, ParseOptions, Parsed, Reason, SkippedLines, limits};
+use crate::{InputError, KeyEncoding, ParseOptions, Parsed, Reason, Samples, SkippedLines, limits};
 
 /// How Kafka's tools, databases and pivot tables print a null.
 const NULLS: [&str; 10] = ["", "(blank)", "<nil>", "null", "NULL", "\\N", "<null>", "(null)", "[NULL]", "<NULL>"];
@@ -23,6 +24,9 @@ pub struct Collector {
     keys: KeysBuilder,
     /// The bytes of the current key.
     key: Vec<u8>,
+    /// The partition of the current row, if partitions are read.
+    partition: Option<u32>,
+    samples: Samples,
     /// The current row with its nested fields.
     extended: Fields,
     /// What a workbook stores for the key and the count of the current row.
@@ -44,6 +48,8 @@ impl Collector {
             is_literal: options.is_literal(),
             keys: KeysBuilder::new(),
             key: Vec::new(),
+            partition: None,
+            samples: Samples::default(),
             extended: Fields::default(),
             key_doubt: None,
             stored_count: None,
@@ -71,11 +77,12 @@ impl Collector {
 
     /// Nested fields take time to find, so after the preview only those in use are looked up.
     fn read_with_nested(&mut self, row: &Row<'_>, own: &Fields) -> Result<Option<u64>, Reason> {
-        let Table { layout, nested, .. } = &self.table;
+        let Table { layout, nested, partition_column, .. } = &self.table;
         let is_needed = |column| {
             layout.preview.len() < limits::PREVIEW_ROWS_MAX
                 || column == layout.key_column
                 || Some(column) == layout.count_column
+                || Some(column) == *partition_column
         };
         let first = layout.columns.len() - nested.len();
         if own.len() != first || !(first..layout.columns.len()).any(is_needed) {
@@ -121,6 +128,7 @@ impl Collector {
         if !self.is_literal && self.is_total(row, fields, (!is_null).then_some(text), weight)? {
             return Ok(None);
         }
+        self.partition = self.partition(fields, text)?;
         if is_null {
             self.keyless_records += weight;
         } else {
@@ -169,6 +177,15 @@ impl Collector {
             self.oddities.add(Oddity::AmbiguousCount, row.line, text);
         }
         Ok((key, weight))
+    }
+
+    fn partition(&self, fields: &Fields, key: &str) -> Result<Option<u32>, Reason> {
+        let Some(column) = self.table.partition_column else { return Ok(None) };
+        if self.table.layout.header && names::is_total(key) {
+            return Err(TOTAL);
+        }
+        let partition = fields.get(column).and_then(|field| partition_in(field.text));
+        partition.map(Some).ok_or(Reason::NotAPartition)
     }
 
     fn is_null(&self, text: &str) -> bool {
@@ -225,7 +242,7 @@ impl Collector {
             let is_total = is_labeled && layout.key_column > 0 || is_rollup;
             return if is_total && !layout.has_fixed_columns { Err(TOTAL) } else { Ok(false) };
         };
-        if !is_table || !names::is_total(key) {
+        if !is_table || self.table.partition_column.is_some() || !names::is_total(key) {
             return Ok(false);
         }
         let is_held = layout.count_column.is_some() && self.totals.hold(row.line, row.text, key, weight);
@@ -249,6 +266,9 @@ impl Collector {
 
     fn add(&mut self, weight: u64, line: u32) -> Result<(), InputError> {
         self.rows += 1;
+        if let Some(partition) = self.partition {
+            self.samples.add(&self.key, partition)?;
+        }
         if self.keys.merge(&self.key, weight) {
             return Ok(());
         }
@@ -286,7 +306,7 @@ impl Collector {
             ));
         }
         notes.extend(self.oddities.notes());
-        let Self { keys, keyless_records, skipped, rows, blank_lines, .. } = self;
-        Ok(Parsed { keys: keys.finish(), keyless_records, layout, notes, skipped, rows, blank_lines })
+        let Self { keys, samples, keyless_records, skipped, rows, blank_lines, .. } = self;
+        Ok(Parsed { keys: keys.finish(), samples, keyless_records, layout, notes, skipped, rows, blank_lines })
     }
 }

@@ -30,6 +30,7 @@ pub struct ConsoleFormat {
     separator: String,
     has_json_values: bool,
     has_one_field: bool,
+    has_expanded_tabs: bool,
 }
 
 impl ConsoleFormat {
@@ -63,6 +64,13 @@ impl ConsoleFormat {
             !most(&rests, |rest| rest.split(separator).nth(1 + usize::from(format.has_headers)).is_some());
         format.has_json_values = most(&rests, |rest| json_separator(rest).is_some());
         (format.has_headers || !format.metadata.is_empty()).then_some(format)
+    }
+
+    /// The same, copied from a terminal that shows tabs as spaces.
+    pub fn with_expanded_tabs(lines: &[&str]) -> Option<Self> {
+        let restored: Vec<String> = unindented(lines).into_iter().map(restore_tabs).collect();
+        let format = Self::with_metadata(&restored.iter().map(String::as_str).collect::<Vec<_>>())?;
+        Some(Self { has_expanded_tabs: true, ..format })
     }
 
     /// Output of only keys and values, if something gives it away: JSON values, the tool's messages, or a separator
@@ -120,6 +128,8 @@ impl ConsoleFormat {
     }
 
     pub fn split(&self, line: &str, fields: &mut Fields) -> Result<(), Reason> {
+        let restored = self.has_expanded_tabs.then(|| restore_tabs(line));
+        let line = restored.as_deref().unwrap_or(line);
         let mut rest = self.after_metadata(line, |value| fields.push(value, false)).ok_or(NOT_A_RECORD)?;
         if self.has_headers {
             let (headers, after) = rest.split_once(&self.separator).ok_or(NOT_A_RECORD)?;
@@ -162,6 +172,26 @@ impl ConsoleFormat {
         }
         Some(line)
     }
+}
+
+/// A gap was a tab if it is wide, follows metadata, or ends at a tab stop outside JSON.
+fn restore_tabs(line: &str) -> String {
+    const TAB_WIDTH: usize = 8;
+    let (mut restored, mut rest, mut column, mut has_json) = (String::new(), line, 0, false);
+    while let Some((word, after)) = rest.split_once(' ') {
+        rest = after.trim_start_matches(' ');
+        let gap = 1 + after.len() - rest.len();
+        column += word.chars().count() + gap;
+        has_json = (has_json || word.contains('{')) && !word.ends_with('}');
+        let was_tab = gap > 1 || is_metadata(word) || column.is_multiple_of(TAB_WIDTH) && !has_json;
+        restored.extend([word, if was_tab { "\t" } else { " " }]);
+    }
+    restored + rest
+}
+
+/// Does the text start with something that the console consumer prints before the key?
+pub fn is_metadata(text: &str) -> bool {
+    text.starts_with(NO_HEADERS) || metadata(text).is_some()
 }
 
 /// The column's name, the value and the rest of the line.

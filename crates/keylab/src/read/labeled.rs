@@ -2,9 +2,9 @@
 //! label that belongs to the record, and `labeled_value` reads what follows it.
 
 use super::labeled_value::Value;
-use super::literal;
 use super::rows::{Fields, Split};
 use super::sample::most;
+use super::{literal, names};
 use crate::Reason;
 
 /// Formats such as kcat's may spend several lines on a record, of which one has the key.
@@ -94,6 +94,15 @@ fn key(line: &str) -> Option<Value<'_>> {
 fn count(line: &str) -> Option<&str> {
     let label = Words::of(line).find(|word| word.name.eq_ignore_ascii_case("count") && word.has_separator)?;
     Some(Value::whole_field(&line[label.end..]).text())
+}
+
+/// The number in `partition=3`, `partition 3`, `partition(3)` or `partition orders-3`.
+pub fn partition(line: &str) -> Option<u32> {
+    Words::of(line).filter(|word| word.name.contains(['p', 'P']) && names::is_partition(word.name)).find_map(|word| {
+        let rest = line[word.end..].trim_start_matches([' ', '\t', '[', '(', '#', '"', '\'']);
+        let value = rest.split(|it| !is_in_word(it)).next()?.trim_end_matches('.');
+        value.rsplit_once('-').filter(|(topic, _)| !topic.is_empty()).map_or(value, |(_, number)| number).parse().ok()
+    })
 }
 
 /// The first label that is clearly the record's key, or else the first that may be.

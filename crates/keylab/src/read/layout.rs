@@ -46,6 +46,8 @@ pub struct PreviewRow {
 pub struct Table {
     pub split: Split,
     pub layout: Layout,
+    /// Set if partitions are read too.
+    pub partition_column: Option<usize>,
     /// The last columns of the layout, which are inside other ones.
     pub nested: Vec<Nested>,
     /// Rows above this line are titles.
@@ -69,8 +71,19 @@ impl Table {
         stored: &[StoredCell],
         options: &ParseOptions,
     ) -> Result<Self, InputError> {
-        let (is_workbook, is_literal) = (workbook.is_some(), options.is_literal());
+        let is_workbook = workbook.is_some();
         let split = workbook.unwrap_or_else(|| sniff::split(head, options.format));
+        Self::with_split(head, split, is_workbook, stored, options)
+    }
+
+    pub fn with_split(
+        head: Head<'_>,
+        split: Split,
+        is_workbook: bool,
+        stored: &[StoredCell],
+        options: &ParseOptions,
+    ) -> Result<Self, InputError> {
+        let is_literal = options.is_literal();
         let mut sample = Sample::of(head, &split, is_literal);
         stored::reveal_numbers(stored, &mut sample.rows);
         let fixed = split.columns();
@@ -114,6 +127,7 @@ impl Table {
         Ok(Self {
             split,
             layout,
+            partition_column: None,
             nested,
             first_line,
             header_text: header.map(|row| row.text.clone()),
@@ -211,16 +225,14 @@ fn has_python_bytes(keys: &[&str]) -> bool {
 
 fn wrapper(keys: &[&str], split: &Split) -> Option<(&'static str, &'static str)> {
     // Other formats have quoting rules of their own, or print keys exactly.
-    let quotes = matches!(split, Split::List | Split::Pipes { .. } | Split::Spaces { .. }).then_some(("\"", "\""));
+    let quotes = matches!(split, Split::List | Split::Pipes { .. } | Split::Spaces { .. } | Split::Pieces(_))
+        .then_some(("\"", "\""));
     let wraps = |(before, after): &(&str, &str)| {
         let is_wrapped = |key: &&str| key.trim().strip_prefix(before).is_some_and(|rest| rest.ends_with(after));
         most(keys, is_wrapped)
     };
-    let colon = matches!(split, Split::Spaces { .. }).then_some(("", ":"));
-    WRAPPERS
-        .into_iter()
-        .chain(quotes)
-        .chain(colon)
-        .find(wraps)
-        .filter(|_| !matches!(split, Split::Console(_) | Split::Json(_) | Split::Labeled { .. }))
+    let colon = matches!(split, Split::Spaces { .. } | Split::Pieces(_)).then_some(("", ":"));
+    WRAPPERS.into_iter().chain(quotes).chain(colon).find(wraps).filter(|_| {
+        !matches!(split, Split::Console(_) | Split::Json(_) | Split::Labeled { .. } | Split::LabeledPairs(_))
+    })
 }

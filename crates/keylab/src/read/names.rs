@@ -22,6 +22,9 @@ const COUNT_WORDS: &str = "count cnt num number nr no n total of";
 const MAYBE_COUNT: &str = "n c num total sum hits events rows requests orders volume times qty quantity nombre";
 const METADATA: &str = "timestamp time ts date datetime createtime created updated at topic partition offset line index \
                         rank row broker tstype headers";
+const PARTITION: &str = "partition partitionid partitionno partitionnr partitionnum partitionnumber partitionindex part p \
+                         partición particion partição partizione partitie partycja 分区";
+const PARTITION_OWNERS: [&str; 8] = ["kafkareceived", "kafka", "record", "message", "msg", "row", "metadata", "source"];
 const OTHER: &str = "value payload status region country type amount size description comment city data";
 const TOTAL: [&str; 12] = [
     "total",
@@ -116,6 +119,12 @@ pub fn may_be_count(name: &str) -> bool {
 /// Is the column about where or when a record was written, and so neither key nor count?
 pub fn is_metadata(name: &str) -> bool {
     name.trim() == "#" || words(name).last().is_some_and(|last| is_in(METADATA, last))
+}
+
+/// Does the name say that the column holds a record's partition? `partition_key` does not.
+pub fn is_partition(name: &str) -> bool {
+    let name = words(name.split('(').next().unwrap_or(name)).concat();
+    is_in(PARTITION, PARTITION_OWNERS.iter().find_map(|owner| name.strip_prefix(owner)).unwrap_or(&name))
 }
 
 /// Is it a common name of a column of any kind?

@@ -1,5 +1,6 @@
 //! Splits text into rows and fields, in each of the formats, and numbers the lines.
 
+use super::placed_line::{LabeledPairs, Pieces};
 use super::{console::ConsoleFormat, csv::CsvReader, json::JsonFormat, labeled, noise, oddities::Oddity};
 use crate::{Format, Reason, limits};
 
@@ -26,6 +27,8 @@ pub enum Split {
     },
     Json(JsonFormat),
     List,
+    LabeledPairs(LabeledPairs),
+    Pieces(Pieces),
 }
 
 impl Split {
@@ -38,8 +41,8 @@ impl Split {
             Self::Pipes { .. } => Format::Pipe,
             Self::Spaces { .. } => Format::Spaces,
             Self::Uniq => Format::Uniq,
-            Self::Console(_) => Format::Console,
-            Self::Labeled { .. } => Format::Labeled,
+            Self::Console(_) | Self::Pieces(_) => Format::Console,
+            Self::Labeled { .. } | Self::LabeledPairs(_) => Format::Labeled,
             Self::Json(_) => Format::Json,
             Self::List => Format::List,
         }
@@ -61,6 +64,7 @@ impl Split {
             Self::Uniq => vec!["count", "key"],
             Self::Labeled { has_count: true } => vec!["key", "count"],
             Self::Labeled { has_count: false } | Self::List => vec!["key"],
+            Self::LabeledPairs(_) => vec!["key", "partition"],
             Self::Console(format) => format.columns(),
             Self::Json(format) => return format.columns(),
             _ => return None,
@@ -208,12 +212,15 @@ impl Splitter {
         let end = match &mut self.split {
             Split::Json(format) => return format.scan(text, at_end, &mut self.fields),
             Split::List => text.find(['\n', ',', ';']),
-            Split::Labeled { .. } => labeled::row_end(text),
+            Split::Labeled { .. } | Split::LabeledPairs(_) => labeled::row_end(text),
             _ => find_byte(text, b'\n'),
         };
         let Some(end) = end else { return Scan::Incomplete };
         let line = &text[..end];
         if line.is_empty() || !self.is_literal && line.trim_start().is_empty() {
+            if let Split::LabeledPairs(pairs) = &mut self.split {
+                pairs.end_record();
+            }
             return Scan::Row(end + 1, Ok(()));
         }
         if !self.is_literal
@@ -233,21 +240,23 @@ impl Splitter {
                 scan => return scan,
             }
         }
-        Scan::Row(end + 1, split_line(&self.split, line, &mut self.fields))
+        Scan::Row(end + 1, split_line(&mut self.split, line, &mut self.fields))
     }
 }
 
-fn split_line(split: &Split, line: &str, fields: &mut Fields) -> Result<(), Reason> {
+fn split_line(split: &mut Split, line: &str, fields: &mut Fields) -> Result<(), Reason> {
     match split {
         Split::Lines | Split::Json(_) => fields.push(line, false),
         Split::List => fields.push(line.trim(), false),
         Split::Csv(delimiter) => split_unquoted(line, *delimiter, fields),
         Split::Pipes { has_borders, is_padded } => split_pipes(line, *has_borders, *is_padded, fields),
-        Split::Spaces { gap } => fields.extend(line.split(gap).map(str::trim).filter(|field| !field.is_empty())),
+        Split::Spaces { gap } => fields.extend(line.split(*gap).map(str::trim).filter(|field| !field.is_empty())),
         Split::Uniq => {
             let (count, key) = split_uniq(line).ok_or(Reason::Expected("a count, a space and a key"))?;
             fields.extend([count, key].into_iter());
         }
+        Split::LabeledPairs(pairs) => return pairs.split(line, fields),
+        Split::Pieces(pieces) => pieces.split(line, fields),
         Split::Console(format) => return format.split(line, fields),
         Split::Labeled { has_count } => return labeled::split(line, *has_count, fields),
     }

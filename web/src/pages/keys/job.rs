@@ -18,7 +18,7 @@ const HIDDEN_SLICE_MS: f64 = 400.0;
 /// How often progress is shown.
 const PROGRESS_INTERVAL_MS: f64 = 200.0;
 /// The debounce delay between typing and parsing.
-const TYPING_MS: i32 = 200;
+pub const TYPING_MS: i32 = 200;
 /// The size of one file read.
 const BLOCK_BYTES: f64 = 1_048_576.0;
 /// Bytes parsed between clock checks.
@@ -173,7 +173,7 @@ async fn feed_file(
     Ok(Ok(()))
 }
 
-fn unreadable() -> String {
+pub fn unreadable() -> String {
     "The file could not be read. It may have been moved or changed, so open it again.".to_owned()
 }
 
@@ -290,7 +290,7 @@ fn part(bytes: &[u8]) -> JsValue {
     }
 }
 
-fn slice_ms() -> f64 {
+pub fn slice_ms() -> f64 {
     let hidden = web_sys::window().and_then(|window| window.document()).is_some_and(|document| document.hidden());
     if hidden { HIDDEN_SLICE_MS } else { SLICE_MS }
 }
@@ -315,7 +315,7 @@ extern "C" {
 }
 
 /// Yields to the browser. A timer would do that too, but nested timers wait at least 4 ms each.
-async fn next_task() {
+pub async fn next_task() {
     let channel = MessageChannel::new();
     let received = Promise::new(&mut |resolve, _| channel.port1().set_onmessage(&resolve));
     channel.port2().post_message(JsValue::NULL);
@@ -325,7 +325,7 @@ async fn next_task() {
 }
 
 /// Waits at least that many milliseconds.
-async fn sleep(milliseconds: i32) {
+pub async fn sleep(milliseconds: i32) {
     let promise = Promise::new(&mut |resolve, _| {
         if let Some(window) = web_sys::window() {
             // This fails only in a document that is being closed.

@@ -1,0 +1,206 @@
+//! "Which client wrote this?": the input of the key lab's second screen, and the job that reads it.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use keylab::{Diagnosis, Example, limits::SAMPLE_FILE_BYTES_MAX};
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{ClipboardEvent, DragEvent, HtmlInputElement, HtmlTextAreaElement};
+use yew::{
+    AttrValue, Callback, Event, FocusEvent, Html, InputEvent, NodeRef, Properties, TargetCast, component, hook, html,
+    use_effect_with, use_node_ref, use_state,
+};
+
+use super::diagnosis::{DiagnosisFigure, Fix, details};
+use super::job::{TYPING_MS, next_task, sleep, slice_ms, unreadable};
+use super::lab::{Shared, Source, TYPED_BYTES_MAX};
+
+const EXAMPLES: [(Example, &str); 2] = [(Example::TwoWriters, "Two writers"), (Example::Grown, "Grown topic")];
+
+/// The records, and the partition count as it was typed.
+type Input = (Shared<Source>, AttrValue);
+type Answer = Result<Shared<Diagnosis>, String>;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct IdentifyProps {
+    /// While the lab's other screen is shown, this one only keeps its input.
+    pub is_shown: bool,
+}
+
+#[component]
+pub fn Identify(props: &IdentifyProps) -> Html {
+    let source = use_state(|| Shared::new(text_source(Example::TwoWriters.text())));
+    let count = use_state(AttrValue::default);
+    let chooser = use_node_ref();
+    let is_empty = matches!(&**source, Source::Typed(text) if text.trim().is_empty());
+    let (answer, is_busy) = use_answer((props.is_shown && !is_empty).then(|| ((*source).clone(), (*count).clone())));
+    if !props.is_shown {
+        return Html::default();
+    }
+    let (set_source, set_count) = (source.setter(), count.setter());
+    let put = Callback::from(move |source| set_source.set(Shared::new(source)));
+    let oninput =
+        move |event: InputEvent| set_count.set(event.target_unchecked_into::<HtmlInputElement>().value().into());
+    let ondrop = put.filter_reform(|event: DragEvent| {
+        let file = event.data_transfer()?.files()?.get(0).filter(|file| !crate::pages::dropped::is_toml(file))?;
+        event.prevent_default();
+        Some(Source::File(file))
+    });
+    let diagnosis = answer.clone().and_then(Result::ok);
+    let status = diagnosis.as_ref().map(|it| format!("{}. {}", it.title, it.summary));
+    html! {
+        <div class="lab keys" ondrop={move |event| { ondrop.emit(event); }}>
+            <div class="lab-first">
+                <header class="lab-head">
+                    <a class="keys-switch" href="#/keys">{ "Key lab" }</a>
+                    <h1 class="keys-question">{ "Which client wrote this?" }</h1>
+                    <p>{ "Paste console consumer or kcat output, or a table. It never leaves this page." }</p>
+                </header>
+                <section class="lab-figure figure-card" aria-label="Where your records are">
+                    if let Some(diagnosis) = diagnosis.clone() { <DiagnosisFigure {diagnosis} /> } else if !is_busy { { instructions() } }
+                </section>
+                <div class="lab-inputs">
+                    { records_field(&source, &put) }
+                    if let Some(Err(error)) = answer { <p class="lab-error" role="alert">{ error }</p> }
+                    { buttons(&put, &chooser) }
+                    <label class="field keys-count">
+                        <span>{ "Partition count" }</span>
+                        <input type="text" inputmode="numeric" size="9" placeholder="unknown" value={(*count).clone()} {oninput} />
+                    </label>
+                    <p class="keys-summary" role="status">{ if is_busy { "Trying every client…".to_owned() } else { status.unwrap_or_default() } }</p>
+                    if let Some(diagnosis) = diagnosis.clone() { <Fix {diagnosis} /> }
+                </div>
+            </div>
+            if let Some(diagnosis) = diagnosis { { details(&diagnosis) } }
+        </div>
+    }
+}
+
+/// The latest answer, and whether it is about an earlier input. Each input cancels the work on the one before.
+#[hook]
+fn use_answer(input: Option<Input>) -> (Option<Answer>, bool) {
+    let latest = use_state(|| None::<(Input, Answer)>);
+    let setter = latest.setter();
+    use_effect_with(input.clone(), |input| {
+        let is_cancelled = Rc::new(Cell::new(false));
+        if let Some(input) = input.clone() {
+            let is_cancelled = is_cancelled.clone();
+            spawn_local(async move {
+                if let Some(answer) = diagnose(&input, &is_cancelled).await.transpose() {
+                    setter.set(Some((input, answer)));
+                }
+            });
+        }
+        move || is_cancelled.set(true)
+    });
+    let (answered, answer) = (*latest).clone().filter(|_| input.is_some()).unzip();
+    (answer, answered != input)
+}
+
+async fn diagnose((source, count): &Input, is_cancelled: &Cell<bool>) -> Result<Option<Shared<Diagnosis>>, String> {
+    sleep(TYPING_MS).await;
+    let mut task = bytes(source).await.map(|bytes| Diagnosis::start(bytes, count));
+    while !is_cancelled.get() {
+        let task = task.as_mut().map_err(std::mem::take)?;
+        let slice_ends = js_sys::Date::now() + slice_ms();
+        while js_sys::Date::now() < slice_ends {
+            if let Some(result) = task.advance() {
+                return Ok(Some(Shared::new(result?)));
+            }
+        }
+        next_task().await;
+    }
+    Ok(None)
+}
+
+async fn bytes(source: &Source) -> Result<Rc<[u8]>, String> {
+    match source {
+        Source::Typed(text) => Ok(text.as_bytes().into()),
+        Source::Pasted(bytes) => Ok(bytes.clone()),
+        Source::File(file) if file.size() as u64 > SAMPLE_FILE_BYTES_MAX => Err(format!(
+            "The file is larger than {}. A few hundred records are enough.",
+            units::bytes(SAMPLE_FILE_BYTES_MAX)
+        )),
+        Source::File(file) => {
+            let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| unreadable())?;
+            Ok(js_sys::Uint8Array::new(&buffer).to_vec().into())
+        }
+    }
+}
+
+fn text_source(text: String) -> Source {
+    if text.len() > TYPED_BYTES_MAX { Source::Pasted(text.into_bytes().into()) } else { Source::Typed(text.into()) }
+}
+
+fn records_field(source: &Source, put: &Callback<Source>) -> Html {
+    let (value, placeholder) = match source {
+        Source::Typed(text) => (text.clone(), "key,partition\nalice,3\nbob,0".to_owned()),
+        Source::Pasted(bytes) => {
+            (AttrValue::default(), format!("Using {} of pasted text", units::bytes(bytes.len() as u64)))
+        }
+        Source::File(file) => (AttrValue::default(), format!("Using {}", file.name())),
+    };
+    let oninput =
+        put.reform(|event: InputEvent| text_source(event.target_unchecked_into::<HtmlTextAreaElement>().value()));
+    let put = put.clone();
+    // A browser takes seconds to lay out a text of megabytes, so such a text never enters the field.
+    let onpaste = move |event: Event| {
+        let text =
+            event.unchecked_ref::<ClipboardEvent>().clipboard_data().and_then(|data| data.get_data("text/plain").ok());
+        if let Some(long @ Source::Pasted(_)) = text.map(text_source) {
+            event.prevent_default();
+            put.emit(long);
+        }
+    };
+    // Typing or pasting replaces an example rather than adding to it.
+    let onfocus = |event: FocusEvent| {
+        let field: HtmlTextAreaElement = event.target_unchecked_into();
+        if EXAMPLES.iter().any(|(example, _)| example.text() == field.value()) {
+            field.select();
+        }
+    };
+    html! {
+        <label class="field keys-text">
+            <span>{ "Keys with their partitions" }</span>
+            <textarea rows="5" wrap="off" spellcheck="false" autocomplete="off" autocapitalize="off"
+                {value} {placeholder} {oninput} {onpaste} {onfocus} />
+        </label>
+    }
+}
+
+fn buttons(put: &Callback<Source>, chooser: &NodeRef) -> Html {
+    let (input, put_file) = (chooser.clone(), put.clone());
+    let choose = move |_| input.cast::<HtmlInputElement>().iter().for_each(|input| input.click());
+    let onchange = move |event: Event| {
+        let input: HtmlInputElement = event.target_unchecked_into();
+        if let Some(file) = input.files().and_then(|files| files.get(0)) {
+            put_file.emit(Source::File(file));
+        }
+        // The same file can be chosen again after it was changed.
+        input.set_value("");
+    };
+    let example = |(example, name): (Example, &'static str)| {
+        html! { <button class="button" onclick={put.reform(move |_| text_source(example.text()))}>{ name }</button> }
+    };
+    html! {
+        <>
+            <div class="lab-row">
+                <button class="button" title="You can also drop a file here" onclick={choose}>{ "Open a file" }</button>
+                <input ref={chooser} class="hidden-visually" type="file" tabindex="-1" aria-label="A file with records" {onchange} />
+                <button class="button quiet" onclick={put.reform(|_| text_source(String::new()))}>{ "Clear" }</button>
+            </div>
+            <div class="lab-row keys-summary">{ "Try:" }{ for EXAMPLES.map(example) }</div>
+        </>
+    }
+}
+
+fn instructions() -> Html {
+    html! {
+        <div class="keys-empty">
+            <h2>{ "Add records from one topic" }</h2>
+            <p>{ "Each needs its key and its partition. Either command prints both:" }</p>
+            <pre>{ "kafka-console-consumer.sh ... \\\n  --property print.key=true \\\n  --property print.partition=true\n\nkcat -C -b BROKER -t TOPIC -e -J" }</pre>
+        </div>
+    }
+}
