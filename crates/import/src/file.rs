@@ -8,6 +8,7 @@ use course::scenario_file::{FILE_BYTES_MAX, with_line};
 use decode::Encoding;
 use engine::{InputError, Simulation};
 
+use crate::formats::is_valid_scenario;
 use crate::{Pasted, Reading, Report, sections, terraform};
 
 /// The source in the report of a scenario file.
@@ -45,10 +46,6 @@ pub fn is_scenario(text: &str) -> bool {
     let is_foreign =
         |line: &str| sections::heading(line).is_some() || terraform::opens_block(line) || line.contains("strimzi.io/");
     if text.lines().any(is_foreign) { is_valid_scenario(text) } else { course::scenario_file::is_scenario(text) }
-}
-
-pub(crate) fn is_valid_scenario(text: &str) -> bool {
-    course::scenario_file::is_scenario(text) && course::read_scenario(text).is_ok()
 }
 
 fn without_heading(text: &str) -> &str {

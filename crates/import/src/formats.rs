@@ -73,6 +73,10 @@ pub(crate) async fn read(
     Ok(refusals)
 }
 
+pub(crate) fn is_valid_scenario(text: &str) -> bool {
+    course::scenario_file::is_scenario(text) && course::read_scenario(text).is_ok()
+}
+
 fn in_file(mut error: InputError, section: &Section) -> InputError {
     error.message = section.about(&error.message);
     error
@@ -87,7 +91,7 @@ async fn parse<'a>(
     draft: &mut Draft,
 ) -> Result<Parsed<'a>, InputError> {
     let (mut about_lines, offset) = (Report::default(), section.lines.start);
-    if !section.name.is_empty() && crate::file::is_valid_scenario(&lines.join("\n")) {
+    if !section.name.is_empty() && is_valid_scenario(&lines.join("\n")) {
         return Err(unreadable("A scenario is a whole setup.".to_string()).hint("Use it without other files."));
     }
     let mut trees = match yaml::take(lines).await {

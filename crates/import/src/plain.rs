@@ -33,9 +33,18 @@ pub(crate) async fn read(settings: Vec<Setting>, section: &Section, draft: &mut 
     let (nodes, fragments) = split_files(server).into_iter().partition(|node| node.id().is_some());
     brokers::add(fragments, brokers::SOURCE, draft).await;
     if !client.is_empty() {
-        clients::add(client, Application { role: section.role(), ..Application::default() }, draft);
+        clients::add(client, Application { role: named_role(section), ..Application::default() }, draft);
     }
     nodes
+}
+
+/// The client that a file is named after.
+fn named_role(section: &Section) -> Option<Role> {
+    match (section.is_called("producer"), section.is_called("consumer")) {
+        (true, false) => Some(Role::Producer),
+        (false, true) => Some(Role::Consumer),
+        _ => None,
+    }
 }
 
 /// Kafka's name for a setting, and the role that its prefix names.
@@ -61,13 +70,13 @@ pub(crate) fn translate(written: &str) -> (String, Option<Role>) {
 /// one decide for the whole file, unless it has the marks of both, or its name decides.
 fn split(configs: Vec<Config>, section: &Section) -> (Vec<Config>, Vec<Config>) {
     let has = |names: &[&str]| configs.iter().any(|config| names.contains(&config.name.as_str()));
-    let is_one_file = section.role().is_some() || section.is_called("server.");
+    let is_one_file = named_role(section).is_some() || section.is_called("server.");
     if !is_one_file && has(&names::BROKER_MARKS) && has(&["bootstrap.servers", "acks", "group.id"]) {
         return configs.into_iter().partition(Config::is_client_only);
     }
     let client_count = configs.iter().filter(|config| config.is_client_only()).count();
     let broker_count = configs.iter().filter(|config| config.is_broker_only()).count();
-    let is_client = match section.role() {
+    let is_client = match named_role(section) {
         Some(_) => !has(&ID_NAMES),
         None if broker_count > 0 && (section.is_called("server.") || section.is_called("broker")) => false,
         None => {

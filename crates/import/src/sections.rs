@@ -3,7 +3,6 @@
 use std::ops::Range;
 
 use crate::lines::is_name_letter;
-use crate::names::Role;
 
 const EXTENSIONS: [&str; 7] = [".properties", ".yml", ".yaml", ".json", ".tf", ".tfvars", ".env"];
 const NAME_BYTES_MAX: usize = 1_024;
@@ -24,15 +23,6 @@ impl Section {
 
     pub fn is_called(&self, word: &str) -> bool {
         self.split_name().1.to_lowercase().contains(word)
-    }
-
-    /// The client that the file is named after.
-    pub fn role(&self) -> Option<Role> {
-        match (self.is_called("producer"), self.is_called("consumer")) {
-            (true, false) => Some(Role::Producer),
-            (false, true) => Some(Role::Consumer),
-            _ => None,
-        }
     }
 
     /// The `prod` of `application-prod.yml`.
