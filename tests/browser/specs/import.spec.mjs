@@ -36,5 +36,5 @@ test("files that are opened together or added later combine into one setup", asy
   await expect(dialog.getByRole("status")).toContainText("1 producer, 2 consumers, 3 topics");
   await expect(dialog.getByRole("row", { name: /^9 failure-strategy.* quarkus-application\.properties$/ })).toBeVisible();
   await dialog.getByRole("button", { name: "Build this cluster" }).click();
-  await expect(page.locator("article.play .play-stage")).toContainText("parcel_scans");
+  await expect(page.locator(".play-stage")).toContainText("scans-2");
 });
