@@ -55,15 +55,22 @@ final class Cluster {
         Map.entry("replica.lag.time.max.ms", "120000"));
 
     final Admin admin;
+    /** Null if the nodes connect directly. */
+    final Network network;
     private final Path folder;
     /** The controller's port, then each broker's. */
     private final int[] ports = freePorts();
+    private final int[] advertisedPorts = ports.clone();
     private final Map<String, String> configs;
     /** Only the brokers that are running, by id. */
     private final Map<Integer, KafkaRaftServer> servers = new HashMap<>();
     private final Map<Integer, BrokerServer> brokers = new HashMap<>();
 
-    Cluster(Path folder, Map<String, String> configs) throws Exception {
+    Cluster(Path folder, Map<String, String> configs, Network network) throws Exception {
+        this.network = network;
+        for (int node = 0; network != null && node <= BROKERS; node++) {
+            advertisedPorts[node] = network.relay(HOST, ports[node], node == 0);
+        }
         this.folder = folder;
         this.configs = configs;
         String clusterId = Uuid.randomUuid().toString();
@@ -108,11 +115,16 @@ final class Cluster {
         properties.putAll(configs);
         properties.put("node.id", String.valueOf(id));
         properties.put("process.roles", id == 1 ? "broker,controller" : "broker");
-        properties.put("listeners", "PLAINTEXT://" + address(id) + (id == 1 ? ",CONTROLLER://" + address(0) : ""));
+        properties.put("listeners", listeners(id, ports));
+        properties.put("advertised.listeners", listeners(id, advertisedPorts));
         properties.put("controller.listener.names", "CONTROLLER");
         properties.put("controller.quorum.voters", "1@" + address(0));
         properties.put("log.dirs", logDir(id));
         return properties;
+    }
+
+    private static String listeners(int id, int[] ports) {
+        return "PLAINTEXT://" + HOST + ":" + ports[id] + (id == 1 ? ",CONTROLLER://" + HOST + ":" + ports[0] : "");
     }
 
     private static int[] freePorts() throws Exception {
@@ -128,7 +140,7 @@ final class Cluster {
     }
 
     String address(int broker) {
-        return HOST + ":" + ports[broker];
+        return HOST + ":" + advertisedPorts[broker];
     }
 
     String logDir(int broker) {
@@ -156,6 +168,10 @@ final class Cluster {
     void settle() throws Exception {
         // The pause also gives each step's records a timestamp of their own.
         Thread.sleep(2);
+        if (network != null && !network.cutOff.isEmpty()) {
+            // A broker that is cut off never catches up, so steps say what they wait for.
+            return;
+        }
         await("the cluster has settled", () -> hasMetadata() && hasNoEndingTransaction() && isReplicated() && hasMetadata());
     }
 

@@ -59,6 +59,9 @@ final class Producers implements AutoCloseable {
 
     private void create(JsonNode step) throws Exception {
         Map<String, Object> configs = new HashMap<>(Map.of("bootstrap.servers", cluster.address(1), "linger.ms", "0"));
+        if (cluster.network != null) {
+            configs.put("client.id", step.get("p").asText());
+        }
         configs.putAll(Recorder.strings(step.path("producer_configs")));
         if (step.has("transactional.id")) {
             configs.put("transactional.id", step.get("transactional.id").asText());

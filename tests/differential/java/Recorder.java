@@ -17,7 +17,7 @@ import org.apache.kafka.common.utils.Exit;
 public final class Recorder {
     static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The only argument is a JSON object of broker configs. */
+    /** The arguments are a JSON object of broker configs, and whether steps may have network faults. */
     public static void main(String[] args) throws Exception {
         PrintStream responses = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         Path folder = Files.createTempDirectory("logarium-kafka-");
@@ -27,7 +27,8 @@ public final class Recorder {
         Exit.setHaltProcedure((status, message) -> System.exit(status));
         BlockingQueue<String> requests = readUntilParentExits();
         try {
-            Cluster cluster = new Cluster(folder, strings(JSON.readTree(args[0])));
+            Network network = Boolean.parseBoolean(args[1]) ? new Network() : null;
+            Cluster cluster = new Cluster(folder, strings(JSON.readTree(args[0])), network);
             Tools tools = new Tools(cluster, folder);
             while (true) {
                 ObjectNode recording = (ObjectNode) JSON.readTree(requests.take());
@@ -58,8 +59,24 @@ public final class Recorder {
             for (JsonNode step : recording.get("steps")) {
                 Object saw = switch (step.get("do").asText()) {
                     case "cli" -> tools.run(step, names);
-                    // Every step is followed by a wait until the cluster has settled.
-                    case "await_reassignment_done", "sleep_ms" -> Map.of();
+                    // Every step is followed by a wait until the cluster has settled. Only faults need real sleeps.
+                    case "await_reassignment_done" -> Map.of();
+                    case "sleep_ms" -> {
+                        Thread.sleep(cluster.network == null ? 0 : step.get("ms").asLong());
+                        yield Map.of();
+                    }
+                    case "cut_from_controller" -> {
+                        cluster.network.cutOff.add(step.get("broker").asText());
+                        yield Map.of();
+                    }
+                    case "reconnect_to_controller" -> {
+                        cluster.network.cutOff.remove(step.get("broker").asText());
+                        yield Map.of();
+                    }
+                    case "drop_response" -> {
+                        cluster.network.losingResponse.add(step.get("p").asText());
+                        yield Map.of();
+                    }
                     case "start_broker" -> {
                         cluster.start(step.get("broker").asInt());
                         yield Map.of();

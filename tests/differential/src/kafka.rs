@@ -30,6 +30,15 @@ pub struct Kafka {
 impl Kafka {
     /// Keeps the jars, the classes and the recorder's log in `folder`.
     pub fn start(folder: &Path) -> Result<Kafka> {
+        Kafka::launch(folder, &configs(), false)
+    }
+
+    /// Runs a case on a cluster of its own, which has the case's configs and allows network faults.
+    pub fn record_case(folder: &Path, case: &Value) -> Result<Value> {
+        Kafka::launch(folder, &case["configs"], true)?.request(case)
+    }
+
+    fn launch(folder: &Path, configs: &Value, has_faults: bool) -> Result<Kafka> {
         let (jars, classes) = (folder.join("jars"), folder.join("classes"));
         let mut maven = Command::new("mvn");
         maven.args(["--quiet", "--batch-mode", "dependency:copy-dependencies", "--file"]);
@@ -40,7 +49,7 @@ impl Kafka {
         run(javac.arg(&class_path).arg("-d").arg(&classes).arg(Path::new(JAVA_SOURCES).join("Recorder.java")))?;
         let mut java = Command::new("java");
         java.args(JVM_OPTIONS).arg(format!("-Djava.io.tmpdir={}", std::env::temp_dir().display()));
-        java.arg("-cp").arg(&class_path).args(["Recorder", &configs().to_string()]);
+        java.arg("-cp").arg(&class_path).args(["Recorder", &configs.to_string(), &has_faults.to_string()]);
         java.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(std::fs::File::create(folder.join("recorder.log"))?);
         let mut recorder = java.spawn().context("cannot start java; install a JDK 17 or newer")?;
         let responses = BufReader::new(recorder.stdout.take().context("the recorder has no output")?);
@@ -59,6 +68,11 @@ impl Kafka {
             "configs": configs(),
             "steps": steps,
         });
+        self.request(&request)
+    }
+
+    fn request(&mut self, request: &Value) -> Result<Value> {
+        let id = &request["id"];
         let stopped = || format!("the recorder stopped during {id}; see target/differential/recorder.log");
         writeln!(self.recorder.stdin.as_mut().with_context(stopped)?, "{request}").with_context(stopped)?;
         let mut line = String::new();

@@ -15,15 +15,17 @@ use serde_json::Value;
 use kafka::Kafka;
 use shrink::Difference;
 
-const USAGE: &str = "usage: cargo xtask differential [--sequences N] [--seed N] [--no-shrink]
+const USAGE: &str = "usage: cargo xtask differential [--sequences N] [--seed N] [--no-shrink] [--record FILE]
   --sequences N  how many sequences to run (default 100)
   --seed N       the seed of the first sequence; the others count up from it (default: from the clock)
-  --no-shrink    report differences without shrinking them";
+  --no-shrink    report differences without shrinking them
+  --record FILE  run the steps in FILE instead, and write what Kafka did into it";
 
 struct Options {
     sequences: u64,
     seed: u64,
     shrinks: bool,
+    record: Option<PathBuf>,
 }
 
 fn main() -> Result<ExitCode> {
@@ -37,6 +39,9 @@ fn main() -> Result<ExitCode> {
     let folder = root.join("target/differential");
     for name in ["recordings", "shrunk"] {
         std::fs::create_dir_all(folder.join(name)).with_context(|| format!("cannot create {}", folder.display()))?;
+    }
+    if let Some(path) = options.record {
+        return record_file(path, &folder);
     }
     let last = options.seed.checked_add(options.sequences - 1).context("--seed is too large")?;
     println!("starting Kafka {} for the seeds {} to {last}", engine::version::KAFKA, options.seed);
@@ -63,10 +68,22 @@ fn main() -> Result<ExitCode> {
     Ok(if differed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
+fn record_file(path: PathBuf, folder: &Path) -> Result<ExitCode> {
+    let text = std::fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
+    let case = serde_json::from_str(&text).with_context(|| format!("{} is not JSON", path.display()))?;
+    let Some(difference) = replay(&Kafka::record_case(folder, &case)?, path)? else {
+        println!("The simulator agrees with the recording.");
+        return Ok(ExitCode::SUCCESS);
+    };
+    let place = difference.step.map_or_else(String::new, |step| format!("step {step} "));
+    println!("The simulator differs: {place}{}", difference.text);
+    Ok(ExitCode::FAILURE)
+}
+
 fn options(arguments: &[String]) -> Result<Options> {
     // Runs that start a second apart share no seeds unless they have over 1,000 sequences.
     let seed = SystemTime::now().duration_since(UNIX_EPOCH)?.as_secs() * 1_000;
-    let mut options = Options { sequences: 100, seed, shrinks: true };
+    let mut options = Options { sequences: 100, seed, shrinks: true, record: None };
     let mut rest = arguments.iter();
     while let Some(option) = rest.next() {
         let mut number = || {
@@ -76,6 +93,7 @@ fn options(arguments: &[String]) -> Result<Options> {
         match option.as_str() {
             "--sequences" => options.sequences = number()?,
             "--seed" => options.seed = number()?,
+            "--record" => options.record = Some(rest.next().context("--record needs a file")?.into()),
             "--no-shrink" => options.shrinks = false,
             _ => bail!("unknown option {option}\n{USAGE}"),
         }

@@ -1,4 +1,4 @@
-//! Broker faults and delays.
+//! Broker and network faults, and delays.
 //!
 //! Waiting for a state is in `await_state.rs`.
 
@@ -7,7 +7,7 @@ use engine::{Command, Duration};
 use serde_json::Value;
 
 use super::races::Race;
-use super::replay::{Replay, number};
+use super::replay::{Replay, number, text};
 
 /// The time after a follower is paused in which its pending fetch is answered (`replica.fetch.wait.max.ms` is 500).
 /// Simplified: tuned to the recordings, which do not state how long a step took.
@@ -54,6 +54,17 @@ impl Replay {
                 })
             }
         }
+    }
+
+    pub fn network_fault(&mut self, verb: &str, step: &Value) -> Result<(), String> {
+        let from = || number::<u32>(step, "broker").map(|id| format!("broker-{id}"));
+        let to = "controller".to_owned();
+        let command = match verb {
+            "cut_from_controller" => Command::CutLink { from: from()?, to },
+            "reconnect_to_controller" => Command::HealLink { from: from()?, to },
+            _ => engine::drop_response(text(step, "p")?),
+        };
+        self.act(command).map(drop)
     }
 
     /// Whether a broker is a follower for a topic that an application writes to.

@@ -152,6 +152,7 @@ impl Replay {
                 self.show_disk(verb, step)
             }
             "pause_broker" | "resume_broker" | "kill_broker" | "stop_broker" | "start_broker" => self.fault(verb, step),
+            "cut_from_controller" | "reconnect_to_controller" | "drop_response" => self.network_fault(verb, step),
             "sleep_ms" => self.sleep(step),
             "await" | "await_isr" => self.await_condition(verb, step),
             "await_brokers" => self.await_brokers(step),
