@@ -15,7 +15,7 @@ use crate::trial::{Status, Trial};
 use crate::{configs, describe, scale};
 
 /// The work after which the run of the scenario as given is cut short.
-const GIVEN_WORK_MAX: u64 = 200_000;
+const GIVEN_WORK_MAX: u64 = 150_000;
 /// After this many plans in a row without a new schedule, a setup has none left.
 const MISSES_MAX: u32 = 500;
 /// How many runs of one kind are shrunk although they are no shorter than its finding.
@@ -131,7 +131,9 @@ impl Explorer {
         }
     }
 
-    fn add_subject(&mut self, start: Trial) {
+    fn add_subject(&mut self, mut start: Trial) {
+        // What clients do once, when they start, is no cost of a config.
+        start.run.traffic = Traffic::default();
         let random = Stream::new(self.seed, "faults", &self.subjects.len().to_string());
         let plans = Plans::new(&start.scenario, start.timing, random);
         configs::add(&start.scenario, &start.run.simulation, &mut self.results.configs);

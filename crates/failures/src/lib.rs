@@ -13,6 +13,7 @@ mod flows;
 mod plans;
 mod remedy;
 mod report;
+mod rest;
 mod run;
 mod scale;
 mod search;

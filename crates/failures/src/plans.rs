@@ -67,18 +67,19 @@ impl Plans {
         let third = if self.cues.contains(&Committing) { Coordinator(number) } else { Leader };
         let role = pick(random, &[Leader, Leader, Follower(number), Follower(number), third]);
         let some_time = Duration::from_millis(500 * (1 + random.below(16)));
-        let lasts = pick(random, &[BRIEF, some_time, fencing, fencing, outage, lag, expiry]);
+        let long = pick(random, &[lag, expiry]);
+        let lasts = pick(random, &[BRIEF, some_time, some_time, fencing, fencing, fencing, outage, long]);
         let wait = pick(random, &[NONE, some_time, some_time, if is_first { some_time } else { fencing }]);
         let broker_cue = pick(random, &[Some(client_cue), Some(client_cue), Some(Failover), None]);
         let broker_cue = if is_first { Some(client_cue) } else { broker_cue };
-        let message_cue = if matches!(client_cue, Committing | Committed) { client_cue } else { Sent };
+
         let (cue, action, lasts) = match random.below(13) {
             0 if self.has_racks => (broker_cue, LoseRack(role), lasts),
             0..=2 => (broker_cue, Kill(role), lasts),
             3 | 4 => (broker_cue, Stop(role), lasts),
             5..=7 => (broker_cue, pick(random, &[Isolate(role), CutFromPeers(role), CutFromController(role)]), lasts),
-            8 => pick(random, &[(Some(Sent), Disconnect, NONE), (Some(Sent), DropResponse, NONE)]),
-            9 => (Some(message_cue), DropMessage, NONE),
+            8 | 9 if matches!(client_cue, Committing | Committed) => (Some(client_cue), DropMessage, NONE),
+            8 | 9 => (Some(Sent), pick(random, &[Disconnect, DropResponse]), NONE),
             _ => (Some(client_cue), pick(random, &[Crash, Freeze]), lasts),
         };
         Aim { wait, cue, action, lasts }
@@ -113,6 +114,8 @@ fn weak_points(Timing { fencing, lag, outage, expiry, .. }: Timing) -> Vec<Vec<A
         on(Polled, Freeze, expiry),
         on(Committing, Crash, BRIEF),
         on(Committing, DropMessage, NONE),
+        // This stands for any failure of one request among several in flight. TCP would not let the later ones pass a
+        // lost one, so it is never combined with other faults.
         on(Sent, DropMessage, NONE),
     ];
     let mut plans = Vec::from_iter(singles.map(|aim| vec![aim]));

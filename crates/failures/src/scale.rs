@@ -3,7 +3,7 @@
 use engine::application::COMMIT;
 use engine::pipeline::OUTPUT_TOPIC;
 use engine::scenario::{BrokerSpec, Brokers, ConsumerSpec, ProducerSpec, ShareConsumerSpec, TopicSpec, Workload};
-use engine::topic_names::INTERNAL_TOPICS;
+use engine::topic_names::{CONSUMER_OFFSETS, INTERNAL_TOPICS};
 use engine::{Duration, Scenario};
 
 use crate::flows::{Flow, flows, spread};
@@ -14,10 +14,12 @@ use crate::timing::{SEND_INTERVAL, Timing};
 const FLOWS_MAX: usize = 24;
 const BROKERS_MAX: usize = 6;
 /// One for each partition that is kept.
-const KEYS: [&str; 3] = ["alice", "bob", "carol"];
+const KEYS: [&str; 2] = ["alice", "bob"];
 /// Faults happen between instants, so messages and processing must take time.
 const DELAY: Duration = Duration::from_millis(2);
 const PROCESSING: Duration = Duration::from_millis(100);
+/// The Java consumer also commits while it is idle. More often than this, that is most of the work of a run.
+const COMMIT_INTERVAL_MIN_MS: u64 = 1_000;
 
 /// The scenarios to search, and the assumptions behind them. In each, the first producer has the only workload.
 pub fn scale(scenario: &Scenario) -> (Vec<Scenario>, Vec<String>) {
@@ -68,9 +70,10 @@ impl Scaler<'_> {
             scenario.network.delay = DELAY;
             self.assume(format!("A message takes {} to cross the network.", units::duration(DELAY.0)));
         }
+        self.add_brokers(&mut scenario, flow);
         for name in [&flow.workload.topic].into_iter().chain(flow.members().filter_map(Member::output)) {
             if !scenario.topics.iter().any(|topic| topic.name == *name) {
-                scenario.topics.push(self.topic(name));
+                scenario.topics.push(self.topic(name, brokers(&scenario).len() as u32));
             }
         }
         scenario.producers.push(flow.producer.clone().unwrap_or_else(|| self.producer(&flow.workload.topic)));
@@ -98,13 +101,12 @@ impl Scaler<'_> {
         scenario
     }
 
-    fn topic(&mut self, name: &str) -> TopicSpec {
+    fn topic(&mut self, name: &str, brokers: u32) -> TopicSpec {
         let given = self.setup.topic(name);
         let mut topic = given.cloned().unwrap_or_else(|| TopicSpec { name: name.to_owned(), ..TopicSpec::default() });
         // Pasted client configs say nothing about replicas, and their producers send nothing.
         let is_unused = self.setup.writes.iter().all(|(_, workload)| workload.count == Some(0));
         if topic.replication_factor.is_none() && topic.assignment.is_none() && (given.is_none() || is_unused) {
-            let brokers = brokers(&self.setup.base).len() as u32;
             let factor = self.setup.number("default.replication.factor").unwrap_or(3).clamp(1, brokers);
             self.assume(format!("The topic {name} has a replication factor of {factor}."));
             topic.replication_factor = Some(factor);
@@ -143,10 +145,13 @@ impl Scaler<'_> {
     }
 
     fn consumer(&mut self, given: &ConsumerSpec, topic: &str) -> ConsumerSpec {
-        let mut spec = ConsumerSpec { pattern: None, re2j: None, start: None, only: Vec::new(), ..given.clone() };
+        let mut spec =
+            ConsumerSpec { pattern: None, re2j: None, start: None, behind: None, only: Vec::new(), ..given.clone() };
         let (topics, has_group) = (vec![topic.to_owned()], given.configs.contains_key("group.id"));
         (spec.subscribe, spec.assign) =
             if given.assign.is_empty() && has_group { (topics, Vec::new()) } else { (Vec::new(), topics) };
+        // Members are told apart by their client ids, which then are their names.
+        spec.configs.remove("client.id");
         spec.processing = Some(self.processing(given.processing));
         let is = |name: &str, value: &str| given.configs.get(name).is_some_and(|it| it.eq_ignore_ascii_case(value));
         let is_manual = is("enable.auto.commit", "false") || is("enable.auto.offset.store", "false");
@@ -155,6 +160,13 @@ impl Scaler<'_> {
             spec.configs.remove("enable.auto.offset.store");
             spec.configs.insert("enable.auto.commit".to_owned(), "false".to_owned());
             spec.configs.insert(COMMIT.to_owned(), "after".to_owned());
+        }
+        if let Some(interval) = spec.configs.get_mut("auto.commit.interval.ms")
+            && interval.trim().parse().is_ok_and(|millis: u64| millis < COMMIT_INTERVAL_MIN_MS)
+            && given.client.as_deref().is_none_or(|client| client == "java")
+        {
+            *interval = COMMIT_INTERVAL_MIN_MS.to_string();
+            self.assume(format!("Commits slow down with the workload: auto.commit.interval.ms={interval}."));
         }
         if is("auto.offset.reset", "none") || is("auto.offset.reset", "error") {
             self.assume("A consumer without a reset policy uses auto.offset.reset=earliest, because its group is new.");
@@ -166,6 +178,26 @@ impl Scaler<'_> {
     fn share_consumer(&mut self, given: &ShareConsumerSpec, topic: &str) -> ShareConsumerSpec {
         let (subscribe, processing) = (vec![topic.to_owned()], Some(self.processing(given.processing)));
         ShareConsumerSpec { subscribe, processing, is_manual: false, start: None, only: Vec::new(), ..given.clone() }
+    }
+
+    /// One `server.properties` often stands for a whole cluster.
+    fn add_brokers(&mut self, scenario: &mut Scenario, flow: &Flow) {
+        let mut all = brokers(scenario);
+        let for_groups = flow.stages.first().map(|_| engine::brokers_needed(CONSUMER_OFFSETS, &scenario.cluster));
+        let needed =
+            BROKERS_MAX.min(for_groups.max(self.setup.number("default.replication.factor")).unwrap_or(1) as usize);
+        if all.len() < needed {
+            self.assume(format!(
+                "The cluster has {needed} brokers instead of {}, as its replication factors require.",
+                all.len()
+            ));
+            let ids = (1..).filter(|id| all.iter().all(|broker| broker.id != *id)).take(needed - all.len());
+            let added: Vec<BrokerSpec> = ids
+                .map(|id| BrokerSpec { id, rack: all[0].rack.as_ref().map(|_| format!("rack-{id}")), ..all[0].clone() })
+                .collect();
+            all.extend(added);
+            scenario.cluster.brokers = Brokers::List(all);
+        }
     }
 
     /// Keeps the brokers that an assignment names, and then takes from each rack in turn.

@@ -7,8 +7,8 @@ use engine::{Command, Duration, Scenario};
 
 use crate::setup::Configs;
 
-/// Each of three partitions then gets records often enough for the audit to see failing sends as one outage.
-pub const SEND_INTERVAL: Duration = Duration::from_millis(1_500);
+/// Each of two partitions then gets records often enough for the audit to see failing sends as one outage.
+pub const SEND_INTERVAL: Duration = Duration::from_millis(2_500);
 /// A longer timeout is not waited for.
 const TIMEOUT_MAX_MS: u64 = 1_800_000;
 /// Added to a timeout, for what its expiry starts.
@@ -22,6 +22,8 @@ pub struct Timing {
     pub patience: Duration,
     /// Long enough for a silent broker to be fenced.
     pub fencing: Duration,
+    /// Long enough for a request to time out.
+    pub request: Duration,
     /// Long enough for a follower that does not fetch to leave the ISR.
     pub lag: Duration,
     /// Long enough for a failover and then an outage.
@@ -48,8 +50,9 @@ impl Timing {
         let processing = scenario.consumers.iter().map(|spec| spec.processing).chain(shares).max();
         let work = processing.flatten().map_or(0, Duration::millis).min(60_000);
         let linger = longest(&["linger.ms", "queue.buffering.max.ms"], 0);
-        let mut warm_up = 2_500 + linger + 20 * scenario.network.delay.millis().min(10_000);
-        let mut expiry = longest(&["request.timeout.ms", "socket.timeout.ms"], 60_000).max(fencing).max(lag);
+        let mut warm_up = 4_000 + linger + 20 * scenario.network.delay.millis().min(10_000);
+        let request = longest(&["request.timeout.ms", "socket.timeout.ms"], 30_000);
+        let mut expiry = request.max(fencing).max(lag);
         if processing.is_some() {
             warm_up += longest(&["group.initial.rebalance.delay.ms"], 3_000) + MARGIN_MS + 3 * work;
             warm_up += longest(&["auto.commit.interval.ms"], 5_000);
@@ -64,6 +67,7 @@ impl Timing {
             warm_up: Duration::from_millis(warm_up),
             patience: beyond(work + linger),
             fencing: beyond(fencing),
+            request: beyond(request),
             lag: beyond(lag),
             outage: beyond(fencing + OUTAGE_MIN.millis()),
             expiry: beyond(expiry),

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use engine::event::{Name, TopicPartition};
-use engine::snapshot::ClientProcess;
+
 use engine::{Command, Duration, Scenario, Snapshot, Time};
 
 use crate::aim::Aim;
@@ -12,11 +12,12 @@ use crate::cue::{Sighting, sight};
 use crate::fault::TimedFault;
 use crate::plans::Plan;
 use crate::report::Kind;
+use crate::rest::is_at_rest;
 use crate::run::Run;
 use crate::timing::Timing;
 
-/// The work of one slice, which takes about a millisecond.
-const SLICE_WORK: u64 = 4_000;
+/// The work of one slice, which takes a few milliseconds.
+const SLICE_WORK: u64 = 2_000;
 
 /// A fault that has happened, with the state just before it and the cues of its instant.
 #[derive(Clone)]
@@ -42,8 +43,8 @@ enum Next {
     /// The cue has come, or will no longer be waited for.
     Strike(Aim, Option<Sighting>),
     Inject(TimedFault),
-    /// The run goes on if a producer still has records.
-    Drain,
+    /// The run goes on until it is at rest, or at most until this time.
+    Drain(Time),
     End,
 }
 
@@ -105,7 +106,7 @@ impl Trial {
     }
 
     pub fn has_all_faults(&self) -> bool {
-        matches!(self.next, Next::Drain | Next::End)
+        matches!(self.next, Next::Drain(_) | Next::End)
     }
 
     pub fn shows(&self, kind: Kind) -> bool {
@@ -176,13 +177,10 @@ impl Trial {
                 }
             }
             Next::Inject(fault) => self.inject(fault, self.run.simulation.snapshot(0)),
-            Next::Drain => {
-                let producers = self.run.simulation.snapshot(0).producers;
-                if producers.iter().any(|it| it.process == ClientProcess::Running && !it.batches.is_empty()) {
-                    self.deadline = now + self.timing.delivery;
-                }
+            Next::Drain(limit) if now < limit && !is_at_rest(&self.run.simulation.snapshot(0)) => {
+                (self.deadline, self.next) = (now + self.timing.fencing, Next::Drain(limit));
             }
-            Next::End => return Status::Finished,
+            Next::Drain(_) | Next::End => return Status::Finished,
         }
         Status::Running
     }
@@ -201,8 +199,13 @@ impl Trial {
         } else if let Some(fault) = self.faults.pop_front() {
             (fault.at, Next::Inject(fault))
         } else {
-            let healed = self.injections.iter().map(|injection| injection.fault.until).fold(now, Time::max);
-            (self.earliest_end.max(healed + self.timing.expiry), Next::Drain)
+            // Sessions and transactions time out from the fault. A cut link loses requests until it heals.
+            let Timing { expiry, request, fencing, delivery, .. } = self.timing;
+            let recovered = |it: &Injection| {
+                it.fault.until + if it.fault.stalls_requests() { request.max(fencing) } else { fencing }
+            };
+            let end = self.injections.iter().map(recovered).fold(self.earliest_end.max(now + expiry), Time::max);
+            (end, Next::Drain(end + expiry.max(delivery)))
         };
     }
 }
