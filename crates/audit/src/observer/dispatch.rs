@@ -112,7 +112,7 @@ impl Audit {
             }
             TransactionEvent::TransactionStateLogged { .. } => self.has_transactions = true,
             TransactionEvent::ClientStateChanged { producer, state: ClientState::CommittingTransaction, .. } => {
-                self.committing(producer);
+                self.committing(producer, evidence);
             }
             TransactionEvent::TransactionStateChanged { producer_id, state, .. } => {
                 // A coordinator that takes over a prepared transaction only reports its completion.

@@ -130,8 +130,14 @@ impl Audit {
     }
 
     /// A producer has called `commitTransaction`, so the next decision about its id is about this transaction.
-    pub(super) fn committing(&mut self, producer: &Name) {
+    pub(super) fn committing(&mut self, producer: &Name, evidence: Evidence) {
         let (stage, id) = (Stage::InTransaction { producer: Rc::clone(producer) }, self.producer_id(producer));
+        // An earlier commit that still has no decision was called after the coordinator had aborted its transaction.
+        let earlier = id.map(|producer_id| Stage::Committing { producer_id });
+        let is_stale = |work: &Work| work.consumer.is_none() && Some(&work.stage) == earlier.as_ref();
+        if let Some(place) = self.works.iter().position(is_stale) {
+            self.drop_work(place, evidence);
+        }
         if let (Some(work), Some(producer_id)) = (self.works.iter_mut().find(|work| work.stage == stage), id) {
             work.stage = Stage::Committing { producer_id };
         }

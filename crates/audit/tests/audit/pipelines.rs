@@ -50,6 +50,17 @@ fn a_transactional_application_does_no_harm_whenever_it_crashes() {
 }
 
 #[test]
+fn a_commit_after_the_transaction_has_timed_out_processes_nothing() {
+    let timing = "'app.producer.transaction.timeout.ms' = '5000', 'app.producer.linger.ms' = '1000'";
+    let mut run =
+        start(&member("client = 'java'", &format!("{OUTPUT}, 'app.transactional.id.prefix' = 'x', {timing}")));
+    for _ in 0..20 {
+        let mut frozen = run.wait(30).clone();
+        frozen.act("freeze", "client = 'A'").wait(20_000).act("thaw", "client = 'A'").wait(20_000).expect("");
+    }
+}
+
+#[test]
 fn copies_are_duplicates_only_within_one_group() {
     let member = member("copy_to = { producer = 'p', topic = 'out' }", "'client.id' = 'copier'");
     let mut run = start(&member);
