@@ -148,7 +148,12 @@ fn a_variation_of_the_current_setup_reaches_a_client_that_a_command_started() {
     let commands = r#"[{"do":"producer","name":"p","configs":{"acks":"1"}},{"do":"kill_broker","broker":2}]"#;
     page.bench.perform(&mut page.player, &picture::Action::Run(commands.to_owned())).expect("they are accepted");
     let setup = |page: &Page| playground::current_setup(page.player.timeline(0));
-    let safer = |setup: &engine::Scenario| course::Settings::switch_scenario(setup, "producer.acks", "all");
+    let safer = |setup: &engine::Scenario| {
+        let mut varied = setup.clone();
+        let engine::Command::Producer(spec) = &mut varied.script[0].command else { panic!("the producer is missing") };
+        spec.configs.insert("acks".to_owned(), "all".to_owned());
+        Ok(varied)
+    };
     let before = setup(&page);
     assert_eq!(before.script.len(), 1, "a fault is not part of the setup");
 

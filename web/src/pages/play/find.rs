@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use engine::InputError;
+use engine::{InputError, Time};
 use failures::{Fault, Finding};
 use finder::{PanelProps, Variation};
 use gloo_timers::callback::Timeout;
@@ -20,6 +20,11 @@ use crate::ui::figure::observe::use_width;
 use crate::ui::icons::Icon;
 use crate::ui::session::{Rate, use_selector, use_session};
 
+/// How much of a run plays before its first fault.
+const LEAD_IN_US: u64 = 2_000_000;
+/// A longer replay mostly waits for a timeout, and plays at twice the speed.
+const SLOW_US_MAX: u64 = 20_000_000;
+
 /// A finding that is shown in place of the user's run.
 #[derive(Clone, PartialEq, Properties)]
 pub struct Watched {
@@ -30,10 +35,11 @@ pub struct Watched {
 }
 
 impl Watched {
-    /// Plays from the start until the harm is done.
+    /// Plays from just before the first fault until the harm is done.
     fn play(Finding { faults, replay, .. }: Finding) -> Result<Watched, InputError> {
         let playground = Playground::unsaved();
         let (view, focus, commands) = (View::from_id(&replay.view), replay.focus, replay.commands);
+        let start = Time(faults.first().map_or(0, |fault| fault.time.0.saturating_sub(LEAD_IN_US)));
         let opened = playground.update(|bench, player| {
             bench.open(player, Opening { view, focus, commands, ..Opening::new(replay.scenario) })?;
             bench.advance(player, &mut || true)?;
@@ -44,6 +50,8 @@ impl Watched {
                 selection: replay.selection,
                 ..player.subject().clone()
             });
+            player.seek(start);
+            player.transport.set_speed(if replay.moment.time.0 > start.0 + SLOW_US_MAX { 2_000 } else { 1_000 });
             player.play_until(replay.moment.time);
             Ok::<_, InputError>(())
         });
