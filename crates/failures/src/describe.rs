@@ -98,7 +98,8 @@ fn example(kind: Kind, found: &audit::Finding) -> String {
             format!("At {time}, a record that {producer} has reported as sent fails to reach the log of {partition}.")
         }
         Kind::Lost => format!(
-            "The record at {place} is acknowledged to {producer}. At {time} it is lost, because the new leader does not have it."
+            "The record at {place} is acknowledged to {producer}. At {time} it is lost, because the new leader \
+             does not have it."
         ),
         Kind::Duplicated => format!("At {time}, {producer} writes a second copy of a record, at {place}."),
         Kind::Skipped => format!("At {time}, {group} moves past {place} without having processed it."),

@@ -38,6 +38,8 @@ enum Purpose {
         subject: usize,
         is_new: bool,
     },
+    /// A finding's one fault in a clearer form of its scenario, or, as a control, that form without the fault.
+    Clarify(Clarification),
     /// The schedule of `best` without the fault at `removed`.
     Shrink {
         subject: usize,
@@ -45,6 +47,15 @@ enum Purpose {
         best: Rc<Trial>,
         removed: usize,
     },
+}
+
+struct Clarification {
+    kind: Kind,
+    best: Rc<Trial>,
+    /// The forms still to try, the next one last.
+    forms: Vec<Scenario>,
+    /// During the control: the run with the fault.
+    harmful: Option<Rc<Trial>>,
 }
 
 #[derive(Default)]
@@ -123,6 +134,7 @@ impl Explorer {
                 self.shrink(subject, kind, Rc::new(trial), 0);
             }
             (Purpose::Shrink { subject, kind, best, removed }, _) => self.shrink(subject, kind, best, removed + 1),
+            (Purpose::Clarify(own), status) => self.judge_form(own, trial, status == Status::Finished),
             (_, Status::Impossible) => {}
             (Purpose::Given, _) => self.keep_all(&trial),
             (Purpose::WarmUp, _) => self.add_subject(trial),
@@ -172,11 +184,36 @@ impl Explorer {
     fn shrink(&mut self, subject: usize, kind: Kind, best: Rc<Trial>, removed: usize) {
         let mut schedule = best.schedule();
         if removed == schedule.len() {
-            return self.keep(kind, &best);
+            let forms = match &schedule[..] {
+                [fault] if kind != Kind::Unavailable => scale::clearer(&best.scenario, fault.at),
+                _ => Vec::new(),
+            };
+            return self.clarify(Clarification { kind, best, forms, harmful: None });
         }
         schedule.remove(removed);
         let trial = self.subjects[subject].start.with_schedule(schedule, best.run.now());
         self.queue.push_front((Purpose::Shrink { subject, kind, best, removed }, trial));
+    }
+
+    fn clarify(&mut self, mut own: Clarification) {
+        let (form, schedule) = match &own.harmful {
+            Some(harmful) => (Some(Rc::clone(&harmful.scenario)), Vec::new()),
+            None => (own.forms.pop().map(Rc::new), own.best.schedule()),
+        };
+        let Some((run, form)) = form.and_then(|form| Some((Run::new(&form).ok()?, form))) else {
+            return self.keep(own.kind, &own.best);
+        };
+        let trial = Trial::new(form, run, Time::ZERO).with_schedule(schedule, own.best.run.now());
+        self.queue.push_front((Purpose::Clarify(own), trial));
+    }
+
+    fn judge_form(&mut self, mut own: Clarification, trial: Trial, is_finished: bool) {
+        match (own.harmful.take(), is_finished && trial.shows(own.kind)) {
+            (Some(harmful), false) => return self.keep(own.kind, &harmful),
+            (None, true) => own.harmful = Some(Rc::new(trial)),
+            _ => {}
+        }
+        self.clarify(own);
     }
 
     fn shortest(&self, kind: Kind) -> usize {

@@ -41,7 +41,7 @@ pub fn candidates(kind: Kind, configs: &[String]) -> Vec<Vec<Change>> {
             vec![vec![COMMIT_AFTER], vec![EARLIEST], vec![CLEAN], vec![COMMIT_AFTER, EARLIEST, ACKS, CLEAN]]
         }
         Kind::Reprocessed => vec![vec![TRANSACTIONS], vec![COMMIT_BEFORE], vec![COMMIT_BEFORE, SMALL_POLLS, CLEAN]],
-        // Three faults can take down three replicas, so the only way to keep writing is to give up acknowledged records.
+        // Three faults can take down three replicas, so writes go on only if acknowledged records are given up.
         Kind::Unavailable => Vec::new(),
     };
     let mut candidates = Vec::new();

@@ -4,7 +4,7 @@ use engine::application::COMMIT;
 use engine::pipeline::OUTPUT_TOPIC;
 use engine::scenario::{BrokerSpec, Brokers, ConsumerSpec, ProducerSpec, ShareConsumerSpec, TopicSpec, Workload};
 use engine::topic_names::{CONSUMER_OFFSETS, INTERNAL_TOPICS};
-use engine::{Duration, Scenario};
+use engine::{Duration, Scenario, Time};
 
 use crate::flows::{Flow, flows, spread};
 use crate::setup::{Configs, Member, Setup};
@@ -15,6 +15,7 @@ const FLOWS_MAX: usize = 24;
 const BROKERS_MAX: usize = 6;
 /// One for each partition that is kept.
 const KEYS: [&str; 2] = ["alice", "bob"];
+const MORE_KEYS: [&str; 8] = ["carol", "dave", "erin", "fay", "gus", "hana", "ivan", "judy"];
 /// Faults happen between instants, so messages and processing must take time.
 const DELAY: Duration = Duration::from_millis(2);
 const PROCESSING: Duration = Duration::from_millis(100);
@@ -49,6 +50,23 @@ pub fn scale(scenario: &Scenario) -> (Vec<Scenario>, Vec<String>) {
     }
     let scenarios = flows.iter().take(FLOWS_MAX).map(|flow| scaler.scenario(flow)).collect();
     (scenarios, scaler.assumptions)
+}
+
+/// Forms of a small scenario in which a harmed record is easier to see, the best last. Its neighbors have other keys,
+/// and the workload ends soon after the fault, so that it does not scroll out of the picture.
+pub fn clearer(small: &Scenario, fault: Time) -> Vec<Scenario> {
+    let form = |has_more_keys: bool, is_short: bool| {
+        let mut scenario = small.clone();
+        let workload = scenario.producers[0].workload.as_mut()?;
+        if has_more_keys && !workload.keys.is_empty() {
+            workload.keys.extend(MORE_KEYS.map(String::from));
+        }
+        if is_short {
+            workload.count = workload.count.min(Some(fault.0 / SEND_INTERVAL.0 + 3));
+        }
+        Some(scenario)
+    };
+    [form(true, false), form(false, true), form(true, true)].into_iter().flatten().collect()
 }
 
 struct Scaler<'a> {

@@ -29,6 +29,7 @@ const LEARNERS: &[Entry] = &[
     ("terminal", "Terminal", "The shell around Kafka's tools."),
     ("tools", "Client tools", "The console clients, kcat and the perf tests."),
     ("pasting", "Pasting", "Build a cluster from tool output and configs."),
+    ("failures", "Finding failures", "Search a setup for the faults that harm its data."),
     ("labs", "Labs", "Try your own keys, groups and throughput."),
 ];
 const TEACHERS: &[Entry] = &[

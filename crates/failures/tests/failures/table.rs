@@ -30,6 +30,8 @@ fn auto_commit_reprocesses_records() {
 fn a_pipeline_duplicates_its_output_unless_it_has_transactions() {
     let report = expect(&setup("pipeline"), 10, "duplicated 1, reprocessed 1");
     assert_eq!(report.findings[0].replay.view, "pipeline");
+    let workload = report.findings[0].replay.scenario.producers[0].workload.as_ref().unwrap();
+    assert!(workload.count.unwrap() <= 12, "the duplicate stays in the picture");
     expect(&setup("pipeline-transactions"), 150, "unavailable 2");
 }
 
