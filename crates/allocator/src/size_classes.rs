@@ -13,8 +13,9 @@ const STEP: usize = 16;
 const TAIL: usize = 4;
 const CLASSES: usize = 64;
 const ALIGN: usize = 8;
-/// Blocks that one list keeps. More go back to the general allocator, which can merge them.
-const KEPT_MAX: u32 = 128;
+/// Bytes that one list keeps, which is enough for what a chunk of the trace frees at once. More go back to the general
+/// allocator, which can merge them.
+const KEPT_BYTES_MAX: usize = 256 << 10;
 
 /// An allocator for one thread.
 pub struct SizeClasses<A> {
@@ -72,7 +73,7 @@ unsafe impl<A: GlobalAlloc> GlobalAlloc for SizeClasses<A> {
                 return self.general.dealloc(pointer, layout);
             };
             let list = &self.lists[class];
-            if list.len.get() == KEPT_MAX {
+            if list.len.get() as usize * (class + 1) * STEP >= KEPT_BYTES_MAX {
                 return self.general.dealloc(pointer, block(class));
             }
             pointer.cast::<*mut u8>().write(list.first.replace(pointer));
@@ -145,9 +146,9 @@ mod tests {
     fn freed_blocks_are_reused_once_each_and_a_surplus_goes_back() {
         let (allocator, layout) = (SizeClasses::new(Checked::default()), Layout::new::<[u64; 5]>());
         let allocate = |count| (0..count).map(|_| unsafe { allocator.alloc(layout) }).collect::<Vec<_>>();
-        allocate(1_000).into_iter().for_each(|pointer| unsafe { allocator.dealloc(pointer, layout) });
+        allocate(10_000).into_iter().for_each(|pointer| unsafe { allocator.dealloc(pointer, layout) });
         let kept: Vec<_> = allocator.general.0.borrow().keys().copied().collect();
-        let mut reused = allocate(KEPT_MAX);
+        let mut reused = allocate(KEPT_BYTES_MAX.div_ceil(3 * STEP));
         reused.sort();
         assert_eq!(reused, kept);
     }

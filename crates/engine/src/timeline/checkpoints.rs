@@ -133,9 +133,12 @@ impl<O: Observer> Timeline<O> {
     /// Stores the events since the last boundary as a chunk, and takes a checkpoint if this boundary is new.
     pub(super) fn end_chunk(&mut self, is_new: bool) {
         if !self.drops_events {
+            let length = self.trace.len();
+            self.trace = self.chunks.insert(self.chunk_start, std::mem::take(&mut self.trace), self.usage.trace);
             // The next chunk will be about as long.
-            let next = Vec::with_capacity(self.trace.len() + self.trace.len() / 8);
-            self.chunks.insert(self.chunk_start, std::mem::replace(&mut self.trace, next), self.usage.trace);
+            if self.trace.capacity() < length + length / 32 {
+                self.trace = Vec::with_capacity(length + length / 8);
+            }
         }
         if !is_new {
             // A replay has made its own copy of every record. Going on from the checkpoint frees those.
@@ -151,7 +154,7 @@ impl<O: Observer> Timeline<O> {
         self.checkpoints.insert(self.checkpoints.list.len(), checkpoint);
         while let Some(starts) = self.checkpoints.drop_one() {
             // A chunk reaches from one checkpoint to the next, so these two no longer fit.
-            starts.into_iter().for_each(|start| self.chunks.remove(start));
+            starts.into_iter().for_each(|start| drop(self.chunks.remove(start)));
         }
     }
 

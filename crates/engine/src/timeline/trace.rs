@@ -26,26 +26,33 @@ pub(super) struct Chunks {
 
 impl Chunks {
     /// Keeps a chunk. If there is too little room, the ones farthest from it are dropped.
-    pub fn insert(&mut self, start: u64, mut events: Vec<Event>, bytes: u64) -> Rc<Vec<Event>> {
-        events.shrink_to_fit();
-        let events = Rc::new(events);
-        self.remove(start);
+    ///
+    /// Returns an empty list for the next chunk, with the memory of a dropped one if possible. Freeing that would leave
+    /// a hole in the heap that is just too small for the next chunk.
+    pub fn insert(&mut self, start: u64, mut events: Vec<Event>, bytes: u64) -> Vec<Event> {
+        if events.capacity() > events.len() + events.len() / 2 {
+            events.shrink_to_fit();
+        }
+        let bytes = bytes + size_of_val(events.spare_capacity_mut()) as u64;
+        let mut dropped = self.remove(start);
         self.events += events.len();
         self.bytes += bytes;
-        self.chunks.insert(start, Chunk { events: Rc::clone(&events), bytes });
+        self.chunks.insert(start, Chunk { events: Rc::new(events), bytes });
         while (self.events > TRACE_EVENTS_MAX || self.bytes > TRACE_BYTES_MAX) && self.chunks.len() > 1 {
             let first = self.chunks.first_key_value().map_or(start, |(first, _)| *first);
             let last = self.chunks.last_key_value().map_or(start, |(last, _)| *last);
-            self.remove(if start - first >= last - start { first } else { last });
+            dropped = self.remove(if start - first >= last - start { first } else { last });
         }
-        events
+        let mut spare = dropped.and_then(Rc::into_inner).unwrap_or_default();
+        spare.clear();
+        spare
     }
 
-    pub fn remove(&mut self, start: u64) {
-        if let Some(chunk) = self.chunks.remove(&start) {
-            self.events -= chunk.events.len();
-            self.bytes -= chunk.bytes;
-        }
+    pub fn remove(&mut self, start: u64) -> Option<Rc<Vec<Event>>> {
+        let chunk = self.chunks.remove(&start)?;
+        self.events -= chunk.events.len();
+        self.bytes -= chunk.bytes;
+        Some(chunk.events)
     }
 
     /// Forgets chunks that start at or after a sequence.
@@ -135,6 +142,7 @@ impl<O: Observer> Timeline<O> {
         replay.applied = checkpoint.applied;
         replay.end = protocol::ids::Moment { time: Time::MAX, sequence: u64::MAX };
         while replay.simulation.moment().sequence < until && replay.step_entry() {}
-        self.chunks.insert(start, replay.trace, replay.usage.trace)
+        self.chunks.insert(start, replay.trace, replay.usage.trace);
+        self.chunks.get(start).expect("the newest chunk is kept")
     }
 }
