@@ -31,5 +31,5 @@ mod transaction_coordinator;
 
 pub use broker::{Broker, snapshots};
 pub use replication::log_manager::Preloads;
-pub use replication::partition_map::PartitionMap;
 pub use replication::replica::{Replica, Replicas};
+pub use runtime::partition_map::PartitionMap;

@@ -5,13 +5,15 @@
 //! Simplified: a client keeps using the broker that last responded, and moves to the next broker id on failure. Kafka's
 //! client starts at a random broker and prefers the one with the fewest requests in flight.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use crate::Bootstrap;
+use crate::alarm::Earliest;
 use crate::backoff::Backoff;
 use protocol::time::{Duration, Time};
 use runtime::rng::Stream;
+use runtime::small_map::SmallMap;
 
 /// `request.timeout.ms` of consumers: the connection is closed if a response takes longer.
 pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
@@ -32,10 +34,10 @@ pub(crate) struct Connections {
     /// The broker that was chosen last.
     current: u32,
     /// The brokers with an open connection.
-    open: BTreeSet<u32>,
-    broken: BTreeMap<u32, Broken>,
+    open: SmallMap<u32, ()>,
+    broken: SmallMap<u32, Broken>,
     /// The brokers that do not respond to connection attempts: the time of the next attempt, and the number so far.
-    silent: BTreeMap<u32, (Time, u32)>,
+    silent: SmallMap<u32, (Time, u32)>,
     backoff: Backoff,
     jitter: Stream,
 }
@@ -59,9 +61,9 @@ impl Connections {
             bootstrap: Rc::clone(&bootstrap.brokers),
             unreachable: BTreeSet::new(),
             current: 0,
-            open: BTreeSet::new(),
-            broken: BTreeMap::new(),
-            silent: BTreeMap::new(),
+            open: SmallMap::default(),
+            broken: SmallMap::default(),
+            silent: SmallMap::default(),
             backoff,
             jitter,
         }
@@ -93,11 +95,11 @@ impl Connections {
     }
 
     fn connect(&mut self, broker: u32, now: Time) {
-        if !self.unreachable.contains(&broker) || self.open.contains(&broker) {
+        if !self.unreachable.contains(&broker) || self.open.contains_key(&broker) {
             self.silent.remove(&broker);
             return;
         }
-        let (next, tries) = self.silent.entry(broker).or_insert((now, 0));
+        let (next, tries) = self.silent.or_default(broker);
         if *next <= now {
             *next = now + Duration(FIRST_RETRANSMISSION.0 << (*tries).min(RETRANSMISSIONS_DOUBLED));
             *tries += 1;
@@ -114,22 +116,24 @@ impl Connections {
 
     /// When the next reconnection attempt is due.
     pub fn next_attempt(&self, now: Time) -> Option<Time> {
-        let left_alone = self.broken.values().map(|broken| broken.not_before);
-        left_alone.chain(self.silent.values().map(|(next, _)| *next)).filter(|at| *at > now).min()
+        let mut next = Earliest::after(now);
+        self.broken.iter().for_each(|(_, broken)| next.add(Some(broken.not_before)));
+        self.silent.iter().for_each(|(_, (at, _))| next.add(Some(*at)));
+        next.get()
     }
 
     /// Whether a request has been sent since the last disconnect.
     pub fn is_open(&self, broker: u32) -> bool {
-        self.open.contains(&broker)
+        self.open.contains_key(&broker)
     }
 
     /// The brokers with an open connection.
     pub fn open(&self) -> Vec<u32> {
-        self.open.iter().copied().collect()
+        self.open.keys().copied().collect()
     }
 
     pub fn sent(&mut self, broker: u32) {
-        self.open.insert(broker);
+        self.open.insert(broker, ());
     }
 
     /// Resets the broker's reconnect backoff.

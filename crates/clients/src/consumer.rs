@@ -58,7 +58,7 @@ use self::plan::ConsumerPlan;
 use self::subscriptions::SubscriptionState;
 use self::thread::ApplicationThread;
 use crate::Bootstrap;
-use crate::alarm::Alarm;
+use crate::alarm::{Alarm, Earliest};
 
 /// A consumer and the application that calls it.
 #[derive(Clone, Debug)]
@@ -77,19 +77,17 @@ pub struct Consumer {
 impl Consumer {
     /// An estimate of the heap bytes that it does not share with an earlier clone.
     pub fn bytes_beyond(&self, earlier: Option<&Consumer>) -> u64 {
-        let partitions = &self.subscriptions.partitions;
-        // A partition is also in a fetch, and in the member's assignment.
-        let states =
-            protocol::heap::tree::<(protocol::ids::TopicPartition, subscriptions::PartitionState)>(partitions.len())
-                + partitions.len() as u64 * 96;
+        let states = self.subscriptions.partitions.own_bytes();
         let recent = self.fetcher.recent.len() * size_of::<protocol::snapshot::ReadRecord>();
         let metadata = self.client.metadata.bytes_beyond(earlier.map(|earlier| &earlier.client.metadata));
         (3_072 + recent + self.client.metadata.racks.len() * 256) as u64 + states + self.fetched_bytes() + metadata
     }
 
     /// The bytes of the records that it has fetched and `poll` has not returned yet.
+    #[inline]
     pub fn fetched_bytes(&self) -> u64 {
-        self.subscriptions.buffer.iter().map(|completed| completed.own_bytes()).sum()
+        let buffer = &self.subscriptions.buffer;
+        if buffer.is_empty() { 0 } else { buffer.iter().map(|completed| completed.own_bytes()).sum() }
     }
 
     pub fn new(number: u32, plan: ConsumerPlan, bootstrap: &Bootstrap) -> Consumer {
@@ -191,20 +189,6 @@ impl Consumer {
         }
     }
 
-    /// When the poll loop must run next.
-    fn poll_loop_due(&self, now: Time) -> Option<Time> {
-        if self.thread.is_closed {
-            return None;
-        }
-        let due =
-            [self.thread.due(now), self.membership_due(now), self.thread.poll_limit_due(now, &self.subscriptions)];
-        due.into_iter()
-            .flatten()
-            .chain(self.coordinator.deadlines(self.thread.is_in_poll(now)))
-            .filter(|at| *at > now)
-            .min()
-    }
-
     /// Updates the application thread after a freeze or a crash.
     fn process_changed(&mut self, outbox: &mut Outbox) {
         let now = outbox.now();
@@ -246,18 +230,23 @@ impl Consumer {
 
     fn set_alarm(&mut self, outbox: &mut Outbox) {
         let now = outbox.now();
-        let next = match self.thread.has_poll_loop {
-            false => self.next_due(now),
-            true if self.has_ended() => None,
-            true => self.next_due(now).into_iter().chain(self.poll_loop_due(now)).min(),
-        };
-        if let Some(next) = next {
+        let mut next = Earliest::after(now);
+        if self.thread.has_poll_loop {
+            if self.has_ended() {
+                return;
+            }
+            next.add(self.thread.due(now));
+            next.add(self.membership_due(now));
+            next.add(self.thread.poll_limit_due(now, &self.subscriptions));
+            self.coordinator.deadlines(self.thread.is_in_poll(now)).iter().for_each(|at| next.add(*at));
+        }
+        self.client.add_deadlines(now, &mut next);
+        if self.fetcher.has_deadlines() {
+            self.fetcher.deadlines().for_each(|(_, at)| next.add(Some(at)));
+        }
+        next.add(Some(self.subscriptions.partitions.next_deadline(now)));
+        if let Some(next) = next.get() {
             self.alarm.set(Target::Consumer(self.client.number), next, outbox);
         }
-    }
-
-    fn next_due(&self, now: Time) -> Option<Time> {
-        let requests = self.fetcher.deadlines().map(|(_, deadline)| deadline);
-        self.client.deadlines(now).chain(requests).chain(self.subscriptions.deadlines()).filter(|at| *at > now).min()
     }
 }

@@ -52,6 +52,8 @@ struct PendingRequest {
 #[derive(Clone, Debug)]
 pub struct Metadata {
     pub topics: Named<Rc<KnownTopic>>,
+    /// Counts the changes of `topics`.
+    pub leaders_version: u64,
     /// The partitions that each broker leads, in order.
     led: BTreeMap<u32, Rc<[(Name, u32)]>>,
     /// Topics in use, and when each was used last.
@@ -88,6 +90,7 @@ impl Metadata {
     pub fn new(age_max: Duration, age_at_start: Duration, idle_max: Duration, backoff: Backoff) -> Metadata {
         Metadata {
             topics: Named::default(),
+            leaders_version: 0,
             led: BTreeMap::new(),
             wanted: Named::default(),
             is_all: false,
@@ -215,6 +218,7 @@ impl Metadata {
         let is_new = topics != self.topics || pending.reason == RefreshReason::Age;
         if topics != self.topics {
             self.topics = topics;
+            self.leaders_version += 1;
             self.led = led(&self.topics);
         }
         self.racks = order::map(image.brokers.iter().map(|(id, broker)| (*id, broker.rack.clone())));

@@ -81,6 +81,7 @@ pub struct TopicPartition {
 /// Orders by topic, then partition. A lookup key nearly always shares its `Rc` with the map's key, so comparing
 /// pointers first avoids most string comparisons.
 impl Ord for TopicPartition {
+    #[inline]
     fn cmp(&self, other: &TopicPartition) -> Ordering {
         let is_same = Rc::ptr_eq(&self.topic, &other.topic);
         let topics = if is_same { Ordering::Equal } else { self.topic.cmp(&other.topic) };

@@ -5,6 +5,7 @@
 
 mod append_error;
 mod details;
+mod fetch_positions;
 pub mod group;
 pub mod share;
 mod transaction;
@@ -25,6 +26,7 @@ use crate::transaction::MarkerKind;
 
 pub use append_error::{AppendError, RecordError};
 pub use details::MessageDetails;
+pub use fetch_positions::{FetchPosition, FetchPositions};
 pub use group::{
     ConsumerGroupHeartbeat, DeleteGroup, FetchedOffsets, Heartbeat, JoinGroup, JoinGroupResponse, LeaderEpochs,
     LeaveGroup, MemberHeartbeat, OffsetCommit, OffsetDelete, OffsetFetch, SyncGroup,
@@ -187,10 +189,7 @@ pub enum Payload {
     },
     /// A consumer's Fetch request. It replaces any fetch from the same consumer that is still waiting at the broker.
     Fetch {
-        /// Sorted by partition.
-        from: Vec<(TopicPartition, u64)>,
-        /// For each of them the position and the leader epoch of the last record read, to detect truncation.
-        last_read: Vec<Option<EpochOffset>>,
+        from: Rc<FetchPositions>,
         sender: u32,
         rack: Option<Name>,
         limits: FetchLimits,
@@ -255,7 +254,7 @@ impl Payload {
     /// An estimate of the heap bytes of a message with this payload.
     pub fn own_bytes(&self) -> u64 {
         let items = match self {
-            Payload::Fetch { from, .. } => from.len(),
+            Payload::Fetch { from, .. } => from.positions.len() / 2,
             Payload::Produce(produce) => 2 * produce.batches.len(),
             Payload::FetchResponse { partitions, .. } => 5 * partitions.len(),
             Payload::ReplicaFetch(fetch) => fetch.partitions.len(),

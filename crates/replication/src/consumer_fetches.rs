@@ -1,16 +1,22 @@
 //! Fetch requests of consumers: reads below the high watermark, and requests that wait for records.
 //!
 //! Follows `KafkaApis.handleFetchRequest` and `DelayedFetch` of Kafka 4.3.1, and KIP-392 for fetching from followers.
+//!
+//! A fetch does not read a partition that it has found quiet, until the consumer moves or the partition is
+//! marked as changed. So whatever changes a leader's high watermark, log start offset or role must mark it.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
 use protocol::event::{BatchView, MessageView};
-use protocol::ids::{Name, Target, TopicPartition};
-use protocol::message::{EpochOffset, FetchedPartition, Payload};
+use protocol::heap;
+use protocol::ids::{Name, NodeId, Target, TopicPartition};
+use protocol::message::{EpochOffset, FetchPosition, FetchedPartition, Payload};
+use protocol::order::Order;
 use runtime::outbox::{Outbox, OutgoingMessage};
+use runtime::partition_map::search_partition;
 use runtime::queue::Timer;
+use runtime::small_map::SmallMap;
 
 use crate::context::Context;
 use crate::replica::{Replica, Replicas};
@@ -20,15 +26,20 @@ use crate::throttle::Throttle;
 /// The delayed consumer fetches at a broker.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ConsumerFetches {
-    /// By request id.
-    fetches: BTreeMap<u64, WaitingFetch>,
+    /// By the consumer's number.
+    readers: SmallMap<u32, Reader>,
 }
 
-/// A consumer's fetch that waits for records.
+/// What is known from a consumer's last fetch.
 #[derive(Clone, Debug)]
-struct WaitingFetch {
-    message: Rc<MessageView>,
-    payload: Rc<Payload>,
+struct Reader {
+    consumer: NodeId,
+    request: u64,
+    partitions: Rc<[TopicPartition]>,
+    /// The sorted indexes of the partitions that may have something to return.
+    candidates: Vec<u32>,
+    /// The request, until it is answered.
+    waiting: Option<(Rc<MessageView>, Rc<Payload>)>,
     /// The last attempt found nothing to return.
     found_nothing: bool,
 }
@@ -36,11 +47,28 @@ struct WaitingFetch {
 impl ConsumerFetches {
     /// Rough size in bytes of what a checkpoint copies.
     pub fn own_bytes(&self) -> u64 {
-        let payloads: u64 = self.fetches.values().map(|waiting| waiting.payload.own_bytes()).sum();
-        protocol::heap::tree::<(u64, WaitingFetch)>(self.fetches.len()) + payloads
+        let bytes = |reader: &Reader| {
+            heap::list::<u32>(reader.candidates.len()) + reader.waiting.as_ref().map_or(0, |(_, it)| it.own_bytes())
+        };
+        heap::list::<(u32, Reader)>(self.readers.len()) + self.readers.values().map(bytes).sum::<u64>()
+    }
+
+    /// Makes fetches read a partition again.
+    pub fn mark_changed(&mut self, partition: &TopicPartition) {
+        for reader in self.readers.values_mut() {
+            if let Ok(index) = search_partition(&reader.partitions, partition) {
+                reader.mark(index as u32);
+            }
+        }
+    }
+
+    /// Makes fetches read all their partitions again.
+    pub fn mark_all_changed(&mut self) {
+        self.readers.values_mut().for_each(Reader::mark_all);
     }
 
     /// Handles a consumer's fetch, replacing any delayed fetch from the same consumer.
+    #[inline(never)]
     pub fn fetch(
         &mut self,
         message: &Rc<MessageView>,
@@ -50,37 +78,16 @@ impl ConsumerFetches {
         cx: &Context,
         outbox: &mut Outbox,
     ) {
-        self.fetches.retain(|_, waiting| waiting.message.from != message.from);
-        let (message, payload) = (Rc::clone(message), Rc::clone(payload));
-        let id = message.id;
-        self.fetches.insert(id, WaitingFetch { message, payload, found_nothing: false });
-        self.try_complete(id, replicas, uplink, cx, outbox);
-    }
-
-    /// Completes a fetch if enough data is available. A fetch with no data waits without a timer, because an empty
-    /// response followed by the same request would change nothing.
-    fn try_complete(&mut self, id: u64, replicas: &Replicas, uplink: &mut Throttle, cx: &Context, outbox: &mut Outbox) {
-        let Some(WaitingFetch { message, payload, .. }) = self.fetches.get(&id).cloned() else { return };
-        let Payload::Fetch { limits, .. } = &*payload else { panic!("only Fetch requests wait here") };
-        let found = read(&payload, replicas, cx);
-        let sizes = found.iter().flat_map(|fetched| &fetched.batches).map(|batch| u64::from(batch.size_bytes));
-        let is_enough = sizes.sum::<u64>() >= u64::from(limits.bytes_min);
-        if let Some(waiting) = self.fetches.get_mut(&id) {
-            waiting.found_nothing = found.is_empty();
+        let Payload::Fetch { from, sender, .. } = &**payload else { panic!("only Fetch requests come here") };
+        if self.readers.get(sender).is_none_or(|reader| Some(reader.request) != from.previous) {
+            // A restarted consumer has the same name and another number.
+            self.readers.retain(|_, reader| reader.consumer != message.from);
+            self.readers.insert(*sender, Reader::new(message, &from.partitions));
         }
-        if found.is_empty() {
-            return;
-        }
-        let is_urgent = |part: &FetchedPartition| {
-            part.error.is_some() || part.diverging.is_some() || part.preferred_read_replica.is_some()
-        };
-        if is_enough || found.iter().any(is_urgent) {
-            self.fetches.remove(&id);
-            respond(&message, &payload, found, uplink, outbox);
-        } else {
-            let timer = Timer::FetchExpired { request: id };
-            outbox.wake(cx.target(), outbox.now() + limits.wait_max, timer);
-        }
+        let reader = self.readers.get_mut(sender).expect("it was just there");
+        from.moved.iter().for_each(|index| reader.mark(*index));
+        (reader.request, reader.waiting) = (message.id, Some((Rc::clone(message), Rc::clone(payload))));
+        reader.try_complete(replicas, uplink, cx, outbox);
     }
 
     /// Responds with whatever is available once `fetch.max.wait.ms` has elapsed.
@@ -92,13 +99,15 @@ impl ConsumerFetches {
         cx: &Context,
         outbox: &mut Outbox,
     ) {
-        if let Some(WaitingFetch { message, payload, .. }) = self.fetches.remove(&request) {
-            let found = read(&payload, replicas, cx);
+        if let Some(reader) = self.readers.values_mut().find(|reader| reader.request == request)
+            && let Some((message, payload)) = reader.waiting.take()
+        {
+            let found = read(&payload, &mut reader.candidates, replicas, cx);
             respond(&message, &payload, found, uplink, outbox);
         }
     }
 
-    /// Tries to complete the delayed fetches for these partitions.
+    /// Tries to complete the delayed fetches for these partitions, oldest first.
     pub fn complete_waiting(
         &mut self,
         partitions: &[TopicPartition],
@@ -107,43 +116,103 @@ impl ConsumerFetches {
         cx: &Context,
         outbox: &mut Outbox,
     ) {
-        if self.fetches.is_empty() || partitions.is_empty() {
+        if partitions.is_empty() {
             return;
         }
-        let may_find = |waiting: &WaitingFetch| {
-            let Payload::Fetch { from, last_read, rack, is_committed_only, .. } = &*waiting.payload else {
-                return false;
-            };
-            let place = |partition| from.binary_search_by(|(other, _)| other.cmp(partition)).ok();
-            let mut changed = partitions.iter().filter_map(place).map(|place| (&from[place], &last_read[place]));
-            // If the last attempt found nothing, only the changed partitions need checking.
-            changed.any(|((partition, offset), last_read)| {
-                let rack = rack.as_ref();
-                !waiting.found_nothing
-                    || diverging(partition, *last_read, replicas).is_some()
-                    || read_partition(partition, *offset, rack, *is_committed_only, 1, replicas, cx).is_some()
-            })
-        };
-        let ready: Vec<u64> = self.fetches.iter().filter(|(_, waiting)| may_find(waiting)).map(|(id, _)| *id).collect();
-        ready.into_iter().for_each(|id| self.try_complete(id, replicas, uplink, cx, outbox));
+        let mut ready: Vec<_> = self.readers.values_mut().filter(|it| it.may_find(partitions, replicas, cx)).collect();
+        ready.order_by_key(|reader| reader.request);
+        ready.into_iter().for_each(|reader| reader.try_complete(replicas, uplink, cx, outbox));
     }
 }
 
-fn read(payload: &Payload, replicas: &Replicas, cx: &Context) -> Vec<FetchedPartition> {
-    let Payload::Fetch { from, last_read, rack, limits, is_committed_only, .. } = payload else {
+impl Reader {
+    fn new(message: &MessageView, partitions: &Rc<[TopicPartition]>) -> Reader {
+        Reader {
+            consumer: message.from.clone(),
+            request: message.id,
+            partitions: Rc::clone(partitions),
+            candidates: (0..partitions.len() as u32).collect(),
+            waiting: None,
+            found_nothing: false,
+        }
+    }
+
+    fn mark(&mut self, index: u32) {
+        if let Err(place) = self.candidates.binary_search(&index) {
+            self.candidates.insert(place, index);
+        }
+    }
+
+    fn mark_all(&mut self) {
+        self.candidates = (0..self.partitions.len() as u32).collect();
+    }
+
+    /// Whether a change of these partitions is a reason to try the waiting fetch again.
+    fn may_find(&self, changed: &[TopicPartition], replicas: &Replicas, cx: &Context) -> bool {
+        let Some((_, payload)) = self.waiting.as_ref().filter(|_| !self.candidates.is_empty()) else { return false };
+        let Payload::Fetch { from, rack, is_committed_only, .. } = &**payload else { return false };
+        changed.iter().any(|partition| {
+            let Ok(index) = search_partition(&self.partitions, partition) else { return false };
+            let FetchPosition { offset, last_read } = from.positions[index];
+            !self.found_nothing
+                || diverging(partition, last_read, replicas).is_some()
+                || read_partition(partition, offset, rack.as_ref(), *is_committed_only, 1, replicas, cx).is_some()
+        })
+    }
+
+    /// Completes the fetch if enough data is available. A fetch with no data waits without a timer, because an empty
+    /// response followed by the same request would change nothing.
+    fn try_complete(&mut self, replicas: &Replicas, uplink: &mut Throttle, cx: &Context, outbox: &mut Outbox) {
+        let Some((message, payload)) = &self.waiting else { return };
+        let Payload::Fetch { limits, .. } = &**payload else { panic!("only Fetch requests wait here") };
+        let found = read(payload, &mut self.candidates, replicas, cx);
+        self.found_nothing = found.is_empty();
+        if found.is_empty() {
+            return;
+        }
+        let sizes = found.iter().flat_map(|fetched| &fetched.batches).map(|batch| u64::from(batch.size_bytes));
+        let is_urgent = |part: &FetchedPartition| {
+            part.error.is_some() || part.diverging.is_some() || part.preferred_read_replica.is_some()
+        };
+        if sizes.sum::<u64>() >= u64::from(limits.bytes_min) || found.iter().any(is_urgent) {
+            respond(message, payload, found, uplink, outbox);
+            self.waiting = None;
+        } else {
+            outbox.wake(cx.target(), outbox.now() + limits.wait_max, Timer::FetchExpired { request: self.request });
+        }
+    }
+}
+
+/// Reads the candidates, and removes those that are quiet.
+fn read(payload: &Payload, candidates: &mut Vec<u32>, replicas: &Replicas, cx: &Context) -> Vec<FetchedPartition> {
+    let Payload::Fetch { from, rack, limits, is_committed_only, .. } = payload else {
         panic!("only Fetch requests are read for")
     };
     let mut found = Vec::new();
     let mut bytes_left = limits.bytes_max;
-    for ((partition, offset), last_read) in from.iter().zip(last_read) {
+    candidates.retain(|index| {
+        let partition = &from.partitions[*index as usize];
+        let FetchPosition { offset, last_read } = from.positions[*index as usize];
         let bytes_max = limits.partition_bytes_max.min(bytes_left);
-        let read = diverging(partition, *last_read, replicas)
-            .or_else(|| read_partition(partition, *offset, rack.as_ref(), *is_committed_only, bytes_max, replicas, cx));
-        let Some(fetched) = read else { continue };
+        let read = diverging(partition, last_read, replicas)
+            .or_else(|| read_partition(partition, offset, rack.as_ref(), *is_committed_only, bytes_max, replicas, cx));
+        let Some(fetched) = read else { return !is_quiet(partition, offset, rack.as_ref(), replicas, cx) };
         bytes_left = bytes_left.saturating_sub(fetched.batches.iter().map(|batch| batch.size_bytes).sum());
         found.push(fetched);
-    }
+        true
+    });
     found
+}
+
+/// Whether the consumer has reached a leader's high watermark, and cannot be sent to a follower.
+fn is_quiet(partition: &TopicPartition, offset: u64, rack: Option<&Name>, replicas: &Replicas, cx: &Context) -> bool {
+    let is_caught_up = |replica: &Rc<Replica>| replica.leadership().is_some() && offset >= replica.log.high_watermark;
+    other_rack(rack, cx).is_none() && replicas.get(partition).is_some_and(is_caught_up)
+}
+
+/// The consumer's rack, if this broker looks for a follower there.
+fn other_rack<'a>(rack: Option<&'a Name>, cx: &Context) -> Option<&'a Name> {
+    rack.filter(|rack| cx.config.is_rack_aware && cx.rack.as_ref() != Some(*rack))
 }
 
 /// The response for a consumer whose position is past the end of its leader epoch in this log (KIP-320).
@@ -204,7 +273,7 @@ fn read_partition(
 /// `RackAwareReplicaSelector`: the most caught-up in-sync follower in the consumer's rack, unless the
 /// leader is there itself.
 fn preferred_read_replica(replica: &Replica, offset: u64, rack: Option<&Name>, cx: &Context) -> Option<u32> {
-    let rack = rack.filter(|rack| cx.config.is_rack_aware && cx.rack.as_ref() != Some(*rack))?;
+    let rack = other_rack(rack, cx)?;
     let leadership = replica.leadership()?;
     let in_rack = |id: u32| cx.image.brokers.get(&id).is_some_and(|broker| broker.rack.as_ref() == Some(rack));
     let nearby = leadership.remotes.iter().filter(|remote| {
@@ -222,9 +291,10 @@ fn respond(
     outbox: &mut Outbox,
 ) {
     let Payload::Fetch { sender, .. } = payload else { panic!("only Fetch requests are answered here") };
-    let views =
-        |part: &FetchedPartition| part.batches.iter().map(|batch| batch.view(&part.partition)).collect::<Vec<_>>();
-    let batches: Vec<BatchView> = found.iter().flat_map(views).collect();
+    let mut batches: Vec<BatchView> = Vec::with_capacity(found.iter().map(|part| part.batches.len()).sum());
+    for part in &found {
+        batches.extend(part.batches.iter().map(|batch| batch.view(&part.partition)));
+    }
     let bytes = batches.iter().map(|batch| u64::from(batch.size_bytes)).sum();
     let error = found.iter().find_map(|part| part.error.clone());
     let response = Payload::FetchResponse { request: message.id, partitions: found };

@@ -6,7 +6,7 @@
 
 mod serving;
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use protocol::event::MessageView;
@@ -15,11 +15,12 @@ use protocol::ids::TopicPartition;
 use protocol::message::{ReplicaFetch, ReplicaFetchPartition, ReplicaFetched};
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
+use runtime::partition_map::PartitionMap;
 use runtime::queue::Timer;
+use runtime::small_map::SmallMap;
 
 use crate::configs::BrokerConfig;
 use crate::context::Context;
-use crate::partition_map::PartitionMap;
 use crate::replica::Replicas;
 use crate::throttle::Throttle;
 
@@ -27,7 +28,7 @@ use crate::throttle::Throttle;
 #[derive(Clone, Debug)]
 pub(crate) struct FetchSessions {
     /// By follower.
-    sessions: BTreeMap<u32, Session>,
+    sessions: SmallMap<u32, Session>,
     leader_throttle: Throttle,
 }
 
@@ -141,7 +142,7 @@ fn whole_waits(since: Time, now: Time, wait: Duration) -> u64 {
 
 impl FetchSessions {
     pub fn new(config: &BrokerConfig) -> FetchSessions {
-        FetchSessions { sessions: BTreeMap::new(), leader_throttle: Throttle::new(config.leader_throttle) }
+        FetchSessions { sessions: SmallMap::default(), leader_throttle: Throttle::new(config.leader_throttle) }
     }
 
     /// Applies the broker's new configs.
@@ -156,7 +157,7 @@ impl FetchSessions {
 
     /// Rough size in bytes of what a checkpoint copies.
     pub fn own_bytes(&self) -> u64 {
-        heap::tree::<(u32, Session)>(self.sessions.len()) + self.sessions.values().map(Session::own_bytes).sum::<u64>()
+        heap::list::<(u32, Session)>(self.sessions.len()) + self.sessions.values().map(Session::own_bytes).sum::<u64>()
     }
 
     /// Opens or continues a follower's session. Returns false if an incremental fetch has no session.
@@ -195,12 +196,9 @@ impl FetchSessions {
         }
     }
 
-    /// Takes the partitions whose ISR check was deferred.
-    pub fn take_deferred(&mut self, follower: u32) -> BTreeSet<TopicPartition> {
-        self.sessions
-            .get_mut(&follower)
-            .map(|session| std::mem::take(&mut session.deferred_isr_checks))
-            .unwrap_or_default()
+    /// Takes the first partition whose ISR check was deferred.
+    pub fn next_deferred(&mut self, follower: u32) -> Option<TopicPartition> {
+        self.sessions.get_mut(&follower)?.deferred_isr_checks.pop_first()
     }
 
     /// Marks a partition as changed in its followers' sessions.
@@ -243,17 +241,11 @@ impl FetchSessions {
         cx: &Context,
         outbox: &mut Outbox,
     ) {
-        let has_changes = |(_, session): &(&u32, &Session)| session.parked.is_some() && !session.changed.is_empty();
-        let mut after = None;
-        // Look up one session at a time, because responding modifies the sessions.
-        while let Some(follower) = self
-            .sessions
-            .range(after.map_or(0, |last: u32| last + 1)..)
-            .find(|(id, session)| has_changes(&(id, session)))
-            .map(|(id, _)| *id)
-        {
-            self.serve(follower, trigger(), replicas, uplink, cx, outbox);
-            after = Some(follower);
+        for index in 0..self.sessions.len() {
+            let (follower, session) = &self.sessions.iter().as_slice()[index];
+            if session.parked.is_some() && !session.changed.is_empty() {
+                self.serve(*follower, trigger(), replicas, uplink, cx, outbox);
+            }
         }
     }
 

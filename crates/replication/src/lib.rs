@@ -14,7 +14,6 @@ pub mod context;
 mod fetch_sessions;
 pub mod log_manager;
 pub mod log_reader;
-pub mod partition_map;
 pub mod replica;
 pub mod replica_fetcher;
 pub mod replica_manager;

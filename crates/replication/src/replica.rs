@@ -9,9 +9,8 @@ use std::rc::Rc;
 use protocol::heap;
 use protocol::message::PartitionImage;
 use protocol::time::{Duration, Time};
+use runtime::partition_map::PartitionMap;
 use storage::Log;
-
-use crate::partition_map::PartitionMap;
 
 /// The replicas of a broker. Each is shared with checkpoints until it changes.
 pub type Replicas = PartitionMap<Rc<Replica>>;

@@ -5,19 +5,18 @@
 //! Simplified: a replica fetcher sends a new fetch as soon as it has something new to request. Kafka waits up to 500 ms
 //! for the fetch in flight to return.
 
-use std::collections::BTreeMap;
-
 use protocol::event::{Api, MessageView};
 use protocol::heap;
 use protocol::ids::{NodeId, TopicPartition};
 use protocol::message::{Payload, ReplicaFetch, ReplicaFetchPartition, ReplicaFetched};
 use protocol::time::{Duration, Time};
 use runtime::outbox::{Outbox, OutgoingMessage};
+use runtime::partition_map::PartitionMap;
 use runtime::queue::Timer;
+use runtime::small_map::SmallMap;
 
 use crate::configs::BrokerConfig;
 use crate::context::Context;
-use crate::partition_map::PartitionMap;
 use crate::replica::Replica;
 use crate::replica_manager::{Next, PartitionListener, ReplicaManager};
 use crate::throttle::Throttle;
@@ -26,7 +25,7 @@ use crate::throttle::Throttle;
 #[derive(Clone, Debug)]
 pub struct ReplicaFetcherManager {
     /// By leader.
-    fetchers: BTreeMap<u32, Fetcher>,
+    fetchers: SmallMap<u32, Fetcher>,
     /// The user has stopped automatic fetching.
     fetches_held: bool,
     follower_throttle: Throttle,
@@ -111,7 +110,7 @@ impl Fetcher {
 impl ReplicaFetcherManager {
     pub fn new(config: &BrokerConfig) -> ReplicaFetcherManager {
         let follower_throttle = Throttle::new(config.follower_throttle);
-        ReplicaFetcherManager { fetchers: BTreeMap::new(), fetches_held: false, follower_throttle }
+        ReplicaFetcherManager { fetchers: SmallMap::default(), fetches_held: false, follower_throttle }
     }
 
     /// Applies the broker's new configs.
@@ -132,12 +131,12 @@ impl ReplicaFetcherManager {
 
     /// Rough size in bytes of what a checkpoint copies.
     pub fn own_bytes(&self) -> u64 {
-        heap::tree::<(u32, Fetcher)>(self.fetchers.len()) + self.fetchers.values().map(Fetcher::own_bytes).sum::<u64>()
+        heap::list::<(u32, Fetcher)>(self.fetchers.len()) + self.fetchers.values().map(Fetcher::own_bytes).sum::<u64>()
     }
 
     /// Starts fetching a partition from a leader.
     pub fn follow(&mut self, partition: &TopicPartition, leader: u32, outbox: &Outbox) {
-        self.fetchers.entry(leader).or_default().follow(partition, outbox.next_message_id());
+        self.fetchers.or_default(leader).follow(partition, outbox.next_message_id());
     }
 
     /// Stops fetching a partition.
@@ -201,6 +200,7 @@ impl ReplicaFetcherManager {
     }
 
     /// Handles a leader's response.
+    #[inline(never)]
     pub fn handle_response(
         &mut self,
         message: &MessageView,

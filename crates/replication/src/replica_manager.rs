@@ -117,6 +117,7 @@ impl ReplicaManager {
                 Rc::make_mut(replica).log.set_producer_expiry(after, every);
             }
         }
+        self.consumer_fetches.mark_all_changed();
         self.sessions.reconfigure(new, now);
     }
 
@@ -159,6 +160,9 @@ impl ReplicaManager {
 
     /// Handles a timer that the replica manager or one of its parts has set.
     pub fn handle_timer(&mut self, timer: Timer, cx: &Context, outbox: &mut Outbox) {
+        if matches!(timer, Timer::Retention | Timer::Cleaner | Timer::Remote) {
+            self.consumer_fetches.mark_all_changed();
+        }
         match timer {
             Timer::FetchExpired { request } => {
                 self.consumer_fetches.fetch_expired(request, &self.replicas, &mut self.uplink, cx, outbox)

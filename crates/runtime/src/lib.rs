@@ -4,8 +4,10 @@
 mod digest;
 pub mod links;
 pub mod outbox;
+pub mod partition_map;
 mod processed;
 pub mod queue;
 pub mod rng;
+pub mod small_map;
 pub mod transport;
 mod warnings;

@@ -2,10 +2,11 @@
 //!
 //! Kafka does not track this. It only stores committed offsets, in `__consumer_offsets`.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::ids::{Name, TopicPartition};
+
+use crate::partition_map::PartitionMap;
 
 /// Half-open offset ranges.
 type Ranges = Vec<(u64, u64)>;
@@ -13,17 +14,30 @@ type Ranges = Vec<(u64, u64)>;
 /// Ranges of offsets by group and partition.
 #[derive(Clone, Debug, Default)]
 pub struct Processed {
-    groups: Rc<BTreeMap<(Name, TopicPartition), Ranges>>,
+    /// Sorted by name.
+    groups: Rc<Vec<(Name, PartitionMap<Ranges>)>>,
 }
 
 impl Processed {
+    fn place(&self, group: &Name) -> Result<usize, usize> {
+        self.groups.binary_search_by(|(name, _)| name.cmp(group))
+    }
+
     /// Marks `first..end` as processed.
     pub fn mark(&mut self, group: &Name, partition: &TopicPartition, first: u64, end: u64) {
         if first >= end {
             return;
         }
-        let groups = Rc::make_mut(&mut self.groups);
-        let ranges = groups.entry((Rc::clone(group), partition.clone())).or_default();
+        let (place, groups) = (self.place(group), Rc::make_mut(&mut self.groups));
+        let place = place.unwrap_or_else(|place| {
+            groups.insert(place, (Rc::clone(group), PartitionMap::default()));
+            place
+        });
+        let ranges = groups[place].1.or_insert_with(partition, Vec::new);
+        if let Some((_, until)) = ranges.last_mut().filter(|(_, until)| *until == first) {
+            *until = end;
+            return;
+        }
         let at = ranges.partition_point(|(_, until)| *until < first);
         let touched = ranges[at..].iter().take_while(|(from, _)| *from <= end).count();
         let touching = &ranges[at..at + touched];
@@ -35,13 +49,14 @@ impl Processed {
     /// The heap bytes that it does not share with an earlier clone.
     pub fn bytes_beyond(&self, earlier: Option<&Processed>) -> u64 {
         let is_shared = earlier.is_some_and(|earlier| Rc::ptr_eq(&earlier.groups, &self.groups));
-        let count = if is_shared { 0 } else { self.groups.len() };
-        protocol::heap::tree::<((Name, TopicPartition), Ranges)>(count) + count as u64 * 32
+        let bytes =
+            |map: &PartitionMap<Ranges>| map.own_bytes() + (size_of_val(map) + 32 * map.values().count()) as u64;
+        if is_shared { 0 } else { self.groups.iter().map(|(_, map)| bytes(map)).sum() }
     }
 
     /// The parts of `first..end` that the group has already processed.
     pub fn overlap(&self, group: &Name, partition: &TopicPartition, first: u64, end: u64) -> Vec<(u64, u64)> {
-        let ranges = self.groups.get(&(Rc::clone(group), partition.clone()));
+        let ranges = self.place(group).ok().and_then(|place| self.groups[place].1.get(partition));
         let cut = |(from, until): &(u64, u64)| ((*from).max(first), (*until).min(end));
         ranges.into_iter().flatten().map(cut).filter(|(from, until)| from < until).collect()
     }

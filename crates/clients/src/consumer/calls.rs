@@ -159,7 +159,7 @@ impl Consumer {
 
     /// Seeks in an assigned partition. This also resumes a consumer that had failed.
     pub fn seek(&mut self, partition: &TopicPartition, offset: u64, outbox: &mut Outbox) {
-        let state = self.subscriptions.partitions.entry(partition.clone()).or_default();
+        let state = self.subscriptions.partitions.or_default(partition);
         let before = state.position.unwrap_or(0);
         let preferred = state.preferred.take();
         *state = PartitionState { position: Some(offset), preferred, ..PartitionState::default() };

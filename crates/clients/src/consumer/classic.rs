@@ -98,7 +98,7 @@ pub(crate) struct Classic {
 }
 
 /// Topics with the racks of each partition.
-type Snapshot = BTreeMap<Name, Vec<BTreeSet<Name>>>;
+type Snapshot = Rc<BTreeMap<Name, Vec<BTreeSet<Name>>>>;
 
 /// `AbstractCoordinator.MemberState`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -173,7 +173,7 @@ impl Classic {
             heartbeats: Heartbeats::default(),
             is_leader: false,
             group_topics: BTreeSet::new(),
-            metadata_snapshot: Snapshot::new(),
+            metadata_snapshot: Snapshot::default(),
             assignment_snapshot: None,
             joined_subscription: None,
             checked_version: 0,

@@ -71,9 +71,9 @@ impl ConsumerCoordinator {
     }
 
     /// When a request times out or is due. Automatic commits only happen inside `poll`.
-    pub fn deadlines(&self, is_in_poll: bool) -> impl Iterator<Item = Time> {
+    pub fn deadlines(&self, is_in_poll: bool) -> [Option<Time>; 3] {
         let commits = self.commits.due(self.plan.settings.member.auto_commit.is_some() && is_in_poll);
-        [self.discovery.due(), commits, self.lookup.as_ref().map(Lookup::due)].into_iter().flatten()
+        [self.discovery.due(), commits, self.lookup.as_ref().map(Lookup::due)]
     }
 
     /// The brokers whose FindCoordinator, OffsetFetch and OffsetCommit responses are overdue.

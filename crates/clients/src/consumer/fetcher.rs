@@ -15,6 +15,7 @@ use std::rc::Rc;
 
 use protocol::snapshot::ReadRecord;
 use protocol::time::Time;
+use runtime::small_map::SmallMap;
 
 use self::fetching::Fetching;
 use self::offsets::Listing;
@@ -26,7 +27,7 @@ use crate::connections::REQUEST_TIMEOUT;
 pub(crate) struct Fetcher {
     plan: Rc<ConsumerPlan>,
     /// The fetch in flight to each broker.
-    fetching: BTreeMap<u32, Fetching>,
+    fetching: SmallMap<u32, Fetching>,
     /// ListOffsets requests in flight.
     listing: BTreeMap<u64, Listing>,
     /// Brokers that do not respond at present, because they are paused or cut off.
@@ -45,7 +46,7 @@ impl Fetcher {
     pub fn new(plan: &Rc<ConsumerPlan>) -> Fetcher {
         Fetcher {
             plan: Rc::clone(plan),
-            fetching: BTreeMap::new(),
+            fetching: SmallMap::default(),
             listing: BTreeMap::new(),
             silent: BTreeSet::new(),
             read_count: 0,
@@ -62,9 +63,14 @@ impl Fetcher {
         fetches.chain(self.listing.values().map(|listing| (listing.broker, listing.deadline)))
     }
 
+    /// Whether any request can time out, which is rare.
+    pub fn has_deadlines(&self) -> bool {
+        !self.listing.is_empty() || self.fetching.iter().any(|(_, fetching)| fetching.deadline.is_some())
+    }
+
     /// Completes a fetch and returns its broker, unless the fetch was replaced or canceled.
     pub fn complete_fetch(&mut self, request: u64) -> Option<u32> {
-        let broker = *self.fetching.iter().find(|(_, fetching)| fetching.request == request)?.0;
+        let broker = self.fetching.iter().find(|(_, fetching)| fetching.request == request)?.0;
         self.fetching.remove(&broker);
         Some(broker)
     }

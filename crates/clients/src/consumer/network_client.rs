@@ -15,6 +15,7 @@ use runtime::rng::Stream;
 
 use super::plan::ConsumerPlan;
 use crate::Bootstrap;
+use crate::alarm::Earliest;
 use crate::connections::{Connections, NEVER_IDLE, RECONNECT, REQUEST_TIMEOUT, RETRY};
 use crate::metadata::Metadata;
 
@@ -54,10 +55,10 @@ impl NetworkClient {
     }
 
     /// When metadata is due, when its request times out, and when a broker may be tried again.
-    pub fn deadlines(&self, now: Time) -> impl Iterator<Item = Time> {
-        let refresh = self.metadata.due().map(|(at, _)| at);
-        let timeout = self.metadata.pending().map(|(_, deadline)| deadline);
-        [refresh, timeout, self.connections.next_attempt(now)].into_iter().flatten()
+    pub fn add_deadlines(&self, now: Time, next: &mut Earliest) {
+        next.add(self.metadata.due().map(|(at, _)| at));
+        next.add(self.metadata.pending().map(|(_, deadline)| deadline));
+        next.add(self.connections.next_attempt(now));
     }
 
     /// The broker whose Metadata response is overdue.

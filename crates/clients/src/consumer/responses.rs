@@ -69,7 +69,7 @@ impl Consumer {
 
     /// Closes the connections to brokers whose response is overdue.
     pub(super) fn expire_coordinator(&mut self, outbox: &mut Outbox) {
-        for broker in self.coordinator.timed_out(outbox.now()).into_iter().flatten() {
+        for &broker in self.coordinator.timed_out(outbox.now()).iter().flatten() {
             if self.client.connections.is_open(broker) {
                 self.lose_connection(broker, outbox);
             }
@@ -115,7 +115,7 @@ impl Consumer {
             self.client.metadata.topics.iter().map(|(name, topic)| (Rc::clone(name), topic.leaders.len() as u32));
         let topics: Vec<(Name, u32)> = counts.collect();
         self.subscriptions.add_manual_partitions(&topics, self.thread.has_poll_loop, outbox.now());
-        for (partition, state) in &mut self.subscriptions.partitions {
+        for (partition, state) in self.subscriptions.partitions.iter_mut() {
             let (topic, number) = (&partition.topic, partition.partition as usize);
             let known = before.get(topic).and_then(|topic| topic.epochs.get(number));
             let now_known = self.client.metadata.topics.get(topic).and_then(|topic| topic.epochs.get(number));
@@ -148,6 +148,9 @@ impl Consumer {
     /// Closes the connections to brokers whose Metadata, Fetch or ListOffsets response is overdue.
     pub(super) fn expire(&mut self, outbox: &mut Outbox) {
         let now = outbox.now();
+        if !self.fetcher.has_deadlines() && self.client.timed_out(now).is_none() {
+            return;
+        }
         let late = self.fetcher.deadlines().filter(|(_, deadline)| *deadline <= now).map(|(broker, _)| broker);
         for broker in order::set(late.chain(self.client.timed_out(now))) {
             self.lose_connection(broker, outbox);

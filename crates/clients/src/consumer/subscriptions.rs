@@ -2,9 +2,10 @@
 //!
 //! Follows `SubscriptionState` of Kafka 4.3.1.
 
+mod assignment;
 mod librdkafka;
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use config::reset::Reset;
@@ -19,6 +20,7 @@ use protocol::time::Time;
 use runtime::outbox::Outbox;
 use runtime::rng::Stream;
 
+use self::assignment::Assignment;
 use super::fetcher::collector::CompletedFetch;
 use super::librdkafka::is_pattern;
 use super::network_client::NetworkClient;
@@ -39,7 +41,7 @@ pub(crate) struct SubscriptionState {
     pub is_manual: bool,
     /// The topics and partitions of a manual assignment.
     pub manual: Vec<Assigned>,
-    pub partitions: BTreeMap<TopicPartition, PartitionState>,
+    pub partitions: Assignment,
     /// Records that were fetched and not polled yet, in order of arrival. They are dropped with their partition.
     pub buffer: VecDeque<CompletedFetch>,
     /// librdkafka: subscribed topics that were reported to the application as missing.
@@ -103,6 +105,12 @@ impl PartitionState {
         Some(EpochOffset { epoch: self.epoch?, offset: self.position? })
     }
 
+    /// The broker to fetch from.
+    pub fn host(&self, partition: &TopicPartition, client: &NetworkClient) -> Option<u32> {
+        let leader = || client.metadata.leader(&partition.topic, partition.partition);
+        self.preferred.map(|(follower, _)| follower).or_else(leader)
+    }
+
     /// Starts a retry backoff.
     pub fn back_off(&mut self, now: Time, jitter: &mut Stream) {
         self.not_before = now + RETRY.pause(self.failures, jitter);
@@ -118,7 +126,7 @@ impl SubscriptionState {
             topics: BTreeSet::new(),
             is_manual: !plan.assign.is_empty(),
             manual: plan.assign.clone(),
-            partitions: BTreeMap::new(),
+            partitions: Assignment::default(),
             buffer: VecDeque::new(),
             unavailable: BTreeSet::new(),
             paused: BTreeSet::new(),
@@ -126,14 +134,11 @@ impl SubscriptionState {
         }
     }
 
-    /// When each backoff and each preference for a follower ends.
-    pub fn deadlines(&self) -> impl Iterator<Item = Time> {
-        let ends = |state: &PartitionState| [Some(state.not_before), state.preferred.map(|(_, until)| until)];
-        self.partitions.values().flat_map(ends).flatten()
-    }
-
     /// Partitions that were read from this follower go back to their leader.
     pub fn disconnected(&mut self, broker: u32) {
+        if self.partitions.iter().all(|(_, state)| state.preferred.is_none()) {
+            return;
+        }
         for state in self.partitions.values_mut() {
             state.preferred.take_if(|(preferred, _)| *preferred == broker);
         }
@@ -155,11 +160,11 @@ impl SubscriptionState {
         if before == owned {
             return;
         }
-        self.partitions.retain(|partition, _| owned.contains(partition));
+        self.partitions.retain(|partition| owned.contains(partition));
         for partition in &owned {
             if !before.contains(partition) {
                 let state = self.new_partition_state(partition);
-                self.partitions.insert(partition.clone(), state);
+                *self.partitions.or_default(partition) = state;
             }
         }
         self.buffer.retain(|completed| owned.contains(&completed.partition));
@@ -330,7 +335,7 @@ impl SubscriptionState {
                         true => self.new_partition_state(&partition),
                         false => PartitionState::new(self.plan.settings.reset, now),
                     };
-                    self.partitions.insert(partition, state);
+                    *self.partitions.or_default(&partition) = state;
                 }
             }
         }
@@ -352,6 +357,9 @@ impl SubscriptionState {
 
     /// Without a reset policy a partition without a position is an error.
     pub fn demand_positions(&self) -> Result<(), KafkaError> {
+        if !self.partitions.may_lack_positions() {
+            return Ok(());
+        }
         let is_lost =
             |(_, state): &(&TopicPartition, &PartitionState)| state.position.is_none() && state.reset.is_none();
         let lost: Vec<String> =

@@ -3,13 +3,13 @@
 //! Follows `RecordAccumulator.ready` and `drain` of Kafka 4.3.1. The request itself is made in `sender.rs`.
 
 use std::cmp::Ordering;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::event::RefreshReason;
 use protocol::heap;
 use protocol::ids::Name;
 use protocol::time::{Duration, Time};
+use runtime::small_map::SmallMap;
 
 use super::accumulator::{Accumulator, Batch, Key};
 use super::idempotence::Idempotence;
@@ -47,22 +47,22 @@ pub(super) struct DrainOptions<'a> {
 #[derive(Clone, Debug)]
 pub(super) struct Drainer {
     plan: Rc<ProducerPlan>,
-    nodes: BTreeMap<u32, NodeState>,
+    nodes: SmallMap<u32, NodeState>,
 }
 
 impl Drainer {
     pub fn new(plan: &Rc<ProducerPlan>) -> Drainer {
-        Drainer { plan: Rc::clone(plan), nodes: BTreeMap::new() }
+        Drainer { plan: Rc::clone(plan), nodes: SmallMap::default() }
     }
 
     /// The heap bytes of a clone.
     pub fn own_bytes(&self) -> u64 {
-        heap::tree::<(u32, NodeState)>(self.nodes.len())
+        heap::list::<(u32, NodeState)>(self.nodes.len())
     }
 
     /// `updateNodeLatencyStats`: a batch is ready for the broker.
     pub fn update_latency_stats(&mut self, broker: u32, can_drain: bool, now: Time) {
-        let node = self.nodes.entry(broker).or_default();
+        let node = self.nodes.or_default(broker);
         node.ready = now;
         if can_drain {
             node.drained = now;
@@ -126,7 +126,7 @@ impl Drainer {
         let later = waiting.partition_point(|place| *place < begin);
         waiting.rotate_left(later);
         let size_max = self.plan.settings.request_size_max;
-        let (mut batches, mut size) = (Vec::new(), 0);
+        let (mut batches, mut size) = (Vec::with_capacity(waiting.len()), 0);
         for place in waiting {
             let key = &places[place];
             if self.is_muted(key, in_flight) {
@@ -156,7 +156,7 @@ impl Drainer {
             size += batch.size_bytes;
             batches.push((key.clone(), batch));
         }
-        self.nodes.entry(broker).or_default().begin = stopped as u32;
+        self.nodes.or_default(broker).begin = stopped as u32;
         batches
     }
 

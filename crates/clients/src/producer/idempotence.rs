@@ -16,6 +16,7 @@ use protocol::order::Order;
 use protocol::time::{Duration, Time};
 use protocol::transaction::TransactionEvent;
 use runtime::outbox::Outbox;
+use runtime::partition_map::PartitionMap;
 
 use super::accumulator::{Accumulator, Batch, Key};
 use super::in_flight::InFlightRequests;
@@ -38,7 +39,7 @@ pub(crate) struct Idempotence {
     producer: Name,
     pub identity: Option<ProducerIdentity>,
     requested: Option<IdRequest>,
-    partitions: BTreeMap<TopicPartition, Sequences>,
+    partitions: PartitionMap<Sequences>,
     /// Partitions where a batch expired after it may have reached the broker, and the sequence after it.
     unresolved: BTreeMap<Key, i32>,
     /// Partitions that need an epoch bump because of a gap in their sequences.
@@ -80,7 +81,7 @@ impl Idempotence {
     /// The heap bytes of a clone.
     pub fn own_bytes(&self) -> u64 {
         let added_partitions = self.added_partitions.as_ref().map_or(0, BTreeSet::len);
-        heap::tree::<(TopicPartition, Sequences)>(self.partitions.len()) + heap::tree::<Key>(added_partitions)
+        self.partitions.own_bytes() + heap::tree::<Key>(added_partitions)
     }
 
     /// Whether a partition's first batch may be sent. A retry waits until it has the lowest sequence. A new batch waits
@@ -103,7 +104,7 @@ impl Idempotence {
     /// Assigns a sequence to a batch that has none yet.
     pub fn number(&mut self, key: &Key, batch: &mut Batch) {
         let Some(identity) = self.identity.filter(|_| batch.stamp.is_none()) else { return };
-        let known = self.partitions.entry(partition(key)).or_insert_with(|| Sequences::new(identity));
+        let known = self.partitions.or_insert_with(&partition(key), || Sequences::new(identity));
         if known.identity != identity {
             *known = Sequences::new(identity);
         }
@@ -141,7 +142,7 @@ impl Idempotence {
 
     /// Resets every partition to sequence 0 (`resetSequenceNumbers`).
     pub fn reset_sequences(&mut self) {
-        self.partitions.clear();
+        self.partitions = PartitionMap::default();
         self.unresolved.clear();
     }
 
@@ -284,7 +285,7 @@ impl Idempotence {
             let before = self.partitions.remove(&partition(&key)).map(|known| known.in_flight).unwrap_or_default();
             let mut renewed = Sequences::new(identity);
             renumber(&key, &before, &mut renewed, in_flight, accumulator);
-            self.partitions.insert(partition(&key), renewed);
+            self.partitions.insert(&partition(&key), renewed);
         }
     }
 
@@ -302,7 +303,7 @@ impl Idempotence {
         known.in_flight.pop();
         let mut renewed = Sequences { next: stamp.base_sequence, ..known.clone() };
         renumber(key, &before, &mut renewed, in_flight, accumulator);
-        self.partitions.insert(partition(key), renewed);
+        self.partitions.insert(&partition(key), renewed);
     }
 
     /// Sets the producer id and epoch, and emits an event if they changed.
@@ -429,7 +430,7 @@ mod tests {
         let key: Key = ("t".into(), 0);
         let mut own = Idempotence { identity: Some(IDENTITY), ..Idempotence::default() };
         let known = Sequences { identity: IDENTITY, next: 6, last_acknowledged: None, in_flight: vec![0, 2, 4] };
-        own.partitions.insert(partition(&key), known);
+        own.partitions.insert(&partition(&key), known);
         script(&mut own, &key);
         own.resolve();
         assert_eq!(!own.bumped.is_empty(), is_bumped, "{what}");

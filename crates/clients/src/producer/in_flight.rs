@@ -1,12 +1,12 @@
 //! The Produce requests that await a response (`InFlightRequests` and `Sender.inFlightBatches`).
 
-use std::collections::BTreeMap;
-
 use protocol::event::BatchView;
 use protocol::heap;
 use protocol::time::{Duration, Time};
+use runtime::small_map::SmallMap;
 
 use super::accumulator::{Batch, Key};
+use crate::alarm::Earliest;
 
 /// A batch in a request, with its partition and its contents when it was sent.
 pub type SentBatch = (Key, Batch, BatchView);
@@ -16,13 +16,15 @@ pub type SentBatch = (Key, Batch, BatchView);
 pub struct InFlight {
     pub broker: u32,
     pub batches: Vec<SentBatch>,
+    /// When the oldest of them was created.
+    pub oldest: Time,
     pub sent: Time,
     pub deadline: Time,
 }
 
 #[derive(Clone, Debug, Default)]
 pub struct InFlightRequests {
-    by_id: BTreeMap<u64, InFlight>,
+    by_id: SmallMap<u64, InFlight>,
 }
 
 impl InFlightRequests {
@@ -69,6 +71,9 @@ impl InFlightRequests {
     /// keeps its buffer until the request completes (KAFKA-19012).
     pub fn take_expired(&mut self, timeout: Duration, now: Time) -> Vec<(Key, Batch)> {
         let mut expired = Vec::new();
+        if self.by_id.iter().all(|(_, request)| request.oldest + timeout > now) {
+            return expired;
+        }
         for (key, batch, _) in self.batches_mut() {
             if !batch.records.is_empty() && batch.created + timeout <= now {
                 let mut failed = batch.clone();
@@ -81,17 +86,20 @@ impl InFlightRequests {
     }
 
     /// When each request times out, and when each batch becomes older than `timeout`.
-    pub fn deadlines(&self, timeout: Duration) -> impl Iterator<Item = Time> {
-        self.by_id.values().flat_map(move |request| {
-            let open = request.batches.iter().filter(|(_, batch, _)| !batch.records.is_empty());
-            open.map(move |(_, batch, _)| batch.created + timeout).chain([request.deadline])
-        })
+    pub(crate) fn add_deadlines(&self, timeout: Duration, next: &mut Earliest) {
+        for (_, request) in self.by_id.iter() {
+            next.add(Some(request.deadline));
+            if next.get().is_none_or(|first| request.oldest + timeout < first) {
+                let open = request.batches.iter().filter(|(_, batch, _)| !batch.records.is_empty());
+                open.for_each(|(_, batch, _)| next.add(Some(batch.created + timeout)));
+            }
+        }
     }
 
     /// The estimated heap bytes of a clone.
     pub fn own_bytes(&self) -> u64 {
         let batches: usize =
             self.batches().map(|(_, batch, _)| size_of::<SentBatch>() + 32 + batch.records.len() * 8).sum();
-        (self.count() * 64 + batches) as u64 + heap::tree::<(u64, InFlight)>(self.count())
+        (self.count() * 64 + batches) as u64 + heap::list::<(u64, InFlight)>(self.count())
     }
 }

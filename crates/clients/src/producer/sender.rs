@@ -25,6 +25,7 @@ use super::reporter::Reporter;
 use super::transaction_manager::TransactionManager;
 use super::transactions::Polled;
 use crate::Bootstrap;
+use crate::alarm::Earliest;
 
 /// The latest version of Produce in Kafka 4.3.1.
 const PRODUCE_VERSION: u16 = 13;
@@ -119,6 +120,9 @@ impl Sender {
         reporter: &mut Reporter,
         outbox: &mut Outbox,
     ) {
+        if accumulator.is_empty() {
+            return;
+        }
         let now = outbox.now();
         let is_flushing = is_flushing || self.manager.transactions.as_ref().is_some_and(|it| it.is_completing());
         check_leaders(accumulator, &mut self.client.metadata, now);
@@ -192,18 +196,15 @@ impl Sender {
         let deadline = self.client.request_deadline(outbox.now());
         let sent = outbox.now();
         reporter.metrics.requested(batches.iter().map(|(_, batch, _)| batch.records.len() as u64).sum(), sent);
-        self.in_flight.insert(id, InFlight { broker, batches, sent, deadline });
+        let oldest = batches.iter().fold(sent, |oldest, (_, batch, _)| oldest.min(batch.created));
+        self.in_flight.insert(id, InFlight { broker, batches, oldest, sent, deadline });
     }
 
     /// When something is due: a batch becomes ready, a broker may be tried again, or something expires.
     pub fn next_due(&self, accumulator: &Accumulator, now: Time) -> Option<Time> {
         let timeout = self.plan.settings.delivery_timeout;
-        let mut next = Time::MAX;
-        let mut due = |at: Time| {
-            if at > now && at < next {
-                next = at;
-            }
-        };
+        let mut next = Earliest::after(now);
+        let mut due = |at| next.add(Some(at));
         let expiry = accumulator.summary().oldest + timeout;
         if let Some(first) =
             self.drainer.all_linger_until(accumulator).map(|until| until.min(expiry)).filter(|at| *at > now)
@@ -216,16 +217,15 @@ impl Sender {
                 due(batch.created + timeout);
             }
         }
-        self.in_flight.deadlines(timeout).for_each(&mut due);
-        let metadata = self.client.metadata.due().map(|(at, _)| at).filter(|at| *at > now);
-        let requested = self.client.metadata.pending().map(|(_, deadline)| deadline);
-        let identity = self.manager.idempotence.as_ref().and_then(|own| own.deadline());
+        self.in_flight.add_deadlines(timeout, &mut next);
+        next.add(self.client.metadata.due().map(|(at, _)| at));
+        next.add(self.client.metadata.pending().map(|(_, deadline)| deadline));
+        next.add(self.manager.idempotence.as_ref().and_then(|own| own.deadline()));
         let needs_id = self.manager.idempotence.as_ref().is_some_and(|own| own.identity.is_none());
         let wants_broker = needs_id || !accumulator.is_empty() || self.client.metadata.due().is_some();
-        let broker = self.client.connections.next_attempt(now).filter(|_| wants_broker);
-        let retry = self.manager.idempotence.as_ref().and_then(|own| own.retry_at(now));
-        [metadata, requested, identity, broker, retry].into_iter().flatten().for_each(due);
-        (next < Time::MAX).then_some(next)
+        next.add(self.client.connections.next_attempt(now).filter(|_| wants_broker));
+        next.add(self.manager.idempotence.as_ref().and_then(|own| own.retry_at(now)));
+        next.get()
     }
 
     /// Aborts an open transaction as the last step of `close`. Returns true once no transaction is left to wait for.

@@ -101,7 +101,7 @@ impl MessageDetails {
                 }
             }
             Payload::Fetch { from, rack, limits, is_committed_only, .. } => self
-                .offsets("fetch_offsets", from)
+                .list("fetch_offsets", from.offsets().map(|(partition, offset)| format!("{partition}: {offset}")))
                 .add("isolation_level", if *is_committed_only { "read_committed" } else { "read_uncommitted" })
                 .add("min_bytes", limits.bytes_min)
                 .add("max_wait_ms", limits.wait_max.millis())

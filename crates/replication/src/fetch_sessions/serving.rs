@@ -133,7 +133,11 @@ fn respond(
     uplink: &mut Throttle,
     outbox: &mut Outbox,
 ) {
-    let mut views: Vec<BatchView> = Vec::new();
+    let count = |fetched: &ReplicaFetched| match &fetched.answer {
+        ReplicaResponse::Records { batches, .. } => batches.len(),
+        _ => 0,
+    };
+    let mut views: Vec<BatchView> = Vec::with_capacity(partitions.iter().map(count).sum());
     for fetched in &partitions {
         let ReplicaResponse::Records { batches, .. } = &fetched.answer else { continue };
         for batch in batches {

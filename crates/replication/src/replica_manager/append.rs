@@ -37,6 +37,7 @@ impl ReplicaManager {
     ///
     /// Simplified: a Produce request names its topics. Kafka's latest version uses topic ids, so a request for a topic
     /// that was deleted or recreated fails with `UNKNOWN_TOPIC_ID`.
+    #[inline(never)]
     pub fn append_produced(
         &mut self,
         message: &Rc<MessageView>,

@@ -18,6 +18,7 @@ use crate::responses::not_leader;
 
 impl ReplicaManager {
     /// Handles a follower's fetch.
+    #[inline(never)]
     pub fn replica_fetch(
         &mut self,
         message: &Rc<MessageView>,

@@ -49,6 +49,7 @@ impl ReplicaManager {
             let event = TransactionEvent::LastStableOffsetAdvanced { partition, last_stable_offset };
             outbox.emit(EventKind::Transaction(event));
         }
+        self.consumer_fetches.mark_changed(partition);
         self.sessions.mark_changed(partition, false, &self.replicas, cx, outbox);
         self.complete_produces(&reached, is_enough, outbox);
         listener.on_high_watermark(partition, self, cx, outbox);
@@ -128,7 +129,7 @@ impl ReplicaManager {
     /// Runs the ISR checks that were deferred until this follower's next fetch. An incremental fetch omits unchanged
     /// partitions but still counts as a fetch for them.
     pub(super) fn run_deferred_isr_checks(&mut self, follower: u32, cx: &Context, outbox: &mut Outbox) {
-        for partition in self.sessions.take_deferred(follower) {
+        while let Some(partition) = self.sessions.next_deferred(follower) {
             let leads = self.replicas.get(&partition).is_some_and(|replica| replica.leadership().is_some());
             if leads && self.sessions.has_partition(follower, &partition) {
                 self.expand_isr(&partition, follower, cx, outbox);

@@ -70,6 +70,7 @@ impl ReplicaManager {
         };
         if offset > log.log_start_offset {
             log.advance_log_start(offset);
+            self.consumer_fetches.mark_changed(partition);
             log_start_moved(partition, offset, &self.replicas, &mut self.sessions, cx, outbox);
             self.log_manager.log_changed(partition, &mut self.replicas, cx, outbox);
             // A follower that became the leader without the new offset would bring the records back.

@@ -63,6 +63,7 @@ impl ReplicaManager {
         if is_known && state.leader_epoch <= replica.leader_epoch {
             return None;
         }
+        self.consumer_fetches.mark_changed(partition);
         let replica = Rc::make_mut(replica);
         let log_end = replica.log.log_end_offset;
         let is_new_epoch = replica.is_idle() || state.leader_epoch > replica.leader_epoch;
@@ -153,6 +154,7 @@ impl ReplicaManager {
 
     /// Removes a replica and returns its last role.
     pub fn take_replica(&mut self, partition: &TopicPartition) -> Option<Role> {
+        self.consumer_fetches.mark_changed(partition);
         self.replicas.remove(partition).map(|replica| Rc::unwrap_or_clone(replica).role)
     }
 

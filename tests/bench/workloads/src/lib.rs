@@ -9,7 +9,7 @@ use allocator as _;
 use engine::rng::Stream;
 use engine::{Observer, Time, Timeline};
 
-use scenarios::{busy, loaded, partitioned, run_with_failure, with_group};
+use scenarios::{busy, everyday, loaded, partitioned, run_with_failure, with_group};
 
 const HOUR_MS: u64 = 3_600_000;
 const SEEKS: usize = 300;
@@ -45,6 +45,7 @@ fn measure_with<O: Observer + Default>(case: &str, host: &dyn Host) -> bool {
         ("loaded", &[seconds]) => advanced(start(loaded()), [millis(seconds)]),
         ("consumed", &[seconds]) => advanced(start(with_group(loaded())), [millis(seconds)]),
         ("frames", &[seconds]) => advanced(start(loaded()), (0..=millis(seconds)).step_by(FRAME_MS)),
+        ("everyday", &[seconds]) => advanced(start(everyday()), (0..=millis(seconds)).step_by(FRAME_MS)),
         ("seek", []) => advanced(start(busy()), [HOUR_MS]),
         ("partitions", &[brokers, partitions, rate]) => {
             let mut timeline = start(partitioned(brokers, partitions, rate));

@@ -55,6 +55,14 @@ pub fn partitioned(brokers: u32, partitions: u32, rate: u32) -> Scenario {
     with_group(scenario)
 }
 
+/// 24 partitions, one producer with 1,000 records a second, and a group of three consumers.
+pub fn everyday() -> Scenario {
+    let mut scenario = with_group(cluster(3, 24, Duration::from_millis(1), 1));
+    scenario.producers.truncate(1);
+    scenario.consumers.truncate(3);
+    scenario
+}
+
 /// Adds a group of four consumers.
 pub fn with_group(mut scenario: Scenario) -> Scenario {
     let configs = [("group.id", "g"), ("auto.offset.reset", "earliest")];

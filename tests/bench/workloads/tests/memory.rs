@@ -123,3 +123,23 @@ fn a_step_in_the_past_returns_the_next_event() {
         assert_eq!(timeline.step().map(|event| event.index), Some(last.index + 1));
     }
 }
+
+#[test]
+fn reading_allocates_nothing_for_idle_partitions() {
+    let allocations = |partitions| {
+        let mut scenario = partitioned(3, partitions, 40);
+        scenario.producers.truncate(1);
+        let workload = scenario.producers[0].workload.as_mut().expect("it has a workload");
+        workload.key_pattern.as_mut().expect("it has keys").count = 4;
+        let mut simulation = engine::Simulation::new(&scenario).expect("the scenario is valid");
+        let mut trace = Vec::new();
+        // The group has formed by then, and does not commit in the next second.
+        simulation.run_until(Time::from_millis(8_500), &mut trace);
+        trace.clear();
+        let counted = allocation_counter::measure(|| _ = simulation.run_until(Time::from_millis(9_500), &mut trace));
+        assert_eq!(trace.iter().filter(|it| matches!(it.kind, engine::EventKind::RecordsRead { .. })).count(), 10);
+        counted.bytes_total
+    };
+    let (few, many) = (allocations(48), allocations(960));
+    assert!(many < 2 * few, "{few} bytes for 48 partitions, {many} for 960");
+}

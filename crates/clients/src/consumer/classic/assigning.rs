@@ -155,7 +155,10 @@ impl Classic {
         // A librdkafka member watches only its own subscription, even as the leader.
         let is_watched = |_: &&Name| self.library == Library::Java;
         let topics = subscriptions.topics.iter().chain(self.group_topics.iter().filter(is_watched));
-        order::map(topics.map(|topic| (Rc::clone(topic), racks(topic))).filter(|(_, racks)| !racks.is_empty()))
+        let watched =
+            order::map(topics.map(|topic| (Rc::clone(topic), racks(topic))).filter(|(_, racks)| !racks.is_empty()));
+        // Every poll compares two snapshots, which is quick if they are the same allocation.
+        if watched == *self.metadata_snapshot { Rc::clone(&self.metadata_snapshot) } else { Rc::new(watched) }
     }
 
     /// Whether the leader must reassign. After a topic deletion the group may appear not to react, because the

@@ -39,6 +39,9 @@ impl ConsumerCoordinator {
         thread: &mut ApplicationThread,
         outbox: &mut Outbox,
     ) -> Result<(), KafkaError> {
+        if !subscriptions.partitions.may_lack_positions() {
+            return Ok(());
+        }
         // librdkafka does not fetch offsets for partitions that it is about to revoke.
         let is_held = |state: &PartitionState| state.is_held && self.plan.is_librdkafka();
         let is_missing = |state: &PartitionState| {

@@ -2,7 +2,7 @@
 //!
 //! Follows `FetchCollector` and `CompletedFetch` of Kafka 4.3.1.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use protocol::event::EventKind;
@@ -10,10 +10,10 @@ use protocol::group::GroupEvent;
 use protocol::ids::TopicPartition;
 use protocol::message::FetchedPartition;
 use protocol::note::{Note, PolledPart};
-use protocol::order;
 use protocol::record::Record;
 use protocol::time::Duration;
 use runtime::outbox::{Copied, Outbox};
+use runtime::small_map::SmallMap;
 
 use super::Fetcher;
 use super::fetching::Piece;
@@ -108,8 +108,8 @@ impl Fetcher {
             // The log has grown, so the next fetch continues from the position.
             return;
         }
-        let filtered = self.filter_visible(fetched, position, subscriptions);
-        if let Some(state) = subscriptions.partitions.get_mut(&fetched.partition).filter(|_| filtered.is_cut) {
+        let filtered = self.filter_visible(fetched, position, state);
+        if filtered.is_cut {
             state.watched = Some(filtered.bound);
         }
         self.count_bytes(broker, filtered.bytes, client);
@@ -124,23 +124,16 @@ impl Fetcher {
         }
     }
 
-    /// The partitions with buffered records, and the brokers that get no fetch until those are polled.
-    pub(super) fn buffered(
-        &self,
-        client: &NetworkClient,
-        subscriptions: &SubscriptionState,
-    ) -> (BTreeSet<TopicPartition>, BTreeSet<u32>) {
-        let buffered = order::set(subscriptions.buffer.iter().map(|completed| completed.partition.clone()));
-        let is_free = |partition: &&TopicPartition| {
-            subscriptions.partitions.get(*partition).is_some_and(|state| !state.is_paused && !state.is_held)
-        };
-        let host = |partition: &TopicPartition| {
-            let preferred = subscriptions.partitions.get(partition).and_then(|state| state.preferred);
-            let leader = || client.metadata.leader(&partition.topic, partition.partition);
-            preferred.map(|(follower, _)| follower).or_else(leader)
-        };
-        let brokers = order::set(buffered.iter().filter(is_free).filter_map(host));
-        (buffered, brokers)
+    /// The brokers that get no fetch until their buffered records are polled.
+    pub(super) fn held_back(&self, client: &NetworkClient, subscriptions: &SubscriptionState) -> SmallMap<u32, ()> {
+        let mut brokers = SmallMap::default();
+        for CompletedFetch { partition, .. } in &subscriptions.buffer {
+            let state = subscriptions.partitions.get(partition).filter(|state| !state.is_paused && !state.is_held);
+            if let Some(broker) = state.and_then(|state| state.host(partition, client)) {
+                brokers.insert(broker, ());
+            }
+        }
+        brokers
     }
 
     /// Takes up to `max.poll.records` out of the buffer and moves the positions.
@@ -150,51 +143,54 @@ impl Fetcher {
         thread: &mut ApplicationThread,
         outbox: &mut Outbox,
     ) -> Vec<(TopicPartition, u64, u64, u64)> {
+        if subscriptions.buffer.is_empty() {
+            return Vec::new();
+        }
         // A librdkafka poll returns one message, which only matters if processing takes time.
         let is_single = self.plan.is_librdkafka() && thread.processing > Duration::ZERO;
         let mut room = if is_single { 1 } else { u64::from(self.plan.settings.records_max) };
-        let mut polled: BTreeMap<TopicPartition, Polled> = BTreeMap::new();
-        let mut order: Vec<TopicPartition> = Vec::new();
-        let mut buffer = std::mem::take(&mut subscriptions.buffer);
-        let mut left = VecDeque::new();
-        while let Some(mut completed) = buffer.pop_front() {
+        let mut polled: Vec<(TopicPartition, Polled)> = Vec::with_capacity(subscriptions.buffer.len());
+        for _ in 0..subscriptions.buffer.len() {
+            let Some(mut completed) = subscriptions.buffer.pop_front() else { break };
             let Some(state) = subscriptions.partitions.get_mut(&completed.partition) else { continue };
             if state.position != Some(completed.from) {
                 continue;
             }
             if room > 0 && !state.is_paused && !state.is_held {
-                let part = polled.entry(completed.partition.clone()).or_default();
-                if part.count == 0 && !order.contains(&completed.partition) {
-                    order.push(completed.partition.clone());
-                }
-                room -= completed.take(room, part);
+                let own = &completed.partition;
+                let known = polled.iter().position(|(other, _)| other.partition == own.partition && other == own);
+                let place = known.unwrap_or_else(|| {
+                    polled.push((own.clone(), Polled::default()));
+                    polled.len() - 1
+                });
+                room -= completed.take(room, &mut polled[place].1);
                 state.position = Some(completed.from);
                 // Markers and aborted records count as consumed, even though the application gets no record.
                 state.stored = state.position;
             }
             if !completed.pieces.is_empty() {
-                left.push_back(completed);
+                subscriptions.buffer.push_back(completed);
             }
         }
-        subscriptions.buffer = left;
-        self.return_records(&order, polled, thread, outbox)
+        polled.retain(|(_, part)| part.count > 0);
+        self.return_records(polled, thread, outbox)
     }
 
     /// Emits the records that `poll` returns, partition by partition.
     fn return_records(
         &mut self,
-        order: &[TopicPartition],
-        mut polled: BTreeMap<TopicPartition, Polled>,
+        mut polled: Vec<(TopicPartition, Polled)>,
         thread: &mut ApplicationThread,
         outbox: &mut Outbox,
     ) -> Vec<(TopicPartition, u64, u64, u64)> {
-        let filled: Vec<&TopicPartition> =
-            order.iter().filter(|partition| polled.get(partition).is_some_and(|part| part.count > 0)).collect();
-        let names: Vec<(&str, u32)> = filled.iter().map(|partition| (&*partition.topic, partition.partition)).collect();
-        let mut returned = Vec::new();
-        for place in assignor::java::partition_map_order(&names) {
-            let partition = filled[place as usize];
-            let Some(part) = polled.remove(partition) else { continue };
+        let order = (polled.len() > 1).then(|| {
+            let names: Vec<(&str, u32)> = polled.iter().map(|(it, _)| (&*it.topic, it.partition)).collect();
+            assignor::java::partition_map_order(&names)
+        });
+        let mut returned = Vec::with_capacity(polled.len());
+        for turn in 0..polled.len() {
+            let (partition, part) = &mut polled[order.as_ref().map_or(turn, |order| order[turn] as usize)];
+            let part = std::mem::take(part);
             self.read_count += part.count - part.records.len() as u64;
             self.remember_records(partition, &part.records, outbox);
             if !part.records.is_empty() {

@@ -3,7 +3,6 @@
 //! Follows `AbstractFetch` of Kafka 4.3.1. A consumer has at most one fetch at each broker. It waits there until there
 //! is something to return, and a fetch for other offsets replaces it.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::aborted::AbortedFilter;
@@ -11,7 +10,7 @@ use protocol::batch::Batch;
 use protocol::error::KafkaError;
 use protocol::event::{Api, EventKind, RefreshReason};
 use protocol::ids::TopicPartition;
-use protocol::message::{FetchedPartition, Payload};
+use protocol::message::{FetchPositions, FetchedPartition, Payload};
 use protocol::record::Record;
 use protocol::snapshot::ReadRecord;
 use protocol::time::Time;
@@ -20,7 +19,7 @@ use runtime::outbox::Outbox;
 use super::Fetcher;
 use crate::connections::REQUEST_TIMEOUT;
 use crate::consumer::network_client::NetworkClient;
-use crate::consumer::subscriptions::SubscriptionState;
+use crate::consumer::subscriptions::{PartitionState, SubscriptionState};
 
 /// The number of recent records kept for snapshots.
 const RECENT_MAX: usize = 64;
@@ -29,7 +28,7 @@ const RECENT_MAX: usize = 64;
 #[derive(Clone, Debug)]
 pub(crate) struct Fetching {
     pub request: u64,
-    from: Vec<(TopicPartition, u64)>,
+    from: Rc<FetchPositions>,
     /// When the request times out. Only set while the broker is known to be unresponsive.
     pub deadline: Option<Time>,
     /// The network may have dropped the request or its response, so the deadline stays.
@@ -39,61 +38,46 @@ pub(crate) struct Fetching {
 impl Fetcher {
     /// Sends a fetch to every broker that has none in flight, or has one for different offsets.
     pub fn fetch(&mut self, client: &mut NetworkClient, subscriptions: &mut SubscriptionState, outbox: &mut Outbox) {
-        let wanted = self.wanted(outbox.now(), client, subscriptions);
-        self.fetching.retain(|broker, fetching| wanted.get(broker) == Some(&fetching.from));
-        for (broker, from) in wanted {
-            if self.fetching.contains_key(&broker) {
+        let (now, held_back) = (outbox.now(), self.held_back(client, subscriptions));
+        let SubscriptionState { partitions, buffer, .. } = subscriptions;
+        let is_buffered = |partition: &TopicPartition| buffer.iter().any(|completed| completed.partition == *partition);
+        partitions.plan_fetches(now, client, &is_buffered);
+        if !partitions.leaderless.iter().all(is_buffered) {
+            client.metadata.request(RefreshReason::Error);
+        }
+        let mut in_flight = 0;
+        for next in &mut partitions.fetches {
+            let broker = next.broker;
+            if held_back.contains_key(&broker) || !client.connections.may_send(broker, now) {
+                self.fetching.remove(&broker);
                 continue;
             }
-            let (rack, limits) = (self.plan.settings.rack.clone(), self.plan.settings.limits);
-            let is_committed_only = self.plan.settings.is_committed_only;
-            let last_read =
-                from.iter().map(|(partition, _)| subscriptions.partitions.get(partition)?.last_read()).collect();
-            let payload = Payload::Fetch {
-                from: from.clone(),
-                last_read,
-                sender: client.number,
-                rack,
-                limits,
-                is_committed_only,
-            };
-            let request = client.send(Api::Fetch, broker, payload, false, outbox);
-            let deadline = self.silent.contains(&broker).then(|| outbox.now() + REQUEST_TIMEOUT);
-            self.fetching.insert(broker, Fetching { request, from, deadline, may_be_lost: false });
+            in_flight += 1;
+            match self.fetching.get_mut(&broker) {
+                Some(sent) if Rc::ptr_eq(&sent.from, &next.from) => {}
+                Some(sent) if sent.from.offsets().eq(next.from.offsets()) => sent.from = Rc::clone(&next.from),
+                _ => next.sent = Some(self.send_fetch(broker, &next.from, client, outbox)),
+            }
+        }
+        if self.fetching.len() > in_flight {
+            self.fetching.retain(|broker, _| partitions.fetches.iter().any(|next| next.broker == *broker));
         }
     }
 
-    /// The partitions and offsets to fetch from each broker.
-    fn wanted(
-        &self,
-        now: Time,
+    fn send_fetch(
+        &mut self,
+        broker: u32,
+        from: &Rc<FetchPositions>,
         client: &mut NetworkClient,
-        subscriptions: &mut SubscriptionState,
-    ) -> BTreeMap<u32, Vec<(TopicPartition, u64)>> {
-        let mut wanted: BTreeMap<u32, Vec<(TopicPartition, u64)>> = BTreeMap::new();
-        let mut is_leaderless = false;
-        let (buffered, held_back) = self.buffered(client, subscriptions);
-        for (partition, state) in &mut subscriptions.partitions {
-            let is_free = state.not_before <= now && !state.is_paused && !state.is_held && !state.is_stopped;
-            let Some(position) = state.position.filter(|_| is_free && !buffered.contains(partition)) else {
-                continue;
-            };
-            state.preferred.take_if(|(_, until)| *until <= now);
-            let leader = client.metadata.leader(&partition.topic, partition.partition);
-            match state.preferred.map(|(follower, _)| follower).or(leader) {
-                Some(broker) if held_back.contains(&broker) => {}
-                Some(broker) if client.connections.may_send(broker, now) => {
-                    let from = state.watched.unwrap_or(position);
-                    wanted.entry(broker).or_default().push((partition.clone(), from));
-                }
-                Some(_) => {}
-                None => is_leaderless = true,
-            }
-        }
-        if is_leaderless {
-            client.metadata.request(RefreshReason::Error);
-        }
-        wanted
+        outbox: &mut Outbox,
+    ) -> u64 {
+        let settings = &self.plan.settings;
+        let (rack, limits, is_committed_only) = (settings.rack.clone(), settings.limits, settings.is_committed_only);
+        let payload = Payload::Fetch { from: Rc::clone(from), sender: client.number, rack, limits, is_committed_only };
+        let request = client.send(Api::Fetch, broker, payload, false, outbox);
+        let deadline = self.silent.contains(&broker).then(|| outbox.now() + REQUEST_TIMEOUT);
+        self.fetching.insert(broker, Fetching { request, from: Rc::clone(from), deadline, may_be_lost: false });
+        request
     }
 
     /// After a follower's error, the consumer falls back to the leader. A leader's error triggers a metadata refresh or
@@ -138,8 +122,7 @@ impl Fetcher {
             // The log has grown, so the next fetch continues from the position.
             return;
         }
-        let filtered = self.filter_visible(fetched, position, subscriptions);
-        let Some(state) = subscriptions.partitions.get_mut(&fetched.partition) else { return };
+        let filtered = self.filter_visible(fetched, position, state);
         state.position = Some(filtered.end);
         if filtered.is_cut {
             // Another fetch would immediately return the same records.
@@ -161,12 +144,12 @@ impl Fetcher {
         &mut self,
         fetched: &FetchedPartition,
         position: u64,
-        subscriptions: &mut SubscriptionState,
+        state: &mut PartitionState,
     ) -> Filtered {
         let bound =
             if self.plan.settings.is_committed_only { fetched.last_stable_offset } else { fetched.high_watermark };
         let until = bound.saturating_sub(self.plan.behind);
-        let mut aborted = AbortedFilter::new(&fetched.aborted);
+        let mut aborted = (!fetched.aborted.is_empty()).then(|| AbortedFilter::new(&fetched.aborted));
         let mut filtered = Filtered { pieces: Vec::new(), end: position, bytes: 0, bound, is_cut: false };
         for batch in fetched.batches.iter().filter(|batch| batch.end() > position) {
             filtered.bytes += u64::from(batch.size_bytes);
@@ -175,7 +158,7 @@ impl Fetcher {
             let is_due = |(offset, _): &(u64, Rc<Record>)| *offset >= at && *offset < end;
             let due = batch.entries().filter(is_due);
             // The position advances past markers and aborted records, which the application never sees.
-            if aborted.drops(batch) {
+            if aborted.as_mut().is_some_and(|aborted| aborted.drops(batch)) {
                 self.skipped_count += due.count() as u64;
             } else if batch.control.is_none() {
                 filtered.pieces.extend(due.map(|(offset, record)| Piece::Record(offset, record)));
@@ -185,9 +168,7 @@ impl Fetcher {
                 }
             }
             filtered.end = end;
-            if let Some(state) = subscriptions.partitions.get_mut(&fetched.partition) {
-                state.epoch = Some(batch.leader_epoch);
-            }
+            state.epoch = Some(batch.leader_epoch);
             if end < batch.end() {
                 filtered.is_cut = true;
                 break;
@@ -197,8 +178,8 @@ impl Fetcher {
     }
 
     pub(super) fn count_bytes(&mut self, broker: u32, bytes: u64, client: &NetworkClient) {
-        let rack = client.metadata.racks.get(&broker).cloned().flatten();
-        if rack.is_some() && rack == self.plan.settings.rack {
+        let rack = &self.plan.settings.rack;
+        if rack.is_some() && client.metadata.racks.get(&broker) == Some(rack) {
             self.read_bytes.0 += bytes;
         } else {
             self.read_bytes.1 += bytes;
@@ -226,7 +207,10 @@ impl Fetcher {
         outbox: &Outbox,
     ) {
         self.read_count += records.len() as u64;
-        for (offset, record) in records {
+        for (offset, record) in &records[records.len().saturating_sub(RECENT_MAX)..] {
+            if self.recent.len() == RECENT_MAX {
+                self.recent.pop_front();
+            }
             self.recent.push_back(ReadRecord {
                 topic: Rc::clone(&partition.topic),
                 partition: partition.partition,
@@ -235,8 +219,6 @@ impl Fetcher {
                 record: Rc::clone(record),
             });
         }
-        let surplus = self.recent.len().saturating_sub(RECENT_MAX);
-        self.recent.drain(..surplus);
     }
 }
 

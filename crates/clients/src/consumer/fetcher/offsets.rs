@@ -22,6 +22,7 @@ use crate::consumer::subscriptions::{PartitionState, PendingReset, SubscriptionS
 pub(crate) struct Listing {
     pub broker: u32,
     pub deadline: Time,
+    /// Sorted.
     pub partitions: Vec<TopicPartition>,
 }
 
@@ -61,12 +62,15 @@ impl Fetcher {
         subscriptions: &SubscriptionState,
         outbox: &mut Outbox,
     ) {
+        if !subscriptions.partitions.may_lack_positions() {
+            return;
+        }
         let now = outbox.now();
         let mut wanted: BTreeMap<(u32, OffsetSpec), (OffsetSpec, Vec<TopicPartition>)> = BTreeMap::new();
         let mut is_leaderless = false;
-        for (partition, state) in &subscriptions.partitions {
+        for (partition, state) in subscriptions.partitions.iter() {
             let Some(pending) = state.reset.as_ref().filter(|_| state.not_before <= now) else { continue };
-            if self.listing.values().any(|listing| listing.partitions.contains(partition)) {
+            if self.listing.values().any(|listing| listing.partitions.binary_search(partition).is_ok()) {
                 continue;
             }
             match client.metadata.leader(&partition.topic, partition.partition) {

@@ -100,7 +100,7 @@ fn healthy(received: &Received, fetch: impl FnOnce(u64, u32) -> Option<FetchedPa
             let offset = if *at == OffsetSpec::Earliest { 5 } else { 8 };
             Reply::Response(Payload::ListOffsetsResponse { request, offsets: vec![(partition(), Ok(offset))] })
         }
-        Payload::Fetch { from, .. } => match fetch(from[0].1, received.broker) {
+        Payload::Fetch { from, .. } => match fetch(from.positions[0].offset, received.broker) {
             Some(fetched) => Reply::Response(Payload::FetchResponse { request, partitions: vec![fetched] }),
             None => Reply::Silence,
         },

@@ -216,7 +216,11 @@ impl Sender {
             self.client.metadata.pending().filter(|(_, deadline)| *deadline <= now).map(|(broker, _)| broker);
         let late = self.in_flight.values().filter(|request| request.deadline <= now).map(|request| request.broker);
         let transaction = self.manager.timed_out_broker(now);
-        let mut brokers: Vec<u32> = late.chain(metadata).chain(transaction).collect();
+        let mut brokers: Vec<u32> = late.collect();
+        if brokers.is_empty() && metadata.is_none() && transaction.is_none() {
+            return;
+        }
+        brokers.extend(metadata.into_iter().chain(transaction));
         brokers.order();
         brokers.dedup();
         for broker in brokers {

@@ -101,6 +101,14 @@ impl<T> PartitionMap<T> {
         }
     }
 
+    /// The value for a partition, inserted with `make` if it is missing.
+    pub fn or_insert_with(&mut self, partition: &TopicPartition, make: impl FnOnce() -> T) -> &mut T {
+        if self.get(partition).is_none() {
+            self.insert(partition, make());
+        }
+        self.get_mut(partition).expect("it was just inserted")
+    }
+
     pub fn remove(&mut self, partition: &TopicPartition) -> Option<T> {
         let (topic, place) = self.find(partition)?;
         let (_, value) = self.topics[topic].1.remove(place);
@@ -136,6 +144,12 @@ impl<T> PartitionMap<T> {
         let lists: u64 = self.topics.iter().map(|(_, list)| heap::list::<(u32, T)>(list.len())).sum();
         heap::block(size_of_val(&self.topics[..])) + lists
     }
+}
+
+/// A binary search in sorted partitions.
+#[inline(never)]
+pub fn search_partition(sorted: &[TopicPartition], partition: &TopicPartition) -> Result<usize, usize> {
+    sorted.binary_search(partition)
 }
 
 /// Topic names are short and mostly shared, so this is faster than a call of `memcmp`.
