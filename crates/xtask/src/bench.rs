@@ -1,7 +1,8 @@
-//! `bench`: the engine against its baseline, then partitioners and assignors, then the browser.
+//! `bench`: the engine against its baseline, then partitioners and assignors, then the published site.
 //!
 //! What is measured is in `tests/bench/`. Each part prints a few lines, and writes all its figures to `target/bench/`.
 
+mod baseline_site;
 mod programs;
 mod targets;
 
@@ -15,21 +16,23 @@ use crate::effort::Effort;
 use crate::wasm;
 use crate::{command, files, node_suite, site, wasm_target, workspace};
 
-/// The measurements in the browser: the option that selects each, the name of its report, and its script.
-const IN_BROWSER: [(&str, &str, &str); 3] = [
+/// The measurements of the published site: the option that selects each, the name of its report, and its script.
+const ON_SITE: [(&str, &str, &str); 6] = [
+    ("--api", "shipped", "tests/bench/shipped.mjs"),
+    ("--api", "failures", "tests/bench/failures.mjs"),
+    ("--api", "identify", "tests/bench/identify.mjs"),
     ("--frames", "frames", "tests/bench/run.mjs"),
     ("--frames", "tasks", "tests/bench/tasks.mjs"),
     ("--keys", "keys", "tests/bench/keys.mjs"),
 ];
 
-/// `--engine` measures only the engine's targets, `--frames` only frames and long tasks, and `--keys` only the key lab.
+/// `--engine` measures only the engine's targets, `--api` only the JavaScript API, `--frames` only frames and long
+/// tasks, and `--keys` only the key lab.
 pub fn run(arguments: &[String]) -> Result<ExitCode> {
     let only = match arguments {
         [] => None,
-        [option] if option == "--engine" || IN_BROWSER.iter().any(|(known, ..)| known == option) => {
-            Some(option.as_str())
-        }
-        _ => bail!("bench takes one of --engine, --frames and --keys, or no option; got {arguments:?}"),
+        [option] if option == "--engine" || ON_SITE.iter().any(|(known, ..)| known == option) => Some(option.as_str()),
+        _ => bail!("bench takes one of --engine, --api, --frames and --keys, or no option; got {arguments:?}"),
     };
     let is_wanted = |option: &str| only.is_none_or(|only| only == option);
     let toolchain = wasm_target::ensure()?;
@@ -50,8 +53,11 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
         println!("building the site (about 11 min from nothing)");
         site::assemble(toolchain, Effort::Publish, &workspace::dist())?;
     }
-    for (_, name, script) in IN_BROWSER.into_iter().filter(|(option, ..)| is_wanted(option)) {
+    for (_, name, script) in ON_SITE.into_iter().filter(|(option, ..)| is_wanted(option)) {
         let mut node = node_suite::browser(script, &workspace::dist())?;
+        if name == "shipped" {
+            node.env("LOGARIUM_BASELINE", baseline_site::build(toolchain)?);
+        }
         is_met &= if only.is_some() { command::status(&mut node)?.success() } else { summarize(&mut node, name)? };
     }
     Ok(if is_met { ExitCode::SUCCESS } else { ExitCode::FAILURE })
@@ -69,6 +75,6 @@ fn summarize(script: &mut Command, name: &str) -> Result<bool> {
     let text = files::read_text(&report)?;
     text.lines().filter(|line| line.starts_with("MISSED")).for_each(|line| println!("{line}"));
     let met = text.lines().filter(|line| line.starts_with("met")).count();
-    println!("{name} in the browser: {met} targets met; see target/bench/{name}.txt");
+    println!("{name}: {met} targets met; see target/bench/{name}.txt");
     Ok(is_met)
 }

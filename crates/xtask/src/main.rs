@@ -58,9 +58,9 @@ Usage: cargo xtask COMMAND
                       the development build instead of dist/. A FILTER selects tests by name.
                       ARGUMENTs go to the stage's test runner.
   test hosts          Build and open the examples for MkDocs and other hosts. Not part of the full test.
-  bench [--engine | --frames | --keys]
+  bench [--engine | --api | --frames | --keys]
                       Measure speed against the project's targets (about 10 minutes after building).
-                      An option measures only the engine, frame times or the key lab.
+                      An option measures only the engine, the JavaScript API, frame times or the key lab.
   fuzz [--seeds N]    Run random commands, scenarios and faults on all cores (2000 seeds by default).
                       --from SEED starts there, --only KIND runs one kind, --case FILE replays a case.
                       --jobs N uses N processes.

@@ -47,7 +47,7 @@ pub fn build(toolchain: Toolchain) -> Result<Programs> {
 }
 
 /// The baseline's source, from the git history, with today's workloads as one more package.
-fn export_baseline() -> Result<PathBuf> {
+pub fn export_baseline() -> Result<PathBuf> {
     let folder = super::folder().join("baseline");
     if !folder.is_dir() {
         let (archive, new) = (folder.with_extension("tar"), folder.with_extension("new"));

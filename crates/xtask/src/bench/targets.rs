@@ -34,9 +34,9 @@ const CASES: [(&str, usize, bool); 12] = [
     (LOADED_SHORT, ROUNDS_MAX, false),
     (FRAMES, 3, true),
     (SEEK, 3, false),
-    (FEW, 3, false),
+    (FEW, 5, false),
     (MANY, 3, false),
-    (MANY_BUSY, 1, false),
+    (MANY_BUSY, 5, false),
     (LARGEST, 1, false),
     (ENDLESS, 1, false),
 ];
@@ -123,7 +123,7 @@ impl Figures {
             ("  times the memory", 1, linear, &|it| growth(LOADED, LOADED_SHORT, "bytes", it)),
             ("Ten times the partitions: times the time", 1, linear, &|it| growth(MANY, FEW, "ms", it)),
             ("  times the memory", 1, linear, &|it| growth(MANY, FEW, "bytes", it)),
-            ("Ten times the partitions and the records: times the time", 1, none, &|it| {
+            ("Ten times the partitions and the records: times the time", 1, Target::AtMost(13.0), &|it| {
                 growth(MANY_BUSY, FEW, "ms", it)
             }),
             ("  times the memory", 1, none, &|it| growth(MANY_BUSY, FEW, "bytes", it)),
