@@ -242,7 +242,7 @@ fn a_consumer_that_does_not_poll_reads_nothing() {
     let mut harness = consumer("");
     harness.run(10, |received| healthy(&received, |_, _| None));
     harness.act(|consumer, _| consumer.stop_poll(Time::ZERO));
-    let request = harness.client.fetcher.fetching[&1].request;
+    let request = harness.client.fetcher.fetching.get(&1).unwrap().request;
     let late = Payload::FetchResponse { request, partitions: vec![fetched(8, vec![batch(5, 3)])] };
     harness.act(|consumer, outbox| consumer.receive(&late, outbox));
     assert_eq!((position(&harness), harness.client.snapshot().is_paused), (5, true));
