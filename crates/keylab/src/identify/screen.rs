@@ -140,7 +140,9 @@ impl Hashes {
             let (matched, expected) =
                 (self.matches(partitions, possible) as f64, possible as f64 / f64::from(partitions));
             let mapping = Mapping { client: self.client, partitions, encoding: self.encoding };
-            (matched > expected)
+            // A poor hash is only believed if it explains nearly everything, alone or as the larger of two.
+            let is_enough = matched >= 0.4 * self.total as f64 || !mixes_poorly(mapping);
+            (matched > expected && is_enough)
                 .then(|| (surprise(matched, expected, self.total as f64) - prior.cost(mapping), mapping))
         });
         scored.max_by(|one, other| one.0.total_cmp(&other.0))

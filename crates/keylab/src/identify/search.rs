@@ -28,10 +28,12 @@ pub async fn run(samples: &[Sample<'_>], partitions: Option<u32>) -> Result<Vec<
     let prior = Prior::new(samples, partitions);
     let mut search = Search { samples, partitions, prior: &prior, fits: Vec::new() };
     search.screen(samples, &prior).await;
-    let (_, best) = search.ranked(samples, &prior).await[0];
+    let (score, best) = search.ranked(samples, &prior).await[0];
     let (mapping, left) = (best.mapping, best.unexplained(samples));
     if !left.is_empty() {
-        search.screen(&left, &prior.beside(mapping)).await;
+        if score >= 0.0 {
+            search.screen(&left, &prior.beside(mapping)).await;
+        }
         if let Some(pair) = search.pair().await {
             return Ok(vec![pair]);
         }
