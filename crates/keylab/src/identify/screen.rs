@@ -22,6 +22,9 @@ const SCHEMA_SCREENED_MAX: usize = 64;
 const SCHEMA_COUNTS: u32 = 4;
 const BORDERLINE_BITS: f64 = 2.0;
 const KEPT_MAX: usize = 12;
+/// Each mapping that is kept hashes all keys, so fewer are kept if that would exceed this many bytes.
+const KEPT_BYTES_MAX: usize = 3 << 20;
+const KEPT_MIN: usize = 3;
 
 /// Encoded keys with their partitions, lowest partition first.
 type Encoded<'a> = Vec<(Cow<'a, [u8]>, u32)>;
@@ -48,7 +51,9 @@ pub async fn shortlist(samples: &[Sample<'_>], prior: &Prior) -> Vec<Mapping> {
     found.retain(|(score, _)| *score > -BORDERLINE_BITS || samples.len() <= 2 * SCREENED_MAX);
     // Screening overrates poor hashes, which must not crowd out the others.
     let (poor, good) = found.into_iter().partition(|(_, mapping)| mixes_poorly(*mapping));
-    let mut kept = [top(good, KEPT_MAX), top(poor, KEPT_MAX)].concat();
+    let bytes: usize = samples.iter().map(|sample| sample.key.len()).sum();
+    let count = (KEPT_BYTES_MAX / bytes.max(1)).clamp(KEPT_MIN, KEPT_MAX);
+    let mut kept = [top(good, count), top(poor, count)].concat();
     kept.extend(schemas(samples, prior).await);
     let common = prior.clients.iter().filter(|client| is_common(client));
     kept.extend(common.map(|client| Mapping { client, partitions: prior.count(), encoding: Encoding::Utf8 }));
