@@ -43,3 +43,10 @@ fn a_safe_setup_stops_writes_instead() {
         assert!(report.caveat.contains(words), "{words}");
     }
 }
+
+#[test]
+fn an_idempotent_librdkafka_producer_survives_leader_changes() {
+    let mut scenario = setup("safe");
+    scenario.producers[0].client = "librdkafka".to_owned();
+    expect(&scenario, 500, "unavailable 2");
+}

@@ -105,7 +105,10 @@ impl Librdkafka {
                 error: error.clone().into(),
             });
             match self.partition_mut(&request.key) {
-                Some(partition) => partition.queue.put_back(again),
+                Some(partition) => {
+                    partition.sending_to = None;
+                    partition.queue.put_back(again);
+                }
                 None => self.report_failed(again, Some(&request.key), &errors::plain("_UNKNOWN_PARTITION"), outbox),
             }
         }

@@ -78,6 +78,10 @@ impl Librdkafka {
         for (name, topic) in self.topics.iter() {
             for (number, first) in topic.firsts() {
                 let partition = &topic.partitions[number as usize];
+                // `wait_drain`: after a leader change or before a retry, sequences must not overtake those in flight.
+                if identity.is_some() && partition.in_flight > 0 && partition.sending_to != partition.leader {
+                    continue;
+                }
                 let is_numbered = partition.numbering.map(|numbering| numbering.identity) == identity;
                 // The rotation includes every partition with queued messages, ready or not.
                 if (!is_numbered || !self.turns.is_empty() || self.has_batch(&partition.queue, first, now))
@@ -157,6 +161,7 @@ impl Librdkafka {
         let first = messages.first().map_or(0, |message| message.number);
         let stamp = partition.numbering.map(|numbering| numbering.stamp(first));
         partition.in_flight += 1;
+        partition.sending_to = Some(broker);
         let view = BatchView {
             partition: TopicPartition { topic: Rc::clone(&key.0), partition: key.1 },
             records: messages.iter().map(|message| Rc::clone(&message.record)).collect(),

@@ -57,6 +57,8 @@ pub(super) struct Partition {
     pub numbering: Option<Numbering>,
     /// Requests in flight.
     pub in_flight: u32,
+    /// The broker that got the last request, unless a request has to be retried since.
+    pub sending_to: Option<u32>,
 }
 
 /// Schedules Metadata requests.
