@@ -74,6 +74,14 @@ fn read(text: &str) -> Result<Samples, String> {
 }
 
 #[test]
+fn a_damaged_first_line_does_not_decide_the_format() {
+    let records = String::from_iter((0..12).map(|it| format!("Partition:{}\tOffset:{it}\tuser-{it}\tpaid\n", it % 3)));
+    for first in ["Offset:7\tada\tpaid", "Partition:1 \t Offset:7 \t ada \t paid"] {
+        assert_eq!(read(&format!("{first}\n{records}")).unwrap(), read(&records).unwrap(), "{first}");
+    }
+}
+
+#[test]
 fn every_format_gives_the_same_samples() {
     let keys: [fn(u32) -> String; 4] = [
         |index| format!("user-{index}"),

@@ -37,19 +37,10 @@ impl ConsoleFormat {
     /// Output with `print.timestamp`, `print.partition`, `print.offset` or `print.headers`.
     pub fn with_metadata(lines: &[&str]) -> Option<Self> {
         let labeled: Vec<&str> = lines.iter().copied().filter(|line| metadata(line).is_some()).collect();
-        let mut format = Self { separator: "\t".to_owned(), ..Self::default() };
         let records = if most(&unindented(lines), |line| metadata(line).is_some()) { &labeled } else { lines };
-        let mut rest = *records.first()?;
-        while let Some((name, _, after)) = metadata(rest) {
-            if format.metadata.contains(&name) {
-                break;
-            }
-            if format.metadata.is_empty() && !after.starts_with('\t') {
-                format.separator = after.chars().take_while(|it| is_separator(*it)).collect();
-            }
-            format.metadata.push(name);
-            rest = after.strip_prefix(&format.separator)?;
-        }
+        // The first line of a paste may be cut off or edited, so the next two can outvote it.
+        let [first, second, third] = [0, 1, 2].map(|index| Self::of_record(records.get(index)?));
+        let mut format = second.filter(|it| !it.metadata.is_empty() && Some(it) == third.as_ref()).or(first)?;
         let separator = format.separator.as_str();
         // This is `kcat -f` with labels, whose key is not the whole field.
         let is_labeled = separator != "\t" && rest.get(..4).is_some_and(|it| it.eq_ignore_ascii_case("key:"));
@@ -66,7 +57,23 @@ impl ConsoleFormat {
         (format.has_headers || !format.metadata.is_empty()).then_some(format)
     }
 
-    /// The same, copied from a terminal that shows tabs as spaces.
+    /// The metadata and the separator of one record.
+    fn of_record(mut rest: &str) -> Option<Self> {
+        let mut format = Self { separator: "\t".to_owned(), ..Self::default() };
+        while let Some((name, _, after)) = metadata(rest) {
+            if format.metadata.contains(&name) {
+                break;
+            }
+            if format.metadata.is_empty() && !after.starts_with('\t') {
+                format.separator = after.chars().take_while(|it| is_separator(*it)).collect();
+            }
+            format.metadata.push(name);
+            rest = after.strip_prefix(&format.separator)?;
+        }
+        Some(format)
+    }
+
+    /// Output with metadata, copied from a terminal that shows tabs as spaces.
     pub fn with_expanded_tabs(lines: &[&str]) -> Option<Self> {
         let restored: Vec<String> = unindented(lines).into_iter().map(restore_tabs).collect();
         let format = Self::with_metadata(&restored.iter().map(String::as_str).collect::<Vec<_>>())?;
