@@ -10,6 +10,8 @@ use protocol::ids::{Name, TopicPartition};
 const TOPICS_FEW: usize = 8;
 /// Handling a record takes dozens of lookups, so the map remembers where it found this many partitions.
 const HINTS: usize = 64;
+/// How far from its estimated index a partition is looked for first.
+const NEAR: usize = 4;
 
 /// A map from partitions to values, in the order of topic and number.
 #[derive(Clone, Debug)]
@@ -51,7 +53,7 @@ impl<T> PartitionMap<T> {
         let (list, hint) = (&self.topics[topic].1, &self.hints[partition.partition as usize % HINTS]);
         let mut place = usize::from(hint.get());
         if list.get(place).is_none_or(|(number, _)| *number != partition.partition) {
-            place = list.binary_search_by_key(&partition.partition, |(other, _)| *other).ok()?;
+            place = interpolated(list, partition.partition)?;
         }
         self.topic_hint.set(topic as u16);
         hint.set(place as u16);
@@ -144,6 +146,14 @@ impl<T> PartitionMap<T> {
         let lists: u64 = self.topics.iter().map(|(_, list)| heap::list::<(u32, T)>(list.len())).sum();
         heap::block(size_of_val(&self.topics[..])) + lists
     }
+}
+
+/// The index of a partition. A broker's partitions are usually spread evenly, so a guess saves most cache misses.
+fn interpolated<T>(list: &[(u32, T)], number: u32) -> Option<usize> {
+    let last = list.last().map(|(last, _)| *last).filter(|last| number <= *last)?;
+    let guess = (u64::from(number) * list.len() as u64 / (u64::from(last) + 1)) as usize;
+    let mut near = guess.saturating_sub(NEAR)..list.len().min(guess + NEAR + 1);
+    near.find(|place| list[*place].0 == number).or_else(|| list.binary_search_by_key(&number, |(it, _)| *it).ok())
 }
 
 /// A binary search in sorted partitions.

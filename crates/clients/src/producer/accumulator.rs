@@ -192,6 +192,10 @@ pub struct Accumulator {
     records: u64,
     /// The number of queued batches that are retries.
     retried: u32,
+    /// While there are retries: the version of the leaders whose epochs the first batches know.
+    leaders_version: Option<u64>,
+    /// The queues whose first batch may have changed since then.
+    new_firsts: Vec<Key>,
     /// A cache. Appends update it; removing or re-enqueueing a batch invalidates it.
     summary: Cell<Option<Summary>>,
     compresses: bool,
@@ -319,6 +323,7 @@ impl Accumulator {
         let room = batch.try_append(record, u32::MAX);
         assert!(room.is_some(), "an empty batch takes any record");
         let (bytes, is_full) = (batch.size_bytes, batch.is_full());
+        self.note_new_first(key);
         let queue = self.queues.add_to(key);
         if let Some(summary) = self.summary.get_mut() {
             summary.oldest = summary.oldest.min(now);
@@ -342,6 +347,7 @@ impl Accumulator {
 
     /// Re-enqueues a batch at the front of its queue, but behind batches with lower sequences.
     pub fn put_back(&mut self, key: &Key, batch: Batch) {
+        self.note_new_first(key);
         let queue = self.queues.add_to(key);
         let sequence = |batch: &Batch| batch.stamp.map(|stamp| stamp.base_sequence);
         let is_earlier = |other: &&Rc<Batch>| match (sequence(other), sequence(&batch)) {
@@ -358,21 +364,37 @@ impl Accumulator {
 
     /// Updates the leader epoch of each queue's first batch. This only matters for retries: a new batch gets the epoch
     /// when it is drained.
-    pub fn update_leader_epochs(&mut self, epoch: impl Fn(&Key) -> Option<u32>) {
-        if self.retried == 0 {
-            return;
-        }
-        self.queues.change_firsts(|key, first| {
+    pub fn update_leader_epochs(&mut self, leaders_version: u64, epoch: impl Fn(&Key) -> Option<u32>) {
+        let update = |key: &Key, first: &mut Rc<Batch>| {
             if let Some(epoch) = epoch(key) {
                 Rc::make_mut(first).update_leader_epoch(epoch);
             }
-        });
+        };
+        if self.retried == 0 {
+            self.leaders_version = None;
+        } else if self.leaders_version.replace(leaders_version) != Some(leaders_version) {
+            self.queues.change_firsts(update);
+        } else {
+            for key in &self.new_firsts {
+                if let Some(first) = self.queues.get_mut(key).and_then(VecDeque::front_mut) {
+                    update(key, first);
+                }
+            }
+        }
+        self.new_firsts.clear();
+    }
+
+    fn note_new_first(&mut self, key: &Key) {
+        if self.leaders_version.is_some() {
+            self.new_firsts.push(key.clone());
+        }
     }
 
     /// Takes the first batch of a partition, if it passes the test.
     pub fn take_first(&mut self, key: &Key, test: impl FnOnce(&Batch) -> bool) -> Option<Batch> {
         let batch = self.queues.take_from(key, |queue| queue.pop_front_if(|batch| test(batch)))??;
         self.summary.set(None);
+        self.note_new_first(key);
         self.waiting -= 1;
         self.records -= batch.records.len() as u64;
         self.retried -= u32::from(batch.is_in_retry());
@@ -388,6 +410,7 @@ impl Accumulator {
         };
         let taken = self.queues.take_from(key, take).unwrap_or_default();
         self.summary.set(None);
+        self.note_new_first(key);
         self.waiting -= taken.len() as u32;
         self.records -= taken.iter().map(|batch| batch.records.len() as u64).sum::<u64>();
         self.retried -= taken.iter().filter(|batch| batch.is_in_retry()).count() as u32;

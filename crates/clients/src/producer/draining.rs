@@ -92,9 +92,9 @@ impl Drainer {
         for (topic, slots) in accumulator.topics() {
             let Some(known) = metadata.topics.get(topic) else { continue };
             for slot in slots.filled() {
-                if self.is_ready(&slot.key, &slot.queue, ignores_linger, in_flight, now)
-                    && let Some(leader) = known.leader(slot.key.1)
+                if let Some(leader) = known.leader(slot.key.1)
                     && let Err(place) = brokers.binary_search(&leader)
+                    && self.is_ready(&slot.key, &slot.queue, ignores_linger, in_flight, now)
                 {
                     brokers.insert(place, leader);
                 }
@@ -196,7 +196,7 @@ impl Drainer {
 
 /// Updates the leader epochs of the queued batches, and requests metadata if a batch has no leader.
 pub(super) fn check_leaders(accumulator: &mut Accumulator, metadata: &mut Metadata, now: Time) {
-    accumulator.update_leader_epochs(|(topic, partition)| metadata.epoch(topic, *partition));
+    accumulator.update_leader_epochs(metadata.leaders_version, |(topic, partition)| metadata.epoch(topic, *partition));
     let mut leaderless: Vec<Name> = Vec::new();
     for (topic, slots) in accumulator.topics() {
         let known = metadata.topics.get(topic);
