@@ -147,10 +147,16 @@ fn errors_say_what_is_missing() {
 }
 
 fn written(id: &str, encoding: &str, count: u32) -> String {
-    let (client, encoding) =
-        (partitioner::client(id).unwrap(), partitioner::encoding::Encoding::from_id(encoding).unwrap());
-    let line =
-        |key: String| format!("{key},{}\n", client.partition(Some(&encoding.encode(&key).unwrap()), count).unwrap());
+    let (client, encoding) = (
+        partitioner::client(id).expect("it is known"),
+        partitioner::encoding::Encoding::from_id(encoding).expect("it is known"),
+    );
+    let line = |key: String| {
+        format!(
+            "{key},{}\n",
+            client.partition(Some(&encoding.encode(&key).expect("the key is valid")), count).expect("the key is valid")
+        )
+    };
     (0..24).map(|index| line((70_000 + index * index).to_string())).collect()
 }
 

@@ -11,6 +11,11 @@ test("the key lab names the writers of pasted records", async ({ page, axe }) =>
   await expect(page.getByRole("region", { name: "Second writer" })).toContainText("confluent-kafka-python");
   await axe();
 
+  await page.getByRole("main").getByRole("link", { name: "Key lab" }).click();
+  await page.getByRole("textbox", { name: /^Your keys/ }).fill("key,partition\nbob,2");
+  await page.getByRole("link", { name: "Which client wrote this?" }).click();
+  await expect(records).toHaveValue("key,partition\nbob,2");
+
   await page.getByRole("button", { name: "Grown topic" }).click();
   await status("The topic grew from 4 to 6 partitions");
   await page.getByLabel("Partition count").fill("3");

@@ -90,8 +90,8 @@ pub fn KeysPage() -> Html {
     });
     html! {
         <>
-            if !is_identifying { { comparison(lab, report) } }
-            <Identify is_shown={is_identifying} />
+            if !is_identifying { { comparison(lab.clone(), report) } }
+            <Identify {lab} is_shown={is_identifying} />
         </>
     }
 }

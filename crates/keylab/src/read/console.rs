@@ -42,12 +42,12 @@ impl ConsoleFormat {
         let [first, second, third] = [0, 1, 2].map(|index| Self::of_record(records.get(index)?));
         let mut format = second.filter(|it| !it.metadata.is_empty() && Some(it) == third.as_ref()).or(first)?;
         let separator = format.separator.as_str();
+        let rests: Vec<&str> = records.iter().filter_map(|line| format.after_metadata(line, |_| {})).collect();
         // This is `kcat -f` with labels, whose key is not the whole field.
-        let is_labeled = separator != "\t" && rest.get(..4).is_some_and(|it| it.eq_ignore_ascii_case("key:"));
+        let is_labeled = separator != "\t" && rests.first()?.get(..4).is_some_and(|it| it.eq_ignore_ascii_case("key:"));
         if separator.is_empty() || is_labeled {
             return None;
         }
-        let rests: Vec<&str> = records.iter().filter_map(|line| format.after_metadata(line, |_| {})).collect();
         let has_headers = |rest: &&str| rest.split(separator).nth(2).is_some() && is_header(rest, separator);
         format.has_headers = rests.iter().any(|rest| rest.starts_with(NO_HEADERS))
             || separator == "\t" && !rests.is_empty() && rests.iter().all(has_headers);

@@ -9,12 +9,12 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{ClipboardEvent, DragEvent, HtmlInputElement, HtmlTextAreaElement};
 use yew::{
     AttrValue, Callback, Event, FocusEvent, Html, InputEvent, NodeRef, Properties, TargetCast, component, hook, html,
-    use_effect_with, use_node_ref, use_state,
+    use_effect_with, use_memo, use_node_ref, use_state,
 };
 
 use super::diagnosis::{DiagnosisFigure, Fix, details};
 use super::job::{TYPING_MS, next_task, sleep, slice_ms, unreadable};
-use super::lab::{Shared, Source, TYPED_BYTES_MAX};
+use super::lab::{Lab, Shared, Source, TYPED_BYTES_MAX};
 
 const EXAMPLES: [(Example, &str); 2] = [(Example::TwoWriters, "Two writers"), (Example::Grown, "Grown topic")];
 
@@ -24,22 +24,28 @@ type Answer = Result<Shared<Diagnosis>, String>;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct IdentifyProps {
+    pub lab: Lab,
     /// While the lab's other screen is shown, this one only keeps its input.
     pub is_shown: bool,
 }
 
 #[component]
 pub fn Identify(props: &IdentifyProps) -> Html {
-    let source = use_state(|| Shared::new(text_source(Example::TwoWriters.text())));
+    // Until this screen has input of its own, it reads what was pasted into the other one.
+    let inherited = use_memo(props.is_shown, |_| {
+        Shared::new(props.lab.own_input().unwrap_or_else(|| text_source(Example::TwoWriters.text())))
+    });
+    let own = use_state(|| None::<Shared<Source>>);
+    let source = own.as_ref().unwrap_or(&inherited);
     let count = use_state(AttrValue::default);
     let chooser = use_node_ref();
     let is_empty = matches!(&**source, Source::Typed(text) if text.trim().is_empty());
-    let (answer, is_busy) = use_answer((props.is_shown && !is_empty).then(|| ((*source).clone(), (*count).clone())));
+    let (answer, is_busy) = use_answer((props.is_shown && !is_empty).then(|| (source.clone(), (*count).clone())));
     if !props.is_shown {
         return Html::default();
     }
-    let (set_source, set_count) = (source.setter(), count.setter());
-    let put = Callback::from(move |source| set_source.set(Shared::new(source)));
+    let (set_source, set_count) = (own.setter(), count.setter());
+    let put = Callback::from(move |source| set_source.set(Some(Shared::new(source))));
     let oninput =
         move |event: InputEvent| set_count.set(event.target_unchecked_into::<HtmlInputElement>().value().into());
     let ondrop = put.filter_reform(|event: DragEvent| {
@@ -61,7 +67,7 @@ pub fn Identify(props: &IdentifyProps) -> Html {
                     if let Some(diagnosis) = diagnosis.clone() { <DiagnosisFigure {diagnosis} /> } else if !is_busy { { instructions() } }
                 </section>
                 <div class="lab-inputs">
-                    { records_field(&source, &put) }
+                    { records_field(source, &put) }
                     if let Some(Err(error)) = answer { <p class="lab-error" role="alert">{ error }</p> }
                     { buttons(&put, &chooser) }
                     <label class="field keys-count">

@@ -222,6 +222,11 @@ impl Lab {
         });
     }
 
+    /// The input, unless it is the sample.
+    pub fn own_input(&self) -> Option<Source> {
+        self.0.source.borrow().clone().filter(|source| !matches!(source, Source::Typed(text) if **text == *sample()))
+    }
+
     fn put(&self, source: Source, text: AttrValue, name: Option<AttrValue>) {
         if text.is_empty() && name.is_none() {
             return self.clear();
