@@ -141,7 +141,9 @@ fn clause(Injection { fault, state, seen }: &Injection, partition: Option<&Topic
         Effect::CutOff { broker, peers, from_controller } => {
             let others = peers.first().map(|_| "the other brokers").into_iter();
             let ends = units::list(others.chain(from_controller.then_some("the controller")));
-            of_broker(broker, &format!("is cut off from {ends}"), "cut off")
+            // The cue is left out, because what matters is what the broker accepts afterwards.
+            let (subject, role) = self::broker(*broker, state, partition);
+            (format!("{subject} is cut off from {ends}, while clients still reach it"), format!("{role} cut off"))
         }
         Effect::LoseRack { rack, brokers } => {
             let noun = agree(brokers.len(), "broker", "brokers");

@@ -24,6 +24,7 @@ test("pasted configs lead to a loss that plays, and to a change that prevents it
   await page.getByLabel("Speed").selectOption("10×");
   await expect(page.locator(".time-play")).toHaveAccessibleName("Play", SEARCHING);
   await expect(page.locator(".picture-svg")).toContainText("lost");
+  await expect(page.locator(".picture-svg")).toContainText("Stale leader");
   await axe();
   await tool(page, "Back to your run").click();
   await expect(page.locator(".fault-marks")).toHaveCount(0);
@@ -34,6 +35,8 @@ test("pasted configs lead to a loss that plays, and to a change that prevents it
   await expect(lost).toContainText("Not found in 100 runs", SEARCHING);
   await tool(page, "Undo").click();
   await expect(configs).toContainText("acks=1");
+  await button(panel, "Use my configs").click();
+  await expect(button(page.getByRole("dialog"), "Find a failure")).toBeVisible();
 });
 
 test("on a phone, the search loads when it is used, and the keyboard cancels and closes it", async ({ page, log }) => {

@@ -59,6 +59,12 @@ impl Replica<'_> {
         self.broker.state == BrokerState::Stopped
     }
 
+    /// Whether it goes on as the leader, because it has not heard that the controller has fenced it.
+    pub fn is_stale_leader(&self) -> bool {
+        let is_unheard = self.broker.is_fenced && self.broker.state == BrokerState::Running;
+        is_unheard && !self.is_leader && self.log.is_some_and(|log| log.is_leader)
+    }
+
     /// Whether it is a running follower that only fetches on request.
     pub fn is_held(&self) -> bool {
         self.broker.fetches_held && !self.is_leader && !self.is_down() && self.log.is_some()

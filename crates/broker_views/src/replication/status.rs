@@ -45,6 +45,7 @@ pub fn role(model: &Model<'_>, replica: &Replica<'_>) -> &'static str {
         false if replica.is_down() && model.shows("fetches") && state.elr.contains(&replica.id) => "Down, in ELR",
         false if replica.is_down() && model.former_leader() == Some(replica.id) => "Down, was leader",
         false if replica.is_down() => "Down",
+        false if replica.is_stale_leader() => "Stale leader",
         false if state.adding.contains(&replica.id) => "New replica",
         false if state.leader.is_none() => "Replica",
         false => "Follower",
@@ -119,6 +120,9 @@ fn following(model: &Model<'_>, replica: &Replica<'_>) -> Status {
     if model.leader().is_none() {
         let place = if model.shows("fetches") { "Not in ISR or ELR" } else { "Out of the ISR" };
         return Status::new("May not lead", "May not lead", place, Tone::Bad);
+    }
+    if replica.is_stale_leader() {
+        return Status::new("Still takes writes", "Takes writes", "Missed the election", Tone::Bad);
     }
     if let Some(offset) = replica.diverges {
         return Status::new(

@@ -8,7 +8,7 @@ fn records_are_lost_without_acks_from_all_replicas() {
     let report = expect(&setup("acks-1"), 30, "lost 1, duplicated 1, reordered 1, unavailable 3");
     let lost = &report.findings[0];
     assert_eq!((&*lost.faults[0].label, &*lost.replay.view), ("Leader cut off", "replication"));
-    assert!(lost.faults[0].sentence.ends_with("cut off from the controller just after an acknowledgement."));
+    assert!(lost.faults[0].sentence.ends_with("cut off from the controller, while clients still reach it."));
 }
 
 #[test]

@@ -81,12 +81,13 @@ pub struct FinderProps {
     pub shown: Playground,
     /// Shows a finding, or the user's run again.
     pub on_show: Callback<Option<Watched>>,
+    pub on_paste: Callback<()>,
     pub onclose: Callback<()>,
 }
 
 /// The panel beside the picture. It loads the search.
 #[component]
-pub fn Finder(FinderProps { playground, shown, on_show, onclose }: &FinderProps) -> Html {
+pub fn Finder(FinderProps { playground, shown, on_show, on_paste, onclose }: &FinderProps) -> Html {
     let setup = use_selector(playground, Rate::Table, |it| {
         it.read(|_, player| Rc::new(::playground::current_setup(player.timeline(0))))
     });
@@ -116,6 +117,7 @@ pub fn Finder(FinderProps { playground, shown, on_show, onclose }: &FinderProps)
         <section class="finder" aria-labelledby="finder-heading" onkeydown={move |event| _ = onkeydown.emit(event)}>
             <div class="finder-head">
                 <h2 id="finder-heading" tabindex="-1" ref={heading}>{ "Find a failure" }</h2>
+                <button type="button" class="button" onclick={on_paste.reform(|_| ())}>{ "Use my configs" }</button>
                 <button type="button" class="icon" aria-label="Close" onclick={onclose.reform(|_| ())}>{ Icon::Close.html() }</button>
             </div>
             { lazy(Part::Failures, move || tables::finder()(panel.clone())) }

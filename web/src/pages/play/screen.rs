@@ -72,8 +72,8 @@ pub fn Screen(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
             <h1 class="hidden-visually">{ "Playground" }</h1>
             <Toolbar playground={shown.clone()} onsheet={&onsheet} {find} {onback} />
             <div class={classes!("play-body", is_finding.then_some("split"))}>
-                <Stage {key} playground={shown.clone()} watched={watched.clone()} {onsheet} {oninspect} on_branch={&on_branch} />
-                if *is_finding { <Finder playground={playground.clone()} shown={shown.clone()} {on_show} {onclose} /> }
+                <Stage {key} playground={shown.clone()} watched={watched.clone()} onsheet={&onsheet} {oninspect} on_branch={&on_branch} />
+                if *is_finding { <Finder playground={playground.clone()} shown={shown.clone()} {on_show} on_paste={onsheet.reform(|()| Sheet::Paste)} {onclose} /> }
             </div>
             <Panels {key} playground={shown.clone()} state={drawer} {on_branch} />
             <Sheets playground={playground.clone()} state={sheets} {on_find} />

@@ -462,7 +462,7 @@ impl Classic {
         }
         let assigned = order::set(assigned);
         let owned = subscriptions.owned();
-        let is_new = |partition: &&TopicPartition| !subscriptions.partitions.contains_key(*partition);
+        let is_new = |partition: &&TopicPartition| !subscriptions.partitions.contains_key(partition);
         let added = assigned.iter().filter(is_new).cloned().collect();
         let revoked: Vec<TopicPartition> =
             owned.into_iter().filter(|partition| is_cooperative && !assigned.contains(partition)).collect();
