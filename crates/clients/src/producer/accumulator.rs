@@ -3,16 +3,16 @@
 //! Follows `RecordAccumulator` and `ProducerBatch` of Kafka 4.3.1, as far as partitioning and sending need them. Memory
 //! accounting is in `pool.rs`.
 
-use std::cell::Cell;
-use std::cmp::Ordering;
-use std::collections::{BTreeMap, VecDeque};
+use std::cell::{Cell, RefCell};
+use std::cmp::{Ordering, Reverse};
+use std::collections::{BTreeMap, BinaryHeap, VecDeque};
 use std::rc::Rc;
 
 use protocol::batch::{BATCH_OVERHEAD, ProducerStamp, content_size, framed_size, upper_bound};
 use protocol::error::KafkaError;
 use protocol::ids::Name;
 use protocol::record::Record;
-use protocol::time::Time;
+use protocol::time::{Duration, Time};
 
 use super::pool::{Allocation, BufferPool};
 use super::queues::{Queue, Queues, Slot, TopicQueues};
@@ -198,6 +198,8 @@ pub struct Accumulator {
     new_firsts: Vec<Key>,
     /// A cache. Appends update it; removing or re-enqueueing a batch invalidates it.
     summary: Cell<Option<Summary>>,
+    /// A cache too. After a broker has failed, hundreds of backoffs end one by one while no queue changes.
+    timers: RefCell<BinaryHeap<Reverse<Time>>>,
     compresses: bool,
     /// Each topic's estimated compression ratio, in millionths.
     estimates: BTreeMap<Name, u32>,
@@ -210,6 +212,8 @@ pub struct Summary {
     pub oldest: Time,
     /// Whether one of them does not wait for `linger.ms`: it is full, has a successor, or was sent before.
     pub has_urgent: bool,
+    /// Whether the accumulator's `timers` are those of these batches.
+    has_timers: bool,
 }
 
 impl Accumulator {
@@ -279,7 +283,7 @@ impl Accumulator {
         if let Some(known) = self.summary.get() {
             return known;
         }
-        let mut summary = Summary { oldest: Time::MAX, has_urgent: false };
+        let mut summary = Summary { oldest: Time::MAX, has_urgent: false, has_timers: false };
         for (_, slots) in self.queues.topics() {
             for Slot { queue, .. } in slots.filled() {
                 let Some(first) = queue.front() else { continue };
@@ -289,6 +293,26 @@ impl Accumulator {
         }
         self.summary.set(Some(summary));
         summary
+    }
+
+    /// When the next first batch becomes ready or expires. A batch that is already ready is waiting for an in-flight
+    /// slot, so it needs no timer for that.
+    pub fn next_timer(&self, linger: Duration, delivery_timeout: Duration, now: Time) -> Option<Time> {
+        let (summary, mut timers) = (self.summary(), self.timers.borrow_mut());
+        if !summary.has_timers {
+            timers.clear();
+            for batch in self.firsts().filter_map(|(_, queue)| queue.front()) {
+                let ready = if batch.is_in_retry() { batch.not_before } else { batch.created + linger };
+                for at in [ready, batch.created + delivery_timeout].into_iter().filter(|at| *at > now) {
+                    timers.push(Reverse(at));
+                }
+            }
+            self.summary.set(Some(Summary { has_timers: true, ..summary }));
+        }
+        while timers.peek()?.0 <= now {
+            timers.pop();
+        }
+        timers.peek().map(|Reverse(at)| *at)
     }
 
     /// Appends to the partition's open batch. Returns `None` if there is none, or if the record does not fit, which
@@ -328,6 +352,7 @@ impl Accumulator {
         if let Some(summary) = self.summary.get_mut() {
             summary.oldest = summary.oldest.min(now);
             summary.has_urgent |= is_full || !queue.is_empty();
+            summary.has_timers = false;
         }
         queue.push_back(Rc::new(batch));
         self.waiting += 1;
@@ -450,7 +475,9 @@ impl Accumulator {
 
     /// The heap bytes of a clone, which shares the batches.
     pub fn own_bytes(&self) -> usize {
-        self.queues.own_bytes() + self.queues.slots().count() * 32 + self.waiting as usize * 8
+        self.queues.own_bytes()
+            + self.queues.slots().count() * 32
+            + (self.waiting as usize + self.timers.borrow().len()) * 8
     }
 
     /// Records in all queues.

@@ -91,9 +91,10 @@ impl Drainer {
         }
         for (topic, slots) in accumulator.topics() {
             let Some(known) = metadata.topics.get(topic) else { continue };
-            for slot in slots.filled() {
-                if let Some(leader) = known.leader(slot.key.1)
+            for partition in slots.filled_numbers() {
+                if let Some(leader) = known.leader(partition)
                     && let Err(place) = brokers.binary_search(&leader)
+                    && let Some(slot) = slots.slot(partition)
                     && self.is_ready(&slot.key, &slot.queue, ignores_linger, in_flight, now)
                 {
                     brokers.insert(place, leader);
@@ -122,7 +123,7 @@ impl Drainer {
         let begin = self.nodes.get(&broker).map_or(0, |node| node.begin as usize % places.len());
         // A full round ends one index before its start.
         let mut stopped = (begin + places.len() - 1) % places.len();
-        let mut waiting = waiting_at(&places, accumulator);
+        let mut waiting = waiting_at(broker, &places, metadata, accumulator);
         let later = waiting.partition_point(|place| *place < begin);
         waiting.rotate_left(later);
         let size_max = self.plan.settings.request_size_max;
@@ -183,7 +184,7 @@ impl Drainer {
         queue.len() > 1 || first.is_full() || ignores_linger || first.is_in_retry() || self.lingered(first) <= now
     }
 
-    pub fn lingered(&self, batch: &Batch) -> Time {
+    fn lingered(&self, batch: &Batch) -> Time {
         batch.created + self.plan.settings.linger
     }
 
@@ -212,15 +213,16 @@ pub(super) fn check_leaders(accumulator: &mut Accumulator, metadata: &mut Metada
     }
 }
 
-/// The indexes in `places` of the partitions that have a batch.
-fn waiting_at(places: &[Key], accumulator: &Accumulator) -> Vec<usize> {
+/// The indexes in `places` of the broker's partitions that have a batch.
+fn waiting_at(broker: u32, places: &[Key], metadata: &Metadata, accumulator: &Accumulator) -> Vec<usize> {
     let mut waiting = Vec::new();
     for (topic, slots) in accumulator.topics() {
         let start = places.partition_point(|(name, _)| compare(name, topic) == Ordering::Less);
         let length = places[start..].partition_point(|(name, _)| compare(name, topic) == Ordering::Equal);
         let own = &places[start..start + length];
-        for slot in slots.filled() {
-            if let Ok(place) = own.binary_search_by_key(&slot.key.1, |(_, partition)| *partition) {
+        let Some(known) = metadata.topics.get(topic) else { continue };
+        for number in slots.filled_numbers().filter(|number| known.leader(*number) == Some(broker)) {
+            if let Ok(place) = own.binary_search_by_key(&number, |(_, partition)| *partition) {
                 waiting.push(start + place);
             }
         }

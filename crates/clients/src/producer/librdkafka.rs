@@ -4,6 +4,7 @@
 //! Follows librdkafka 2.16.0. An instance is one `rd_kafka_t`. `run` does the work of all its threads.
 //! Simplified: the librdkafka producer has no compression, statistics callback or TLS.
 
+mod backlog;
 mod brokers;
 mod coordinator;
 mod dispatch;
@@ -267,8 +268,8 @@ impl Librdkafka {
         self.state = ProducerState::Closed;
         let sent = self.requests.take().flat_map(|request| request.messages);
         let queued = self.topics.values_mut().flat_map(|topic| {
-            let waiting = topic.partitions.iter_mut().flat_map(|partition| partition.queue.take_all());
-            topic.unassigned.take_all().into_iter().chain(waiting.collect::<Vec<_>>())
+            let waiting = Vec::from_iter(topic.partitions_mut().iter_mut().flat_map(|it| it.queue.take_all()));
+            topic.unassigned.take_all().into_iter().chain(waiting)
         });
         let mut commands: Vec<u64> = sent.chain(queued).filter_map(|message| message.record.command).collect();
         commands.extend(self.reports.drain(..).flat_map(|report| report.commands()));
@@ -312,7 +313,7 @@ impl Librdkafka {
             self.wake_soon(outbox);
         }
         self.finish_flush_and_close(outbox);
-        self.topics.values_mut().for_each(Topic::forget_idle);
+        self.topics.values_mut().for_each(|topic| topic.update_backlog(self.settings.linger, outbox.now()));
         self.set_next_wake(outbox);
     }
 
@@ -365,7 +366,7 @@ impl Librdkafka {
             return;
         }
         let now = outbox.now();
-        let ready = self.topics.values().flat_map(Topic::firsts).map(|(_, first)| self.lingered(first));
+        let ready = self.topics.values().filter_map(|topic| topic.backlog.next_ready);
         let identity = self.identity.as_ref().and_then(Identity::due);
         let txn = self.txn.iter().flat_map(|txn| {
             let deadline = txn.running.as_ref().filter(|running| running.is_awaited).and_then(|it| it.deadline);
@@ -406,14 +407,14 @@ impl Librdkafka {
     pub fn open_records(&self) -> u64 {
         let sent: u64 = self.requests.values().map(|request| request.messages.len() as u64).sum();
         let queued = self.topics.values().map(|topic| {
-            topic.unassigned.len() + topic.partitions.iter().map(|partition| partition.queue.len()).sum::<u64>()
+            topic.unassigned.len() + topic.partitions().iter().map(|partition| partition.queue.len()).sum::<u64>()
         });
         sent + queued.sum::<u64>()
     }
 
     /// Rough size of what a checkpoint copies, in bytes.
     pub fn own_bytes(&self) -> u64 {
-        let partitions: u64 = self.topics.values().map(|topic| heap::list::<Partition>(topic.partitions.len())).sum();
+        let partitions: u64 = self.topics.values().map(|topic| heap::list::<Partition>(topic.partitions().len())).sum();
         let requests = heap::tree::<(u64, InFlight)>(self.requests.len()) + self.requests.len() as u64 * 64;
         heap::list::<Librdkafka>(2) + partitions + requests + heap::list::<Message>(self.queued_records as usize)
     }

@@ -21,7 +21,7 @@ impl PartitionSet {
         }
     }
 
-    pub fn retain(&mut self, is_kept: impl Fn(u32) -> bool) {
+    pub fn retain(&mut self, mut is_kept: impl FnMut(u32) -> bool) {
         for (first, word) in (0..).step_by(64).zip(&mut self.words) {
             let mut bits = *word;
             while bits != 0 {

@@ -42,14 +42,23 @@ impl TopicQueues {
 
     /// The partitions that have a batch.
     pub fn filled(&self) -> impl Iterator<Item = &Slot> {
-        self.filled.iter().filter_map(|partition| self.slots[partition as usize].as_ref())
+        self.filled_numbers().filter_map(|partition| self.slot(partition))
+    }
+
+    /// The numbers of those partitions, for a pass that need not read most of their slots.
+    pub fn filled_numbers(&self) -> impl Iterator<Item = u32> {
+        self.filled.iter()
+    }
+
+    pub fn slot(&self, partition: u32) -> Option<&Slot> {
+        self.slots.get(partition as usize)?.as_ref()
     }
 }
 
 impl Queues {
     /// The queue of a partition, if it has had a batch.
     pub fn get(&self, key: &Key) -> Option<&Queue> {
-        Some(&self.topics.get(&key.0)?.slots.get(key.1 as usize)?.as_ref()?.queue)
+        Some(&self.topics.get(&key.0)?.slot(key.1)?.queue)
     }
 
     /// For modifying batches in place. Use [`Queues::add_to`] to add batches and [`Queues::take_from`] to remove them.

@@ -204,19 +204,9 @@ impl Sender {
     pub fn next_due(&self, accumulator: &Accumulator, now: Time) -> Option<Time> {
         let timeout = self.plan.settings.delivery_timeout;
         let mut next = Earliest::after(now);
-        let mut due = |at| next.add(Some(at));
         let expiry = accumulator.summary().oldest + timeout;
-        if let Some(first) =
-            self.drainer.all_linger_until(accumulator).map(|until| until.min(expiry)).filter(|at| *at > now)
-        {
-            due(first);
-        } else {
-            for batch in accumulator.firsts().filter_map(|(_, queue)| queue.front()) {
-                // A batch that is already due is waiting for an in-flight slot, so it needs no timer.
-                due(if batch.is_in_retry() { batch.not_before } else { self.drainer.lingered(batch) });
-                due(batch.created + timeout);
-            }
-        }
+        let oldest = self.drainer.all_linger_until(accumulator).map(|until| until.min(expiry)).filter(|at| *at > now);
+        next.add(oldest.or_else(|| accumulator.next_timer(self.plan.settings.linger, timeout, now)));
         self.in_flight.add_deadlines(timeout, &mut next);
         next.add(self.client.metadata.due().map(|(at, _)| at));
         next.add(self.client.metadata.pending().map(|(_, deadline)| deadline));

@@ -71,18 +71,16 @@ impl Fetcher {
         let (mut topic, mut known) = (None, None);
         for (partition, state) in subscriptions.partitions.iter() {
             let Some(pending) = state.reset.as_ref().filter(|_| state.not_before <= now) else { continue };
-            if self.listing.values().any(|listing| listing.partitions.binary_search(partition).is_ok()) {
-                continue;
-            }
             if topic.replace(&partition.topic).is_none_or(|last| !Rc::ptr_eq(last, &partition.topic)) {
                 known = client.metadata.topics.get(&partition.topic);
             }
             match known.and_then(|known| known.leader(partition.partition)) {
-                Some(leader) if client.connections.may_send(leader, now) => {
+                Some(leader) if !client.connections.may_send(leader, now) => {}
+                _ if self.listing.values().any(|listing| listing.partitions.binary_search(partition).is_ok()) => {}
+                Some(leader) => {
                     let key = (leader, pending.at);
                     wanted.entry(key).or_insert((pending.at, Vec::new())).1.push(partition.clone());
                 }
-                Some(_) => {}
                 None => is_leaderless = true,
             }
         }

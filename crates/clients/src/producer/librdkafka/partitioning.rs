@@ -37,7 +37,7 @@ impl Librdkafka {
         outbox: &mut Outbox,
     ) -> Result<(), (Message, KafkaError)> {
         let topic = self.topics.get_mut(name).expect("produce() makes the topic");
-        let count = topic.partitions.len() as u32;
+        let count = topic.partitions().len() as u32;
         let error = match &topic.existence {
             Existence::Exists => None,
             Existence::Unknown => {

@@ -141,7 +141,7 @@ impl Librdkafka {
                 let Some(topic) = self.topics.get_mut(&name) else { continue };
                 let unassigned = topic.unassigned.take_all();
                 let mut all = Vec::new();
-                for (number, partition) in (0..).zip(&mut topic.partitions) {
+                for (number, partition) in (0..).zip(topic.partitions_mut()) {
                     all.push(((Rc::clone(&name), number), partition.queue.take_all()));
                 }
                 self.report_failed(unassigned, None, &error, outbox);
@@ -163,7 +163,7 @@ impl Librdkafka {
     /// Purges the queues after a fatal error or for an abort. Messages that were never sent return their numbers, so
     /// that the next transaction leaves no gap in the sequences (`RD_KAFKA_PURGE_F_ABORT_TXN`).
     pub(super) fn purge_for_abort(&mut self, outbox: &mut Outbox) {
-        for partition in self.topics.values_mut().flat_map(|topic| &mut topic.partitions) {
+        for partition in self.topics.values_mut().flat_map(|topic| topic.partitions_mut()) {
             partition.last_number -= partition.queue.unsent_count();
         }
         self.purge(true, false, outbox);

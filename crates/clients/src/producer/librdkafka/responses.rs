@@ -49,8 +49,8 @@ impl Librdkafka {
 
     /// Completes a request.
     pub(super) fn settle(&mut self, request: InFlight, result: ProduceResult, outbox: &mut Outbox) {
-        if let Some(partition) = self.partition_mut(&request.key) {
-            partition.in_flight -= 1;
+        if let Some((in_flight, _)) = self.progress_mut(&request.key) {
+            *in_flight -= 1;
         }
         match result {
             Ok(base_offset) => self.written(request, base_offset, outbox),
@@ -62,8 +62,7 @@ impl Librdkafka {
 
     fn written(&mut self, request: InFlight, base_offset: Option<u64>, outbox: &mut Outbox) {
         let next = request.first + request.view.records.len() as u64;
-        if let Some(partition) = self.partition_mut(&request.key)
-            && let Some(numbering) = &mut partition.numbering
+        if let Some((_, Some(numbering))) = self.progress_mut(&request.key)
             && request.stamp.is_some_and(|stamp| stamp.epoch == numbering.identity.epoch)
         {
             numbering.next_ack = numbering.next_ack.max(next);

@@ -76,8 +76,11 @@ impl Librdkafka {
     fn waiting_keys(&mut self, identity: Option<ProducerIdentity>, now: Time) -> Vec<(u32, Key)> {
         let mut waiting: Vec<(u32, Key)> = Vec::new();
         for (name, topic) in self.topics.iter() {
+            if topic.backlog.is_current && !topic.backlog.leaders.iter().any(|leader| self.brokers.is_up(*leader)) {
+                continue;
+            }
             for (number, first) in topic.firsts() {
-                let partition = &topic.partitions[number as usize];
+                let partition = &topic.partitions()[number as usize];
                 // `wait_drain`: after a leader change or before a retry, sequences must not overtake those in flight.
                 if identity.is_some() && partition.in_flight > 0 && partition.sending_to != partition.leader {
                     continue;
@@ -126,7 +129,7 @@ impl Librdkafka {
 
     /// `rd_kafka_msgq_allow_wakeup_at`.
     fn is_ready(&self, key: &Key, now: Time) -> bool {
-        let Some(partition) = self.topics.get(&key.0).and_then(|topic| topic.partitions.get(key.1 as usize)) else {
+        let Some(partition) = self.topics.get(&key.0).and_then(|topic| topic.partitions().get(key.1 as usize)) else {
             return false;
         };
         partition.queue.front().is_some_and(|first| self.has_batch(&partition.queue, first, now))
@@ -144,12 +147,6 @@ impl Librdkafka {
             || first.enqueued + settings.linger <= now
             || queue.len() >= u64::from(settings.batch_records_max)
             || queue.payload_bytes() >= u64::from(settings.batch_size)
-    }
-
-    /// When the first message's `linger.ms` or retry backoff ends.
-    #[inline(always)]
-    pub(super) fn lingered(&self, first: &Message) -> Time {
-        if first.retries > 0 { first.not_before } else { first.enqueued + self.settings.linger }
     }
 
     fn send_batch(&mut self, broker: u32, key: &Key, outbox: &mut Outbox) {

@@ -71,7 +71,7 @@ impl Librdkafka {
             let Some(topic) = self.topics.get_mut(&name) else { continue };
             let late = topic.unassigned.take_expired(now);
             let mut all: Vec<(Key, Vec<Message>)> = Vec::new();
-            for (number, partition) in (0..).zip(&mut topic.partitions) {
+            for (number, partition) in (0..).zip(topic.partitions_mut()) {
                 let late = partition.queue.take_expired(now);
                 if !late.is_empty() {
                     all.push(((Rc::clone(&name), number), late));
@@ -146,8 +146,7 @@ impl Librdkafka {
     /// The time of the next scan that will find a timeout.
     pub(super) fn next_scan(&self) -> Option<Time> {
         let queued = self.topics.values().flat_map(|topic| {
-            let waiting = topic.firsts().map(|(_, first)| first);
-            topic.unassigned.front().into_iter().chain(waiting).filter_map(|message| message.expires)
+            topic.unassigned.front().and_then(|message| message.expires).into_iter().chain(topic.backlog.first_expiry)
         });
         let request_deadlines = self.request_deadlines().into_iter().map(|(_, deadline)| deadline);
         queued.chain(request_deadlines).chain(self.requests.next_deadline()).min().map(|at| self.scan_at(at))

@@ -13,10 +13,10 @@ use protocol::topic_names::check_name;
 use runtime::outbox::{Outbox, OutgoingMessage};
 
 use super::Librdkafka;
+use super::backlog::Backlog;
 use super::identity::Numbering;
 use super::message::{Key, Message, MessageQueue};
 use crate::librdkafka::errors;
-use crate::producer::partition_set::PartitionSet;
 use crate::producer::partitioning::Sticky;
 
 /// Whether a topic is known to exist.
@@ -39,9 +39,8 @@ pub(super) struct Topic {
     created: Time,
     /// Messages without a partition.
     pub unassigned: MessageQueue,
-    pub partitions: Vec<Partition>,
-    /// Includes every partition whose queue is not empty.
-    busy: PartitionSet,
+    partitions: Vec<Partition>,
+    pub backlog: Backlog,
     /// Partitions that have a leader.
     pub available: Vec<u32>,
     pub sticky: Option<Sticky>,
@@ -119,7 +118,7 @@ impl Topic {
             created,
             unassigned: MessageQueue::default(),
             partitions: Vec::new(),
-            busy: PartitionSet::default(),
+            backlog: Backlog::default(),
             available: Vec::new(),
             sticky: None,
         }
@@ -127,13 +126,23 @@ impl Topic {
 
     /// The first message of each partition that has one.
     pub fn firsts(&self) -> impl Iterator<Item = (u32, &Message)> {
-        self.busy.iter().filter_map(|number| Some((number, self.partitions.get(number as usize)?.queue.front()?)))
+        self.backlog
+            .partitions
+            .iter()
+            .filter_map(|number| Some((number, self.partitions.get(number as usize)?.queue.front()?)))
     }
 
-    /// Lets later passes skip the partitions whose queues are empty.
-    pub fn forget_idle(&mut self) {
-        let partitions = &self.partitions;
-        self.busy.retain(|number| partitions.get(number as usize).is_some_and(|partition| !partition.queue.is_empty()));
+    pub fn partitions(&self) -> &[Partition] {
+        &self.partitions
+    }
+
+    pub fn partitions_mut(&mut self) -> &mut Vec<Partition> {
+        self.backlog.is_current = false;
+        &mut self.partitions
+    }
+
+    pub fn update_backlog(&mut self, linger: Duration, now: Time) {
+        self.backlog.update(&self.partitions, linger, now);
     }
 
     fn is_settled(&self) -> bool {
@@ -234,7 +243,7 @@ impl Librdkafka {
             Some(found) => {
                 topic.existence = Existence::Exists;
                 topic.partitions.resize_with(found.partitions.len().max(topic.partitions.len()), Partition::default);
-                for (partition, image) in topic.partitions.iter_mut().zip(&found.partitions) {
+                for (partition, image) in topic.partitions_mut().iter_mut().zip(&found.partitions) {
                     partition.leader = image.leader;
                 }
                 let leaders = (0..).zip(&topic.partitions);
@@ -263,7 +272,7 @@ impl Librdkafka {
         topic.available.clear();
         topic.sticky = None;
         let unassigned = topic.unassigned.take_all();
-        let partitions = std::mem::take(&mut topic.partitions);
+        let partitions = std::mem::take(topic.partitions_mut());
         self.report_failed(unassigned, None, &error, outbox);
         for (number, mut partition) in (0..).zip(partitions) {
             let key: Key = (Rc::clone(name), number);
@@ -287,10 +296,16 @@ impl Librdkafka {
         }
     }
 
-    /// Also marks the partition as busy, so every enqueue must go through this method.
+    /// Also adds the partition to the backlog, so every enqueue must go through this method.
     pub(super) fn partition_mut(&mut self, key: &Key) -> Option<&mut Partition> {
         let topic = self.topics.get_mut(&key.0)?;
-        topic.busy.insert(key.1);
-        topic.partitions.get_mut(key.1 as usize)
+        topic.backlog.partitions.insert(key.1);
+        topic.partitions_mut().get_mut(key.1 as usize)
+    }
+
+    /// A partition's requests in flight and its sequences. They do not affect the backlog.
+    pub(super) fn progress_mut(&mut self, key: &Key) -> Option<(&mut u32, &mut Option<Numbering>)> {
+        let partition = self.topics.get_mut(&key.0)?.partitions.get_mut(key.1 as usize)?;
+        Some((&mut partition.in_flight, &mut partition.numbering))
     }
 }

@@ -13,7 +13,7 @@ use super::topics::Existence;
 impl Librdkafka {
     /// The size of a partition's pending batch if it were sent now.
     pub(super) fn waiting_bytes(&self, (topic, number): &super::message::Key) -> u32 {
-        let partition = self.topics.get(topic).and_then(|topic| topic.partitions.get(*number as usize));
+        let partition = self.topics.get(topic).and_then(|topic| topic.partitions().get(*number as usize));
         BATCH_OVERHEAD + partition.map_or(0, |partition| partition.queue.stored_bytes())
     }
 
@@ -23,7 +23,7 @@ impl Librdkafka {
         snapshot.producer_id = identity.map(|identity| identity.producer_id);
         snapshot.producer_epoch = identity.map(|identity| identity.epoch);
         let known = self.topics.iter().filter(|(_, topic)| topic.existence == Existence::Exists);
-        snapshot.metadata = known.map(|(name, topic)| (Rc::clone(name), topic.partitions.len() as u32)).collect();
+        snapshot.metadata = known.map(|(name, topic)| (Rc::clone(name), topic.partitions().len() as u32)).collect();
         snapshot.metadata_refreshed = self.query.refreshed;
         snapshot.metadata_due = self.query.due_by_age;
         snapshot.batches = self.shown_batches();
@@ -61,7 +61,7 @@ impl Librdkafka {
             is_in_flight: true,
         });
         let queued = self.topics.iter().flat_map(|(name, topic)| {
-            (0..).zip(&topic.partitions).map(move |(number, partition)| (name, number, partition.queue.len() as u32))
+            (0..).zip(topic.partitions()).map(move |(number, partition)| (name, number, partition.queue.len() as u32))
         });
         let queued = queued.filter(|(_, _, count)| *count > 0).map(|(name, partition, record_count)| BatchSnapshot {
             topic: Rc::clone(name),
