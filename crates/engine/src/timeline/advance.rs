@@ -23,7 +23,7 @@ impl<O: Observer> Timeline<O> {
     /// `bytes_max`. Returns whether it reached `time`.
     pub fn advance_within(&mut self, time: Time, bytes_max: u64) -> bool {
         let start = (self.now(), self.simulation.event_count());
-        let mut is_full = false;
+        let (mut is_full, mut counted) = (false, start.1);
         while self.is_due(time) {
             is_full = bytes_max < u64::MAX && self.is_full(bytes_max);
             if is_full {
@@ -31,7 +31,8 @@ impl<O: Observer> Timeline<O> {
             }
             self.step_before(time);
             if self.chunk_start == self.moment().sequence {
-                self.drops_events = self.is_far(start, time);
+                let before = std::mem::replace(&mut counted, self.simulation.event_count());
+                self.drops_events = self.is_far(start, counted - before, time);
             }
         }
         if std::mem::take(&mut self.drops_events) {
@@ -61,10 +62,12 @@ impl<O: Observer> Timeline<O> {
         self.simulation.next_time().is_some_and(|next| next <= limit) || self.due_command(limit).is_some()
     }
 
-    /// Whether, at the rate since `start`, more events will follow before `time` than are kept.
-    fn is_far(&self, (started, events_before): (Time, u64), time: Time) -> bool {
+    /// Whether, at the rate since `start`, more events will follow before `time` than are kept. The last chunk is
+    /// kept however long it is, and may be longer than the one before.
+    fn is_far(&self, (started, events_before): (Time, u64), chunk_events: u64, time: Time) -> bool {
         let events = self.simulation.event_count() - events_before;
         let (passed, left) = (self.now().since(started).0, time.since(self.now()).0);
-        events > EVENTS_SHORT && events.saturating_mul(left) > passed.saturating_mul(TRACE_EVENTS_MAX as u64)
+        let kept = (2 * chunk_events).max(TRACE_EVENTS_MAX as u64);
+        events > EVENTS_SHORT && events.saturating_mul(left) > passed.saturating_mul(kept)
     }
 }

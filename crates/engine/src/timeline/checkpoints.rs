@@ -16,6 +16,10 @@ use crate::simulation::Simulation;
 const BYTES_PER_ENTRY: u64 = 24;
 /// Caps that spacing at what a seek can replay within one frame.
 const ENTRIES_MAX: u64 = 3 * CHECKPOINT_ENTRIES;
+/// A cluster that changes megabytes between two checkpoints cannot seek within a frame anyway, and would spend a
+/// quarter of its time on copies. Beyond the cap, it gets one entry for this many bytes of its simulation.
+const LARGE_BYTES_PER_ENTRY: u64 = 256;
+const LARGE_ENTRIES_MAX: u64 = 4 * ENTRIES_MAX;
 
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoint<O> {
@@ -27,6 +31,8 @@ pub(super) struct Checkpoint<O> {
     pub logs: u64,
     /// Its size, excluding logs and data shared with the previous checkpoint.
     pub bytes: u64,
+    /// The entries until the next one is due, unless some have been dropped.
+    spacing: u64,
 }
 
 impl<O> Checkpoint<O> {
@@ -47,7 +53,7 @@ pub(super) struct Checkpoints<O> {
 impl<O: Observer> Checkpoints<O> {
     /// Starts with the initial checkpoint.
     pub fn new(simulation: Simulation, observer: O, logs: u64) -> Checkpoints<O> {
-        let first = Checkpoint { simulation, observer, applied: 0, logs, bytes: 0 };
+        let first = Checkpoint { simulation, observer, applied: 0, logs, bytes: 0, spacing: CHECKPOINT_ENTRIES };
         Checkpoints { list: vec![Rc::new(first)], gap: 0, bytes: 0 }
     }
 
@@ -59,9 +65,11 @@ impl<O: Observer> Checkpoints<O> {
     /// Adds a checkpoint at an index after the first, and counts its bytes.
     fn insert(&mut self, index: usize, mut checkpoint: Checkpoint<O>) {
         let before = &self.list[index - 1];
-        checkpoint.bytes = heap::shared::<Checkpoint<O>>(1)
-            + checkpoint.simulation.bytes_beyond(Some(&before.simulation))
-            + checkpoint.observer.bytes_beyond(&before.observer);
+        let changed = checkpoint.simulation.bytes_beyond(Some(&before.simulation));
+        checkpoint.bytes =
+            heap::shared::<Checkpoint<O>>(1) + changed + checkpoint.observer.bytes_beyond(&before.observer);
+        let capped = (checkpoint.bytes / BYTES_PER_ENTRY).clamp(CHECKPOINT_ENTRIES, ENTRIES_MAX);
+        checkpoint.spacing = (changed / LARGE_BYTES_PER_ENTRY).clamp(capped, LARGE_ENTRIES_MAX);
         self.bytes += checkpoint.bytes;
         self.list.insert(index, Rc::new(checkpoint));
     }
@@ -92,8 +100,7 @@ impl<O: Observer> Checkpoints<O> {
     /// Whether a trace chunk ends at this sequence, because a checkpoint exists or is due there.
     pub fn boundary(&self, sequence: u64, is_new: bool) -> bool {
         if is_new {
-            let entries = (self.last().bytes / BYTES_PER_ENTRY).clamp(CHECKPOINT_ENTRIES, ENTRIES_MAX);
-            return sequence - self.last().moment().sequence >= entries.max(self.gap);
+            return sequence - self.last().moment().sequence >= self.last().spacing.max(self.gap);
         }
         self.list.binary_search_by_key(&sequence, |checkpoint| checkpoint.moment().sequence).is_ok()
     }
@@ -150,7 +157,8 @@ impl<O: Observer> Timeline<O> {
         }
         (self.chunk_start, self.usage.trace) = (self.moment().sequence, 0);
         let (simulation, observer) = (self.simulation.clone(), self.observer.clone());
-        let checkpoint = Checkpoint { simulation, observer, applied: self.applied, logs: self.usage.logs, bytes: 0 };
+        let checkpoint =
+            Checkpoint { simulation, observer, applied: self.applied, logs: self.usage.logs, bytes: 0, spacing: 0 };
         self.checkpoints.insert(self.checkpoints.list.len(), checkpoint);
         while let Some(starts) = self.checkpoints.drop_one() {
             // A chunk reaches from one checkpoint to the next, so these two no longer fit.
