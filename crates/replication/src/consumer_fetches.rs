@@ -13,6 +13,7 @@ use protocol::heap;
 use protocol::ids::{Name, NodeId, Target, TopicPartition};
 use protocol::message::{EpochOffset, FetchPosition, FetchedPartition, Payload};
 use protocol::order::Order;
+use protocol::topic_names::CONSUMER_OFFSETS;
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::partition_map::search_partition;
 use runtime::queue::Timer;
@@ -28,6 +29,8 @@ use crate::throttle::Throttle;
 pub(crate) struct ConsumerFetches {
     /// By the consumer's number.
     readers: SmallMap<u32, Reader>,
+    /// Whether one of them has ever asked for `__consumer_offsets`. If not, a commit need not visit them all.
+    reads_offsets: bool,
 }
 
 /// What is known from a consumer's last fetch.
@@ -55,11 +58,18 @@ impl ConsumerFetches {
 
     /// Makes fetches read a partition again.
     pub fn mark_changed(&mut self, partition: &TopicPartition) {
+        if !self.may_read(partition) {
+            return;
+        }
         for reader in self.readers.values_mut() {
             if let Ok(index) = search_partition(&reader.partitions, partition) {
                 reader.mark(index as u32);
             }
         }
+    }
+
+    fn may_read(&self, partition: &TopicPartition) -> bool {
+        self.reads_offsets || *partition.topic != *CONSUMER_OFFSETS
     }
 
     /// Makes fetches read all their partitions again.
@@ -83,6 +93,7 @@ impl ConsumerFetches {
             // A restarted consumer has the same name and another number.
             self.readers.retain(|_, reader| reader.consumer != message.from);
             self.readers.insert(*sender, Reader::new(message, &from.partitions));
+            self.reads_offsets |= from.partitions.iter().any(|partition| *partition.topic == *CONSUMER_OFFSETS);
         }
         let reader = self.readers.get_mut(sender).expect("it was just there");
         from.moved.iter().for_each(|index| reader.mark(*index));
@@ -116,7 +127,7 @@ impl ConsumerFetches {
         cx: &Context,
         outbox: &mut Outbox,
     ) {
-        if partitions.is_empty() {
+        if !partitions.iter().any(|partition| self.may_read(partition)) {
             return;
         }
         let mut ready: Vec<_> = self.readers.values_mut().filter(|it| it.may_find(partitions, replicas, cx)).collect();

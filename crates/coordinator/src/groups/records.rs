@@ -37,8 +37,14 @@ pub fn record(content: InternalRecord, leader_epochs: &LeaderEpochs, writer: Wri
 
 /// A key: its version, and its fields.
 fn key(version: u16, texts: &[&str]) -> Vec<u8> {
-    let text = |text: &&str| (text.len() as u16).to_be_bytes().into_iter().chain(text.bytes()).collect::<Vec<u8>>();
-    version.to_be_bytes().into_iter().chain(texts.iter().flat_map(text)).collect()
+    // With room for the partition number that an offset's key ends with.
+    let mut bytes = Vec::with_capacity(2 + texts.iter().map(|text| 2 + text.len()).sum::<usize>() + 4);
+    bytes.extend_from_slice(&version.to_be_bytes());
+    for text in texts {
+        bytes.extend_from_slice(&(text.len() as u16).to_be_bytes());
+        bytes.extend_from_slice(text.as_bytes());
+    }
+    bytes
 }
 
 fn offset_key(group: &Name, partition: &TopicPartition) -> (Vec<u8>, String) {

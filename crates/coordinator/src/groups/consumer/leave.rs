@@ -88,8 +88,15 @@ impl ConsumerGroup {
 
     /// The earliest deadline of any member.
     pub fn next_due(&self) -> Option<Time> {
-        let timers = self.members.values().filter_map(|member| member.timers.next()).map(|(due, _)| due);
-        timers.min()
+        // This runs after every request, so it does not work out the reasons as `Timers::next` does.
+        let micros = |due: Option<Time>| due.unwrap_or(Time::MAX).0;
+        let mut first = Time::MAX.0;
+        for member in self.members.values() {
+            let super::Timers { session, revocation, join, sync } = member.timers;
+            let revocation = revocation.map(|(due, _)| due);
+            first = first.min(micros(session)).min(micros(revocation)).min(micros(join)).min(micros(sync));
+        }
+        (first < Time::MAX.0).then_some(Time(first))
     }
 
     /// Removes the members whose deadlines have passed, earliest first.
