@@ -3,11 +3,11 @@
 // `shipped.mjs SITE STEP_MS BURST` runs one round, and prints its CPU time and the records that were read.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
 import { setting } from "../node/report.mjs";
+import { threadMs } from "./clock.mjs";
 
 const RUN_MS = 60_000;
 const ROUNDS = 5;
@@ -32,12 +32,6 @@ function scenario(burst) {
   };
 }
 
-// The main thread's CPU time, or else wall time. The process's would include V8's compiler threads.
-function clock() {
-  const file = "/proc/thread-self/schedstat";
-  return existsSync(file) ? Number.parseInt(readFileSync(file, "utf8"), 10) / 1e6 : performance.now();
-}
-
 async function round(site, step, burst) {
   const { default: init, Simulation } = await import(pathToFileURL(join(site, "logarium.js")).href);
   await init();
@@ -48,9 +42,9 @@ async function round(site, step, burst) {
   };
   // Lets V8 optimize the module.
   run(RUN_MS);
-  const before = clock();
+  const before = threadMs();
   const simulation = run(RUN_MS);
-  const ms = clock() - before;
+  const ms = threadMs() - before;
   const read = simulation.snapshot().consumers.reduce((sum, consumer) => sum + consumer.read_count, 0);
   console.log(JSON.stringify({ ms, read }));
 }

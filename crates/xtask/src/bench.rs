@@ -3,6 +3,7 @@
 //! What is measured is in `tests/bench/`. Each part prints a few lines, and writes all its figures to `target/bench/`.
 
 mod baseline_site;
+mod pairs;
 mod programs;
 mod targets;
 

@@ -1,9 +1,11 @@
-// `run.mjs MODULE CASE`: measures one case in wasm, and prints a name and a number on each line.
+// `run.mjs MODULE CASE [REPEATS]`: measures one case in wasm, and prints a name and a number on each line.
 // @ts-check
 import { readFile } from "node:fs/promises";
 import process from "node:process";
 
-const [file, name] = process.argv.slice(2);
+import { threadMs } from "../clock.mjs";
+
+const [file, name, repeats = "1"] = process.argv.slice(2);
 
 const host = {
   now_ms: () => performance.now(),
@@ -21,7 +23,10 @@ const host = {
 
 const { instance } = await WebAssembly.instantiate(await readFile(file), { host });
 const { memory, measure } = /** @type {{ memory: WebAssembly.Memory, measure: () => number }} */ (instance.exports);
-if (!measure()) {
+const before = threadMs();
+if (Array.from({ length: Number(repeats) }).every(() => measure())) {
+  console.log("cpu-ms", threadMs() - before);
+} else {
   console.error(`There is no case "${name}".`);
   process.exitCode = 1;
 }

@@ -37,6 +37,14 @@ impl Programs {
     }
 }
 
+/// Runs such a command, and returns the names and values that it prints.
+pub fn figures(command: &mut Command) -> Result<Vec<(String, f64)>> {
+    let output = command::capture(command)?;
+    ensure!(output.success, "{command:?} failed\n\n{}", command::last_lines(&output.text, 20));
+    let figure = |(name, value): (&str, &str)| Some((name.to_owned(), value.parse().ok()?));
+    Ok(output.text.lines().filter_map(|line| figure(line.split_once(' ')?)).collect())
+}
+
 /// Brings all four up to date.
 pub fn build(toolchain: Toolchain) -> Result<Programs> {
     node::ensure()?;

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use anyhow::{Result, ensure};
+use anyhow::Result;
 
-use super::programs::{BASELINE, Build, Programs};
-use crate::{command, files};
+use super::pairs::{self, Pair};
+use super::programs::{self, BASELINE, Build, Programs};
+use crate::files;
 
 const MIB: f64 = 1_048_576.0;
 
@@ -27,11 +28,11 @@ const ROUNDS_MAX: usize = 9;
 
 /// Each case with its rounds, and whether the baseline runs it too.
 const CASES: [(&str, usize, bool); 12] = [
-    (CONSUMED_AUDITED, ROUNDS_MAX, false),
-    (CONSUMED, ROUNDS_MAX, false),
-    (LOADED_AUDITED, ROUNDS_MAX, false),
+    (CONSUMED_AUDITED, 1, false),
+    (CONSUMED, 1, false),
+    (LOADED_AUDITED, 1, false),
     (LOADED, ROUNDS_MAX, true),
-    (LOADED_SHORT, ROUNDS_MAX, false),
+    (LOADED_SHORT, 1, false),
     (FRAMES, 3, true),
     (SEEK, 3, false),
     (FEW, 5, false),
@@ -40,6 +41,11 @@ const CASES: [(&str, usize, bool); 12] = [
     (LARGEST, 1, false),
     (ENDLESS, 1, false),
 ];
+
+/// The comparisons of time that are too close to their targets for runs in a row. They run in every third round.
+const PAIRS: [Pair; 4] =
+    [(LOADED_AUDITED, LOADED, 1), (CONSUMED_AUDITED, CONSUMED, 1), (LOADED, LOADED_SHORT, 10), (MANY_BUSY, FEW, 10)];
+const PAIRED: &str = "paired-ratio";
 
 /// The values of each figure's rounds, by case, build and name.
 #[derive(Default)]
@@ -70,6 +76,15 @@ pub fn measure(programs: &Programs) -> Result<bool> {
                 }
             }
         }
+        for pair in PAIRS.into_iter().filter(|_| round % 3 == 0) {
+            for build in [false, true].map(|is_wasm| Build { is_baseline: false, is_wasm }) {
+                figures
+                    .0
+                    .entry((pair.0, build, PAIRED.to_owned()))
+                    .or_default()
+                    .push(pairs::ratio(programs, build, pair)?);
+            }
+        }
     }
     let (table, is_met) = figures.table();
     files::write(&super::folder().join("engine.txt"), format!("{table}\n{}", figures.details()).as_bytes())?;
@@ -79,10 +94,8 @@ pub fn measure(programs: &Programs) -> Result<bool> {
 
 impl Figures {
     fn add(&mut self, programs: &Programs, case: &'static str, build: Build) -> Result<()> {
-        let output = command::capture(&mut programs.command(build, case))?;
-        ensure!(output.success, "the case \"{case}\" failed in {build:?}\n\n{}", command::last_lines(&output.text, 20));
-        for (name, value) in output.text.lines().filter_map(|line| line.split_once(' ')) {
-            self.0.entry((case, build, name.to_owned())).or_default().extend(value.parse::<f64>());
+        for (name, value) in programs::figures(&mut programs.command(build, case))? {
+            self.0.entry((case, build, name)).or_default().push(value);
         }
         Ok(())
     }
@@ -108,24 +121,25 @@ impl Figures {
         let growth = |large, small, name, build| self.median(large, build, name) / self.median(small, build, name);
         let limit = self.median(ENDLESS, Build { is_baseline: false, is_wasm: true }, "limit-bytes") / MIB;
         let (linear, slight, none) = (Target::AtMost(11.0), Target::AtMost(1.1), Target::None);
-        let rows: [Row; 19] = [
+        let rows: [Row; 20] = [
             ("Loaded cluster: seconds for a million records", 2, none, &|it| self.median(LOADED, it, "ms") / 1e3),
             ("  times as fast as the baseline", 2, Target::AtLeast(2.0), &|it| self.speedup(LOADED, it)),
             ("  the same in steps of 16 ms, as when it plays", 2, none, &|it| self.speedup(FRAMES, it)),
             ("Bytes per record", 0, Target::AtMost(400.0), &per_record),
             ("  in the baseline", 0, none, &|it| per_record(baseline(it))),
-            ("With the audit: times the time", 2, slight, &|it| growth(LOADED_AUDITED, LOADED, "ms", it)),
+            ("With the audit: times the time", 2, slight, &|it| self.median(LOADED_AUDITED, it, PAIRED)),
             ("  times the memory", 2, slight, &|it| growth(LOADED_AUDITED, LOADED, "bytes", it)),
-            ("The same with a group: times the time", 2, slight, &|it| growth(CONSUMED_AUDITED, CONSUMED, "ms", it)),
+            ("The same with a group: times the time", 2, slight, &|it| self.median(CONSUMED_AUDITED, it, PAIRED)),
             ("  times the memory", 2, slight, &|it| growth(CONSUMED_AUDITED, CONSUMED, "bytes", it)),
             ("Seek in a one-hour run: p95 in ms", 1, Target::AtMost(16.0), &|it| self.median(SEEK, it, "seek-p95-ms")),
-            ("Ten times the duration: times the time", 1, linear, &|it| growth(LOADED, LOADED_SHORT, "ms", it)),
+            ("Ten times the duration: times the time", 1, linear, &|it| self.median(LOADED, it, PAIRED)),
             ("  times the memory", 1, linear, &|it| growth(LOADED, LOADED_SHORT, "bytes", it)),
             ("Ten times the partitions: times the time", 1, linear, &|it| growth(MANY, FEW, "ms", it)),
             ("  times the memory", 1, linear, &|it| growth(MANY, FEW, "bytes", it)),
             ("Ten times the partitions and the records: times the time", 1, Target::AtMost(13.0), &|it| {
-                growth(MANY_BUSY, FEW, "ms", it)
+                self.median(MANY_BUSY, it, PAIRED)
             }),
+            ("  the same from runs in a row", 1, none, &|it| growth(MANY_BUSY, FEW, "ms", it)),
             ("  times the memory", 1, none, &|it| growth(MANY_BUSY, FEW, "bytes", it)),
             ("4,096 partitions on 64 brokers: seconds for 30 s", 2, none, &|it| self.median(LARGEST, it, "ms") / 1e3),
             ("Run until it stops: MiB", 0, Target::AtMost(limit), &|it| self.median(ENDLESS, it, "bytes") / MIB),
@@ -152,7 +166,7 @@ impl Figures {
         let line = |((case, build, name), rounds): (&(&str, Build, String), &Vec<f64>)| {
             let (engine, platform) =
                 (if build.is_baseline { BASELINE } else { "current" }, if build.is_wasm { "wasm" } else { "native" });
-            format!("{case:<24}{engine:<9}{platform:<8}{name:<18}{rounds:.1?}\n")
+            format!("{case:<24}{engine:<9}{platform:<8}{name:<18}{rounds:.2?}\n")
         };
         self.0.iter().map(line).collect()
     }

@@ -1,4 +1,4 @@
-//! `workloads CASE`: measures one case natively, and prints a name and a number on each line.
+//! `workloads CASE [REPEATS]`: measures one case natively, and prints a name and a number on each line.
 
 use std::process::ExitCode;
 use std::time::Instant;
@@ -22,9 +22,17 @@ impl workloads::Host for Native {
     }
 }
 
+/// This thread's CPU time, on Linux.
+fn cpu_ms() -> Option<f64> {
+    let text = std::fs::read_to_string("/proc/thread-self/schedstat").ok()?;
+    Some(text.split(' ').next()?.parse::<f64>().ok()? / 1e6)
+}
+
 fn main() -> ExitCode {
     let case = std::env::args().nth(1).unwrap_or_default();
-    if workloads::measure(&case, &Native(Instant::now())) {
+    let repeats: u32 = std::env::args().nth(2).and_then(|count| count.parse().ok()).unwrap_or(1);
+    if (0..repeats).all(|_| workloads::measure(&case, &Native(Instant::now()))) {
+        println!("cpu-ms {}", cpu_ms().unwrap_or(f64::NAN));
         return ExitCode::SUCCESS;
     }
     eprintln!("There is no case \"{case}\". Try \"loaded 50\", \"seek\" or \"partitions 6 400 400\".");
