@@ -11,7 +11,7 @@ export interface Files {
 }
 
 /** Gives the wasm module that a file holds in another form. */
-export type Decode = (file: ArrayBuffer | Uint8Array) => BufferSource;
+export type Decode = (file: ArrayBuffer | Uint8Array) => BufferSource | Promise<BufferSource>;
 
 /** See `updates.js`. */
 export interface Updates {

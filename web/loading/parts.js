@@ -1,7 +1,7 @@
 // Loads the parts of the split module into a running instance. `src/parts.rs` decides when.
 // @ts-check
 import { files, isPublishedSite, parts } from "../build.js";
-import { afterPoster, counted, once } from "./downloads.js";
+import { afterPoster, counted, once, whenStill } from "./downloads.js";
 import { rejoin } from "./streams.js";
 
 /** @type {Map<string, Promise<WebAssembly.Module>>} */
@@ -12,8 +12,9 @@ const stylesheets = new Map();
 /**
  * @param {string} file
  * @param {RequestPriority} [priority]
+ * @param {import("../build.js").Decode} [decode]
  */
-const download = (file, priority) => afterPoster().then(() => files.module(`assets/${file}`, priority, rejoin));
+const download = (file, priority, decode = rejoin) => afterPoster().then(() => files.module(`assets/${file}`, priority, decode));
 
 /**
  * Starts to download a part, without waiting for the main module.
@@ -29,11 +30,11 @@ export function prefetchFile(file) {
 }
 
 /**
- * Downloads a file that nothing on screen waits for.
+ * Downloads a file that nothing on screen waits for. Decoding a large one takes several frames, so it waits for a pause.
  * @param {string} file
  */
 export function loadInBackground(file) {
-  return once(compiled, file, () => download(file, "low"));
+  return once(compiled, file, () => download(file, "low", (bytes) => whenStill().then(() => rejoin(bytes))));
 }
 
 /** The published site starts with only the styles of its first screen. This adds the rest. */

@@ -126,6 +126,7 @@ function cover(watched, findParent, html, pictures, signal) {
     if (real(".figure")) setTimeout(finish, DRAWING_MS);
     if (poster.parentNode === findParent()) return;
     findParent()?.append(poster);
+    findParent()?.setAttribute("data-poster", "");
     focused?.focus({ preventScroll: true });
   };
   const [changes, sizes] = [new MutationObserver(update), new ResizeObserver(([{ target }]) => drawClosest(target, pictures))];
@@ -133,6 +134,7 @@ function cover(watched, findParent, html, pictures, signal) {
     changes.disconnect();
     sizes.disconnect();
     poster.remove();
+    findParent()?.removeAttribute("data-poster");
   });
   changes.observe(watched, { childList: true, subtree: true, attributeFilter: ["style"] });
   if (pictures.length > 0) poster.querySelectorAll(".poster-figure").forEach((figure) => sizes.observe(figure));

@@ -91,3 +91,20 @@ test("under a host's policy that forbids the worker, the SVG takes over", async 
   await widget.getByRole("button", { name: "Java", exact: true }).click();
   await expect(widget.locator(".picture-canvas")).toHaveCount(0);
 });
+
+test("a new element in a picture does not restyle the whole page", async ({ page, browser, browserName }) => {
+  test.skip(browserName !== "chromium", "It reads Chromium's trace.");
+  await page.goto("#/learn/eager-rebalance");
+  const svg = page.locator(".figure .picture-svg:has(g)");
+  const addElement = (root) => getComputedStyle(root.appendChild(document.createElementNS(root.namespaceURI, "g"))).fill;
+  // Loading the page restyles it too.
+  await expect(async () => {
+    await svg.waitFor();
+    await browser.startTracing(page, { categories: ["devtools.timeline"] });
+    await svg.evaluate(addElement);
+    const { traceEvents } = JSON.parse(await browser.stopTracing());
+    const counts = traceEvents.filter(({ name }) => name === "UpdateLayoutTree").map(({ args }) => args.elementCount);
+    expect(counts).not.toEqual([]);
+    expect(Math.max(...counts)).toBeLessThan(100);
+  }).toPass();
+});

@@ -212,3 +212,21 @@ test("the service worker stores nothing while a page waits for a download", asyn
   await context.close();
   await site.close();
 });
+
+test("a background download is not decoded while a picture moves", async ({ page, log }) => {
+  const release = await hold(page, /\/figure\.wasm$/);
+  await page.goto("#/learn/eager-rebalance");
+  await expect.poll(() => log.requestsFor("/figure.wasm").length, { timeout: 60_000 }).toBe(1);
+  await page.getByLabel("Speed").selectOption("0.1×");
+  await expect(async () => {
+    if (await page.locator('.step:not([data-state="running"])').count()) await page.locator(".step-next").click();
+    await expect(page.locator('.lesson:has([data-state="running"]) .picture-canvas[data-shown]')).toBeAttached({ timeout: 2_000 });
+  }).toPass();
+  const modules = () => log.requests.filter((url) => url.endsWith(".wasm")).length;
+  const before = modules();
+  release();
+  await delay(2_500);
+  expect(modules()).toBe(before);
+  await page.locator(".time-play").click();
+  await expect.poll(modules).toBeGreaterThan(before);
+});
