@@ -184,3 +184,10 @@ fn verdicts_and_their_config_lines() {
         assert!(diagnosis.draw(picture::Size::new(355.0, 380.0), None).summary.starts_with(&diagnosis.title));
     }
 }
+
+#[test]
+fn a_lane_counts_the_keys_of_both_writers() {
+    let picture = diagnose(&Example::TwoWriters.text(), "").unwrap().draw(picture::Size::new(990.0, 560.0), None);
+    // Java puts one key there, and librdkafka three others.
+    assert!(picture.items.iter().any(|item| item.label.as_deref() == Some("Partition 3: 4 keys")));
+}

@@ -1,5 +1,7 @@
 //! Divides the picture between the header, the lanes and the arithmetic.
 
+use std::ops::Range;
+
 use picture::{Action, Area, Item, Part, Picture, Size, Tone, marks, point};
 
 use crate::controls::key_field;
@@ -19,6 +21,11 @@ pub trait Overlay {
     /// May replace the headline with something more important.
     fn revise(&self, _picture: &mut Picture, headline: Headline) -> Headline {
         headline
+    }
+
+    /// May count the keys that were seen in some partitions, in place of those that the mapping puts there.
+    fn keys_in(&self, _partitions: Range<u32>) -> Option<usize> {
+        None
     }
 
     /// May draw in the line that names the producer. Returns the part of it that is left.
@@ -77,7 +84,7 @@ fn figure(outcome: &Outcome<'_>, size: Size, overlay: &dyn Overlay) -> Picture {
         let room = overlay.draw_wait(&mut picture, context);
         header::add_context(&mut picture, outcome, &grid, room);
     }
-    lanes::add(&mut picture, outcome, &grid);
+    lanes::add(&mut picture, outcome, &grid, overlay);
     chips::add(&mut picture, outcome, &grid, context.at(0.0, 0.5).offset(70.0, 0.0));
     add_footer(&mut picture, outcome, footer, is_roomy);
     picture

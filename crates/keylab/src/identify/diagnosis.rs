@@ -1,5 +1,6 @@
 //! From pasted text to everything that the page shows.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use keymap::{Baseline, Controls, Headline, Key, KeyMap, Mapping, Overlay, Route};
@@ -39,6 +40,8 @@ pub struct Diagnosis {
     pub notes: Vec<String>,
     headline: Headline,
     map: KeyMap,
+    /// The partitions that each key was seen in.
+    seen: Vec<Vec<u32>>,
 }
 
 impl Diagnosis {
@@ -99,6 +102,7 @@ impl Diagnosis {
             headline: Headline { severity: verdict.severity(), result: titles.into(), detail, label: title.clone() },
             title,
             map: KeyMap { baseline, ..key_map(samples, mapping, best.certain) },
+            seen: by_key(samples).map(|key| key.iter().map(|sample| sample.partition).collect()).collect(),
         }
     }
 
@@ -113,6 +117,11 @@ impl Diagnosis {
 impl Overlay for Diagnosis {
     fn revise(&self, _: &mut Picture, _: Headline) -> Headline {
         self.headline.clone()
+    }
+
+    fn keys_in(&self, partitions: Range<u32>) -> Option<usize> {
+        let is_there = |seen: &&Vec<u32>| seen.iter().any(|partition| partitions.contains(partition));
+        (!partitions.is_empty()).then(|| self.seen.iter().filter(is_there).count())
     }
 }
 
