@@ -201,7 +201,7 @@ export function views(): { id: View; title: string }[];
 /** The lessons that the widget accepts. */
 export function lessons(): { slug: string; title: string; group: string }[];
 
-/** The site's search, best result first. A glossary entry or a config has no `lesson`. `detail` is the line under the title. */
+/** The site's search, best result first. A glossary entry, a config or a tool has no `lesson`. `detail` is the line under the title. */
 export function search(query: string): { title: string; detail: string; lesson?: string; step?: string }[];
 
 /** One client library with one of its partitioners. */

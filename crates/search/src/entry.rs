@@ -14,6 +14,8 @@ pub enum Target {
     Term(String),
     /// A config. It has no page, so the result holds its description.
     Config,
+    /// A tool of the site, by its address, such as `#/play`.
+    Tool(String),
 }
 
 /// A possible result. All its texts are plain.
@@ -39,7 +41,7 @@ impl Target {
     pub fn lesson(&self) -> Option<&str> {
         match self {
             Target::Lesson(slug) | Target::Step(slug, _) => Some(slug),
-            Target::Term(_) | Target::Config => None,
+            Target::Term(_) | Target::Config | Target::Tool(_) => None,
         }
     }
 

@@ -50,7 +50,7 @@ pub struct Search {
     lessons: Index,
     /// The entry of each of those documents.
     lesson_entries: Vec<usize>,
-    /// Each document is a glossary term or a config.
+    /// Each document is a glossary term, a config or a tool.
     definitions: Index,
     /// The entries that a whole query names: steps by their `finds`, and all others by their title.
     named: HashMap<String, Vec<usize>>,
@@ -154,7 +154,7 @@ fn texts(entry: &Entry) -> Vec<(&str, f32)> {
     let mut texts = match entry.target {
         Target::Lesson(_) => vec![(title, 1.0), (detail, HEADING), (text, HEADING)],
         Target::Step(..) => vec![(title, HEADING), (text, PROSE)],
-        Target::Term(_) => vec![(title, 1.0), (detail, PROSE)],
+        Target::Term(_) | Target::Tool(_) => vec![(title, 1.0), (detail, PROSE)],
         Target::Config => vec![(title, PROSE)],
     };
     texts.extend(entry.finds.iter().map(|text| (&**text, 1.0)));

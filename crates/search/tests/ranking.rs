@@ -92,6 +92,19 @@ fn noise_and_spelling_do_not_change_the_results() {
 }
 
 #[test]
+fn the_tools_are_found_by_name_and_by_purpose() {
+    let (failures, identify) = ("#/play", "#/keys?mode=identify");
+    for (query, address) in [
+        ("find a failure", failures),
+        ("will my configs lose data", failures),
+        ("which client wrote this", identify),
+        ("who wrote this key", identify),
+    ] {
+        assert!(targets(query).contains(&&Target::Tool(address.to_owned())), "{query}");
+    }
+}
+
+#[test]
 fn a_definition_that_the_query_names_is_near_the_top() {
     assert_eq!(*targets("ISR")[1], Target::Term("in-sync-replicas".to_owned()));
     assert!(targets("fetch.max.bytes")[..2].contains(&&Target::Config));

@@ -106,15 +106,17 @@ pub fn SearchDialog() -> Html {
 }
 
 fn result(entry: &Entry) -> Html {
-    let (kind, location) = match &entry.target {
-        Target::Lesson(slug) => ("Lesson", Some(Location::new(Route::Learn(slug.clone())))),
-        Target::Step(slug, step) => ("Step", Some(Location::new(Route::Learn(slug.clone())).with("step", step))),
-        Target::Term(slug) => ("Glossary", Some(Location::new(Route::Glossary(slug.clone())))),
+    let lesson = |slug: &String| Location::new(Route::Learn(slug.clone()));
+    let (kind, address) = match &entry.target {
+        Target::Lesson(slug) => ("Lesson", Some(lesson(slug).to_string())),
+        Target::Step(slug, step) => ("Step", Some(lesson(slug).with("step", step).to_string())),
+        Target::Term(slug) => ("Glossary", Some(Location::new(Route::Glossary(slug.clone())).to_string())),
         Target::Config => ("Config", None),
+        Target::Tool(address) => ("Tool", Some(address.clone())),
     };
     let content = html! { <><strong>{ &entry.title }</strong><small>{ kind }</small><span>{ &entry.detail }</span></> };
-    match location {
-        Some(location) => html! { <li><a href={location.to_string()}>{ content }</a></li> },
+    match address {
+        Some(href) => html! { <li><a {href}>{ content }</a></li> },
         None => html! { <li><div tabindex="0">{ content }</div></li> },
     }
 }

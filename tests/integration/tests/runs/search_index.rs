@@ -17,6 +17,21 @@ use serde_json::{Value, json};
 
 const FILE: &str = "../../static/search/entries.json";
 const PRESSES_MAX: usize = 200;
+/// The address, title and detail of each tool, and a query that finds it.
+const TOOLS: [[&str; 4]; 2] = [
+    [
+        "#/play",
+        "Find a failure",
+        "In the playground: paste your configs, and see which faults lose or duplicate a record.",
+        "can my setup lose data",
+    ],
+    [
+        "#/keys?mode=identify",
+        "Which client wrote this?",
+        "Paste keys with their partitions, and see which libraries put them there.",
+        "identify the client library that wrote a key",
+    ],
+];
 
 #[test]
 fn the_entries_are_those_of_the_course() {
@@ -33,6 +48,10 @@ fn the_entries_are_those_of_the_course() {
     let terms = Glossary::from_toml(&shipped("glossary.toml")).unwrap().terms;
     entries.extend(terms.into_iter().map(|term| entry(Target::Term(term.slug), &term.term, &term.meaning, &[])));
     entries.extend(config_entries());
+    entries.extend(TOOLS.map(|[address, title, detail, query]| Entry {
+        finds: vec![query.to_owned()],
+        ..entry(Target::Tool(address.to_owned()), title, detail, &[])
+    }));
     if std::env::var_os("UPDATE").is_some() {
         let lines = Vec::from_iter(entries.iter().map(|entry| serde_json::to_string(entry).unwrap()));
         return fs::write(FILE, format!("[\n{}\n]\n", lines.join(",\n"))).unwrap();
