@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use engine::topic_names::INTERNAL_TOPICS;
+
 use crate::draft::Draft;
 use crate::settings::{self, Setting};
 
@@ -20,7 +22,7 @@ pub(crate) struct Declared {
 impl Declared {
     pub fn add(mut self, draft: &mut Draft) {
         let name = &self.name;
-        if ["__consumer_offsets", "__transaction_state", "__share_group_state"].contains(&name.as_str()) {
+        if INTERNAL_TOPICS.contains(&name.as_str()) {
             return draft.leave_out(format!("The brokers create {name} themselves, so it is left out."));
         }
         if draft.topics.iter().any(|topic| topic.name == *name && topic.is_declared) {
