@@ -11,6 +11,8 @@ import { loadApi } from "./site.js";
 
 const KINDS = ["lost", "duplicated", "skipped", "reordered", "reprocessed", "unavailable"];
 const RUNS_MAX = 100_000;
+const NO_REMEDY_FOUND = "No config change was found that prevents this.";
+const NO_REMEDY_TRIED = "No config change is tried for this, because enough faults stop any cluster.";
 const CLEAR_LINE = "\r\x1b[K";
 
 /** @type {import("./main.js").Command} */
@@ -101,7 +103,7 @@ function describe({ runs, findings, configs, assumptions, caveat }, hasRemedies)
       ...faults.map((fault, index) => `${index + 1}. ${fault}`),
       description,
       ...(remedy ? [`With ${remedy.changes.join(", ")}: not found in ${counted(remedy.runs, "run")}. ${remedy.cost}`] : []),
-      ...(hasRemedies && !remedy ? ["No config change was found that prevents this."] : []),
+      ...(hasRemedies && !remedy ? [kind === "unavailable" ? NO_REMEDY_TRIED : NO_REMEDY_FOUND] : []),
       `Watch: http://127.0.0.1:${DEFAULT_PORT}/#/s/${link}`,
     ]),
     missing.length > 0 && [`Not found in ${counted(runs, "run")}: ${missing.join(", ")}.`],

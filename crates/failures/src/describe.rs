@@ -57,10 +57,6 @@ pub fn finding(kind: Kind, trial: &Trial) -> Finding {
     Finding { kind, faults, description: sentences.join(" "), replay: replay(kind, trial, &verdict), remedy: None }
 }
 
-fn name(partition: &TopicPartition) -> String {
-    format!("{}-{}", partition.topic, partition.partition)
-}
-
 fn verdict(kind: Kind, trial: &Trial) -> Verdict {
     let (audit, end) = (&trial.run.audit, trial.run.now());
     let Some(harm) = kind.harm() else {
@@ -69,7 +65,7 @@ fn verdict(kind: Kind, trial: &Trial) -> Verdict {
             "From {}, {} gets no acknowledgement from {} for {}, although it can reach a running broker.",
             duration(outage.since.0),
             outage.producer,
-            name(&outage.partition),
+            outage.partition,
             duration(outage.until.since(outage.since).0)
         );
         let time = outage.until.min(outage.since + OUTAGE_MIN + OUTAGE_AFTERMATH);
@@ -89,9 +85,9 @@ fn verdict(kind: Kind, trial: &Trial) -> Verdict {
 }
 
 fn example(kind: Kind, found: &audit::Finding) -> String {
-    let (partition, time) = (name(&found.partition), duration(found.time.0));
+    let (partition, time) = (&found.partition, duration(found.time.0));
     let producer = found.record.as_ref().map_or("the producer", |record| &record.producer);
-    let place = found.offset.map_or_else(|| partition.clone(), |offset| format!("offset {offset} of {partition}"));
+    let place = found.offset.map_or_else(|| partition.to_string(), |offset| format!("offset {offset} of {partition}"));
     let group = found.group.as_ref().map_or_else(|| "a group".to_owned(), |group| format!("the group {group}"));
     match kind {
         Kind::Lost if found.offset.is_none() => {
@@ -113,7 +109,7 @@ fn example(kind: Kind, found: &audit::Finding) -> String {
 
 /// A broker in a sentence and in a label, by its role for the harmed partition.
 fn broker(id: u32, state: &Snapshot, partition: Option<&TopicPartition>) -> (String, String) {
-    match partition.and_then(|partition| Some((name(partition), partition_state(state, partition)?))) {
+    match partition.and_then(|partition| Some((partition, partition_state(state, partition)?))) {
         Some((name, it)) if it.leader == Some(id) => (format!("the leader of {name} (broker {id})"), "Leader".into()),
         Some((name, it)) if it.replicas.contains(&id) => {
             (format!("a follower of {name} (broker {id})"), "Follower".into())
@@ -194,8 +190,10 @@ fn view(kind: Kind, scenario: &Scenario, partition: Option<&TopicPartition>) -> 
     let topic = partition.map(|partition| partition.topic.to_string());
     let mut outputs = scenario.consumers.iter().filter_map(|spec| spec.configs.get(OUTPUT_TOPIC));
     match kind {
-        Kind::Lost | Kind::Unavailable => ("replication", partition.map(name)),
-        Kind::Duplicated if outputs.any(|output| Some(output) == topic.as_ref()) => ("pipeline", partition.map(name)),
+        Kind::Lost | Kind::Unavailable => ("replication", partition.map(ToString::to_string)),
+        Kind::Duplicated if outputs.any(|output| Some(output) == topic.as_ref()) => {
+            ("pipeline", partition.map(ToString::to_string))
+        }
         _ => ("topic", topic),
     }
 }

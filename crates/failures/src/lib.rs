@@ -10,6 +10,7 @@ mod describe;
 mod explorer;
 mod fault;
 mod flows;
+mod placement;
 mod plans;
 mod remedy;
 mod report;

@@ -3,11 +3,9 @@
 use audit::Harm;
 use engine::timeline::TimedCommand;
 use engine::{Moment, Scenario, Time};
-use serde::Serialize;
 
 /// A harm of the audit, or an outage.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "lowercase")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
     Lost,
     Duplicated,
@@ -43,8 +41,7 @@ impl Kind {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[serde(rename_all = "camelCase")]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Report {
     /// The distinct schedules that have been run, without those for shrinking and remedies.
     pub runs: u32,
@@ -67,7 +64,7 @@ impl Report {
 }
 
 /// A run that does harm, and no longer does if any one of its faults is removed.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Finding {
     pub kind: Kind,
     /// In time order. Empty if the harm needs no fault.
@@ -77,7 +74,7 @@ pub struct Finding {
     pub remedy: Option<Remedy>,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Fault {
     pub time: Time,
     pub sentence: String,
@@ -85,7 +82,7 @@ pub struct Fault {
     pub label: String,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Replay {
     pub scenario: Scenario,
     /// The faults and their recoveries.
@@ -101,7 +98,7 @@ pub struct Replay {
 }
 
 /// A config change with which a second search did not find the harm.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Remedy {
     pub changes: Vec<Change>,
     pub runs: u32,
@@ -109,7 +106,7 @@ pub struct Remedy {
     pub cost: String,
 }
 
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Change {
     /// As people write it, such as `acks=all`.
     pub text: String,

@@ -8,6 +8,8 @@ use engine::scenario::{ConsumerSpec, ProducerSpec, Scripted, ShareConsumerSpec, 
 use engine::{Command, Duration, Scenario, Simulation};
 use regex_lite::Regex;
 
+use crate::placement;
+
 pub type Configs = BTreeMap<String, String>;
 
 /// A consumer of either kind.
@@ -86,7 +88,13 @@ impl Setup {
         setup.topics.iter_mut().for_each(|topic| (topic.preloads, topic.only) = (Vec::new(), Vec::new()));
         producers.into_iter().for_each(|spec| setup.add_producer(spec));
         script.sort_by_key(|entry| entry.at);
-        script.into_iter().for_each(|entry| setup.follow(entry.command));
+        let commands = Vec::from_iter(script.into_iter().map(|entry| entry.command));
+        commands.iter().for_each(|command| setup.follow(command.clone()));
+        for topic in &mut setup.topics {
+            if let Some(changed) = placement::after(topic, &setup.base, &commands) {
+                *topic = changed;
+            }
+        }
         setup
     }
 
@@ -126,6 +134,11 @@ impl Setup {
             Command::Subscribe { consumer, topics, pattern, re2j } => match self.member(&consumer) {
                 Some(Member::Consumer(spec)) => (spec.subscribe, spec.pattern, spec.re2j) = (topics, pattern, re2j),
                 Some(Member::Share(spec)) => spec.subscribe = topics,
+                None => {}
+            },
+            Command::SetProcessing { consumer, time } => match self.member(&consumer) {
+                Some(Member::Consumer(spec)) => spec.processing = Some(time),
+                Some(Member::Share(spec)) => spec.processing = Some(time),
                 None => {}
             },
             Command::Assign { consumer, partitions } => {

@@ -42,14 +42,15 @@ pub fn Panel(PanelProps { setup, gives_way, on_watch, on_apply }: &PanelProps) -
         Phase::Searching if *is_running => "Not found yet".to_owned(),
         _ => format!("Not found in {}", count(progress.runs as usize, "run")),
     };
-    let without_remedy = match progress.phase {
+    let without_remedy = |kind| match progress.phase {
+        _ if kind == Kind::Unavailable => "No config change is tried for this, because enough faults stop any cluster.",
         Phase::Done => "No config change was found that prevents this.",
         _ if *is_running => "Looking for a config change…",
         _ => "Continue the search to look for a config change.",
     };
     let row = |kind: Kind| match report.finding(kind) {
         Some(finding) => html! {
-            <Row key={kind.name()} finding={finding.clone()} is_open={open == Some(kind)} {without_remedy}
+            <Row key={kind.name()} finding={finding.clone()} is_open={open == Some(kind)} without_remedy={without_remedy(kind)}
                 on_open={&on_open} {on_watch} {on_apply} />
         },
         None => html! {
@@ -85,7 +86,7 @@ fn progress_line(Job { progress, report, is_running, toggle }: &Job) -> Html {
     let Progress { phase, runs, runs_max, remedy_runs, .. } = *progress;
     let schedules = count(runs as usize, "fault schedule");
     let (state, line) = match phase {
-        Phase::Done => ("Finished", format!("Tried {schedules} with your current configs.")),
+        Phase::Done => ("Finished", format!("Tried {schedules}. “Not found” is not a proof.")),
         _ if !is_running => ("Cancelled", format!("Cancelled after {schedules}.")),
         Phase::Searching => ("Searching", format!("Tried {schedules} so far…")),
         Phase::Remedies => ("Searching", format!("Trying a config change: {}…", count(remedy_runs as usize, "run"))),

@@ -33,6 +33,7 @@ test("pasted configs lead to a loss that plays, and to a change that prevents it
   await button(lost, "Apply").click();
   await expect(configs).toContainText("acks=all");
   await expect(lost).toContainText("Not found in 100 runs", SEARCHING);
+  await expect(panel.locator(".finder-progress").getByText("not a proof")).toBeInViewport(SEARCHING);
   await tool(page, "Undo").click();
   await expect(configs).toContainText("acks=1");
   await button(panel, "Use my configs").click();

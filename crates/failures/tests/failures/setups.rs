@@ -1,6 +1,6 @@
 //! Setups that need a workload, scaling down, or no fault.
 
-use engine::Scenario;
+use engine::{Duration, Scenario};
 use failures::Report;
 
 use crate::search::{expect, parse, setup};
@@ -53,6 +53,37 @@ fn topics_and_clients_may_come_from_commands() {
         { at = '2 s', command = { do = 'producer', name = 'p', configs = { acks = '0' } } },
         { at = '3 s', command = { do = 'send', producer = 'p', topic = 't', value = 'v' } }]";
     assumes(&expect(&three_brokers(script), 10, "lost 1"), "no keys");
+}
+
+#[test]
+fn a_reassignment_decides_how_many_faults_stop_writes() {
+    for (factor, moves, expected) in [
+        (3, &[(1, "2")][..], "unavailable 1"),
+        (1, &[(0, "1, 2")], "unavailable 1"),
+        (1, &[(0, "1, 2"), (1, "2, 3")], "unavailable 2"),
+        // There is no such broker, so Kafka refuses the move.
+        (2, &[(0, "9")], "unavailable 2"),
+    ] {
+        let reassign = |(partition, replicas): &(u32, &str)| {
+            let partitions = format!("[{{ topic = 't', partition = {partition}, replicas = [{replicas}] }}]");
+            format!("{{ at = '2 s', command = {{ do = 'reassign', partitions = {partitions} }} }},")
+        };
+        let parts = format!(
+            "topic = [{{ name = 't', partitions = 1, replication_factor = {factor} }}]
+            script = [{{ at = '1 s', command = {{ do = 'create_partitions', topic = 't', partitions = 2 }} }}, {}]",
+            String::from_iter(moves.iter().map(reassign))
+        );
+        expect(&three_brokers(&parts), 30, expected);
+    }
+}
+
+#[test]
+fn a_processing_time_may_come_from_a_command() {
+    let parts = "topic = [{ name = 't' }]
+        consumer = [{ name = 'A', subscribe = ['t'], configs = { 'group.id' = 'g' } }]
+        script = [{ at = '1 s', command = { do = 'set_processing', consumer = 'A', time = '250 ms' } }]";
+    let report = expect(&three_brokers(parts), 17, "reprocessed 1");
+    assert_eq!(report.findings[0].replay.scenario.consumers[0].processing, Some(Duration::from_millis(250)));
 }
 
 #[test]

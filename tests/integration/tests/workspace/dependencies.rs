@@ -73,11 +73,7 @@ const RULES: &[Rule] = &[
     Rule { package: "keymap", ours: &["order", "partitioner", "picture"], third_party: Some(&[]) },
     Rule { package: "audit", ours: &["engine"], third_party: Some(&[]) },
     Rule { package: "variation", ours: &["engine", "partitioner"], third_party: Some(&[]) },
-    Rule {
-        package: "failures",
-        ours: &["audit", "course", "engine", "variation"],
-        third_party: Some(&["regex-lite", "serde"]),
-    },
+    Rule { package: "failures", ours: &["audit", "course", "engine", "variation"], third_party: Some(&["regex-lite"]) },
     Rule { package: "actions", ours: &["engine", "variation"], third_party: Some(&[]) },
     Rule {
         package: "figure",
