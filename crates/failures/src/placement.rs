@@ -2,7 +2,7 @@
 
 use engine::command::Reassignment;
 use engine::scenario::TopicSpec;
-use engine::{Command, Scenario, Simulation};
+use engine::{Command, Scenario, Simulation, Time};
 
 /// The topic after a script. Of partitions with different replication factors, those with the fewest replicas are kept.
 /// `None` if the script does not change its partitions.
@@ -57,7 +57,11 @@ fn assigned(topic: &TopicSpec, assignment: Vec<Vec<u32>>) -> TopicSpec {
 
 /// The brokers of each partition, as the controller places them; `None` if it refuses the topic.
 fn replicas(topic: &TopicSpec, base: &Scenario) -> Option<Vec<Vec<u32>>> {
-    let state = Simulation::new(&Scenario { topics: vec![topic.clone()], ..base.clone() }).ok()?.snapshot(0);
+    let mut run = Simulation::new(&Scenario { topics: vec![topic.clone()], ..base.clone() }).ok()?;
+    while run.next_time() == Some(Time::ZERO) {
+        run.step(&mut Vec::new());
+    }
+    let state = run.snapshot(0);
     let placed = state.topics.iter().find(|placed| *placed.name == *topic.name)?;
     Some(placed.partitions.iter().map(|partition| partition.replicas.to_vec()).collect())
 }
