@@ -84,7 +84,7 @@ fn figure(outcome: &Outcome<'_>, size: Size, overlay: &dyn Overlay) -> Picture {
         let room = overlay.draw_wait(&mut picture, context);
         header::add_context(&mut picture, outcome, &grid, room);
     }
-    lanes::add(&mut picture, outcome, &grid, overlay);
+    lanes::add(&mut picture, outcome, &grid, &|row| overlay.keys_in(row.partitions.clone()));
     chips::add(&mut picture, outcome, &grid, context.at(0.0, 0.5).offset(70.0, 0.0));
     add_footer(&mut picture, outcome, footer, is_roomy);
     picture

@@ -4,7 +4,6 @@ use picture::font::{self, Face};
 use picture::{Area, Dash, Item, Part, Picture, Shade, Text, Tone, marks, point, text};
 use units::{count, grouped};
 
-use crate::draw::Overlay;
 use crate::grid::{Grid, Row};
 use crate::outcome::{Change, Outcome};
 
@@ -33,7 +32,8 @@ pub fn id(outcome: &Outcome<'_>, row: &Row) -> String {
     if row.partitions.is_empty() { "undecided".to_owned() } else { outcome.map.partition_id(row.partitions.start) }
 }
 
-pub fn add(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, overlay: &dyn Overlay) {
+/// `seen` may give a row's count of keys.
+pub fn add(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, seen: &dyn Fn(&Row) -> Option<usize>) {
     let mut tallies = vec![Tally::default(); grid.rows.len()];
     let mut columns = grid.columns.iter().map(|column| column.key).peekable();
     for (index, placed) in outcome.keys.iter().enumerate() {
@@ -50,7 +50,7 @@ pub fn add(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, overlay: &
             spare.push(row.area);
             continue;
         }
-        picture.add(lane(outcome, grid, row, kind, overlay.keys_in(row.partitions.clone()).unwrap_or(tally.keys)));
+        picture.add(lane(outcome, grid, row, kind, seen(row).unwrap_or(tally.keys)));
         if let Some((x, width)) = grid.overflow.filter(|_| !matches!(kind, Kind::Reserved | Kind::Gone)) {
             let area = Area::new(x, row.area.y, width, row.area.height);
             picture.add(bar(format!("more:{}", id(outcome, row)), area, tally, most));
