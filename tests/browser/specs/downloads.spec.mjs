@@ -213,20 +213,20 @@ test("the service worker stores nothing while a page waits for a download", asyn
   await site.close();
 });
 
-test("a background download is not decoded while a picture moves", async ({ page, log }) => {
+test("a background download is not decoded while a picture moves", async ({ page }) => {
+  const modules = [];
+  page.on("request", (request) => request.url().endsWith(".wasm") && modules.push(request.url().split("/").at(-1)));
   const release = await hold(page, /\/figure\.wasm$/);
   await page.goto("#/learn/eager-rebalance");
-  await expect.poll(() => log.requestsFor("/figure.wasm").length, { timeout: 60_000 }).toBe(1);
+  await expect.poll(() => modules.at(-1), { timeout: 60_000 }).toBe("figure.wasm");
   await page.getByLabel("Speed").selectOption("0.1×");
   await expect(async () => {
     if (await page.locator('.step:not([data-state="running"])').count()) await page.locator(".step-next").click();
     await expect(page.locator('.lesson:has([data-state="running"]) .picture-canvas[data-shown]')).toBeAttached({ timeout: 2_000 });
   }).toPass();
-  const modules = () => log.requests.filter((url) => url.endsWith(".wasm")).length;
-  const before = modules();
   release();
   await delay(2_500);
-  expect(modules()).toBe(before);
+  expect(modules.at(-1)).toBe("figure.wasm");
   await page.locator(".time-play").click();
-  await expect.poll(modules).toBeGreaterThan(before);
+  await expect.poll(() => modules.at(-1)).not.toBe("figure.wasm");
 });
