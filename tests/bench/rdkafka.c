@@ -28,8 +28,9 @@ static int by_value(const void *a, const void *b) {
 
 int main(void) {
   int lengths[] = {8, 16, 32, 64};
-  for (int l = 0; l < 4; l++) {
-    int length = lengths[l];
+  // Five passes, as on the native side.
+  for (int l = 0; l < 5 * 4; l++) {
+    int length = lengths[l % 4];
     char *keys = malloc((size_t)COUNT * length);
     long long x = 88172645463325252LL;
     for (size_t i = 0; i < (size_t)COUNT * length; i++) {

@@ -17,7 +17,7 @@ function bestNs(count, body) {
   return Math.min(...rounds);
 }
 
-for (const length of [8, 16, 32, 64]) {
+for (const length of Array(PASSES).fill([8, 16, 32, 64]).flat()) {
   const count = module.make_keys(length);
   for (const [number, name] of ["murmur2", "crc32"].entries()) {
     console.log(`${name}-one/${length}`, bestNs(count, () => module.place_one_by_one(number)));

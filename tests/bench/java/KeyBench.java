@@ -6,8 +6,16 @@ import org.apache.kafka.common.utils.Utils;
 
 public class KeyBench {
     static volatile long sink;
+    // As in a producer and on the native side, the count is not a constant that the compiler could fold.
+    static volatile int partitionCount = 48;
+    // The caller keeps the best of the lines with one name.
+    static final int PASSES = 5;
 
     public static void main(String[] arguments) {
+        for (int pass = 0; pass < PASSES; pass++) measure();
+    }
+
+    static void measure() {
         for (int length : new int[] {8, 16, 32, 64}) {
             byte[][] keys = keys(100_000, length);
             long end = System.nanoTime() + 1_500_000_000L;
@@ -25,7 +33,8 @@ public class KeyBench {
 
     static long place(byte[][] keys) {
         long sum = 0;
-        for (byte[] key : keys) sum += Utils.toPositive(Utils.murmur2(key)) % 48;
+        int partitions = partitionCount;
+        for (byte[] key : keys) sum += Utils.toPositive(Utils.murmur2(key)) % partitions;
         return sum;
     }
 

@@ -10,10 +10,10 @@ mod targets;
 use std::process::ExitCode;
 
 use bench::{assign, rebalance};
-use measure::{Figures, best_ns};
+use measure::{Figures, best_ns, keep_best};
 
 const LENGTHS: [usize; 4] = [8, 16, 32, 64];
-/// How often every side goes through all assignments. A shared machine runs at half its speed for seconds on end, so
+/// How often a side goes through all its cases. A shared machine runs at half its speed for seconds on end, so
 /// the rounds of one figure have to lie far apart.
 const PASSES: usize = 5;
 
@@ -58,8 +58,8 @@ fn assignments() -> Figures {
     let mut figures = Figures::new();
     for (number, case, size) in (0..PASSES).flat_map(|_| assign::rows()) {
         let group = assign::Group::new(size, case, number);
-        let best = figures.entry(format!("native/{}", assign::figure(number, case, size))).or_insert(f64::INFINITY);
-        *best = best.min(measure::best_ms(|| group.run(number)));
+        let name = format!("native/{}", assign::figure(number, case, size));
+        keep_best(&mut figures, name, measure::best_ms(|| group.run(number)));
     }
     figures
 }
@@ -79,14 +79,14 @@ fn rebalances() -> Figures {
 
 fn native() -> Figures {
     let mut figures = minutes();
-    for length in LENGTHS {
+    for length in LENGTHS.repeat(PASSES) {
         let keys = bench::keys(length);
         let mut out = Vec::with_capacity(bench::KEYS);
         for (function, client) in [("murmur2", "java"), ("crc32", "librdkafka")] {
             let one = best_ns(bench::KEYS, || bench::place_one_by_one(client, &keys));
             let many = best_ns(bench::KEYS, || bench::place_many(client, &keys, &mut out));
-            figures.insert(format!("native/{function}-one/{length}"), one);
-            figures.insert(format!("native/{function}-many/{length}"), many);
+            keep_best(&mut figures, format!("native/{function}-one/{length}"), one);
+            keep_best(&mut figures, format!("native/{function}-many/{length}"), many);
         }
     }
     figures.extend(assignments());

@@ -9,6 +9,11 @@ use std::time::{Duration, Instant};
 /// Figures by name; units are part of the name, times a key are nanoseconds.
 pub type Figures = BTreeMap<String, f64>;
 
+/// Adds a time, unless the figure already has a shorter one.
+pub fn keep_best(figures: &mut Figures, name: String, time: f64) {
+    figures.entry(name).and_modify(|best| *best = best.min(time)).or_insert(time);
+}
+
 const ROUNDS: usize = 101;
 const WARM_UP: Duration = Duration::from_millis(500);
 

@@ -5,7 +5,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::measure::Figures;
+use crate::measure::{Figures, keep_best};
 
 /// The Java programs: key placement, the record accumulator, and the assignors.
 const PROGRAMS: [&str; 3] = ["KeyBench.java", "AccumulatorBench.java", "AssignorBench.java"];
@@ -61,7 +61,7 @@ fn run(command: &mut Command) -> bool {
     command.output().is_ok_and(|output| output.status.success())
 }
 
-/// Lines of a name and a number.
+/// Lines of a name and a number. Of several times with one name, the best counts.
 fn figures(side: &str, command: &mut Command) -> Figures {
     let output = match command.output() {
         Ok(output) if output.status.success() => output,
@@ -75,5 +75,7 @@ fn figures(side: &str, command: &mut Command) -> Figures {
         let (name, value) = line.rsplit_once(' ')?;
         Some((format!("{side}/{name}"), value.parse().ok()?))
     };
-    text.lines().filter_map(line).collect()
+    let mut figures = Figures::new();
+    text.lines().filter_map(line).for_each(|(name, value)| keep_best(&mut figures, name, value));
+    figures
 }
