@@ -1,5 +1,7 @@
 //! Where a topic's replicas are after partitions have been added or reassigned.
 
+use std::collections::BTreeMap;
+
 use engine::command::Reassignment;
 use engine::scenario::TopicSpec;
 use engine::{Command, Scenario, Simulation, Time};
@@ -9,30 +11,61 @@ use engine::{Command, Scenario, Simulation, Time};
 pub fn after(topic: &TopicSpec, base: &Scenario, script: &[Command]) -> Option<TopicSpec> {
     let is_deletion =
         |command: &Command| matches!(command, Command::DeleteTopic { topic: name } if *name == topic.name);
-    let (mut changed, mut moves) = (topic.clone(), Vec::<&Reassignment>::new());
-    for command in script.rsplit(is_deletion).next()? {
-        match command {
-            Command::CreatePartitions { topic: name, partitions, assignment } if *name == topic.name => {
-                changed = grown(&changed, base, *partitions, assignment.as_deref()).unwrap_or(changed);
-            }
-            Command::Reassign { partitions, .. } => moves.extend(partitions.iter().filter(|it| it.topic == topic.name)),
-            _ => {}
+    let script = script.rsplit(is_deletion).next()?;
+    let mut changed = topic.clone();
+    for command in script {
+        if let Command::CreatePartitions { topic: name, partitions, assignment } = command
+            && *name == topic.name
+        {
+            changed = grown(&changed, base, *partitions, assignment.as_deref()).unwrap_or(changed);
         }
     }
-    if !moves.is_empty() {
-        let mut assignment = replicas(&changed, base)?;
-        for Reassignment { partition, replicas: brokers, .. } in moves {
-            if let Some(old) = assignment.get_mut(*partition as usize)
-                && replicas(&assigned(topic, vec![brokers.clone()]), base).is_some()
-            {
-                old.clone_from(brokers);
-            }
-        }
+    let is_move = |command: &Command| match command {
+        Command::Reassign { partitions, .. } => partitions.iter().any(|it| it.topic == topic.name),
+        _ => false,
+    };
+    if script.iter().any(is_move) {
+        let mut assignment = moved(&changed, base, script)?;
         let fewest = assignment.iter().map(Vec::len).min()?;
         assignment.retain(|brokers| brokers.len() == fewest);
         changed = assigned(topic, assignment);
     }
     (changed != *topic).then_some(changed)
+}
+
+/// The brokers of each partition after the script's reassignments.
+///
+/// Whether a cancellation comes in time depends on the whole run. Of the placements that it may leave, the one with the
+/// fewest replicas is taken.
+fn moved(topic: &TopicSpec, base: &Scenario, script: &[Command]) -> Option<Vec<Vec<u32>>> {
+    let mut histories: Vec<Vec<Vec<u32>>> = replicas(topic, base)?.into_iter().map(|first| vec![first]).collect();
+    let mut accepted = BTreeMap::new();
+    let is_accepted = |brokers: &&Vec<u32>| replicas(&assigned(topic, vec![brokers.to_vec()]), base).is_some();
+    for command in script {
+        match command {
+            Command::Reassign { partitions, allow_replication_factor_change } => {
+                for Reassignment { partition, replicas: brokers, .. } in
+                    partitions.iter().filter(|it| it.topic == topic.name)
+                {
+                    if let Some(history) = histories.get_mut(*partition as usize)
+                        && (*allow_replication_factor_change != Some(false) || history.last()?.len() == brokers.len())
+                        && *accepted.entry(brokers).or_insert_with_key(is_accepted)
+                    {
+                        history.push(brokers.clone());
+                    }
+                }
+            }
+            Command::CancelReassignment { partitions } => {
+                for cancelled in partitions.iter().filter(|it| it.topic == topic.name) {
+                    if let Some(history) = histories.get_mut(cancelled.partition as usize) {
+                        *history = vec![history.drain(..).min_by_key(Vec::len)?];
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+    histories.iter_mut().map(Vec::pop).collect()
 }
 
 /// `None` if Kafka refuses the request.

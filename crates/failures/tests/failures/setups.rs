@@ -78,6 +78,23 @@ fn a_reassignment_decides_how_many_faults_stop_writes() {
 }
 
 #[test]
+fn a_cancelled_or_refused_reassignment_adds_no_replicas() {
+    let cancel =
+        "{ at = '1 s', command = { do = 'cancel_reassignment', partitions = [{ topic = 't', partition = 0 }] } }";
+    for (factor, replicas, may_change, after) in
+        [(1, "1, 2", true, cancel), (2, "1", true, cancel), (1, "1, 2", false, "")]
+    {
+        let partitions = format!("partitions = [{{ topic = 't', partition = 0, replicas = [{replicas}] }}]");
+        let reassign = format!("do = 'reassign', {partitions}, allow_replication_factor_change = {may_change}");
+        let parts = format!(
+            "topic = [{{ name = 't', partitions = 1, replication_factor = {factor} }}]
+            script = [{{ at = '1 s', command = {{ {reassign} }} }}, {after}]"
+        );
+        expect(&three_brokers(&parts), 30, "unavailable 1");
+    }
+}
+
+#[test]
 fn a_processing_time_may_come_from_a_command() {
     let parts = "topic = [{ name = 't' }]
         consumer = [{ name = 'A', subscribe = ['t'], configs = { 'group.id' = 'g' } }]

@@ -48,6 +48,7 @@ fn configuring(run: &Timeline<RunStats>) -> impl DoubleEndedIterator<Item = &Tim
                 | Command::CreatePartitions { .. }
                 | Command::DeleteTopic { .. }
                 | Command::Reassign { .. }
+                | Command::CancelReassignment { .. }
                 | Command::AlterConfigs { .. }
                 | Command::AlterTopicConfig { .. }
                 | Command::AlterGroupConfigs { .. }
