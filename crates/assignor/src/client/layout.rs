@@ -94,7 +94,7 @@ impl Layout {
 /// All subscribed topics, in order of first appearance.
 fn subscribed(group: &Group<'_>) -> Vec<u32> {
     let mut seen = vec![false; group.topics.len()];
-    let mut found = Vec::new();
+    let mut found = Vec::with_capacity(group.topics.len());
     let mut last: &[u32] = &[];
     for member in group.members {
         if core::ptr::eq(member.topics, last) {

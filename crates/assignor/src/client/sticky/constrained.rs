@@ -12,7 +12,7 @@ use order::Order;
 use super::super::layout::{Layout, PerPartition};
 use super::super::racks::Racks;
 use super::claims::Claims;
-use super::queues::{AtQuota, BelowQuota};
+use super::queues::RackQueue;
 use super::{Input, NO_OWNER};
 use crate::{Assignment, AssignorError, TopicPartition};
 
@@ -98,9 +98,11 @@ impl Builder<'_> {
     fn unfilled(&self) -> (VecDeque<u32>, VecDeque<u32>) {
         let count = |member: &u32| self.assignment[*member as usize].len() as u32;
         let by_id = self.input.by_id.iter().copied();
-        let below = by_id.clone().filter(|member| count(member) < self.least).collect();
+        let [mut below, mut exact] = [(); 2].map(|()| Vec::with_capacity(by_id.len()));
+        below.extend(by_id.clone().filter(|member| count(member) < self.least));
         let may_have_more = self.over < self.over_wanted;
-        (below, by_id.filter(|member| may_have_more && count(member) == self.least).collect())
+        exact.extend(by_id.filter(|member| may_have_more && count(member) == self.least));
+        (below.into(), exact.into())
     }
 
     /// The unassigned partitions, in topic name order. Java merges against the sorted owned partitions, so a
@@ -117,7 +119,10 @@ impl Builder<'_> {
         });
         if !has_nonexistent {
             let mut open = Vec::with_capacity(layout.total as usize);
-            open.extend(layout.all().zip(taken).filter(|(_, taken)| !taken).map(|(own, _)| own));
+            for &topic in &layout.by_name {
+                let free = layout.numbers(topic).zip(0..).filter(|(number, _)| !taken[*number as usize]);
+                open.extend(free.map(|(_, partition)| TopicPartition::new(topic, partition)));
+            }
             return open;
         }
         let mut kept: Vec<TopicPartition> = kept.copied().collect();
@@ -146,23 +151,23 @@ impl Builder<'_> {
         exact: &VecDeque<u32>,
     ) -> (VecDeque<u32>, VecDeque<u32>) {
         let input = self.input;
-        let mut below = BelowQuota::new(racks, &input.ranks, below.iter().copied());
-        let mut exact = AtQuota::new(racks, exact.iter().copied());
+        let (mut below, mut exact) = (RackQueue::new(racks, below), RackQueue::new(racks, exact));
+        // The members below the minimum quota take turns.
+        let mut turn = 0;
         open.retain(|own| {
             let of_partition = input.layout.number(*own).map_or(&[][..], |number| racks.of(number));
-            if let Some(member) = below.next(of_partition) {
+            if let Some((place, member)) = below.find(of_partition, turn).or_else(|| below.find(of_partition, 0)) {
+                turn = place + 1;
                 let count = self.give(*own, member);
-                if count < self.least {
-                    below.pass(member);
-                } else {
-                    below.remove(member);
+                if count >= self.least {
+                    below.remove(place);
                     if count < self.most && self.over < self.over_wanted {
                         exact.push(member);
                     }
                 }
                 return false;
             }
-            let Some((place, member)) = exact.first(of_partition) else {
+            let Some((place, member)) = exact.find(of_partition, 0) else {
                 return true;
             };
             if self.give(*own, member) == self.most {
@@ -202,6 +207,7 @@ impl Builder<'_> {
     }
 
     /// Assigns a partition and returns the member's new partition count.
+    #[inline]
     fn give(&mut self, own: TopicPartition, member: u32) -> u32 {
         let layout = &self.input.layout;
         let list = &mut self.assignment[member as usize];
