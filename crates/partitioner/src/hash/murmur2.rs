@@ -137,12 +137,10 @@ pub fn absorb_tail(h: u32, tail: &[u8]) -> u32 {
 /// Up to three bytes as a little-endian number.
 #[inline]
 pub fn tail_bits(tail: &[u8]) -> u32 {
-    match *tail {
-        [b0, b1, b2, ..] => u32::from(b0) | u32::from(b1) << 8 | u32::from(b2) << 16,
-        [b0, b1] => u32::from(b0) | u32::from(b1) << 8,
-        [b0] => u32::from(b0),
-        [] => 0,
-    }
+    // A short tail repeats a byte, which changes nothing. Matching on the length would cost an indirect jump.
+    let Some(last) = tail.len().min(3).checked_sub(1) else { return 0 };
+    let byte = |index: usize| u32::from(tail[index]) << (8 * index);
+    byte(0) | byte(last / 2) | byte(last)
 }
 
 /// The final avalanche.
