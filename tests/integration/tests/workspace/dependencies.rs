@@ -25,7 +25,7 @@ const RULES: &[Rule] = &[
     Rule {
         package: "protocol",
         ours: &["order", "partitioner"],
-        third_party: Some(&["regex-lite", "schemars", "serde", "thiserror"]),
+        third_party: Some(&["itoa", "regex-lite", "schemars", "serde", "thiserror"]),
     },
     Rule { package: "config", ours: &["assignor", "partitioner", "protocol"], third_party: Some(&["serde"]) },
     Rule { package: "runtime", ours: &["partitioner", "protocol"], third_party: Some(&[]) },
@@ -36,7 +36,7 @@ const RULES: &[Rule] = &[
     },
     Rule { package: "storage", ours: &["config", "protocol", "runtime"], third_party: Some(&[]) },
     Rule { package: "controller", ours: &["config", "partitioner", "protocol", "runtime"], third_party: Some(&[]) },
-    Rule { package: "coordinator", ours: &["assignor", "config", "protocol"], third_party: Some(&[]) },
+    Rule { package: "coordinator", ours: &["assignor", "config", "protocol"], third_party: Some(&["itoa"]) },
     Rule {
         package: "broker",
         ours: &["config", "coordinator", "protocol", "replication", "runtime", "storage"],
@@ -159,6 +159,7 @@ const RULES: &[Rule] = &[
             "base64",
             "csv-core",
             "zlib-rs",
+            "memchr",
             "quick-xml",
             "rawzip",
             "ssfmt",
