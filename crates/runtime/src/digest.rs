@@ -2,8 +2,13 @@
 //!
 //! It covers enough of each event to distinguish runs (kind, moment, numbers and names), but not every field.
 
+use std::fmt::Write;
+
 use protocol::event::{BatchView, EventKind, MessageView};
 use protocol::ids::{Moment, TopicPartition};
+
+/// Enough for the text of most events.
+const SENTENCE_BYTES: usize = 256;
 
 /// FNV-1a over 64-bit words.
 #[derive(Clone, Debug, PartialEq)]
@@ -146,7 +151,11 @@ impl Digest {
                 self.partition(partition);
                 self.numbers(25, &[u64::from(*broker), *high_watermark]);
             }
-            rare => self.named(26, &rare.to_string()),
+            rare => {
+                let mut text = String::with_capacity(SENTENCE_BYTES);
+                write!(text, "{rare}").expect("a string accepts any text");
+                self.named(26, &text);
+            }
         }
     }
 

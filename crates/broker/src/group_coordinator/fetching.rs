@@ -33,8 +33,9 @@ impl GroupCoordinator {
             Ok(offsets) => {
                 let error = offsets.iter().find_map(|(_, offset)| offset.as_ref().err().cloned());
                 let mut leader_epochs = LeaderEpochs::new();
-                for (known, committed) in self.partitions[&partition].offsets.of(&request.group) {
-                    leader_epochs.extend(committed.leader_epoch.map(|epoch| (known.clone(), epoch)));
+                for (fetched, _) in &offsets {
+                    let epoch = self.partitions[&partition].offsets.leader_epoch(&request.group, fetched);
+                    leader_epochs.extend(epoch.map(|epoch| (fetched.clone(), epoch)));
                 }
                 send_response(
                     &requester,

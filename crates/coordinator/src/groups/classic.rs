@@ -111,10 +111,11 @@ impl ClassicGroup {
 
     /// When its next timer is due.
     pub fn next_due(&self) -> Option<Time> {
-        let sessions = self.members.iter().filter_map(|member| member.session_ends);
-        let pending = self.pending.iter().map(|(_, ends)| *ends);
-        let phases = self.join.map(|timer| timer.due).into_iter().chain(self.sync_due);
-        sessions.chain(pending).chain(phases).min()
+        // This runs after every request, and plain numbers make the scan several times faster.
+        let micros = |member: &Rc<Member>| member.session_ends.unwrap_or(Time::MAX).0;
+        let session = Time(self.members.iter().fold(Time::MAX.0, |first, member| first.min(micros(member))));
+        let phases = [self.join.map(|timer| timer.due), self.sync_due, (session < Time::MAX).then_some(session)];
+        phases.into_iter().flatten().chain(self.pending.iter().map(|(_, ends)| *ends)).min()
     }
 
     /// Whether its members are consumers.
@@ -192,12 +193,18 @@ impl ClassicGroup {
         self.member(member).map(|_| ()).ok_or_else(|| KafkaError::protocol("UNKNOWN_MEMBER_ID"))
     }
 
+    /// A client nearly always sends back the very string that it was given, which is found without comparing text.
+    fn position(&self, id: &str) -> Option<usize> {
+        let same = self.members.iter().position(|member| std::ptr::eq(&*member.id, id));
+        same.or_else(|| self.members.iter().position(|member| *member.id == *id))
+    }
+
     fn member(&self, id: &str) -> Option<&Rc<Member>> {
-        self.members.iter().find(|member| *member.id == *id)
+        self.position(id).map(|index| &self.members[index])
     }
 
     fn member_mut(&mut self, id: &str) -> Option<&mut Member> {
-        self.members.iter_mut().find(|member| *member.id == *id).map(Rc::make_mut)
+        self.position(id).map(|index| Rc::make_mut(&mut self.members[index]))
     }
 
     fn static_member(&self, instance: &str) -> Option<&Rc<Member>> {

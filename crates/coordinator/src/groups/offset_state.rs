@@ -65,6 +65,11 @@ impl OffsetState {
         self.committed.get(&(Rc::clone(group), partition.clone())).map(|committed| committed.offset)
     }
 
+    /// The leader epoch that was committed with a partition's offset.
+    pub fn leader_epoch(&self, group: &Name, partition: &TopicPartition) -> Option<u32> {
+        self.committed.get(&(Rc::clone(group), partition.clone()))?.leader_epoch
+    }
+
     /// Partitions of a group with offsets in open transactions.
     pub fn pending_of(&self, group: &str) -> BTreeSet<TopicPartition> {
         let keys = self.pending.values().flat_map(BTreeMap::keys);

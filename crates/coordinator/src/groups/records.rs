@@ -22,8 +22,12 @@ pub fn record(content: InternalRecord, leader_epochs: &LeaderEpochs, writer: Wri
             // Version, offset, leader epoch, empty metadata, timestamp, no tags.
             let size = 2 + 8 + 4 + 1 + 8 + 1;
             let (key, text) = offset_key(&offset.group, &offset.partition);
-            let epoch = leader_epochs.get(&offset.partition).map(|epoch| format!(", leader epoch {epoch}"));
-            (key, text, Some((format!("offset {}{}", offset.offset, epoch.unwrap_or_default()), size)))
+            let mut digits = itoa::Buffer::new();
+            let mut value = ["offset ", digits.format(offset.offset)].concat();
+            if let Some(epoch) = leader_epochs.get(&offset.partition) {
+                value = [&value, ", leader epoch ", digits.format(*epoch)].concat();
+            }
+            (key, text, Some((value, size)))
         }
         InternalRecord::Group(group) => {
             let (key, text) = group_key(group);
@@ -50,7 +54,7 @@ fn key(version: u16, texts: &[&str]) -> Vec<u8> {
 fn offset_key(group: &Name, partition: &TopicPartition) -> (Vec<u8>, String) {
     let mut bytes = key(1, &[group, &partition.topic]);
     bytes.extend(partition.partition.to_be_bytes());
-    (bytes, format!("{group} {partition}"))
+    (bytes, [group, " ", &partition.topic, "-", itoa::Buffer::new().format(partition.partition)].concat())
 }
 
 fn group_key(record: &GroupRecord) -> (Vec<u8>, String) {

@@ -37,7 +37,7 @@ impl Writer {
         let (value, value_size) = value.map_or((None, 0), |(text, size)| (Some(text), size));
         Rc::new(Record {
             id: RecordId { producer: BROKERS + self.number, number: self.record },
-            producer: format!("broker-{}", self.broker).into(),
+            producer: ["broker-", itoa::Buffer::new().format(self.broker)].concat().into(),
             key: Some(key),
             key_text: Some(key_text),
             value,

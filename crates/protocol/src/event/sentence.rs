@@ -19,7 +19,10 @@ use crate::record::{Decision, Record};
 
 impl fmt::Display for TopicPartition {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "{}-{}", self.topic, self.partition)
+        // Every commit prints each of its partitions twice, and `write!` is several times slower.
+        out.write_str(&self.topic)?;
+        fmt::Write::write_char(out, '-')?;
+        out.write_str(itoa::Buffer::new().format(self.partition))
     }
 }
 

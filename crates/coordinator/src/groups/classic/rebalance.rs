@@ -12,6 +12,7 @@ use protocol::record::internal::InternalRecord;
 use protocol::time::Duration;
 
 use super::joining::respond_to_join;
+use super::member::Member;
 use super::requests::respond_to_sync;
 use super::{ClassicGroup, JoinTimer};
 use crate::groups::effects::{Effects, GroupContext};
@@ -76,11 +77,8 @@ impl ClassicGroup {
     /// `completeClassicGroupJoin`.
     pub(super) fn complete_join(&mut self, context: &GroupContext, effects: &mut Effects) {
         self.join = None;
-        let is_late = |member: &&Name| {
-            self.member(member).is_some_and(|member| member.joining.is_none() && member.instance.is_none())
-        };
-        let ids: Vec<Name> = self.members.iter().map(|member| Rc::clone(&member.id)).collect();
-        let late: Vec<Name> = ids.iter().filter(is_late).cloned().collect();
+        let is_late = |member: &&Rc<Member>| member.joining.is_none() && member.instance.is_none();
+        let late: Vec<Name> = self.members.iter().filter(is_late).map(|member| Rc::clone(&member.id)).collect();
         late.iter().for_each(|id| self.remove(id, RemovalReason::RebalanceTimeout, context, effects));
         if !self.elect_joined_leader() && !self.members.is_empty() {
             // Only static members are left, and none has joined again.
@@ -139,7 +137,7 @@ impl ClassicGroup {
     /// Removes a member or a pending member id. A pending JoinGroup fails, so a live client will rejoin.
     pub(super) fn remove(&mut self, id: &str, reason: RemovalReason, context: &GroupContext, effects: &mut Effects) {
         self.pending.retain(|(pending, _)| **pending != *id);
-        let Some(index) = self.members.iter().position(|member| *member.id == *id) else { return };
+        let Some(index) = self.position(id) else { return };
         let member = self.members.remove(index);
         let unknown = || KafkaError::protocol("UNKNOWN_MEMBER_ID");
         member.joining.iter().for_each(|requester| respond_to_join(effects, requester, &member.id, Err(unknown())));

@@ -139,7 +139,9 @@ impl ClassicGroup {
     }
 
     fn has_synced(&mut self, member: &str) {
-        self.unsynced.retain(|unsynced| **unsynced != *member);
+        if let Some(index) = self.unsynced.iter().position(|unsynced| **unsynced == *member) {
+            self.unsynced.remove(index);
+        }
         if self.unsynced.is_empty() {
             self.sync_due = None;
         }

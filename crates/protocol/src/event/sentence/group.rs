@@ -90,18 +90,24 @@ fn removal(reason: RemovalReason) -> &'static str {
 }
 
 /// "orders-0, orders-1", or "nothing".
-fn list(partitions: &[TopicPartition]) -> String {
-    if partitions.is_empty() {
-        return "nothing".to_string();
-    }
-    partitions.iter().map(TopicPartition::to_string).collect::<Vec<_>>().join(", ")
+fn list(partitions: &[TopicPartition]) -> impl fmt::Display {
+    joined(partitions, fmt::Display::fmt)
 }
 
-fn positions(offsets: &[(TopicPartition, u64)]) -> String {
-    if offsets.is_empty() {
-        return "nothing".to_string();
-    }
-    offsets.iter().map(|(partition, offset)| format!("{partition} at {offset}")).collect::<Vec<_>>().join(", ")
+fn positions(offsets: &[(TopicPartition, u64)]) -> impl fmt::Display {
+    joined(offsets, |(partition, offset), out| {
+        fmt::Display::fmt(partition, out)?;
+        out.write_str(" at ")?;
+        out.write_str(itoa::Buffer::new().format(*offset))
+    })
+}
+
+fn joined<T>(items: &[T], write: fn(&T, &mut fmt::Formatter<'_>) -> fmt::Result) -> impl fmt::Display {
+    fmt::from_fn(move |out| {
+        let Some((first, others)) = items.split_first() else { return out.write_str("nothing") };
+        write(first, out)?;
+        others.iter().try_for_each(|item| out.write_str(", ").and_then(|()| write(item, out)))
+    })
 }
 
 #[cfg(test)]
