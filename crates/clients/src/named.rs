@@ -21,11 +21,17 @@ impl<T> Default for Named<T> {
 }
 
 impl<T> Named<T> {
+    #[inline(always)]
     fn place(&self, name: &Name) -> Result<usize, usize> {
         match self.list.first() {
             Some((first, _)) if Rc::ptr_eq(first, name) => Ok(0),
-            _ => self.list.binary_search_by(|(own, _)| compare(own, name)),
+            _ => self.search(name),
         }
+    }
+
+    #[inline(never)]
+    fn search(&self, name: &Name) -> Result<usize, usize> {
+        self.list.binary_search_by(|(own, _)| compare(own, name))
     }
 
     pub fn get(&self, name: &Name) -> Option<&T> {

@@ -31,6 +31,7 @@ use protocol::limits;
 use protocol::message::Payload;
 use protocol::order;
 use protocol::scenario::{Preload, Scenario};
+use protocol::snapshot::ClientProcess;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Runtime;
 use runtime::queue::{Body, Entry, Timer};
@@ -181,6 +182,8 @@ impl Simulation {
     }
 
     /// Processes one entry and appends its events to `trace`. Returns false if the queue is empty.
+    // A timeline is compiled with its caller, which wasm builds optimize for size.
+    #[inline(never)]
     pub fn step(&mut self, trace: &mut Vec<Event>) -> bool {
         let Some(entry) = self.runtime.queue.pop() else { return false };
         let time = entry.time.max(self.moment.time);
@@ -251,6 +254,12 @@ impl Simulation {
 
     fn handle(&mut self, entry: Entry, trace: &mut Vec<Event>) {
         self.runtime.cause = entry.cause;
+        // Most entries of a busy run are a workload's timers, which only a stopped process holds back.
+        if let Body::Timer(timer @ Timer::Workload { .. }) = entry.body
+            && self.client_process(entry.target) == ClientProcess::Running
+        {
+            return self.wake(entry.target, timer, trace);
+        }
         let Some(mut entry) = self.intercept(entry, trace) else { return };
         match &entry.body {
             Body::Timer(Timer::Scripted { index }) => self.act_scripted(*index, trace),

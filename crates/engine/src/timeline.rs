@@ -480,7 +480,7 @@ impl<O: Observer> Timeline<O> {
             self.trace.clear();
             self.usage.trace = 0;
         }
-        if self.checkpoints.boundary(moment.sequence, is_new) {
+        if self.checkpoints.boundary(self.chunk_start, moment.sequence, is_new) {
             self.end_chunk(is_new);
         }
     }

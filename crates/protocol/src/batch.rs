@@ -119,11 +119,13 @@ pub fn record_size(
 }
 
 /// The size in bytes of a record's key, value and headers, which does not depend on its position in a batch.
+#[inline]
 pub fn content_size(key: Option<u32>, value: Option<u32>, headers: &[(Name, Name)]) -> u32 {
-    field_size(key) + field_size(value) + headers_size(headers)
+    field_size(key) + field_size(value) + if headers.is_empty() { 1 } else { headers_size(headers) }
 }
 
 /// Bytes of one record inside a batch; `content` comes from [`content_size`].
+#[inline]
 pub fn framed_size(offset_delta: u32, timestamp_delta_millis: i64, content: u32) -> u32 {
     let body = 1 + varint_size(timestamp_delta_millis) + varint_size(i64::from(offset_delta)) + content;
     varint_size(i64::from(body)) + body
@@ -143,14 +145,12 @@ pub fn upper_bound(content: u32) -> u32 {
 
 /// The number of headers, then name and value of each.
 fn headers_size(headers: &[(Name, Name)]) -> u32 {
-    if headers.is_empty() {
-        return 1;
-    }
     let sizes =
         headers.iter().map(|(name, value)| field_size(Some(name.len() as u32)) + field_size(Some(value.len() as u32)));
     varint_size(headers.len() as i64) + sizes.sum::<u32>()
 }
 
+#[inline]
 fn field_size(bytes: Option<u32>) -> u32 {
     match bytes {
         // No Java array is larger, and every client rejects a record of this size.
@@ -160,10 +160,14 @@ fn field_size(bytes: Option<u32>) -> u32 {
 }
 
 /// Bytes of a number as a zigzag varint.
+#[inline]
 fn varint_size(value: i64) -> u32 {
     let zigzag = ((value << 1) ^ (value >> 63)) as u64;
-    let bits = 64 - (zigzag | 1).leading_zeros();
-    bits.div_ceil(7)
+    match zigzag {
+        0..0x80 => 1,
+        0x80..0x4000 => 2,
+        _ => zigzag.ilog2() / 7 + 1,
+    }
 }
 
 impl ProducerStamp {

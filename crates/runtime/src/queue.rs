@@ -197,13 +197,50 @@ impl Ord for Entry {
     }
 }
 
+/// A heap with a shortcut for a busy workload, whose timer is nearly always the next one when it is set.
+#[derive(Clone, Debug, Default)]
+struct Heap {
+    /// Precedes all others.
+    first: Option<Entry>,
+    others: BinaryHeap<Reverse<Entry>>,
+}
+
+impl Heap {
+    #[inline(always)]
+    fn push(&mut self, entry: Entry) {
+        if self.peek().is_some_and(|next| *next < entry) {
+            return self.others.push(Reverse(entry));
+        }
+        if let Some(second) = self.first.take() {
+            self.others.push(Reverse(second));
+        }
+        self.first = Some(entry);
+    }
+
+    fn peek(&self) -> Option<&Entry> {
+        self.first.as_ref().or_else(|| self.others.peek().map(|entry| &entry.0))
+    }
+
+    fn pop(&mut self) -> Option<Entry> {
+        if self.first.is_some() { self.first.take() } else { self.others.pop().map(|entry| entry.0) }
+    }
+
+    fn len(&self) -> usize {
+        usize::from(self.first.is_some()) + self.others.len()
+    }
+
+    fn iter(&self) -> impl Iterator<Item = &Entry> {
+        self.first.iter().chain(self.others.iter().map(|entry| &entry.0))
+    }
+}
+
 /// The pending entries.
 #[derive(Clone, Debug, Default)]
 pub struct Queue {
     /// Messages in order. Most arrive in the order in which they were sent, and need no heap.
     messages: VecDeque<Entry>,
     /// Timers, and messages that overtake another.
-    heap: BinaryHeap<Reverse<Entry>>,
+    heap: Heap,
     next_order: u64,
     /// How often the process of each broker has ended, by the broker's place in the plan.
     incarnations: BTreeMap<u32, u32>,
@@ -229,7 +266,7 @@ impl Queue {
             let is_taken = entry.target == target && entry.incarnation == self.incarnation(target);
             if is_taken { taken.push(entry) } else { others.push(entry) }
         }
-        others.into_iter().for_each(|entry| self.heap.push(Reverse(entry)));
+        others.into_iter().for_each(|entry| self.heap.push(entry));
         taken
     }
 
@@ -247,7 +284,7 @@ impl Queue {
         if matches!(entry.body, Body::Message(..)) && self.messages.back().is_none_or(|last| last.time <= time) {
             self.messages.push_back(entry);
         } else {
-            self.heap.push(Reverse(entry));
+            self.heap.push(entry);
         }
     }
 
@@ -267,15 +304,15 @@ impl Queue {
     }
 
     pub fn peek(&self) -> Option<&Entry> {
-        if self.is_heap_next() { self.heap.peek().map(|entry| &entry.0) } else { self.messages.front() }
+        if self.is_heap_next() { self.heap.peek() } else { self.messages.front() }
     }
 
     pub fn pop(&mut self) -> Option<Entry> {
-        if self.is_heap_next() { self.heap.pop().map(|entry| entry.0) } else { self.messages.pop_front() }
+        if self.is_heap_next() { self.heap.pop() } else { self.messages.pop_front() }
     }
 
     fn is_heap_next(&self) -> bool {
-        self.messages.front().is_none_or(|message| self.heap.peek().is_some_and(|other| other.0 < *message))
+        self.messages.front().is_none_or(|message| self.heap.peek().is_some_and(|other| other < message))
     }
 
     pub fn len(&self) -> usize {
@@ -288,7 +325,7 @@ impl Queue {
 
     /// Every entry, in no order.
     pub fn entries(&self) -> impl Iterator<Item = &Entry> {
-        self.messages.iter().chain(self.heap.iter().map(|entry| &entry.0))
+        self.messages.iter().chain(self.heap.iter())
     }
 
     /// In-flight messages, oldest first.

@@ -62,7 +62,7 @@ impl Batch {
         let write_limit = batch_size.max(bound);
         Batch {
             // Assume that later records are the size of the first one.
-            records: Vec::with_capacity((write_limit / bound).min(INITIAL_RECORDS_MAX) as usize),
+            records: Vec::with_capacity((write_limit / (bound - BATCH_OVERHEAD)).min(INITIAL_RECORDS_MAX) as usize),
             size_bytes: BATCH_OVERHEAD,
             plain_bytes: 0,
             estimate: None,
@@ -299,6 +299,10 @@ impl Accumulator {
     /// slot, so it needs no timer for that.
     pub fn next_timer(&self, linger: Duration, delivery_timeout: Duration, now: Time) -> Option<Time> {
         let (summary, mut timers) = (self.summary(), self.timers.borrow_mut());
+        let first = summary.oldest + linger.min(delivery_timeout);
+        if self.retried == 0 && !self.is_empty() && first > now {
+            return Some(first);
+        }
         if !summary.has_timers {
             timers.clear();
             for batch in self.firsts().filter_map(|(_, queue)| queue.front()) {
@@ -352,7 +356,7 @@ impl Accumulator {
         if let Some(summary) = self.summary.get_mut() {
             summary.oldest = summary.oldest.min(now);
             summary.has_urgent |= is_full || !queue.is_empty();
-            summary.has_timers = false;
+            summary.has_timers &= !queue.is_empty();
         }
         queue.push_back(Rc::new(batch));
         self.waiting += 1;

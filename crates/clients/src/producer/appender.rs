@@ -322,7 +322,7 @@ impl Appender {
     ) -> Option<Waiting> {
         let memory = waiting.memory.take();
         if memory.is_none()
-            && let Some(error) = serializing::cannot_serialize(&self.plan, waiting.classes)
+            && let Some(error) = serializing::cannot_serialize(&self.plan, &waiting.classes)
         {
             reporter.throw(waiting.record, error, outbox);
             return None;

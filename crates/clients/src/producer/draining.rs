@@ -93,11 +93,11 @@ impl Drainer {
             let Some(known) = metadata.topics.get(topic) else { continue };
             for partition in slots.filled_numbers() {
                 if let Some(leader) = known.leader(partition)
-                    && let Err(place) = brokers.binary_search(&leader)
+                    && !brokers.contains(&leader)
                     && let Some(slot) = slots.slot(partition)
                     && self.is_ready(&slot.key, &slot.queue, ignores_linger, in_flight, now)
                 {
-                    brokers.insert(place, leader);
+                    brokers.insert(brokers.partition_point(|known| *known < leader), leader);
                 }
             }
         }

@@ -18,6 +18,7 @@ use protocol::time::Duration;
 use super::calls::Calling;
 use super::settings::Settings;
 
+pub(crate) use self::workload::remainder;
 pub use workload::WorkloadPlan;
 pub use workload::{KeySource, Pace, check_total_rate, encode_key, shown};
 

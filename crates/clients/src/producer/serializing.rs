@@ -33,9 +33,9 @@ pub fn java_class(encoding: Option<&str>) -> &'static str {
 }
 
 /// The error if a configured serializer gets the wrong class. Without a configured serializer, any class is accepted.
-pub(super) fn cannot_serialize(plan: &ProducerPlan, classes: [Option<&'static str>; 2]) -> Option<KafkaError> {
-    let given = ["key", "value"].into_iter().zip(classes);
-    given.filter_map(|(part, class)| mismatch(plan, part, class?)).next()
+#[inline]
+pub(super) fn cannot_serialize(plan: &ProducerPlan, [key, value]: &[Option<&'static str>; 2]) -> Option<KafkaError> {
+    key.and_then(|class| mismatch(plan, "key", class)).or_else(|| mismatch(plan, "value", (*value)?))
 }
 
 fn mismatch(plan: &ProducerPlan, part: &str, class: &str) -> Option<KafkaError> {

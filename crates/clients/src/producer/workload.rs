@@ -16,7 +16,7 @@ use runtime::rng::Stream;
 
 use self::transactional::TransactionLoop;
 use super::Outgoing;
-use super::plan::{KeySource, Pace, ProducerPlan, WorkloadPlan};
+use super::plan::{KeySource, Pace, ProducerPlan, WorkloadPlan, remainder};
 
 /// How long the application polls before it retries a rejected record.
 const POLL: Duration = Duration::from_millis(10);
@@ -138,11 +138,11 @@ impl RunningWorkload {
         let key_count = plan.keys.count();
         let index = match plan.skew_percent {
             Some(percent) if key_count > 1 => self.skewed(percent, key_count),
-            _ => number % key_count,
+            _ => remainder(number, key_count),
         };
         let value = match plan.values.len() as u64 {
             0 => None,
-            count => Some(Rc::clone(&plan.values[(number % count) as usize])),
+            count => Some(Rc::clone(&plan.values[remainder(number, count) as usize])),
         };
         let value_size = plan.value_size.unwrap_or(value.as_ref().map_or(0, |value| value.len() as u32));
         Outgoing {
@@ -151,7 +151,7 @@ impl RunningWorkload {
             classes: [None, None],
             value,
             value_size,
-            partition: plan.partitions.map(|count| (number % u64::from(count)) as i32).or(plan.partition),
+            partition: plan.partitions.map(|count| remainder(number, u64::from(count)) as i32).or(plan.partition),
             timestamp: None,
             headers: None,
             command: None,

@@ -68,7 +68,7 @@ impl Simulation {
         Err(InputError::new("command.client_state", format!("\"{name}\" {is}.")).at("client").hint(hint))
     }
 
-    fn client_process(&self, target: Target) -> ClientProcess {
+    pub(super) fn client_process(&self, target: Target) -> ClientProcess {
         match target {
             Target::Producer(number) => self.producers[number as usize].process,
             Target::Consumer(number) => self.consumers[number as usize].process,

@@ -8,8 +8,9 @@ use protocol::time::Time;
 
 use super::{Observer, Timeline};
 
-/// An advance with fewer events than this keeps them all.
-const EVENTS_SHORT: u64 = TRACE_EVENTS_MAX as u64 / 4;
+/// An advance that does not fit into the trace keeps this many of its last events. It also takes this many to
+/// estimate its length.
+const EVENTS_KEPT: u64 = TRACE_EVENTS_MAX as u64 / 16;
 
 impl<O: Observer> Timeline<O> {
     /// Runs to `time`, entries at it included; returns how many were processed.
@@ -62,12 +63,13 @@ impl<O: Observer> Timeline<O> {
         self.simulation.next_time().is_some_and(|next| next <= limit) || self.due_command(limit).is_some()
     }
 
-    /// Whether, at the rate since `start`, more events will follow before `time` than are kept. The last chunk is
-    /// kept however long it is, and may be longer than the one before.
+    /// Whether, at the rate since `start`, the advance overflows the trace and more events will follow than it
+    /// keeps. The last chunk is kept however long it is, and may be longer than the one before.
     fn is_far(&self, (started, events_before): (Time, u64), chunk_events: u64, time: Time) -> bool {
         let events = self.simulation.event_count() - events_before;
         let (passed, left) = (self.now().since(started).0, time.since(self.now()).0);
-        let kept = (2 * chunk_events).max(TRACE_EVENTS_MAX as u64);
-        events > EVENTS_SHORT && events.saturating_mul(left) > passed.saturating_mul(kept)
+        let ahead = events.saturating_mul(left) / passed.max(1);
+        let overflows = events.saturating_add(ahead) > TRACE_EVENTS_MAX as u64;
+        events > EVENTS_KEPT && overflows && ahead > (2 * chunk_events).max(EVENTS_KEPT)
     }
 }

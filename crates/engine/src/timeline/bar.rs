@@ -56,6 +56,8 @@ impl Default for Bar {
 
 impl Bar {
     /// Adds the events of one entry.
+    // Not inlined into the timeline, which wasm builds optimize for size.
+    #[inline(never)]
     pub fn add(&mut self, moment: Moment, events: &[Event]) {
         if events.is_empty() {
             return;

@@ -97,8 +97,13 @@ impl<O: Observer> Checkpoints<O> {
         Some(starts)
     }
 
-    /// Whether a trace chunk ends at this sequence, because a checkpoint exists or is due there.
-    pub fn boundary(&self, sequence: u64, is_new: bool) -> bool {
+    /// Whether the trace chunk from `start` ends at `sequence`, because a checkpoint exists or is due there.
+    #[inline(always)]
+    pub fn boundary(&self, start: u64, sequence: u64, is_new: bool) -> bool {
+        sequence - start >= CHECKPOINT_ENTRIES && self.exists_or_is_due(sequence, is_new)
+    }
+
+    fn exists_or_is_due(&self, sequence: u64, is_new: bool) -> bool {
         if is_new {
             return sequence - self.last().moment().sequence >= self.last().spacing.max(self.gap);
         }

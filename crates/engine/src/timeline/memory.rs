@@ -36,6 +36,8 @@ pub(super) struct Usage {
 
 impl Usage {
     /// Adds the events of one entry.
+    // Not inlined into the timeline, which wasm builds optimize for size.
+    #[inline(never)]
     pub fn add(&mut self, events: &[Event]) {
         self.trace += size_of_val(events) as u64;
         for event in events {

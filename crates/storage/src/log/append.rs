@@ -20,7 +20,8 @@ use crate::producers::{self, Incoming};
 
 /// The minimum number of recent batches that stay unpacked, because followers and consumers are about to read them.
 const UNPACKED_BATCHES: usize = 4;
-/// Batches that are packed together, so that their templates are read from memory together.
+/// Batches that are packed together, so that their templates are read from memory together. Batches with this many
+/// records are packed one at a time, while they are still in the cache.
 const PACKED_AT_ONCE: usize = 8;
 /// Kafka's timestamp -1, counted from the start of the run.
 const NO_TIMESTAMP: i64 = -1 - RUN_START_MS;
@@ -90,19 +91,26 @@ impl Log {
             }
             None => {
                 self.push(batch, moment.time);
-                self.pack_old_batches();
+                self.pack_old_batches(view.records.len());
                 Ok(Appended { base_offset, last_offset, roll, duplicate_of })
             }
         }
     }
 
     /// Packs the batches that are no longer recent. Compacted logs stay unpacked, because the cleaner rereads them.
-    fn pack_old_batches(&mut self) {
+    fn pack_old_batches(&mut self, appended_records: usize) {
         let batches = &self.segments[self.segments.len() - 1].batches;
-        let is_due = batches.len().is_multiple_of(PACKED_AT_ONCE) && !self.settings.is_compacted;
-        if let Some(first) = batches.len().checked_sub(UNPACKED_BATCHES + PACKED_AT_ONCE).filter(|_| is_due) {
+        let Some(end) = batches.len().checked_sub(UNPACKED_BATCHES).filter(|_| !self.settings.is_compacted) else {
+            return;
+        };
+        let count = match batches.len() % PACKED_AT_ONCE {
+            0 => PACKED_AT_ONCE,
+            _ if appended_records >= PACKED_AT_ONCE => 1,
+            _ => return,
+        };
+        if let Some(first) = end.checked_sub(count) {
             let templates = self.templates.get_or_insert_default();
-            templates.pack_all(batches.from(first).take(PACKED_AT_ONCE).map(|old| &old.batch.records));
+            templates.pack_all(batches.from(first).take(count).map(|old| &old.batch.records));
         }
     }
 

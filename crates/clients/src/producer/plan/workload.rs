@@ -59,12 +59,23 @@ impl Pace {
     pub fn pause(self, bursts: u64) -> Duration {
         match self {
             Pace::Every(every) => every,
+            Pace::Rate(rate) if 1_000_000_u32.is_multiple_of(rate) => Duration(u64::from(1_000_000 / rate)),
             Pace::Rate(rate) => {
                 let (rate, second) = (u64::from(rate), 1_000_000);
-                let place = bursts % rate;
+                let place = remainder(bursts, rate);
                 Duration((place + 1) * second / rate - place * second / rate)
             }
         }
+    }
+}
+
+/// `number % divisor`. Many processors take three times as long to divide 64 bits, and a record needs several of these.
+#[inline]
+pub(crate) fn remainder(number: u64, divisor: u64) -> u64 {
+    match (u32::try_from(number), u32::try_from(divisor)) {
+        (_, Ok(1)) => 0,
+        (Ok(number), Ok(divisor)) => u64::from(number % divisor),
+        _ => number % divisor,
     }
 }
 
@@ -209,7 +220,9 @@ fn keys(workload: &Workload, path: &str) -> Result<KeySource, InputError> {
             .enumerate()
             .map(|(index, text)| {
                 let bytes = encoded(encoding, &text).map_err(|error| error.at(format!("{path}.{field}[{index}]")))?;
-                Ok((bytes, text.as_str().into()))
+                // Every record counts a reference to both, so one allocation saves it a cache miss.
+                let text = Name::from(text);
+                Ok((if *bytes == *text.as_bytes() { Rc::clone(&text).into() } else { bytes }, text))
             })
             .collect::<Result<Vec<_>, InputError>>()
             .map(KeySource::List)
