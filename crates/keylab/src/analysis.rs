@@ -62,9 +62,8 @@ impl Analysis {
         while self.done < until {
             let end = until.min(self.done + BLOCK);
             self.place(keys, end);
-            for key in self.done..end {
-                self.compare(keys, key);
-            }
+            self.compare(keys, end);
+            (self.done..end).for_each(|key| note_heavy(&mut self.report.heaviest, keys, key));
             self.done = end;
         }
         Progress { done: self.done as u64, total: self.total as u64 }
@@ -86,60 +85,63 @@ impl Analysis {
             let slot = plan.slot(place);
             self.placed.clear();
             plan.clients()[place.client].partition_many(&block, plan.counts()[place.count], &mut self.placed);
-            for (key, partition) in (self.done..).zip(&self.placed) {
-                let partition = u16::try_from(*partition).unwrap_or(NOT_BY_KEY);
-                let load = if partition == NOT_BY_KEY {
-                    &mut not_by_key[slot]
-                } else {
-                    &mut loads[slot][usize::from(partition)]
-                };
-                load.add(keys.weight(key));
-                placements[slot].push(partition);
+            placements[slot]
+                .extend(self.placed.iter().map(|partition| u16::try_from(*partition).unwrap_or(NOT_BY_KEY)));
+            let (loads, not_by_key) = (&mut loads[slot][..], &mut not_by_key[slot]);
+            for (partition, weight) in placements[slot][self.done..].iter().zip(&keys.weights()[self.done..]) {
+                let load =
+                    if *partition == NOT_BY_KEY { &mut *not_by_key } else { &mut loads[usize::from(*partition)] };
+                load.add(*weight);
             }
         }
     }
 
-    fn compare(&mut self, keys: &Keys, key: usize) {
-        let weight = keys.weight(key);
+    /// Compares the placements of a block, one pair of columns at a time.
+    fn compare(&mut self, keys: &Keys, end: usize) {
+        let block = self.done..end;
+        let weights = &keys.weights()[block.clone()];
         let Report { plan, placements, agreement, moves, disagreement, disagrees, moving, .. } = &mut self.report;
         let (clients, counts) = (plan.clients().len(), plan.counts().len());
-        let at = |client: usize, count: usize| placements[client * counts + count][key];
-        let mut disagrees_at = 0_u8;
+        let column = |client: usize, count: usize| &placements[client * counts + count][block.clone()];
+        disagrees.resize(end, 0);
+        moving.resize(end, 0);
+        let (disagrees, moving) = (&mut disagrees[block.clone()], &mut moving[block.clone()]);
         for count in 0..counts {
-            let mut placed = false;
-            for one in 0..clients {
-                placed |= at(one, count) != NOT_BY_KEY;
-                for other in one + 1..clients {
-                    if let Some(same) = both_equal(at(one, count), at(other, count)) {
-                        agreement[count][pair(one, other, clients)].add(weight, same);
-                        disagrees_at |= u8::from(!same) << count;
-                    }
-                }
+            for (one, other) in pairs(clients) {
+                let overlap = &mut agreement[count][pair(one, other, clients)];
+                for_each_placed(column(one, count), column(other, count), |key, is_same| {
+                    overlap.add(weights[key], is_same);
+                    disagrees[key] |= u8::from(!is_same) << count;
+                });
             }
-            if placed {
-                disagreement[count].add(weight, disagrees_at >> count & 1 == 1);
+            let columns: Vec<&[u16]> = (0..clients).map(|client| column(client, count)).collect();
+            for key in (0..weights.len()).filter(|key| columns.iter().any(|column| column[*key] != NOT_BY_KEY)) {
+                disagreement[count].add(weights[key], disagrees[key] >> count & 1 == 1);
             }
         }
-        let mut moves_for = 0_u16;
         for (client, moves) in moves.iter_mut().enumerate() {
-            for from in 0..counts {
-                for to in from + 1..counts {
-                    if let Some(same) = both_equal(at(client, from), at(client, to)) {
-                        moves[pair(from, to, counts)].add(weight, !same);
-                        moves_for |= u16::from(!same) << client;
-                    }
-                }
+            for (from, to) in pairs(counts) {
+                let overlap = &mut moves[pair(from, to, counts)];
+                for_each_placed(column(client, from), column(client, to), |key, is_same| {
+                    overlap.add(weights[key], !is_same);
+                    moving[key] |= u16::from(!is_same) << client;
+                });
             }
         }
-        disagrees.push(disagrees_at);
-        moving.push(moves_for);
-        note_heavy(&mut self.report.heaviest, keys, key);
     }
 }
 
-/// Are two placements equal? `None` unless both are by the key.
-fn both_equal(one: u16, other: u16) -> Option<bool> {
-    (one != NOT_BY_KEY && other != NOT_BY_KEY).then_some(one == other)
+fn pairs(count: usize) -> impl Iterator<Item = (usize, usize)> {
+    (0..count).flat_map(move |one| (one + 1..count).map(move |other| (one, other)))
+}
+
+/// Visits the keys that decide the partition in both columns, with whether it is the same one.
+fn for_each_placed(one: &[u16], other: &[u16], mut visit: impl FnMut(usize, bool)) {
+    for (key, (one, other)) in one.iter().zip(other).enumerate() {
+        if *one != NOT_BY_KEY && *other != NOT_BY_KEY {
+            visit(key, one == other);
+        }
+    }
 }
 
 /// Keeps the heaviest keys in order; of equally heavy ones the first.

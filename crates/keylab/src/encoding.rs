@@ -79,9 +79,13 @@ impl KeyEncoding {
             let position = error.valid_up_to();
             KeyError::NotUtf8 { position: position + 1, byte: field[position] }
         })?;
+        self.decode_text(text, out)
+    }
+
+    pub(crate) fn decode_text(self, text: &str, out: &mut Vec<u8>) -> Result<(), KeyError> {
         let encoding = match self {
             Self::Text => {
-                out.extend_from_slice(field);
+                out.extend_from_slice(text.as_bytes());
                 return Ok(());
             }
             Self::Hex => Encoding::Hex,

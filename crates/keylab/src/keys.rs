@@ -2,7 +2,11 @@
 //!
 //! Deliberately not here: how they were written. A key is bytes; [`crate::KeyEncoding`] shows them.
 
+use std::hint::black_box;
+
 use partitioner::hash::xxh32::xxh32;
+
+use crate::{InputError, limits};
 
 /// Different keys with their line and their weight.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -44,6 +48,10 @@ impl Keys {
         self.weights[index]
     }
 
+    pub(crate) fn weights(&self) -> &[u64] {
+        &self.weights
+    }
+
     /// Records of all keys.
     pub fn weight_total(&self) -> u64 {
         self.weight_total
@@ -53,12 +61,22 @@ impl Keys {
     pub fn byte_count(&self) -> usize {
         self.bytes.len()
     }
+
+    fn push(&mut self, key: &[u8], weight: u64, line: u32) {
+        self.bytes.extend_from_slice(key);
+        self.ends.push(u32::try_from(self.bytes.len()).expect("the limit on key bytes fits into 32 bits"));
+        self.lines.push(line);
+        self.weights.push(weight);
+        self.weight_total += weight;
+    }
 }
 
 /// Collects keys and merges equal ones.
 #[derive(Debug)]
 pub(crate) struct KeysBuilder {
     keys: Keys,
+    /// The keys that have not been looked up yet, which may repeat.
+    pending: Keys,
     shards: Vec<Shard>,
 }
 
@@ -79,46 +97,58 @@ struct Slot {
 }
 
 const SHARD_BITS: u32 = 8;
+/// Keys that are looked up together. Nearly every lookup misses the cache, and a tight loop lets the misses overlap.
+const PENDING_MAX: usize = 256;
 
 impl KeysBuilder {
     pub fn new() -> Self {
-        Self { keys: Keys::default(), shards: vec![Shard::default(); 1 << SHARD_BITS] }
+        Self { keys: Keys::default(), pending: Keys::default(), shards: vec![Shard::default(); 1 << SHARD_BITS] }
     }
 
-    pub fn keys(&self) -> &Keys {
-        &self.keys
+    /// Adds a key, or adds weight to it if it is known already. An error may be about an earlier line.
+    pub fn add(&mut self, key: &[u8], weight: u64, line: u32) -> Result<(), InputError> {
+        self.pending.push(key, weight, line);
+        if self.pending.len() < PENDING_MAX { Ok(()) } else { self.flush() }
     }
 
-    /// Adds weight to a key that is known already.
-    pub fn merge(&mut self, key: &[u8], weight: u64) -> bool {
-        let hash = xxh32(key);
-        let found = self.find(key, hash);
-        if let Some(index) = found {
-            self.keys.weights[index] += weight;
-            self.keys.weight_total += weight;
+    fn flush(&mut self) -> Result<(), InputError> {
+        let pending = std::mem::take(&mut self.pending);
+        let hashes: Vec<u32> = (0..pending.len()).map(|index| xxh32(pending.key(index))).collect();
+        for hash in &hashes {
+            let slots = &self.shards[shard_of(*hash)].slots;
+            black_box(slots.get(*hash as usize & slots.len().wrapping_sub(1)).map(|slot| slot.position));
         }
-        found.is_some()
+        for (index, hash) in hashes.into_iter().enumerate() {
+            self.merge(pending.key(index), hash, pending.weight(index), pending.line(index))?;
+        }
+        Ok(())
     }
 
-    /// Adds a key that [`merge`](Self::merge) did not know.
-    pub fn add(&mut self, key: &[u8], weight: u64, line: u32) {
-        let hash = xxh32(key);
-        let keys = &mut self.keys;
-        keys.bytes.extend_from_slice(key);
-        keys.ends.push(u32::try_from(keys.bytes.len()).expect("the limit on key bytes fits into 32 bits"));
-        keys.lines.push(line);
-        keys.weights.push(weight);
-        keys.weight_total += weight;
+    fn merge(&mut self, key: &[u8], hash: u32, weight: u64, line: u32) -> Result<(), InputError> {
+        let (known, keys) = (self.find(key, hash), &mut self.keys);
+        if let Some(index) = known {
+            keys.weight_total += weight;
+            keys.weights[index] += weight;
+            return Ok(());
+        }
+        if keys.len() == limits::KEYS_MAX {
+            return Err(InputError::TooManyKeys { line });
+        }
+        if keys.byte_count() + key.len() > limits::KEY_BYTES_MAX {
+            return Err(InputError::TooManyKeyBytes { line });
+        }
+        keys.push(key, weight, line);
         let position = keys.ends.len() as u32;
         let shard = &mut self.shards[shard_of(hash)];
-        if (shard.used + 1) * 4 > shard.slots.len() * 3 {
+        if (shard.used + 1) * 8 > shard.slots.len() * 5 {
             shard.grow();
         }
         shard.insert(Slot { hash, position });
+        Ok(())
     }
 
-    pub fn finish(self) -> Keys {
-        self.keys
+    pub fn finish(mut self) -> Result<Keys, InputError> {
+        self.flush().map(|()| self.keys)
     }
 
     fn find(&self, key: &[u8], hash: u32) -> Option<usize> {
@@ -141,7 +171,7 @@ fn shard_of(hash: u32) -> usize {
 
 impl Shard {
     fn grow(&mut self) {
-        let larger = vec![Slot::default(); (self.slots.len() * 2).max(16)];
+        let larger = vec![Slot::default(); (self.slots.len() * 4).max(8)];
         self.used = 0;
         for slot in std::mem::replace(&mut self.slots, larger) {
             if slot.position > 0 {
@@ -170,11 +200,9 @@ mod tests {
         let mut builder = KeysBuilder::new();
         for line in 1..=30_000_u32 {
             let key = format!("user-{}", line % 10_000);
-            if !builder.merge(key.as_bytes(), 2) {
-                builder.add(key.as_bytes(), 2, line);
-            }
+            builder.add(key.as_bytes(), 2, line).unwrap();
         }
-        let keys = builder.finish();
+        let keys = builder.finish().unwrap();
         assert_eq!((keys.len(), keys.weight_total()), (10_000, 60_000));
         for index in 0..keys.len() {
             let line = keys.line(index);

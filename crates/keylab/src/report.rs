@@ -70,10 +70,9 @@ impl Overlap {
     pub(crate) fn add(&mut self, weight: u64, is_part: bool) {
         self.keys.whole += 1;
         self.records.whole += weight;
-        if is_part {
-            self.keys.part += 1;
-            self.records.part += weight;
-        }
+        // Hashes agree at random, so a branch would often be mispredicted.
+        self.keys.part += u64::from(is_part);
+        self.records.part += u64::from(is_part) * weight;
     }
 }
 

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use super::layout::{PreviewRow, Table};
 use super::oddities::{Oddities, Oddity};
 use super::placed_line::partition_in;
-use super::rows::{Field, Fields, Row, Split};
+use super::rows::{Field, Fields, Row, Split, is_blank};
 use super::stored::{self, StoredCell};
 use super::totals::Totals;
 use super::{count, literal, names};
@@ -102,7 +102,7 @@ impl Collector {
     /// If the row has a key, puts it into `self.key` and returns its weight.
     fn read(&mut self, row: &Row<'_>, fields: &Fields) -> Result<Option<u64>, Reason> {
         let Table { layout, first_line, header_text, .. } = &self.table;
-        let is_empty = |field: Field<'_>| field.text.trim_start().is_empty() && (!field.is_quoted || fields.len() > 1);
+        let is_empty = |field: Field<'_>| is_blank(field.text) && (!field.is_quoted || fields.len() > 1);
         if fields.len() == 0 || !self.is_literal && !layout.has_fixed_columns && fields.iter().all(is_empty) {
             if self.options.blank_lines_are_keys && layout.columns.len() == 1 && row.line >= *first_line {
                 self.key.clear();
@@ -172,7 +172,7 @@ impl Collector {
         let text = field(column)?.text;
         let weight = count::parse(text)?;
         // A comma between thousands is only unusual where the semicolon is the list separator.
-        let is_unusual = text.contains('.') || self.table.split == Split::Csv(b';');
+        let is_unusual = text.bytes().any(|byte| byte == b'.') || matches!(self.table.split, Split::Csv(b';'));
         if is_unusual && count::is_ambiguous(text) {
             self.oddities.add(Oddity::AmbiguousCount, row.line, text);
         }
@@ -254,7 +254,7 @@ impl Collector {
 
     fn decode(&mut self, text: &str, line: u32) -> Result<(), Reason> {
         self.key.clear();
-        self.options.encoding.decode(text.as_bytes(), &mut self.key)?;
+        self.options.encoding.decode_text(text, &mut self.key)?;
         if self.key.len() > limits::KEY_LENGTH_MAX {
             return Err(Reason::KeyTooLong { length: self.key.len() });
         }
@@ -269,17 +269,7 @@ impl Collector {
         if let Some(partition) = self.partition {
             self.samples.add(&self.key, partition)?;
         }
-        if self.keys.merge(&self.key, weight) {
-            return Ok(());
-        }
-        if self.keys.keys().len() == limits::KEYS_MAX {
-            return Err(InputError::TooManyKeys { line });
-        }
-        if self.keys.keys().byte_count() + self.key.len() > limits::KEY_BYTES_MAX {
-            return Err(InputError::TooManyKeyBytes { line });
-        }
-        self.keys.add(&self.key, weight, line);
-        Ok(())
+        self.keys.add(&self.key, weight, line)
     }
 
     pub fn finish(mut self) -> Result<Parsed, InputError> {
@@ -307,6 +297,6 @@ impl Collector {
         }
         notes.extend(self.oddities.notes());
         let Self { keys, samples, keyless_records, skipped, rows, blank_lines, .. } = self;
-        Ok(Parsed { keys: keys.finish(), samples, keyless_records, layout, notes, skipped, rows, blank_lines })
+        Ok(Parsed { keys: keys.finish()?, samples, keyless_records, layout, notes, skipped, rows, blank_lines })
     }
 }

@@ -34,13 +34,24 @@ const PREFIXES: [(&str, &str); 24] = [
     ("Name: count, dtype: ", SQL_SUMMARY),
 ];
 
+/// By first byte. Most lines need no comparison with any prefix.
+static STARTS_A_PREFIX: [bool; 256] = {
+    let (mut table, mut index) = ([false; 256], 0);
+    while index < PREFIXES.len() {
+        table[PREFIXES[index].0.as_bytes()[0] as usize] = true;
+        index += 1;
+    }
+    table
+};
+
 const TOOLS: [&str; 5] = ["kafka-console-consumer", "kafka-avro-console-consumer", "kcat ", "kafkacat ", "rpk topic "];
 
 /// What the line is, as a noun phrase, if it is not data.
 pub fn describe(line: &str) -> Option<&'static str> {
     let first = *line.as_bytes().first()?;
-    let prefixed = PREFIXES.iter().find(|(prefix, _)| prefix.as_bytes()[0] == first && line.starts_with(prefix));
-    if let Some((_, what)) = prefixed {
+    if STARTS_A_PREFIX[usize::from(first)]
+        && let Some((_, what)) = PREFIXES.iter().find(|(it, _)| it.as_bytes()[0] == first && line.starts_with(it))
+    {
         return Some(what);
     }
     if declared_delimiter(line).is_some() {

@@ -5,6 +5,16 @@
 //!
 //! The shortcut makes a workbook about three times as fast to read.
 
+/// The bytes of plain attribute names and values.
+static IS_WORD: [bool; 256] = {
+    let (mut table, mut byte) = ([false; 256], 0_u8);
+    while byte.is_ascii() {
+        table[byte as usize] = byte.is_ascii_alphanumeric() || byte == b':' || byte == b'.';
+        byte += 1;
+    }
+    table
+};
+
 /// The bytes that have not been read yet.
 #[derive(Clone, Copy)]
 pub struct Plain<'a>(pub &'a [u8]);
@@ -59,16 +69,30 @@ impl<'a> Plain<'a> {
     }
 
     fn text(&mut self) -> Option<&'a str> {
-        let text = self.take_while(|byte| byte >= b' ' && byte != b'<' && byte != b'&');
-        let may_have_escape = text.windows(7).any(|window| matches!(window, [b'_', b'x', .., b'_']));
+        let mut has_underscore = false;
+        let text = self.take_while(|byte| {
+            has_underscore |= byte == b'_';
+            byte >= b' ' && byte != b'<' && byte != b'&'
+        });
+        let may_have_escape = has_underscore && text.windows(7).any(|window| matches!(window, [b'_', b'x', .., b'_']));
         std::str::from_utf8(text).ok().filter(|_| !may_have_escape)
     }
 
     /// The rest of a start tag, after its name.
     fn attributes(&mut self) -> Option<Tag<'a>> {
-        let is_word = |byte: u8| byte.is_ascii_alphanumeric() || byte == b':' || byte == b'.';
+        let is_word = |byte: u8| IS_WORD[usize::from(byte)];
         let mut tag = Tag::default();
+        // The attributes of nearly every row are recognized whole, which is faster than scanning their names.
+        if self.skip(b" r=\"").is_some() {
+            tag.reference = Some(self.take_while(is_word));
+            self.skip(b"\"")?;
+        }
         while self.skip(b" ").is_some() {
+            if self.skip(b"x14ac:dyDescent=\"").or_else(|| self.skip(b"spans=\"")).is_some() {
+                self.take_while(is_word);
+                self.skip(b"\"")?;
+                continue;
+            }
             let name = self.take_while(is_word);
             self.skip(b"=\"")?;
             let value = self.take_while(is_word);
@@ -91,7 +115,7 @@ impl<'a> Plain<'a> {
         (start == expected).then(|| self.0 = rest)
     }
 
-    fn take_while(&mut self, test: impl Fn(u8) -> bool) -> &'a [u8] {
+    fn take_while(&mut self, mut test: impl FnMut(u8) -> bool) -> &'a [u8] {
         let length = self.0.iter().position(|byte| !test(*byte)).unwrap_or(self.0.len());
         let (taken, rest) = self.0.split_at(length);
         self.0 = rest;

@@ -192,7 +192,7 @@ impl Splitter {
                     length
                 }
             };
-            self.line += rest[..length].bytes().filter(|byte| *byte == b'\n').count() as u32;
+            self.line += memchr::memchr_iter(b'\n', &rest.as_bytes()[..length]).count() as u32;
             used += length;
         }
         Ok(used)
@@ -217,7 +217,7 @@ impl Splitter {
         };
         let Some(end) = end else { return Scan::Incomplete };
         let line = &text[..end];
-        if line.is_empty() || !self.is_literal && line.trim_start().is_empty() {
+        if line.is_empty() || !self.is_literal && is_blank(line) {
             if let Split::LabeledPairs(pairs) = &mut self.split {
                 pairs.end_record();
             }
@@ -265,7 +265,13 @@ fn split_line(split: &mut Split, line: &str, fields: &mut Fields) -> Result<(), 
 
 /// For a line as short as a key, this takes a fraction of the time of `str::find`.
 pub fn find_byte(text: &str, wanted: u8) -> Option<usize> {
-    text.bytes().position(|byte| byte == wanted)
+    memchr::memchr(wanted, text.as_bytes())
+}
+
+/// Whether it is all white space. The first byte nearly always tells.
+#[inline]
+pub fn is_blank(text: &str) -> bool {
+    !text.as_bytes().first().is_some_and(u8::is_ascii_graphic) && text.trim_start().is_empty()
 }
 
 fn split_unquoted(mut line: &str, delimiter: u8, fields: &mut Fields) {

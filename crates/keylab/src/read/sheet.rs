@@ -198,8 +198,9 @@ fn show<'a>(kind: Option<&[u8]>, stored: &'a str, style: usize, tables: &'a Tabl
 
 /// 0 if it is not a number.
 fn decimal(digits: &[u8]) -> usize {
-    let add =
-        |number: usize, digit: &u8| number.checked_mul(10)?.checked_add(char::from(*digit).to_digit(10)? as usize);
+    let add = |number: usize, digit: &u8| {
+        (digit.is_ascii_digit() && number < usize::MAX / 10).then(|| number * 10 + usize::from(digit - b'0'))
+    };
     digits.iter().try_fold(0, add).unwrap_or(0)
 }
 

@@ -20,7 +20,7 @@ const PROGRESS_INTERVAL_MS: f64 = 200.0;
 /// The debounce delay between typing and parsing.
 pub const TYPING_MS: i32 = 200;
 /// The size of one file read.
-const BLOCK_BYTES: f64 = 1_048_576.0;
+const BLOCK_BYTES: f64 = 4.0 * 1_048_576.0;
 /// Bytes parsed between clock checks.
 const PIECE_BYTES: usize = 8 << 10;
 /// Keys partitioned, sorted or written between clock checks.
