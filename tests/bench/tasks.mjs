@@ -11,10 +11,11 @@ const READING_MS = 1_500;
 /** Lessons whose steps simulate the most, beside those in the other lists. */
 const HEAVY_LESSONS = ["one-dead-leader", "move-replicas"];
 const CATEGORIES = ["disabled-by-default-devtools.timeline", "blink.user_timing"];
+/** Lessons play in real time and leave the processor mostly idle. A browser records one trace at a time. */
+const BROWSERS = 3;
 const MARK = "input: ";
 
 const site = await serveSite(setting("LOGARIUM_DIST"));
-const browser = await launch();
 
 /** Each input with the longest task that ends between it and the next, longest first. */
 function longestTasks(events) {
@@ -29,7 +30,7 @@ function longestTasks(events) {
 }
 
 /** Traces `use` on a first visit, in which the browser has compiled nothing yet. */
-async function traced(address, use) {
+async function traced(browser, address, use) {
   const context = await browser.newContext({ viewport: { width: 1366, height: 680 }, serviceWorkers: "block" });
   const page = await context.newPage();
   page.setDefaultTimeout(120_000);
@@ -77,18 +78,20 @@ function judge(what, [{ input, ms }]) {
   console.log(`${isMet ? "met   " : "MISSED"} ${line.padEnd(100)} ${ms.toFixed(0).padStart(5)}  (at most ${TASK_MS_MAX})`);
 }
 
-const named = process.argv.slice(2);
-for (const name of named.length > 0 ? named : new Set([...LESSONS, ...MORE_LESSONS, ...HEAVY_LESSONS, "playground"])) {
-  if (name === "playground") {
-    judge(name, await traced("#/play", changeViews));
-    continue;
-  }
-  judge(`${name}, without a pause`, await traced(`#/learn/${name}`, (page, mark) => takeSteps(page, mark, 0)));
-  judge(`${name}, with time to read`, await traced(`#/learn/${name}`, async (page, mark) => {
+async function measure(browser, name) {
+  if (name === "playground") return judge(name, await traced(browser, "#/play", changeViews));
+  judge(`${name}, without a pause`, await traced(browser, `#/learn/${name}`, (page, mark) => takeSteps(page, mark, 0)));
+  judge(`${name}, with time to read`, await traced(browser, `#/learn/${name}`, async (page, mark) => {
     await takeSteps(page, mark, READING_MS);
     await changeViews(page, mark);
   }));
 }
 
-await browser.close();
+const named = process.argv.slice(2);
+const left = named.length > 0 ? named : [...new Set([...LESSONS, ...MORE_LESSONS, ...HEAVY_LESSONS, "playground"])];
+await Promise.all(Array.from({ length: BROWSERS }, async () => {
+  const browser = await launch();
+  while (left.length > 0) await measure(browser, left.shift());
+  await browser.close();
+}));
 await site.close();

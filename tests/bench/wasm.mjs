@@ -4,18 +4,21 @@ import { readFile } from "node:fs/promises";
 
 const { instance } = await WebAssembly.instantiate(await readFile(process.argv[2]), {});
 const module = instance.exports;
-// As natively. The first one is also the warm-up.
-const PASSES = 5;
+// As natively. The first one is also the warm-up, and the caller keeps the best of the lines with one name.
+const PASSES = 20;
 
-function bestNs(count, body) {
-  for (const start = performance.now(); performance.now() - start < 500; ) body();
-  const rounds = Array.from({ length: 101 }, () => {
+function bestMs(body, patience = 20) {
+  let best = Infinity;
+  const begin = performance.now();
+  do {
     const start = performance.now();
     body();
-    return ((performance.now() - start) * 1e6) / count;
-  });
-  return Math.min(...rounds);
+    best = Math.min(best, performance.now() - start);
+  } while (performance.now() - begin < patience);
+  return best;
 }
+
+const bestNs = (count, body) => (bestMs(body, 100) * 1e6) / count;
 
 for (const length of Array(PASSES).fill([8, 16, 32, 64]).flat()) {
   const count = module.make_keys(length);
@@ -25,27 +28,14 @@ for (const length of Array(PASSES).fill([8, 16, 32, 64]).flat()) {
   }
 }
 
-function bestMs(body) {
-  let best = Infinity;
-  const begin = performance.now();
-  for (let round = 0; round < 3 || performance.now() - begin < 100; round++) {
-    const start = performance.now();
-    body();
-    best = Math.min(best, performance.now() - start);
-  }
-  return best;
-}
-
-const assignments = new Map();
 for (let pass = 0; pass < PASSES; pass++) {
   for (let row = 0; row < module.assignments(); row++) {
     let name = "";
     for (let place = 0, byte; (byte = module.name_byte(row, place)); place++) name += String.fromCharCode(byte);
     module.make_group(row);
-    assignments.set(name, Math.min(assignments.get(name) ?? Infinity, bestMs(() => module.assign_group(row))));
+    console.log(name, bestMs(() => module.assign_group(row)));
   }
 }
-assignments.forEach((best, name) => console.log(name, best));
 
 for (const [kind, name] of ["eager", "cooperative", "consumer"].entries()) {
   const rounds = Array.from({ length: 3 }, () => {

@@ -30,7 +30,7 @@ public class AssignorBench {
     static final int[][] SMALL_SIZES = {{100, 10, 12}, {100, 100, 10}, {500, 100, 10}};
     static final List<String> ASSIGNORS = List.of("range", "roundrobin", "sticky", "cooperative-sticky");
     // As in tests/bench/src/bin/bench/main.rs.
-    static final int PASSES = 5;
+    static final int PASSES = 20;
     static volatile long sink;
 
     public static void main(String[] arguments) {
@@ -78,7 +78,7 @@ public class AssignorBench {
         }
         double best = Double.POSITIVE_INFINITY;
         long begin = System.nanoTime();
-        for (int round = 0; round < 3 || System.nanoTime() - begin < 400_000_000L; round++) {
+        for (int round = 0; round < 1 || System.nanoTime() - begin < 80_000_000L; round++) {
             // Reading uses a buffer up: the next round of StickyAssignor would find that nobody owns anything.
             for (Subscription member : group.values()) {
                 if (member.userData() != null) member.userData().rewind();

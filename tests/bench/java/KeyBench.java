@@ -1,6 +1,5 @@
 // Times the Java client's own key placement on fixed keys: a name and nanoseconds a line.
 // The keys are those of tests/bench/src/lib.rs.
-import java.util.Arrays;
 import java.util.Locale;
 import org.apache.kafka.common.utils.Utils;
 
@@ -9,7 +8,7 @@ public class KeyBench {
     // As in a producer and on the native side, the count is not a constant that the compiler could fold.
     static volatile int partitionCount = 48;
     // The caller keeps the best of the lines with one name.
-    static final int PASSES = 5;
+    static final int PASSES = 20;
 
     public static void main(String[] arguments) {
         for (int pass = 0; pass < PASSES; pass++) measure();
@@ -18,16 +17,15 @@ public class KeyBench {
     static void measure() {
         for (int length : new int[] {8, 16, 32, 64}) {
             byte[][] keys = keys(100_000, length);
-            long end = System.nanoTime() + 1_500_000_000L;
-            while (System.nanoTime() < end) sink += place(keys);
-            double[] rounds = new double[101];
-            for (int round = 0; round < rounds.length; round++) {
+            // As long as the native side takes for its four cases of a length. The first passes are the warm-up.
+            long end = System.nanoTime() + 400_000_000L;
+            double best = Double.POSITIVE_INFINITY;
+            do {
                 long start = System.nanoTime();
                 sink += place(keys);
-                rounds[round] = (System.nanoTime() - start) / (double) keys.length;
-            }
-            Arrays.sort(rounds);
-            System.out.printf(Locale.ROOT, "murmur2/%d %.2f%n", length, rounds[0]);
+                best = Math.min(best, (System.nanoTime() - start) / (double) keys.length);
+            } while (System.nanoTime() < end);
+            System.out.printf(Locale.ROOT, "murmur2/%d %.2f%n", length, best);
         }
     }
 

@@ -64,7 +64,7 @@ type Row<'a> = (&'a str, usize, Target, &'a dyn Fn(Build) -> f64);
 
 /// Runs every case and prints the table. Returns whether all targets are met.
 pub fn measure(programs: &Programs) -> Result<bool> {
-    println!("measuring the engine (about 12 min)");
+    println!("measuring the engine (12 to 25 min)");
     let mut figures = Figures::default();
     // Rounds of one case lie far apart, so that a slow phase of the machine spoils only one of them.
     for round in 0..ROUNDS_MAX {
@@ -72,17 +72,14 @@ pub fn measure(programs: &Programs) -> Result<bool> {
         for (case, _, has_baseline) in CASES.into_iter().filter(|(_, rounds, _)| round < *rounds) {
             for (is_wasm, is_baseline) in [(false, false), (false, true), (true, false), (true, true)] {
                 if has_baseline || !is_baseline {
-                    figures.add(programs, case, Build { is_baseline, is_wasm })?;
+                    let build = Build { is_baseline, is_wasm };
+                    figures.add(case, build, programs::figures(&mut programs.command(build, case))?);
                 }
             }
         }
         for pair in PAIRS.into_iter().filter(|_| round % 3 == 0) {
             for build in [false, true].map(|is_wasm| Build { is_baseline: false, is_wasm }) {
-                figures
-                    .0
-                    .entry((pair.0, build, PAIRED.to_owned()))
-                    .or_default()
-                    .push(pairs::ratio(programs, build, pair)?);
+                figures.add(pair.0, build, [(PAIRED.to_owned(), pairs::ratio(programs, build, pair)?)]);
             }
         }
     }
@@ -93,11 +90,10 @@ pub fn measure(programs: &Programs) -> Result<bool> {
 }
 
 impl Figures {
-    fn add(&mut self, programs: &Programs, case: &'static str, build: Build) -> Result<()> {
-        for (name, value) in programs::figures(&mut programs.command(build, case))? {
+    fn add(&mut self, case: &'static str, build: Build, round: impl IntoIterator<Item = (String, f64)>) {
+        for (name, value) in round {
             self.0.entry((case, build, name)).or_default().push(value);
         }
-        Ok(())
     }
 
     /// Not a number if it was not measured, which misses any target.

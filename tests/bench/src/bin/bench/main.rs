@@ -15,7 +15,7 @@ use measure::{Figures, best_ns, keep_best};
 const LENGTHS: [usize; 4] = [8, 16, 32, 64];
 /// How often a side goes through all its cases. A shared machine runs at half its speed for seconds on end, so
 /// the rounds of one figure have to lie far apart.
-const PASSES: usize = 5;
+const PASSES: usize = 20;
 
 fn main() -> ExitCode {
     let mut figures = native();
@@ -24,7 +24,7 @@ fn main() -> ExitCode {
     figures.extend(peers::librdkafka());
     let is_met = targets::judge(&figures);
     if let Some(report) = std::env::args().nth(1) {
-        let lines: Vec<String> = figures.iter().map(|(name, value)| format!("{name:<60} {value:>14.2}\n")).collect();
+        let lines: Vec<String> = figures.iter().map(|(name, value)| format!("{name:<60} {value:>16.4}\n")).collect();
         if let Err(error) = std::fs::write(&report, lines.concat()) {
             eprintln!("cannot write {report}: {error}");
             return ExitCode::FAILURE;
@@ -53,15 +53,13 @@ fn minutes() -> Figures {
     figures
 }
 
-/// Assignments of groups, in milliseconds.
-fn assignments() -> Figures {
-    let mut figures = Figures::new();
-    for (number, case, size) in (0..PASSES).flat_map(|_| assign::rows()) {
+/// One pass over the assignments, in milliseconds.
+fn assignments(figures: &mut Figures) {
+    for (number, case, size) in assign::rows() {
         let group = assign::Group::new(size, case, number);
         let name = format!("native/{}", assign::figure(number, case, size));
-        keep_best(&mut figures, name, measure::best_ms(|| group.run(number)));
+        keep_best(figures, name, measure::best_ms(|| group.run(number)));
     }
-    figures
 }
 
 /// One more member in a large group, in milliseconds.
@@ -77,19 +75,28 @@ fn rebalances() -> Figures {
     rebalance::KINDS.iter().enumerate().map(figure).collect()
 }
 
-fn native() -> Figures {
-    let mut figures = minutes();
-    for length in LENGTHS.repeat(PASSES) {
-        let keys = bench::keys(length);
+/// One pass over the hashes, in nanoseconds.
+fn hashes(key_sets: &[Vec<Vec<u8>>], figures: &mut Figures) {
+    for (length, keys) in LENGTHS.iter().zip(key_sets) {
         let mut out = Vec::with_capacity(bench::KEYS);
         for (function, client) in [("murmur2", "java"), ("crc32", "librdkafka")] {
-            let one = best_ns(bench::KEYS, || bench::place_one_by_one(client, &keys));
-            let many = best_ns(bench::KEYS, || bench::place_many(client, &keys, &mut out));
-            keep_best(&mut figures, format!("native/{function}-one/{length}"), one);
-            keep_best(&mut figures, format!("native/{function}-many/{length}"), many);
+            let one = best_ns(bench::KEYS, || bench::place_one_by_one(client, keys));
+            let many = best_ns(bench::KEYS, || bench::place_many(client, keys, &mut out));
+            keep_best(figures, format!("native/{function}-one/{length}"), one);
+            keep_best(figures, format!("native/{function}-many/{length}"), many);
         }
     }
-    figures.extend(assignments());
+}
+
+fn native() -> Figures {
+    let mut figures = Figures::new();
+    // The keys are made first, so that they lie in order in the heap, as Java's do.
+    let key_sets = LENGTHS.map(bench::keys);
+    for _ in 0..PASSES {
+        hashes(&key_sets, &mut figures);
+        assignments(&mut figures);
+    }
+    figures.extend(minutes());
     figures.extend(rebalances());
     figures
 }

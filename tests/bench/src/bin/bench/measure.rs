@@ -14,36 +14,28 @@ pub fn keep_best(figures: &mut Figures, name: String, time: f64) {
     figures.entry(name).and_modify(|best| *best = best.min(time)).or_insert(time);
 }
 
-const ROUNDS: usize = 101;
-const WARM_UP: Duration = Duration::from_millis(500);
+/// How long one pass repeats a hash, and an assignment.
+const HASH_PATIENCE: Duration = Duration::from_millis(100);
+const ASSIGN_PATIENCE: Duration = Duration::from_millis(20);
 
-/// Nanoseconds for one of `count` operations: the best round after a warm-up. The best one says what the
-/// code costs; the others say what else the machine was doing.
-pub fn best_ns(count: usize, mut body: impl FnMut() -> u64) -> f64 {
-    let start = Instant::now();
-    while start.elapsed() < WARM_UP {
-        black_box(body());
-    }
-    let mut round = || {
-        let start = Instant::now();
-        black_box(body());
-        start.elapsed().as_nanos() as f64 / count as f64
-    };
-    (0..ROUNDS).map(|_| round()).fold(f64::INFINITY, f64::min)
+/// Nanoseconds for one of `count` hashes in the best round.
+pub fn best_ns(count: usize, body: impl FnMut() -> u64) -> f64 {
+    best_seconds(HASH_PATIENCE, body) * 1e9 / count as f64
 }
 
-/// Milliseconds of the best round of a body that may take long: at least three rounds, and more for a while.
-pub fn best_ms(mut body: impl FnMut() -> u64) -> f64 {
-    const PATIENCE: Duration = Duration::from_millis(100);
+/// Milliseconds for an assignment in the best round.
+pub fn best_ms(body: impl FnMut() -> u64) -> f64 {
+    best_seconds(ASSIGN_PATIENCE, body) * 1e3
+}
+
+/// The best round shows what the code costs; the others also show what else the machine was doing.
+fn best_seconds(patience: Duration, mut body: impl FnMut() -> u64) -> f64 {
     let begin = Instant::now();
     let mut best = f64::INFINITY;
-    for round in 0.. {
-        if round >= 3 && begin.elapsed() > PATIENCE {
-            break;
-        }
+    while best.is_infinite() || begin.elapsed() < patience {
         let start = Instant::now();
         black_box(body());
-        best = best.min(start.elapsed().as_secs_f64() * 1_000.0);
+        best = best.min(start.elapsed().as_secs_f64());
     }
     best
 }
