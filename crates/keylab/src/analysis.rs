@@ -56,6 +56,8 @@ impl Analysis {
     }
 
     /// Places about `budget` further keys, at least one. `keys` are those the analysis was made for.
+    // Not inlined into its caller, which wasm builds optimize for size.
+    #[inline(never)]
     pub fn advance(&mut self, keys: &Keys, budget: usize) -> Progress {
         assert_eq!(keys.len(), self.total, "an analysis goes on with the keys that it began with");
         let until = self.total.min(self.done.saturating_add(budget.max(1)));

@@ -62,6 +62,14 @@ impl Keys {
         self.bytes.len()
     }
 
+    fn clear(&mut self) {
+        self.bytes.clear();
+        self.ends.clear();
+        self.lines.clear();
+        self.weights.clear();
+        self.weight_total = 0;
+    }
+
     fn push(&mut self, key: &[u8], weight: u64, line: u32) {
         self.bytes.extend_from_slice(key);
         self.ends.push(u32::try_from(self.bytes.len()).expect("the limit on key bytes fits into 32 bits"));
@@ -112,7 +120,7 @@ impl KeysBuilder {
     }
 
     fn flush(&mut self) -> Result<(), InputError> {
-        let pending = std::mem::take(&mut self.pending);
+        let mut pending = std::mem::take(&mut self.pending);
         let hashes: Vec<u32> = (0..pending.len()).map(|index| xxh32(pending.key(index))).collect();
         for hash in &hashes {
             let slots = &self.shards[shard_of(*hash)].slots;
@@ -121,6 +129,8 @@ impl KeysBuilder {
         for (index, hash) in hashes.into_iter().enumerate() {
             self.merge(pending.key(index), hash, pending.weight(index), pending.line(index))?;
         }
+        pending.clear();
+        self.pending = pending;
         Ok(())
     }
 

@@ -29,6 +29,7 @@ mod placed_line;
 mod plain_xml;
 mod rows;
 mod sample;
+mod scan;
 mod separator;
 mod shared_strings;
 mod sheet;

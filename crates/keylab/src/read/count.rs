@@ -7,11 +7,10 @@ const GROUP_SEPARATORS: [char; 9] = [',', '.', ' ', '\u{a0}', '\u{202f}', '\u{20
 const LENGTH_MAX: usize = 64;
 
 pub fn parse(field: &str) -> Result<u64, Reason> {
-    let text = field.trim();
-    let count = if is_digits(text) {
-        text.parse().unwrap_or(u64::MAX)
-    } else {
-        formatted(text).ok_or(Reason::CountNotANumber)?
+    let count = match field.parse() {
+        Ok(count) => count,
+        Err(_) if is_digits(field.trim()) => field.trim().parse().unwrap_or(u64::MAX),
+        Err(_) => formatted(field.trim()).ok_or(Reason::CountNotANumber)?,
     };
     if count <= limits::COUNT_MAX { Ok(count) } else { Err(Reason::CountTooLarge) }
 }

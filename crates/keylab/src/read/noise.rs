@@ -1,6 +1,6 @@
 //! Lines that get copied along with data: prompts, comments, table borders and the messages of tools.
 
-use super::rows::find_byte;
+use super::scan::find_byte;
 
 pub const BORDER: &str = "A table border";
 pub const KAFKA_MESSAGE: &str = "A message from the Kafka tool";

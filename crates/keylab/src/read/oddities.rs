@@ -72,7 +72,7 @@ impl Oddities {
                 self.add(oddity, line, key);
             }
         };
-        if !key.bytes().all(|byte| byte.is_ascii_graphic()) {
+        if !key.is_ascii() || super::scan::position(key.as_bytes(), [0x7f], b'!').is_some() {
             let is_invisible =
                 |it: char| it.is_control() || matches!(it, '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{feff}');
             add(Oddity::Spaced, key.trim().len() < key.len());

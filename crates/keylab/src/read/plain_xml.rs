@@ -5,21 +5,13 @@
 //!
 //! The shortcut makes a workbook about three times as fast to read.
 
-/// The bytes of plain attribute names and values.
-static IS_WORD: [bool; 256] = {
-    let (mut table, mut byte) = ([false; 256], 0_u8);
-    while byte.is_ascii() {
-        table[byte as usize] = byte.is_ascii_alphanumeric() || byte == b':' || byte == b'.';
-        byte += 1;
-    }
-    table
-};
+use super::scan::position;
 
 /// The bytes that have not been read yet.
 #[derive(Clone, Copy)]
 pub struct Plain<'a>(pub &'a [u8]);
 
-/// The attributes `r`, `t` and `s` of a row or a cell.
+/// The attributes `r`, `t` and `s` of a cell.
 #[derive(Default)]
 pub struct Tag<'a> {
     pub reference: Option<&'a [u8]>,
@@ -32,14 +24,20 @@ impl<'a> Plain<'a> {
     /// `<si><t>text</t></si>`
     pub fn shared_string(&mut self) -> Option<&'a str> {
         self.skip(b"<si>")?;
-        let text = self.text_element()?;
+        let text = std::str::from_utf8(self.text_element()?).ok()?;
         self.skip(b"</si>").map(|()| text)
     }
 
-    /// `<row r="1" spans="1:2">`
-    pub fn row_start(&mut self) -> Option<Tag<'a>> {
-        self.skip(b"<row")?;
-        self.attributes().filter(|tag| !tag.is_empty)
+    /// `<row r="1" spans="1:2">` or `<row>`. Returns the row's number, which may be empty.
+    pub fn row_start(&mut self) -> Option<&'a [u8]> {
+        if self.skip(b"<row>").is_some() {
+            return Some(&[]);
+        }
+        self.skip(b"<row r=\"")?;
+        let number = self.value()?;
+        // If this `>` is inside a value, no cell can follow it, because a value cannot contain `<`.
+        let rest = self.take_until(*b">", 0)?;
+        self.skip(b">").filter(|()| rest.last() != Some(&b'/')).map(|()| number)
     }
 
     pub fn row_end(&mut self) -> bool {
@@ -47,11 +45,11 @@ impl<'a> Plain<'a> {
     }
 
     /// `<c r="A1" t="s"><v>0</v></c>`, `<c r="A1" t="inlineStr"><is><t>text</t></is></c>` or `<c r="A1" s="1"/>`
-    pub fn cell(&mut self) -> Option<(Tag<'a>, &'a str)> {
+    pub fn cell(&mut self) -> Option<(Tag<'a>, &'a [u8])> {
         self.skip(b"<c")?;
         let tag = self.attributes()?;
         if tag.is_empty {
-            return Some((tag, ""));
+            return Some((tag, &[]));
         }
         if self.skip(b"<v>").is_some() {
             let text = self.text()?;
@@ -62,47 +60,43 @@ impl<'a> Plain<'a> {
         self.skip(b"</is></c>").map(|()| (tag, text))
     }
 
-    fn text_element(&mut self) -> Option<&'a str> {
+    fn text_element(&mut self) -> Option<&'a [u8]> {
         self.skip(b"<t>").or_else(|| self.skip(b"<t xml:space=\"preserve\">"))?;
         let text = self.text()?;
         self.skip(b"</t>").map(|()| text)
     }
 
-    fn text(&mut self) -> Option<&'a str> {
-        let mut has_underscore = false;
-        let text = self.take_while(|byte| {
-            has_underscore |= byte == b'_';
-            byte >= b' ' && byte != b'<' && byte != b'&'
-        });
-        let may_have_escape = has_underscore && text.windows(7).any(|window| matches!(window, [b'_', b'x', .., b'_']));
-        std::str::from_utf8(text).ok().filter(|_| !may_have_escape)
+    #[inline(always)]
+    fn text(&mut self) -> Option<&'a [u8]> {
+        let start = self.0;
+        loop {
+            self.take_until(*b"<&_", b' ')?;
+            match self.0 {
+                [b'_', b'x', _, _, _, _, b'_', ..] => return None,
+                [b'_', rest @ ..] => self.0 = rest,
+                rest => return Some(&start[..start.len() - rest.len()]),
+            }
+        }
     }
 
-    /// The rest of a start tag, after its name.
+    /// An attribute's value, after its opening quote.
+    #[inline(always)]
+    fn value(&mut self) -> Option<&'a [u8]> {
+        let value = self.take_until([], b'0')?;
+        self.skip(b"\"").map(|()| value)
+    }
+
+    /// The rest of a cell's start tag, after its name.
     fn attributes(&mut self) -> Option<Tag<'a>> {
-        let is_word = |byte: u8| IS_WORD[usize::from(byte)];
         let mut tag = Tag::default();
-        // The attributes of nearly every row are recognized whole, which is faster than scanning their names.
-        if self.skip(b" r=\"").is_some() {
-            tag.reference = Some(self.take_while(is_word));
-            self.skip(b"\"")?;
-        }
-        while self.skip(b" ").is_some() {
-            if self.skip(b"x14ac:dyDescent=\"").or_else(|| self.skip(b"spans=\"")).is_some() {
-                self.take_while(is_word);
-                self.skip(b"\"")?;
-                continue;
-            }
-            let name = self.take_while(is_word);
-            self.skip(b"=\"")?;
-            let value = self.take_while(is_word);
-            self.skip(b"\"")?;
+        while let [b' ', name, b'=', b'"', rest @ ..] = self.0 {
+            self.0 = rest;
+            let value = self.value()?;
             match name {
-                b"r" => tag.reference = tag.reference.or(Some(value)),
-                b"t" => tag.kind = tag.kind.or(Some(value)),
-                b"s" => tag.style = tag.style.or(Some(value)),
-                [] | [.., b':', b'r' | b't' | b's'] => return None,
-                _ => {}
+                b'r' => tag.reference = tag.reference.or(Some(value)),
+                b't' => tag.kind = tag.kind.or(Some(value)),
+                b's' => tag.style = tag.style.or(Some(value)),
+                _ => return None,
             }
         }
         tag.is_empty = self.skip(b"/").is_some();
@@ -115,10 +109,10 @@ impl<'a> Plain<'a> {
         (start == expected).then(|| self.0 = rest)
     }
 
-    fn take_while(&mut self, mut test: impl FnMut(u8) -> bool) -> &'a [u8] {
-        let length = self.0.iter().position(|byte| !test(*byte)).unwrap_or(self.0.len());
-        let (taken, rest) = self.0.split_at(length);
+    #[inline(always)]
+    fn take_until<const N: usize>(&mut self, wanted: [u8; N], below: u8) -> Option<&'a [u8]> {
+        let (taken, rest) = self.0.split_at(position(self.0, wanted, below)?);
         self.0 = rest;
-        taken
+        Some(taken)
     }
 }

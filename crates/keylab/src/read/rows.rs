@@ -1,6 +1,9 @@
 //! Splits text into rows and fields, in each of the formats, and numbers the lines.
 
+use std::ops::Range;
+
 use super::placed_line::{LabeledPairs, Pieces};
+use super::scan::find_byte;
 use super::{console::ConsoleFormat, csv::CsvReader, json::JsonFormat, labeled, noise, oddities::Oddity};
 use crate::{Format, Reason, limits};
 
@@ -77,7 +80,8 @@ impl Split {
 #[derive(Debug, Default)]
 pub struct Fields {
     text: String,
-    ends: Vec<(usize, bool)>,
+    /// Where each field is in `text`, and whether it was quoted.
+    spans: Vec<(Range<usize>, bool)>,
     /// What the format had to guess about the key.
     pub doubt: Option<Oddity>,
 }
@@ -91,8 +95,19 @@ pub struct Field<'a> {
 
 impl Fields {
     pub fn push(&mut self, text: &str, is_quoted: bool) {
+        self.spans.push((self.text.len()..self.text.len() + text.len(), is_quoted));
         self.text.push_str(text);
-        self.ends.push((self.text.len(), is_quoted));
+    }
+
+    /// Adds the fields of a line without quotes, up to one more than a row may have.
+    fn push_delimited(&mut self, line: &str, delimiter: u8) {
+        let (mut start, mut rest) = (self.text.len(), line);
+        self.text.push_str(line);
+        while let Some(length) = find_byte(rest, delimiter).filter(|_| self.len() < limits::COLUMNS_MAX) {
+            self.spans.push((start..start + length, false));
+            (start, rest) = (start + length + 1, &rest[length + 1..]);
+        }
+        self.spans.push((start..self.text.len(), false));
     }
 
     /// Adds unquoted fields, up to one more than a row may have.
@@ -102,18 +117,17 @@ impl Fields {
 
     pub fn clear(&mut self) {
         self.text.clear();
-        self.ends.clear();
+        self.spans.clear();
         self.doubt = None;
     }
 
     pub fn len(&self) -> usize {
-        self.ends.len()
+        self.spans.len()
     }
 
     pub fn get(&self, index: usize) -> Option<Field<'_>> {
-        let (end, is_quoted) = *self.ends.get(index)?;
-        let start = index.checked_sub(1).map_or(0, |before| self.ends[before].0);
-        Some(Field { text: &self.text[start..end], is_quoted })
+        let (span, is_quoted) = self.spans.get(index)?;
+        Some(Field { text: &self.text[span.clone()], is_quoted: *is_quoted })
     }
 
     pub fn iter(&self) -> impl Iterator<Item = Field<'_>> {
@@ -192,7 +206,7 @@ impl Splitter {
                     length
                 }
             };
-            self.line += memchr::memchr_iter(b'\n', &rest.as_bytes()[..length]).count() as u32;
+            self.line += line_ends(&rest[..length]);
             used += length;
         }
         Ok(used)
@@ -248,7 +262,7 @@ fn split_line(split: &mut Split, line: &str, fields: &mut Fields) -> Result<(), 
     match split {
         Split::Lines | Split::Json(_) => fields.push(line, false),
         Split::List => fields.push(line.trim(), false),
-        Split::Csv(delimiter) => split_unquoted(line, *delimiter, fields),
+        Split::Csv(delimiter) => fields.push_delimited(line, *delimiter),
         Split::Pipes { has_borders, is_padded } => split_pipes(line, *has_borders, *is_padded, fields),
         Split::Spaces { gap } => fields.extend(line.split(*gap).map(str::trim).filter(|field| !field.is_empty())),
         Split::Uniq => {
@@ -263,23 +277,18 @@ fn split_line(split: &mut Split, line: &str, fields: &mut Fields) -> Result<(), 
     Ok(())
 }
 
-/// For a line as short as a key, this takes a fraction of the time of `str::find`.
-pub fn find_byte(text: &str, wanted: u8) -> Option<usize> {
-    memchr::memchr(wanted, text.as_bytes())
+fn line_ends(mut text: &str) -> u32 {
+    let mut count = 0;
+    while let Some(end) = find_byte(text, b'\n') {
+        (text, count) = (&text[end + 1..], count + 1);
+    }
+    count
 }
 
 /// Whether it is all white space. The first byte nearly always tells.
 #[inline]
 pub fn is_blank(text: &str) -> bool {
     !text.as_bytes().first().is_some_and(u8::is_ascii_graphic) && text.trim_start().is_empty()
-}
-
-fn split_unquoted(mut line: &str, delimiter: u8, fields: &mut Fields) {
-    while let Some(end) = find_byte(line, delimiter).filter(|_| fields.len() < limits::COLUMNS_MAX) {
-        fields.push(&line[..end], false);
-        line = &line[end + 1..];
-    }
-    fields.push(line, false);
 }
 
 fn split_pipes(mut line: &str, has_borders: bool, is_padded: bool, fields: &mut Fields) {

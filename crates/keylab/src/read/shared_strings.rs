@@ -80,8 +80,7 @@ impl SharedStrings {
         Ok(true)
     }
 
-    pub fn get(&self, index: &str) -> Option<&str> {
-        let index: usize = index.trim_ascii().parse().ok()?;
+    pub fn get(&self, index: usize) -> Option<&str> {
         let end = *self.ends.get(index)?;
         Some(&self.text[index.checked_sub(1).map_or(0, |before| self.ends[before])..end])
     }

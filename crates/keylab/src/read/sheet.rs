@@ -6,6 +6,7 @@ use super::archive::{Node, Xml, attribute, damaged};
 use super::number_format;
 use super::oddities::Oddity;
 use super::plain_xml::Plain;
+use super::scan::position;
 use super::shared_strings::{Content, STEP_NODES, SharedStrings};
 use super::stored::StoredCell;
 use super::styles::Styles;
@@ -73,7 +74,7 @@ impl Sheet {
                 }
                 Node::Close(element) if element.local_name().as_ref() == "c" => {
                     let kind = self.cell_type.as_ref().map(String::as_bytes);
-                    self.grid.write_cell(kind, &self.content.text, tables, out)?;
+                    self.grid.write_cell(kind, self.content.text.as_bytes(), tables, out)?;
                 }
                 Node::Close(element) if element.local_name().as_ref() == "row" => self.grid.end_row(out.csv),
                 node => self.content.take(&node)?,
@@ -107,7 +108,7 @@ struct Grid {
 impl Grid {
     /// Returns about how many XML nodes the row has. After `None`, the caller undoes what was written.
     fn write_plain_row(&mut self, plain: &mut Plain<'_>, tables: &Tables, out: &mut Output<'_>) -> Option<usize> {
-        self.start_row(plain.row_start()?.reference, out.csv);
+        self.start_row(Some(plain.row_start()?), out.csv);
         let (start, mut nodes) = (out.csv.len(), 2);
         while !plain.row_end() {
             // A long row takes several steps, which only the library can do.
@@ -121,7 +122,7 @@ impl Grid {
     }
 
     fn start_row(&mut self, reference: Option<&[u8]>, csv: &mut String) {
-        let number = reference.map_or(0, decimal).min(ROWS_MAX).max(self.row + 1);
+        let number = reference.and_then(decimal).unwrap_or(0).min(ROWS_MAX).max(self.row + 1);
         (self.row + 1..number).for_each(|_| csv.push('\n'));
         (self.row, self.column, self.written_column) = (number, 0, 1);
         self.line = number + self.breaks;
@@ -133,7 +134,7 @@ impl Grid {
     }
 
     fn start_cell(&mut self, reference: Option<&[u8]>, style: Option<&[u8]>) {
-        self.style = style.map_or(0, decimal);
+        self.style = style.and_then(decimal).unwrap_or(0);
         self.column = reference.map_or(self.column + 1, column_number);
     }
 
@@ -144,10 +145,11 @@ impl Grid {
         self.written_column = column;
     }
 
+    #[inline(always)]
     fn write_cell(
         &mut self,
         kind: Option<&[u8]>,
-        stored: &str,
+        stored: &[u8],
         tables: &Tables,
         out: &mut Output<'_>,
     ) -> Result<(), InputError> {
@@ -165,7 +167,7 @@ impl Grid {
                 out.stored.push(StoredCell { line, column, number, doubt });
             }
         }
-        if text.bytes().any(|byte| matches!(byte, b',' | b'"' | b'\n' | b'\r')) {
+        if position(text.as_bytes(), *b",\"\n\r", 0).is_some() {
             self.breaks += text.matches('\n').count();
             out.csv.extend(["\"", &text.replace('"', "\"\""), "\""]);
         } else {
@@ -178,10 +180,16 @@ impl Grid {
 /// The text of a cell, and the fields of its [`StoredCell`].
 type Cell<'a> = (Cow<'a, str>, Option<f64>, Option<Oddity>);
 
-fn show<'a>(kind: Option<&[u8]>, stored: &'a str, style: usize, tables: &'a Tables) -> Result<Cell<'a>, InputError> {
+#[inline(always)]
+fn show<'a>(kind: Option<&[u8]>, stored: &'a [u8], style: usize, tables: &'a Tables) -> Result<Cell<'a>, InputError> {
     let format = tables.styles.format(style);
+    let stored = if matches!(kind, Some(b"s")) {
+        let text = decimal(stored.trim_ascii()).and_then(|index| tables.strings.get(index));
+        text.ok_or_else(|| damaged("a cell refers to a missing string"))?
+    } else {
+        std::str::from_utf8(stored).map_err(damaged)?
+    };
     let text = match kind {
-        Some(b"s") => tables.strings.get(stored).ok_or_else(|| damaged("a cell refers to a missing string"))?,
         Some(b"b") => return Ok((if stored == "0" { "FALSE" } else { "TRUE" }.into(), None, None)),
         // A date in ISO 8601, as strict workbooks store it.
         Some(b"d") => return Ok((stored.into(), None, Some(Oddity::Unformatted))),
@@ -196,12 +204,11 @@ fn show<'a>(kind: Option<&[u8]>, stored: &'a str, style: usize, tables: &'a Tabl
     Ok(format.show_text(text).map_or((text.into(), None, None), |shown| (shown.into(), None, Some(Oddity::Formatted))))
 }
 
-/// 0 if it is not a number.
-fn decimal(digits: &[u8]) -> usize {
+fn decimal(digits: &[u8]) -> Option<usize> {
     let add = |number: usize, digit: &u8| {
         (digit.is_ascii_digit() && number < usize::MAX / 10).then(|| number * 10 + usize::from(digit - b'0'))
     };
-    digits.iter().try_fold(0, add).unwrap_or(0)
+    digits.iter().try_fold(0, add).filter(|_| !digits.is_empty())
 }
 
 /// 28 for `AB7`.

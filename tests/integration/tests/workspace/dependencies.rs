@@ -159,7 +159,6 @@ const RULES: &[Rule] = &[
             "base64",
             "csv-core",
             "zlib-rs",
-            "memchr",
             "quick-xml",
             "rawzip",
             "ssfmt",
