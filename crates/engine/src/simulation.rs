@@ -194,7 +194,9 @@ impl Simulation {
         let is_of_client = matches!(entry.target, Target::Producer(_) | Target::Consumer(_) | Target::Share(_));
         self.handle(entry, trace);
         self.run_pipelines(trace);
-        self.send_copies(trace);
+        if !self.runtime.copied.is_empty() {
+            self.send_copies(trace);
+        }
         if cfg!(any(debug_assertions, feature = "invariants")) {
             // An entry for a client cannot change a log.
             if is_of_client { self.check_clients() } else { self.check() }
@@ -255,10 +257,11 @@ impl Simulation {
     fn handle(&mut self, entry: Entry, trace: &mut Vec<Event>) {
         self.runtime.cause = entry.cause;
         // Most entries of a busy run are a workload's timers, which only a stopped process holds back.
-        if let Body::Timer(timer @ Timer::Workload { .. }) = entry.body
-            && self.client_process(entry.target) == ClientProcess::Running
+        if let (Target::Producer(number), Body::Timer(timer @ Timer::Workload { .. })) = (entry.target, &entry.body)
+            && let producer = &mut self.producers[number as usize]
+            && producer.process == ClientProcess::Running
         {
-            return self.wake(entry.target, timer, trace);
+            return producer.wake(*timer, &mut self.runtime.open(self.moment, trace));
         }
         let Some(mut entry) = self.intercept(entry, trace) else { return };
         match &entry.body {

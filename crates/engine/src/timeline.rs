@@ -463,6 +463,7 @@ impl<O: Observer> Timeline<O> {
     }
 
     /// Book-keeping after the simulation has moved by one entry; `first` is the index of its first event.
+    #[inline(always)]
     fn stepped(&mut self, first: usize) {
         let moment = self.simulation.moment();
         let events = &self.trace[first..];

@@ -141,6 +141,7 @@ impl Digest {
     }
 
     /// Hashes frequent replication events by their fields, and rare events by their stable `Display` text.
+    #[inline(never)]
     fn of_replicas(&mut self, kind: &EventKind) {
         match kind {
             EventKind::BatchReplicated { broker, partition, log_end_offset } => {

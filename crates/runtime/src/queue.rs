@@ -209,18 +209,25 @@ impl Heap {
     #[inline(always)]
     fn push(&mut self, entry: Entry) {
         if self.peek().is_some_and(|next| *next < entry) {
-            return self.others.push(Reverse(entry));
+            return self.push_later(entry);
         }
         if let Some(second) = self.first.take() {
-            self.others.push(Reverse(second));
+            self.push_later(second);
         }
         self.first = Some(entry);
     }
 
+    #[inline(never)]
+    fn push_later(&mut self, entry: Entry) {
+        self.others.push(Reverse(entry));
+    }
+
+    #[inline]
     fn peek(&self) -> Option<&Entry> {
         self.first.as_ref().or_else(|| self.others.peek().map(|entry| &entry.0))
     }
 
+    #[inline]
     fn pop(&mut self) -> Option<Entry> {
         if self.first.is_some() { self.first.take() } else { self.others.pop().map(|entry| entry.0) }
     }
@@ -276,6 +283,7 @@ impl Queue {
     }
 
     /// Adds an entry at a position in a chain.
+    #[inline(always)]
     pub(crate) fn push_chained(&mut self, time: Time, target: Target, body: Body, cause: Option<u64>, chain: u32) {
         let order = body.rank() << AGE_BITS | self.next_order;
         self.next_order += 1;
@@ -303,14 +311,17 @@ impl Queue {
         *self.incarnations.entry(number).or_default() += 1;
     }
 
+    #[inline]
     pub fn peek(&self) -> Option<&Entry> {
         if self.is_heap_next() { self.heap.peek() } else { self.messages.front() }
     }
 
+    #[inline]
     pub fn pop(&mut self) -> Option<Entry> {
         if self.is_heap_next() { self.heap.pop() } else { self.messages.pop_front() }
     }
 
+    #[inline]
     fn is_heap_next(&self) -> bool {
         self.messages.front().is_none_or(|message| self.heap.peek().is_some_and(|other| other < message))
     }

@@ -177,7 +177,7 @@ pub(super) enum Attempt {
     /// The caller must wait for a buffer: its ticket in the pool, and the buffer's size.
     Waits(u64, u32),
     /// The buffer would be larger than the whole pool.
-    Refused(KafkaError),
+    Refused(Box<KafkaError>),
 }
 
 /// The queued batches and the memory for them.
@@ -242,7 +242,7 @@ impl Accumulator {
             None => match self.reserve(record, batch_size) {
                 Ok((size, Allocation::Granted)) => size,
                 Ok((size, Allocation::Waits(ticket))) => return Attempt::Waits(ticket, size),
-                Err(error) => return Attempt::Refused(error),
+                Err(error) => return Attempt::Refused(Box::new(error)),
             },
         };
         Attempt::Appended(self.append_new(key, record, batch_size, memory, now))
@@ -279,10 +279,12 @@ impl Accumulator {
         };
     }
 
+    #[inline]
     pub fn summary(&self) -> Summary {
-        if let Some(known) = self.summary.get() {
-            return known;
-        }
+        self.summary.get().unwrap_or_else(|| self.summarize())
+    }
+
+    fn summarize(&self) -> Summary {
         let mut summary = Summary { oldest: Time::MAX, has_urgent: false, has_timers: false };
         for (_, slots) in self.queues.topics() {
             for Slot { queue, .. } in slots.filled() {
@@ -321,6 +323,7 @@ impl Accumulator {
 
     /// Appends to the partition's open batch. Returns `None` if there is none, or if the record does not fit, which
     /// closes the batch.
+    #[inline(always)]
     pub fn append_open(&mut self, key: &Key, record: &Rc<Record>, records_max: u32) -> Option<Appended> {
         let last = Rc::make_mut(self.queues.get_mut(key)?.back_mut()?);
         let bytes = last.try_append(record, records_max);
@@ -491,6 +494,7 @@ impl Accumulator {
 }
 
 /// Upper bound of the size of a batch with this record alone.
+#[inline]
 pub(crate) fn size_upper_bound(record: &Record) -> u32 {
     upper_bound(content(record))
 }

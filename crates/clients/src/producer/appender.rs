@@ -136,9 +136,10 @@ impl Appender {
     ) {
         let known = metadata.topics.get(&waiting.topic).filter(|_| self.waiting.is_empty());
         let is_there = |topic: &&Rc<KnownTopic>| waiting.partition.is_none_or(|it| (it as usize) < topic.leaders.len());
-        if let Some(topic) = known.filter(is_there).cloned() {
+        if let Some(topic) = known.filter(is_there) {
             waiting.deadline = Some(outbox.now() + self.plan.settings.block_max);
-            if let Some(waiting) = self.place(waiting, &topic, accumulator, manager, reporter, outbox) {
+            self.place(&mut waiting, topic, accumulator, manager, reporter, outbox);
+            if waiting.memory.is_some() {
                 self.waiting.push_front(waiting);
             }
             return;
@@ -168,8 +169,9 @@ impl Appender {
             let topic = chosen.or_else(|| metadata.topics.get(&first.topic).cloned());
             match topic {
                 Some(topic) if first.partition.is_none_or(|partition| (partition as usize) < topic.leaders.len()) => {
-                    let waiting = self.waiting.pop_front().expect("it was just looked at");
-                    if let Some(waiting) = self.place(waiting, &topic, accumulator, manager, reporter, outbox) {
+                    let mut waiting = self.waiting.pop_front().expect("it was just looked at");
+                    self.place(&mut waiting, &topic, accumulator, manager, reporter, outbox);
+                    if waiting.memory.is_some() {
                         self.waiting.push_front(waiting);
                         return;
                     }
@@ -235,13 +237,9 @@ impl Appender {
     }
 
     /// Only the Java client's `send` blocks.
-    pub(super) fn poll_send(&self) -> Progress {
-        match self.send_waits() {
-            Some((reason, deadline)) if self.plan.dialect == Dialect::Java => {
-                Progress::Waits(Wait { reason, deadline })
-            }
-            _ => Progress::Returned(Ok(())),
-        }
+    pub(super) fn send_blocks(&self) -> Option<Wait> {
+        let (reason, deadline) = self.send_waits().filter(|_| self.plan.dialect == Dialect::Java)?;
+        Some(Wait { reason, deadline })
     }
 
     pub fn begin_partitions_for(&mut self, topic: Name, metadata: &mut Metadata, now: Time) {
@@ -310,61 +308,53 @@ impl Appender {
         KafkaError::new("", "BufferExhaustedException", text)
     }
 
-    /// Partitions and appends the record, or returns it if it must wait for memory.
+    /// Partitions and appends the record. If it must wait for a buffer, this sets its `memory` instead.
+    #[inline(always)]
     fn place(
         &mut self,
-        mut waiting: Waiting,
+        waiting: &mut Waiting,
         topic: &Rc<KnownTopic>,
         accumulator: &mut Accumulator,
         manager: &mut TransactionManager,
         reporter: &mut Reporter,
         outbox: &mut Outbox,
-    ) -> Option<Waiting> {
-        let memory = waiting.memory.take();
-        if memory.is_none()
-            && let Some(error) = serializing::cannot_serialize(&self.plan, &waiting.classes)
-        {
-            reporter.throw(waiting.record, error, outbox);
-            return None;
-        }
-        if memory.is_none()
-            && let Some(error) = self.too_large(&waiting.record, accumulator)
-        {
-            manager.reject_send(waiting.record, error, reporter, outbox);
-            return None;
-        }
-        let granted = memory.as_ref().map(|memory| memory.size);
-        if let Some(memory) = &memory {
-            reporter.metrics.waited(outbox.now().since(memory.since), outbox.now());
-        }
-        let choice = memory.map(|memory| memory.choice);
-        let send = Unassigned { record: &waiting.record, topic: &waiting.topic, partition: waiting.partition, granted };
-        let (choice, attempt) = self.partitioner.choose_and_append(&send, choice, topic, accumulator, outbox);
+    ) {
+        let (record, now) = (&waiting.record, outbox.now());
+        let mut send = Unassigned { record, topic: &waiting.topic, partition: waiting.partition, granted: None };
+        let chosen = if let Some(memory) = waiting.memory.take() {
+            reporter.metrics.waited(now.since(memory.since), now);
+            send.granted = Some(memory.size);
+            Some(memory.choice)
+        } else if let Some(error) = serializing::cannot_serialize(&self.plan, &waiting.classes) {
+            return reporter.throw(Rc::clone(record), error, outbox);
+        } else if let Some(error) = self.too_large(record, accumulator) {
+            return manager.reject_send(Rc::clone(record), error, reporter, outbox);
+        } else {
+            None
+        };
+        let (choice, attempt) = self.partitioner.choose_and_append(&send, chosen, topic, accumulator, outbox);
         match attempt {
             Attempt::Appended(appended) => {
                 reporter.wakes_sender |= appended.opened_batch || appended.is_full;
                 let partition = choice.partition;
                 self.partitioner.emit_choice(&send, topic.leaders.len() as u32, choice, appended, outbox);
-                manager.add_partition(&(waiting.topic, partition), waiting.record, accumulator, reporter, outbox);
-                None
+                if manager.transactions.is_some() {
+                    let key = (Rc::clone(send.topic), partition);
+                    manager.add_partition(&key, Rc::clone(record), accumulator, reporter, outbox);
+                }
             }
             Attempt::Waits(ticket, size) => {
-                let deadline = waiting.deadline.unwrap_or(outbox.now());
-                let limit = Duration(deadline.0.saturating_sub(outbox.now().0)).millis();
-                let since = outbox.now();
-                let memory = Memory { ticket, size, choice, since, limit, topic: Rc::clone(topic) };
+                let limit = Duration(waiting.deadline.unwrap_or(now).0.saturating_sub(now.0)).millis();
+                let memory = Memory { ticket, size, choice, since: now, limit, topic: Rc::clone(topic) };
                 waiting.memory = Some(Box::new(memory));
                 reporter.wakes_sender = true;
-                Some(waiting)
             }
-            Attempt::Refused(error) => {
-                reporter.throw(waiting.record, error, outbox);
-                None
-            }
+            Attempt::Refused(error) => reporter.throw(Rc::clone(record), *error, outbox),
         }
     }
 
     /// `ensureValidRecordSize`.
+    #[inline(always)]
     fn too_large(&self, record: &Record, accumulator: &Accumulator) -> Option<KafkaError> {
         let size = size_upper_bound(record);
         let most = self.plan.settings.request_size_max;

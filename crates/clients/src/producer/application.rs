@@ -33,21 +33,19 @@ impl Producer {
     }
 
     /// The fast path for a `send` without a command, which nearly always returns immediately.
+    #[inline]
     pub fn call_send(&mut self, outgoing: Outgoing, outbox: &mut Outbox) {
         if self.librdkafka.is_some() || !self.is_free() {
             return self.call(Calling::Send(outgoing), None, outbox);
         }
         self.sender.manager.is_in_command = false;
-        self.calls.begin(Call::Send, None, outbox.now());
         self.send(outgoing, outbox);
-        match self.appender.poll_send() {
-            Progress::Returned(result) => {
-                self.calls.finish(result, &self.plan.name, &mut self.reporter.metrics, outbox)
+        match self.appender.send_blocks() {
+            None => self.workload.unblock(outbox),
+            Some(wait) => {
+                self.calls.begin(Call::Send, None, outbox.now());
+                self.calls.block(wait, &self.plan.name, outbox);
             }
-            Progress::Waits(wait) => self.calls.block(wait, &self.plan.name, outbox),
-        }
-        if !self.calls.is_busy() {
-            self.workload.unblock(outbox);
         }
     }
 
@@ -173,7 +171,7 @@ impl Producer {
     /// Checks whether the current call can return.
     fn poll_call(&mut self, call: Call, outbox: &mut Outbox) -> Progress {
         match call {
-            Call::Send => self.appender.poll_send(),
+            Call::Send => self.appender.send_blocks().map_or(Progress::Returned(Ok(())), Progress::Waits),
             Call::PartitionsFor => self.appender.poll_partitions_for(&mut self.sender.client.metadata, outbox.now()),
             Call::Flush if self.is_idle() => Progress::Returned(Ok(())),
             Call::Flush => Progress::Waits(Wait { reason: WaitReason::Batches, deadline: None }),

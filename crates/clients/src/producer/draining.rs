@@ -189,7 +189,7 @@ impl Drainer {
     }
 
     /// When the oldest batch's `linger.ms` ends; `None` if some batch need not linger.
-    pub fn all_linger_until(&self, accumulator: &Accumulator) -> Option<Time> {
+    fn all_linger_until(&self, accumulator: &Accumulator) -> Option<Time> {
         let summary = accumulator.summary();
         (!summary.has_urgent).then(|| summary.oldest + self.plan.settings.linger)
     }

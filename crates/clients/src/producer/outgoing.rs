@@ -42,6 +42,7 @@ impl Outgoing {
     }
 
     /// The record that this becomes when `send` is called.
+    #[inline(always)]
     pub fn into_record(self, id: RecordId, producer: &Name, outbox: &mut Outbox) -> Rc<Record> {
         if let Some(source) = self.source {
             outbox.note(Note::Derived { output: id, topic: self.topic, source });

@@ -96,11 +96,11 @@ impl Partitioner {
     }
 
     /// Chooses a partition, unless that was done before the record had to wait, and appends.
+    #[inline(always)]
     pub(super) fn choose_and_append(
         &mut self,
         send: &Unassigned,
         chosen: Option<Choice>,
-
         topic: &KnownTopic,
         accumulator: &mut Accumulator,
         outbox: &mut Outbox,
@@ -139,7 +139,6 @@ impl Partitioner {
         &mut self,
         send: &Unassigned,
         chosen: Option<Choice>,
-
         topic: &KnownTopic,
         accumulator: &mut Accumulator,
         outbox: &mut Outbox,
@@ -190,7 +189,6 @@ impl Partitioner {
         send: &Unassigned,
         view: &View,
         chosen: Option<u32>,
-
         accumulator: &mut Accumulator,
         now: Time,
     ) -> (u32, Attempt) {
@@ -238,6 +236,7 @@ impl Partitioner {
     }
 
     /// Emits `RecordPartitioned` for an appended record.
+    #[inline(always)]
     pub(super) fn emit_choice(
         &mut self,
         send: &Unassigned,

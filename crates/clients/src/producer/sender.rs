@@ -204,9 +204,7 @@ impl Sender {
     pub fn next_due(&self, accumulator: &Accumulator, now: Time) -> Option<Time> {
         let timeout = self.plan.settings.delivery_timeout;
         let mut next = Earliest::after(now);
-        let expiry = accumulator.summary().oldest + timeout;
-        let oldest = self.drainer.all_linger_until(accumulator).map(|until| until.min(expiry)).filter(|at| *at > now);
-        next.add(oldest.or_else(|| accumulator.next_timer(self.plan.settings.linger, timeout, now)));
+        next.add(accumulator.next_timer(self.plan.settings.linger, timeout, now));
         self.in_flight.add_deadlines(timeout, &mut next);
         next.add(self.client.metadata.due().map(|(at, _)| at));
         next.add(self.client.metadata.pending().map(|(_, deadline)| deadline));

@@ -73,6 +73,7 @@ impl Workload {
     }
 
     /// Resumes a workload that was waiting for a call to return.
+    #[inline]
     pub fn unblock(&mut self, outbox: &mut Outbox) {
         let Some(workload) = self.running.as_mut().filter(|workload| workload.is_blocked) else { return };
         workload.is_blocked = false;
@@ -131,13 +132,14 @@ impl RunningWorkload {
         self.kept.len() * 160
     }
 
+    #[inline(always)]
     fn next(&mut self) -> Outgoing {
-        let plan = Rc::clone(&self.plan);
+        let plan = &*self.plan;
         let number = self.sent;
         self.sent += 1;
         let key_count = plan.keys.count();
         let index = match plan.skew_percent {
-            Some(percent) if key_count > 1 => self.skewed(percent, key_count),
+            Some(percent) if key_count > 1 => skewed(&mut self.draws, percent, key_count),
             _ => remainder(number, key_count),
         };
         let value = match plan.values.len() as u64 {
@@ -160,6 +162,7 @@ impl RunningWorkload {
     }
 
     /// The time from this burst to the next.
+    #[inline]
     fn pause(&mut self) -> Duration {
         let pause = self.plan.pace.pause(self.bursts);
         self.bursts += 1;
@@ -231,12 +234,13 @@ impl RunningWorkload {
     fn arm(&self, at: Time, outbox: &mut Outbox) {
         outbox.wake(self.target, at, Timer::Workload { generation: self.generation });
     }
-
-    fn skewed(&mut self, percent: u32, key_count: u64) -> u64 {
-        if self.draws.below(100) < u64::from(percent) { 0 } else { 1 + self.draws.below(key_count - 1) }
-    }
 }
 
+fn skewed(draws: &mut Stream, percent: u32, key_count: u64) -> u64 {
+    if draws.below(100) < u64::from(percent) { 0 } else { 1 + draws.below(key_count - 1) }
+}
+
+#[inline(always)]
 fn key(source: &KeySource, index: u64) -> Option<(Rc<[u8]>, Name)> {
     match source {
         KeySource::None => None,

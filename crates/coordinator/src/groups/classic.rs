@@ -111,7 +111,7 @@ impl ClassicGroup {
 
     /// When its next timer is due.
     pub fn next_due(&self) -> Option<Time> {
-        // This runs after every request, and plain numbers make the scan several times faster.
+        // This runs after every request, so the scan compares plain numbers.
         let micros = |member: &Rc<Member>| member.session_ends.unwrap_or(Time::MAX).0;
         let session = Time(self.members.iter().fold(Time::MAX.0, |first, member| first.min(micros(member))));
         let phases = [self.join.map(|timer| timer.due), self.sync_due, (session < Time::MAX).then_some(session)];

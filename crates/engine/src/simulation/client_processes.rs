@@ -88,9 +88,6 @@ impl Simulation {
 
     /// Sends the records that consumers have forwarded. They are dropped if the producer is missing, closed or crashed.
     pub(super) fn send_copies(&mut self, trace: &mut Vec<Event>) {
-        if self.runtime.copied.is_empty() {
-            return;
-        }
         for Copied { producer, topic, record, source } in std::mem::take(&mut self.runtime.copied) {
             let Some(number) = self.find_producer(&producer) else { continue };
             let producer = &mut self.producers[number as usize];

@@ -25,12 +25,14 @@ impl<O: Observer> Timeline<O> {
     pub fn advance_within(&mut self, time: Time, bytes_max: u64) -> bool {
         let start = (self.now(), self.simulation.event_count());
         let (mut is_full, mut counted) = (false, start.1);
-        while self.is_due(time) {
-            is_full = bytes_max < u64::MAX && self.is_full(bytes_max);
-            if is_full {
+        loop {
+            if bytes_max < u64::MAX && self.is_full(bytes_max) {
+                is_full = self.is_due(time);
                 break;
             }
-            self.step_before(time);
+            if !self.step_before(time) {
+                break;
+            }
             if self.chunk_start == self.moment().sequence {
                 let before = std::mem::replace(&mut counted, self.simulation.event_count());
                 self.drops_events = self.is_far(start, counted - before, time);
@@ -58,7 +60,6 @@ impl<O: Observer> Timeline<O> {
         self.moment().sequence >= self.end.sequence && self.memory_bytes() > bytes_max
     }
 
-    #[inline(always)]
     fn is_due(&self, limit: Time) -> bool {
         self.simulation.next_time().is_some_and(|next| next <= limit) || self.due_command(limit).is_some()
     }

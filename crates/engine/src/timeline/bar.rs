@@ -62,14 +62,9 @@ impl Bar {
         if events.is_empty() {
             return;
         }
-        while moment.time.0 >= self.width * BINS as u64 {
-            self.width *= 2;
-            self.bins = self.bins.chunks(2).map(|pair| pair.iter().sum()).collect();
-        }
-        let bin = self.bin(moment.time);
-        if self.bins.len() <= bin {
-            self.bins.resize(bin + 1, 0);
-        }
+        let end = self.width * self.bins.len() as u64;
+        let is_in_last = moment.time.0 < end && end - moment.time.0 <= self.width;
+        let bin = if is_in_last { self.bins.len() - 1 } else { self.make_bin(moment.time) };
         self.bins[bin] += events.len() as u32;
         if let Some(kind) = events.iter().find_map(|event| mark(moment, &event.kind))
             && (self.marks.len() < MARKS_MAX || kind == MarkKind::Command)
@@ -78,11 +73,17 @@ impl Bar {
         }
     }
 
-    /// The bin for a time. It is nearly always the last one, which needs no division.
-    fn bin(&self, time: Time) -> usize {
-        let last = self.bins.len().saturating_sub(1);
-        let start = self.width * last as u64;
-        if time.0 >= start && time.0 - start < self.width { last } else { (time.0 / self.width) as usize }
+    /// The bin for a time, after merging and adding bins as needed.
+    #[cold]
+    #[inline(never)]
+    fn make_bin(&mut self, time: Time) -> usize {
+        while time.0 >= self.width * BINS as u64 {
+            self.width *= 2;
+            self.bins = self.bins.chunks(2).map(|pair| pair.iter().sum()).collect();
+        }
+        let bin = (time.0 / self.width) as usize;
+        self.bins.resize(self.bins.len().max(bin + 1), 0);
+        bin
     }
 
     /// Discards everything after a moment.

@@ -65,7 +65,7 @@ impl Records {
     }
 
     /// Does nothing if the records are already packed.
-    fn pack(&self, templates: &Templates) {
+    fn pack(&self, templates: &mut Table) {
         self.0.set(match self.0.take() {
             Form::Whole(records) => Form::Packed(records.iter().map(|record| templates.pack(record)).collect()),
             other => other,
@@ -88,11 +88,13 @@ impl Templates {
     /// Packs the records of several batches.
     pub fn pack_all<'a>(&self, batches: impl Iterator<Item = &'a Records> + Clone) {
         batches.clone().for_each(|records| self.prefetch(records));
-        batches.for_each(|records| records.pack(self));
+        let mut table = self.0.borrow_mut();
+        batches.for_each(|records| records.pack(&mut table));
     }
 
     /// Prefetches the templates that the records are likely to use. Most are not in the CPU cache, and a tight loop
     /// lets the cache misses overlap.
+    #[inline]
     fn prefetch(&self, records: &Records) {
         let (known, form) = (self.0.borrow(), records.0.take());
         if let Form::Whole(whole) = &form {
@@ -107,18 +109,20 @@ impl Templates {
         }
         records.0.set(form);
     }
+}
 
+impl Table {
     /// A record that resembles no earlier one is its own template.
-    fn pack(&self, record: &Rc<Record>) -> Packed {
+    fn pack(&mut self, record: &Rc<Record>) -> Packed {
         let packed =
             |template| Packed { template: Rc::clone(template), number: record.id.number, timestamp: record.timestamp };
         let is_plain = record.headers.is_none() && record.command.is_none() && record.internal.is_none();
         if !is_plain || record.create_time != record.timestamp.millis() as i64 {
             return packed(record);
         }
-        let (mut known, hash) = (self.0.borrow_mut(), content_hash(record));
-        known.make_room();
-        let slot = known.slot(hash);
+        let hash = content_hash(record);
+        self.make_room();
+        let slot = self.slot(hash);
         match slot {
             Some((_, template)) if is_alike(template, record) => {
                 return Packed { template: Rc::clone(template), number: record.id.number, timestamp: record.timestamp };
@@ -126,15 +130,14 @@ impl Templates {
             Some((_, template)) => *template = Rc::clone(record),
             None => {
                 *slot = Some((hash, Rc::clone(record)));
-                known.len += 1;
+                self.len += 1;
             }
         }
         packed(record)
     }
-}
 
-impl Table {
     /// The slot that has this hash, or the free one where it belongs.
+    #[inline(always)]
     fn slot(&mut self, hash: u32) -> &mut Option<(u32, Rc<Record>)> {
         let mask = self.slots.len() - 1;
         let mut place = hash as usize & mask;

@@ -19,7 +19,7 @@ use crate::record::{Decision, Record};
 
 impl fmt::Display for TopicPartition {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // Every commit prints each of its partitions twice, and `write!` is several times slower.
+        // Every commit prints each of its partitions twice, so this avoids the overhead of `write!`.
         out.write_str(&self.topic)?;
         fmt::Write::write_char(out, '-')?;
         out.write_str(itoa::Buffer::new().format(self.partition))

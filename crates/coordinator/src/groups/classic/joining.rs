@@ -196,7 +196,7 @@ impl ClassicGroup {
         context: &GroupContext,
         effects: &mut Effects,
     ) {
-        let index = self.members.iter().position(|member| member.id == *before).expect("it was just found");
+        let index = self.position(before).expect("it was just found");
         let old = Rc::unwrap_or_clone(self.members.remove(index));
         let fenced = || KafkaError::protocol("FENCED_INSTANCE_ID");
         old.joining.iter().for_each(|requester| respond_to_join(effects, requester, before, Err(fenced())));
