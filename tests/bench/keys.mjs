@@ -11,7 +11,7 @@ import { workbook } from "./workbook.mjs";
 
 const KEYS = 1_000_000;
 const SECONDS_MAX = 3;
-const RUNS = 3;
+const RUNS = 5;
 
 // The multiplier is odd, so the keys are distinct, and they come in no order.
 const rows = Array.from({ length: KEYS }, (_, index) => [`user-${Math.imul(index, 0x9e3779b1) >>> 0}`, 1 + (index % 997)]);
@@ -54,12 +54,14 @@ async function seconds(path) {
 }
 
 try {
-  for (const [format, name, content] of FILES) {
-    const path = join(folder, name);
-    await writeFile(path, content());
-    const times = [];
-    for (let run = 0; run < RUNS; run++) times.push(await seconds(path));
-    const median = times.sort((one, other) => one - other)[RUNS >> 1];
+  for (const [, name, content] of FILES) await writeFile(join(folder, name), content());
+  // The formats take turns, so that a slow phase of the machine does not cover all runs of one.
+  const times = FILES.map(() => []);
+  for (let run = 0; run < RUNS; run++) {
+    for (const [index, [, name]] of FILES.entries()) times[index].push(await seconds(join(folder, name)));
+  }
+  for (const [index, [format]] of FILES.entries()) {
+    const median = times[index].sort((one, other) => one - other)[RUNS >> 1];
     if (median > SECONDS_MAX) process.exitCode = 1;
     const what = `seconds for a million keys in the key lab, ${format}`;
     console.log(`${median <= SECONDS_MAX ? "met   " : "MISSED"} ${what.padEnd(72)} ${median.toFixed(2).padStart(8)}  (at most ${SECONDS_MAX}, ratio ${(median / SECONDS_MAX).toFixed(2)})`);

@@ -21,15 +21,10 @@ static long place(const char *keys, int length) {
   return sum;
 }
 
-static int by_value(const void *a, const void *b) {
-  double x = *(const double *)a, y = *(const double *)b;
-  return (x > y) - (x < y);
-}
-
 int main(void) {
   int lengths[] = {8, 16, 32, 64};
-  // Five passes, as on the native side.
-  for (int l = 0; l < 5 * 4; l++) {
+  // Twenty passes, as on the native side.
+  for (int l = 0; l < 20 * 4; l++) {
     int length = lengths[l % 4];
     char *keys = malloc((size_t)COUNT * length);
     long long x = 88172645463325252LL;
@@ -39,15 +34,14 @@ int main(void) {
       x ^= (long long)((unsigned long long)x << 17);
       keys[i] = (char)('a' + ((x % 26) + 26) % 26);
     }
-    double end = now_ns() + 5e8, rounds[101];
-    while (now_ns() < end) sink += place(keys, length);
-    for (int r = 0; r < 101; r++) {
+    double end = now_ns() + 1e8, best = 0;
+    do {
       double start = now_ns();
       sink += place(keys, length);
-      rounds[r] = (now_ns() - start) / COUNT;
-    }
-    qsort(rounds, 101, sizeof(double), by_value);
-    printf("crc32/%d %.2f\n", length, rounds[0]);
+      double round = (now_ns() - start) / COUNT;
+      if (best == 0 || round < best) best = round;
+    } while (now_ns() < end);
+    printf("crc32/%d %.2f\n", length, best);
     free(keys);
   }
   return 0;

@@ -6,6 +6,7 @@ const { instance } = await WebAssembly.instantiate(await readFile(process.argv[2
 const module = instance.exports;
 // As natively. The first one is also the warm-up, and the caller keeps the best of the lines with one name.
 const PASSES = 20;
+const ROUNDS = 15;
 
 function bestMs(body, patience = 20) {
   let best = Infinity;
@@ -37,25 +38,23 @@ for (let pass = 0; pass < PASSES; pass++) {
   }
 }
 
-for (const [kind, name] of ["eager", "cooperative", "consumer"].entries()) {
-  const rounds = Array.from({ length: 3 }, () => {
+const rounds = {};
+const add = (name, value) => (rounds[name] ??= []).push(value);
+for (let round = 0; round < ROUNDS; round++) {
+  for (const [kind, name] of ["eager", "cooperative", "consumer"].entries()) {
+    module.forget();
     module.make_large_group(kind);
     const start = performance.now();
     module.rebalance(kind);
-    return performance.now() - start;
-  });
-  console.log(`rebalance-ms/${name}`, rounds.sort((a, b) => a - b)[1]);
-}
-module.forget();
-
-for (const [keepsUp, name] of ["fill-the-buffer", "keep-up"].entries()) {
-  const rounds = Array.from({ length: 3 }, () => {
+    add(`rebalance-ms/${name}`, performance.now() - start);
+  }
+  for (const [keepsUp, name] of ["fill-the-buffer", "keep-up"].entries()) {
     module.forget();
     const start = performance.now();
     const records = Number(module.fill(keepsUp));
-    return { records, seconds: (performance.now() - start) / 1000 };
-  });
-  const { records, seconds } = rounds.sort((a, b) => a.seconds - b.seconds)[1];
-  console.log(`${name}-minute-seconds`, seconds);
-  console.log(`${name}-records-per-second`, records / seconds);
+    const seconds = (performance.now() - start) / 1000;
+    add(`${name}-minute-seconds`, seconds);
+    add(`${name}-records-per-second`, records / seconds);
+  }
 }
+for (const [name, values] of Object.entries(rounds)) console.log(name, values.sort((a, b) => a - b)[ROUNDS >> 1]);

@@ -10,12 +10,14 @@ mod targets;
 use std::process::ExitCode;
 
 use bench::{assign, rebalance};
-use measure::{Figures, best_ns, keep_best};
+use measure::{Figures, Rounds, best_ns, keep_best};
 
 const LENGTHS: [usize; 4] = [8, 16, 32, 64];
 /// How often a side goes through all its cases. A shared machine runs at half its speed for seconds on end, so
 /// the rounds of one figure have to lie far apart.
 const PASSES: usize = 20;
+/// The same for the simulations, whose median counts.
+const ROUNDS: usize = 15;
 
 fn main() -> ExitCode {
     let mut figures = native();
@@ -34,23 +36,16 @@ fn main() -> ExitCode {
     if is_met { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-/// A simulated minute of 10,000 records a second from `send` to the log.
-fn minutes() -> Figures {
-    let mut figures = Figures::new();
+/// One round of a simulated minute of 10,000 records a second, from `send` to the log.
+fn minutes(rounds: &mut Rounds) {
     for (name, scenario) in [("fill-the-buffer", bench::fill_the_buffer()), ("keep-up", bench::keep_up())] {
-        let mut records = 0;
-        let seconds = measure::median_of_three(|| {
-            let (count, seconds, _) = measure::timed(|| {
-                let timeline = bench::run(scenario.clone(), bench::FILL_SECONDS);
-                (bench::records(&timeline), timeline)
-            });
-            records = count;
-            seconds
+        let (records, seconds, _) = measure::timed(|| {
+            let timeline = bench::run(scenario, bench::FILL_SECONDS);
+            (bench::records(&timeline), timeline)
         });
-        figures.insert(format!("native/{name}-minute-seconds"), seconds);
-        figures.insert(format!("native/{name}-records-per-second"), records as f64 / seconds);
+        rounds.add(format!("native/{name}-minute-seconds"), seconds);
+        rounds.add(format!("native/{name}-records-per-second"), records as f64 / seconds);
     }
-    figures
 }
 
 /// One pass over the assignments, in milliseconds.
@@ -62,17 +57,13 @@ fn assignments(figures: &mut Figures) {
     }
 }
 
-/// One more member in a large group, in milliseconds.
-fn rebalances() -> Figures {
-    let figure = |(kind, (name, ..)): (usize, &(&str, _, _))| {
-        let round = || {
-            let mut timeline = rebalance::settled(kind);
-            let (_, seconds, ()) = measure::timed(|| (rebalance::join(kind, &mut timeline), ()));
-            seconds * 1_000.0
-        };
-        (format!("native/rebalance-ms/{name}"), measure::median_of_three(round))
-    };
-    rebalance::KINDS.iter().enumerate().map(figure).collect()
+/// One round of a member joining a large group, in milliseconds.
+fn rebalances(rounds: &mut Rounds) {
+    for (kind, (name, ..)) in rebalance::KINDS.iter().enumerate() {
+        let mut timeline = rebalance::settled(kind);
+        let (_, seconds, ()) = measure::timed(|| (rebalance::join(kind, &mut timeline), ()));
+        rounds.add(format!("native/rebalance-ms/{name}"), seconds * 1_000.0);
+    }
 }
 
 /// One pass over the hashes, in nanoseconds.
@@ -96,7 +87,11 @@ fn native() -> Figures {
         hashes(&key_sets, &mut figures);
         assignments(&mut figures);
     }
-    figures.extend(minutes());
-    figures.extend(rebalances());
+    let mut rounds = Rounds::default();
+    for _ in 0..ROUNDS {
+        rebalances(&mut rounds);
+        minutes(&mut rounds);
+    }
+    figures.extend(rounds.medians());
     figures
 }

@@ -47,9 +47,19 @@ pub fn timed<T>(body: impl FnOnce() -> (u64, T)) -> (u64, f64, T) {
     (number, start.elapsed().as_secs_f64(), made)
 }
 
-/// The median of three rounds.
-pub fn median_of_three(mut round: impl FnMut() -> f64) -> f64 {
-    let mut rounds = [round(), round(), round()];
-    rounds.sort_by(f64::total_cmp);
-    rounds[1]
+/// The values of each figure's rounds.
+#[derive(Default)]
+pub struct Rounds(BTreeMap<String, Vec<f64>>);
+
+impl Rounds {
+    pub fn add(&mut self, name: String, value: f64) {
+        self.0.entry(name).or_default().push(value);
+    }
+
+    pub fn medians(self) -> impl Iterator<Item = (String, f64)> {
+        self.0.into_iter().map(|(name, mut values)| {
+            values.sort_by(f64::total_cmp);
+            (name, values[values.len() / 2])
+        })
+    }
 }
