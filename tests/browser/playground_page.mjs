@@ -15,7 +15,11 @@ export async function openPlayground(page, address = "#/play") {
 
 /** Pauses, and waits until the SVG shows where things are. An action plays on. */
 export async function rest(page) {
-  await page.evaluate(() => document.querySelector('.time-play[aria-label="Pause"]')?.click());
+  await page.evaluate(async () => {
+    // After an action, the button still says "Play" until the next frame.
+    await new Promise(requestAnimationFrame);
+    document.querySelector('.time-play[aria-label="Pause"]')?.click();
+  });
   await expect(page.locator(".time-play")).toHaveAccessibleName("Play");
   await expect(page.locator(".picture-canvas[data-shown]")).toHaveCount(0);
 }
