@@ -31,6 +31,9 @@ pub fn docs(_: &Options) -> Result<Count> {
     judge(cargo.env("RUSTDOCFLAGS", level(is_enforced)), is_enforced)
 }
 
+/// A tidy test ensures that no other crate has target-specific code, so `lints` covers the rest.
+pub const WEB_PACKAGES: [&str; 3] = ["partitioner", "allocator", "engine"];
+
 pub fn web_clippy(_: &Options) -> Result<Count> {
     let toolchain = wasm_target::ensure()?;
     if toolchain == Toolchain::Debian {
@@ -39,8 +42,7 @@ pub fn web_clippy(_: &Options) -> Result<Count> {
     }
     let is_enforced = reference::is(toolchain)?;
     let mut cargo = toolchain.cargo();
-    // A tidy test ensures that no other crate has target-specific code, so `lints` covers the rest.
-    cargo.args(["clippy", "--quiet", "--package", "partitioner", "--package", "allocator"]);
+    cargo.args(["clippy", "--quiet"]).args(WEB_PACKAGES.iter().flat_map(|name| ["--package", name]));
     cargo.args(["--target", &workspace::tool_version("wasm-target")?, "--target-dir"]).arg(workspace::web_target());
     judge(cargo.args(["--", level(is_enforced)]), is_enforced)
 }

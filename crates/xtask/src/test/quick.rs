@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use anyhow::Result;
 
+use super::lints::WEB_PACKAGES;
 use super::options::Options;
 use super::packages::{Graph, dependents, graph};
 use super::views::Modules;
@@ -232,7 +233,7 @@ impl Plan {
             "format" | "lints" | "docs" => self.rust.then_some(all),
             "scripts" => self.scripts.then_some(all),
             "types" => self.types.then_some(all),
-            "web lints" => ["partitioner", "allocator"].iter().any(|name| self.packages.contains(*name)).then_some(all),
+            "web lints" => WEB_PACKAGES.iter().any(|name| self.packages.contains(*name)).then_some(all),
             "native" => Some(Options {
                 packages: Some(self.packages.iter().cloned().collect()),
                 lesson: self.lesson.clone(),
