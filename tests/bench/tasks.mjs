@@ -63,7 +63,7 @@ async function takeSteps(page, mark, pauseMs) {
   // At a higher speed, a frame has more to do.
   for (let press = 0; press < 3; press += 1) await page.keyboard.press("]");
   const button = page.locator(".step-next");
-  for (let label = await button.textContent(); label !== "Wrap up"; label = await button.textContent()) {
+  for (let label = await button.textContent(); !label.startsWith("Wrap up"); label = await button.textContent()) {
     await page.waitForTimeout(pauseMs);
     await mark(`"${label}"`);
     await button.click();
