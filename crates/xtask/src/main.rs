@@ -59,7 +59,7 @@ Usage: cargo xtask COMMAND
                       ARGUMENTs go to the stage's test runner.
   test hosts          Build and open the examples for MkDocs and other hosts. Not part of the full test.
   bench [--engine | --api | --frames | --keys]
-                      Measure speed against the project's targets (about 10 minutes after building).
+                      Measure speed against the project's targets (about 40 minutes after building).
                       An option measures only the engine, the JavaScript API, frame times or the key lab.
   fuzz [--seeds N]    Run random commands, scenarios and faults on all cores (2000 seeds by default).
                       --from SEED starts there, --only KIND runs one kind, --case FILE replays a case.
