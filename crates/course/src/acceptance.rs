@@ -7,12 +7,12 @@ use std::collections::BTreeMap;
 
 use engine::order::Order;
 use engine::{InputError, Scenario, Time, Timeline};
+use slices::at_once;
 
 use crate::check::{Check, RunSpec};
 use crate::lesson::Lesson;
 use crate::query::{Reading, Recording};
 use crate::settings::Settings;
-use crate::slices::at_once;
 
 /// The scenarios of a lesson's acts, by name.
 type Scenarios = BTreeMap<String, Scenario>;

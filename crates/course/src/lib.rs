@@ -33,7 +33,6 @@ pub mod read;
 pub mod scenario_file;
 mod scrub;
 pub mod settings;
-pub mod slices;
 pub mod stored;
 pub mod suggest;
 pub mod template;

@@ -348,10 +348,10 @@ impl Prediction {
 
     /// Computes the answer. The settings `grow` and `compare` override the question's partition count and client.
     pub fn answer(&self, scenario: &Scenario, settings: &Settings) -> Result<Answer, InputError> {
-        crate::slices::at_once(self.answer_in_slices(scenario, settings))
+        slices::at_once(self.answer_in_slices(scenario, settings))
     }
 
-    /// Like [`Prediction::answer`], with [pauses](crate::slices).
+    /// Like [`Prediction::answer`], with [pauses](slices).
     pub async fn answer_in_slices(&self, scenario: &Scenario, settings: &Settings) -> Result<Answer, InputError> {
         Ok(match answer::read(self, scenario, settings).await? {
             Reading::YesNo(is_so) => Answer::YesNo(is_so),

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use course::slices::pause;
 use engine::client::configs::{broker_definitions, validate_broker};
+use slices::pause;
 
 use crate::draft::{Draft, broker_id};
 use crate::names::{Config, ID_NAMES, is_about_host, is_client, is_in};

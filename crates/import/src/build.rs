@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use course::slices::pause;
 use engine::limits::BROKERS_MAX;
 use engine::scenario::{Brokers, Cluster, Scripted};
 use engine::{Command, Duration, InputError, Scenario, Simulation};
+use slices::pause;
 
 use crate::draft::Draft;
 use crate::report::list;

@@ -3,8 +3,8 @@
 mod images;
 mod service;
 
-use course::slices::pause;
 use engine::limits::BROKERS_MAX;
+use slices::pause;
 
 use crate::brokers::{self, Node};
 use crate::draft::Draft;

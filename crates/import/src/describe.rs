@@ -3,7 +3,7 @@
 //! Fields are found by their labels, so columns may be missing or unknown, tabs may have become spaces, and lines may
 //! have been wrapped or joined.
 
-use course::slices::pause;
+use slices::pause;
 
 use crate::draft::{Draft, Health, Partition, broker_id, broker_ids};
 use crate::lines::is_command;

@@ -4,8 +4,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use course::slices::pause;
 use engine::limits::CONSUMERS_MAX;
+use slices::pause;
 
 use crate::draft::{Draft, broker_id, check_partition};
 use crate::lines::is_command;

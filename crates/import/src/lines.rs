@@ -1,6 +1,6 @@
 //! Removes what terminals, chats and web pages add to copied text.
 
-use course::slices::pause;
+use slices::pause;
 
 /// The lines of a text. A reader takes a line by clearing it, so that line numbers stay valid.
 pub(crate) async fn clean(text: &str) -> Vec<String> {

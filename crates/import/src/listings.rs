@@ -1,7 +1,7 @@
 //! Reads the output of `kcat -L` and `kafka-configs.sh --describe`. In both, a heading names a topic or a broker, and
 //! the lines below it are about that one.
 
-use course::slices::pause;
+use slices::pause;
 
 use crate::brokers;
 use crate::draft::{Draft, Health, Partition, broker_id, broker_ids};

@@ -1,6 +1,6 @@
 //! Reads the blocks headed `ProducerConfig values:` and the like, which Kafka's Java programs log when they start.
 
-use course::slices::pause;
+use slices::pause;
 
 use crate::brokers::{self, Node};
 use crate::clients::{self, Application};

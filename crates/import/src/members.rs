@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use course::slices::pause;
 use engine::limits::{CONSUMERS_MAX, PARTITIONS_MAX, PRELOAD_RECORDS_MAX};
 use engine::scenario::{ConsumerSpec, Scripted};
 use engine::{Command, Duration};
+use slices::pause;
 
 use crate::draft::Draft;
 use crate::groups::{Group, Groups, Member};

@@ -1,7 +1,7 @@
 //! Reads settings under Kafka's own names, and decides whether they are a broker's, a topic's or a client's.
 
-use course::slices::pause;
 use engine::client::configs::{broker_definitions, topic_definitions};
+use slices::pause;
 
 use crate::brokers::{self, Node};
 use crate::clients::{self, Application};

@@ -1,7 +1,7 @@
 //! Reads the settings of a Java properties file, or of a list of environment variables.
 
 use console::properties::entries;
-use course::slices::pause;
+use slices::pause;
 
 use crate::Report;
 use crate::lines::{is_command, is_name_letter};

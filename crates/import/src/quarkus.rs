@@ -5,8 +5,8 @@ mod profiles;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use course::slices::pause;
 use engine::limits::CONSUMERS_MAX;
+use slices::pause;
 
 use crate::clients::{self, Application};
 use crate::draft::Draft;

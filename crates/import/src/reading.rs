@@ -2,8 +2,8 @@
 
 use std::cell::Cell;
 
-use course::slices::{Slices, at_once};
 use engine::{InputError, Scenario};
+use slices::{Slices, at_once};
 
 use crate::draft::Draft;
 use crate::report::{Report, unreadable};

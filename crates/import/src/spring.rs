@@ -5,7 +5,7 @@ mod values;
 
 use std::collections::BTreeMap;
 
-use course::slices::pause;
+use slices::pause;
 
 use crate::clients::{self, AFTER_POLL_MS, Application, Commits};
 use crate::draft::Draft;

@@ -2,7 +2,7 @@
 
 mod nodes;
 
-use course::slices::pause;
+use slices::pause;
 
 use crate::brokers;
 use crate::draft::Draft;

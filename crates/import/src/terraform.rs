@@ -5,11 +5,11 @@ mod scope;
 mod text;
 mod value;
 
-use course::slices::pause;
 use engine::InputError;
 use engine::limits::TOPICS_MAX;
 use hcl_edit::expr::Expression;
 use hcl_edit::structure::{Block, Body};
+use slices::pause;
 
 use crate::Report;
 use crate::draft::Draft;

@@ -2,7 +2,7 @@
 //!
 //! Their names often resemble Kafka's, and reading those alone would build the wrong cluster.
 
-use course::slices::pause;
+use slices::pause;
 
 use crate::names::{ID_NAMES, letters};
 

@@ -6,9 +6,9 @@ mod text;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use course::slices::pause;
 use engine::InputError;
 use saphyr_parser::{Event, Parser, ScalarStyle, ScanError};
+use slices::pause;
 
 use crate::report::{Report, unreadable};
 use crate::settings::Setting;

@@ -4,7 +4,7 @@ use keylab::Diagnosis;
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     for path in std::env::args().skip(1) {
-        let diagnosis = Diagnosis::start(std::fs::read(path)?.into(), "").finish()?;
+        let diagnosis = slices::at_once(Diagnosis::of(&std::fs::read(path)?, ""))?;
         println!("{}. {}", diagnosis.title, diagnosis.summary);
         for line in diagnosis.remedies.iter().flat_map(|remedy| &remedy.lines) {
             println!("    {}: {}", line.library, line.text);

@@ -11,7 +11,6 @@ mod remedy;
 mod rotation;
 mod screen;
 mod search;
-mod task;
 mod verdict;
 
 use keymap::Mapping;
@@ -20,7 +19,6 @@ use serde::{Serialize, Serializer, ser::SerializeMap};
 
 pub use self::diagnosis::{Diagnosis, Example};
 pub use self::remedy::{ConfigLine, Remedy};
-pub use self::task::Task;
 pub use self::verdict::Verdict;
 use crate::{SampleError, Samples};
 
@@ -64,5 +62,5 @@ impl Serialize for Writer {
 /// # Errors
 /// If `partitions` is out of range, or too low for a sample.
 pub fn identify(samples: &Samples, partitions: Option<u32>) -> Result<Vec<Candidate>, SampleError> {
-    Task::new(search::run(&samples.list(), partitions)).finish()
+    slices::at_once(search::run(&samples.list(), partitions))
 }

@@ -47,7 +47,7 @@ pub use comparison::Comparison;
 pub use encoding::{KeyEncoding, KeyError};
 pub use error::{InputError, Reason, SkippedLine, SkippedLines};
 pub use export::{Export, ExportOptions};
-pub use identify::{Candidate, ConfigLine, Diagnosis, Example, Remedy, Task, Verdict, Writer, identify};
+pub use identify::{Candidate, ConfigLine, Diagnosis, Example, Remedy, Verdict, Writer, identify};
 pub use keys::Keys;
 pub use plan::{Place, Plan, PlanError};
 pub use read::{Column, Format, Header, Layout, ParseOptions, Parsed, Parser, PreviewRow};

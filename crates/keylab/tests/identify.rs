@@ -127,7 +127,7 @@ fn null_keys_and_messages_are_left_out() {
 }
 
 fn diagnose(text: &str, partitions: &str) -> Result<Diagnosis, String> {
-    Diagnosis::start(text.as_bytes().into(), partitions).finish()
+    slices::at_once(Diagnosis::of(text.as_bytes(), partitions))
 }
 
 #[test]

@@ -6,7 +6,7 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use course::slices::Slices;
+use slices::Slices;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 

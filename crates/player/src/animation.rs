@@ -4,9 +4,9 @@
 //! time. During playback the real timelines follow from keyframe to keyframe, so panels and the API see the state that
 //! the picture has reached. A command or a change of view discards the animation.
 
-use course::slices::pause;
 use engine::{Snapshot, Time, Timeline};
 use picture::{Picture, Size};
+use slices::pause;
 use views::{Baseline, Cue, Definition, Input, Subject, View};
 
 use crate::annotations::Annotations;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use course::slices::pause;
 use picture::{Picture, Size, tween};
+use slices::pause;
 
 use crate::annotations::{Annotations, without_controls};
 use crate::player::Player;

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use actions::Starts;
-use course::slices::{pause, pause_at_entry};
 use engine::event::{MessageView, WarningReason};
 use engine::standstill::DowntimeTracker;
 use engine::{Duration, Event, KafkaError, MessageDetails, Moment, Snapshot, Time, Timeline};
+use slices::{pause, pause_at_entry};
 use views::{KeyStyles, Run, Sample, Subject, Trace};
 
 use crate::archive::Archive;

@@ -1,8 +1,8 @@
 //! Samples of a run, for a view that shows levels over time instead of single events.
 
-use course::slices::pause;
 use engine::order::Order;
 use engine::{Time, Timeline};
+use slices::pause;
 use views::Sample;
 
 use crate::run_stats::RunStats;

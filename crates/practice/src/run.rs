@@ -1,9 +1,9 @@
 //! Records the run of a question or a challenge's test, within limits that keep the page responsive.
 
 use course::Recording;
-use course::slices::at_once;
 use engine::scenario::Scripted;
 use engine::{Command, Duration, Event, EventKind, InputError, Scenario, Simulation, Snapshot, limits};
+use slices::at_once;
 
 /// A run is abandoned after this many queue entries.
 const ENTRIES_MAX: u64 = 1_000_000;

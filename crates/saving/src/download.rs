@@ -3,12 +3,12 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use course::slices::Slices;
 use engine::Time;
 use js_sys::{Array, Date, Promise, Uint8Array};
 use picture::{Size, Theme};
 use player::figures::{FigureError, Still};
 use player::{Film, Player};
+use slices::Slices;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::HtmlElement;

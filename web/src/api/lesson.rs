@@ -1,9 +1,9 @@
 //! `checkLesson`, `renderLesson` and `renderGif`: a teacher's file, checked or drawn for a script.
 
-use course::slices::at_once;
 use engine::{InputError, Time};
 use player::figures::Still;
 use player::{Film, Opening};
+use slices::at_once;
 use wasm_bindgen::JsValue;
 
 use super::{catalog, error, figures, picture};

@@ -6,10 +6,10 @@ use audit::Audit;
 use engine::log_view::{LogView, Lookup};
 use engine::{Command, Duration, Event, InputError, Observer, Scenario, Simulation, Snapshot, Time, limits};
 use serde::Deserialize;
+use slices::{at_once, pause, pause_at_entry};
 
 use super::events::Filter;
 use super::{Run, Source};
-use crate::slices::{at_once, pause, pause_at_entry};
 
 /// A command that runs at a set time.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
@@ -53,7 +53,7 @@ impl Recording {
         at_once(Recording::in_slices(scenario, commands, until))
     }
 
-    /// Like [`Recording::new`], with [pauses](crate::slices).
+    /// Like [`Recording::new`], with [pauses](slices).
     pub async fn in_slices(scenario: &Scenario, commands: &[Planned], until: Duration) -> Result<Self, InputError> {
         let mut recording = Recording::start(scenario)?;
         recording.play(commands, until, &mut |_, _| true).await?;

@@ -1,6 +1,6 @@
 //! The services of a Compose file, with `extends` and overrides applied.
 
-use course::slices::pause;
+use slices::pause;
 
 use super::SERVICES_MAX;
 use crate::draft::Draft;

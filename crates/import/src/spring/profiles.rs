@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use course::slices::pause;
+use slices::pause;
 
 use super::{is_about_kafka, strip};
 use crate::Report;

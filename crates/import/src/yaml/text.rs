@@ -1,7 +1,7 @@
 //! Finds the YAML or JSON in a pasted text.
 
-use course::slices::pause;
 use saphyr_parser::ScanError;
+use slices::pause;
 
 fn is_content(line: &str) -> bool {
     !line.trim().is_empty() && !line.trim_start().starts_with('#')

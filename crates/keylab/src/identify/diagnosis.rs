@@ -1,14 +1,13 @@
 //! From pasted text to everything that the page shows.
 
 use std::ops::Range;
-use std::rc::Rc;
 
 use keymap::{Baseline, Controls, Headline, Key, KeyMap, Mapping, Overlay, Route};
 use picture::{Picture, Size, marks::KeyStyle};
+use slices::pause;
 use units::count;
 
 use super::fit::{encode, place};
-use super::task::{Task, pause};
 use super::{Candidate, Remedy, Verdict, Writer, remedy, search};
 use crate::comparison::label;
 use crate::samples::{Sample, by_key, least_count};
@@ -45,20 +44,21 @@ pub struct Diagnosis {
 }
 
 impl Diagnosis {
-    /// Starts on a text or a file. `partitions` is the count as it was typed, if at all. An error is a message to show.
-    pub fn start(input: Rc<[u8]>, partitions: &str) -> Task<'static, Result<Self, String>> {
+    /// Reads a text or a file, with [pauses](slices). `partitions` is the count as it was typed, if at all.
+    ///
+    /// # Errors
+    /// A message to show.
+    pub async fn of(input: &[u8], partitions: &str) -> Result<Self, String> {
         let partitions = Some(partitions.trim()).filter(|it| !it.is_empty()).map(|it| it.replace(',', "").parse());
-        Task::new(async move {
-            let partitions = partitions.transpose().map_err(|_| SampleError::Count.to_string())?;
-            let parsed = read(&input).await.map_err(|error| error.sentence())?;
-            let samples = parsed.samples.list();
-            let candidates = search::run(&samples, partitions).await.map_err(|error| error.to_string())?;
-            if candidates.is_empty() {
-                let keyless = "Every record has a null key. Such records are not partitioned by a hash.";
-                return Err(parsed.why_empty().unwrap_or_else(|| keyless.to_owned()));
-            }
-            Ok(Self::new(&parsed, &samples, &candidates, partitions))
-        })
+        let partitions = partitions.transpose().map_err(|_| SampleError::Count.to_string())?;
+        let parsed = read(input).await.map_err(|error| error.sentence())?;
+        let samples = parsed.samples.list();
+        let candidates = search::run(&samples, partitions).await.map_err(|error| error.to_string())?;
+        if candidates.is_empty() {
+            let keyless = "Every record has a null key. Such records are not partitioned by a hash.";
+            return Err(parsed.why_empty().unwrap_or_else(|| keyless.to_owned()));
+        }
+        Ok(Self::new(&parsed, &samples, &candidates, partitions))
     }
 
     fn new(parsed: &Parsed, samples: &[Sample<'_>], candidates: &[Candidate], partitions: Option<u32>) -> Self {

@@ -5,8 +5,8 @@ use std::borrow::Cow;
 use keymap::Mapping;
 use partitioner::encoding::Encoding;
 use partitioner::{Client, HashFunction, HashInput, KeyRule};
+use slices::pause;
 
-use super::task::pause;
 use super::{Writer, prior::Prior, rotation};
 use crate::samples::{Sample, by_key};
 

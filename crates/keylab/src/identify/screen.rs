@@ -6,10 +6,10 @@ use std::ops::RangeInclusive;
 use keymap::Mapping;
 use partitioner::encoding::Encoding;
 use partitioner::{Client, HashInput, HashValue, KeyRule};
+use slices::pause;
 
 use super::fit::{encode, mixes_poorly, surprise};
 use super::prior::{Prior, SCHEMA_IDS, is_common};
-use super::task::pause;
 use crate::samples::Sample;
 
 /// Enough for a writer of a quarter of the keys to stand out, even with two partitions.

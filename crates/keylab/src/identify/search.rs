@@ -1,8 +1,8 @@
 //! Finds the best mapping, then a second one for the samples that it leaves, and decides what is certain.
 
 use keymap::Mapping;
+use slices::pause;
 
-use super::task::pause;
 use super::{Candidate, fit::Fit, prior::Prior, screen};
 use crate::samples::{Sample, least_count};
 use crate::{SampleError, limits};

@@ -81,7 +81,7 @@ impl FigureRun {
     pub fn play(&self, player: &mut Player) {
         let end = if player.timeline(0).commands().is_empty() { self.end() } else { player.runs.horizon() };
         if !(self.start()..end).contains(&player.now()) {
-            course::slices::at_once(self.rewind(player));
+            slices::at_once(self.rewind(player));
             player.show_against(None);
             player.viewport().cut();
         }

@@ -1,10 +1,10 @@
 //! A figure without a reader: checking its `expect` lines, and drawing it for a file.
 
-use course::slices::at_once;
 use engine::Time;
 use figure::{Compiled, Figure, Problem};
 use keymap::{Baseline, KeyMap};
 use picture::{Face, Item, Picture, Size, font, point, text};
+use slices::at_once;
 
 use super::keys::{key_map, key_map_height};
 use super::report::{FigureError, FigureReport};

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use course::slices::at_once;
 use course::{Settings, StepAction};
 use engine::{Command, InputError, order};
 use picture::Action;
+use slices::at_once;
 
 use super::binding;
 use super::goal::Turn;

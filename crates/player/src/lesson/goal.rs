@@ -4,10 +4,10 @@ mod attempt;
 mod judging;
 mod proof;
 
-use course::slices::at_once;
 use course::{Control, Goal, Move};
 use engine::InputError;
 use picture::Action;
+use slices::at_once;
 
 use super::binding::{Bindings, Prose};
 use super::formats::FORMATS;

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use course::slices::at_once;
 use course::{Act, FileError, Lesson, OwnLesson, suggest};
 use engine::scenario::Workload;
 use engine::{InputError, Scenario, Time, limits};
+use slices::at_once;
 use views::View;
 
 use super::goal::WAIT_MAX;

@@ -4,9 +4,9 @@ mod rules;
 
 use std::rc::Rc;
 
-use course::slices::at_once;
 use engine::InputError;
 use picture::{Picture, Size, check};
+use slices::at_once;
 
 use super::binding::shown_names;
 use super::opening::Opening;

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use course::slices::at_once;
 use course::{Act, Answer, Lesson, Panel, Progress, Settings, Step};
 use engine::timeline::TimedCommand;
 use engine::{InputError, Moment, Scenario};
+use slices::at_once;
 use views::View;
 
 use super::binding::{self, BoundText};
@@ -37,7 +37,7 @@ pub enum LessonEvent {
 
 /// An open lesson. It drives a [`Player`] that its caller owns, and may replace that player's runs.
 ///
-/// Its `async` methods have [pauses](course::slices). Do not display the runner or the player during one.
+/// Its `async` methods have [pauses](slices). Do not display the runner or the player during one.
 #[derive(Clone, Debug)]
 pub struct LessonRunner {
     pub(super) opening: Opening,

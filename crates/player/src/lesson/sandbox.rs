@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use course::slices::at_once;
 use course::{Lesson, Settings};
 use engine::{InputError, Scenario};
+use slices::at_once;
 use views::{Subject, View};
 
 use super::opening::Opening;

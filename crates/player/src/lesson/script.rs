@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use course::condition::{EVENTS_SEEN_MAX, kind_of};
-use course::slices::{pause, pause_at_entry};
 use course::{Act, Condition, Goal, Lesson, Observation, Progress, Settings, Step, StepAction};
 use engine::order;
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, Event, InputError, Scenario, Time};
+use slices::{pause, pause_at_entry};
 use views::View;
 
 use super::goal::Attempt;

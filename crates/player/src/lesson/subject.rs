@@ -175,7 +175,7 @@ impl LessonRunner {
         if !player.subject().may_adjust(setting) {
             return false;
         }
-        let picture = course::slices::at_once(player.picture_at(player.runs.position())).unwrap_or_default();
+        let picture = slices::at_once(player.picture_at(player.runs.position())).unwrap_or_default();
         let sets = |action: &Action| matches!(action, Action::Set(name, _) if name == setting);
         picture.controls.iter().any(|control| control.actions().into_iter().any(sets))
     }

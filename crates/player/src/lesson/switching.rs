@@ -1,8 +1,8 @@
 //! Changes a setting of an open lesson.
 
-use course::slices::at_once;
 use engine::{InputError, Time};
 use picture::Action;
+use slices::at_once;
 
 use super::goal::Turn;
 use super::runner::LessonRunner;

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use course::Settings;
-use course::slices::pause;
 use engine::Snapshot;
 use picture::Picture;
+use slices::pause;
 use views::View;
 
 use super::binding::{self, Bindings, BoundText, Sources};

@@ -102,7 +102,7 @@ mod tests {
         let mut verdicts = Verdicts::default();
         let simulated = Simulated::default();
         let compute_once = |verdicts: &mut Verdicts, settings: &Settings| {
-            course::slices::at_once(verdicts.compute_once("lesson", &prediction, (&scenario, settings), &simulated))
+            slices::at_once(verdicts.compute_once("lesson", &prediction, (&scenario, settings), &simulated))
         };
         let first = compute_once(&mut verdicts, &settings);
         assert!(first.is_ok(), "{first:?}");

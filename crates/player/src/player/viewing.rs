@@ -3,9 +3,9 @@
 use std::cell::RefMut;
 use std::rc::Rc;
 
-use course::slices::{at_once, pause};
 use engine::{Command, InputError, Moment, Time};
 use picture::{Action, Picture, Size};
+use slices::{at_once, pause};
 use views::{Definition, Subject, View};
 
 use super::Player;

@@ -1,7 +1,7 @@
 //! Moves the runs through simulated time: to a time, to a position, or by one event.
 
-use course::slices::{pause, pause_at_entry};
 use engine::{Event, Time, Timeline};
+use slices::{pause, pause_at_entry};
 
 use super::Runs;
 use crate::position::Position;

@@ -1,10 +1,10 @@
 //! Figure text on a player: its result, replaying, switches, comparisons, its height and its still picture.
 
-use course::slices::at_once;
 use engine::Time;
 use picture::{Action, Size, Theme, check};
 use player::Player;
 use player::figures::{self, FigureRun, Still};
+use slices::at_once;
 
 use crate::support::{LAPTOP, frames};
 

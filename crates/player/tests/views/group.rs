@@ -174,7 +174,7 @@ fn shipped_groups_are_legible_and_agree_with_the_engine() {
         let mut run = Recording::new(&scenario, &[], Duration::ZERO).expect("the scenario is valid");
         let mut player = player_at(&scenario, View::Group, 0);
         for millis in [0, 3_050, 10_000, 17_600, 20_250, 24_100, 31_000] {
-            course::slices::at_once(run.advance(Duration::from_millis(millis)));
+            slices::at_once(run.advance(Duration::from_millis(millis)));
             player.seek(Time::from_millis(millis));
             for size in [views::SIZE_MIN, PHONE, Size::new(638.0, 400.0), LAPTOP] {
                 assert_eq!(check::flaws(&look(&mut player, size), &[]), [], "{name} at {millis} ms, {size:?}");

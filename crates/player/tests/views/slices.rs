@@ -3,10 +3,10 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use course::slices::{Slices, at_once};
 use engine::Moment;
 use picture::Picture;
 use player::{KeyMoment, LessonRunner, Opening, Page, Player, Verdicts};
+use slices::{Slices, at_once};
 use views::View;
 
 use crate::support::{LAPTOP, opening, player_at, scenario, shipped};

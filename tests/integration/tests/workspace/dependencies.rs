@@ -18,7 +18,8 @@ struct Rule {
 
 const RULES: &[Rule] = &[
     Rule { package: "order", ours: &[], third_party: Some(&[]) },
-    // Every package may use this one.
+    // Every package may use these two.
+    Rule { package: "slices", ours: &[], third_party: Some(&[]) },
     Rule { package: "units", ours: &[], third_party: Some(&[]) },
     Rule { package: "partitioner", ours: &[], third_party: Some(&[]) },
     Rule { package: "assignor", ours: &["order", "partitioner"], third_party: Some(&[]) },
@@ -196,14 +197,14 @@ const RULES: &[Rule] = &[
     },
     Rule {
         package: "pagekit",
-        ours: &["address", "course"],
+        ours: &["address"],
         third_party: Some(&["gloo-timers", "js-sys", "wasm-bindgen", "wasm-bindgen-futures", "web-sys", "yew"]),
     },
     Rule { package: "finder", ours: &["engine", "failures", "pagekit"], third_party: Some(&["gloo-timers", "yew"]) },
     Rule { package: "address", ours: &[], third_party: Some(&[]) },
     Rule {
         package: "saving",
-        ours: &["course", "engine", "picture", "player"],
+        ours: &["engine", "picture", "player"],
         third_party: Some(&["gif", "js-sys", "wasm-bindgen", "wasm-bindgen-futures", "web-sys", "yew"]),
     },
     Rule {
@@ -322,7 +323,7 @@ impl Rule {
     fn allows(&self, name: &str, is_ours: bool, kind: DependencyKind) -> bool {
         if is_ours {
             let replays_fuzzer = name == "fuzz" && kind == DependencyKind::Development;
-            return name == "units" || replays_fuzzer || self.ours.contains(&name);
+            return matches!(name, "slices" | "units") || replays_fuzzer || self.ours.contains(&name);
         }
         kind == DependencyKind::Development || self.third_party.is_none_or(|allowed| allowed.contains(&name))
     }

@@ -3,12 +3,12 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use course::slices::Slices;
 use course::{LinkScenario, LinkWriter, Settings, Shared};
 use embedding::options::Options;
 use picture::Action;
 use player::Player;
 use player::figures::{FigureError, FigureRun};
+use slices::Slices;
 use yew::{Callback, html};
 
 use super::{Pieces, Stage, State};

@@ -4,6 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use keylab::{Diagnosis, Example, limits::SAMPLE_FILE_BYTES_MAX};
+use slices::Slices;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{ClipboardEvent, DragEvent, HtmlInputElement, HtmlTextAreaElement};
@@ -15,6 +16,7 @@ use yew::{
 use super::diagnosis::{DiagnosisFigure, Fix, details};
 use super::job::{TYPING_MS, next_task, sleep, slice_ms, unreadable};
 use super::lab::{Lab, Shared, Source, TYPED_BYTES_MAX};
+use crate::ui::frame_loop::time_slice;
 
 const EXAMPLES: [(Example, &str); 2] = [(Example::TwoWriters, "Two writers"), (Example::Grown, "Grown topic")];
 
@@ -106,14 +108,11 @@ fn use_answer(input: Option<Input>) -> (Option<Answer>, bool) {
 
 async fn diagnose((source, count): &Input, is_cancelled: &Cell<bool>) -> Result<Option<Shared<Diagnosis>>, String> {
     sleep(TYPING_MS).await;
-    let mut task = bytes(source).await.map(|bytes| Diagnosis::start(bytes, count));
+    let bytes = bytes(source).await;
+    let mut work = Slices::new(async { Diagnosis::of(&bytes?, count).await });
     while !is_cancelled.get() {
-        let task = task.as_mut().map_err(std::mem::take)?;
-        let slice_ends = js_sys::Date::now() + slice_ms();
-        while js_sys::Date::now() < slice_ends {
-            if let Some(result) = task.advance() {
-                return Ok(Some(Shared::new(result?)));
-            }
+        if let Some(result) = work.work(&time_slice(slice_ms())) {
+            return Ok(Some(Shared::new(result?)));
         }
         next_task().await;
     }

@@ -4,12 +4,12 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 use std::rc::{Rc, Weak};
 
-use course::slices::{Slices, pause};
 use course::{Answer, Panel, Settings};
 use engine::InputError;
 use gloo_timers::callback::Timeout;
 use picture::Action;
 use player::{LessonEvent, LessonRunner, Opening, Page, Player};
+use slices::{Slices, pause};
 use views::View;
 use yew::{Callback, hook, use_effect_with, use_force_update};
 

@@ -3,8 +3,8 @@
 //! The work is done on a copy, which replaces the player at the end. Meanwhile the player is paused and can be read.
 //! Any other change finishes the work first, so changes keep their order and their results.
 
-use course::slices::Slices;
 use player::Player;
+use slices::Slices;
 
 use super::{Inner, Session};
 use crate::loading::parts::Part;

@@ -3,10 +3,10 @@
 //! A goal is played in turns. After a command the run plays for the goal's `play` time and stops. A switch takes no
 //! time: the run so far is replayed under the new setting.
 
-use course::slices::pause;
 use course::{Move, Settings, suggest};
 use engine::{Duration, InputError, Time};
 use picture::Action;
+use slices::pause;
 use views::Subject;
 
 use crate::animation::Rehearsal;

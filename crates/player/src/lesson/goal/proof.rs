@@ -1,9 +1,9 @@
 //! Tries a goal as a learner would: by waiting, by its solution, and by its mistakes.
 
-use course::slices::at_once;
 use course::{Goal, Move};
 use engine::{Duration, InputError};
 use picture::{Action, ControlKind, Picture};
+use slices::at_once;
 
 use super::Turn;
 use crate::lesson::binding::Bindings;
