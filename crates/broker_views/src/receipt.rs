@@ -23,7 +23,10 @@ pub fn confirmed(input: &Input<'_>, mut outcome: Outcome) -> Outcome {
             .filter(|it| matches!(&it.kind, EventKind::CommandApplied { command: other, .. } if other == command))
             .count();
         let times = if repeats > 0 { format!(" ({}×)", repeats + 1) } else { String::new() };
-        outcome.detail = vec![event.description() + &times];
+        // The effect names both ends as the picture does, and holds for a finding's replay too.
+        let mut effects = input.run().past.iter().rev().take_while(|it| it.moment >= event.moment);
+        let effect = effects.find(|it| it.moment == event.moment && matches!(it.kind, EventKind::LinkChanged { .. }));
+        outcome.detail = vec![effect.unwrap_or(event).description() + &times];
     }
     outcome
 }

@@ -217,8 +217,16 @@ impl<'a> Model<'a> {
 
     /// Whether the link between a follower and the leader is cut.
     pub fn is_cut_off(&self, replica: &Replica<'_>) -> bool {
-        let Some(leader) = self.leader().filter(|leader| leader.id != replica.id) else { return false };
-        let ends = [NodeId::Broker { id: leader.id }, NodeId::Broker { id: replica.id }];
+        let leader = self.leader().filter(|leader| leader.id != replica.id);
+        leader.is_some_and(|leader| self.is_link_cut(replica, NodeId::Broker { id: leader.id }))
+    }
+
+    pub fn is_cut_from_controller(&self, replica: &Replica<'_>) -> bool {
+        self.is_link_cut(replica, NodeId::Controller)
+    }
+
+    fn is_link_cut(&self, replica: &Replica<'_>, other: NodeId) -> bool {
+        let ends = [NodeId::Broker { id: replica.id }, other];
         let mut links = self.snapshot.links.iter();
         links.any(|link| link.link == LinkState::Cut && ends.contains(&link.from) && ends.contains(&link.to))
     }

@@ -13,8 +13,11 @@ use super::model::Model;
 use super::wording::{brokers, record_name, records};
 
 pub fn of(model: &Model<'_>, cards: &[Card]) -> Outcome {
-    let mut outcome =
-        lost(model).or_else(|| unavailable(model, cards)).or_else(|| at_risk(model)).unwrap_or_else(|| safe(model));
+    let mut outcome = lost(model)
+        .or_else(|| unavailable(model, cards))
+        .or_else(|| at_risk(model))
+        .or_else(|| unheard_leader(model))
+        .unwrap_or_else(|| safe(model));
     if !model.input.shows_future {
         outcome.detail.clear();
     }
@@ -102,6 +105,25 @@ fn at_risk(model: &Model<'_>) -> Option<Outcome> {
                 .because(format!("Not yet replicated to {}.", brokers(&awaited)))
         }
     })
+}
+
+/// A leader whose heartbeats do not arrive is about to be replaced, and will not notice.
+fn unheard_leader(model: &Model<'_>) -> Option<Outcome> {
+    if let Some(stale) = model.replicas.iter().find(|it| it.is_stale_leader() && model.is_cut_from_controller(it)) {
+        let outcome = Outcome::warning(format!("Broker {} still acts as the leader", stale.id)).or("A stale leader");
+        return Some(
+            outcome
+                .because("It cannot reach the controller, so it missed the election. What it accepts now is not kept.")
+                .because("It missed the election."),
+        );
+    }
+    let id = model.leader().filter(|leader| model.is_cut_from_controller(leader))?.id;
+    Some(
+        Outcome::warning("The leader cannot reach the controller")
+            .or("The leader is cut off")
+            .because(format!("The controller will fence broker {id} when its session expires."))
+            .because(format!("Broker {id} will be fenced.")),
+    )
 }
 
 fn safe(model: &Model<'_>) -> Outcome {

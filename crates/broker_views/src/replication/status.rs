@@ -90,6 +90,9 @@ fn fault(model: &Model<'_>, replica: &Replica<'_>) -> Option<Status> {
         _ if model.is_cut_off(replica) => {
             Status::new("Cut off from the leader", "Cut off", place, Tone::Bad).behind(Icon::Cross)
         }
+        _ if model.session(replica.id).is_some() && model.is_cut_from_controller(replica) => {
+            Status::new("No link to the controller", "No controller", place, Tone::Bad).behind(Icon::Cross)
+        }
         _ if model.session(replica.id).is_some() => {
             Status::new("Waiting for the controller", "Connecting", place, PENDING).behind(Icon::Clock)
         }

@@ -248,3 +248,18 @@ fn a_throttled_move_ends_when_estimated_and_leaves_a_warning() {
     assert_eq!(fact(end - 600_000, "adding"), "4");
     assert_eq!(fact(end + 600_000, "outcome.headline"), "A throttle is set, but no replica is moving");
 }
+
+#[test]
+fn a_leader_without_a_link_to_the_controller_is_a_warning_before_anything_is_lost() {
+    let text = "name = 'cut'
+        cluster = { brokers = 3 }
+        topic = [{ name = 't', assignment = [[1, 2, 3]] }]
+        script = [{ at = '1 s', command = { do = 'cut_link', from = 'broker-1', to = 'controller' } }]";
+    let scenario = course::scenario_from_text(text).expect("it is valid");
+    let at = |millis| frames(&mut player_at(&scenario, View::Replication, millis), LAPTOP).pop().expect("it draws");
+    let cut = at(3_000);
+    assert_eq!(cut.facts["outcome.headline"], "The leader cannot reach the controller");
+    let label = cut.item("broker:1").and_then(|item| item.label.as_deref());
+    assert_eq!(label, Some("Broker 1: Leader. No link to the controller. Still in the ISR"));
+    assert_eq!(at(15_000).facts["outcome.headline"], "Broker 1 still acts as the leader");
+}
