@@ -93,22 +93,24 @@ async function search(files, options) {
  * @param {import("../web/logarium.js").FailureReport} report
  * @param {boolean} [hasRemedies]
  */
-function describe({ runs, findings, configs, assumptions, caveat }, hasRemedies) {
-  const missing = KINDS.filter((kind) => findings.every((finding) => finding.kind !== kind));
+function describe({ runs, findings, kafkaBugs, configs, assumptions, caveat }, hasRemedies) {
+  const found = [...findings, ...kafkaBugs];
+  const missing = KINDS.filter((kind) => found.every((finding) => finding.kind !== kind));
+  const isBug = (/** @type {string} */ kind) => kafkaBugs.some((finding) => finding.kind === kind);
   const sections = [
     [`Tried ${counted(runs, "fault schedule")} with these configs:`, ...configs],
     assumptions.length > 0 && ["Assumptions:", ...assumptions],
-    ...findings.map(({ kind, faults, description, remedy, link }) => [
-      `${kind}: found ${faults.length > 0 ? `with ${counted(faults.length, "fault")}` : "without any fault"}`,
+    ...found.map(({ kind, faults, description, remedy, link }) => [
+      `${kind}: found ${isBug(kind) ? "only through a Kafka bug, " : ""}${faults.length > 0 ? `with ${counted(faults.length, "fault")}` : "without any fault"}`,
       ...faults.map((fault, index) => `${index + 1}. ${fault}`),
       description,
       ...(remedy ? [`With ${remedy.changes.join(", ")}: not found in ${counted(remedy.runs, "run")}. ${remedy.cost}`] : []),
-      ...(hasRemedies && !remedy ? [kind === "unavailable" ? NO_REMEDY_TRIED : NO_REMEDY_FOUND] : []),
+      ...(hasRemedies && !remedy && !isBug(kind) ? [kind === "unavailable" ? NO_REMEDY_TRIED : NO_REMEDY_FOUND] : []),
       `Watch: http://127.0.0.1:${DEFAULT_PORT}/#/s/${link}`,
     ]),
     missing.length > 0 && [`Not found in ${counted(runs, "run")}: ${missing.join(", ")}.`],
     [caveat],
-    findings.length > 0 && [`Run \`logarium serve\` to open the links.${hasRemedies ? "" : " Add --remedies to look for config changes that help."}`],
+    found.length > 0 && [`Run \`logarium serve\` to open the links.${hasRemedies ? "" : " Add --remedies to look for config changes that help."}`],
   ];
   return sections.flatMap((lines) => (lines ? [lines.join("\n  ")] : [])).join("\n\n");
 }

@@ -109,6 +109,8 @@ export interface FailureReport {
   runs: number;
   /** At most one of each kind, the worst first. A missing kind is not a proof that it cannot happen. */
   findings: Finding[];
+  /** For other kinds: runs in which the harm follows a known bug in Kafka. */
+  kafkaBugs: Finding[];
   /** The configs that matter most, such as `acks=1`. */
   configs: string[];
   /** How the searched setup differs from the given one, in sentences. */

@@ -54,6 +54,13 @@ pub fn finding(kind: Kind, trial: &Trial) -> Finding {
         healed.iter().filter_map(|it| Some(format!("At {}, {}.", duration(it.until.0), recovery(&it.effect)?))),
     );
     sentences.push(verdict.text.clone());
+    if let Some((time, partition)) = trial.skipped_marker_before(kind) {
+        sentences.push(format!(
+            "This follows a bug in Kafka 4.3.1 (KAFKA-20734): {partition} has no leader at {}, so the coordinator \
+             completes a transaction without writing its marker there.",
+            duration(time.0)
+        ));
+    }
     Finding { kind, faults, description: sentences.join(" "), replay: replay(kind, trial, &verdict), remedy: None }
 }
 
@@ -64,7 +71,7 @@ fn verdict(kind: Kind, trial: &Trial) -> Verdict {
         let text = format!(
             "From {}, {} gets no acknowledgement from {} for {}, although it can reach a running broker.",
             duration(outage.since.0),
-            outage.producer,
+            named("producer", &outage.producer),
             outage.partition,
             duration(outage.until.since(outage.since).0)
         );
@@ -86,7 +93,8 @@ fn verdict(kind: Kind, trial: &Trial) -> Verdict {
 
 fn example(kind: Kind, found: &audit::Finding) -> String {
     let (partition, time) = (&found.partition, duration(found.time.0));
-    let producer = found.record.as_ref().map_or("the producer", |record| &record.producer);
+    let producer =
+        found.record.as_ref().map_or_else(|| "the producer".to_owned(), |it| named("producer", &it.producer));
     let place = found.offset.map_or_else(|| partition.to_string(), |offset| format!("offset {offset} of {partition}"));
     let group = found.group.as_ref().map_or_else(|| "a group".to_owned(), |group| format!("the group {group}"));
     match kind {
@@ -105,6 +113,11 @@ fn example(kind: Kind, found: &audit::Finding) -> String {
         Kind::Reordered => format!("At {time}, {group} processes {place} after a later record with the same key."),
         _ => format!("At {time}, {group} processes {place} a second time."),
     }
+}
+
+/// A client's name alone can be mistaken for a topic's.
+fn named(role: &str, name: &str) -> String {
+    if name.starts_with(role) { name.to_owned() } else { format!("{role} {name}") }
 }
 
 /// A broker in a sentence and in a label, by its role for the harmed partition.
@@ -128,8 +141,8 @@ fn clause(Injection { fault, state, seen }: &Injection, partition: Option<&Topic
     let of_client = |name: &Name, what: &str, label: &str| {
         let cue = seen.iter().find(|it| it.client.clone().is_some_and(|client| process(state, client) == *name));
         let role = if state.producers.iter().any(|it| it.name == *name) { "Producer" } else { "Consumer" };
-        let subject = if name.starts_with(&role.to_lowercase()) { String::new() } else { role.to_lowercase() + " " };
-        (format!("{subject}{name} {what}{}", cue.map_or("", |it| phrase(it.cue))), format!("{role} {label}"))
+        let subject = named(&role.to_lowercase(), name);
+        (format!("{subject} {what}{}", cue.map_or("", |it| phrase(it.cue))), format!("{role} {label}"))
     };
     match &fault.effect {
         Effect::Kill(id) => of_broker(id, "is killed", "killed"),

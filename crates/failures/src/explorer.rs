@@ -6,13 +6,14 @@ use std::rc::Rc;
 use engine::rng::Stream;
 use engine::{InputError, Scenario, Time};
 
+use crate::configs::InEffect;
 use crate::fault::{KINDS, TimedFault};
 use crate::plans::Plans;
 use crate::report::{Finding, Kind};
 use crate::run::{Run, Traffic};
 use crate::timing::Timing;
 use crate::trial::{Status, Trial};
-use crate::{configs, describe, scale};
+use crate::{describe, scale};
 
 /// The work after which the run of the scenario as given is cut short.
 const GIVEN_WORK_MAX: u64 = 150_000;
@@ -64,15 +65,30 @@ pub struct Results {
     /// By kind: the shortest finding, and how many runs showed the kind.
     pub findings: [Option<Finding>; 6],
     pub harmful_runs: [u32; 6],
+    /// By kind: the shortest run in which the harm follows a bug in Kafka.
+    pub kafka_bugs: [Option<Finding>; 6],
     pub tried_kinds: [bool; KINDS.len()],
     pub assumptions: Vec<String>,
-    pub configs: Vec<String>,
+    pub configs: InEffect,
     /// Of each small scenario without faults.
     pub traffic: Vec<Traffic>,
     /// The small scenarios whose records do not get through even without faults.
     pub stalled: u32,
     /// Counts changes to the findings, configs and assumptions.
     pub revision: u32,
+}
+
+impl Results {
+    /// Where the finding of a trial belongs.
+    fn place(&mut self, kind: Kind, trial: &Trial) -> &mut Option<Finding> {
+        let list = if trial.skipped_marker_before(kind).is_some() { &mut self.kafka_bugs } else { &mut self.findings };
+        &mut list[kind as usize]
+    }
+
+    /// Those of `kafka_bugs` whose kind has no finding.
+    pub fn only_by_kafka_bugs(&self) -> impl Iterator<Item = &Finding> {
+        self.kafka_bugs.iter().flatten().filter(|it| self.findings[it.kind as usize].is_none())
+    }
 }
 
 pub struct Explorer {
@@ -148,7 +164,7 @@ impl Explorer {
         start.run.traffic = Traffic::default();
         let random = Stream::new(self.seed, "faults", &self.subjects.len().to_string());
         let plans = Plans::new(&start.scenario, start.timing, random);
-        configs::add(&start.scenario, &start.run.simulation, &mut self.results.configs);
+        self.results.configs.add(&start.scenario, &start.run.simulation);
         self.queue.push_back((Purpose::WithoutFaults, start.with_schedule(Vec::new(), Time::ZERO)));
         self.subjects.push(Subject { start, plans, tried: BTreeSet::new() });
     }
@@ -172,7 +188,7 @@ impl Explorer {
         trial.injections.iter().for_each(|it| self.results.tried_kinds[it.fault.effect.kind()] = true);
         for kind in Kind::ALL.into_iter().filter(|kind| trial.shows(*kind)) {
             self.results.harmful_runs[kind as usize] += 1;
-            let (shortest, reshrinks) = (self.shortest(kind), &mut self.reshrinks[kind as usize]);
+            let (shortest, reshrinks) = (self.shortest(kind, trial), &mut self.reshrinks[kind as usize]);
             if trial.injections.len() < shortest || (shortest > 1 && *reshrinks < RESHRINKS_MAX) {
                 *reshrinks += 1;
                 self.shrink(subject, kind, Rc::clone(trial), 0);
@@ -216,8 +232,9 @@ impl Explorer {
         self.clarify(own);
     }
 
-    fn shortest(&self, kind: Kind) -> usize {
-        self.results.findings[kind as usize].as_ref().map_or(usize::MAX, |finding| finding.faults.len())
+    /// The number of faults that a trial must be below to be kept.
+    fn shortest(&mut self, kind: Kind, trial: &Trial) -> usize {
+        self.results.place(kind, trial).as_ref().map_or(usize::MAX, |finding| finding.faults.len())
     }
 
     fn keep_all(&mut self, trial: &Trial) {
@@ -225,8 +242,8 @@ impl Explorer {
     }
 
     fn keep(&mut self, kind: Kind, trial: &Trial) {
-        if trial.injections.len() < self.shortest(kind) {
-            self.results.findings[kind as usize] = Some(describe::finding(kind, trial));
+        if trial.injections.len() < self.shortest(kind, trial) {
+            *self.results.place(kind, trial) = Some(describe::finding(kind, trial));
             self.results.revision += 1;
         }
     }

@@ -1,11 +1,12 @@
 //! The config changes that are worth another search, how to make them, and what they cost.
 
+use engine::application::COMMIT;
 use engine::pipeline::PRODUCER_PREFIX;
 use engine::scenario::{ConsumerSpec, Plan, ProducerSpec};
 use engine::{Command, InputError, Scenario};
 use units::{count, duration, grouped};
 
-use crate::configs::pipeline_producer;
+use crate::configs::{InEffect, pipeline_producer};
 use crate::explorer::Results;
 use crate::report::{Change, Kind, Remedy};
 use crate::run::Traffic;
@@ -26,8 +27,8 @@ const EARLIEST: Edit = ("consumer.auto.offset.reset", "earliest");
 const SMALL_POLLS: Edit = ("consumer.max.poll.records", "1");
 const IDEMPOTENT: [Edit; 4] = [ACKS, RETRIES, IN_FLIGHT, ("producer.enable.idempotence", "true")];
 
-/// The sets of changes to try for a kind, the smallest first. `configs` are those of the report.
-pub fn candidates(kind: Kind, configs: &[String]) -> Vec<Vec<Change>> {
+/// The sets of changes to try for a kind, the smallest first.
+pub fn candidates(kind: Kind, configs: &InEffect) -> Vec<Vec<Change>> {
     let idempotent = |more: &[Edit]| [&IDEMPOTENT, more].concat();
     let sets = match kind {
         Kind::Lost => vec![vec![ACKS], vec![CLEAN], vec![ACKS, CLEAN], vec![ACKS, CLEAN, MIN_ISR]],
@@ -55,16 +56,16 @@ pub fn candidates(kind: Kind, configs: &[String]) -> Vec<Vec<Change>> {
 }
 
 /// `None` if the setup does not need it.
-fn change(edit @ (name, value): Edit, configs: &[String]) -> Option<Change> {
+fn change(edit @ (name, value): Edit, configs: &InEffect) -> Option<Change> {
     let config = name.split_once('.').map_or(name, |(_, config)| config);
-    let mut values = configs.iter().filter_map(|entry| entry.strip_prefix(config)?.strip_prefix('='));
-    let has = |entry: &str| configs.iter().any(|known| known == entry);
+    let mut values = configs.values(config);
+    let has = |name, value| configs.values(name).any(|own| own == value);
     let is_needed = match edit {
         RETRIES => values.any(|own| own == "0"),
         IN_FLIGHT => values.any(|own| own.parse().is_ok_and(|count: u32| count > 5)),
         MIN_ISR => values.any(|own| own == "1"),
-        COMMIT_AFTER => has("enable.auto.commit=true") || has("app.commit=before"),
-        COMMIT_BEFORE => has("enable.auto.commit=true") || has("app.commit=after"),
+        COMMIT_AFTER => has("enable.auto.commit", "true") || has(COMMIT, "before"),
+        COMMIT_BEFORE => has("enable.auto.commit", "true") || has(COMMIT, "after"),
         ONE_IN_FLIGHT | EARLIEST | SMALL_POLLS => true,
         _ => values.any(|own| own != value),
     };
@@ -187,7 +188,14 @@ pub fn cost(before: &Results, after: &Results) -> String {
     if is_clearly_more(new, old) {
         costs.push(format!("It takes {} more requests and responses.", units::percent(new - old, old.max(1), 0)));
     }
-    if costs.is_empty() { "These runs showed no cost.".to_owned() } else { costs.join(" ") }
+    if costs.is_empty() {
+        costs.push("These runs showed no cost.".to_owned());
+    }
+    let left = Vec::from_iter(after.only_by_kafka_bugs().map(|it| it.kind.title().to_lowercase()));
+    if !left.is_empty() {
+        costs.push(format!("A bug in Kafka 4.3.1 can still {}.", units::list(&left)));
+    }
+    costs.join(" ")
 }
 
 fn is_clearly_more(new: u64, old: u64) -> bool {

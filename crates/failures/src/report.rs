@@ -55,6 +55,8 @@ pub struct Report {
     pub caveat: String,
     /// At most one of each kind, the worst first.
     pub findings: Vec<Finding>,
+    /// For other kinds: runs in which the harm follows a known bug in Kafka.
+    pub kafka_bugs: Vec<Finding>,
 }
 
 impl Report {

@@ -1,6 +1,8 @@
 //! A simulation with its audit. It keeps only the events of its last entry.
 
 use audit::{Audit, Harm};
+use engine::event::TopicPartition;
+use engine::transaction::TransactionEvent;
 use engine::{Command, Event, EventKind, InputError, Observer, Scenario, Simulation, Time};
 
 /// What the clients of a run have got done.
@@ -21,6 +23,8 @@ pub struct Run {
     pub events: Vec<Event>,
     /// By harm: since when the audit has counted it without interruption.
     pub harmed_since: [Option<Time>; 5],
+    /// The first transaction marker that was not sent because its partition had no leader.
+    pub skipped_marker: Option<(Time, TopicPartition)>,
     pub traffic: Traffic,
     /// Entries and events so far, as a measure of CPU time.
     pub work: u64,
@@ -30,7 +34,16 @@ pub struct Run {
 impl Run {
     pub fn new(scenario: &Scenario) -> Result<Run, InputError> {
         let (simulation, audit, traffic) = (Simulation::new(scenario)?, Audit::default(), Traffic::default());
-        Ok(Run { simulation, audit, events: Vec::new(), harmed_since: [None; 5], traffic, work: 0, commands: 0 })
+        Ok(Run {
+            simulation,
+            audit,
+            events: Vec::new(),
+            harmed_since: [None; 5],
+            skipped_marker: None,
+            traffic,
+            work: 0,
+            commands: 0,
+        })
     }
 
     pub fn now(&self) -> Time {
@@ -73,6 +86,9 @@ impl Run {
                 }
                 EventKind::RecordsRead { records, .. } => self.traffic.read += records.len() as u64,
                 EventKind::MessageSent { .. } => self.traffic.messages += 1,
+                EventKind::Transaction(TransactionEvent::MarkerSkipped { partition, .. }) => {
+                    self.skipped_marker.get_or_insert_with(|| (now, partition.clone()));
+                }
                 _ => {}
             }
         }

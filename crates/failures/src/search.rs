@@ -111,10 +111,11 @@ impl Search {
         Report {
             runs: results.runs,
             assumptions: results.assumptions.clone(),
-            configs: results.configs.clone(),
+            configs: results.configs.lines(),
             fault_kinds,
             caveat,
             findings: results.findings.iter().flatten().cloned().collect(),
+            kafka_bugs: results.only_by_kafka_bugs().cloned().collect(),
         }
     }
 

@@ -119,6 +119,14 @@ impl Trial {
         }
     }
 
+    /// The marker that Kafka 4.3.1 skipped (KAFKA-20734) before a harm began. The next marker then decides the
+    /// transaction in that partition, which breaks its atomicity whatever the configs are. It removes no record.
+    pub fn skipped_marker_before(&self, kind: Kind) -> Option<&(Time, TopicPartition)> {
+        let harm = kind.harm().filter(|_| kind != Kind::Lost && !self.injections.is_empty())?;
+        let since = self.run.harmed_since[harm as usize]?;
+        self.run.skipped_marker.as_ref().filter(|(time, _)| *time <= since)
+    }
+
     /// Does one slice of work. A slice also ends with each fault.
     pub fn advance(&mut self) -> Status {
         let limit = self.run.work + SLICE_WORK;

@@ -6,7 +6,7 @@ use engine::Scenario;
 use failures::{Finding, Kind, Options, Phase, Progress};
 use pagekit::controls::{Choice, Select};
 use units::count;
-use yew::{AttrValue, Callback, Html, Properties, UseStateHandle, component, html, use_state};
+use yew::{AttrValue, Callback, Html, Properties, UseStateHandle, component, html, use_effect_with, use_state};
 
 use crate::job::{Job, use_job};
 use crate::row::{Row, Variation};
@@ -16,16 +16,22 @@ pub struct PanelProps {
     pub setup: Rc<Scenario>,
     /// Whether a finding is playing, for which the search slows down.
     pub gives_way: bool,
+    /// Takes the worst finding when all schedules have run, unless the user has turned to one.
+    pub on_result: Callback<Finding>,
     pub on_watch: Callback<Finding>,
     pub on_apply: Callback<Variation>,
 }
 
 /// Searches for as long as it is mounted.
 #[component]
-pub fn Panel(PanelProps { setup, gives_way, on_watch, on_apply }: &PanelProps) -> Html {
+pub fn Panel(PanelProps { setup, gives_way, on_result, on_watch, on_apply }: &PanelProps) -> Html {
     let runs = use_state(|| Options::default().runs);
     let job = use_job(setup, *runs, *gives_way);
     let chosen = use_state(|| None::<(Rc<Scenario>, Option<Kind>)>);
+    let is_chosen = chosen.as_ref().is_some_and(|(searched, _)| searched == setup);
+    let ended = job.as_ref().ok().filter(|job| job.progress.phase != Phase::Searching && !is_chosen);
+    let (result, on_result) = (ended.and_then(|job| job.report.findings.first().cloned()), on_result.clone());
+    use_effect_with(result.is_some(), move |_| result.into_iter().for_each(|finding| on_result.emit(finding)));
     let job = match job {
         Ok(job) => job,
         Err(error) => return html! { <p class="finder-progress field-error" role="alert">{ error.to_string() }</p> },
@@ -33,7 +39,7 @@ pub fn Panel(PanelProps { setup, gives_way, on_watch, on_apply }: &PanelProps) -
     let Job { progress, report, is_running, .. } = &job;
     // Until the user turns to a finding, the worst one is open.
     let open = match &*chosen {
-        Some((searched, kind)) if searched == setup => *kind,
+        Some((_, kind)) if is_chosen => *kind,
         _ => report.findings.first().map(|finding| finding.kind),
     };
     let setup = Rc::clone(setup);
@@ -42,16 +48,18 @@ pub fn Panel(PanelProps { setup, gives_way, on_watch, on_apply }: &PanelProps) -
         Phase::Searching if *is_running => "Not found yet".to_owned(),
         _ => format!("Not found in {}", count(progress.runs as usize, "run")),
     };
+    let kafka_bug = |kind| report.kafka_bugs.iter().find(|finding| finding.kind == kind);
     let without_remedy = |kind| match progress.phase {
+        _ if kafka_bug(kind).is_some() => "No config change is tried for a bug in Kafka.",
         _ if kind == Kind::Unavailable => "No config change is tried for this, because enough faults stop any cluster.",
         Phase::Done => "No config change was found that prevents this.",
         _ if *is_running => "Looking for a config change…",
         _ => "Continue the search to look for a config change.",
     };
-    let row = |kind: Kind| match report.finding(kind) {
+    let row = |kind: Kind| match report.finding(kind).or(kafka_bug(kind)) {
         Some(finding) => html! {
-            <Row key={kind.name()} finding={finding.clone()} is_open={open == Some(kind)} without_remedy={without_remedy(kind)}
-                on_open={&on_open} {on_watch} {on_apply} />
+            <Row key={kind.name()} finding={finding.clone()} is_kafka_bug={kafka_bug(kind).is_some()} is_open={open == Some(kind)}
+                without_remedy={without_remedy(kind)} on_open={&on_open} {on_watch} {on_apply} />
         },
         None => html! {
             <li key={kind.name()} data-kind={kind.name()} class="finder-title"><b>{ kind.title() }</b><span>{ &not_found }</span></li>
@@ -95,7 +103,7 @@ fn progress_line(Job { progress, report, is_running, toggle }: &Job) -> Html {
     html! {
         <div class="finder-progress">
             <p>{ line }</p>
-            <span class="hidden-visually" role="status">{ format!("{state}. Found {}.", count(report.findings.len(), "failure")) }</span>
+            <span class="hidden-visually" role="status">{ format!("{state}. Found {}.", count(report.findings.len() + report.kafka_bugs.len(), "failure")) }</span>
             if phase != Phase::Done {
                 <progress class="engine" aria-label="Progress of the search" max={runs_max.to_string()} value={done.to_string()} />
                 <button type="button" class="button" onclick={toggle.reform(|_| ())}>{ if *is_running { "Cancel" } else { "Continue" } }</button>

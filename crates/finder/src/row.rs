@@ -12,6 +12,7 @@ pub type Variation = Box<dyn Fn(&Scenario) -> Result<Scenario, InputError>>;
 #[derive(Clone, PartialEq, Properties)]
 pub struct RowProps {
     pub finding: Finding,
+    pub is_kafka_bug: bool,
     pub is_open: bool,
     /// What to say while it has no remedy.
     pub without_remedy: &'static str,
@@ -21,9 +22,12 @@ pub struct RowProps {
 }
 
 #[component]
-pub fn Row(RowProps { finding, is_open, without_remedy, on_open, on_watch, on_apply }: &RowProps) -> Html {
+pub fn Row(
+    RowProps { finding, is_kafka_bug, is_open, without_remedy, on_open, on_watch, on_apply }: &RowProps,
+) -> Html {
     let (kind, is_open, watched) = (finding.kind, *is_open, finding.clone());
     let result = match finding.faults.len() {
+        _ if *is_kafka_bug => "Only by a Kafka bug".to_owned(),
         0 => "Found, no fault needed".to_owned(),
         faults => format!("Found, {}", count(faults, "fault")),
     };

@@ -18,6 +18,11 @@ test("pasted configs lead to a loss that plays, and to a change that prevents it
   await expect(lost).toContainText(/With acks=all.*not found in 100 runs/, SEARCHING);
   await expect(panel).toContainText(/not a proof.*Assumptions/);
 
+  // After a paste, the worst finding plays by itself.
+  await expect(page.locator(".fault-marks")).toContainText("Leader cut off");
+  await tool(page, "Back to your run").click();
+  await expect(page.locator(".fault-marks")).toHaveCount(0);
+
   await button(lost, "Watch").click();
   await expect(page.locator(".fault-marks text").first()).toContainText("1");
   await expect(page.locator(".play .figure")).toHaveAttribute("data-view", "replication");

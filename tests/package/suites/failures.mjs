@@ -1,5 +1,6 @@
 // `logarium failures`.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { inflateRawSync } from "node:zlib";
 
 export const name = "failures";
@@ -25,6 +26,14 @@ export async function run({ logarium, write, test }) {
   await test("the report has the faults, a remedy, a link and its limits", () => {
     const { status, stdout } = search("--remedies");
     assert.match(stdout, /lost: found with \d fault.*\n {2}1\. .*With acks=all.*#\/s\/.*Not found in 20 runs.*not a proof/s);
+    assert.equal(status, 0);
+  });
+
+  await test("harm that follows a bug in Kafka is reported apart, and does not set the exit code", () => {
+    write("pipeline.toml", readFileSync(new URL("../../data/failures/skipped-marker.toml", import.meta.url)));
+    const { status, stdout } = logarium("failures", "pipeline.toml", "--runs", "70", "--fail-on", "duplicated");
+    assert.match(stdout, /duplicated: found only through a Kafka bug, with 1 fault.*KAFKA-20734/s);
+    assert.doesNotMatch(stdout, /Not found in .*duplicated/);
     assert.equal(status, 0);
   });
 

@@ -1,7 +1,7 @@
 //! `findFailures`: the failure search, for scripts.
 
 use engine::{InputError, Scenario};
-use failures::{Finding, Options, Remedy, Report, Search};
+use failures::{Finding, Options, Remedy, Search};
 use import::file;
 use js_sys::Function;
 use serde_json::{Value, json};
@@ -20,7 +20,7 @@ pub fn find_failures(scenario: &str, options: &str, on_progress: &Function) -> R
         let now = search.progress();
         if (now.runs, now.remedy_runs) != (told.runs, told.remedy_runs) {
             if now.revision != told.revision {
-                found = findings(&search.report()).to_string().into();
+                found = findings(&search.report().findings).to_string().into();
             }
             goes_on &= on_progress.call2(&JsValue::NULL, &now.runs.into(), &found)?.as_bool() != Some(false);
             told = now;
@@ -29,7 +29,8 @@ pub fn find_failures(scenario: &str, options: &str, on_progress: &Function) -> R
     let report = search.report();
     let result = json!({
         "runs": report.runs,
-        "findings": findings(&report),
+        "findings": findings(&report.findings),
+        "kafkaBugs": findings(&report.kafka_bugs),
         "configs": report.configs,
         "assumptions": ([notes, report.assumptions].concat()),
         "faultKinds": report.fault_kinds,
@@ -59,7 +60,7 @@ fn read_text(text: &str) -> Result<(Scenario, Vec<String>), InputError> {
     }
 }
 
-fn findings(report: &Report) -> Value {
+fn findings(list: &[Finding]) -> Value {
     let remedy = |Remedy { changes, runs, cost, .. }: &Remedy| {
         let changes = Vec::from_iter(changes.iter().map(|change| &change.text));
         json!({ "changes": changes, "runs": runs, "cost": cost })
@@ -73,5 +74,5 @@ fn findings(report: &Report) -> Value {
             "remedy": finding.remedy.as_ref().map(remedy),
         })
     };
-    report.findings.iter().map(finding).collect()
+    list.iter().map(finding).collect()
 }

@@ -25,7 +25,7 @@ pub fn start(scenario: &Scenario, runs: u32) -> Search {
 pub fn finish(mut search: Search) -> Report {
     while search.step() {}
     let report = search.report();
-    report.findings.iter().for_each(replay::check);
+    report.findings.iter().chain(&report.kafka_bugs).for_each(replay::check);
     report
 }
 

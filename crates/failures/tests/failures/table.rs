@@ -1,5 +1,7 @@
 //! What well-known setups must and must not suffer.
 
+use failures::Kind;
+
 use crate::search::{expect, setup};
 
 #[test]
@@ -33,6 +35,14 @@ fn a_pipeline_duplicates_its_output_unless_it_has_transactions() {
     let workload = report.findings[0].replay.scenario.producers[0].workload.as_ref().unwrap();
     assert!(workload.count.unwrap() <= 12, "the duplicate stays in the picture");
     expect(&setup("pipeline-transactions"), 150, "unavailable 2");
+}
+
+#[test]
+fn a_duplicate_after_a_skipped_marker_is_reported_as_a_bug_in_kafka() {
+    let report = expect(&setup("skipped-marker"), 70, "unavailable 1");
+    let bug = &report.kafka_bugs[0];
+    assert_eq!((bug.kind, bug.faults.len()), (Kind::Duplicated, 1));
+    assert!(bug.description.contains("(KAFKA-20734): __consumer_offsets-0 has no leader"), "{}", bug.description);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use engine::{InputError, Time};
+use engine::{InputError, Scenario, Time};
 use failures::{Fault, Finding};
 use finder::{PanelProps, Variation};
 use gloo_timers::callback::Timeout;
@@ -56,8 +56,6 @@ impl Watched {
             Ok::<_, InputError>(())
         });
         opened.inspect_err(|_| playground.close())?;
-        // In a narrow window, the picture is above the panel.
-        web_sys::window().iter().for_each(|window| window.scroll_to_with_x_and_y(0.0, 0.0));
         Ok(Watched { playground, id: unique_name(), faults })
     }
 }
@@ -79,6 +77,8 @@ pub struct FinderProps {
     pub playground: Playground,
     /// The one on screen.
     pub shown: Playground,
+    /// The setup that was just pasted for a search. Its worst finding plays by itself.
+    pub pasted: Option<Rc<Scenario>>,
     /// Shows a finding, or the user's run again.
     pub on_show: Callback<Option<Watched>>,
     pub on_paste: Callback<()>,
@@ -87,7 +87,7 @@ pub struct FinderProps {
 
 /// The panel beside the picture. It loads the search.
 #[component]
-pub fn Finder(FinderProps { playground, shown, on_show, on_paste, onclose }: &FinderProps) -> Html {
+pub fn Finder(FinderProps { playground, shown, pasted, on_show, on_paste, onclose }: &FinderProps) -> Html {
     let setup = use_selector(playground, Rate::Table, |it| {
         it.read(|_, player| Rc::new(::playground::current_setup(player.timeline(0))))
     });
@@ -101,9 +101,20 @@ pub fn Finder(FinderProps { playground, shown, on_show, on_paste, onclose }: &Fi
         move || drop(timer)
     });
     let own = playground.clone();
-    let on_watch = on_show.reform(move |finding| {
+    let play = on_show.reform(move |finding| {
         own.session().apply(Player::pause);
         Watched::play(finding).map_err(|error| own.report(Err(error))).ok()
+    });
+    let (own, is_pasted, play_result) = (playground.session(), pasted.as_ref() == Some(&setup), play.clone());
+    let on_result = Callback::from(move |finding| {
+        if is_pasted && own.read(|player| player.now() == Time::ZERO && !player.is_playing()) {
+            play_result.emit(finding);
+        }
+    });
+    let on_watch = play.reform(|finding| {
+        // In a narrow window, the picture is above the panel.
+        web_sys::window().iter().for_each(|window| window.scroll_to_with_x_and_y(0.0, 0.0));
+        finding
     });
     let (own, focused) = (playground.clone(), heading.clone());
     let on_apply = on_show.reform(move |variation: Variation| {
@@ -111,7 +122,7 @@ pub fn Finder(FinderProps { playground, shown, on_show, on_paste, onclose }: &Fi
         focus(&focused);
         None
     });
-    let panel = PanelProps { setup, gives_way: is_playing && shown != playground, on_watch, on_apply };
+    let panel = PanelProps { setup, gives_way: is_playing && shown != playground, on_result, on_watch, on_apply };
     let onkeydown = onclose.filter_reform(|event: KeyboardEvent| (event.key() == "Escape").then_some(()));
     html! {
         <section class="finder" aria-labelledby="finder-heading" onkeydown={move |event| _ = onkeydown.emit(event)}>

@@ -28,7 +28,13 @@ pub fn Screen(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let (is_dragged_over, ondrag) = use_drop(playground, &sheets);
     let (is_finding, find_button) = (use_state_eq(|| false), use_node_ref());
     let watched = use_state_eq(|| None::<Watched>);
-    let on_show = use_callback(watched.setter(), |next, watched| watched.set(next));
+    let pasted = use_state_eq(|| None);
+    let on_show = use_callback((watched.setter(), pasted.setter()), |next: Option<Watched>, (watched, pasted)| {
+        if next.is_some() {
+            pasted.set(None);
+        }
+        watched.set(next);
+    });
     let watched = (*watched).clone();
     use_effect_with(watched.clone(), |watched| {
         let watched = watched.clone();
@@ -38,17 +44,24 @@ pub fn Screen(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let on_branch = use_callback(shown.clone(), |id: u64, playground| {
         playground.report(playground.update(|bench, player| bench.open_branch(player, id)));
     });
-    let onsheet = use_callback((sheets.dispatcher(), on_show.clone()), |sheet: Sheet, (sheets, on_show)| {
-        // Dialogs work on the user's own run.
-        if !matches!(sheet, Sheet::Link(_)) {
-            on_show.emit(None);
-        }
-        sheets.dispatch(SheetAction::Open(sheet));
-    });
+    let onsheet = use_callback(
+        (sheets.dispatcher(), on_show.clone(), pasted.setter()),
+        |sheet: Sheet, (sheets, on_show, pasted)| {
+            pasted.set(None);
+            // Dialogs work on the user's own run.
+            if !matches!(sheet, Sheet::Link(_)) {
+                on_show.emit(None);
+            }
+            sheets.dispatch(SheetAction::Open(sheet));
+        },
+    );
     let oninspect = use_callback(drawer.dispatcher(), |(), drawer| {
         drawer.dispatch(DrawerAction::Suggest(Some(Tab::Inspector)));
     });
-    let on_find = use_callback(is_finding.setter(), |(), is_finding| is_finding.set(true));
+    let on_find = use_callback((is_finding.setter(), pasted.setter()), |scenario, (is_finding, pasted)| {
+        is_finding.set(true);
+        pasted.set(Some(scenario));
+    });
     let onclose = use_callback(
         (is_finding.setter(), on_show.clone(), find_button.clone()),
         |(), (is_finding, on_show, button)| {
@@ -58,8 +71,8 @@ pub fn Screen(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
         },
     );
     let toggle = {
-        let (is_finding, on_find, onclose) = (is_finding.clone(), on_find.clone(), onclose.clone());
-        move |_| if *is_finding { onclose.emit(()) } else { on_find.emit(()) }
+        let (is_finding, onclose) = (is_finding.clone(), onclose.clone());
+        move |_| if *is_finding { onclose.emit(()) } else { is_finding.set(true) }
     };
     let find = html! {
         <button type="button" class="button play-find" aria-label="Find a failure" aria-expanded={is_finding.to_string()}
@@ -73,7 +86,8 @@ pub fn Screen(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
             <Toolbar playground={shown.clone()} onsheet={&onsheet} {find} {onback} />
             <div class={classes!("play-body", is_finding.then_some("split"))}>
                 <Stage {key} playground={shown.clone()} watched={watched.clone()} onsheet={&onsheet} {oninspect} on_branch={&on_branch} />
-                if *is_finding { <Finder playground={playground.clone()} shown={shown.clone()} {on_show} on_paste={onsheet.reform(|()| Sheet::Paste)} {onclose} /> }
+                if *is_finding { <Finder playground={playground.clone()} shown={shown.clone()} pasted={(*pasted).clone()} {on_show}
+                    on_paste={onsheet.reform(|()| Sheet::Paste)} {onclose} /> }
             </div>
             <Panels {key} playground={shown.clone()} state={drawer} {on_branch} />
             <Sheets playground={playground.clone()} state={sheets} {on_find} />

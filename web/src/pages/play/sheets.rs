@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use engine::InputError;
+use engine::{InputError, Scenario};
 use import::file::FileText;
 use playground::{Change, Entity, Opening};
 use yew::{AttrValue, Callback, Html, Properties, Reducible, UseReducerHandle, component, html, use_callback};
@@ -81,8 +81,8 @@ pub struct SheetsProps {
     pub playground: Playground,
     /// What is open.
     pub state: UseReducerHandle<SheetState>,
-    /// Opens "Find a failure".
-    pub on_find: Callback<()>,
+    /// Opens "Find a failure" for a scenario that was pasted.
+    pub on_find: Callback<Rc<Scenario>>,
 }
 
 /// The open dialog. The paste dialog stays mounted, so that it keeps its text.
@@ -95,8 +95,9 @@ pub fn Sheets(props: &SheetsProps) -> Html {
     let on_build = use_callback(playground.clone(), |(scenario, notices), playground| {
         playground.open(Opening { notices, ..Opening::new(scenario) })
     });
-    let on_search = use_callback((on_build.clone(), on_find.clone()), |pasted, (on_build, on_find)| {
-        on_build.emit(pasted).map(|()| on_find.emit(()))
+    let on_search = use_callback((on_build.clone(), on_find.clone()), |pasted: (Scenario, _), (on_build, on_find)| {
+        let scenario = Rc::new(pasted.0.clone());
+        on_build.emit(pasted).map(|()| on_find.emit(scenario))
     });
     let on_add = use_callback(playground.clone(), |(pasted, notices), playground| {
         let merged = import::merge(playground.session().scenario(0), &pasted);
