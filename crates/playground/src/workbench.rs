@@ -15,7 +15,7 @@ mod work;
 
 use course::link::Placing;
 use course::{LinkScenario, LinkWriter, Settings, Shared, Side};
-use engine::{Command, InputError, Scenario};
+use engine::{Command, InputError, Scenario, Time};
 use picture::Action;
 use player::{Player, Position};
 use secrets::Dropped;
@@ -234,6 +234,8 @@ impl Workbench {
         let first = current::restarted(player.timeline(0), varied)?;
         let version = Version::around(first, Position::after(player.now()), self.setup.clone())?;
         self.begin(player, Phase::Running(version), Purpose::Change);
+        // At its first instant no consumer has joined, which would look like the effect of the change.
+        self.work.iter_mut().for_each(|work| work.plays |= player.now() == Time::ZERO);
         Ok(())
     }
 

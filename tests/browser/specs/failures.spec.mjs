@@ -37,6 +37,7 @@ test("pasted configs lead to a loss that plays, and to a change that prevents it
 
   await button(lost, "Apply").click();
   await expect(configs).toContainText("acks=all");
+  await expect(page.locator(".readout")).not.toHaveText("t = 0.0 s");
   await expect(lost).toContainText("Not found in 100 runs", SEARCHING);
   await expect(panel.locator(".finder-progress").getByText("not a proof")).toBeInViewport(SEARCHING);
   await tool(page, "Undo").click();
