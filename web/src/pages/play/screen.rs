@@ -1,9 +1,12 @@
 //! Lays the playground out: toolbar, picture, time bar and drawer.
 
+use std::rc::Rc;
+
+use engine::Scenario;
 use picture::Action;
 use yew::{
-    Callback, DragEvent, Html, Properties, UseReducerHandle, classes, component, hook, html, use_callback,
-    use_effect_with, use_node_ref, use_reducer, use_reducer_eq, use_state_eq,
+    Callback, DragEvent, Html, Properties, UseReducerHandle, UseStateSetter, classes, component, hook, html,
+    use_callback, use_effect_with, use_node_ref, use_reducer, use_reducer_eq, use_state_eq,
 };
 
 use super::card::Cards;
@@ -27,19 +30,8 @@ pub fn Screen(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let (sheets, drawer) = (use_reducer(SheetState::default), use_reducer_eq(DrawerState::default));
     let (is_dragged_over, ondrag) = use_drop(playground, &sheets);
     let (is_finding, find_button) = (use_state_eq(|| false), use_node_ref());
-    let watched = use_state_eq(|| None::<Watched>);
     let pasted = use_state_eq(|| None);
-    let on_show = use_callback((watched.setter(), pasted.setter()), |next: Option<Watched>, (watched, pasted)| {
-        if next.is_some() {
-            pasted.set(None);
-        }
-        watched.set(next);
-    });
-    let watched = (*watched).clone();
-    use_effect_with(watched.clone(), |watched| {
-        let watched = watched.clone();
-        move || watched.iter().for_each(|watched| watched.playground.close())
-    });
+    let (watched, on_show) = use_watched(pasted.setter());
     let (shown, key) = watched.as_ref().map_or((playground, "own"), |watched| (&watched.playground, &watched.id));
     let on_branch = use_callback(shown.clone(), |id: u64, playground| {
         playground.report(playground.update(|bench, player| bench.open_branch(player, id)));
@@ -93,6 +85,24 @@ pub fn Screen(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
             <Sheets playground={playground.clone()} state={sheets} {on_find} />
         </article>
     }
+}
+
+/// The finding on screen, and the callback that replaces it. Once one is shown, a paste no longer starts another.
+#[hook]
+fn use_watched(pasted: UseStateSetter<Option<Rc<Scenario>>>) -> (Option<Watched>, Callback<Option<Watched>>) {
+    let watched = use_state_eq(|| None::<Watched>);
+    let on_show = use_callback((watched.setter(), pasted), |next: Option<Watched>, (watched, pasted)| {
+        if next.is_some() {
+            pasted.set(None);
+        }
+        watched.set(next);
+    });
+    let watched = (*watched).clone();
+    use_effect_with(watched.clone(), |watched| {
+        let watched = watched.clone();
+        move || watched.iter().for_each(|watched| watched.playground.close())
+    });
+    (watched, on_show)
 }
 
 /// Whether a file is being dragged over the page, and the handler for all drag events.
