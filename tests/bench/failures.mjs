@@ -18,7 +18,7 @@ const MUST_FIND = [
   ["pipeline", "duplicated"],
   ["safe", "unavailable"],
 ];
-const WHOLE_SEARCHES = ["acks-1", "safe", "pipeline-transactions"];
+const WHOLE_SEARCHES = ["acks-1", "safe", "pipeline-transactions", "pipeline-librdkafka"];
 
 // Searches until it finds this kind, or without one to the end.
 async function measure(setup, kind) {

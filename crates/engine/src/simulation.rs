@@ -242,6 +242,12 @@ impl Simulation {
         self.runtime.digest.value()
     }
 
+    /// Stops updating [`Simulation::trace_hash`], which takes about 5% of a run with transactions.
+    #[doc(hidden)]
+    pub fn stop_trace_hash(&mut self) {
+        self.runtime.digest.stop();
+    }
+
     /// The reason for a warning in this run. `None` if the event is not a warning or has not happened yet.
     pub fn warning_reason(&self, event: &Event) -> Option<WarningReason> {
         let is_past_warning = matches!(event.kind, EventKind::Warned { .. }) && event.index < self.runtime.events;

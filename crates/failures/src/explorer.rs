@@ -1,10 +1,10 @@
 //! Runs the schedules for one scenario, and shrinks those that do harm.
 
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use engine::rng::Stream;
-use engine::{InputError, Scenario, Time};
+use engine::{Duration, InputError, Scenario, Time};
 
 use crate::configs::InEffect;
 use crate::fault::{KINDS, TimedFault};
@@ -25,8 +25,21 @@ const RESHRINKS_MAX: u32 = 6;
 /// A small scenario, run up to where its faults begin.
 struct Subject {
     start: Trial,
+    /// By the wait before a first fault: the run at the end of that wait.
+    waited: BTreeMap<Duration, Trial>,
     plans: Plans,
     tried: BTreeSet<Vec<TimedFault>>,
+}
+
+impl Subject {
+    /// A trial of the next plan. If no plan before it has had its first wait, that wait is returned too.
+    fn draw(&mut self) -> (Trial, Option<Duration>) {
+        let mut plan = self.plans.draw();
+        let wait = plan.aims[0].wait;
+        let Some(waited) = self.waited.get(&wait) else { return (self.start.with_plan(plan), Some(wait)) };
+        plan.aims[0].wait = Duration::ZERO;
+        (waited.with_plan(plan), None)
+    }
 }
 
 /// Why a trial is run. The numbers are indexes of subjects.
@@ -38,6 +51,8 @@ enum Purpose {
     Explore {
         subject: usize,
         is_new: bool,
+        /// Its first wait, until the subject has the run at the end of it.
+        unshared_wait: Option<Duration>,
     },
     /// A finding's one fault in a clearer form of its scenario, or, as a control, that form without the fault.
     Clarify(Clarification),
@@ -126,8 +141,8 @@ impl Explorer {
         let (mut purpose, mut trial) = self.queue.pop_front().unwrap_or_else(|| {
             let subject = self.turn % self.subjects.len();
             (self.turn, self.misses) = (subject + 1, self.misses + 1);
-            let Subject { start, plans, .. } = &mut self.subjects[subject];
-            (Purpose::Explore { subject, is_new: false }, start.with_plan(plans.draw()))
+            let (trial, unshared_wait) = self.subjects[subject].draw();
+            (Purpose::Explore { subject, is_new: false, unshared_wait }, trial)
         });
         let mut status = trial.advance();
         match &mut purpose {
@@ -136,7 +151,10 @@ impl Explorer {
                 self.results.assumptions.push(format!("Your own workload ran without faults for its first {time}."));
                 status = Status::Finished;
             }
-            Purpose::Explore { subject, is_new } if !*is_new && trial.has_all_faults() => {
+            Purpose::Explore { subject, unshared_wait, .. } if trial.awaits_first_cue() => {
+                self.subjects[*subject].waited.extend(unshared_wait.take().map(|wait| (wait, trial.clone())));
+            }
+            Purpose::Explore { subject, is_new, .. } if !*is_new && trial.has_all_faults() => {
                 *is_new = self.subjects[*subject].tried.insert(trial.schedule());
                 if !*is_new {
                     return;
@@ -166,7 +184,7 @@ impl Explorer {
         let plans = Plans::new(&start.scenario, start.timing, random);
         self.results.configs.add(&start.scenario, &start.run.simulation);
         self.queue.push_back((Purpose::WithoutFaults, start.with_schedule(Vec::new(), Time::ZERO)));
-        self.subjects.push(Subject { start, plans, tried: BTreeSet::new() });
+        self.subjects.push(Subject { start, waited: BTreeMap::new(), plans, tried: BTreeSet::new() });
     }
 
     fn take_baseline(&mut self, trial: &Trial) {

@@ -33,7 +33,8 @@ pub struct Run {
 
 impl Run {
     pub fn new(scenario: &Scenario) -> Result<Run, InputError> {
-        let (simulation, audit, traffic) = (Simulation::new(scenario)?, Audit::default(), Traffic::default());
+        let (mut simulation, audit, traffic) = (Simulation::new(scenario)?, Audit::default(), Traffic::default());
+        simulation.stop_trace_hash();
         Ok(Run {
             simulation,
             audit,

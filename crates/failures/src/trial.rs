@@ -109,6 +109,11 @@ impl Trial {
         matches!(self.next, Next::Drain(_) | Next::End)
     }
 
+    /// Whether the wait before its first fault is over. Until then, all plans with that wait run alike.
+    pub fn awaits_first_cue(&self) -> bool {
+        self.injections.is_empty() && matches!(self.next, Next::Strike(_, None))
+    }
+
     pub fn shows(&self, kind: Kind) -> bool {
         match kind.harm() {
             Some(harm) => self.run.audit.count(harm) > 0,

@@ -12,28 +12,39 @@ const SENTENCE_BYTES: usize = 256;
 
 /// FNV-1a over 64-bit words.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Digest(u64);
+pub struct Digest {
+    value: u64,
+    is_stopped: bool,
+}
 
 impl Default for Digest {
     fn default() -> Digest {
-        Digest(0xcbf2_9ce4_8422_2325)
+        Digest { value: 0xcbf2_9ce4_8422_2325, is_stopped: false }
     }
 }
 
 impl Digest {
     pub fn value(&self) -> u64 {
-        self.0
+        self.value
+    }
+
+    /// Ignores all further events.
+    pub fn stop(&mut self) {
+        self.is_stopped = true;
     }
 
     pub fn event(&mut self, moment: Moment, kind: &EventKind) {
+        if self.is_stopped {
+            return;
+        }
         self.word(moment.time.0);
         self.word(moment.sequence);
         self.kind(kind);
     }
 
     fn word(&mut self, word: u64) {
-        self.0 = (self.0 ^ word).wrapping_mul(0x0000_0100_0000_01b3);
-        self.0 ^= self.0 >> 29;
+        self.value = (self.value ^ word).wrapping_mul(0x0000_0100_0000_01b3);
+        self.value ^= self.value >> 29;
     }
 
     fn text(&mut self, text: &str) {

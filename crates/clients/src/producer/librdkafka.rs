@@ -51,7 +51,7 @@ use requests::Requests;
 use sending::InFlight;
 use settings::Settings;
 use topics::{Partition, Query, Topic};
-use transactions::{ClientPhase, Offsets, Transactions};
+use transactions::{ClientPhase, Offsets, Step, Transactions};
 
 #[derive(Clone, Debug)]
 pub struct Librdkafka {
@@ -306,15 +306,19 @@ impl Librdkafka {
         if !self.flushes.is_empty() || self.state == ProducerState::Closing || self.ignores_linger() {
             self.serve_reports(outbox);
         }
-        let before = self.txn.as_ref().and_then(|txn| txn.running.clone()).map(|running| running.step);
+        let before = self.call_step().cloned();
         self.advance_call(outbox);
-        let after = self.txn.as_ref().and_then(|txn| txn.running.clone()).map(|running| running.step);
-        if before != after || self.purge_wanted {
+        if before.as_ref() != self.call_step() || self.purge_wanted {
             self.wake_soon(outbox);
         }
         self.finish_flush_and_close(outbox);
         self.topics.values_mut().for_each(|topic| topic.update_backlog(self.settings.linger, outbox.now()));
         self.set_next_wake(outbox);
+    }
+
+    /// The progress of the transactional call, if there is one.
+    fn call_step(&self) -> Option<&Step> {
+        Some(&self.txn.as_ref()?.running.as_ref()?.step)
     }
 
     fn finish_flush_and_close(&mut self, outbox: &mut Outbox) {

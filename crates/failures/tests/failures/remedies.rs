@@ -36,3 +36,13 @@ fn a_change_that_is_not_enough_is_not_offered() {
         ["acks=all", "unclean.leader.election.enable=false"]
     );
 }
+
+#[test]
+fn a_remedy_says_what_a_bug_in_kafka_can_still_do() {
+    let mut scenario = setup("skipped-marker");
+    scenario.consumers[0].configs.remove("app.transactional.id.prefix");
+    let mut search = start(&scenario, 70);
+    search.search_remedies();
+    let cost = finish(search).finding(Kind::Duplicated).unwrap().remedy.clone().unwrap().cost;
+    assert!(cost.contains("A bug in Kafka 4.3.1 can still write a record twice"), "{cost}");
+}

@@ -317,7 +317,6 @@ impl Librdkafka {
     /// Handles a coordinator's error. Returns true if the request will be retried.
     fn refusal_as(&mut self, error: &KafkaError, what: &str, text: Option<String>, outbox: &Outbox) -> bool {
         let backoff = self.plan.settings.retry_backoff().first();
-        let reported = errors::of_broker(error);
         let wait = match error.error.as_str() {
             "NOT_COORDINATOR" | "COORDINATOR_NOT_AVAILABLE" => {
                 self.forget_coordinator();
@@ -337,6 +336,7 @@ impl Librdkafka {
             }
             return true;
         }
+        let reported = errors::of_broker(error);
         match error.error.as_str() {
             "PRODUCER_FENCED" | "INVALID_PRODUCER_EPOCH" => {
                 self.raise_fatal(errors::with_message("_FENCED", format!("{what}: {}", errors::text("_FENCED"))));

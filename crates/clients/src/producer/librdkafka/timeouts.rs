@@ -54,19 +54,18 @@ impl Librdkafka {
     }
 
     /// The broker and deadline of each request in flight other than Produce.
-    fn request_deadlines(&self) -> Vec<(u32, Time)> {
+    fn request_deadlines(&self) -> impl Iterator<Item = (u32, Time)> {
         let probes = self.probes.values().copied();
         let identity = self.identity.as_ref().and_then(|own| match own.state {
             IdState::Requested { broker, deadline, .. } => Some((broker, deadline)),
             _ => None,
         });
         let txn = self.txn.iter().flat_map(|txn| txn.request_deadlines());
-        probes.chain(identity).chain(self.query.request_deadlines()).chain(txn).collect()
+        probes.chain(identity).chain(self.query.request_deadlines()).chain(txn)
     }
 
     fn scan_messages(&mut self, outbox: &mut Outbox) {
         let now = outbox.now();
-        let error = errors::plain("_MSG_TIMED_OUT");
         for name in self.topics.keys().cloned().collect::<Vec<_>>() {
             let Some(topic) = self.topics.get_mut(&name) else { continue };
             let late = topic.unassigned.take_expired(now);
@@ -77,6 +76,10 @@ impl Librdkafka {
                     all.push(((Rc::clone(&name), number), late));
                 }
             }
+            if late.is_empty() && all.is_empty() {
+                continue;
+            }
+            let error = errors::plain("_MSG_TIMED_OUT");
             self.report_failed(late, None, &error, outbox);
             for (key, late) in all {
                 if self.identity.is_some() {
@@ -148,7 +151,7 @@ impl Librdkafka {
         let queued = self.topics.values().flat_map(|topic| {
             topic.unassigned.front().and_then(|message| message.expires).into_iter().chain(topic.backlog.first_expiry)
         });
-        let request_deadlines = self.request_deadlines().into_iter().map(|(_, deadline)| deadline);
+        let request_deadlines = self.request_deadlines().map(|(_, deadline)| deadline);
         queued.chain(request_deadlines).chain(self.requests.next_deadline()).min().map(|at| self.scan_at(at))
     }
 }
