@@ -17,7 +17,7 @@ pub struct PanelProps {
     /// Whether a finding is playing, for which the search slows down.
     pub gives_way: bool,
     /// Takes the worst finding when all schedules have run, unless the user has turned to one.
-    pub on_result: Callback<Finding>,
+    pub on_result: Option<Callback<Finding>>,
     pub on_watch: Callback<Finding>,
     pub on_apply: Callback<Variation>,
 }
@@ -30,8 +30,8 @@ pub fn Panel(PanelProps { setup, gives_way, on_result, on_watch, on_apply }: &Pa
     let chosen = use_state(|| None::<(Rc<Scenario>, Option<Kind>)>);
     let is_chosen = chosen.as_ref().is_some_and(|(searched, _)| searched == setup);
     let ended = job.as_ref().ok().filter(|job| job.progress.phase != Phase::Searching && !is_chosen);
-    let (result, on_result) = (ended.and_then(|job| job.report.findings.first().cloned()), on_result.clone());
-    use_effect_with(result.is_some(), move |_| result.into_iter().for_each(|finding| on_result.emit(finding)));
+    let result = on_result.clone().zip(ended.and_then(|job| job.report.findings.first().cloned()));
+    use_effect_with(result.is_some(), move |_| result.into_iter().for_each(|(take, finding)| take.emit(finding)));
     let job = match job {
         Ok(job) => job,
         Err(error) => return html! { <p class="finder-progress field-error" role="alert">{ error.to_string() }</p> },

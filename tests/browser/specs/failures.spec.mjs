@@ -1,20 +1,32 @@
 // "Find a failure" in the playground.
+import { readFileSync } from "node:fs";
+
 import { expect, test } from "../fixtures.mjs";
 import { fromScenarios, openPlayground, rest, tool } from "../playground_page.mjs";
 
 const panelOf = (page) => page.getByRole("region", { name: "Find a failure" });
 const button = (scope, name) => scope.getByRole("button", { name, exact: true });
 const SEARCHING = { timeout: 120_000 };
+const ACKS_1 = "bootstrap.servers=localhost:9092\nacks=1";
 
-test("pasted configs lead to a loss that plays, and to a change that prevents it", async ({ page, axe }) => {
+async function paste(page, text) {
+  await page.getByRole("dialog").getByRole("textbox").fill(text);
+  await button(page.getByRole("dialog"), "Find a failure").click();
+}
+
+/** Starts a search of 100 schedules. */
+async function search(page, text) {
   await openPlayground(page);
   await rest(page);
   await fromScenarios(page, /^Paste/);
-  await page.getByRole("dialog").getByRole("textbox").fill("bootstrap.servers=localhost:9092\nacks=1");
-  await button(page.getByRole("dialog"), "Find a failure").click();
-  const panel = panelOf(page);
+  await paste(page, text);
+  await panelOf(page).getByLabel("Fault schedules").selectOption("100");
+  return panelOf(page);
+}
+
+test("pasted configs lead to a loss that plays, and to a change that prevents it", async ({ page, axe }) => {
+  const panel = await search(page, ACKS_1);
   const [lost, configs] = [panel.locator("[data-kind=lost]"), panel.locator(".finder-configs")];
-  await panel.getByLabel("Fault schedules").selectOption("100");
   await expect(lost).toContainText(/With acks=all.*not found in 100 runs/, SEARCHING);
   await expect(panel).toContainText(/not a proof.*Assumptions/);
 
@@ -44,6 +56,27 @@ test("pasted configs lead to a loss that plays, and to a change that prevents it
   await expect(configs).toContainText("acks=1");
   await button(panel, "Use my configs").click();
   await expect(button(page.getByRole("dialog"), "Find a failure")).toBeVisible();
+});
+
+test("on a phone, the finding of each paste plays in view", async ({ page }) => {
+  await page.setViewportSize({ width: 375, height: 700 });
+  const panel = await search(page, ACKS_1);
+  const marks = page.locator(".fault-marks");
+  await expect(marks).toHaveCount(1, SEARCHING);
+  await expect(page.locator(".play .figure")).toBeInViewport({ ratio: 0.9 });
+  await button(panel, "Use my configs").click();
+  await expect(marks).toHaveCount(0);
+  await paste(page, ACKS_1);
+  await expect(marks).toHaveCount(1, SEARCHING);
+});
+
+test("harm that follows a bug in Kafka is named as such", async ({ page }) => {
+  const panel = await search(page, readFileSync(new URL("../../data/failures/skipped-marker.toml", import.meta.url), "utf8"));
+  const row = panel.locator("[data-kind=duplicated]");
+  await row.getByRole("button", { name: /Only by a Kafka bug/ }).click(SEARCHING);
+  await expect(row).toContainText(/KAFKA-20734.*No config change is tried for a bug in Kafka/);
+  await button(row, "Watch").click();
+  await expect(page.locator(".play .figure")).toHaveAttribute("data-view", "pipeline");
 });
 
 test("on a phone, the search loads when it is used, and the keyboard cancels and closes it", async ({ page, log }) => {

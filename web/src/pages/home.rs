@@ -67,7 +67,7 @@ fn lesson_address(slug: &str) -> String {
 #[component]
 fn Labs() -> Html {
     let labs = [
-        ("#/keys", "Key lab", "Paste your own keys and see where each client puts them."),
+        ("#/keys", "Key lab", "See where each client puts your keys, or which client wrote them."),
         ("#/assign", "Assignment lab", "See which partitions each assignor moves when members come and go."),
         ("#/size", "Sizing lab", "Turn measured rates into a partition count."),
         ("#/embed", "Embed", "Put a live figure into your own course page with one tag."),

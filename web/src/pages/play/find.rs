@@ -101,21 +101,19 @@ pub fn Finder(FinderProps { playground, shown, pasted, on_show, on_paste, onclos
         move || drop(timer)
     });
     let own = playground.clone();
-    let play = on_show.reform(move |finding| {
+    let on_watch = on_show.reform(move |finding| {
         own.session().apply(Player::pause);
-        Watched::play(finding).map_err(|error| own.report(Err(error))).ok()
-    });
-    let (own, is_pasted, play_result) = (playground.session(), pasted.as_ref() == Some(&setup), play.clone());
-    let on_result = Callback::from(move |finding| {
-        if is_pasted && own.read(|player| player.now() == Time::ZERO && !player.is_playing()) {
-            play_result.emit(finding);
-        }
-    });
-    let on_watch = play.reform(|finding| {
         // In a narrow window, the picture is above the panel.
         web_sys::window().iter().for_each(|window| window.scroll_to_with_x_and_y(0.0, 0.0));
-        finding
+        Watched::play(finding).map_err(|error| own.report(Err(error))).ok()
     });
+    let (own, watch) = (playground.session(), on_watch.clone());
+    let watch_if_idle = Callback::from(move |finding| {
+        if own.read(|player| player.now() == Time::ZERO && !player.is_playing()) {
+            watch.emit(finding);
+        }
+    });
+    let on_result = (pasted.as_ref() == Some(&setup)).then_some(watch_if_idle);
     let (own, focused) = (playground.clone(), heading.clone());
     let on_apply = on_show.reform(move |variation: Variation| {
         own.report(own.update(|bench, player| bench.vary(player, &variation)));
