@@ -106,9 +106,11 @@ async function start(source, number) {
   }
   const module = await (compiled ??= compile(source));
   let exports = null;
+  const siteUrl = () => files.url("index.html").href.split("?")[0];
+  const callbackFailed = (error) => isTrap(error) && crashed(number, String(error));
   // One instance never shares its memory with the next: each has glue of its own.
   const glue = createGlue({
-    "./host": { loadText, firstScreenDone, adoptRules, siteUrl: () => files.url("index.html").href.split("?")[0] },
+    "./host": { loadText, firstScreenDone, adoptRules, siteUrl, callbackFailed },
     "./__wasm_split.js": partLoaders(module, () => (number === generation ? exports : null)),
   });
   exports = await glue.default({ module_or_path: module });

@@ -22,6 +22,15 @@ function collectErrors() {
   addEventListener("error", (event) => errors.push(event.message));
   addEventListener("unhandledrejection", (event) => errors.push(String(event.reason)));
   addEventListener("securitypolicyviolation", (event) => errors.push(`${event.violatedDirective} ${event.blockedURI}`));
+  // For a script of another origin, the event only says "Script error." The app's asynchronous work runs in microtasks.
+  const enqueue = queueMicrotask;
+  window.queueMicrotask = (task) => enqueue(() => {
+    try {
+      task();
+    } catch (error) {
+      errors.push(`${error}\n${error.stack}`);
+    }
+  });
   console.error = (...parts) => errors.push(parts.join(" "));
 }
 

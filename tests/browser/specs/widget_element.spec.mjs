@@ -85,3 +85,25 @@ test("a property that was set before the upgrade counts at once", async ({ page,
   });
   expect(values).toEqual([9, 5]);
 });
+
+test("a trap in a callback shows the crash card, even if the window's error event hides it", async ({ page, course, log }) => {
+  await page.addInitScript(() => addEventListener("error", (event) => {
+    event.stopImmediatePropagation();
+    event.preventDefault();
+  }));
+  const widget = await course('<logarium-widget scenario="grow-the-topic"></logarium-widget>');
+  await widget.locator(".picture-svg text").first().waitFor();
+  await widget.evaluate((element) => {
+    element.play();
+    // Each frame asks for the next one from inside the module.
+    requestAnimationFrame(() => Object.defineProperty(document, "hidden", {
+      configurable: true,
+      get() {
+        delete document.hidden;
+        throw new WebAssembly.RuntimeError("unreachable");
+      },
+    }));
+  });
+  await expect(widget.locator(".widget-crash")).toBeVisible();
+  await log.hear(/Logarium stopped/);
+});

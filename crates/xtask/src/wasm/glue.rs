@@ -2,6 +2,10 @@
 
 use anyhow::{Context, Result};
 
+/// Added to the `try` block that calls a Rust closure. WebKit hides the errors of another origin's scripts from the
+/// window's `error` event, so a widget would never learn of a trap in a callback.
+const NOTICE_ERROR: &str = "} catch (error) { modules['./host'].callbackFailed(error); throw error;";
+
 /// A module whose default export takes the script's imports by module name and returns its exports.
 pub fn as_function(script: &str) -> Result<String> {
     let (mut body, mut exports) = (String::new(), Vec::new());
@@ -15,6 +19,9 @@ pub fn as_function(script: &str) -> Result<String> {
         } else if let Some(item) = line.strip_prefix("export ") {
             exports.push(item.split([' ', '(']).nth(1).with_context(|| format!("unexpected line: {line}"))?);
             body += item;
+        } else if line.trim_start().starts_with("return f(") {
+            body += line;
+            body += NOTICE_ERROR;
         } else {
             body += line;
         }
@@ -35,5 +42,13 @@ mod tests {
                         const c = modules[\"./d.js\"];\nclass E {}\nfunction f() {}\n\n\
                         return { E, f, default: __wbg_init };\n}\n";
         assert_eq!(as_function(script).unwrap(), expected);
+    }
+
+    #[test]
+    fn the_host_hears_of_an_error_in_a_closure() {
+        let glue = as_function("try {\n  return f(a);\n} finally {\n}").unwrap();
+        assert!(
+            glue.contains("f(a);} catch (error) { modules['./host'].callbackFailed(error); throw error;\n} finally")
+        );
     }
 }
