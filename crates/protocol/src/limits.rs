@@ -50,8 +50,9 @@ pub const SILENT_ENTRIES_MAX: u32 = 50_000;
 pub const JOINS_AT_ONCE_MAX: u32 = 8;
 /// Entries between two checkpoints, at least. A seek replays the entries since the last checkpoint.
 pub const CHECKPOINT_ENTRIES: u64 = 2_048;
-/// Bytes of all checkpoints of one timeline; beyond it, those that are closest together are dropped.
-pub const CHECKPOINT_BYTES_MAX: u64 = 128 << 20;
+/// Bytes of all checkpoints of one timeline; beyond it, those that are closest together are dropped. Checkpoints
+/// are about a quarter larger with 64-bit pointers, and so is the limit.
+pub const CHECKPOINT_BYTES_MAX: u64 = if cfg!(target_pointer_width = "64") { 160 << 20 } else { 128 << 20 };
 /// Events of the trace that are kept in memory; older ones are recomputed on demand.
 pub const TRACE_EVENTS_MAX: usize = 200_000;
 /// Bytes of those events.

@@ -14,9 +14,8 @@ use crate::simulation::Simulation;
 
 /// Larger checkpoints are spaced further apart: one entry for this many bytes.
 const BYTES_PER_ENTRY: u64 = 24;
-/// Caps that spacing at what a seek can replay within one frame. Wasm replays more slowly, but its checkpoints are a
-/// fifth smaller, so more of them fit into the same memory.
-const ENTRIES_MAX: u64 = if cfg!(target_arch = "wasm32") { 4_900 } else { 3 * CHECKPOINT_ENTRIES };
+/// Caps that spacing at what a seek can replay within one frame.
+const ENTRIES_MAX: u64 = 4_900;
 /// A cluster that changes megabytes between two checkpoints cannot seek within a frame anyway, and would spend a
 /// quarter of its time on copies. Beyond the cap, it gets one entry for this many bytes of its simulation.
 const LARGE_BYTES_PER_ENTRY: u64 = 256;
