@@ -28,6 +28,12 @@ pub fn Panel(PanelProps { setup, gives_way, on_result, on_watch, on_apply }: &Pa
     let runs = use_state(|| Options::default().runs);
     let job = use_job(setup, *runs, *gives_way);
     let chosen = use_state(|| None::<(Rc<Scenario>, Option<Kind>)>);
+    use_effect_with((on_result.is_some(), chosen.setter()), |(awaits_result, chosen)| {
+        // The same setup may be pasted again after the user has turned to one of its findings.
+        if *awaits_result {
+            chosen.set(None);
+        }
+    });
     let is_chosen = chosen.as_ref().is_some_and(|(searched, _)| searched == setup);
     let ended = job.as_ref().ok().filter(|job| job.progress.phase != Phase::Searching && !is_chosen);
     let result = on_result.clone().zip(ended.and_then(|job| job.report.findings.first().cloned()));
