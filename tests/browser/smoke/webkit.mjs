@@ -29,6 +29,7 @@ function collectErrors() {
       task();
     } catch (error) {
       errors.push(`${error}\n${error.stack}`);
+      throw error;
     }
   });
   console.error = (...parts) => errors.push(parts.join(" "));
