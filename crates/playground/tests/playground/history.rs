@@ -104,8 +104,8 @@ fn a_link_past_the_memory_limit_opens_at_the_limit_with_its_commands() {
     source.click("broker:3", "Kill");
     let shared = course::link::decode(&source.bench.link(&source.player)).expect("the link is valid");
     let run = source.player.timeline(0);
-    // With the first limit the command is still placed exactly. The second is less than the logs hold by then.
-    for limit in [run.memory_bytes() / 2, 64 << 10] {
+    // With the first limits the command is still placed exactly. The last is less than the logs hold by then.
+    for limit in (6..=14).map(|twentieths| run.memory_bytes() * twentieths / 20).chain([64 << 10]) {
         let mut page = Page { bench: Workbench::default(), player: Workbench::blank_player() };
         page.player.runs.set_memory_limit(limit);
         page.bench.open_link(&mut page.player, shared.clone(), run.scenario()).expect("the link fits");
