@@ -35,10 +35,10 @@ fn opens_with_comment(source: &Source) -> bool {
 
 #[test]
 fn target_specific_code_is_linted_for_wasm() {
-    let asks = |line: &str| line.contains("cfg") && ["target_", "unix"].iter().any(|word| line.contains(word));
-    // In the engine, only the spacing of checkpoints may depend on the target: it has no effect on a trace.
-    let checkpoints = "crates/engine/src/timeline/checkpoints.rs";
-    let exempt = ["crates/allocator/", "crates/partitioner/", checkpoints, "crates/xtask/", "tests/"];
+    let names_target = |line: &str| ["target_", "unix"].iter().any(|word| line.contains(word));
+    // In the engine, only the memory for checkpoints may depend on the target: it has no effect on a trace.
+    let asks = |line: &str| line.contains("cfg") && names_target(line) && !line.contains("CHECKPOINT_BYTES_MAX");
+    let exempt = ["crates/allocator/", "crates/partitioner/", "crates/xtask/", "tests/"];
     let broken: Vec<String> = sources::with_extension(&["rs"])
         .into_iter()
         .filter(|source| !exempt.iter().any(|folder| source.path.starts_with(folder)) && source.text.lines().any(asks))
