@@ -37,11 +37,15 @@ fn opens_with_comment(source: &Source) -> bool {
 fn target_specific_code_is_linted_for_wasm() {
     let names_target = |line: &str| ["target_", "unix"].iter().any(|word| line.contains(word));
     // In the engine, only the memory for checkpoints may depend on the target: it has no effect on a trace.
-    let asks = |line: &str| line.contains("cfg") && names_target(line) && !line.contains("CHECKPOINT_BYTES_MAX");
+    let is_checkpoint_limit = |path: &str, line: &str| {
+        path == "crates/protocol/src/limits.rs" && line.starts_with("pub const CHECKPOINT_BYTES_MAX:")
+    };
+    let asks = |path: &str, line: &str| line.contains("cfg") && names_target(line) && !is_checkpoint_limit(path, line);
     let exempt = ["crates/allocator/", "crates/partitioner/", "crates/xtask/", "tests/"];
     let broken: Vec<String> = sources::with_extension(&["rs"])
         .into_iter()
-        .filter(|source| !exempt.iter().any(|folder| source.path.starts_with(folder)) && source.text.lines().any(asks))
+        .filter(|source| !exempt.iter().any(|folder| source.path.starts_with(folder)))
+        .filter(|source| source.text.lines().any(|line| asks(&source.path, line)))
         .map(|source| source.path)
         .collect();
     assert_none(&broken, "a crate with code of its own for the browser is added to the stage `web lints`, and here");
