@@ -102,6 +102,8 @@ pub struct Timeline<O: Observer = ()> {
     /// Set only during a long advance: `trace` is emptied after every entry.
     drops_events: bool,
     usage: Usage,
+    /// The capacity of `trace` after the last entry. A clone keeps this, so it is at a memory limit if its source is.
+    trace_capacity: usize,
     /// `usage.logs` at `end`.
     logs_at_end: u64,
     checkpoints: Checkpoints<O>,
@@ -149,6 +151,7 @@ impl<O: Observer> Timeline<O> {
             chunk_start: simulation.moment().sequence,
             drops_events: false,
             usage: Usage { logs, trace: 0 },
+            trace_capacity: 0,
             logs_at_end: logs,
             checkpoints: Checkpoints::new(simulation.clone(), observer.clone(), logs),
             blank: observer.clone(),
@@ -484,6 +487,7 @@ impl<O: Observer> Timeline<O> {
         if self.checkpoints.boundary(self.chunk_start, moment.sequence, is_new) {
             self.end_chunk(is_new);
         }
+        self.trace_capacity = self.trace.capacity();
     }
 
     fn wait_until(&mut self, time: Time) {

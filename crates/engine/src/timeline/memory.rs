@@ -117,7 +117,7 @@ impl<O: Observer> Timeline<O> {
         let commands = heap::list::<TimedCommand>(commands) + self.commands.len() as u64 * DETAILS_BYTES;
         // The present state differs from the last checkpoint about as much as that does from the one before.
         let present = self.checkpoints.last().bytes + self.simulation.buffered_bytes();
-        let trace = self.chunks.bytes() + self.usage.trace.max(heap::list::<Event>(self.trace.capacity()));
+        let trace = self.chunks.bytes() + self.usage.trace.max(heap::list::<Event>(self.trace_capacity));
         self.logs_at_end + self.checkpoints.bytes() + trace + present + commands
     }
 }

@@ -51,7 +51,7 @@ pub enum Purpose {
 
 impl Work {
     /// The version, once its runs are at its playhead. If they need more than `bytes_max` to get there, an
-    /// opening ends at that limit, and other work fails. The work cannot be used after it has returned the version.
+    /// opening ends at that limit, and other work fails.
     pub fn advance(
         &mut self,
         bytes_max: u64,
@@ -70,9 +70,7 @@ impl Work {
                 Phase::Running(version) => {
                     let (position, mut runs) = (version.position, version.timelines.iter_mut().enumerate());
                     if runs.all(|(side, timeline)| timeline.approach(position.moment(side), ENTRIES)) {
-                        // A copy of a run is smaller, so it might not be at the limit at which the run has stopped.
-                        let timelines = std::mem::take(&mut version.timelines);
-                        return Ok(Some(Version { timelines, ..version.clone() }));
+                        return Ok(Some(version.clone()));
                     }
                     let share = bytes_max / version.timelines.len() as u64;
                     let mut behind = version.timelines.iter().filter(|run| run.now() < position.time);

@@ -117,6 +117,17 @@ fn a_link_past_the_memory_limit_opens_at_the_limit_with_its_commands() {
     }
 }
 
+/// Undo steps hold clones, and a run that has stopped at the memory limit must still be at it when it comes back.
+#[test]
+fn a_clone_of_a_run_has_the_same_memory_estimate() {
+    let mut page = Page::example("online-shop");
+    for _ in 0..10 {
+        page.wait(7);
+        let run = page.player.timeline(0);
+        assert_eq!(run.clone().memory_bytes(), run.memory_bytes(), "{:?}", run.now());
+    }
+}
+
 #[test]
 fn undo_steps_and_long_work_stay_within_the_memory_limit() {
     let mut page = Page::example("online-shop");
