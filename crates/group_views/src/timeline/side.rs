@@ -48,10 +48,16 @@ impl<'a> Side<'a> {
             let Model { ledger, activities, .. } = &models[index];
             let mut pins = ownership::changes(activities, Kind::is_pinned);
             pins.retain(|pin| axis.holds(pin.time));
-            let tally = |from: Time, to: Time| Tally {
-                unowned: ledger.cost(from, to, input.now),
-                cost: ledger.measured(measure, from, to, input.now),
-                peak: measure.value(ledger.measured(measure, from, to, horizon)),
+            let has_stalls = measure != Measure::Unowned && ledger.rows.iter().any(|row| !row.stalls.is_empty());
+            // Each sum goes through all partitions, and the three are usually the same.
+            let tally = |from: Time, to: Time| {
+                let cost = ledger.measured(measure, from, to, input.now);
+                let is_final = horizon == input.now || to <= input.now.min(horizon);
+                Tally {
+                    unowned: if has_stalls { ledger.cost(from, to, input.now) } else { cost },
+                    cost,
+                    peak: measure.value(if is_final { cost } else { ledger.measured(measure, from, to, horizon) }),
+                }
             };
             let (periods, total) = (periods(&pins, axis, &tally), tally(axis.from, Time::MAX));
             let title = Title { name: input.subject.label(&title.name).to_owned(), ..title };
@@ -84,5 +90,8 @@ fn periods(pins: &[Change], axis: Axis, tally: &dyn Fn(Time, Time) -> Tally) -> 
 /// The members that have a bar in some run by `until`.
 pub fn owners(sides: &[Side<'_>], axis: Axis, until: Time) -> Vec<usize> {
     let spans = sides.iter().flat_map(|side| &side.ledger.rows).flat_map(|row| row.within(axis.from, until));
-    spans.flat_map(Span::owners).collect::<BTreeSet<_>>().into_iter().collect()
+    let mut owners = BTreeSet::new();
+    // `collect` would first sort every span's owner, and most of them repeat.
+    owners.extend(spans.flat_map(Span::owners));
+    owners.into_iter().collect()
 }
