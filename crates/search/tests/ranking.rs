@@ -93,7 +93,7 @@ fn noise_and_spelling_do_not_change_the_results() {
 
 #[test]
 fn the_tools_are_found_by_name_and_by_purpose() {
-    let (failures, identify) = ("#/play", "#/keys?mode=identify");
+    let (failures, identify) = ("#/play?mode=failures", "#/keys?mode=identify");
     for (query, address) in [
         ("find a failure", failures),
         ("will my configs lose data", failures),

@@ -24,6 +24,14 @@ async function search(page, text) {
   return panelOf(page);
 }
 
+test("the home page leads to the search, which can be closed", async ({ page }) => {
+  await page.goto("#/");
+  await page.getByRole("link", { name: /^Find a failure/ }).click();
+  await expect(button(panelOf(page), "Use my configs")).toBeVisible();
+  await button(panelOf(page), "Close").click();
+  await expect(panelOf(page)).toHaveCount(0);
+});
+
 test("pasted configs lead to a loss that plays, and to a change that prevents it", async ({ page, axe }) => {
   const panel = await search(page, ACKS_1);
   const [lost, configs] = [panel.locator("[data-kind=lost]"), panel.locator(".finder-configs")];

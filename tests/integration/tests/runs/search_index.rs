@@ -20,7 +20,7 @@ const PRESSES_MAX: usize = 200;
 /// The address, title and detail of each tool, and a query that finds it.
 const TOOLS: [[&str; 4]; 2] = [
     [
-        "#/play",
+        "#/play?mode=failures",
         "Find a failure",
         "In the playground: paste your configs, and see which faults lose or duplicate a record.",
         "can my setup lose data",
