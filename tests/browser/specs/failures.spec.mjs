@@ -30,6 +30,9 @@ test("the home page leads to the search, which can be closed", async ({ page }) 
   await expect(button(panelOf(page), "Use my configs")).toBeVisible();
   await button(panelOf(page), "Close").click();
   await expect(panelOf(page)).toHaveCount(0);
+  await expect(page).toHaveURL(/#\/play$/);
+  await page.goto("#/play?mode=failures");
+  await expect(panelOf(page)).toBeVisible();
 });
 
 test("pasted configs lead to a loss that plays, and to a change that prevents it", async ({ page, axe }) => {

@@ -67,7 +67,7 @@ pub fn PlayPage(props: &PlayProps) -> Html {
                     <p><a class="button" href="#/play">{ "Open the playground" }</a></p>
                 </section>
             } else if is_open {
-                <Screen playground={playground.clone()} wants_finder={location.option("mode") == Some("failures")} />
+                <Screen playground={playground.clone()} />
             } else {
                 <p class="loading-line" role="status">{ "Loading…" }</p>
             }

@@ -10,7 +10,10 @@ use player::Player;
 use playground::Opening;
 use views::{Subject, View};
 use web_sys::HtmlElement;
-use yew::{Callback, Html, KeyboardEvent, NodeRef, Properties, component, html, use_effect_with, use_node_ref};
+use yew::{
+    Callback, Html, KeyboardEvent, NodeRef, Properties, UseStateHandle, component, hook, html, use_effect_with,
+    use_memo, use_node_ref, use_state_eq,
+};
 
 use super::handle::Playground;
 use crate::loading::parts::{Part, lazy};
@@ -18,12 +21,36 @@ use crate::pages::tables;
 use crate::ui::controls::unique_name;
 use crate::ui::figure::observe::use_width;
 use crate::ui::icons::Icon;
+use crate::ui::router::{AddressBar, Location, Watch};
 use crate::ui::session::{Rate, use_selector, use_session};
 
 /// How much of a run plays before its first fault.
 const LEAD_IN_US: u64 = 2_000_000;
 /// A longer replay mostly waits for a timeout, and plays at twice the speed.
 const SLOW_US_MAX: u64 = 20_000_000;
+
+/// Whether the panel is open. `mode=failures` in the address opens it, and closing it removes that option.
+#[hook]
+pub fn use_is_open() -> UseStateHandle<bool> {
+    let asks = |location: &Location| location.option("mode") == Some("failures");
+    let is_open = use_state_eq(move || asks(&Location::current()));
+    let setter = is_open.setter();
+    use_memo((), move |()| {
+        Watch::new(move |location| {
+            if asks(&location) {
+                setter.set(true);
+            }
+        })
+    });
+    use_effect_with(*is_open, move |is_open| {
+        let mut location = Location::current();
+        if !is_open && asks(&location) {
+            location.query.retain(|(name, _)| name != "mode");
+            location.replace();
+        }
+    });
+    is_open
+}
 
 /// A finding that is shown in place of the user's run.
 #[derive(Clone, PartialEq, Properties)]

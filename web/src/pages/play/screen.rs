@@ -11,8 +11,8 @@ use yew::{
 
 use super::card::Cards;
 use super::files;
-use super::find::{FaultMarks, Finder, Watched, focus};
-use super::handle::Playground;
+use super::find::{FaultMarks, Finder, Watched, focus, use_is_open};
+use super::handle::{Playground, PlaygroundProps};
 use super::panels::Panels;
 use super::progress::ProgressDialog;
 use super::sheets::{Sheet, SheetAction, SheetState, Sheets};
@@ -24,24 +24,12 @@ use crate::ui::figure::{Figure, Legend, TimeBar};
 use crate::ui::icons::Icon;
 use crate::ui::session::{Rate, use_selector};
 
-#[derive(Clone, PartialEq, Properties)]
-pub struct ScreenProps {
-    pub playground: Playground,
-    /// The address asks for "Find a failure".
-    pub wants_finder: bool,
-}
-
 /// The whole page below the site's header. A file can be dropped anywhere on it.
 #[component]
-pub fn Screen(ScreenProps { playground, wants_finder }: &ScreenProps) -> Html {
+pub fn Screen(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let (sheets, drawer) = (use_reducer(SheetState::default), use_reducer_eq(DrawerState::default));
     let (is_dragged_over, ondrag) = use_drop(playground, &sheets);
-    let (is_finding, find_button) = (use_state_eq(|| *wants_finder), use_node_ref());
-    use_effect_with((*wants_finder, is_finding.setter()), |(wants_finder, is_finding)| {
-        if *wants_finder {
-            is_finding.set(true);
-        }
-    });
+    let (is_finding, find_button) = (use_is_open(), use_node_ref());
     let pasted = use_state_eq(|| None);
     let (watched, on_show) = use_watched(pasted.setter());
     let (shown, key) = watched.as_ref().map_or((playground, "own"), |watched| (&watched.playground, &watched.id));
