@@ -38,7 +38,7 @@ jobs:
           path: |
             ~/.cache/logarium
             ~/.cargo/registry
-          key: tools-${{ runner.os }}-${{ hashFiles('Cargo.toml', 'Cargo.lock', 'crates/bindgen/**') }}
+          key: tools-${{ runner.os }}-${{ hashFiles('Cargo.toml', 'Cargo.lock', 'crates/build/bindgen/**') }}
       - name: Build the site into dist and test it
         run: .ci/run
       - uses: actions/upload-pages-artifact@v5

@@ -10,7 +10,7 @@ export const [VERSION] = readdirSync(join(DIST, "assets"));
 /** The bytes of a file. As in the site's scripts, `assets/` stands for the folder with the hash. */
 export const siteFile = (path) => readFileSync(join(DIST, path.replace(/^assets\//, `assets/${VERSION}/`)));
 
-/** By milestone and then by address, the files that `crates/xtask/src/budget.rs` adds up. */
+/** By milestone and then by address, the files that `crates/build/xtask/src/budget.rs` adds up. */
 export const VISITS = JSON.parse(siteFile("assets/visits.json"));
 
 /** The slugs of all lessons. */

@@ -1,6 +1,6 @@
 // The JSON Schemas that editors use for lesson and scenario files.
 //
-// The readers in `crates/course` rewrite short forms before they deserialize (`lenient.rs`, `own/shorthand.rs`), so
+// The readers in `crates/formats/course` rewrite short forms before they deserialize (`lenient.rs`, `own/shorthand.rs`), so
 // the derived schemas are too strict. This adds those forms.
 import { ref, tidy, walk } from "./schema.mjs";
 

@@ -4,7 +4,7 @@ use alloc::borrow::ToOwned;
 use alloc::vec;
 use alloc::vec::Vec;
 
-use order::Order;
+use sorting::Order;
 
 use crate::java::{self, compare_strings};
 use crate::{InputProblem, TopicPartition};

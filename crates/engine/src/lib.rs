@@ -19,9 +19,11 @@ pub use protocol::command::{self, Command, Outcome, RecordMetadata, Status};
 pub use protocol::error::{self, InputError, KafkaError};
 pub use protocol::message::MessageDetails;
 pub use protocol::snapshot::{self, Snapshot};
+/// The released name of [`sorting`].
+pub use protocol::sorting as order;
 pub use protocol::time::{self, Duration, Time};
 pub use protocol::{
-    edit_distance, group, internal_partition, limits, log_view, order, quota, re2j, size, topic_names, transaction,
+    edit_distance, group, internal_partition, limits, log_view, quota, re2j, size, sorting, topic_names, transaction,
     version,
 };
 pub use runtime::rng;

@@ -10,8 +10,8 @@ use config::input::{bounded, name_twice};
 use config::plan::ClusterPlan;
 use protocol::error::InputError;
 use protocol::limits::{CONSUMERS_MAX, PRODUCERS_MAX};
-use protocol::order;
 use protocol::scenario::{Scenario, Scripted};
+use protocol::sorting;
 use protocol::spec::{ConsumerSpec, ProducerSpec};
 use protocol::time::Duration;
 use protocol::version::KAFKA;
@@ -96,7 +96,7 @@ fn consumers(specs: &[ConsumerSpec], seed: u64) -> Result<Vec<ConsumerPlan>, Inp
 
 fn share_consumers(scenario: &Scenario) -> Result<Vec<Rc<ShareConsumerPlan>>, InputError> {
     bounded(scenario.share_consumers.len(), CONSUMERS_MAX, "share_consumer")?;
-    let mut names: BTreeSet<&String> = order::set(scenario.consumers.iter().map(|consumer| &consumer.name));
+    let mut names: BTreeSet<&String> = sorting::set(scenario.consumers.iter().map(|consumer| &consumer.name));
     let mut plans = Vec::new();
     for (index, spec) in scenario.share_consumers.iter().enumerate() {
         let path = format!("share_consumer[{index}]");

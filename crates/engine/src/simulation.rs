@@ -29,9 +29,9 @@ use protocol::event::{Event, EventKind, MessageView, WarningReason};
 use protocol::ids::{Moment, Name, Target, TopicPartition};
 use protocol::limits;
 use protocol::message::Payload;
-use protocol::order;
 use protocol::scenario::{Preload, Scenario};
 use protocol::snapshot::ClientProcess;
+use protocol::sorting;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Runtime;
 use runtime::queue::{Body, Entry, Timer};
@@ -440,7 +440,7 @@ fn preloads(plan: &Plan) -> Preloads {
         let partition = TopicPartition { topic: Rc::clone(topic), partition: preload.partition };
         (partition, (batches(preload, &mut number), preload.segments.clone()))
     };
-    order::map(plan.cluster.preloads.iter().map(filled))
+    sorting::map(plan.cluster.preloads.iter().map(filled))
 }
 
 /// The producer that sends or receives a message, if any.

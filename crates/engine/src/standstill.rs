@@ -12,8 +12,8 @@ use protocol::command::Command;
 use protocol::event::{Event, EventKind};
 use protocol::group::{Callback, GroupEvent, GroupState};
 use protocol::ids::{Name, NodeId, TopicPartition};
-use protocol::order;
 use protocol::scenario::Scenario;
+use protocol::sorting;
 use protocol::spec::ConsumerSpec;
 use protocol::time::{Duration, Time};
 use protocol::transaction::TransactionEvent;
@@ -212,7 +212,7 @@ impl DowntimeTracker {
         for group in self.groups.values_mut() {
             let with_owner = group.owners.iter().filter_map(|(partition, owner)| Some((partition, owner.as_ref()?)));
             let with_owner = with_owner.map(|(partition, owner)| (partition.clone(), Rc::clone(owner)));
-            group.before = order::map(with_owner);
+            group.before = sorting::map(with_owner);
             (group.spans.since_restart, group.spans.since_change) = (Origin::at(now), Origin::at(now));
             group.stopped.clear();
             group.given = 0;

@@ -2,7 +2,7 @@
 
 use std::cell::Cell;
 
-pub use address::{Location, Route};
+pub use routes::{Location, Route};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 

@@ -43,7 +43,7 @@ test.describe("figure", () => {
   });
 
   test("the fonts on a host page have the widths that picture::font measures with", async ({ page, course }) => {
-    const source = await readFile(new URL("../../../crates/picture/src/font/widths.rs", import.meta.url), "utf8");
+    const source = await readFile(new URL("../../../crates/draw/picture/src/font/widths.rs", import.meta.url), "utf8");
     const [regular, semibold] = [...source.matchAll(/= \[([^\]]+)\]/g)].map(([, list]) => list.match(/\d+/g).map(Number));
     const mono = regular.map(() => 605);
     await course(KEYS);

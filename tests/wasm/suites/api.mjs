@@ -101,7 +101,7 @@ export async function run(t) {
     const { keys, notes } = read("null\ta\nuser-1\tb\nProcessed a total of 2 messages\n");
     assert.deepEqual(keys, [{ key: "user-1", count: 1 }, { key: null, count: 1 }]);
     assert.match(notes.at(-1), /line 3: "Processed a total/);
-    const workbook = await readFile(new URL("../../../crates/keylab/tests/files/keys.xlsx", import.meta.url));
+    const workbook = await readFile(new URL("../../../crates/labs/keylab/tests/files/keys.xlsx", import.meta.url));
     assert.deepEqual(door.readKeys(workbook).keys.map(({ key }) => key), ["user-1", "user-2", "user-3"]);
     refuse(() => door.readKeys(workbook.subarray(0, 900)), "keys.unreadable");
     refuse(() => read("key,count\n"), "keys.empty");

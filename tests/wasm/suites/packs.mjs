@@ -1,10 +1,10 @@
 // The build's steps that rewrite wasm, on small modules. Every other suite runs their real output.
 import assert from "node:assert/strict";
 
-import { fileOfPieces, list, sized } from "../../../crates/xtask/scripts/wasm/binary.mjs";
-import { merge } from "../../../crates/xtask/scripts/wasm/merge.mjs";
-import { bySimilarity } from "../../../crates/xtask/scripts/wasm/order.mjs";
-import { readPart, writePart } from "../../../crates/xtask/scripts/wasm/part.mjs";
+import { fileOfPieces, list, sized } from "../../../crates/build/xtask/scripts/wasm/binary.mjs";
+import { merge } from "../../../crates/build/xtask/scripts/wasm/merge.mjs";
+import { bySimilarity } from "../../../crates/build/xtask/scripts/wasm/order.mjs";
+import { readPart, writePart } from "../../../crates/build/xtask/scripts/wasm/part.mjs";
 import { rejoin, separate } from "../../../web/loading/streams.js";
 
 export const name = "packs";

@@ -2,8 +2,8 @@
 
 use std::cell::OnceCell;
 
+use course_search::{Entry, Search};
 use engine::InputError;
-use search::{Entry, Search};
 use serde_json::{Value, json};
 use wasm_bindgen::JsValue;
 
@@ -13,7 +13,7 @@ thread_local! {
     static SEARCH: OnceCell<Result<Search, String>> = const { OnceCell::new() };
 }
 
-/// The results as JSON. `files` has the texts of [`search::FILES`], which only the first call reads.
+/// The results as JSON. `files` has the texts of [`course_search::FILES`], which only the first call reads.
 pub fn find(query: &str, files: &js_sys::Array) -> Result<String, JsValue> {
     let build = || {
         let texts = std::array::from_fn(|index| files.get(index as u32).as_string().unwrap_or_default());

@@ -193,7 +193,7 @@ impl Simulation {
 
     /// Runs a shell snippet with Kafka's tools.
     pub fn console(&mut self, line: &str) -> JsValue {
-        let console::Printed { exit, stdout, stderr, .. } = self.shell.run(&mut self.timeline, line);
+        let kafka_tools::Printed { exit, stdout, stderr, .. } = self.shell.run(&mut self.timeline, line);
         value::to_js(&Printed { exit, stdout, stderr })
     }
 

@@ -7,6 +7,7 @@ use std::rc::Rc;
 use course::{Act, FileError, Lesson, LinkScenario, LinkWriter, OwnLesson, Settings, Shared};
 use engine::timeline::{TimedCommand, by_time};
 use engine::{InputError, Moment, Scenario};
+use moves::variation;
 use player::{Opening, Player};
 
 use super::shipped;

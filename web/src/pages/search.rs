@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use course_search::{Entry, FILES, Search, Target};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
-use search::{Entry, FILES, Search, Target};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlDialogElement, HtmlElement, HtmlInputElement};

@@ -5,7 +5,7 @@ use alloc::collections::BTreeMap;
 use alloc::vec;
 use alloc::vec::Vec;
 
-use order::Order;
+use sorting::Order;
 
 use super::Group;
 use super::layout::Layout;

@@ -8,7 +8,7 @@ mod table;
 use alloc::vec::Vec;
 use core::cmp::Ordering;
 
-use order::Order;
+use sorting::Order;
 
 pub use partitioner::hash::java::string_hash_code as string_hash;
 pub(crate) use table::{Table, capacity_for, capacity_of_copy};

@@ -4,7 +4,7 @@
 
 use alloc::collections::BTreeMap;
 
-use order::Order;
+use sorting::Order;
 
 use crate::TopicPartition;
 

@@ -6,7 +6,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 use core::cmp::Ordering;
 
-use order::Order;
+use sorting::Order;
 
 use super::Spec;
 use super::spec::Numbers;

@@ -11,8 +11,8 @@ use protocol::command::{Command, Outcome, SCRIPT_FROM, Status};
 use protocol::error::{InputError, KafkaError};
 use protocol::event::{Event, EventKind, LinkState};
 use protocol::ids::{NodeId, Target, TopicPartition};
-use protocol::order;
 use protocol::snapshot::ClientProcess;
+use protocol::sorting;
 use runtime::outbox::Outbox;
 
 use super::Simulation;
@@ -222,7 +222,7 @@ impl Simulation {
         for producer in &mut self.producers {
             let node = producer.node();
             let is_cut = |id: &u32| self.runtime.links.is_cut(&node, &NodeId::Broker { id: *id });
-            producer.set_unreachable(order::set(self.runtime.brokers.iter().copied().filter(is_cut)));
+            producer.set_unreachable(sorting::set(self.runtime.brokers.iter().copied().filter(is_cut)));
         }
     }
 

@@ -12,11 +12,11 @@ use clients::share_consumer::ShareConsumer;
 use protocol::ids::{Name, Target, TopicPartition};
 use protocol::limits::{FOLLOWER_RECORDS_MAX, SNAPSHOT_RECORDS_MAX};
 use protocol::message::{MessageDetails, PartitionImage, TopicImage};
-use protocol::order::{self, Order};
 use protocol::snapshot::{
     BatchSnapshot, BrokerSnapshot, LinkSnapshot, PartitionSnapshot, ProducerSnapshot, ReplicaSnapshot, Snapshot,
     StickySnapshot, TopicSnapshot,
 };
+use protocol::sorting::{self, Order};
 use protocol::time::Time;
 use protocol::topic_names::INTERNAL_TOPICS;
 use runtime::queue::Body;
@@ -231,7 +231,7 @@ fn shown(producer: &Producer, now: Time) -> ProducerSnapshot {
         producer_id: producer.identity().map(|identity| identity.producer_id),
         producer_epoch: producer.identity().map(|identity| identity.epoch),
         configs: producer.plan.configs.clone(),
-        metadata: order::map(metadata.map(|(name, topic)| (Rc::clone(name), topic.leaders.len() as u32))),
+        metadata: sorting::map(metadata.map(|(name, topic)| (Rc::clone(name), topic.leaders.len() as u32))),
         metadata_refreshed: producer.sender.client.metadata.refreshed,
         metadata_due: producer.sender.client.metadata.due_by_age,
         last: producer.appender.partitioner.last.clone(),

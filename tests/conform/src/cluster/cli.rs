@@ -4,8 +4,8 @@
 
 use std::collections::BTreeMap;
 
-use console::{Input, Invocation, Printed, Tool};
 use engine::event::TopicPartition;
+use kafka_tools::{Input, Invocation, Printed, Tool};
 use serde_json::Value;
 
 use super::replay::{Replay, text};
@@ -38,7 +38,7 @@ impl Replay {
         let files = files.filter_map(|(field, content)| Some((field.clone(), content.as_str()?.to_owned())));
         let input = Input { lines: Vec::new(), files: files.collect() };
         let before = self.all_leaders();
-        let printed = console::invoke(&mut self.timeline, &Invocation { tool, arguments, input });
+        let printed = kafka_tools::invoke(&mut self.timeline, &Invocation { tool, arguments, input });
         self.remember_placement(&before, is_assigned);
         self.compare_printed(&step["saw"], &printed)
     }

@@ -2,8 +2,8 @@
 //!
 //! The records in them are in `logs.rs`.
 
-use console::{Input, Invocation, Printed, Tool};
 use engine::log_view::{BatchInSegment, LogView, SegmentView};
+use kafka_tools::{Input, Invocation, Printed, Tool};
 use serde_json::{Map, Value, json};
 
 use super::replay::{Replay, partition_name, text};
@@ -91,9 +91,12 @@ impl Replay {
     }
 
     fn run_dump_log(&mut self, name: &str, file: &str, options: &[&str]) -> Result<Printed, String> {
-        let path = format!("{}/{name}/{file}", console::place::log_dir(self.reading_broker(name)?));
+        let path = format!("{}/{name}/{file}", kafka_tools::place::log_dir(self.reading_broker(name)?));
         let arguments = options.iter().chain(&["--files", &path]).map(|word| (*word).to_owned()).collect();
-        Ok(console::invoke(&mut self.timeline, &Invocation { tool: Tool::DumpLog, arguments, input: Input::default() }))
+        Ok(kafka_tools::invoke(
+            &mut self.timeline,
+            &Invocation { tool: Tool::DumpLog, arguments, input: Input::default() },
+        ))
     }
 
     /// The leader, or the first replica if there is no leader.

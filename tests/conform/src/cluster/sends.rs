@@ -135,7 +135,7 @@ impl Replay {
         // The field is the timestamp minus the present time, so it lies ahead if it is positive.
         let ahead = step["timestamp_minus_now_ms"].as_i64().map(|ahead| now + ahead);
         // A plain timestamp counts from 1970, those of the engine from the start of the run.
-        let given = step["timestamp"].as_i64().map(|timestamp| timestamp - console::place::RUN_START);
+        let given = step["timestamp"].as_i64().map(|timestamp| timestamp - kafka_tools::place::RUN_START);
         let timestamp = ahead.or(given).ok_or("a timestamp is missing")?;
         let mut one = step.clone();
         one["timestamp_ms"] = Value::from(timestamp);

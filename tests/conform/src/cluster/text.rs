@@ -14,10 +14,10 @@ pub(super) fn normalize(text: &str, brokers: &[u32]) -> String {
     let mut text = text.to_owned();
     for broker in brokers {
         // Clients use the brokers' internal addresses, and tools their external ones.
-        for host in [console::place::host(*broker), format!("broker{broker}:9092")] {
+        for host in [kafka_tools::place::host(*broker), format!("broker{broker}:9092")] {
             text = text.replace(&host, &format!("broker:1909{broker}"));
         }
-        text = text.replace(&console::place::log_dir(*broker), &format!("/<log.dirs>{broker}"));
+        text = text.replace(&kafka_tools::place::log_dir(*broker), &format!("/<log.dirs>{broker}"));
     }
     with_placeholders(&hide_traces(&hide_usage(&name_times(&text))), &["coordinatorEpoch: "])
 }
@@ -43,7 +43,7 @@ fn name_times(text: &str) -> String {
             digits.push(letter);
             continue;
         }
-        let distance = digits.parse::<i64>().ok().map(|number| number.saturating_sub(console::place::RUN_START));
+        let distance = digits.parse::<i64>().ok().map(|number| number.saturating_sub(kafka_tools::place::RUN_START));
         match distance.filter(|_| digits.len() == 13).filter(|past| (-BEFORE_START..AFTER_START).contains(past)) {
             Some(past) => named.push_str(&format!("T{past:+}")),
             None => named.push_str(&digits),
@@ -192,7 +192,7 @@ mod tests {
 
     #[test]
     fn places_have_the_recordings_names() {
-        let path = format!("Dumping {}/t-0/0.log at {}", console::place::log_dir(2), console::place::host(1));
+        let path = format!("Dumping {}/t-0/0.log at {}", kafka_tools::place::log_dir(2), kafka_tools::place::host(1));
         check("", &path, "Dumping /<log.dirs>2/t-0/0.log at broker:19091");
     }
 

@@ -2,7 +2,7 @@
 //!
 //! Member ids are handled in `members.rs`.
 
-use console::Printed;
+use kafka_tools::Printed;
 
 use super::members::{first_id, has_placeholder};
 
@@ -44,7 +44,7 @@ pub(super) fn placed(text: &str) -> String {
     let mut lines = Vec::new();
     for line in text.split('\n') {
         let mut line = line.to_owned();
-        for host in [console::place::host(1), "broker1:9092".to_owned()] {
+        for host in [kafka_tools::place::host(1), "broker1:9092".to_owned()] {
             while let Some(at) = line.find(&host) {
                 let after = line[at + host.len()..].to_owned();
                 line = format!("{}{BROKER}{}", &line[..at], widened(&after, host.len(), BROKER.len()));
@@ -134,7 +134,7 @@ mod tests {
 
     #[test]
     fn a_cell_with_a_host_keeps_its_width() {
-        let host = console::place::host(1);
+        let host = kafka_tools::place::host(1);
         let row = |host: &str| format!("{:<26}{:<8}x", format!("{host}  (1)"), "range");
         check(&row(&host), &row("127.0.0.1:29091"));
     }

@@ -1,6 +1,6 @@
 //! Runs the recordings' command lines through `console`.
 
-use console::{Input, Invocation, Printed, Tool};
+use kafka_tools::{Input, Invocation, Printed, Tool};
 use serde_json::json;
 
 use super::play::Play;
@@ -35,6 +35,6 @@ impl Play<'_> {
         if name != "kafka-groups.sh" && !given.iter().any(|word| SCOPES.contains(word)) {
             arguments.extend(["--group".to_owned(), self.recording.group.clone()]);
         }
-        Ok(console::invoke(&mut self.timeline, &Invocation { tool, arguments, input: Input::default() }))
+        Ok(kafka_tools::invoke(&mut self.timeline, &Invocation { tool, arguments, input: Input::default() }))
     }
 }

@@ -7,12 +7,12 @@ use std::fs;
 use std::rc::Rc;
 
 use course::{Glossary, Index, Lesson, Step};
+use course_search::{Entry, Target};
 use engine::Time;
 use engine::client::configs::{self, ConfigLibrary};
 use engine::event::EventKind;
 use player::event_filter::KindGroup;
 use player::{LessonRunner, Opening, Player};
-use search::{Entry, Target};
 use serde_json::{Value, json};
 
 const FILE: &str = "../../static/search/entries.json";

@@ -1,9 +1,9 @@
 //! Secrets are dropped wherever configs enter, are named in a notice, and never reach a link or a file.
 
-use console::Input;
 use course::link::{ENGINE_VERSION, LinkScenario, LinkWriter, Shared, decode, encode, replay, without_secrets};
 use course::{Settings, read_scenario, scenario_to_json, scenario_to_toml};
 use engine::{Command, Duration, Scenario, Time, Timeline};
+use kafka_tools::Input;
 use serde_json::json;
 
 use crate::links::{deflated, sealed};
@@ -157,7 +157,7 @@ fn secrets_among_other_pasted_text_are_not_echoed() {
 
 /// Runs a line, checks that the secret is nowhere, and returns what was printed and the commands that were given.
 #[track_caller]
-fn type_line(line: &str) -> (console::Printed, String) {
+fn type_line(line: &str) -> (kafka_tools::Printed, String) {
     let scenario = course::scenario_from_text("name = \"x\"\ntopic = [{ name = \"t\" }]").expect("a scenario");
     let mut timeline = Timeline::new(scenario, ()).expect("a scenario");
     timeline.advance_to(Time::ZERO);

@@ -51,7 +51,7 @@ fn links_from_code_resolve() {
     let mut broken = Vec::new();
     // The renderer's examples name pages that do not exist.
     let code = sources::with_extension(&["rs", "js", "ts", "html", "json", "toml"]);
-    for source in code.iter().filter(|source| source.path != "crates/course/src/docs.rs") {
+    for source in code.iter().filter(|source| source.path != "crates/formats/course/src/docs.rs") {
         let routes = targets(&source.text, "href=\"#/docs/").map(|route| match route.split_once("?section=") {
             Some((page, anchor)) => format!("{page}.md#{anchor}"),
             None => format!("{route}.md"),
@@ -96,7 +96,7 @@ fn every_view_has_a_picture() {
 
 #[test]
 fn every_picture_is_generated_shown_and_small() {
-    let catalog: serde_json::Value = serde_json::from_str(&read("crates/xtask/scripts/pictures.json")).unwrap();
+    let catalog: serde_json::Value = serde_json::from_str(&read("crates/build/xtask/scripts/pictures.json")).unwrap();
     let pages = sources::with_extension(&["md"]);
     for file in file_names("docs/pictures") {
         let name = file.trim_end_matches(".webp");
@@ -110,7 +110,7 @@ fn every_picture_is_generated_shown_and_small() {
 #[test]
 fn every_animation_is_generated_shown_and_small() {
     for path in file_names("docs/animations").into_iter().map(|file| format!("animations/{file}")) {
-        assert!(read("crates/xtask/scripts/pictures.json").contains(&path), "pictures.json lacks {path}");
+        assert!(read("crates/build/xtask/scripts/pictures.json").contains(&path), "pictures.json lacks {path}");
         assert!(read("README.md").contains(&path), "README.md does not show {path}");
         let bytes = fs::metadata(root().join("docs").join(&path)).unwrap().len();
         assert!(bytes <= ANIMATION_BYTES_MAX, "{path} has {bytes} bytes");

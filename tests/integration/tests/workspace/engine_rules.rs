@@ -22,7 +22,7 @@ const FORBIDDEN: [(&str, &str); 11] = [
 /// Where a forbidden word is right after all.
 const EXCEPTIONS: [(&str, &str); 1] = [
     // Outside the engine an instant is a number of milliseconds; the conversion is exact.
-    ("crates/protocol/src/time.rs", "f64"),
+    ("crates/sim/protocol/src/time.rs", "f64"),
 ];
 
 #[test]

@@ -3,14 +3,14 @@
 use crate::sources;
 
 const EXEMPT: [&str; 6] = [
-    "crates/units/",
+    "crates/base/units/",
     // It links none of our crates.
-    "crates/xtask/",
+    "crates/build/xtask/",
     // Released `Display` text.
-    "crates/protocol/src/size.rs",
-    "crates/protocol/src/event/sentence.rs",
+    "crates/sim/protocol/src/size.rs",
+    "crates/sim/protocol/src/event/sentence.rs",
     // The output of Kafka's own tool.
-    "crates/console/src/reassign/",
+    "crates/tools/kafka_tools/src/reassign/",
     "tests/",
 ];
 

@@ -11,7 +11,7 @@ use crate::sources;
 const FILE: &str = "static/model/simplified.json";
 const MARK: &str = "Simplified:";
 /// Tools of the workspace: what they leave out is not Kafka's.
-const TOOLS: [&str; 2] = ["crates/xtask/", "crates/bindgen/"];
+const TOOLS: [&str; 2] = ["crates/build/xtask/", "crates/build/bindgen/"];
 
 #[test]
 fn what_is_simplified_is_on_the_page_that_says_so() {

@@ -38,10 +38,10 @@ fn target_specific_code_is_linted_for_wasm() {
     let names_target = |line: &str| ["target_", "unix"].iter().any(|word| line.contains(word));
     // In the engine, only the memory for checkpoints may depend on the target: it has no effect on a trace.
     let is_checkpoint_limit = |path: &str, line: &str| {
-        path == "crates/protocol/src/limits.rs" && line.starts_with("pub const CHECKPOINT_BYTES_MAX:")
+        path == "crates/sim/protocol/src/limits.rs" && line.starts_with("pub const CHECKPOINT_BYTES_MAX:")
     };
     let asks = |path: &str, line: &str| line.contains("cfg") && names_target(line) && !is_checkpoint_limit(path, line);
-    let exempt = ["crates/allocator/", "crates/partitioner/", "crates/xtask/", "tests/"];
+    let exempt = ["crates/base/allocator/", "crates/partitioner/", "crates/build/xtask/", "tests/"];
     let broken: Vec<String> = sources::with_extension(&["rs"])
         .into_iter()
         .filter(|source| !exempt.iter().any(|folder| source.path.starts_with(folder)))

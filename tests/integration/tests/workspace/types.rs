@@ -4,7 +4,7 @@ use crate::sources;
 
 /// The part of a file that is not its tests.
 fn source(name: &str) -> String {
-    let text = sources::read(&format!("crates/protocol/src/{name}"));
+    let text = sources::read(&format!("crates/sim/protocol/src/{name}"));
     text.split("#[cfg(test)]").next().unwrap_or_default().to_owned()
 }
 
@@ -50,10 +50,10 @@ fn event_kinds() -> Vec<String> {
 
 #[test]
 fn a_query_takes_every_event_kind() {
-    let listed = block(&sources::read("crates/course/src/event_query.rs"), "pub const KINDS");
+    let listed = block(&sources::read("crates/formats/course/src/event_query.rs"), "pub const KINDS");
     let is_missing = |name: &String| !listed.contains(&format!("    \"{name}\","));
     let missing: Vec<String> = event_kinds().into_iter().filter(is_missing).collect();
-    sources::assert_none(&missing, "KINDS in crates/course/src/event_query.rs lacks");
+    sources::assert_none(&missing, "KINDS in crates/formats/course/src/event_query.rs lacks");
 }
 
 #[test]

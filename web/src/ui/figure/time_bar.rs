@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use engine::Time;
-use engine::order;
+use engine::sorting;
 use player::PaceMode;
 use player::Player;
 use views::View;
@@ -168,7 +168,7 @@ fn branch_button(props: &TimeBarProps, id: u64, time: Time) -> Html {
 
 fn speed_picker(session: &Session, speed: u32) -> Html {
     // The attribute `speed` may name one that is not on offer.
-    let speeds = order::set(SPEEDS.into_iter().chain([speed]));
+    let speeds = sorting::set(SPEEDS.into_iter().chain([speed]));
     let choices: Rc<[Choice]> = speeds.iter().map(|speed| Choice::new(speed.to_string(), speed_name(*speed))).collect();
     let session = session.clone();
     let onselect = Callback::from(move |value: AttrValue| {

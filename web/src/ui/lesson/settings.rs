@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use course::{Control, Protocol, Settings};
 use engine::Scenario;
+use moves::variation;
 use picture::Action;
 use picture::font::{self, Face};
 use yew::{AttrValue, Callback, Html, Properties, classes, component, html, use_state};

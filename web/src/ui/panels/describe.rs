@@ -23,7 +23,7 @@ pub fn Describe(props: &DescribeProps) -> Html {
         html! {
             <div key={topic.name.to_string()}>
                 <p class="prompt"><u>{ "$" }</u>{ format!(" kafka-topics.sh --bootstrap-server localhost:9092 --describe --topic {}", topic.name) }</p>
-                <Printed text={console::describe_topic(topic)} />
+                <Printed text={kafka_tools::describe_topic(topic)} />
             </div>
         }
     };

@@ -1,6 +1,6 @@
 //! The terminal of lessons, widgets, challenges and the playground. Its tabs, shells and screens belong to the player.
 
-use console::Activity;
+use kafka_tools::Activity;
 use player::{Player, TerminalScreen, TerminalTab};
 use wasm_bindgen::JsCast;
 use yew::{

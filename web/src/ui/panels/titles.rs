@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use engine::Scenario;
+use moves::variation;
 use yew::AttrValue;
 
 use crate::ui::session::Session;

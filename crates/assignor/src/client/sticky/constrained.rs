@@ -7,7 +7,7 @@ use alloc::collections::VecDeque;
 use alloc::vec;
 use alloc::vec::Vec;
 
-use order::Order;
+use sorting::Order;
 
 use super::super::layout::{Layout, PerPartition};
 use super::super::racks::Racks;

@@ -5,7 +5,7 @@
 use alloc::vec;
 use alloc::vec::Vec;
 
-use order::Order;
+use sorting::Order;
 
 use super::balance::{Search, Sizes};
 use super::claims::Claims;

@@ -5,7 +5,7 @@
 
 use alloc::vec::Vec;
 
-use order::Order;
+use sorting::Order;
 
 use super::{Input, NO_OWNER};
 use crate::{Assignment, TopicPartition};
@@ -23,7 +23,7 @@ pub(super) fn order(input: &Input<'_>, assignment: &Assignment, previous: &[u32]
         list.order_by_key(|own| core::cmp::Reverse((!had_before(own), key(own))));
     }
     let place = |member: usize, lists: &[Vec<TopicPartition>]| (lists[member].len(), input.ranks[member], member);
-    let mut members = order::set((0..lists.len()).map(|member| place(member, &lists)));
+    let mut members = sorting::set((0..lists.len()).map(|member| place(member, &lists)));
     let mut order = Vec::with_capacity(layout.total as usize);
     while let Some((_, _, member)) = members.pop_last() {
         if let Some(own) = lists[member].pop() {
@@ -31,7 +31,7 @@ pub(super) fn order(input: &Input<'_>, assignment: &Assignment, previous: &[u32]
             members.insert(place(member, &lists));
         }
     }
-    let taken = order::set(order.iter().copied());
+    let taken = sorting::set(order.iter().copied());
     let mut open: Vec<TopicPartition> = layout.all().filter(|own| !taken.contains(own)).collect();
     open.reverse();
     order.extend(open);

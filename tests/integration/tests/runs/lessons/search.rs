@@ -1,6 +1,6 @@
 //! Search leads to the step where a thing happens, and every lesson has its card.
 
-use search::{FILES, Search, Target};
+use course_search::{FILES, Search, Target};
 use serde_json::Value;
 
 #[test]

@@ -1,0 +1,86 @@
+//! The text in the figure editor: checking it, and the forms in which it leaves the page.
+
+mod examples;
+mod scrub;
+
+pub use examples::{CHEAT_SHEET, Example, examples};
+use player::Severity;
+use player::figures::{self, FigureProblem};
+use routes::{Location, Route};
+pub use scrub::without_secrets;
+
+const LINK_VERSION: &str = "1";
+
+/// The text, and the author's own text that an example or a link has replaced.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Draft {
+    pub text: String,
+    pub earlier: Option<String>,
+}
+
+impl Draft {
+    /// What was stored, or else the first example.
+    pub fn new(text: Option<String>, earlier: Option<String>) -> Draft {
+        Draft { text: text.unwrap_or_else(|| examples()[0].text.to_owned()), earlier }
+    }
+
+    /// Shows other text, and sets aside what the author has typed.
+    pub fn replace(&mut self, text: &str) {
+        let before = std::mem::replace(&mut self.text, text.replace("\r\n", "\n").replace('\r', "\n"));
+        if before != self.text && !before.trim().is_empty() && !is_example(&before) {
+            self.earlier = Some(before);
+        }
+    }
+
+    /// Brings back what was set aside.
+    pub fn restore(&mut self) {
+        if let Some(earlier) = self.earlier.take() {
+            self.replace(&earlier);
+        }
+    }
+}
+
+fn is_example(text: &str) -> bool {
+    examples().iter().any(|example| example.text == text)
+}
+
+/// The problems of a text, and whether it can be drawn, as it can with a failed `expect`.
+pub fn check(text: &str) -> (Vec<FigureProblem>, bool) {
+    // A check runs every value of every switch. Tests do that for the examples.
+    let problems = if is_example(text) { Vec::new() } else { figures::check(text).problems };
+    let can_draw = problems.iter().all(|problem| problem.severity != Severity::Error)
+        || figure::parse_with_configs(text).and_then(|figure| figure.compile(&[])).is_ok();
+    (problems, can_draw)
+}
+
+/// The text for a page: without secrets, and without a fence that was pasted along with it.
+pub fn published(text: &str) -> String {
+    let text = without_secrets(text);
+    Vec::from_iter(text.lines().filter(|line| !line.trim_start().starts_with("```"))).join("\n").trim().to_owned()
+}
+
+/// A Markdown fence.
+pub fn markdown(text: &str) -> String {
+    format!("```logarium\n{}\n```\n", published(text))
+}
+
+/// The address that opens the editor with this text.
+pub fn link(text: &str) -> Location {
+    // The version comes last, so a link that was cut off is noticed.
+    Location::new(Route::Embed).with("figure", without_secrets(text)).with("v", LINK_VERSION)
+}
+
+/// The text in a [`link`], or why it cannot be read. `None` if the address has no figure.
+pub fn linked(location: &Location) -> Option<Result<String, &'static str>> {
+    let text = location.option("figure")?;
+    Some(match location.option("v") {
+        Some(LINK_VERSION) => Ok(without_secrets(text)),
+        None | Some("") => Err("This link is incomplete. Check that all of it was copied."),
+        Some(_) => Err("This link is from a newer version of Logarium. Open it on the site that made it."),
+    })
+}
+
+/// Whether an address of `#/embed` opens the editor. Any other has the attributes of a widget for the builder.
+pub fn opens_editor(location: &Location) -> bool {
+    location.query.is_empty() || location.option("figure").is_some()
+}

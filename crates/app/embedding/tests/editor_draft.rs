@@ -1,0 +1,76 @@
+//! The figure editor's text: its colors, its secrets, its links and its snippets.
+
+use embedding::draft::{self, Draft, examples, without_secrets};
+use embedding::site;
+use routes::Location;
+
+#[test]
+fn secrets_are_hidden_in_whole_and_half_written_text() {
+    let lines = [
+        "producer p ssl.key.password = hunter2",
+        "producer p ssl.key.password=\"a hunter2\" acks=1",
+        "producer p ssl.key.password=“a b=hunter2",
+        "producer p ssl.key.password=a | hunter2 acks=1",
+        "producer p sasl.jaas.config=a.PlainLoginModule required \\\n  user_a=\"hunter2\";",
+        "producer p ssl.keystore.key=-----BEGIN KEY-----\nhunter2\n-----END KEY-----",
+        "producer p my.vault.thing=hunter2",
+        "producer p bootstrap.servers=me:hunter2@example.org",
+        "p send t k \"https://me:hunter2@example.org\"",
+        "# password: hunter2",
+        "SASL_PASSWORD: hunter2",
+    ];
+    for line in lines {
+        let text = format!("producer\n{line}\np send t k");
+        for left in [without_secrets(&text), draft::markdown(&text), draft::link(&text).to_string()] {
+            assert!(!left.contains("hunter2"), "{left}");
+        }
+        assert!(without_secrets(&text).ends_with("\np send t k"), "{line}");
+    }
+    assert_eq!(without_secrets(lines[1]), "producer p ssl.key.password=*** acks=1");
+}
+
+#[test]
+fn other_text_survives_colors_and_links() {
+    let docs = include_str!("../../../../docs/figures.md").split("```logarium\n").skip(1);
+    let odd = ["keys token,é+&%,“😀 a”\ncaption A secret: none", "grop\nproducer p linger.ms=5 \"", ""];
+    for text in docs.filter_map(|rest| rest.split("```").next()).chain(examples().map(|it| it.text)).chain(odd) {
+        assert_eq!(draft::linked(&Location::parse(&draft::link(text).to_string())), Some(Ok(text.to_owned())));
+        for line in text.lines() {
+            assert_eq!(String::from_iter(figure::highlight(line, false).into_iter().map(|(_, text)| text)), line);
+        }
+    }
+    assert!(examples().iter().all(|example| figure::parse(example.text).is_ok()));
+}
+
+#[test]
+fn a_cut_or_newer_link_is_refused() {
+    for (address, reason) in [("#/embed?figure=gro", "incomplete"), ("#/embed?figure=group&v=2", "newer")] {
+        assert!(draft::linked(&Location::parse(address)).unwrap().unwrap_err().contains(reason));
+    }
+}
+
+#[test]
+fn browsing_the_examples_keeps_what_was_typed() {
+    let mut draft = Draft::new(Some("keys mine".to_owned()), None);
+    examples().iter().for_each(|example| draft.replace(example.text));
+    draft.restore();
+    assert_eq!(draft, Draft { text: "keys mine".to_owned(), earlier: None });
+}
+
+#[test]
+fn a_snippet_has_no_local_address() {
+    for href in ["http://localhost:8080/", "http://127.0.0.1/a/", "http://[::1]:80/", "file:///a/logarium.html"] {
+        assert_eq!(site::folder(href), site::PLACEHOLDER);
+    }
+    assert_eq!(site::folder("https://localhost.example/a/index.html?b=/#/embed"), "https://localhost.example/a/");
+}
+
+#[test]
+fn the_editors_own_examples_meet_their_expectations() {
+    let own = Vec::from_iter(examples().into_iter().filter(|example| !figure::EXAMPLES.contains(example.text)));
+    assert!(!own.is_empty());
+    for example in own {
+        let problems = player::figures::check(example.text).problems;
+        assert!(problems.is_empty(), "{}: {problems:?}", example.title);
+    }
+}

@@ -1,0 +1,146 @@
+//! A simulated figure under one set of choices: it opens on its result, and Play replays it.
+
+use engine::{Duration, InputError, Time};
+use figure::{Compiled, Figure};
+use picture::{Action, Size};
+use views::{Subject, View};
+
+use super::height::{self, HEIGHTS, ROOMY};
+use super::report::FigureError;
+use crate::animation::Rehearsal;
+use crate::annotations::Annotations;
+use crate::player::Player;
+use crate::position::Position;
+use crate::simulated::Simulated;
+
+/// An action after a pause of this length begins a new scene, which is paced like a lesson's step.
+const SCENE_GAP: Duration = Duration::from_secs(2);
+const SCENES_MAX: usize = 6;
+
+/// A compiled figure. It drives a player, as a [`crate::LessonRunner`] does.
+#[derive(Clone, Debug)]
+pub struct FigureRun {
+    pub compiled: Compiled,
+    view: View,
+    /// Its runs at time 0.
+    unplayed: Player,
+}
+
+impl FigureRun {
+    /// `choices` has the index of a value for each switch.
+    ///
+    /// # Errors
+    /// If the figure does not compile with them.
+    pub fn new(figure: &Figure, choices: &[usize]) -> Result<FigureRun, FigureError> {
+        Ok(FigureRun::of(figure, figure.compile(choices)?)?)
+    }
+
+    pub(super) fn of(figure: &Figure, compiled: Compiled) -> Result<FigureRun, InputError> {
+        let unplayed = Player::new(compiled.runs.iter().map(|run| (run.scenario.clone(), Vec::new())).collect())?;
+        Ok(FigureRun { compiled, view: View::from_id(figure.view()).unwrap_or_default(), unplayed })
+    }
+
+    /// A player that rests on the result.
+    pub async fn open(&self) -> Player {
+        let mut player = self.unplayed.clone();
+        player.set_view(self.view);
+        player.viewport().set_annotations(Annotations { is_read_only: true, ..Annotations::default() });
+        self.show(&mut player, false).await;
+        player
+    }
+
+    /// Replaces a player's runs with these, at the result. After a switch, views show what it has changed.
+    pub async fn show(&self, player: &mut Player, is_switch: bool) {
+        let mut next = self.unplayed.clone();
+        next.runs.set_horizon(self.end());
+        self.rewind(&mut next).await;
+        let start = next.runs.position();
+        next.runs.go_in_slices(self.result(), None).await;
+        let before = (is_switch && next.sides() == 1).then(|| player.as_baseline());
+        let timelines = next.runs.timelines().to_vec();
+        let options = if is_switch { player.subject().options.clone() } else { Default::default() };
+        player.replace_runs(next);
+        player.show_against(before);
+        player.set_subject(self.subject(Subject { options, ..Subject::default() }));
+        let rehearsal = Rehearsal { timelines, start, stops: self.stops(), simulated: Simulated::default() };
+        player.viewport().set_rehearsal(Some(rehearsal));
+        player.prepare().await;
+    }
+
+    /// Where playing starts.
+    pub fn start(&self) -> Time {
+        Time::ZERO + self.compiled.from
+    }
+
+    /// Where playing ends.
+    pub fn end(&self) -> Time {
+        Time::ZERO + self.compiled.until
+    }
+
+    /// Plays on to the end, or from the start if it is there. A command from a script moves the end.
+    pub fn play(&self, player: &mut Player) {
+        let end = if player.timeline(0).commands().is_empty() { self.end() } else { player.runs.horizon() };
+        if !(self.start()..end).contains(&player.now()) {
+            slices::at_once(self.rewind(player));
+            player.show_against(None);
+            player.viewport().cut();
+        }
+        player.play_until(end);
+    }
+
+    /// Does what was asked for in the picture. After "Skip ahead", playing still stops at the figure's end.
+    ///
+    /// # Errors
+    /// Those of [`Player::perform`].
+    pub fn perform(&self, player: &mut Player, action: &Action) -> Result<(), InputError> {
+        player.perform(action)?;
+        if matches!(action, Action::Skip(_)) && player.now() < self.end() {
+            player.play_until(self.end());
+        }
+        Ok(())
+    }
+
+    /// The height that the result needs at a width.
+    pub fn height(&self, player: &Player, width: f32) -> f32 {
+        let heights = HEIGHTS.map(|height| player.view().height_for_runs(player.sides(), Size::new(width, height)));
+        // These views squeeze their rows before they leave anything out.
+        let first = if matches!(player.view(), View::Producer | View::Replication) { ROOMY } else { 0 };
+        height::lowest(&heights[first..], &mut |height| player.sketch(self.result(), Size::new(width, height)))
+    }
+
+    fn result(&self) -> Position {
+        Position::after(Time::ZERO + self.compiled.at)
+    }
+
+    pub(super) async fn rewind(&self, player: &mut Player) {
+        match self.start() {
+            Time::ZERO => player.to_start(),
+            start => player.runs.go_in_slices(Position::after(start), None).await,
+        }
+    }
+
+    /// Where each scene ends.
+    fn stops(&self) -> Vec<Position> {
+        let script = self.compiled.runs.iter().take(1).flat_map(|run| &run.scenario.script);
+        let times = engine::sorting::set(script.map(|scripted| Time::ZERO + scripted.at));
+        let shown = || times.iter().filter(|time| (self.start()..self.end()).contains(*time));
+        let pauses = shown().zip(shown().skip(1)).filter(|(before, time)| **before + SCENE_GAP <= **time);
+        let ends = pauses.map(|(_, time)| Time(time.0 - 1)).take(SCENES_MAX - 1);
+        engine::sorting::set(ends.chain([self.result().time, self.end()])).into_iter().map(Position::after).collect()
+    }
+
+    fn subject(&self, mut subject: Subject) -> Subject {
+        let Compiled { runs, layers, focus, select, headline, labels, .. } = &self.compiled;
+        subject.options.extend(headline.clone().map(|headline| ("headline".to_owned(), headline)));
+        subject.options.insert(views::STILL.to_owned(), (!self.compiled.has_actions).to_string());
+        Subject {
+            focus: focus.clone(),
+            selection: select.clone(),
+            labels: labels.clone(),
+            titles: runs.iter().filter(|_| runs.len() > 1).map(|run| run.title.clone()).collect(),
+            adjustable: Some(Vec::new()),
+            layers: layers.clone(),
+            ..subject
+        }
+    }
+}

@@ -1,0 +1,214 @@
+//! A step's text bound to the simulation, and whether it is still true.
+
+use std::collections::BTreeMap;
+
+use audit::Audit;
+use course::goal::satisfies;
+use course::query::{Reading, Run};
+use course::template::replace_names;
+use course::{Callout, Goal, GoalCheck, Settings, Step, Template};
+use engine::sorting;
+use engine::{Scenario, Snapshot};
+use moves::variation;
+use picture::{Picture, Tone};
+
+use super::goal::CheckResult;
+
+/// What the names in a text are read from, all at the end of its step.
+pub struct Sources<'a> {
+    pub picture: Option<&'a Picture>,
+    pub snapshot: &'a Snapshot,
+    pub audit: &'a Audit,
+    pub settings: &'a Settings,
+    /// With those settings applied.
+    pub scenario: &'a Scenario,
+    /// The id of the selected item.
+    pub selection: Option<&'a str>,
+}
+
+/// Markdown with its bindings replaced.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Prose {
+    pub text: String,
+    /// The same text with slots for the values.
+    pub template: Template,
+    /// The color of each `show:` name in the text.
+    pub tones: BTreeMap<String, Tone>,
+}
+
+/// A step's heading and caption, with their bindings replaced.
+#[derive(Clone, Debug, Default)]
+pub struct BoundText {
+    pub heading: String,
+    pub caption: Prose,
+    pub watch: Prose,
+    pub callout: Option<Callout>,
+    /// The label of the next step's button.
+    pub next_label: String,
+    /// Why the text is not true of the run.
+    pub mismatches: Vec<String>,
+    /// The names in braces that have no value.
+    pub unbound: Vec<String>,
+    /// The numbers and `requires` entries that are wrong.
+    pub false_claims: Vec<String>,
+}
+
+/// The names that a Markdown text points at with `[words](show:NAME)`.
+pub fn shown_names(text: &str) -> Vec<&str> {
+    text.split("](show:").skip(1).filter_map(|rest| Some(rest.split_once(')')?.0)).collect()
+}
+
+/// Plain text as Markdown that reads the same.
+fn escape(text: &str) -> String {
+    let mut escaped = String::new();
+    for character in text.chars() {
+        if "\\`*_[]<>#&".contains(character) {
+            escaped.push('\\');
+        }
+        escaped.push(if character.is_control() { ' ' } else { character });
+    }
+    escaped
+}
+
+fn differs(name: &str, found: Option<String>, wanted: &str) -> String {
+    match found {
+        Some(found) => format!("{name} is {found:?}, not {wanted:?}"),
+        None => format!("{name} has no value"),
+    }
+}
+
+/// Values by name, which texts are bound to and goals are judged by: those of a step's run, or of a challenge's tests.
+pub trait Bindings {
+    fn read(&self, name: &str) -> Option<String>;
+
+    /// The color of the item with this name.
+    fn tone_of(&self, _name: &str) -> Option<Tone> {
+        None
+    }
+
+    /// Replaces each `{name}`. Values are user text: they stay text in Markdown. `{{` and `}}` stand for braces.
+    fn bind(&self, template: &str, is_markdown: bool, unbound: &mut Vec<String>) -> String {
+        replace_names(template, &mut |name, written| {
+            let is_in_target = written.rsplit_once("](").is_some_and(|(_, target)| !target.contains(')'));
+            let is_in_code = written.matches('`').count() % 2 == 1;
+            match self.read(name) {
+                Some(value) if !is_markdown => value,
+                Some(value) if is_in_code => value.replace('`', "'"),
+                Some(value) if !is_in_target => escape(&value),
+                Some(value) if !value.contains(|sign: char| sign.is_whitespace() || "()\\".contains(sign)) => value,
+                _ => {
+                    unbound.push(name.to_owned());
+                    format!("{{{name}}}")
+                }
+            }
+        })
+    }
+
+    fn prose(&self, markdown: &str, unbound: &mut Vec<String>) -> Prose {
+        let text = self.bind(markdown, true, unbound);
+        let tone = |name: &str| Some((name.to_owned(), self.tone_of(name)?));
+        let tones = sorting::map(shown_names(&text).into_iter().filter_map(tone));
+        Prose { template: Template::of_caption(markdown, |name| self.read(name).unwrap_or_default()), text, tones }
+    }
+
+    /// A sentence for each of the values that is not as wanted.
+    fn unmet(&self, needs: &BTreeMap<String, String>) -> Vec<String> {
+        let mut unmet = Vec::new();
+        for (name, written) in needs {
+            let mut unbound = Vec::new();
+            let (found, wanted) = (self.read(name), self.bind(written, false, &mut unbound));
+            let holds = |found: &String| found == written || (unbound.is_empty() && satisfies(found, &wanted));
+            if !found.as_ref().is_some_and(holds) {
+                unmet.push(differs(name, found, &wanted));
+            }
+        }
+        unmet
+    }
+
+    /// A line of a goal's checklist, judged by its `needs`.
+    fn check(&self, check: &GoalCheck) -> CheckResult {
+        let mut unbound = Vec::new();
+        let found = self.bind(&check.found, false, &mut unbound);
+        let found = if unbound.is_empty() { found } else { String::new() };
+        CheckResult { text: check.text.clone(), found, is_met: self.unmet(&check.needs).is_empty() }
+    }
+
+    /// The reply to the first of a goal's mistakes that the values show.
+    fn reply(&self, goal: &Goal) -> Option<Prose> {
+        let mistake = goal.mistakes.iter().find(|it| !it.reply.is_empty() && self.unmet(&it.when).is_empty())?;
+        Some(self.prose(&mistake.reply, &mut Vec::new()))
+    }
+}
+
+impl Bindings for Sources<'_> {
+    fn read(&self, name: &str) -> Option<String> {
+        if let Some(fact) = self.picture.and_then(|picture| picture.facts.get(name)) {
+            return Some(fact.clone());
+        }
+        if let Some(setting) = name.strip_prefix("setting.") {
+            return self.settings.get(setting).or_else(|| variation::current(self.scenario, setting));
+        }
+        if name == "selected" {
+            return Some(self.selection.unwrap_or("none").to_owned());
+        }
+        Some(match Run::new(self.snapshot, self.audit, &[]).read(name).ok()? {
+            Reading::Numbers(numbers) => units::list(numbers.iter().map(u64::to_string)),
+            other => other.to_string(),
+        })
+    }
+
+    fn tone_of(&self, name: &str) -> Option<Tone> {
+        self.picture?.tone_of(name)
+    }
+}
+
+impl Sources<'_> {
+    /// Binds the texts of a step, and checks its claims.
+    pub fn bind_step(&self, step: &Step) -> BoundText {
+        let (mut unbound, mut false_claims) = (Vec::new(), self.unmet(&step.requires));
+        let mut plain = |text: &str| self.bind(text, false, &mut unbound);
+        let heading = plain(step.heading.as_deref().unwrap_or_default());
+        let callout =
+            step.callout.as_ref().map(|callout| Callout { at: plain(&callout.at), text: plain(&callout.text) });
+        let (caption, watch) = (self.prose(&step.caption, &mut unbound), self.prose(&step.watch, &mut unbound));
+        for claim in &step.claims {
+            let found = self.read(&claim.source);
+            if !found.as_ref().is_some_and(|found| claim.states(found)) {
+                false_claims.push(differs(&claim.source, found, &claim.text));
+            }
+        }
+        let mismatches = unbound.iter().map(|name| format!("{{{name}}} has no value")).chain(false_claims.clone());
+        BoundText {
+            heading,
+            caption,
+            watch,
+            callout,
+            next_label: String::new(),
+            mismatches: mismatches.collect(),
+            unbound,
+            false_claims,
+        }
+    }
+}
+
+/// The names of the user's own settings that make a difference to the lesson's.
+pub fn changed_settings(scenario: &Scenario, written: &Settings, own: &Settings) -> Vec<String> {
+    let effect = |settings: &Settings| (settings.apply(scenario).ok(), settings.compare.clone(), settings.grow);
+    let unchanged = effect(written);
+    let matters = |(name, value): &(String, String)| {
+        let mut changed = written.clone();
+        changed.set(name, value).is_err() || effect(&changed) != unchanged
+    };
+    own.entries().into_iter().filter(matters).map(|(name, _)| name).collect()
+}
+
+/// The settings without those that `other` has, for which `is_dropped` holds of both values.
+pub fn without(settings: &Settings, other: &Settings, is_dropped: impl Fn(&str, &str) -> bool) -> Settings {
+    let mut kept = Settings::default();
+    for (name, value) in settings.entries() {
+        if !other.get(&name).is_some_and(|theirs| is_dropped(&value, &theirs)) && kept.set(&name, &value).is_err() {
+            return settings.clone();
+        }
+    }
+    kept
+}

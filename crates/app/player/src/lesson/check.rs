@@ -1,0 +1,237 @@
+//! Checks a teacher's file: reads it, plays every step, and reports each problem with its line and a fix.
+
+mod text;
+
+use course::own::{MISSPELLED_TOPIC, missing_coordinators};
+use course::{FileError, OwnLesson, Step};
+use engine::sorting::Order;
+use engine::{Event, EventKind, InputError, KafkaError, Time};
+use serde::Serialize;
+
+use super::figure_text::read_own;
+use super::opening::Opening;
+use super::own::Shipped;
+use super::runner::{LessonEvent, LessonRunner};
+use super::script::restarts;
+use crate::player::Player;
+
+/// Failed commands of one step that are reported.
+const FAILURES_MAX: usize = 3;
+/// How Kafka's errors start that mean a mistake in the command, and not a fault in the cluster.
+const MISTAKES: [&str; 5] = ["UNKNOWN_TOPIC", "TOPIC_ALREADY", "INVALID_PART", "INVALID_REPLICA", "INVALID_CONFIG"];
+
+/// The result of a check.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct LessonReport {
+    /// `None` for a bare scenario, and for a file that cannot be read.
+    pub title: Option<String>,
+    /// How many steps were played.
+    pub steps: usize,
+    /// What reading found, then what playing found, step by step.
+    pub problems: Vec<Problem>,
+}
+
+/// One thing to fix.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Problem {
+    /// Whether the lesson is broken.
+    pub severity: Severity,
+    /// The line, from 1; `None` if the whole file is meant.
+    pub line: Option<usize>,
+    /// What is wrong.
+    pub message: String,
+    /// A suggested fix.
+    pub hint: Option<String>,
+}
+
+/// How bad a problem is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Severity {
+    /// The lesson does not open, or a step does not do what it says.
+    Error,
+    /// The lesson works, but perhaps not as intended.
+    Warning,
+}
+
+/// A problem of a step. Its path is relative to that step.
+type Finding = (Severity, InputError);
+
+fn finding(severity: Severity, field: &str, message: impl Into<String>, hint: impl Into<String>) -> Finding {
+    (severity, InputError::new("lesson.step", message).at(field).hint(hint))
+}
+
+/// Reads a file and plays it. `name` is the file's.
+pub fn check_lesson(name: &str, bytes: &[u8], shipped: Shipped<'_>) -> LessonReport {
+    let mut report = LessonReport::default();
+    let opened = read_own(name, bytes).and_then(|own| {
+        report.title = own.title().map(str::to_owned);
+        Ok((Opening::of_own(&own, shipped)?, own))
+    });
+    match opened {
+        Ok((opening, own)) => return check_opened(&own, &opening),
+        Err(mut first) => {
+            let others = std::mem::take(&mut first.others);
+            [first].into_iter().chain(others).for_each(|error| report.add(Severity::Error, error));
+        }
+    }
+    report.problems.order_by(|one, other| one.line.cmp(&other.line));
+    report
+}
+
+/// Plays a file that has been read. `opening` is its [`Opening::of_own`].
+pub fn check_opened(own: &OwnLesson, opening: &Opening) -> LessonReport {
+    let mut report = LessonReport { title: own.title().map(str::to_owned), ..LessonReport::default() };
+    let notice = |text: &String| Problem { severity: Severity::Warning, line: None, message: text.clone(), hint: None };
+    report.problems.extend(own.notices.iter().map(notice));
+    for error in own.warnings.iter().cloned() {
+        // The playground opens a scenario with such a topic, so that file is valid.
+        let is_error = error.cause.code == MISSPELLED_TOPIC && report.title.is_some();
+        report.add(if is_error { Severity::Error } else { Severity::Warning }, error);
+    }
+    let acts = opening.lesson.acts.iter().enumerate();
+    let mut missing = Vec::new();
+    for (number, act) in acts.filter(|(number, act)| *number == 0 || act.later.is_none()) {
+        let mut add = |prefix: String, (severity, error): Finding| {
+            let path = format!("act[{number}].{prefix}{}", error.path);
+            report.add(severity, own.locate(error.at(path)));
+        };
+        focus(act.focus.as_deref(), opening).into_iter().for_each(|found| add(String::new(), found));
+        let known = missing.len();
+        match play(Opening { act: Some(act.id.clone()), only_act: true, ..opening.clone() }, &mut missing) {
+            Ok(steps) => {
+                let played = steps.len();
+                for (place, findings) in steps.into_iter().enumerate() {
+                    findings.into_iter().for_each(|found| add(format!("step[{place}]."), found));
+                }
+                report.steps += played;
+            }
+            Err(error) => add(String::new(), (Severity::Error, error.at(""))),
+        }
+        // Only a warning, because a lesson may show a cluster without a coordinator on purpose.
+        for error in missing[known..].iter().cloned() {
+            let located = match &own.scenario {
+                Some(inline) if inline.name == act.scenario => own.locate_in_scenario(error.at("cluster.brokers")),
+                _ => own.locate(error.at(format!("act[{number}].scenario"))),
+            };
+            report.add(Severity::Warning, located);
+        }
+    }
+    report
+}
+
+impl LessonReport {
+    fn add(&mut self, severity: Severity, error: FileError) {
+        let InputError { message, hint, .. } = *error.cause;
+        self.problems.push(Problem {
+            severity,
+            line: error.line,
+            message,
+            hint: Some(hint).filter(|it| !it.is_empty()),
+        });
+    }
+}
+
+/// Presses the buttons of one act and skips its questions. Returns the findings of each step, and adds the
+/// coordinators that its runs lack to `missing`.
+fn play(opening: Opening, missing: &mut Vec<InputError>) -> Result<Vec<Vec<Finding>>, InputError> {
+    let (mut runner, mut player) = LessonRunner::open(opening)?;
+    let (mut steps, mut findings) = (Vec::new(), text::check_introduction(&runner, &mut player));
+    loop {
+        if let Some(step) = runner.step().filter(|_| !runner.is_asking).cloned() {
+            player.pause();
+            player.runs.go(runner.taken.stop);
+            findings.extend(check_action(&step, &runner, &mut player));
+            let flaws = runner.prove_goal(&player, &mut |_, _, _| {});
+            findings.extend(flaws.into_iter().map(|flaw| (Severity::Error, flaw)));
+            while runner.has_open_goal() {
+                runner.advance(&mut player);
+            }
+            findings.extend(focus(step.focus.as_deref(), &runner.opening));
+            findings.extend(runner.take_events().into_iter().filter_map(unanswerable));
+            findings.extend(text::check(&step, &runner, &mut player));
+            steps.push(std::mem::take(&mut findings));
+        }
+        add_missing(missing, &runner.act().steps, steps.len(), &player);
+        if runner.next_place().is_none() {
+            return Ok(steps);
+        }
+        runner.advance(&mut player);
+    }
+}
+
+/// Adds the coordinators that the runs lack after the first `played` steps, unless they are known.
+fn add_missing(missing: &mut Vec<InputError>, steps: &[Step], played: usize, player: &Player) {
+    // The steps that share the current run. Later ones count too, since one of them may expect the error.
+    let first = steps[..played].iter().rposition(restarts).unwrap_or(0);
+    let end = played + steps[played..].iter().take_while(|step| !restarts(step)).count();
+    for side in 0..player.sides() {
+        for error in missing_coordinators(player.timeline(side).scenario(), &steps[first..end]) {
+            if !missing.contains(&error) {
+                missing.push(error);
+            }
+        }
+    }
+}
+
+fn focus(name: Option<&str>, opening: &Opening) -> Option<Finding> {
+    let (name, acts) = (name?, &opening.lesson.acts);
+    let actions = acts.iter().flat_map(|act| &act.steps).flat_map(|step| &step.action);
+    // A terminal line may create what the focus names.
+    let mut words = actions.flat_map(|action| &action.console).flat_map(|line| line.split([' ', '=']));
+    let is_typed = words.any(|word| word.starts_with(char::is_alphabetic) && word.len() > 1 && name.contains(word));
+    opening.check_focus(name).err().filter(|_| !is_typed).map(|error| (Severity::Error, error))
+}
+
+fn unanswerable(event: LessonEvent) -> Option<Finding> {
+    let LessonEvent::Predicted { id, verdict: Err(reason), .. } = event else { return None };
+    let message = format!("The prediction \"{id}\" has no answer: {reason}");
+    Some(finding(Severity::Error, "ask", message, "Check the names and times in its compute field."))
+}
+
+/// What went wrong when the step's button was pressed. A step with a `done` condition may fail on purpose.
+fn check_action(step: &Step, runner: &LessonRunner, player: &mut Player) -> Vec<Finding> {
+    let taken = &runner.taken;
+    let refusal = taken.refused.as_ref().map(|refusal| {
+        let hint = if refusal.hint.is_empty() { "Check the names and values in the action." } else { &refusal.hint };
+        finding(Severity::Error, "action", format!("This step fails: {}", refusal.message), hint)
+    });
+    match runner.is_done(player) {
+        Some(true) => return Vec::new(),
+        Some(false) => {
+            let message = format!("The step's done condition does not hold when it ends, at {}.", player.now());
+            let hint = "Correct the condition, or let the step run longer with run_to.";
+            return vec![refusal.unwrap_or_else(|| finding(Severity::Error, "done", message, hint))];
+        }
+        None => {}
+    }
+    let (mut findings, Some(action)) = (Vec::from_iter(refusal), &step.action) else { return Vec::new() };
+    if let Some(line) = &taken.console_error {
+        let hint = "Correct the line. If it should fail, add done = { when = \"printed\", contains = \"...\" }.";
+        findings.push(finding(Severity::Error, "action.console", format!("The terminal line fails: {line}"), hint));
+    } else if !action.commands.is_empty() {
+        let has_failed = |event: &Event| failure(event).is_some();
+        let events = player.runs.timelines_mut()[0].recent_from(taken.first_event, FAILURES_MAX, &has_failed);
+        findings.extend(events.iter().filter_map(failure).map(failed_command));
+    }
+    if action.run_to.is_some_and(|until| Time(until.0) < taken.start.time) {
+        let message = format!("run_to is in the past: this step starts at {}.", taken.start.time);
+        let hint = "run_to counts from the start of the run, not from the previous step.";
+        findings.push(finding(Severity::Warning, "action.run_to", message, hint));
+    }
+    findings
+}
+
+fn failure(event: &Event) -> Option<&KafkaError> {
+    match &event.kind {
+        EventKind::CommandFinished { outcome } => outcome.error.as_ref(),
+        _ => None,
+    }
+}
+
+fn failed_command(KafkaError { error, message, .. }: &KafkaError) -> Finding {
+    let is_mistake = MISTAKES.iter().any(|start| error.starts_with(start));
+    let hint = format!("If it should fail, add done = {{ when = \"failed\", contains = \"{error}\" }} to the step.");
+    let severity = if is_mistake { Severity::Error } else { Severity::Warning };
+    finding(severity, "action.commands", format!("A command fails with {error}: {message}"), hint)
+}

@@ -1,0 +1,184 @@
+//! Moves toward a goal. The learner, "Show me" and the replay of a solution all make them here.
+//!
+//! A goal is played in turns. After a command the run plays for the goal's `play` time and stops. A switch takes no
+//! time: the run so far is replayed under the new setting.
+
+use course::{Move, Settings, suggest};
+use engine::{Duration, InputError, Time};
+use moves::variation;
+use picture::Action;
+use slices::pause;
+use views::Subject;
+
+use crate::animation::Rehearsal;
+use crate::lesson::formats::FORMATS;
+use crate::lesson::script::{Script, Taken, new_player};
+use crate::offered::{self, Offered};
+use crate::player::Player;
+use crate::position::Position;
+
+/// Where the moves so far have led.
+#[derive(Clone, Debug)]
+pub struct Attempt {
+    pub settings: Settings,
+    /// Where the time bar begins.
+    pub start: Position,
+    /// When the goal was set.
+    pub opened: Time,
+    /// Where the current turn ends.
+    pub end: Position,
+    pub deadline: Option<Time>,
+    pub selection: Option<String>,
+    /// The whole solution has been replayed.
+    pub is_solved: bool,
+    turn: Duration,
+}
+
+/// A move, ready to be made.
+#[derive(Clone, Debug)]
+pub enum Turn {
+    Act(Action),
+    Type(String),
+    Wait,
+}
+
+impl Attempt {
+    pub fn make(&mut self, script: &Script<'_>, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
+        match turn {
+            Turn::Act(Action::Set(name, value)) if name != views::QUERY => {
+                return self.switch(script, player, name, value);
+            }
+            Turn::Act(action) => player.perform(action)?,
+            Turn::Type(line) => drop(player.run_console(line)),
+            Turn::Wait => {}
+        }
+        self.selection.clone_from(&player.subject().selection);
+        let here = player.runs.position();
+        match turn {
+            Turn::Act(Action::Insert(_) | Action::Seek(..)) => self.end = here,
+            Turn::Act(Action::Run(_) | Action::Skip(_)) | Turn::Type(_) | Turn::Wait => {
+                self.end = self.end_of_turn(here.time);
+                player.play_to(self.end);
+            }
+            Turn::Act(_) => return Ok(()),
+        }
+        if here.time < self.start.time {
+            self.start = here;
+        }
+        let rehearsal = self.rehearsal(script, player, here);
+        player.viewport().set_rehearsal(Some(rehearsal));
+        player.viewport().shorten_blend();
+        Ok(())
+    }
+
+    fn switch(&mut self, script: &Script<'_>, player: &mut Player, name: &str, value: &str) -> Result<(), InputError> {
+        let settings = self.settings.switched(&Settings::default(), script.scenario, name, value)?;
+        let run = player.timeline(0);
+        let commands = variation::carry(run.scenario(), &settings.apply(script.scenario)?, run.commands());
+        let mut carried = new_player(script.scenario, &settings, &commands)?;
+        let (before, until) = (player.as_baseline(), player.now().max(self.end.time));
+        self.start =
+            if self.start.time == Time::ZERO { carried.runs.position() } else { Position::after(self.start.time) };
+        if until > Time::ZERO || !commands.is_empty() {
+            carried.seek(until);
+        }
+        player.replace_runs(carried);
+        player.show_against(Some(before));
+        (self.settings, self.end) = (settings, player.runs.position());
+        let rehearsal = self.rehearsal(script, player, self.end);
+        player.viewport().set_rehearsal(Some(rehearsal));
+        Ok(())
+    }
+
+    /// A turn stops at the deadline, so that a move made in time is judged in time.
+    fn end_of_turn(&self, from: Time) -> Position {
+        let end = from + self.turn;
+        Position::after(self.deadline.filter(|deadline| from < *deadline).map_or(end, |deadline| end.min(deadline)))
+    }
+
+    /// The run up to one turn after `here`, so that a turn is paced like a step.
+    pub fn rehearsal(&self, script: &Script<'_>, player: &Player, here: Position) -> Rehearsal {
+        let stops =
+            if self.is_solved && here == self.end { vec![here] } else { vec![here, self.end_of_turn(here.time)] };
+        Rehearsal {
+            timelines: player.runs.timelines().to_vec(),
+            start: self.start,
+            stops,
+            simulated: script.simulated.clone(),
+        }
+    }
+}
+
+impl Script<'_> {
+    /// Begins the attempt at a step's goal, if it has one, where its action has ended.
+    pub fn open_goal(&self, index: usize, taken: &mut Taken) {
+        let step = &self.act.steps[index];
+        taken.attempt = step.goal.as_ref().map(|goal| Attempt {
+            settings: self.scene_settings(index),
+            start: self.bar(Some(index), taken)[0],
+            opened: taken.stop.time,
+            end: taken.stop,
+            deadline: goal.within.map(|within| taken.stop.time + within),
+            selection: step.select.clone(),
+            is_solved: false,
+            turn: goal.turn(),
+        });
+    }
+
+    /// Makes all moves of a goal's solution at once. The user's own settings stay as they are.
+    pub async fn solve(&self, index: usize, taken: &mut Taken, player: &mut Player) {
+        let (Some(goal), Some(attempt)) = (&self.act.steps[index].goal, &mut taken.attempt) else { return };
+        player.set_subject(self.subject(Some(index)));
+        let rehearsal = attempt.rehearsal(self, player, taken.stop);
+        player.viewport().set_rehearsal(Some(rehearsal));
+        for written in goal.moves().filter(|made| !matches!(made, Move::Set(name, _) if self.own.get(name).is_some())) {
+            let turn = self.resolve(Some(index), player, written).await;
+            if let Err(error) = turn.and_then(|(turn, _)| attempt.make(self, player, &turn)) {
+                taken.refused.get_or_insert(error);
+            }
+            player.pause();
+            player.runs.go_in_slices(attempt.end, None).await;
+        }
+        (attempt.end, attempt.is_solved) = (player.runs.position(), true);
+        (taken.start, taken.stop) = (attempt.start, attempt.end);
+    }
+
+    /// What the step's own picture offers on a laptop. Moves are looked up there, so they work on any screen.
+    pub async fn offers(&self, index: Option<usize>, player: &Player) -> Vec<Offered> {
+        let mut copy = player.copy_in_view(self.view(index).unwrap_or(player.view()));
+        copy.set_subject(Subject { selection: player.subject().selection.clone(), ..self.subject(index) });
+        copy.picture_at(copy.runs.position()).await;
+        pause().await;
+        offered::offered(&copy.picture(FORMATS[0].size).unwrap_or_default())
+    }
+
+    /// A written move as a turn, and in words for the learner.
+    pub async fn resolve(
+        &self,
+        index: Option<usize>,
+        player: &Player,
+        written: Move<'_>,
+    ) -> Result<(Turn, String), InputError> {
+        Ok(match written {
+            Move::Wait => (Turn::Wait, "Wait".to_owned()),
+            Move::Type(line) => (Turn::Type(line.to_owned()), "Run the command".to_owned()),
+            Move::Set(name, value) => {
+                let control = self.lesson.control(name);
+                let choice = control.and_then(|control| control.choices.iter().find(|choice| choice.value == value));
+                let (label, chosen) = (control.map_or(name, |it| &it.label), choice.map_or(value, |it| it.label()));
+                (Turn::Act(Action::Set(name.to_owned(), value.to_owned())), format!("{label}: {chosen}"))
+            }
+            Move::Press(name) => {
+                let offers = self.offers(index, player).await;
+                let offer = offered::find(&offers, name).ok_or_else(|| {
+                    InputError::new(
+                        "lesson.step",
+                        format!("The picture has no control \"{name}\" at {}.", player.now()),
+                    )
+                    .hint(suggest::hint(name, offers.iter().map(|offer| offer.name.as_str())))
+                })?;
+                (Turn::Act(offer.action.clone()), offer.label.clone())
+            }
+        })
+    }
+}

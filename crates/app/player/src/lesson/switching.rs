@@ -1,0 +1,63 @@
+//! Changes a setting of an open lesson.
+
+use engine::{InputError, Time};
+use moves::variation;
+use picture::Action;
+use slices::at_once;
+
+use super::goal::Turn;
+use super::runner::LessonRunner;
+use super::script;
+use crate::player::Player;
+
+impl LessonRunner {
+    /// Changes a setting and shows the same step under it. If the user has given commands, or no step says where to be,
+    /// the run keeps its commands and its time.
+    ///
+    /// # Errors
+    /// If the value does not fit. Nothing is changed then.
+    pub fn set(&mut self, player: &mut Player, name: &str, value: &str) -> Result<(), InputError> {
+        if self.goal.is_some() {
+            return self.take_turn(player, &Turn::Act(Action::Set(name.to_owned(), value.to_owned())));
+        }
+        let written = self.opening.script(self.place.0, &self.own)?.written_settings(self.place.1);
+        let own = self.own.switched(&written, self.scenario(), name, value)?;
+        let (settings, run) = (written.with(&own), player.timeline(0));
+        let commands = variation::carry(run.scenario(), &settings.apply(self.scenario())?, run.commands());
+        let carried = script::new_player(self.scenario(), &settings, &commands)?;
+        // `grow` changes the commands of the steps, so those must be taken again.
+        let keeps_run = self.place.1.is_none() || (self.is_forked(player) && name != "grow");
+        let (before, view, subject) = (player.as_baseline(), player.view(), player.subject().clone());
+        let (now, is_playing) = (player.now(), player.is_playing());
+        at_once(self.replay_to(player, self.place, own))?;
+        if keeps_run {
+            player.replace_runs(carried);
+            if now > Time::ZERO || !commands.is_empty() {
+                player.seek(now);
+            }
+            if is_playing {
+                player.play();
+            }
+        }
+        player.show_against(Some(before));
+        player.set_subject(subject);
+        at_once(self.bind_text(player, view));
+        self.annotate(player);
+        Ok(())
+    }
+
+    /// Changes a setting for the embedding page. Unlike the learner's, it stays for the following steps.
+    ///
+    /// # Errors
+    /// If the value does not fit. Nothing is changed then.
+    pub fn configure(&mut self, player: &mut Player, name: &str, value: &str) -> Result<(), InputError> {
+        let kept = self.kept.switched(&self.script().written_settings(self.place.1), self.scenario(), name, value)?;
+        if self.goal.is_some() {
+            at_once(self.replay(player, self.place, kept.clone(), !self.has_open_goal()))?;
+        } else {
+            self.set(player, name, value)?;
+        }
+        self.kept = kept;
+        Ok(())
+    }
+}

@@ -1,0 +1,224 @@
+//! Look-ahead: a private copy of a run that has been played beyond the playhead.
+
+use std::rc::Rc;
+
+use engine::event::{MessageView, WarningReason};
+use engine::standstill::DowntimeTracker;
+use engine::{Duration, Event, KafkaError, MessageDetails, Moment, Snapshot, Time, Timeline};
+use moves::actions::Starts;
+use slices::{pause, pause_at_entry};
+use views::{KeyStyles, Run, Sample, Subject, Trace};
+
+use crate::archive::Archive;
+use crate::position::Position;
+use crate::run_stats::RunStats;
+use crate::sampling;
+use crate::share_members::with_share_members;
+use crate::simulated::Simulated;
+
+/// Queue entries that are processed ahead of the playhead.
+const ENTRIES_AHEAD_MAX: usize = 30_000;
+const ENTRIES_AHEAD_MIN: usize = 300;
+/// The memory that they may take. One entry can be a burst of 100,000 records.
+const BYTES_AHEAD_MAX: u64 = 64 << 20;
+/// Past events that a view is given, and how many are searched for them.
+const PAST_MAX: usize = 20_000;
+const PAST_SEARCHED_MAX: u64 = 50_000;
+/// Of a lesson step with more entries than this, views get the events of these and the last few.
+const STEP_ENTRIES_MAX: usize = 8_000;
+const STEP_LAST_EVENTS: u64 = 4_000;
+/// The newest records of each partition in a snapshot: many for a small cluster, few for a large one.
+const RECORDS: (usize, usize) = (64, 8);
+const PARTITIONS_FEW: u64 = 256;
+/// For how long after a command its error is shown.
+const REFUSAL_SHOWN: Duration = Duration::from_secs(12);
+
+/// One run with its history and its near future.
+#[derive(Clone, Debug)]
+pub struct LookAhead {
+    timeline: Timeline<RunStats>,
+    archive: Archive,
+    events: Vec<Event>,
+    /// By event index. `timeline` follows the playhead, so it does not know the reasons for later warnings.
+    warnings: Vec<(u64, WarningReason)>,
+    last: Snapshot,
+    ownership: DowntimeTracker,
+    pub keys: KeyStyles,
+    starts: Starts,
+    /// That of the latest snapshot.
+    refusal: Option<KafkaError>,
+    /// Empty unless the view is sampled.
+    pub samples: Rc<[Sample]>,
+    /// From when on no event is missing.
+    pub first: Time,
+    /// Where the limit on entries stopped it, if it did.
+    pub cut: Option<Moment>,
+}
+
+fn snapshot(timeline: &Timeline<RunStats>) -> Snapshot {
+    let records = if timeline.partition_count() < PARTITIONS_FEW { RECORDS.0 } else { RECORDS.1 };
+    with_share_members(timeline.snapshot(records))
+}
+
+/// Kafka's error for the latest command, if that was given a short while ago.
+fn refusal(timeline: &Timeline<RunStats>) -> Option<KafkaError> {
+    let commands = timeline.commands();
+    let number = commands.iter().rposition(|timed| timed.moment <= timeline.moment())?;
+    timeline.outcome(number as u64)?.error.filter(|_| timeline.now() <= commands[number].moment.time + REFUSAL_SHOWN)
+}
+
+/// How far to look ahead. An entry's cost grows with the number of partitions, so a large cluster gets fewer.
+fn entries_ahead(timeline: &Timeline<RunStats>) -> usize {
+    (ENTRIES_AHEAD_MAX / (timeline.partition_count() / PARTITIONS_FEW + 1).pow(2) as usize).max(ENTRIES_AHEAD_MIN)
+}
+
+/// Processes at most so many entries on the way to `end`, and stops when they have taken [`BYTES_AHEAD_MAX`] of memory.
+/// Returns whether that was enough.
+pub(crate) async fn play(timeline: &mut Timeline<RunStats>, end: Moment, entries: usize) -> bool {
+    let bytes_max = timeline.memory_bytes() + BYTES_AHEAD_MAX;
+    for _ in 0..=entries {
+        let is_due =
+            timeline.moment().sequence < end.sequence && timeline.peek().is_some_and(|next| next.time <= end.time);
+        if !is_due || !timeline.step_entry() {
+            return true;
+        }
+        if timeline.memory_bytes() > bytes_max {
+            break;
+        }
+        pause_at_entry(timeline.moment().sequence).await;
+    }
+    false
+}
+
+impl views::Archive for LookAhead {
+    fn details(&self, message: &MessageView) -> Rc<MessageDetails> {
+        self.archive.details(&self.timeline, message)
+    }
+
+    fn causes(&self, event: &Event) -> Vec<Event> {
+        self.archive.causes(&self.timeline, event)
+    }
+
+    fn warning_reason(&self, event: &Event) -> Option<WarningReason> {
+        let place = self.warnings.binary_search_by_key(&event.index, |(index, _)| *index).ok()?;
+        Some(self.warnings[place].1)
+    }
+}
+
+impl LookAhead {
+    /// Plays `timeline` on from where it stands, up to `end` or the limit.
+    ///
+    /// A run that was rehearsed has checkpoints up to its `stops`. It is not cut: the middle of a long step is skipped.
+    pub async fn new(
+        mut timeline: Timeline<RunStats>,
+        stops: &[Moment],
+        end: Moment,
+        keeps: fn(&Event) -> bool,
+    ) -> LookAhead {
+        let present = timeline.observer().event_count();
+        let searched = present.saturating_sub(PAST_SEARCHED_MAX);
+        let mut events = timeline.recent_from(searched, PAST_MAX, &keeps);
+        let is_whole = searched == 0 && events.len() < PAST_MAX;
+        let first =
+            if is_whole { Time::ZERO } else { events.first().map_or(timeline.now(), |event| event.moment.time) };
+        let mut is_cut = false;
+        for stop in stops.iter().chain([&end]) {
+            pause().await;
+            let first = timeline.observer().event_count();
+            let entries = if stops.is_empty() { entries_ahead(&timeline) } else { STEP_ENTRIES_MAX };
+            is_cut = !play(&mut timeline, *stop, entries).await;
+            events.extend(timeline.recent_from(first, usize::MAX, &keeps));
+            if is_cut && !stops.is_empty() {
+                let first = timeline.observer().event_count();
+                Position::at(*stop).place(0, &mut timeline);
+                let first = first.max(timeline.observer().event_count().saturating_sub(STEP_LAST_EVENTS));
+                events.extend(timeline.recent_from(first, usize::MAX, &keeps));
+                is_cut = false;
+            }
+        }
+        let warnings = events.iter().filter_map(|event| Some((event.index, timeline.warning_reason(event)?))).collect();
+        LookAhead { events, warnings, first, ..LookAhead::at_end(timeline, is_cut) }
+    }
+
+    /// The same for a sampled view, which needs no events. A rehearsed run is not cut.
+    pub async fn sampled(
+        mut timeline: Timeline<RunStats>,
+        stops: &[Time],
+        end: Moment,
+        is_rehearsed: bool,
+        sampler: &Simulated,
+    ) -> LookAhead {
+        let entries = entries_ahead(&timeline);
+        let is_cut = !is_rehearsed && !play(&mut timeline, end, entries).await;
+        if is_rehearsed {
+            Position::at(end).place(0, &mut timeline);
+        }
+        let last = if is_cut { timeline.now() } else { end.time };
+        let mut ahead = LookAhead::at_end(timeline, is_cut);
+        ahead.samples = sampler.samples(&mut ahead.timeline, sampling::times(stops, last)).await;
+        ahead
+    }
+
+    /// Without events or samples, from a timeline that stands at the end of the look-ahead.
+    fn at_end(timeline: Timeline<RunStats>, is_cut: bool) -> LookAhead {
+        LookAhead {
+            archive: Archive::default(),
+            events: Vec::new(),
+            warnings: Vec::new(),
+            samples: Rc::default(),
+            first: Time::ZERO,
+            cut: is_cut.then(|| timeline.moment()),
+            last: snapshot(&timeline),
+            ownership: timeline.observer().downtime().clone(),
+            keys: KeyStyles::new(timeline.scenario(), timeline.commands().iter().map(|timed| &*timed.command)),
+            starts: Starts::new(timeline.scenario(), timeline.commands()),
+            refusal: None,
+            timeline,
+        }
+    }
+
+    pub fn trace<'a>(&'a self, subject: &'a Subject) -> Trace<'a> {
+        Trace { scenario: self.timeline.scenario(), events: &self.events, archive: self, last: &self.last, subject }
+    }
+
+    /// The moment of the event with this index.
+    pub fn moment_of(&self, index: u64) -> Option<Moment> {
+        let place = self.events.binary_search_by_key(&index, |event| event.index).ok()?;
+        Some(self.events[place].moment)
+    }
+
+    /// How many of the kept events have happened at a moment.
+    pub fn count_until(&self, moment: Moment) -> usize {
+        self.events.partition_point(|event| event.moment <= moment)
+    }
+
+    pub fn snapshot_at(&mut self, side: usize, position: Position) -> Snapshot {
+        position.place(side, &mut self.timeline);
+        self.refusal = refusal(&self.timeline);
+        // A sampled view shows no single records.
+        if self.samples.is_empty() { snapshot(&self.timeline) } else { self.timeline.snapshot(0) }
+    }
+
+    /// The run as a view sees it when `snapshot`, the latest result of [`Self::snapshot_at`], is the present.
+    pub fn run<'a>(&'a self, snapshot: &'a Snapshot) -> Run<'a> {
+        let (past, future) = self.events.split_at(self.count_until(snapshot.moment));
+        let (scenario, last, disks) = (self.timeline.scenario(), &self.last, &self.timeline);
+        let (ownership, keys, samples) = (&self.ownership, &self.keys, &self.samples[..]);
+        let (audit, starts, refusal) = (self.timeline.observer().audit(), &self.starts, self.refusal.as_ref());
+        Run {
+            archive: self,
+            audit,
+            starts,
+            refusal,
+            disks,
+            scenario,
+            snapshot,
+            past,
+            future,
+            last,
+            ownership,
+            keys,
+            samples,
+        }
+    }
+}

@@ -1,0 +1,38 @@
+//! The lesson files of both releases, which teachers have copied, still play as a teacher's own files.
+
+use course::OwnLesson;
+use player::{Severity, check_lesson};
+
+use crate::support::scenario;
+
+#[test]
+fn every_step_of_the_first_release_plays_without_an_error() {
+    let folder = std::fs::read_dir("../../../tests/released/2b72a79/lessons").unwrap();
+    let files: Vec<_> = folder.map(|entry| entry.unwrap().path()).collect();
+    assert_eq!(files.len(), 46);
+    let mut errors = Vec::new();
+    for file in files {
+        let text = std::fs::read_to_string(&file).unwrap();
+        for act in &OwnLesson::read("old.toml", text.as_bytes()).unwrap().lesson.acts {
+            let is_converted = act.steps.iter().all(|step| step.heading.as_ref() == Some(&act.title));
+            assert!(is_converted && act.view.is_some(), "{file:?}, act {}", act.id);
+        }
+        let report = check_lesson("old.toml", text.as_bytes(), &|name| Ok(scenario(name)));
+        assert_eq!(report.steps, text.matches("[[act.step]]").count(), "{file:?}: {:?}", report.problems);
+        let found = report.problems.into_iter().filter(|problem| problem.severity == Severity::Error);
+        errors.extend(found.map(|problem| format!("{file:?}: {problem:?}")));
+    }
+    assert!(errors.is_empty(), "{}", errors.join("\n"));
+}
+
+#[test]
+fn every_step_of_the_second_release_plays_without_an_error() {
+    let read = |path: &str| std::fs::read(format!("../../../tests/released/136f00f/{path}")).unwrap();
+    let index: serde_json::Value = serde_json::from_slice(&read("own.json")).unwrap();
+    for entry in index["files"].as_array().unwrap() {
+        let name = entry["file"].as_str().unwrap();
+        let report = check_lesson(name, &read(&format!("files/{name}")), &|name| Ok(scenario(name)));
+        assert_eq!(entry["steps"], report.steps, "{name}: {report:?}");
+        assert!(report.problems.iter().all(|problem| problem.severity == Severity::Warning), "{name}: {report:?}");
+    }
+}

@@ -1,0 +1,57 @@
+//! Opens shipped lessons and scenarios, and plays them.
+
+use std::path::Path;
+use std::rc::Rc;
+
+use course::Lesson;
+use engine::{Scenario, Time};
+use picture::{Picture, Size};
+use player::{FORMATS, LessonRunner, Opening, Player};
+use views::View;
+
+pub const LAPTOP: Size = FORMATS[0].size;
+
+/// The text of a file under `static/`.
+pub fn shipped(path: &str) -> String {
+    let path = Path::new("../../../static").join(path);
+    std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
+}
+
+pub fn scenario(name: &str) -> Scenario {
+    course::scenario_from_text(&shipped(&format!("scenarios/{name}.toml"))).expect("a shipped scenario is valid")
+}
+
+pub fn opening(slug: &str) -> Opening {
+    let lesson = Lesson::from_toml(&shipped(&format!("lessons/{slug}.toml"))).expect("a shipped lesson is valid");
+    let scenarios = lesson.scenarios().into_iter().map(|name| (name.to_owned(), scenario(name))).collect();
+    Opening::new(Rc::new(lesson), scenarios)
+}
+
+/// A lesson at the end of a step.
+pub fn at_step(slug: &str, step: &str) -> (LessonRunner, Player) {
+    LessonRunner::open(Opening { step: Some(step.to_owned()), ..opening(slug) }).expect("the step exists")
+}
+
+/// A scenario in a view, paused at a time.
+pub fn player_at(scenario: &Scenario, view: View, millis: u64) -> Player {
+    let mut player = Player::new(vec![(scenario.chosen(), Vec::new())]).expect("the scenario is valid");
+    player.set_view(view);
+    player.seek(Time::from_millis(millis));
+    player
+}
+
+/// Every frame at 25 Hz from now until nothing moves.
+pub fn frames(player: &mut Player, size: Size) -> Vec<Rc<Picture>> {
+    let mut frames = Vec::from_iter(player.picture(size));
+    while player.is_animating() {
+        assert!(frames.len() < 10_000, "it does not come to rest");
+        player.tick(40_000);
+        frames.extend(player.picture(size));
+    }
+    frames
+}
+
+/// Whether the slow tests draw this view. `VIEW=topic,group` limits them.
+pub fn is_chosen(id: &str) -> bool {
+    std::env::var("VIEW").map_or(true, |ids| ids.split(',').any(|chosen| chosen == id))
+}

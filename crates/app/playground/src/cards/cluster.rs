@@ -1,0 +1,96 @@
+//! The cards of brokers, topics, partitions and network links.
+
+use engine::event::LinkState;
+use engine::snapshot::{BrokerState, PartitionSnapshot, TopicSnapshot};
+use engine::{Command, Duration, NodeId, Snapshot};
+use moves::actions;
+use moves::actions::{State, Verb};
+
+use super::{Card, Effect, Offer};
+use crate::Entity;
+
+/// The partitions that a broker's card names; more are counted.
+const NAMED_MAX: usize = 4;
+/// The delay of a link that is slowed down.
+const SLOW_MILLIS: u64 = 500;
+
+pub fn broker(state: State<'_>, id: u32) -> Option<Card> {
+    let snapshot = state.snapshot;
+    let broker = snapshot.brokers.iter().find(|broker| broker.id == id)?;
+    let topics: Vec<_> = snapshot.topics.iter().filter(|topic| !topic.is_internal).collect();
+    let led = topics.iter().flat_map(|topic| &topic.partitions).filter(|state| state.leader == Some(id));
+    let led: Vec<String> = led.map(|state| format!("P{}", state.partition)).collect();
+    let detail = match broker.state {
+        BrokerState::Stopped => "Down".to_owned(),
+        BrokerState::ShuttingDown => "Shutting down".to_owned(),
+        BrokerState::Paused => "Frozen".to_owned(),
+        BrokerState::Running if topics.len() == 1 && (1..=NAMED_MAX).contains(&led.len()) => {
+            format!("Leader of {}", units::list(&led))
+        }
+        BrokerState::Running => format!("Leader of {}", units::count(led.len(), "partition")),
+    };
+    Some(Card::new(Entity::Broker(id), format!("Broker {id}"), detail).with_actions("", actions::broker(state, id)))
+}
+
+pub fn topic(state: State<'_>, name: &str) -> Option<Card> {
+    let topic = state.snapshot.topics.iter().find(|topic| &*topic.name == name)?;
+    let partitions = units::count(topic.partitions.len(), "partition");
+    let detail = format!("{partitions}, replication factor {}", topic.replication_factor);
+    Some(
+        Card::new(Entity::Topic(name.to_owned()), format!("Topic {name}"), detail)
+            .with_actions("", actions::topic(state, name)),
+    )
+}
+
+/// A partition by a name such as `orders-2`.
+fn find<'a>(snapshot: &'a Snapshot, name: &str) -> Option<(&'a TopicSnapshot, &'a PartitionSnapshot)> {
+    let (topic, number) = name.rsplit_once('-')?;
+    let topic = snapshot.topics.iter().find(|other| &*other.name == topic)?;
+    Some((topic, topic.partitions.get(number.parse::<usize>().ok()?)?))
+}
+
+pub fn partition(state: State<'_>, name: &str) -> Option<Card> {
+    let (topic, own) = find(state.snapshot, name)?;
+    let isr: Vec<String> = own.isr.iter().map(u32::to_string).collect();
+    let detail = match own.leader {
+        Some(leader) => format!("Leader {leader}, ISR {}", isr.join(", ")),
+        None => "No leader".to_owned(),
+    };
+    let mut offers = actions::partition(state, &topic.name, own.partition);
+    offers.extend(actions::topic(state, &topic.name).into_iter().filter(|offer| offer.verb == Verb::AddPartition));
+    let entity = Entity::Partition(topic.name.to_string(), own.partition);
+    Some(Card::new(entity, format!("Partition {name}"), detail).with_actions("", offers))
+}
+
+/// `name` is `PARTITION:CLIENT`: the link to that partition's leader, or without a partition to all brokers.
+pub fn link(snapshot: &Snapshot, name: &str) -> Option<Card> {
+    let (partition, name) = name.split_once(':')?;
+    let client = match snapshot.producers.iter().any(|producer| &*producer.name == name) {
+        true => NodeId::Producer { name: name.into() },
+        false => NodeId::Consumer { name: name.into() },
+    };
+    let leader = find(snapshot, partition).and_then(|(_, state)| state.leader);
+    let ids = snapshot.brokers.iter().map(|broker| broker.id).filter(|id| leader.is_none_or(|leader| leader == *id));
+    let brokers: Vec<NodeId> = ids.map(|id| NodeId::Broker { id }).collect();
+    let is_own = |one: &NodeId, other: &NodeId| *one == client && brokers.contains(other);
+    let own = snapshot.links.iter().filter(|link| is_own(&link.from, &link.to) || is_own(&link.to, &link.from));
+    let state = own.map(|link| &link.link).find(|state| **state != LinkState::Whole);
+    let detail = match state {
+        Some(LinkState::Cut) => "Cut".to_owned(),
+        Some(LinkState::Slow { delay }) => format!("Slowed by {delay}"),
+        _ => "Connected".to_owned(),
+    };
+    let offer = |label: &str, command: fn(String, String) -> Command| {
+        let commands = brokers.iter().map(|broker| command(client.in_commands(), broker.in_commands()));
+        Offer::new(label, commands.collect::<Vec<_>>())
+    };
+    let offers = [
+        offer("Cut", |from, to| Command::CutLink { from, to })
+            .unless(state == Some(&LinkState::Cut), Effect::Unavailable),
+        offer("Slow down", |from, to| Command::SlowLink { from, to, delay: Duration::from_millis(SLOW_MILLIS) }),
+        offer("Heal", |from, to| Command::HealLink { from, to }).unless(state.is_none(), Effect::Unavailable),
+    ];
+    let end = leader.map_or("all brokers".to_owned(), |leader| format!("broker {leader}"));
+    let entity = Entity::Link(client.clone(), brokers.first()?.clone());
+    Some(Card::new(entity, format!("Link from {name} to {end}"), detail).with("", offers))
+}

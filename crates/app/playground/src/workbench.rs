@@ -1,0 +1,356 @@
+//! Every change to the playground's run: commands, a new initial state, a comparison, opening, undo and redo.
+//!
+//! The player belongs to the page and is passed in. A change that has to simulate becomes [`work::Work`] on copies of the
+//! runs. The page advances that in slices, and the player is untouched until it is done, so it can be cancelled.
+//!
+//! Undo keeps whole timelines, which share their checkpoints, so it also restores branches.
+
+mod commands;
+mod current;
+mod history;
+mod opening;
+mod report;
+mod version;
+mod work;
+
+use course::link::Placing;
+use course::{LinkScenario, LinkWriter, Settings, Shared, Side};
+use engine::{Command, InputError, Scenario, Time};
+use moves::variation;
+use picture::Action;
+use player::{Player, Position};
+use secrets::Dropped;
+
+use crate::Change;
+use crate::recording::{self, Recording};
+pub use current::current_setup;
+use history::History;
+pub use opening::Opening;
+use report::Status;
+pub use report::{Report, error_text};
+use version::{Setup, Version};
+pub use work::Progress;
+use work::{Phase, Purpose, Work};
+
+/// The state of the playground besides its player.
+#[derive(Default)]
+pub struct Workbench {
+    /// The lesson that is being recorded. Undo does not touch it.
+    pub recording: Recording,
+    setup: Setup,
+    history: History,
+    work: Option<Work>,
+    status: Option<Status>,
+    notices: Vec<String>,
+    link_writer: LinkWriter,
+}
+
+impl Workbench {
+    /// A player to use until something is opened.
+    pub fn blank_player() -> Player {
+        let mut player = Player::new(vec![(Scenario::empty(1), Vec::new())]).expect("an empty scenario is valid");
+        player.set_subject(views::Subject { is_playground: true, layers: Some(Vec::new()), ..Default::default() });
+        player
+    }
+
+    /// Whether something has been opened.
+    pub fn is_open(&self) -> bool {
+        self.history.has_begun()
+    }
+
+    /// What the open scenario is called.
+    pub fn title(&self) -> &str {
+        &self.setup.title
+    }
+
+    /// How the other runs differ from the first.
+    pub fn comparison(&self) -> Option<&Side> {
+        self.setup.compare.as_ref()
+    }
+
+    /// Why the run may differ from its link or file, and which secrets were dropped.
+    pub fn notices(&self) -> &[String] {
+        &self.notices
+    }
+
+    /// Adds notices that are not there yet.
+    pub fn note(&mut self, mut notices: Vec<String>) {
+        notices.retain(|notice| !self.notices.contains(notice));
+        self.notices.extend(notices);
+    }
+
+    /// Adds a notice that names the secrets that were dropped, if there were any.
+    pub fn note_dropped(&mut self, dropped: &Dropped) {
+        self.note(Vec::from_iter(dropped.notice()));
+    }
+
+    /// Removes the notices and the report.
+    pub fn dismiss(&mut self) {
+        (self.notices, self.status) = (Vec::new(), None);
+    }
+
+    /// Reports a sentence, or a problem.
+    pub fn say(&mut self, result: Result<String, String>) {
+        self.status = Some(Status::Said(result));
+    }
+
+    /// The result of the user's last action.
+    pub fn report(&self, player: &Player) -> Option<Report> {
+        self.status.as_ref()?.report(player)
+    }
+
+    /// Starts opening a scenario. Undo brings back what was open before.
+    ///
+    /// # Errors
+    /// The scenario is invalid.
+    pub fn open(&mut self, player: &mut Player, opening: Opening) -> Result<(), InputError> {
+        let version = opening.version()?;
+        self.begin(player, Phase::Running(version), Purpose::Open { notices: opening.notices });
+        self.work.iter_mut().for_each(|work| work.plays = opening.plays);
+        Ok(())
+    }
+
+    /// Starts opening a link. `scenario` is the one that the link names.
+    ///
+    /// # Errors
+    /// The link does not fit its scenario.
+    pub fn open_link(&mut self, player: &mut Player, shared: Shared, scenario: &Scenario) -> Result<(), InputError> {
+        let opening = Opening::of_link(&shared, scenario);
+        let phase = Phase::Placing(Box::new((Placing::new(shared, scenario)?, opening)));
+        self.begin(player, phase, Purpose::Open { notices: Vec::new() });
+        self.work.iter_mut().for_each(|work| work.plays = false);
+        Ok(())
+    }
+
+    /// Applies commands, or starts replacing the initial state.
+    ///
+    /// # Errors
+    /// The engine's own. Nothing is changed then.
+    pub fn change(&mut self, player: &mut Player, change: Change) -> Result<(), InputError> {
+        match change {
+            Change::Commands(commands) => self.give(player, commands, None),
+            Change::Scenario(mut scenario) => {
+                let mut dropped = Dropped::default();
+                dropped.scrub_scenario(&mut scenario);
+                self.note_dropped(&dropped);
+                let first = player.timeline(0).restarted(*scenario)?;
+                let version = Version::around(first, Position::after(player.now()), self.setup.clone())
+                    .map_err(|error| error.hint("The comparison needs it. Stop comparing first."))?;
+                self.begin(player, Phase::Running(version), Purpose::Change);
+                Ok(())
+            }
+        }
+    }
+
+    /// Applies commands to all runs and plays. `headline` is reported in place of several commands.
+    ///
+    /// # Errors
+    /// The first refusal. No command is given then.
+    pub fn give(
+        &mut self,
+        player: &mut Player,
+        mut commands: Vec<Command>,
+        headline: Option<String>,
+    ) -> Result<(), InputError> {
+        let mut dropped = Dropped::default();
+        commands.iter_mut().for_each(|command| dropped.scrub_command(command));
+        self.note_dropped(&dropped);
+        self.follow(player);
+        if self.recording.has_begun() {
+            recording::finish_instant(player);
+        }
+        let (before, was_playing) = (Version::of(player, &self.setup), player.is_playing());
+        match commands::give(player, &commands, self.recording.has_begun()) {
+            Ok(numbers) => {
+                self.status = Some(Status::Given(numbers, headline.filter(|_| commands.len() > 1)));
+                self.history.record(before, Version::of(player, &self.setup));
+                self.history.trim(player.runs.memory_limit());
+                Ok(())
+            }
+            Err(error) => {
+                before.show(player, was_playing);
+                Err(error)
+            }
+        }
+    }
+
+    /// Does what was asked for in the picture.
+    ///
+    /// # Errors
+    /// A command's or the view's own.
+    pub fn perform(&mut self, player: &mut Player, action: &Action) -> Result<(), InputError> {
+        if let Action::Run(json) = action {
+            let commands = course::read::json(json).map_err(|refused| refused.input_error("command.invalid"))?;
+            return self.give(player, commands, None);
+        }
+        if let Action::Set(name, value) = action
+            && name != views::QUERY
+        {
+            return self.set(player, name, value);
+        }
+        let result = player.perform(action);
+        self.follow(player);
+        result
+    }
+
+    /// Starts replaying the run, with its commands and up to its playhead, under another value of a setting.
+    fn set(&mut self, player: &mut Player, name: &str, value: &str) -> Result<(), InputError> {
+        if name == "compare" {
+            let mut settings = Settings::default();
+            settings.set(name, value)?;
+            return self.compare(player, settings.compare);
+        }
+        // A switch that is still being replayed must not be lost to the next one.
+        let run = match &self.work {
+            Some(Work { phase: Phase::Running(version), purpose: Purpose::Switch, .. }) => &version.timelines[0],
+            _ => player.timeline(0),
+        };
+        // `members` is the number that a group starts with, so added members come on top of it.
+        let from = variation::with_added(run.scenario(), if name == "members" { &[] } else { run.commands() });
+        let to = Settings::switch_scenario(&from, name, value)?;
+        if to != from {
+            let scenario = variation::without_added(run.scenario(), &from, &to)?;
+            let first = run.restarted_with(scenario, &|commands| variation::carry(&from, &to, &commands))?;
+            let version = Version::around(first, Position::after(player.now()), self.setup.clone())?;
+            self.begin(player, Phase::Running(version), Purpose::Switch);
+        }
+        Ok(())
+    }
+
+    /// Starts replaying the run with a variation of its [`current_setup`].
+    ///
+    /// # Errors
+    /// The variation fails, or changes nothing.
+    pub fn vary(
+        &mut self,
+        player: &mut Player,
+        variation: &dyn Fn(&Scenario) -> Result<Scenario, InputError>,
+    ) -> Result<(), InputError> {
+        let setup = current_setup(player.timeline(0));
+        let varied = variation(&setup)?;
+        if varied == setup {
+            let error = InputError::new("scenario.unchanged", "Your setup has nothing that this change applies to.");
+            return Err(error.hint("Add the client or topic first."));
+        }
+        let first = current::restarted(player.timeline(0), varied)?;
+        let version = Version::around(first, Position::after(player.now()), self.setup.clone())?;
+        self.begin(player, Phase::Running(version), Purpose::Change);
+        // At its first instant no consumer has joined, which would look like the effect of the change.
+        self.work.iter_mut().for_each(|work| work.plays |= player.now() == Time::ZERO);
+        Ok(())
+    }
+
+    /// Starts comparing the run with others that have the same commands, or ends the comparison.
+    ///
+    /// # Errors
+    /// The difference makes the scenario invalid.
+    pub fn compare(&mut self, player: &mut Player, compare: Option<Side>) -> Result<(), InputError> {
+        let (first, setup) = (player.timeline(0).clone(), Setup { compare, ..self.setup.clone() });
+        let version = Version::around(first, Position::at(player.timeline(0).moment()), setup)?;
+        self.begin(player, Phase::Running(version), Purpose::Change);
+        Ok(())
+    }
+
+    /// Starts going back to a branch, at the moment where it forked. The present future becomes a branch in turn.
+    ///
+    /// # Errors
+    /// There is no such branch.
+    pub fn open_branch(&mut self, player: &mut Player, id: u64) -> Result<(), InputError> {
+        let mut first = player.timeline(0).clone();
+        let missing = || InputError::new("branch.unknown", "This branch no longer exists.");
+        let (forked, _) = first.enter_branch(id).ok_or_else(missing)?;
+        let version = Version::around(first, Position::at(forked), self.setup.clone())?;
+        self.begin(player, Phase::Running(version), Purpose::Change);
+        Ok(())
+    }
+
+    /// Makes an undo step of commands that reached the player in another way, such as through the terminal.
+    /// True if there were any.
+    pub fn follow(&mut self, player: &Player) -> bool {
+        self.history.follow(player, &self.setup)
+    }
+
+    /// Whether there is a step to undo, and one to redo.
+    pub fn can_undo_and_redo(&self) -> (bool, bool) {
+        (self.history.previous().is_some(), self.history.next().is_some())
+    }
+
+    /// Starts going back to the moment before the last change.
+    pub fn undo(&mut self, player: &mut Player) {
+        self.follow(player);
+        if let Some(version) = self.history.previous().cloned() {
+            self.begin(player, Phase::Running(version), Purpose::Undo);
+        }
+    }
+
+    /// Starts going back to the moment of the last undo.
+    pub fn redo(&mut self, player: &mut Player) {
+        self.follow(player);
+        if let Some(version) = self.history.next().cloned() {
+            self.begin(player, Phase::Running(version), Purpose::Redo);
+        }
+    }
+
+    fn begin(&mut self, player: &mut Player, phase: Phase, purpose: Purpose) {
+        let was_playing = self.work.as_ref().map_or(player.is_playing(), |work| work.was_playing);
+        player.pause();
+        self.work = Some(Work { phase, purpose, was_playing, plays: was_playing, done: 0 });
+    }
+
+    /// The progress of the pending work, if there is any.
+    pub fn progress(&self) -> Option<Progress> {
+        self.work.as_ref().map(Work::progress)
+    }
+
+    /// Cancels the pending work and leaves the run unchanged.
+    pub fn cancel(&mut self, player: &mut Player) {
+        if self.work.take().is_some_and(|work| work.was_playing) {
+            player.play();
+        }
+    }
+
+    /// Works for as long as `has_time` allows, and shows the result if that was enough.
+    ///
+    /// # Errors
+    /// A link's commands do not fit its scenario, or a change needs more than the memory limit. The work is dropped.
+    pub fn advance(&mut self, player: &mut Player, has_time: &mut dyn FnMut() -> bool) -> Result<(), InputError> {
+        let Some(mut work) = self.work.take() else { return Ok(()) };
+        let Some(version) = work.advance(player.runs.memory_limit(), has_time)? else {
+            self.work = Some(work);
+            return Ok(());
+        };
+        self.follow(player);
+        let before = Version::of(player, &self.setup);
+        version.setup.frame(&self.setup, player);
+        self.setup = version.setup.clone();
+        let baseline = matches!(work.purpose, Purpose::Switch).then(|| player.as_baseline());
+        version.show(player, work.plays);
+        player.show_against(baseline);
+        let present = Version::of(player, &self.setup);
+        self.status = None;
+        match work.purpose {
+            Purpose::Undo => self.history.undo(before, present),
+            Purpose::Redo => self.history.redo(before, present),
+            Purpose::Change | Purpose::Switch => self.history.record(before, present),
+            Purpose::Open { notices } => {
+                self.history.record(before, present);
+                self.notices = notices;
+            }
+        }
+        self.history.trim(player.runs.memory_limit());
+        Ok(())
+    }
+
+    /// The share link of the present moment.
+    pub fn link(&mut self, player: &Player) -> String {
+        let timeline = player.timeline(0);
+        let scenario = match &self.setup.file {
+            Some((name, file)) if **file == *timeline.scenario() => LinkScenario::Name(name.clone()),
+            _ => LinkScenario::Full(Box::new(timeline.scenario().clone())),
+        };
+        let settings = Settings { compare: self.setup.compare.clone(), ..Settings::default() };
+        let (view, focus) = (Some(player.view().id().to_owned()), player.subject().focus.clone());
+        let head = Shared { settings, view, focus, ..Shared::new(scenario) };
+        self.link_writer.write(head, timeline, |time| timeline.observer().entries_before(time))
+    }
+}

@@ -1,0 +1,154 @@
+//! Packs the splitter's modules into few files.
+//!
+//! The splitter writes a module for each set of parts that share some code, about 300 in all. As files, they would take
+//! a hundred requests for one lesson, and compress badly.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::Path;
+
+use anyhow::{Context, Result};
+
+use crate::{command, files};
+
+/// The scripts that link and encode the packs.
+pub const SCRIPTS: &str = "crates/build/xtask/scripts/wasm";
+/// A module of this size before wasm-opt that only two parts share is worth a request of its own.
+const OWN_FILE_BYTES: u64 = 10_000;
+
+/// The splitter's modules by the file name of their pack.
+pub struct Packs(BTreeMap<String, Vec<String>>);
+
+impl Packs {
+    /// Replaces the modules of each pack with one module.
+    pub fn link(&self, folder: &Path) -> Result<()> {
+        self.run("link", folder)
+    }
+
+    /// Rearranges each pack so that it compresses well. Only `web/loading/parts.js` can read the result.
+    pub fn encode(&self, folder: &Path) -> Result<()> {
+        self.run("encode", folder)
+    }
+
+    fn run(&self, step: &str, folder: &Path) -> Result<()> {
+        let packs = serde_json::json!(self.0).to_string();
+        command::run_quietly(command::new("node").arg(format!("{SCRIPTS}/pack.mjs")).arg(step).arg(folder).arg(packs))
+    }
+}
+
+/// Assigns the modules that `parts.json` lists to packs, and lists the packs there instead.
+pub fn plan(folder: &Path) -> Result<Packs> {
+    let list = folder.join("parts.json");
+    let parts: BTreeMap<String, Vec<String>> =
+        serde_json::from_slice(&files::read(&list)?).context("cannot read parts.json")?;
+    let mut users: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    for (part, modules) in &parts {
+        modules.iter().for_each(|module| _ = users.entry(module).or_default().insert(part));
+    }
+    let mut packs: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    let mut packs_of: BTreeMap<&str, BTreeSet<String>> =
+        parts.keys().map(|part| (part.as_str(), BTreeSet::new())).collect();
+    for (module, users) in users {
+        let file = fs::metadata(folder.join(module)).with_context(|| format!("cannot read {module}"))?;
+        let name = format!("{}.wasm", pack_name(&users, file.len()));
+        packs.entry(name.clone()).or_default().push(module.to_owned());
+        users.iter().for_each(|part| _ = packs_of.entry(part).or_default().insert(name.clone()));
+    }
+    files::write(&list, serde_json::json!(packs_of).to_string().as_bytes())?;
+    Ok(Packs(packs))
+}
+
+/// The pack for a module that these parts use. What figures share with a large pack is kept out of that pack, in few
+/// files: each one costs a request and an instantiation.
+fn pack_name(users: &BTreeSet<&str>, bytes: u64) -> String {
+    if users.iter().all(|part| *part == "failures") {
+        return "failures".to_owned();
+    }
+    // The failure search comes on top of `tools`, so it has no say in where shared code goes.
+    let (figures, others): (BTreeSet<&str>, _) =
+        users.iter().filter(|part| **part != "failures").partition(|part| part.starts_with("figure"));
+    let name = pack_without_figures(&others, bytes);
+    match (figures.first().copied(), name.as_str()) {
+        (None, _) | (_, "shell" | "widget" | "shell-widget") => name,
+        (Some(first), "tools") => first.to_owned(),
+        (Some("figure"), _) => "figure-shared".to_owned(),
+        (_, "lesson" | "lesson-shared") => "lesson-shared".to_owned(),
+        (_, "lesson_widget") => "lesson_widget-shared".to_owned(),
+        _ if users.contains("home") => "home-shared".to_owned(),
+        _ => "simulator".to_owned(),
+    }
+}
+
+/// The earlier a part loads, the less it may get that it does not need.
+fn pack_without_figures(users: &BTreeSet<&str>, bytes: u64) -> String {
+    // `tools` needs nearly everything anyway.
+    let others: Vec<&str> = users.iter().copied().filter(|part| *part != "tools").collect();
+    // The home page's tabs load the simulator and one of these views, and no lesson.
+    let is_for_a_tab = ["simulator", "group", "transaction"].iter().any(|part| users.contains(part));
+    let name = match others[..] {
+        [] => "tools",
+        [only] => only,
+        _ if users.contains("shell") && users.contains("widget") => "shell-widget",
+        _ if users.contains("shell") => "shell",
+        _ if users.contains("widget") => "widget",
+        ["lesson_page", "lesson_widget"] => "lesson",
+        [one, other] if bytes >= OWN_FILE_BYTES => return format!("{one}-{other}"),
+        _ if users.contains("home") => "home-shared",
+        _ if !is_for_a_tab && users.contains("lesson_page") && users.contains("lesson_widget") => "lesson-shared",
+        _ if is_for_a_tab || users.contains("lesson_page") || users.contains("lesson_widget") => "simulator",
+        // The tabs' views and `topic` are the largest, so they must not carry what only the others share.
+        _ if users.contains("topic") => "topic-shared",
+        _ => "views-shared",
+    };
+    name.to_owned()
+}
+
+/// A custom section of a wasm module.
+pub fn custom_section(name: &str, content: &[u8]) -> Vec<u8> {
+    let section = [&leb128(name.len()), name.as_bytes(), content].concat();
+    [&[0], &leb128(section.len())[..], &section].concat()
+}
+
+/// A length in wasm's notation, padded to five bytes.
+fn leb128(length: usize) -> Vec<u8> {
+    (0..5).map(|place| (length >> (7 * place)) as u8 & 0x7f | if place < 4 { 0x80 } else { 0 }).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::pack_name;
+
+    #[test]
+    fn a_module_goes_with_the_first_part_that_needs_it() {
+        let name = |users: &'static str| pack_name(&users.split(' ').collect(), 1_000);
+        assert_eq!(name("topic tools"), "topic");
+        assert_eq!(["failures", "failures tools", "failures topic tools"].map(name), ["failures", "tools", "topic"]);
+        assert_eq!(name("topic group tools"), "simulator");
+        assert_eq!(name("lesson_page lesson_widget parsers tools"), "lesson-shared");
+        assert_eq!(name("lesson_page lesson_widget tools"), "lesson");
+        assert_eq!(name("lesson_page lesson_widget group tools"), "simulator");
+        assert_eq!(name("simulator topic group tools"), "simulator");
+        assert_eq!(name("keys producer topic"), "topic-shared");
+        assert_eq!(name("cluster replication storage"), "views-shared");
+        assert_eq!(name("shell simulator tools"), "shell");
+        assert_eq!(name("shell widget simulator"), "shell-widget");
+    }
+
+    #[test]
+    fn a_figure_loads_only_its_share_of_other_packs() {
+        let name = |users: &'static str| pack_name(&users.split(' ').collect(), 1_000);
+        assert_eq!(name("figure figure_player tools"), "figure");
+        assert_eq!(name("figure_player tools"), "figure_player");
+        assert_eq!(name("figure figure_player simulator group topic"), "figure-shared");
+        assert_eq!(name("figure_player simulator group topic"), "simulator");
+        assert_eq!(name("figure console tools"), "figure-shared");
+        assert_eq!(name("figure_player home"), "home-shared");
+        assert_eq!(name("figure_player lesson_page lesson_widget"), "lesson-shared");
+        assert_eq!(name("figure widget"), "widget");
+    }
+
+    #[test]
+    fn a_large_module_of_two_parts_is_loaded_only_with_them() {
+        assert_eq!(pack_name(&["group", "timeline", "tools"].into(), 60_000), "group-timeline");
+    }
+}

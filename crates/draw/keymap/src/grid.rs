@@ -1,0 +1,192 @@
+//! Lays out one row per partition and one column per key, and decides what to aggregate when they do not fit.
+
+use std::ops::Range;
+
+use picture::font::{self, Face};
+use picture::{Area, Point, marks, point};
+use sorting::Order;
+
+use crate::outcome::{Change, Outcome};
+
+/// The least distance from one row to the next.
+const PITCH_MIN: f32 = 18.0;
+const PITCH_MAX: f32 = 120.0;
+/// The same for a row of several partitions, in which each chip has its partition number under it.
+const RANGE_PITCH_MIN: f32 = 50.0;
+/// Bounds on the number of items, whatever the size.
+const ROWS_MAX: u32 = 32;
+const COLUMNS_MAX: usize = 48;
+/// The width of a column that shows a key by its sign alone.
+const SLIM: f32 = 20.0;
+/// The width of the bars that count the keys without a column.
+const OVERFLOW: f32 = 150.0;
+
+/// The place of everything between the header and the arithmetic.
+pub struct Grid {
+    pub rows: Vec<Row>,
+    pub columns: Vec<Column>,
+    /// How many partitions share a row.
+    pub span: u32,
+    /// The room for a row's title.
+    pub title_width: f32,
+    /// The left edge and the width of the bars for keys without a column.
+    pub overflow: Option<(f32, f32)>,
+    pub chip_height: f32,
+    pub font_size: f32,
+}
+
+pub struct Row {
+    /// Empty for the row of keys without a fixed partition.
+    pub partitions: Range<u32>,
+    pub area: Area,
+}
+
+pub struct Column {
+    /// An index into the outcome's keys.
+    pub key: usize,
+    pub x: f32,
+    pub chip_width: f32,
+    /// Whether the chip is wide enough for text.
+    pub is_named: bool,
+}
+
+impl Grid {
+    pub fn new(outcome: &Outcome<'_>, area: Area, is_narrow: bool) -> Grid {
+        let (rows, span) = rows(outcome, area);
+        let height = rows[0].area.height;
+        let digits =
+            rows.iter().map(|row| row.partitions.end.saturating_sub(1)).max().unwrap_or(1).to_string().len() as f32;
+        let title_width = match (is_narrow, span) {
+            (true, 1) => 19.0 + digits * 9.0,
+            (true, _) => 28.0 + digits * 18.0,
+            (false, 1) if height < 38.0 && area.width >= 760.0 => 132.0,
+            (false, _) => 108.0,
+        };
+        let tallest = if is_narrow { 30.0 } else { 38.0 };
+        let chip_height =
+            if span > 1 { (height - 24.0).clamp(18.0, 30.0) } else { (height * 0.6).clamp(height.min(18.0), tallest) };
+        let mut grid =
+            Grid { rows, columns: Vec::new(), span, title_width, overflow: None, chip_height, font_size: 12.0 };
+        let room = area.split_left(title_width, 0.0).1.split_right(if is_narrow { 2.0 } else { 8.0 }, 0.0).1;
+        grid.place_columns(outcome, room, is_narrow);
+        grid
+    }
+
+    /// The index of the row that holds a partition.
+    pub fn row_of(&self, partition: Option<u32>) -> usize {
+        partition.map_or(usize::MAX, |partition| (partition / self.span) as usize).min(self.rows.len() - 1)
+    }
+
+    /// The middle of a key's chip in a partition.
+    pub fn center(&self, column: &Column, partition: Option<u32>) -> Point {
+        point(column.x, self.rows[self.row_of(partition)].area.center().y - if self.span > 1 { 8.0 } else { 0.0 })
+    }
+
+    fn place_columns(&mut self, outcome: &Outcome<'_>, room: Area, is_narrow: bool) {
+        let (total, gap) = (outcome.keys.len(), if is_narrow { 1.5 } else { 5.0 });
+        let longest = if is_narrow { 96.0 } else { 190.0 };
+        let shortest: f32 = if self.span > 1 { 44.0 } else { 34.0 };
+        let width = |key: usize, size: f32, has_sign: bool| {
+            let key = outcome.keys[key].key.shown();
+            let text =
+                if has_sign { marks::key_chip_width(&key, size) } else { font::width(&key, size, Face::Bold) + 4.1 };
+            text.clamp(shortest, longest) + gap
+        };
+        let styles =
+            [(17.0, true), (15.0, true), (14.0, true), (13.0, true), (12.0, true), (13.0, false), (12.0, false)];
+        for (size, has_sign) in
+            styles.into_iter().filter(|(size, _)| total <= COLUMNS_MAX && *size <= 12f32.max(self.chip_height * 0.5))
+        {
+            let widths: Vec<(usize, f32)> = (0..total).map(|key| (key, width(key, size, has_sign))).collect();
+            let widest = widths.iter().map(|(_, width)| *width).fold(0.0, f32::max);
+            let needed = if size > 13.0 { widest * total as f32 } else { widths.iter().map(|(_, width)| width).sum() };
+            if needed <= room.width {
+                self.font_size = size;
+                return self.spread(&widths, room, gap);
+            }
+        }
+        // Not every key can be named. The others keep a slim column if that leaves room for enough names.
+        // A comparison draws most keys twice, which is too dense for that.
+        let sized = |key: usize| (key, width(key, 12.0, false) + if is_narrow { 3.0 } else { 6.0 });
+        let slim = if is_narrow || outcome.change == Change::Comparison || self.span > 1 || total > COLUMNS_MAX {
+            None
+        } else {
+            with_slim(outcome, room.width, &sized)
+        };
+        if let Some(widths) = slim {
+            return self.spread(&widths, room, gap);
+        }
+        let (bars, room) = room.split_right(if is_narrow { 0.0 } else { OVERFLOW.min(room.width / 4.0) }, 0.0);
+        self.overflow = (!is_narrow).then_some((bars.x + 10.0, bars.width - 10.0));
+        let mut widths = vec![sized(outcome.selected)];
+        let mut left = room.width - widths[0].1;
+        for next in (0..total).filter(|key| *key != outcome.selected).take(COLUMNS_MAX - 1).map(sized) {
+            left -= next.1;
+            if left < 0.0 {
+                break;
+            }
+            widths.push(next);
+        }
+        widths.order_by_key(|(key, _)| *key);
+        self.spread(&widths, room, gap);
+    }
+
+    /// Gives the named columns the room that is left, so that they are equally wide if they can be.
+    fn spread(&mut self, widths: &[(usize, f32)], room: Area, gap: f32) {
+        let named = || widths.iter().map(|(_, width)| *width).filter(|width| *width > SLIM);
+        let (count, widest) = (named().count() as f32, named().fold(0.0, f32::max));
+        let shared = room.width - (widths.len() as f32 - count) * SLIM;
+        let spare = (shared - named().sum::<f32>()) / count;
+        let mut x = room.x;
+        for (key, width) in widths.iter().copied() {
+            let (pitch, chip) = match width > SLIM {
+                false => (SLIM, SLIM - 3.0),
+                true if widest * count <= shared => (shared / count, (shared / count).min(widest + 18.0) - gap),
+                true => (width + spare, width + spare - gap),
+            };
+            self.columns.push(Column { key, x: x + pitch / 2.0, chip_width: chip, is_named: width > SLIM });
+            x += pitch;
+        }
+    }
+}
+
+/// A column for every key, of which the selected one and as many as possible of the first ones are named.
+fn with_slim(outcome: &Outcome<'_>, room: f32, sized: &dyn Fn(usize) -> (usize, f32)) -> Option<Vec<(usize, f32)>> {
+    const NAMED_MIN: usize = 5;
+    let total = outcome.keys.len();
+    let mut widths: Vec<(usize, f32)> = (0..total).map(|key| (key, SLIM)).collect();
+    let (mut left, mut named) = (room - SLIM * total as f32, 0);
+    for key in std::iter::once(outcome.selected).chain((0..total).filter(|key| *key != outcome.selected)) {
+        left -= sized(key).1 - SLIM;
+        if left < 0.0 {
+            break;
+        }
+        widths[key] = sized(key);
+        named += 1;
+    }
+    (named >= NAMED_MIN).then_some(widths)
+}
+
+fn rows(outcome: &Outcome<'_>, area: Area) -> (Vec<Row>, u32) {
+    let map = outcome.map;
+    let count = map.mapping.partitions.max(map.reserved_partitions).max(map.before().map_or(1, |old| old.partitions));
+    let extra = u32::from(outcome.keys.iter().any(|placed| placed.now.is_none() || placed.before.is_none()));
+    let fitting = |pitch: f32| ((area.height / pitch) as u32).min(ROWS_MAX).saturating_sub(extra).max(1);
+    let span = if count <= fitting(PITCH_MIN) { 1 } else { round_span(count.div_ceil(fitting(RANGE_PITCH_MIN))) };
+    let ranges = (0..count).step_by(span as usize).map(|first| first..count.min(first + span));
+    let ranges: Vec<Range<u32>> = ranges.chain((extra > 0).then_some(0..0)).collect();
+    let total = ranges.len();
+    let area = area.split_top(area.height.min(PITCH_MAX * total as f32), 0.0).0;
+    let gap = (area.height / total as f32 / 9.0).clamp(2.0, 8.0);
+    let row = |(index, partitions)| Row { partitions, area: area.row(index, total, gap) };
+    (ranges.into_iter().enumerate().map(row).collect(), span)
+}
+
+/// Ranges of 10 or 25 partitions are easier to read than ranges of 9 or 23.
+fn round_span(least: u32) -> u32 {
+    match least {
+        0..=6 => least.max(1),
+        7..=50 => least.next_multiple_of(5),
+        _ => least.next_multiple_of(10),
+    }
+}

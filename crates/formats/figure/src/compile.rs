@@ -1,0 +1,202 @@
+//! Makes a scenario of each side's story, and decides how they are shown.
+
+mod clients;
+mod cluster;
+mod configs;
+mod rehearsal;
+mod sending;
+mod stage;
+
+use engine::{Duration, InputError, Scenario};
+use moves::actions;
+
+use crate::limits;
+use crate::names::is_one_of;
+use crate::output::{Compiled, Run};
+use crate::problem::{Place, Problem, Report};
+use crate::quantity::SECOND;
+use crate::story::{Story, When, find};
+use crate::variants::Variants;
+use crate::verbs::Role;
+use crate::vocabulary::PANELS;
+
+pub use configs::check_configs;
+
+/// In one `send`, or in ten seconds of a stream.
+const MANY_RECORDS: u64 = 50;
+
+pub fn compile(sides: &[Story], variants: &Variants, mut report: Report) -> Result<Compiled, Vec<Problem>> {
+    for story in sides {
+        check_configs(story, &mut report);
+        check_times(story, &mut report);
+    }
+    report.clone().finish()?;
+    let (story, mut runs, mut rest) = (&sides[0], Vec::new(), 0);
+    for (side, story) in sides.iter().enumerate() {
+        let rehearsed = rehearsal::rehearse(story, &mut report);
+        if let Some((scenario, end)) = report.take(rehearsed) {
+            rest = rest.max(end);
+            runs.push(Run { title: variants.title(side), scenario });
+        }
+    }
+    let options = &story.options;
+    let (from, at) = (options.number("from").or(lead_in(story, &runs)).unwrap_or(0), options.number("at"));
+    let until = options.number("until").unwrap_or(rest.max(from + SECOND).max(at.unwrap_or(0)));
+    for run in &mut runs {
+        run.scenario.duration = Some(Duration(until.max(1_000)));
+        report.take(sending::check_volume(&run.scenario, until, story));
+    }
+    if let (Some(term), [first, second, ..]) = (&variants.versus, &runs[..])
+        && first.scenario == second.scenario
+    {
+        report.warn(term.place.problem(
+            "Both sides of this vs are the same run.",
+            "Compare values that change the run, or use | for a switch.",
+        ));
+    }
+    let mut compiled = Compiled {
+        from: Duration(from),
+        at: Duration(at.unwrap_or(until)),
+        until: Duration(until),
+        has_actions: !story.acts.is_empty() || options.has("until"),
+        layers: layers(story),
+        focus: report.take(focus(story)).flatten(),
+        select: selection(story),
+        headline: headline(story).map(str::to_owned),
+        panels: listed(options.items("show"), PANELS),
+        runs,
+        ..Compiled::default()
+    };
+    for client in story.producers.iter().chain(&story.consumers) {
+        compiled.labels.extend(client.options.text("label").map(|label| (client.name.clone(), label.to_owned())));
+    }
+    Ok(Compiled { warnings: report.finish()?, ..compiled })
+}
+
+/// A timeline starts shortly before its first action, if the group has formed by then.
+fn lead_in(story: &Story, runs: &[Run]) -> Option<u64> {
+    let first = runs.iter().filter_map(|run| Some(run.scenario.script.first()?.at.0)).min()?;
+    let first = ["at", "until"].into_iter().filter_map(|name| story.options.number(name)).fold(first, u64::min);
+    (story.view_id() == "timeline" && first >= 9 * SECOND).then(|| first - 2 * SECOND)
+}
+
+/// By default a timeline counts what the varied option is meant to reduce.
+fn headline(story: &Story) -> Option<&str> {
+    let is_varied = |name| story.consumers.iter().any(|it| it.options.get(name).is_some_and(|it| it.is_varied));
+    let crashes = story.acts.iter().any(|act| act.is(actions::Verb::Crash));
+    let usual =
+        [("protocol", "stopped"), ("membership", if crashes { "unread" } else { "moved" }), ("assignor", "moved")];
+    let usual = usual.into_iter().find(|(name, _)| story.view_id() == "timeline" && is_varied(name));
+    story.options.text("headline").or(usual.map(|(_, headline)| headline))
+}
+
+fn check_times(story: &Story, report: &mut Report) {
+    let shown = ["from", "at", "until"].into_iter().filter_map(|name| story.options.get(name));
+    let acted =
+        story.acts.iter().filter_map(|act| if let When::At(time) = act.when { Some((time, act.place)) } else { None });
+    for (time, place) in shown.map(|setting| (setting.numbers[0], setting.place)).chain(acted) {
+        report.take(check_time(story, time, place));
+    }
+}
+
+fn check_time(story: &Story, time: u64, place: Place) -> Result<(), Problem> {
+    let (seconds, figure) = match story.consumers.is_empty() {
+        true => (limits::DAYS * 86_400, "A figure"),
+        false => (limits::SECONDS_WITH_CONSUMERS, "A figure with consumers"),
+    };
+    if time <= seconds * SECOND {
+        return Ok(());
+    }
+    Err(place
+        .problem(format!("{figure} can last at most {}.", units::period(seconds * SECOND)), "Use an earlier time."))
+}
+
+/// The items that are among the known names, in the usual spelling.
+fn listed(items: &[String], known: &str) -> Vec<String> {
+    items.iter().filter_map(|item| known.split(' ').find(|name| is_one_of(item, name))).map(str::to_owned).collect()
+}
+
+fn layers(story: &Story) -> Option<Vec<String>> {
+    let (view, named) = (story.view, story.options.items("layers"));
+    let usual = view.usual_layers.split_whitespace().filter(|_| named.is_empty()).map(str::to_owned);
+    let layers = usual.chain(listed(named, view.layers)).chain(listed(story.options.items("show"), view.layers));
+    listed(named, "all").is_empty().then(|| layers.collect())
+}
+
+fn focus(story: &Story) -> Result<Option<String>, Problem> {
+    let Some(value) = story.options.get("focus").map(|setting| &setting.value) else {
+        return Ok(usual_focus(story));
+    };
+    let things = [&story.topics, &story.producers, &story.consumers].into_iter().flatten();
+    let ids = things.clone().flat_map(|it| ["group", "transactional.id"].map(|id| it.options.text(id))).flatten();
+    let known: Vec<&str> = things.map(|it| it.name.as_str()).chain(ids).collect();
+    if value
+        .text
+        .split([':', '@'])
+        .any(|part| part.is_empty() || known.contains(&part) || known.contains(&story.target(part).0))
+    {
+        return Ok(Some(value.text.clone()));
+    }
+    Err(value.place.problem(
+        format!("The figure has no \"{}\" to focus on.", value.text),
+        course::suggest::hint(&value.text, known),
+    ))
+}
+
+fn usual_focus(story: &Story) -> Option<String> {
+    match story.view_id() {
+        "replication" | "storage" => story.partitions.first().map(|partition| partition.name.clone()),
+        // Skew and lag only show where whole logs are drawn to scale.
+        "topic" => {
+            let mut sends = story.acts.iter().map(|act| &act.options);
+            let many = sends.find(|it| {
+                let count = it.number("count").or(it.number("rate").map(|hourly| hourly / 360));
+                it.has("skew") || count.unwrap_or(it.items("keys").len() as u64) >= MANY_RECORDS
+            })?;
+            Some(format!("{}:whole", story.target(many.items("topic").first()?).0))
+        }
+        _ => None,
+    }
+}
+
+fn selection(story: &Story) -> Option<String> {
+    let Some(name) = story.options.text("select") else {
+        return story.options.number("find").map(|offset| format!("offset:{offset}"));
+    };
+    let (topic, partition) = story.target(name);
+    let kind = match crate::names::broker(name) {
+        Some(id) => return Some(format!("broker:{id}")),
+        None if name.contains(':') || name == "retention" => return Some(name.to_owned()),
+        None if find(&story.producers, name).is_some() => "producer",
+        None if find(&story.consumers, name).is_some() => "consumer",
+        None if find(&story.topics, topic).is_some() => partition.map_or(Role::Topic, |_| Role::Partition).noun(),
+        None => "key",
+    };
+    Some(format!("{kind}:{name}"))
+}
+
+fn refused(place: Place, error: InputError) -> Problem {
+    place.problem(error.message, if error.hint.is_empty() { "Change this, or leave it out." } else { &error.hint })
+}
+
+/// Finds the place of an error in a scenario by its path, such as `producer[1].configs."linger.ms"`.
+fn locate(story: &Story, scenario: &Scenario, mut error: InputError) -> Problem {
+    if error.path.ends_with("batch_records") {
+        error.message = "In a log this long, segments must start at round offsets.".to_owned();
+    }
+    let mut parts = error.path.split(['[', ']']);
+    let (list, index) = (parts.next(), parts.next().and_then(|index| index.parse().ok()).unwrap_or(0));
+    let thing = match list {
+        Some("topic") if error.path.contains("preload") => {
+            story.topics.get(index).map(|it| story.partitions_of(&it.name).first().map_or(it, |(_, own)| own))
+        }
+        Some("topic") => story.topics.get(index),
+        Some("producer") => scenario.producers.get(index).and_then(|it| find(&story.producers, &it.name)),
+        Some("consumer") => scenario.consumers.get(index).and_then(|it| find(&story.consumers, &it.name)),
+        Some("share_consumer") => scenario.share_consumers.get(index).and_then(|it| find(&story.consumers, &it.name)),
+        _ => None,
+    };
+    let options = thing.map_or(&story.cluster, |thing| &thing.options);
+    let setting = options.0.iter().rfind(|it| error.path.trim_end_matches('"').ends_with(&it.name));
+    refused(setting.map(|it| it.place).or(thing.map(|it| it.place)).unwrap_or(story.place), error)
+}

@@ -1,0 +1,215 @@
+//! The producers and consumers of a story. Their options are applied as the variations of the same names.
+
+use std::collections::BTreeMap;
+
+use engine::application::{DISABLED_PREFIX, DISABLED_TRANSACTIONAL_ID};
+use engine::pipeline::{OUTPUT_TOPIC, PRODUCER_PREFIX};
+use engine::scenario::{Acknowledging, ConsumerSpec, ProducerSpec, ShareConsumerSpec};
+use engine::{Command, Duration, Scenario};
+use moves::actions::Verb;
+use moves::variation;
+
+use super::{cluster, configs, refused};
+use crate::options::Options;
+use crate::problem::{Problem, Report};
+use crate::quantity::SECOND;
+use crate::story::{Act, Story};
+use crate::verbs::{Does, Role};
+
+pub const TRANSACTIONAL_ID: &str = "transactional.id";
+
+fn default(configs: &mut BTreeMap<String, String>, name: &str, value: &str) {
+    configs.entry(name.to_owned()).or_insert_with(|| value.to_owned());
+}
+
+/// By default a client would take five minutes to notice new partitions.
+fn refresh_often(story: &Story, client: &str, configs: &mut BTreeMap<String, String>) {
+    let names = ["topic.metadata.refresh.interval.ms", "metadata.max.age.ms"];
+    let name = names.into_iter().find(|name| variation::has_producer_config(client, name));
+    if let Some(name) = name.filter(|_| story.acts.iter().any(Act::grows) && !configs.contains_key(names[1])) {
+        default(configs, name, "1000");
+    }
+}
+
+pub fn producer(story: &Story, name: &str, options: &Options, report: &mut Report) -> Result<ProducerSpec, Problem> {
+    let (configs, workload, metadata_age, random_start, only) = Default::default();
+    let mut spec = ProducerSpec {
+        name: name.to_owned(),
+        client: "java".to_owned(),
+        configs,
+        workload,
+        metadata_age,
+        random_start,
+        only,
+    };
+    let is_call = |act: &Act| {
+        matches!(act.verb.does, Does::Init | Does::Offer(Verb::Begin | Verb::Commit | Verb::Abort))
+            || act.options.has("per-transaction")
+    };
+    if options.has("transactions") || options.has(TRANSACTIONAL_ID) || story.acts_of(Role::Producer, name).any(is_call)
+    {
+        let config =
+            if options.text("transactions") == Some("off") { DISABLED_TRANSACTIONAL_ID } else { TRANSACTIONAL_ID };
+        default(&mut spec.configs, config, options.text(TRANSACTIONAL_ID).unwrap_or(name));
+    }
+    let mut alone = Scenario { producers: vec![spec], ..Scenario::empty(1) };
+    for config in options.configs().filter(|config| config.name != TRANSACTIONAL_ID) {
+        default(&mut alone.producers[0].configs, &config.name, options.text(&config.name).unwrap_or_default());
+    }
+    for config in options.configs().filter(|config| config.is_varied && config.name != TRANSACTIONAL_ID) {
+        let switched = variation::switch(
+            &alone,
+            &format!("producer.{}", config.name),
+            options.text(&config.name).unwrap_or_default(),
+        );
+        alone = switched.map_err(|error| refused(config.place, error))?;
+    }
+    let (mut spec, client) = (alone.producers.remove(0), options.text("client").unwrap_or("java"));
+    variation::set_library(&mut spec, client);
+    let is_lacking = |name: &str| {
+        !variation::has_producer_config(client, name)
+            && [name.to_owned(), format!("{DISABLED_PREFIX}{name}")].iter().any(|it| spec.configs.contains_key(it))
+    };
+    if let Some(setting) = options.get("client").filter(|_| is_lacking(TRANSACTIONAL_ID)) {
+        return Err(setting
+            .value
+            .place
+            .problem(format!("Transactions are not simulated for {client}."), "Use java or librdkafka."));
+    }
+    for config in
+        options.configs().filter(|it| is_lacking(&it.name) && options.get("client").is_none_or(|it| !it.is_varied))
+    {
+        report.warn(config.place.problem(
+            format!("{} has no effect on a {client} producer.", config.name),
+            "Remove it, or choose another client.",
+        ));
+    }
+    refresh_often(story, client, &mut spec.configs);
+    if story.has_drain() && variation::has_producer_config(client, "batch.num.messages") {
+        // With unlimited requests in flight, librdkafka would never fill the batches that `drain` counts.
+        default(&mut spec.configs, "batch.size", "16384");
+        if !spec.configs.contains_key("max.in.flight") {
+            default(&mut spec.configs, "max.in.flight.requests.per.connection", "5");
+        }
+    }
+    Ok(spec)
+}
+
+/// By default every topic. A pipeline skips the outputs, and beside one a consumer reads only those.
+fn topics(story: &Story, options: &Options) -> Vec<String> {
+    if options.has("topics") {
+        return options.items("topics").to_vec();
+    }
+    let outputs: Vec<&str> = story.consumers.iter().filter_map(|it| it.options.text("to")).collect();
+    let names = story.topics.iter().map(|topic| topic.name.clone());
+    names.filter(|name| outputs.is_empty() || outputs.contains(&name.as_str()) != options.has("to")).collect()
+}
+
+pub fn processing(options: &Options) -> Option<Duration> {
+    options.number("processing").or(options.has("to").then_some(SECOND)).map(Duration)
+}
+
+/// The command that starts a consumer.
+pub fn consumer(story: &Story, name: &str, options: &Options, report: &mut Report) -> Result<Command, Problem> {
+    let mut spec = ConsumerSpec { name: name.to_owned(), processing: processing(options), ..ConsumerSpec::default() };
+    for (name, value) in configs::map(options).into_iter().filter(|(name, _)| !configs::is_of_group(name)) {
+        let prefix = if options.has("to") && configs::is_of_output(&name) { PRODUCER_PREFIX } else { "" };
+        spec.configs.insert(format!("{prefix}{name}"), value);
+    }
+    for (config, option) in [("group.id", "group"), (OUTPUT_TOPIC, "to")] {
+        spec.configs.extend(options.text(option).map(|value| (config.to_owned(), value.to_owned())));
+    }
+    match (options.items("assign"), options.has("group")) {
+        ([], true) => spec.subscribe = topics(story, options),
+        ([], false) => spec.assign = topics(story, options),
+        (partitions, _) => spec.assign = partitions.to_vec(),
+    }
+    if options.has("share") {
+        return Ok(Command::ShareConsumer(share_consumer(spec, options)));
+    }
+    (spec.client, spec.listener.reload) =
+        (options.text("client").map(str::to_owned), options.number("reload").map(Duration));
+    default(&mut spec.configs, "auto.offset.reset", "earliest");
+    refresh_often(story, options.text("client").unwrap_or("java"), &mut spec.configs);
+    if options.has("to") {
+        default(&mut spec.configs, "group.instance.id", name);
+    }
+    if let Some(setting) = options.get("fetch_from") {
+        let problem = || setting.place.problem("The cluster has no racks.", "Add a line such as: cluster racks=a,b,c");
+        default(&mut spec.configs, "client.rack", &cluster::broker(story, 1).rack.ok_or_else(problem)?);
+    }
+    if let Some(setting) = options.get("transactions").filter(|_| !options.has("to")) {
+        return Err(setting.place.problem(
+            "Only producers and pipelines have transactions.",
+            "Use isolation=read_committed, or add to=TOPIC.",
+        ));
+    }
+    vary(spec, options, report).map(Command::Consumer)
+}
+
+fn vary(spec: ConsumerSpec, options: &Options, report: &mut Report) -> Result<ConsumerSpec, Problem> {
+    let mut alone = Scenario { consumers: vec![spec], ..Scenario::empty(1) };
+    let switches = options.0.iter().filter(|it| it.name != "fetch_from" && variation::Switch::find(&it.name).is_some());
+    // Later lines override earlier ones, and within a line the option with alternatives does.
+    let mut switches: Vec<_> = switches.collect();
+    engine::sorting::Order::order_by_key(&mut switches[..], |it| (it.place.line, it.is_varied, it.name != "protocol"));
+    for setting in switches {
+        match &setting.value.items[..] {
+            _ if setting.value.text == "manual" => {
+                default(&mut alone.consumers[0].configs, "enable.auto.commit", "false")
+            }
+            [_] => variation::apply(&mut alone, &setting.name, &setting.value.text)
+                .map_err(|error| refused(setting.place, error))?,
+            list => {
+                variation::ask_for_assignors(&mut alone.consumers[0], &Vec::from_iter(list.iter().map(String::as_str)))
+            }
+        }
+    }
+    if let (Some(assignor), Some(protocol)) = (options.get("assignor"), options.get("protocol"))
+        && assignor.place.line == protocol.place.line
+        && !(assignor.is_varied
+            || protocol.is_varied
+            || variation::works_with(&assignor.value.text, &protocol.value.text))
+    {
+        let message = format!("The {} assignor needs another protocol, which is used instead.", assignor.value.text);
+        report.warn(protocol.place.problem(message, "Leave out one of the two."));
+    }
+    let spec = alone.consumers.remove(0);
+    for name in ["session.timeout.ms", "heartbeat.interval.ms"] {
+        if let Some(config) = options.get(name).filter(|_| !spec.configs.contains_key(name)) {
+            let message = format!("{name} has no effect with protocol=consumer, where the broker decides.");
+            report.warn(config.place.problem(
+                message,
+                format!("Set group.consumer.{name} and group.consumer.min.{name} on a cluster line."),
+            ));
+        }
+    }
+    Ok(spec)
+}
+
+fn share_consumer(spec: ConsumerSpec, options: &Options) -> ShareConsumerSpec {
+    let ConsumerSpec { name, subscribe, mut configs, processing, .. } = spec;
+    let [release_every, reject_every] =
+        ["release-every", "reject-every"].map(|name| options.number(name).map(|it| it as u32));
+    if release_every.or(reject_every).is_some() {
+        default(&mut configs, "share.acknowledgement.mode", "explicit");
+    }
+    if processing.is_some() {
+        // Otherwise the first member would take a whole batch, and the others nothing.
+        default(&mut configs, "share.acquire.mode", "record_limit");
+        default(&mut configs, "max.poll.records", "1");
+    }
+    let acknowledge = Acknowledging { release_every, reject_every, ..Acknowledging::default() };
+    ShareConsumerSpec { name, subscribe, configs, processing, acknowledge, ..ShareConsumerSpec::default() }
+}
+
+/// Sets the configs that the coordinator keeps for a member's group.
+pub fn group_configs(options: &Options) -> Option<Command> {
+    let mut set = configs::map(options);
+    set.retain(|name, _| configs::is_of_group(name));
+    if options.has("share") {
+        default(&mut set, "share.auto.offset.reset", "earliest");
+    }
+    let group = options.text("group").filter(|_| !set.is_empty())?.to_owned();
+    Some(Command::AlterGroupConfigs { group, set, delete: Vec::new() })
+}

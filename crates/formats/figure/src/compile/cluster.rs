@@ -1,0 +1,145 @@
+//! The brokers and topics of a story's scenario.
+
+use engine::scenario::{BrokerSpec, Brokers, Preload, TopicSpec};
+use engine::size::Bytes;
+use engine::{Duration, Scenario};
+use moves::actions;
+
+use super::{configs, sending};
+use crate::options::Options;
+use crate::quantity::SECOND;
+use crate::story::{Story, Thing, find};
+use crate::vocabulary::SIZING;
+
+/// What a cluster of fewer than three brokers has to lower before it can have coordinators.
+const INTERNAL_REPLICATION: [&str; 5] = [
+    "offsets.topic.replication.factor",
+    "transaction.state.log.replication.factor",
+    "transaction.state.log.min.isr",
+    "share.coordinator.state.topic.replication.factor",
+    "share.coordinator.state.topic.min.isr",
+];
+const FILLER_RECORD_BYTES: u64 = 104;
+
+/// A scenario without clients.
+pub fn scenario(story: &Story) -> Scenario {
+    let mut scenario = Scenario { name: "figure".to_owned(), ..Scenario::empty(story.broker_count) };
+    scenario.seed = story.options.number("seed").unwrap_or(1);
+    scenario.network.delay = Duration(story.cluster.number("delay").unwrap_or(1_000));
+    scenario.topics = story.topics.iter().enumerate().map(|(index, own)| topic(story, own, index as u32)).collect();
+    for (name, _) in SIZING {
+        let value =
+            story.options.number(name).map(|value| if *name == "growth" { value } else { value.div_ceil(3_600) });
+        scenario.choices.extend(value.map(|value| (format!("sizing.{name}"), value.to_string())));
+    }
+    let cluster = &mut scenario.cluster;
+    let mut set = |name: &str, value: &str| cluster.configs.insert(name.to_owned(), value.to_owned());
+    for name in INTERNAL_REPLICATION.iter().filter(|_| story.broker_count < 3) {
+        set(name, &if name.ends_with("isr") { 1 } else { story.broker_count }.to_string());
+    }
+    if !story.consumers.is_empty() && !matches!(story.view_id(), "group" | "timeline" | "sequence") {
+        set("group.initial.rebalance.delay.ms", "100");
+    }
+    if story.consumers.iter().any(|it| it.options.text("fetch_from") == Some("rack")) {
+        set("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector");
+    }
+    cluster.configs.extend(configs::map(&story.cluster));
+    cluster.batch_time = sending::batch_time(story, &story.cluster);
+    cluster.first_producer_id = story.producers.iter().find_map(|producer| producer.options.number("id"));
+    for Thing { name, options, .. } in story.producers.iter().chain(&story.consumers) {
+        let id = options.text("group").or(options.text("transactional.id")).unwrap_or(name);
+        cluster.coordinators.extend(options.number("coordinator").map(|broker| (id.to_owned(), broker as u32)));
+    }
+    if story.cluster.has("racks") || story.brokers.iter().any(|broker| !broker.options.0.is_empty()) {
+        cluster.brokers = Brokers::List((1..=story.broker_count).map(|id| broker(story, id)).collect());
+    }
+    scenario
+}
+
+pub fn broker(story: &Story, id: u32) -> BrokerSpec {
+    let options = find(&story.brokers, &format!("broker-{id}")).map(|it| it.options.clone()).unwrap_or_default();
+    let rack = options.text("rack").map(str::to_owned).or(story.racks().into_iter().cycle().nth(id as usize - 1));
+    let bandwidth = options.number("bandwidth").map(|rate| Bytes(rate.div_ceil(3_600)));
+    BrokerSpec { id, rack, produce_time: None, bandwidth, configs: configs::map(&options) }
+}
+
+fn topic(story: &Story, topic: &Thing, index: u32) -> TopicSpec {
+    let (count, described) = (story.partition_count(topic), story.partitions_of(&topic.name));
+    let listed = described.iter().map(|(_, it)| it.options.numbers("replicas").len()).find(|length| *length > 0);
+    let (factor, shared) = match topic.options.numbers("replicas") {
+        [] => (listed.unwrap_or(story.broker_count.min(3) as usize), &[][..]),
+        [factor] => (*factor as usize, &[][..]),
+        brokers => (brokers.len(), brokers),
+    };
+    let racks: Vec<Option<String>> = (1..=story.broker_count).map(|id| broker(story, id).rack).collect();
+    let (mut assignment, mut preloads) = (Vec::new(), Vec::new());
+    for number in 0..count {
+        let own =
+            described.iter().find(|(own, _)| *own == number).map(|(_, it)| it.options.clone()).unwrap_or_default();
+        let leader = own.number("leader").map(|id| id as u32);
+        let given = if own.has("replicas") { own.numbers("replicas") } else { shared };
+        let mut replicas = match given {
+            [] => place(leader.map_or(index + number, |id| id - 1), factor, &racks),
+            _ => given.iter().map(|id| *id as u32).collect(),
+        };
+        let first = replicas.iter().position(|id| Some(*id) == leader).unwrap_or(0);
+        replicas[..=first].rotate_right(1);
+        assignment.push(replicas);
+        preloads.extend(preload(number, &own, topic.options.number("offset")));
+    }
+    let mut configs = configs::map(&topic.options);
+    let mut cleaned = story.acts.iter().filter(|act| act.is(actions::Verb::Clean)).flat_map(|act| &act.subjects);
+    if topic.options.text("compact").map_or(cleaned.any(|name| story.target(name).0 == topic.name), |flag| flag == "on")
+    {
+        configs.entry("cleanup.policy".to_owned()).or_insert("compact".to_owned());
+    }
+    let (name, assignment) = (topic.name.clone(), Some(assignment));
+    TopicSpec {
+        name,
+        partitions: None,
+        replication_factor: None,
+        assignment,
+        topic_id: None,
+        configs,
+        preloads,
+        only: Vec::new(),
+    }
+}
+
+/// Takes brokers in turn, and those of unused racks first. Kafka starts at a random one, which no author could name.
+fn place(start: u32, factor: usize, racks: &[Option<String>]) -> Vec<u32> {
+    let mut free: Vec<usize> = (0..racks.len()).map(|step| (start as usize + step) % racks.len()).collect();
+    let mut taken: Vec<usize> = Vec::new();
+    while taken.len() < factor && !free.is_empty() {
+        let fresh = free.iter().position(|broker| taken.iter().all(|other| racks[*other] != racks[*broker]));
+        taken.push(free.remove(fresh.unwrap_or(0)));
+    }
+    taken.into_iter().map(|index| index as u32 + 1).collect()
+}
+
+fn preload(partition: u32, options: &Options, of_topic: Option<u64>) -> Option<Preload> {
+    let segments: Vec<u64> = options.numbers("segments").iter().copied().filter(|offset| *offset > 0).collect();
+    let mut preload =
+        Preload { partition, every: options.number("every").map(Duration), segments, ..Preload::default() };
+    if options.has("keys") {
+        (preload.keys, preload.records) = (options.items("keys").to_vec(), options.number("offset"));
+        let mut given = options.items("values").iter().cycle();
+        preload.values =
+            (1..=preload.keys.len()).map(|number| given.next().cloned().unwrap_or(format!("v{number}"))).collect();
+        preload.tombstones =
+            (0..).zip(&preload.values).filter(|(_, value)| *value == "null").map(|(at, _)| at).collect();
+        return Some(preload);
+    }
+    let records =
+        options.number("offset").or(of_topic).or(preload.segments.last().copied()).filter(|count| *count > 0)?;
+    // A long log loads quickly in 10,000 batches, but a segment can only start where a batch does.
+    let wanted = 10u64.pow(records.ilog10().saturating_sub(3)).max(if records > 1_000 { 10 } else { 1 });
+    let in_batch = (1..=wanted).rfind(|size| preload.segments.iter().all(|offset| offset.is_multiple_of(*size)))?;
+    preload.every = preload.every.map(|every| Duration(every.0.saturating_mul(in_batch).min(365 * 86_400 * SECOND)));
+    Some(Preload {
+        records: Some(records),
+        batch_records: Some(in_batch as u32),
+        batch_size: Some(Bytes(in_batch * FILLER_RECORD_BYTES)),
+        ..preload
+    })
+}

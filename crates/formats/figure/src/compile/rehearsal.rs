@@ -1,0 +1,322 @@
+//! Runs a story once to write its script. Only a run can tell when an action has finished, and so when the next is due.
+
+mod rest;
+
+use engine::command::SCRIPT_FROM;
+use engine::scenario::{Scripted, Workload};
+use engine::{Command, Duration, Scenario, Simulation, Status, Time};
+use moves::actions::Verb;
+
+use super::stage::Stage;
+use super::{check_time, clients, cluster, locate, refused, sending};
+use crate::names::usual;
+use crate::problem::{Place, Problem, Report};
+use crate::quantity::SECOND;
+use crate::story::{Act, Story, When};
+use crate::verbs::{Does, Role};
+use crate::{keys, limits};
+use rest::Watch;
+
+/// The time between two calls of a producer, and between two looks at a call that has not returned.
+const BEAT: u64 = SECOND / 10;
+/// Enough for a rebalance, or for the controller to notice a dead broker.
+const SETTLING: u64 = 10 * SECOND;
+/// Longer than a client's default timeouts.
+const WAIT_MAX: u64 = 150 * SECOND;
+
+/// Actions that follow one another.
+#[derive(Default)]
+struct Thread<'a> {
+    acts: std::collections::VecDeque<&'a Act>,
+    due: u64,
+    /// The commands that the next action waits for, as indexes into the script, and until when.
+    awaited: std::ops::Range<usize>,
+    deadline: u64,
+    has_had_prelude: bool,
+}
+
+impl Thread<'_> {
+    /// A producer makes its calls in order, even if their times are too close for that.
+    fn holds_up(&self, act: &Act, now: u64) -> bool {
+        let is_call = |act: &Act| {
+            [Verb::Begin, Verb::Send, Verb::Tombstone, Verb::Commit, Verb::Abort].into_iter().any(|verb| act.is(verb))
+        };
+        self.acts.front().is_some_and(|own| {
+            let is_under_way = self.due <= now + BEAT && !matches!(own.when, When::At(time) if time > now);
+            is_under_way && own.subjects == act.subjects && is_call(own) && is_call(act)
+        })
+    }
+}
+
+struct Rehearsal<'a> {
+    stage: Stage<'a>,
+    scenario: Scenario,
+    simulation: Simulation,
+    /// Where each command of the script comes from.
+    places: Vec<Place>,
+    watch: Watch,
+}
+
+/// The scenario, and the time at which it has come to rest.
+pub fn rehearse(story: &Story, report: &mut Report) -> Result<(Scenario, u64), Problem> {
+    let mut stage = Stage { story, report, clients: Default::default(), sent: 0 };
+    let mut scenario = cast(&mut stage)?;
+    let (threads, watch) = threads(&mut stage, &mut scenario)?;
+    let simulation = Simulation::new(&scenario).map_err(|error| locate(story, &scenario, error))?;
+    let mut rehearsal = Rehearsal { stage, scenario, simulation, places: Vec::new(), watch };
+    for member in &story.consumers {
+        let is_new = |command: &Command| rehearsal.scenario.script.iter().all(|entry| entry.command != *command);
+        if let Some(command) = clients::group_configs(&member.options).filter(is_new) {
+            rehearsal.give(command, member.place)?;
+        }
+    }
+    rehearsal.play(threads)?;
+    let rest = rehearsal.watch.rest(&mut rehearsal.simulation, &rehearsal.stage);
+    rehearsal.report_refusals();
+    Ok((rehearsal.scenario, rest))
+}
+
+/// The scenario with the clients that are there from the start.
+fn cast(stage: &mut Stage<'_>) -> Result<Scenario, Problem> {
+    let (story, mut scenario) = (stage.story, cluster::scenario(stage.story));
+    for thing in story.producers.iter().chain(&story.consumers) {
+        stage.clients.entry(thing.name.clone()).or_default().options = thing.options.clone();
+    }
+    for thing in &story.producers {
+        let mut spec = clients::producer(story, &thing.name, &thing.options, stage.report)?;
+        if story.view_id() == "keys" && !story.acts.iter().any(|act| act.is(Verb::Send)) {
+            let map = keys::of(story, thing)?;
+            spec.workload = Some(Workload {
+                topic: map.topic.unwrap_or_default(),
+                rate: Some(map.keys.len().max(1) as u32 * 10),
+                count: Some(map.keys.len() as u64),
+                keys: map.keys.into_iter().map(|key| key.text).collect(),
+                key_encoding: thing.options.text("encoding").map(str::to_owned),
+                value: Some("v".to_owned()),
+                ..Workload::default()
+            });
+        }
+        scenario.producers.push(spec);
+    }
+    for thing in &story.consumers {
+        let (mut time, mut first) = (0, None);
+        for act in &story.acts {
+            time = if let When::At(own) = act.when { own } else { time };
+            if act.role == Role::Consumer && act.subjects.contains(&thing.name) && first.is_none_or(|(at, _)| time < at)
+            {
+                first = Some((time, act.is(Verb::AddConsumer)));
+            }
+        }
+        match clients::consumer(story, &thing.name, &thing.options, stage.report)? {
+            _ if matches!(first, Some((_, true))) => {}
+            Command::ShareConsumer(spec) => scenario.share_consumers.push(spec),
+            Command::Consumer(spec) => scenario.consumers.push(spec),
+            _ => {}
+        }
+    }
+    Ok(scenario)
+}
+
+/// Every time starts a thread. A stream that is a producer's first action, without a time, becomes its workload.
+fn threads<'a>(stage: &mut Stage<'a>, scenario: &mut Scenario) -> Result<(Vec<Thread<'a>>, Watch), Problem> {
+    let (story, mut threads, mut watch) = (stage.story, Vec::new(), Watch::new(stage.story));
+    let mut thread = Thread { due: if story.view_id() == "keys" { SECOND } else { BEAT }, ..Thread::default() };
+    for act in &story.acts {
+        let is_first =
+            |name: &String| story.acts_of(act.role, name).next().is_some_and(|first| first.place == act.place);
+        if let When::At(due) = act.when {
+            threads.push(std::mem::replace(&mut thread, Thread { due, ..Thread::default() }));
+        }
+        if act.when != When::NextLine || !act.is(Verb::Send) || !act.is_stream() || !act.subjects.iter().all(is_first) {
+            thread.acts.push_back(act);
+            continue;
+        }
+        for spec in scenario.producers.iter_mut().filter(|spec| act.subjects.contains(&spec.name)) {
+            if let Some(Command::SetWorkload { workload: Some(workload), .. }) =
+                stage.on_producer(act, &spec.name)?.pop()
+            {
+                let length = sending::length(&workload);
+                check_time(story, length.unwrap_or(0), act.place)?;
+                watch.expect(length.unwrap_or(0));
+                if thread.acts.is_empty() {
+                    thread.due = thread.due.max(length.unwrap_or(5 * SECOND));
+                }
+                spec.workload = Some(workload);
+            }
+        }
+    }
+    threads.push(thread);
+    Ok((threads, watch))
+}
+
+impl Rehearsal<'_> {
+    fn play(&mut self, mut threads: Vec<Thread<'_>>) -> Result<(), Problem> {
+        let story = self.stage.story;
+        let has_members = self.scenario.consumers.iter().any(|it| !it.subscribe.is_empty())
+            || !self.scenario.share_consumers.is_empty();
+        while let Some(index) =
+            (0..threads.len()).filter(|it| !threads[*it].acts.is_empty()).min_by_key(|it| threads[*it].due)
+        {
+            let (act, now) = (threads[index].acts[0], threads[index].due);
+            let is_held = threads[..index].iter().any(|other| other.holds_up(act, now));
+            let thread = &mut threads[index];
+            self.advance(now, act.place)?;
+            let is_pending = |index| self.outcome(index).is_none_or(|it| it.status == Status::Pending);
+            let is_early = index == 0
+                && has_members
+                && act.role != Role::Producer
+                && act.when == When::NextLine
+                && now < SETTLING
+                && matches!(story.view_id(), "group" | "timeline" | "sequence");
+            if is_early || is_held || (now < thread.deadline && thread.awaited.clone().any(is_pending)) {
+                thread.due += BEAT;
+                continue;
+            }
+            let first = self.places.len();
+            if !std::mem::take(&mut thread.has_had_prelude) {
+                for name in &act.subjects {
+                    self.stage
+                        .prelude(act, name, &self.simulation)
+                        .into_iter()
+                        .try_for_each(|it| self.give(it, act.place))?;
+                }
+                thread.has_had_prelude = self.places.len() > first;
+            }
+            let (pause, patience) = if thread.has_had_prelude {
+                (
+                    if act.role == Role::Broker {
+                        5 * SECOND
+                    } else if act.is(Verb::Restart) {
+                        SECOND
+                    } else {
+                        BEAT
+                    },
+                    WAIT_MAX,
+                )
+            } else {
+                thread.acts.pop_front();
+                let length = self.perform(act)?;
+                let (pause, patience) = thread.acts.front().map_or((0, 0), |next| gap(act, next));
+                (length.max(pause), patience)
+            };
+            (thread.due, thread.deadline, thread.awaited) = (now + pause, now + patience, first..self.places.len());
+        }
+        Ok(())
+    }
+
+    /// Returns how long the action lasts.
+    fn perform(&mut self, act: &Act) -> Result<u64, Problem> {
+        let (story, now, is_wait) = (self.stage.story, self.simulation.now().0, act.verb.does == Does::Wait);
+        let mut length = act.options.number("time").filter(|_| is_wait).unwrap_or(0);
+        for name in act.subjects.iter().filter(|_| !is_wait) {
+            let commands = self.stage.commands(act, name, &self.simulation)?;
+            if commands.is_empty() {
+                let message =
+                    format!("\"{name} {}\" has no effect at {}.", usual(act.verb.spellings), units::duration(now));
+                self.stage.report.warn(act.place.problem(message, "Check the actions before it, and its time."));
+            }
+            for command in commands {
+                if let Command::SetWorkload { workload: Some(workload), .. } = &command {
+                    length = sending::length(workload).unwrap_or(0);
+                }
+                self.give(command, act.place)?;
+            }
+            self.watch.note(act, name, now, &self.stage);
+        }
+        if story.options.number("until").is_some_and(|until| now > until) {
+            self.stage
+                .report
+                .warn(act.place.problem("The figure ends before this action.", "Raise until=, or leave it out."));
+        }
+        check_time(story, now + length, act.place)?;
+        self.watch.expect(now + length);
+        Ok(length)
+    }
+
+    fn advance(&mut self, time: u64, place: Place) -> Result<(), Problem> {
+        if time > self.simulation.now().0 + SECOND {
+            sending::check_volume(&self.scenario, time, self.stage.story)?;
+        }
+        if self.watch.run(&mut self.simulation, Time(time), limits::ENTRIES)
+            && self.places.len() < engine::limits::COMMANDS_MAX
+        {
+            return Ok(());
+        }
+        Err(place
+            .problem("Too much happens before this action.", "Use an earlier time, fewer records or fewer clients."))
+    }
+
+    fn give(&mut self, command: Command, place: Place) -> Result<(), Problem> {
+        let now = self.simulation.now().0;
+        self.advance(now, place)?;
+        match self.simulation.act(SCRIPT_FROM + self.places.len() as u64, &command, &mut Vec::new()) {
+            Ok(()) => {
+                self.scenario.script.push(Scripted { at: Duration(now), command, only: Vec::new() });
+                self.places.push(place);
+            }
+            // Under another value of a switch, the client may still be running.
+            Err(error) if matches!(error.code, "command.closed_producer" | "command.client_state") => {
+                self.stage.report.warn(refused(place, error))
+            }
+            Err(error) => self.stage.report.error(refused(place, error)),
+        }
+        Ok(())
+    }
+
+    fn outcome(&self, index: usize) -> Option<&engine::Outcome> {
+        self.simulation.outcome(SCRIPT_FROM + index as u64)
+    }
+
+    /// A failed send or transaction is often the point of a figure, and the picture shows it. Other failures are not.
+    fn report_refusals(&mut self) {
+        for (index, entry) in self.scenario.script.iter().enumerate() {
+            let Some(outcome) = self.outcome(index) else { continue };
+            let Some(error) = outcome.error.as_ref().or(outcome.partitions.iter().find_map(|it| it.error.as_ref()))
+            else {
+                continue;
+            };
+            let is_call = matches!(
+                entry.command,
+                Command::Send { .. }
+                    | Command::BeginTransaction { .. }
+                    | Command::CommitTransaction { .. }
+                    | Command::AbortTransaction { .. }
+            );
+            if !is_call || error.exception == "IllegalStateException" {
+                let problem = self.places[index].problem(
+                    format!("Kafka refuses this: {}", error.message),
+                    "Check its values, and the actions before it.",
+                );
+                self.stage.report.warn(problem);
+            }
+        }
+    }
+}
+
+/// The least time between two actions, and how long the second waits for the first to finish.
+fn gap(act: &Act, next: &Act) -> (u64, u64) {
+    let is_chained = next.when == When::Chained;
+    let pause = match act.verb.does {
+        _ if act.verb.does == Does::Wait || next.verb.does == Does::Wait => 0,
+        _ if act.grows() => 2 * SECOND,
+        _ if act.role == Role::Producer => {
+            if is_chained || act.subjects == next.subjects {
+                BEAT
+            } else {
+                SECOND / 2
+            }
+        }
+        Does::Offer(
+            Verb::AddConsumer
+            | Verb::Leave
+            | Verb::Restart
+            | Verb::Kill
+            | Verb::KillLeader
+            | Verb::FailRack
+            | Verb::Start
+            | Verb::Stop,
+        ) if !is_chained => SETTLING,
+        _ => SECOND,
+    };
+    (pause, if is_chained || act.subjects == next.subjects { WAIT_MAX } else { SECOND })
+}

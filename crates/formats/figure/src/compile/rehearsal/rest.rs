@@ -1,0 +1,163 @@
+//! Finds the time at which a run shows its result: shortly after the last consequence of its actions.
+
+use std::collections::BTreeMap;
+
+use engine::group::GroupEvent;
+use engine::transaction::TransactionEvent;
+use engine::{EventKind, Simulation, Time};
+use moves::actions::Verb;
+
+use crate::compile::stage::Stage;
+use crate::limits;
+use crate::options::Options;
+use crate::quantity::SECOND;
+use crate::story::{Act, Story};
+use crate::verbs::{Does, Role};
+
+/// A run is at rest after this long without a change. It is more than a heartbeat or auto-commit interval.
+const QUIET: u64 = 7 * SECOND;
+/// How long a run that keeps changing is followed.
+const RESTLESS: u64 = 120 * SECOND;
+/// The queue entries that the search may take.
+const ENTRIES: u64 = 150_000;
+
+#[derive(Default)]
+pub struct Watch {
+    /// The latest action, or change of a leader, an owner or the like.
+    changed: u64,
+    /// When records last moved.
+    flowed: u64,
+    has_uncommitted_reads: bool,
+    /// For each thing, when the timeout that its last action has started will have expired.
+    timeouts: BTreeMap<String, u64>,
+}
+
+/// A config in microseconds.
+fn config(options: &Options, name: &str, default_seconds: u64) -> u64 {
+    options
+        .text(name)
+        .and_then(|text| text.parse::<u32>().ok())
+        .map_or(default_seconds * SECOND, |ms| u64::from(ms) * 1_000)
+}
+
+/// When retention will have been enforced, in the view that shows it.
+fn retention(story: &Story, options: &Options) -> u64 {
+    let applies = story.view_id() == "storage" && (options.has("retention.ms") || options.has("retention.bytes"));
+    // Records that are there at the start are old already. Those that a producer sends have to age first.
+    let age =
+        if story.consumers.is_empty() && !story.producers.is_empty() { config(options, "retention.ms", 0) } else { 0 };
+    if applies { age + config(&story.cluster, "log.retention.check.interval.ms", 300) + 31 * SECOND } else { 0 }
+}
+
+impl Watch {
+    pub fn new(story: &Story) -> Watch {
+        let mut watch = Watch::default();
+        watch.timeouts.extend(
+            story.topics.iter().map(|it| retention(story, &it.options)).max().map(|time| (String::new(), time)),
+        );
+        watch
+    }
+
+    /// The result cannot come before this time.
+    pub fn expect(&mut self, time: u64) {
+        self.changed = self.changed.max(time);
+    }
+
+    pub fn note(&mut self, act: &Act, name: &str, now: u64, stage: &Stage<'_>) {
+        let options = stage.clients.get(name).map_or(&stage.story.cluster, |client| &client.options);
+        let transaction = config(options, "transaction.timeout.ms", 60) + 10 * SECOND;
+        let session = config(options, "session.timeout.ms", 45).max(config(options, "consumer.session.timeout.ms", 45));
+        let timeout = match (act.role, act.verb.does) {
+            (Role::Producer, Does::Offer(Verb::Crash | Verb::Freeze | Verb::Isolate)) => transaction,
+            (Role::Producer, _) if options.has("transaction.timeout.ms") => transaction,
+            (Role::Producer, _) => config(options, "linger.ms", 0),
+            (Role::Consumer, Does::Offer(Verb::StopPolling)) => config(options, "max.poll.interval.ms", 300),
+            (Role::Consumer, _) if options.has("to") => session.max(transaction),
+            (Role::Consumer, _) => session,
+            (_, Does::Offer(Verb::PauseFetching)) => config(options, "replica.lag.time.max.ms", 30) * 3 / 2,
+            (_, Does::Reassign | Does::Offer(Verb::Throttle)) => 600 * SECOND,
+            (Role::Topic, _) => retention(stage.story, &act.options),
+            _ => config(options, "broker.session.timeout.ms", 9),
+        };
+        self.timeouts.insert(name.to_owned(), now + timeout);
+    }
+
+    /// Runs up to a time. Returns false if the run reaches `entries` first.
+    pub fn run(&mut self, simulation: &mut Simulation, until: Time, entries: u64) -> bool {
+        let mut events = Vec::new();
+        while simulation.next_time().is_some_and(|next| next <= until) {
+            if simulation.moment().sequence >= entries {
+                return false;
+            }
+            simulation.step(&mut events);
+            events.drain(..).for_each(|event| self.see(&event.kind, event.moment.time.0));
+        }
+        simulation.wait_until(until);
+        true
+    }
+
+    fn see(&mut self, event: &EventKind, time: u64) {
+        use EventKind as E;
+        match event {
+            E::CommandFinished { .. }
+            | E::LeaderElected { .. }
+            | E::LeaderLost { .. }
+            | E::IsrChanged { .. }
+            | E::BrokerFenced { .. }
+            | E::BrokerUnfenced { .. }
+            | E::LogTruncated { .. }
+            | E::ReassignmentCompleted { .. }
+            | E::SegmentDeleted { .. }
+            | E::Group(
+                GroupEvent::GroupStateChanged { .. }
+                | GroupEvent::AssignmentChanged { .. }
+                | GroupEvent::MemberRemoved { .. }
+                | GroupEvent::CallbackReturned { .. },
+            )
+            | E::Transaction(TransactionEvent::TransactionTimedOut { .. }) => self.expect(time),
+            E::RecordsRead { .. } => (self.flowed, self.has_uncommitted_reads) = (time, true),
+            E::Group(GroupEvent::OffsetsCommitted { .. }) if self.has_uncommitted_reads => {
+                (self.flowed, self.has_uncommitted_reads) = (time, false)
+            }
+            E::BatchAcknowledged { .. }
+            | E::SendFailed { .. }
+            | E::Share(_)
+            | E::Transaction(TransactionEvent::MarkerAppended { .. }) => self.flowed = time,
+            _ => {}
+        }
+    }
+
+    /// In whole seconds.
+    pub fn rest(&mut self, simulation: &mut Simulation, stage: &Stage<'_>) -> u64 {
+        let (story, is_streaming) = (stage.story, stage.is_streaming());
+        let entries = simulation.moment().sequence + ENTRIES;
+        let timeout = self.timeouts.values().copied().fold(self.changed, u64::max);
+        let is_slow = story.consumers.iter().any(|it| it.options.has("processing"))
+            || story.acts.iter().any(|act| act.is(Verb::SlowDown));
+        // Where the end is known, a second is enough to learn whether the last action is refused.
+        let is_known = story.options.has("until")
+            || (is_streaming && story.consumers.is_empty() && story.acts.iter().all(Act::is_stream));
+        let limit = if is_known {
+            simulation.now().0 + if self.timeouts.len() > 1 { SECOND } else { 0 }
+        } else {
+            timeout + RESTLESS
+        };
+        let last = |watch: &Watch| if is_streaming { watch.changed } else { watch.changed.max(watch.flowed) };
+        while simulation.now().0 < limit.min(last(self).max(timeout) + QUIET) {
+            let next =
+                simulation.next_time().map_or(limit, |next| next.0.min(limit)).min(last(self).max(timeout) + QUIET);
+            if !self.run(simulation, Time(next.max(simulation.now().0 + SECOND)), entries) {
+                break;
+            }
+            let is_busy = |it: &engine::snapshot::ConsumerSnapshot| {
+                it.membership.as_ref().and_then(|own| own.busy_until).is_some_and(|until| until > simulation.now())
+            };
+            if is_slow && !is_streaming && simulation.snapshot(0).consumers.iter().any(is_busy) {
+                (self.flowed, self.has_uncommitted_reads) = (simulation.now().0 + SECOND, true);
+            }
+        }
+        let margin = if is_streaming || story.view_id() == "timeline" { 3 * SECOND } else { SECOND / 2 };
+        let rest = (last(self) + margin).next_multiple_of(SECOND).max(if is_streaming { 10 * SECOND } else { 0 });
+        rest.min(limits::DAYS * 86_400 * SECOND)
+    }
+}

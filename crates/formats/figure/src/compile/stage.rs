@@ -1,0 +1,299 @@
+//! The commands of an action. They depend on what has happened so far, as a view's buttons do.
+
+use std::collections::BTreeMap;
+
+use engine::command::Reassignment;
+use engine::scenario::Workload;
+use engine::snapshot::{BrokerState, ClientProcess};
+use engine::{Command, Duration, Simulation, Snapshot};
+use moves::actions;
+use moves::actions::{Offer, Starts, State, Verb};
+
+use super::clients::{self, TRANSACTIONAL_ID};
+use super::{configs, sending};
+use crate::names;
+use crate::options::Options;
+use crate::problem::{Problem, Report};
+use crate::quantity::SECOND;
+use crate::story::{Act, Story};
+use crate::verbs::{Does, Role};
+
+/// What the application behind a client remembers.
+#[derive(Default)]
+pub struct Client {
+    pub options: Options,
+    /// Its latest workload.
+    stream: Option<Workload>,
+    /// Whether that runs, and has no end.
+    pub is_streaming: bool,
+    is_initialized: bool,
+    is_in_transaction: bool,
+    is_gone: bool,
+}
+
+pub struct Stage<'a> {
+    pub story: &'a Story,
+    pub report: &'a mut Report,
+    pub clients: BTreeMap<String, Client>,
+    pub sent: u64,
+}
+
+impl Stage<'_> {
+    /// What must finish before an action, such as the stop before a restart.
+    pub fn prelude(&mut self, act: &Act, name: &str, simulation: &Simulation) -> Vec<Command> {
+        match (act.verb.does, act.role) {
+            (Does::Offer(Verb::Begin | Verb::Send | Verb::Tombstone), _) => {
+                let own = self.clients.entry(name.to_owned()).or_default();
+                let spec = clients::producer(self.story, name, &own.options, self.report);
+                // A workload initializes its producer itself.
+                let is_due = !own.is_initialized
+                    && spec.is_ok_and(|spec| spec.configs.contains_key(TRANSACTIONAL_ID))
+                    && sending::workload(self.story, act, None) == Ok(None);
+                own.is_initialized |= is_due;
+                Vec::from_iter(
+                    is_due.then(|| Command::InitTransactions { producer: name.to_owned(), timeout_ms: None }),
+                )
+            }
+            (Does::Offer(Verb::Restart), Role::Consumer) => {
+                let snapshot = simulation.snapshot(0);
+                Vec::from_iter(snapshot.consumers.iter().rfind(|it| &*it.name == name).and_then(actions::stop_consumer))
+            }
+            (Does::Offer(Verb::Restart), Role::Broker) => {
+                let (snapshot, broker) = (simulation.snapshot(0), names::broker(name).unwrap_or(0));
+                match snapshot.brokers.iter().find(|it| it.id == broker).map(|it| it.state) {
+                    Some(BrokerState::Running) => vec![Command::StopBroker { broker }],
+                    Some(BrokerState::Paused) => vec![Command::KillBroker { broker }],
+                    _ => Vec::new(),
+                }
+            }
+            (Does::Offer(Verb::Clean), _) if !self.story.acts.iter().any(|act| act.is(Verb::Roll)) => {
+                self.on_log(act, Does::Offer(Verb::Roll), name, &simulation.snapshot(0))
+            }
+            (Does::Reassign, _) if act.options.has("throttle") => {
+                let (mut snapshot, (topic, number)) = (simulation.snapshot(0), self.story.target(name));
+                let partitions =
+                    snapshot.topics.iter_mut().filter(|it| &*it.name == topic).flat_map(|it| &mut it.partitions);
+                for own in partitions.filter(|it| number.is_none_or(|number| number == it.partition)) {
+                    own.adding = replicas(act).into_iter().filter(|id| !own.replicas.contains(id)).collect();
+                    own.replicas.extend(&own.adding);
+                }
+                throttle(act, &snapshot)
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// Empty if the action makes no sense now.
+    pub fn commands(&mut self, act: &Act, name: &str, simulation: &Simulation) -> Result<Vec<Command>, Problem> {
+        let (does, client) = (act.verb.does, name.to_owned());
+        let links = |link: fn(String, String) -> Command| {
+            Vec::from_iter((1..=self.story.broker_count).map(|id| link(name.to_owned(), format!("broker-{id}"))))
+        };
+        Ok(match (act.role, does) {
+            (Role::Broker, Does::Offer(verb)) => {
+                on_broker(act, verb, names::broker(name).unwrap_or(0), &simulation.snapshot(0))
+            }
+            (Role::Rack, Does::Offer(verb)) => {
+                offered(&simulation.snapshot(0), verb, &|state| actions::rack(state, name))
+            }
+            (Role::Topic | Role::Partition, _) => self.on_log(act, does, name, &simulation.snapshot(0)),
+            (Role::Cluster, _) => self.on_cluster(act, simulation),
+            (_, Does::Offer(Verb::Freeze)) => vec![Command::Freeze { client }],
+            (_, Does::Offer(Verb::Unfreeze)) => vec![Command::Thaw { client }],
+            (_, Does::Offer(Verb::ResumeSending | Verb::ResumePolling)) if is_frozen(&simulation.snapshot(0), name) => {
+                vec![Command::Thaw { client }]
+            }
+            (_, Does::Offer(Verb::Isolate)) => links(|from, to| Command::CutLink { from, to }),
+            (_, Does::Offer(Verb::Reconnect)) => links(|from, to| Command::HealLink { from, to }),
+            (Role::Producer, _) => self.on_producer(act, name)?,
+            _ => vec![self.on_consumer(act, name)?],
+        })
+    }
+
+    pub fn on_producer(&mut self, act: &Act, name: &str) -> Result<Vec<Command>, Problem> {
+        let (own, producer, timeout_ms) = (self.clients.entry(name.to_owned()).or_default(), name.to_owned(), None);
+        if act.is(Verb::Restart) {
+            own.options.extend(&act.options);
+        }
+        let mut spec = clients::producer(self.story, name, &own.options, self.report)?;
+        let is_transactional = spec.configs.contains_key(TRANSACTIONAL_ID);
+        let encoding = own.options.text("encoding").map(str::to_owned);
+        own.is_gone |= act.is(Verb::Crash) || act.is(Verb::Close);
+        own.is_in_transaction &= !(act.is(Verb::Commit) || act.is(Verb::Abort));
+        Ok(vec![match act.verb.does {
+            Does::Offer(Verb::Send | Verb::Tombstone) => {
+                let Some(mut workload) = sending::workload(self.story, act, encoding.as_deref())? else {
+                    let begin = if is_transactional && !own.is_in_transaction { own.begin(name) } else { Vec::new() };
+                    return Ok(
+                        [begin, sending::records(self.story, act, name, encoding.as_deref(), &mut self.sent)].concat()
+                    );
+                };
+                if is_transactional && !own.is_in_transaction {
+                    workload.records_per_transaction.get_or_insert(1);
+                    own.is_initialized = true;
+                }
+                if let Some(old) = own.stream.as_ref().filter(|old| {
+                    own.is_streaming && (&old.topic, old.partition) != (&workload.topic, workload.partition)
+                }) {
+                    let message = format!("This ends the stream from {name} to {}.", old.topic);
+                    self.report
+                        .warn(act.place.problem(message, "Use one producer for each stream, or stop-sending first."));
+                }
+                (own.is_streaming, own.stream) = (sending::length(&workload).is_none(), Some(workload));
+                Command::SetWorkload { producer, workload: own.stream.clone() }
+            }
+            Does::Offer(Verb::StopSending | Verb::ResumeSending) if own.stream.is_none() => return Ok(Vec::new()),
+            Does::Offer(verb @ (Verb::StopSending | Verb::ResumeSending)) => {
+                let workload = own.stream.clone().filter(|_| verb == Verb::ResumeSending);
+                own.is_streaming = workload.as_ref().is_some_and(|it| sending::length(it).is_none());
+                Command::SetWorkload { producer, workload }
+            }
+            Does::Offer(Verb::Restart) => {
+                (own.is_initialized, own.is_in_transaction, own.is_gone) = (is_transactional, false, false);
+                spec.workload = own.stream.clone().filter(|_| own.is_streaming);
+                return Ok(actions::restart_producer(spec));
+            }
+            Does::Offer(Verb::Begin) => return Ok(own.begin(name)),
+            Does::Offer(Verb::Commit) => Command::CommitTransaction { producer, timeout_ms },
+            Does::Offer(Verb::Abort) => Command::AbortTransaction { producer, timeout_ms },
+            Does::Offer(Verb::DropResponse) => engine::drop_response(name),
+            Does::Offer(Verb::Close) => Command::Close { producer, timeout_ms },
+            Does::Offer(Verb::Crash) => Command::Crash { client: producer },
+            Does::Init if !std::mem::replace(&mut own.is_initialized, true) => {
+                Command::InitTransactions { producer, timeout_ms }
+            }
+            Does::Flush => Command::Flush { producer, timeout_ms },
+            _ => return Ok(Vec::new()),
+        }])
+    }
+
+    fn on_consumer(&mut self, act: &Act, name: &str) -> Result<Command, Problem> {
+        let (own, consumer, options) =
+            (self.clients.entry(name.to_owned()).or_default(), name.to_owned(), &act.options);
+        let usual = clients::processing(&own.options).unwrap_or_default();
+        Ok(match act.verb.does {
+            Does::Offer(Verb::Crash) => Command::Crash { client: consumer },
+            Does::Offer(Verb::Leave) => Command::CloseConsumer { consumer, operation: None },
+            Does::Offer(Verb::StopPolling) => Command::StopPoll { consumer },
+            Does::Offer(Verb::ResumePolling) => Command::ResumePoll { consumer },
+            Does::Offer(Verb::SlowDown) => Command::SetProcessing {
+                consumer,
+                time: Duration(options.number("processing").unwrap_or(usual.0 + 3 * SECOND)),
+            },
+            Does::Offer(Verb::SpeedUp) => Command::SetProcessing { consumer, time: usual },
+            Does::Offer(Verb::Rewind) => Command::SeekToBeginning { consumer, partitions: Vec::new() },
+            Does::Offer(Verb::SeekToEnd) => Command::SeekToEnd { consumer, partitions: Vec::new() },
+            Does::Offer(Verb::CommitOffsets) => Command::CommitSync { consumer, offsets: None },
+            Does::Subscribe => {
+                Command::Subscribe { consumer, topics: options.items("topics").to_vec(), pattern: None, re2j: None }
+            }
+            Does::Seek => {
+                let (topic, partition) = self.story.target(options.text("topic").unwrap_or_default());
+                Command::Seek {
+                    consumer,
+                    topic: topic.to_owned(),
+                    partition: partition.unwrap_or(0),
+                    offset: options.number("offset").unwrap_or(0),
+                }
+            }
+            _ => {
+                own.options.extend(options);
+                clients::consumer(self.story, name, &own.options, self.report)?
+            }
+        })
+    }
+
+    fn on_log(&self, act: &Act, does: Does, name: &str, snapshot: &Snapshot) -> Vec<Command> {
+        let (name, number) = self.story.target(name);
+        let count = snapshot.topics.iter().find(|it| &*it.name == name).map_or(0, |it| it.partitions.len() as u32);
+        let (numbers, topic) = (number.map_or(0..count, |number| number..number + 1), || name.to_owned());
+        match does {
+            Does::Set | Does::Offer(Verb::AddPartition) => {
+                let partitions = act.options.number("partitions").unwrap_or(u64::from(count) + 1) as i32;
+                let grow =
+                    act.grows().then(|| Command::CreatePartitions { topic: topic(), partitions, assignment: None });
+                grow.into_iter().chain(alter(Some(topic()), &act.options)).collect()
+            }
+            Does::Reassign => {
+                let partitions = numbers
+                    .map(|partition| Reassignment { topic: topic(), partition, replicas: replicas(act) })
+                    .collect();
+                vec![Command::Reassign { partitions, allow_replication_factor_change: None }]
+            }
+            Does::Offer(Verb::DeleteRecords) => {
+                let before_offset = act.options.number("before").map_or(-1, |offset| offset as i64);
+                numbers.map(|partition| Command::DeleteRecords { topic: topic(), partition, before_offset }).collect()
+            }
+            Does::Offer(verb) => numbers
+                .flat_map(|number| offered(snapshot, verb, &|state| actions::partition(state, name, number)))
+                .collect(),
+            _ => vec![Command::DeleteTopic { topic: topic() }],
+        }
+    }
+
+    fn on_cluster(&self, act: &Act, simulation: &Simulation) -> Vec<Command> {
+        let drain = |options| Command::SetBatchTime {
+            time: sending::batch_time(self.story, options),
+            is_stalled: act.verb.does == Does::Stall,
+        };
+        match act.verb.does {
+            Does::Offer(Verb::Throttle) => throttle(act, &simulation.snapshot(0)),
+            Does::Set => alter(None, &act.options)
+                .into_iter()
+                .chain(act.options.has("drain").then(|| drain(&act.options)))
+                .collect(),
+            _ => vec![drain(&self.story.cluster)],
+        }
+    }
+
+    /// Whether records keep coming without end.
+    pub fn is_streaming(&self) -> bool {
+        self.clients.values().any(|client| client.is_streaming && !client.is_gone)
+    }
+}
+
+impl Client {
+    fn begin(&mut self, name: &str) -> Vec<Command> {
+        self.is_in_transaction = true;
+        vec![Command::BeginTransaction { producer: name.to_owned() }]
+    }
+}
+
+fn on_broker(act: &Act, verb: Verb, broker: u32, snapshot: &Snapshot) -> Vec<Command> {
+    let is_frozen = snapshot.brokers.iter().any(|it| it.id == broker && it.state == BrokerState::Paused);
+    let verb = match verb {
+        Verb::SlowDown => {
+            return vec![Command::SlowDisk { broker, time: Duration(act.options.number("time").unwrap_or(SECOND)) }];
+        }
+        Verb::SpeedUp => return vec![Command::SlowDisk { broker, time: Duration::ZERO }],
+        Verb::Restart => Verb::Start,
+        Verb::ResumeFetching if is_frozen => Verb::Unfreeze,
+        verb => verb,
+    };
+    offered(snapshot, verb, &|state| actions::broker(state, broker))
+}
+
+fn offered(snapshot: &Snapshot, verb: Verb, offers: &dyn Fn(State<'_>) -> Vec<Offer>) -> Vec<Command> {
+    let offers = offers(State { snapshot, last: snapshot, starts: &Starts::default() });
+    offers.into_iter().find(|offer| offer.verb == verb).and_then(|offer| offer.commands.ok()).unwrap_or_default()
+}
+
+fn throttle(act: &Act, snapshot: &Snapshot) -> Vec<Command> {
+    let rate = act.options.number("throttle").unwrap_or(0).div_ceil(3_600);
+    offered(snapshot, Verb::Throttle, &|state| vec![actions::throttle(state, rate)])
+}
+
+fn replicas(act: &Act) -> Vec<u32> {
+    act.options.numbers("replicas").iter().map(|id| *id as u32).collect()
+}
+
+fn alter(topic: Option<String>, options: &Options) -> Option<Command> {
+    let set = configs::map(options);
+    (!set.is_empty()).then_some(Command::AlterConfigs { topic, broker: None, set, delete: Vec::new() })
+}
+
+fn is_frozen(snapshot: &Snapshot, name: &str) -> bool {
+    let producers = snapshot.producers.iter().map(|it| (&it.name, it.process));
+    let mut all = producers.chain(snapshot.consumers.iter().map(|it| (&it.name, it.process)));
+    all.any(|(own, process)| &**own == name && process == ClientProcess::Frozen)
+}

@@ -1,0 +1,212 @@
+//! Adds what a story implies, and checks that its parts fit together.
+
+use engine::limits::BROKERS_MAX;
+use moves::actions;
+
+use super::Reader;
+use crate::names::{self, is_one_of, suggest};
+use crate::options::Options;
+use crate::problem::Place;
+use crate::story::{When, find};
+use crate::verbs::Role;
+use crate::vocabulary::PANELS;
+
+impl Reader<'_> {
+    pub(super) fn complete(&mut self) {
+        self.complete_groups();
+        let (place, own) = (self.story.place, self.story.options.clone());
+        let only = |names: &str| Options(own.0.iter().filter(|it| is_one_of(&it.name, names)).cloned().collect());
+        if self.story.view_id() != "cluster" || !self.story.consumers.is_empty() {
+            let first = self.story.topics.first().map_or("events", |topic| &topic.name);
+            let name = own.text("topic").unwrap_or(first).to_owned();
+            self.add(|story| &mut story.topics, &name, place, &only("partitions"));
+        }
+        if self.story.view_id() == "keys" {
+            let name = self.story.producers.first().map_or("app", |producer| &producer.name).to_owned();
+            self.add(|story| &mut story.producers, &name, place, &only("client encoding"));
+        }
+        self.count_brokers();
+        self.check_topics();
+        self.check_display();
+        self.check_subject();
+    }
+
+    /// Puts a consumer into the first group.
+    pub(super) fn enroll(&mut self, name: &str, place: Place) {
+        let mut options = Options::default();
+        options.imply("group", self.story.groups.first().map_or("group-1", |group| &group.name), place);
+        self.add(|story| &mut story.consumers, name, place, &options);
+    }
+
+    /// The members of a group, which gets one if it has none.
+    pub(super) fn members(&mut self, group: &str, place: Place) -> Vec<String> {
+        let members = self.story.consumers.iter().filter(|it| it.options.text("group") == Some(group));
+        let mut names: Vec<String> = members.map(|it| it.name.clone()).collect();
+        if names.is_empty() {
+            let mut options = Options::default();
+            options.imply("group", group, place);
+            names.push(format!("{group}-1"));
+            self.add(|story| &mut story.consumers, &names[0], place, &options);
+        }
+        names
+    }
+
+    fn complete_groups(&mut self) {
+        let is_about_groups = matches!(self.story.view_id(), "group" | "timeline");
+        for consumer in self.story.consumers.clone() {
+            let (name, place, options) = (&consumer.name, consumer.place, &consumer.options);
+            let acts = self.story.acts_of(Role::Consumer, name).any(|act| !act.is(actions::Verb::AddConsumer));
+            let needs_group = acts
+                || options.0.iter().any(|it| {
+                    is_one_of(&it.name, "to protocol assignor membership commit processing reload coordinator")
+                });
+            if !options.has("group") && is_about_groups {
+                self.enroll(name, place);
+            } else if !options.has("group") && needs_group {
+                let mut own = Options::default();
+                own.imply("group", name, place);
+                self.add(|story| &mut story.consumers, name, place, &own);
+            }
+            if find(&self.story.producers, name).is_some() {
+                self.error(place, format!("\"{name}\" is both a producer and a consumer."), "Give each its own name.");
+            }
+        }
+        for group in self.story.groups.clone() {
+            let members = self.members(&group.name, group.place);
+            let counted = group.options.number("members").map_or(usize::MAX, |count| count as usize);
+            for name in members.iter().skip(counted) {
+                if let Some(act) =
+                    self.story.acts_of(Role::Consumer, name).next().filter(|act| !act.is(actions::Verb::AddConsumer))
+                {
+                    let message =
+                        format!("\"{name}\" is not among members={counted}, so the group starts with one more.");
+                    self.report
+                        .warn(act.place.problem(message, format!("Use a member's name, such as {}.", members[0])));
+                }
+            }
+            for member in self.story.consumers.iter_mut().filter(|it| it.options.text("group") == Some(&group.name)) {
+                member.options.0.splice(..0, group.options.0.clone());
+            }
+        }
+    }
+
+    fn count_brokers(&mut self) {
+        let story = &self.story;
+        let things = [&story.topics, &story.partitions, &story.producers, &story.consumers].into_iter().flatten();
+        let settings = things.map(|it| &it.options).chain(story.acts.iter().map(|it| &it.options)).flat_map(|it| &it.0);
+        let mut needs: Vec<(u64, Place)> = Vec::new();
+        for setting in settings.filter(|it| matches!(it.name.as_str(), "replicas" | "leader" | "coordinator")) {
+            needs.extend(setting.numbers.iter().max().map(|id| (*id, setting.value.place)));
+        }
+        needs.extend(story.brokers.iter().filter_map(|it| Some((names::broker(&it.name)?.into(), it.place))));
+        needs.extend(story.cluster.get("racks").map(|racks| (story.racks().len() as u64, racks.place)));
+        let given = story.cluster.number("brokers");
+        let count = given.unwrap_or(needs.iter().map(|(id, _)| *id).fold(3, u64::max).min(BROKERS_MAX.into()));
+        self.story.broker_count = count as u32;
+        for (id, place) in needs {
+            if id == 0 || id > BROKERS_MAX.into() {
+                self.error(
+                    place,
+                    format!("There is no broker {id}."),
+                    format!("Brokers are numbered from 1 to at most {BROKERS_MAX}."),
+                );
+            } else if id > count {
+                self.error(
+                    place,
+                    format!("This needs {id} brokers, but the cluster has {count}."),
+                    "Raise brokers=, or leave it out.",
+                );
+            }
+        }
+    }
+
+    fn check_topics(&mut self) {
+        let story = &self.story;
+        for topic in &story.topics {
+            let (name, count) = (&topic.name, story.partition_count(topic));
+            if !name.chars().all(|sign| sign.is_ascii_alphanumeric() || "._-".contains(sign)) {
+                self.report.error(topic.place.problem(
+                    format!("\"{name}\" is not a valid topic name."),
+                    "Use ASCII letters, digits, '.', '_' and '-'.",
+                ));
+            }
+            let grows = story.acts_of(Role::Topic, name).any(|act| act.grows());
+            for (number, partition) in story.partitions_of(name) {
+                let options = &partition.options;
+                if number >= count && !(grows && options.0.is_empty()) {
+                    let message = format!(
+                        "{name} has {}, so {} does not exist.",
+                        units::count(count, "partition"),
+                        partition.name
+                    );
+                    self.report.error(
+                        partition
+                            .place
+                            .problem(message, "Partitions are numbered from 0. Raise partitions=, or leave it out."),
+                    );
+                }
+                if let ([id @ (2..)], false) = (options.numbers("replicas"), options.has("leader")) {
+                    let hint =
+                        format!("For more, list broker ids, as in replicas=1,2,3. If you mean one, add leader={id}.");
+                    self.report.warn(
+                        partition.place.problem(format!("This partition has one replica, on broker {id}."), hint),
+                    );
+                }
+                if let (Some(leader), Some(replicas)) = (options.get("leader"), options.get("replicas"))
+                    && !replicas.numbers.contains(&leader.numbers[0])
+                {
+                    self.report.error(
+                        leader.place.problem(
+                            "The leader is not one of the replicas.",
+                            "List broker ids, as in replicas=2,3,1.",
+                        ),
+                    );
+                }
+            }
+        }
+    }
+
+    fn check_display(&mut self) {
+        let (options, view) = (self.story.options.clone(), self.story.view);
+        let layers = format!("all none {}", view.layers);
+        for (option, noun, known) in
+            [("layers", "layer", layers.clone()), ("show", "panel or layer", format!("{PANELS} {}", view.layers))]
+        {
+            let Some(setting) = options.get(option) else { continue };
+            if let Some(item) = setting.value.items.iter().find(|item| !is_one_of(item, &known)) {
+                let message = format!("\"{item}\" is not a {noun} of the {} view.", self.story.view_id());
+                self.error(setting.value.place, message, suggest(item, &Vec::from_iter(known.split_whitespace())));
+            }
+        }
+        for (early, late) in [("from", "until"), ("at", "until"), ("from", "at")] {
+            if let Some(setting) =
+                options.get(early).filter(|it| options.number(late).is_some_and(|late| it.numbers[0] > late))
+            {
+                self.error(setting.place, format!("\"{early}\" is later than \"{late}\"."), "Use an earlier time.");
+            }
+        }
+        let until = options.number("until").unwrap_or(u64::MAX);
+        for act in self.story.acts.iter().filter(|act| matches!(act.when, When::At(time) if time > until)) {
+            self.report
+                .warn(act.place.problem("The figure ends before this action.", "Raise until=, or leave it out."));
+        }
+    }
+
+    /// Warns if the view has nothing to draw.
+    fn check_subject(&mut self) {
+        let story = &self.story;
+        let sends = story.acts.iter().any(|act| act.role == Role::Producer);
+        let has_pipeline = story.consumers.iter().any(|it| it.options.has("to"));
+        let (what, line) = match story.view_id() {
+            "group" | "timeline" if story.consumers.is_empty() => ("consumer group", "group A,B"),
+            "producer" | "buffer" if !sends => ("records", "p send orders alice,bob"),
+            "sequence" if !sends && story.consumers.is_empty() => ("requests", "p send orders alice"),
+            "transaction" if !sends && !has_pipeline => ("transaction", "p begin; send orders alice; commit"),
+            "pipeline" if !has_pipeline => ("pipeline", "pipeline billing from=orders to=invoices"),
+            _ => return,
+        };
+        self.report.warn(
+            story.place.problem(format!("This figure has no {what} to show."), format!("Add a line such as: {line}")),
+        );
+    }
+}

@@ -1,0 +1,138 @@
+//! Finds a figure's switches and its `vs`, and picks one value of each.
+
+use crate::names::is_one_of;
+use crate::output::Switch;
+use crate::problem::Report;
+use crate::syntax::{Statement, Term, Value};
+use crate::{limits, quantity, verbs};
+use moves::variation;
+
+/// A term with one of its values.
+#[derive(Clone, Copy, Debug)]
+pub struct Picked<'a> {
+    pub term: &'a Term,
+    pub value: &'a Value,
+}
+
+impl<'a> Picked<'a> {
+    pub fn new(term: &'a Term, choices: &[usize], side: usize) -> Picked<'a> {
+        let chosen = term.switch.and_then(|switch| choices.get(switch).copied()).unwrap_or(0);
+        Picked { term, value: term.values.get(if term.is_versus { side } else { chosen }).unwrap_or(&term.values[0]) }
+    }
+
+    /// Its text if it can be a keyword, and otherwise nothing.
+    pub fn word(self) -> &'a str {
+        if self.term.name.is_empty() && !self.value.is_quoted { self.value.text.trim_end_matches(':') } else { "" }
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Variants {
+    pub switches: Vec<Switch>,
+    pub versus: Option<Term>,
+}
+
+impl Variants {
+    /// Also ties each term to its switch.
+    pub fn find(statements: &mut [Statement], report: &mut Report) -> Variants {
+        let (mut found, mut owners) = (Variants::default(), Vec::new());
+        for statement in statements.iter_mut().filter(|statement| !statement.is_expectation()) {
+            let owner = statement.terms.iter().rfind(|term| term.name.is_empty() && term.values.len() == 1);
+            let owner = owner.map(|term| term.values[0].text.clone()).unwrap_or_default();
+            for term in statement.terms.iter_mut().filter(|term| term.values.len() > 1) {
+                found.add(term, report);
+                owners.resize(found.switches.len(), owner.clone());
+            }
+        }
+        let plain = found.switches.clone();
+        for (switch, owner) in found.switches.iter_mut().zip(owners) {
+            if plain.iter().filter(|other| other.label == switch.label).count() > 1 && !owner.is_empty() {
+                switch.label = format!("{} ({owner})", switch.label);
+            }
+        }
+        let expected = statements.iter_mut().filter(|it| it.is_expectation()).flat_map(|it| &mut it.terms);
+        for term in expected.filter(|term| term.values.len() > 1) {
+            let count = term.values.len();
+            term.switch = found.switches.iter().position(|switch| !term.is_versus && switch.values.len() == count);
+            if term.switch.is_none() && !(term.is_versus && found.sides() == count) {
+                let message =
+                    format!("The figure has no {} with {count} values.", if term.is_versus { "vs" } else { "switch" });
+                report.error(term.place.problem(message, "Expect one value, or one for each alternative."));
+            }
+        }
+        found
+    }
+
+    fn add(&mut self, term: &mut Term, report: &mut Report) {
+        let (message, hint) = match (term.is_versus, term.values.len()) {
+            (true, _) if self.versus.is_some() => {
+                ("A figure can have only one vs.".to_owned(), "Use | to make this a switch.")
+            }
+            (true, count) if count > limits::SIDES => {
+                (format!("A vs can have at most {} values.", limits::SIDES), "Use | to make this a switch.")
+            }
+            (true, _) => {
+                self.versus = Some(term.clone());
+                return;
+            }
+            (_, count) if count > limits::SWITCH_VALUES => {
+                (format!("A switch can have at most {} values.", limits::SWITCH_VALUES), "Remove some.")
+            }
+            _ if self.switches.len() == limits::SWITCHES => {
+                (format!("A figure can have at most {} switches.", limits::SWITCHES), "Split it into two figures.")
+            }
+            _ => {
+                term.switch = Some(self.switches.len());
+                let values = term.values.iter().map(|value| value.text.clone()).collect();
+                return self.switches.push(Switch { label: label(term), values });
+            }
+        };
+        report.error(term.place.problem(message, hint));
+    }
+
+    pub fn sides(&self) -> usize {
+        self.versus.as_ref().map_or(1, |term| term.values.len())
+    }
+
+    /// The first choices, and those that differ from them in one switch.
+    pub fn samples(&self) -> Vec<Vec<usize>> {
+        let mut samples = vec![Vec::new()];
+        for (index, switch) in self.switches.iter().enumerate() {
+            samples.extend((1..switch.values.len()).map(|value| [vec![0; index], vec![value]].concat()));
+        }
+        samples
+    }
+
+    pub fn title(&self, side: usize) -> String {
+        let Some(term) = &self.versus else { return String::new() };
+        let (name, value) = (term.name.to_ascii_lowercase(), &term.values[side].text);
+        match name.as_str() {
+            "" => value.clone(),
+            _ if is_config(&name) => format!("{name}={value}"),
+            _ if name == "client" || variation::Switch::find(&name).is_some() => {
+                variation::title(&name, &value.to_ascii_lowercase())
+            }
+            _ => variation::title(&name.replace('-', "_"), value),
+        }
+    }
+}
+
+fn is_config(name: &str) -> bool {
+    name.contains('.') || is_one_of(name, "acks retries")
+}
+
+fn label(term: &Term) -> String {
+    let (name, first) = (term.name.to_ascii_lowercase(), &term.values[0].text);
+    match name.as_str() {
+        "" if quantity::micros(first).is_some() => "Time".to_owned(),
+        "" if verbs::is_verb(first) => "Action".to_owned(),
+        "" if crate::names::broker(first).is_some() => "Broker".to_owned(),
+        "" => "Choice".to_owned(),
+        _ if is_config(&name) => name,
+        _ => {
+            let mut label = name.replace(['-', '_'], " ");
+            label.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
+            label
+        }
+    }
+}

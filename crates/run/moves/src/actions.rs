@@ -1,0 +1,69 @@
+//! What a user can do to each thing in a run, as commands. Buttons, menus and cards all use these lists.
+
+mod cluster;
+mod consumers;
+mod producers;
+mod starts;
+mod verb;
+
+use engine::snapshot::ClientProcess;
+use engine::{Command, Snapshot};
+
+pub use cluster::{broker, is_cut_off, partition, rack, throttle, topic};
+pub use consumers::{add_consumer, consumer, has_ended, new_group, stop_consumer};
+pub use producers::{add_producer, begin, producer, record, restart_producer, write};
+pub use starts::Starts;
+pub use verb::Verb;
+
+/// A run at the moment when the user acts.
+#[derive(Clone, Copy, Debug)]
+pub struct State<'a> {
+    pub snapshot: &'a Snapshot,
+    /// The latest state that is known. A new client avoids the names in it.
+    pub last: &'a Snapshot,
+    pub starts: &'a Starts,
+}
+
+/// One action on a thing.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Offer {
+    pub verb: Verb,
+    /// Its commands, or the reason why it cannot be done now.
+    pub commands: Result<Vec<Command>, &'static str>,
+}
+
+impl Offer {
+    fn new(verb: Verb, commands: Vec<Command>) -> Offer {
+        Offer { verb, commands: Ok(commands) }
+    }
+
+    fn one(verb: Verb, command: Command) -> Offer {
+        Offer::new(verb, vec![command])
+    }
+
+    fn unless(self, reason: Option<&'static str>) -> Offer {
+        Offer { commands: reason.map_or(self.commands, Err), ..self }
+    }
+}
+
+impl State<'_> {
+    /// The first of the names that no client has, or will have by the script.
+    pub fn unused_name(&self, mut names: impl Iterator<Item = String>) -> String {
+        let is_free = |name: &String| {
+            self.last.producers.iter().all(|producer| *producer.name != **name)
+                && self.last.consumers.iter().all(|consumer| *consumer.name != **name)
+                && !self.starts.is_scripted(name)
+        };
+        names.find(is_free).unwrap_or_default()
+    }
+}
+
+/// What can be done to the process of a client that has not ended.
+fn faults(name: &str, process: ClientProcess) -> [Offer; 2] {
+    let client = || name.to_owned();
+    let freeze = match process {
+        ClientProcess::Frozen => Offer::one(Verb::Unfreeze, Command::Thaw { client: client() }),
+        _ => Offer::one(Verb::Freeze, Command::Freeze { client: client() }),
+    };
+    [Offer::one(Verb::Crash, Command::Crash { client: client() }), freeze]
+}

@@ -1,0 +1,153 @@
+//! The actions on a consumer, and adding one to a group.
+
+use std::collections::BTreeMap;
+
+use crate::variation;
+use crate::variation::Protocol;
+use engine::group::GroupType;
+use engine::scenario::{ConsumerSpec, ShareConsumerSpec};
+use engine::snapshot::{ClientProcess, ConsumerSnapshot};
+use engine::{Command, Duration};
+
+use crate::actions::{Offer, State, Verb, faults};
+
+/// A consumer that is slowed down takes this much longer for each record.
+const SLOWDOWN: Duration = Duration::from_secs(3);
+
+/// Whether a consumer's name is free for a new instance.
+pub fn has_ended(consumer: &ConsumerSnapshot) -> bool {
+    consumer.process == ClientProcess::Crashed
+        || consumer.error.is_some()
+        || consumer.membership.as_ref().is_some_and(|membership| membership.is_closed)
+}
+
+/// The command that ends a consumer so that it can start again; `None` if it has ended. A frozen process cannot close,
+/// and a consumer without a group has nothing to leave, so these are killed. Wait for `close()` to return before
+/// starting it again.
+pub fn stop_consumer(consumer: &ConsumerSnapshot) -> Option<Command> {
+    let name = consumer.name.to_string();
+    match () {
+        () if has_ended(consumer) => None,
+        () if consumer.process == ClientProcess::Frozen || consumer.membership.is_none() => {
+            Some(Command::Crash { client: name })
+        }
+        () => Some(Command::CloseConsumer { consumer: name, operation: None }),
+    }
+}
+
+/// The command that starts a consumer as it was last started.
+fn start(state: State<'_>, name: &str) -> Option<Command> {
+    let (starts, now) = (state.starts, state.snapshot.moment);
+    (starts.consumer(name, now).map(Command::Consumer))
+        .or_else(|| starts.share_consumer(name, now).map(Command::ShareConsumer))
+}
+
+pub fn consumer(state: State<'_>, name: &str) -> Vec<Offer> {
+    let Some(own) = state.snapshot.consumers.iter().rfind(|consumer| &*consumer.name == name) else {
+        return Vec::new();
+    };
+    if has_ended(own) {
+        let restart = start(state, name).map(|start| Offer::one(Verb::Restart, start));
+        let member = state.starts.consumer(name, state.snapshot.moment).filter(|spec| spec.assign.is_empty());
+        return restart.into_iter().chain(member.iter().flat_map(migrations)).collect();
+    }
+    let mut offers = Vec::from(faults(name, own.process));
+    if own.process == ClientProcess::Frozen {
+        return offers;
+    }
+    let consumer = || name.to_owned();
+    offers.push(match own.is_paused {
+        true => Offer::one(Verb::ResumePolling, Command::ResumePoll { consumer: consumer() }),
+        false => Offer::one(Verb::StopPolling, Command::StopPoll { consumer: consumer() }),
+    });
+    let Some(membership) = &own.membership else {
+        let is_at_start = own.positions.is_empty().then_some("The consumer has not read anything yet.");
+        offers.push(Offer::new(Verb::Rewind, rewind(state, own)).unless(is_at_start));
+        return offers;
+    };
+    offers.insert(1, Offer::one(Verb::Leave, Command::CloseConsumer { consumer: consumer(), operation: None }));
+    let (usual, current) = state.starts.processing(name, state.snapshot.moment);
+    let (verb, time) =
+        if current > usual { (Verb::SpeedUp, usual) } else { (Verb::SlowDown, Duration(usual.0 + SLOWDOWN.0)) };
+    offers.push(Offer::one(verb, Command::SetProcessing { consumer: consumer(), time }));
+    // A member of a share group has no position to move.
+    if membership.protocol != GroupType::Share && !own.positions.is_empty() {
+        offers
+            .push(Offer::one(Verb::Rewind, Command::SeekToBeginning { consumer: consumer(), partitions: Vec::new() }));
+        offers.push(Offer::one(Verb::SeekToEnd, Command::SeekToEnd { consumer: consumer(), partitions: Vec::new() }));
+        offers.push(Offer::one(Verb::CommitOffsets, Command::CommitSync { consumer: consumer(), offsets: None }));
+    }
+    offers
+}
+
+/// Seeks to the start of each log, which needs no poll loop.
+fn rewind(state: State<'_>, consumer: &ConsumerSnapshot) -> Vec<Command> {
+    let seeks = consumer.positions.iter().filter_map(|position| {
+        let topic = state.snapshot.topics.iter().find(|topic| topic.name == position.topic)?;
+        let offset = topic.partitions.get(position.partition as usize)?.log_start_offset;
+        Some(Command::Seek {
+            consumer: consumer.name.to_string(),
+            topic: topic.name.to_string(),
+            partition: position.partition,
+            offset,
+        })
+    });
+    seeks.collect()
+}
+
+/// The restarts that change a member's assignors or protocol, as in a rolling upgrade.
+fn migrations(spec: &ConsumerSpec) -> Vec<Offer> {
+    let ways: [(Verb, Protocol, &[&str]); 4] = [
+        (Verb::RestartEager, Protocol::Eager, &["range"]),
+        (Verb::RestartBoth, Protocol::Eager, &["cooperative-sticky", "range"]),
+        (Verb::RestartCooperative, Protocol::Cooperative, &[]),
+        (Verb::RestartConsumer, Protocol::Consumer, &[]),
+    ];
+    let offers = ways.into_iter().filter_map(|(verb, protocol, assignors)| {
+        let mut changed = spec.clone();
+        protocol.ask_for(&mut changed);
+        if !assignors.is_empty() {
+            variation::ask_for_assignors(&mut changed, assignors);
+        }
+        let is_refused = verb == Verb::RestartBoth && spec.client.as_deref() == Some("librdkafka");
+        let reason = is_refused.then_some("librdkafka cannot mix eager and cooperative assignors.");
+        (changed != *spec).then(|| Offer::one(verb, Command::Consumer(changed)).unless(reason))
+    });
+    offers.collect()
+}
+
+/// Starts a member like the group's latest one: "D" after "C", and "worker-3" after "worker-2". The first member of a
+/// new group reads `topic` from its start.
+pub fn add_consumer(state: State<'_>, group: &str, topic: &str) -> Offer {
+    let peer = state.starts.latest_member(group, state.snapshot.moment);
+    let name = state.unused_name(variation::names_after(peer.unwrap_or_default()));
+    let command = match peer.and_then(|peer| start(state, peer)) {
+        Some(Command::Consumer(spec)) => {
+            Command::Consumer(ConsumerSpec { copy_to: None, ..variation::copy_member(spec, name) })
+        }
+        Some(Command::ShareConsumer(spec)) => Command::ShareConsumer(ShareConsumerSpec { name, ..spec }),
+        _ => first_member(name, group, topic, "earliest"),
+    };
+    Offer::one(Verb::AddConsumer, command)
+}
+
+/// Starts the first member of a group, which reads `topic` from its start or from its end.
+pub fn new_group(state: State<'_>, group: &str, topic: &str, from_earliest: bool) -> Offer {
+    let (verb, reset) =
+        if from_earliest { (Verb::GroupFromEarliest, "earliest") } else { (Verb::GroupFromLatest, "latest") };
+    let name = state.unused_name(variation::names_after(""));
+    Offer::one(verb, first_member(name, group, topic, reset))
+        .unless(has_group(state, group).then_some("This group already exists."))
+}
+
+pub(super) fn has_group(state: State<'_>, group: &str) -> bool {
+    state.starts.latest_member(group, state.snapshot.moment).is_some()
+        || state.snapshot.groups.iter().any(|other| &*other.group == group)
+}
+
+fn first_member(name: String, group: &str, topic: &str, reset: &str) -> Command {
+    let mut configs = BTreeMap::new();
+    configs.insert("group.id".to_owned(), group.to_owned());
+    configs.insert("auto.offset.reset".to_owned(), reset.to_owned());
+    Command::Consumer(ConsumerSpec { name, subscribe: vec![topic.to_owned()], configs, ..ConsumerSpec::default() })
+}

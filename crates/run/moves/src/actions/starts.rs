@@ -1,0 +1,115 @@
+//! How each client was started, so that it can be started again or copied.
+
+use engine::scenario::{ConsumerSpec, ProducerSpec, ShareConsumerSpec, Workload};
+use engine::sorting::Order;
+use engine::timeline::TimedCommand;
+use engine::{Command, Duration, Moment, Scenario, Time};
+
+/// The commands of a run that start a client or change its pace, oldest first. The scenario's have sequence 0.
+#[derive(Clone, Debug, Default)]
+pub struct Starts(Vec<(Moment, Command)>);
+
+fn client_of(command: &Command) -> Option<&str> {
+    match command {
+        Command::Producer(ProducerSpec { name, .. })
+        | Command::Consumer(ConsumerSpec { name, .. })
+        | Command::ShareConsumer(ShareConsumerSpec { name, .. })
+        | Command::SetWorkload { producer: name, .. }
+        | Command::SetProcessing { consumer: name, .. } => Some(name),
+        _ => None,
+    }
+}
+
+impl Starts {
+    pub fn new(scenario: &Scenario, commands: &[TimedCommand]) -> Starts {
+        let scenario = scenario.chosen();
+        let declared = (scenario.producers.into_iter().map(Command::Producer))
+            .chain(scenario.consumers.into_iter().map(Command::Consumer))
+            .chain(scenario.share_consumers.into_iter().map(Command::ShareConsumer));
+        let mut all: Vec<_> = declared.map(|command| (Moment::default(), command)).collect();
+        let scripted = scenario.script.iter().map(|it| (Moment { time: Time(it.at.0), sequence: 0 }, &it.command));
+        let later = scripted.chain(commands.iter().map(|timed| (timed.moment, &*timed.command)));
+        all.extend(
+            later.filter(|(_, command)| client_of(command).is_some()).map(|(at, command)| (at, command.clone())),
+        );
+        all.order_by_key(|(moment, _)| *moment);
+        Starts(all)
+    }
+
+    /// Those up to `now`, latest first.
+    fn until(&self, now: Moment) -> impl Iterator<Item = &Command> {
+        self.0.iter().rev().filter(move |(moment, _)| *moment <= now).map(|(_, command)| command)
+    }
+
+    fn of(&self, name: &str, now: Moment) -> impl Iterator<Item = &Command> {
+        self.until(now).filter(move |command| client_of(command) == Some(name))
+    }
+
+    /// Whether the scenario itself has a client with this name.
+    pub fn is_scripted(&self, name: &str) -> bool {
+        self.0.iter().any(|(moment, command)| moment.sequence == 0 && client_of(command) == Some(name))
+    }
+
+    /// How a producer was last started, with the workload that it has now.
+    pub fn producer(&self, name: &str, now: Moment) -> Option<ProducerSpec> {
+        let spec =
+            self.of(name, now).find_map(|it| if let Command::Producer(spec) = it { Some(spec) } else { None })?;
+        let workload = self.workloads(name, now).next().flatten();
+        Some(ProducerSpec { workload, metadata_age: None, only: Vec::new(), ..spec.clone() })
+    }
+
+    /// The last workload that a producer had, even if it has been stopped since.
+    pub fn last_workload(&self, name: &str, now: Moment) -> Option<Workload> {
+        self.workloads(name, now).flatten().next()
+    }
+
+    fn workloads(&self, name: &str, now: Moment) -> impl Iterator<Item = Option<Workload>> {
+        self.of(name, now).filter_map(|command| match command {
+            Command::SetWorkload { workload, .. } | Command::Producer(ProducerSpec { workload, .. }) => {
+                Some(workload.clone().map(|workload| Workload { start: None, ..workload }))
+            }
+            _ => None,
+        })
+    }
+
+    /// How a consumer was last started.
+    pub fn consumer(&self, name: &str, now: Moment) -> Option<ConsumerSpec> {
+        let spec =
+            self.of(name, now).find_map(|it| if let Command::Consumer(spec) = it { Some(spec) } else { None })?;
+        Some(ConsumerSpec { start: None, member_id: None, only: Vec::new(), ..spec.clone() })
+    }
+
+    /// How a share consumer was last started.
+    pub fn share_consumer(&self, name: &str, now: Moment) -> Option<ShareConsumerSpec> {
+        let spec =
+            self.of(name, now).find_map(|it| if let Command::ShareConsumer(spec) = it { Some(spec) } else { None })?;
+        Some(ShareConsumerSpec { start: None, member_id: None, only: Vec::new(), ..spec.clone() })
+    }
+
+    /// The time per record with which a consumer started, and the one that it has now.
+    pub fn processing(&self, name: &str, now: Moment) -> (Duration, Duration) {
+        let mut changed = None;
+        let first = self.of(name, now).find_map(|command| match command {
+            Command::SetProcessing { time, .. } => {
+                changed.get_or_insert(*time);
+                None
+            }
+            Command::Consumer(ConsumerSpec { processing, .. })
+            | Command::ShareConsumer(ShareConsumerSpec { processing, .. }) => Some(*processing),
+            _ => None,
+        });
+        let first = first.flatten().unwrap_or_default();
+        (first, changed.unwrap_or(first))
+    }
+
+    /// The member of a group that was started last.
+    pub(super) fn latest_member(&self, group: &str, now: Moment) -> Option<&str> {
+        self.until(now).find_map(|command| match command {
+            Command::Consumer(ConsumerSpec { name, configs, .. })
+            | Command::ShareConsumer(ShareConsumerSpec { name, configs, .. }) => {
+                (configs.get("group.id")? == group).then_some(name.as_str())
+            }
+            _ => None,
+        })
+    }
+}

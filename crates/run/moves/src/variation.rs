@@ -1,0 +1,32 @@
+//! The ways in which a run can be varied. Settings, switches, comparisons and the titles of compared runs share them.
+//!
+//! A variation is a name and a value, such as `protocol` and `cooperative`. [`current()`] reads one from a scenario,
+//! [`apply()`] and [`switch`] change one, and [`carry()`] adapts a run's commands to the changed scenario.
+//!
+//! Nothing is remembered between switches. A config that stops applying stays in the scenario under the prefix
+//! `app.disabled.`, so switching back restores it, also after a share link.
+
+mod added;
+mod apply;
+mod assignor;
+mod calls;
+mod carry;
+mod clients;
+mod configs;
+mod current;
+mod members;
+mod protocol;
+mod titles;
+mod transactions;
+mod vocabulary;
+
+pub use added::{with_added, without_added};
+pub use apply::{apply, choose, switch};
+pub use assignor::works_with;
+pub use carry::{Carrier, carry, is_written_for};
+pub use configs::{has_producer_config, of_producer, set_library};
+pub use current::current;
+pub use members::{copy_member, names_after};
+pub use protocol::{Protocol, ask_for_assignors};
+pub use titles::{title, titles, value_label};
+pub use vocabulary::{SWITCHES, Switch, is_variation};

@@ -1,0 +1,73 @@
+//! Changes consumers: how each one behaves, and how many a group has.
+
+use engine::Scenario;
+use engine::application::COMMIT;
+use engine::pipeline::{OUTPUT_TOPIC, TRANSACTIONAL_ID_PREFIX};
+use engine::scenario::ConsumerSpec;
+
+use crate::variation::clients::{first_group, has_client, is_member};
+use crate::variation::configs::{self, AUTO_COMMIT, INSTANCE_ID};
+use crate::variation::{Protocol, assignor, transactions};
+
+/// Gives one consumer the value of a switch, if that applies to it. `rack` is for a consumer that needs one.
+pub fn set(spec: &mut ConsumerSpec, name: &str, value: &str, rack: Option<&str>) {
+    match (name, value) {
+        ("fetch_from", "rack") => configs::enable_or(&mut spec.configs, "client.rack", rack.unwrap_or_default()),
+        ("transactions", _) => transactions::set_of_pipeline(spec, value == "on"),
+        ("commit", _) if spec.configs.contains_key("group.id") => set_commit(spec, value),
+        _ if !is_member(spec) => {}
+        ("protocol", _) => Protocol::ALL.iter().filter(|it| it.text() == value).for_each(|it| it.ask_for(spec)),
+        ("assignor", _) => assignor::set(spec, value),
+        ("membership", "static") => configs::enable_or(&mut spec.configs, INSTANCE_ID, &spec.name),
+        ("membership", _) => configs::disable(&mut spec.configs, INSTANCE_ID),
+        _ => {}
+    }
+}
+
+fn set_commit(spec: &mut ConsumerSpec, order: &str) {
+    if configs::commit_order(spec) == order {
+        return;
+    }
+    let own = &mut spec.configs;
+    own.retain(|name, _| ![COMMIT, AUTO_COMMIT].contains(&configs::enabled_name(name)));
+    // A transaction commits its offsets after processing.
+    configs::disable(own, TRANSACTIONAL_ID_PREFIX);
+    match (order, own.contains_key(OUTPUT_TOPIC)) {
+        ("auto", false) | ("after", true) => {}
+        ("auto", true) => configs::set(own, AUTO_COMMIT, "true"),
+        _ => configs::set(own, COMMIT, order),
+    }
+}
+
+/// Names for more members like this one: letters for "C", and "worker-2" and up for "worker-1".
+pub fn names_after(like: &str) -> impl Iterator<Item = String> {
+    let letters = ('A'..='Z').filter(|_| like.len() == 1).map(String::from);
+    let stem = like.trim_end_matches(|sign: char| sign.is_ascii_digit()).trim_end_matches('-');
+    let stem = if (2..=40).contains(&stem.len()) { stem } else { "consumer" };
+    letters.chain((1 + usize::from(!like.is_empty())..).map(move |number| format!("{stem}-{number}")))
+}
+
+/// Removes the first group's last members, or adds copies of its first one. `None` without a group.
+pub fn set_count(scenario: &mut Scenario, count: usize) -> Option<()> {
+    let group: Vec<ConsumerSpec> = first_group(scenario).into_iter().cloned().collect();
+    let first = group.first()?;
+    let is_removed = |name: &str| group.iter().skip(count).any(|member| member.name == name);
+    scenario.consumers.retain(|spec| !is_removed(&spec.name));
+    scenario.script.retain_mut(|entry| {
+        !crate::variation::clients::consumer_mut(&mut entry.command).is_some_and(|name| is_removed(name))
+    });
+    let mut names = names_after(&first.name);
+    for _ in group.len()..count {
+        let name = names.find(|name| !has_client(scenario, name))?;
+        scenario.consumers.push(copy_member(first.clone(), name));
+    }
+    Some(())
+}
+
+/// Another member with the same configs, apart from those that identify it.
+pub fn copy_member(mut spec: ConsumerSpec, name: String) -> ConsumerSpec {
+    spec.configs.remove("client.id");
+    let ids = spec.configs.iter_mut().filter(|(config, _)| configs::enabled_name(config) == INSTANCE_ID);
+    ids.for_each(|(_, id)| id.clone_from(&name));
+    ConsumerSpec { name, member_id: None, ..spec }
+}

@@ -1,0 +1,100 @@
+//! The three rebalance protocols, and the consumer configs that choose each.
+
+use engine::Scenario;
+use engine::scenario::ConsumerSpec;
+
+use crate::variation::{Switch, configs};
+
+pub const STRATEGY: &str = "partition.assignment.strategy";
+pub const REMOTE: &str = "group.remote.assignor";
+
+/// How a group rebalances.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Protocol {
+    /// Classic, with an assignor that revokes all partitions.
+    Eager,
+    /// Classic, with CooperativeSticky.
+    Cooperative,
+    /// The consumer protocol (KIP-848).
+    Consumer,
+}
+
+/// Configs that a client of the consumer protocol refuses, because the broker sets them.
+const CLASSIC_ONLY: [&str; 2] = ["heartbeat.interval.ms", "session.timeout.ms"];
+
+impl Protocol {
+    pub const ALL: [Protocol; 3] = [Protocol::Eager, Protocol::Cooperative, Protocol::Consumer];
+
+    /// Its name in settings.
+    pub fn text(self) -> &'static str {
+        match self {
+            Protocol::Eager => "eager",
+            Protocol::Cooperative => "cooperative",
+            Protocol::Consumer => "consumer",
+        }
+    }
+
+    /// Its label in a comparison.
+    pub fn title(self) -> &'static str {
+        Switch::find("protocol").and_then(|switch| switch.title(self.text())).unwrap_or(self.text())
+    }
+
+    /// The protocol of the scenario's first group member.
+    pub fn of(scenario: &Scenario) -> Option<Protocol> {
+        crate::variation::clients::members(scenario).next().map(Protocol::of_member)
+    }
+
+    /// The protocol that a consumer's configs select.
+    pub fn of_member(member: &ConsumerSpec) -> Protocol {
+        let config = |name: &str| member.configs.get(name).map_or(String::new(), |value| value.to_lowercase());
+        let strategy = config("partition.assignment.strategy");
+        match () {
+            () if config("group.protocol") == "consumer" => Protocol::Consumer,
+            () if strategy.contains("cooperative") && !strategy.contains(',') => Protocol::Cooperative,
+            () => Protocol::Eager,
+        }
+    }
+
+    /// Makes a consumer use this protocol, with the assignor and timeouts that it last had there.
+    pub fn ask_for(self, member: &mut ConsumerSpec) {
+        match Protocol::of_member(member) {
+            old if old == self => return,
+            Protocol::Eager => configs::disable(&mut member.configs, STRATEGY),
+            Protocol::Cooperative => drop(member.configs.remove(STRATEGY)),
+            Protocol::Consumer => {
+                member.configs.remove("group.protocol");
+                configs::disable(&mut member.configs, REMOTE);
+                configs::enable_if(&mut member.configs, &|name, _| CLASSIC_ONLY.contains(&name));
+                (member.member_id, member.pattern) = (None, member.pattern.take().or(member.re2j.take()));
+            }
+        }
+        match self {
+            Protocol::Eager => {
+                let range = if configs::is_java(member) { "RangeAssignor" } else { "range" };
+                configs::enable_or(&mut member.configs, STRATEGY, range);
+            }
+            Protocol::Cooperative => ask_for_assignors(member, &["cooperative-sticky"]),
+            Protocol::Consumer => {
+                configs::set(&mut member.configs, "group.protocol", "consumer");
+                configs::enable_if(&mut member.configs, &|name, _| name == REMOTE);
+                configs::disable_if(&mut member.configs, &|name, _| CLASSIC_ONLY.contains(&name));
+            }
+        }
+    }
+}
+
+/// Sets a classic member's list of assignors, spelled as its library expects.
+pub fn ask_for_assignors(member: &mut ConsumerSpec, assignors: &[&str]) {
+    let list: Vec<&str> = assignors
+        .iter()
+        .map(|assignor| match *assignor {
+            name if !configs::is_java(member) => name,
+            "range" => "RangeAssignor",
+            "roundrobin" => "RoundRobinAssignor",
+            "sticky" => "StickyAssignor",
+            "cooperative-sticky" => "CooperativeStickyAssignor",
+            class => class,
+        })
+        .collect();
+    configs::set(&mut member.configs, STRATEGY, &list.join(","));
+}

@@ -1,0 +1,60 @@
+//! Titles compared runs by the variation that sets their scenarios apart.
+
+use engine::Scenario;
+
+use crate::variation::clients::{consumers, producers};
+use crate::variation::{Switch, current};
+
+/// A title for each scenario, from the first variation in which they all differ. `None` if there is none.
+pub fn titles(scenarios: &[&Scenario]) -> Option<Vec<String>> {
+    scenarios.iter().flat_map(|scenario| names(scenario)).find_map(|name| {
+        let values: Vec<Option<String>> = scenarios.iter().map(|scenario| current(scenario, &name)).collect();
+        let differ = values.len() > 1 && (1..values.len()).all(|index| !values[..index].contains(&values[index]));
+        differ.then(|| values.iter().map(|value| title(&name, value.as_deref().unwrap_or("default"))).collect())
+    })
+}
+
+/// A value as a list shows it, such as "Round-robin" or the name of a client library.
+pub fn value_label<'a>(name: &str, value: &'a str) -> &'a str {
+    let library = partitioner::client(value).filter(|_| name.starts_with("client")).map(|client| client.name);
+    library.or_else(|| Switch::find(name)?.title(value)).unwrap_or(value)
+}
+
+/// The variations of a scenario, each before those that it implies.
+fn names(scenario: &Scenario) -> Vec<String> {
+    let plain = |names: &'static str| names.split(' ').map(str::to_owned);
+    let mut names: Vec<String> = plain("protocol membership").collect();
+    names.extend(scenario.choices.keys().map(|choice| format!("choice.{choice}")));
+    names.extend(producers(scenario).map(|spec| format!("client.{}", spec.name)));
+    names.extend(scenario.topics.iter().map(|topic| format!("partitions.{}", topic.name)));
+    names.extend(plain("assignor transactions commit fetch_from members replication_factor producer.acks"));
+    let owners = (producers(scenario).map(|spec| ("producer", &spec.configs)))
+        .chain(consumers(scenario).take(1).map(|spec| ("consumer", &spec.configs)))
+        .chain([("cluster", &scenario.cluster.configs)])
+        .chain(scenario.topics.first().map(|topic| ("topic", &topic.configs)));
+    for (owner, configs) in owners {
+        names.extend(configs.keys().map(|config| format!("{owner}.{config}")));
+    }
+    names.extend(plain("key key_encoding partition rate every skew value_size records_per_transaction"));
+    names.extend(plain("delay batch_time processing reload seed"));
+    names
+}
+
+/// The title of a run in which a variation has this value.
+pub fn title(name: &str, value: &str) -> String {
+    let labeled = |name: &str| {
+        let capital: String = name.chars().take(1).flat_map(char::to_uppercase).chain(name.chars().skip(1)).collect();
+        format!("{}: {value}", capital.replace('_', " "))
+    };
+    match (name.split_once('.').unwrap_or((name, "")), value.parse::<u64>()) {
+        (("partitions", _), Ok(count)) => units::count(count, "partition"),
+        (("members", _), Ok(count)) => units::count(count, "consumer"),
+        (("seed", _), _) => format!("Seed {value}"),
+        (("client", _), _) => value_label(name, value).to_owned(),
+        (("choice", choice), _) => labeled(choice),
+        ((_, ""), _) => {
+            Switch::find(name).and_then(|switch| switch.title(value)).map_or_else(|| labeled(name), str::to_owned)
+        }
+        ((_, config), _) => format!("{config}={value}"),
+    }
+}

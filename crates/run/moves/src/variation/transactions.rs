@@ -1,0 +1,108 @@
+//! Turns transactions on and off.
+//!
+//! That concerns a scenario's pipelines. Without any, it concerns the producers that have or had a `transactional.id`,
+//! or else all that can have one. Switched off, an application skips its transactional calls, so they stay in the run.
+
+use engine::application::COMMIT;
+use engine::pipeline::{OUTPUT_TOPIC, PRODUCER_PREFIX, TRANSACTIONAL_ID_PREFIX};
+use engine::scenario::{ConsumerSpec, ProducerSpec, Scripted};
+use engine::sorting::Order;
+use engine::{Command, Duration, Scenario};
+
+use crate::variation::calls::Program;
+use crate::variation::clients::{consumers, producers, producers_mut, script};
+use crate::variation::configs::{self, AUTO_COMMIT, TRANSACTIONAL_ID, has_id, prevents_transactions};
+
+pub fn current(scenario: &Scenario) -> Option<&'static str> {
+    let is_on = (pipelines(scenario).map(|spec| spec.configs.contains_key(TRANSACTIONAL_ID_PREFIX)).max())
+        .or_else(|| concerned(scenario).map(|spec| spec.configs.contains_key(TRANSACTIONAL_ID)).max())?;
+    Some(if is_on { "on" } else { "off" })
+}
+
+fn pipelines(scenario: &Scenario) -> impl Iterator<Item = &ConsumerSpec> {
+    consumers(scenario).filter(|spec| spec.configs.contains_key(OUTPUT_TOPIC))
+}
+
+/// The producers that the switch applies to.
+pub fn concerned(scenario: &Scenario) -> impl Iterator<Item = &ProducerSpec> {
+    let (has_pipelines, has_ids) = (pipelines(scenario).next().is_some(), producers(scenario).any(has_id));
+    let forwards = |name: &str| consumers(scenario).flat_map(|spec| &spec.copy_to).any(|to| to.producer == name);
+    producers(scenario).filter(move |spec| {
+        !has_pipelines
+            && has_id(spec) == has_ids
+            && configs::has_producer_config(&spec.client, TRANSACTIONAL_ID)
+            && !forwards(&spec.name)
+    })
+}
+
+pub fn set_of_pipeline(spec: &mut ConsumerSpec, is_on: bool) {
+    let own = &mut spec.configs;
+    if !own.contains_key(OUTPUT_TOPIC) {
+        return;
+    }
+    let conflicts = |name: &str, value: &str| {
+        matches!((name, value), (COMMIT, "before") | (AUTO_COMMIT, "true"))
+            || name.strip_prefix(PRODUCER_PREFIX).is_some_and(|name| prevents_transactions(name, value))
+    };
+    if is_on {
+        let prefix = format!("{}-", own.get("group.id").map_or("app", String::as_str));
+        configs::enable_or(own, TRANSACTIONAL_ID_PREFIX, &prefix);
+        configs::disable_if(own, &conflicts);
+    } else {
+        configs::disable(own, TRANSACTIONAL_ID_PREFIX);
+        configs::enable_if(own, &conflicts);
+    }
+}
+
+/// Turns a producer's transactions on, with `id` unless it had its own, or off.
+pub fn set_of_producer(spec: &mut ProducerSpec, id: Option<&str>) {
+    if let Some(id) = id {
+        if let (false, Some(workload)) = (has_id(spec), &mut spec.workload) {
+            workload.records_per_transaction.get_or_insert(workload.burst.unwrap_or(1));
+        }
+        configs::enable_or(&mut spec.configs, TRANSACTIONAL_ID, id);
+        configs::disable_if(&mut spec.configs, &prevents_transactions);
+    } else if spec.configs.contains_key(TRANSACTIONAL_ID) {
+        configs::disable(&mut spec.configs, TRANSACTIONAL_ID);
+        configs::enable_if(&mut spec.configs, &prevents_transactions);
+    }
+}
+
+pub fn set_of_producers(scenario: &mut Scenario, is_on: bool) {
+    let mut names: Vec<String> = concerned(scenario).map(|spec| spec.name.clone()).collect();
+    names.order();
+    names.dedup();
+    let needs_calls = is_on && !producers(scenario).any(has_id);
+    for name in &names {
+        let instances = producers_mut(scenario).filter(|spec| spec.name == *name && (needs_calls || has_id(spec)));
+        instances.for_each(|spec| set_of_producer(spec, is_on.then_some(name)));
+        if needs_calls {
+            add_calls(scenario, name);
+        }
+    }
+}
+
+/// Puts a producer's scripted sends into transactions.
+fn add_calls(scenario: &mut Scenario, name: &str) {
+    let mut program = Program::new(name, &mut script(scenario));
+    let declared = scenario.producers.iter().find(|spec| spec.name == name && scenario.includes(&spec.only));
+    let start = declared.map(|spec| Scripted {
+        at: Duration::ZERO,
+        command: Command::Producer(spec.clone()),
+        only: spec.only.clone(),
+    });
+    let mut entries = std::mem::take(&mut scenario.script);
+    entries.order_by_key(|entry| entry.at);
+    let mut complete = |Scripted { at, command, only }| {
+        program.complete(command).into_iter().map(move |command| Scripted { at, command, only: only.clone() })
+    };
+    // The scenario itself starts a declared producer.
+    scenario.script.extend(start.into_iter().flat_map(&mut complete).skip(1));
+    for entry in entries {
+        if scenario.includes(&entry.only) {
+            scenario.script.extend(complete(entry))
+        } else {
+            scenario.script.push(entry)
+        }
+    }
+}

@@ -1,0 +1,79 @@
+//! The names of the variations, and the values of those that have a fixed list.
+
+/// A variation with a fixed list of values.
+#[derive(Clone, Copy, Debug)]
+pub struct Switch {
+    pub name: &'static str,
+    pub label: &'static str,
+    /// Each value, with the title of a run that has it.
+    pub values: &'static [(&'static str, &'static str)],
+}
+
+/// In the order in which they are applied.
+pub const SWITCHES: [Switch; 6] = [
+    Switch {
+        name: "protocol",
+        label: "Rebalance protocol",
+        values: &[
+            ("eager", "Classic, eager"),
+            ("cooperative", "Classic, cooperative"),
+            ("consumer", "Consumer (KIP-848)"),
+        ],
+    },
+    Switch {
+        name: "assignor",
+        label: "Assignor",
+        values: &[
+            ("range", "Range"),
+            ("roundrobin", "Round-robin"),
+            ("sticky", "Sticky"),
+            ("cooperative-sticky", "Cooperative sticky"),
+            ("uniform", "Uniform"),
+        ],
+    },
+    Switch {
+        name: "membership",
+        label: "Membership",
+        values: &[("dynamic", "Dynamic members"), ("static", "Static members")],
+    },
+    Switch {
+        name: "commit",
+        label: "Offset commits",
+        values: &[
+            ("auto", "Auto-commit"),
+            ("before", "Commit before processing"),
+            ("after", "Commit after processing"),
+        ],
+    },
+    Switch {
+        name: "transactions",
+        label: "Transactions",
+        values: &[("off", "Without transactions"), ("on", "With transactions")],
+    },
+    Switch {
+        name: "fetch_from",
+        label: "Replica to read from",
+        values: &[("leader", "Fetch from the leader"), ("rack", "Fetch from the same rack")],
+    },
+];
+
+impl Switch {
+    pub fn find(name: &str) -> Option<&'static Switch> {
+        SWITCHES.iter().find(|switch| switch.name == name)
+    }
+
+    /// `None` if it has no such value.
+    pub fn title(&self, value: &str) -> Option<&'static str> {
+        self.values.iter().find(|(known, _)| *known == value).map(|(_, title)| *title)
+    }
+}
+
+/// Whether [`crate::variation::apply()`] takes this name.
+pub fn is_variation(name: &str) -> bool {
+    match name.split_once('.') {
+        Some((kind, _)) => matches!(kind, "client" | "partitions" | "producer" | "consumer" | "topic" | "cluster"),
+        None => {
+            matches!(name, "client" | "partitions" | "replication_factor" | "members") || Switch::find(name).is_some()
+        }
+    }
+}

@@ -1,0 +1,118 @@
+//! The consumer's network client: connections, metadata, and sending requests.
+//!
+//! Follows `ConsumerNetworkClient` and `ConsumerMetadata` of Kafka 4.3.1.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::rc::Rc;
+
+use protocol::event::{Api, RefreshReason};
+use protocol::ids::{Name, NodeId, Target};
+use protocol::message::{ClusterImage, Payload};
+use protocol::sorting;
+use protocol::time::{Duration, Time};
+use runtime::outbox::{Outbox, OutgoingMessage};
+use runtime::rng::Stream;
+
+use super::plan::ConsumerPlan;
+use crate::Bootstrap;
+use crate::alarm::Earliest;
+use crate::connections::{Connections, NEVER_IDLE, RECONNECT, REQUEST_TIMEOUT, RETRY};
+use crate::metadata::Metadata;
+
+/// The consumer's connections and its view of the cluster.
+#[derive(Clone, Debug)]
+pub(crate) struct NetworkClient {
+    plan: Rc<ConsumerPlan>,
+    /// The consumer's number in the simulation, which is its address.
+    pub number: u32,
+    pub connections: Connections,
+    pub metadata: Metadata,
+    /// The cluster according to the last Metadata response.
+    pub image: Rc<ClusterImage>,
+    /// The number of Metadata responses so far.
+    pub metadata_version: u64,
+    /// The random source for backoffs.
+    pub jitter: Stream,
+    /// Responses that wait until a thread polls the network.
+    pub inbox: VecDeque<Rc<Payload>>,
+}
+
+impl NetworkClient {
+    pub fn new(number: u32, plan: &Rc<ConsumerPlan>, bootstrap: &Bootstrap) -> NetworkClient {
+        let age = plan.settings.metadata_age_max;
+        let mut metadata = Metadata::new(age, Duration::ZERO, NEVER_IDLE, RETRY);
+        metadata.tries_missing = !plan.is_librdkafka();
+        NetworkClient {
+            plan: Rc::clone(plan),
+            number,
+            connections: Connections::new(bootstrap, RECONNECT, Stream::new(plan.seed, "reconnect", &plan.name)),
+            metadata,
+            image: Rc::default(),
+            metadata_version: 0,
+            jitter: Stream::new(plan.seed, "backoff", &plan.name),
+            inbox: VecDeque::new(),
+        }
+    }
+
+    /// When metadata is due, when its request times out, and when a broker may be tried again.
+    pub fn add_deadlines(&self, now: Time, next: &mut Earliest) {
+        next.add(self.metadata.due().map(|(at, _)| at));
+        next.add(self.metadata.pending().map(|(_, deadline)| deadline));
+        next.add(self.connections.next_attempt(now));
+    }
+
+    /// The broker whose Metadata response is overdue.
+    pub fn timed_out(&self, now: Time) -> Option<u32> {
+        self.metadata.pending().filter(|(_, deadline)| *deadline <= now).map(|(broker, _)| broker)
+    }
+
+    /// The connection to a broker broke, so the metadata may be stale.
+    pub fn disconnected(&mut self, broker: u32, now: Time) {
+        self.connections.broke(broker, now);
+        self.metadata.lost(broker, now);
+        self.metadata.request(RefreshReason::Error);
+    }
+
+    /// A topic's partition count, if the topic is in the metadata.
+    pub fn partition_count(&self, topic: &Name) -> Option<u32> {
+        self.metadata.topics.get(topic).map(|known| known.leaders.len() as u32)
+    }
+
+    /// All topics that the last metadata had, with their partition counts.
+    pub fn all_topics(&self) -> BTreeMap<Name, u32> {
+        let topics = self.image.topics.iter();
+        sorting::map(topics.map(|(name, topic)| (Rc::clone(name), topic.partitions.len() as u32)))
+    }
+
+    /// The retry backoff, with 20% jitter.
+    pub fn retry_pause(&mut self, failures: u32) -> Duration {
+        self.plan.settings.member.retry_backoff.pause(failures, &mut self.jitter)
+    }
+
+    /// Topics that the metadata has.
+    pub fn known_topics(&self) -> BTreeSet<Name> {
+        sorting::set(self.metadata.topics.iter().map(|(name, _)| Rc::clone(name)))
+    }
+
+    /// Requests metadata if it is due. `creates` names the topics that the request may create.
+    pub fn refresh_metadata(&mut self, creates: impl FnOnce() -> Vec<Name>, outbox: &mut Outbox) {
+        let Some((_, reason)) = self.metadata.due().filter(|(at, _)| *at <= outbox.now()) else { return };
+        let Some(broker) = self.connections.choose(outbox.now()) else { return };
+        let payload = Payload::Metadata { creates: creates(), sender: Target::Consumer(self.number) };
+        let id = self.send(Api::Metadata, broker, payload, true, outbox);
+        self.metadata.sent(id, reason, broker, outbox.now(), REQUEST_TIMEOUT);
+    }
+
+    pub fn send(&mut self, api: Api, broker: u32, payload: Payload, is_notable: bool, outbox: &mut Outbox) -> u64 {
+        let (to, target) = (NodeId::Broker { id: broker }, outbox.broker_target(broker));
+        self.connections.sent(broker);
+        outbox.send(OutgoingMessage::request(api, self.plan.node(), to, target, payload, is_notable))
+    }
+
+    pub fn replica_racks(&self, topic: &Name, partition: u32) -> Vec<Name> {
+        let image = &self.image;
+        let replicas = image.topics.get(topic).and_then(|topic| topic.partitions.get(partition as usize));
+        let rack = |id: &u32| image.brokers.get(id).and_then(|broker| broker.rack.clone());
+        replicas.map(|partition| partition.replicas.iter().filter_map(rack).collect()).unwrap_or_default()
+    }
+}

@@ -1,0 +1,378 @@
+//! What the consumer subscribes to, which partitions it is assigned, and its position in each.
+//!
+//! Follows `SubscriptionState` of Kafka 4.3.1.
+
+mod assignment;
+mod librdkafka;
+
+use std::collections::{BTreeSet, VecDeque};
+use std::rc::Rc;
+
+use config::reset::Reset;
+use protocol::error::KafkaError;
+use protocol::event::EventKind;
+use protocol::group::GroupEvent;
+use protocol::ids::{Name, TopicPartition};
+use protocol::message::{EpochOffset, OffsetSpec};
+use protocol::pattern::Pattern;
+use protocol::sorting;
+use protocol::time::Time;
+use runtime::outbox::Outbox;
+use runtime::rng::Stream;
+
+use self::assignment::Assignment;
+use super::fetcher::collector::CompletedFetch;
+use super::librdkafka::is_pattern;
+use super::network_client::NetworkClient;
+use super::plan::{Assigned, ConsumerPlan};
+use super::thread::{ApplicationThread, emit};
+use crate::connections::RETRY;
+use crate::consumer_call::Topics;
+
+/// The subscription or manual assignment, and the state of each assigned partition.
+#[derive(Clone, Debug)]
+pub(crate) struct SubscriptionState {
+    plan: Rc<ConsumerPlan>,
+    /// What the application subscribes to.
+    pub subscription: Option<Topics>,
+    /// The topics that were named, or that match the pattern.
+    pub topics: BTreeSet<Name>,
+    /// `assign` was called.
+    pub is_manual: bool,
+    /// The topics and partitions of a manual assignment.
+    pub manual: Vec<Assigned>,
+    pub partitions: Assignment,
+    /// Records that were fetched and not polled yet, in order of arrival. They are dropped with their partition.
+    pub buffer: VecDeque<CompletedFetch>,
+    /// librdkafka: subscribed topics that were reported to the application as missing.
+    pub unavailable: BTreeSet<Name>,
+    /// librdkafka: paused partitions, whether they are assigned or not.
+    paused: BTreeSet<TopicPartition>,
+    /// The assignment has changed, and no event has reported that yet.
+    is_assignment_new: bool,
+}
+
+/// The fetch state of an assigned partition.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct PartitionState {
+    /// The next offset to fetch; `None` until it has been looked up.
+    pub position: Option<u64>,
+    /// The offset after the last record or marker that was polled since the partition was assigned.
+    pub stored: Option<u64>,
+    /// Leader epoch of the batch that was read last, or of the committed offset.
+    pub epoch: Option<u32>,
+    /// Set while the position needs a ListOffsets request.
+    pub reset: Option<PendingReset>,
+    /// A follower to read from, and until when (KIP-392).
+    pub preferred: Option<(u32, Time)>,
+    /// A consumer that deliberately lags only continues when the high watermark exceeds this.
+    pub watched: Option<u64>,
+    pub failures: u32,
+    pub not_before: Time,
+    /// `pause` was called.
+    pub is_paused: bool,
+    /// The partition is about to be revoked, so it is not fetched.
+    pub is_held: bool,
+    /// librdkafka has reported that it has no valid offset, and does not fetch it any more.
+    pub is_stopped: bool,
+    /// The coordinator has no committed offset for it.
+    pub is_looked_up: bool,
+    /// The position after a rewind if there is no committed offset.
+    pub rewound_to: Option<u64>,
+}
+
+/// A pending offset reset.
+#[derive(Clone, Debug)]
+pub(crate) struct PendingReset {
+    /// The application asked for it.
+    pub is_seek: bool,
+    pub at: OffsetSpec,
+    /// The previous position and the error that caused the reset; `None` for an initial position.
+    pub lost: Option<(u64, KafkaError)>,
+}
+
+impl PartitionState {
+    /// Starts according to the reset policy. Without a policy, the application must seek.
+    pub fn new(reset: Reset, now: Time) -> PartitionState {
+        PartitionState {
+            reset: reset.spec(now).map(|at| PendingReset { at, lost: None, is_seek: false }),
+            ..PartitionState::default()
+        }
+    }
+
+    /// The position with its leader epoch, if both are known.
+    pub fn last_read(&self) -> Option<EpochOffset> {
+        Some(EpochOffset { epoch: self.epoch?, offset: self.position? })
+    }
+
+    /// The broker to fetch from.
+    pub fn host(&self, partition: &TopicPartition, client: &NetworkClient) -> Option<u32> {
+        let leader = || client.metadata.leader(&partition.topic, partition.partition);
+        self.preferred.map(|(follower, _)| follower).or_else(leader)
+    }
+
+    /// Starts a retry backoff.
+    pub fn back_off(&mut self, now: Time, jitter: &mut Stream) {
+        self.not_before = now + RETRY.pause(self.failures, jitter);
+        self.failures += 1;
+    }
+}
+
+impl SubscriptionState {
+    pub fn new(plan: &Rc<ConsumerPlan>) -> SubscriptionState {
+        SubscriptionState {
+            plan: Rc::clone(plan),
+            subscription: None,
+            topics: BTreeSet::new(),
+            is_manual: !plan.assign.is_empty(),
+            manual: plan.assign.clone(),
+            partitions: Assignment::default(),
+            buffer: VecDeque::new(),
+            unavailable: BTreeSet::new(),
+            paused: BTreeSet::new(),
+            is_assignment_new: false,
+        }
+    }
+
+    /// Partitions that were read from this follower go back to their leader.
+    pub fn disconnected(&mut self, broker: u32) {
+        if self.partitions.iter().all(|(_, state)| state.preferred.is_none()) {
+            return;
+        }
+        for state in self.partitions.values_mut() {
+            state.preferred.take_if(|(preferred, _)| *preferred == broker);
+        }
+    }
+
+    /// Drops the subscription or the manual assignment, and all partitions.
+    pub fn unsubscribe(&mut self) {
+        self.set_assignment(&[]);
+        self.manual.clear();
+        self.subscription = None;
+        self.is_manual = false;
+        self.topics.clear();
+    }
+
+    /// `SubscriptionState.assignFromSubscribed`. Retained partitions keep their positions.
+    pub fn set_assignment(&mut self, partitions: &[TopicPartition]) {
+        let owned = sorting::set(partitions.iter().cloned());
+        let before = sorting::set(self.partitions.keys().cloned());
+        if before == owned {
+            return;
+        }
+        self.partitions.retain(|partition| owned.contains(partition));
+        for partition in &owned {
+            if !before.contains(partition) {
+                let state = self.new_partition_state(partition);
+                *self.partitions.or_default(partition) = state;
+            }
+        }
+        self.buffer.retain(|completed| owned.contains(&completed.partition));
+        self.is_assignment_new = true;
+    }
+
+    /// Emits the assignment if it has changed. Called after the change's callbacks have returned.
+    pub fn emit_assignment(&mut self, outbox: &mut Outbox) {
+        if std::mem::take(&mut self.is_assignment_new) {
+            emit(GroupEvent::AssignmentChanged { consumer: self.plan.name.clone(), owned: self.owned() }, outbox);
+        }
+    }
+
+    /// The assigned partitions, sorted.
+    pub fn owned(&self) -> Vec<TopicPartition> {
+        self.partitions.keys().cloned().collect()
+    }
+
+    /// `SubscriptionState.subscribe`. Drops the buffered records of other topics.
+    pub fn subscribe(
+        &mut self,
+        topics: Topics,
+        client: &mut NetworkClient,
+        thread: &mut ApplicationThread,
+        outbox: &mut Outbox,
+    ) {
+        let now = outbox.now();
+        if let Topics::Named(names) = &topics {
+            for name in names {
+                match is_pattern(name) && self.plan.is_librdkafka() {
+                    true => client.metadata.want_all(),
+                    false => client.metadata.want(name, now),
+                }
+            }
+            let names = sorting::set(names.iter().cloned());
+            if !self.plan.is_librdkafka() {
+                self.buffer.retain(|completed| names.contains(&completed.partition.topic));
+                self.topics = names;
+            }
+        } else {
+            client.metadata.want_all();
+        }
+        self.subscription = Some(topics);
+        self.match_pattern(client, outbox);
+        self.find_topics(client, thread, outbox);
+    }
+
+    /// Topics that match a pattern that the client evaluates (`updatePatternSubscription`).
+    pub fn match_pattern(&mut self, client: &mut NetworkClient, outbox: &mut Outbox) {
+        let Some(Topics::Pattern(pattern)) = self.subscription.clone() else { return };
+        let Ok(pattern) = protocol::pattern::Pattern::new(&pattern) else { return };
+        let excludes_internal = self.plan.settings.member.excludes_internal;
+        let is_wanted = |name: &Name| {
+            let is_internal = protocol::topic_names::INTERNAL_TOPICS.contains(&&**name);
+            pattern.matches(name) && !(is_internal && excludes_internal)
+        };
+        let names: Vec<Name> = client.all_topics().into_keys().filter(is_wanted).collect();
+        for name in &names {
+            client.metadata.want_known(name, outbox.now());
+        }
+        self.topics = sorting::set(names);
+    }
+
+    /// Requests metadata for the manual assignment.
+    pub fn want_assigned(&self, now: Time, client: &mut NetworkClient) {
+        for assigned in &self.manual {
+            client.metadata.want(&assigned.topic, now);
+        }
+    }
+
+    pub fn seek(&mut self, partition: &TopicPartition, offset: u64, outbox: &mut Outbox) -> Result<(), KafkaError> {
+        self.check_seek(partition, i128::from(offset))?;
+        let Some(state) = self.partitions.get_mut(partition) else { return Err(not_assigned(partition)) };
+        let before = state.position.unwrap_or(0);
+        *state = PartitionState {
+            position: Some(offset),
+            preferred: state.preferred.take(),
+            is_paused: state.is_paused,
+            ..PartitionState::default()
+        };
+        self.plan.note_position(partition, offset, true, outbox);
+        outbox.emit(EventKind::PositionReset {
+            consumer: Rc::clone(&self.plan.name),
+            partition: partition.clone(),
+            before,
+            position: offset,
+            error: None,
+        });
+        Ok(())
+    }
+
+    pub fn set_paused(&mut self, partitions: &[TopicPartition], is_paused: bool) -> Result<bool, KafkaError> {
+        if self.plan.is_librdkafka() {
+            self.set_library_paused(partitions, is_paused);
+            return Ok(true);
+        }
+        for partition in partitions {
+            let Some(state) = self.partitions.get_mut(partition) else { return Err(not_assigned(partition)) };
+            state.is_paused = is_paused;
+        }
+        Ok(true)
+    }
+
+    /// Applies the reset policy to partitions without a committed offset. Without a policy, the application must seek.
+    pub fn reset_positions(
+        &mut self,
+        missing: &[TopicPartition],
+        thread: &mut ApplicationThread,
+        outbox: &mut Outbox,
+    ) -> Result<(), KafkaError> {
+        let at = self.plan.settings.reset.spec(outbox.now());
+        for partition in missing {
+            let Some(state) = self.partitions.get_mut(partition) else { continue };
+            state.is_looked_up = false;
+            state.reset = at.map(|at| PendingReset { at, lost: None, is_seek: false });
+        }
+        if at.is_some() {
+            return Ok(());
+        }
+        if self.plan.is_librdkafka() {
+            for partition in missing {
+                thread.failures.push_back(self.stop_uncommitted(partition));
+            }
+            return Ok(());
+        }
+        // The message lists them in the order of Java's hash set.
+        let keys: Vec<(&str, u32)> = missing.iter().map(|key| (&*key.topic, key.partition)).collect();
+        let order = assignor::java::partition_map_order(&keys);
+        let names: Vec<String> = order.into_iter().map(|place| missing[place as usize].to_string()).collect();
+        let text = format!("Undefined offset with no reset policy for partitions: [{}]", names.join(", "));
+        Err(KafkaError::new("", "NoOffsetForPartitionException", text))
+    }
+
+    /// `allow.auto.create.topics`: a Metadata request creates the topics that the application names, even after a
+    /// deletion.
+    /// Simplified: a consumer that only follows partitions, with no group and no API calls, never auto-creates topics.
+    /// Kafka's consumer does.
+    pub fn topics_to_create(&self) -> Vec<Name> {
+        if !self.plan.settings.member.allows_auto_create {
+            return Vec::new();
+        }
+        self.named_topics().cloned().collect()
+    }
+
+    /// Topics that the application has subscribed to or assigned by their names.
+    pub fn named_topics(&self) -> impl Iterator<Item = &Name> {
+        let subscribed = match &self.subscription {
+            Some(Topics::Named(names)) => &names[..],
+            _ => &[],
+        };
+        subscribed.iter().chain(self.manual.iter().map(|assigned| &assigned.topic))
+    }
+
+    /// Whether a partition is part of the manual assignment.
+    pub fn is_manually_assigned(&self, partition: &TopicPartition) -> bool {
+        self.manual.iter().any(|assigned| {
+            assigned.topic == partition.topic && assigned.partition.is_none_or(|only| only == partition.partition)
+        })
+    }
+
+    /// Adds the partitions of the manual assignment that new metadata shows.
+    pub fn add_manual_partitions(&mut self, topics: &[(Name, u32)], has_poll_loop: bool, now: Time) {
+        for (topic, count) in topics {
+            for partition in 0..*count {
+                let partition = TopicPartition { topic: Rc::clone(topic), partition };
+                if self.is_manually_assigned(&partition) && !self.partitions.contains_key(&partition) {
+                    let state = match has_poll_loop {
+                        true => self.new_partition_state(&partition),
+                        false => PartitionState::new(self.plan.settings.reset, now),
+                    };
+                    *self.partitions.or_default(&partition) = state;
+                }
+            }
+        }
+    }
+
+    /// Whether partitions come from a subscription (`hasAutoAssignedPartitions`).
+    pub fn is_auto_assigned(&self) -> bool {
+        self.subscription.is_some()
+    }
+
+    /// `checkAssignmentMatchedSubscription`.
+    pub fn matches_subscription(&self, assigned: &[TopicPartition]) -> bool {
+        match &self.subscription {
+            Some(Topics::Pattern(text)) => Pattern::new(text)
+                .is_ok_and(|pattern| assigned.iter().all(|partition| pattern.matches(&partition.topic))),
+            _ => assigned.iter().all(|partition| self.topics.contains(&partition.topic)),
+        }
+    }
+
+    /// Without a reset policy a partition without a position is an error.
+    pub fn demand_positions(&self) -> Result<(), KafkaError> {
+        if !self.partitions.may_lack_positions() {
+            return Ok(());
+        }
+        let is_lost =
+            |(_, state): &(&TopicPartition, &PartitionState)| state.position.is_none() && state.reset.is_none();
+        let lost: Vec<String> =
+            self.partitions.iter().filter(is_lost).map(|(partition, _)| partition.to_string()).collect();
+        if !lost.is_empty() {
+            let text = format!("Undefined offset with no reset policy for partitions: [{}]", lost.join(", "));
+            return Err(KafkaError::new("", "NoOffsetForPartitionException", text));
+        }
+        Ok(())
+    }
+}
+
+pub(super) fn not_assigned(partition: &TopicPartition) -> KafkaError {
+    let text = format!("No current assignment for partition {partition}");
+    KafkaError::new("", "IllegalStateException", text)
+}

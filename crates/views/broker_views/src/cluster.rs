@@ -1,0 +1,89 @@
+//! The `cluster` view: what is on every broker, and what survives a failure?
+//!
+//! Racks hold brokers, and brokers hold a tile for each replica. The crown moves to a partition's leader, and a tab
+//! under a broker marks the active controller or a coordinator. Clients sit below, in their `client.rack` if they have
+//! one. As room runs out, tiles lose their details, then their names, and are finally replaced by counts.
+//!
+//! The focus may name a topic or one of its partitions, which hides the other topics. The selected item and those in
+//! [`viewkit::Subject::pointed`] get rings with the ids `selected:ID` and `pointed:ID`, and are aggregated last.
+//!
+//! Layers: `offsets` (log end offsets, keys and record counts), `producers` (always shown in a run without consumers),
+//! `coordinators` (the controller, transaction and share coordinators, and group badges), and `rates` (of local
+//! fetches, and the cross-rack totals). Where `rates` is named, the outcome line is about fetch traffic and latency too.
+//!
+//! The label `zone:N` puts broker N, if it has no `broker.rack`, in a zone that Kafka does not know of.
+//!
+//! Names and ids: `rack:NAME`, `broker:N`, `topic:T`, `partition:T-N` (on the leader), `replica:T-N@BROKER`,
+//! `producer:NAME`, `consumer:NAME`, `controller`, and the coordinators `group:G`, `transaction:ID` and
+//! `share:G:BROKER`. An item that stands for several things has all their names.
+//!
+//! Facts: `brokers`, `brokers.down`, `racks`, `controller`, `partitions`, `leaderless`, `under_replicated`, `leaders.N`
+//! and `replicas.N` for each broker, and the rates `cross_rack.fetch`, `cross_rack.produce` and
+//! `cross_rack.replication`. `latency.leader` and `latency.follower` are the time from `send()` to a consumer.
+
+mod beats;
+mod brokers;
+mod clients;
+mod coordinators;
+mod footer;
+mod grid;
+mod layout;
+mod model;
+mod outcome;
+mod summary;
+mod tiles;
+mod traffic;
+mod wires;
+
+use moves::variation;
+use picture::{Item, Part, Picture, Tone};
+use viewkit::{Definition, Input, Outcome, header, switches};
+
+use layout::Layout;
+use model::Model;
+use traffic::Traffic;
+
+/// The header, and the least room for 64 brokers. It is less than [`viewkit::SIZE_MIN`], so that the switch between
+/// compared runs always has room.
+pub const HEIGHT_MIN: f32 = 28.0 + 218.0;
+
+pub const LAYERS: &[&str] = &["offsets", "producers", "coordinators", "rates"];
+
+pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw };
+
+fn draw(input: &Input<'_>) -> Picture {
+    let values = [("leader", "Leader"), ("rack", "Same rack")];
+    let label = if input.size.width < 760.0 { "Read from" } else { "Consumers read from" };
+    let source = variation::current(input.run().scenario, "fetch_from")
+        .and_then(|current| switches::choice(input, "fetch_from", label, &values, &current));
+    header::above(input, Vec::from_iter(source.map(|source| crate::buttons::compact(input, source, ""))), LAYERS, &body)
+}
+
+fn body(input: &Input<'_>) -> (Picture, Outcome) {
+    let model = Model::new(input);
+    let (layout, traffic) = (Layout::new(&model), Traffic::new(&model));
+    let mut picture = Picture::new(input.size);
+    brokers::draw(&mut picture, &model, &layout);
+    tiles::draw(&mut picture, &model, &layout);
+    let wires = wires::draw(&mut picture, &model, &layout, &traffic);
+    coordinators::draw(&mut picture, &model, &layout, &wires);
+    brokers::draw_countdowns(&mut picture, &model, &layout);
+    clients::draw(&mut picture, &model, &layout, &traffic);
+    footer::draw(&mut picture, &model, &layout, &traffic);
+    input.subject.pointed.iter().for_each(|id| ring(&mut picture, "pointed", id, Tone::Ink));
+    input.subject.selection.iter().for_each(|id| ring(&mut picture, "selected", id, Tone::Accent));
+    summary::describe(&mut picture, &model, &traffic);
+    (picture, crate::receipt::confirmed(input, outcome::of(&model, &traffic)))
+}
+
+/// Draws a ring around the item with this id, or around the item that stands for it.
+fn ring(picture: &mut Picture, kind: &str, id: &str, tone: Tone) {
+    let named = || picture.items.iter().map(AsRef::as_ref).find(|item: &&Item| item.tone_as(id).is_some());
+    let Some(body) = picture.item(id).or_else(named).and_then(|item| item.parts.first()) else { return };
+    let radius = if let picture::Shape::Rect(_, radius) = body.shape { radius } else { 4.0 };
+    let outline = Part::rect(body.bounds().inset(-2.5, -2.5), radius + 2.5).stroke(tone, 2.5);
+    let id = format!("{kind}:{id}");
+    if picture.item(&id).is_none() {
+        picture.add(Item::new(id).with(outline).floating());
+    }
+}

@@ -1,0 +1,202 @@
+//! A small pill for each producer and consumer, with what it does or why it does not.
+
+use engine::group::ClientMemberState;
+use engine::snapshot::{ClientProcess, ConsumerSnapshot, ProducerSnapshot, ProducerState};
+use engine::transaction::ClientState as TransactionState;
+use moves::actions;
+use picture::{Area, Dash, Face, Item, Part, Picture, Point, Shade, Tone, font, text};
+use viewkit::{Menu, Offers};
+
+use super::brokers::rack_id;
+use super::layout::Layout;
+use super::model::{Client, ClientState, Model};
+use super::traffic::{self, Flow, Traffic};
+
+/// More partitions than this are counted instead of listed.
+const LISTED_MAX: usize = 4;
+/// Half the width of a group's badge.
+const BADGE: f32 = 11.0;
+/// Groups that get a badge: one for each color.
+const BADGES_MAX: usize = 8;
+
+type Status = Option<(&'static str, Tone)>;
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: &Traffic) {
+    for place in &layout.clients {
+        let present: Vec<usize> = place.clients.iter().copied().filter(|index| model.clients[*index].exists).collect();
+        let parent = place.rack.map(|rack| rack_id(model.racks[rack].0));
+        let item = match present[..] {
+            [] => continue,
+            [index] => one(model, &model.clients[index], &traffic.flows[index], place.area),
+            _ => several(model, &present, parent.as_deref().unwrap_or_default(), place.area),
+        };
+        picture.add(Item { parent, ..item });
+    }
+}
+
+/// Why a client no longer sends or fetches.
+fn ending(client: &Client<'_>) -> Status {
+    let (process, is_closed, has_failed) = match client.state {
+        ClientState::Producer(state) => (
+            state.process,
+            state.state == ProducerState::Closed,
+            state.client_state == Some(TransactionState::FatalError),
+        ),
+        ClientState::Consumer(state) => {
+            (state.process, state.membership.as_ref().is_some_and(|member| member.is_closed), state.error.is_some())
+        }
+    };
+    match process {
+        ClientProcess::Crashed => Some(("Crashed", Tone::Bad)),
+        _ if has_failed => Some(("Fatal error", Tone::Bad)),
+        _ => is_closed.then_some(("Closed", Tone::Dim)),
+    }
+}
+
+pub fn has_ended(client: &Client<'_>) -> bool {
+    ending(client).is_some()
+}
+
+fn producer_status(state: &ProducerSnapshot) -> Status {
+    Some(match state.client_state {
+        _ if state.process == ClientProcess::Frozen => ("Frozen", Tone::Warn),
+        _ if state.state == ProducerState::Closing => ("Closing", Tone::Dim),
+        Some(TransactionState::AbortableError) => ("Must abort", Tone::Bad),
+        Some(TransactionState::CommittingTransaction) => ("Committing", Tone::Dim),
+        Some(TransactionState::AbortingTransaction) => ("Aborting", Tone::Warn),
+        Some(TransactionState::Initializing) => ("Initializing", Tone::Dim),
+        _ if !state.calls.is_empty() => ("Blocked", Tone::Warn),
+        Some(TransactionState::InTransaction) => ("In transaction", Tone::Dim),
+        _ => return None,
+    })
+}
+
+fn consumer_status(state: &ConsumerSnapshot) -> Status {
+    use ClientMemberState as Member;
+    Some(match state.membership.as_ref().map(|member| member.state) {
+        _ if state.process == ClientProcess::Frozen => ("Frozen", Tone::Warn),
+        _ if state.is_paused => ("Not polling", Tone::Warn),
+        None | Some(Member::Stable | Member::Unsubscribed) => return None,
+        Some(Member::Fenced | Member::Stale | Member::Fatal) => ("Out of group", Tone::Bad),
+        Some(Member::PrepareLeaving | Member::Leaving) => ("Leaving", Tone::Dim),
+        Some(_) => ("Rebalancing", Tone::Warn),
+    })
+}
+
+/// What a client has done so far, the longest wording first.
+fn activity(model: &Model<'_>, client: &Client<'_>, flows: &[Flow]) -> Vec<String> {
+    let read = match client.state {
+        ClientState::Producer(state) => {
+            let (sent, failed) = (units::grouped(state.sent_count), units::grouped(state.failed_count));
+            return match state.failed_count {
+                0 => vec![format!("Sent {}", units::count(state.sent_count, "record")), format!("{sent} sent")],
+                _ => vec![format!("{sent} sent · {failed} failed"), format!("{failed} failed")],
+            };
+        }
+        ClientState::Consumer(state) => format!("{} read", units::grouped(state.read_count)),
+    };
+    let mut sources = Vec::new();
+    if (1..=LISTED_MAX).contains(&flows.len()) {
+        let names: Vec<String> = flows.iter().map(|flow| model.short_name(flow.key)).collect();
+        sources.extend([units::list(&names), names.join(" ")]);
+    }
+    sources.push(units::count(flows.len(), "partition"));
+    if !model.shows("offsets") {
+        return sources.iter().map(|source| format!("Reads {source}")).chain(sources.last().cloned()).collect();
+    }
+    sources.iter().map(|source| format!("{read} · {source}")).chain([read.clone()]).collect()
+}
+
+fn one(model: &Model<'_>, client: &Client<'_>, flows: &[Flow], area: Area) -> Item {
+    let (kind, status) = match client.state {
+        ClientState::Producer(state) => ("Producer", producer_status(state)),
+        ClientState::Consumer(state) => ("Consumer", consumer_status(state)),
+    };
+    let (status, mut wordings) = (ending(client).or(status), activity(model, client, flows));
+    if let Some((word, _)) = status {
+        wordings = wordings.iter().map(|activity| format!("{word} · {activity}")).chain([word.to_owned()]).collect();
+    }
+    let name = model.input.subject.label(client.name);
+    let rack = client.rack.map(|rack| format!(" in rack {rack}")).unwrap_or_default();
+    let mut label = format!("{kind} {name}{rack}: {}", wordings[0].replace(" ·", ","));
+    if let rate @ 1.. = traffic::total(flows, Some(true)) {
+        label += &format!(", {} across racks", units::byte_rate(rate));
+    }
+    if client.is_producer() && status.is_none() {
+        wordings.insert(0, format!("{kind} · {}", wordings[wordings.len() - 1]));
+    }
+    let parts = pill(area, name, &wordings, status.map_or(Tone::Dim, |(_, tone)| tone), has_ended(client));
+    let mut item = Item::new(&client.id).with_all(parts).named(&client.id, Tone::Ink).selectable().label(label);
+    let group = match client.state {
+        ClientState::Consumer(state) => state.membership.as_ref().map(|member| &*member.group),
+        ClientState::Producer(_) => None,
+    };
+    let badge_at = area.at(0.0, 0.5).offset(BADGE + 6.0, 0.0);
+    let has_room = item.parts[1..].iter().all(|text| text.bounds().x > badge_at.x + BADGE + 6.0);
+    if let Some(index) = groups(model).position(|name| has_room && Some(name) == group) {
+        item = item.with_all(group_badge(badge_at, index));
+    }
+    if model.input.subject.may_adjust("commands") {
+        item.menu = menu(model, client);
+    }
+    item
+}
+
+/// The groups of the run, in the order of their colors.
+pub fn groups<'a>(model: &Model<'a>) -> impl Iterator<Item = &'a str> + use<'a> {
+    model
+        .input
+        .run()
+        .last
+        .groups
+        .iter()
+        .take(if model.shows("coordinators") { BADGES_MAX } else { 0 })
+        .map(|group| &*group.group)
+}
+
+/// Marks the members of a group: "G1" for the first. A lone letter or number would be read as a rack or a broker.
+pub fn group_badge(at: Point, index: usize) -> [Part; 2] {
+    let name = text(at, format!("G{}", index + 1)).size(12.0).middle().tone(Tone::OnMember);
+    [Part::rect(Area::around(at, 2.0 * BADGE, 16.0), 5.0).fill(Tone::Member(index as u8)), name.into()]
+}
+
+fn menu(model: &Model<'_>, client: &Client<'_>) -> Menu {
+    let offers = Offers::of(model.input, |state| match client.state {
+        ClientState::Producer(producer) => actions::producer(state, &producer.name, None),
+        ClientState::Consumer(consumer) => actions::consumer(state, &consumer.name),
+    });
+    offers.menu()
+}
+
+/// Stands for the clients that do not fit. A click selects the next of them, which then gets a place of its own.
+fn several(model: &Model<'_>, indexes: &[usize], rack: &str, area: Area) -> Item {
+    let clients = || indexes.iter().map(|index| &model.clients[*index]);
+    let noun = match clients().filter(|client| client.is_producer()).count() {
+        0 => "consumers",
+        producers if producers == indexes.len() => "producers",
+        _ => "clients",
+    };
+    let title = format!("{} more", indexes.len());
+    let selected = model.clients.iter().position(|client| Some(&client.id) == model.input.subject.selection.as_ref());
+    let next = indexes.iter().filter(|index| Some(**index) > selected).min().unwrap_or(&indexes[0]);
+    let mut item =
+        Item::new(format!("clients:{rack}")).with_all(pill(area, &title, &[noun.to_owned()], Tone::Dim, false));
+    item.names = clients().map(|client| (client.id.clone(), Tone::Ink)).collect();
+    item.on_click(picture::Action::Select(model.clients[*next].id.clone())).label(format!("{title} {noun}"))
+}
+
+fn pill(area: Area, name: &str, wordings: &[String], tone: Tone, has_ended: bool) -> [Part; 3] {
+    let body = Part::rect(area, if area.width >= 140.0 { area.height / 2.0 } else { 12.0 });
+    let body = match tone {
+        Tone::Dim => body.fill(Tone::Panel).stroke(Tone::Wire, 1.0),
+        _ => body.fill(tone.shade(Shade::Wash)).stroke(tone.shade(Shade::Strong), 1.0),
+    };
+    let (room, size) = (area.width - 6.0, if area.height >= 40.0 && area.width >= 120.0 { 13.0 } else { 12.0 });
+    let name = text(area.center().offset(0.0, -7.5), name).size(size).bold().middle().fit(room);
+    let detail = text(area.center().offset(0.0, 7.5), font::first_that_fits(wordings, 12.0, Face::Sans, room));
+    [
+        body.dash(if has_ended { Dash::Dashed } else { Dash::Solid }),
+        name.into(),
+        detail.size(12.0).middle().tone(tone).into(),
+    ]
+}

@@ -1,0 +1,254 @@
+//! What the cluster view shows, independent of its size: racks, brokers, replicas and clients.
+
+use std::collections::BTreeMap;
+
+use engine::event::TopicPartition;
+use engine::snapshot::{
+    BrokerSnapshot, BrokerState, ConsumerSnapshot, PartitionSnapshot, ProducerSnapshot, TopicSnapshot,
+};
+use engine::sorting::Order;
+use engine::{EventKind, Snapshot};
+use picture::{Icon, Tone};
+use viewkit::{Input, Run, Subject, logs};
+
+use crate::timers::{self, Wait};
+
+/// Orange is left to traffic that crosses racks, and red to failures.
+const SERIES: [u8; 7] = [0, 3, 2, 7, 6, 8, 5];
+
+/// An index into [`Model::topics`] and a partition number.
+pub type PartitionKey = (usize, u32);
+
+pub struct Model<'a> {
+    pub input: &'a Input<'a>,
+    pub run: &'a Run<'a>,
+    /// Includes topics that the look-ahead creates.
+    pub topics: Vec<logs::Topic<'a>>,
+    /// Ordered by rack, then by id.
+    pub brokers: Vec<Broker<'a>>,
+    /// Each rack with its number of brokers. Brokers without a rack come last, under `None`.
+    pub racks: Vec<(Option<&'a str>, usize)>,
+    /// Producers, then consumers. Includes those that the look-ahead starts.
+    pub clients: Vec<Client<'a>>,
+    /// The brokers that are about to be fenced.
+    pub sessions: Vec<(u32, Wait)>,
+    topic_indexes: BTreeMap<&'a str, usize>,
+}
+
+pub struct Broker<'a> {
+    pub state: &'a BrokerSnapshot,
+    pub rack: Option<&'a str>,
+    /// The partitions that it has a replica of at any time, in order, so that each tile keeps its place.
+    pub slots: Vec<PartitionKey>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Role {
+    Leader,
+    Follower,
+    OutOfSync,
+    Adding,
+    Offline,
+}
+
+#[derive(Clone, Copy)]
+pub struct Replica<'a> {
+    pub key: PartitionKey,
+    pub partition: &'a PartitionSnapshot,
+    pub broker: u32,
+    pub role: Role,
+}
+
+pub struct Client<'a> {
+    pub id: String,
+    pub name: &'a str,
+    pub rack: Option<&'a str>,
+    pub state: ClientState<'a>,
+    /// False if only the look-ahead has it.
+    pub exists: bool,
+}
+
+#[derive(Clone, Copy)]
+pub enum ClientState<'a> {
+    Producer(&'a ProducerSnapshot),
+    Consumer(&'a ConsumerSnapshot),
+}
+
+/// The only topic to show, if the focus names one.
+pub fn focused_topic<'a>(last: &'a Snapshot, subject: &Subject) -> Option<&'a str> {
+    Some(logs::focused_topic(last, subject.focus.as_deref()?)?.0)
+}
+
+impl<'a> Model<'a> {
+    pub fn new(input: &'a Input<'a>) -> Model<'a> {
+        let run = input.run();
+        let focus = focused_topic(run.last, input.subject);
+        let is_shown = |topic: &&TopicSnapshot| focus.map_or(!topic.is_internal, |name| *name == *topic.name);
+        let (mut topics, mut topic_indexes) = (Vec::new(), BTreeMap::new());
+        let mut slots: BTreeMap<u32, Vec<PartitionKey>> = BTreeMap::new();
+        let mut reserve = |key, brokers: &[u32]| brokers.iter().for_each(|id| slots.entry(*id).or_default().push(key));
+        for topic in run.snapshot.topics.iter().chain(&run.last.topics).filter(is_shown) {
+            let index = *topic_indexes.entry(&*topic.name).or_insert_with(|| {
+                topics.push(logs::Topic::new(run, &topic.name));
+                topics.len() - 1
+            });
+            topic.partitions.iter().for_each(|state| reserve((index, state.partition), &state.replicas));
+        }
+        for event in run.events() {
+            if let EventKind::ReassignmentStarted { partition, adding, removing, .. } = &event.kind
+                && let Some(index) = topic_indexes.get(&*partition.topic)
+            {
+                reserve((*index, partition.partition), adding);
+                reserve((*index, partition.partition), removing);
+            }
+        }
+        let broker = |state: &'a BrokerSnapshot| {
+            let mut slots = slots.remove(&state.id).unwrap_or_default();
+            slots.order();
+            slots.dedup();
+            let zone = || input.subject.labels.get(&format!("zone:{}", state.id)).map(String::as_str);
+            Broker { state, rack: state.rack.as_deref().filter(|rack| !rack.is_empty()).or_else(zone), slots }
+        };
+        let mut brokers: Vec<_> = run.snapshot.brokers.iter().map(broker).collect();
+        brokers.order_by_key(|broker| (broker.rack.is_none(), broker.rack, broker.state.id));
+        let racks =
+            brokers.chunk_by(|one, next| one.rack == next.rack).map(|rack| (rack[0].rack, rack.len())).collect();
+        Model {
+            input,
+            run,
+            topics,
+            brokers,
+            racks,
+            clients: clients(run),
+            sessions: timers::sessions(run),
+            topic_indexes,
+        }
+    }
+
+    pub fn shows(&self, layer: &str) -> bool {
+        self.input.subject.shows(layer)
+    }
+
+    pub fn shows_client(&self, client: &Client<'_>) -> bool {
+        !client.is_producer()
+            || self.shows("producers")
+            || self.run.last.consumers.is_empty()
+            || self.is_marked(&client.id)
+    }
+
+    pub fn session(&self, broker: u32) -> Option<Wait> {
+        self.sessions.iter().find(|(id, _)| *id == broker).map(|(_, wait)| *wait)
+    }
+
+    pub fn rack_count(&self) -> usize {
+        self.racks.iter().filter(|(name, _)| name.is_some()).count()
+    }
+
+    pub fn broker_index(&self, id: u32) -> Option<usize> {
+        self.brokers.iter().position(|broker| broker.state.id == id)
+    }
+
+    /// `None` for a topic that is not shown.
+    pub fn key(&self, topic: &str, partition: u32) -> Option<PartitionKey> {
+        Some((*self.topic_indexes.get(topic)?, partition))
+    }
+
+    pub fn key_of(&self, partition: &TopicPartition) -> Option<PartitionKey> {
+        self.key(&partition.topic, partition.partition)
+    }
+
+    pub fn partition(&self, (topic, number): PartitionKey) -> Option<&'a PartitionSnapshot> {
+        self.topics[topic].now?.partitions.get(number as usize)
+    }
+
+    pub fn partitions(&self) -> impl Iterator<Item = &'a PartitionSnapshot> {
+        self.topics.iter().filter_map(|topic| topic.now).flat_map(|topic| &topic.partitions)
+    }
+
+    pub fn leaderless_count(&self) -> usize {
+        self.partitions().filter(|partition| partition.leader.is_none()).count()
+    }
+
+    /// The replicas that a broker has now.
+    pub fn replicas(&self, broker: &Broker<'_>) -> Vec<Replica<'a>> {
+        let id = broker.state.id;
+        let replica = |key: &PartitionKey| {
+            let partition = self.partition(*key).filter(|partition| partition.replicas.contains(&id))?;
+            let role = match () {
+                () if broker.state.state == BrokerState::Stopped => Role::Offline,
+                () if partition.leader == Some(id) => Role::Leader,
+                () if partition.isr.contains(&id) => Role::Follower,
+                () if partition.adding.contains(&id) => Role::Adding,
+                () => Role::OutOfSync,
+            };
+            Some(Replica { key: *key, partition, broker: id, role })
+        };
+        broker.slots.iter().filter_map(replica).collect()
+    }
+
+    /// "orders-2".
+    pub fn name(&self, (topic, number): PartitionKey) -> String {
+        format!("{}-{number}", self.topics[topic].name)
+    }
+
+    /// "P2", if there is only one topic.
+    pub fn short_name(&self, key: PartitionKey) -> String {
+        if self.topics.len() > 1 { self.name(key) } else { format!("P{}", key.1) }
+    }
+
+    /// Partitions are colored if there is one topic, and topics otherwise.
+    pub fn tone(&self, (topic, number): PartitionKey) -> Tone {
+        Tone::Series(SERIES[if self.topics.len() > 1 { topic } else { number as usize } % SERIES.len()])
+    }
+
+    /// The shape that tells a topic from the others.
+    pub fn sign(&self, topic: usize) -> Option<Icon> {
+        (self.topics.len() > 1).then_some(Icon::Key(topic as u8))
+    }
+
+    /// The ids that are pointed at or selected.
+    pub fn marked(&self) -> impl Iterator<Item = &'a str> {
+        self.input.subject.pointed.iter().chain(&self.input.subject.selection).map(String::as_str)
+    }
+
+    pub fn is_marked(&self, id: &str) -> bool {
+        self.marked().any(|marked| marked == id)
+    }
+}
+
+impl Replica<'_> {
+    /// Whether it carries the partition's id: the leader does, or the first replica while there is none.
+    pub fn stands_for_partition(&self) -> bool {
+        self.partition.leader.or(self.partition.replicas.first().copied()) == Some(self.broker)
+    }
+}
+
+impl Client<'_> {
+    pub fn is_producer(&self) -> bool {
+        matches!(self.state, ClientState::Producer(_))
+    }
+}
+
+/// The newest instance of each client.
+fn clients<'a>(run: &Run<'a>) -> Vec<Client<'a>> {
+    let (mut clients, mut indexes) = (Vec::new(), BTreeMap::new());
+    for (snapshot, exists) in [(run.last, false), (run.snapshot, true)] {
+        let producers = snapshot
+            .producers
+            .iter()
+            .map(|state| ("producer", &*state.name, state.configs.get("client.rack"), ClientState::Producer(state)));
+        let consumers = snapshot.consumers.iter();
+        let consumers =
+            consumers.map(|state| ("consumer", &*state.name, state.rack.as_ref(), ClientState::Consumer(state)));
+        for (kind, name, rack, state) in producers.chain(consumers) {
+            let rack = rack.map(|rack| &**rack).filter(|rack| !rack.is_empty());
+            let client = Client { id: format!("{kind}:{name}"), name, rack, state, exists };
+            let index = *indexes.entry(client.id.clone()).or_insert(clients.len());
+            match clients.get_mut(index) {
+                Some(earlier) => *earlier = client,
+                None => clients.push(client),
+            }
+        }
+    }
+    clients
+}

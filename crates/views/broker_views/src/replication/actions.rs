@@ -1,0 +1,148 @@
+//! The commands and settings that the replication view offers.
+
+use std::collections::BTreeMap;
+
+use engine::snapshot::ProducerSnapshot;
+use engine::{Command, Event, EventKind};
+use moves::actions;
+use moves::actions::Verb;
+use moves::variation;
+use picture::{Action, Control, ControlKind, Icon, Segment};
+use viewkit::{Menu, Offers, click, switches};
+
+use super::clients::{acks_of, producer_names};
+use super::model::{Model, Replica};
+use crate::buttons::{self, Choice};
+
+pub const SEND: [Choice; 3] = [
+    (Verb::Restart, "Restart", Icon::Restart),
+    (Verb::Unfreeze, "Resume", Icon::Chevron),
+    (Verb::Send, "Send", Icon::Arrow),
+];
+const MINIMUM: &str = "topic.min.insync.replicas";
+/// In megabytes a second.
+const THROTTLES: [u64; 4] = [10, 20, 50, 100];
+
+fn may_command(model: &Model<'_>) -> bool {
+    model.input.subject.may_adjust("commands")
+}
+
+/// A follower pauses its fetches. A leader has none, so its process freezes.
+pub fn pause_choices(replica: &Replica<'_>) -> &'static [Choice] {
+    const UNFREEZE: Choice = (Verb::Unfreeze, "Resume", Icon::Chevron);
+    match replica.is_leader {
+        true => &[UNFREEZE, (Verb::Freeze, "Pause", Icon::Pause)],
+        false => {
+            &[UNFREEZE, (Verb::ResumeFetching, "Resume", Icon::Chevron), (Verb::PauseFetching, "Pause", Icon::Pause)]
+        }
+    }
+}
+
+/// Topic settings apply to the scenario's first topic.
+fn may_switch_minimum(model: &Model<'_>) -> bool {
+    let first = model.input.run().scenario.topics.first();
+    model.input.subject.may_adjust(MINIMUM) && first.is_some_and(|topic| *topic.name == *model.survey.partition.topic)
+}
+
+pub fn switches(model: &Model<'_>) -> Vec<Control> {
+    let (input, run, names) = (model.input, model.input.run(), producer_names(model));
+    let mut used: Vec<&str> =
+        names.iter().filter_map(|name| run.last.producers.iter().rfind(|it| *it.name == **name)).map(acks_of).collect();
+    used.dedup();
+    // No value is marked if the producers differ.
+    let acks = variation::current(run.scenario, "producer.acks").and_then(|current| {
+        switches::choice(
+            input,
+            "producer.acks",
+            "acks",
+            &["0", "1", "all"].map(|it| (it, it)),
+            if used.len() > 1 { "" } else { &current },
+        )
+    });
+    let values = &["1", "2", "3", "4"].map(|it| (it, it))[..model.survey.brokers.len().min(4)];
+    let minimum = variation::current(run.scenario, MINIMUM)
+        .filter(|_| may_switch_minimum(model) && values.len() > 1)
+        .and_then(|current| switches::choice(input, MINIMUM, "min.insync.replicas", values, &current));
+    let throttle = (model.survey.has_reassignment && may_command(model)).then(|| throttle(model));
+    let acks = acks.map(|acks| if minimum.is_some() { buttons::compact(input, acks, "acks=") } else { acks });
+    [throttle, acks, minimum].into_iter().flatten().collect()
+}
+
+/// Unlike the other switches, it acts on the running cluster.
+fn throttle(model: &Model<'_>) -> Control {
+    let current = model.replicas.iter().filter_map(|replica| model.throttle(replica)).min();
+    let segment = |megabytes: u64| {
+        let rate = megabytes * 1_000_000;
+        let action = Offers::of(model.input, |state| vec![actions::throttle(state, rate)]).action(Verb::Throttle)?;
+        Some(Segment { label: megabytes.to_string(), action, is_on: current == Some(rate) })
+    };
+    let rates = THROTTLES.into_iter().filter_map(segment);
+    let with_unit = |rate: Segment| Segment { label: format!("{} MB/s", rate.label), ..rate };
+    match model.input.size.is_narrow() {
+        true => Control::new(
+            "throttle",
+            "Throttle",
+            ControlKind::Menu(rates.map(with_unit).collect(), picture::ButtonStyle::default()),
+        ),
+        false => Control::new("throttle", "Throttle in MB/s", ControlKind::Segments(rates.collect())),
+    }
+}
+
+/// Send writes to the shown partition. The records are called "order A", "order B" and so on.
+pub fn of_producer(model: &Model<'_>, name: &str) -> Offers {
+    let is_send = |event: &&&Event| match &event.kind {
+        EventKind::CommandApplied { command, .. } => matches!(**command, Command::Send { .. }),
+        _ => false,
+    };
+    let key = format!("order {}", char::from(b'A' + (model.past.iter().filter(is_send).count() % 26) as u8));
+    let partition = &model.survey.partition;
+    let record = actions::record(name, &partition.topic, Some(&key), Some("order"), Some(partition.partition));
+    Offers::of(model.input, |state| actions::producer(state, name, Some(record)))
+}
+
+/// Sets other values of `min.insync.replicas` on the running topic, unless that would override a switch.
+pub fn of_minimum(model: &Model<'_>) -> Menu {
+    const CONFIG: &str = "min.insync.replicas";
+    let entry = |value: usize| {
+        let set = BTreeMap::from([(CONFIG.to_owned(), value.to_string())]);
+        let topic = Some(model.survey.partition.topic.to_string());
+        (
+            format!("Set {CONFIG}={value}"),
+            click::run(&[Command::AlterConfigs { topic, broker: None, set, delete: Vec::new() }]),
+        )
+    };
+    let values = 1..=model
+        .state
+        .filter(|_| may_command(model) && !may_switch_minimum(model))
+        .map_or(0, |state| state.replicas.len());
+    values.filter(|value| *value != model.min_isr()).map(entry).collect()
+}
+
+/// A running producer cannot change its `acks`, so it is restarted.
+pub fn other_acks(model: &Model<'_>, producer: &ProducerSnapshot) -> Menu {
+    let mut menu = Menu::new();
+    let spec = model.input.run().scenario.producers.iter().find(|spec| *spec.name == *producer.name);
+    // Transactions, and idempotence that was asked for, need `acks=all`.
+    let is_bound = producer.transactional_id.is_some() || producer.configs.contains_key("enable.idempotence");
+    for acks in ["0", "1", "all"].into_iter().filter(|acks| !is_bound && *acks != acks_of(producer)) {
+        if let Some(mut spec) = spec.filter(|_| may_command(model)).cloned() {
+            spec.configs.remove("request.required.acks");
+            spec.configs.insert("acks".to_owned(), acks.to_owned());
+            let commands = [Command::Crash { client: spec.name.clone() }, Command::Producer(spec)];
+            menu.push((format!("Restart with acks={acks}"), click::run(&commands)));
+        }
+    }
+    menu
+}
+
+/// Moves the focus to the partition before and after the shown one, across topics.
+pub fn neighbors(model: &Model<'_>) -> [Option<Action>; 2] {
+    let topics = model.snapshot.topics.iter().filter(|topic| !topic.is_internal);
+    let all: Vec<_> = topics.flat_map(|topic| topic.partitions.iter().map(|it| (&topic.name, it.partition))).collect();
+    let shown = &model.survey.partition;
+    let place = all.iter().position(|other| *other == (&shown.topic, shown.partition));
+    [-1, 1].map(|step| {
+        let (topic, number) = all.get(place?.checked_add_signed(step)?)?;
+        Some(Action::Focus(format!("{topic}-{number}")))
+    })
+}

@@ -1,0 +1,160 @@
+//! For each replica: its broker's card with the buttons, its wire from the leader, and its status or countdown.
+
+use moves::actions;
+use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, marks, point, text};
+use viewkit::Offers;
+
+use super::actions::pause_choices;
+use super::layout::{Form, Layout, Row};
+use super::model::{Model, Replica};
+use super::status::{self, Status};
+use super::wording::fitting;
+use crate::buttons::{self, ICON_WIDTH, KILL};
+
+/// Enough for "Resume".
+const BUTTON_WIDTH: f32 = 72.0;
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+    let has_wires = model.is_served() && model.shows("fetches");
+
+    let rows: Vec<_> =
+        model.replicas.iter().zip(&layout.rows).map(|(it, row)| (it, row, status::status(model, it))).collect();
+    // The wire of a replica in trouble must not hide the trunk of the healthy ones.
+    let with = |is_blocked: bool| rows.iter().filter(move |(.., status)| status.obstacle.is_some() == is_blocked);
+    for (replica, row, status) in with(true).chain(with(false)) {
+        if has_wires && !replica.is_leader && replica.log.is_some() {
+            picture.add(wire(replica, row, status, layout));
+        }
+    }
+    for (replica, row, status) in &rows {
+        draw_card(picture, model, (replica, row, status), layout.form);
+        if let Some(icon) = status.obstacle.filter(|_| has_wires && !replica.is_leader) {
+            let radius = if layout.form == Form::Narrow { 7.0 } else { 10.0 };
+            let at = row.lane.at(1.0, 0.55).offset(radius - 3.0, 0.0);
+            let (disc, sign) =
+                (Part::circle(at, radius).fill(status.tone), Part::icon(icon, at, radius * 1.2, Tone::Panel));
+            picture.add(Item::new(format!("obstacle:{}", replica.id)).with(disc).with(sign));
+        }
+        if row.status.width > 0.0 {
+            draw_status(picture, model, (replica, row, status), layout.form);
+        }
+    }
+}
+
+fn wire(replica: &Replica<'_>, row: &Row, status: &Status, layout: &Layout) -> Item {
+    let (from, to) = (layout.leader.lane.at(1.0, 0.5), row.lane.at(1.0, 0.55).offset(2.0, 0.0));
+    let route = [from, point(row.trunk, from.y), point(row.trunk, to.y), to];
+    let wire = match status.obstacle {
+        None => Part::arrow(route, Tone::Good, 2.0),
+        Some(Icon::Clock) => Part::arrow(route, status.tone, 1.25),
+        Some(_) => Part::arrow(route, status.tone, 2.0).dash(Dash::Dotted),
+    };
+    Item::new(format!("wire:{}", replica.id)).with(wire)
+}
+
+/// Kill and Pause, along the bottom of a tall card or else at its right. Returns the room that is left.
+fn draw_buttons(picture: &mut Picture, offers: &Offers, replica: &Replica<'_>, area: Area, form: Form) -> Area {
+    let inner = area.inset(if form == Form::Wide { 8.0 } else { 3.0 }, 2.0);
+    let (places, rest) = if form != Form::Wide && area.height >= 64.0 {
+        let (tray, rest) = inner.inset(0.0, 1.0).split_bottom(26.0, 2.0);
+        let (pause, kill) = tray.split_right(BUTTON_WIDTH, 2.0);
+        (vec![kill, pause], rest)
+    } else {
+        let (tray, rest) = inner.split_right(if form == Form::Wide { BUTTON_WIDTH } else { ICON_WIDTH }, 0.0);
+        let count = if area.height >= 44.0 { 2 } else { 1 };
+        let tray = Area::around(tray.center(), tray.width, tray.height.min(28.0 * count as f32));
+        ((0..count).map(|index| tray.row(index, count, 3.0)).collect(), rest)
+    };
+    let (id, title, before) =
+        (format!("broker:{}", replica.id), format!("Broker {}", replica.id), picture.controls.len());
+    for (choices, place) in [&KILL[..], pause_choices(replica)].into_iter().zip(places) {
+        picture.controls.extend(buttons::first_of(offers, (&id, &title), choices, place));
+    }
+    if picture.controls.len() > before { rest.inset(4.0, 0.0) } else { inner.inset(4.0, 0.0) }
+}
+
+fn draw_card(
+    picture: &mut Picture,
+    model: &Model<'_>,
+    (replica, row, status): (&Replica<'_>, &Row, &Status),
+    form: Form,
+) {
+    let (role, id) = (status::role(model, replica), format!("broker:{}", replica.id));
+    let (icon, tone) = match replica.is_leader {
+        _ if replica.is_down() => (Icon::Bolt, Tone::Bad),
+        true => (Icon::Crown, Tone::Warn),
+        false if model.is_stalled(replica) => (status.obstacle.unwrap_or(Icon::Pause), status.tone),
+        false => (Icon::Server, Tone::Dim),
+    };
+    let body = match replica.log {
+        _ if replica.is_down() => marks::tinted_card(row.card, Tone::Bad),
+        Some(_) => marks::card(row.card),
+        None => marks::card(row.card).dash(Dash::Dashed),
+    };
+    let offers = Offers::of(model.input, |state| actions::broker(state, replica.id));
+    let area = draw_buttons(picture, &offers, replica, row.card, form);
+    let size = if form == Form::Wide { 14.0 } else { 12.5 };
+    let mut lines = card_lines(model, replica, (role, tone), status, (form, row.deadline.is_some()));
+    lines.truncate((((area.height + 2.0) / 15.0) as usize).saturating_sub(1));
+    let count = lines.len() as f32;
+    let pitch = ((area.height + 2.0) / (count + 1.0)).min(size + 7.0);
+    let at = |line: usize| point(area.x, area.center().y + (line as f32 - count / 2.0) * pitch);
+    let names = [format!("Broker {}", replica.id), replica.id.to_string()];
+    let name = fitting(at(0).offset(size + 5.0, 0.0), &names, size, Face::Bold, area.width - size - 1.0);
+    let name = name.tone(if replica.is_down() { Tone::Bad } else { Tone::Ink });
+    let mut card =
+        Item::new(&id).with(body).with(Part::icon(icon, at(0).offset(size / 2.0, 0.0), size, tone)).with(name);
+    for (index, (wordings, tone)) in lines.iter().enumerate() {
+        card = card.with(fitting(at(index + 1), wordings, 12.0, Face::Sans, area.width + 4.0).tone(*tone));
+    }
+    let name_tone = if replica.is_leader || replica.is_down() { tone } else { status.tone };
+    card =
+        card.named(&id, name_tone).label(format!("Broker {}: {role}. {}. {}", replica.id, status.title, status.detail));
+    if form == Form::Narrow {
+        card = card.named(format!("status:{}", replica.id), status.tone).counting();
+    }
+    picture.add(offers.attach(card));
+}
+
+/// The lines under a broker's name, each with its longest wording first. The most important line comes first.
+fn card_lines(
+    model: &Model<'_>,
+    replica: &Replica<'_>,
+    (role, tone): (&str, Tone),
+    status: &Status,
+    (form, has_countdown): (Form, bool),
+) -> Vec<(Vec<String>, Tone)> {
+    let mut lines = vec![(vec![role.to_owned(), role.split(',').next().unwrap_or(role).to_owned()], tone)];
+    let rack = replica.broker.rack.as_ref().filter(|_| model.shows("clients"));
+    lines.extend(rack.map(|rack| (vec![format!("Rack {rack}"), rack.to_string()], Tone::Dim)));
+    let line = (vec![status.short.clone()], status.tone);
+    if !status.is_calm() && !replica.is_down() && (form == Form::Narrow || has_countdown) {
+        lines.insert(0, line);
+    } else if form == Form::Narrow && model.shows("fetches") && !replica.is_down() {
+        lines.push(line);
+    }
+    lines
+}
+
+/// The countdown of a row, or else its status. The basic form mentions only trouble.
+fn draw_status(
+    picture: &mut Picture,
+    model: &Model<'_>,
+    (replica, row, status): (&Replica<'_>, &Row, &Status),
+    form: Form,
+) {
+    let (id, area) = (format!("status:{}", replica.id), row.status);
+    let (item, body) = (Item::new(&id).named(&id, status.tone), Part::rect(area, 10.0));
+    let inner = area.inset(if form == Form::Wide { 10.0 } else { 4.0 }, 0.0);
+    if let Some(deadline) = row.deadline {
+        picture.add(item.with(if model.shows("fetches") { body.fill(Tone::Warn.shade(Shade::Wash)) } else { body }));
+        deadline.wait.countdown(&format!("broker:{}", replica.id), deadline.what).draw(picture, model.input, inner);
+    } else if model.shows("fetches") || !status.is_calm() {
+        let has_detail = area.height >= 36.0;
+        let top = inner.at(0.0, 0.5).offset(0.0, if has_detail { -9.0 } else { 0.0 });
+        let titles = [&status.title, &status.short];
+        let title = fitting(top, &titles[usize::from(form != Form::Wide)..], 13.0, Face::Bold, inner.width);
+        let detail = has_detail.then(|| text(top.offset(0.0, 18.0), &status.detail).size(12.0).dim().fit(inner.width));
+        picture.add(item.with(body).with(title.tone(status.tone)).with_all(detail).counting());
+    }
+}

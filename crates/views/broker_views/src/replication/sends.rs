@@ -1,0 +1,192 @@
+//! The producer's row: each record that was sent, above its offset, with what the producer was told about it.
+
+use std::rc::Rc;
+
+use engine::EventKind;
+use engine::event::Record;
+use moves::actions;
+use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, marks, point, text};
+use units::grouped;
+use viewkit::Offers;
+
+use super::cards;
+use super::clients::{Card, Link, producer_names};
+use super::layout::{Form, Layout};
+use super::model::Model;
+use super::status::PENDING;
+use super::wording::{fitting, record_name};
+
+/// How many of the latest records are searched when an event concerns one.
+const SEARCHED_MAX: usize = 256;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Fate {
+    Waiting,
+    /// With `acks=0`.
+    Unconfirmed,
+    Acknowledged,
+    Failed,
+    Lost,
+}
+
+struct Sent<'a> {
+    record: &'a Record,
+    offset: Option<u64>,
+    fate: Fate,
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[Card]) {
+    let area = Area { y: layout.clients.y, height: layout.clients.height, ..layout.leader.card };
+    let Some(card) = cards.iter().find(|card| card.id.starts_with("producer:")) else {
+        let offers = Offers::of(model.input, |state| actions::topic(state, &model.survey.partition.topic));
+        let add = offers.button("producers", &model.survey.partition.topic, &[actions::Verb::AddProducer]);
+        return picture.controls.extend(add.map(|add| add.at(Area::around(area.center(), area.width, 34.0))));
+    };
+    draw_card(picture, model, card, area, layout.form);
+    let track = layout.leader.track;
+    let row = Area::new(track.x, area.center().y - 18.0, layout.clients.right() - track.x, 36.0);
+    if model.survey.is_bulk {
+        let words = fitting(row.at(0.0, 0.5), &card.details, 13.0, Face::Sans, row.width);
+        picture.add(Item::new("sent").with(words.dim()).counting());
+    } else {
+        draw_chips(picture, model, layout, row);
+    }
+}
+
+fn draw_card(picture: &mut Picture, model: &Model<'_>, card: &Card, area: Area, form: Form) {
+    let (names, inner) = (producer_names(model), area.inset(if form == Form::Wide { 12.0 } else { 7.0 }, 0.0));
+    let more = if names.len() > 1 { format!(" +{}", names.len() - 1) } else { String::new() };
+    let name = format!("{}{more}", model.input.subject.label(names[0]));
+    // The records in the row show the usual round of sending, waiting and acknowledgment.
+    let is_calm = card.tone == Tone::Ink
+        || (matches!(card.link, Link::Wrote { .. })
+            && card.tone != Tone::Bad
+            && (model.is_flowing() || card.tone != PENDING));
+    let state = if is_calm { vec!["Producer".to_owned()] } else { card.headlines.clone() };
+    let body = if card.tone == Tone::Bad { marks::tinted_card(area, card.tone) } else { marks::card(area) };
+    let (size, top, pitch, taken) = if form == Form::Wide {
+        (
+            14.0,
+            area.center().y - 10.0,
+            21.0,
+            cards::draw_button(picture, card, Area { y: area.center().y - 19.0, ..area }, 72.0),
+        )
+    } else {
+        let y = (area.bottom() - 35.0).max(area.y + 28.0);
+        cards::draw_button(picture, card, Area { x: area.x + 5.0, y, ..area }, area.width - 6.0);
+        (12.5, area.y + 11.0, 15.0, 0.0)
+    };
+    let room = inner.width - taken;
+    let state = fitting(point(inner.x, top + pitch), &state, 12.0, Face::Sans, room).tone(if is_calm {
+        Tone::Dim
+    } else {
+        card.tone
+    });
+    let item = Item::new(&card.id).with(body).with(text(point(inner.x, top), name).size(size).bold().fit(room));
+    picture.add(cards::finish(card, item.with(state)));
+}
+
+/// In the order in which they were sent.
+fn sent<'a>(model: &Model<'a>) -> Vec<Sent<'a>> {
+    let mut all: Vec<Sent<'a>> = Vec::new();
+    for event in model.past {
+        let (records, base, fate): (&[Rc<Record>], _, _) = match &event.kind {
+            EventKind::RecordPartitioned { record, .. } => (std::slice::from_ref(record), None, None),
+            EventKind::BatchAppended { batch, base_offset, .. } => (&batch.records, Some(*base_offset), None),
+            EventKind::BatchRetried { batch, .. } => (&batch.records, None, None),
+            EventKind::BatchAcknowledged { batch, base_offset, .. } => {
+                (&batch.records, *base_offset, Some(base_offset.map_or(Fate::Unconfirmed, |_| Fate::Acknowledged)))
+            }
+            EventKind::SendFailed { records, .. } => (records, None, Some(Fate::Failed)),
+            _ => continue,
+        };
+        for (nth, record) in (0..).zip(records) {
+            let offset = base.map(|base: u64| base + nth);
+            match all.iter_mut().rev().take(SEARCHED_MAX).find(|sent| sent.record.id == record.id) {
+                Some(sent) => (sent.offset, sent.fate) = (offset.or(sent.offset), fate.unwrap_or(sent.fate)),
+                // A failure does not name its partition.
+                None if fate == Some(Fate::Failed) => {}
+                None => all.push(Sent { record, offset, fate: fate.unwrap_or(Fate::Waiting) }),
+            }
+        }
+    }
+    let audit = model.input.run().audit;
+    all.iter_mut()
+        .filter(|sent| model.loss.is_some() && audit.is_lost(sent.record))
+        .for_each(|sent| sent.fate = Fate::Lost);
+    all
+}
+
+/// A record whose column is taken, as by a lost record with the same offset, moves to the right.
+fn draw_chips(picture: &mut Picture, model: &Model<'_>, layout: &Layout, row: Area) {
+    let (axis, mut free, mut end, mut hidden) = (&layout.axis, 0, None, 0_usize);
+    let mut placed = Vec::new();
+    for sent in sent(model) {
+        let own = sent.offset.or(end.filter(|_| sent.fate != Fate::Waiting)).unwrap_or(model.end);
+        end = sent.offset.map(|offset| offset + 1).or(end);
+        let column = if sent.fate == Fate::Waiting && sent.offset.is_none() { own.max(axis.first) } else { own };
+        if column >= axis.first && !axis.skipped.contains(&column.max(free)) {
+            let area = axis.cell(row, column.max(free));
+            free = column.max(free) + 1;
+            if row.holds(area) { placed.push((sent, area)) } else { hidden += 1 }
+        }
+    }
+    if hidden > 0 {
+        let words = text(row.at(1.0, 0.0).offset(-6.0, -7.0), format!("+{} more", grouped(hidden)));
+        picture.add(Item::new("sent-more").with(words.size(12.0).end().dim()));
+    }
+    if let Some((sent, area)) = placed.iter().find(|(sent, _)| sent.fate == Fate::Lost) {
+        picture.add(loss_note(model, layout, sent, *area));
+    }
+    for (sent, area) in &placed {
+        picture.add(chip(sent, *area));
+    }
+}
+
+fn chip(sent: &Sent<'_>, area: Area) -> Item {
+    let (icon, color, word) = match sent.fate {
+        Fate::Waiting => (Icon::Clock, PENDING, "waiting for an acknowledgment"),
+        Fate::Unconfirmed => (Icon::Arrow, Tone::Dim, "sent without an acknowledgment"),
+        Fate::Acknowledged => (Icon::Check, Tone::Good, "acknowledged"),
+        Fate::Failed => (Icon::Cross, Tone::Bad, "failed"),
+        Fate::Lost => (Icon::Check, Tone::Bad, "acknowledged, but lost"),
+    };
+    let (name, id, is_wide) = (record_name(sent.record), sent.record.id, area.width >= 84.0);
+    let body = Part::rect(area, if is_wide { area.height / 2.0 } else { 10.0 });
+    let (body, ink) = match sent.fate {
+        Fate::Lost => (body.fill(color.shade(Shade::Wash)).stroke(color.shade(Shade::Strong), 1.25), color),
+        Fate::Waiting | Fate::Failed => (body.fill(Tone::Panel).stroke(color, 1.0).dash(Dash::Dashed), color),
+        _ => (body.fill(Tone::Panel).stroke(Tone::Wire, 1.0), Tone::Ink),
+    };
+    let (at, words) = match is_wide {
+        true => (
+            area.at(0.0, 0.5).offset(18.0, 0.0),
+            text(area.at(0.0, 0.5).offset(30.0, 0.0), name).fit(area.width - 34.0),
+        ),
+        false => (area.at(0.5, 0.28), text(area.at(0.5, 0.7), name).size(12.0).middle().fit(area.width - 2.0)),
+    };
+    let item =
+        Item::new(format!("sent:{}.{}", id.producer, id.number)).with(body).with(Part::icon(icon, at, 12.0, color));
+    let item = item.with(words.tone(ink)).label(format!("{name}: {word}"));
+    if sent.fate == Fate::Lost { item.named("lost", color) } else { item }
+}
+
+/// An arrow up to a lost record, and why it was lost.
+fn loss_note(model: &Model<'_>, layout: &Layout, sent: &Sent<'_>, chip: Area) -> Item {
+    let (tip, band) = (chip.at(0.5, 1.0).offset(0.0, 2.0), layout.band);
+    let is_below = model.replicas[0].records.iter().any(|entry| entry.record.id == sent.record.id);
+    let start = point(tip.x, if is_below { layout.rows[0].track.y } else { band.center().y });
+    let why = match model.loss.as_ref().is_some_and(|loss| loss.was_replicated) {
+        _ if sent.offset.is_none() => "Lost before it reached a broker",
+        true => "Acknowledged before the new leader had it",
+        false => "Acknowledged before any follower had it",
+    };
+    let (before, after) = (tip.x - band.x - 10.0, band.right() - tip.x - 10.0);
+    let at = |side: f32| point(tip.x + side, band.y + 3.0);
+    let wordings = [why, "Acknowledged, but lost", "Acked, but lost", "Lost"];
+    let words = match after >= before.min(300.0) {
+        true => fitting(at(10.0), &wordings, 13.0, Face::Sans, after),
+        false => fitting(at(-10.0), &wordings, 13.0, Face::Sans, before).end(),
+    };
+    Item::new("loss").with(Part::arrow([start, tip], Tone::Bad, 1.5)).with(words.tone(Tone::Bad))
+}

@@ -1,0 +1,167 @@
+//! What is said about each replica, and how its wire from the leader looks.
+
+use engine::snapshot::BrokerState;
+use moves::actions;
+use picture::{Icon, Tone};
+use units::grouped;
+
+use super::model::{Model, Replica};
+use super::wording::{brokers, records, seconds};
+
+/// The color of what is stored but not replicated, and of whoever holds it up.
+pub const PENDING: Tone = Tone::Series(1);
+
+pub struct Status {
+    pub title: String,
+    /// The title where there is little room.
+    pub short: String,
+    pub detail: String,
+    pub tone: Tone,
+    /// What stops or slows its fetches.
+    pub obstacle: Option<Icon>,
+}
+
+impl Status {
+    fn new(title: &str, short: &str, detail: impl Into<String>, tone: Tone) -> Status {
+        let (title, short, detail) = (title.to_owned(), short.to_owned(), detail.into());
+        Status { title, short, detail, tone, obstacle: None }
+    }
+
+    pub fn is_calm(&self) -> bool {
+        matches!(self.tone, Tone::Good | Tone::Ink | Tone::Dim)
+    }
+
+    fn behind(self, obstacle: Icon) -> Status {
+        Status { obstacle: Some(obstacle), ..self }
+    }
+}
+
+/// One or two words under a broker's name.
+pub fn role(model: &Model<'_>, replica: &Replica<'_>) -> &'static str {
+    let Some(state) = model.state.filter(|state| state.replicas.contains(&replica.id)) else { return "No replica" };
+    match replica.is_leader {
+        true if replica.is_down() => "Dead leader",
+        true if model.former_leader().is_some() => "New leader",
+        true => "Leader",
+        false if replica.is_down() && model.shows("fetches") && state.elr.contains(&replica.id) => "Down, in ELR",
+        false if replica.is_down() && model.former_leader() == Some(replica.id) => "Down, was leader",
+        false if replica.is_down() => "Down",
+        false if replica.is_stale_leader() => "Stale leader",
+        false if state.adding.contains(&replica.id) => "New replica",
+        false if state.leader.is_none() => "Replica",
+        false => "Follower",
+    }
+}
+
+pub fn status(model: &Model<'_>, replica: &Replica<'_>) -> Status {
+    let Some(state) = model.state else { return Status::new("Deleted", "Deleted", "with the topic", Tone::Bad) };
+    if !state.replicas.contains(&replica.id) {
+        return Status::new("", "", "", Tone::Dim);
+    }
+    let status = match fault(model, replica) {
+        Some(status) => status,
+        None if replica.is_leader => return leading(model, replica),
+        None => following(model, replica),
+    };
+    if state.elr.contains(&replica.id) && model.shows("fetches") {
+        Status { detail: "Eligible leader".to_owned(), ..status }
+    } else {
+        status
+    }
+}
+
+fn fault(model: &Model<'_>, replica: &Replica<'_>) -> Option<Status> {
+    let place = match replica.diverges {
+        Some(_) if !model.shows("epochs") => "Truncates on rejoin".to_owned(),
+        Some(offset) => format!("Diverges at {}", grouped(offset)),
+        None if replica.is_in_sync => "Still in the ISR".to_owned(),
+        None => "Out of the ISR".to_owned(),
+    };
+    Some(match replica.broker.state {
+        BrokerState::Stopped if replica.is_in_sync => {
+            let title = format!("No heartbeat for {}", seconds(model.input.now.since(model.last_sign(replica)).0));
+            Status::new(&title, "No heartbeat", place, Tone::Bad).behind(Icon::Cross)
+        }
+        BrokerState::Stopped => Status::new("Offline", "Offline", place, Tone::Bad).behind(Icon::Cross),
+        BrokerState::Paused => Status::new("Frozen", "Frozen", place, PENDING).behind(Icon::Pause),
+        BrokerState::ShuttingDown => Status::new("Shutting down", "Stopping", place, PENDING).behind(Icon::Clock),
+        _ if actions::is_cut_off(model.snapshot, replica.id) => {
+            Status::new("Isolated", "Isolated", place, Tone::Bad).behind(Icon::Cross)
+        }
+        _ if model.is_cut_off(replica) => {
+            Status::new("Cut off from the leader", "Cut off", place, Tone::Bad).behind(Icon::Cross)
+        }
+        _ if model.session(replica.id).is_some() && model.is_cut_from_controller(replica) => {
+            Status::new("No link to the controller", "No controller", place, Tone::Bad).behind(Icon::Cross)
+        }
+        _ if model.session(replica.id).is_some() => {
+            Status::new("Waiting for the controller", "Connecting", place, PENDING).behind(Icon::Clock)
+        }
+        _ => return None,
+    })
+}
+
+fn leading(model: &Model<'_>, replica: &Replica<'_>) -> Status {
+    let Some(state) = model.state else { return Status::new("", "", "", Tone::Dim) };
+    let awaited = model.awaited();
+    if !model.has_enough() {
+        Status::new("Too few followers", "Too few", "Below the minimum", Tone::Bad)
+    } else if model.shows_epochs() {
+        let epoch = state.leader_epoch;
+        Status::new(&format!("Leader epoch {epoch}"), &format!("Epoch {epoch}"), "Takes the writes", Tone::Ink)
+    } else if !awaited.is_empty() {
+        Status::new("Waiting for a fetch", "Waiting", format!("From {}", brokers(&awaited)), PENDING)
+    } else if state.removing.contains(&replica.id) {
+        Status::new("Being replaced", "Leaving", "Leads until then", Tone::Ink)
+    } else {
+        let detail = if state.replicas.len() > 1 { "Serves followers" } else { "No other replica" };
+        Status::new("Takes the writes", "Takes writes", detail, Tone::Ink)
+    }
+}
+
+fn following(model: &Model<'_>, replica: &Replica<'_>) -> Status {
+    let (behind, fetching) = (model.behind(replica), format!("Next offset {}", grouped(replica.end())));
+    if model.leader().is_none() {
+        let place = if model.shows("fetches") { "Not in ISR or ELR" } else { "Out of the ISR" };
+        return Status::new("May not lead", "May not lead", place, Tone::Bad);
+    }
+    if replica.is_stale_leader() {
+        return Status::new("Still takes writes", "Takes writes", "Missed the election", Tone::Bad);
+    }
+    if let Some(offset) = replica.diverges {
+        return Status::new(
+            "Differs from the leader",
+            "Diverged",
+            format!("From offset {}", grouped(offset)),
+            Tone::Bad,
+        );
+    }
+    if let Some((before, after)) = model.fresh_cut(replica) {
+        let title = format!("Truncated to offset {}", grouped(after));
+        return Status::new(&title, "Truncated", format!("{} removed", records(before - after)), Tone::Bad);
+    }
+    if replica.is_held() {
+        let own = grouped(replica.log.map_or(0, |log| log.high_watermark));
+        let waited = seconds(model.input.now.since(model.last_sign(replica)).0);
+        let place = if replica.is_in_sync { "Still in the ISR" } else { "Out of the ISR" };
+        let status = match behind {
+            1.. => Status::new(&format!("No fetch for {waited}"), "Not fetching", place, PENDING),
+            0 if model.is_unconfirmed(replica) => Status::new("Not confirmed yet", "Unconfirmed", fetching, PENDING),
+            0 if !model.survey.has_single_fetches => Status::new("Paused", "Paused", place, PENDING),
+            0 => Status::new("Confirmed", "Confirmed", format!("Own watermark {own}"), Tone::Good),
+        };
+        return if model.is_fetching(replica) { status } else { status.behind(Icon::Pause) };
+    }
+    let is_leaving = model.state.is_some_and(|state| state.removing.contains(&replica.id));
+    match model.throttle(replica) {
+        Some(rate) => {
+            let rate = units::byte_rate(rate);
+            Status::new(&format!("Throttled to {rate}"), &rate, "Not in the ISR", PENDING).behind(Icon::Clock)
+        }
+        None if !replica.is_in_sync => Status::new("Catching up", "Catching up", "Not in the ISR", PENDING),
+        None if !model.is_served() => Status::new("Waiting for a leader", "Waiting", fetching, Tone::Dim),
+        None if behind > 0 => Status::new("Fetching", "Fetching", fetching, Tone::Good),
+        None if is_leaving => Status::new("Being replaced", "Leaving", "In sync until then", Tone::Good),
+        None => Status::new("Caught up", "Caught up", fetching, Tone::Good),
+    }
+}

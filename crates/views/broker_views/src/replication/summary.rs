@@ -1,0 +1,85 @@
+//! The summary, the legend and the facts of the replication view.
+
+use engine::sorting::Order;
+use picture::{Picture, Swatch, Tone};
+use units::{bytes, grouped};
+
+use super::clients::{Card, Link};
+use super::model::Model;
+use super::status::PENDING;
+use super::wording::{self, ids, records};
+
+pub fn describe(picture: &mut Picture, model: &Model<'_>, cards: &[Card]) {
+    add_legend(picture, model);
+    let partition = &model.survey.partition;
+    picture.fact("partition", partition);
+    for replica in &model.replicas {
+        let id = replica.id;
+        picture.fact(format!("broker.{id}"), id);
+        picture.fact(format!("log_end.{id}"), grouped(replica.end()));
+        picture.fact(format!("behind.{id}"), grouped(model.behind(replica)));
+        picture.fact(format!("size.{id}"), bytes(replica.log.map_or(0, |log| log.size_bytes)));
+        picture.fact(format!("diverges.{id}"), replica.diverges.map_or("none".to_owned(), grouped));
+    }
+    for card in cards {
+        if let Some(name) = card.id.strip_prefix("producer:") {
+            picture.fact(format!("error.{name}"), if let Link::Failed(error) = &card.link { error } else { "none" });
+        }
+    }
+    let Some(state) = model.state else {
+        picture.summary = format!("{} was deleted, and every replica with it.", partition.topic);
+        return;
+    };
+    let down: Vec<u32> = model.replicas.iter().filter(|replica| replica.is_down()).map(|replica| replica.id).collect();
+    let mut isr = state.isr.clone();
+    isr.order();
+    let unreplicated = model.end.saturating_sub(model.high_watermark);
+    let throttle = model.replicas.iter().find_map(|replica| model.throttle(replica));
+    picture.fact("leader", ids(state.leader.as_slice()));
+    picture.fact("leader_epoch", state.leader_epoch);
+    picture.fact("replicas", state.replicas.len());
+    picture.fact("in_sync", isr.len());
+    picture.fact("min_isr", state.min_isr);
+    for (name, brokers) in [("isr", &isr), ("down", &down), ("adding", &state.adding), ("removing", &state.removing)] {
+        picture.fact(name, ids(brokers));
+    }
+    for (name, value) in
+        [("high_watermark", model.high_watermark), ("log_end", model.end), ("unreplicated", unreplicated)]
+    {
+        picture.fact(name, grouped(value));
+    }
+    picture.fact("throttle", throttle.map_or("none".to_owned(), units::byte_rate));
+    picture.fact("throttled", if model.has_throttle() { "yes" } else { "no" });
+    picture.fact("copied", model.copied_percent().map_or("none".to_owned(), |percent| format!("{percent}%")));
+    let Some(leader) = state.leader else {
+        picture.summary = format!("{partition} has no leader, so nobody can write to it or read from it.");
+        return;
+    };
+    let leads = if model.is_served() { "leads" } else { "is down, but still the leader of" };
+    let enough = if model.has_enough() { String::new() } else { format!(", fewer than the {} needed", state.min_isr) };
+    let hidden = match unreplicated {
+        0 => "every record is visible".to_owned(),
+        count => format!("consumers cannot see {} yet", records(count)),
+    };
+    picture.summary = format!(
+        "Broker {leader} {leads} {partition}, with {} in sync{enough}. The high watermark is {}, so {hidden}.",
+        wording::brokers(&isr),
+        grouped(model.high_watermark)
+    );
+}
+
+fn add_legend(picture: &mut Picture, model: &Model<'_>) {
+    picture.explain(Swatch::Filled, Tone::Accent, "Replicated");
+    picture.explain(
+        Swatch::Hatched,
+        PENDING,
+        if model.shows("watermark") { "Above the high watermark" } else { "Not replicated yet" },
+    );
+    picture.explain(Swatch::Outline, PENDING, "Not fetched");
+    if model.shows_epochs() {
+        picture.explain(Swatch::Hatched, Tone::Bad, "Divergent");
+    }
+    if model.survey.has_single_fetches {
+        picture.explain(Swatch::Dot, Tone::Accent, "A follower's own high watermark");
+    }
+}

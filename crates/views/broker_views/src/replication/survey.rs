@@ -1,0 +1,149 @@
+//! Which partition is shown, and what a whole run does to it. Beats and pictures agree because both start here.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use engine::event::TopicPartition;
+use engine::snapshot::{PartitionSnapshot, TopicSnapshot};
+use engine::sorting;
+use engine::{Command, Event, EventKind, Snapshot};
+use viewkit::{Subject, logs};
+
+/// A log of at most this many records is always drawn record by record.
+const RECORDS_FEW: u64 = 16;
+/// A longer one is too, unless its replicas get further apart than this or more records than this arrive each second.
+const SPREAD_MAX: u64 = 12;
+const RATE_MAX: u64 = 5;
+
+/// One partition over the past and the look-ahead.
+pub struct Survey<'a> {
+    pub partition: TopicPartition,
+    /// Without those about other partitions, oldest first.
+    pub events: Vec<&'a Event>,
+    /// Every broker that has a replica at some time.
+    pub brokers: BTreeSet<u32>,
+    /// Every producer that writes to it.
+    pub producers: BTreeSet<&'a str>,
+    /// The highest log end offset.
+    pub final_end: u64,
+    /// Its logs are drawn as bars, and single records take no display time.
+    pub is_bulk: bool,
+    pub has_truncation: bool,
+    pub has_reassignment: bool,
+    /// Commands step through single fetches, so that a follower's own high watermark can be seen to trail.
+    pub has_single_fetches: bool,
+}
+
+/// The partition that an event is about.
+pub fn partition_of(event: &Event) -> Option<&TopicPartition> {
+    use EventKind as Kind;
+    match &event.kind {
+        Kind::BatchAppended { batch, .. }
+        | Kind::BatchAcknowledged { batch, .. }
+        | Kind::BatchRetried { batch, .. } => Some(&batch.partition),
+        Kind::RecordPartitioned { partition, .. }
+        | Kind::BatchReplicated { partition, .. }
+        | Kind::HighWatermarkAdvanced { partition, .. }
+        | Kind::FollowerHighWatermarkAdvanced { partition, .. }
+        | Kind::RecordsRead { partition, .. }
+        | Kind::LogTruncated { partition, .. }
+        | Kind::LeaderElected { partition, .. }
+        | Kind::LeaderLost { partition }
+        | Kind::IsrChanged { partition, .. }
+        | Kind::ReassignmentStarted { partition, .. }
+        | Kind::ReassignmentCompleted { partition, .. }
+        | Kind::ReassignmentCancelled { partition, .. } => Some(partition),
+        _ => None,
+    }
+}
+
+/// The state of a partition, if it exists.
+pub fn state_of<'a>(snapshot: &'a Snapshot, partition: &TopicPartition) -> Option<&'a PartitionSnapshot> {
+    let topic = snapshot.topics.iter().find(|topic| topic.name == partition.topic)?;
+    topic.partitions.get(partition.partition as usize)
+}
+
+/// The partition in focus, else the first that gets records, else the first of a topic that is deleted.
+fn choose<'a>(
+    mut events: impl Iterator<Item = &'a Event>,
+    last: &Snapshot,
+    subject: &Subject,
+) -> Option<TopicPartition> {
+    let focus = subject.focus.as_deref().and_then(|focus| logs::focused_topic(last, focus));
+    let is_used = |state: &PartitionSnapshot| state.logs.iter().any(|log| log.log_end_offset > 0);
+    let rank = |topic: &&TopicSnapshot| {
+        (focus.is_none_or(|(name, _)| name != &*topic.name), !topic.partitions.iter().any(is_used))
+    };
+    let Some(topic) = last.topics.iter().filter(|topic| !topic.is_internal).min_by_key(rank) else {
+        return events.find_map(|event| match &event.kind {
+            EventKind::TopicDeleted { topic } => Some(TopicPartition { topic: topic.clone(), partition: 0 }),
+            _ => None,
+        });
+    };
+    let focused = focus.filter(|(name, _)| *name == &*topic.name).and_then(|(_, number)| number);
+    let number = focused.or_else(|| topic.partitions.iter().find(|state| is_used(state)).map(|state| state.partition));
+    Some(TopicPartition { topic: topic.name.clone(), partition: number.unwrap_or(0) })
+}
+
+impl<'a> Survey<'a> {
+    /// `None` if there is no topic.
+    pub fn new(
+        events: impl Iterator<Item = &'a Event> + Clone,
+        last: &'a Snapshot,
+        subject: &Subject,
+    ) -> Option<Survey<'a>> {
+        let partition = choose(events.clone(), last, subject)?;
+        let events: Vec<&Event> =
+            events.filter(|event| partition_of(event).is_none_or(|other| *other == partition)).collect();
+        let state = state_of(last, &partition);
+        let mut brokers: BTreeSet<u32> = sorting::set(state.iter().flat_map(|state| state.replicas.iter().copied()));
+        let (mut producers, mut ends) = (BTreeSet::new(), BTreeMap::new());
+        let (mut end, mut spread, mut appended) = (0, 0, 0);
+        let (mut has_truncation, mut has_reassignment, mut has_single_fetches) = (false, false, false);
+        for event in &events {
+            match &event.kind {
+                EventKind::BatchAppended { broker, batch, base_offset } => {
+                    end = end.max(base_offset + batch.records.len() as u64);
+                    appended += batch.records.len() as u64;
+                    ends.insert(*broker, end);
+                    producers.extend(batch.records.first().map(|record| &*record.producer));
+                }
+                EventKind::BatchReplicated { broker, log_end_offset, .. } => {
+                    let before = ends.insert(*broker, *log_end_offset).unwrap_or(*log_end_offset);
+                    spread = spread.max(end.saturating_sub(before));
+                }
+                EventKind::BatchRetried { producer, .. } | EventKind::RecordPartitioned { producer, .. } => {
+                    producers.insert(&**producer);
+                }
+                EventKind::LogTruncated { .. } => has_truncation = true,
+                EventKind::CommandApplied { command, .. } => {
+                    has_single_fetches |= matches!(**command, Command::FetchOnce { .. });
+                }
+                EventKind::ReassignmentStarted { replicas, .. } => {
+                    brokers.extend(replicas);
+                    has_reassignment = true;
+                }
+                _ => {}
+            }
+        }
+        brokers.extend(ends.keys());
+        let last_ends = || state.iter().flat_map(|state| &state.logs).map(|log| log.log_end_offset);
+        let final_end = last_ends().fold(end, u64::max);
+        let spread = spread.max(final_end - last_ends().min().unwrap_or(final_end));
+        let span = last.moment.time.0.saturating_sub(events.first().map_or(0, |event| event.moment.time.0));
+        let is_fast = appended > RATE_MAX * span.div_ceil(1_000_000);
+        // Where the user starts from the basic form, killing a broker must not turn the records into bars.
+        let is_spread = spread > SPREAD_MAX && subject.layers.is_none();
+        let is_bulk = final_end > RECORDS_FEW && (is_spread || is_fast || has_reassignment);
+        Some(Survey {
+            partition,
+            events,
+            brokers,
+            producers,
+            final_end,
+            is_bulk,
+            has_truncation,
+            has_reassignment,
+            has_single_fetches,
+        })
+    }
+}

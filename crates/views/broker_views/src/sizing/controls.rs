@@ -1,0 +1,96 @@
+//! The steppers for the partition count and the rates, and the header's switches.
+
+use engine::limits::PARTITIONS_MAX;
+use moves::variation;
+use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Item, Picture, Tone, text};
+use sizelab::{GROWTH_MAX, RATE_MAX};
+use viewkit::{Input, click, logs, switches};
+
+use super::model::Model;
+
+/// The values that a stepper takes in each power of ten, in tenths.
+const ROUND: [u64; 10] = [10, 12, 15, 20, 25, 30, 40, 50, 60, 80];
+/// Up to this many partitions, a step is one partition.
+const SINGLE_STEPS_MAX: u64 = 60;
+/// Holds the widest count, so that the buttons stay under the pointer.
+const COUNT_WIDTH: f32 = 120.0;
+
+fn round_numbers() -> impl DoubleEndedIterator<Item = u64> {
+    (0..=RATE_MAX.ilog10()).flat_map(|power| ROUND.map(|tenths| tenths * 10_u64.pow(power) / 10))
+}
+
+fn below(value: u64) -> Option<u64> {
+    round_numbers().rfind(|round| *round < value)
+}
+
+fn above(value: u64, max: u64) -> Option<u64> {
+    round_numbers().find(|round| *round > value).filter(|round| *round <= max)
+}
+
+pub fn switches(input: &Input<'_>, model: &Model<'_>) -> Vec<Control> {
+    let topics = model.run.snapshot.topics.iter().filter(|topic| !topic.is_internal);
+    let names: Vec<&str> = topics.map(|topic| &*topic.name).collect();
+    let chooser = (names.len() > 1)
+        .then(|| logs::switcher("topic", &names, &model.topic.name, input.size.width * 0.3, input.subject));
+    let growth = switches::count(input, "sizing.growth", "Growth factor", model.growth as u32, GROWTH_MAX as u32);
+    let (setting, label, is_on) = ("sizing.second", "Second group", model.sides.len() > 2);
+    let action = Action::Set(setting.to_owned(), if is_on { 0 } else { model.sides[1].rate.bytes }.to_string());
+    let kind = ControlKind::Button(action, ButtonStyle::text(label, ButtonVariant::Toggle(is_on)));
+    let second = input.subject.may_adjust(setting).then(|| Control::new("second-group", label, kind));
+    [chooser, growth, second].into_iter().flatten().collect()
+}
+
+/// `None` if the subject does not allow the setting.
+pub fn rate(input: &Input<'_>, id: &str, label: &str, rate: u64) -> Option<Control> {
+    let setting = format!("sizing.{id}");
+    let set = |rate: u64| Action::Set(setting.clone(), rate.to_string());
+    let (less, more) = (below(rate).map(set), above(rate, RATE_MAX).map(set));
+    let kind = ControlKind::Stepper { value: units::byte_rate(rate), less, more };
+    input.subject.may_adjust(&setting).then(|| Control::new(setting, label, kind))
+}
+
+/// The topic's name and partition count, with the controls that change it.
+pub fn draw_topic(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, mut line: Area) {
+    let (name, count) = (&*model.topic.name, units::count(model.partitions(), "partition"));
+    let (controls, size) = (partitions(input, model), if input.size.is_narrow() { 12.0 } else { 15.0 });
+    for control in controls.into_iter().rev() {
+        let is_stepper = matches!(control.kind, ControlKind::Stepper { .. });
+        let area;
+        (area, line) = line.split_right(control.natural_width().max(if is_stepper { COUNT_WIDTH } else { 0.0 }), 4.0);
+        picture.controls.insert(0, control.at(area));
+    }
+    let mut wordings = vec![format!("{name} has {count}"), count, "Partitions".to_owned()];
+    if model.hidden_groups > 0 {
+        let hidden = units::count(model.hidden_groups, "faster group");
+        wordings.insert(0, format!("{}; {hidden} not shown", wordings[0]));
+    }
+    let words = picture::font::first_that_fits(&wordings, size, picture::Face::Bold, line.width);
+    let id = format!("topic:{name}");
+    let item = Item::new(&id).with(text(line.at(0.0, 0.5), words).size(size).bold());
+    picture.add(item.named(id, Tone::Ink).label(&wordings[0]).cause());
+}
+
+/// A topic of the scenario is replayed with another count. One that commands have created or grown can only grow.
+fn partitions(input: &Input<'_>, model: &Model<'_>) -> Vec<Control> {
+    let (name, count, scenario) = (&*model.topic.name, model.partitions(), model.run.scenario);
+    let is_first = scenario.topics.first().is_some_and(|topic| topic.name == name);
+    let setting = if is_first { "partitions".to_owned() } else { format!("partitions.{name}") };
+    let less = if count <= SINGLE_STEPS_MAX { (count > 1).then(|| count - 1) } else { below(count) };
+    let more = if count < SINGLE_STEPS_MAX { Some(count + 1) } else { above(count, PARTITIONS_MAX.into()) };
+    let stepper = |less, more| {
+        Control::new("partitions", "Partitions", ControlKind::Stepper { value: units::grouped(count), less, more })
+    };
+    if variation::current(scenario, &setting) == Some(count.to_string()) {
+        if !input.subject.may_adjust(&setting) {
+            return Vec::new();
+        }
+        let set = |count: u64| Action::Set(setting.clone(), count.to_string());
+        let stepper = stepper(less.map(set), more.map(set));
+        return vec![Control::new("count", "Count", ControlKind::Field { setting, prefix: String::new() }), stepper];
+    }
+    let grow = |count: u64| {
+        let (topic, partitions) = (name.to_owned(), count as i32);
+        click::run(&[engine::Command::CreatePartitions { topic, partitions, assignment: None }])
+    };
+    Vec::from_iter(input.subject.may_adjust("commands").then(|| stepper(None, more.map(grow))))
+}

@@ -1,0 +1,133 @@
+//! What partitions cost: smaller batches, and more leaders to elect when a broker fails.
+
+use engine::snapshot::{BrokerSnapshot, BrokerState};
+use moves::actions;
+use moves::variation;
+use picture::{Area, Face, Item, Part, Picture, Shade, Tone, font, marks, text};
+use units::{count, grouped};
+use viewkit::{Input, Offers};
+
+use super::model::Model;
+use crate::{buttons, timers};
+
+const BATCH_LINE: f32 = 16.0;
+const BROKER_LINE: f32 = 22.0;
+const CARD_MIN: f32 = 44.0;
+/// From this width on, a card has its button beside its words, not below them.
+const CARD_WIDE: f32 = 128.0;
+/// The Java producer's default.
+const LINGER_MS: u64 = 5;
+
+/// The height of each part, which is 0 if it is not drawn.
+#[derive(Clone, Copy)]
+pub struct Heights {
+    batch: f32,
+    brokers: f32,
+    cards: f32,
+}
+
+impl Heights {
+    /// Brokers get cards if `room` allows.
+    pub fn new(input: &Input<'_>, width: f32, room: f32) -> Heights {
+        let of = |layer: &str, height: f32| if input.subject.shows(layer) { height } else { 0.0 };
+        let batch = of("batches", if room >= 120.0 { BATCH_LINE + 12.0 } else { BATCH_LINE });
+        let (brokers, card) = (of("brokers", BROKER_LINE), width / input.run().snapshot.brokers.len().max(1) as f32);
+        let cards = of("brokers", if card >= CARD_WIDE || !input.subject.may_adjust("commands") { 38.0 } else { 64.0 });
+        Heights { batch, brokers, cards: if card >= CARD_MIN && batch + brokers + cards <= room { cards } else { 0.0 } }
+    }
+
+    pub fn total(self) -> f32 {
+        self.batch + self.brokers + self.cards
+    }
+}
+
+/// What one producer that sends all the traffic collects for a partition within `linger.ms`.
+pub struct Batch {
+    pub bytes: u64,
+    limit: u64,
+    linger_ms: u64,
+}
+
+pub fn batch(model: &Model<'_>) -> Batch {
+    let config = |name: &str| variation::current(model.run.scenario, name)?.parse::<u64>().ok();
+    let limit = config("producer.batch.size").unwrap_or(sizelab::BATCH_SIZE).max(1);
+    let linger_ms = config("producer.linger.ms").unwrap_or(LINGER_MS);
+    Batch { bytes: (model.per_partition().saturating_mul(linger_ms) / 1_000).min(limit), limit, linger_ms }
+}
+
+pub fn replicas(model: &Model<'_>) -> u64 {
+    model.topic.partitions.iter().map(|partition| partition.replicas.len() as u64).sum()
+}
+
+pub fn elections(model: &Model<'_>) -> u64 {
+    let is_election = |event: &&engine::Event| matches!(&event.kind, engine::EventKind::LeaderElected { partition, .. } if partition.topic == model.topic.name);
+    model.run.past.iter().filter(is_election).count() as u64
+}
+
+pub fn draw(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, heights: Heights, area: Area) {
+    let (line, rest) = area.split_top(heights.batch, 0.0);
+    if heights.batch > 0.0 {
+        draw_batch(picture, &batch(model), line);
+    }
+    if heights.brokers == 0.0 {
+        return;
+    }
+    let ((mut line, cards), brokers) = (rest.split_top(heights.brokers, 0.0), &model.run.snapshot.brokers);
+    if let Some((_, wait)) = timers::sessions(model.run).into_iter().min_by_key(|(_, wait)| wait.until) {
+        let area;
+        (area, line) = line.split_right((line.width * 0.6).min(330.0), 4.0);
+        wait.countdown("session", &["Leader elections", "Elections"]).draw(picture, input, area);
+    }
+    let most = brokers.iter().map(|broker| model.leaders(broker.id)).max().unwrap_or(0);
+    let (replicas, most) = (count(replicas(model), "replica"), format!("up to {} per broker", count(most, "leader")));
+    let first = if elections(model) > 0 { count(elections(model), "election") } else { replicas };
+    let wordings = [format!("{first}, {most}"), first];
+    let words = text(line.at(0.0, 0.5), font::first_that_fits(&wordings, 13.0, Face::Bold, line.width)).bold();
+    let mut item = Item::new("brokers").with(words).named("brokers", Tone::Ink).label(&wordings[0]);
+    if heights.cards == 0.0 {
+        item = brokers.iter().fold(item, |item, broker| item.named(format!("broker:{}", broker.id), Tone::Ink));
+    }
+    picture.add(item);
+    for (index, broker) in brokers.iter().enumerate().filter(|_| heights.cards > 0.0) {
+        draw_broker(picture, input, model, broker, cards.column(index, brokers.len(), 4.0).inset(0.0, 1.0));
+    }
+}
+
+fn draw_batch(picture: &mut Picture, batch: &Batch, line: Area) {
+    let (label, gauge) = line.split_left((line.width * 0.62).min(400.0), 4.0);
+    let size = if batch.bytes == 0 { "1 record".to_owned() } else { units::bytes(batch.bytes) };
+    let share = format!("{size} of {}", units::bytes(batch.limit));
+    let wordings = [format!("Batch after linger.ms={}: {share}", batch.linger_ms), format!("Batch: {share}")];
+    let words = text(label.at(0.0, 0.5), font::first_that_fits(&wordings, 13.0, Face::Bold, label.width)).bold();
+    let gauge = Area::around(gauge.center(), gauge.width, 12.0);
+    let filled = Area { width: gauge.width * batch.bytes as f32 / batch.limit as f32, ..gauge };
+    let item = Item::new("batch")
+        .with(Part::rect(gauge, 3.0).stroke(Tone::Wire, 1.0))
+        .with(Part::rect(filled, 3.0).fill(Tone::Ink.shade(Shade::Vivid)));
+    picture.add(item.with(words).named("batch", Tone::Ink).label(&wordings[0]).cause());
+}
+
+fn draw_broker(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, broker: &BrokerSnapshot, area: Area) {
+    let (id, title) = (format!("broker:{}", broker.id), format!("Broker {}", broker.id));
+    let (leaders, is_up) = (model.leaders(broker.id), broker.state == BrokerState::Running);
+    let offers = Offers::of(input, |state| actions::broker(state, broker.id));
+    let mut inner = area.inset(3.0, 2.0);
+    let (place, rest) = match area.height > 50.0 {
+        true => inner.split_bottom(26.0, 0.0),
+        false => inner.split_right(if area.width >= 150.0 { 52.0 } else { buttons::ICON_WIDTH }, 2.0),
+    };
+    let place = Area::around(place.center(), if place.width >= 52.0 { 52.0 } else { buttons::ICON_WIDTH }, 26.0);
+    if let Some(button) = buttons::first_of(&offers, (&id, &title), &buttons::KILL, place) {
+        picture.controls.push(button);
+        inner = rest;
+    }
+    let load = if is_up { [count(leaders, "leader"), grouped(leaders)] } else { ["down", "off"].map(str::to_owned) };
+    let line = |y: f32, wordings: &[String]| {
+        text(inner.at(0.5, y), font::first_that_fits(wordings, 12.0, Face::Bold, inner.width)).size(12.0).middle()
+    };
+    let (body, tone) =
+        if is_up { (marks::card(area), Tone::Ink) } else { (marks::tinted_card(area, Tone::Bad), Tone::Bad) };
+    let name = line(0.26, &[title.clone(), format!("B{}", broker.id)]).dim();
+    let item = Item::new(&id).with(body).with(name).with(line(0.74, &load).bold().tone(tone));
+    picture.add(offers.attach(item.named(id, tone).label(format!("{title}: {}", load[0])).cause()));
+}

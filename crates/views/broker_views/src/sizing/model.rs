@@ -1,0 +1,186 @@
+//! The rates of one topic, in bytes per second, and the partitions that they need.
+
+use engine::scenario::Workload;
+use engine::snapshot::{BrokerState, ClientProcess, PartitionSnapshot, TopicSnapshot};
+use engine::sorting::Order;
+use moves::actions;
+use sizelab::{FRIENDLY_COUNTS, GROWTH_MAX, RATE_MAX, Sizing};
+use viewkit::{Run, Subject};
+
+const SECOND: u64 = 1_000_000;
+/// The default of a workload's `every`.
+const EVERY: u64 = SECOND / 2;
+
+pub struct Model<'a> {
+    pub run: &'a Run<'a>,
+    pub topic: &'a TopicSnapshot,
+    /// The producers that have a workload on the topic.
+    pub writers: Vec<(&'a str, Workload)>,
+    pub peak: Rate,
+    pub growth: u64,
+    /// Writes, and then one or two consumer groups.
+    pub sides: Vec<Side>,
+    /// Groups that are faster than those drawn.
+    pub hidden_groups: usize,
+}
+
+#[derive(Clone, Copy)]
+pub struct Rate {
+    /// Never 0.
+    pub bytes: u64,
+    /// Neither a setting nor the run gives it, so it is that of the sizing lab's example.
+    pub is_assumed: bool,
+}
+
+pub struct Side {
+    /// Its name in settings, facts and captions.
+    pub id: &'static str,
+    pub title: String,
+    /// What has the rate: "partition" or "consumer".
+    pub unit: &'static str,
+    pub rate: Rate,
+    /// The running members of a group of the run.
+    pub members: Option<u64>,
+}
+
+struct Group {
+    name: String,
+    /// Microseconds per record of its slowest member.
+    processing: u64,
+    members: u64,
+}
+
+impl<'a> Model<'a> {
+    /// `None` without a topic.
+    pub fn new(run: &'a Run<'a>, subject: &Subject) -> Option<Model<'a>> {
+        let mut topics = run.snapshot.topics.iter().filter(|topic| !topic.is_internal);
+        let topic = topics.clone().find(|it| Some(&*it.name) == subject.focus.as_deref()).or_else(|| topics.next())?;
+        let names = run.snapshot.producers.iter().map(|producer| &*producer.name);
+        let mut writers: Vec<(&str, Workload)> = Vec::new();
+        for name in names {
+            let is_new = writers.iter().all(|(other, _)| *other != name);
+            let workload = run.starts.last_workload(name, run.snapshot.moment);
+            writers.extend(workload.filter(|it| is_new && it.topic == *topic.name).map(|it| (name, it)));
+        }
+        let rate = |id: &str, found: Option<u64>, example: sizelab::Milli| {
+            let known = setting(run, id).filter(|rate| *rate > 0).or(found);
+            Rate { bytes: known.unwrap_or(example.0 * 1_000).clamp(1, RATE_MAX), is_assumed: known.is_none() }
+        };
+        let (example, groups) = (Sizing::default(), groups(run, &topic.name));
+        let size = writers.iter().map(|(_, workload)| record_bytes(workload)).min();
+        let consumers = |id: &'static str, title: &str, group: Option<&Group>| Side {
+            id,
+            title: group.map_or_else(|| title.to_owned(), |group| format!("Group {}", group.name)),
+            unit: "consumer",
+            rate: rate(id, group.and_then(|group| (size? * SECOND).checked_div(group.processing)), example.consume),
+            members: group.map(|group| group.members),
+        };
+        let produce = rate("produce", None, example.produce);
+        let mut sides = vec![
+            Side { id: "produce", title: "Writes".to_owned(), unit: "partition", rate: produce, members: None },
+            consumers("consume", "Consumers", groups.first()),
+        ];
+        if setting(run, "second").map_or(groups.len() > 1, |rate| rate > 0) {
+            sides.push(consumers("second", "Group 2", groups.get(1)));
+        }
+        let traffic = writers.iter().map(|(_, workload)| byte_rate(workload)).reduce(u64::saturating_add);
+        let (peak, growth) = (rate("peak", traffic, example.peak), setting(run, "growth").unwrap_or(1));
+        let hidden_groups = groups.len().saturating_sub(sides.len() - 1);
+        Some(Model { run, topic, writers, peak, growth: growth.clamp(1, GROWTH_MAX), sides, hidden_groups })
+    }
+
+    pub fn partitions(&self) -> u64 {
+        self.topic.partitions.len() as u64
+    }
+
+    pub fn demand(&self) -> u64 {
+        self.peak.bytes * self.growth
+    }
+
+    pub fn per_partition(&self) -> u64 {
+        self.demand() / self.partitions().max(1)
+    }
+
+    /// The traffic of the key that skewed workloads favor.
+    pub fn hot_key(&self) -> u64 {
+        let rates = self.writers.iter().map(|(_, it)| (byte_rate(it), u64::from(it.skew_percent.unwrap_or(0))));
+        let hottest = rates.clone().map(|(rate, percent)| rate * percent).max().unwrap_or(0);
+        self.demand() * (hottest / rates.map(|(rate, _)| rate).sum::<u64>().max(1)) / 100
+    }
+
+    /// Partitions without a running leader, or with too few in-sync replicas to commit a record.
+    pub fn unavailable(&self) -> u64 {
+        let works = |partition: &PartitionSnapshot| {
+            let mut brokers = self.run.snapshot.brokers.iter();
+            brokers.any(|broker| Some(broker.id) == partition.leader && broker.state == BrokerState::Running)
+                && partition.isr.len() >= partition.min_isr as usize
+        };
+        self.topic.partitions.iter().filter(|partition| !works(partition)).count() as u64
+    }
+
+    /// For a group, with one consumer for each partition.
+    pub fn capacity(&self, side: &Side) -> u64 {
+        (self.partitions() - self.unavailable()) * side.rate.bytes
+    }
+
+    pub fn need(&self, side: &Side) -> u64 {
+        self.demand().div_ceil(side.rate.bytes)
+    }
+
+    pub fn bottleneck(&self) -> &Side {
+        self.sides.iter().min_by_key(|side| side.rate.bytes).unwrap_or(&self.sides[0])
+    }
+
+    pub fn recommended(&self) -> u64 {
+        let need = self.need(self.bottleneck());
+        FRIENDLY_COUNTS.into_iter().map(u64::from).find(|count| *count >= need).unwrap_or(need)
+    }
+
+    pub fn leaders(&self, broker: u32) -> usize {
+        self.topic.partitions.iter().filter(|partition| partition.leader == Some(broker)).count()
+    }
+}
+
+/// A scenario keeps the `sizing.*` settings among its choices.
+fn setting(run: &Run<'_>, name: &str) -> Option<u64> {
+    run.scenario.choices.get(&format!("sizing.{name}"))?.parse().ok()
+}
+
+/// The average size of a key and a value.
+fn record_bytes(workload: &Workload) -> u64 {
+    let mean = |texts: &[String]| texts.iter().map(String::len).sum::<usize>() / texts.len().max(1);
+    let key = workload.key_pattern.as_ref().map_or_else(|| mean(&workload.keys), |pattern| pattern.prefix.len() + 1);
+    let text = workload.value.as_ref().map_or_else(|| mean(&workload.values), String::len);
+    (key as u64 + workload.value_size.map_or(text as u64, u64::from)).max(1)
+}
+
+fn byte_rate(workload: &Workload) -> u64 {
+    let burst = record_bytes(workload).saturating_mul(workload.burst.unwrap_or(1).into());
+    let rate = match workload.rate {
+        Some(rate) => burst.saturating_mul(rate.into()),
+        None => burst.saturating_mul(SECOND) / workload.every.map_or(EVERY, |every| every.0).max(1),
+    };
+    rate.min(RATE_MAX)
+}
+
+/// The groups that read the topic by the end of the look-ahead, slowest first.
+fn groups(run: &Run<'_>, topic: &str) -> Vec<Group> {
+    let mut groups: Vec<Group> = Vec::new();
+    for consumer in &run.last.consumers {
+        let Some(spec) = run.starts.consumer(&consumer.name, run.last.moment) else { continue };
+        let reads = spec.subscribe.iter().any(|name| name == topic)
+            || consumer.positions.iter().any(|position| *position.topic == *topic);
+        let Some(name) = spec.configs.get("group.id").filter(|_| reads) else { continue };
+        let processing = run.starts.processing(&consumer.name, run.snapshot.moment).1.0;
+        let now = run.snapshot.consumers.iter().rfind(|other| other.name == consumer.name);
+        let members = u64::from(now.is_some_and(|it| it.process == ClientProcess::Running && !actions::has_ended(it)));
+        match groups.iter_mut().find(|group| group.name == *name) {
+            Some(group) => {
+                (group.processing, group.members) = (group.processing.max(processing), group.members + members)
+            }
+            None => groups.push(Group { name: name.clone(), processing, members }),
+        }
+    }
+    groups.order_by_key(|group| u64::MAX - group.processing);
+    groups
+}

@@ -1,0 +1,107 @@
+//! The actions and switches of the storage view.
+
+use engine::Command;
+use moves::actions;
+use moves::actions::Verb;
+use moves::variation;
+use picture::{Action, ButtonStyle, Control, ControlKind, Segment};
+use viewkit::{Menu, Offers, click, logs, switches};
+
+use super::model::Model;
+use super::query::Query;
+
+/// A config, its name on a phone, and its values in milliseconds. The shortest takes effect within a short run.
+type Switch = (&'static str, &'static str, [(&'static str, &'static str); 3]);
+
+const SEGMENT: Switch = ("segment.ms", "Roll ", [("10000", "10 s"), ("28800000", "8 h"), ("604800000", "7 d")]);
+const RETENTION: Switch = ("retention.ms", "Keep ", [("20000", "20 s"), ("86400000", "1 d"), ("604800000", "7 d")]);
+const TOMBSTONE: Switch =
+    ("delete.retention.ms", "Keep ", [("10000", "10 s"), ("3600000", "1 h"), ("86400000", "1 d")]);
+const KEYS_MAX: usize = 8;
+
+pub fn switches(model: &Model<'_>) -> Vec<Control> {
+    let (scenario, mut controls) = (model.run.scenario, Vec::new());
+    let offered: &[Switch] = match model.query {
+        // Topic settings apply to the scenario's first topic.
+        _ if scenario.topics.first().is_none_or(|topic| *topic.name != *model.log.topic) => &[],
+        Query::Lookup(..) => &[],
+        Query::Files => &[SEGMENT],
+        Query::Retention => &[SEGMENT, RETENTION],
+        Query::Compaction => &[TOMBSTONE],
+    };
+    for (config, short, values) in offered {
+        let setting = format!("topic.{config}");
+        let current = variation::current(scenario, &setting);
+        let switch = current.and_then(|current| switches::choice(model.input, &setting, config, values, &current));
+        controls.extend(switch.map(|switch| crate::buttons::compact(model.input, switch, short)));
+    }
+    controls
+}
+
+pub fn buttons(model: &Model<'_>) -> Vec<Control> {
+    let button = |(label, action): (String, Action)| Control::new(&label, &label, ControlKind::button(action));
+    let mut buttons: Vec<Control> = all(model).into_iter().map(button).collect();
+    if model.query == Query::Compaction && model.has_policy("compact") {
+        let entry = |key: &str| {
+            Some(Segment {
+                label: format!("Send a tombstone for {key}"),
+                action: send(model, key, None)?,
+                is_on: false,
+            })
+        };
+        let entries: Vec<Segment> = live_keys(model).into_iter().filter_map(entry).collect();
+        buttons.extend(
+            (!entries.is_empty())
+                .then(|| Control::new("tombstone", "Delete key", ControlKind::Menu(entries, ButtonStyle::default()))),
+        );
+    }
+    buttons
+}
+
+pub fn menu(model: &Model<'_>) -> Menu {
+    all(model).into_iter().filter(|(_, action)| !matches!(action, Action::Refuse(_))).collect()
+}
+
+fn all(model: &Model<'_>) -> Menu {
+    let log = &model.log;
+    let offers = Offers::of(model.input, |state| actions::partition(state, &log.topic, log.partition));
+    let unless = |verb: Verb, is_futile: bool, reason: &str| {
+        offers.action(verb).map(|action| if is_futile { Action::Refuse(reason.to_owned()) } else { action })
+    };
+    let is_empty = log.segments.last().is_none_or(|active| active.size_bytes == 0);
+    let roll = unless(Verb::Roll, is_empty, "The active segment is empty. Send a record first.");
+    let clean = unless(
+        Verb::Clean,
+        log.dirty_bytes.0 == 0,
+        "No closed segment is ready for the cleaner. Send a record and roll first.",
+    );
+    let enable = (roll.is_some() && model.query == Query::Compaction && !model.has_policy("compact")).then(|| {
+        let (name, value) = ("cleanup.policy".to_owned(), Some("compact".to_owned()));
+        click::run(&[Command::AlterTopicConfig { topic: log.topic.to_string(), name, value }])
+    });
+    let write = ("Send", send(model, live_keys(model).first().unwrap_or(&"alice"), Some("new")));
+    let all = [("Roll", roll), ("Clean", clean), ("Enable compaction", enable), write];
+    all.into_iter().filter_map(|(label, action)| Some((label.to_owned(), action?))).collect()
+}
+
+/// A record without a value is a tombstone.
+fn send(model: &Model<'_>, key: &str, value: Option<&str>) -> Option<Action> {
+    let log = &model.log;
+    let offers =
+        Offers::of(model.input, |state| vec![actions::write(state, &log.topic, Some(key), value, Some(log.partition))]);
+    offers.action(if value.is_some() { Verb::Send } else { Verb::Tombstone })
+}
+
+/// The latest keys whose last record is not a tombstone, in alphabetical order.
+fn live_keys<'a>(model: &Model<'a>) -> Vec<&'a str> {
+    let mut keys = std::collections::BTreeSet::new();
+    for record in model.replica.partition.records.iter().map(|entry| &entry.record) {
+        let Some(key) = logs::key_of(record) else { continue };
+        if record.value.is_none() && record.value_size == 0 {
+            keys.remove(key);
+        } else {
+            keys.insert(key);
+        }
+    }
+    keys.into_iter().take(KEYS_MAX).collect()
+}

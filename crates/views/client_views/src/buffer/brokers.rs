@@ -1,0 +1,158 @@
+//! The brokers, each with the partitions that it leads for the producer.
+
+use engine::snapshot::BrokerSnapshot;
+use engine::sorting::Order;
+use engine::{Command, NodeId};
+use moves::actions;
+use moves::actions::{Offer, Verb};
+use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, font, marks, point, text};
+use viewkit::Offers;
+use viewkit::sample::partitions::{self, Outage, Partition};
+
+use super::layout::{Layout, PIPE_Y};
+use super::model::Model;
+use super::pipes::BRANCH;
+
+/// The least height of a card in a column, and the least width of one in a row.
+const HEIGHT_MIN: f32 = 56.0;
+const WIDTH_MIN: f32 = 72.0;
+const GAP: f32 = 6.0;
+
+struct Broker<'a> {
+    id: u32,
+    outage: Option<Outage>,
+    /// Its disk has been slowed down.
+    is_slow: bool,
+    is_stalled: bool,
+    partitions: Vec<&'a Partition<'a>>,
+}
+
+impl Broker<'_> {
+    /// Killing it, and what ends its outage. A cut link here is the producer's, not one to the other brokers.
+    fn offers(&self, model: &Model<'_>) -> Offers {
+        let mut offers = actions::broker(model.run.state(), self.id);
+        offers.retain(|offer| matches!(offer.verb, Verb::Kill | Verb::Start | Verb::Unfreeze));
+        if self.outage == Some(Outage::CutOff) {
+            let heal =
+                Command::HealLink { from: model.name.to_owned(), to: NodeId::Broker { id: self.id }.in_commands() };
+            offers.push(Offer { verb: Verb::Reconnect, commands: Ok(vec![heal]) });
+        }
+        Offers::always(offers)
+    }
+
+    /// From the longest to the shortest.
+    fn titles(&self) -> Vec<String> {
+        let name = format!("Broker {}", self.id);
+        let outage = self.outage.map(|outage| match outage {
+            Outage::Down => "down",
+            Outage::Paused => "paused",
+            Outage::CutOff => "cut off",
+        });
+        let trouble = outage.or(self.is_slow.then_some("slow")).or(self.is_stalled.then_some("stalled"));
+        trouble
+            .into_iter()
+            .flat_map(|it| [format!("{name} is {it}"), format!("{} is {it}", self.id)])
+            .chain([name.clone()])
+            .collect()
+    }
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+    let (Some(area), snapshot) = (layout.brokers, model.run.snapshot) else { return };
+    let broker = |state: &BrokerSnapshot| Broker {
+        id: state.id,
+        outage: partitions::outage(snapshot, model.name, state.id),
+        is_slow: state.produce_time.0 > 0,
+        is_stalled: model.is_stalled && model.partitions.iter().any(|it| it.broker == Some(state.id) && it.held > 0),
+        partitions: model.partitions.iter().filter(|partition| partition.broker == Some(state.id)).collect(),
+    };
+    let mut brokers: Vec<Broker<'_>> = snapshot.brokers.iter().map(broker).collect();
+    let (length, least) = if layout.is_wide { (area.height, HEIGHT_MIN) } else { (area.width, WIDTH_MIN) };
+    let slots = brokers.len().min(((length + GAP) / (least + GAP)) as usize);
+    let slot = |index| if layout.is_wide { area.row(index, slots, GAP) } else { area.column(index, slots, 4.0) };
+    if brokers.len() > slots {
+        let (hidden, last) = (brokers.len() + 1 - slots, slot(slots - 1));
+        brokers.order_by_key(|broker| (broker.outage.is_none(), broker.partitions.is_empty()));
+        brokers.truncate(slots - 1);
+        brokers.order_by_key(|broker| broker.id);
+        let wordings = [format!("{hidden} more brokers"), format!("{hidden} more")];
+        let words = font::first_that_fits(&wordings, 12.0, Face::Sans, last.width - 8.0);
+        let item = Item::new(model.id("more-brokers")).with(marks::lane(last)).label(&wordings[0]);
+        picture.add(item.with(text(last.center(), words).size(12.0).dim().middle()));
+    }
+    let area = |index| Area { height: slot(index).height.min(92.0), ..slot(index) };
+    // The branches share a trunk, which the working ones paint over the broken ones.
+    let mut branches: Vec<_> = brokers.iter().enumerate().filter(|_| layout.is_wide).collect();
+    branches.order_by_key(|(_, broker)| broker.outage.is_none());
+    for (index, broker) in branches {
+        branch(picture, model, broker, area(index), layout.thread.y + PIPE_Y);
+    }
+    brokers.iter().enumerate().for_each(|(index, broker)| card(picture, model, broker, area(index)));
+}
+
+/// The pipe from the outlet, which ends at height `y`, to a card.
+fn branch(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, card: Area, y: f32) {
+    let (x, end) = (card.x - BRANCH + 4.0, card.at(0.0, 0.5).offset(-4.0, 0.0));
+    let route = [point(x, y), point(x, end.y), end];
+    let item = Item::new(model.id(&format!("branch:{}", broker.id)));
+    let line = match broker.outage {
+        None if broker.is_stalled => item.with(Part::line(route, Tone::Warn.shade(Shade::Tint), 8.0)),
+        None => item.with(Part::line(route, Tone::Good.shade(Shade::Tint), 8.0)),
+        Some(_) => item.with(Part::line(route, Tone::Bad, 1.5).dash(Dash::Dotted)),
+    };
+    picture.add(line);
+    if broker.outage.is_some() {
+        let cross = Item::new(model.id(&format!("break:{}", broker.id)))
+            .with(Part::circle(point(x, end.y), 11.0).fill(Tone::Bad.shade(Shade::Text)))
+            .with(Part::icon(Icon::Cross, point(x, end.y), 10.0, Tone::Panel));
+        picture.add(cross.floating());
+    }
+}
+
+fn card(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, area: Area) {
+    let (id, is_large) = (model.id(&format!("broker:{}", broker.id)), area.height >= HEIGHT_MIN);
+    let (body, tone) = match broker.outage {
+        Some(_) => (marks::tinted_card(area, Tone::Bad).stroke(Tone::Bad, 1.0).dash(Dash::Dashed), Tone::Bad),
+        None if broker.is_slow || broker.is_stalled => (marks::tinted_card(area, Tone::Warn), Tone::Warn),
+        None => (marks::card(area), Tone::Ink),
+    };
+    let inner = if is_large { area.inset(10.0, ((area.height - 52.0) / 2.0).max(4.0)) } else { area.inset(4.0, 3.0) };
+    let (line, rest) = inner.split_top(if is_large { 20.0 } else { 18.0 }, if is_large { 3.0 } else { 0.0 });
+    let (titles, size) = (broker.titles(), if is_large { 13.0 } else { 12.0 });
+    let title = font::first_that_fits(&titles, size, Face::Bold, line.width);
+    let led: Vec<String> = broker.partitions.iter().map(|partition| model.label(partition)).collect();
+    let label = if led.is_empty() { titles[0].clone() } else { format!("{}: {}", titles[0], units::list(&led)) };
+    let offers = broker.offers(model);
+    let item = Item::new(&id).with(body).with(text(line.at(0.0, 0.5), title).size(size).bold().tone(tone));
+    picture.add(offers.attach(item.named(&id, tone).label(label)));
+    let verbs: &[Verb] = match broker.outage {
+        Some(Outage::Paused | Outage::CutOff) => &[Verb::Unfreeze, Verb::Reconnect],
+        _ => &[Verb::Kill, Verb::Start],
+    };
+    let keep = (broker.partitions.len() as f32 * 24.0).min(rest.width - 32.0);
+    let row = offers.place(picture, (&id, &format!("Broker {}", broker.id)), &[verbs], rest, keep);
+    chips(picture, model, broker, Area::around(row.center(), row.width, 18.0));
+}
+
+/// The partitions of a broker, with their names if those fit.
+fn chips(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, row: Area) {
+    let count = broker.partitions.len();
+    let cell = |index: usize| row.column(index, count.max((row.width / 40.0) as usize), 2.0);
+    if cell(0).width < 3.0 {
+        let words = text(row.at(0.0, 0.5), units::count(count, "partition")).size(12.0).dim().fit(row.width);
+        return picture.add(Item::new(model.id(&format!("partitions:{}", broker.id))).with(words));
+    }
+    let fits = |partition: &&Partition<'_>| font::width(&model.label(partition), 12.0, Face::Bold) <= cell(0).width;
+    let has_names = broker.partitions.iter().all(fits);
+    for (index, partition) in broker.partitions.iter().enumerate() {
+        let id = model.id(&format!("partition:{}-{}", partition.topic, partition.number));
+        let name = if has_names { model.label(partition) } else { String::new() };
+        let body = Part::rect(cell(index), 5.0).fill(partition.tone.shade(Shade::Strong));
+        let item = Item::new(&id)
+            .with(if partition.is_stuck { body.stroke(Tone::Bad, 2.0) } else { body })
+            .with(text(cell(index).center(), name).size(12.0).bold().middle())
+            .named(id, partition.tone);
+        let (kind, tone) = if partition.is_stuck { ("stuck", Tone::Bad) } else { ("healthy", Tone::Good) };
+        picture.add(item.named(model.id(kind), tone).floating());
+    }
+}

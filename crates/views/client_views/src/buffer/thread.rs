@@ -1,0 +1,169 @@
+//! The application thread: what its call does, the countdown of a blocked call, and the last error.
+
+use engine::scenario::WhenFull;
+use engine::transaction::{Call, WaitReason};
+use moves::actions;
+use moves::actions::Verb;
+use picture::{Area, Face, Icon, Item, Part, Picture, Point, Shade, Tone, font, marks, point, text};
+use viewkit::sample::error_name;
+use viewkit::{Countdown, Input, Offers};
+
+use super::layout::{Layout, PIPE_Y};
+use super::model::{Model, State};
+
+/// What the thread does, and why.
+pub fn status(model: &Model<'_>) -> (String, String) {
+    let call = model.call();
+    let (status, detail) = match model.state {
+        State::Absent => ("Not started".to_owned(), "The producer starts later"),
+        State::Stopped(word) => (word.to_owned(), "It sends nothing"),
+        State::Idle => ("Idle".to_owned(), "It has nothing to send"),
+        State::Flowing if model.is_full() => (format!("{call} returns at once"), "Memory is freed just in time"),
+        State::Flowing => (format!("{call} returns at once"), "There is room for the record"),
+        State::Throttled(percent) => {
+            return (format!("{call} blocks briefly"), format!("The thread waits {percent}% of the time"));
+        }
+        State::Blocked(waiting) => (
+            format!("Blocked in {call}"),
+            match waiting.reason {
+                WaitReason::Metadata => "Waiting for the topic's metadata",
+                WaitReason::Buffer => "Waiting for free memory",
+                WaitReason::Coordinator => "Waiting for the coordinator",
+                WaitReason::Batches => "Waiting for acknowledgments",
+            },
+        ),
+        State::Refusing => (
+            format!("{call} fails at once"),
+            match model.when_full() {
+                WhenFull::Drop => "The application drops the record",
+                WhenFull::Retry => "The application polls and retries",
+                WhenFull::Spill => "The application sets the record aside",
+            },
+        ),
+    };
+    (status, detail.to_owned())
+}
+
+/// The config that limits a blocked call, with its value.
+fn limit(model: &Model<'_>) -> Option<String> {
+    let State::Blocked(call) = model.state else { return None };
+    let millis = call.deadline?.since(call.since).millis();
+    (!model.is_queue() && !matches!(call.call, Call::Flush | Call::Close)).then(|| format!("max.block.ms={millis}"))
+}
+
+/// The name of the last error, what it has cost, and its color.
+fn failure<'a>(model: &'a Model<'_>) -> Option<(&'a str, String, Tone)> {
+    let error = model.level.error.as_deref().or(model.failures.as_ref().map(|failed| &failed.last_error))?;
+    let (cost, tone) = match (model.given_up(), model.when_full()) {
+        (0, _) if model.failures.is_none() => ("The call failed".to_owned(), Tone::Bad),
+        (0, WhenFull::Spill) => ("Records set aside".to_owned(), Tone::Dim),
+        (0, _) => ("Records retried".to_owned(), Tone::Dim),
+        (failed, _) => (format!("{} failed", units::count(failed, "record")), Tone::Bad),
+    };
+    Some((error_name(error), cost, tone))
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+    let (area, tone, (status, detail)) = (layout.thread, model.tone(), status(model));
+    let is_tinted = !layout.is_wide && matches!(tone, Tone::Warn | Tone::Bad);
+    let body = if is_tinted { marks::tinted_card(area, tone) } else { marks::card(area) };
+    let failed = failure(model).map(|(name, count, _)| format!(" {count}: {name}.")).unwrap_or_default();
+    let label = format!("Application thread of {}: {status}. {detail}.{failed}", model.input.subject.label(model.name));
+    picture.add(Item::new(model.id("thread")).with(body).named(model.id("thread"), tone).label(label));
+    if layout.is_wide { card(picture, model, area) } else { strip(picture, model, area) }
+}
+
+fn card(picture: &mut Picture, model: &Model<'_>, area: Area) {
+    let (inner, tone, (status, detail)) = (area.inset(8.0, 8.0), model.tone(), status(model));
+    let line = |y: f32, words: &str| text(point(inner.center().x, area.y + y), words).middle();
+    let call = model.call();
+    let code = font::first_that_fits(&[format!("producer.{call};"), call], 13.0, Face::MonoBold, inner.width - 8.0);
+    let size = if font::width(&status, 15.0, Face::Bold) <= inner.width { 15.0 } else { 12.5 };
+    let details = font::wrap(&detail, 12.0, Face::Sans, inner.width, 2);
+    let details = details.iter().zip([132.0, 147.0]).map(|(words, y)| line(y, words).size(12.0).dim());
+    let marked = Area::around(point(inner.center().x, area.y + PIPE_Y), inner.width, 30.0);
+    let item = Item::new(model.id("status"))
+        .with(Part::rect(marked, 8.0).fill(tone.shade(Shade::Tint)))
+        .with(line(PIPE_Y, &code).mono().bold().tone(tone))
+        .with(line(22.0, "Application thread").size(14.0).bold())
+        .with(line(50.0, "for each record:").size(12.0).dim())
+        .with(line(112.0, &status).size(size).bold().tone(tone).fit(inner.width));
+    picture.add(item.with_all(details));
+    let (error, rest) = inner.split_bottom(40.0, 2.0);
+    let (config, rest) = rest.split_bottom(18.0, 4.0);
+    let room = rest.split_top(152.0, 0.0).1;
+    if !remedy(picture, model, Area::around(room.center(), room.width, 44.0)) {
+        sign(picture, model, room.center(), room.height / 2.0);
+    }
+    if let Some(limit) = limit(model) {
+        let words = text(config.center(), limit).size(12.0).mono().dim().middle().fit(config.width);
+        picture.add(Item::new(model.id("limit")).with(words));
+    }
+    if let Some((name, count, tone)) = failure(model) {
+        let line = |y: f32, words: &str| text(error.at(0.5, y), words).size(12.0).middle().tone(Tone::Panel);
+        let item = Item::new(model.id("error")).with(Part::rect(error, 8.0).fill(tone.shade(Shade::Text)));
+        let room = error.width - 6.0;
+        picture.add(item.with(line(0.3, name).mono().bold().fit(room)).with(line(0.7, &count).fit(room)));
+    }
+}
+
+fn strip(picture: &mut Picture, model: &Model<'_>, area: Area) {
+    let (round, room) = area.inset(6.0, 3.0).split_left(area.height - 22.0, 8.0);
+    sign(picture, model, round.center(), round.width / 2.0);
+    let middle = Area { width: room.width.min(300.0), ..Area::around(room.at(0.5, 0.52), room.width, 22.0) };
+    let has_remedy = remedy(picture, model, middle);
+    let (status, detail) = status(model);
+    let (large, small) = if area.height > 70.0 { (18.0, 13.0) } else { (14.0, 12.0) };
+    let last = match (failure(model), limit(model)) {
+        (Some((name, count, tone)), _) => {
+            let wordings = [format!("{name}: {count}"), name.to_owned()];
+            let words = font::first_that_fits(&wordings, small, Face::Bold, room.width);
+            Some(text(room.at(0.0, 0.86), words).size(small).bold().tone(tone))
+        }
+        (None, limit) => limit.map(|limit| text(room.at(0.0, 0.86), limit).size(small).mono().dim().fit(room.width)),
+    };
+    let item = Item::new(model.id("status"))
+        .with(text(room.at(0.0, 0.17), status).size(large).bold().tone(model.tone()).fit(room.width))
+        .with_all((!has_remedy).then(|| text(room.at(0.0, 0.52), detail).size(small).dim().fit(room.width)));
+    picture.add(item.with_all(last));
+}
+
+fn sign(picture: &mut Picture, model: &Model<'_>, center: Point, radius: f32) {
+    let icon = match model.state {
+        State::Blocked(_) | State::Absent | State::Idle => Icon::Clock,
+        State::Stopped(_) => Icon::Bolt,
+        State::Flowing => Icon::Check,
+        State::Throttled(_) => Icon::Pause,
+        State::Refusing => Icon::Cross,
+    };
+    let (tone, radius) = (model.tone(), radius.min(36.0) - 2.0);
+    let (fill, ink) = if model.state == State::Refusing { (Shade::Text, Tone::Panel) } else { (Shade::Tint, tone) };
+    let disc = Part::circle(center, radius).fill(tone.shade(fill));
+    picture.add(Item::new(model.id("sign")).with(disc).with(Part::icon(icon, center, radius, ink)));
+}
+
+/// Draws what ends the thread's standstill, if anything does: the countdown of its call, or a button.
+fn remedy(picture: &mut Picture, model: &Model<'_>, area: Area) -> bool {
+    match model.state {
+        State::Blocked(call) => {
+            let Some(until) = call.deadline else { return false };
+            // Each call has its own ring, so that a new countdown does not wind the last one back.
+            let (id, what) = (model.id(&call.since.0.to_string()), format!("{} gives up", model.call()));
+            // The config gives this deadline, so a prediction may build on it. Only skipping would give the answer away.
+            let (known, controls) = (Input { shows_future: true, ..*model.input }, picture.controls.len());
+            Countdown { id: &id, what: &[&what, "Gives up"], since: call.since, until }.draw(picture, &known, area);
+            if !model.input.shows_future {
+                picture.controls.truncate(controls);
+            }
+            true
+        }
+        State::Stopped(_) if model.side == 0 => {
+            let offers = Offers::of(model.input, |state| actions::producer(state, model.name, None));
+            let title = model.input.subject.label(model.name);
+            let Some(button) = offers.button("thread", title, &[Verb::Restart, Verb::Unfreeze]) else { return false };
+            picture.controls.push(button.at(Area::around(area.center(), 96.0, area.height.min(30.0))));
+            true
+        }
+        _ => false,
+    }
+}

@@ -1,0 +1,294 @@
+//! The `keys` view of a simulation: the `keymap` picture for one producer and one topic.
+//!
+//! The names and facts for captions are listed in the `keymap` crate. This view adds the fact `has_grown`.
+
+mod collect;
+mod source;
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use engine::scenario::{ProducerSpec, Workload};
+use engine::sorting::Order;
+use engine::{Command, Event, EventKind, NodeId};
+use keymap::{Baseline, Controls, Headline, KeyMap, Mapping, Overlay};
+use moves::actions;
+use moves::actions::Verb;
+use picture::{Action, Area, ControlKind, Picture, Tone, marks};
+use viewkit::logs::Topic;
+use viewkit::{Beat, Definition, Input, Offers, Outcome, Trace, click, header};
+
+use self::source::Source;
+use crate::buttons::is_listed;
+
+pub const LAYERS: &[&str] = &[];
+
+pub const DEFINITION: Definition = Definition { keeps, beats, has_clock: false, draw };
+
+/// How long keys take to slide, and a record to reach its partition.
+const SLIDE_MILLIS: u32 = 1_000;
+const RECORD_MILLIS: u32 = 350;
+/// Records take display time only while they add a dot to one of the first keys.
+const RECORDS_PER_PLACE_MAX: u32 = 3;
+const PLACES_MAX: usize = 48;
+/// Records that are sent within this time travel together.
+const TOGETHER_MICROS: u64 = 150_000;
+/// Entries in the menu that switches to another producer or topic.
+const MENU_MAX: usize = 8;
+
+fn keeps(event: &Event) -> bool {
+    match &event.kind {
+        EventKind::RecordPartitioned { record, .. } => record.key.is_some(),
+        EventKind::CommandApplied { command, .. } => {
+            matches!(**command, Command::Producer(_) | Command::SetWorkload { .. } | Command::Send { .. })
+        }
+        EventKind::MetadataRefreshed { client, .. } => matches!(client, NodeId::Producer { .. }),
+        EventKind::TopicCreated { .. } | EventKind::TopicDeleted { .. } | EventKind::PartitionsCreated { .. } => true,
+        _ => false,
+    }
+}
+
+fn beats(trace: &Trace<'_>) -> Vec<Beat> {
+    let mut beats = Vec::new();
+    let mut records: BTreeMap<(&str, u32), u32> = BTreeMap::new();
+    let mut known: BTreeMap<(&str, &str), u32> = BTreeMap::new();
+    let mut last_record = None;
+    for event in trace.events {
+        let slide = Beat::at(event, SLIDE_MILLIS);
+        match &event.kind {
+            EventKind::PartitionsCreated { topic, before, after } => {
+                beats.push(slide.key_moment(format!("{topic} grew from {before} to {after} partitions"), Tone::Accent));
+            }
+            EventKind::CommandApplied { command, .. } => match &**command {
+                Command::Producer(spec) => {
+                    let (name, client) = (trace.subject.label(&spec.name), source::client(spec).name);
+                    beats.push(slide.key_moment(format!("{name} started with {client}"), Tone::Accent));
+                }
+                Command::SetWorkload { .. } => {
+                    // The same keys again change nothing by themselves, so the first record joins this beat.
+                    beats.push(Beat::at(event, RECORD_MILLIS));
+                    last_record = Some((beats.len(), event.moment.time.0));
+                }
+                _ => {}
+            },
+            EventKind::MetadataRefreshed { client: NodeId::Producer { name }, topics, .. } => {
+                let changed = topics.iter().filter(|(topic, count)| {
+                    known.insert((name, topic), *count).is_some_and(|before| before != *count)
+                });
+                if let Some((topic, count)) = changed.collect::<Vec<_>>().first() {
+                    let sentence = format!("{} learned that {topic} has {count} partitions", trace.subject.label(name));
+                    beats.push(slide.key_moment(sentence, Tone::Good));
+                }
+            }
+            EventKind::RecordPartitioned { record, partition, .. } => {
+                let place = (record.key_text.as_deref().unwrap_or_default(), partition.partition);
+                let count = records.get(&place).copied().or((records.len() < PLACES_MAX).then_some(0));
+                if let Some(count) = count.filter(|count| *count < RECORDS_PER_PLACE_MAX) {
+                    records.insert(place, count + 1);
+                    let now = event.moment.time.0;
+                    let is_joined =
+                        last_record.is_some_and(|(index, time)| index == beats.len() && now - time <= TOGETHER_MICROS);
+                    beats.push(Beat::at(event, RECORD_MILLIS).joined(is_joined));
+                    last_record = Some((beats.len(), now));
+                }
+            }
+            EventKind::TopicCreated { .. } | EventKind::TopicDeleted { .. } if event.moment.time.0 > 0 => {
+                beats.push(Beat::at(event, RECORD_MILLIS));
+            }
+            _ => {}
+        }
+    }
+    beats
+}
+
+/// What the run adds to the key map: the audit's findings, and the producer's wait for new metadata.
+struct RunOverlay<'a> {
+    input: &'a Input<'a>,
+    source: &'a Source<'a>,
+}
+
+impl Overlay for RunOverlay<'_> {
+    fn revise(&self, picture: &mut Picture, headline: Headline) -> Headline {
+        let own = Outcome { headline: headline.result, detail: headline.detail, ..Outcome::new(headline.severity, "") };
+        let outcome = own.audited(self.input.run());
+        header::add_facts(picture, &outcome);
+        let label = if outcome.harms.is_empty() { headline.label } else { outcome.sentence() };
+        Headline { severity: outcome.severity, result: outcome.headline, detail: outcome.detail, label }
+    }
+
+    fn draw_wait(&self, picture: &mut Picture, line: Area) -> Area {
+        let run = self.input.run();
+        let producer = run.snapshot.producers.iter().rfind(|producer| &*producer.name == self.source.name);
+        let wait = producer.and_then(|it| crate::topic::metadata_refresh(it, &Topic::new(run, self.source.topic)));
+        let Some(wait) = wait.filter(|_| self.input.shows_future) else { return line };
+        let (area, rest) = line.split_right((line.width * 0.36).clamp(130.0, 320.0), 8.0);
+        wait.countdown().draw(picture, self.input, area.inset(0.0, -3.0));
+        rest
+    }
+}
+
+fn draw(input: &Input<'_>) -> Picture {
+    let run = input.run();
+    let sources = Source::all(run.scenario, run.snapshot, run.past);
+    let Some(source) = source::focused(&sources, input.subject.focus.as_deref()) else { return notice(input, None) };
+    let (keys, omitted) = collect::keys(source, run);
+    if keys.is_empty() {
+        return notice(input, Some(source));
+    }
+    let producer = source.producer(input.subject);
+    let last = run.last.topics.iter().find(|topic| *topic.name == *source.topic);
+    let reserved_partitions = last.map_or(0, |topic| topic.partitions.len() as u32).max(source.mapping.partitions);
+    // A setting changes the scenario, so it cannot change a count that a command sets later.
+    let setting = if source.is_first_topic { "partitions".to_owned() } else { format!("partitions.{}", source.topic) };
+    let is_settable = source.declared_partitions == Some(reserved_partitions) && input.subject.may_adjust(&setting);
+    // A switch also reaches a producer that the user has restarted.
+    let is_declared = source.is_declared
+        || (input.subject.is_playground && run.scenario.producers.iter().any(|spec| spec.name == source.name));
+    let map = KeyMap {
+        selected: selection(input, source, &keys),
+        keys,
+        omitted,
+        topic: Some(source.topic.to_owned()),
+        mapping: source.mapping,
+        baseline: baseline(input, source, &sources),
+        controls: Controls {
+            client: is_declared && input.subject.may_adjust(&producer.client_setting),
+            partitions: is_settable
+                || (input.subject.may_adjust("commands") && is_listed(input.subject, Verb::AddPartition)),
+            keys: is_declared && source.workload.is_some() && input.subject.may_adjust("keys"),
+        },
+        producer: Some(producer),
+        reserved_partitions,
+        shows_reserved: input.shows_future,
+    };
+    let mut picture = map.draw_with(input.size, &RunOverlay { input, source });
+    picture.fact("has_grown", if source.grown.is_some() { "yes" } else { "no" });
+    add_menus(&mut picture, input, source, &sources);
+    for control in &mut picture.controls {
+        if let ControlKind::Stepper { less, more, .. } = &mut control.kind {
+            if !is_settable {
+                (*less, *more) = (None, growth(input, source));
+            }
+            for action in less.iter_mut().chain(more) {
+                if let Action::Set(name, _) = action {
+                    name.clone_from(&setting);
+                }
+            }
+        }
+    }
+    picture
+}
+
+/// The selected key, or the one that the last change of a setting added.
+fn selection(input: &Input<'_>, source: &Source<'_>, keys: &[keymap::Key]) -> Option<String> {
+    let added = || {
+        let earlier = input.baseline?.scenario.producers.iter().find(|spec| spec.name == source.name)?;
+        let (new, old) = source.workload?.keys.split_last()?;
+        let earlier = earlier.workload.as_ref()?;
+        (!earlier.keys.contains(new) && old.iter().all(|key| earlier.keys.contains(key))).then(|| new.clone())
+    };
+    let selected = input.subject.selection.as_deref().and_then(|id| id.strip_prefix("key:"));
+    let selected = selected.filter(|text| keys.iter().any(|key| key.text == *text));
+    selected.map(str::to_owned).or_else(added)
+}
+
+/// What the keys are compared with: a second run, then the topic before it grew, another producer, this producer
+/// before it was replaced, and last the run before a setting changed.
+fn baseline(input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) -> Option<Baseline> {
+    let same = |others: Vec<Source<'_>>| {
+        others.iter().find(|other| other.name == source.name && other.topic == source.topic).map(|other| other.mapping)
+    };
+    if let Some(mapping) = input.runs.get(1).and_then(|run| same(Source::all(run.scenario, run.snapshot, run.past))) {
+        return Some(Baseline::Beside(mapping, None));
+    }
+    let is_newer = |grown: &(u64, u32)| source.replaced.is_none_or(|(replaced, _)| replaced < grown.0);
+    if let Some((_, partitions)) = source.grown.filter(is_newer) {
+        return Some(Baseline::Earlier(Mapping { partitions, ..source.mapping }));
+    }
+    let peers = sources.iter().filter(|other| other.topic == source.topic && other.has_keys);
+    let peers = peers.filter(|other| other.mapping.client.id != source.mapping.client.id);
+    if let Some(peer) = peers.min_by_key(|other| other.mapping.client.key_rule == source.mapping.client.key_rule) {
+        let mapping = Mapping { client: peer.mapping.client, ..source.mapping };
+        return Some(Baseline::Beside(mapping, Some(peer.producer(input.subject))));
+    }
+    let earlier = match source.replaced {
+        Some((_, client)) => Some(Mapping { client, ..source.mapping }),
+        None => input.baseline.and_then(|earlier| same(Source::all(&earlier.scenario, &earlier.snapshot, &[]))),
+    };
+    // A topic that the earlier run had grown has not shrunk since.
+    let earlier =
+        earlier.map(|mapping| Mapping { partitions: declared(input, source).unwrap_or(mapping.partitions), ..mapping });
+    earlier.filter(|mapping| *mapping != source.mapping).map(Baseline::Earlier)
+}
+
+/// The partition count that the run before the last change of a setting started with.
+fn declared(input: &Input<'_>, source: &Source<'_>) -> Option<u32> {
+    source::declared_partitions(&input.baseline.filter(|_| source.replaced.is_none())?.scenario, source.topic)
+}
+
+/// The command that adds one partition.
+fn growth(input: &Input<'_>, source: &Source<'_>) -> Option<Action> {
+    let offers = Offers::of(input, |state| actions::topic(state, source.topic));
+    offers.action(Verb::AddPartition).filter(|_| source.mapping.partitions < engine::limits::PARTITIONS_MAX)
+}
+
+/// Lets the producer's and the topic's name switch the focus, and the topic's name add a partition.
+fn add_menus(picture: &mut Picture, input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) {
+    let others = |name: fn(&Source<'_>) -> String| {
+        let mut names: Vec<String> = sources.iter().filter(|other| other.has_keys).map(name).collect();
+        names.order();
+        names.dedup();
+        names.retain(|other| *other != name(source));
+        let entry = |name: String| (format!("Show {}", input.subject.label(&name)), Action::Focus(name));
+        names.into_iter().take(MENU_MAX).map(entry).collect::<Vec<_>>()
+    };
+    let mut topics = others(|source| source.topic.to_owned());
+    if let Some(grow) = growth(input, source) {
+        topics.insert(0, ("Add a partition".to_owned(), grow));
+    }
+    let producers = others(|source| source.name.to_owned());
+    for (id, menu) in [(format!("producer:{}", source.name), producers), (format!("topic:{}", source.topic), topics)] {
+        if let Some(item) = picture.items.iter_mut().find(|item| item.id == id) {
+            *item =
+                Rc::new(menu.into_iter().fold((**item).clone(), |item, (label, action)| item.offers(label, action)));
+        }
+    }
+}
+
+/// Says what is missing, and offers a producer with keys.
+fn notice(input: &Input<'_>, source: Option<&Source<'_>>) -> Picture {
+    let snapshot = input.run().snapshot;
+    let first = snapshot.topics.iter().find(|topic| !topic.is_internal).map(|topic| &*topic.name);
+    let existing = source.map(|source| source.topic).or(first);
+    let topic = existing.unwrap_or("events").to_owned();
+    let heading = match source {
+        Some(source) => format!("{} sends no keys to {topic}", input.subject.label(source.name)),
+        None if existing.is_some() => "No producer sends keys".to_owned(),
+        None => "There is no topic yet".to_owned(),
+    };
+    let create = existing.is_none().then(|| Command::CreateTopic {
+        topic: topic.clone(),
+        partitions: Some(3),
+        replication_factor: Some(1),
+        assignment: None,
+        configs: BTreeMap::new(),
+    });
+    let keys = (1..=6).map(|number| format!("user-{number}")).collect();
+    let every = Some(engine::Duration::from_millis(500));
+    let workload = Some(Workload { topic, keys, every, value: Some("login".to_owned()), ..Workload::default() });
+    let send = match source.filter(|_| input.subject.focus.is_some()) {
+        Some(source) => Command::SetWorkload { producer: source.name.to_owned(), workload },
+        None => Command::Producer(ProducerSpec {
+            name: "keyed-producer".to_owned(),
+            client: "java".to_owned(),
+            configs: BTreeMap::new(),
+            workload,
+            metadata_age: None,
+            random_start: None,
+            only: Vec::new(),
+        }),
+    };
+    let commands: Vec<Command> = create.into_iter().chain([send]).collect();
+    let offer = input.subject.may_adjust("commands").then(|| ("Send records with keys", click::run(&commands)));
+    marks::notice(input.size, &heading, "This view shows which partition each key goes to.", offer)
+}

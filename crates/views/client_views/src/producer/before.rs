@@ -1,0 +1,73 @@
+//! Outlines of where keys went before the last change of client, serializer or partition count.
+
+use std::collections::BTreeSet;
+
+use engine::sorting::Order;
+use partitioner::encoding::Encoding;
+use picture::marks::{self, Emphasis};
+use picture::{Face, Item, Picture, Swatch, Tone, font};
+use viewkit::logs;
+
+use super::layout::Layout;
+use super::model::Model;
+
+/// Records whose keys are compared.
+const RECORDS_MAX: usize = 64;
+
+/// Draws the keys that have moved after the records of their old lanes, as far as there are free slots.
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    let moved = moved(model);
+    let mut is_drawn = false;
+    for lane in &layout.lanes {
+        let keys = moved.iter().filter(|(old, ..)| *old == lane.log.number);
+        for ((_, key, now), slot) in keys.zip(lane.free_slots()) {
+            let name = logs::key_label(Some(key));
+            let label =
+                font::first_that_fits(&[&*format!("{name} to P{now}"), name], 12.0, Face::Sans, slot.width - 4.0);
+            let chip = marks::key_chip(slot, &label, model.run.keys.of(Some(key)), 12.0, Emphasis::Ghost);
+            let item = Item::new(format!("before:{key}")).with_all(chip).named("before", Tone::Dim);
+            picture.add(item.label(format!("{key} went here before the change")).inside(lane.log.id()));
+            is_drawn = true;
+        }
+    }
+    if is_drawn {
+        picture.explain(Swatch::Outline, Tone::Dim, "Before the change");
+    } else {
+        picture.add(logs::reserved("before", layout.title, Tone::Dim, false));
+    }
+}
+
+/// The keys in the logs that the baseline's producer sent elsewhere, each between its old and its new partition.
+fn moved<'a>(model: &Model<'a>) -> Vec<(u32, &'a str, u32)> {
+    let mut moved = Vec::new();
+    let Some(rule) = old_rule(model).filter(|_| model.explicit().is_none()) else { return moved };
+    let partitions = model.topic.now.iter().flat_map(|topic| &topic.partitions);
+    let mut records: Vec<_> =
+        partitions.flat_map(|state| state.records.iter().map(|entry| (state.partition, entry))).collect();
+    records.retain(|(_, entry)| entry.record.producer == model.source.producer.name);
+    records.order_by_key(|(_, entry)| entry.record.id);
+    let mut seen = BTreeSet::new();
+    for (partition, entry) in records.into_iter().take(RECORDS_MAX) {
+        let Some(key) = logs::key_of(&entry.record).filter(|key| seen.insert(*key)) else { continue };
+        if let Some(old) = rule(key).filter(|old| *old != partition) {
+            moved.push((old, key, partition));
+        }
+    }
+    moved
+}
+
+/// How the baseline's producer placed a key, if it hashed its keys.
+fn old_rule(model: &Model<'_>) -> Option<impl Fn(&str) -> Option<u32>> {
+    let baseline = model.input.baseline?;
+    let spec = baseline.scenario.producers.iter().find(|spec| spec.name == *model.source.producer.name)?;
+    let workload =
+        spec.workload.as_ref().filter(|workload| workload.partition.is_none() && workload.partitions.is_none())?;
+    if workload.keys.is_empty() && workload.key_pattern.is_none() {
+        return None;
+    }
+    let encoding = workload.key_encoding.as_deref().map_or(Some(Encoding::Utf8), Encoding::from_id)?;
+    let producer = baseline.snapshot.producers.iter().find(|producer| producer.name == model.source.producer.name)?;
+    let client = partitioner::client(&producer.client)?;
+    let count = baseline.snapshot.topics.iter().find(|topic| &*topic.name == model.topic.name)?.partitions.len() as u32;
+    Some(move |key: &str| client.partition(Some(&encoding.encode(key).ok()?), count))
+}

@@ -1,0 +1,196 @@
+//! The producer's card, the call that it handles, the topic's heading, and all controls.
+
+use engine::limits::PARTITIONS_MAX;
+use moves::actions;
+use moves::actions::Verb;
+use partitioner::encoding::Encoding;
+use picture::{Action, Area, Color, Control, ControlKind, Face, Item, Part, Picture, Segment, Tone, font, marks, text};
+use viewkit::{Countdown, Offers, logs};
+
+use super::layout::{Form, Layout};
+use super::model::{Model, SendPhase};
+use super::sending::{self, Sending};
+use crate::buttons::is_listed;
+use crate::topic;
+
+/// The narrowest key field.
+const FIELD_MIN: f32 = 76.0;
+/// Keys of a workload that are tried before an encoding is offered.
+const KEYS_TRIED_MAX: usize = 64;
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    let (subject, producer) = (model.input.subject, &*model.source.producer.name);
+    let (name, client) = (subject.label(producer), model.client.map_or("", |client| client.name));
+    let (id, sending, mut room) = (format!("producer:{producer}"), Sending::new(model), layout.header);
+    let buttons = sending.buttons(&id, name, layout.form != Form::Roomy);
+    let has_client_control =
+        draw_client_controls(picture, model, &mut room, if layout.form == Form::Rows { 90.0 } else { 280.0 });
+    let (chip, station) = (layout.key_chip(), layout.station(SendPhase::Key));
+    let mut field = Area::new(chip.x, chip.bottom() + 8.0, chip.width, 28.0);
+    if layout.form == Form::Rows {
+        field = Area::new(chip.right() + 4.0, station.y + 1.0, station.right() - chip.right() - 4.0, 28.0);
+        buttons.into_iter().for_each(|button| logs::place_right(picture, &mut field, FIELD_MIN - 4.0, button));
+        field.width = field.width.max(FIELD_MIN);
+    } else {
+        buttons.into_iter().rev().for_each(|button| logs::place_right(picture, &mut room, 60.0, button));
+    }
+    let status = model.now.and_then(|now| topic::producer_status(&model.input, now));
+    let state = status.as_ref().map(|status| {
+        let words = font::first_that_fits(&status.wordings, 12.0, Face::Bold, room.width * 0.6);
+        let words = text(room.at(1.0, 0.5), words).size(12.0).bold().tone(status.tone).end();
+        room.width -= words.width() + 4.0;
+        words
+    });
+    let size = if layout.form == Form::Rows { 13.0 } else { 14.0 };
+    let fits = font::width(&format!("Producer {name}"), size, Face::Bold) <= room.width;
+    let title = text(room.at(0.0, 0.5), if fits { "Producer " } else { "" }).size(size).dim().then(name).bold();
+    let title = title.fit(room.width);
+    let library = format!(" · {client}");
+    let is_told = !has_client_control && title.width() + font::width(&library, size, Face::Sans) <= room.width;
+    let title = title.then(if is_told { &library } else { "" }).dim();
+    let call = call(model, room.split_left(title.width(), 2.0).1).filter(|_| subject.shows("code"));
+    let body = match &status {
+        Some(status) if status.tone == Tone::Bad => marks::tinted_card(layout.card, Tone::Bad).stroke(Tone::Bad, 1.5),
+        _ => marks::card(layout.card),
+    };
+    let card = Item::new(&id).with(body).with(title).with_all(state).named(&id, Tone::Ink);
+    let status = status.map(|status| format!(": {}", status.wordings[0])).unwrap_or_default();
+    picture.add(sending.attach(card).cause().label(format!("Producer {name}, {client}{status}")));
+    call.into_iter().for_each(|call| picture.add(call.inside(&id)));
+    picture.controls.extend(key_field(model, field));
+    draw_title(picture, model, layout.title);
+}
+
+/// The `send()` call, in the longest form that fits.
+fn call(model: &Model<'_>, room: Area) -> Option<Item> {
+    let is_number = matches!(model.encoding(), Some(Encoding::Int32 | Encoding::Int64));
+    let key = match &model.key {
+        Some(key) if is_number => key.clone(),
+        Some(key) => format!("\"{key}\""),
+        None => "null".to_owned(),
+    };
+    let key = font::fit(&key, 13.0, Face::MonoBold, 160.0);
+    let partition = model.explicit().map(|partition| format!("{partition}, ")).unwrap_or_default();
+    let start = format!("\"{}\", {partition}", model.source.topic);
+    let java = (format!("producer.send(new ProducerRecord<>({start}"), ", value))");
+    let is_java = model.client.is_some_and(|client| client.language == "Java");
+    let forms = is_java.then_some(java).into_iter().chain([(format!("send({start}"), ", value)")]);
+    let line = |(before, after): (String, &str)| {
+        let line = text(room.at(0.0, 0.5).offset(10.0, 0.0), before).size(12.0).mono();
+        line.then(&key).mono().bold().tone(model.style.tone).then(after).mono()
+    };
+    let line = forms.map(line).find(|line| line.width() + 20.0 <= room.width)?;
+    let body = Part::rect(room.inset(0.0, 1.0).split_left(line.width() + 20.0, 0.0).0, 8.0).fill(Color::LANE);
+    Some(Item::new("call").label(line.content()).with(body).with(line).cause())
+}
+
+/// Puts the client toggle and "More" at the right end of `room`. Returns whether the client can be changed.
+fn draw_client_controls(picture: &mut Picture, model: &Model<'_>, room: &mut Area, keep: f32) -> bool {
+    let name = &*model.source.producer.name;
+    let Some(place) = model.run.scenario.producers.iter().position(|spec| spec.name == name) else { return false };
+    let mut settings = (place == 0).then(|| "client".to_owned()).into_iter().chain([format!("client.{name}")]);
+    let setting = settings.find(|setting| model.input.subject.may_adjust(setting));
+    let (Some(setting), Some(current)) = (setting, model.client) else { return false };
+    let [toggle, more] = keymap::client_controls(current, &setting, room.width - keep);
+    logs::place_right(picture, room, 0.0, more);
+    logs::place_right(picture, room, 0.0, Control { id: setting, ..toggle });
+    true
+}
+
+/// Draws what the producer waits for at the right end of `room`: new metadata, or else the end of `linger.ms`.
+fn draw_wait(picture: &mut Picture, model: &Model<'_>, room: &mut Area) {
+    let refresh = model.now.and_then(|now| topic::metadata_refresh(now, &model.topic));
+    let linger = model.batch.filter(|_| model.phase == SendPhase::Sent).and_then(|batch| {
+        Some(Countdown { id: "linger", what: &["linger.ms ends", "Sent"], since: batch.opened, until: batch.due? })
+    });
+    let width = (room.width * 0.6).clamp(110.0, 270.0);
+    if let Some(countdown) =
+        refresh.as_ref().map(|wait| wait.countdown()).or(linger).filter(|_| room.width >= width + 40.0)
+    {
+        let (area, rest) = room.split_right(width, 4.0);
+        countdown.draw(picture, &model.input, area);
+        *room = rest;
+    }
+}
+
+fn key_field(model: &Model<'_>, area: Area) -> Option<Control> {
+    model.source.workload.filter(|_| model.input.subject.may_adjust("keys"))?;
+    let field = |label: &str| {
+        let kind = ControlKind::Field { setting: "keys".to_owned(), prefix: String::new() };
+        Control { area, ..Control::new("keys", label, kind) }
+    };
+    ["Type a key", "Edit key", "Edit"].map(field).into_iter().find(|field| field.natural_width() <= area.width)
+}
+
+/// The encodings that every key of the workload has bytes in, with the actions that choose them. A key that
+/// was sent by hand is sent again instead.
+pub fn encodings(model: &Model<'_>) -> Vec<(Encoding, Action)> {
+    if let Some(key) = model.key.as_deref().filter(|_| sending::is_by_hand(model)) {
+        let send = |encoding| Some((encoding, sending::offers(model, Some(key), Some(encoding)).action(Verb::Send)?));
+        return Encoding::ALL.into_iter().filter(|encoding| encoding.encode(key).is_ok()).filter_map(send).collect();
+    }
+    let workload = model.source.workload.filter(|_| model.input.subject.may_adjust("key_encoding"));
+    let (Some(workload), Some(key)) = (workload, &model.key) else { return Vec::new() };
+    let keys = || workload.keys.iter().take(KEYS_TRIED_MAX).chain([key]);
+    let usable = Encoding::ALL.into_iter().filter(|encoding| keys().all(|key| encoding.encode(key).is_ok()));
+    usable.map(|encoding| (encoding, Action::Set("key_encoding".to_owned(), encoding.id()))).collect()
+}
+
+/// A switch between the encoding in use and another, if it fits the area. The station's menu has the rest.
+pub fn serializer_control(model: &Model<'_>, area: Area) -> Option<Control> {
+    let (current, all) = (model.encoding()?, encodings(model));
+    let common = [Encoding::Utf8, current, Encoding::Int32, Encoding::Json];
+    let mut segments: Vec<Segment> = Vec::new();
+    for (encoding, action) in common.iter().filter_map(|wanted| all.iter().find(|(other, _)| other == wanted)) {
+        let label = encoding.name().split(' ').next().filter(|_| *encoding == Encoding::Json);
+        let label = label.unwrap_or(encoding.name()).to_owned();
+        if segments.len() < 2 && segments.iter().all(|segment| segment.action != *action) {
+            segments.push(Segment { label, action: action.clone(), is_on: *encoding == current });
+        }
+    }
+    let is_choice = segments.len() == 2;
+    let mut control = Control::new("key_encoding", "Serializer", ControlKind::Segments(segments));
+    control.area = Area::around(area.center(), control.natural_width(), area.height);
+    (is_choice && control.area.width <= area.width).then_some(control)
+}
+
+fn draw_title(picture: &mut Picture, model: &Model<'_>, mut room: Area) {
+    let (topic, count) = (&model.topic, model.topic.partition_count() as u32);
+    let specs = &model.run.scenario.topics;
+    let place = specs.iter().position(|spec| spec.name == topic.name);
+    let setting = if place == Some(0) { "partitions".to_owned() } else { format!("partitions.{}", topic.name) };
+    let planned = place
+        .map(|place| &specs[place])
+        .and_then(|spec| spec.partitions.or(spec.assignment.as_ref().map(|all| all.len() as u32)));
+    let partitions = units::count(count, "partition");
+    let mut detail = partitions.clone();
+    let (less, more) = if planned == Some(count) && model.input.subject.may_adjust(&setting) {
+        let set = |count: u32| Action::Set(setting.clone(), count.to_string());
+        ((count > 1).then(|| set(count - 1)), (count < PARTITIONS_MAX).then(|| set(count + 1)))
+    } else {
+        let grow = Offers::of(&model.input, |state| actions::topic(state, topic.name)).action(Verb::AddPartition);
+        (None, grow.filter(|_| is_listed(model.input.subject, Verb::AddPartition)))
+    };
+    if less.is_some() || more.is_some() {
+        let value = if room.width >= 400.0 { partitions.clone() } else { count.to_string() };
+        let stepper = Control::new("partitions", "Partitions", ControlKind::Stepper { value, less, more });
+        logs::place_right(picture, &mut room, 80.0, stepper);
+        detail = "on the brokers".to_owned();
+    }
+    let written: Vec<&str> = model.source.producer.metadata.keys().map(|topic| &**topic).collect();
+    if written.len() > 1 {
+        let switcher = logs::switcher("topic", &written, topic.name, room.width * 0.5, model.input.subject);
+        logs::place_right(picture, &mut room, 80.0, switcher);
+    }
+    let size = if room.width >= 300.0 { 15.0 } else { 13.0 };
+    let lead = if room.width >= 300.0 { "Topic " } else { "" };
+    draw_wait(picture, model, &mut room);
+    let name = text(room.at(0.0, 0.5).offset(2.0, 0.0), lead).size(size).dim().then(topic.name).bold();
+    let name = name.fit(room.width - 2.0);
+    let detail = if topic.now.is_some() { &detail } else { "does not exist" };
+    let detail = font::first_that_fits(&[detail, ""], 12.0, Face::Sans, room.width - name.width() - 6.0);
+    let detail = text(name.at.offset(name.width() + 4.0, 1.0), detail).size(12.0).dim();
+    let id = format!("topic:{}", topic.name);
+    let label = format!("Topic {}: {partitions}", topic.name);
+    picture.add(Item::new(&id).with(name).with(detail).named(id, Tone::Ink).label(label));
+}

@@ -1,0 +1,79 @@
+//! The buttons that send a record with the key that is shown, or without a key.
+
+use engine::scenario::ProducerSpec;
+use engine::{Command, EventKind};
+use moves::actions;
+use moves::actions::Verb;
+use partitioner::encoding::Encoding;
+use picture::{ButtonStyle, ButtonVariant, Control, ControlKind, Item};
+use viewkit::Offers;
+
+use super::model::Model;
+
+const KEYLESS: &str = "Send without a key";
+/// Large enough for a few presses to fill a batch of the default size.
+const KEYLESS_VALUE_BYTES: u32 = 4_000;
+
+pub struct Sending {
+    keyed: Offers,
+    keyless: Offers,
+}
+
+/// The producer's actions, with a Send of this key.
+pub fn offers(model: &Model<'_>, key: Option<&str>, encoding: Option<Encoding>) -> Offers {
+    let name = &*model.source.producer.name;
+    let mut send = actions::record(name, model.source.topic, key, key.map(|_| "order"), None);
+    if let Command::Send { key_encoding, value_bytes, .. } = &mut send {
+        *key_encoding = encoding.filter(|it| *it != Encoding::Utf8).map(|it| it.id());
+        *value_bytes = key.is_none().then_some(KEYLESS_VALUE_BYTES);
+    }
+    Offers::of(&model.input, |state| actions::producer(state, name, Some(send)))
+}
+
+/// Whether commands have decided what the producer sends, so that the scenario's settings may not reach its record.
+/// It is false where the user may not send the record again in another form.
+pub fn is_by_hand(model: &Model<'_>) -> bool {
+    let is_own = |command: &Command| match command {
+        Command::Send { producer: name, .. }
+        | Command::SetWorkload { producer: name, .. }
+        | Command::Producer(ProducerSpec { name, .. }) => **name == *model.source.producer.name,
+        _ => false,
+    };
+    model.input.subject.may_adjust("commands")
+        && !crate::buttons::are_limited(model.input.subject)
+        && model
+            .run
+            .past
+            .iter()
+            .any(|event| matches!(&event.kind, EventKind::CommandApplied { command, .. } if is_own(command)))
+}
+
+impl Sending {
+    pub fn new(model: &Model<'_>) -> Sending {
+        let key = model.key.clone().or_else(|| model.source.planned_key(0));
+        Sending {
+            keyed: offers(model, Some(key.as_deref().unwrap_or("alice")), model.encoding()),
+            keyless: offers(model, None, None),
+        }
+    }
+
+    /// Send, or what brings the producer back, and then the button for a record without a key.
+    pub fn buttons(&self, item: &str, title: &str, is_brief: bool) -> Vec<Control> {
+        let send = self.keyed.button(item, title, &[Verb::Restart, Verb::Unfreeze, Verb::Send]);
+        let style = ButtonStyle::text(if is_brief { "No key" } else { KEYLESS }, ButtonVariant::Plain);
+        let keyless = self.keyless.action(Verb::Send).map(|action| {
+            Control::new(
+                format!("{item}/send-keyless"),
+                format!("{KEYLESS}: {title}"),
+                ControlKind::Button(action, style),
+            )
+        });
+        send.map(|send| Control { id: format!("{item}/send"), ..send }).into_iter().chain(keyless).collect()
+    }
+
+    /// The producer's card with its menu.
+    pub fn attach(&self, card: Item) -> Item {
+        let keyless = self.keyless.action(Verb::Send).into_iter();
+        keyless.fold(self.keyed.attach(card), |card, action| card.offers(KEYLESS, action))
+    }
+}

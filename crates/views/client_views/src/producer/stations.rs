@@ -1,0 +1,308 @@
+//! The stations inside the producer: the key, its bytes, their hash, and the treatment of the sign.
+
+use std::collections::BTreeSet;
+
+use engine::sorting;
+use partitioner::encoding::Encoding;
+use partitioner::{HashFunction, HashValue, KeyRule, SignRule};
+use picture::marks::{self, Emphasis};
+use picture::{Area, Color, Dash, Face, Icon, Item, Part, Picture, Shade, Swatch, Tone, font, point, text};
+use viewkit::logs;
+
+use super::header;
+use super::layout::{Form, Layout};
+use super::model::{Model, SendPhase, SendState, error_name};
+
+/// The color of the partitioner's frame.
+const PARTITIONER: Tone = Tone::Series(8);
+/// No key has this color.
+const SIGN: Tone = Tone::Ink;
+/// Sends whose keys the key station answers to.
+const NAMED_MAX: usize = 32;
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    if layout.form == Form::Roomy {
+        picture.add(frames(layout));
+    }
+    picture.add(conveyor(model, layout));
+    draw_bytes(picture, model, layout);
+    match model.state {
+        SendState::Failed(error) => {
+            picture.add(message(layout, "error", error_name(error), &error.message, Tone::Bad));
+        }
+        SendState::Blocked => {
+            let detail = "It waits for the partition's metadata, or for room in the buffer.";
+            picture.add(message(layout, "error", "send() has not placed it yet", detail, Tone::Warn));
+        }
+        _ if model.explicit().is_some() => {
+            let detail = "The application names the partition.";
+            picture.add(message(layout, "hash", "The key is not hashed", detail, Tone::Dim).named("sign", Tone::Dim));
+        }
+        _ if model.is_keyless() => {}
+        _ => draw_arithmetic(picture, model, layout),
+    }
+}
+
+/// A station's box with the first title that fits. In a row, the last title is the only one.
+pub fn station(model: &Model<'_>, layout: &Layout<'_>, phase: SendPhase, name: &str, titles: &[String]) -> Item {
+    let (area, tone) = (layout.station(phase), model.tone);
+    let is_active = model.record.is_some() && model.phase.min(SendPhase::Pick) == phase;
+    let (body, title) = if layout.form == Form::Rows {
+        let fill = if is_active { tone.shade(Shade::Wash) } else { Color::LANE };
+        let title = text(area.at(0.0, 0.5).offset(6.0, 0.0), titles.last().map_or("", String::as_str));
+        (Part::rect(area, 7.0).fill(fill), title.size(12.0).bold().fit(66.0))
+    } else {
+        let size = if layout.form == Form::Roomy { 13.0 } else { 12.0 };
+        let title = font::first_that_fits(titles, size, Face::Bold, area.width - 6.0);
+        let body = if is_active { marks::card(area).stroke(tone, 2.0) } else { marks::card(area) };
+        (body, text(area.at(0.5, 0.0).offset(0.0, 16.0), title).size(size).bold().middle())
+    };
+    let tone = if phase == SendPhase::Sign { SIGN } else { tone };
+    let item = Item::new(name).with(body).with(title).named(name, tone);
+    item.inside(format!("producer:{}", model.source.producer.name)).label(titles.first().cloned().unwrap_or_default())
+}
+
+fn frames(layout: &Layout<'_>) -> Item {
+    let frame = |area: Area| Area::new(area.x - 8.0, area.y - 27.0, area.width + 16.0, area.height + 39.0);
+    let serializer = frame(layout.station(SendPhase::Bytes));
+    let partitioner = frame(layout.panel().union(layout.station(SendPhase::Pick)));
+    let heading = |area: Area, name: &str| text(point(area.x + 12.0, area.y + 14.0), name).bold();
+    let note = heading(partitioner, "Partitioner").tone(PARTITIONER);
+    let note_at = note.at.offset(note.width() + 4.0, 0.0);
+    Item::new("frames")
+        .with(Part::rect(layout.card, 0.0))
+        .with(Part::rect(serializer, 12.0).fill(Color::LANE))
+        .with(Part::rect(partitioner, 12.0).fill(PARTITIONER.shade(Shade::Wash)))
+        .with(heading(serializer, "Serializer").dim())
+        .with(note)
+        .with(text(note_at, "The producer picks the partition, not the broker").size(12.0).dim())
+}
+
+/// The band that joins the stations, colored as far as the record has come.
+fn conveyor(model: &Model<'_>, layout: &Layout<'_>) -> Item {
+    let steps = [SendPhase::Key, SendPhase::Bytes, SendPhase::Hash, SendPhase::Sign, SendPhase::Pick];
+    let link = |pair: &[SendPhase]| {
+        let (from, to) = (layout.station(pair[0]), layout.station(pair[1]));
+        let is_passed = model.phase >= pair[1];
+        let band = if is_passed { model.tone.shade(Shade::Tint) } else { Tone::Ink.shade(Shade::Wash) };
+        let ink = if is_passed { model.tone } else { Tone::Faint };
+        if layout.form == Form::Rows {
+            let on_rail = |phase: SendPhase| layout.passing_place(phase, 0).center();
+            let dot = Part::circle(on_rail(pair[1]), 3.0).fill(ink);
+            return [Part::line([on_rail(pair[0]).offset(0.0, 6.0), on_rail(pair[1])], band, 6.0), dot];
+        }
+        let gap = Area::new(from.right(), from.center().y - 7.0, to.x - from.right(), 14.0);
+        [Part::rect(gap, 0.0).fill(band), Part::icon(Icon::Chevron, gap.center(), 12.0, ink)]
+    };
+    Item::new("conveyor").with_all(steps.windows(2).flat_map(link))
+}
+
+/// Draws the key. Its station answers to the keys of the run that are nowhere else in the picture.
+pub fn draw_key(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    let (chip, station) = (layout.key_chip(), layout.station(SendPhase::Key));
+    let name = |key: Option<&str>| key.map_or("keyless".to_owned(), |key| format!("key:{key}"));
+    let size = if layout.form == Form::Roomy { 16.0 } else { 13.0 };
+    let heading = match layout.form {
+        Form::Rows => text(station.at(0.0, 0.5).offset(6.0, 0.0), "Key").size(12.0).bold(),
+        _ => text(chip.at(0.5, 0.0).offset(0.0, -14.0), "Key").size(13.0).bold().middle(),
+    };
+    // The passing record lies on the key until it leaves, and carries the words.
+    let is_covered = layout.form != Form::Rows && model.phase == SendPhase::Key && model.decision().is_some();
+    let label = if is_covered { "" } else { model.key_label() };
+    let mut item = Item::new("key").with_all(marks::key_chip(chip, label, model.style, size, Emphasis::Edged));
+    item = item.with(heading).named(name(model.key.as_deref()), model.style.tone).cause();
+    let past = model.run.past.iter().rev().filter_map(|event| model.source.sent(event)).take(NAMED_MAX);
+    let future = model.run.future.iter().filter_map(|event| model.source.sent(event)).take(NAMED_MAX);
+    let keys: BTreeSet<_> = sorting::set(past.chain(future).map(|(record, _)| logs::key_of(record)));
+    for key in keys.into_iter().filter(|key| *key != model.key.as_deref() && picture.tone_of(&name(*key)).is_none()) {
+        item = item.named(name(key), model.run.keys.of(key).tone);
+    }
+    let producer = format!("producer:{}", model.source.producer.name);
+    picture.add(item.label(format!("Key: {}", model.key_label())).inside(producer));
+}
+
+fn draw_bytes(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    let titles = ["Turn it into bytes", "Serialize", "Bytes"].map(str::to_owned);
+    let mut item = station(model, layout, SendPhase::Bytes, "serializer", &titles);
+    for (encoding, action) in header::encodings(model).into_iter().filter(|(it, _)| Some(*it) != model.encoding()) {
+        item = item.offers(format!("Serialize as {}", encoding.name()), action);
+    }
+    let mut content = layout.content(SendPhase::Bytes);
+    if layout.form != Form::Rows {
+        let (footer, rest) = content.split_bottom(if layout.form == Form::Roomy { 28.0 } else { 26.0 }, 2.0);
+        content = rest;
+        let name = model.encoding().map_or("bytes", |each| if each == Encoding::Utf8 { "UTF-8" } else { each.name() });
+        let wordings = [format!("{name}, shown in hex"), format!("{name}, in hex"), name.to_owned()];
+        let note =
+            font::first_that_fits(&wordings[if name == "hex" { 2 } else { 0 }..], 12.0, Face::Sans, footer.width);
+        match header::serializer_control(model, footer.inset(-6.0, 0.0)) {
+            Some(control) => picture.controls.push(control),
+            None if model.key.is_some() => item = item.with(text(footer.center(), note).size(12.0).dim().middle()),
+            None => {}
+        }
+    }
+    let bytes = model.bytes().filter(|bytes| !bytes.is_empty());
+    if model.phase < SendPhase::Bytes {
+        let empty = Area::around(content.center(), content.width, content.height.min(28.0) - 4.0);
+        return picture.add(item.with(Part::rect(empty, 6.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed)));
+    }
+    let Some(bytes) = bytes else {
+        let word = if model.key.is_some() { "0 bytes" } else { "null" };
+        let word = text(content.center(), word).mono().dim().middle();
+        return picture.add(item.label(format!("Serializer: {}", word.content())).with(word));
+    };
+    if has_schema_id(model) {
+        picture.explain(Swatch::Outline, Tone::Ink, "Schema id");
+    }
+    let hex: Vec<String> = bytes.iter().take(64).map(|byte| format!("{byte:02x}")).collect();
+    let label = format!("Serializer: {}, {}", units::count(bytes.len(), "byte"), hex.join(" "));
+    picture.add(item.with_all(byte_cells(model, bytes, content)).label(label));
+}
+
+fn has_schema_id(model: &Model<'_>) -> bool {
+    matches!(model.encoding(), Some(Encoding::AvroString { .. }))
+}
+
+/// The bytes in hex, under their characters if there is room. What does not fit is counted in the last cell.
+fn byte_cells(model: &Model<'_>, bytes: &[u8], area: Area) -> Vec<Part> {
+    let tone = model.tone;
+    let columns = ((area.width / 19.0) as usize).max(3);
+    let has_letters = bytes.len() <= columns && area.height >= 44.0;
+    let rows = bytes.len().div_ceil(columns).min((area.height / 18.0) as usize).max(1);
+    let columns = columns.min(bytes.len().div_ceil(rows));
+    let shown = if bytes.len() > rows * columns { rows * columns - 2 } else { bytes.len() };
+    let pitch = (area.width / columns as f32).min(32.0);
+    let height = (area.height / rows as f32).min(if has_letters { 27.0 } else { 23.0 });
+    let center = area.center().offset(0.0, if has_letters { 10.0 } else { 0.0 });
+    let mut grid = Area::around(center, pitch * columns as f32, height * rows as f32);
+    grid.x = if area.height < 30.0 { area.x } else { grid.x };
+    let cell =
+        |index: usize| grid.row(index / columns, rows, 0.0).column(index % columns, columns, 0.0).inset(1.0, 1.0);
+    let size = if pitch >= 24.0 && height >= 24.0 { 14.0 } else { 12.0 };
+    let mut parts = Vec::new();
+    for (index, byte) in bytes[..shown].iter().enumerate() {
+        let cell = cell(index);
+        let body = Part::rect(cell, 5.0).fill(tone.shade(Shade::Tint));
+        parts.push(if has_schema_id(model) && (1..5).contains(&index) {
+            body.fill(Tone::Panel).stroke(Tone::Ink, 1.25).dash(Dash::Dashed)
+        } else {
+            body
+        });
+        parts.push(text(cell.center(), format!("{byte:02x}")).size(size).mono().middle().into());
+        if has_letters
+            && byte.is_ascii_graphic()
+            && !matches!(model.encoding(), Some(Encoding::Int32 | Encoding::Int64))
+        {
+            let letter = text(cell.at(0.5, 0.0).offset(0.0, -11.0), char::from(*byte).to_string());
+            parts.push(letter.size(14.0).mono().bold().tone(tone).middle().into());
+        }
+    }
+    if shown < bytes.len() {
+        let rest = cell(shown).union(cell(shown + 1));
+        let count = text(rest.center(), format!("+{}", bytes.len() - shown)).size(12.0).dim().middle();
+        parts.push(count.fit(rest.width).into());
+    }
+    parts
+}
+
+fn sign_titles(sign: SignRule, is_digest: bool) -> &'static [&'static str] {
+    match sign {
+        _ if is_digest => &["Use the whole digest", "All 160 bits", "Digest"],
+        SignRule::Mask => &["Clear the sign bit", "Clear sign bit", "Sign bit"],
+        SignRule::Unsigned => &["Read it as unsigned", "Unsigned"],
+        SignRule::AbsFirst | SignRule::AbsMinZero | SignRule::NaiveAbs => &["Take the absolute value", "Absolute"],
+        SignRule::SignedNegate | SignRule::Floor | SignRule::Signed => &["Keep the sign", "Signed"],
+    }
+}
+
+fn draw_arithmetic(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    let hashed = model.hashed();
+    let planned = model.client.and_then(|client| match client.key_rule {
+        KeyRule::Hash { function, sign, .. } => Some((function, sign)),
+        KeyRule::Ignored(_) | KeyRule::NotReproducible(_) => None,
+    });
+    let Some((function, sign)) = hashed.map(|hashed| (hashed.function, hashed.sign)).or(planned) else { return };
+    let (name, is_digest) = (function.label(), function == HashFunction::Sha1);
+    let short = if name.len() <= 7 { name } else { "Hash" };
+    let hash_titles = [format!("Hash with {name}"), name.to_owned(), short.to_owned()];
+    let sign_titles: Vec<String> = sign_titles(sign, is_digest).iter().map(|title| (*title).to_owned()).collect();
+    let raw = hashed.map(|hashed| match hashed.value {
+        HashValue::Word(bits) => (bits, hashed.raw.clone()),
+        HashValue::Digest([a, b, c, d, ..]) => (u32::from_be_bytes([a, b, c, d]), hashed.raw.clone()),
+    });
+    let dividend = hashed.and_then(|hashed| hashed.dividend).map(|number| (number as u32, number.to_string()));
+    let stations = [
+        (SendPhase::Hash, "hash", &hash_titles[..], raw.clone()),
+        (SendPhase::Sign, "sign", &sign_titles[..], dividend.or(raw)),
+    ];
+    let has_sign = sign.reads_signed() && !is_digest;
+    for (phase, name, titles, value) in stations {
+        let value = value.filter(|_| model.phase >= phase);
+        let mut item = station(model, layout, phase, name, titles);
+        if let Some((_, number)) = &value {
+            item = item.label(format!("{}: {number}", titles[0]));
+        }
+        picture.add(item.with_all(bits(model, layout, phase, value, has_sign)));
+    }
+    picture.explain(Swatch::Filled, model.tone, "Bit is 1");
+    if has_sign {
+        picture.explain(Swatch::Filled, SIGN, "Sign bit");
+    }
+}
+
+/// 32 bits and the number that they stand for; empty cells until the record gets here.
+fn bits(
+    model: &Model<'_>,
+    layout: &Layout<'_>,
+    phase: SendPhase,
+    value: Option<(u32, String)>,
+    has_sign: bool,
+) -> Vec<Part> {
+    let (content, is_row) = (layout.content(phase), layout.form == Form::Rows);
+    let (line, grid) = if is_row { content.split_right(82.0, 4.0) } else { content.split_bottom(20.0, 2.0) };
+    let grid = match is_row {
+        true => Area::around(grid.center(), grid.width, 14.0),
+        false => Area::around(grid.center(), grid.width.min(grid.height * 2.25), grid.height),
+    };
+    let cell = |bit: usize| match is_row {
+        true if bit == 0 => grid.split_left(11.0, 0.0).0.inset(0.0, -1.0),
+        true => grid.split_left(11.0, 2.0).1.column(bit - 1, 31, 1.0),
+        false => grid.row(bit / 8, 4, 2.5).column(bit % 8, 8, 2.5),
+    };
+    let is_set = |bit: usize| value.as_ref().is_some_and(|(word, _)| (word >> (31 - bit)) & 1 == 1);
+    let paint = |bit: usize| {
+        let fill = if is_set(bit) { model.tone.shade(Shade::Strong) } else { Tone::Ink.shade(Shade::Wash) };
+        Part::rect(cell(bit), if is_row { 1.0 } else { 3.0 }).fill(fill)
+    };
+    let mut parts: Vec<Part> = (0..32).map(paint).collect();
+    let Some((_, number)) = &value else { return parts };
+    if has_sign {
+        let area = if is_row { cell(0) } else { Area::around(cell(0).center().offset(-1.5, -1.5), 17.0, 17.0) };
+        let (fill, ink) = if is_set(0) { (Shade::Text, Tone::Panel) } else { (Shade::Tint, SIGN) };
+        parts.push(Part::rect(area, 4.0).fill(SIGN.shade(fill)).stroke(SIGN, 1.0));
+        parts.push(
+            text(area.center(), u8::from(is_set(0)).to_string()).size(12.0).mono().bold().middle().tone(ink).into(),
+        );
+    }
+    let size = (line.width / 6.8).clamp(12.0, 16.0).floor();
+    let (minus, digits) = number.strip_prefix('-').map_or(("", number.as_str()), |digits| ("-", digits));
+    let number = text(line.center(), minus).size(size).mono().bold().tone(SIGN).then(digits).mono().fit(line.width);
+    parts.push(if is_row { picture::Text { at: line.at(1.0, 0.5), ..number.end() } } else { number.middle() }.into());
+    parts
+}
+
+/// A heading and a sentence in place of the hash and sign stations.
+fn message(layout: &Layout<'_>, name: &str, heading: &str, detail: &str, tone: Tone) -> Item {
+    let (area, is_row) = (layout.panel(), layout.form == Form::Rows);
+    let body = match tone {
+        Tone::Dim => marks::card(area).dash(Dash::Dashed),
+        _ => marks::tinted_card(area, tone),
+    };
+    let (room, pitch) = (area.width - 14.0, if is_row { 14.6 } else { 17.0 });
+    let lines = font::wrap(detail, 12.0, Face::Sans, room, if is_row { 2 } else { 4 });
+    let at = |row: usize| area.center().offset(0.0, (row as f32 - lines.len() as f32 / 2.0) * pitch);
+    let title = text(at(0), heading).size(if is_row { 12.0 } else { 13.0 }).bold().tone(tone).middle().fit(room);
+    let lines = lines.iter().enumerate().map(|(row, line)| text(at(row + 1), line).size(12.0).dim().middle());
+    let item = Item::new(format!("message:{name}")).with(body).with(title).with_all(lines);
+    item.named(name, tone).label(format!("{heading}. {detail}"))
+}

@@ -1,0 +1,179 @@
+//! The row of brokers, each with its replicas of the partitions in view.
+
+use engine::snapshot::{BrokerSnapshot, BrokerState, PartitionSnapshot};
+use engine::sorting::Order;
+use moves::actions;
+use moves::actions::Verb;
+use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Point, Shade, Swatch, Tone, font, marks, text};
+use viewkit::logs::{self, Topic};
+use viewkit::{Input, Offers};
+
+use super::racks::Racks;
+use super::{card, waits};
+
+const CARD_MIN: f32 = 84.0;
+const CARD_MAX: f32 = 440.0;
+const BUTTONS: &[&[Verb]] =
+    &[&[Verb::Kill, Verb::Start], &[Verb::Stop, Verb::Unfreeze], &[Verb::Isolate, Verb::Reconnect]];
+/// The pitch of replicas with and without their partition's number.
+const NUMBERED: f32 = 25.0;
+const DOT: f32 = 11.0;
+
+/// What a replica is.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Role {
+    Leader,
+    InSync,
+    OutOfSync,
+}
+
+/// A replica on a broker.
+#[derive(Clone, Copy)]
+struct Replica {
+    partition: u32,
+    role: Role,
+    is_selected: bool,
+}
+
+/// Whether a partition is selected, or its leader is.
+pub fn is_selected(input: &Input<'_>, topic: &str, state: &PartitionSnapshot) -> bool {
+    input.subject.selection.as_ref().is_some_and(|selection| {
+        *selection == format!("partition:{topic}-{}", state.partition)
+            || state.leader.is_some_and(|leader| *selection == format!("broker:{leader}"))
+    })
+}
+
+/// The brokers of a cluster without a topic, under the offer to create one.
+pub fn without_topic(input: &Input<'_>) -> Picture {
+    let mut picture = logs::no_topic(input);
+    if !input.run().snapshot.brokers.is_empty() {
+        draw(&mut picture, input, &[], input.size.area().inset(8.0, 12.0).split_bottom(40.0, 0.0).0);
+    }
+    picture
+}
+
+pub fn draw(picture: &mut Picture, input: &Input<'_>, topics: &[Topic<'_>], row: Area) {
+    let places = match Racks::new(input).filter(|racks| racks.height() <= row.height + 0.5) {
+        Some(racks) => racks.draw(picture, row),
+        None => line_up(picture, input, row),
+    };
+    places.into_iter().for_each(|(broker, area)| draw_card(picture, input, topics, broker, area));
+    if topics.is_empty() {
+        return;
+    }
+    picture.explain(Swatch::Dot, Tone::Ink, "Leader");
+    if input.subject.shows("replicas") {
+        picture.explain(Swatch::Dot, Tone::Wire, "In-sync follower");
+        picture.explain(Swatch::Outline, Tone::Bad, "Out of sync");
+    }
+}
+
+/// The places of the brokers that fit in one row. A last card stands for the others.
+fn line_up<'a>(picture: &mut Picture, input: &Input<'a>, row: Area) -> Vec<(&'a BrokerSnapshot, Area)> {
+    let all = &input.run().snapshot.brokers;
+    let slots = (((row.width + 6.0) / (CARD_MIN + 6.0)) as usize).min(all.len());
+    let row = Area::around(row.center(), row.width.min(CARD_MAX * slots as f32), row.height);
+    let mut shown: Vec<&BrokerSnapshot> = all.iter().collect();
+    if slots < all.len() {
+        shown.order_by_key(|broker| broker.state == BrokerState::Running);
+        let hidden = shown.split_off(slots - 1);
+        shown.order_by_key(|broker| broker.id);
+        let ids: Vec<String> = hidden.iter().map(|broker| broker.id.to_string()).collect();
+        let hidden = ids.iter().map(|id| (id.as_str(), Tone::Ink, true)).collect();
+        picture.add(card::rest("broker", row.column(slots - 1, slots, 6.0), hidden));
+    }
+    shown.into_iter().enumerate().map(|(index, broker)| (broker, row.column(index, slots, 6.0))).collect()
+}
+
+fn replicas(input: &Input<'_>, topic: &Topic<'_>, id: u32) -> Vec<Replica> {
+    let partitions = topic.now.iter().flat_map(|topic| &topic.partitions);
+    let role = |state: &PartitionSnapshot| match () {
+        () if state.leader == Some(id) => Role::Leader,
+        () if state.isr.contains(&id) => Role::InSync,
+        () => Role::OutOfSync,
+    };
+    let replica = |state: &PartitionSnapshot| Replica {
+        partition: state.partition,
+        role: role(state),
+        is_selected: is_selected(input, topic.name, state),
+    };
+    partitions.filter(|state| state.replicas.contains(&id)).map(replica).collect()
+}
+
+fn draw_card(picture: &mut Picture, input: &Input<'_>, topics: &[Topic<'_>], broker: &BrokerSnapshot, area: Area) {
+    let snapshot = input.run().snapshot;
+    let mut replicas: Vec<_> = topics.iter().flat_map(|topic| replicas(input, topic, broker.id)).collect();
+    let trouble = match broker.state {
+        BrokerState::Stopped => Some(("Down", Icon::Bolt)),
+        BrokerState::ShuttingDown => Some(("Stopping", Icon::Clock)),
+        BrokerState::Paused => Some(("Frozen", Icon::Pause)),
+        BrokerState::Running if actions::is_cut_off(snapshot, broker.id) => Some(("Isolated", Icon::Cross)),
+        BrokerState::Running => broker.fetches_held.then_some(("Not fetching", Icon::Lock)),
+    };
+    let (tone, body) = match trouble {
+        Some(_) => (Tone::Bad, marks::tinted_card(area, Tone::Bad)),
+        None if replicas.iter().any(|each| each.is_selected && each.role == Role::Leader) => {
+            (Tone::Accent, marks::tinted_card(area, Tone::Accent).stroke(Tone::Accent, 2.0))
+        }
+        None => (Tone::Ink, marks::card(area)),
+    };
+    let id = format!("broker:{}", broker.id);
+    let is_wide = area.width >= 170.0;
+    let mut room = area.inset(if is_wide { 12.0 } else { 7.0 }, 0.0);
+    let (title, offers) =
+        (format!("Broker {}", broker.id), Offers::of(input, |state| actions::broker(state, broker.id)));
+    let row = Area::around(room.center(), area.width - if is_wide { 16.0 } else { 6.0 }, 24.0);
+    let buttons = if area.width >= 400.0 { BUTTONS } else { &BUTTONS[..1] };
+    room.width = room.width.min(offers.place(picture, (&id, &title), buttons, row, 60.0).right() - room.x);
+    let mut item = offers.attach(Item::new(&id).with(body).named(&id, tone).selectable());
+    if is_wide || trouble.is_some() {
+        let icon = trouble.map_or(Icon::Server, |(_, icon)| icon);
+        item = item.with(Part::icon(icon, room.at(0.0, 0.5).offset(6.0, 0.0), 14.0, tone));
+        room = room.split_left(14.0, if is_wide { 6.0 } else { 1.0 }).1;
+    }
+    let size = if is_wide { 13.0 } else { 12.0 };
+    let name = font::first_that_fits(&[title, format!("B{}", broker.id)], size, Face::Bold, room.width);
+    let name = text(room.at(0.0, 0.5), name).size(size).bold().tone(tone);
+    room = room.split_left(name.width(), 2.0).1;
+    let led = replicas.iter().filter(|each| each.role == Role::Leader).count();
+    let followed = replicas.len() - led;
+    replicas.retain(|each| each.role == Role::Leader || input.subject.shows("replicas"));
+    if let Some((word, _)) = trouble.filter(|_| room.width >= 150.0) {
+        let word = text(room.at(0.0, 0.5), word).size(12.0).tone(tone);
+        room = room.split_left(word.width(), 6.0).1;
+        item = item.with(word);
+    }
+    let state = trouble.map(|(word, _)| format!("{word}, ")).unwrap_or_default();
+    let label =
+        format!("Broker {}: {state}leader of {}, follower of {followed}", broker.id, units::count(led, "partition"));
+    item = item.with(name).label(label);
+    if let Some(wait) = waits::of_broker(input, broker).filter(|_| room.width >= 110.0) {
+        picture.add(item);
+        return wait.countdown().draw(picture, input, Area::around(room.center(), room.width, 24.0));
+    }
+    let is_short = replicas.iter().all(|each| each.partition < 100) && topics.len() == 1;
+    let fits = |pitch: &f32| replicas.len() as f32 * pitch <= room.width && (is_short || *pitch == DOT);
+    if let Some(pitch) = [NUMBERED, DOT].into_iter().find(fits) {
+        let at = |index: usize| room.at(1.0, 0.5).offset(-pitch * ((replicas.len() - index) as f32 - 0.5), 0.0);
+        item = item.with_all(replicas.iter().enumerate().flat_map(|(index, each)| replica(at(index), pitch, *each)));
+    } else {
+        let count = text(room.at(1.0, 0.5), format!("leads {led}")).size(12.0).dim().end();
+        item = item.with_all((count.width() <= room.width).then_some(count));
+    }
+    picture.add(item);
+}
+
+fn replica(at: Point, pitch: f32, Replica { partition, role, is_selected }: Replica) -> [Part; 2] {
+    let circle = Part::circle(at, pitch / 2.0 - 1.5);
+    let (circle, ink) = match role {
+        Role::Leader if is_selected => (circle.fill(Tone::Accent.shade(Shade::Text)), Tone::Panel),
+        Role::InSync if is_selected => {
+            (circle.fill(Tone::Accent.shade(Shade::Tint)).stroke(Tone::Accent, 2.0), Tone::Accent)
+        }
+        Role::Leader => (circle.fill(Tone::Ink), Tone::Panel),
+        Role::InSync => (circle.stroke(Tone::Faint, 1.25), Tone::Dim),
+        Role::OutOfSync => (circle.stroke(Tone::Bad, 1.25).dash(Dash::Dashed), Tone::Bad),
+    };
+    let number = if pitch == NUMBERED { partition.to_string() } else { String::new() };
+    [circle, text(at, number).size(12.0).bold().middle().tone(ink).into()]
+}

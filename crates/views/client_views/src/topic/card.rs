@@ -1,0 +1,190 @@
+//! The card of a producer or consumer: its name and state, its buttons, and what it waits for.
+
+use moves::actions::Verb;
+use picture::{Action, Area, Dash, Face, Icon, Item, Part, Picture, Tone, font, marks, text};
+use viewkit::{Input, Offers};
+
+use super::waits::Wait;
+use crate::buttons::is_listed;
+
+/// From this width on, a line holds two things.
+const WIDE: f32 = 150.0;
+/// From this height on, the buttons of a wide card have their own row.
+pub const WITH_BUTTONS: f32 = 84.0;
+const BUTTON: f32 = 24.0;
+
+/// The state of a client.
+pub struct Status {
+    /// The longest first.
+    pub wordings: Vec<String>,
+    pub tone: Tone,
+}
+
+impl Status {
+    pub fn new(wording: impl Into<String>, tone: Tone) -> Status {
+        Status { wordings: vec![wording.into()], tone }
+    }
+
+    /// Adds a shorter wording.
+    pub fn or(mut self, wording: impl Into<String>) -> Status {
+        self.wordings.push(wording.into());
+        self
+    }
+}
+
+/// What a card says.
+pub struct Client<'a> {
+    pub id: String,
+    pub name: &'a str,
+    /// Follows the name if there is room.
+    pub suffix: Option<&'a str>,
+    pub tone: Tone,
+    pub status: Status,
+    pub has_ended: bool,
+    /// An error or a callback.
+    pub notice: Option<Status>,
+    pub wait: Option<&'a Wait>,
+    pub offers: Offers,
+    /// The most important first.
+    pub buttons: &'a [&'a [Verb]],
+}
+
+/// The parts of a card. Those without room have no width.
+#[derive(Default)]
+pub struct Card {
+    area: Area,
+    name: Area,
+    status: Area,
+    /// A line for the client's details. A countdown or a notice takes their place.
+    pub body: Area,
+    buttons: Area,
+}
+
+impl Card {
+    pub fn new(area: Area, has_buttons: bool) -> Card {
+        let is_wide = area.width >= WIDE;
+        let inner = area.inset(if area.width >= 200.0 { 10.0 } else { 6.0 }, 0.0);
+        let line = |y: f32, height: f32| Area::around(inner.at(0.5, y), inner.width, height);
+        let none = Area::default();
+        let (name, status, body, buttons) = match area.height {
+            WITH_BUTTONS.. if is_wide && has_buttons => {
+                (line(0.18, 16.0), line(0.18, 16.0), line(0.47, 22.0), line(0.8, BUTTON))
+            }
+            60.0.. if has_buttons => (line(0.18, 16.0), line(0.44, 16.0), none, line(0.77, BUTTON)),
+            52.0.. if is_wide && !has_buttons => (line(0.27, 16.0), line(0.27, 16.0), line(0.69, 22.0), none),
+            60.0.. => (line(0.19, 16.0), line(0.45, 16.0), line(0.77, 20.0), none),
+            46.0.. if has_buttons && !is_wide => (line(0.23, 16.0), line(0.68, 16.0), none, line(0.68, BUTTON)),
+            36.0.. => (line(0.29, 16.0), line(0.72, 16.0), none, line(0.5, BUTTON)),
+            _ => (line(0.5, 16.0), line(0.5, 16.0), none, line(0.5, BUTTON.min(area.height - 2.0))),
+        };
+        Card { area, name, status, body, buttons }
+    }
+
+    /// Keeps the right end of the lines free that would reach into `taken`.
+    pub fn reserve(&mut self, taken: Area) {
+        let lines = [&mut self.name, &mut self.status, &mut self.body, &mut self.buttons];
+        for line in lines.into_iter().filter(|line| taken.width > 0.0 && line.overlaps(taken)) {
+            line.width = (taken.x - line.x).max(0.0);
+        }
+    }
+
+    /// Draws the card. `details` are for the [body](Card::body).
+    pub fn draw(
+        mut self,
+        picture: &mut Picture,
+        input: &Input<'_>,
+        client: &Client<'_>,
+        details: Vec<Part>,
+        label: String,
+    ) {
+        let body = match (client.status.tone, client.tone) {
+            (Tone::Bad, _) => marks::tinted_card(self.area, Tone::Bad).stroke(Tone::Bad, 1.5),
+            _ if client.has_ended => marks::card(self.area).dash(Dash::Dashed),
+            (Tone::Warn, Tone::Ink) => marks::card(self.area).stroke(Tone::Warn, 1.25),
+            (_, Tone::Ink) => marks::card(self.area),
+            (_, tone) => marks::tinted_card(self.area, tone),
+        };
+        let mut item = client.offers.attach(Item::new(&client.id).with(body).named(&client.id, client.tone));
+        let has_body = self.body.width >= WIDE - 12.0;
+        let brief_wait = client.wait.filter(|_| !has_body);
+        self.place_buttons(picture, input, client, brief_wait);
+        let countdown = brief_wait.map(|wait| wait.status(input.now));
+        let status = countdown.as_ref().or(client.notice.as_ref().filter(|_| !has_body && !client.has_ended));
+        // The response to a press comes first.
+        let status = status.filter(|_| client.status.tone != Tone::Accent);
+        item = item.with_all(self.heading(client, status.unwrap_or(&client.status)));
+        match (client.wait, &client.notice) {
+            (Some(wait), _) if input.subject.may_adjust("commands") && !has_body && input.now < wait.until => {
+                item = item.offers("Skip ahead", Action::Skip(wait.until.0));
+            }
+            (None, Some(notice)) if has_body => {
+                let words = font::first_that_fits(&notice.wordings, 12.0, Face::Sans, self.body.width);
+                item = item.with(text(self.body.at(0.0, 0.5), words).size(12.0).tone(notice.tone));
+            }
+            (None, None) => item = item.with_all(details),
+            _ => {}
+        }
+        item.names.extend(brief_wait.map(|_| ("countdown".to_owned(), Tone::Warn)));
+        let notes = client.notice.iter().chain(&countdown);
+        picture.add(item.label(notes.fold(label, |label, note| format!("{label}, {}", note.wordings[0]))).selectable());
+        if let Some(wait) = client.wait.filter(|_| has_body) {
+            wait.countdown().draw(picture, input, self.body);
+        }
+    }
+
+    fn place_buttons(&mut self, picture: &mut Picture, input: &Input<'_>, client: &Client<'_>, wait: Option<&Wait>) {
+        let row = Area { x: self.buttons.x - 4.0, width: self.buttons.width + 4.0, ..self.buttons };
+        let has_own_row = !row.overlaps(self.status) && self.buttons.width > 0.0;
+        let skip = wait.filter(|_| has_own_row).and_then(|wait| wait.countdown().skip(input, "Skip"));
+        let skip = skip.filter(|skip| skip.natural_width() + 36.0 <= row.width);
+        let keep = match &skip {
+            Some(skip) => skip.natural_width() + 4.0,
+            None if has_own_row => 0.0,
+            None if self.name == self.status => (row.width * 0.72).max(60.0),
+            None => row.width * 0.45,
+        };
+        picture.controls.extend(skip.map(|skip| skip.at(Area { width: keep - 4.0, ..self.buttons })));
+        let mut buttons = client.buttons.to_vec();
+        buttons.retain(|verbs| verbs.iter().any(|verb| is_listed(input.subject, *verb)));
+        let rest = client.offers.place(picture, (&client.id, client.name), &buttons, row, keep);
+        self.reserve(row.split_left(rest.width, 0.0).1);
+    }
+
+    fn heading(&self, client: &Client<'_>, status: &Status) -> Vec<Part> {
+        let has_crashed = client.has_ended && client.status.tone == Tone::Bad;
+        let icon =
+            has_crashed.then(|| Part::icon(Icon::Bolt, self.name.at(0.0, 0.5).offset(5.0, 0.0), 13.0, Tone::Bad));
+        let mut room = self.name.split_left(if has_crashed { 14.0 } else { 0.0 }, 0.0).1;
+        let size = if self.area.height >= 66.0 && self.area.width >= 200.0 { 14.0 } else { 13.0 };
+        let tone = if has_crashed { Tone::Bad } else { client.tone };
+        let mut title = text(room.at(0.0, 0.5), client.name).size(size).bold().tone(tone);
+        let words = |room: f32| font::first_that_fits(&status.wordings, 12.0, Face::Sans, room);
+        let state = if self.name == self.status {
+            let state = words((room.width - title.width() - 4.0).max(room.width * 0.38));
+            let state = text(room.at(1.0, 0.5), state).size(12.0).end();
+            room.width -= state.width() + 4.0;
+            state
+        } else {
+            text(self.status.at(0.0, 0.5), words(self.status.width)).size(12.0)
+        };
+        let suffix = client.suffix.map(|suffix| format!(" · {suffix}"));
+        if let Some(suffix) = suffix.filter(|it| title.width() + font::width(it, 12.0, Face::Sans) <= room.width) {
+            title = title.then(suffix).size(12.0).dim();
+        }
+        [title.fit(room.width).into(), state.tone(status.tone).into()].into_iter().chain(icon).collect()
+    }
+}
+
+/// The card for the clients without one: each has a name, a tone and whether it has started.
+pub fn rest(noun: &str, area: Area, hidden: Vec<(&str, Tone, bool)>) -> Item {
+    let count = hidden.iter().filter(|(_, _, has_started)| *has_started).count();
+    let label = units::count(count, &format!("more {noun}"));
+    let wordings = [label.clone(), format!("{count} more"), format!("+{count}")];
+    let line = font::first_that_fits(&wordings, 12.0, Face::Sans, area.width - 6.0);
+    let mut item = Item::new(format!("more-{noun}s"));
+    item.names = hidden.iter().map(|(name, tone, _)| (format!("{noun}:{name}"), *tone)).collect();
+    match count {
+        0 => item.with(Part::rect(area, 10.0)),
+        _ => item.with(marks::lane(area)).with(text(area.center(), line).size(12.0).dim().middle()).label(label),
+    }
+}

@@ -1,0 +1,211 @@
+//! Following one key: its records numbered in the order of sending, and the order in which consumers read them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use engine::event::{Record, RecordId, TopicPartition};
+use engine::snapshot::ProducerSnapshot;
+use engine::{Command, Event, EventKind};
+use moves::actions;
+use picture::marks::{self, Emphasis, KeyStyle};
+use picture::{Area, Face, Item, Part, Picture, Shade, Swatch, Tone, font, text};
+use viewkit::logs::{self, Topic};
+use viewkit::{Input, Run};
+
+use super::layout::Layout;
+use super::model::Model;
+
+/// The narrowest chip in the row of read records, and the most chips.
+const CHIP_MIN: f32 = 40.0;
+const CHIPS_MAX: usize = 12;
+/// No slot grows wider than this, so longer labels get no room and show only their number.
+const LABEL_MAX: f32 = 84.0;
+
+/// The records of the selected key, all records without one, or all that a producer has sent.
+pub struct Followed<'a> {
+    key: Option<&'a str>,
+    sender: Option<&'a str>,
+    /// From 1, in the order of `send()`. It includes the look-ahead.
+    numbers: BTreeMap<RecordId, usize>,
+    /// The width at 12 px of the longest label among the first records.
+    pub label_width: f32,
+}
+
+/// A followed record as a consumer got it.
+struct Arrival<'a> {
+    event: u64,
+    consumer: &'a str,
+    partition: &'a TopicPartition,
+    offset: u64,
+    record: &'a Record,
+    number: usize,
+}
+
+/// The name of a key's records, which is also the selection that follows them.
+pub fn name(key: Option<&str>) -> String {
+    key.map_or("keyless".to_owned(), |key| format!("key:{key}"))
+}
+
+impl<'a> Followed<'a> {
+    /// `None` unless records are selected. The option `follow` takes precedence over the selection.
+    pub fn new(input: &Input<'a>, topics: &[Topic<'a>]) -> Option<Followed<'a>> {
+        let (run, selection) = (input.run(), input.subject.option("follow").or(input.subject.selection.as_deref())?);
+        let sender = selection.strip_prefix("sent:");
+        let key = if selection == "keyless" || sender.is_some() { None } else { Some(selection.strip_prefix("key:")?) };
+        let partitions = topics.iter().filter_map(|topic| topic.now).flat_map(|topic| &topic.partitions);
+        let stored = partitions.flat_map(|state| &state.records).map(|entry| &*entry.record);
+        let sent = run.events().filter_map(|event| match &event.kind {
+            EventKind::RecordPartitioned { record, partition, .. } => {
+                topics.iter().any(|topic| topic.name == &*partition.topic).then_some(&**record)
+            }
+            _ => None,
+        });
+        let preloaded = stored.filter(|record| record.producer.is_empty() && record.key.is_some());
+        let mut followed = Followed { key, sender, numbers: BTreeMap::new(), label_width: 0.0 };
+        for record in preloaded.chain(sent) {
+            if !followed.includes(record) {
+                continue;
+            }
+            let number = followed.numbers.len() + 1;
+            followed.numbers.entry(record.id).or_insert(number);
+            if number <= CHIPS_MAX {
+                let width = font::width(&wordings(record, number)[0], 12.0, Face::Bold);
+                followed.label_width = followed.label_width.max(if width <= LABEL_MAX { width } else { 0.0 });
+            }
+        }
+        Some(followed)
+    }
+
+    pub fn includes(&self, record: &Record) -> bool {
+        self.sender.map_or(logs::key_of(record) == self.key, |sender| *record.producer == *sender)
+    }
+
+    /// What Send writes: the followed key, with the next value of the producer's workload.
+    pub fn next_record(&self, model: &Model<'_>, producer: &ProducerSnapshot) -> Option<Command> {
+        let spec = model.run.scenario.producers.iter().find(|spec| *spec.name == *producer.name);
+        let values = spec.and_then(|spec| spec.workload.as_ref()).map_or(&[][..], |workload| &workload.values);
+        let value = values.get(producer.sent_count as usize).or(values.last()).map_or("order", String::as_str);
+        self.sender.is_none().then(|| actions::record(&producer.name, model.topic().name, self.key, Some(value), None))
+    }
+
+    /// A record's place in the order of sending, if it is followed.
+    pub fn number(&self, record: &Record) -> Option<usize> {
+        self.numbers.get(&record.id).copied().filter(|_| self.includes(record))
+    }
+
+    /// The color of its records. They show their number in place of the key's sign.
+    pub fn style(&self, run: &Run<'_>) -> KeyStyle {
+        KeyStyle { tone: self.key.map_or(Tone::Accent, |key| run.keys.of(Some(key)).tone), sign: None }
+    }
+
+    /// What the first group, or all consumers without one, have read. A seek takes back what it goes behind.
+    fn arrivals(&self, model: &Model<'a>, events: impl Iterator<Item = &'a Event>) -> Vec<Arrival<'a>> {
+        let group = model.consumers.first().and_then(|first| first.group);
+        let listens = |name: &str| model.consumers.iter().any(|each| each.group == group && each.name == name);
+        let mut arrivals: Vec<Arrival<'a>> = Vec::new();
+        for event in events {
+            match &event.kind {
+                EventKind::RecordsRead { consumer, partition, first_offset, records } => {
+                    for (offset, record) in (*first_offset..).zip(records) {
+                        if let Some(number) = self.number(record).filter(|_| listens(consumer)) {
+                            arrivals.push(Arrival { event: event.index, consumer, partition, offset, record, number });
+                        }
+                    }
+                }
+                EventKind::PositionReset { consumer, partition, position, .. } => arrivals.retain(|read| {
+                    read.consumer != &**consumer || read.partition != partition || read.offset < *position
+                }),
+                _ => {}
+            }
+        }
+        arrivals
+    }
+}
+
+fn wordings(record: &Record, number: usize) -> [String; 5] {
+    let value = record.value.as_deref().unwrap_or("null");
+    let value: String = value.chars().take(24).filter(|sign| !sign.is_control()).collect();
+    [
+        format!("#{number}: {value}").trim_end_matches([' ', ':']).to_owned(),
+        format!("#{number} {value}"),
+        format!("#{number} {}…", String::from_iter(value.chars().take(3))),
+        format!("#{number}"),
+        number.to_string(),
+    ]
+}
+
+/// The number and the value of a followed record, as far as they fit.
+pub fn label(record: &Record, number: usize, size: f32, room: f32) -> String {
+    font::first_that_fits(&wordings(record, number), size, Face::Bold, room - 4.0)
+}
+
+/// The row of the followed records in the order in which they were read, and whether that is the order of sending.
+pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
+    let Some(followed) = &model.followed else { return };
+    let sender = followed.sender.map(|name| model.input.subject.label(name));
+    let (style, key) = (followed.style(model.run), sender.unwrap_or(logs::key_label(followed.key)));
+    picture.explain(Swatch::Filled, style.tone, format!("{key}, numbered in the order of sending"));
+    logs::keep_name(picture, &name(followed.key), layout.headers[1], style.tone);
+    let arrivals = followed.arrivals(model, model.run.past.iter());
+    let (mut seen, mut highest, mut faults) = (BTreeSet::new(), 0, Vec::new());
+    for read in &arrivals {
+        faults.push(match seen.insert(read.number) {
+            true => (read.number < highest).then_some("Out of order"),
+            false => Some("Duplicates"),
+        });
+        highest = highest.max(read.number);
+    }
+    let fault = faults.iter().flatten().max().copied();
+    let numbers: Vec<String> = arrivals.iter().map(|read| format!("#{}", read.number)).collect();
+    let numbers = units::list(&numbers[numbers.len().saturating_sub(CHIPS_MAX)..]);
+    picture.fact("order", fault.unwrap_or("In order").to_lowercase());
+    picture.fact("received", arrivals.len());
+    picture.fact("received.list", &numbers);
+    let Some(area) = layout.arrivals else { return logs::keep_name(picture, "received", layout.logs, style.tone) };
+    let (head, row) = area.inset(8.0, 4.0).split_top(16.0, 2.0);
+    let (verdict, tone) = match (fault, seen.first()) {
+        (Some(fault), _) => (fault, Tone::Bad),
+        (None, None) => ("Nothing yet", Tone::Dim),
+        (None, Some(lowest)) if highest - lowest >= seen.len() => ("With a gap", Tone::Warn),
+        (None, Some(_)) => ("In order", Tone::Good),
+    };
+    let outcome = text(head.at(1.0, 0.5), verdict).size(13.0).bold().tone(tone).end();
+    let who = followed.key.or(sender).map_or("Keyless data", |_| key);
+    let title = text(head.at(0.0, 0.5), who).size(13.0).bold().tone(style.tone).then(" was read in this order");
+    let item = Item::new("received").with(marks::card(area)).with(title.size(12.0).fit(head.width - 100.0));
+    let item = item.with(outcome).named("received", style.tone);
+    picture.add(item.label(format!("Records of {key} as they were read: {numbers}. {verdict}")));
+    let expected = followed.arrivals(model, model.run.events()).len().max(arrivals.len());
+    let slots = expected.max((row.width / 130.0) as usize).min((row.width / CHIP_MIN) as usize).clamp(1, CHIPS_MAX);
+    let shown = arrivals.iter().zip(faults).skip(arrivals.len().saturating_sub(slots));
+    for (place, (read, fault)) in shown.enumerate() {
+        let slot = row.column(place, slots, 5.0);
+        let size = if slot.height >= 26.0 { 13.0 } else { 12.0 };
+        let mut chip =
+            marks::key_chip(slot, &label(read.record, read.number, size, slot.width), style, size, Emphasis::Edged);
+        if fault.is_some() {
+            chip[0] = Part::rect(slot, 3.0).fill(Tone::Bad.shade(Shade::Wash)).stroke(Tone::Bad, 2.0);
+        }
+        let source = layout.lane(&read.partition.topic, read.partition.partition).map(|lane| lane.slot(read.offset));
+        let item = Item::new(format!("received:{}:{}", read.event, read.offset)).with_all(chip);
+        picture.add(item.enters_from(source.unwrap_or(layout.logs).center()));
+    }
+}
+
+/// Frames the records at the selected offset.
+pub fn draw_offset(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    let Some(offset) = model.selected_offset() else { return };
+    let lanes = layout.lanes.iter().filter(|lane| (lane.first()..lane.log.end).contains(&offset));
+    let mut frames: Vec<Area> = Vec::new();
+    for frame in lanes.map(|lane| lane.frame(offset..offset + 1)) {
+        match frames.last_mut().filter(|above| above.x == frame.x) {
+            Some(above) => *above = above.union(frame),
+            None => frames.push(frame),
+        }
+    }
+    let frame = |area: Area| Part::rect(area, 9.0).fill(Tone::Accent.shade(Shade::Wash)).stroke(Tone::Accent, 2.0);
+    let id = format!("offset:{offset}");
+    let item = Item::new(&id).with_all(frames.iter().copied().map(frame)).named(&id, Tone::Accent);
+    if !frames.is_empty() {
+        picture.add(item.label(format!("The records at offset {offset}")).cause());
+    }
+}

@@ -1,0 +1,161 @@
+//! The headings of the topic view and the controls beside them.
+
+use engine::group::{GroupState, GroupType};
+use engine::{Command, Duration};
+use moves::actions;
+use moves::actions::Verb;
+use picture::{
+    Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, Picture, Segment, Tone, font, marks,
+    text,
+};
+use viewkit::Offers;
+use viewkit::logs::{self, Topic};
+
+use super::layout::Layout;
+use super::model::Model;
+use super::{pipeline, scale, waits};
+use crate::buttons::is_listed;
+
+/// The room that controls leave to a topic's title.
+const TITLE_MIN: f32 = 104.0;
+/// `default.api.timeout.ms`, after which the Admin client gives up.
+const ADMIN_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// Whether a request for more partitions is still waiting for the controller.
+fn is_growing(model: &Model<'_>) -> bool {
+    let (name, count) = (model.topic().name, model.topic().partition_count());
+    let pending = model.run.past.iter().rev().take_while(|event| model.input.now < event.moment.time + ADMIN_TIMEOUT);
+    model.run.refusal.is_none()
+        && pending.filter_map(waits::command).any(|command| match command {
+            Command::CreatePartitions { topic, partitions, .. } => topic == name && *partitions as usize > count,
+            _ => false,
+        })
+}
+
+/// What can be added. A consumer joins the group in focus, else the first group, else a new one.
+fn additions(model: &Model<'_>) -> Offers {
+    let groups = model.readers.iter().filter(|reader| reader.is_group).map(|reader| reader.name);
+    let (group, topic) = (groups.min_by_key(|group| !model.is_focused(group)).unwrap_or("my-group"), model.topic());
+    Offers::of(&model.input, |state| {
+        let mut offers = actions::topic(state, topic.name);
+        if let Some(offer) = offers.iter_mut().find(|offer| offer.verb == Verb::AddPartition && is_growing(model)) {
+            offer.commands = Err("The last partition has not been added yet.");
+        }
+        offers.extend(topic.now.map(|_| actions::add_consumer(state, group, topic.name)));
+        offers
+    })
+}
+
+/// The field that replaces the producers' keys. The playground has it in the keys and producer views.
+fn key_field(model: &Model<'_>) -> Option<Control> {
+    let (subject, kind) =
+        (model.input.subject, ControlKind::Field { setting: "keys".to_owned(), prefix: String::new() });
+    let has_workload = model.run.scenario.producers.iter().any(|spec| spec.workload.is_some());
+    (has_workload && model.may_command() && subject.may_adjust("keys") && !subject.is_playground)
+        .then(|| Control::new("keys", "Other keys", kind))
+}
+
+fn stepper(model: &Model<'_>, more: Option<Action>, room: f32) -> Control {
+    let topic = model.topic();
+    let count = topic.partition_count();
+    let value = if room >= 345.0 { units::count(count, "partition") } else { count.to_string() };
+    let value = if is_growing(model) { format!("{value}…") } else { value };
+    Control::new("partitions", "Partitions", ControlKind::Stepper { value, less: None, more })
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    let [mut producers, mut room, consumers] = layout.headers;
+    let (topic, offers) = (model.topic(), additions(model));
+    let button = |id: &str, label: &str, verb: Verb, variant: ButtonVariant| {
+        Some(Control::new(
+            id,
+            label,
+            ControlKind::Button(offers.action(verb)?, ButtonStyle { variant, ..ButtonStyle::default() }),
+        ))
+    };
+    let add_producer = |label: &str| button("add-producer", label, Verb::AddProducer, ButtonVariant::Plain);
+    let add_consumer = |variant: ButtonVariant| button("add-consumer", "+ Consumer", Verb::AddConsumer, variant);
+    let mut controls = Vec::new();
+    if model.choices.len() > model.topics.len() {
+        controls.push(logs::switcher("topic", &model.choices, topic.name, room.width * 0.45, model.input.subject));
+    }
+    if let more @ Some(_) = offers.action(Verb::AddPartition) {
+        if !layout.is_beside && room.width >= 560.0 && controls.is_empty() {
+            controls.extend(add_consumer(ButtonVariant::Plain).into_iter().chain(add_producer("+ Producer")));
+        } else if !layout.is_beside {
+            let entries = offers.menu().into_iter().map(|(label, action)| Segment { label, action, is_on: false });
+            controls.push(Control::new("add", "Add", ControlKind::Menu(entries.collect(), ButtonStyle::default())));
+        }
+        controls.extend(is_listed(model.input.subject, Verb::AddPartition).then(|| stepper(model, more, room.width)));
+    }
+    controls.extend(key_field(model));
+    controls.into_iter().for_each(|control| logs::place_right(picture, &mut room, TITLE_MIN, control));
+    pipeline::badge(picture, model, topic.name, &mut room, TITLE_MIN / 2.0);
+    let mut item = offers.attach(title(model, topic, room, 15.0));
+    item = match model.is_scaled {
+        true => item.offers("Show the newest records", Action::Focus(topic.name.to_owned())),
+        false => item.offers("Show the whole logs", Action::Focus(format!("{}{}", topic.name, scale::SUFFIX))),
+    };
+    picture.add(item);
+    for (topic, area) in model.topics.iter().skip(1).zip(&layout.headings) {
+        let mut room = *area;
+        pipeline::badge(picture, model, topic.name, &mut room, TITLE_MIN / 2.0);
+        let item = title(model, topic, room, 13.0).on_click(Action::Focus(topic.name.to_owned()));
+        let is_seen = topic.now.is_some() || model.input.shows_future;
+        picture.add(if is_seen { item } else { logs::reserved(&item.id, *area, Tone::Ink, false) });
+    }
+    if !layout.is_beside {
+        return;
+    }
+    if let Some(add) = add_producer(if producers.width >= 195.0 { "+ Producer" } else { "+ Add" }) {
+        logs::place_right(picture, &mut producers, 80.0, add);
+    }
+    picture
+        .controls
+        .extend(layout.add_consumer.and_then(|area| Some(add_consumer(ButtonVariant::Placeholder)?.at(area))));
+    let heading = text(producers.at(0.0, 0.5), "Producers").size(14.0).bold().fit(producers.width);
+    picture.add(Item::new("producers").with(heading));
+    picture.add(consumers_heading(model, consumers));
+}
+
+fn title(model: &Model<'_>, topic: &Topic<'_>, area: Area, size: f32) -> Item {
+    let partitions = units::count(topic.partition_count(), "partition");
+    let records = topic.now.iter().flat_map(|now| 0..now.partitions.len() as u32).map(|number| topic.log(number));
+    let records =
+        units::count(records.map(|log| log.record_count.min(log.end.saturating_sub(log.start))).sum::<u64>(), "record");
+    let lead = if area.width >= 190.0 { "Topic " } else { "" };
+    let name = text(area.at(0.0, 0.5), lead).size(size).dim().then(topic.name).bold().fit(area.width);
+    let details = match topic.now {
+        None => vec!["does not exist".to_owned(), String::new()],
+        // The outcome line counts the records of a single topic, and the stepper its partitions.
+        Some(_) if model.topics.len() == 1 && model.may_command() => vec![String::new()],
+        Some(_) if model.topics.len() == 1 => vec![partitions.clone(), String::new()],
+        Some(_) => vec![format!("{partitions} with {records}"), records.clone(), String::new()],
+    };
+    let detail = font::first_that_fits(&details, 13.0, Face::Sans, area.width - name.width() - 4.0);
+    let detail = text(name.at.offset(name.width() + 4.0, 0.5), detail).dim();
+    let id = format!("topic:{}", topic.name);
+    let label = format!("Topic {}: {partitions}, {records}", topic.name);
+    Item::new(&id).with(name).with(detail).named(id, Tone::Ink).label(label)
+}
+
+fn consumers_heading(model: &Model<'_>, area: Area) -> Item {
+    let heading =
+        |lead: &str, name: &str, room: f32| text(area.at(0.0, 0.5), lead).size(14.0).dim().then(name).bold().fit(room);
+    let only = model.readers.first().filter(|reader| reader.is_group && model.readers.len() == 1);
+    let group = only.and_then(|only| model.run.snapshot.groups.iter().find(|group| &*group.group == only.name));
+    let Some(group) = group else { return Item::new("consumers").with(heading("", "Consumers", area.width)) };
+    let (state, tone) = match group.state {
+        GroupState::Stable => ("Stable", Tone::Good),
+        GroupState::Empty | GroupState::Dead => (group.state.name(), Tone::Dim),
+        _ => ("Rebalancing", Tone::Warn),
+    };
+    let (badge, rest) = area.split_right(marks::pill_width(state, 12.0), 4.0);
+    let has_badge = tone == Tone::Warn || model.input.subject.shows("states");
+    let fits = |lead: &&str| font::width(&format!("{lead}{}", group.group), 14.0, Face::Bold) <= rest.width;
+    let leads = if group.group_type == GroupType::Share { ["Share group ", "Group "] } else { ["Group "; 2] };
+    Item::new(format!("group:{}", group.group))
+        .with(heading(leads.into_iter().find(fits).unwrap_or_default(), &group.group, rest.width))
+        .with_all(marks::pill(badge.inset(0.0, 4.0), state, 12.0, tone, false).into_iter().filter(|_| has_badge))
+        .label(format!("Group {}: {state}", group.group))
+}

@@ -1,0 +1,384 @@
+//! The topics in view, and the clients that write and read them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use engine::event::TopicPartition;
+use engine::group::GroupType;
+use engine::snapshot::{ClientProcess, ConsumerSnapshot, ProducerSnapshot};
+use engine::sorting::{self, Order};
+use engine::{Command, Event, Scenario, Snapshot};
+use moves::actions;
+use picture::Tone;
+use picture::marks::{self, KeyStyle};
+use viewkit::logs::{self, Bundle, Log, Topic};
+use viewkit::{Input, Run, Subject};
+
+use super::follow::Followed;
+use super::incidents::{self, Incident};
+use super::spans::{self, Span};
+use super::waits::{self, Wait};
+use super::{layout, producers, scale};
+
+/// Topics are drawn together up to this many, with this many partitions between them.
+const TOGETHER_MAX: (usize, usize) = (3, 12);
+
+/// A card shows what leaves no state behind for this many microseconds.
+pub const RECENT: u64 = 1_000_000;
+
+/// Everything that the view draws, without its place.
+pub struct Model<'a> {
+    pub input: Input<'a>,
+    pub run: &'a Run<'a>,
+    /// Never empty.
+    pub topics: Vec<Topic<'a>>,
+    /// The names of all topics that the user can switch to.
+    pub choices: Vec<&'a str>,
+    pub producers: Vec<Producer<'a>>,
+    /// The members of a group are neighbors.
+    pub consumers: Vec<Consumer<'a>>,
+    pub readers: Vec<Reader<'a>>,
+    /// Records on their way to the topics in view.
+    pub bundles: Vec<Bundle<'a>>,
+    /// The whole logs are drawn to scale, without their records.
+    pub is_scaled: bool,
+    /// Either consumers or keys are colored. Consumers are if no keys are drawn, or several read the same records.
+    pub colors_consumers: bool,
+    pub followed: Option<Followed<'a>>,
+    pub spans: Vec<Span<'a>>,
+    /// By consumer.
+    pub incidents: BTreeMap<&'a str, Incident<'a>>,
+    /// Who reads each partition now: places in `consumers`, with their positions.
+    positions: BTreeMap<(u32, &'a str), Vec<(usize, u64)>>,
+}
+
+/// A producer, which may not have started yet.
+pub struct Producer<'a> {
+    pub name: &'a str,
+    pub now: Option<&'a ProducerSnapshot>,
+    /// The topics that it writes to at any time.
+    pub topics: Vec<&'a str>,
+    pub wait: Option<Wait>,
+}
+
+/// A consumer, which may not have started yet.
+pub struct Consumer<'a> {
+    pub name: &'a str,
+    pub now: Option<&'a ConsumerSnapshot>,
+    pub tone: Tone,
+    pub group: Option<&'a str>,
+    /// Its place in `readers`.
+    pub reader: usize,
+    pub wait: Option<Wait>,
+}
+
+/// What has one position in a log: a group, or a consumer without one.
+pub struct Reader<'a> {
+    pub name: &'a str,
+    pub is_group: bool,
+    /// The color of its first consumer.
+    pub tone: Tone,
+    /// Whole topics and single partitions.
+    reads: Reads<'a>,
+}
+
+type Reads<'a> = BTreeSet<(&'a str, Option<u32>)>;
+
+/// The topics that the view shows if it has the room, the most important one first.
+pub fn topics_in_view<'a>(scenario: &'a Scenario, snapshot: &'a Snapshot, subject: &Subject) -> Vec<&'a str> {
+    let focus = subject.focus.as_deref().unwrap_or_default();
+    let named = focus.trim_end_matches(scale::SUFFIX);
+    // The topic may be deleted by the time of the snapshot.
+    let planned = scenario.topics.iter().map(|spec| spec.name.as_str()).find(|name| *name == named);
+    if let Some(topic) = logs::focused_topic(snapshot, named).map(|(topic, _)| topic).or(planned) {
+        return vec![topic];
+    }
+    let topics: Vec<_> = snapshot.topics.iter().filter(|topic| !topic.is_internal).collect();
+    let partitions: usize = topics.iter().map(|topic| topic.partitions.len()).sum();
+    let mut names: Vec<&str> = topics.iter().map(|topic| &*topic.name).collect();
+    let producers = snapshot.producers.iter().filter(|producer| &*producer.name == focus);
+    let consumers = snapshot.consumers.iter().filter(|each| &*each.name == focus || group_of(each) == Some(focus));
+    let mut used: Vec<&str> = producers.flat_map(|producer| writes(scenario, producer)).collect();
+    used.extend(consumers.flat_map(reads).map(|(topic, _)| topic));
+    names.order_by_key(|name| !used.contains(name));
+    if names.len() > TOGETHER_MAX.0 || partitions > TOGETHER_MAX.1 {
+        names.truncate(1);
+    }
+    if names.is_empty() {
+        // They have all been deleted.
+        names.extend(scenario.topics.iter().map(|spec| spec.name.as_str()).find(|name| !name.starts_with("__")));
+    }
+    names
+}
+
+/// The commands that were given a moment ago, the latest first.
+pub fn recent_commands<'a>(input: &Input<'a>) -> impl Iterator<Item = &'a Command> + use<'a> {
+    let now = input.now.0;
+    input.run().past.iter().rev().take_while(move |event| now < event.moment.time.0 + RECENT).filter_map(waits::command)
+}
+
+fn group_of(consumer: &ConsumerSnapshot) -> Option<&str> {
+    consumer.membership.as_ref().map(|membership| &*membership.group)
+}
+
+/// Whether it is a member of a share group.
+pub fn is_share(consumer: &ConsumerSnapshot) -> bool {
+    consumer.membership.as_ref().is_some_and(|membership| membership.protocol == GroupType::Share)
+}
+
+/// Its partitions, as topic and number, with its positions. A member of a share group has none and reports 0.
+pub fn assigned(consumer: &ConsumerSnapshot) -> impl Iterator<Item = (&str, u32, u64)> {
+    let shared = consumer.membership.iter().filter(|_| is_share(consumer)).flat_map(|membership| &membership.owned);
+    let positions = consumer.positions.iter().map(|at| (&*at.topic, at.partition, at.position));
+    positions.chain(shared.map(|owned| (&*owned.topic, owned.partition, 0)))
+}
+
+fn writes<'a>(scenario: &'a Scenario, producer: &'a ProducerSnapshot) -> Vec<&'a str> {
+    let spec = scenario.producers.iter().find(|spec| spec.name == *producer.name);
+    let planned = spec.and_then(|spec| spec.workload.as_ref()).map(|workload| workload.topic.as_str());
+    let last = producer.last.as_ref().map(|last| &*last.topic);
+    let planned = planned.or(engine::pipeline::output_topic(producer));
+    planned.into_iter().chain(last).chain(producer.metadata.keys().map(|topic| &**topic)).collect()
+}
+
+/// Whether a consumer is subscribed to other topics only.
+pub fn ignores(consumer: &ConsumerSnapshot, topic: &str) -> bool {
+    consumer.membership.as_ref().is_some_and(|it| !it.topics.is_empty() && it.topics.iter().all(|own| &**own != topic))
+}
+
+fn reads(consumer: &ConsumerSnapshot) -> Reads<'_> {
+    let subscribed = consumer.membership.iter().flat_map(|membership| &membership.topics);
+    let mut reads: Reads<'_> = sorting::set(subscribed.map(|topic| (&**topic, None)));
+    if reads.is_empty() {
+        reads.extend(consumer.positions.iter().map(|position| (&*position.topic, Some(position.partition))));
+    }
+    reads
+}
+
+impl<'a> Model<'a> {
+    /// `None` without a topic to show.
+    pub fn new(input: &Input<'a>) -> Option<Model<'a>> {
+        let run = input.run();
+        let mut names = topics_in_view(run.scenario, run.last, input.subject);
+        if names.is_empty() {
+            names = topics_in_view(run.scenario, run.snapshot, input.subject);
+        }
+        let mut topics: Vec<Topic<'a>> = names.iter().map(|name| Topic::new(run, name)).collect();
+        if !layout::fits_together(input.size, &topics) {
+            topics.truncate(1);
+        }
+        if topics.iter().all(|topic| topic.now.is_none() && (topic.lane_count() == 0 || !input.shows_future)) {
+            return None;
+        }
+        let is_shown = |name: &str| topics.iter().any(|topic| topic.name == name);
+        let is_missing = |name: &str| logs::focused_topic(run.last, name).is_none();
+        let producer = |last: &'a ProducerSnapshot| Producer {
+            name: &last.name,
+            now: run.snapshot.producers.iter().find(|now| now.name == last.name),
+            topics: writes(run.scenario, last),
+            wait: None,
+        };
+        let producers = run.last.producers.iter().map(producer);
+        let is_scaled = input.subject.focus.as_ref().is_some_and(|focus| focus.ends_with(scale::SUFFIX));
+        let mut model = Model {
+            input: *input,
+            run,
+            choices: run.snapshot.topics.iter().filter(|topic| !topic.is_internal).map(|topic| &*topic.name).collect(),
+            producers: producers
+                .filter(|producer| {
+                    producer.topics.iter().all(|topic| is_missing(topic))
+                        || producer.topics.iter().any(|topic| is_shown(topic))
+                })
+                .collect(),
+            consumers: Vec::new(),
+            readers: Vec::new(),
+            bundles: logs::bundles(input).into_iter().filter(|bundle| is_shown(bundle.topic)).collect(),
+            is_scaled,
+            colors_consumers: false,
+            followed: Followed::new(input, &topics).filter(|_| !is_scaled),
+            spans: Vec::new(),
+            incidents: incidents::open(input),
+            positions: BTreeMap::new(),
+            topics,
+        };
+        model.find_consumers();
+        model.choose_colors();
+        model.find_waits();
+        model.spans = spans::find(&model);
+        Some(model)
+    }
+
+    fn find_consumers(&mut self) {
+        let run = self.run;
+        let running: BTreeMap<&str, _> = sorting::map(run.snapshot.consumers.iter().map(|now| (&*now.name, now)));
+        let specs: BTreeMap<&str, _> =
+            sorting::map(run.scenario.consumers.iter().map(|spec| (spec.name.as_str(), spec)));
+        let mut places = BTreeMap::new();
+        for (index, last) in run.last.consumers.iter().enumerate() {
+            let (name, tone) = (&*last.name, marks::member_tone(index));
+            let now = running.get(name).copied();
+            let mut read = reads(last);
+            read.extend(now.into_iter().flat_map(reads));
+            let planned = specs.get(name).into_iter().flat_map(|spec| spec.subscribe.iter().chain(&spec.assign));
+            read.extend(planned.filter_map(|source| logs::focused_topic(run.last, source)));
+            if !read.is_empty() && !read.iter().any(|(name, _)| self.topics.iter().any(|topic| topic.name == *name)) {
+                continue;
+            }
+            let group = group_of(last).or(now.and_then(group_of));
+            let reader = *places.entry((group.is_some(), group.unwrap_or(name))).or_insert(self.readers.len());
+            if reader == self.readers.len() {
+                let (name, is_group) = (group.unwrap_or(name), group.is_some());
+                self.readers.push(Reader { name, is_group, tone, reads: Reads::new() });
+            }
+            self.readers[reader].reads.extend(read);
+            self.consumers.push(Consumer { name, now, tone, group, reader, wait: None });
+        }
+        self.consumers.order_by_key(|consumer| consumer.reader);
+        for (place, consumer) in self.consumers.iter().enumerate() {
+            for (topic, partition, position) in consumer.now.into_iter().flat_map(assigned) {
+                self.positions.entry((partition, topic)).or_default().push((place, position));
+            }
+        }
+    }
+
+    fn choose_colors(&mut self) {
+        let are_compared =
+            self.readers_of(&self.topic().log(0)).count() > 1 || !self.run.last.share_consumers.is_empty();
+        self.colors_consumers =
+            (are_compared || (self.is_scaled && !self.readers.is_empty())) && self.followed.is_none();
+        if !self.colors_consumers {
+            self.consumers.iter_mut().for_each(|consumer| consumer.tone = Tone::Ink);
+            self.readers.iter_mut().for_each(|reader| reader.tone = Tone::Ink);
+        }
+    }
+
+    fn find_waits(&mut self) {
+        if !self.input.shows_future {
+            return;
+        }
+        for place in 0..self.producers.len() {
+            self.producers[place].wait = self.producers[place]
+                .now
+                .and_then(|now| self.topics.iter().find_map(|topic| waits::metadata_refresh(now, topic)));
+        }
+        for place in 0..self.consumers.len() {
+            self.consumers[place].wait = self.consumers[place].now.and_then(|now| waits::of_consumer(self, now));
+        }
+    }
+
+    pub fn key_style(&self, key: Option<&str>) -> KeyStyle {
+        let style = self.run.keys.of(key);
+        if self.colors_consumers { KeyStyle { tone: Tone::Dim, ..style } } else { style }
+    }
+
+    /// Whether a consumer has ended, and its group no longer keeps partitions for it.
+    pub fn is_gone(&self, consumer: &ConsumerSnapshot) -> bool {
+        let own = consumer.membership.as_ref().map(|membership| &membership.member);
+        let mut members = self.run.snapshot.groups.iter().flat_map(|group| &group.members);
+        actions::has_ended(consumer) && members.all(|member| Some(&member.member) != own)
+    }
+
+    /// The event of the beat that is being drawn.
+    pub fn cued(&self) -> Option<&'a Event> {
+        let cue = self.input.cue?;
+        self.run.past.iter().rfind(|event| event.index <= cue.event)
+    }
+
+    /// The first of the topic's new partitions, while no running producer knows of it.
+    pub fn first_unused(&self) -> Option<u32> {
+        let topic = self.topic();
+        let running =
+            self.producers.iter().filter_map(|producer| producer.now).filter(|now| producers::is_running(now));
+        let known = *running.filter_map(|now| now.metadata.get(topic.name)).max()?;
+        let is_new = (1..topic.partition_count()).contains(&(known as usize));
+        (is_new && topic.log(known).end == 0 && self.input.shows_future).then_some(known)
+    }
+
+    /// What a sentence calls a reader.
+    pub fn reader_title(&self, place: usize) -> String {
+        let Reader { name, is_group, .. } = self.readers[place];
+        if is_group { format!("Group {name}") } else { self.input.subject.label(name).to_owned() }
+    }
+
+    /// The topic that facts and controls are about.
+    pub fn topic(&self) -> &Topic<'a> {
+        &self.topics[0]
+    }
+
+    /// The topic that a producer writes to, if so far it has used none of those in view.
+    pub fn writes_elsewhere(&self, producer: &ProducerSnapshot) -> Option<String> {
+        self.elsewhere(&writes(self.run.scenario, producer))
+    }
+
+    /// The topic that a consumer reads, if it has no position in those in view.
+    pub fn reads_elsewhere(&self, consumer: &ConsumerSnapshot) -> Option<String> {
+        self.elsewhere(&Vec::from_iter(assigned(consumer).map(|(topic, ..)| topic)))
+    }
+
+    fn elsewhere(&self, used: &[&str]) -> Option<String> {
+        let is_in_view = self.topics.iter().any(|topic| used.contains(&topic.name));
+        used.iter().find(|name| !is_in_view && self.choices.contains(name)).map(|name| (*name).to_owned())
+    }
+
+    /// The places of the readers that have a track under this log.
+    pub fn readers_of(&self, log: &Log<'a>) -> impl Iterator<Item = usize> {
+        let (whole, single) = ((log.topic, None), (log.topic, Some(log.number)));
+        let reads = move |reader: &Reader<'a>| reader.reads.contains(&whole) || reader.reads.contains(&single);
+        (0..self.readers.len()).filter(move |place| reads(&self.readers[*place]))
+    }
+
+    /// The consumers of a reader that are assigned this log, by place, with their positions.
+    pub fn owners(&self, log: &Log<'a>, reader: usize) -> impl Iterator<Item = (usize, u64)> {
+        let all = self.positions.get(&(log.number, log.topic)).into_iter().flatten().copied();
+        all.filter(move |(place, _)| self.consumers[*place].reader == reader)
+    }
+
+    /// The one of [`Model::owners`] that counts. A frozen or crashed consumer may not know that it was replaced.
+    pub fn owner(&self, log: &Log<'a>, reader: usize) -> Option<(usize, u64)> {
+        let is_stopped =
+            |place: usize| self.consumers[place].now.is_none_or(|now| now.process != ClientProcess::Running);
+        let has_incident = |place: usize| self.incidents.contains_key(self.consumers[place].name);
+        self.owners(log, reader).min_by_key(|(place, _)| is_stopped(*place) || has_incident(*place))
+    }
+
+    /// The offset that is selected in every log.
+    pub fn selected_offset(&self) -> Option<u64> {
+        self.input.subject.selection.as_deref()?.strip_prefix("offset:")?.parse().ok()
+    }
+
+    /// A group's committed offset in a log.
+    pub fn committed(&self, group: &str, log: &Log<'_>) -> Option<u64> {
+        let offsets = self.run.snapshot.group_offsets.iter().find(|offsets| &*offsets.group == group)?;
+        let of_log = |(partition, _): &&(TopicPartition, u64)| log.is(partition);
+        offsets.committed.iter().find(of_log).map(|(_, offset)| *offset)
+    }
+
+    /// How many readable records of these topics lie at or after a consumer's positions.
+    pub fn lag(consumer: &ConsumerSnapshot, topics: &[Topic<'_>]) -> u64 {
+        let lags = consumer.positions.iter().filter_map(|at| {
+            let topic = topics.iter().find(|topic| topic.name == &*at.topic)?.now?;
+            let log = topic.partitions.get(at.partition as usize)?;
+            Some(log.high_watermark.saturating_sub(at.position.max(log.log_start_offset)))
+        });
+        lags.sum()
+    }
+
+    /// Whether there is a single log, in the basic form.
+    pub fn is_plain(&self) -> bool {
+        self.topics.len() == 1 && self.topic().lane_count() == 1 && !self.input.subject.shows("offsets")
+    }
+
+    /// The consumers of a reader that have started.
+    pub fn members(&self, reader: usize) -> impl Iterator<Item = &'a ConsumerSnapshot> {
+        self.consumers.iter().filter(move |consumer| consumer.reader == reader).filter_map(|consumer| consumer.now)
+    }
+
+    /// Whether the user may give commands.
+    pub fn may_command(&self) -> bool {
+        crate::buttons::has_any(self.input.subject)
+    }
+
+    /// Whether the focus names this client or group.
+    pub fn is_focused(&self, name: &str) -> bool {
+        self.input.subject.focus.as_deref() == Some(name)
+    }
+}

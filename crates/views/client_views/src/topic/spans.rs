@@ -1,0 +1,245 @@
+//! Stretches of a log that a group or consumer has skipped, or has processed twice.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use audit::Harm;
+use engine::event::TopicPartition;
+use engine::group::GroupEvent;
+use engine::sorting::{self, Order};
+use engine::{Command, EventKind};
+use picture::{Area, Face, Item, Part, Picture, Shade, Swatch, Tone, font, text};
+use viewkit::logs::{self, Log};
+
+use super::layout::Layout;
+use super::model::Model;
+use super::pipeline;
+
+/// The events at the start of the past that are searched for first reads, and those at its end for repeated ones.
+const EVENTS_MAX: usize = 2_000;
+
+/// What happened to a stretch.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// It lies before the first record that the reader read.
+    BeforeStart,
+    /// It was fetched again, and the audit finds no harm in that.
+    Replayed,
+    Harmed(Harm),
+}
+
+/// One stretch of one log, for one reader.
+pub struct Span<'a> {
+    pub kind: Kind,
+    /// Its place in the model's readers. Duplicates that an application wrote into the log have none.
+    pub reader: Option<usize>,
+    pub partition: (&'a str, u32),
+    pub offsets: Range<u64>,
+}
+
+impl Kind {
+    pub fn is_unread(self) -> bool {
+        matches!(self, Kind::BeforeStart | Kind::Harmed(Harm::Skipped))
+    }
+
+    pub fn name(self) -> &'static str {
+        if self.is_unread() { "skipped" } else { "duplicates" }
+    }
+
+    pub fn tone(self) -> Tone {
+        match self {
+            Kind::BeforeStart => Tone::Warn,
+            Kind::Replayed => Tone::Dim,
+            Kind::Harmed(harm) => viewkit::harm::severity(harm).tone(),
+        }
+    }
+
+    fn legend(self) -> &'static str {
+        match self {
+            _ if self.is_unread() => "Skipped",
+            Kind::Replayed => "Read again",
+            _ => "Processed twice",
+        }
+    }
+
+    /// What to say of so many records, the longest wording first.
+    pub fn wordings(self, count: u64) -> Vec<String> {
+        let short = (!self.is_unread()).then(|| format!("{count} twice"));
+        [format!("{count} {}", self.legend().to_ascii_lowercase())].into_iter().chain(short).collect()
+    }
+}
+
+impl Span<'_> {
+    pub fn count(&self) -> u64 {
+        self.offsets.end - self.offsets.start
+    }
+
+    pub fn is_in(&self, log: &Log<'_>) -> bool {
+        self.partition == (log.topic, log.number)
+    }
+}
+
+/// The spans of all readers in the topics in view.
+pub fn find<'a>(model: &Model<'a>) -> Vec<Span<'a>> {
+    let readers: BTreeMap<&str, usize> = sorting::map(model.consumers.iter().map(|each| (each.name, each.reader)));
+    let mut spans = skipped(model, &readers);
+    let past = model.run.past;
+    for event in &past[past.len().saturating_sub(EVENTS_MAX)..] {
+        let EventKind::Group(GroupEvent::RecordsReadAgain { consumer, partition, first_offset, count }) = &event.kind
+        else {
+            continue;
+        };
+        let reader @ Some(_) = readers.get(&**consumer).copied() else { continue };
+        let offsets = *first_offset..first_offset + count;
+        add(&mut spans, Span { kind: Kind::Replayed, reader, partition: key(partition), offsets });
+    }
+    let mut spans: Vec<Span<'a>> =
+        spans.into_iter().flat_map(|span| judged(model, span)).filter(|span| span.count() > 0).collect();
+    for finding in [Harm::Skipped, Harm::Duplicated].into_iter().flat_map(|harm| model.run.audit.findings(harm)) {
+        let is_own = |topic: &&logs::Topic<'a>| topic.name == &*finding.partition.topic;
+        let topic = match finding.harm {
+            Harm::Skipped => model.topics.iter().find(is_own),
+            _ => pipeline::output_topics(model).find(is_own),
+        };
+        let (Some(topic), Some(offset)) = (topic, finding.offset) else { continue };
+        let reader = model.readers.iter().position(|reader| Some(reader.name) == finding.group.as_deref());
+        let partition = (topic.name, finding.partition.partition);
+        add(&mut spans, Span { kind: Kind::Harmed(finding.harm), reader, partition, offsets: offset..offset + 1 });
+    }
+    spans
+}
+
+/// Adds a span, or extends one of its kind that it touches.
+fn add<'a>(spans: &mut Vec<Span<'a>>, new: Span<'a>) {
+    let Range { start, end } = new.offsets;
+    let touches = |span: &&mut Span<'a>| {
+        (span.kind, span.reader, span.partition) == (new.kind, new.reader, new.partition)
+            && span.offsets.start <= end
+            && start <= span.offsets.end
+    };
+    match spans.iter_mut().rfind(touches) {
+        Some(span) => span.offsets = span.offsets.start.min(start)..span.offsets.end.max(end),
+        None => spans.push(new),
+    }
+}
+
+/// Splits a span into the records that the audit has found harmed, and the rest. A consumer processes records in
+/// order, so the harmed ones come first.
+fn judged<'a>(model: &Model<'a>, span: Span<'a>) -> [Span<'a>; 2] {
+    let harm = if span.kind.is_unread() { Harm::Skipped } else { Harm::Reprocessed };
+    let is_harmed = |offset: u64| model.run.audit.harm_at(span.partition.0, span.partition.1, offset) == Some(harm);
+    let Range { start, end } = span.offsets;
+    let (mut low, mut high) = (start, if is_harmed(start) { end } else { start });
+    while low < high {
+        let middle = low.midpoint(high);
+        (low, high) = if is_harmed(middle) { (middle + 1, high) } else { (low, middle) };
+    }
+    [Span { kind: Kind::Harmed(harm), offsets: start..low, ..span }, Span { offsets: low..end, ..span }]
+}
+
+fn key(partition: &TopicPartition) -> (&str, u32) {
+    (&partition.topic, partition.partition)
+}
+
+/// No event reports where a reader starts, so this goes by its first read, or by its position until it has read.
+fn skipped<'a>(model: &Model<'a>, readers: &BTreeMap<&str, usize>) -> Vec<Span<'a>> {
+    let (run, mut first_reads) = (model.run, BTreeMap::new());
+    let (mut is_whole, mut has_ended) = (false, false);
+    for event in run.past.iter().take(EVENTS_MAX) {
+        match &event.kind {
+            EventKind::TopicCreated { .. } => is_whole = true,
+            EventKind::Group(GroupEvent::ConsumerClosed { .. }) => has_ended = true,
+            EventKind::CommandApplied { command, .. } => has_ended |= matches!(**command, Command::Crash { .. }),
+            EventKind::RecordsRead { consumer, partition, first_offset, .. } => {
+                if let Some(reader) = readers.get(&**consumer) {
+                    let first = first_reads.entry((*reader, key(partition))).or_insert(*first_offset);
+                    *first = (*first).min(*first_offset);
+                }
+            }
+            _ => {}
+        }
+    }
+    let mut reads = vec![0; model.readers.len()];
+    let running = || model.consumers.iter().filter_map(|each| Some((each.reader, each.now?)));
+    running().for_each(|(reader, now)| reads[reader] += now.read_count);
+    for (reader, now) in running().filter(|(reader, _)| reads[*reader] == 0) {
+        for at in now.positions.iter().filter(|at| at.position > 0) {
+            first_reads.entry((reader, (&*at.topic, at.partition))).or_insert(at.position);
+        }
+    }
+    // A `read_committed` consumer passes over aborted records without missing anything.
+    first_reads.retain(|(own, _), first| {
+        is_whole && *first > 0 && !running().any(|(reader, now)| reader == *own && now.skipped_count > 0)
+    });
+    let span = |((reader, partition), first): ((usize, (&'a str, u32)), u64)| {
+        let log = model.topics.iter().find(|topic| topic.name == partition.0)?.log(partition.1);
+        let spec = run.scenario.topics.iter().find(|spec| spec.name == log.topic);
+        let mut preloads = spec.into_iter().flat_map(|spec| &spec.preloads);
+        // Reading filler leaves no event, so any consumer that has read or has ended may have read it.
+        let has_filler = preloads.any(|preload| preload.partition == log.number && preload.records.is_some());
+        let is_unknown = has_filler && (reads[reader] > 0 || has_ended);
+        let offsets = log.start..first.min(log.end);
+        (!is_unknown && !offsets.is_empty()).then_some(Span {
+            kind: Kind::BeforeStart,
+            reader: Some(reader),
+            partition,
+            offsets,
+        })
+    };
+    first_reads.into_iter().filter_map(span).collect()
+}
+
+/// A box that says what its records are, if that fits. It is striped unless they were only replayed.
+fn band(area: Area, kind: Kind, wordings: &[String]) -> Vec<Part> {
+    let tone = kind.tone();
+    let mut parts = vec![
+        Part::rect(area, 6.0).fill(tone.shade(Shade::Wash)).stroke(tone, 1.5),
+        Part::hatch(area, 6.0, tone.shade(Shade::Soft)).opacity(if kind == Kind::Replayed { 0.0 } else { 1.0 }),
+    ];
+    let fits = |wording: &&String| font::width(wording, 13.0, Face::Bold) + 10.0 <= area.width && area.height >= 16.0;
+    if let Some(wording) = wordings.iter().find(fits) {
+        let label = text(area.center(), wording).size(13.0).bold().tone(tone).middle();
+        let plate = Area::around(area.center(), label.width() + 4.0, (area.height - 3.0).min(22.0));
+        parts.extend([Part::rect(plate, 5.0).fill(tone.shade(Shade::Wash)), label.into()]);
+    }
+    parts
+}
+
+/// Marks the spans in their logs: behind the records, or over the bar of a log that is drawn to scale.
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    let mut drawn = Vec::new();
+    for lane in &layout.lanes {
+        let mut reached = 0;
+        let mut spans: Vec<_> = model.spans.iter().filter(|span| span.is_in(&lane.log)).collect();
+        spans.order_by_key(|span| span.offsets.start);
+        for span in spans {
+            let first = lane.first().max(lane.log.start).max(reached);
+            let offsets = span.offsets.start.max(first)..span.offsets.end.min(lane.log.end);
+            if offsets.is_empty() {
+                continue;
+            }
+            reached = offsets.end;
+            let (kind, wordings) = (span.kind, span.kind.wordings(span.count()));
+            let is_told = model.is_scaled && offsets == span.offsets;
+            let parts = band(lane.frame(offsets.clone()), kind, if is_told { &wordings } else { &[] });
+            let item =
+                Item::new(format!("{}:{}@{}", kind.name(), lane.log.name, offsets.start.max(span.offsets.start)));
+            let label = format!("Offsets {} to {}: {}", span.offsets.start, span.offsets.end - 1, wordings[0]);
+            picture.add(item.with_all(parts).named(kind.name(), kind.tone()).label(label).inside(lane.log.id()));
+            if !drawn.contains(&kind) {
+                picture.explain(
+                    if kind == Kind::Replayed { Swatch::Outline } else { Swatch::Hatched },
+                    kind.tone(),
+                    kind.legend(),
+                );
+                drawn.push(kind);
+            }
+        }
+    }
+    for kind in [Kind::BeforeStart, Kind::Harmed(Harm::Reprocessed)] {
+        logs::keep_name(picture, kind.name(), layout.logs, kind.tone());
+        let shown =
+            model.spans.iter().filter(|span| span.kind.name() == kind.name() && span.partition.0 == model.topic().name);
+        picture.fact(kind.name(), shown.map(Span::count).sum::<u64>());
+    }
+}

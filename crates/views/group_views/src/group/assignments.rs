@@ -1,0 +1,262 @@
+//! The picture of the assignment lab: the group view's cards and tiles, with a lane for each assignor and no clock.
+//!
+//! Items have the ids of the group view after `runN/`, where N is the assignor's place in [`Assignor::ALL`] plus one, so
+//! tiles travel from one step of a history to the next. Facts of each lane, after `runN.`: `moved`, and `owns.NAME`.
+
+use assignlab::{Assignor, Outcome, Settings, Step, TopicPartition};
+use engine::sorting::Order;
+use picture::{Area, Face, Item, Part, Picture, Size, Tone, font, marks, text};
+
+use super::cards::{self, Card};
+use super::lanes;
+use super::layout::Layout;
+use super::status::Status;
+use super::tiles::{self, Look, TileLabel};
+use crate::ownership::{Ledger, Roster};
+
+/// The assignors that one picture compares.
+pub const LANES_MAX: usize = 4;
+/// The least height of a lane: its title and one row of cards.
+const LANE_HEIGHT_MIN: f32 = 56.0;
+/// Up to this many consumers keep their card through the whole history, so that the layout does not shift.
+const RESERVED_MAX: usize = 5;
+/// Partitions, or consumers' counts, that are listed before they are summed up.
+const LISTED_MAX: usize = 4;
+/// The label of the card for partitions that no consumer subscribes to. No consumer's name has a space.
+const UNASSIGNED: &str = "Not assigned";
+
+/// The place of a card, which is the same in every lane.
+struct CardPosition<'a> {
+    label: &'a str,
+    /// `None` if the consumer is not in the group at this step.
+    member: Option<usize>,
+    tone: Tone,
+}
+
+/// One assignor's result at the current step.
+struct Lane<'a> {
+    settings: &'a Settings,
+    step: &'a Step,
+    assignor: Assignor,
+    outcome: &'a Outcome,
+    /// What stands for each topic on a small tile.
+    prefixes: &'a [String],
+}
+
+/// Draws the current step for the first [`LANES_MAX`] of `assignors`.
+pub fn draw(settings: &Settings, assignors: &[Assignor], size: Size) -> Picture {
+    if assignors.is_empty() {
+        return marks::notice(size, "No assignor is selected", "Choose one in the comparison below.", None);
+    }
+    let step = settings.history.step();
+    let topics: Vec<&str> = step.plan.topics.iter().map(|topic| &*topic.name).collect();
+    let prefixes = Ledger::prefixes(&topics);
+    let lane = |&assignor| Lane { settings, step, assignor, outcome: step.outcome(assignor), prefixes: &prefixes };
+    let lanes: Vec<Lane<'_>> = assignors.iter().take(LANES_MAX).map(lane).collect();
+    let sentence = |lane: &Lane<'_>| format!("{}: {}.", lane.assignor.title(), lane.results()[0]);
+    let summary = lanes.iter().map(sentence).collect::<Vec<_>>().join(" ");
+    let positions = positions(settings, &lanes);
+    let all = size.area().inset(if size.width < 700.0 { 10.0 } else { 20.0 }, if size.is_narrow() { 3.0 } else { 7.0 });
+    let (footer, all) = all.split_bottom(21.0, 3.0);
+    if positions.is_empty() {
+        return marks::notice(size, "The group is empty", "Add a consumer and a topic.", None);
+    }
+    if size.width < 280.0 || all.height < LANE_HEIGHT_MIN * lanes.len() as f32 {
+        return marks::notice(size, "Partition assignments", &summary, None);
+    }
+
+    let counts: Vec<usize> =
+        lanes.iter().flat_map(|lane| positions.iter().map(|position| lane.held(position).len())).collect();
+    let (capacity, item_count) =
+        (counts.iter().copied().fold(1, usize::max), counts.iter().sum::<usize>() + counts.len());
+    let mut picture = Picture { summary, ..Picture::new(size) };
+    let mut has_tiles = false;
+    for (index, lane) in lanes.iter().enumerate() {
+        let (line, zone) = all.row(index, lanes.len(), 4.0).split_top(if size.is_narrow() { 24.0 } else { 29.0 }, 0.0);
+        let layout = Layout::only_cards(zone, positions.len(), capacity, item_count);
+        let mut drawn = Picture::new(size);
+        lane.add_title(
+            &mut drawn,
+            Area { y: layout.cards.first().map_or(zone.y, |card| card.y) - line.height, ..line },
+        );
+        for (card, position) in positions.iter().enumerate().take(layout.cards.len()) {
+            lane.add_card(&mut drawn, position, &layout, card);
+            lane.add_tiles(&mut drawn, position, &layout, card);
+        }
+        has_tiles = layout.grid.is_some();
+        let place = Assignor::ALL.iter().position(|assignor| *assignor == lane.assignor).unwrap_or(index);
+        lanes::merge(&mut picture, drawn, place + 1);
+    }
+    let has_moves = has_tiles && lanes.iter().any(|lane| !lane.outcome.moves.is_empty());
+    let note = font::first_that_fits(&notes(&topics, &prefixes, has_moves), 12.0, Face::Sans, footer.width);
+    picture.add(Item::new("footer").with(text(footer.at(0.0, 0.5), note).size(12.0).dim()));
+    picture
+}
+
+fn positions<'a>(settings: &'a Settings, lanes: &[Lane<'_>]) -> Vec<CardPosition<'a>> {
+    let (ids, plan) = (settings.history.ids(), &settings.history.step().plan);
+    let position = |(place, &label): (usize, &&'a str)| CardPosition {
+        label,
+        member: plan.member(label),
+        tone: marks::member_tone(place),
+    };
+    let is_shown = |position: &CardPosition<'_>| position.member.is_some() || ids.len() <= RESERVED_MAX;
+    let has_unassigned = lanes.iter().any(|lane| !lane.outcome.without_member(plan).is_empty());
+    let unassigned = has_unassigned.then_some(CardPosition { label: UNASSIGNED, member: None, tone: Tone::Faint });
+    ids.iter().enumerate().map(position).filter(is_shown).chain(unassigned).collect()
+}
+
+/// The line under the lanes, from the longest wording to the shortest.
+fn notes(topics: &[&str], prefixes: &[String], has_moves: bool) -> Vec<String> {
+    let keyed = |(topic, prefix): (&&str, &String)| format!("{topic} ({})", prefix.trim_end_matches('-'));
+    let list = match topics {
+        [] => "There is no topic.".to_owned(),
+        [only] => format!("Topic {only}."),
+        _ => format!("Topics {}.", units::list(topics.iter().zip(prefixes).map(keyed))),
+    };
+    let moves = "Outlined tiles changed owner.";
+    if has_moves { vec![format!("{list} {moves}"), moves.to_owned()] } else { vec![list] }
+}
+
+impl Lane<'_> {
+    /// The partitions on a card, in the order of its slots. Those that stayed come first, so they mostly keep their slot.
+    fn held(&self, position: &CardPosition<'_>) -> Vec<TopicPartition> {
+        let mut held = match position.member {
+            Some(member) => self.outcome.assignment[member].clone(),
+            None if position.label == UNASSIGNED => self.outcome.without_member(&self.step.plan),
+            None => Vec::new(),
+        };
+        let rank = |own: TopicPartition| {
+            if self.settings.has_links { own.partition } else { u32::from(self.has_arrived(position, own)) }
+        };
+        held.order_by_key(|&own| (rank(own), own));
+        held
+    }
+
+    /// Whether this consumer took the partition over from another one in this step.
+    fn has_arrived(&self, position: &CardPosition<'_>, own: TopicPartition) -> bool {
+        self.outcome.move_of(own).is_some_and(|moved| moved.from.iter().all(|id| id != position.label))
+    }
+
+    /// "P2 and P5", "12 partitions".
+    fn list(&self, partitions: &[TopicPartition]) -> String {
+        match partitions.len() {
+            0 => "no partition".to_owned(),
+            1..=LISTED_MAX => units::list(partitions.iter().map(|own| self.step.plan.label(*own))),
+            count => units::count(count, "partition"),
+        }
+    }
+
+    /// What came of the step, from the longest wording to the shortest.
+    fn results(&self) -> Vec<String> {
+        let (outcome, moved) = (self.outcome, self.outcome.moves.len());
+        let meetings = outcome.meetings(&self.step.plan);
+        if outcome.error.is_some() {
+            return vec!["The assignor failed".to_owned(), "Failed".to_owned()];
+        }
+        if self.settings.has_links && !meetings.is_empty() {
+            let share = format!("{} of {}", meetings.iter().flatten().count(), meetings.len());
+            return vec![format!("{share} partition numbers stay together"), format!("{share} together"), share];
+        }
+        if self.step.change.is_some() {
+            let (revoked, short) = (outcome.revoked, format!("{moved} moved"));
+            let long = format!("{} revoked, {short}", units::count(revoked, "partition"));
+            return vec![long, format!("{revoked} revoked, {short}"), short];
+        }
+        let counts: Vec<String> = outcome.counts().iter().map(usize::to_string).collect();
+        match outcome.spread() {
+            None => vec!["Nothing is assigned".to_owned(), "Unassigned".to_owned()],
+            Some((least, most)) if least == most => vec![format!("{most} per consumer")],
+            Some(_) if counts.len() <= LISTED_MAX => {
+                vec![format!("{} partitions", units::list(&counts)), units::list(&counts)]
+            }
+            Some((least, most)) => vec![format!("{least} to {most} per consumer"), format!("{least} to {most}")],
+        }
+    }
+
+    fn add_title(&self, lane: &mut Picture, line: Area) {
+        let (name, size) = (self.assignor.title(), if lane.size.is_narrow() { 13.0 } else { 16.0 });
+        let title = text(line.at(0.0, 0.5), name).size(size).bold().fit(line.width * 0.6);
+        let room = line.split_left(title.width(), 4.0).1;
+        let label = format!("{name}. {}", self.outcome.sentence(&self.step.plan));
+        lane.add(Item::new("coordinator").with(title).label(label));
+        let squares = if self.settings.has_links { 0 } else { self.outcome.moves.len() };
+        lane.add(lanes::tally(room, size, &self.results(), squares));
+        lane.fact("moved", self.outcome.moves.len());
+    }
+
+    /// What the step did to a consumer, from the longest wording to the shortest.
+    fn status(&self, position: &CardPosition<'_>, held: &[TopicPartition]) -> Vec<String> {
+        let names = |ids: &[String]| ids.iter().any(|id| id == position.label);
+        let lost = self.outcome.moves.iter().filter(|moved| names(&moved.from) && !names(&moved.to));
+        let lost: Vec<TopicPartition> = lost.map(|moved| moved.partition).collect();
+        let is_new =
+            |own: &TopicPartition| self.has_arrived(position, *own) || self.outcome.newly_assigned.contains(own);
+        let gained: Vec<TopicPartition> = held.iter().copied().filter(is_new).collect();
+        let one_way = |verb: &str, list: &[TopicPartition]| {
+            vec![format!("{verb} {}", self.list(list)), format!("{verb} {}", list.len())]
+        };
+        match (position.member, lost.len(), gained.len()) {
+            (None, ..) if position.label == UNASSIGNED => vec!["No subscriber".to_owned()],
+            (None, 0, _) => vec!["Not in the group".to_owned(), "Absent".to_owned()],
+            (None, ..) => vec!["Left the group".to_owned(), "Left".to_owned()],
+            _ if held.is_empty() => vec!["Idle".to_owned()],
+            _ if self.step.change.is_none() => vec![units::count(held.len(), "partition")],
+            (_, 0, 0) => vec!["No change".to_owned()],
+            (_, 0, _) => one_way("Got", &gained),
+            (_, _, 0) => one_way("Lost", &lost),
+            (_, lost_count, count) => {
+                vec![
+                    format!("Lost {}, got {}", self.list(&lost), self.list(&gained)),
+                    format!("Lost {lost_count}, got {count}"),
+                ]
+            }
+        }
+    }
+
+    fn add_card(&self, lane: &mut Picture, position: &CardPosition<'_>, layout: &Layout, card: usize) {
+        let (held, area, tone) = (self.held(position), layout.cards[card], position.member.map(|_| position.tone));
+        let status = Status { wordings: self.status(position, &held), call: None, alarm: None };
+        let (label, held_count) = (position.label, held.len());
+        let content = Card { label, status: &status, role: None, held_count, area, tone: tone.unwrap_or(Tone::Faint) };
+        let spoken = format!("{}: {}. {}", Roster::title_of(label), self.list(&held), status.wordings[0]);
+        let item =
+            Item::new(format!("consumer:{label}")).with(cards::body(area, tone)).with_all(content.content(layout));
+        // A card has to be there before tiles can land on it.
+        lane.add(item.label(spoken).inside("coordinator").cause());
+        lane.fact(format!("owns.{label}"), self.list(&held));
+    }
+
+    /// The tiles on a card. If the settings ask for it, a line joins partitions that have the same number.
+    fn add_tiles(&self, lane: &mut Picture, position: &CardPosition<'_>, layout: &Layout, card: usize) {
+        let (plan, mut previous) = (&self.step.plan, None::<(u32, Area)>);
+        for (slot, own) in self.held(position).into_iter().enumerate() {
+            let Some(area) = layout.slot(card, slot) else { return };
+            let topic = own.topic as usize;
+            let partition = engine::event::TopicPartition {
+                topic: plan.topics[topic].name.as_str().into(),
+                partition: own.partition,
+            };
+            let short = format!("{}{}", self.prefixes[topic], own.partition);
+            let (look, state) = match position.member {
+                None => (Look::Unassigned, "not assigned"),
+                Some(_) if self.has_arrived(position, own) => (Look::Moved(position.tone), "moved here"),
+                Some(_) => (Look::Owned(position.tone), "assigned"),
+            };
+            let inscription =
+                TileLabel { partition: &partition, short, has_one_topic: plan.topics.len() == 1, topic, note: None };
+            let mut tile = tiles::inscribed(&inscription, area, look);
+            // In a share group, a partition has a tile on the card of each of its consumers.
+            if self.outcome.owners(own).next() != position.member {
+                tile.id = format!("{}@{}", tile.id, position.label);
+            }
+            if let Some((_, other)) = previous.filter(|(number, _)| self.settings.has_links && *number == own.partition)
+            {
+                let link = Part::line([other.center(), area.center()], Tone::Ink, (area.height / 6.0).min(6.0));
+                lane.add(Item::new(format!("link:{}", tile.id)).with(link));
+            }
+            lane.add(tile.label(format!("{partition}, {state}")).inside(format!("consumer:{}", position.label)));
+            previous = Some((own.partition, area));
+        }
+    }
+}

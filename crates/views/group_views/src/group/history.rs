@@ -1,0 +1,137 @@
+//! The lower part: who owned each partition over time, with pins for what happened and a playhead.
+
+use engine::Time;
+use engine::sorting::Order;
+use picture::{Action, Area, Face, Item, Part, Picture, Tone, font, marks, point, text};
+
+use super::model::Model;
+use crate::ownership::{self, Axis, Bars, Change, FUTURE, Kind, TOGETHER};
+
+const TITLE: f32 = 20.0;
+const PINS: f32 = 19.0;
+const TICKS: f32 = 22.0;
+/// Candidates for pins; only those whose labels fit are drawn.
+const PINS_MAX: usize = 60;
+/// Without the future, the bars show this many microseconds up to now.
+const RECENT: u64 = 60_000_000;
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
+    let (input, has_future) = (model.input, model.shows(FUTURE));
+    let (title, rest) = area.split_top(TITLE, 0.0);
+    let (ticks, rest) = rest.split_bottom(TICKS, 0.0);
+    let has_pins = has_future && rest.height - PINS >= (model.ledger.rows.len() as f32 * 14.5).min(87.0);
+    let (pins, rest) = rest.split_top(if has_pins { PINS } else { 0.0 }, 0.0);
+    let rows = rest.split_left(Bars::gutter(&model.ledger, rest.height), 0.0).1;
+    let axis = if has_future { model.axis } else { model.axis.until(input.now, RECENT) }.over(rows);
+    let heading = heading(model, title);
+    let pins = match has_future {
+        true => has_pins.then_some(Area { x: rows.x, width: rows.width, ..pins }),
+        false => Some(title.split_left(heading.bounds().width, 6.0).1),
+    };
+    picture.add(heading);
+    let seek = Item::new("axis").with(Part::rect(rows, 0.0)).on_click(Action::SeekAlong(axis.from.0, axis.to.0));
+    // A sandbox has no time bar on which to come back.
+    if !input.subject.has_reset || has_future {
+        picture.add(seek);
+    }
+    let (ledger, roster) = (&model.ledger, model.roster);
+    Bars {
+        id: "bars",
+        ledger,
+        roster,
+        axis,
+        area: rows,
+        now: input.now,
+        shows_future: input.shows_future && has_future,
+        avoids: None,
+    }
+    .draw(picture, "history");
+    pins.into_iter().for_each(|line| add_pins(picture, model, axis, line));
+    let (x, clock) = (axis.x(input.now), if has_future { units::duration(input.now.0) } else { "Now".to_owned() });
+    let width = marks::pill_width(&clock, 12.0);
+    let pill = Area::around(point(axis.keep_inside(x, width), ticks.center().y + 1.5), width, 19.0);
+    for (time, label) in axis.ticks(pill.center().y).into_iter().filter(|(_, label)| !label.bounds().overlaps(pill)) {
+        picture.add(Item::new(format!("tick:{}", time.0)).with(label));
+    }
+    let line = Part::line([point(x, rows.y - 1.0), point(x, pill.y + 2.0)], Tone::Ink, 2.0);
+    picture.add(Item::new("playhead").with(line).with_all(marks::pill(pill, &clock, 12.0, Tone::Ink, true)).counting());
+}
+
+/// The time without an owner in several wordings: since the latest change, if that is only a part of it, and in all.
+fn sums(model: &Model<'_>) -> Vec<String> {
+    let cost = |from: Time| model.ledger.cost(from.max(model.axis.from), Time::MAX, model.input.now);
+    let (total, last) = (cost(Time::ZERO), cost(model.latest_change()));
+    let ([long, short], [last_long, last_short]) = (total.equations(), last.equations());
+    match last.micros {
+        _ if total.micros == 0 => Vec::new(),
+        micros if micros == 0 || micros == total.micros => {
+            vec![format!("Without an owner: {long}"), format!("No owner: {short}"), short]
+        }
+        _ => vec![
+            format!("Without an owner since the last change: {last_long} (in all, {short})"),
+            format!("Last change: {last_short} (in all, {short})"),
+            format!("Last change: {last_short}"),
+        ],
+    }
+}
+
+fn heading(model: &Model<'_>, line: Area) -> Item {
+    let size = if model.input.size.is_narrow() { 12.0 } else { 13.0 };
+    let (sums, has_future) = (sums(model), model.shows(FUTURE));
+    let mut written = sums.iter().map(|sum| text(line.at(1.0, 0.5), sum).size(12.0).bold().end().tone(Tone::Bad));
+    let sum = written.find(|sum| has_future && sum.width() <= line.width - 84.0);
+    let room = line.width - sum.as_ref().map_or(0.0, |sum| sum.width() + 4.0);
+    let title = match model.hidden_count {
+        0 => font::first_that_fits(&["Who owns each partition", "Ownership"], size, Face::Bold, room),
+        count => font::first_that_fits(&[format!("{count} more members not shown")], size, Face::Bold, room),
+    };
+    let title = text(line.at(0.0, 0.5), title).size(size).bold();
+    let topics = [if has_future { model.ledger.topic_list() } else { String::new() }, String::new()];
+    let topics = font::first_that_fits(&topics, 13.0, Face::Sans, room - title.width() - 6.0);
+    let topics = text(title.at.offset(title.width(), 0.0), topics).dim();
+    let label = sums.first().map_or("Ownership over time".to_owned(), |sum| format!("Ownership over time. {sum}"));
+    Item::new("history").with(title).with(topics).with_all(sum).named("history", Tone::Bad).counting().label(label)
+}
+
+/// "C joins", "B gives up P5".
+fn pin_label(model: &Model<'_>, change: &Change) -> String {
+    let first = model.activities.partition_point(|activity| activity.time() < change.time);
+    let near = model.activities[first..].iter().take_while(|activity| activity.time().since(change.time).0 <= TOGETHER);
+    let partitions = near.filter(|activity| activity.kind == change.kind).flat_map(|activity| activity.partitions);
+    let mut rows: Vec<usize> = partitions.filter_map(|partition| model.ledger.place(partition)).collect();
+    rows.order();
+    format!("{} {}", change.sentence(model.roster), model.ledger.list(&rows)).trim_end().to_owned()
+}
+
+/// Changes of membership get their labels first; handovers get the room that is left.
+fn add_pins(picture: &mut Picture, model: &Model<'_>, axis: Axis, line: Area) {
+    let (input, has_future) = (model.input, model.shows(FUTURE));
+    let mut changes =
+        ownership::changes(&model.activities, |kind| kind.is_pinned() || (has_future && kind != Kind::Other));
+    changes
+        .retain(|change| axis.holds(change.time) && ((input.shows_future && has_future) || change.time <= input.now));
+    if !has_future {
+        changes.reverse();
+    }
+    changes.order_by_key(|change| (!change.kind.is_change(), axis.opens_with(change.time), change.kind == Kind::Gets));
+    let mut taken: Vec<Area> = Vec::new();
+    for change in changes.iter().take(PINS_MAX) {
+        let tone = match change.members[..] {
+            _ if change.time > input.now => Tone::Faint,
+            _ if change.kind == Kind::Crashes => Tone::Bad,
+            [member] => model.roster.tone(member),
+            _ => Tone::Dim,
+        };
+        let (head, words) = (point(axis.x(change.time), line.y + 7.5), pin_label(model, change));
+        let label = |shift: f32| text(head.offset(shift, 0.0), &words).size(12.0).bold().tone(tone);
+        let extent = |label: &picture::Text| label.bounds().union(Area::around(head, 10.0, 10.0));
+        let is_clear = |label: &picture::Text| {
+            line.holds(label.bounds()) && head.x >= line.x && !taken.iter().any(|other| other.overlaps(extent(label)))
+        };
+        let Some(label) = [label(8.0), label(-8.0).end()].into_iter().find(is_clear) else { continue };
+        taken.push(extent(&label));
+        let stem = Part::line([head, point(head.x, line.bottom())], tone, 1.5);
+        let pin = Item::new(format!("pin:{}:{words}", change.time.0)).with(Part::circle(head, 3.5).fill(tone));
+        picture.add(pin.with(stem).with(label));
+    }
+}

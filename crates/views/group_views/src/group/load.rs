@@ -1,0 +1,98 @@
+//! The load of each member: its partitions side by side, each as wide as its share of all records written so far.
+//!
+//! Names: `load` and `load:NAME`. Facts: `load.NAME`, `load.TOPIC-N` and `highest_load`, such as "68%".
+
+use engine::sorting::Order;
+use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Tone, font, point, text};
+
+use super::member::Member;
+use super::model::Model;
+use super::rows;
+
+/// With more partitions than this, a member's bar is not divided.
+const SEGMENTS_MAX: usize = 48;
+/// Room for the percentage at the end of a bar.
+const FIGURE: f32 = 54.0;
+
+/// Each partition's share of the records, by row of the ledger.
+fn shares(model: &Model<'_>) -> Vec<f32> {
+    let topics = &model.input.run().snapshot.topics;
+    let written = model.ledger.rows.iter().map(|row| {
+        let topic = topics.iter().find(|topic| topic.name == row.partition.topic);
+        let partition = topic.and_then(|topic| topic.partitions.get(row.partition.partition as usize));
+        partition.map_or(0.0, |partition| partition.log_end_offset as f32)
+    });
+    let total = written.clone().sum::<f32>().max(1.0);
+    written.map(|records| records / total).collect()
+}
+
+fn percent(share: f32) -> String {
+    units::percent((share * 100.0).round() as u64, 100, 0)
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
+    let shares = shares(model);
+    // The members of a share group divide a partition's records among them.
+    let part = |row: usize| shares[row] / model.partitions[row].owners.len().max(1) as f32;
+    let load = |member: &Member<'_>| member.held.iter().map(|&row| part(row)).sum::<f32>();
+    let (title, area) = area.split_top(rows::TITLE, 0.0);
+    let title = rows::add_clock(picture, model.input.now, title);
+    let wordings = match shares.iter().any(|share| *share > 0.0) {
+        true => ["Each member's share of the records", "Share of the records"],
+        false => ["No records have been written yet", "No records yet"],
+    };
+    let heading = text(title.at(0.0, 0.5), font::first_that_fits(&wordings, 14.0, Face::Bold, title.width));
+    picture.add(Item::new("load").with(heading.size(14.0).bold()).named("load", Tone::Ink).label(wordings[0]));
+
+    let mut shown: Vec<&Member<'_>> = model.members.iter().collect();
+    let count = rows::room_for(shown.len(), area);
+    if count < shown.len() {
+        shown.order_by(|one, other| load(other).total_cmp(&load(one)));
+        shown.truncate(count);
+    }
+    for (member, room) in shown.iter().zip(rows::add(picture, model, &shown, area)) {
+        let track = room.split_right(FIGURE, 0.0).1;
+        let is_divided = shares.len() <= SEGMENTS_MAX && !model.ledger.is_shared;
+        picture.add(bar(model, member, load(member), track, is_divided));
+        let mut left = track.x;
+        for &row in member.held.iter().filter(|_| is_divided) {
+            let area = Area::new(left, track.y, track.width * part(row), track.height);
+            picture.add(segment(model, row, model.roster.tone(member.place), area));
+            left = area.right();
+        }
+    }
+    picture.fact("highest_load", percent(model.members.iter().map(load).fold(0.0, f32::max)));
+    for member in &model.members {
+        picture.fact(format!("load.{}", model.roster.names[member.place]), percent(load(member)));
+    }
+    for (row, share) in model.ledger.rows.iter().zip(&shares).take(SEGMENTS_MAX) {
+        picture.fact(format!("load.{}", row.partition), percent(*share));
+    }
+}
+
+/// A member's track with its percentage. It is filled here unless segments lie on it.
+fn bar(model: &Model<'_>, member: &Member<'_>, load: f32, track: Area, is_divided: bool) -> Item {
+    let (id, tone) = (format!("load:{}", model.roster.names[member.place]), model.roster.tone(member.place));
+    let lane = Part::rect(track, 6.0);
+    let item = Item::new(&id).named(id, tone);
+    if !member.has_started {
+        return item.with(lane.stroke(Tone::Wire, 1.0).dash(Dash::Dashed));
+    }
+    let filled = Part::rect(Area { width: track.width * load, ..track }, 6.0).fill(tone.shade(Shade::Strong));
+    let figure = text(point(track.right() + FIGURE, track.center().y), percent(load)).size(15.0).bold().end();
+    let label = format!("{} gets {} of the records", model.roster.title(member.place), percent(load));
+    let item = item.with(lane.fill(Tone::Ink.shade(Shade::Trace))).with_all((!is_divided).then_some(filled));
+    item.with(figure.tone(tone)).label(label).inside("load")
+}
+
+fn segment(model: &Model<'_>, row: usize, tone: Tone, area: Area) -> Item {
+    let partition = &model.ledger.rows[row].partition;
+    let body = area.inset((area.width / 4.0).min(1.0), 0.0);
+    let label = |content: &str| text(area.center(), content).size(12.0).bold().middle();
+    let name = Some(label(&model.ledger.short(row))).filter(|name| body.holds(name.bounds()));
+    Item::new(format!("share:{partition}"))
+        .with(Part::rect(body, (body.width / 2.0).min(6.0)).fill(tone.shade(Shade::Strong)))
+        .with(name.unwrap_or_else(|| label("")))
+        .named(format!("partition:{partition}"), tone)
+        .floating()
+}

@@ -1,0 +1,111 @@
+//! The brokers under the strip. The group rests on the leader of its partition, and travels when that changes.
+
+use engine::sorting::Order;
+use moves::actions;
+use moves::actions::Verb;
+use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Tone, font, marks, point, text};
+use viewkit::Offers;
+
+use super::{Lookup, LookupPhase};
+use crate::ownership::unowned;
+
+/// The narrowest card.
+const CARD_MIN: f32 = 88.0;
+
+/// The color of a broker and of the partitions that it leads. Blue is left to the group, and red to trouble.
+pub fn tone(broker: u32) -> Tone {
+    const ORDER: [u8; 6] = [7, 2, 1, 3, 6, 5];
+    Tone::Series(ORDER[broker as usize % ORDER.len()])
+}
+
+/// Adds the brokers that fit, the replicas of the group's partition first, and the arrow to its leader from `slot`.
+pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, slot: Area) {
+    let replicas = lookup.partition().map_or(&[][..], |partition| &partition.replicas);
+    let host = lookup.partition().and_then(|partition| partition.leader.or(replicas.first().copied()));
+    let mut ids: Vec<u32> = lookup.input.run().snapshot.brokers.iter().map(|broker| broker.id).collect();
+    let (total, most) = (ids.len(), (area.width / CARD_MIN) as usize);
+    ids.order_by_key(|id| (Some(*id) != host, !replicas.contains(id)));
+    ids.truncate(most);
+    ids.order();
+    let (note, area) = area.split_bottom(if total > most { 16.0 } else { 0.0 }, 0.0);
+    if total > most {
+        let more = text(note.at(1.0, 0.6), format!("{most} of {total} brokers shown")).size(12.0).dim().end();
+        picture.add(Item::new("brokers").with(more));
+    }
+    let is_found = lookup.phase == LookupPhase::Leader;
+    for (index, &id) in ids.iter().enumerate() {
+        let card = area.column(index, ids.len(), (area.width * 0.02).min(18.0));
+        let is_host = is_found && host == Some(id);
+        let content = content_area(card);
+        let line = Area::around(point(content.center().x, (card.y + content.y) / 2.0), content.width, 24.0);
+        let offers = Offers::of(lookup.input, |state| actions::broker(state, id));
+        let names = (format!("broker:{id}"), format!("Broker {id}"));
+        let rest = offers.place(picture, (&names.0, &names.1), &[&[Verb::Kill, Verb::Start]], line, 40.0);
+        picture.add(broker(lookup, id, card, rest.width, is_found && !is_host && replicas.contains(&id)));
+        if is_host {
+            add_group(picture, lookup, card, slot);
+        }
+    }
+    if !is_found || host.is_none() {
+        picture.add(Item::new("candidates").with(Part::rect(area, 0.0)).named("coordinator", Tone::Accent));
+    }
+}
+
+/// The room on a card under the broker's name.
+fn content_area(card: Area) -> Area {
+    let padding = (card.width / 24.0).min(card.height / 11.0).min(14.0);
+    card.inset(padding, padding).split_top((card.height * 0.22).max(22.0), 0.0).1
+}
+
+fn broker(lookup: &Lookup<'_>, id: u32, card: Area, title_room: f32, is_follower: bool) -> Item {
+    let (name, is_up, content_area) = (format!("broker:{id}"), lookup.is_up(id), content_area(card));
+    let (tone, icon) = if is_up { (tone(id), Icon::Server) } else { (Tone::Bad, Icon::Bolt) };
+    let body = if is_up {
+        marks::tinted_card(card, tone)
+    } else {
+        Part::rect(card, 12.0).stroke(tone, 1.5).dash(Dash::Dashed)
+    };
+    let (at, size) =
+        (point(content_area.x + 9.0, (card.y + content_area.y) / 2.0), if card.width < 160.0 { 13.0 } else { 15.0 });
+    let titles =
+        [format!("Broker {id}{}", if is_up { "" } else { " is down" }), format!("Broker {id}"), id.to_string()];
+    let title = font::first_that_fits(&titles, size, Face::Bold, title_room - 20.0);
+    let title = text(at.offset(12.0, 0.0), title).size(size).bold().tone(tone);
+    let roles = [format!("Has a replica of P{}", lookup.number), "Replica".to_owned()];
+    let role = text(content_area.center(), font::first_that_fits(&roles, 13.0, Face::Sans, content_area.width - 4.0))
+        .dim()
+        .middle();
+    let outline = Part::rect(content_area, 9.0).stroke(Tone::Faint, 1.0).dash(Dash::Dashed);
+    let replica = is_follower.then(|| [outline, role.into()]).into_iter().flatten();
+    let item = Item::new(&name).with(body).with(Part::icon(icon, at, 15.0, tone)).with(title).with_all(replica);
+    item.named(name, tone).label(&titles[0])
+}
+
+fn add_group(picture: &mut Picture, lookup: &Lookup<'_>, card: Area, slot: Area) {
+    let (content_area, is_led) = (content_area(card), lookup.leader(lookup.number).is_some());
+    let tone = if is_led { Tone::Accent } else { Tone::Bad };
+    let (start, end) = (slot.at(0.5, 1.0), card.at(0.5, 0.0).offset(0.0, -2.0));
+    let turn = start.y + (end.y - start.y) * 0.4;
+    let route = [start, point(start.x, turn), point(end.x, turn), end];
+    let dash = if is_led { Dash::Solid } else { Dash::Dotted };
+    picture.add(Item::new("leader").with(Part::rect(slot, 0.0)).with(Part::arrow(route, tone, 2.0).dash(dash)).cause());
+
+    let group = lookup.input.run().snapshot.groups.iter().find(|group| &*group.group == lookup.group);
+    let status = group.filter(|_| is_led).map_or([String::new(), String::new(), String::new()], |group| {
+        let members = units::count(group.members.len(), "member");
+        [format!("{} · {members}", group.state.name()), members, String::new()]
+    });
+    let titles =
+        if is_led { ["Group coordinator", "Coordinator", "Leader"] } else { ["No coordinator", "Down", "Down"] };
+    let (room, is_tall) = (content_area.width - 6.0, content_area.height >= 76.0);
+    let size = if room >= 170.0 && content_area.height >= 42.0 { 16.0 } else { 12.0 };
+    let at = content_area.center().offset(0.0, if is_tall { 4.0 } else { -8.0 });
+    let title = text(at, font::first_that_fits(&titles, size, Face::Bold, room)).size(size).bold();
+    let status = text(at.offset(0.0, size + 4.0), font::first_that_fits(&status, 12.0, Face::Sans, room)).size(12.0);
+    let sign = Part::icon(if is_led { Icon::Crown } else { Icon::Cross }, at.offset(0.0, -24.0), 22.0, Tone::Panel);
+    let [body, stripes] = unowned(content_area, 9.0);
+    let item = Item::new("coordinator").with(body.fill(tone)).with(stripes.opacity(if is_led { 0.0 } else { 0.2 }));
+    let item = item.with(sign.opacity(if is_tall { 1.0 } else { 0.0 }));
+    let item = item.with_all([title, status].map(|line| line.middle().tone(Tone::Panel))).named("coordinator", tone);
+    picture.add(item.enters_from(slot.center()).via([point(end.x, turn)]).floating().label(titles[0]));
+}

@@ -1,0 +1,113 @@
+//! What a user can do to the group and to each of its members.
+
+use moves::actions;
+use moves::actions::Verb;
+use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Item, Picture, Segment};
+use viewkit::Offers;
+
+use super::member::Member;
+use super::model::Model;
+use crate::ownership::Aspect;
+
+/// With more members than this, only the selected one has a menu.
+const MENUS_MAX: usize = 24;
+/// A group can grow to two consumers more than it has partitions, within these bounds.
+const MEMBERS_MAX: (usize, usize) = (8, 24);
+/// The room of Leave and Crash, with Crash as a word and as an icon.
+pub const BUTTONS: (f32, f32) = (118.0, 90.0);
+
+fn add_member(model: &Model<'_>) -> Option<Action> {
+    let topic = model.ledger.rows.first().map_or("", |row| &row.partition.topic);
+    let offers = Offers::of(model.input, |state| vec![actions::add_consumer(state, model.roster.group, topic)]);
+    let action = offers.action(Verb::AddConsumer)?;
+    let most = (model.ledger.count() + 2).clamp(MEMBERS_MAX.0, MEMBERS_MAX.1);
+    let is_full = model.members.iter().filter(|member| !member.has_departed()).count() >= most;
+    let reason = || format!("This view adds up to {most} consumers. Let one leave first.");
+    Some(if is_full { Action::Refuse(reason()) } else { action })
+}
+
+/// "+ Consumer", or "+" in a narrow place.
+pub fn add_button(picture: &mut Picture, model: &Model<'_>, area: Area) {
+    let style = ButtonStyle::text(if area.width >= 100.0 { "+ Consumer" } else { "+" }, ButtonVariant::Placeholder);
+    let button = |action| Control::new("add", Verb::AddConsumer.label(), ControlKind::Button(action, style)).at(area);
+    picture.controls.extend(add_member(model).map(button));
+}
+
+/// The coordinator's item, with a menu to add a member and to show another aspect.
+pub fn for_group(mut item: Item, model: &Model<'_>) -> Item {
+    item = add_member(model).into_iter().fold(item, |item, action| item.offers(Verb::AddConsumer.label(), action));
+    let subject = model.input.subject;
+    let others = Aspect::ALL.into_iter().filter(|aspect| subject.may_adjust("focus") && *aspect != Aspect::of(subject));
+    others.fold(item, |item, aspect| {
+        let label = match aspect {
+            Aspect::Ownership => "Show ownership over time",
+            Aspect::Coordinator => "Show how the coordinator is found",
+            Aspect::Load => "Show the load of each member",
+            Aspect::Protocols => "Show what each member supports",
+        };
+        item.offers(label, aspect.show(model.roster.group))
+    })
+}
+
+/// What can be done to a member. Seeks and commits belong to the topic view, which draws offsets.
+fn offers(model: &Model<'_>, member: &Member<'_>) -> Offers {
+    Offers::of(model.input, |state| {
+        let mut offers = actions::consumer(state, model.roster.names[member.place]);
+        offers.retain(|offer| !matches!(offer.verb, Verb::Rewind | Verb::SeekToEnd | Verb::CommitOffsets));
+        let is_moot = |verb: Verb| member.is_leaving && !matches!(verb, Verb::Crash | Verb::Unfreeze | Verb::Restart);
+        for offer in offers.iter_mut().filter(|offer| is_moot(offer.verb)) {
+            offer.commands = Err("This consumer is already leaving.");
+        }
+        offers
+    })
+}
+
+/// A menu of the ways to restart a stopped member with other assignors or another protocol.
+pub fn migrations(model: &Model<'_>, member: &Member<'_>) -> Option<Control> {
+    let ways = offers(model, member).menu().into_iter().filter(|_| member.client.has_ended());
+    let entries: Vec<_> = ways.map(|(label, action)| Segment { label, action, is_on: false }).collect();
+    let id = format!("{}/migrate", model.roster.id(member.place));
+    let style = ButtonStyle::text("Restart with", ButtonVariant::Primary);
+    let label = format!("Restart with: {}", model.roster.title(member.place));
+    (entries.len() > 1).then(|| Control::new(id, label, ControlKind::Menu(entries, style)))
+}
+
+/// Gives a member's card its menu, and puts its buttons in `room`.
+pub fn for_member(
+    picture: &mut Picture,
+    item: Item,
+    model: &Model<'_>,
+    member: &Member<'_>,
+    room: Option<Area>,
+) -> Item {
+    let is_listed = model.members.len() <= MENUS_MAX || model.input.subject.selection.as_ref() == Some(&item.id);
+    if !member.has_started || !is_listed {
+        return item;
+    }
+    let (offers, title) = (offers(model, member), model.roster.title(member.place));
+    let mut buttons: Vec<Control> = [[Verb::Leave, Verb::Unfreeze], [Verb::Crash, Verb::Restart]]
+        .iter()
+        .filter_map(|verbs| offers.button(&item.id, &title, verbs))
+        .collect();
+    let item = offers.attach(item);
+    let Some(mut room) = room else { return item };
+    // A lesson that lists this button first gives it the whole room.
+    if model.input.subject.option("buttons").is_some_and(|listed| listed.starts_with(Verb::StopPolling.label()))
+        && let Some(pause) = offers.button(&item.id, &title, &[Verb::StopPolling, Verb::ResumePolling])
+        && pause.natural_width() <= room.width
+    {
+        buttons = vec![pause];
+    }
+    let is_tight = buttons.iter().map(|button| button.natural_width() + 4.0).sum::<f32>() > room.width + 4.0;
+    if let (true, [_, Control { kind: ControlKind::Button(_, style), .. }]) = (is_tight, &mut buttons[..]) {
+        *style = ButtonStyle::icon(Icon::Bolt);
+    }
+    let first = picture.controls.len();
+    for mut button in buttons.into_iter().rev() {
+        if button.natural_width() <= room.width {
+            (button.area, room) = room.split_right(button.natural_width(), 4.0);
+            picture.controls.insert(first, button);
+        }
+    }
+    item
+}

@@ -1,0 +1,173 @@
+//! What a group is waiting for, as countdowns.
+
+use engine::group::{ClientMemberState, GroupState, GroupType};
+use engine::snapshot::ClientProcess;
+use engine::sorting::Order;
+use engine::{Duration, Time};
+use picture::{Area, Face, Item, Part, Picture, Tone, font};
+use viewkit::Countdown;
+
+use super::HEARTBEATS;
+use super::member::Member;
+use super::model::Model;
+use crate::ownership::Kind;
+
+/// The default of `max.poll.interval.ms` in both clients.
+const POLL_INTERVAL_MILLIS: u64 = 300_000;
+/// A ring stands for at least this long, so that its time is written in seconds.
+const RING_MIN: u64 = 2_000_000;
+/// A shorter wait is over before anyone could skip it.
+const SKIP_MIN: Duration = Duration::from_millis(400);
+/// The room of the ring, the time and "Skip ahead".
+const CHROME: f32 = 166.0;
+/// The part of it that is not needed where the user may not act.
+const SKIP_WIDTH: f32 = 80.0;
+
+pub struct Wait {
+    id: String,
+    /// The member that it is about.
+    member: Option<usize>,
+    what: [String; 2],
+    since: Time,
+    until: Time,
+}
+
+impl Wait {
+    /// Each of the wordings follows the member's name.
+    fn of(model: &Model<'_>, member: usize, kind: &str, what: [&str; 2], (since, until): (Time, Time)) -> Wait {
+        let what = [format!("{}{}", model.roster.label(member), what[0]), model.roster.initial(member) + what[1]];
+        Wait { id: format!("{kind}:{}", model.roster.names[member]), member: Some(member), what, since, until }
+    }
+}
+
+fn session(model: &Model<'_>, member: &Member<'_>) -> Option<Wait> {
+    let until = member.old_record.or(member.record)?.session_ends?;
+    let client = &member.client;
+    // Only the look-ahead shows that the heartbeats of a running member do not get through.
+    let later = &model.activities[model.activities.partition_point(|activity| activity.time() < until)..];
+    let mut then = later.iter().take_while(|activity| activity.time() == until);
+    let expires = then.any(|activity| activity.kind == Kind::IsRemoved && activity.member == Some(member.place));
+    let is_stale = client.state == ClientMemberState::Stale && member.record.is_some_and(|own| own.instance.is_some());
+    let is_silent = is_stale || client.process == ClientProcess::Frozen;
+    let what = match member.old_record {
+        Some(_) => ["'s old session expires", "'s session ends"],
+        // A classic member cannot expire while it waits for its JoinGroup response.
+        None if member.record?.is_joining => return None,
+        None if member.is_expected_back() || is_silent || expires => ["'s session expires", "'s session ends"],
+        None => return None,
+    };
+    let since = model.latest(member.place, &[Kind::Crashes, Kind::Freezes, Kind::Leaves]);
+    Some(Wait::of(model, member.place, "session", what, (since.unwrap_or(model.axis.from), until)))
+}
+
+/// The end of `max.poll.interval.ms`, for a member that will not poll before it.
+fn poll_timeout(model: &Model<'_>, member: &Member<'_>) -> Option<Wait> {
+    let (client, run, name) = (&member.client, model.input.run(), model.roster.names[member.place]);
+    member.record.filter(|_| client.is_running() && (client.is_paused || client.busy_until.is_some()))?;
+    let paused = model.latest(member.place, &[Kind::StopsPolling]).filter(|_| client.is_paused);
+    let batch = client.recent.last().map(|last| {
+        let count = client.recent.iter().filter(|read| read.read == last.read).count() as u64;
+        let work = Duration(run.starts.processing(name, last.read).1.0.saturating_mul(count));
+        (last.read.time, client.busy_until.unwrap_or(last.read.time + work))
+    });
+    let since =
+        batch.filter(|(_, end)| paused.is_none_or(|paused| paused < *end)).map(|(start, _)| start).or(paused)?;
+    let spec = run.starts.consumer(name, run.snapshot.moment)?;
+    let millis = spec.configs.get("max.poll.interval.ms").and_then(|millis| millis.parse().ok());
+    let until = since + Duration::from_millis(millis.unwrap_or(POLL_INTERVAL_MILLIS));
+    // With KIP-848, Java notices the timeout at its next heartbeat, and librdkafka only when it polls again.
+    let (what, until) = match client.is_classic {
+        false if client.is_librdkafka => return None,
+        false if until <= model.input.now => ([" leaves the group", " leaves"], client.heartbeat_due?),
+        _ => (["'s poll interval expires", " times out"], until),
+    };
+    (client.is_paused || client.busy_until >= Some(until))
+        .then(|| Wait::of(model, member.place, "poll", what, (since, until)))
+}
+
+/// The heartbeat or the poll at which a member takes its next step in a rebalance.
+fn next_step(model: &Model<'_>, member: &Member<'_>) -> Option<Wait> {
+    let (client, record) = (&member.client, member.record?);
+    let is_needed = match model.protocol() {
+        GroupType::Classic => model.state() == GroupState::PreparingRebalance && !record.is_joining,
+        _ => {
+            model.state() == GroupState::Assigning
+                || member.held.iter().any(|row| !member.target.contains(row))
+                || member.target.iter().any(|&row| model.partitions[row].is_in_transit())
+        }
+    };
+    if !is_needed || !client.is_running() || client.is_paused || client.callback.is_some() {
+        return None;
+    }
+    let heartbeat = client.heartbeat_due.filter(|_| client.state == ClientMemberState::Stable);
+    let (what, until) = match client.busy_until.filter(|until| member.is_slow && Some(*until) > heartbeat) {
+        Some(until) => ([" polls again", " polls"], until),
+        None => (["'s next heartbeat", "'s heartbeat"], heartbeat?),
+    };
+    Some(Wait::of(model, member.place, "step", what, (model.latest_change(), until)))
+}
+
+/// The initial rebalance delay, or the rebalance timeout if no earlier timeout will open the barrier.
+fn barrier(model: &Model<'_>, timeouts: &[Wait]) -> Option<Wait> {
+    let (until, awaited) = (model.group?.due?, model.awaited());
+    let outlasts = |wait: &Wait| wait.until >= until && wait.member.is_some_and(|member| awaited.contains(&member));
+    let what = match () {
+        () if awaited.is_empty() => ["Initial rebalance delay ends", "Initial delay ends"],
+        () if timeouts.iter().any(outlasts) => ["The rebalance times out", "Timeout"],
+        () => return None,
+    };
+    Some(Wait {
+        id: "barrier".to_owned(),
+        member: None,
+        what: what.map(str::to_owned),
+        since: model.latest_change(),
+        until,
+    })
+}
+
+/// The timeouts that are running, the earliest first. Without any, the next step of a rebalance.
+pub fn all(model: &Model<'_>) -> Vec<Wait> {
+    let is_ahead = |wait: &Wait| wait.until > model.input.now && model.input.shows_future;
+    let timeouts = model.members.iter().flat_map(|member| [session(model, member), poll_timeout(model, member)]);
+    let mut waits: Vec<Wait> = timeouts.flatten().collect();
+    waits.extend(barrier(model, &waits));
+    waits.retain(is_ahead);
+    if waits.is_empty() {
+        let steps = model.members.iter().filter_map(|member| next_step(model, member));
+        waits.extend(steps.filter(is_ahead).min_by_key(|wait| wait.until));
+    }
+    waits.order_by_key(|wait| wait.until);
+    waits
+}
+
+/// Draws the waits that fit on a line, each above its member's card. Returns the room that they take.
+pub fn draw(picture: &mut Picture, model: &Model<'_>, line: Area, cards: &[Area], prefix: &str) -> Vec<Area> {
+    let mut taken: Vec<Area> = Vec::new();
+    for wait in all(model).iter().filter(|_| line.width >= 110.0) {
+        let is_long = wait.until.since(wait.since) > Duration::from_secs(99);
+        let width = font::width(&wait.what[0], 12.0, Face::Bold) + CHROME + if is_long { 16.0 } else { -8.0 };
+        let width = (width - if model.input.subject.may_adjust("commands") { 0.0 } else { SKIP_WIDTH }).min(line.width);
+        let card = wait.member.and_then(|member| cards.get(model.card_of(member)?));
+        // The ring of a session interrupts the wire on which no heartbeats come. Others stand beside it.
+        let indent = match model.shows(HEARTBEATS) {
+            true if wait.id.starts_with("session") => 9.0,
+            true => -16.0,
+            false => width / 2.0,
+        };
+        let x = card.map_or(line.x, |card| card.center().x - indent).min(line.right() - width).max(line.x);
+        let area = Area { x, width, ..line };
+        if taken.iter().any(|other| other.overlaps(area)) {
+            continue;
+        }
+        let id = format!("{prefix}{}", wait.id);
+        picture.add(Item::new(format!("plate:{id}")).with(Part::rect(area.inset(-2.0, 2.0), 9.0).fill(Tone::Panel)));
+        let since = wait.since.min(Time(wait.until.0.saturating_sub(RING_MIN)));
+        let what = wait.what.each_ref().map(String::as_str);
+        Countdown { id: &id, what: &what, since, until: wait.until }.draw(picture, model.input, area);
+        if wait.until.since(model.input.now) < SKIP_MIN {
+            picture.controls.retain(|control| !area.holds(control.area));
+        }
+        taken.push(area);
+    }
+    taken
+}

@@ -1,0 +1,279 @@
+//! The ownership intervals of one group in one run, partition by partition, and the sums over them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use engine::event::{Name, NodeId, TopicPartition};
+use engine::group::GroupEvent;
+use engine::sorting;
+use engine::transaction::TransactionEvent;
+use engine::{EventKind, Time};
+use viewkit::Run;
+
+use super::{Activity, Cost, Measure, Roster, stalls};
+
+/// Partitions that a sentence names one by one.
+const LISTED_MAX: usize = 3;
+
+/// An interval in which a partition had the same owners.
+#[derive(Clone, Debug)]
+pub struct Span {
+    /// `None` while the partition waits for one.
+    pub owner: Option<usize>,
+    /// Further owners, in a share group.
+    pub sharers: Vec<usize>,
+    pub from: Time,
+    /// [`Time::MAX`] if it lasts beyond the look-ahead.
+    pub to: Time,
+}
+
+/// One partition.
+pub struct Row {
+    pub partition: TopicPartition,
+    /// Oldest first.
+    pub spans: Vec<Span>,
+    /// When its owner was frozen or did not poll, or the group was empty.
+    pub stalls: Vec<Span>,
+    /// The parts of its gaps in which the coordinator kept it for a member that had crashed.
+    pub reserved: Vec<Span>,
+    /// False before it is created and after its topic is deleted.
+    pub exists: bool,
+}
+
+struct Topic {
+    name: Name,
+    first_row: usize,
+    count: usize,
+    /// What stands for its name in front of a partition number.
+    prefix: String,
+}
+
+/// The partitions of every topic that the group subscribes to at some time.
+pub struct Ledger {
+    pub rows: Vec<Row>,
+    /// A share group: a partition can have several owners.
+    pub is_shared: bool,
+    topics: Vec<Topic>,
+}
+
+impl Span {
+    pub fn owners(&self) -> impl Iterator<Item = usize> {
+        self.owner.into_iter().chain(self.sharers.iter().copied())
+    }
+}
+
+impl Row {
+    /// Its gaps in ownership, and optionally its stalls.
+    pub fn stops(&self, has_stalls: bool) -> impl Iterator<Item = &Span> {
+        self.spans.iter().filter(|span| span.owner.is_none()).chain(self.stalls.iter().filter(move |_| has_stalls))
+    }
+
+    /// The spans that touch an interval.
+    pub fn within(&self, from: Time, to: Time) -> &[Span] {
+        let spans = &self.spans[self.spans.partition_point(|span| span.to < from)..];
+        &spans[..spans.partition_point(|span| span.from <= to)]
+    }
+
+    /// The latest owner among the spans that begin before `time`.
+    pub fn owner_before(&self, time: Time) -> Option<usize> {
+        self.spans[..self.spans.partition_point(|span| span.from < time)].iter().rev().find_map(|span| span.owner)
+    }
+
+    /// How often it changed owner from `from` until just before `to`. A move counts when the new owner takes over.
+    /// In a share group, it counts when the partition goes on without one of its owners.
+    fn moves(&self, from: Time, to: Time) -> usize {
+        let (earlier, later) = self.spans.split_at(self.spans.partition_point(|span| span.from < from));
+        let is_owned = |span: &&Span| span.owner.is_some();
+        let later = later.iter().take_while(|span| span.from < to).filter(is_owned);
+        let owned = earlier.iter().rfind(is_owned).into_iter().chain(later);
+        let has_moved = |(old, new): &(&Span, &Span)| old.owners().any(|owner| new.owners().all(|next| next != owner));
+        owned.clone().zip(owned.skip(1)).filter(has_moved).count()
+    }
+}
+
+impl Ledger {
+    pub fn new(run: &Run<'_>, roster: &Roster<'_>, activities: &[Activity<'_>]) -> Ledger {
+        let is_shared = run.last.share_consumers.iter().any(|consumer| &*consumer.group == roster.group);
+        let mut ledger = Ledger { rows: Vec::new(), is_shared, topics: Vec::new() };
+        let counts = partition_counts(run, roster);
+        let prefixes = Ledger::prefixes(&counts.keys().map(|name| &**name).collect::<Vec<_>>());
+        for ((name, &count), prefix) in counts.iter().zip(prefixes) {
+            ledger.topics.push(Topic { name: name.clone(), first_row: ledger.rows.len(), count, prefix });
+            let now = run.snapshot.topics.iter().find(|topic| topic.name == *name);
+            ledger.rows.extend((0..count).map(|index| Row {
+                partition: TopicPartition { topic: name.clone(), partition: index as u32 },
+                spans: Vec::new(),
+                stalls: Vec::new(),
+                reserved: Vec::new(),
+                exists: now.is_some_and(|topic| index < topic.partitions.len()),
+            }));
+        }
+        if is_shared {
+            ledger.add_shared(run, roster);
+        }
+        for span in run.ownership.spans(roster.group).filter(|_| !is_shared) {
+            let owner = span.owner.as_deref().map(|name| roster.place(name));
+            if let Some(row) = ledger.place(&span.partition).filter(|_| owner != Some(None)) {
+                let (from, to) = (span.from, span.to.unwrap_or(Time::MAX));
+                ledger.rows[row].spans.push(Span { owner: owner.flatten(), sharers: Vec::new(), from, to });
+            }
+        }
+        stalls::add(&mut ledger, activities, roster.names.len());
+        ledger
+    }
+
+    /// The engine's intervals have one owner each, so those of a share group come from its members' assignments.
+    fn add_shared(&mut self, run: &Run<'_>, roster: &Roster<'_>) {
+        let mut updates: Vec<(Time, &str, &[TopicPartition])> = Vec::new();
+        for event in run.events() {
+            let (name, owned) = match &event.kind {
+                EventKind::Group(GroupEvent::AssignmentChanged { consumer, owned }) => (consumer, &owned[..]),
+                EventKind::Group(GroupEvent::ConsumerClosed { consumer }) => (consumer, &[][..]),
+                EventKind::Transaction(TransactionEvent::ClientCrashed { client: NodeId::Consumer { name } }) => {
+                    (name, &[][..])
+                }
+                _ => continue,
+            };
+            updates.push((event.moment.time, name, owned));
+        }
+        // The start of a long run is missing: a member without a change since then has had what it has now.
+        let now = run.snapshot.moment.time;
+        let changed: BTreeSet<&str> =
+            sorting::set(updates.iter().filter(|update| update.0 <= now).map(|update| update.1));
+        let steady = run.snapshot.share_consumers.iter().filter(|consumer| !changed.contains(&*consumer.name));
+        let steady = steady.map(|consumer| (Time::ZERO, &*consumer.name, &consumer.assigned[..]));
+        let mut held = vec![BTreeSet::new(); roster.names.len()];
+        for (time, name, owned) in steady.chain(updates) {
+            let Some(member) = roster.place(name) else { continue };
+            let rows: BTreeSet<usize> = sorting::set(owned.iter().filter_map(|partition| self.place(partition)));
+            for &row in rows.symmetric_difference(&held[member]) {
+                let spans = &mut self.rows[row].spans;
+                let mut owners: Vec<usize> = spans.last().into_iter().flat_map(Span::owners).collect();
+                owners.retain(|&other| other != member);
+                owners.extend(rows.contains(&row).then_some(member));
+                spans.last_mut().into_iter().for_each(|span| span.to = time);
+                let owner = (!owners.is_empty()).then(|| owners.remove(0));
+                spans.push(Span { owner, sharers: owners, from: time, to: Time::MAX });
+            }
+            held[member] = rows;
+        }
+    }
+
+    fn topic(&self, name: &str) -> Option<&Topic> {
+        self.topics.binary_search_by(|topic| (*topic.name).cmp(name)).ok().map(|place| &self.topics[place])
+    }
+
+    /// The row of a partition.
+    pub fn place(&self, partition: &TopicPartition) -> Option<usize> {
+        self.find(&partition.topic, partition.partition)
+    }
+
+    pub fn find(&self, topic: &str, number: u32) -> Option<usize> {
+        let (topic, number) = (self.topic(topic)?, number as usize);
+        (number < topic.count).then_some(topic.first_row + number)
+    }
+
+    /// The place of a row's topic, in alphabetical order.
+    pub fn topic_place(&self, row: usize) -> usize {
+        self.topics.partition_point(|topic| topic.first_row + topic.count <= row)
+    }
+
+    pub fn has_one_topic(&self) -> bool {
+        self.topics.len() == 1
+    }
+
+    /// What stands for each of these topics in front of a partition number: "P" for the only one, otherwise "o-" for
+    /// `orders`, or "t1-" if initials repeat.
+    pub fn prefixes(topics: &[&str]) -> Vec<String> {
+        let initials: BTreeSet<_> = sorting::set(topics.iter().map(|name| name.chars().next()));
+        let prefix = |(number, name): (usize, &&str)| match topics.len() {
+            1 => "P".to_owned(),
+            all if all == initials.len() => format!("{}-", name.chars().take(1).collect::<String>()),
+            _ => format!("t{}-", number + 1),
+        };
+        topics.iter().enumerate().map(prefix).collect()
+    }
+
+    /// Partitions that exist now.
+    pub fn count(&self) -> usize {
+        self.rows.iter().filter(|row| row.exists).count()
+    }
+
+    /// "P3"; with several topics "o-3" for `orders-3`.
+    pub fn short(&self, row: usize) -> String {
+        let partition = &self.rows[row].partition;
+        format!("{}{}", self.topic(&partition.topic).map_or("", |topic| &topic.prefix), partition.partition)
+    }
+
+    /// "P3"; with several topics "orders-3".
+    pub fn label(&self, row: usize) -> String {
+        if self.has_one_topic() { self.short(row) } else { self.rows[row].partition.to_string() }
+    }
+
+    /// "P2 and P5", "12 partitions".
+    pub fn list(&self, rows: &[usize]) -> String {
+        if rows.len() > LISTED_MAX {
+            return units::count(rows.len(), "partition");
+        }
+        units::list(rows.iter().map(|&row| self.label(row)))
+    }
+
+    /// "Topic orders", "Topics orders (o) and payments (p)".
+    pub fn topic_list(&self) -> String {
+        let keyed = |topic: &Topic| format!("{} ({})", topic.name, topic.prefix.trim_end_matches('-'));
+        match &self.topics[..] {
+            [] => String::new(),
+            [only] => format!("Topic {}", only.name),
+            topics => format!("Topics {}", units::list(topics.iter().map(keyed))),
+        }
+    }
+
+    /// The cost from `from` until just before `to`, as far as it has happened by `now`.
+    pub fn cost(&self, from: Time, to: Time, now: Time) -> Cost {
+        self.measured(Measure::Unowned, from, to, now)
+    }
+
+    /// The same, with stalls if the measure counts them.
+    pub fn measured(&self, measure: Measure, from: Time, to: Time, now: Time) -> Cost {
+        let (mut cost, end) = (Cost::default(), to.min(now));
+        for row in self.rows.iter().filter(|_| from <= now) {
+            let is_inside = |span: &&Span| span.from < to && (span.to > from || span.from == from);
+            let gaps = row.stops(measure != Measure::Unowned).filter(|span| span.from <= end).filter(is_inside);
+            let lengths = gaps.map(|span| span.to.min(end).since(span.from.max(from)).0);
+            if let Some(length) = lengths.reduce(|sum, length| sum + length) {
+                cost.micros += length;
+                cost.longest = cost.longest.max(length);
+                cost.stopped += 1;
+            }
+            cost.moved += row.moves(from, to.min(Time(now.0.saturating_add(1))));
+        }
+        cost
+    }
+}
+
+/// The group's topics, each with the most partitions that it has during the run.
+fn partition_counts(run: &Run<'_>, roster: &Roster<'_>) -> BTreeMap<Name, usize> {
+    let states = [run.snapshot, run.last];
+    let planned = run.scenario.consumers.iter().map(|spec| (&spec.name, &spec.subscribe));
+    let planned = planned.chain(run.scenario.share_consumers.iter().map(|spec| (&spec.name, &spec.subscribe)));
+    let planned = planned.filter(|(name, _)| roster.place(name).is_some());
+    let mut subscribed: BTreeSet<&str> = sorting::set(planned.flat_map(|(_, topics)| topics).map(String::as_str));
+    for state in states {
+        let own = state.consumers.iter().filter_map(|consumer| consumer.membership.as_ref());
+        let own = own.map(|membership| (&membership.group, &membership.topics));
+        let sharing = state.share_consumers.iter().map(|consumer| (&consumer.group, &consumer.topics));
+        let lists = own.chain(sharing).filter(|(group, _)| &***group == roster.group);
+        subscribed.extend(lists.flat_map(|(_, topics)| topics).map(|topic| &**topic));
+    }
+    let mut counts = BTreeMap::new();
+    let mut raise = |name: &Name, count: usize| {
+        let known = counts.entry(name.clone()).or_insert(0);
+        *known = count.max(*known);
+    };
+    for topic in states.iter().flat_map(|state| &state.topics).filter(|topic| subscribed.contains(&*topic.name)) {
+        raise(&topic.name, topic.partitions.len());
+    }
+    for span in run.ownership.spans(roster.group) {
+        raise(&span.partition.topic, span.partition.partition as usize + 1);
+    }
+    counts
+}

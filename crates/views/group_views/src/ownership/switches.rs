@@ -1,0 +1,86 @@
+//! The switches in the header of both views.
+
+use moves::variation;
+use picture::{
+    Action, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, Picture, Segment, Size, font, point, text,
+};
+use viewkit::{Input, Outcome, switches};
+
+use super::cost::{HEADLINE, Measure};
+
+const PARTITIONS_MAX: u32 = 12;
+const CAPTION: f32 = 16.0;
+/// A lower picture has no caption.
+const CAPTION_FROM: f32 = 330.0;
+const PROTOCOLS: [(&str, &str); 3] = [("eager", "Eager"), ("cooperative", "Cooperative"), ("consumer", "KIP-848")];
+const CLASSIC_ASSIGNORS: [(&str, &str); 4] = [
+    ("range", "Range"),
+    ("roundrobin", "Round-robin"),
+    ("sticky", "Sticky"),
+    ("cooperative-sticky", "Cooperative sticky"),
+];
+const SERVER_ASSIGNORS: [(&str, &str); 2] = [("uniform", "Uniform"), ("range", "Range")];
+
+/// The same choice as a menu, which takes less room.
+fn folded(control: Control) -> Control {
+    let ControlKind::Segments(values) = control.kind else { return control };
+    Control { kind: ControlKind::Menu(values, ButtonStyle::text(&control.label, ButtonVariant::Plain)), ..control }
+}
+
+/// The variations that apply. One in which compared runs differ has no switch.
+pub fn variations(input: &Input<'_>) -> Vec<Control> {
+    let current = |name: &str| {
+        let mut values = input.runs.iter().map(|run| variation::current(run.scenario, name));
+        let first = values.next()?;
+        values.all(|other| other == first).then_some(first)?
+    };
+    let choice = |name: &str, label: &str, values: &[(&str, &str)]| {
+        switches::choice(input, name, label, values, &current(name)?)
+    };
+    let assignors = current("protocol")
+        .map(|protocol| if protocol == "consumer" { &SERVER_ASSIGNORS[..] } else { &CLASSIC_ASSIGNORS });
+    let count = current("partitions").and_then(|count| count.parse().ok());
+    // These matter to few lessons, so only a subject that names them gets them.
+    let on_request = |control: &Control| input.subject.adjustable.iter().flatten().any(|name| *name == control.id);
+    let commits = [("auto", "Automatically"), ("before", "Before processing"), ("after", "After processing")];
+    let batches = [("500", "500"), ("100", "100"), ("10", "10")];
+    let all = [
+        current("assignor").and_then(|_| choice("protocol", "Protocol", &PROTOCOLS)),
+        count.and_then(|count| switches::count(input, "partitions", "Partitions", count, PARTITIONS_MAX)),
+        assignors.and_then(|assignors| choice("assignor", "Assignor", assignors)).map(folded),
+        choice("membership", "Membership", &[("dynamic", "Dynamic"), ("static", "Static")]).map(folded),
+        choice("commit", "Commit", &commits).filter(on_request).map(folded),
+        choice("consumer.max.poll.records", "max.poll.records", &batches).filter(on_request),
+    ];
+    all.into_iter().flatten().collect()
+}
+
+/// Picks the measure. `default` labels the headline that the view has without one.
+pub fn headline(input: &Input<'_>, current: Option<Measure>, default: Option<&str>) -> Option<Control> {
+    let segment = |value: &str, label: &str, is_on: bool| Segment {
+        label: label.to_owned(),
+        action: Action::Show(HEADLINE.to_owned(), value.to_owned()),
+        is_on,
+    };
+    let measures = Measure::CHOICES.map(|(measure, value, label)| segment(value, label, current == Some(measure)));
+    let first = default.map(|label| segment("", label, current.is_none()));
+    let control =
+        Control::new(HEADLINE, "Headline", ControlKind::Segments(first.into_iter().chain(measures).collect()));
+    input.subject.may_adjust(HEADLINE).then(|| if default.is_some() { folded(control) } else { control })
+}
+
+/// Draws a picture above a line with the values of the switches that are folded into menus.
+pub fn with_values(input: &Input<'_>, draw: &dyn Fn(&Input<'_>) -> (Picture, Outcome)) -> (Picture, Outcome) {
+    let value = |name: &str| variation::current(input.run().scenario, name).filter(|_| input.subject.may_adjust(name));
+    let has_room = input.runs.len() == 1 && input.size.height >= CAPTION_FROM;
+    let (Some(assignor), Some(membership), true) = (value("assignor"), value("membership"), has_room) else {
+        return draw(input);
+    };
+    let Size { width, height } = input.size;
+    let (mut picture, outcome) = draw(&Input { size: Size::new(width, height - CAPTION), ..*input });
+    let wordings = [format!("Assignor: {assignor} · Membership: {membership}"), format!("{assignor} · {membership}")];
+    let words = font::first_that_fits(&wordings, 12.0, Face::Sans, width - 24.0);
+    picture
+        .add(Item::new("values").with(text(point(width / 2.0, height - 9.0), words).size(12.0).dim().middle()).cause());
+    (picture, outcome)
+}

@@ -1,0 +1,73 @@
+//! The axis above the runs: its ticks, and a pin for each thing that happens to a member.
+
+use engine::sorting::Order;
+use picture::{Area, Item, Part, Picture, Tone, marks, point};
+use viewkit::Input;
+
+use super::side::{self, Side};
+use crate::ownership::{Axis, Change, Roster};
+
+/// Pins of one run that are drawn, if there is room.
+pub const PINS_MAX: usize = 24;
+/// Members that captions can name without a pin of their own.
+const NAMED_MAX: usize = 24;
+
+pub fn draw(picture: &mut Picture, input: &Input<'_>, roster: &Roster<'_>, sides: &[Side<'_>], axis: Axis, area: Area) {
+    let (labels, foot) = area.split_top(22.0, 0.0);
+    let pins = pins(input, roster, sides, axis, labels, foot.bottom());
+    let ticks = axis.ticks(labels.center().y + 3.0);
+    let mark = |x: f32| Part::line([point(x, foot.bottom() - 4.0), point(x, foot.bottom())], Tone::Wire, 1.0);
+    let marks: Vec<Part> = ticks.iter().map(|(time, _)| mark(axis.x(*time))).collect();
+    let is_clear = |bounds: Area| pins.iter().all(|pin| !pin.bounds().inset(-3.0, 0.0).overlaps(bounds));
+    let labels = ticks.into_iter().map(|(_, label)| label).filter(|label| is_clear(label.bounds()));
+    let base = Part::line([foot.at(0.0, 1.0), foot.at(1.0, 1.0)], Tone::Line, 1.0);
+    let mut ruler = Item::new("ruler").with(base).with_all(marks).with_all(labels);
+    // What has no pin yet has its place on the axis.
+    let changes = (1..=sides[0].periods.len())
+        .map(|number| (format!("change:{number}"), tone(roster, &sides[0].periods[number - 1].change)));
+    let members = side::owners(sides, axis, axis.to).into_iter().take(NAMED_MAX);
+    ruler.names.extend(changes.chain(members.map(|member| (roster.id(member), roster.tone(member)))));
+    ruler.names.retain(|(name, _)| pins.iter().all(|pin| pin.tone_as(name).is_none()));
+    picture.add(ruler);
+    pins.into_iter().for_each(|pin| picture.add(pin));
+}
+
+/// The color of the member that a change is about.
+pub fn tone(roster: &Roster<'_>, change: &Change) -> Tone {
+    if let [member] = change.members[..] { roster.tone(member) } else { Tone::Ink }
+}
+
+/// Changes of membership come first. What happens alike in several runs gets one pin, at the first run's time.
+fn pins(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side<'_>], axis: Axis, line: Area, foot: f32) -> Vec<Item> {
+    let mut changes: Vec<&Change> = sides.iter().flat_map(|side| side.pins.iter().take(PINS_MAX)).collect();
+    changes.retain(|change| input.shows_future || change.time <= input.now);
+    changes.order_by_key(|change| (axis.opens_with(change.time), !change.kind.is_change()));
+    let mut pins: Vec<Item> = Vec::new();
+    for &change in &changes {
+        let (sentence, x, tone) = (change.sentence(roster), axis.x(change.time), tone(roster, change));
+        let timed = format!("{} · {sentence}", units::duration(change.time.0));
+        let is_timed = sides.len() == 1 && line.width > 220.0 * changes.len() as f32;
+        let wording = if is_timed { &timed } else { &sentence };
+        let width = marks::pill_width(wording, 12.0).min(line.width / 2.0);
+        // A pin slides sideways over its stem to make room for a neighbor.
+        let is_close =
+            |other: &&Change| other.kind != change.kind && (0.0..width * 1.5).contains(&(axis.x(other.time) - x));
+        let leanings = if changes.iter().any(is_close) { [-1.0, 0.0, 1.0] } else { [0.0, 1.0, -1.0] };
+        let centers = leanings.map(|side| axis.keep_inside(x + side * (width / 2.0 - 10.0), width));
+        let areas = centers.map(|center| Area::around(point(center, line.center().y), width, line.height));
+        let is_clear = |area: &Area| pins.iter().all(|pin| !pin.bounds().inset(-2.0, 0.0).overlaps(*area));
+        let is_repeat =
+            pins.iter().any(|pin| pin.id.ends_with(&format!(":{sentence}")) && (pin.position().x - x).abs() < width);
+        let Some(area) = areas.into_iter().find(is_clear).filter(|_| !is_repeat) else { continue };
+        let is_past = change.time <= input.now;
+        let stem = Part::line([point(x, area.bottom() - 1.0), point(x, foot)], tone, 1.5);
+        let mut pin = Item::new(format!("pin:{}:{sentence}", change.time.0));
+        pin = pin.with_all(marks::pill(area, wording, 12.0, tone, is_past)).with(stem).label(timed.clone());
+        let is_same = |other: &Change| other.time == change.time && other.kind == change.kind;
+        let number = sides[0].periods.iter().position(|period| is_same(&period.change));
+        pin.names.extend(number.map(|index| (format!("change:{}", index + 1), tone)));
+        pin.names.extend(change.members.iter().take(NAMED_MAX).map(|&member| (roster.id(member), roster.tone(member))));
+        pins.push(pin);
+    }
+    pins
+}

@@ -1,0 +1,167 @@
+//! A card for each instance of the application: what it is doing, what it waits for, and Crash or Restart.
+
+use engine::group::ClientMemberState;
+use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
+use engine::transaction::{ClientState, TransactionEvent};
+use engine::{Event, EventKind, NodeId};
+use moves::actions;
+use moves::actions::Verb;
+use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Face, Icon, Item, Part};
+use picture::{Picture, Point, Tone, font, marks, text};
+use viewkit::{Countdown, Offers};
+
+use super::application::Instance;
+use super::layout::Layout;
+use super::model::Model;
+use super::waits;
+
+/// The option that chooses which instances are drawn where not all fit.
+const PAGE: &str = "instances";
+const GAP: f32 = 6.0;
+const ROW_MIN: f32 = 22.0;
+
+/// A line of a card, with its wordings, longest first.
+struct Line(Icon, Tone, Vec<String>);
+
+/// Returns the center of each card, by the name of the instance's producer.
+pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout) -> Vec<(&'a str, Point)> {
+    let (all, mut area) = (&model.application.instances, layout.application);
+    let capacity = |area: Area| {
+        let count = if layout.is_across { (area.height + GAP) / 66.0 } else { (area.width + GAP) / 136.0 };
+        (count as usize).max(1)
+    };
+    let mut shown = &all[..];
+    if all.len() > capacity(area) {
+        let button;
+        (button, area) = if layout.is_across { area.split_top(24.0, 2.0) } else { area.split_right(76.0, 2.0) };
+        let (size, subject) = (capacity(area), model.input.subject);
+        let focused = all.iter().position(|instance| subject.focus.as_ref() == Some(&instance.name)).unwrap_or(0);
+        let page = subject.option(PAGE).and_then(|it| it.parse().ok()).unwrap_or(focused / size);
+        let page = page % all.len().div_ceil(size);
+        shown = &all[page * size..all.len().min((page + 1) * size)];
+        let style = ButtonStyle::text(format!("{} more", all.len() - shown.len()), ButtonVariant::Link);
+        let kind = ControlKind::Button(Action::Show(PAGE.to_owned(), (page + 1).to_string()), style);
+        picture.controls.push(Control::new(PAGE, "Show the next instances", kind).at(button));
+    }
+    let split = if layout.is_across { Area::row } else { Area::column };
+    let mut centers = Vec::new();
+    for (place, instance) in shown.iter().enumerate() {
+        let area = split(area, place, shown.len(), GAP);
+        card(picture, model, instance, area);
+        centers.push((instance.producer.as_str(), area.center()));
+    }
+    centers
+}
+
+fn card(picture: &mut Picture, model: &Model<'_>, instance: &Instance, area: Area) {
+    let (id, title) = (format!("consumer:{}", instance.name), model.input.subject.label(&instance.name));
+    let status = status(model, instance);
+    let (body, tone) = match status.1 {
+        tone @ (Tone::Bad | Tone::Warn) => (marks::tinted_card(area, tone).stroke(tone, 1.5).dash(Dash::Dashed), tone),
+        _ => (marks::card(area), Tone::Ink),
+    };
+    let offers = Offers::of(model.input, |state| {
+        let mut offers = match has_lost_producer(model, instance) {
+            true => actions::producer(state, &instance.producer, None),
+            false => actions::consumer(state, &instance.name),
+        };
+        offers.retain(|offer| matches!(offer.verb, Verb::Crash | Verb::Restart | Verb::Freeze | Verb::Unfreeze));
+        offers
+    });
+    let (head, rest) = area.inset(10.0, if area.height >= 116.0 { 10.0 } else { 4.0 }).split_top(28.0, 2.0);
+    let keep = font::width(title, 15.0, Face::Bold).min(head.width - 60.0);
+    let head = offers.place(picture, (&id, title), &[&[Verb::Crash, Verb::Restart]], head, keep);
+    let name = text(head.at(0.0, 0.5), title).size(15.0).bold().tone(tone).fit(head.width);
+    let item = Item::new(&id).with(body).with(name).label(format!("{title}: {}", status.2[0])).cause();
+    let item = item.named(id.replace(' ', "-"), tone).named("app", tone);
+    let crash = last_crash(model, instance);
+    picture.add(offers.attach(if crash.is_some() { item.named("crash", Tone::Bad) } else { item }));
+
+    let count = ((rest.height / ROW_MIN) as usize).min(4);
+    let rest = Area { height: rest.height.min(count as f32 * 26.0), ..rest };
+    let mut waits = waits::of(model, instance);
+    waits.truncate(if model.input.shows_future { count.saturating_sub(1).max(count.min(1)) } else { 0 });
+    let history = crash.filter(|_| status.0 != Icon::Bolt).map(|event| crash_line(model, instance, event, true));
+    let lines = [Some(status), epoch(model, instance), history].into_iter().flatten().take(count - waits.len());
+    let mut rows = (0..count).map(|row| (row, rest.row(row, count, 0.0)));
+    for (Line(icon, tone, wordings), (row, area)) in lines.zip(&mut rows) {
+        let (at, words) = (area.at(0.0, 0.5), font::first_that_fits(&wordings, 12.0, Face::Sans, area.width - 24.0));
+        let item = Item::new(format!("status:{}:{row}", instance.name))
+            .with(Part::icon(icon, at.offset(9.0, 0.0), 14.0, tone))
+            .with(text(at.offset(24.0, 0.0), words).size(12.0).tone(tone));
+        picture.add(item.label(&wordings[0]).inside(&id).cause());
+    }
+    for (wait, (_, area)) in waits.iter().zip(rows) {
+        let id = format!("{}:{}", wait.id, instance.name);
+        Countdown { id: &id, what: wait.what, since: wait.since, until: wait.until }.draw(picture, model.input, area);
+    }
+}
+
+pub fn producer<'a>(model: &Model<'a>, instance: &Instance) -> Option<&'a ProducerSnapshot> {
+    model.run.snapshot.producers.iter().rfind(|producer| *producer.name == *instance.producer)
+}
+
+/// A copier's producer is a process of its own.
+pub fn has_lost_producer(model: &Model<'_>, instance: &Instance) -> bool {
+    let has_ended = |it: &ProducerSnapshot| it.process == ClientProcess::Crashed || it.state == ProducerState::Closed;
+    model.application.is_copier && producer(model, instance).is_some_and(has_ended)
+}
+
+fn status(model: &Model<'_>, instance: &Instance) -> Line {
+    let line = |icon, tone, wordings: &[&str]| Line(icon, tone, wordings.iter().map(|it| (*it).to_owned()).collect());
+    let plain = |icon, wordings: &[&str]| line(icon, Tone::Dim, wordings);
+    let Some(consumer) = model.consumer(instance) else { return plain(Icon::Clock, &["Not started"]) };
+    if let Some(error) = &consumer.error {
+        return line(Icon::Cross, Tone::Bad, &[viewkit::sample::error_name(error), "Failed"]);
+    }
+    let (member, inputs) = (consumer.membership.as_ref(), units::plural(2_u32, model.nouns.0));
+    let is_settled = |state| matches!(state, ClientMemberState::Stable | ClientMemberState::Unsubscribed);
+    let producer = producer(model, instance);
+    match (consumer.process, producer.and_then(|producer| producer.client_state)) {
+        _ if has_lost_producer(model, instance) => {
+            line(Icon::Cross, Tone::Bad, &["Its producer is down", "No producer"])
+        }
+        (ClientProcess::Crashed, _) => match last_crash(model, instance) {
+            Some(event) => crash_line(model, instance, event, false),
+            None => line(Icon::Bolt, Tone::Bad, &["Crashed"]),
+        },
+        (ClientProcess::Frozen, _) => line(Icon::Pause, Tone::Warn, &["Frozen"]),
+        _ if actions::has_ended(consumer) => plain(Icon::Cross, &["Closed"]),
+        _ if consumer.is_paused => plain(Icon::Pause, &["Not polling"]),
+        (_, Some(ClientState::Uninitialized | ClientState::Initializing)) => plain(Icon::Restart, &["Starting"]),
+        (_, Some(ClientState::CommittingTransaction)) => plain(Icon::Check, &["Committing"]),
+        (_, Some(ClientState::AbortingTransaction)) => plain(Icon::Cross, &["Aborting"]),
+        _ if member.is_some_and(|it| it.busy_until.is_some()) || producer.is_some_and(|it| !it.calls.is_empty()) => {
+            plain(Icon::Arrow, &[&format!("Processing {inputs}"), "Processing"])
+        }
+        _ if member.is_some_and(|it| !is_settled(it.state)) => plain(Icon::Clock, &["Joining the group", "Joining"]),
+        _ if consumer.positions.is_empty() => plain(Icon::Clock, &["Waiting for partitions", "Waiting"]),
+        _ => plain(Icon::Clock, &[&format!("Waiting for {inputs}"), "Waiting"]),
+    }
+}
+
+fn last_crash<'a>(model: &Model<'a>, instance: &Instance) -> Option<&'a Event> {
+    model.run.past.iter().rfind(|event| {
+        matches!(&event.kind, EventKind::Transaction(TransactionEvent::ClientCrashed { client: NodeId::Consumer { name } })
+            if **name == *instance.name)
+    })
+}
+
+/// "Crashed after invoice 2".
+fn crash_line(model: &Model<'_>, instance: &Instance, crash: &Event, has_restarted: bool) -> Line {
+    let own = model.derived.iter().filter(|(_, entry)| *entry.record.producer == *instance.producer);
+    let last = own.filter(|(_, it)| it.record.timestamp <= crash.moment.time).max_by_key(|(_, it)| it.appended);
+    let tag = last.map(|(source, entry)| model.tag(Some(&entry.record), Some(*source)));
+    let (icon, tone, verb) =
+        if has_restarted { (Icon::Restart, Tone::Dim, "Restarted") } else { (Icon::Bolt, Tone::Bad, "Crashed") };
+    let long = tag.map(|tag| format!("{verb} after {} {tag}", model.nouns.1));
+    Line(icon, tone, long.into_iter().chain([verb.to_owned()]).collect())
+}
+
+fn epoch(model: &Model<'_>, instance: &Instance) -> Option<Line> {
+    let producer = producer(model, instance).filter(|_| model.input.subject.shows("epochs"))?;
+    let epoch = producer.producer_epoch?;
+    let id = producer.transactional_id.as_deref().map(str::to_owned);
+    let id = id.or_else(|| Some(format!("Producer id {}", producer.producer_id?)))?;
+    Some(Line(Icon::Lock, Tone::Dim, vec![format!("{id}, epoch {epoch}"), format!("Epoch {epoch}")]))
+}

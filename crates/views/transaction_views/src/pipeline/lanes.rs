@@ -1,0 +1,153 @@
+//! The input and output partitions: which of them fit, and which offsets each shows.
+
+use std::ops::Range;
+
+use audit::Harm;
+use engine::sorting::Order;
+use picture::{Area, Face, Item, Part, Picture, Tone, font, marks, point, text};
+use viewkit::logs::Log;
+
+use super::layout::{HEADING, Layout};
+use super::model::Model;
+
+const HEIGHT_MIN: f32 = 30.0;
+const GAP: f32 = 4.0;
+
+pub struct Lane {
+    /// Its place among the model's inputs or outputs.
+    pub index: usize,
+    area: Area,
+    /// The row of its records.
+    pub cells: Area,
+    /// The line below them, if there is room for one.
+    pub notes: Option<Area>,
+    pub pitch: f32,
+    /// The offsets that have a place.
+    pub offsets: Range<u64>,
+}
+
+pub struct Lanes {
+    pub inputs: Vec<Lane>,
+    pub outputs: Vec<Lane>,
+}
+
+impl Lane {
+    fn new(index: usize, area: Area, gutter: f32, pitch_min: f32) -> Lane {
+        let inner = area.inset(5.0, ((area.height - 40.0) / 5.0).clamp(4.0, 16.0)).split_left(gutter, 0.0).1;
+        let has_notes = area.height >= 62.0;
+        let cells = Area { height: (inner.height - if has_notes { 15.0 } else { 0.0 }).min(70.0), ..inner };
+        let cells = Area { y: cells.y + ((inner.height - 92.0) / 2.0).max(0.0), ..cells };
+        let notes = has_notes.then(|| Area { y: cells.bottom() + 5.0, height: 15.0, ..cells });
+        let count = (cells.width / pitch_min).floor().max(1.0);
+        Lane { index, area, cells, notes, pitch: cells.width / count, offsets: 0..count as u64 }
+    }
+
+    /// Scrolls no further than to `keep`, unless the offsets before `reach` would not be seen.
+    fn scroll(&mut self, log: &Log<'_>, keep: u64, reach: u64) {
+        let count = self.offsets.end;
+        let first = keep.max(reach.saturating_sub(count)).min(log.end.saturating_sub(count)).max(log.start);
+        self.offsets = first..first + count;
+    }
+
+    /// The left edge of an offset's place, or the nearer end of the lane.
+    pub fn x(&self, offset: u64) -> f32 {
+        self.cells.x + (offset.clamp(self.offsets.start, self.offsets.end) - self.offsets.start) as f32 * self.pitch
+    }
+
+    /// That edge, if it is in sight.
+    pub fn edge(&self, offset: u64) -> Option<f32> {
+        (self.offsets.start..=self.offsets.end).contains(&offset).then(|| self.x(offset))
+    }
+
+    pub fn cell(&self, offset: u64) -> Area {
+        Area { x: self.x(offset.min(self.offsets.end - 1)), width: self.pitch, ..self.cells }.inset(3.5, 0.0)
+    }
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) -> Lanes {
+    let mut inputs = place(model, &model.inputs, layout.input, model.nouns.0);
+    for lane in &mut inputs {
+        let progress = model.progress[lane.index];
+        lane.scroll(
+            &model.inputs[lane.index],
+            progress.pending.min(progress.written).saturating_sub(1),
+            progress.written,
+        );
+    }
+    let mut outputs = place(model, &model.outputs, layout.output, model.nouns.1);
+    outputs.iter_mut().for_each(|lane| lane.scroll(&model.outputs[lane.index], u64::MAX, 0));
+    let indent = if layout.is_across { 2.0 } else { 18.0 };
+    let above = |area: Area| Area::new(area.x + indent, area.y - HEADING, area.width - indent, HEADING - 4.0);
+    let application = model.application;
+    side(picture, ("input", &application.inputs.join(", ")), &model.inputs, &inputs, above(layout.input));
+    side(picture, ("output", &application.output), &model.outputs, &outputs, above(layout.output));
+    let arrow = |(from, to): (Area, Area)| {
+        let (x, y) = (from.x + 6.0, layout.input.center().y - 8.0);
+        let ends = match layout.is_across {
+            true => [point(from.right() + 4.0, y), point(to.x - 4.0, y)],
+            false => [point(x, from.bottom() + 3.0), point(x, to.y - 3.0)],
+        };
+        Part::arrow(ends, Tone::Faint, 1.5)
+    };
+    let arrows = [(layout.input, layout.application), (layout.application, layout.output)].map(arrow);
+    picture.add(Item::new("flow").with_all(arrows));
+    Lanes { inputs, outputs }
+}
+
+/// What a lane is called. The only one needs no name.
+fn label(logs: &[Log<'_>], log: &Log<'_>) -> String {
+    match logs {
+        [first, .., last] if first.topic != last.topic => font::fit(&log.name, 12.0, Face::Sans, 76.0),
+        [_, _, ..] => format!("P{}", log.number),
+        _ => String::new(),
+    }
+}
+
+/// The lanes that fit. The focus comes first, then partitions with duplicates, then those that get records.
+fn place(model: &Model<'_>, logs: &[Log<'_>], area: Area, noun: &str) -> Vec<Lane> {
+    let duplicates = model.run.audit.findings(Harm::Duplicated);
+    let mut shown: Vec<usize> = (0..logs.len()).collect();
+    shown.order_by_key(|index| {
+        let log = &logs[*index];
+        let is_harmed = duplicates.iter().any(|finding| log.is(&finding.partition));
+        (model.input.subject.focus.as_ref() != Some(&log.name), !is_harmed, log.final_end == 0)
+    });
+    shown.truncate((((area.height + GAP) / (HEIGHT_MIN + GAP)) as usize).clamp(1, 8));
+    shown.order();
+    let width = |words: &str| font::width(words, 12.0, Face::Sans);
+    let gutter = shown.iter().map(|index| width(&label(logs, &logs[*index])) + 3.0).fold(0.0, f32::max);
+    let inputs = model.run.last.topics.iter().filter(|it| model.inputs.iter().any(|log| log.topic == &*it.name));
+    let entries = inputs.flat_map(|topic| topic.partitions.iter().flat_map(|partition| &partition.records).take(64));
+    let key = entries.filter_map(|entry| entry.record.key_text.as_deref()).map(width).fold(0.0, f32::max);
+    let pitch = (key + 16.0).max(width(noun) + 10.0).clamp(if area.width >= 390.0 { 55.0 } else { 43.0 }, 88.0);
+    let lane = |(row, index): (usize, &usize)| Lane::new(*index, area.row(row, shown.len(), GAP), gutter, pitch);
+    shown.iter().enumerate().map(lane).collect()
+}
+
+/// The heading of a side and its empty lanes.
+fn side(picture: &mut Picture, (role, title): (&str, &str), logs: &[Log<'_>], lanes: &[Lane], heading: Area) {
+    let earlier: u64 = lanes.iter().map(|lane| lane.offsets.start - logs[lane.index].start).sum();
+    let later: u64 = lanes.iter().map(|lane| logs[lane.index].end.saturating_sub(lane.offsets.end)).sum();
+    let notes = [
+        (lanes.len() < logs.len()).then(|| format!("{} of {} partitions", lanes.len(), logs.len())),
+        (earlier > 0).then(|| format!("{} earlier", units::grouped(earlier))),
+        (later > 0).then(|| format!("{} later", units::grouped(later))),
+    ];
+    let notes: Vec<String> = notes.into_iter().flatten().collect();
+    let name = text(heading.at(0.0, 0.5), title).size(14.0).bold().fit(heading.width * 0.45);
+    let mut wordings: Vec<String> = (1..=notes.len()).rev().map(|count| notes[..count].join(", ")).collect();
+    wordings.push(if lanes.len() < logs.len() { format!("{} of {}", lanes.len(), logs.len()) } else { String::new() });
+    let name = name.then(format!("  {role}")).size(12.0).dim();
+    let note = font::first_that_fits(&wordings, 12.0, Face::Sans, heading.width - name.width() - 8.0);
+    let item = Item::new(role).with(name).with(text(heading.at(1.0, 0.5), note).size(12.0).tone(Tone::Faint).end());
+    let item = title.split(", ").fold(item, |item, topic| item.named(format!("topic:{topic}"), Tone::Ink));
+    picture.add(item.named(role, Tone::Ink).label(format!("The {role}: {title}. {}", notes.join(", ")).trim_end()));
+    for lane in lanes {
+        let log = &logs[lane.index];
+        // An application may read its own output.
+        let id = if picture.item(&log.id()).is_some() { format!("{role}:{}", log.name) } else { log.id() };
+        let body = if log.is_offline() { marks::tinted_card(lane.area, Tone::Bad) } else { marks::lane(lane.area) };
+        let name = text(point(lane.area.x + 6.0, lane.cells.center().y), label(logs, log)).size(12.0).dim();
+        picture.add(Item::new(id).with(body).with(name).named(log.id(), Tone::Ink).label(log.label()).inside(role));
+    }
+}

@@ -1,0 +1,104 @@
+//! The `sequence` view: which requests, in which order.
+//!
+//! It shows the rows around the playhead that fit. A group or one of its consumers as the focus shows that group's
+//! protocol. Any other focus shows records and transactions, and a transactional producer as the focus leaves out
+//! everyone who has no part in its transactions.
+//!
+//! Layers: `times` (of the rows), `waits` (the bars from a request to its response) and `sequence-numbers`.
+//!
+//! Names for captions: `producer:NAME` and `consumer:NAME` (with dashes for spaces), `broker:1`, `coordinator`,
+//! `partition:fares-2`, `request:EndTxn` and `response:EndTxn` (and the other APIs), `lost`, `record:fares-2@40`,
+//! `state:PrepareCommit` (and the other states of transactions and groups), `marker:COMMIT`, `marker:ABORT`,
+//! `marker:fares-2@41`, `timeout`, `takeover`, `duplicate` (an ignored retry), `crash`, `countdown`, `playhead` and `outcome`.
+//!
+//! Facts: `outcome` (`commit`, `abort`, `open` or `none`; it includes what is still to come unless a prediction is
+//! open), `in_flight`, `markers` (written so far), `state_at_crash` (the state that a coordinator had logged last when
+//! a producer first crashed, or `none`), and `requests.EndTxn` (sent so far, for each API that was used).
+
+mod arrows;
+mod batches;
+mod card;
+mod controls;
+mod excerpt;
+mod frame;
+mod lanes;
+mod notes;
+mod outcome;
+mod participants;
+mod placement;
+mod rows;
+mod scope;
+mod summary;
+mod timeouts;
+
+use moves::actions;
+use moves::actions::Verb;
+use picture::{Picture, marks};
+use viewkit::{Definition, Input, Offers, header, logs};
+
+use card::Card;
+use excerpt::Excerpt;
+use frame::Frame;
+use participants::Participants;
+use placement::Placement;
+use scope::Scope;
+
+pub const LAYERS: &[&str] = &["times", "waits", "sequence-numbers"];
+
+pub const DEFINITION: Definition = Definition { keeps: scope::keeps, beats: scope::beats, has_clock: false, draw };
+
+/// Everything that the parts of the picture are drawn from.
+struct Diagram<'a> {
+    input: &'a Input<'a>,
+    frame: Frame,
+    participants: Participants,
+    excerpt: Excerpt<'a>,
+    placement: Placement,
+    card: Option<Card<'a>>,
+}
+
+fn draw(input: &Input<'_>) -> Picture {
+    let scope = Scope::new(input.run().last, input.subject);
+    let switches = controls::switches(input, &scope);
+    header::above(input, switches, LAYERS, &|input| (body(input, &scope), outcome::of(input, &scope)))
+}
+
+fn body(input: &Input<'_>, scope: &Scope) -> Picture {
+    let run = input.run();
+    let card = Card::selected(input);
+    let frame = Frame::new(input.size, card.is_some());
+    let (past, future) = scope.nearby(input);
+    let mut participants = Participants::new(past.iter().chain(&future).copied(), scope, run.last);
+    if participants.lanes.is_empty() {
+        let detail = "Requests appear here as arrows as soon as a producer or consumer talks to a broker.";
+        let topic = run.snapshot.topics.iter().find(|topic| !topic.is_internal);
+        let offers = Offers::of(input, |state| Vec::from_iter(topic.map(|it| actions::add_producer(state, &it.name))));
+        let offer = offers.action(Verb::AddProducer).map(|action| (Verb::AddProducer.label(), action));
+        let mut picture = if topic.is_some() {
+            marks::notice(input.size, "No requests yet", detail, offer)
+        } else {
+            logs::no_topic(input)
+        };
+        summary::facts(&mut picture, input, scope);
+        return picture;
+    }
+    participants.keep(frame.lanes_max());
+    let excerpt = Excerpt::new(input, &participants, (&past, &future), frame.rows_max());
+    let placement = Placement::around_playhead(input, &frame, &excerpt, participants.lanes.len());
+    let diagram = Diagram { input, frame, participants, excerpt, placement, card };
+
+    let mut picture = Picture::new(input.size);
+    if diagram.frame.shows_rows {
+        lanes::draw(&mut picture, &diagram);
+        arrows::draw(&mut picture, &diagram);
+        rows::draw(&mut picture, &diagram);
+        lanes::playhead(&mut picture, &diagram);
+        summary::footer(&mut picture, &diagram, scope);
+    }
+    if let Some((card, area)) = diagram.card.as_ref().zip(diagram.frame.card) {
+        card.draw(&mut picture, input, area);
+    }
+    summary::facts(&mut picture, input, scope);
+    picture.summary = summary::summary(input, scope, &past);
+    picture
+}

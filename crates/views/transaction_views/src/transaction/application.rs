@@ -1,0 +1,212 @@
+//! The application behind the Send buttons, inferred from the scenario's script.
+//!
+//! It handles numbered jobs, such as trips, and writes one record per job to each of its topics. After a restart or a
+//! timeout it repeats the jobs that it had not finished.
+
+use engine::snapshot::ProducerSnapshot;
+use engine::transaction::{TransactionEvent, TransactionState};
+use engine::{Command, EventKind};
+use moves::actions;
+use viewkit::Run;
+
+use super::calls::producer_of;
+use super::model::Model;
+use super::participants::{Participants, id_of};
+
+/// Topics that get a Send button, at most.
+const OUTPUTS_MAX: usize = 2;
+/// New records take turns among this many of a topic's lanes, which even a phone shows.
+const TARGETS_MAX: usize = 2;
+
+/// A topic that the application writes to, with the record of job 0.
+pub struct Output {
+    pub topic: String,
+    key: String,
+    value: String,
+}
+
+/// Where one producer is among the jobs.
+#[derive(Clone, Copy, Default)]
+pub struct Cursor {
+    /// The first job that is not finished.
+    first: u64,
+    /// The next job of each output.
+    next: [u64; OUTPUTS_MAX],
+    /// The first job that has never been attempted.
+    fresh: u64,
+    /// The first job after those of a commit that is not decided yet.
+    committing: u64,
+    /// The coordinator has aborted its transaction, and the producer has not done so yet.
+    pub has_timed_out: bool,
+    /// The index of the event with which its process started.
+    pub started: u64,
+}
+
+/// What a record of a topic is called: "payout" for `driver-payouts`.
+pub fn noun(topic: &str) -> String {
+    let word = topic.rsplit(['-', '.', '_']).next().unwrap_or(topic);
+    let is_irregular = ["ss", "us", "is", "ies", "sses", "ches", "xes"].iter().any(|ending| word.ends_with(ending));
+    word.strip_suffix('s').filter(|_| !is_irregular).map_or_else(|| format!("{topic} record"), str::to_owned)
+}
+
+/// The key of job 0 where the script gives no example: "order 1" for `orders`.
+pub fn first_key(topic: &str) -> String {
+    format!("{} 1", noun(topic).rsplit(' ').next().unwrap_or_default())
+}
+
+/// The topics to which the script makes a producer send, or else the topic of the first lane.
+pub fn outputs(participants: &Participants<'_>, run: &Run<'_>, name: &str) -> Vec<Output> {
+    let id = |name: &str| participants.place(name).map(|place| id_of(participants.producers[place]));
+    let sends = run.scenario.script.iter().filter_map(|scripted| match &scripted.command {
+        Command::Send { producer, topic, key: Some(key), value, .. } if id(producer) == id(name) => {
+            Some((producer, topic, key, value))
+        }
+        _ => None,
+    });
+    let author = sends.clone().next().map(|(producer, ..)| producer);
+    let mut outputs: Vec<Output> = Vec::new();
+    for (_, topic, key, value) in sends.filter(|(producer, ..)| Some(*producer) == author) {
+        if outputs.len() < OUTPUTS_MAX && outputs.iter().all(|output| output.topic != *topic) {
+            outputs.push(Output { topic: topic.clone(), key: key.clone(), value: value.clone().unwrap_or_default() });
+        }
+    }
+    let lane = participants.partitions.iter().find(|at| !at.topic.starts_with("__")).filter(|_| outputs.is_empty());
+    outputs.extend(lane.map(|at| Output {
+        topic: at.topic.to_string(),
+        key: first_key(&at.topic),
+        value: id(name).flatten().unwrap_or(name).to_owned(),
+    }));
+    outputs
+}
+
+/// A key without the number at its end, and that number. A key that has none counts as the first.
+fn split_number(key: &str) -> (&str, u64) {
+    let stem = key.trim_end_matches(|sign: char| sign.is_ascii_digit());
+    key[stem.len()..].parse::<u32>().map_or((key, 1), |number| (stem, number.into()))
+}
+
+impl Output {
+    pub fn key(&self, job: u64) -> String {
+        let (stem, number) = split_number(&self.key);
+        if job == 0 { self.key.clone() } else { format!("{stem}{}", number + job) }
+    }
+
+    fn job(&self, key: &str) -> Option<u64> {
+        let ((stem, first), (other, number)) = (split_number(&self.key), split_number(key));
+        number.checked_sub(first).filter(|_| stem == other)
+    }
+
+    /// The first job's value with another amount.
+    fn value(&self, job: u64) -> String {
+        let (before, rest) = self.value.split_at(self.value.find(|sign: char| sign.is_ascii_digit()).unwrap_or(0));
+        let after = rest.trim_start_matches(|sign: char| sign.is_ascii_digit());
+        match rest[..rest.len() - after.len()].parse::<u32>() {
+            _ if self.value == self.key => self.key(job),
+            Ok(amount) => format!("{before}{}{after}", u64::from(amount) + job * 5 % 12),
+            Err(_) => self.value.clone(),
+        }
+    }
+
+    /// Sends the record of a job. That is the script's record if it has one, so that a retry repeats it exactly.
+    pub fn send(&self, model: &Model<'_>, name: &str, job: u64) -> Command {
+        let own = self.key(job);
+        let mut script = model.input.run().scenario.script.iter().map(|scripted| &scripted.command);
+        let scripted = script.find(|command| match command {
+            Command::Send { topic, key: Some(key), .. } => *topic == self.topic && *key == own,
+            _ => false,
+        });
+        let mut command = scripted.cloned().unwrap_or_else(|| {
+            let lanes = model.partitions.iter().filter(|one| *one.at.topic == *self.topic && one.state.is_some());
+            let lane = lanes.take(TARGETS_MAX).cycle().nth(job as usize % TARGETS_MAX);
+            actions::record(name, &self.topic, Some(&own), Some(&self.value(job)), lane.map(|one| one.at.partition))
+        });
+        if let Command::Send { producer, .. } = &mut command {
+            name.clone_into(producer);
+        }
+        command
+    }
+}
+
+impl Cursor {
+    /// A producer takes over from those with its transactional id when it starts, and then knows only its own calls.
+    pub fn of(model: &Model<'_>, producer: &ProducerSnapshot, outputs: &[Output]) -> Cursor {
+        let start = model.history.iter().rfind(
+            |event| matches!(&event.kind, EventKind::ProducerStarted { producer: name, .. } if *name == producer.name),
+        );
+        let mut cursor = Cursor { started: start.map_or(0, |event| event.index), ..Cursor::default() };
+        let id = id_of(producer);
+        for event in &model.history {
+            let is_inherited = |name| event.index < cursor.started && model.producer(name).map(id_of) == Some(id);
+            if producer_of(event).is_some_and(|name| *name != *producer.name && !is_inherited(name)) {
+                continue;
+            }
+            match &event.kind {
+                EventKind::ProducerStarted { .. } => cursor.resume(cursor.first),
+                EventKind::CommandApplied { command, .. } => cursor.call(command, outputs, id.is_some()),
+                EventKind::Transaction(TransactionEvent::TransactionTimedOut { transactional_id, .. })
+                    if id == Some(transactional_id) =>
+                {
+                    cursor.resume(cursor.first);
+                    cursor.has_timed_out = true;
+                }
+                EventKind::Transaction(TransactionEvent::TransactionStateLogged {
+                    transactional_id, state, ..
+                }) if id == Some(transactional_id) && *state == TransactionState::PrepareCommit => {
+                    cursor.first = cursor.first.max(cursor.committing);
+                    cursor.next = cursor.next.map(|next| next.max(cursor.first));
+                }
+                _ => {}
+            }
+        }
+        cursor
+    }
+
+    fn call(&mut self, command: &Command, outputs: &[Output], is_transactional: bool) {
+        match command {
+            Command::Send { topic, key: Some(key), .. } => {
+                for (next, output) in self.next.iter_mut().zip(outputs).filter(|(_, output)| output.topic == *topic) {
+                    *next = output.job(key).map_or(*next, |job| job + 1);
+                }
+                self.fresh = self.fresh.max(self.end());
+                if !is_transactional {
+                    self.first = self.next(self.next_output(outputs));
+                }
+            }
+            Command::CommitTransaction { .. } => self.committing = self.end(),
+            Command::AbortTransaction { .. } => self.resume(self.end()),
+            _ => {}
+        }
+    }
+
+    fn resume(&mut self, job: u64) {
+        (self.first, self.next, self.has_timed_out) = (job, [job; OUTPUTS_MAX], false);
+    }
+
+    fn end(&self) -> u64 {
+        self.next.into_iter().fold(0, u64::max)
+    }
+
+    /// The job whose record an output gets next.
+    pub fn next(&self, output: usize) -> u64 {
+        self.next[output]
+    }
+
+    pub fn has_attempted(&self, job: u64) -> bool {
+        job < self.fresh
+    }
+
+    /// The output that is furthest behind.
+    pub fn next_output(&self, outputs: &[Output]) -> usize {
+        (0..outputs.len()).min_by_key(|output| self.next[*output]).unwrap_or(0)
+    }
+
+    /// The words for what it is doing, and the job that follows them.
+    pub fn activity(&self, is_in_transaction: bool) -> (&'static str, u64) {
+        match () {
+            () if self.end() > self.first => ("Working on", self.end() - 1),
+            () if is_in_transaction && !self.has_timed_out => ("Beginning", self.first),
+            () if self.has_attempted(self.first) => ("Will retry", self.first),
+            () => ("Ready for", self.first),
+        }
+    }
+}

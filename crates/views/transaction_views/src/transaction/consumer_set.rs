@@ -1,0 +1,132 @@
+//! What the consumers of each isolation level have received of the records in the picture.
+
+use std::collections::BTreeSet;
+
+use engine::snapshot::{ConsumerSnapshot, Fate, LogRecord};
+use engine::sorting::{self, Order};
+use viewkit::Run;
+
+use super::partition::{Partition, fate, marker_in};
+
+/// A consumer's snapshot remembers this many records.
+const RECENT_MAX: usize = 64;
+
+/// The consumers that read the partitions with one isolation level.
+pub struct ConsumerSet<'a> {
+    pub is_read_committed: bool,
+    /// Their names, including those of consumers that start later.
+    pub names: Vec<&'a str>,
+    /// The newest records of the run, oldest first.
+    pub receipts: Vec<Receipt<'a>>,
+    /// How many records they have received.
+    pub received: u64,
+    /// Whether the run is so short that `receipts` has all of its records.
+    pub is_complete: bool,
+}
+
+/// One record as a consumer set sees it.
+#[derive(Clone, Copy)]
+pub struct Receipt<'a> {
+    /// The place of its partition.
+    pub lane: usize,
+    pub record: &'a LogRecord,
+    pub delivery: Delivery,
+}
+
+/// Whether a record has reached the application, or why not.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Delivery {
+    Received,
+    /// Aborted, and filtered out.
+    Skipped,
+    /// Its own transaction is open.
+    AwaitsMarker,
+    /// It is at or above the last stable offset.
+    Held,
+    NotFetched,
+}
+
+/// The `read_committed` consumer set, then the `read_uncommitted` one; each only if it has a consumer.
+pub fn consumer_sets<'a>(partitions: &[Partition<'a>], run: &Run<'a>) -> Vec<ConsumerSet<'a>> {
+    let shown: BTreeSet<_> =
+        sorting::set(partitions.iter().map(|partition| (&*partition.at.topic, partition.at.partition)));
+    // A member of a group has its card before it is assigned a partition.
+    let is_subscribed = |name: &str| {
+        let topics = run.starts.consumer(name, run.last.moment).map(|spec| spec.subscribe).unwrap_or_default();
+        topics.iter().any(|topic| shown.iter().any(|(other, _)| other == topic))
+    };
+    let reads_shown = |consumer: &&ConsumerSnapshot| {
+        consumer.positions.iter().any(|at| shown.contains(&(&*at.topic, at.partition)))
+            || consumer.recent.iter().any(|at| shown.contains(&(&*at.topic, at.partition)))
+            || (consumer.positions.is_empty() && is_subscribed(&consumer.name))
+    };
+    let mut records: Vec<(usize, &LogRecord)> = Vec::new();
+    for (lane, partition) in partitions.iter().enumerate() {
+        let is_data = |record: &&LogRecord| {
+            record.offset >= partition.first_offset
+                && marker_in(record).is_none()
+                && !partition.at.topic.starts_with("__")
+        };
+        records.extend(partition.log().iter().filter(is_data).map(|record| (lane, record)));
+    }
+    records.order_by_key(|(_, record)| record.appended);
+    let is_whole =
+        |partition: &Partition<'_>| partition.log().first().is_none_or(|first| first.offset <= partition.first_offset);
+    let is_complete = records.len() < RECENT_MAX && partitions.iter().all(is_whole);
+    records.drain(..records.len().saturating_sub(RECENT_MAX));
+    let consumer_set = |is_read_committed: bool| {
+        let all = run.last.consumers.iter().chain(&run.snapshot.consumers);
+        let names: BTreeSet<&str> = sorting::set(
+            all.filter(|one| one.is_read_committed == is_read_committed).filter(reads_shown).map(|one| &*one.name),
+        );
+        let members: Vec<_> = run.snapshot.consumers.iter().filter(|one| names.contains(&*one.name)).collect();
+        let receipts = receipts(partitions, &records, &members, is_read_committed);
+        let known = receipts.iter().filter(|receipt| receipt.delivery == Delivery::Received).count() as u64;
+        (!names.is_empty()).then(|| ConsumerSet {
+            is_read_committed,
+            names: names.into_iter().collect(),
+            received: if is_complete { known } else { members.iter().map(|one| one.read_count).sum() },
+            is_complete,
+            receipts,
+        })
+    };
+    [true, false].into_iter().filter_map(consumer_set).collect()
+}
+
+fn receipts<'a>(
+    partitions: &[Partition<'a>],
+    records: &[(usize, &'a LogRecord)],
+    members: &[&ConsumerSnapshot],
+    is_read_committed: bool,
+) -> Vec<Receipt<'a>> {
+    let read: BTreeSet<_> = sorting::set(
+        members.iter().flat_map(|one| &one.recent).map(|read| (read.offset, read.partition, &*read.topic)),
+    );
+    // What a busy consumer read may have dropped out of its recent records.
+    let busy: Vec<_> =
+        members.iter().filter(|one| one.recent.len() >= RECENT_MAX).flat_map(|one| &one.positions).collect();
+    let receipt = |&(lane, record): &(usize, &'a LogRecord)| {
+        let at = &partitions[lane].at;
+        let is_passed = || {
+            busy.iter()
+                .any(|own| own.partition == at.partition && own.position > record.offset && own.topic == at.topic)
+        };
+        let is_unstable = record.offset >= partitions[lane].stable_offset();
+        let delivery = match fate(record) {
+            Some(Fate::Aborted) if is_read_committed => Delivery::Skipped,
+            _ if read.contains(&(record.offset, at.partition, &*at.topic)) || is_passed() => Delivery::Received,
+            Some(Fate::Open) if is_read_committed => Delivery::AwaitsMarker,
+            _ if is_read_committed && is_unstable => Delivery::Held,
+            _ => Delivery::NotFetched,
+        };
+        Receipt { lane, record, delivery }
+    };
+    records.iter().map(receipt).collect()
+}
+
+impl ConsumerSet<'_> {
+    /// The value of `isolation.level`.
+    pub fn level(&self) -> &'static str {
+        if self.is_read_committed { "read_committed" } else { "read_uncommitted" }
+    }
+}

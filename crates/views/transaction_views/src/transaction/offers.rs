@@ -1,0 +1,192 @@
+//! What a user can do in the picture: the buttons and the menu of a producer, and the Transactions switch.
+
+use std::collections::BTreeMap;
+
+use engine::Command;
+use engine::scenario::ProducerSpec;
+use engine::snapshot::ProducerSnapshot;
+use engine::transaction::ClientState;
+use moves::actions;
+use moves::actions::Verb;
+use moves::variation;
+use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Picture, Segment};
+use viewkit::{Input, Menu, Offers, click, switches};
+
+use super::application::{Cursor, Output, first_key, noun};
+use super::model::Model;
+
+/// The label of [`add_producer`].
+pub const ADD_PRODUCER: &str = "Add a transactional producer";
+const NO_TRANSACTION: &str = "Without transactions, each record is final as soon as it is written.";
+const GAP: f32 = 4.0;
+
+/// Transactions off or on, where the run can be replayed either way.
+pub fn switch(input: &Input<'_>) -> Option<Control> {
+    let current = variation::current(input.run().scenario, "transactions")?;
+    switches::choice(input, "transactions", "Transactions", &[("off", "Off"), ("on", "On")], &current)
+}
+
+/// The size of a workload's transactions.
+pub fn size_switch(input: &Input<'_>) -> Option<Control> {
+    const SETTING: &str = "records_per_transaction";
+    let current = variation::current(input.run().scenario, SETTING)?;
+    switches::choice(input, SETTING, "Records per transaction", &["1", "10", "100", "500"].map(|it| (it, it)), &current)
+}
+
+/// Adds a transactional producer that commits one record, and a topic for it if there is none.
+pub fn add_producer(input: &Input<'_>) -> Option<Action> {
+    if !input.subject.may_adjust("commands") {
+        return None;
+    }
+    let names = std::iter::once("writer".to_owned()).chain((2..).map(|number: u32| format!("writer-{number}")));
+    let name = input.run().state().unused_name(names);
+    let existing = input.run().snapshot.topics.iter().find(|topic| !topic.is_internal);
+    let topic = existing.map_or("orders", |topic| &topic.name);
+    let mut commands = Vec::from_iter(existing.is_none().then(|| Command::CreateTopic {
+        topic: topic.to_owned(),
+        partitions: Some(2),
+        replication_factor: None,
+        assignment: None,
+        configs: BTreeMap::new(),
+    }));
+    commands.extend(actions::restart_producer(ProducerSpec {
+        name: name.clone(),
+        client: "java".to_owned(),
+        configs: BTreeMap::from([("transactional.id".to_owned(), name.clone())]),
+        workload: None,
+        metadata_age: None,
+        random_start: None,
+        only: Vec::new(),
+    }));
+    commands.push(Command::BeginTransaction { producer: name.clone() });
+    commands.push(actions::record(&name, topic, Some(&first_key(topic)), Some(&name), Some(0)));
+    commands.push(Command::CommitTransaction { producer: name, timeout_ms: None });
+    Some(click::run(&commands))
+}
+
+/// The actions on one producer. There are none where the user may not act.
+pub struct Buttons {
+    /// One for each topic.
+    sends: Vec<Control>,
+    /// Replaces those where they do not fit, and sends to the topics in turn.
+    send: Option<Control>,
+    /// Commit and Abort.
+    endings: Vec<Control>,
+    /// Crash, or what brings the producer back.
+    process: Option<Control>,
+    more: Option<Control>,
+    pub menu: Menu,
+}
+
+fn offers(model: &Model<'_>, producer: &ProducerSnapshot, cursor: &Cursor, send: Option<Command>) -> Offers {
+    Offers::of(model.input, |state| {
+        let mut offers = actions::producer(state, &producer.name, send);
+        offers.retain(|offer| !matches!(offer.verb, Verb::DropResponse | Verb::StopSending | Verb::ResumeSending));
+        // After a timeout, the client must abort too before it can begin again.
+        if cursor.has_timed_out
+            && producer.client_state == Some(ClientState::InTransaction)
+            && let Some(Ok(commands)) = offers.iter_mut().find(|it| it.verb == Verb::Send).map(|it| &mut it.commands)
+        {
+            commands.insert(0, Command::AbortTransaction { producer: producer.name.to_string(), timeout_ms: None });
+            commands.insert(1, Command::BeginTransaction { producer: producer.name.to_string() });
+        }
+        offers
+    })
+}
+
+impl Buttons {
+    pub fn new(model: &Model<'_>, producer: &ProducerSnapshot, outputs: &[Output], cursor: &Cursor) -> Buttons {
+        let (item, title) = (format!("producer:{}", producer.name), model.title(&producer.name));
+        let sending = |index: usize| {
+            let send = outputs.get(index).map(|output| output.send(model, &producer.name, cursor.next(index)));
+            offers(model, producer, cursor, send)
+        };
+        let control =
+            |id: &str, text: &str, kind| Control::new(format!("{item}/{id}"), format!("{text}: {title}"), kind);
+        let button = |id: &str, text: &str, action: Action, variant: ButtonVariant| {
+            control(id, text, ControlKind::Button(action, ButtonStyle::text(text, variant)))
+        };
+        let sends = outputs.iter().enumerate().filter_map(|(index, Output { topic, .. })| {
+            let action = sending(index).action(Verb::Send)?;
+            Some(button(&format!("send:{topic}"), &format!("Send {}", noun(topic)), action, ButtonVariant::Plain))
+        });
+        let all = sending(cursor.next_output(outputs));
+        let send = all.button(&item, title, &[Verb::Send]);
+        // The buttons stay in place while transactions are switched off.
+        let keeps_endings = send.is_some() && model.is_flow() && model.has_switch;
+        let endings = [("commit", Verb::Commit), ("abort", Verb::Abort)].into_iter().filter_map(|(id, verb)| {
+            let refusal = || button(id, verb.label(), Action::Refuse(NO_TRANSACTION.to_owned()), ButtonVariant::Plain);
+            all.button(&item, title, &[verb]).or_else(|| keeps_endings.then(refusal))
+        });
+        let process = [Verb::Unfreeze, Verb::Restart, Verb::Crash].into_iter().find_map(|verb| {
+            let variant = if verb == Verb::Crash { ButtonVariant::Plain } else { ButtonVariant::Primary };
+            Some(button("crash", verb.label(), all.action(verb)?, variant))
+        });
+        let menu = all.menu();
+        let entries = menu.iter().cloned().map(|(label, action)| Segment { label, action, is_on: false });
+        let more = control("more", "More actions", ControlKind::Menu(entries.collect(), ButtonStyle::icon(Icon::More)));
+        let more = (!menu.is_empty()).then_some(more);
+        Buttons { sends: sends.collect(), send, endings: endings.collect(), process, more, menu }
+    }
+
+    /// The least width of the calls in one row, if there are any.
+    pub fn calls_width(&self) -> Option<f32> {
+        self.send.is_some().then(|| width(&[self.send.as_slice(), &self.endings].concat()))
+    }
+
+    /// Fills an area with the calls: in two rows if it is high enough.
+    pub fn place_calls(&self, picture: &mut Picture, area: Area) {
+        let is_stacked = area.height >= 56.0 && !self.endings.is_empty();
+        let beside: &[Control] = if is_stacked { &[] } else { &self.endings };
+        let named =
+            Some([&self.sends, beside].concat()).filter(|row| !self.sends.is_empty() && width(row) <= area.width);
+        let first = named.unwrap_or_else(|| [self.send.as_slice(), beside].concat());
+        if is_stacked {
+            let gap = if area.height >= 80.0 { 2.0 * GAP } else { GAP };
+            fill(picture, &first, area.row(0, 2, gap));
+            fill(picture, &self.endings, area.row(1, 2, gap));
+        } else {
+            fill(picture, &first, area.split_bottom(area.height.min(46.0), 0.0).0);
+        }
+    }
+
+    /// Puts Crash and the menu at the right end of a row, as far as they leave `keep` free. Returns what is left.
+    pub fn place_process(&self, picture: &mut Picture, row: Area, keep: f32) -> Area {
+        let (Some(mut process), Some(more)) = (self.process.clone(), self.more.clone()) else { return row };
+        let (room, icon_width) = (row.width - keep, more.natural_width() + GAP);
+        if room < icon_width {
+            return row;
+        }
+        let (more_area, mut rest) = row.split_right(more.natural_width(), GAP);
+        let is_crash = process.text() == Verb::Crash.label();
+        let has_text = room >= icon_width + 78.0;
+        if let ControlKind::Button(_, style) = &mut process.kind {
+            style.icon = if is_crash { Some(Icon::Bolt) } else { (!has_text).then_some(Icon::Restart) };
+            style.text = style.text.take().map(|text| if has_text { text } else { String::new() });
+        }
+        if room < 2.0 * icon_width {
+            picture.controls.push(process.at(more_area));
+        } else {
+            (process.area, rest) =
+                rest.split_right(process.natural_width().max(if has_text { 74.0 } else { 0.0 }), GAP);
+            picture.controls.extend([process, more.at(more_area)]);
+        }
+        rest
+    }
+}
+
+fn width(row: &[Control]) -> f32 {
+    row.iter().map(|control| control.natural_width() + GAP).sum::<f32>() - GAP
+}
+
+/// Stretches buttons across a row, to equal widths if their texts allow it.
+fn fill(picture: &mut Picture, row: &[Control], area: Area) {
+    let column = |index: usize| area.column(index, row.len(), if area.height >= 36.0 { 2.0 * GAP } else { GAP });
+    let is_even = row.iter().all(|control| control.natural_width() <= column(0).width);
+    let (spare, mut x) = ((area.width - width(row)) / row.len() as f32, area.x);
+    for (index, control) in row.iter().enumerate() {
+        let place = if is_even { column(index) } else { Area { x, width: control.natural_width() + spare, ..area } };
+        x = place.right() + GAP;
+        picture.controls.push(control.clone().at(place));
+    }
+}

@@ -1,0 +1,207 @@
+//! Who the picture is about: producers, their transactional ids and the partitions that they write to.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use engine::event::{Name, TopicPartition};
+use engine::snapshot::{PartitionSnapshot, ProducerSnapshot};
+use engine::sorting::{self, Order};
+use engine::transaction::TransactionEvent;
+use engine::{Event, EventKind, Snapshot};
+use picture::{Tone, marks};
+use viewkit::Subject;
+
+use super::layers::Layers;
+
+/// Partitions that are shown although nothing is written to them, at most.
+const IDLE_PARTITIONS: usize = 2;
+/// In the playground and the basic form, a topic with up to this many partitions is shown whole.
+const WHOLE_TOPIC_MAX: usize = 6;
+/// In the basic form, more partitions than this in all would crowd out those that were written to.
+const WHOLE_TOPICS_MAX: usize = 8;
+
+/// The participants of a whole run, so that they keep their places from its start to its end.
+pub struct Participants<'a> {
+    /// As they are at the end of the look-ahead, in the order of their cards.
+    pub producers: Vec<&'a ProducerSnapshot>,
+    /// The transactional ids of those producers.
+    pub ids: BTreeSet<&'a str>,
+    /// In the order of their lanes.
+    pub partitions: Vec<TopicPartition>,
+    /// Whether several producers share a transactional id, so that epochs tell them apart.
+    pub has_shared_id: bool,
+    places: BTreeMap<&'a str, usize>,
+    is_colored: bool,
+}
+
+impl<'a> Participants<'a> {
+    /// A focus on a producer leaves out other transactional ids; one on a topic or partition puts it first.
+    /// A partition in focus is shown even if nothing is written to it.
+    pub fn new(last: &'a Snapshot, events: impl Iterator<Item = &'a Event>, subject: &Subject) -> Participants<'a> {
+        let (focus, layers) = (subject.focus.as_deref(), Layers::of(subject));
+        let mut producers = latest_instances(last);
+        let is_focus =
+            |one: &ProducerSnapshot| focus.is_some_and(|focus| [Some(&*one.name), id_of(one)].contains(&Some(focus)));
+        let chosen = producers.iter().copied().find(|one| is_focus(one));
+        let has_transactions = producers.iter().any(|one| one.transactional_id.is_some());
+        let is_main = |one: &ProducerSnapshot| match chosen {
+            Some(chosen) if chosen.transactional_id.is_some() => one.transactional_id == chosen.transactional_id,
+            Some(chosen) => one.name == chosen.name,
+            None => one.transactional_id.is_some() || !has_transactions,
+        };
+        let ids: BTreeSet<&str> =
+            sorting::set(producers.iter().filter(|one| is_main(one)).filter_map(|one| id_of(one)));
+        let written = written_by(events);
+        let own = |one: &ProducerSnapshot| {
+            [Some(&one.name), one.transactional_id.as_ref()]
+                .into_iter()
+                .flatten()
+                .filter_map(|name| written.get(name))
+                .flatten()
+                .copied()
+                .collect::<Vec<_>>()
+        };
+        let mut touched: BTreeSet<&TopicPartition> =
+            sorting::set(producers.iter().filter(|one| is_main(one)).flat_map(|one| own(one)));
+        let known = last.transactions.iter().filter(|known| ids.contains(&*known.transactional_id));
+        touched.extend(known.clone().flat_map(|known| &known.partitions));
+        let remembered = remembering(last, &known.map(|known| known.producer_id).collect());
+        touched.extend(&remembered);
+        let read = read_beside(last, &touched);
+        touched.extend(&read);
+        let focused = focus.and_then(TopicPartition::split);
+        let focused = focused.map(|(topic, partition)| TopicPartition { topic: topic.into(), partition });
+        touched.extend(focused.iter().filter(|at| find(last, at).is_some()));
+        let siblings =
+            if subject.is_playground || !layers.has_protocol() { small_topics(last, &touched) } else { Vec::new() };
+        if subject.is_playground || siblings.len() <= WHOLE_TOPICS_MAX {
+            touched.extend(&siblings);
+        }
+        // A producer without transactions matters where its records queue up behind an open one.
+        producers
+            .retain(|one| is_main(one) || (id_of(one).is_none() && own(one).iter().any(|at| touched.contains(at))));
+        let has_shared_id = producers.iter().filter(|one| is_main(one) && id_of(one).is_some()).count() > ids.len();
+        let is_colored = layers.calls || layers.epochs || layers.ids || ids.len() > 1;
+        let places = producers.iter().enumerate().map(|(place, one)| (&*one.name, place)).collect();
+        Participants { partitions: in_order(last, &touched, focus), producers, ids, has_shared_id, places, is_colored }
+    }
+
+    /// Where this producer is in [`Participants::producers`].
+    pub fn place(&self, producer: &str) -> Option<usize> {
+        self.places.get(producer).copied()
+    }
+
+    /// The color of a producer. One that is alone needs none of its own.
+    pub fn tone(&self, producer: &str) -> Tone {
+        match self.place(producer) {
+            Some(_) if !self.is_colored => Tone::Ink,
+            Some(place) if !self.ids.is_empty() && id_of(self.producers[place]).is_none() => Tone::Dim,
+            Some(place) if self.producers.len() > 1 => marks::member_tone(place),
+            Some(_) => Tone::Accent,
+            None => Tone::Dim,
+        }
+    }
+}
+
+/// The latest producer of each name, in the place of the first, so that a restart does not move its card.
+fn latest_instances(last: &Snapshot) -> Vec<&ProducerSnapshot> {
+    let mut places: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut producers = Vec::new();
+    for producer in &last.producers {
+        let place = *places.entry(&producer.name).or_insert(producers.len());
+        match producers.get_mut(place) {
+            Some(earlier) => *earlier = producer,
+            None => producers.push(producer),
+        }
+    }
+    producers
+}
+
+/// All partitions of the small topics that are written to, or of the first topic while nothing is.
+fn small_topics(last: &Snapshot, touched: &BTreeSet<&TopicPartition>) -> Vec<TopicPartition> {
+    let mut partitions = Vec::new();
+    for (index, topic) in last.topics.iter().filter(|topic| !topic.is_internal).enumerate() {
+        let is_used = touched.iter().any(|at| at.topic == topic.name) || (touched.is_empty() && index == 0);
+        if is_used && topic.partitions.len() <= WHOLE_TOPIC_MAX {
+            partitions.extend(
+                topic
+                    .partitions
+                    .iter()
+                    .map(|one| TopicPartition { topic: topic.name.clone(), partition: one.partition }),
+            );
+        }
+    }
+    partitions
+}
+
+/// The `transactional.id` of a producer.
+pub fn id_of(producer: &ProducerSnapshot) -> Option<&str> {
+    producer.transactional_id.as_deref()
+}
+
+/// The state of a partition, if it exists.
+pub fn find<'a>(snapshot: &'a Snapshot, at: &TopicPartition) -> Option<&'a PartitionSnapshot> {
+    snapshot.topics.iter().find(|topic| topic.name == at.topic)?.partitions.get(at.partition as usize)
+}
+
+/// Partitions by the producer or the transactional id that writes to them.
+fn written_by<'a>(events: impl Iterator<Item = &'a Event>) -> BTreeMap<&'a Name, BTreeSet<&'a TopicPartition>> {
+    let mut written: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+    for event in events {
+        match &event.kind {
+            EventKind::RecordPartitioned { producer, partition, .. } => {
+                written.entry(producer).or_default().insert(partition);
+            }
+            EventKind::Transaction(TransactionEvent::TransactionStateLogged {
+                transactional_id, partitions, ..
+            }) => {
+                written.entry(transactional_id).or_default().extend(partitions);
+            }
+            _ => {}
+        }
+    }
+    written
+}
+
+/// The partitions that have state for one of these producer ids, however long ago it wrote to them.
+fn remembering(last: &Snapshot, producer_ids: &BTreeSet<u64>) -> Vec<TopicPartition> {
+    let all = last.topics.iter().flat_map(|topic| topic.partitions.iter().map(move |one| (topic, one)));
+    all.filter(|(_, one)| one.producers.iter().any(|known| producer_ids.contains(&known.producer_id)))
+        .map(|(topic, one)| TopicPartition { topic: topic.name.clone(), partition: one.partition })
+        .collect()
+}
+
+/// What consumers read along with these partitions, if that is little. It may be where a record never arrived.
+fn read_beside(last: &Snapshot, touched: &BTreeSet<&TopicPartition>) -> Vec<TopicPartition> {
+    let few = last
+        .consumers
+        .iter()
+        .filter(|consumer| consumer.membership.is_none() && consumer.positions.len() <= IDLE_PARTITIONS);
+    let mut read = few.map(|consumer| -> Vec<_> {
+        consumer
+            .positions
+            .iter()
+            .map(|at| TopicPartition { topic: at.topic.clone(), partition: at.partition })
+            .collect()
+    });
+    read.find(|own| own.iter().any(|at| touched.is_empty() || touched.contains(at))).unwrap_or_default()
+}
+
+fn in_order(last: &Snapshot, touched: &BTreeSet<&TopicPartition>, focus: Option<&str>) -> Vec<TopicPartition> {
+    let mut topics: Vec<_> = last.topics.iter().filter(|topic| !touched.is_empty() || !topic.is_internal).collect();
+    topics.order_by_key(|topic| topic.is_internal);
+    let all = topics.iter().flat_map(|topic| {
+        topic.partitions.iter().map(|one| TopicPartition { topic: topic.name.clone(), partition: one.partition })
+    });
+    let mut partitions: Vec<_> = if touched.is_empty() {
+        all.take(IDLE_PARTITIONS).collect()
+    } else {
+        all.filter(|at| touched.contains(at)).collect()
+    };
+    let is_focus = |at: &TopicPartition| {
+        focus
+            .is_some_and(|focus| focus == &*at.topic || TopicPartition::split(focus) == Some((&at.topic, at.partition)))
+    };
+    let first = partitions.iter().position(is_focus).unwrap_or(0);
+    partitions.rotate_left(first);
+    partitions
+}

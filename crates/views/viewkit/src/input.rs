@@ -1,0 +1,179 @@
+//! Everything that a view may look at.
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::rc::Rc;
+
+use audit::Audit;
+use engine::event::{MessageView, WarningReason};
+use engine::standstill::DowntimeTracker;
+use engine::{Event, KafkaError, MessageDetails, Scenario, Snapshot, Time};
+use moves::actions;
+use moves::actions::Starts;
+use picture::Size;
+
+use crate::disks::Disks;
+use crate::key_styles::KeyStyles;
+use crate::sample::Sample;
+
+/// The [option](Subject::options) that turns on every layer while it is `on`.
+pub const DETAILS: &str = "details";
+
+/// The input of a view.
+#[derive(Clone, Copy, Debug)]
+pub struct Input<'a> {
+    /// One to three runs on one clock. A view that does not compare draws the first.
+    pub runs: &'a [Run<'a>],
+    /// The simulated time of the picture.
+    pub now: Time,
+    /// The simulated time that the time bar spans. It holds `now` and stays the same during an act.
+    pub window: (Time, Time),
+    /// The beat being drawn. `None` at rest: everything in the past has finished.
+    pub cue: Option<Cue>,
+    /// What was on screen before the last change of a setting.
+    pub baseline: Option<&'a Baseline>,
+    /// At least [`crate::SIZE_MIN`].
+    pub size: Size,
+    /// What the view is about.
+    pub subject: &'a Subject,
+    /// False while a prediction is open: the look-ahead may then reserve room, but nothing may give it away.
+    pub shows_future: bool,
+}
+
+/// One run at the moment of the picture.
+#[derive(Clone, Copy, Debug)]
+pub struct Run<'a> {
+    /// With its settings applied.
+    pub scenario: &'a Scenario,
+    /// The state now, with the newest records of each partition. Share consumers are also among its consumers.
+    /// A sampled view gets neither.
+    pub snapshot: &'a Snapshot,
+    /// The brokers' log directories now. Nothing is read until a view asks.
+    pub disks: &'a dyn Disks,
+    /// The events that the view keeps, up to now, oldest first. The start of a long run is missing.
+    pub past: &'a [Event],
+    /// Looks up what the events do not hold.
+    pub archive: &'a dyn Archive,
+    /// The same for the look-ahead, which includes what the next steps of a lesson will do.
+    pub future: &'a [Event],
+    /// The state at the end of the look-ahead: reserve room for it.
+    pub last: &'a Snapshot,
+    /// Ownership intervals up to the end of the look-ahead. Clip them to `now`.
+    pub ownership: &'a DowntimeTracker,
+    /// The color and sign of each key.
+    pub keys: &'a KeyStyles,
+    /// From the start of the run to the end of the look-ahead. Empty unless the view is sampled.
+    pub samples: &'a [Sample],
+    /// What has happened to the data up to now.
+    pub audit: &'a Audit,
+    /// How each client was started.
+    pub starts: &'a Starts,
+    /// Kafka's error, for a while after it has refused the user's latest action.
+    pub refusal: Option<&'a KafkaError>,
+}
+
+/// An earlier run to show changes against.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Baseline {
+    /// With its settings applied.
+    pub scenario: Scenario,
+    /// Its state when it was replaced, without records.
+    pub snapshot: Snapshot,
+}
+
+/// Facts about a run that are found by replaying it. Ask only for what is on screen.
+pub trait Archive {
+    /// The fields of a request or response.
+    fn details(&self, message: &MessageView) -> Rc<MessageDetails>;
+    /// What led to an event, the nearest cause first. It includes events that the view does not keep.
+    fn causes(&self, event: &Event) -> Vec<Event>;
+    /// The reason for a `Warned` event. This needs no replay.
+    fn warning_reason(&self, event: &Event) -> Option<WarningReason>;
+}
+
+// Not a supertrait, for the same reason as with `Disks`.
+impl fmt::Debug for dyn Archive + '_ {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str("Archive")
+    }
+}
+
+/// What a view is about, and what it calls things.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Subject {
+    /// The name of a topic, partition, group or producer. A view ignores a name that means nothing to it.
+    pub focus: Option<String>,
+    /// The id of the selected item.
+    pub selection: Option<String>,
+    /// The ids that a lesson step points at, such as `broker:2`.
+    pub pointed: Vec<String>,
+    /// For a view that follows the playhead: the sequence number of the queue entry that stays at the top, for as long
+    /// as the playhead is in sight.
+    pub top: Option<u64>,
+    /// Display labels by client name, such as "Zombie" for `writer-1`.
+    pub labels: BTreeMap<String, String>,
+    /// What a figure calls its compared runs. With titles, every view draws all runs.
+    pub titles: Vec<String>,
+    /// The styles that keys had earlier in the lesson, which they keep.
+    pub earlier_keys: KeyStyles,
+    /// Settings that the view may offer controls for. `None` allows all.
+    pub adjustable: Option<Vec<String>>,
+    /// In the playground, everything that has actions can be selected, links too, and every view compares runs.
+    pub is_playground: bool,
+    /// Whether the header has a Reset button.
+    pub has_reset: bool,
+    /// The layers that are drawn. `None` draws all of them, and an empty list the view's basic form.
+    pub layers: Option<Vec<String>>,
+    /// What the user has chosen through [`picture::Action::Show`].
+    pub options: BTreeMap<String, String>,
+}
+
+impl<'a> Input<'a> {
+    /// The first run.
+    pub fn run(&self) -> &'a Run<'a> {
+        &self.runs[0]
+    }
+}
+
+impl<'a> Run<'a> {
+    /// What the lists of [`actions`] depend on.
+    pub fn state(&self) -> actions::State<'a> {
+        actions::State { snapshot: self.snapshot, last: self.last, starts: self.starts }
+    }
+
+    /// The past and the look-ahead, oldest first.
+    pub fn events(&self) -> impl DoubleEndedIterator<Item = &'a Event> + Clone + use<'a> {
+        self.past.iter().chain(self.future)
+    }
+}
+
+impl Subject {
+    /// What to call a client.
+    pub fn label<'a>(&'a self, name: &'a str) -> &'a str {
+        self.labels.get(name).map_or(name, String::as_str)
+    }
+
+    pub fn option(&self, name: &str) -> Option<&str> {
+        self.options.get(name).map(String::as_str)
+    }
+
+    /// Whether a layer is drawn.
+    pub fn shows(&self, layer: &str) -> bool {
+        self.option(DETAILS) == Some("on")
+            || self.layers.as_ref().is_none_or(|layers| layers.iter().any(|it| it == layer))
+    }
+
+    /// Whether the view may offer a control for this setting.
+    pub fn may_adjust(&self, setting: &str) -> bool {
+        self.adjustable.as_ref().is_none_or(|settings| settings.iter().any(|other| other == setting))
+    }
+}
+
+/// Which beat a picture is drawn for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Cue {
+    /// The `index` of its event.
+    pub event: u64,
+    /// For an event that is shown in several stages, which of them.
+    pub phase: u8,
+}

@@ -1,0 +1,173 @@
+//! Partition logs as the `topic` and `producer` views read and draw them.
+
+mod bundles;
+mod controls;
+mod lane;
+mod overflow;
+
+use engine::event::{Record, TopicPartition};
+use engine::snapshot::{LogRecord, PartitionSnapshot, TopicSnapshot};
+use engine::sorting::Order;
+use engine::{Command, Snapshot};
+use picture::{Area, Dash, Item, Part, Picture, Tone, marks};
+
+pub use bundles::{Bundle, bundles};
+pub use controls::{control, place_right, switcher};
+pub use lane::{Cells, Lane, RecordIds, key_width, record_chip};
+pub use overflow::Overflow;
+
+use crate::{Input, Run, click};
+
+/// A topic now and at the end of the look-ahead. It may be missing from either.
+#[derive(Clone, Copy, Debug)]
+pub struct Topic<'a> {
+    pub name: &'a str,
+    pub now: Option<&'a TopicSnapshot>,
+    last: Option<&'a TopicSnapshot>,
+}
+
+/// The leader's log of a partition, or the longest replica while there is no leader.
+#[derive(Clone, Debug, Default)]
+pub struct Log<'a> {
+    pub topic: &'a str,
+    pub number: u32,
+    /// Such as `orders-3`.
+    pub name: String,
+    /// `None` until the partition is created.
+    pub state: Option<&'a PartitionSnapshot>,
+    pub start: u64,
+    pub end: u64,
+    pub high_watermark: u64,
+    pub record_count: u64,
+    /// The newest records, oldest first.
+    pub records: &'a [LogRecord],
+    /// The log end offset to reserve room for.
+    pub final_end: u64,
+}
+
+impl<'a> Topic<'a> {
+    /// The topic with this name.
+    pub fn new(run: &Run<'a>, name: &'a str) -> Topic<'a> {
+        let find = |snapshot: &'a Snapshot| snapshot.topics.iter().find(|topic| &*topic.name == name);
+        Topic { name, now: find(run.snapshot), last: find(run.last) }
+    }
+
+    /// How many partitions it has now.
+    pub fn partition_count(&self) -> usize {
+        self.now.map_or(0, |topic| topic.partitions.len())
+    }
+
+    /// How many partitions to reserve room for.
+    pub fn lane_count(&self) -> usize {
+        self.partition_count().max(self.last.map_or(0, |topic| topic.partitions.len()))
+    }
+
+    /// The log of one partition.
+    pub fn log(&self, number: u32) -> Log<'a> {
+        let partition = |topic: Option<&'a TopicSnapshot>| topic?.partitions.get(number as usize);
+        let mut log = Log { topic: self.name, number, name: format!("{}-{number}", self.name), ..Log::default() };
+        if let Some(state) = partition(self.now) {
+            log.state = Some(state);
+            (log.start, log.end, log.high_watermark) =
+                (state.log_start_offset, state.log_end_offset, state.high_watermark);
+            (log.record_count, log.records) = (state.record_count, &state.records);
+            let longest = state.logs.iter().max_by_key(|replica| replica.log_end_offset);
+            if let Some(replica) = longest.filter(|_| state.leader.is_none()) {
+                (log.start, log.end, log.high_watermark) =
+                    (replica.log_start_offset, replica.log_end_offset, replica.high_watermark);
+                (log.record_count, log.records) = (log.end.saturating_sub(log.start), &replica.records);
+            }
+        }
+        log.final_end = log.end.max(partition(self.last).map_or(0, |last| last.log_end_offset));
+        log
+    }
+
+    /// At most `capacity` partitions to draw, in order: the `preferred` ones, then those that get records.
+    pub fn pick(&self, capacity: usize, preferred: impl IntoIterator<Item = u32>) -> Vec<u32> {
+        let count = self.lane_count() as u32;
+        let partitions = self.last.or(self.now).into_iter().flat_map(|topic| &topic.partitions);
+        let used = partitions.filter(|state| state.log_end_offset > 0).map(|state| state.partition);
+        let mut picked = Vec::new();
+        for number in preferred.into_iter().chain(used).chain(0..count) {
+            if picked.len() < capacity && number < count && !picked.contains(&number) {
+                picked.push(number);
+            }
+        }
+        picked.order();
+        picked
+    }
+}
+
+impl Log<'_> {
+    /// Whether it exists and has no leader.
+    pub fn is_offline(&self) -> bool {
+        self.state.is_some_and(|state| state.leader.is_none())
+    }
+
+    /// Whether it is the log of this partition.
+    pub fn is(&self, partition: &TopicPartition) -> bool {
+        self.number == partition.partition && self.topic == &*partition.topic
+    }
+
+    /// The id and name of its lane.
+    pub fn id(&self) -> String {
+        format!("partition:{}", self.name)
+    }
+
+    /// What a screen reader says of its lane.
+    pub fn label(&self) -> String {
+        let leader = self.state.and_then(|state| state.leader);
+        let leader = leader.map_or("no leader".to_owned(), |broker| format!("led by broker {broker}"));
+        let records = units::count(self.record_count, "record");
+        format!("Partition {}: {records}, log start {}, log end {}, {leader}", self.name, self.start, self.end)
+    }
+}
+
+/// The topic that a focus names, by itself or by one of its partitions, and that partition.
+pub fn focused_topic<'a>(snapshot: &'a Snapshot, focus: &str) -> Option<(&'a str, Option<u32>)> {
+    let find = |name: &str| snapshot.topics.iter().find(|topic| &*topic.name == name).map(|topic| &*topic.name);
+    let by_partition = || TopicPartition::split(focus).and_then(|(topic, number)| Some((find(topic)?, Some(number))));
+    find(focus).map(|topic| (topic, None)).or_else(by_partition)
+}
+
+/// What a chip says for a key.
+pub fn key_label(key: Option<&str>) -> &str {
+    match key {
+        None => "no key",
+        Some("") => "\"\"",
+        Some(key) => key,
+    }
+}
+
+/// The key of a record as text.
+pub fn key_of(record: &Record) -> Option<&str> {
+    record.key_text.as_deref()
+}
+
+/// The place of something that does not exist yet. It has its name already, and an outline if that may be shown.
+pub fn reserved(id: &str, area: Area, tone: Tone, is_outlined: bool) -> Item {
+    let outline = Part::rect(area, 10.0).stroke(Tone::Line, 1.0).dash(Dash::Dashed);
+    Item::new(id).with(if is_outlined { outline } else { Part::rect(area, 10.0) }).named(id, tone)
+}
+
+/// Lets a caption name something that the picture does not have at present.
+pub fn keep_name(picture: &mut Picture, name: &str, area: Area, tone: Tone) {
+    if picture.tone_of(name).is_none() {
+        picture.add(Item::new(format!("absent:{name}")).with(Part::rect(area, 10.0)).named(name, tone));
+    }
+}
+
+/// The picture of a cluster without a topic, with an offer to create one.
+pub fn no_topic(input: &Input<'_>) -> Picture {
+    let brokers = input.run().snapshot.brokers.len().clamp(1, 3) as i32;
+    let create = Command::CreateTopic {
+        topic: "orders".to_owned(),
+        partitions: Some(3),
+        replication_factor: Some(brokers),
+        assignment: None,
+        configs: Default::default(),
+    };
+    let offer = input.subject.may_adjust("commands").then(|| ("Create a topic", click::run(&[create])));
+    let detail = "Producers write records to a topic, and consumers read them.";
+    marks::notice(input.size, "There is no topic yet", detail, offer)
+}

@@ -1,0 +1,88 @@
+//! The [`actions`] on one thing, as buttons and as its menu.
+
+use moves::actions::{Offer, State, Verb};
+use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Item, Picture};
+
+use crate::{Input, click};
+
+/// Entries of an item's menu.
+pub type Menu = Vec<(String, Action)>;
+
+#[derive(Clone, Debug, Default)]
+pub struct Offers(Vec<Offer>);
+
+fn action(offer: &Offer) -> Action {
+    offer.commands.as_ref().map_or_else(|reason| Action::Refuse((*reason).to_owned()), |commands| click::run(commands))
+}
+
+impl Offers {
+    /// For example, `Offers::of(input, |state| actions::broker(state, 2))`. Empty where the user may not act.
+    pub fn of(input: &Input<'_>, list: impl FnOnce(State<'_>) -> Vec<Offer>) -> Offers {
+        Offers(if input.subject.may_adjust("commands") { list(input.run().state()) } else { Vec::new() })
+    }
+
+    /// Actions that a view offers even in a lesson that allows no other commands.
+    pub fn always(offers: Vec<Offer>) -> Offers {
+        Offers(offers)
+    }
+
+    pub fn action(&self, verb: Verb) -> Option<Action> {
+        self.0.iter().find(|offer| offer.verb == verb).map(action)
+    }
+
+    /// A button for the first of these verbs that is offered, such as Crash or else Restart. Its id is `ITEM/VERB`
+    /// with the first verb, so it keeps the keyboard focus when it turns into another. `title` names the thing.
+    pub fn button(&self, item: &str, title: &str, verbs: &[Verb]) -> Option<Control> {
+        let (verb, action) = verbs.iter().find_map(|verb| Some((*verb, self.action(*verb)?)))?;
+        let variant = if verb == Verb::Commit { ButtonVariant::Primary } else { ButtonVariant::Plain };
+        let kind = ControlKind::Button(action, ButtonStyle::text(verb.label(), variant));
+        let id = format!("{item}/{}", verbs[0].label().to_lowercase().replace(' ', "-"));
+        Some(Control::new(id, format!("{}: {title}", verb.label()), kind))
+    }
+
+    /// Puts a [button](Offers::button) for each list of verbs at the right end of `row`, the first one rightmost, for
+    /// as long as `keep` of its width is left. Crash, Kill and their opposites shrink to icons. Returns what is left.
+    pub fn place(
+        &self,
+        picture: &mut Picture,
+        (item, title): (&str, &str),
+        buttons: &[&[Verb]],
+        mut row: Area,
+        keep: f32,
+    ) -> Area {
+        let first = picture.controls.len();
+        for mut button in buttons.iter().filter_map(|verbs| self.button(item, title, verbs)) {
+            let fits = |button: &Control| button.natural_width() + 4.0 + keep <= row.width;
+            if let (false, Some(icon), ControlKind::Button(_, style)) = (fits(&button), icon(&button), &mut button.kind)
+            {
+                *style = ButtonStyle::icon(icon);
+            }
+            if fits(&button) {
+                (button.area, row) = row.split_right(button.natural_width(), 4.0);
+                picture.controls.insert(first, button);
+            }
+        }
+        row
+    }
+
+    /// Everything that can be done now.
+    pub fn menu(&self) -> Menu {
+        let possible = self.0.iter().filter(|offer| offer.commands.is_ok());
+        possible.map(|offer| (offer.verb.label().to_owned(), action(offer))).collect()
+    }
+
+    /// The item with that menu.
+    pub fn attach(&self, item: Item) -> Item {
+        self.menu().into_iter().fold(item, |item, (label, action)| item.offers(label, action))
+    }
+}
+
+fn icon(button: &Control) -> Option<Icon> {
+    let icons = [
+        (Verb::Crash, Icon::Bolt),
+        (Verb::Kill, Icon::Bolt),
+        (Verb::Restart, Icon::Restart),
+        (Verb::Start, Icon::Restart),
+    ];
+    icons.into_iter().find(|(verb, _)| verb.label() == button.text()).map(|(_, icon)| icon)
+}

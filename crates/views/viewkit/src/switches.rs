@@ -1,0 +1,106 @@
+//! The switches of a view. Each replays the run, with the user's commands, under another value of a [`variation`].
+
+use engine::Duration;
+use moves::variation;
+use picture::{
+    Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Icon, Item, Picture, Segment, font, text,
+};
+
+use crate::Input;
+
+const GAP: f32 = 8.0;
+/// For how long after a switch the outcome explains it.
+const EXPLAINED: Duration = Duration::from_secs(5);
+
+/// Two to four values side by side, each with its label. `None` if the subject does not allow the setting.
+pub fn choice(
+    input: &Input<'_>,
+    setting: &str,
+    label: &str,
+    values: &[(&str, &str)],
+    current: &str,
+) -> Option<Control> {
+    let segment = |(value, label): &(&str, &str)| Segment {
+        label: (*label).to_owned(),
+        action: Action::Set(setting.to_owned(), (*value).to_owned()),
+        is_on: *value == current,
+    };
+    let kind = ControlKind::Segments(values.iter().map(segment).collect());
+    input.subject.may_adjust(setting).then(|| Control::new(setting, label, kind))
+}
+
+/// A count from 1 to `max`. `None` if the subject does not allow the setting.
+pub fn count(input: &Input<'_>, setting: &str, label: &str, current: u32, max: u32) -> Option<Control> {
+    let set = |count: u32| Action::Set(setting.to_owned(), count.to_string());
+    let (less, more) = ((current > 1).then(|| set(current - 1)), (current < max).then(|| set(current + 1)));
+    let kind = ControlKind::Stepper { value: current.to_string(), less, more };
+    input.subject.may_adjust(setting).then(|| Control::new(setting, label, kind))
+}
+
+/// The new value of a variation, if the user has just switched it.
+pub fn just_switched(input: &Input<'_>, name: &str) -> Option<String> {
+    let before = input.baseline.filter(|_| input.subject.may_adjust("commands"))?;
+    let (time, value) = (before.snapshot.moment.time, variation::current(input.run().scenario, name));
+    let is_new = (time..time + EXPLAINED).contains(&input.now) && value != variation::current(&before.scenario, name);
+    value.filter(|_| is_new)
+}
+
+/// Lines switches up at the right end of `row`, and leaves `keep` of its width free. Those that do not fit share a
+/// menu, and `last` follows it. Returns the width taken.
+pub fn place(picture: &mut Picture, switches: &[Control], last: Option<Control>, row: Area, keep: f32) -> f32 {
+    let width = |control: &Control| control.natural_width().max(row.height) + GAP;
+    let caption_width = |control: &Control| caption(control).map_or(0.0, |it| font::width(it, 13.0, Face::Sans) + GAP);
+    let total = |controls: &[Control]| controls.iter().map(|it| width(it) + caption_width(it)).sum::<f32>();
+    let arrange = |shown: usize| -> Vec<Control> {
+        let (shown, hidden) = switches.split_at(shown);
+        let kind = ControlKind::Menu(hidden.iter().flat_map(entries).collect(), ButtonStyle::icon(Icon::More));
+        let menu = (!hidden.is_empty()).then(|| Control::new("options", "More options", kind));
+        shown.iter().cloned().chain(menu).chain(last.clone()).collect()
+    };
+    let mut arrangements = (1..=switches.len()).rev().map(arrange);
+    let controls =
+        arrangements.find(|controls| total(controls) - GAP <= row.width - keep).unwrap_or_else(|| arrange(0));
+    let used = total(&controls);
+    let mut x = row.right() - used + GAP;
+    for control in controls {
+        x += caption_width(&control);
+        let area = Area { x, width: width(&control) - GAP, ..row };
+        if let Some(caption) = caption(&control) {
+            let words = text(area.at(0.0, 0.5).offset(-GAP, 0.0), caption).dim().end();
+            picture.add(Item::new(format!("caption:{}", control.id)).with(words).cause());
+        }
+        x += width(&control);
+        picture.controls.push(control.at(area));
+    }
+    used
+}
+
+/// The label before a switch whose values, such as "Off" or "6", mean nothing by themselves.
+fn caption(control: &Control) -> Option<&str> {
+    let is_needed = match &control.kind {
+        ControlKind::Segments(segments) => segments.len() < 3 || segments.iter().any(|segment| segment.label.len() < 4),
+        kind => matches!(kind, ControlKind::Stepper { .. }),
+    };
+    is_needed.then_some(&control.label)
+}
+
+/// A switch as entries of a menu.
+fn entries(control: &Control) -> Vec<Segment> {
+    let label = &control.label;
+    let entry = |label: String, action: &Action, is_on: bool| Segment { label, action: action.clone(), is_on };
+    match &control.kind {
+        ControlKind::Button(action, style) => {
+            vec![entry(label.clone(), action, style.variant == ButtonVariant::Toggle(true))]
+        }
+        ControlKind::Segments(values) | ControlKind::Menu(values, _) => {
+            values.iter().map(|value| entry(format!("{label}: {}", value.label), &value.action, value.is_on)).collect()
+        }
+        ControlKind::Stepper { value, less, more } => {
+            let step = |(verb, action): (&str, &Option<Action>)| {
+                Some(entry(format!("{label}: {verb} from {value}"), action.as_ref()?, false))
+            };
+            [("decrease", less), ("increase", more)].into_iter().filter_map(step).collect()
+        }
+        ControlKind::Field { .. } | ControlKind::Libraries { .. } => Vec::new(),
+    }
+}

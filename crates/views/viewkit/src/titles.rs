@@ -1,0 +1,86 @@
+//! Titles each run by what sets its scenario apart from the others.
+
+use engine::Scenario;
+use engine::group::GroupType;
+use engine::scenario::ConsumerSpec;
+use moves::variation;
+
+use crate::{Input, Run};
+
+#[derive(Clone, PartialEq)]
+pub struct Title {
+    pub name: String,
+    /// A line that explains the name; may be empty.
+    pub detail: String,
+}
+
+fn title(name: impl Into<String>, detail: &str) -> Title {
+    Title { name: name.into(), detail: detail.to_owned() }
+}
+
+/// A title for each run: the subject's, or else one that is derived from the runs.
+pub fn of(input: &Input<'_>, group: &str) -> Vec<Title> {
+    let mut titles = derived(input.runs, group);
+    if input.subject.titles.len() == titles.len() {
+        titles.iter_mut().zip(&input.subject.titles).for_each(|(title, name)| title.name.clone_from(name));
+    }
+    titles
+}
+
+/// The first respect in which the runs all differ. A single run is titled by its protocol.
+fn derived(runs: &[Run<'_>], group: &str) -> Vec<Title> {
+    let by = |describe: &dyn Fn(&Run<'_>) -> Title| {
+        let titles: Vec<Title> = runs.iter().map(describe).collect();
+        let differ = titles.iter().enumerate().all(|(index, title)| !titles[..index].contains(title));
+        differ.then_some(titles)
+    };
+    let scenarios: Vec<&Scenario> = runs.iter().map(|run| run.scenario).collect();
+    (by(&|run| protocol(run, group)))
+        .or_else(|| by(&|run| membership(run, group)))
+        .or_else(|| by(&|run| title(assignor(run, group), "")))
+        .or_else(|| Some(variation::titles(&scenarios)?.into_iter().map(|name| title(name, "")).collect()))
+        .unwrap_or_else(|| (1..=runs.len()).map(|number| title(format!("Run {number}"), "")).collect())
+}
+
+fn specs<'a>(run: &Run<'a>, group: &str) -> impl Iterator<Item = &'a ConsumerSpec> {
+    run.scenario.consumers.iter().filter(move |spec| spec.configs.get("group.id").is_some_and(|own| own == group))
+}
+
+fn assignor(run: &Run<'_>, group: &str) -> String {
+    let groups = run.last.groups.iter().chain(&run.snapshot.groups).filter(|other| &*other.group == group);
+    let name = groups.map(|group| &*group.assignor).find(|name| !name.is_empty()).unwrap_or("no");
+    format!("Assignor: {name}")
+}
+
+fn protocol(run: &Run<'_>, group: &str) -> Title {
+    let members = || run.last.consumers.iter().filter_map(|consumer| consumer.membership.as_ref());
+    let protocols = || members().filter(|member| &*member.group == group).map(|member| member.protocol);
+    let configured =
+        |name: &'static str| specs(run, group).map(move |spec| spec.configs.get(name).map_or("", String::as_str));
+    let asked = configured("group.protocol").map(|protocol| protocol.eq_ignore_ascii_case("consumer"));
+    let modern: Vec<bool> = asked.chain(protocols().map(|protocol| protocol == GroupType::Consumer)).collect();
+    // A member is only cooperative if every assignor on its list is.
+    let is_cooperative = |list: &str| list.split(',').all(|name| name.to_lowercase().contains("cooperative"));
+    let mut lists: Vec<bool> = configured("partition.assignment.strategy").map(is_cooperative).collect();
+    if lists.is_empty() {
+        lists.push(is_cooperative(&assignor(run, group)));
+    }
+    match (modern.contains(&true), modern.contains(&false)) {
+        _ if run.last.share_consumers.iter().any(|consumer| &*consumer.group == group) => {
+            title("Share group", "A partition can have several consumers")
+        }
+        (true, false) => title("KIP-848", "Each consumer switches at its own heartbeat"),
+        (true, true) => title("Classic and KIP-848", "The members use different protocols"),
+        _ if !lists.contains(&false) => title("Cooperative", "Only the partitions that move are revoked"),
+        _ if !lists.contains(&true) => title("Eager", "Every consumer gives up every partition"),
+        _ => title("Classic", "Some members are eager and some cooperative"),
+    }
+}
+
+fn membership(run: &Run<'_>, group: &str) -> Title {
+    if specs(run, group).any(|spec| spec.configs.contains_key("group.instance.id")) {
+        title("Static members", "With group.instance.id")
+    } else {
+        title("Dynamic members", "Without group.instance.id")
+    }
+}
