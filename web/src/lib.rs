@@ -7,14 +7,12 @@
 
 pub mod api;
 pub mod element;
-pub mod loading;
 pub mod pages;
 mod split;
-pub mod ui;
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Mounts the app inside `root` and replaces what is there. [`loading::parts::Part::Shell`] must be loaded.
+/// Mounts the app inside `root` and replaces what is there. [`ui::loading::parts::Part::Shell`] must be loaded.
 #[wasm_bindgen]
 pub fn start(root: web_sys::Element) {
     pages::tables::shell()(root);

@@ -1,9 +1,10 @@
-//! The site: its shell and its pages. A page never simulates; clocks and frames are in [`crate::ui::session`].
+//! The site: its shell and its pages. A page never simulates; clocks and frames are in [`ui::session`].
 
 pub mod assign;
 pub mod docs;
 pub mod dropped;
 pub mod embed;
+pub mod failure_search;
 pub mod glossary;
 pub mod header;
 pub mod home;

@@ -11,11 +11,10 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 use crate::api::exports;
 use crate::element::tables as element;
-use crate::loading::parsers::{FIGURE_COMPILER, LOADED_PARSERS};
-use crate::loading::parts::{self, Failed, Part};
 use crate::pages::tables::simulator::Simulator;
 use crate::pages::tables::{self as pages};
-use crate::ui::tables as ui;
+use ui::loading::parsers::{FIGURE_COMPILER, LOADED_PARSERS};
+use ui::loading::parts::{self, Failed, Part};
 
 /// For scripts: loads a part by its name in `split/points.rs`.
 #[wasm_bindgen]
@@ -41,7 +40,7 @@ async fn install(part: Part) -> Result<(), Failed> {
         Part::Home => {
             let (course_list, saving) = points::home().await?;
             keep(&pages::COURSE_LIST, course_list);
-            keep(&ui::SAVING, saving);
+            keep(&ui::tables::SAVING, saving);
         }
         Part::Widget => {
             let (widget, api) = points::widget().await?;
@@ -69,7 +68,7 @@ async fn install(part: Part) -> Result<(), Failed> {
             (tools.install)();
             keep_parsing(tools.parsers);
             keep(&pages::TOOLS, tools.pages);
-            keep(&ui::PANELS, tools.panels);
+            keep(&ui::tables::PANELS, tools.panels);
             keep(&element::TOOLS, tools.element);
             keep(&exports::LOADED_API, tools.api);
             Part::Tools.mark_loaded();
@@ -85,7 +84,7 @@ fn keep<T>(place: &OnceLock<T>, table: T) {
 fn keep_parsing(parsing: &points::Parsing) {
     keep(&LOADED_PARSERS, parsing.parsers);
     keep(&pages::COURSE, parsing.course);
-    keep(&ui::SCRUB_LINKS, parsing.scrub_links);
+    keep(&ui::tables::SCRUB_LINKS, parsing.scrub_links);
 }
 
 fn with_simulator<T>((simulator, rest): (&'static Simulator, T)) -> T {

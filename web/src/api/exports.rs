@@ -1,6 +1,6 @@
 //! The API's exports.
 //!
-//! An export is always in the first download, so each only forwards to a table in one of [`crate::loading::parts`]. The scripts
+//! An export is always in the first download, so each only forwards to a table in one of [`ui::loading::parts`]. The scripts
 //! load that part before they call it.
 
 use wasm_bindgen::JsValue;
@@ -10,7 +10,7 @@ use super::simulation::Simulation;
 use super::{
     assign, catalog, figures, find_failures, identify, import, key_file, keys, lesson, picture, poster, search,
 };
-use crate::loading::parts::tables;
+use ui::loading::parts::tables;
 
 tables! {
     keys_api, LOADED_KEYS_API: &'static KeysApi;

@@ -53,7 +53,7 @@ pub fn render_gif(
         options.frame(&mut player).map_err(refuse)?;
         at_once(Film::leading_to(player, width, height))
     };
-    saving::gif_by_script(&film, options.theme().map_err(refuse)?, rasterize)
+    ui::saving::gif_by_script(&film, options.theme().map_err(refuse)?, rasterize)
 }
 
 fn time(millis: f64) -> Time {

@@ -12,7 +12,7 @@ use wasm_bindgen::JsValue;
 
 use super::{catalog, error};
 use crate::pages::lesson::{page, sidebar};
-use crate::ui::lesson::settings;
+use ui::lesson::settings;
 
 /// The poster of the lesson with this text, and what the lesson loads before it opens, as JSON.
 ///

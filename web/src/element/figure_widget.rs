@@ -21,7 +21,7 @@ use self::view::{FigureWidget, FigureWidgetProps};
 use super::content::{Content, Mount, Mounted, Rendered, Simulation};
 use super::host::Host;
 use super::tables;
-use crate::loading::parts::Part;
+use ui::loading::parts::Part;
 
 /// What draws a figure: a key map or a simulation.
 pub trait Stage {

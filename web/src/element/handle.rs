@@ -17,7 +17,7 @@ use super::content::{Content, Mount, Mounted, Simulation};
 use super::host::Host;
 use crate::api::error;
 use crate::element::tables;
-use crate::loading::parts::Part;
+use ui::loading::parts::Part;
 
 /// One mounted widget. Freeing it removes the widget's content.
 #[wasm_bindgen]

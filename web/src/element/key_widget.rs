@@ -11,7 +11,7 @@ use picture::{Action, Size};
 use yew::{Callback, Html, Properties, component, html, use_callback, use_effect_with, use_force_update};
 
 use super::content::{Content, Mount, Mounted, Rendered, Simulation};
-use crate::ui::figure::{OnAction, PictureFigure};
+use ui::figure::{OnAction, PictureFigure};
 
 /// Shows the keys that the attributes name.
 pub fn open(mount: &Mount) -> Mounted {

@@ -11,9 +11,9 @@ use engine::{InputError, Moment, Scenario};
 use player::Opening;
 use views::View;
 
-use crate::loading::opening::{self, Opened};
-use crate::loading::parsers::{load_parsers, parsers};
-use crate::loading::shipped;
+use ui::loading::opening::{self, Opened};
+use ui::loading::parsers::{load_parsers, parsers};
+use ui::loading::shipped;
 
 /// All that a widget needs to start, and to start again.
 #[derive(Clone, Debug)]

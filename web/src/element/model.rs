@@ -17,9 +17,9 @@ use super::load::Loaded;
 use super::playback::{self, Clip};
 use super::reports;
 use crate::api::error;
-use crate::loading::opening::write_link;
-use crate::ui::lesson::handle::LessonHandle;
-use crate::ui::session::{Rate, Subscription};
+use ui::lesson::handle::LessonHandle;
+use ui::loading::opening::write_link;
+use ui::session::{Rate, Subscription};
 
 /// A shared handle; two are equal if they are of the same widget.
 #[derive(Clone)]

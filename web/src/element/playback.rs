@@ -8,8 +8,8 @@ use engine::Time;
 use gloo_timers::callback::Timeout;
 use player::{LessonRunner, Player};
 
-use crate::ui::lesson::handle::LessonHandle;
-use crate::ui::session::{Rate, Session, Subscription};
+use ui::lesson::handle::LessonHandle;
+use ui::session::{Rate, Session, Subscription};
 
 /// How long the last frame of a loop stays on screen.
 const HOLD_MS: u32 = 1_200;

@@ -11,10 +11,10 @@ use yew::{Callback, Html, Properties, classes, component, html};
 use super::content::{Content, Mount, Mounted, Rendered, Simulation};
 use super::host::Host;
 use super::running::{Driver, Running};
-use crate::ui::glossary::TermDialog;
-use crate::ui::lesson::handle::LessonHandle;
-use crate::ui::practice::handle::{Given, PracticeHandle, Report, use_practice};
-use crate::ui::practice::view::PracticeView;
+use ui::glossary::TermDialog;
+use ui::lesson::handle::LessonHandle;
+use ui::practice::handle::{Given, PracticeHandle, Report, use_practice};
+use ui::practice::view::PracticeView;
 
 #[derive(Serialize)]
 struct PredictDetail<'a> {

@@ -9,8 +9,8 @@ use serde::Serialize;
 
 use super::host::Host;
 use crate::api::simulation::DescribedEvent;
-use crate::ui::lesson::handle::LessonHandle;
-use crate::ui::session::{Rate, Session, Subscription};
+use ui::lesson::handle::LessonHandle;
+use ui::session::{Rate, Session, Subscription};
 
 /// Events of the simulation that one frame reports; at high speed the oldest are left out.
 const EVENTS_MAX: usize = 200;

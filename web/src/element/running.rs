@@ -9,7 +9,7 @@ use wasm_bindgen::JsValue;
 use super::content::Simulation;
 use crate::api::simulation::DescribedEvent;
 use crate::api::{error, value};
-use crate::ui::session::Session;
+use ui::session::Session;
 
 /// What differs between a lesson, a practice item and a figure.
 pub trait Driver {

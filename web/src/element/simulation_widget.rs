@@ -11,15 +11,15 @@ use super::load::load;
 use super::model::Model;
 use super::running::{Driver, Running};
 use super::view::{WidgetProps, WidgetView};
-use crate::loading::parts::Part;
-use crate::ui::lesson::handle::Move;
+use ui::lesson::handle::Move;
+use ui::loading::parts::Part;
 
 /// Loads what the attributes name and shows it.
 pub async fn open(mount: Mount) -> Mounted {
     let options = &mount.options;
     let Some(source) = &options.source else { return Ok(None) };
     let loaded = load(source, options).await?;
-    crate::loading::prefetch::load_for(&loaded.opening(options)?).await?;
+    ui::loading::prefetch::load_for(&loaded.opening(options)?).await?;
     if options.has_panels() {
         Part::Tools.load().await?;
     }

@@ -1,4 +1,4 @@
-//! Entry points to the widget code that is in a separate [part](crate::loading::parts).
+//! Entry points to the widget code that is in a separate [part](ui::loading::parts).
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -13,8 +13,8 @@ use yew::Html;
 use super::content::{Mount, Mounted};
 use super::figure_widget::{self, Stage, State};
 use super::{handle, key_widget, practice_widget, simulation_widget, view};
-use crate::loading::parts::{Task, tables};
-use crate::ui::session::Session;
+use ui::loading::parts::{Task, tables};
+use ui::session::Session;
 
 /// What other pages use without the simulator.
 pub struct Widget {

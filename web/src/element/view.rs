@@ -10,26 +10,26 @@ use yew::{AttrValue, Callback, Html, Properties, component, html, use_callback, 
 
 use super::model::{Model, use_model};
 use crate::element::tables;
-use crate::loading::parts::{Part, lazy};
 use crate::pages::lesson::panels::lesson_panel;
-use crate::ui::controls;
-use crate::ui::drawer::Tab;
-use crate::ui::figure::{BarParts, Figure, Offered, TimeBar, ViewTabs};
-use crate::ui::glossary::TermDialog;
-use crate::ui::lesson::command::StepCommand;
-use crate::ui::lesson::drawer::Drawer;
-use crate::ui::lesson::handle::{LessonHandle, use_lesson};
-use crate::ui::lesson::settings::SettingFields;
-use crate::ui::lesson::step::StepCard;
-use crate::ui::lesson::takeaway::takeaway;
-use crate::ui::lesson::waiting::Waiting;
-use crate::ui::notices::Notices;
-use crate::ui::panels::code::Code;
-use crate::ui::panels::describe::Describe;
-use crate::ui::panels::log::Log;
-use crate::ui::panels::strip::HashStrip;
-use crate::ui::session::Session;
-use crate::ui::statistics;
+use ui::controls;
+use ui::drawer::Tab;
+use ui::figure::{BarParts, Figure, Offered, TimeBar, ViewTabs};
+use ui::glossary::TermDialog;
+use ui::lesson::command::StepCommand;
+use ui::lesson::drawer::Drawer;
+use ui::lesson::handle::{LessonHandle, use_lesson};
+use ui::lesson::settings::SettingFields;
+use ui::lesson::step::StepCard;
+use ui::lesson::takeaway::takeaway;
+use ui::lesson::waiting::Waiting;
+use ui::loading::parts::{Part, lazy};
+use ui::notices::Notices;
+use ui::panels::code::Code;
+use ui::panels::describe::Describe;
+use ui::panels::log::Log;
+use ui::panels::strip::HashStrip;
+use ui::session::Session;
+use ui::statistics;
 
 /// More view tabs than this do not fit a phone, and become a drop-down list.
 const TABS_MAX: usize = 3;

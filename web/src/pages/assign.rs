@@ -15,7 +15,7 @@ use yew::{Callback, Html, component, html, use_force_update, use_memo};
 pub use self::bench::AssignorBench;
 use self::figure::AssignmentFigure;
 use self::lab::Lab;
-use crate::ui::router::{AddressBar, Location, Route, Watch};
+use ui::router::{AddressBar, Location, Route, Watch};
 
 #[component]
 pub fn AssignPage() -> Html {

@@ -9,8 +9,8 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
 use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_state};
 
-use crate::loading::data;
-use crate::ui::router::{Location, Route};
+use ui::loading::data;
+use ui::router::{Location, Route};
 
 /// A page's name, title and subject.
 type Entry = (&'static str, &'static str, &'static str);

@@ -6,7 +6,7 @@ use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::{DragEvent, Event, File, FileList};
 
-use crate::ui::router::{AddressBar, Location, Route};
+use ui::router::{AddressBar, Location, Route};
 
 thread_local! {
     /// The last file, and how many there have been.

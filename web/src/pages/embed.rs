@@ -1,5 +1,7 @@
 //! `#/embed`: the figure editor, or the builder that embeds a lesson. Both preview with the real custom element.
 
+mod editor;
+
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -18,11 +20,11 @@ use yew::{
 };
 
 use super::lesson;
-use crate::loading::opening;
-use crate::ui::controls::{Choice, Segments, Select, TextField, copy};
-use crate::ui::export::FigureDownloads;
-use crate::ui::router::{AddressBar, Location, Route};
-use crate::ui::{share, store, unsaved};
+use ui::controls::{Choice, Segments, Select, TextField, copy};
+use ui::export::FigureDownloads;
+use ui::loading::opening;
+use ui::router::{AddressBar, Location, Route};
+use ui::{share, store, unsaved};
 
 /// The controls that a lesson offers, or why it cannot be opened; none while it loads.
 type Offer = Option<Result<Rc<[Offered]>, AttrValue>>;

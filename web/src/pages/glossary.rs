@@ -5,8 +5,8 @@ use std::rc::Rc;
 use course::Glossary;
 use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_state};
 
-use crate::ui::glossary::load;
-use crate::ui::prose;
+use ui::glossary::load;
+use ui::prose;
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct GlossaryProps {

@@ -9,10 +9,10 @@ use yew::{
     use_reducer, use_state_eq,
 };
 
-use crate::ui::icons::Icon;
-use crate::ui::notices::TRADEMARK;
-use crate::ui::router::{Location, Route};
-use crate::ui::theme::Theme;
+use ui::icons::Icon;
+use ui::notices::TRADEMARK;
+use ui::router::{Location, Route};
+use ui::theme::Theme;
 
 const LABS: [(Route, &str); 3] =
     [(Route::Keys, "Key lab"), (Route::Assign, "Assignment lab"), (Route::Size, "Sizing lab")];

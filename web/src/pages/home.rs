@@ -10,12 +10,12 @@ use ::course::index::TOUR;
 use yew::{Callback, Html, component, html, use_effect_with, use_state, use_state_eq};
 
 use self::showcase::Showcase;
-use crate::loading::data;
-use crate::loading::parts::{Part, lazy};
 use crate::pages::tables;
-use crate::ui::figure::icon;
-use crate::ui::lesson::progress;
-use crate::ui::router::{Location, Route};
+use ui::figure::icon;
+use ui::lesson::progress;
+use ui::loading::data;
+use ui::loading::parts::{Part, lazy};
+use ui::router::{Location, Route};
 
 const FIRST_LESSON: &str = "log-not-queue";
 const ARROW: &str = "M3 8h10M9 4l4 4-4 4";

@@ -36,8 +36,8 @@ use self::preview::{InputReport, input_summary};
 use self::progress::progress;
 use self::share::SharePanel;
 use self::table::KeyTable;
-use crate::ui::controls::{Choice, Segments};
-use crate::ui::router::{AddressBar, Location, Route, Watch};
+use ui::controls::{Choice, Segments};
+use ui::router::{AddressBar, Location, Route, Watch};
 
 /// The lab of an open page. It follows the address, and its jobs end when it is dropped.
 struct OpenLab {

@@ -1,4 +1,4 @@
-//! The lesson page. What it shares with the widget is in [`crate::ui::lesson`].
+//! The lesson page. What it shares with the widget is in [`ui::lesson`].
 
 mod address;
 mod closing;
@@ -15,11 +15,11 @@ use course::Index;
 use engine::InputError;
 use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_state};
 
-use crate::loading::data;
-use crate::ui::router::{Location, Route};
 pub use load::Loaded;
 use load::load;
 pub use page::LessonView;
+use ui::loading::data;
+use ui::router::{Location, Route};
 
 /// Where in a lesson an address points.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -5,7 +5,7 @@
 use serde::Deserialize;
 use yew::{Html, component, html, use_effect_with, use_state};
 
-use crate::loading::data;
+use ui::loading::data;
 
 /// What the engine does, by topic.
 const SIMULATED: &[(&str, &str)] = &[
@@ -150,7 +150,7 @@ fn simplified_list(simplified: Option<&Result<Vec<Simplified>, String>>) -> Html
         Some(Err(reason)) => html! { <p class="field-error" role="alert">{ reason }</p> },
         Some(Ok(list)) => html! {
             <ul class="simplified">
-                { for list.iter().map(|entry| html! { <li key={entry.text.clone()}>{ crate::ui::prose(&sentence(&entry.text)) }<code>{ &entry.file }</code></li> }) }
+                { for list.iter().map(|entry| html! { <li key={entry.text.clone()}>{ ui::prose(&sentence(&entry.text)) }<code>{ &entry.file }</code></li> }) }
             </ul>
         },
     }

@@ -13,10 +13,10 @@ use yew::{Html, Properties, TargetCast, component, html, use_effect_with, use_st
 
 use super::dropped;
 use super::lesson::{LessonView, Loaded};
-use crate::loading::opening;
-use crate::ui::lesson::handle::LessonHandle;
-use crate::ui::notices::Notices;
-use crate::ui::router::{Location, Route};
+use ui::lesson::handle::LessonHandle;
+use ui::loading::opening;
+use ui::notices::Notices;
+use ui::router::{Location, Route};
 
 /// Give [`OpenPage`] a new `key` for each file.
 #[derive(Clone, Debug, PartialEq, Properties)]

@@ -26,12 +26,12 @@ mod toolbar;
 use engine::InputError;
 use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_memo, use_state, use_state_eq};
 
-use crate::ui::router::{AddressBar, Location, Watch};
-use crate::ui::session::{Rate, use_selector};
 use address::Wanted;
 use handle::Playground;
 use progress::ProgressDialog;
 use screen::Screen;
+use ui::router::{AddressBar, Location, Watch};
+use ui::session::{Rate, use_selector};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct PlayProps {

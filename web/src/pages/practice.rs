@@ -8,12 +8,12 @@ use std::rc::Rc;
 use engine::InputError;
 use yew::{AttrValue, Callback, Html, Properties, classes, component, html, use_effect_with, use_state};
 
-use crate::ui::icons::Icon;
-use crate::ui::lesson::step::Onward;
-use crate::ui::practice::handle::{PracticeHandle, use_practice};
-use crate::ui::practice::view::PracticeView;
-use crate::ui::router::{AddressBar, Location, Route};
 pub use list::PracticeList;
+use ui::icons::Icon;
+use ui::lesson::step::Onward;
+use ui::practice::handle::{PracticeHandle, use_practice};
+use ui::practice::view::PracticeView;
+use ui::router::{AddressBar, Location, Route};
 
 /// Give [`PracticePage`] a new `key` when these change.
 #[derive(Clone, Debug, PartialEq, Properties)]

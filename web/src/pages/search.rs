@@ -12,10 +12,10 @@ use yew::{
     use_mut_ref, use_node_ref, use_state, use_state_eq,
 };
 
-use crate::loading::data;
 use crate::pages::tables;
-use crate::ui::icons::Icon;
-use crate::ui::router::{Location, Route};
+use ui::icons::Icon;
+use ui::loading::data;
+use ui::router::{Location, Route};
 
 const DIALOG: &str = "search-dialog";
 const EXAMPLES: &str = "Describe a symptom such as “duplicate messages”, paste a log line, or name a config.";

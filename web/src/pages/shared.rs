@@ -3,9 +3,9 @@
 use yew::{AttrValue, Html, Properties, component, html};
 
 use super::lesson::LessonPage;
-use crate::loading::parsers::parsers;
-use crate::loading::parts::{Part, lazy};
 use crate::pages::tables;
+use ui::loading::parsers::parsers;
+use ui::loading::parts::{Part, lazy};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct SharedProps {

@@ -8,11 +8,11 @@ use super::header::{Footer, Header};
 use super::home::HomePage;
 use super::not_found::NotFoundPage;
 use super::search::SearchDialog;
-use crate::loading::parts::{Part, lazy, use_loaded};
 use crate::pages::tables;
-use crate::ui::router::{AddressBar, Location, Route, VISIT, Watch};
-use crate::ui::share;
-use crate::ui::unsaved::Unsaved;
+use ui::loading::parts::{Part, lazy, use_loaded};
+use ui::router::{AddressBar, Location, Route, VISIT, Watch};
+use ui::share;
+use ui::unsaved::Unsaved;
 
 /// Renders the app in place of the content of `root`.
 pub fn start(root: web_sys::Element) {

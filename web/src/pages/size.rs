@@ -12,10 +12,10 @@ use yew::{
     use_state,
 };
 
-use crate::ui::controls::{TextField, unique_name};
-use crate::ui::figure::PictureFigure;
-use crate::ui::notices::Notices;
-use crate::ui::router::{AddressBar, Location, Route, Watch};
+use ui::controls::{TextField, unique_name};
+use ui::figure::PictureFigure;
+use ui::notices::Notices;
+use ui::router::{AddressBar, Location, Route, Watch};
 
 /// The end of the slider: far more than one topic needs, so that the cost shows.
 const SLIDER_MAX: u32 = 1_000;

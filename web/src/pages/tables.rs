@@ -1,4 +1,4 @@
-//! Entry points to the site code that is in a separate [part](crate::loading::parts).
+//! Entry points to the site code that is in a separate [part](ui::loading::parts).
 
 pub(crate) mod course;
 pub(crate) mod lesson_page;
@@ -8,7 +8,7 @@ pub(crate) mod tools;
 use engine::InputError;
 use yew::{Callback, Html};
 
-use crate::loading::parts::{Part, tables};
+use ui::loading::parts::{Part, tables};
 
 /// Renders the site.
 pub type Shell = fn(web_sys::Element);
@@ -17,7 +17,7 @@ pub type Shell = fn(web_sys::Element);
 pub type CourseList = fn(Callback<Html>) -> Html;
 
 /// Renders the failure search.
-pub type Finder = fn(finder::PanelProps) -> Html;
+pub type Finder = fn(crate::pages::failure_search::PanelProps) -> Html;
 
 /// Loads [`Part::Parsers`], unless that has been done.
 pub async fn load_course() -> Result<&'static course::Course, InputError> {

@@ -4,7 +4,7 @@ use keymap::{KeyMap, SettingError};
 use picture::{Action, Picture, Size};
 use yew::{Html, html};
 
-use crate::ui::figure::{PictureFigure, PictureFigureProps};
+use ui::figure::{PictureFigure, PictureFigureProps};
 
 type Figure = fn(PictureFigureProps) -> Html;
 type Draw = fn(&KeyMap, Size) -> Picture;

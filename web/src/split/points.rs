@@ -6,16 +6,16 @@ use views::{Definition, View};
 
 use crate::api::exports::{API, Api, FAILURES_API, FailuresApi, KEYS_API, KeysApi};
 use crate::element::tables::{self as element, LESSON_WIDGET_CODE, LessonWidget, WIDGET_CODE, Widget};
-use crate::loading::parsers::{PARSERS, Parsers};
-use crate::loading::parts::Failed;
 use crate::pages::home::course;
 use crate::pages::shell;
 use crate::pages::tables::course::{COURSE, Course};
 use crate::pages::tables::lesson_page::{LESSON_PAGE, LessonPage};
 use crate::pages::tables::simulator::{SIMULATOR, Simulator};
 use crate::pages::tables::{self as pages, Shell};
-use crate::ui::share;
-use crate::ui::tables::{Panels, SAVING_CODE, Saving};
+use ui::loading::parsers::{PARSERS, Parsers};
+use ui::loading::parts::Failed;
+use ui::share;
+use ui::tables::{Panels, SAVING_CODE, Saving};
 
 /// The tables of everything that parses TOML, Markdown or share links.
 pub struct Parsing {
@@ -49,8 +49,8 @@ static TOOLS: Tools = Tools {
 /// It refers to all of the tools, so that it divides no other part's code.
 type Failures = (&'static Tools, pages::Finder, &'static FailuresApi);
 
-fn finder_panel(props: finder::PanelProps) -> yew::Html {
-    yew::html! { <finder::Panel ..props /> }
+fn finder_panel(props: crate::pages::failure_search::PanelProps) -> yew::Html {
+    yew::html! { <crate::pages::failure_search::Panel ..props /> }
 }
 
 fn install() {

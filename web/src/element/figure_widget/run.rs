@@ -16,11 +16,11 @@ use crate::element::content::Simulation;
 use crate::element::playback::Clip;
 use crate::element::running::{Driver, Running};
 use crate::element::{reports, tables, view};
-use crate::loading::opening::write_link;
-use crate::loading::parts::{Part, lazy};
-use crate::ui::figure::{Figure, TimeBar};
-use crate::ui::frame_loop;
-use crate::ui::session::{Session, Subscription};
+use ui::figure::{Figure, TimeBar};
+use ui::frame_loop;
+use ui::loading::opening::write_link;
+use ui::loading::parts::{Part, lazy};
+use ui::session::{Session, Subscription};
 
 struct RunStage {
     state: Rc<State>,

@@ -13,10 +13,10 @@ use yew::{
 };
 
 use super::{Pieces, Stage, State};
-use crate::ui::controls::{Choice, Segments};
-use crate::ui::export::ExportMenu;
-use crate::ui::figure::observe::use_resize;
-use crate::ui::notices::Notices;
+use ui::controls::{Choice, Segments};
+use ui::export::ExportMenu;
+use ui::figure::observe::use_resize;
+use ui::notices::Notices;
 
 /// The height follows the width once that has stopped changing for this long.
 const RESIZE_MS: u32 = 80;
@@ -73,7 +73,7 @@ fn menu(FigureWidgetProps { state, stage }: FigureWidgetProps) -> Html {
     let name = state.figure.view();
     let source = Callback::from(move |()| {
         let text = state.options.borrow().figure.clone().unwrap_or_default();
-        saving::Source::Figure(text, state.choices.borrow().clone(), stage.now())
+        ui::saving::Source::Figure(text, state.choices.borrow().clone(), stage.now())
     });
     html! { <ExportMenu {name} {source}><button type="button" data-present="">{ "Present" }</button></ExportMenu> }
 }

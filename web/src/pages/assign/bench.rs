@@ -6,7 +6,7 @@ use assignlab::Settings;
 use yew::{AttrValue, Callback, Html, UseStateHandle, component, html, use_state};
 
 use super::figure::AssignmentFigure;
-use crate::ui::controls::TextField;
+use ui::controls::TextField;
 
 /// The assignors of the bench, as a link of the lab names them.
 const SHOWN: &str = "server-uniform,server-uniform-4.0.0";

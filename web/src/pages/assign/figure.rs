@@ -8,8 +8,8 @@ use views::assignments::{self, LANES_MAX};
 use yew::{AttrValue, Html, Properties, component, html, use_callback, use_state_eq};
 
 use super::history::step_title;
-use crate::ui::controls::{Choice, Segments};
-use crate::ui::figure::SavableFigure;
+use ui::controls::{Choice, Segments};
+use ui::figure::SavableFigure;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct FigureProps {

@@ -7,7 +7,7 @@ use assignlab::{Change, Member, Plan, Subscription, Topic};
 use yew::{AttrValue, Callback, Html, html};
 
 use super::lab::{Lab, View};
-use crate::ui::controls::TextField;
+use ui::controls::TextField;
 
 /// Names for new topics.
 const TOPICS: [&str; 8] = ["orders", "payments", "shipments", "refunds", "customers", "prices", "stock", "invoices"];

@@ -9,7 +9,7 @@ use yew::{
 };
 
 use super::lab::{Lab, View};
-use crate::ui::controls::{Choice, Select, copy};
+use ui::controls::{Choice, Select, copy};
 
 /// Consumers that get a button to remove them here. All of them have one in the list of consumers.
 const LEAVERS: usize = 6;

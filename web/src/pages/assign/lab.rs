@@ -8,7 +8,7 @@ use std::rc::Rc;
 use assignlab::{Assignor, Change, History, Plan, Refused, SAMPLES, Settings};
 use yew::{AttrValue, Callback, MouseEvent};
 
-use crate::ui::router::{Location, Route};
+use ui::router::{Location, Route};
 
 /// The maximum undo depth.
 const UNDO_MAX: usize = 50;

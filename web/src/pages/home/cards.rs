@@ -7,8 +7,8 @@ use course::{Index, IndexEntry, Lesson};
 use player::Preview;
 use serde::Deserialize;
 
-use crate::loading::data;
-use crate::ui::lesson::progress;
+use ui::lesson::progress;
+use ui::loading::data;
 
 /// A lesson's entry in `lessons/cards.json`. A lesson without one gets a card with only its title.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]

@@ -10,13 +10,13 @@ use yew::{Callback, Html, component, hook, html, use_effect_with, use_state};
 
 use super::cards::{self, Card, Chapter, Completion};
 use super::{ARROW, lesson_address};
-use crate::loading::data;
 use crate::pages::search;
 use crate::pages::tables;
-use crate::ui::figure::icon;
-use crate::ui::icons::Icon;
-use crate::ui::lesson::progress;
-use crate::ui::router::{Location, Route};
+use ui::figure::icon;
+use ui::icons::Icon;
+use ui::lesson::progress;
+use ui::loading::data;
+use ui::router::{Location, Route};
 
 /// The course and the user's progress in it.
 #[derive(Clone, Debug, Default, PartialEq)]

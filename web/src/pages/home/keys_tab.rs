@@ -5,9 +5,9 @@ use picture::{Action, Size, tween};
 use wasm_bindgen_futures::spawn_local;
 use yew::{Html, Properties, component, html, use_callback, use_mut_ref, use_state_eq};
 
-use crate::ui::export::Attributes;
-use crate::ui::figure::SavableFigure;
-use crate::ui::theme;
+use ui::export::Attributes;
+use ui::figure::SavableFigure;
+use ui::theme;
 
 /// How far the keys have slid in the first frame.
 const HEAD_START: f32 = 0.3;

@@ -5,10 +5,10 @@ use player::{LessonRunner, Player, Sandbox};
 use wasm_bindgen_futures::spawn_local;
 use yew::{Html, Properties, component, html, use_callback, use_effect_with, use_state};
 
-use crate::loading::{prefetch, shipped};
-use crate::ui::figure::{Figure, icon};
-use crate::ui::lesson::handle::LessonHandle;
-use crate::ui::session::{Rate, use_selector};
+use ui::figure::{Figure, icon};
+use ui::lesson::handle::LessonHandle;
+use ui::loading::{prefetch, shipped};
+use ui::session::{Rate, use_selector};
 
 enum State {
     Unopened,

@@ -7,9 +7,9 @@ use yew::{Callback, Html, component, html, use_state_eq};
 
 use super::keys_tab::KeysTab;
 use super::{ARROW, lesson_address};
-use crate::loading::parts::{Part, lazy};
 use crate::pages::tables;
-use crate::ui::figure::icon;
+use ui::figure::icon;
+use ui::loading::parts::{Part, lazy};
 
 struct Tab {
     id: &'static str,

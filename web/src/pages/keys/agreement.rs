@@ -8,7 +8,7 @@ use yew::{AttrValue, Callback, Html, Properties, component, html, use_state_eq};
 
 use super::Measure;
 use super::lab::{Outcome, Shared};
-use crate::ui::controls::{Choice, Segments};
+use ui::controls::{Choice, Segments};
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct AgreementProps {

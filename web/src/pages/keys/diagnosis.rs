@@ -6,8 +6,8 @@ use units::{count, grouped};
 use yew::{Html, Properties, component, html, use_callback, use_state};
 
 use super::lab::Shared;
-use crate::ui::controls::copy;
-use crate::ui::figure::SavableFigure;
+use ui::controls::copy;
+use ui::figure::SavableFigure;
 
 /// Notes and skipped lines that are listed.
 const NOTES_MAX: usize = 20;

@@ -7,8 +7,8 @@ use picture::{Action, Size};
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_callback, use_force_update, use_mut_ref};
 
 use super::lab::{Outcome, Shared};
-use crate::ui::controls::{Choice, Segments, Select};
-use crate::ui::figure::SavableFigure;
+use ui::controls::{Choice, Segments, Select};
+use ui::figure::SavableFigure;
 
 /// Choices whose labels are longer than this together are offered as a menu.
 const SEGMENT_LETTERS_MAX: usize = 22;

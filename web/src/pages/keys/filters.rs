@@ -11,7 +11,7 @@ use yew::{
 
 use super::lab::{Lab, Outcome, Shared};
 use super::load::{chosen_place, place_choice};
-use crate::ui::controls::TextField;
+use ui::controls::TextField;
 
 /// The row of filters. `shown` is the number of keys in the table.
 pub fn filters(lab: &Lab, outcome: &Shared<Outcome>, filter: &Filter, shown: usize) -> Html {

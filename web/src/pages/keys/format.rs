@@ -7,7 +7,7 @@ use web_sys::HtmlInputElement;
 use yew::{AttrValue, Callback, Event, Html, TargetCast, html};
 
 use super::lab::Lab;
-use crate::ui::controls::{Choice, Select};
+use ui::controls::{Choice, Select};
 
 /// The options for the input's format. Each automatic choice says what it detected.
 pub fn format_options(lab: &Lab, parse: &ParseOptions, parsed: Option<&Parsed>) -> Html {

@@ -16,7 +16,7 @@ use yew::{
 use super::diagnosis::{DiagnosisFigure, Fix, details};
 use super::job::{TYPING_MS, next_task, sleep, slice_ms, unreadable};
 use super::lab::{Lab, Shared, Source, TYPED_BYTES_MAX};
-use crate::ui::frame_loop::time_slice;
+use ui::frame_loop::time_slice;
 
 const EXAMPLES: [(Example, &str); 2] = [(Example::TwoWriters, "Two writers"), (Example::Grown, "Grown topic")];
 

@@ -9,7 +9,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
 use super::lab::{Lab, Outcome, Phase, Rows, Shared, Source, Step, View};
-use crate::ui::controls::save_blob;
+use ui::controls::save_blob;
 
 /// The length of a time slice. Input stays responsive, and shorter slices lose a tenth of the time to yielding.
 const SLICE_MS: f64 = 32.0;

@@ -10,7 +10,7 @@ use yew::{AttrValue, Callback, Html, Properties, UseStateHandle, component, html
 use super::lab::{Lab, Outcome, Shared};
 use super::moves::bar;
 use super::{Measure, grouped};
-use crate::ui::controls::{Choice, Select};
+use ui::controls::{Choice, Select};
 
 /// Up to this many partitions get a row each.
 const ROWS_MAX: usize = 48;

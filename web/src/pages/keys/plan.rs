@@ -14,7 +14,7 @@ use yew::{
 
 use super::lab::Lab;
 use super::sentence;
-use crate::ui::controls::TextField;
+use ui::controls::TextField;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct PlanProps {

@@ -10,7 +10,7 @@ use yew::{
 };
 
 use super::lab::{Lab, View};
-use crate::ui::controls::copy;
+use ui::controls::copy;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ShareProps {

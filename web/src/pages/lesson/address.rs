@@ -3,7 +3,7 @@
 use course::index::TOUR;
 use player::LessonRunner;
 
-use crate::ui::router::{AddressBar, Location, Route};
+use ui::router::{AddressBar, Location, Route};
 
 /// The lesson's index in the tour, if the learner is on it.
 pub fn tour_stop(slug: &str) -> Option<usize> {

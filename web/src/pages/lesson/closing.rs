@@ -8,11 +8,11 @@ use player::LessonRunner;
 use yew::{Callback, Html, Properties, component, html};
 
 use super::{address, sharing};
-use crate::ui::icons::Icon;
-use crate::ui::lesson::handle::{LessonHandle, use_lesson};
-use crate::ui::lesson::step::Onward;
-use crate::ui::lesson::takeaway::takeaway;
-use crate::ui::router::{AddressBar, Location, Route};
+use ui::icons::Icon;
+use ui::lesson::handle::{LessonHandle, use_lesson};
+use ui::lesson::step::Onward;
+use ui::lesson::takeaway::takeaway;
+use ui::router::{AddressBar, Location, Route};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct ClosingProps {

@@ -9,9 +9,9 @@ use player::Opening;
 use views::View;
 
 use super::{LessonProps, index};
-use crate::loading::opening::{self, Opened};
-use crate::ui::lesson::handle::LessonHandle;
-use crate::ui::lesson::progress;
+use ui::lesson::handle::LessonHandle;
+use ui::lesson::progress;
+use ui::loading::opening::{self, Opened};
 
 /// A lesson that is ready to show.
 #[derive(Clone, Debug, PartialEq)]
@@ -47,7 +47,7 @@ pub async fn load(props: &LessonProps) -> Result<Loaded, InputError> {
         Vec::new()
     };
     let index = Rc::new(index().await?);
-    crate::loading::prefetch::load_for(&start).await?;
+    ui::loading::prefetch::load_for(&start).await?;
     Ok(Loaded { guide: LessonHandle::open_in_slices(start).await?, index, notices })
 }
 

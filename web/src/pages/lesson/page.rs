@@ -17,14 +17,14 @@ use super::closing::{Closing, act_counter, onward};
 use super::load::Loaded;
 use super::sidebar::{Expansion, Sidebar};
 use super::{address, sharing};
-use crate::ui::drawer::{DrawerAction, DrawerState, Tab};
-use crate::ui::figure::{Figure, Legend, Offered, TimeBar, ViewTabs};
-use crate::ui::icons::Icon;
-use crate::ui::lesson::drawer::Drawer;
-use crate::ui::lesson::handle::{LessonHandle, use_lesson};
-use crate::ui::lesson::progress;
-use crate::ui::lesson::step::StepCard;
-use crate::ui::notices::Notices;
+use ui::drawer::{DrawerAction, DrawerState, Tab};
+use ui::figure::{Figure, Legend, Offered, TimeBar, ViewTabs};
+use ui::icons::Icon;
+use ui::lesson::drawer::Drawer;
+use ui::lesson::handle::{LessonHandle, use_lesson};
+use ui::lesson::progress;
+use ui::lesson::step::StepCard;
+use ui::notices::Notices;
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct LessonViewProps {

@@ -4,13 +4,13 @@ use course::{Panel, Settings};
 use yew::{Html, html};
 
 use crate::pages::assign::AssignorBench;
-use crate::ui::panels::counter::Counter;
-use crate::ui::panels::hash_steps::HashSteps;
-use crate::ui::panels::key_bytes::KeyBytes;
-use crate::ui::panels::residue_wheel::ResidueWheel;
-use crate::ui::panels::sign_rules::SignRules;
-use crate::ui::panels::terminal::Terminal;
-use crate::ui::session::Session;
+use ui::panels::counter::Counter;
+use ui::panels::hash_steps::HashSteps;
+use ui::panels::key_bytes::KeyBytes;
+use ui::panels::residue_wheel::ResidueWheel;
+use ui::panels::sign_rules::SignRules;
+use ui::panels::terminal::Terminal;
+use ui::session::Session;
 
 /// The panel that a lesson opens; `None` for a name that stands for a view.
 pub fn lesson_panel(panel: Panel, session: &Session, settings: &Settings) -> Option<Html> {

@@ -6,14 +6,14 @@ use course::{LinkScenario, LinkWriter, Shared};
 use playground::embed::Embed;
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_mut_ref, use_state};
 
-use crate::loading::opening::write_link;
-use crate::ui::controls::copy;
-use crate::ui::export::{Attributes, ExportMenu, run_of};
-use crate::ui::icons::Icon;
-use crate::ui::lesson::handle::{LessonHandle, use_lesson};
-use crate::ui::router::{Location, Route};
-use crate::ui::session::{Rate, Subscription, use_session};
-use crate::ui::share;
+use ui::controls::copy;
+use ui::export::{Attributes, ExportMenu, run_of};
+use ui::icons::Icon;
+use ui::lesson::handle::{LessonHandle, use_lesson};
+use ui::loading::opening::write_link;
+use ui::router::{Location, Route};
+use ui::session::{Rate, Subscription, use_session};
+use ui::share;
 
 /// The link to what is on screen now.
 fn link(guide: &LessonHandle, writer: &mut LinkWriter) -> String {

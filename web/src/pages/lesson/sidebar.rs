@@ -12,12 +12,12 @@ use yew::{
 
 use super::closing::act_item;
 use super::sharing::{self, CopyLink, PlaygroundLink};
-use crate::ui::export::open_embed_page;
-use crate::ui::icons::Icon;
-use crate::ui::lesson::handle::{LessonHandle, use_lesson};
-use crate::ui::lesson::progress;
-use crate::ui::lesson::question::verdict;
-use crate::ui::lesson::settings::{SettingFields, applies_to, comparison};
+use ui::export::open_embed_page;
+use ui::icons::Icon;
+use ui::lesson::handle::{LessonHandle, use_lesson};
+use ui::lesson::progress;
+use ui::lesson::question::verdict;
+use ui::lesson::settings::{SettingFields, applies_to, comparison};
 
 /// The number of settings that are visible without "More settings".
 const VISIBLE_MAX: usize = 2;

@@ -7,8 +7,8 @@ use views::View;
 
 use super::handle::Playground;
 use super::last_run::LastRun;
-use crate::loading::opening;
-use crate::ui::router::Location;
+use ui::loading::opening;
+use ui::router::Location;
 
 /// What to open.
 #[derive(Clone, Debug, PartialEq)]

@@ -14,10 +14,10 @@ use yew::{
 
 use super::handle::Playground;
 use super::sheets::Sheet;
-use crate::ui::figure::observe::use_resize;
-use crate::ui::figure::{LibraryPicker, place_beside};
-use crate::ui::icons::Icon;
-use crate::ui::session::{Rate, use_selector};
+use ui::figure::observe::use_resize;
+use ui::figure::{LibraryPicker, place_beside};
+use ui::icons::Icon;
+use ui::session::{Rate, use_selector};
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct CardsProps {

@@ -7,8 +7,8 @@ use playground::compare::{Difference, differences};
 use yew::{AttrValue, Callback, Html, component, html, use_state_eq};
 
 use super::handle::PlaygroundProps;
-use crate::ui::controls::{Choice, Select};
-use crate::ui::session::{Rate, use_selector};
+use ui::controls::{Choice, Select};
+use ui::session::{Rate, use_selector};
 
 /// A list for each possible difference. Choosing in one resets the others.
 #[component]

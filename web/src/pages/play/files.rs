@@ -9,7 +9,7 @@ use yew::UseReducerDispatcher;
 
 use super::handle::Playground;
 use super::sheets::{SheetAction, SheetState};
-use crate::ui::controls::save_file;
+use ui::controls::save_file;
 
 /// The format of a saved scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

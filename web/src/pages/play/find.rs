@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use crate::pages::failure_search::{PanelProps, Variation};
 use engine::{InputError, Scenario, Time};
 use failures::{Fault, Finding};
-use finder::{PanelProps, Variation};
 use gloo_timers::callback::Timeout;
 use player::Player;
 use playground::Opening;
@@ -16,13 +16,13 @@ use yew::{
 };
 
 use super::handle::Playground;
-use crate::loading::parts::{Part, lazy};
 use crate::pages::tables;
-use crate::ui::controls::unique_name;
-use crate::ui::figure::observe::use_width;
-use crate::ui::icons::Icon;
-use crate::ui::router::{AddressBar, Location, Watch};
-use crate::ui::session::{Rate, use_selector, use_session};
+use ui::controls::unique_name;
+use ui::figure::observe::use_width;
+use ui::icons::Icon;
+use ui::loading::parts::{Part, lazy};
+use ui::router::{AddressBar, Location, Watch};
+use ui::session::{Rate, use_selector, use_session};
 
 /// How much of a run plays before its first fault.
 const LEAD_IN_US: u64 = 2_000_000;
@@ -95,7 +95,7 @@ pub fn FaultMarks(Watched { playground, faults, .. }: &Watched) -> Html {
     let width = *use_width(&node);
     let place = |fault: &Fault| session.query(|player| player.progress_at(fault.time));
     let faults = Vec::from_iter(faults.iter().map_while(|fault| Some((place(fault)?, fault.label.as_str()))));
-    html! { <div class="fault-marks" aria-hidden="true" ref={node}><svg>{ finder::marks(&faults, width as f32) }</svg></div> }
+    html! { <div class="fault-marks" aria-hidden="true" ref={node}><svg>{ crate::pages::failure_search::marks(&faults, width as f32) }</svg></div> }
 }
 
 #[derive(Clone, PartialEq, Properties)]

@@ -13,9 +13,9 @@ use playground::{Opening, Workbench};
 use yew::Properties;
 
 use super::last_run::LastRun;
-use crate::ui::session::{Rate, Session, Subscription};
-use crate::ui::unsaved::{self, Work};
-use crate::ui::{share, store};
+use ui::session::{Rate, Session, Subscription};
+use ui::unsaved::{self, Work};
+use ui::{share, store};
 
 /// Work that is done within this time shows no progress.
 const AT_ONCE_MS: f64 = 150.0;

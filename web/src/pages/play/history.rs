@@ -6,7 +6,7 @@ use engine::event::EventKind;
 use engine::timeline::{BranchInfo, TimedCommand};
 use yew::{Callback, Html, Properties, component, html};
 
-use crate::ui::session::{Rate, Session, use_selector};
+use ui::session::{Rate, Session, use_selector};
 
 /// Commands that are listed. Older ones are in the event log.
 const COMMANDS_MAX: usize = 40;

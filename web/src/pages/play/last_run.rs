@@ -5,8 +5,8 @@
 
 use course::link::without_secrets;
 
-use crate::ui::share::REMEMBERED;
-use crate::ui::store::{self, Refused};
+use ui::share::REMEMBERED;
+use ui::store::{self, Refused};
 
 /// Links, one on each line, the newest first.
 const EARLIER: &str = "earlier-runs";

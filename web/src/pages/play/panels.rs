@@ -8,9 +8,9 @@ use yew::{Callback, Html, Properties, UseReducerHandle, component, html};
 use super::handle::Playground;
 use super::history::History;
 use super::status::StatusLine;
-use crate::ui::drawer::{Dock, DrawerState, SessionPanel, Tab, use_inspector_for_selection};
-use crate::ui::panels::breaks::Breaks;
-use crate::ui::panels::terminal::Terminal;
+use ui::drawer::{Dock, DrawerState, SessionPanel, Tab, use_inspector_for_selection};
+use ui::panels::breaks::Breaks;
+use ui::panels::terminal::Terminal;
 
 const TERMINAL: Tab = Tab::Panel(Panel::Terminal);
 const TABS: [Tab; 8] =

@@ -18,7 +18,7 @@ use yew::{
 
 use super::files;
 use crate::pages::dropped;
-use crate::ui::frame_loop::time_slice;
+use ui::frame_loop::time_slice;
 
 /// Skipped lines that are listed. The others are counted.
 const SKIPPED_MAX: usize = 100;

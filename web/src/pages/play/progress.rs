@@ -4,7 +4,7 @@ use yew::{Callback, Html, component, html};
 
 use super::dialog::Dialog;
 use super::handle::PlaygroundProps;
-use crate::ui::session::{Rate, use_selector};
+use ui::session::{Rate, use_selector};
 
 /// A modal dialog that is shown while work is pending.
 #[component]

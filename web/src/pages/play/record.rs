@@ -14,12 +14,12 @@ use yew::{
 };
 
 use super::handle::Playground;
-use crate::ui::controls::{Choice, Select};
-use crate::ui::router::{AddressBar, Location, Route};
-use crate::ui::session::{Rate, use_selector};
-use crate::ui::unsaved::{self, Unsaved, Work};
 use finish::Finish;
 use steps::Steps;
+use ui::controls::{Choice, Select};
+use ui::router::{AddressBar, Location, Route};
+use ui::session::{Rate, use_selector};
+use ui::unsaved::{self, Unsaved, Work};
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct RecorderProps {

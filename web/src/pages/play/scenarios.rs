@@ -17,9 +17,9 @@ use super::files::{self, Format};
 use super::handle::Playground;
 use super::last_run;
 use super::sheets::{Sheet, SheetAction, SheetsProps};
-use crate::loading::data;
-use crate::ui::controls::{Choice, Select};
-use crate::ui::notices::TRADEMARK;
+use ui::controls::{Choice, Select};
+use ui::loading::data;
+use ui::notices::TRADEMARK;
 
 #[component]
 pub fn Scenarios(SheetsProps { playground, state, .. }: &SheetsProps) -> Html {

@@ -19,10 +19,10 @@ use super::sheets::{Sheet, SheetAction, SheetState, Sheets};
 use super::status::Problems;
 use super::toolbar::Toolbar;
 use crate::pages::dropped;
-use crate::ui::drawer::{DrawerAction, DrawerState, Tab};
-use crate::ui::figure::{Figure, Legend, TimeBar};
-use crate::ui::icons::Icon;
-use crate::ui::session::{Rate, use_selector};
+use ui::drawer::{DrawerAction, DrawerState, Tab};
+use ui::figure::{Figure, Legend, TimeBar};
+use ui::icons::Icon;
+use ui::session::{Rate, use_selector};
 
 /// The whole page below the site's header. A file can be dropped anywhere on it.
 #[component]

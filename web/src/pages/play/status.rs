@@ -10,10 +10,10 @@ use yew::{AttrValue, Callback, Html, component, html, use_callback};
 
 use super::files;
 use super::handle::{Playground, PlaygroundProps};
-use crate::ui::controls::{Choice, Select};
-use crate::ui::export::{ExportMenu, run_of};
-use crate::ui::icons::Icon;
-use crate::ui::session::{Rate, use_selector};
+use ui::controls::{Choice, Select};
+use ui::export::{ExportMenu, run_of};
+use ui::icons::Icon;
+use ui::session::{Rate, use_selector};
 
 /// The maximum number of names in the focus picker.
 const FOCI_MAX: usize = 200;

@@ -9,13 +9,13 @@ use yew::{Callback, Html, MouseEvent, Properties, component, html, use_effect_wi
 use super::handle::Playground;
 use super::sheets::Sheet;
 use super::status::FocusPicker;
-use crate::ui::controls::copy;
-use crate::ui::dropdown::Dropdown;
-use crate::ui::figure::observe::use_width;
-use crate::ui::figure::{Offered, ViewTabs, icon};
-use crate::ui::icons::Icon;
-use crate::ui::session::{Rate, use_selector};
-use crate::ui::share;
+use ui::controls::copy;
+use ui::dropdown::Dropdown;
+use ui::figure::observe::use_width;
+use ui::figure::{Offered, ViewTabs, icon};
+use ui::icons::Icon;
+use ui::session::{Rate, use_selector};
+use ui::share;
 
 /// Below this width the view tabs become a drop-down list.
 const TABS_WIDTH_MIN: u32 = 1_080;

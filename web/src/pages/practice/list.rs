@@ -5,10 +5,10 @@ use engine::InputError;
 use practice::{Catalog, Entry, Section, Status};
 use yew::{Html, component, html, use_effect_with, use_state};
 
-use crate::ui::icons::Icon;
-use crate::ui::lesson::progress;
-use crate::ui::practice::handle::catalog;
-use crate::ui::router::{Location, Route};
+use ui::icons::Icon;
+use ui::lesson::progress;
+use ui::practice::handle::catalog;
+use ui::router::{Location, Route};
 
 #[component]
 pub fn PracticeList() -> Html {

@@ -1,10 +1,10 @@
-//! What the site's pages get with [`crate::loading::parts::Part::Parsers`].
+//! What the site's pages get with [`ui::loading::parts::Part::Parsers`].
 
 use std::collections::BTreeMap;
 
-use crate::loading::parts::Task;
 use crate::pages::home::cards::{self, Chapter, Completion};
 use crate::pages::search;
+use ui::loading::parts::Task;
 
 /// The functions that read the whole course.
 pub struct Course {

@@ -1,12 +1,12 @@
-//! The table of [`crate::loading::parts::Part::LessonPage`].
+//! The table of [`ui::loading::parts::Part::LessonPage`].
 
 use yew::{Html, html};
 
-use crate::loading::parts::{Part, lazy};
 use crate::pages::glossary::GlossaryPage;
 use crate::pages::lesson::{self, Place};
 use crate::pages::shared::SharedPage;
-use crate::ui::router::{Location, Route, VISIT};
+use ui::loading::parts::{Part, lazy};
+use ui::router::{Location, Route, VISIT};
 
 /// The site's pages that need the simulator but no tools.
 pub struct LessonPage {

@@ -1,12 +1,12 @@
-//! The table of [`crate::loading::parts::Part::Simulator`].
+//! The table of [`ui::loading::parts::Part::Simulator`].
 
 use player::Sandbox;
 use yew::{Html, html};
 
 use crate::pages::home::sandbox_tab::SandboxTab;
-use crate::ui::glossary::TermDialog;
-use crate::ui::overlay::Overlay;
-use crate::ui::router::Location;
+use ui::glossary::TermDialog;
+use ui::overlay::Overlay;
+use ui::router::Location;
 
 /// Entry points to the simulator.
 pub struct Simulator {

@@ -1,4 +1,4 @@
-//! The table of [`crate::loading::parts::Part::Tools`].
+//! The table of [`ui::loading::parts::Part::Tools`].
 
 use yew::{AttrValue, Html, html};
 
@@ -13,11 +13,11 @@ use crate::pages::open::OpenPage;
 use crate::pages::play::PlayPage;
 use crate::pages::practice::{PracticeList, PracticePage};
 use crate::pages::size::SizePage;
-use crate::ui::drawer::SessionPanel;
-use crate::ui::panels::differences::Differences;
-use crate::ui::panels::strip::HashStrip;
-use crate::ui::router::{Location, Route, VISIT};
-use crate::ui::tables::Panels;
+use ui::drawer::SessionPanel;
+use ui::panels::differences::Differences;
+use ui::panels::strip::HashStrip;
+use ui::router::{Location, Route, VISIT};
+use ui::tables::Panels;
 
 /// Entry points to everything that a lesson does not need.
 pub struct Tools {
@@ -33,7 +33,7 @@ pub(crate) static PANELS: Panels = Panels {
     differences: |session| html! { <Differences session={session.clone()} /> },
     strip: |session| html! { <HashStrip session={session.clone()} /> },
     session_panel: |props| html! { <SessionPanel key={props.tab.name()} ..props.clone() /> },
-    download: |request| html! { <saving::Download page={&crate::ui::export::PAGE} {request} /> },
+    download: |request| html! { <ui::saving::Download page={&ui::export::PAGE} {request} /> },
     lesson_panel,
 };
 

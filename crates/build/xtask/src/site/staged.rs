@@ -187,8 +187,8 @@ mod tests {
     fn every_script_under_web_is_staged_at_the_same_path() {
         let staged = sources().unwrap();
         let mut missing = files::relative(&workspace::root().join("web")).unwrap();
-        // The scripts in `src/` are compiled into the module.
-        missing.retain(|path| path.ends_with(".js") && !path.starts_with("src/") && !staged.contains_key(path));
+        // The scripts in `ui/` are compiled into the module.
+        missing.retain(|path| path.ends_with(".js") && !path.starts_with("ui/") && !staged.contains_key(path));
         assert!(missing.is_empty(), "add the folders of {missing:?} to SCRIPT_FOLDERS");
     }
 }

@@ -65,7 +65,7 @@ fn site(options: &Options) -> Result<Count> {
     }
     let exceeded = build::release()?;
     if reference::is(wasm_target::ensure()?)? {
-        ensure!(exceeded.is_empty(), "over budget: {}. See web/src/loading/parts.rs.", exceeded.join("; "));
+        ensure!(exceeded.is_empty(), "over budget: {}. See web/ui/src/loading/parts.rs.", exceeded.join("; "));
     }
     Ok(Count::one(true))
 }

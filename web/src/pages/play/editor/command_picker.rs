@@ -7,9 +7,9 @@ use yew::{Callback, Html, MouseEvent, Properties, SubmitEvent, component, html, 
 use super::OnChange;
 use super::input::{FAILED_INPUT, Input, error_text, focus, keep_keys, search_field};
 use super::store::{Store, use_store};
-use crate::ui::controls::{Choice, unique_name};
-use crate::ui::icons::Icon;
-use crate::ui::session::Session;
+use ui::controls::{Choice, unique_name};
+use ui::icons::Icon;
+use ui::session::Session;
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct CommandPickerProps {

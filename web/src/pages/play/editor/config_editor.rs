@@ -11,8 +11,8 @@ use yew::{
 use super::OnChange;
 use super::input::{FAILED_INPUT, Input, error_text, focus, keep_keys, search_field};
 use super::store::{Store, use_store};
-use crate::ui::controls::{Choice, Segments, Select, unique_name};
-use crate::ui::session::{Rate, Session, use_selector};
+use ui::controls::{Choice, Segments, Select, unique_name};
+use ui::session::{Rate, Session, use_selector};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct ConfigEditorProps {

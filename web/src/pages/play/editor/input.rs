@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::{AttrValue, Callback, Html, InputEvent, KeyboardEvent, NodeRef, TargetCast, html};
 
-use crate::ui::controls::{Choice, Select};
+use ui::controls::{Choice, Select};
 
 /// A value that is typed or chosen.
 #[derive(Default)]

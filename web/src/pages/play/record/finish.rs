@@ -7,9 +7,9 @@ use yew::{Callback, Html, InputEvent, MouseEvent, TargetCast, UseStateSetter, co
 
 use crate::pages::play::files::safe_name;
 use crate::pages::play::handle::{Playground, PlaygroundProps};
-use crate::ui::controls::{copy, save_file};
-use crate::ui::session::{Rate, use_selector};
-use crate::ui::share;
+use ui::controls::{copy, save_file};
+use ui::session::{Rate, use_selector};
+use ui::share;
 
 /// The result of the last button press.
 #[derive(Clone, Debug, Default, PartialEq)]

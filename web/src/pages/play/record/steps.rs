@@ -8,7 +8,7 @@ use yew::{Callback, Html, MouseEvent, component, html};
 use super::{RecorderProps, caption_fields, view_picker};
 use crate::pages::play::address::Wanted;
 use crate::pages::play::handle::Playground;
-use crate::ui::session::{Rate, use_selector};
+use ui::session::{Rate, use_selector};
 
 /// The steps in the order of their moments.
 #[component]

@@ -1,9 +1,0 @@
-//! What is downloaded on demand: the parts of the module, and lessons, scenarios and other data files.
-
-pub mod data;
-pub mod opening;
-pub(crate) mod parsers;
-pub mod parts;
-pub mod prefetch;
-pub mod rendered;
-pub mod shipped;

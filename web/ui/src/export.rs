@@ -1,0 +1,133 @@
+//! The menu that saves a figure as SVG, PNG or GIF, or leads to its embed snippet.
+//!
+//! The home page's key map uses it, so the menu must not depend on the simulator.
+
+use crate::saving::{Format, Page, Request, Source};
+use picture::Theme;
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::HtmlElement;
+use yew::{AttrValue, Callback, Html, NodeRef, Properties, component, hook, html, use_node_ref, use_state_eq};
+
+use super::controls::save_blob;
+use super::dropdown::{Dropdown, set_open};
+use super::figure::{fonts, icon};
+use super::router::{AddressBar, Location, Route};
+use super::session::Session;
+use crate::loading::parts::{Part, lazy};
+use crate::tables;
+
+pub static PAGE: Page = Page { faces: fonts::our_faces, offer: save_blob };
+
+/// The attributes of a widget, by name.
+pub type Attributes = Vec<(&'static str, String)>;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct ExportMenuProps {
+    /// The name of the file, without its extension.
+    pub name: AttrValue,
+    /// Returns what is on screen as an SVG document. [`Part::Home`] is loaded by then.
+    #[prop_or_default]
+    pub svg: Option<Callback<Theme, String>>,
+    /// What a GIF is made from, and without `svg` the other formats too.
+    #[prop_or_default]
+    pub source: Option<Callback<(), Source>>,
+    /// Further buttons.
+    #[prop_or_default]
+    pub children: Html,
+    /// Returns the attributes of a widget that shows what is on screen. Without it there is no "Embed".
+    #[prop_or_default]
+    pub embed: Option<Callback<(), Attributes>>,
+}
+
+/// One icon that opens the menu.
+#[component]
+pub fn ExportMenu(props: &ExportMenuProps) -> Html {
+    let menu = use_node_ref();
+    let has_failed = use_state_eq(|| false);
+    let (start, download) = use_download(&props.name, props.source.clone(), &menu);
+    let saves = |format: Format| {
+        let Some(svg) = props.svg.clone().filter(|_| format != Format::Gif) else {
+            return start.reform(move |_| format);
+        };
+        let (props, menu, has_failed) = (props.clone(), menu.clone(), has_failed.setter());
+        Callback::from(move |_| {
+            let (props, menu, has_failed) = (props.clone(), menu.clone(), has_failed.clone());
+            let (svg, theme) = (svg.clone(), crate::saving::theme(menu.cast().as_ref()));
+            spawn_local(async move {
+                let is_refused = Part::Home.load().await.is_err()
+                    || (tables::saving().save)(props.name, svg.emit(theme), format).await.is_err();
+                has_failed.set(is_refused);
+                if is_refused {
+                    set_open(&menu, true);
+                }
+            });
+        })
+    };
+    let label = if props.embed.is_some() { "Save or embed the picture" } else { "Save the picture" };
+    html! {
+        <>
+            <Dropdown {label} class="export" menu={menu.clone()} icon={icon("M8 2v8M4.5 7L8 10.5 11.5 7M2.5 13.5h11")}>
+                <button type="button" onclick={saves(Format::Svg)}>{ "Save as SVG" }</button>
+                <button type="button" onclick={saves(Format::Png)}>{ "Save as PNG" }</button>
+                if props.source.is_some() { <button type="button" onclick={saves(Format::Gif)}>{ "Save as GIF" }</button> }
+                if let Some(embed) = props.embed.clone() {
+                    <button type="button" onclick={move |_| open_embed_page(embed.emit(()))}>{ "Embed" }</button>
+                }
+                { props.children.clone() }
+                if *has_failed {
+                    <p class="field-error" role="alert">{ "The picture could not be saved. Check the connection and try again." }</p>
+                }
+            </Dropdown>
+            { download }
+        </>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct FigureDownloadsProps {
+    pub text: AttrValue,
+    #[prop_or_default]
+    pub disabled: bool,
+}
+
+/// A button for each format, which saves figure text.
+#[component]
+pub fn FigureDownloads(props: &FigureDownloadsProps) -> Html {
+    let (text, disabled, group) = (props.text.clone(), props.disabled, use_node_ref());
+    let source = Callback::from(move |()| Source::Figure(text.to_string(), Vec::new(), None));
+    let (start, download) = use_download(&"figure".into(), Some(source), &group);
+    let buttons = Format::ALL.map(|format| {
+        html! { <button type="button" class="button" {disabled} onclick={start.reform(move |_| format)}>{ format.name() }</button> }
+    });
+    html! { <div class="downloads" role="group" aria-label="Download" ref={group}>{ for buttons }{ download }</div> }
+}
+
+/// What starts a download, and its progress. If that has the focus at the end, the first control in `home` gets it.
+#[hook]
+fn use_download(name: &AttrValue, source: Option<Callback<(), Source>>, home: &NodeRef) -> (Callback<Format>, Html) {
+    let (format, card) = (use_state_eq(|| None), use_node_ref());
+    let (start, end, home) = (format.setter(), format.setter(), home.clone());
+    let find = |node: &NodeRef, selector| node.cast::<HtmlElement>()?.query_selector(selector).ok()?;
+    let download = format.zip(source).map(|(format, source)| {
+        let shown = card.clone();
+        let on_end = Callback::from(move |()| {
+            let control = find(&shown, ":focus").and(find(&home, "summary, button"));
+            control.iter().for_each(|control| drop(control.unchecked_ref::<HtmlElement>().focus()));
+            end.set(None);
+        });
+        let request = Request { name: name.clone(), format, source, on_end };
+        html! { <div class="download-card" ref={card}>{ lazy(Part::Tools, move || (tables::panels().download)(request.clone())) }</div> }
+    });
+    (Callback::from(move |format| start.set(Some(format))), download.unwrap_or_default())
+}
+
+/// A copy of the session's player, so that the user can go on while it is saved.
+pub fn run_of(session: Session) -> Callback<(), Source> {
+    Callback::from(move |()| Source::Run(session.read(|player| player.clone().into())))
+}
+
+/// Goes to the snippets of a widget with these attributes.
+pub fn open_embed_page(attributes: Attributes) {
+    attributes.into_iter().fold(Location::new(Route::Embed), |page, (name, value)| page.with(name, value)).go();
+}

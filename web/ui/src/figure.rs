@@ -1,0 +1,53 @@
+//! The figure that pages and widgets share: a picture, its controls, its view tabs, its legend and its time bar.
+//!
+//! Frames go from a session or a tween to a `Surface`, which shows them without Yew. Yew renders only what lies
+//! over the picture, and only when that changes.
+
+mod canvas;
+mod colors;
+mod controls;
+mod display;
+mod drag;
+pub mod fonts;
+mod help;
+mod keys;
+mod legend;
+mod libraries;
+mod live;
+mod menu;
+pub mod observe;
+mod outline;
+mod painter;
+mod picture_box;
+mod picture_figure;
+mod placed;
+mod savable;
+mod session_figure;
+pub mod sheet;
+mod surface;
+mod tabs;
+mod time_bar;
+mod track;
+mod tree;
+mod worker;
+
+pub use crate::icons::icon;
+pub use colors::tone_class;
+pub use legend::Legend;
+pub use libraries::LibraryPicker;
+pub use picture_figure::{PictureFigure, PictureFigureProps};
+pub use placed::place_beside;
+pub use savable::SavableFigure;
+pub use session_figure::{Figure, FigureProps};
+pub use tabs::{Offered, ViewTabs};
+pub use time_bar::{BarParts, TimeBar};
+
+use yew::Callback;
+
+/// Carries out what a user asks for in a picture. The figure shows the message of an error.
+pub type OnAction = Callback<picture::Action, Result<(), String>>;
+
+/// The value of an ARIA state.
+fn aria(is_true: bool) -> &'static str {
+    if is_true { "true" } else { "false" }
+}

@@ -1,0 +1,65 @@
+//! "More": finds any client library of the catalogue by its language or name.
+
+use keymap::libraries::{Match, search};
+use web_sys::{HtmlDialogElement, HtmlInputElement};
+use yew::{
+    Callback, Html, InputEvent, KeyboardEvent, MouseEvent, Properties, TargetCast, component, html, use_effect_with,
+    use_node_ref, use_state_eq,
+};
+
+use crate::icons::Icon;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct LibraryPickerProps {
+    /// Receives the library's id.
+    pub onpick: Callback<&'static str>,
+}
+
+/// A button, and the dialog that it opens. Enter picks the first match.
+#[component]
+pub fn LibraryPicker(props: &LibraryPickerProps) -> Html {
+    // `None` while the dialog is closed.
+    let (query, dialog) = (use_state_eq(|| None::<String>), use_node_ref());
+    use_effect_with((dialog.clone(), query.is_some()), |(dialog, _)| {
+        // It fails only for a dialog that has left the document.
+        let _ = dialog.cast::<HtmlDialogElement>().map(|dialog| dialog.show_modal());
+    });
+    let (node, onpick) = (dialog.clone(), props.onpick.clone());
+    let close = Callback::from(move |picked: Option<&'static str>| {
+        node.cast::<HtmlDialogElement>().iter().for_each(HtmlDialogElement::close);
+        picked.into_iter().for_each(|id| onpick.emit(id));
+    });
+    let setter = query.setter();
+    let set = Callback::from(move |text| setter.set(text));
+    let oninput = set.reform(|event: InputEvent| event.target_dyn_into().map(|field: HtmlInputElement| field.value()));
+    let onkeydown = close.filter_reform(|event: KeyboardEvent| {
+        event.stop_propagation();
+        let field: HtmlInputElement = event.target_dyn_into().filter(|_| event.key() == "Enter")?;
+        event.prevent_default();
+        Some(Some(search(&field.value()).first()?.id))
+    });
+    let on_backdrop =
+        close.filter_reform(|event: MouseEvent| event.target_dyn_into::<HtmlDialogElement>().map(|_| None));
+    let matches = query.as_deref().map(search).unwrap_or_default();
+    let entry = |&Match { id, ref name, language }: &Match| {
+        html! { <button type="button" onclick={close.reform(move |_| Some(id))}>{ name }{ " " }<span>{ language }</span></button> }
+    };
+    html! {
+        <>
+            <button type="button" class="picture-button more-libraries" aria-label="More client libraries" aria-haspopup="dialog"
+                onclick={set.reform(|_| Some(String::new()))}>{ "More" }</button>
+            if query.is_some() {
+                <dialog class="libraries" aria-label="Client libraries" ref={dialog} onclose={set.reform(|_| None)}
+                    onkeydown={move |event| _ = onkeydown.emit(event)} onclick={move |event| _ = on_backdrop.emit(event)}>
+                    <div class="libraries-search">
+                        <input class="picture-field" type="text" aria-label="Language or library" placeholder="Python, Node, kafka-go …"
+                            autocomplete="off" autocapitalize="off" spellcheck="false" {oninput} />
+                        <button type="button" class="picture-button" aria-label="Close" onclick={close.reform(|_| None)}>{ Icon::Close.html() }</button>
+                    </div>
+                    <p role="status">{ if matches.is_empty() { "No library matches. Try the name of a language." } else { "" } }</p>
+                    <div class="libraries-list">{ for matches.iter().map(entry) }</div>
+                </dialog>
+            }
+        </>
+    }
+}

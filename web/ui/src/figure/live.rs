@@ -1,0 +1,45 @@
+//! The live region of a figure: it reports the key moments that the playhead passes, and the outcome after them.
+
+use std::cell::Cell;
+
+use player::Player;
+use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_state_eq};
+
+use crate::session::{Rate, Session};
+
+/// At most this many of the latest key moments are announced at once.
+const MOMENTS_MAX: usize = 3;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct LiveProps {
+    pub session: Session,
+}
+
+/// A polite live region.
+#[component]
+pub fn Live(props: &LiveProps) -> Html {
+    let news = use_state_eq(AttrValue::default);
+    use_effect_with((props.session.clone(), news.setter()), |(session, news)| {
+        let (source, news) = (session.clone(), news.clone());
+        let reported = Cell::new(passed(session).len());
+        let subscription = session.listen(Rate::Speech, move |_| {
+            let labels = passed(&source);
+            let before = reported.replace(labels.len());
+            if before != labels.len() {
+                // After going back, the latest moment says where the playhead is.
+                let count = labels.len().saturating_sub(before).clamp(1, MOMENTS_MAX);
+                let outcome = source.picture().and_then(|picture| picture.facts.get("outcome.headline").cloned());
+                news.set(
+                    [&labels[labels.len().saturating_sub(count)..], outcome.as_slice()].concat().join(". ").into(),
+                );
+            }
+        });
+        move || drop(subscription)
+    });
+    html! { <p class="hidden-visually" aria-live="polite">{ (*news).clone() }</p> }
+}
+
+fn passed(session: &Session) -> Vec<String> {
+    let moments = session.query(Player::key_moments).into_iter();
+    moments.filter(|moment| moment.is_past).map(|moment| moment.label).collect()
+}

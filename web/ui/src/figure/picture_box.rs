@@ -1,0 +1,153 @@
+//! The box of a picture: the SVG that a surface paints, and the HTML that lies over it.
+
+use picture::{Action, Control, Point, Size, point};
+use web_sys::{Element, HtmlElement};
+use yew::{
+    AttrValue, Callback, Html, KeyboardEvent, MouseEvent, NodeRef, PointerEvent, Properties, component, html,
+    use_callback, use_effect_with, use_force_update, use_node_ref,
+};
+
+use super::OnAction;
+use super::controls::ControlBox;
+use super::drag::Dragging;
+use super::menu::{Menu, Refusal};
+use super::observe::use_resize;
+use super::surface::Surface;
+use super::tree::Tree;
+use crate::statistics;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct PictureBoxProps {
+    /// What is painted here.
+    pub surface: Surface,
+    /// Receives the size that the picture must have.
+    pub on_size: Callback<Size>,
+    /// Carries out clicks and the actions of controls.
+    pub on_action: OnAction,
+    /// Carries out drags, if the picture can have handles.
+    #[prop_or_default]
+    pub dragging: Option<Dragging>,
+    /// The name of the items to draw a ring around.
+    pub highlight: Option<AttrValue>,
+    /// The name of the accessibility tree.
+    pub label: AttrValue,
+}
+
+/// Fills its parent.
+#[component]
+pub fn PictureBox(props: &PictureBoxProps) -> Html {
+    statistics::rendered();
+    let PictureBoxProps { surface, on_action, .. } = props;
+    let (frame, svg, tree) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let (update, overlay) = (use_force_update(), surface.overlay());
+    use_effect_with((surface.clone(), svg.clone()), move |(surface, svg)| {
+        // The surface may have had a frame between the render and this effect.
+        update.force_update();
+        if let Some(svg) = svg.cast() {
+            surface.attach(svg, Callback::from(move |()| update.force_update()));
+        }
+        let surface = surface.clone();
+        move || surface.detach()
+    });
+    use_effect_with((surface.clone(), props.highlight.clone()), |(surface, name)| surface.set_highlight(name.clone()));
+    let on_size = use_callback((frame.clone(), props.on_size.clone()), |size: Size, (frame, on_size)| {
+        let zoom = size.zoom();
+        // Only a computed style is read-only.
+        let _ = frame.cast::<HtmlElement>().map(|frame| frame.style().set_property("--zoom", &zoom.to_string()));
+        on_size.emit(Size::new((size.width / zoom).floor(), (size.height / zoom).floor()));
+    });
+    use_resize(&frame, &on_size);
+
+    let control = |control: &Control| {
+        let is_invalid = overlay.problem.as_ref().is_some_and(|problem| problem.source == control.id);
+        let is_open = overlay.menu.as_ref().is_some_and(|menu| menu.id == control.id);
+        html! { <ControlBox key={control.id.as_str()} control={control.clone()} {is_invalid} {is_open} surface={surface.clone()} on_action={on_action.clone()} /> }
+    };
+    let onkeydown = {
+        let surface = surface.clone();
+        move |event: KeyboardEvent| {
+            if event.key() == "Escape" {
+                surface.dismiss();
+            }
+        }
+    };
+    let drag = on_drag(props, &svg);
+    let label = if overlay.summary.is_empty() { &props.label } else { &overlay.summary };
+    html! {
+        <div class="picture-box" ref={frame} {onkeydown}>
+            <div class="picture-zoom">
+                <svg class="picture-svg" role="img" aria-label={label.clone()} ref={svg.clone()}
+                    onclick={on_click(props, &svg)} onmousemove={on_hover(surface, &svg)}
+                    onpointerdown={drag.clone()} onpointermove={drag.clone()} onpointerup={drag.clone()} onpointercancel={drag} />
+                <div>{ for overlay.controls.iter().map(control) }</div>
+                if !overlay.rows.is_empty() {
+                    <Tree rows={overlay.rows.clone()} selected={overlay.selected.clone()} label={props.label.clone()}
+                        surface={surface.clone()} on_action={on_action.clone()} node={tree.clone()} />
+                }
+                if let Some(menu) = overlay.menu.clone() {
+                    <Menu {menu} surface={surface.clone()} on_action={on_action.clone()} opener={tree} />
+                }
+                if let Some(problem) = overlay.problem.clone() {
+                    <Refusal {problem} surface={surface.clone()} />
+                }
+            </div>
+        </div>
+    }
+}
+
+/// Where the pointer is in the picture. A host page may have scaled it, as slides do.
+fn pointer(svg: &Element, size: Size, event: &MouseEvent) -> Point {
+    let shown = svg.get_bounding_client_rect();
+    let scale = f64::from(size.width) / shown.width().max(1.0);
+    let (x, y) = (f64::from(event.client_x()) - shown.left(), f64::from(event.client_y()) - shown.top());
+    point((x * scale) as f32, (y * scale) as f32)
+}
+
+fn on_click(props: &PictureBoxProps, svg: &NodeRef) -> Callback<MouseEvent> {
+    let (surface, on_action, svg) = (props.surface.clone(), props.on_action.clone(), svg.clone());
+    let dragging = props.dragging.clone();
+    Callback::from(move |event| {
+        let is_click = !dragging.as_ref().is_some_and(|dragging| dragging.takes_click());
+        let Some(svg) = svg.cast::<Element>().filter(|_| is_click) else { return };
+        let picture = surface.picture();
+        let at = pointer(&svg, picture.size, &event);
+        match picture.hit(at) {
+            Some(item) => surface.activate(item, at, &on_action),
+            None => surface.click_nothing(&on_action),
+        }
+    })
+}
+
+fn on_drag(props: &PictureBoxProps, svg: &NodeRef) -> Option<Callback<PointerEvent>> {
+    let (dragging, surface, svg) = (props.dragging.clone()?, props.surface.clone(), svg.clone());
+    Some(Callback::from(move |event: PointerEvent| {
+        let Some(svg) = svg.cast::<Element>() else { return };
+        let picture = surface.picture();
+        let at = pointer(&svg, picture.size, &event);
+        match event.type_().as_str() {
+            "pointerdown" => {
+                let handle = match picture.hit(at).and_then(|item| item.click.as_ref()) {
+                    Some(Action::Drag(handle)) if event.button() == 0 => Some(*handle),
+                    _ => None,
+                };
+                if handle.is_some() {
+                    // Without capture a drag ends at the edge of the picture, which is harmless.
+                    let _ = svg.set_pointer_capture(event.pointer_id());
+                }
+                dragging.press(handle, picture.size);
+            }
+            "pointermove" => dragging.move_to(at.y),
+            _ => dragging.release(),
+        }
+    }))
+}
+
+fn on_hover(surface: &Surface, svg: &NodeRef) -> Callback<MouseEvent> {
+    let (surface, svg) = (surface.clone(), svg.clone());
+    Callback::from(move |event| {
+        let Some(svg) = svg.cast::<Element>() else { return };
+        let picture = surface.picture();
+        let is_clickable = picture.hit(pointer(&svg, picture.size, &event)).is_some();
+        let _ = svg.toggle_attribute_with_force("data-clickable", is_clickable);
+    })
+}

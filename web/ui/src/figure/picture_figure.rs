@@ -1,0 +1,149 @@
+//! A figure without a simulation: it draws a picture for its box, and moves the items when the picture changes.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use picture::{Picture, Size, Tween};
+use yew::{
+    AttrValue, Callback, Html, Properties, component, html, use_callback, use_effect_with, use_memo, use_state_eq,
+};
+
+use super::OnAction;
+use super::picture_box::PictureBox;
+use super::surface::Surface;
+use crate::frame_loop::{self, Animated};
+use crate::{statistics, theme};
+
+/// How long items travel.
+const TRAVEL_MS: f64 = 700.0;
+/// Longer frame gaps are clamped to this, so that a busy machine still shows the motion.
+const FRAME_MS_MAX: f64 = 100.0;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct PictureFigureProps {
+    /// Draws the picture for a size. Another callback means another picture, so make it with `use_callback`.
+    pub draw: Callback<Size, Picture>,
+    /// Carries out every action, selection included.
+    pub on_action: OnAction,
+    /// The id of the selected item, for screen readers.
+    #[prop_or_default]
+    pub selected: Option<AttrValue>,
+    /// The name of the items to draw a ring around.
+    #[prop_or_default]
+    pub highlight: Option<AttrValue>,
+    /// What a screen reader calls the figure.
+    #[prop_or(AttrValue::Static("Figure"))]
+    pub label: AttrValue,
+    /// Where it paints, if its parent wants to read the frame on screen.
+    #[prop_or_default]
+    pub surface: Option<Surface>,
+}
+
+/// Fills its parent, which must have a size of its own.
+#[component]
+pub fn PictureFigure(props: &PictureFigureProps) -> Html {
+    statistics::rendered();
+    let motion = use_memo((), |()| Motion { surface: props.surface.clone().unwrap_or_default(), ..Motion::default() });
+    let news = use_state_eq(AttrValue::default);
+    {
+        let motion = Rc::clone(&motion);
+        use_effect_with((), move |()| {
+            let membership = frame_loop::join(motion);
+            move || drop(membership)
+        });
+    }
+    {
+        let (motion, news) = (Rc::clone(&motion), news.setter());
+        use_effect_with(props.draw.clone(), move |draw| {
+            if let Some(summary) = motion.change(draw.clone()) {
+                news.set(summary.into());
+            }
+        });
+    }
+    use_effect_with((motion.surface.clone(), props.selected.clone()), |(surface, id)| {
+        surface.set_selected(id.as_deref())
+    });
+    let surface = motion.surface.clone();
+    let on_size = use_callback((), move |size, ()| motion.resize(size));
+    html! {
+        <div class="figure">
+            <PictureBox {surface} {on_size} on_action={props.on_action.clone()} highlight={props.highlight.clone()} label={props.label.clone()} />
+            <p class="hidden-visually" aria-live="polite">{ (*news).clone() }</p>
+        </div>
+    }
+}
+
+#[derive(Default)]
+struct Motion {
+    surface: Surface,
+    draw: RefCell<Option<Callback<Size, Picture>>>,
+    size: Cell<Size>,
+    travel: RefCell<Option<Travel>>,
+}
+
+struct Travel {
+    tween: Tween,
+    to: Rc<Picture>,
+    elapsed_ms: f64,
+    last_frame_ms: Option<f64>,
+}
+
+impl Motion {
+    fn drawn(&self) -> Option<Rc<Picture>> {
+        let size = Some(self.size.get()).filter(|size| size.width > 0.0 && size.height > 0.0)?;
+        let draw = self.draw.borrow().clone()?;
+        Some(Rc::new(draw.emit(size)))
+    }
+
+    fn jump(&self, picture: &Rc<Picture>) {
+        self.travel.replace(None);
+        self.surface.show(picture, false);
+    }
+
+    fn resize(&self, size: Size) {
+        if self.size.replace(size) != size {
+            self.drawn().iter().for_each(|picture| self.jump(picture));
+        }
+    }
+
+    /// Animates to another picture from wherever the items are now. Returns its summary, unless it is the first.
+    fn change(&self, draw: Callback<Size, Picture>) -> Option<String> {
+        let is_first = self.draw.replace(Some(draw)).is_none();
+        let (from, to) = (self.surface.picture(), self.drawn()?);
+        let summary = to.summary.clone();
+        if is_first || from.size != to.size || theme::reduced_motion() {
+            self.jump(&to);
+        } else {
+            // The controls must not wait for a frame: the next click may come first.
+            self.surface.show(&Rc::new(Picture { controls: to.controls.clone(), ..Picture::clone(&from) }), true);
+            self.travel.replace(Some(Travel {
+                tween: Tween::new(from, Rc::clone(&to)),
+                to,
+                elapsed_ms: 0.0,
+                last_frame_ms: None,
+            }));
+            frame_loop::wake();
+        }
+        (!is_first).then_some(summary)
+    }
+}
+
+impl Animated for Motion {
+    fn wants_frame(&self) -> bool {
+        self.travel.borrow().is_some()
+    }
+
+    fn frame(self: Rc<Self>, now_ms: f64) {
+        let Some(mut travel) = self.travel.take() else { return };
+        travel.elapsed_ms +=
+            travel.last_frame_ms.replace(now_ms).map_or(1.0, |last| (now_ms - last).clamp(1.0, FRAME_MS_MAX));
+        if travel.elapsed_ms >= TRAVEL_MS {
+            self.jump(&travel.to);
+        } else {
+            let share = (travel.elapsed_ms / TRAVEL_MS) as f32;
+            self.surface.show(&Rc::new(travel.tween.at(share)), true);
+            self.travel.replace(Some(travel));
+        }
+        statistics::frame_ended(now_ms);
+    }
+}

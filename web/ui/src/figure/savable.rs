@@ -1,0 +1,44 @@
+//! A figure without a simulation, with the menu that saves it.
+
+use picture::Theme;
+use yew::{AttrValue, Callback, Html, Properties, component, html, use_callback, use_memo};
+
+use super::OnAction;
+use super::picture_figure::{PictureFigure, PictureFigureProps};
+use super::surface::Surface;
+use crate::export::{Attributes, ExportMenu};
+use crate::tables;
+
+/// Properties of [`SavableFigure`]. The first four are those of [`PictureFigure`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct SavableFigureProps {
+    /// Draws the picture for a size.
+    pub draw: Callback<picture::Size, picture::Picture>,
+    /// Carries out every action.
+    pub on_action: OnAction,
+    /// The id of the selected item.
+    #[prop_or_default]
+    pub selected: Option<AttrValue>,
+    /// What a screen reader calls the figure.
+    pub label: AttrValue,
+    /// The name of a saved file, without its extension.
+    pub name: AttrValue,
+    /// Returns the attributes of a widget that shows the same.
+    #[prop_or_default]
+    pub embed: Option<Callback<(), Attributes>>,
+}
+
+/// The menu lies at the right end of the bar above the figure.
+#[component]
+pub fn SavableFigure(props: &SavableFigureProps) -> Html {
+    let SavableFigureProps { draw, on_action, selected, label, name, embed } = props.clone();
+    let surface = Surface::clone(&use_memo((), |()| Surface::default()));
+    let svg = use_callback(surface.clone(), |theme: Theme, surface| (tables::saving().svg)(&surface.picture(), theme));
+    let figure = PictureFigureProps { draw, on_action, selected, highlight: None, label, surface: Some(surface) };
+    html! {
+        <>
+            <div class="export-above"><ExportMenu {name} {svg} {embed} /></div>
+            <PictureFigure ..figure />
+        </>
+    }
+}

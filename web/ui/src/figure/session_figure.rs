@@ -1,0 +1,101 @@
+//! The figure of a running simulation, in whichever view its player shows.
+
+use engine::Time;
+use picture::Action;
+use views::View;
+use yew::{AttrValue, Html, Properties, component, html, use_callback, use_effect_with, use_memo, use_node_ref};
+
+use super::drag::Dragging;
+use super::live::Live;
+use super::observe::use_seen;
+use super::picture_box::PictureBox;
+use super::surface::Surface;
+use super::{OnAction, colors};
+use crate::loading::parts::{Part, lazy};
+use crate::session::{Rate, Session, use_selector};
+use crate::tables;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct FigureProps {
+    /// A session has at most one figure at a time.
+    pub session: Session,
+    /// Carries out every action except seeking. Without it, the player does.
+    #[prop_or_default]
+    pub on_action: Option<OnAction>,
+    /// The name of the items to draw a ring around.
+    #[prop_or_default]
+    pub highlight: Option<AttrValue>,
+    /// Whether the cluster view has the hash strip below it, which older lesson files refer to.
+    #[prop_or_default]
+    pub strip: bool,
+    /// What a screen reader calls the figure.
+    #[prop_or(AttrValue::Static("Figure"))]
+    pub label: AttrValue,
+}
+
+/// Fills its parent, which must have a size of its own.
+#[component]
+pub fn Figure(props: &FigureProps) -> Html {
+    let session = &props.session;
+    let (view, sides) =
+        use_selector(session, Rate::Frame, |session| session.read(|player| (player.view(), player.sides())));
+    let node = use_node_ref();
+    use_seen(session, &node);
+    use_effect_with(node.clone(), |node| node.get().iter().for_each(colors::adopt));
+    let panel = |is_wanted: bool, render: fn(&Session) -> Html| {
+        let session = session.clone();
+        (is_wanted && view == View::Cluster).then(|| lazy(Part::Tools, move || render(&session)))
+    };
+    let above = panel(sides > 1 && session.read(|player| player.subject().titles.is_empty()), |session| {
+        (tables::panels().differences)(session)
+    });
+    let below = panel(props.strip, |session| (tables::panels().strip)(session));
+    let props = props.clone();
+    let picture = lazy(Part::View(view), move || html! { <SessionPicture ..props.clone() /> });
+    html! {
+        <div class="figure" data-view={view.id()} ref={node}>
+            if let Some(above) = above { <div class="figure-panel">{ above }</div> }
+            { picture }
+            if let Some(below) = below { <div class="figure-panel">{ below }</div> }
+        </div>
+    }
+}
+
+#[component]
+fn SessionPicture(props: &FigureProps) -> Html {
+    let session = &props.session;
+    let surface = use_memo(session.clone(), |_| Surface::default());
+    let surface = Surface::clone(&surface);
+    use_effect_with((session.clone(), surface.clone()), |(session, surface)| {
+        let surface = surface.clone();
+        surface.set_has_cards(session.read(|player| player.subject().is_playground));
+        let subscription = session.on_frame(move |session| {
+            let Some(picture) = session.picture() else { return };
+            let (is_animating, selection) =
+                session.read(|player| (player.is_animating(), player.subject().selection.clone()));
+            surface.show(&picture, is_animating);
+            surface.set_selected(selection.as_deref());
+        });
+        move || drop(subscription)
+    });
+    let dragging = use_memo(session.clone(), |session| Dragging::new(session.clone()));
+    let on_size = use_callback(session.clone(), |size, session| session.resize(size));
+    let on_action = use_callback((session.clone(), props.on_action.clone()), |action, (session, on_action)| {
+        match (action, on_action) {
+            // The surface has narrowed the axis to the time under the pointer.
+            (Action::SeekAlong(time, _), _) => {
+                session.apply(|player| player.seek(Time(time)));
+                Ok(())
+            }
+            (action, Some(on_action)) => on_action.emit(action),
+            (action, None) => session.apply(|player| player.perform(&action)).map_err(|error| error.to_string()),
+        }
+    });
+    html! {
+        <>
+            <PictureBox {surface} {on_size} {on_action} dragging={Dragging::clone(&dragging)}
+                highlight={props.highlight.clone()} label={props.label.clone()} />
+            <Live session={session.clone()} />
+        </>
+    }
+}

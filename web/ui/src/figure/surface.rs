@@ -1,0 +1,282 @@
+//! The current frame of a figure: it is painted at once, and Yew is notified only when the overlay has to change.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use picture::{Action, Area, Control, ControlKind, Item, Picture, Point, Segment, Size, Tone};
+use yew::{AttrValue, Callback};
+
+use super::display::Display;
+use super::outline::{self, Row};
+use crate::frame_loop::Throttle;
+
+/// While things move, the accessibility tree follows at this interval.
+const OUTLINE_INTERVAL_MS: f64 = 800.0;
+
+/// What Yew renders over the picture.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Overlay {
+    /// The picture's controls.
+    pub controls: Rc<[Control]>,
+    /// The accessibility tree.
+    pub rows: Rc<[Row]>,
+    /// The picture in words.
+    pub summary: AttrValue,
+    /// The id of the selected item.
+    pub selected: Option<AttrValue>,
+    /// The menu that is open.
+    pub menu: Option<OpenMenu>,
+    /// Why the last action was refused.
+    pub problem: Option<Problem>,
+}
+
+/// The menu of an item or a control.
+#[derive(Clone, Debug, PartialEq)]
+pub struct OpenMenu {
+    /// Its owner's id.
+    pub id: String,
+    pub label: AttrValue,
+    /// Where its owner was when the menu opened. The menu does not follow it.
+    pub anchor: Area,
+    pub entries: Vec<Segment>,
+}
+
+/// A refused action.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Problem {
+    /// The id of the control or item that it came from.
+    pub source: String,
+    /// Where that is.
+    pub anchor: Area,
+    /// What was wrong.
+    pub message: AttrValue,
+}
+
+/// A shared handle; two are equal if they belong to the same figure.
+#[derive(Clone, Default)]
+pub struct Surface(Rc<RefCell<State>>);
+
+#[derive(Default)]
+struct State {
+    display: Option<Display>,
+    picture: Rc<Picture>,
+    is_animating: bool,
+    has_cards: bool,
+    highlight: Option<AttrValue>,
+    focus: Option<AttrValue>,
+    overlay: Overlay,
+    is_outline_stale: bool,
+    outline_throttle: Throttle,
+    on_overlay: Callback<()>,
+}
+
+impl PartialEq for Surface {
+    fn eq(&self, other: &Surface) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl Surface {
+    /// Starts painting into an `<svg>`. `on_overlay` is called on every change of [`Surface::overlay`].
+    pub fn attach(&self, svg: web_sys::Element, on_overlay: Callback<()>) {
+        let mut state = self.0.borrow_mut();
+        state.display = Display::new(svg);
+        state.on_overlay = on_overlay;
+        state.paint();
+    }
+
+    /// Stops painting.
+    pub fn detach(&self) {
+        let mut state = self.0.borrow_mut();
+        (state.display, state.on_overlay) = (None, Callback::noop());
+    }
+
+    /// Shows a frame. `is_animating` says that more frames follow.
+    pub fn show(&self, picture: &Rc<Picture>, is_animating: bool) {
+        self.update(|state| {
+            let has_stopped = std::mem::replace(&mut state.is_animating, is_animating) && !is_animating;
+            if !Rc::ptr_eq(&state.picture, picture) || has_stopped {
+                state.picture = Rc::clone(picture);
+                state.is_outline_stale = true;
+                state.paint();
+                state.follow_controls();
+            }
+            let is_due = state.outline_throttle.is_due(OUTLINE_INTERVAL_MS);
+            if state.is_outline_stale && (is_due || !is_animating || state.overlay.rows.is_empty()) {
+                state.follow_outline();
+            }
+        });
+    }
+
+    /// The frame on screen.
+    pub fn picture(&self) -> Rc<Picture> {
+        Rc::clone(&self.0.borrow().picture)
+    }
+
+    /// The size of the frame on screen.
+    pub fn size(&self) -> Size {
+        self.0.borrow().picture.size
+    }
+
+    /// What lies over the frame.
+    pub fn overlay(&self) -> Overlay {
+        self.0.borrow().overlay.clone()
+    }
+
+    /// Draws a ring around the items with this name.
+    pub fn set_highlight(&self, name: Option<AttrValue>) {
+        let mut state = self.0.borrow_mut();
+        state.highlight = name;
+        state.paint();
+    }
+
+    /// Draws a ring around the item that has the keyboard focus.
+    pub fn set_focus(&self, id: Option<AttrValue>) {
+        let mut state = self.0.borrow_mut();
+        state.focus = id;
+        state.paint();
+    }
+
+    /// Sets the selected item.
+    pub fn set_selected(&self, id: Option<&str>) {
+        if self.0.borrow().overlay.selected.as_deref() != id {
+            self.update(|state| state.overlay.selected = id.map(|id| id.to_owned().into()));
+        }
+    }
+
+    /// Sets whether the page shows a card for a selected broker, client or the like, in place of its menu.
+    pub fn set_has_cards(&self, has_cards: bool) {
+        self.0.borrow_mut().has_cards = has_cards;
+    }
+
+    fn has_card(&self, id: &str) -> bool {
+        self.0.borrow().has_cards && views::has_card(id)
+    }
+
+    /// A click beside all items closes what is open.
+    pub fn click_nothing(&self, on_action: &super::OnAction) {
+        match self.overlay().selected.filter(|id| self.has_card(id)) {
+            Some(id) => _ = self.perform(&id, Area::default(), Action::Select(id.to_string()), on_action),
+            None => self.dismiss(),
+        }
+    }
+
+    /// Closes the menu and the message of a refused action.
+    pub fn dismiss(&self) {
+        self.update(|state| (state.overlay.menu, state.overlay.problem) = (None, None));
+    }
+
+    /// Opens or closes the menu of a control.
+    pub fn toggle_menu(&self, id: &str) {
+        self.update(|state| {
+            let was_open = state.overlay.menu.as_ref().is_some_and(|menu| menu.id == id);
+            state.overlay.menu = OpenMenu::of(&state.picture, id).filter(|_| !was_open);
+        });
+    }
+
+    /// Does what a click on an item at a point asks for, and opens or closes its menu.
+    pub fn activate(&self, item: &Item, at: Point, on_action: &super::OnAction) {
+        let Overlay { menu, selected, .. } = self.overlay();
+        let has_card = self.has_card(&item.id) && item.click == Some(Action::Select(item.id.clone()));
+        let opens = !has_card && !item.menu.is_empty() && menu.is_none_or(|menu| menu.id != item.id);
+        match &item.click {
+            // Selecting it again would clear the selection.
+            Some(Action::Select(id)) if opens && selected.as_deref() == Some(id) => self.dismiss(),
+            Some(Action::SeekAlong(first, last)) => {
+                let axis = item.parts.first().map(picture::Part::bounds).unwrap_or_default();
+                let share = ((at.x - axis.x) / axis.width.max(1.0)).clamp(0.0, 1.0);
+                let time = first + (last.saturating_sub(*first) as f64 * f64::from(share)) as u64;
+                self.perform(&item.id, item.bounds(), Action::SeekAlong(time, time), on_action);
+            }
+            Some(action) => _ = self.perform(&item.id, item.bounds(), action.clone(), on_action),
+            None => {}
+        }
+        if opens {
+            self.update(|state| state.overlay.menu = OpenMenu::of(&state.picture, &item.id));
+        }
+    }
+
+    /// Carries out the action of the control or item `source`. False if it was refused; the reason is then shown.
+    pub fn perform(&self, source: &str, anchor: Area, action: Action, on_action: &super::OnAction) -> bool {
+        let refusal = on_action.emit(action).err();
+        let problem = refusal.map(|message| Problem { source: source.to_owned(), anchor, message: message.into() });
+        let is_done = problem.is_none();
+        self.update(|state| (state.overlay.menu, state.overlay.problem) = (None, problem));
+        is_done
+    }
+
+    fn update(&self, change: impl FnOnce(&mut State)) {
+        let mut state = self.0.borrow_mut();
+        let before = state.overlay.clone();
+        change(&mut state);
+        let listener = (!state.overlay.is_same(&before)).then(|| state.on_overlay.clone());
+        drop(state);
+        if let Some(listener) = listener {
+            listener.emit(());
+        }
+    }
+}
+
+impl Overlay {
+    /// Lists are replaced only when they differ, so comparing pointers is enough.
+    fn is_same(&self, other: &Overlay) -> bool {
+        Rc::ptr_eq(&self.controls, &other.controls)
+            && Rc::ptr_eq(&self.rows, &other.rows)
+            && (&self.summary, &self.selected) == (&other.summary, &other.selected)
+            && (&self.menu, &self.problem) == (&other.menu, &other.problem)
+    }
+}
+
+impl OpenMenu {
+    fn of(picture: &Picture, id: &str) -> Option<OpenMenu> {
+        let (label, anchor, entries) = match picture.controls.iter().find(|control| control.id == id) {
+            Some(Control { label, area, kind: ControlKind::Menu(entries, _), .. }) => (label, *area, entries.clone()),
+            _ => {
+                let item = picture.item(id).filter(|item| !item.menu.is_empty())?;
+                let entries = item.menu.iter().cloned().map(|(label, action)| Segment { label, action, is_on: false });
+                (item.label.as_ref().unwrap_or(&item.id), item.bounds(), entries.collect())
+            }
+        };
+        Some(OpenMenu { id: id.to_owned(), label: label.clone().into(), anchor, entries })
+    }
+}
+
+impl State {
+    fn paint(&mut self) {
+        let Some(display) = &mut self.display else { return };
+        if self.highlight.is_none() && self.focus.is_none() {
+            return display.show(&self.picture, self.is_animating);
+        }
+        let mut marked = Picture { items: self.picture.items.clone(), ..Picture::new(self.picture.size) };
+        self.highlight.iter().for_each(|name| marked.highlight(name));
+        if let Some(item) = self.focus.as_ref().and_then(|id| self.picture.item(id)) {
+            let ring = picture::Part::rect(item.bounds().inset(-3.0, -3.0), 10.0).stroke(Tone::Accent, 2.5);
+            marked.items.push(Rc::new(Item::new("focus-ring").with(ring)));
+        }
+        display.show(&marked, self.is_animating);
+    }
+
+    fn follow_controls(&mut self) {
+        if *self.overlay.controls != *self.picture.controls {
+            // The reason why a button was disabled goes when that changes.
+            let is_enabled = |old: &&Control| {
+                matches!(old.kind, ControlKind::Button(Action::Refuse(_), _)) && !self.picture.controls.contains(old)
+            };
+            let mut enabled = self.overlay.controls.iter().filter(is_enabled);
+            self.overlay.problem.take_if(|problem| enabled.any(|control| control.id == problem.source));
+            self.overlay.controls = self.picture.controls.as_slice().into();
+        }
+        let menu = self.overlay.menu.take();
+        self.overlay.menu =
+            menu.and_then(|menu| Some(OpenMenu { anchor: menu.anchor, ..OpenMenu::of(&self.picture, &menu.id)? }));
+    }
+
+    fn follow_outline(&mut self) {
+        self.is_outline_stale = false;
+        let rows = outline::rows(&self.picture);
+        if *self.overlay.rows != *rows {
+            self.overlay.rows = rows.into();
+        }
+        self.overlay.summary = self.picture.summary.clone().into();
+    }
+}

@@ -1,0 +1,101 @@
+//! Switches between the views of a session.
+
+use std::rc::Rc;
+
+use player::Player;
+use views::View;
+use yew::{AttrValue, Callback, Html, Properties, component, html};
+
+use super::{aria, icon};
+use crate::controls::{Choice, Select};
+use crate::session::{Rate, Session, use_selector};
+
+/// Which views get a tab.
+#[derive(Clone, PartialEq)]
+pub enum Offered {
+    /// The six main ones, and all others under "More views".
+    All,
+    /// These, and no others are offered.
+    Only(Rc<[View]>),
+    /// These, and the others that suit the scenario are listed under "More views".
+    First(Rc<[View]>),
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct ViewTabsProps {
+    pub session: Session,
+    pub offered: Offered,
+    /// One drop-down list instead of a row of buttons.
+    #[prop_or_default]
+    pub compact: bool,
+}
+
+/// One button for each view.
+#[component]
+pub fn ViewTabs(props: &ViewTabsProps) -> Html {
+    let (current, mut more) = use_selector(&props.session, Rate::Table, |session| session.read(suiting));
+    let tabs: &[View] = match &props.offered {
+        Offered::All => {
+            more = View::ALL.into();
+            &[View::Topic, View::Keys, View::Transaction, View::Group, View::Replication, View::Cluster]
+        }
+        Offered::Only(views) | Offered::First(views) => views,
+    };
+    more.retain(|view| !tabs.contains(view) && (*view == current || !matches!(props.offered, Offered::Only(_))));
+    let (session, first) = (props.session.clone(), tabs.first().copied().unwrap_or(current));
+    let on_view = Callback::from(move |view| session.show_view(view));
+    // The entry "More views" leads back to the tabs.
+    let onselect = on_view.reform(move |id: AttrValue| View::from_id(&id).unwrap_or(first));
+    let choice = |view: &View| Choice::new(view.id(), format!("{} view", view.title()));
+    if props.compact {
+        let choices: Rc<[Choice]> = tabs.iter().chain(&more).map(choice).collect();
+        return html! { <div class="view-picker"><Select legend="View" quiet=true {choices} selected={current.id()} {onselect} /></div> };
+    }
+    let tab = |&view: &View| {
+        html! {
+            <button key={view.id()} type="button" aria-pressed={aria(view == current)} onclick={on_view.reform(move |_| view)}>
+                { icon(glyph(view)) }{ view.title() }
+            </button>
+        }
+    };
+    let choices: Rc<[Choice]> = [Choice::new("", "More views")].into_iter().chain(more.iter().map(choice)).collect();
+    let selected = if more.contains(&current) { current.id() } else { "" };
+    html! {
+        <>
+            <div class="segmented view-tabs" role="group" aria-label="View">{ for tabs.iter().map(tab) }</div>
+            if !more.is_empty() {
+                <div class={yew::classes!("view-picker", "more-views", more.contains(&current).then_some("chosen"))}>
+                    <Select legend="More views" quiet=true {choices} {selected} {onselect} />
+                </div>
+            }
+        </>
+    }
+}
+
+/// The current view, and with it all that suit the scenario.
+fn suiting(player: &Player) -> (View, Vec<View>) {
+    let timeline = player.timeline(0);
+    let mut views = View::suiting(timeline.scenario(), timeline.commands().iter().map(|timed| &*timed.command));
+    if !views.contains(&player.view()) {
+        views.insert(0, player.view());
+    }
+    (player.view(), views)
+}
+
+fn glyph(view: View) -> &'static str {
+    match view {
+        View::Keys => "M1.5 8a3 3 0 1 0 6 0a3 3 0 1 0-6 0M7.5 8h7v3M11.5 8v2",
+        View::Producer => "M2 8h8M7 4.5l3.5 3.5-3.5 3.5M13.5 3v10",
+        View::Topic => "M2.5 4h11M2.5 8h7M2.5 12h9",
+        View::Transaction => "M8 2l6 6-6 6-6-6z",
+        View::Group => "M2.5 2.5h4v4h-4zM9.5 2.5h4v4h-4zM2.5 9.5h4v4h-4zM9.5 9.5h4v4h-4z",
+        View::Timeline => "M2 4h6M5 8h9M2 12h4M9.5 12h4.5",
+        View::Sequence => "M3 2v12M13 2v12M3 5l8 2M13 10l-8 2",
+        View::Replication => "M2.5 3.5h11M2.5 8h8M2.5 12.5h8M10.5 1.5v13",
+        View::Storage => "M2.5 4a5.5 2 0 1 0 11 0a5.5 2 0 1 0-11 0v8a5.5 2 0 0 0 11 0V4M2.5 8a5.5 2 0 0 0 11 0",
+        View::Buffer => "M3 2.5v11h10v-11M3 8h10M3 11h10",
+        View::Cluster => "M2.5 2.5h11v4.5h-11zM2.5 9h11v4.5h-11z",
+        View::Pipeline => "M1 8h4M11 8h4M5 4.5h6v7H5z",
+        View::Sizing => "M2 4h8M2 8h12M2 12h5M10 2v12",
+    }
+}

@@ -1,0 +1,80 @@
+//! The command that a lesson's step ran and what it printed, below the picture.
+//!
+//! A goal lets the learner edit the command.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use player::GoalState;
+use web_sys::HtmlTextAreaElement;
+use yew::{Callback, Html, InputEvent, KeyboardEvent, Properties, TargetCast, component, html, use_memo};
+
+use super::handle::{LessonHandle, use_lesson};
+use crate::panels::printed::Printed;
+use crate::session::{Rate, Session, use_selector};
+
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub struct StepCommandProps {
+    pub guide: LessonHandle,
+    /// A panel has its place. What was typed is kept meanwhile.
+    #[prop_or_default]
+    pub is_covered: bool,
+}
+
+/// Empty on a step that is not about a command. The command and its output scroll separately, so that a long one never
+/// hides the other.
+#[component]
+pub fn StepCommand(StepCommandProps { guide, is_covered }: &StepCommandProps) -> Html {
+    let state = use_lesson(guide);
+    let latest = |session: &Session| session.read(|player| player.terminal.transcript().last().cloned());
+    let entry = use_selector(guide.session(), Rate::Table, latest);
+    let given = state.page.goal.as_ref().and_then(|goal| goal.command.clone());
+    let typed = use_memo(given, |given| RefCell::new(given.clone().unwrap_or_default()));
+    if *is_covered {
+        return Html::default();
+    }
+    let is_shown =
+        state.page.step.as_ref().is_some_and(|step| guide.read(|runner, _| runner.act().shows_command(step)));
+    let goal = state.page.goal.as_ref().filter(|goal| goal.state == GoalState::Open);
+    let entry = entry.filter(|_| is_shown && goal.is_none_or(|goal| goal.has_acted));
+    let (key, command) = match (goal.and_then(|goal| goal.command.clone()), &entry) {
+        (Some(line), _) => (line, editor(guide, typed)),
+        (None, Some(entry)) => {
+            let line = entry.line.strip_prefix("$ ").unwrap_or(&entry.line).trim();
+            let prompt = html! { <p class="prompt"><u>{ "$ " }</u>{ line }</p> };
+            (entry.number.to_string(), html! { <div role="group" aria-label="Command" tabindex="0">{ prompt }</div> })
+        }
+        (None, None) => return Html::default(),
+    };
+    let printed = entry.iter().flat_map(|entry| entry.output.iter()).filter(|(_, text)| !text.is_empty());
+    let output: Vec<Html> =
+        printed.map(|(is_error, text)| html! { <Printed is_error={*is_error} text={text.clone()} /> }).collect();
+    html! {
+        <div {key} class="terminal step-command">
+            { command }
+            if entry.is_some() {
+                <div role="group" aria-label="Output" tabindex="0">
+                    if output.is_empty() { <p class="empty">{ "(no output)" }</p> } else { { for output } }
+                </div>
+            }
+        </div>
+    }
+}
+
+/// A goal's command line. Enter runs it, and what was typed stays for the next try.
+fn editor(guide: &LessonHandle, typed: Rc<RefCell<String>>) -> Html {
+    let (value, guide, line) = (typed.borrow().clone(), guide.clone(), typed.clone());
+    let run = Callback::from(move |()| guide.apply(|runner, player| runner.run_line(player, &line.borrow())));
+    let onenter = run.filter_reform(|event: KeyboardEvent| {
+        (event.key() == "Enter" && !event.shift_key()).then(|| event.prevent_default())
+    });
+    let oninput =
+        move |event: InputEvent| drop(typed.replace(event.target_unchecked_into::<HtmlTextAreaElement>().value()));
+    html! {
+        <div class="goal-command">
+            <textarea aria-label="Command" rows="3" spellcheck="false" autocapitalize="off" {value} {oninput}
+                onkeydown={move |event| _ = onenter.emit(event)} />
+            <button type="button" class="button primary" onclick={run.reform(|_| ())}>{ "Run" }</button>
+        </div>
+    }
+}

@@ -1,0 +1,115 @@
+//! A lesson's drawer: its tabs, its own panels, and the panel that a step asks for.
+
+use std::rc::Rc;
+
+use course::{CodeLanguage, Panel, Settings};
+use snippets::Language;
+use views::View;
+use yew::{Html, Properties, UseReducerHandle, component, hook, html, use_effect_with, use_reducer_eq};
+
+use super::command::StepCommand;
+use super::handle::{LessonHandle, LessonState, use_lesson};
+use super::latest::Latest;
+use crate::drawer::{Dock, DrawerAction, DrawerState, SessionPanelProps, Tab, use_inspector_for_selection};
+use crate::loading::parts::{Part, lazy};
+use crate::notices::TRADEMARK;
+use crate::prose;
+use crate::tables;
+
+/// Properties of [`Drawer`].
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub struct DrawerProps {
+    /// The lesson.
+    pub guide: LessonHandle,
+    /// Exactly these tabs instead of the usual ones.
+    #[prop_or_default]
+    pub tabs: Option<Rc<[Tab]>>,
+    /// The state, if other controls open the drawer too.
+    #[prop_or_default]
+    pub state: Option<UseReducerHandle<DrawerState>>,
+}
+
+/// A row of tabs, and below it the open panel. While no panel is open, the command of the step is above the tabs.
+#[component]
+pub fn Drawer(props: &DrawerProps) -> Html {
+    let guide = &props.guide;
+    let lesson = use_lesson(guide);
+    let own = use_reducer_eq(DrawerState::default);
+    let state = props.state.as_ref().unwrap_or(&own);
+    use_suggestions(guide, &lesson, state);
+    let watched = guide.clone();
+    // A goal, or a selection that the step makes, needs the room for the picture.
+    let is_wanted = move || {
+        watched.read(|runner, player| {
+            runner.step().is_none_or(|step| step.goal.is_none() && step.select != player.subject().selection)
+        })
+    };
+    use_inspector_for_selection(guide.session(), state.dispatcher(), Rc::new(is_wanted));
+    let tabs = props.tabs.clone().unwrap_or_else(|| usual_tabs(guide, &lesson));
+    let session = guide.session();
+    let panel = state.open.map(|tab| {
+        let (guide, settings) = (guide.clone(), lesson.settings.clone());
+        lazy(Part::Tools, move || panel(&guide, tab, &settings))
+    });
+    let aside = html! { if props.tabs.is_none() { <Latest session={session.clone()} /> } };
+    let is_closed = state.open.is_none_or(|tab| !tabs.contains(&tab));
+    html! {
+        <>
+            <StepCommand guide={guide.clone()} is_covered={!is_closed} />
+            <Dock {tabs} state={state.clone()} {aside}>{ panel }</Dock>
+        </>
+    }
+}
+
+fn panel(guide: &LessonHandle, tab: Tab, settings: &Settings) -> Html {
+    let (tools, session) = (tables::panels(), guide.session().clone());
+    let children = match tab {
+        Tab::FinePrint => {
+            let text = guide.read(|runner, _| prose(&runner.lesson().fine_print));
+            html! { <div class="panel fine-print">{ text }<p>{ TRADEMARK }</p></div> }
+        }
+        Tab::Panel(panel) => (tools.lesson_panel)(panel, &session, settings).unwrap_or_default(),
+        _ => Html::default(),
+    };
+    let preferred: Rc<[Language]> = guide.read(|runner, _| runner.lesson().code.iter().map(language).collect());
+    (tools.session_panel)(SessionPanelProps { session, tab, preferred, children })
+}
+
+fn usual_tabs(guide: &LessonHandle, state: &LessonState) -> Rc<[Tab]> {
+    let mut tabs = vec![Tab::Events, Tab::Panel(Panel::Terminal), Tab::Code, Tab::Metrics, Tab::Inspector];
+    if state.view == View::Cluster {
+        tabs.extend([Tab::Describe, Tab::Configs]);
+    }
+    tabs.extend(state.panels.iter().copied().filter(|panel| *panel != Panel::Terminal).map(Tab::Panel));
+    tabs.extend(guide.read(|runner, _| !runner.lesson().fine_print.is_empty()).then_some(Tab::FinePrint));
+    tabs.into()
+}
+
+/// Opens the panel that a step asks for. A step that runs a command closes a panel that would hide it.
+#[hook]
+fn use_suggestions(guide: &LessonHandle, state: &LessonState, drawer: &UseReducerHandle<DrawerState>) {
+    let page = &state.page;
+    let runs_command = guide.read(|runner, _| {
+        let edited = page.goal.as_ref().and_then(|goal| goal.command.as_ref());
+        edited.or_else(|| runner.step()?.action.as_ref()?.console.as_ref()).and(page.step.clone())
+    });
+    let (open, drawer) = (drawer.open, drawer.dispatcher());
+    // With the step's id, so that each step opens its panel even if the user has closed it.
+    let wanted = guide.read(|runner, _| runner.step()?.panel().map(Tab::Panel).zip(page.step.clone()));
+    use_effect_with((wanted, runs_command), move |(wanted, runs_command)| {
+        if let Some(tab) = open.filter(|tab| runs_command.is_some() && *tab != Tab::Panel(Panel::Terminal)) {
+            drawer.dispatch(DrawerAction::Toggle(tab));
+        }
+        drawer.dispatch(DrawerAction::Suggest(wanted.as_ref().map(|(tab, _)| *tab)));
+    });
+}
+
+fn language(language: &CodeLanguage) -> Language {
+    match language {
+        CodeLanguage::Java => Language::Java,
+        CodeLanguage::Python => Language::Python,
+        CodeLanguage::Go => Language::Go,
+        CodeLanguage::JavaScript => Language::JavaScript,
+        CodeLanguage::Rust => Language::Rust,
+    }
+}

@@ -1,0 +1,297 @@
+//! One step of a lesson: its meter, its text or question, and the button that leads on.
+//!
+//! The button is one element for the whole lesson and is never disabled, so it keeps the keyboard focus.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use course::{Form, Prediction};
+use player::{GoalState, LessonRunner, Page};
+use web_sys::{Element, HtmlElement};
+use yew::{AttrValue, Callback, Component, Context, Html, NodeRef, Properties, classes, html};
+
+use super::handle::{LessonHandle, Move, Wait};
+use super::question::Question;
+use super::text::{return_note, text};
+use super::waiting::Waiting;
+use crate::icons::Icon;
+use course::guess::{Edit, Guess};
+
+/// What the button does when the lesson is over.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Onward {
+    pub label: AttrValue,
+    pub onclick: Callback<()>,
+}
+
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub struct StepCardProps {
+    /// Give the card a new `key` when this changes.
+    pub guide: LessonHandle,
+    /// Receives the `show:` name under the pointer or the focus.
+    #[prop_or_default]
+    pub onhighlight: Callback<Option<AttrValue>>,
+    /// The button at the end; without one it starts the lesson again.
+    #[prop_or_default]
+    pub onward: Option<Onward>,
+    /// In a widget the card is no landmark, because a page may have several widgets.
+    #[prop_or_default]
+    pub is_embedded: bool,
+    /// Shown above the text.
+    #[prop_or_default]
+    pub preface: Html,
+    /// A closing page, shown after the last step.
+    #[prop_or_default]
+    pub children: Html,
+}
+
+/// What a [`StepCard`] reacts to.
+pub enum Message {
+    /// The lesson's state changed.
+    Changed,
+    /// The main button was pressed.
+    Next,
+    /// The back button was pressed.
+    Back,
+    /// The answer to the open question was edited.
+    Edit(Edit),
+}
+
+/// The current step.
+pub struct StepCard {
+    page: Rc<Page>,
+    /// By prediction id, so that going back loses nothing.
+    guesses: BTreeMap<String, Guess>,
+    /// The question that was answered last. Its guess stays on screen until the next step is there.
+    answered: Option<String>,
+    is_waiting: bool,
+    shows_closing: bool,
+    /// At any time since `rendered` last ran. Yew may update the card again before it runs.
+    had_focus: bool,
+    has_new_text: bool,
+    root: NodeRef,
+    text: NodeRef,
+    button: NodeRef,
+    _watcher: Rc<dyn Fn()>,
+}
+
+impl Component for StepCard {
+    type Message = Message;
+    type Properties = StepCardProps;
+
+    fn create(ctx: &Context<Self>) -> StepCard {
+        let link = ctx.link().clone();
+        let watcher: Rc<dyn Fn()> = Rc::new(move || link.send_message(Message::Changed));
+        ctx.props().guide.watch(&watcher);
+        StepCard {
+            page: ctx.props().guide.page(),
+            guesses: BTreeMap::new(),
+            answered: None,
+            is_waiting: false,
+            shows_closing: false,
+            had_focus: false,
+            has_new_text: false,
+            root: NodeRef::default(),
+            text: NodeRef::default(),
+            button: NodeRef::default(),
+            _watcher: watcher,
+        }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        let guide = &ctx.props().guide;
+        self.had_focus |= self.has_focus();
+        let before = self.place();
+        if matches!(message, Message::Next | Message::Back) {
+            // What a button does depends on where the last press has led.
+            guide.session().finish_work();
+        }
+        self.follow(guide);
+        match message {
+            Message::Changed => {}
+            // An impatient second press must not give away a goal that has not been on screen.
+            Message::Next if self.place() != before && self.page.goal.as_ref().is_some_and(|goal| !goal.is_over()) => {}
+            Message::Next => self.next(ctx.props()),
+            Message::Back if self.shows_closing => self.shows_closing = false,
+            Message::Back if self.page.can_go_back => guide.take(Move::Back),
+            Message::Back => {}
+            Message::Edit(edit) => {
+                if let Some(id) = &self.page.question {
+                    self.guesses.entry(id.clone()).or_default().edit(edit);
+                }
+            }
+        }
+        self.follow(guide);
+        self.has_new_text |= self.place() != before;
+        true
+    }
+
+    fn changed(&mut self, _: &Context<Self>, _: &StepCardProps) -> bool {
+        self.had_focus |= self.has_focus();
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let (page, guide) = (&self.page, &ctx.props().guide);
+        let goal = page.goal.as_ref().filter(|_| page.question.is_none() && !self.shows_closing);
+        let is_open = goal.is_some_and(|goal| !goal.is_over());
+        let can_go_back = page.can_go_back || self.shows_closing;
+        html! {
+            <section class={classes!("step", is_open.then_some("has-goal"))} part="steps" aria-label="Lesson step" ref={self.root.clone()}
+                data-act={page.act.clone()} data-step={page.step.clone()} data-state={self.state_name()}
+                role={ctx.props().is_embedded.then_some("group")}>
+                { meter(page, self.shows_closing) }
+                <div class="step-text" role="group" aria-label="Step text" tabindex="0" ref={self.text.clone()}>
+                    { ctx.props().preface.clone() }
+                    <div aria-live="polite">{ self.content(ctx) }</div>
+                </div>
+                <Waiting guide={ctx.props().guide.clone()} />
+                <div class="step-buttons">
+                    <button type="button" class="button step-back" aria-label="Previous step"
+                        aria-disabled={(!can_go_back).then_some("true")}
+                        onclick={ctx.link().callback(|_| Message::Back)}>{ Icon::Back.html() }</button>
+                    if goal.is_some_and(|goal| goal.state == GoalState::Open) {
+                        <button type="button" class="button step-hint" onclick={guide.handler(LessonRunner::hint)}>{ "Hint" }</button>
+                    }
+                    if goal.is_some_and(|goal| goal.has_acted || goal.is_over()) {
+                        <button type="button" class="button step-retry" onclick={guide.handler(LessonRunner::try_again)}>{ "Try again" }</button>
+                    }
+                    <button type="button" class={classes!("button", (!is_open).then_some("primary"), "step-next")}
+                        ref={self.button.clone()} aria-busy={self.is_waiting.then_some("true")}
+                        onclick={ctx.link().callback(|_| Message::Next)}>
+                        <span>{ self.label(ctx.props()) }</span>{ Icon::Forward.html() }
+                        // Every goal has the same labels, and the focus stays here from one to the next.
+                        if goal.is_some() { <span class="hidden-visually">{ format!(" (step {})", page.number) }</span> }
+                    </button>
+                </div>
+            </section>
+        }
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        if let Some(text) = self.text.cast::<Element>().filter(|_| std::mem::take(&mut self.has_new_text)) {
+            text.set_scroll_top(0);
+        }
+        // The control that had the focus is gone, such as an answer or the reset button.
+        if std::mem::take(&mut self.had_focus)
+            && !self.has_focus()
+            && let Some(button) = self.button.cast::<HtmlElement>()
+        {
+            // A button can always take the focus.
+            let _ = button.focus();
+        }
+    }
+}
+
+impl StepCard {
+    fn follow(&mut self, guide: &LessonHandle) {
+        let page = guide.page();
+        self.shows_closing &= page.next.is_none() && (&page.act, &page.step) == (&self.page.act, &self.page.step);
+        self.page = page;
+        self.is_waiting = matches!(guide.state().wait, Some(Wait::Simulation | Wait::Download(_)));
+        if let Some(id) = self.answered.take_if(|_| !self.is_waiting) {
+            self.guesses.remove(&id);
+        }
+    }
+
+    /// Changes when other text replaces the current one.
+    fn place(&self) -> (String, Option<String>, Option<String>, bool) {
+        (self.page.act.clone(), self.page.step.clone(), self.page.question.clone(), self.shows_closing)
+    }
+
+    fn has_focus(&self) -> bool {
+        self.root.cast::<Element>().is_some_and(|root| root.matches(":focus-within") == Ok(true))
+    }
+
+    fn state_name(&self) -> &'static str {
+        match &*self.page {
+            _ if self.is_waiting => "running",
+            _ if self.shows_closing => "end",
+            Page { question: Some(_), .. } => "question",
+            Page { is_running: true, .. } => "running",
+            Page { goal: Some(goal), .. } if goal.state == GoalState::Showing => "running",
+            _ => "resting",
+        }
+    }
+
+    fn guess(&self) -> Option<Guess> {
+        self.page.question.as_ref().map(|id| self.guesses.get(id).cloned().unwrap_or_default())
+    }
+
+    fn has_closing_ahead(&self, props: &StepCardProps) -> bool {
+        !self.shows_closing && props.children != Html::default()
+    }
+
+    fn label(&self, props: &StepCardProps) -> AttrValue {
+        match (self.guess(), &self.page.next, &props.onward) {
+            (Some(guess), ..) if guess.is_empty() => "Skip the question".into(),
+            (Some(_), ..) => "Check my answer".into(),
+            (None, Some(label), _) => label.clone().into(),
+            _ if self.has_closing_ahead(props) => "Wrap up".into(),
+            (None, None, Some(onward)) => onward.label.clone(),
+            (None, None, None) => "Start again".into(),
+        }
+    }
+
+    fn next(&mut self, props: &StepCardProps) {
+        let guide = &props.guide;
+        if let Some((prediction, form)) = asked(guide, &self.page) {
+            let guess = self.guesses.entry(prediction.id.clone()).or_default();
+            match guess.answer(&form) {
+                Ok(answer) => {
+                    self.answered = Some(prediction.id.clone());
+                    guide.take(Move::Answer(prediction.id, answer));
+                }
+                Err(error) => guess.error = Some(error),
+            }
+        } else if self.page.next.is_some() {
+            guide.take(Move::Next);
+        } else if self.has_closing_ahead(props) {
+            if let Some(id) = self.page.step.as_ref().filter(|_| !self.page.is_finished && self.page.goal.is_none()) {
+                // Skips to the end of the step, which completes it. The id is the runner's own, so it is known.
+                let _ = guide.apply(|runner, player| runner.open_step(player, id));
+            }
+            self.shows_closing = true;
+        } else if let Some(onward) = &props.onward {
+            onward.onclick.emit(());
+        } else {
+            guide.apply(LessonRunner::forget);
+        }
+    }
+
+    fn content(&self, ctx: &Context<Self>) -> Html {
+        let (StepCardProps { guide, onhighlight, children, .. }, page) = (ctx.props(), &self.page);
+        if self.shows_closing {
+            return children.clone();
+        }
+        if let (Some((prediction, form)), Some(guess)) = (asked(guide, page), self.guess()) {
+            let (onedit, onsubmit) = (ctx.link().callback(Message::Edit), ctx.link().callback(|()| Message::Next));
+            return html! {
+                <div key="question">
+                    <h2>{ "Make a prediction" }</h2>
+                    { return_note(page) }
+                    <Question text={prediction.question} {form} {guess} {onedit} {onsubmit} />
+                </div>
+            };
+        }
+        text(guide, page, onhighlight)
+    }
+}
+
+/// The prediction that is being asked, and the kind of answer that it takes under the current settings.
+fn asked(guide: &LessonHandle, page: &Page) -> Option<(Prediction, Form)> {
+    guide.read(|runner, player| {
+        let prediction = runner.lesson().prediction(page.question.as_ref()?)?;
+        Some((prediction.clone(), prediction.form(player.timeline(0).scenario())))
+    })
+}
+
+fn meter(page: &Page, is_over: bool) -> Html {
+    let text = match page.number {
+        _ if is_over => "Finished".to_owned(),
+        0 => "Introduction".to_owned(),
+        number => format!("Step {number} of {}", page.count),
+    };
+    let pip = |number: usize| html! { <i class={classes!((number <= page.number).then_some("on"))} /> };
+    html! { <p class="step-meter"><span>{ text }</span>{ for (1..=page.count).map(pip) }</p> }
+}

@@ -1,0 +1,29 @@
+//! What pages and widgets share: the figure, panels, sessions, controls, loading and saving. It knows no page.
+
+pub mod controls;
+pub mod drawer;
+pub mod dropdown;
+pub mod export;
+pub mod figure;
+pub mod frame_loop;
+pub mod glossary;
+pub mod icons;
+pub mod lesson;
+pub mod loading;
+mod markdown;
+pub mod notices;
+pub mod overlay;
+pub mod panels;
+pub mod practice;
+pub mod reveal;
+pub mod router;
+pub mod saving;
+pub mod session;
+pub mod share;
+pub mod statistics;
+pub mod store;
+pub mod tables;
+pub mod theme;
+pub mod unsaved;
+
+pub use markdown::prose;

@@ -1,0 +1,91 @@
+//! A challenge: its card with the goal, the fields, the actions and the help, and its row of checks.
+
+use std::rc::Rc;
+
+use course::Move;
+use player::GoalState;
+use practice::{Action, Attempt, Field, Test};
+use yew::{AttrValue, Callback, Html, classes, component, html};
+
+use super::card::{Card, button, links};
+use super::handle::{PracticeHandle, Task};
+use super::view::PracticeViewProps;
+use crate::controls::{Choice, Segments, Select, TextField};
+use crate::lesson::goal;
+use crate::prose;
+
+/// Choices whose labels are longer than this together go into a menu.
+const SEGMENT_CHARACTERS_MAX: usize = 20;
+
+/// The task and the means to solve it.
+#[component]
+pub fn ChallengeCard(props: &PracticeViewProps) -> Html {
+    let (handle, task) = (&props.handle, props.handle.task());
+    let Task::Challenge(attempt) = &*task else { return Html::default() };
+    let (challenge, page) = (attempt.challenge(), attempt.page());
+    let (hinting, solving, restarting) = (handle.clone(), handle.clone(), handle.clone());
+    let main = if page.is_over() { props.last_button() } else { button("Show me", move || solving.solve()) };
+    let can_retry = page.has_acted && !(page.is_over() && props.is_embedded());
+    let second = can_retry.then(|| button("Try again", move || restarting.restart()));
+    let hint = (!page.is_over()).then(|| button("Hint", move || hinting.hint()));
+    let passing = page.checks.iter().filter(|check| check.is_met).count();
+    let meter =
+        format!("{}{passing} of {} checks pass", if page.is_over() { "Solved: " } else { "" }, page.checks.len());
+    html! {
+        <Card {meter} place={(attempt.hints_given(), page.is_over())} button={main} {second} {hint} is_embedded={props.is_embedded()}>
+            <div class="practice-task" aria-live="polite">
+                { goal::task(page) }
+                if let Some(hint) = &page.hint { <div class="goal-hint">{ prose(&hint.text) }</div> }
+                { prose(attempt.explanation().as_ref().unwrap_or(&page.text.text)) }
+                if page.state == GoalState::Shown { <p class="goal-hint">{ page.shown.join(" → ") }</p> }
+            </div>
+            <div class="practice-means">
+                { for challenge.fields.iter().map(|one| field(handle, attempt, one)) }
+                <div class="practice-actions">{ for challenge.actions.iter().map(|one| action(handle, attempt, one)) }</div>
+                if let Some(problem) = handle.problem() { <p class="step-problem" role="alert">{ problem }</p> }
+                if let Some(reply) = &page.reply { <div class="goal-reply" role="status">{ prose(&reply.text) }</div> }
+                if page.is_over() || page.hint.is_some() { { links(&handle.item().links) } }
+            </div>
+        </Card>
+    }
+}
+
+fn field(handle: &PracticeHandle, attempt: &Attempt, field: &Field) -> Html {
+    let (handle, id, label) = (handle.clone(), field.id.clone(), field.label.clone());
+    let value = AttrValue::from(attempt.values().get(&id).cloned().unwrap_or_default());
+    let choices: Rc<[Choice]> =
+        field.choices.iter().map(|(value, label)| Choice::new(value.clone(), label.clone())).collect();
+    let control = if choices.is_empty() {
+        let accept = Callback::from(move |value: AttrValue| handle.set(&id, &value).map_err(|error| error.to_string()));
+        html! { <TextField {label} size=12 {value} {accept} /> }
+    } else {
+        let onselect = Callback::from(move |value: AttrValue| handle.make(Move::Set(&id, &value)));
+        if choices.iter().map(|choice| choice.label.len()).sum::<usize>() <= SEGMENT_CHARACTERS_MAX {
+            html! { <Segments legend={label} {choices} selected={value} {onselect} /> }
+        } else {
+            html! { <Select legend={label} {choices} selected={value} {onselect} /> }
+        }
+    };
+    html! { <div class={classes!("setting", attempt.page().hints_at(&field.id).then_some("hinted"))}>{ control }</div> }
+}
+
+fn action(handle: &PracticeHandle, attempt: &Attempt, action: &Action) -> Html {
+    let (handle, label) = (handle.clone(), action.label.clone());
+    let class = classes!("button", attempt.page().hints_at(&label).then_some("hinted"));
+    html! { <button type="button" {class} onclick={move |_| handle.make(Move::Press(&label))}>{ &action.label }</button> }
+}
+
+/// The checklist, with a button over each test's checks that plays the test.
+pub fn checks(handle: &PracticeHandle, attempt: &Attempt) -> Html {
+    let of_test = |(index, test): (usize, &Test)| {
+        let handle = handle.clone();
+        html! {
+            <div class="practice-test">
+                { goal::checklist(&attempt.checks_of(index)) }
+                <button type="button" title="Watch this test" aria-label={format!("Watch this test: {}", test.story)}
+                    aria-current={(attempt.watched() == Some(index)).then_some("true")} onclick={move |_| handle.watch(Some(index))} />
+            </div>
+        }
+    };
+    html! { <div class="practice-checks" role="group" aria-label="Checks">{ for attempt.challenge().tests.iter().enumerate().map(of_test) }</div> }
+}

@@ -1,0 +1,309 @@
+//! The handle that owns an open practice item and its picture, shared by the page and the widget.
+
+use std::cell::{Cell, Ref, RefCell};
+use std::rc::Rc;
+
+use course::Move;
+use engine::InputError;
+use player::{GoalState, Player};
+use practice::{Attempt, Catalog, Entry, Item, Playback, Quiz, Status};
+use serde::Serialize;
+use yew::{Callback, hook, use_effect_with, use_force_update};
+
+use crate::lesson::handle::LessonHandle;
+use crate::lesson::progress;
+use crate::loading::data;
+use crate::session::{Rate, Subscription};
+
+/// What the learner is doing.
+pub enum Task {
+    /// Answering questions.
+    Quiz(Quiz),
+    /// Repairing a system.
+    Challenge(Box<Attempt>),
+    /// Explaining something.
+    Prompt,
+}
+
+/// A result, for the page around a widget.
+pub enum Report {
+    /// A question was answered, or a challenge's system was changed.
+    Answered {
+        /// The question's number in its item, from 1.
+        part: usize,
+        /// What the learner gave.
+        answer: Given,
+        /// Whether it was right, or passes every check.
+        is_right: bool,
+    },
+    /// The item is over; true if the learner solved it.
+    Completed(bool),
+}
+
+/// What the learner gave.
+#[derive(Serialize)]
+#[serde(untagged)]
+pub enum Given {
+    /// The words of a choice, or a number.
+    Words(String),
+    /// A challenge's fields.
+    Fields(std::collections::BTreeMap<String, String>),
+}
+
+/// An open item. Clones share it, and two handles are equal if they are of the same one.
+#[derive(Clone)]
+pub struct PracticeHandle(Rc<Inner>);
+
+struct Inner {
+    entry: Entry,
+    section: String,
+    next: Option<Entry>,
+    item: Rc<Item>,
+    task: RefCell<Task>,
+    /// Absent while there is no picture.
+    guide: RefCell<Option<(LessonHandle, Subscription)>>,
+    /// Why the last action or command was refused.
+    problem: RefCell<Option<String>>,
+    revision: Cell<u32>,
+    on_change: RefCell<Callback<()>>,
+    on_report: Callback<(String, Report)>,
+}
+
+impl PartialEq for PracticeHandle {
+    fn eq(&self, other: &PracticeHandle) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+async fn file(path: &str) -> Result<Rc<str>, InputError> {
+    data::load(path).await.map_err(|error| InputError::new("file.unreachable", error.to_string()))
+}
+
+/// The list of items.
+pub async fn catalog() -> Result<Catalog, InputError> {
+    Catalog::from_toml(&file("practice/index.toml").await?)
+}
+
+fn untouched(item: &Rc<Item>) -> Result<Task, InputError> {
+    Ok(match (&item.challenge, &item.prompt) {
+        (Some(_), _) => Task::Challenge(Box::new(Attempt::new(Rc::clone(item))?)),
+        (None, Some(_)) => Task::Prompt,
+        (None, None) => Task::Quiz(Quiz::new(Rc::clone(item))),
+    })
+}
+
+impl PracticeHandle {
+    /// Opens an item. `on_report` receives its id with each result. Call [`PracticeHandle::close`] when done.
+    ///
+    /// # Errors
+    /// There is no such item, or a file is missing.
+    pub async fn load(id: &str, on_report: Callback<(String, Report)>) -> Result<PracticeHandle, InputError> {
+        let catalog = catalog().await?;
+        let (section, entry) = catalog.find(id)?;
+        let mut item = Item::from_toml(&file(&format!("practice/{}.toml", entry.id)).await?)?;
+        while let Some(name) = item.missing_scenario() {
+            item.attach(&name, &file(&format!("scenarios/{name}.toml")).await?)?;
+        }
+        let item = Rc::new(item);
+        let handle = PracticeHandle(Rc::new(Inner {
+            entry: entry.clone(),
+            section: section.title.clone(),
+            next: catalog.after(&entry.id).cloned(),
+            task: RefCell::new(untouched(&item)?),
+            item,
+            guide: RefCell::default(),
+            problem: RefCell::default(),
+            revision: Cell::new(0),
+            on_change: RefCell::default(),
+            on_report,
+        }));
+        handle.show().map(|()| handle)
+    }
+
+    /// Stops the picture.
+    pub fn close(&self) {
+        self.0.guide.take().iter().for_each(|(guide, _)| guide.close());
+    }
+
+    /// Its id and title.
+    pub fn entry(&self) -> &Entry {
+        &self.0.entry
+    }
+
+    /// The title of its section.
+    pub fn section(&self) -> &str {
+        &self.0.section
+    }
+
+    /// The item after it.
+    pub fn next(&self) -> Option<&Entry> {
+        self.0.next.as_ref()
+    }
+
+    pub fn item(&self) -> &Item {
+        &self.0.item
+    }
+
+    /// The learner's state.
+    pub fn task(&self) -> Ref<'_, Task> {
+        self.0.task.borrow()
+    }
+
+    /// What plays the picture, if there is one.
+    pub fn guide(&self) -> Option<LessonHandle> {
+        self.0.guide.borrow().as_ref().map(|(guide, _)| guide.clone())
+    }
+
+    /// Why the last action or command was refused.
+    pub fn problem(&self) -> Option<String> {
+        self.0.problem.borrow().clone()
+    }
+
+    /// Answers the open question, or gives up with `None`.
+    pub fn answer(&self, given: Option<&str>) {
+        let answered = match &mut *self.0.task.borrow_mut() {
+            Task::Quiz(quiz) => quiz.answer(given).cloned().map(|verdict| (verdict, quiz.index() + 1, quiz.result())),
+            _ => return,
+        };
+        self.settle(answered.and_then(|(verdict, part, result)| {
+            if let Some(words) = verdict.given {
+                self.report(Report::Answered { part, answer: Given::Words(words), is_right: verdict.is_right });
+            }
+            result.into_iter().for_each(|is_solved| self.complete(is_solved));
+            self.show()
+        }));
+    }
+
+    /// Opens the next question.
+    pub fn advance(&self) {
+        if let Task::Quiz(quiz) = &mut *self.0.task.borrow_mut() {
+            quiz.advance();
+        }
+        self.settle(self.show());
+    }
+
+    /// Shows a challenge's test, or with `None` its system.
+    pub fn watch(&self, test: Option<usize>) {
+        if let Task::Challenge(attempt) = &mut *self.0.task.borrow_mut() {
+            attempt.watch(test);
+        }
+        self.settle(self.show());
+    }
+
+    /// Shows a challenge's next hint.
+    pub fn hint(&self) {
+        if let Task::Challenge(attempt) = &mut *self.0.task.borrow_mut() {
+            attempt.hint();
+        }
+        self.settle(Ok(()));
+    }
+
+    /// Changes a challenge's text field. The field shows the error.
+    pub fn set(&self, id: &str, value: &str) -> Result<(), InputError> {
+        self.change(|attempt, player| attempt.make(Move::Set(id, value), player)).map(|()| self.settle(Ok(())))
+    }
+
+    /// Makes any other move in a challenge.
+    pub fn make(&self, made: Move<'_>) {
+        self.settle(self.change(|attempt, player| attempt.make(made, player)));
+    }
+
+    /// Starts a challenge again and carries out its solution.
+    pub fn solve(&self) {
+        self.settle(self.change(Attempt::show_solution));
+    }
+
+    /// Drops all answers and changes.
+    pub fn restart(&self) {
+        self.settle(untouched(&self.0.item).and_then(|task| {
+            self.0.task.replace(task);
+            self.show()
+        }));
+    }
+
+    /// Stores and reports the item's result.
+    pub fn complete(&self, is_solved: bool) {
+        progress::update(|progress| Status::record(progress, &self.0.entry.id, is_solved));
+        self.report(Report::Completed(is_solved));
+    }
+
+    fn report(&self, report: Report) {
+        self.0.on_report.emit((self.0.entry.id.clone(), report));
+    }
+
+    fn change(&self, job: impl FnOnce(&mut Attempt, &mut Player) -> Result<(), InputError>) -> Result<(), InputError> {
+        let Some(guide) = self.guide() else { return Ok(()) };
+        let (was_solved, page, fields) = match &mut *self.0.task.borrow_mut() {
+            Task::Challenge(attempt) => {
+                let was_solved = attempt.page().is_over();
+                guide.session().apply(|player| job(attempt, player))?;
+                (was_solved, attempt.page().clone(), attempt.values().clone())
+            }
+            _ => return Ok(()),
+        };
+        self.report(Report::Answered { part: 1, answer: Given::Fields(fields), is_right: page.is_over() });
+        if page.is_over() && !was_solved {
+            self.complete(page.state == GoalState::Met);
+        }
+        self.show()
+    }
+
+    /// Makes commands from the picture, the terminal or a script part of a challenge's system.
+    fn adopt_commands(&self) {
+        // Adopting replaces the run, which would stop a command that is still running.
+        let has_commands = |guide: LessonHandle| {
+            guide.read(|_, player| player.terminal.is_idle() && !player.timeline(0).commands().is_empty())
+        };
+        if matches!(*self.task(), Task::Challenge(_)) && self.guide().is_some_and(has_commands) {
+            let adopted = self.change(|attempt, player| attempt.adopt(player));
+            // Showing the playback again drops commands that could not be adopted.
+            self.settle(adopted.or_else(|error| self.show().and(Err(error))));
+        }
+    }
+
+    /// Puts the task's playback on screen.
+    fn show(&self) -> Result<(), InputError> {
+        let playback = match &*self.task() {
+            Task::Quiz(quiz) => quiz.playback()?,
+            Task::Challenge(attempt) => Some(attempt.playback()?),
+            Task::Prompt => None,
+        };
+        match (playback, self.guide()) {
+            (Some(playback), Some(guide)) => return guide.apply(|runner, player| playback.replace(runner, player)),
+            (Some(playback), None) => self.open(&playback)?,
+            (None, _) => self.close(),
+        }
+        Ok(())
+    }
+
+    fn open(&self, playback: &Playback) -> Result<(), InputError> {
+        let (guide, handle) = (LessonHandle::open(playback.opening.clone())?, Rc::downgrade(&self.0));
+        guide.apply(|runner, player| playback.begin(runner, player));
+        let adopt = move |_| handle.upgrade().map(PracticeHandle).iter().for_each(PracticeHandle::adopt_commands);
+        let subscription = guide.session().listen(Rate::Table, adopt);
+        self.0.guide.replace(Some((guide, subscription)));
+        Ok(())
+    }
+
+    /// Keeps the error to show it, and renders the components again.
+    fn settle(&self, result: Result<(), InputError>) {
+        self.0.problem.replace(result.err().map(|error| error.to_string()));
+        self.0.revision.set(self.0.revision.get() + 1);
+        let on_change = self.0.on_change.borrow().clone();
+        on_change.emit(());
+    }
+}
+
+/// Re-renders the component when the item changes, and returns a revision for its children. Use it once per handle.
+#[hook]
+pub fn use_practice(handle: &PracticeHandle) -> u32 {
+    let update = use_force_update();
+    use_effect_with(handle.clone(), move |handle| {
+        // The item may have changed between the render and this effect.
+        update.force_update();
+        handle.0.on_change.replace(Callback::from(move |()| update.force_update()));
+        let handle = handle.clone();
+        move || drop(handle.0.on_change.take())
+    });
+    handle.0.revision.get()
+}

@@ -1,0 +1,169 @@
+//! A download that takes time: its progress, its Cancel button and its error.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use engine::Time;
+use js_sys::{Array, Date, Promise, Uint8Array};
+use picture::{Size, Theme};
+use player::figures::{FigureError, Still};
+use player::{Film, Player};
+use slices::Slices;
+use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::HtmlElement;
+use yew::{
+    AttrValue, Callback, Html, KeyboardEvent, Properties, component, html, use_effect_with, use_node_ref, use_state_eq,
+};
+
+use crate::saving::bitmap;
+use crate::saving::encoder::Encoder;
+use crate::saving::file::{self, Format, Page};
+
+const SLICE_MS: f64 = 12.0;
+
+/// What is saved.
+pub enum Source {
+    /// Figure text, the positions of its switches, and the time of a still picture.
+    Figure(String, Vec<usize>, Option<Time>),
+    /// What has led up to a player's picture.
+    Run(Box<Player>),
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct DownloadProps {
+    pub page: &'static Page,
+    pub request: Request,
+}
+
+/// A file that the user has asked for.
+#[derive(Clone, PartialEq)]
+pub struct Request {
+    /// The name of the file, without its extension.
+    pub name: AttrValue,
+    pub format: Format,
+    /// It is read once, at the start.
+    pub source: Callback<(), Source>,
+    /// The file is saved, or the user has cancelled.
+    pub on_end: Callback<()>,
+}
+
+/// Starts when it is mounted, and stops when it is removed.
+#[component]
+pub fn Download(props: &DownloadProps) -> Html {
+    let (percent, error, button) = (use_state_eq(|| 0), use_state_eq(|| None), use_node_ref());
+    let (started, progress, failure, cancel) = (props.clone(), percent.setter(), error.setter(), button.clone());
+    use_effect_with(props.request.format, move |_| {
+        let (is_wanted, cancel) = (Rc::new(Cell::new(true)), cancel.cast::<HtmlElement>());
+        let (theme, on_progress) = (file::theme(cancel.as_deref()), Callback::from(move |done| progress.set(done)));
+        let job = Job { props: started, theme, is_wanted: Rc::clone(&is_wanted), on_progress };
+        failure.set(None);
+        spawn_local(async move {
+            match job.run().await {
+                _ if !job.is_wanted.get() => {}
+                Ok(()) => job.props.request.on_end.emit(()),
+                Err(Failure(message)) => failure.set(Some(message)),
+            }
+        });
+        move || is_wanted.set(false)
+    });
+    let (label, on_end) = (["Saving the ", props.request.format.name()].concat(), &props.request.on_end);
+    // Space presses the button here, and must not also start the playback.
+    let onkeydown = |event: KeyboardEvent| event.stop_propagation();
+    html! {
+        <div class="download">
+            if let Some(message) = (*error).clone() {
+                <p class="field-error" role="alert">{ message }</p>
+            } else {
+                <p role="status">{ label.clone() }</p>
+                <progress aria-label={label} max="100" value={percent.to_string()} />
+            }
+            <button type="button" class="button" ref={button} {onkeydown} onclick={on_end.reform(drop)}>
+                { if error.is_some() { "Close" } else { "Cancel" } }
+            </button>
+        </div>
+    }
+}
+
+struct Failure(String);
+
+impl From<JsValue> for Failure {
+    fn from(_: JsValue) -> Failure {
+        "The picture could not be saved. The connection may be down, or this page may forbid data: images.".into()
+    }
+}
+
+impl From<&str> for Failure {
+    fn from(message: &str) -> Failure {
+        Failure(message.to_owned())
+    }
+}
+
+impl From<FigureError> for Failure {
+    fn from(error: FigureError) -> Failure {
+        Failure(error.message)
+    }
+}
+
+struct Job {
+    props: DownloadProps,
+    theme: Theme,
+    is_wanted: Rc<Cell<bool>>,
+    on_progress: Callback<usize>,
+}
+
+impl Job {
+    async fn run(&self) -> Result<(), Failure> {
+        let DownloadProps { page, request: Request { name, format, source, .. } } = &self.props;
+        self.give_way().await?;
+        let mut slices = Slices::new(film(source.emit(()), *format));
+        let film = loop {
+            let end = Date::now() + SLICE_MS;
+            match slices.work(&|| Date::now() < end) {
+                Some(film) => break film?,
+                None => self.give_way().await?,
+            }
+        };
+        let content = match film.frames() {
+            [.., (last, _)] if *format != Format::Gif => {
+                file::still(page, &picture::svg(last, self.theme), *format).await?
+            }
+            _ => self.gif(&film).await?,
+        };
+        self.give_way().await?;
+        page.offer_as(name, *format, &Array::of1(&content));
+        Ok(())
+    }
+
+    async fn gif(&self, film: &Film) -> Result<JsValue, Failure> {
+        let (fonts, mut encoder) = (file::font_rules(self.props.page, &|_| true).await?, Encoder::default());
+        for (index, (picture, millis)) in film.frames().iter().enumerate() {
+            let bitmap = bitmap::pixels(&file::with_fonts(&picture::svg(picture, self.theme), &fonts)?).await?;
+            self.give_way().await?;
+            encoder.add(bitmap, *millis)?;
+            self.on_progress.emit(100 * (index + 1) / film.frames().len());
+        }
+        Ok(Uint8Array::from(&encoder.finish()?[..]).into())
+    }
+
+    /// Lets the page handle input, and fails if that has cancelled the download. A hidden page's timers are too slow.
+    async fn give_way(&self) -> Result<(), Failure> {
+        if let Some(window) = web_sys::window().filter(|window| window.document().is_some_and(|page| !page.hidden())) {
+            JsFuture::from(Promise::new(&mut |resolve, _| drop(window.set_timeout_with_callback(&resolve)))).await?;
+        }
+        if self.is_wanted.get() { Ok(()) } else { Err("The download was cancelled.".into()) }
+    }
+}
+
+async fn film(source: Source, format: Format) -> Result<Film, FigureError> {
+    let Size { width, .. } = Film::SIZE;
+    match source {
+        Source::Run(player) => Ok(Film::leading_to(*player, width, None).await),
+        Source::Figure(text, choices, _) if format == Format::Gif => {
+            Still::chosen(&text, &choices, None).await?.film(width, None).await
+        }
+        Source::Figure(text, choices, at) => {
+            Ok(Film::through(&[Still::chosen(&text, &choices, at).await?.picture(width, None)]))
+        }
+    }
+}

@@ -1,0 +1,112 @@
+//! Long changes of a session's player, made in slices so that the page stays responsive.
+//!
+//! The work is done on a copy, which replaces the player at the end. Meanwhile the player is paused and can be read.
+//! Any other change finishes the work first, so changes keep their order and their results.
+
+use player::Player;
+use slices::Slices;
+
+use super::{Inner, Session};
+use crate::frame_loop::{self, SLICE_MS};
+use crate::loading::parts::Part;
+
+/// How long work that nobody waits for may take in one frame.
+const IDLE_SLICE_MS: f64 = 10.0;
+
+/// The changed player, and what to do once it is in place.
+pub type Changed = (Player, Box<dyn FnOnce()>);
+
+/// Work that is under way.
+pub(super) struct Work {
+    slices: Slices<'static, Option<Changed>>,
+    /// Nobody waits for it, so any change cancels it.
+    is_idle: bool,
+}
+
+impl Session {
+    /// Changes the player in slices. The first one runs now, which is all that a small change needs.
+    pub fn apply_in_slices(&self, change: impl FnOnce(Player) -> Slices<'static, Option<Changed>>) {
+        let (player, is_copy) = self.apply(|player| {
+            if player.terminal.is_idle() {
+                return (player.hand_over(), true);
+            }
+            // A running command cannot be copied, so the player itself is changed, without a break.
+            (std::mem::replace(player, player.clone()), false)
+        });
+        self.0.work.replace(Some(Work { slices: change(player), is_idle: false }));
+        let has_time = frame_loop::time_slice(SLICE_MS);
+        self.0.work_while(&|| !is_copy || has_time());
+    }
+
+    /// Works on a copy of the player while nothing else happens. Does nothing unless the session is at rest.
+    pub fn work_while_idle(&self, work: impl FnOnce(Player) -> Slices<'static, Option<Changed>>) {
+        if self.0.work.borrow().is_none() && self.read(|player| !player.is_animating() && player.terminal.is_idle()) {
+            self.0.work.replace(Some(Work { slices: work(self.read(Player::clone)), is_idle: true }));
+            frame_loop::wake();
+        }
+    }
+
+    /// Completes a change that is under way, for a caller that needs its result now.
+    pub fn finish_work(&self) {
+        // A listener may start another change.
+        while self.0.is_changing() {
+            self.0.work_while(&|| true);
+        }
+    }
+
+    /// Shows another view as soon as it has looked ahead.
+    pub fn show_view(&self, view: views::View) {
+        if !Part::View(view).is_loaded() {
+            return self.apply(|player| player.set_view(view));
+        }
+        self.apply_in_slices(|mut player| {
+            Slices::new(async move {
+                player.set_view(view);
+                player.prepare().await;
+                Some((player, Box::new(|| ()) as Box<dyn FnOnce()>))
+            })
+        });
+    }
+
+    /// If the view that is shown has just loaded, lets it look ahead in slices before its figure asks for a picture.
+    pub(super) fn notice_loaded_view(&self) {
+        if !self.0.is_changing() && self.read(Player::is_unprepared) {
+            self.show_view(self.read(Player::view));
+        }
+    }
+}
+
+impl Inner {
+    /// Whether the user waits for a change.
+    pub(super) fn is_changing(&self) -> bool {
+        self.work.borrow().as_ref().is_some_and(|work| !work.is_idle)
+    }
+
+    pub(super) fn has_work(&self) -> bool {
+        self.work.borrow().as_ref().is_some_and(|work| !work.is_idle || self.places.is_seen())
+    }
+
+    pub(super) fn cancel_idle_work(&self) {
+        self.work.borrow_mut().take_if(|work| work.is_idle);
+    }
+
+    /// The work of one frame.
+    pub(super) fn work_one_slice(&self) {
+        self.work_while(&frame_loop::time_slice(if self.is_changing() { SLICE_MS } else { IDLE_SLICE_MS }));
+    }
+
+    fn work_while(&self, has_time: &dyn Fn() -> bool) {
+        let Some(mut work) = self.work.take() else { return };
+        match work.slices.work(has_time) {
+            None => drop(self.work.replace(Some(work))),
+            Some(None) => {}
+            Some(Some((player, then))) => {
+                self.player.replace(player);
+                // Time spent on the work does not count as playback time.
+                self.last_frame_ms.set(None);
+                self.changed();
+                then();
+            }
+        }
+    }
+}

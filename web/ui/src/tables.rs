@@ -1,0 +1,47 @@
+//! The functions that shared components call in a [part](crate::loading::parts) that loads later.
+
+use crate::saving::{Format, Request};
+use course::{Panel, Settings};
+use picture::{Picture, Theme};
+use wasm_bindgen::JsValue;
+use yew::{AttrValue, Html};
+
+use super::drawer::SessionPanelProps;
+use super::export::PAGE;
+use super::session::Session;
+use crate::loading::parts::{Task, tables};
+
+type SaveTask = Task<Result<(), JsValue>>;
+
+/// Saving a picture. It comes with `Part::Home`.
+pub struct Saving {
+    /// A picture as an SVG document.
+    pub svg: fn(&Picture, Theme) -> String,
+    /// Saves an SVG document under a name.
+    pub save: fn(AttrValue, String, Format) -> SaveTask,
+}
+
+pub static SAVING_CODE: Saving = Saving {
+    svg: |picture, theme| picture::svg(&player::without_controls(picture.clone()), theme),
+    save: |name, document, format| Box::pin(async move { crate::saving::save(&PAGE, &name, &document, format).await }),
+};
+
+/// The panels around a figure. They come with `Part::Tools`.
+pub struct Panels {
+    /// How compared runs differ.
+    pub differences: fn(&Session) -> Html,
+    /// How the last record got its partition.
+    pub strip: fn(&Session) -> Html,
+    /// Saves a figure or a GIF, and shows the progress.
+    pub download: fn(Request) -> Html,
+    /// The content of a drawer.
+    pub session_panel: fn(SessionPanelProps) -> Html,
+    /// A panel that a lesson opens.
+    pub lesson_panel: fn(Panel, &Session, &Settings) -> Option<Html>,
+}
+
+tables! {
+    saving, SAVING: &'static Saving;
+    panels, PANELS: &'static Panels;
+    scrub_links, SCRUB_LINKS: fn();
+}
