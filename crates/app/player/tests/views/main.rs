@@ -35,6 +35,7 @@ mod sizing;
 mod slices;
 mod storage;
 mod support;
+mod terminal;
 mod timeline;
 mod topic;
 mod topic_causes;

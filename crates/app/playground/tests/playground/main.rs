@@ -1,10 +1,12 @@
 //! The playground as its page uses it.
 
 mod actions;
+mod editor;
 mod embed;
 mod examples;
 mod goals;
 mod history;
+mod pipeline;
 mod recording;
 mod steps;
 mod switches;

@@ -12,8 +12,8 @@ use player::Player;
 use playground::configs::{Owner, Sheet, When};
 use views::{Subject, View};
 
-const AT_LEAST_ONCE: &str = include_str!("../examples/pipeline-at-least-once.toml");
-const EXACTLY_ONCE: &str = include_str!("../examples/pipeline-exactly-once.toml");
+const AT_LEAST_ONCE: &str = include_str!("../../examples/pipeline-at-least-once.toml");
+const EXACTLY_ONCE: &str = include_str!("../../examples/pipeline-exactly-once.toml");
 const SIZES: [Size; 3] = [Size::new(1340.0, 330.0), Size::new(1340.0, 480.0), Size::new(359.0, 420.0)];
 /// Three bursts of orders have gone through by then.
 const END: Time = Time::from_millis(18_000);

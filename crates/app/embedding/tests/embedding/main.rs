@@ -1,0 +1,4 @@
+//! Tests of a widget's attributes and the figure editor's draft.
+
+mod custom_lessons;
+mod editor_draft;

@@ -1,0 +1,4 @@
+//! Tests of lesson files and Markdown.
+
+mod markdown;
+mod own_secrets;

@@ -1,0 +1,7 @@
+//! Tests of the key lab.
+
+mod comparison;
+mod formats;
+mod identify;
+mod logs;
+mod workbooks;

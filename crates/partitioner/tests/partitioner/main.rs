@@ -1,0 +1,6 @@
+//! Tests of the partitioners.
+
+mod catalogue;
+mod explanations;
+mod hashes;
+mod keyless;
