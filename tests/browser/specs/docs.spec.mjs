@@ -1,29 +1,29 @@
 // The documentation on the site: its list, its links and its pictures.
 import { readFileSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 
 import { DIST, expect, test } from "../fixtures.mjs";
 
 const read = (name) => readFileSync(join(DIST, "docs", name), "utf8");
 const altTexts = (name) => [...read(name).matchAll(/^!\[(.*)\]\(/gm)].map(([, alt]) => alt);
-const illustrated = () => readdirSync(join(DIST, "docs")).filter((name) => name.endsWith(".md") && altTexts(name).length > 0);
+const illustrated = () => readdirSync(join(DIST, "docs"), { recursive: true }).filter((name) => name.endsWith(".md") && altTexts(name).length > 0);
 
 test("the documentation follows links between pages and to headings", async ({ page, axe }) => {
   await page.goto("#/glossary");
   await page.getByRole("contentinfo").getByRole("link", { name: "Documentation" }).click();
-  await page.getByRole("main").getByRole("link", { name: /^Playground/ }).click();
+  await page.getByRole("main").getByRole("link", { name: /^Playground controls/ }).click();
   await expect(page.getByRole("table").first()).toBeVisible();
   await axe();
   await page.locator(".docs-text").getByRole("link", { name: "terminal", exact: true }).first().click();
   await page.locator(".docs-text").getByRole("link", { name: "ends by itself" }).click();
-  await expect(page).toHaveURL(/#\/docs\/tools\?section=limits$/);
-  await expect(page.getByRole("heading", { name: "Limits" })).toBeFocused();
-  await expect(page.getByRole("heading", { name: "Limits" })).toBeInViewport();
+  await expect(page).toHaveURL(/#\/docs\/terminal\?section=limits-of-the-tools$/);
+  await expect(page.getByRole("heading", { name: "Limits of the tools" })).toBeFocused();
+  await expect(page.getByRole("heading", { name: "Limits of the tools" })).toBeInViewport();
 });
 
-test("the pages are grouped by reader, and the lesson list opens lessons", async ({ page }) => {
+test("the pages are in three groups, and the lesson list opens lessons", async ({ page }) => {
   await page.goto("#/docs");
-  await expect(page.locator(".docs-index h2")).toHaveText(["Learners and engineers", "Teachers", "Reference", "Contributors"]);
+  await expect(page.locator(".docs-index h2")).toHaveText(["Guide", "Reference", "Contributing"]);
   await page.getByRole("link", { name: /^Lesson list/ }).click();
   await expect(page.getByRole("link", { name: "Log compaction" })).toHaveAttribute("href", "#/learn/compaction");
 });
@@ -32,9 +32,9 @@ for (const [colorScheme, width] of [["light", 1280], ["dark", 360]]) {
   test(`every picture loads and fits in the ${colorScheme} theme at ${width} px`, async ({ page, axe }) => {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize({ width, height: 800 });
-    expect(illustrated()).toContain("views.md");
+    expect(illustrated()).toContain("reference/views.md");
     for (const name of illustrated()) {
-      await page.goto(`#/docs/${name.replace(".md", "")}`);
+      await page.goto(`#/docs/${basename(name, ".md")}`);
       for (const alt of altTexts(name)) {
         const picture = page.getByAltText(alt, { exact: true });
         expect(await picture.evaluate((image) => image.decode().then(() => image.naturalWidth / image.naturalHeight)), alt).toBeCloseTo(2);
@@ -58,6 +58,6 @@ test("a linked heading stays in view when the pictures above it load", async ({ 
 
 test("logarium.html describes the pictures that it cannot request", async ({ page }) => {
   await page.goto("logarium.html#/docs/views");
-  await expect(page.locator(".docs-text")).toContainText(altTexts("views.md")[0]);
+  await expect(page.locator(".docs-text")).toContainText(altTexts("reference/views.md")[0]);
   await expect(page.locator(".docs-text img")).toHaveCount(0);
 });

@@ -1,4 +1,4 @@
-// Runs the HTML and JavaScript examples of README.md and docs/*.md. docs/development.md describes the conventions.
+// Runs the HTML and JavaScript examples of README.md and the docs. docs/contributing/development.md describes the conventions.
 import { execFile } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -8,7 +8,7 @@ import { promisify, stripVTControlCharacters } from "node:util";
 import { DIST, expect, test } from "../fixtures.mjs";
 
 const ROOT = new URL("../../../", import.meta.url);
-const PAGES = ["README.md", ...readdirSync(new URL("docs", ROOT)).filter((name) => name.endsWith(".md")).map((name) => `docs/${name}`)];
+const PAGES = ["README.md", ...readdirSync(new URL("docs", ROOT), { recursive: true }).filter((name) => name.endsWith(".md")).map((name) => `docs/${name}`)];
 const MODULES = { logarium: "logarium.js", "logarium/partitioner": "partitioner.js" };
 
 // What an example gets for a lesson file of the reader's own.

@@ -1,4 +1,5 @@
-//! Runs random sequences against Kafka and the simulator, and shrinks those that differ. See `docs/differential.md`.
+//! Runs random sequences against Kafka and the simulator, and shrinks those that differ.
+//! See `docs/contributing/recordings.md`.
 
 mod grammar;
 mod kafka;

@@ -63,7 +63,7 @@ export async function run({ machine, project, read, test }) {
     const source = isReal ? machine.checkout("complete", { tools: true }) : checkout;
     const options = isReal ? { env: process.env, timeout: 0 } : { env: machine.envWithCargo };
     const folder = machine.project("from-git");
-    const [documented] = readFileSync(join(source, "docs/command-line.md"), "utf8").match(/npm install [^`]*(?= git\+file:)/);
+    const [documented] = readFileSync(join(source, "docs/reference/command-line.md"), "utf8").match(/npm install [^`]*(?= git\+file:)/);
     machine.succeed(folder, [...documented.split(" "), `git+${pathToFileURL(source)}`], options);
     assert.deepEqual(machine.takeBuilds(), isReal ? [] : ["xtask build"]);
     assert.ok(!existsSync(join(source, "dist")));

@@ -1,4 +1,4 @@
-// The examples of docs/scenarios.md and the figures of the example article do what their pages say.
+// The examples of docs/reference/scenarios.md and the figures of the example article do what their pages say.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
@@ -7,7 +7,7 @@ import { parse } from "smol-toml";
 
 export const name = "examples";
 
-const PAGE = readFileSync(new URL("../../../docs/scenarios.md", import.meta.url), "utf8");
+const PAGE = readFileSync(new URL("../../../docs/reference/scenarios.md", import.meta.url), "utf8");
 const EXAMPLES = [...PAGE.matchAll(/^```toml\n(.*?)^```/gms)].map(([, text]) => text);
 
 export async function run({ dist, test }) {

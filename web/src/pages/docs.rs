@@ -1,9 +1,9 @@
-//! The documentation: the repository's pages in `docs/`, listed by reader.
+//! The documentation: the repository's pages in `docs/`, in three groups.
 
 use std::cell::Cell;
 use std::rc::Rc;
 
-use course::docs::{self, DocPage, Pictures};
+use course::docs::{self, DocPage, GROUPS, Pictures};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
@@ -12,59 +12,10 @@ use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_sta
 use ui::loading::data;
 use ui::router::{Location, Route};
 
-/// A page's name, title and subject.
-type Entry = (&'static str, &'static str, &'static str);
-
-const GROUPS: [(&str, &[Entry]); 4] = [
-    ("Learners and engineers", LEARNERS),
-    ("Teachers", TEACHERS),
-    ("Reference", REFERENCE),
-    ("Contributors", CONTRIBUTORS),
-];
-const LEARNERS: &[Entry] = &[
-    ("getting-started", "Getting started", "A lesson, a broker failure and a command in five minutes."),
-    ("lesson-list", "Lesson list", "Every lesson, with its id."),
-    ("views", "Views", "A picture of each view, and how to read it."),
-    ("playground", "Playground", "Act on a cluster, compare runs and record a lesson."),
-    ("terminal", "Terminal", "The shell around Kafka's tools."),
-    ("tools", "Client tools", "The console clients, kcat and the perf tests."),
-    ("pasting", "Pasting", "Build a cluster from tool output and configs."),
-    ("failures", "Finding failures", "Search a setup for the faults that harm its data."),
-    ("labs", "Labs", "Try your own keys, groups and throughput."),
-];
-const TEACHERS: &[Entry] = &[
-    ("figures", "Figures", "A live picture from a few lines of Markdown."),
-    ("embedding", "Embedding", "The widget's attributes, methods and events."),
-    ("hosts", "Course hosts", "MkDocs, mdBook, reveal.js, Docusaurus, React, Jupyter, Moodle and Canvas."),
-    ("lessons", "Writing lessons", "One file with a scenario, its steps and its questions."),
-    ("scenarios", "Scenario files", "Brokers, topics, clients and scripted commands."),
-    ("command-line", "Command line", "Serve, check and render articles, figures and lessons."),
-];
-const REFERENCE: &[Entry] = &[
-    ("api", "JavaScript API", "Partitioners and simulations in a browser or in Node."),
-    ("audit", "The audit", "What counts as lost, duplicated, reordered, reprocessed or skipped."),
-    ("clients", "Client behavior", "Configs, invalid offsets and consume-transform-produce."),
-    ("network-faults", "Network faults", "Delay, jitter and packet loss."),
-    ("formats", "Share links", "What a link holds, and how it is encoded."),
-    ("key-files", "Key files", "The formats that the key lab reads."),
-    ("secrets", "Secrets", "What happens to credentials that you paste."),
-    ("limits", "Limits", "What is not simulated, and how large a run can be."),
-    ("fidelity", "Fidelity", "How the simulation is checked against real Kafka."),
-    ("performance", "Performance", "Download sizes and measured speeds."),
-    ("compatibility", "Compatibility", "What stays stable between releases."),
-];
-const CONTRIBUTORS: &[Entry] = &[
-    ("development", "Development", "Commands, test stages and tools."),
-    ("adding-a-view", "Adding a view", "The steps, the interface and the rules."),
-    ("course", "Shipped course", "Extra rules for the lessons that ship with Logarium."),
-    ("practice", "Practice items", "Questions and challenges that the simulation scores."),
-    ("differential", "Differential testing", "Random sequences on a real Kafka and on the simulator."),
-];
-
 /// Properties of [`DocsPage`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct DocsProps {
-    /// The name of a file in `docs/`, without `.md`. Empty for the list of pages.
+    /// The name of a page, in this or an earlier release. Empty for the list of pages.
     pub page: AttrValue,
     /// The anchor of a heading on it.
     pub section: Option<AttrValue>,
@@ -78,25 +29,32 @@ pub fn DocsPage(DocsProps { page, section }: &DocsProps) -> Html {
         return html! {
             <article class="page docs-index">
                 <h1>{ "Documentation" }</h1>
-                for (readers, pages) in GROUPS {
-                    <h2>{ readers }</h2>
+                for group in GROUPS {
+                    <h2>{ group.title }</h2>
                     <ul class="home-cards">
-                        for &(name, title, text) in pages {
-                            <li><a class="home-card" href={address(name)}><strong>{ title }</strong><span>{ text }</span></a></li>
+                        for entry in group.pages {
+                            <li><a class="home-card" href={address(entry.name)}>
+                                <strong>{ entry.title }</strong><span>{ entry.summary }</span>
+                            </a></li>
                         }
                     </ul>
                 }
             </article>
         };
     }
+    let place = docs::locate(page, section.as_deref());
+    let name = place.map_or(page.as_str(), |place| place.name);
+    let section = place.and_then(|place| place.section).map(str::to_owned);
     html! {
         <div class="docs">
-            <Article page={page.clone()} section={section.clone()} />
+            <Article page={name.to_owned()} {section} />
             <nav aria-label="Documentation">
-                for (readers, pages) in GROUPS {
-                    <h2>{ readers }</h2>
-                    for &(name, title, _) in pages {
-                        <a href={address(name)} aria-current={(page == name).then_some("page")}>{ title }</a>
+                for group in GROUPS {
+                    <h2>{ group.title }</h2>
+                    for entry in group.pages {
+                        <a href={address(entry.name)} aria-current={(name == entry.name).then_some("page")}>
+                            { entry.title }
+                        </a>
                     }
                 }
             </nav>
@@ -136,10 +94,8 @@ fn Article(DocsProps { page, section }: &DocsProps) -> Html {
 }
 
 async fn load(name: &str) -> Result<DocPage, String> {
-    if !docs::is_page_name(name) {
-        return Err(format!("There is no page \"{name}\"."));
-    }
-    let text = data::load(&format!("docs/{name}.md")).await.map_err(|error| error.to_string())?;
+    let place = docs::locate(name, None).ok_or_else(|| format!("There is no page \"{name}\"."))?;
+    let text = data::load(&place.file()).await.map_err(|error| error.to_string())?;
     if text.contains("```logarium") {
         super::embed::want_widget();
     }

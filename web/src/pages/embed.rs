@@ -3,6 +3,7 @@
 mod editor;
 
 use std::cell::Cell;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use course::Index;
@@ -10,7 +11,7 @@ use editor::{Editor, Snippet};
 use embedding::choices::{self, Choices, LOCKS, Offered, PANELS};
 use embedding::draft;
 use engine::InputError;
-use player::Sandbox;
+use player::{Opening, Sandbox};
 use playground::embed::Embed;
 use wasm_bindgen::JsCast;
 use yew::virtual_dom::VTag;
@@ -22,12 +23,19 @@ use yew::{
 use super::lesson;
 use ui::controls::{Choice, Segments, Select, TextField, copy};
 use ui::export::FigureDownloads;
-use ui::loading::opening;
+use ui::loading::shipped;
 use ui::router::{AddressBar, Location, Route};
 use ui::{share, store, unsaved};
 
-/// The controls that a lesson offers, or why it cannot be opened; none while it loads.
-type Offer = Option<Result<Rc<[Offered]>, AttrValue>>;
+/// What the form needs to know about the content that is picked.
+struct Content {
+    controls: Rc<[Offered]>,
+    /// The lesson with its scenarios, if it is one.
+    start: Option<Opening>,
+}
+
+/// The content, or why it cannot be opened; none while it loads.
+type Offer = Option<Result<Rc<Content>, AttrValue>>;
 
 /// The choices, as the form reads and changes them.
 #[derive(Clone)]
@@ -42,10 +50,23 @@ impl Draft {
     /// The latest choices, without controls that their lesson does not have.
     fn current(&self) -> Choices {
         let mut current = (*self.choices).clone();
-        if let Some(Ok(offered)) = self.offer.as_ref().filter(|_| current.content() == self.content) {
-            current.fit(offered);
+        if let Some(Ok(content)) = self.offer.as_ref().filter(|_| current.content() == self.content) {
+            current.fit(&content.controls);
         }
         current
+    }
+
+    fn start(&self) -> Option<&Opening> {
+        self.offer.as_ref()?.as_ref().ok()?.start.as_ref()
+    }
+
+    /// The choices as the preview and the snippets write them, which is with their act.
+    fn written(&self) -> Choices {
+        let mut written = self.current();
+        if let Some(start) = self.start() {
+            written.name_act(start);
+        }
+        written
     }
 
     /// A callback that applies a change to the latest choices.
@@ -93,7 +114,8 @@ fn Builder() -> Html {
     }
     let offer = use_offer(choices.content());
     let draft = Draft { content: choices.content().to_owned(), choices, offer };
-    let current = draft.current();
+    let current = draft.written();
+    let knows_act = current.lesson.is_empty() || draft.offer.is_some();
     let preview_box = widget_box.clone();
     let onkeep =
         draft.change(move |choices, _| link_of(&preview_box).into_iter().for_each(|link| choices.set_link(link)));
@@ -111,7 +133,7 @@ fn Builder() -> Html {
                     Some(Ok(index)) => form(index, &draft),
                 } }
                 <section class="embed-preview" aria-label="Preview" ref={widget_box.clone()}>
-                    { preview(&current) }
+                    if knows_act { { preview(&current) } }
                     if current.has_run() {
                         <p class="button-row">
                             <button type="button" class="button" onclick={onkeep}>{ "Embed it as it is now" }</button>
@@ -120,27 +142,27 @@ fn Builder() -> Html {
                     }
                 </section>
             </div>
-            { for snippets(&current, title).into_iter().map(|(title, text)| html! { <Snippet key={title} {title} {text} clipboard={clipboard()} /> }) }
+            { for snippets(&current, title).into_iter().filter(|_| knows_act).map(|(title, text)| html! { <Snippet key={title} {title} {text} clipboard={clipboard()} /> }) }
             <p class="embed-docs">
                 { "Read the " }<a href="#/docs/hosts">{ "guide for your course host" }</a>
-                { ", look up " }<a href="#/docs/embedding">{ "the widget's attributes and events" }</a>
-                { ", or " }<a href="#/docs/playground?section=recording-a-lesson">{ "record a lesson of your own" }</a>{ "." }
+                { ", look up " }<a href="#/docs/widget">{ "the widget's attributes and events" }</a>
+                { ", or " }<a href="#/docs/playground-controls?section=recording-a-lesson">{ "record a lesson of your own" }</a>{ "." }
             </p>
         </div>
     }
 }
 
-/// The controls of a lesson.
+/// Loads the content.
 #[hook]
 fn use_offer(slug: &str) -> Offer {
-    let loaded = use_state(|| None::<(String, Result<Rc<[Offered]>, AttrValue>)>);
+    let loaded = use_state(|| None::<(String, Result<Rc<Content>, AttrValue>)>);
     {
         let loaded = loaded.clone();
         use_effect_with(slug.to_owned(), move |slug| {
             let (slug, is_wanted) = (slug.clone(), Rc::new(Cell::new(true)));
             let is_still_wanted = Rc::clone(&is_wanted);
             wasm_bindgen_futures::spawn_local(async move {
-                let offered = offered(&slug).await.map_err(|error| error.to_string().into());
+                let offered = content(&slug).await.map(Rc::new).map_err(|error| error.to_string().into());
                 // A slow response must not replace that of a lesson which was picked later.
                 if is_still_wanted.get() {
                     loaded.set(Some((slug, offered)));
@@ -153,13 +175,17 @@ fn use_offer(slug: &str) -> Offer {
     (*loaded).clone().filter(|(of, _)| of == slug).map(|(_, offered)| offered)
 }
 
-async fn offered(slug: &str) -> Result<Rc<[Offered]>, InputError> {
+async fn content(slug: &str) -> Result<Content, InputError> {
     if slug.is_empty() || Sandbox::of_view(slug).is_some() {
-        return Ok(choices::offered_without_lesson(slug).into());
+        return Ok(Content { controls: choices::offered_without_lesson(slug).into(), start: None });
     }
-    let opened = opening::lesson(slug).await?;
-    let controls = opened.lesson.as_ref().map_or(&[][..], |lesson| &lesson.controls[..]);
-    Ok(choices::offered(controls).into())
+    let lesson = shipped::lesson(slug).await?;
+    let mut scenarios = BTreeMap::new();
+    for name in lesson.scenarios() {
+        scenarios.insert(name.to_owned(), shipped::scenario(name).await?);
+    }
+    let controls = choices::offered(&lesson.controls).into();
+    Ok(Content { controls, start: Some(Opening::new(Rc::new(lesson), scenarios)) })
 }
 
 /// The element is loaded when a page asks for it; `main.js` listens.
@@ -224,6 +250,7 @@ fn form(index: &Index, draft: &Draft) -> Html {
     html! {
         <form class="embed-form" onsubmit={|event: yew::SubmitEvent| event.prevent_default()}>
             <Select legend="Lesson" choices={lessons} selected={current.content().to_owned()} onselect={onlesson} />
+            { acts(draft) }
             <Select legend="Client library" choices={clients} selected={current.client.clone()} onselect={onclient} />
             <TextField label="Partitions" value={current.partitions.clone()} {accept} placeholder="as the lesson says" size=18 />
             <TextField label="Your keys" value={current.keys.clone()} accept={onkeys} placeholder="as the lesson says" size=18 />
@@ -238,11 +265,22 @@ fn form(index: &Index, draft: &Draft) -> Html {
     }
 }
 
+fn acts(draft: &Draft) -> Html {
+    let Some(Opening { lesson, .. }) = draft.start() else { return Html::default() };
+    let has_several = lesson.acts.iter().filter(|act| !act.deeper).count() > 1;
+    let whole = has_several.then(|| Choice::new("", "The whole main path"));
+    let acts = lesson.acts.iter().map(|act| Choice::new(act.id.clone(), act.title.clone()));
+    let choices: Rc<[Choice]> = whole.into_iter().chain(acts).collect();
+    let onselect = draft.change(|choices, id: AttrValue| choices.set_act(&id));
+    let selected = draft.written().act().to_owned();
+    html! { <Select legend="Act" {choices} {selected} {onselect} /> }
+}
+
 fn controls(draft: &Draft) -> Html {
     let offered = match &draft.offer {
         None => return html! { <p class="loading-line" role="status">{ "Loading the controls of the lesson …" }</p> },
         Some(Err(reason)) => return html! { <p class="field-error" role="alert">{ reason }</p> },
-        Some(Ok(offered)) => offered,
+        Some(Ok(content)) => &content.controls,
     };
     let current = draft.current();
     let row = |control: &Offered| {

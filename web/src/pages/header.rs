@@ -36,6 +36,7 @@ pub fn Header(props: &HeaderProps) -> Html {
                 { link(route, Route::Practice(String::new()), "Practice") }
                 <LabsMenu route={route.clone()} />
                 { link(route, Route::Embed, "Embed") }
+                { link(route, Route::Docs(String::new()), "Docs") }
             </nav>
             <a class="kafka-version" href="#/model">{ format!("Simulates Kafka {}", engine::version::KAFKA) }</a>
             <button type="button" class="icon" title="Search (/)" aria-label="Search" aria-keyshortcuts="/ Control+K"
@@ -56,7 +57,8 @@ fn logo() -> Html {
 }
 
 fn link(current: &Route, route: Route, text: &'static str) -> Html {
-    let is_current = *current == route || (route == Route::Home && matches!(current, Route::Learn(_)));
+    let is_inside = matches!((&route, current), (Route::Home, Route::Learn(_)) | (Route::Docs(_), Route::Docs(_)));
+    let is_current = *current == route || is_inside;
     html! { <a aria-current={is_current.then_some("page")} href={Location::new(route).to_string()}>{ text }</a> }
 }
 

@@ -1,4 +1,4 @@
-//! Searches a setup for the shortest sequence of faults that harms its data. See `docs/failures.md`.
+//! Searches a setup for the shortest sequence of faults that harms its data. See `docs/reference/failure-search.md`.
 //!
 //! A scenario is reduced to its `setup`, whose `flows` each become a small scenario (`scale`). The `explorer` runs
 //! `plans` on those as `trial`s, which aim each `fault` at what the run does. The audit is the only judge.

@@ -2,9 +2,13 @@
 //!
 //! The pages are written for GitHub: links name files, and anchors are made from headings by GitHub's rule.
 
+mod contents;
+
 use std::collections::BTreeMap;
 
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
+
+pub use contents::{GROUPS, Group, Page, Place, locate};
 
 /// A rendered page.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -24,8 +28,8 @@ pub enum Pictures {
     Described,
 }
 
-/// Whether `docs/NAME.md` could be a page.
-pub fn is_page_name(name: &str) -> bool {
+/// Whether this could be the name of a page or a picture.
+fn is_page_name(name: &str) -> bool {
     !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte))
 }
 
@@ -34,12 +38,12 @@ pub fn heading_id(anchor: &str) -> String {
     format!("section-{anchor}")
 }
 
-/// The page `docs/NAME.md`. A link to a file that the site does not have keeps only its words.
+/// The page with this name. A link to a file that the site does not have keeps only its words.
 ///
 /// ```
 /// use course::docs::{Pictures, render};
 ///
-/// let page = render("api", "# API\nSee [limits](limits.md#size) and [the code](../web/src).", Pictures::Shown);
+/// let page = render("api", "# API\nSee [limits](limits.md#size) and [the code](../../web).", Pictures::Shown);
 /// assert_eq!(page.title, "API");
 /// assert!(page.html.ends_with("See <a href=\"#/docs/limits?section=size\">limits</a> and the code.</p>\n"));
 /// ```
@@ -64,9 +68,10 @@ pub fn render(name: &str, markdown: &str, pictures: Pictures) -> DocPage {
         }
         Event::End(TagEnd::Link) => [is_linked.then(|| event.clone()), None],
         Event::Start(Tag::Image { link_type, dest_url, title, id }) => {
-            is_image = pictures == Pictures::Shown && is_inside_docs(&dest_url);
-            let link = html(&format!("<a class=\"docs-picture\" href=\"docs/{dest_url}\">"));
-            let image = Tag::Image { link_type, dest_url: format!("docs/{dest_url}").into(), title, id };
+            let path = dest_url.strip_prefix("../").unwrap_or_default();
+            is_image = pictures == Pictures::Shown && is_inside_docs(path);
+            let link = html(&format!("<a class=\"docs-picture\" href=\"docs/{path}\">"));
+            let image = Tag::Image { link_type, dest_url: format!("docs/{path}").into(), title, id };
             if is_image { [link, Some(Event::Start(image))] } else { [None, None] }
         }
         Event::End(TagEnd::Image) if is_image => [Some(event.clone()), html("</a>")],
@@ -132,11 +137,19 @@ fn address(page: &str, target: &str) -> Option<String> {
     if target.starts_with("https://") || target.starts_with("#/") {
         return Some(target.to_owned());
     }
-    if let Some(slug) = target.strip_prefix("../static/lessons/").and_then(|file| file.strip_suffix(".toml")) {
+    if let Some(slug) = target.strip_prefix("../../static/lessons/").and_then(|file| file.strip_suffix(".toml")) {
         return Some(format!("#/learn/{slug}"));
     }
     let (file, anchor) = target.split_once('#').unwrap_or((target, ""));
-    let name = if file.is_empty() { page } else { file.trim_start_matches("./").strip_suffix(".md")? };
+    let name = if file.is_empty() { page } else { without_folder(file).strip_suffix(".md")? };
     let query = if anchor.is_empty() { String::new() } else { format!("?section={anchor}") };
     is_page_name(name).then(|| format!("#/docs/{name}{query}"))
+}
+
+/// The file name in a link to a page of the same or another group.
+fn without_folder(link: &str) -> &str {
+    match link.strip_prefix("../").and_then(|path| path.split_once('/')) {
+        Some((folder, file)) if GROUPS.iter().any(|group| group.folder == folder) => file,
+        _ => link.trim_start_matches("./"),
+    }
 }

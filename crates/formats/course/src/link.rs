@@ -1,7 +1,7 @@
 //! Share links: scenario, settings, commands, playhead and view in one checksummed string.
 //!
 //! [`LinkWriter`] saves a run, [`decode()`] reads the string, and [`replay()`] places what it holds in a new run. The
-//! format is described in `docs/formats.md`.
+//! format is described in `docs/reference/compatibility.md`.
 
 mod cursor;
 mod position;
@@ -25,7 +25,7 @@ pub use replay::{Placing, Replay, replay};
 pub use writer::LinkWriter;
 
 use crate::scrub::{Unknown, scrub};
-use crate::settings::Settings;
+use crate::settings::{Settings, is_view_input};
 use crate::{Lesson, read, suggest, tree};
 
 /// The newest version of links, which [`encode`] writes. All versions up to it are read.
@@ -193,9 +193,12 @@ pub fn scenario_hash(scenario: &Scenario) -> u32 {
     json_checksum(&scenario)
 }
 
-/// Whether a link's hash is that of this scenario. Links of earlier releases hold and hash the values of unknown configs.
+/// Whether a link's hash is that of this scenario, or of the same before it gained inputs that only a view reads.
 fn has_hash(scenario: &Scenario, hash: u32) -> bool {
-    hash == scenario_hash(scenario) || hash == json_checksum(&scenario.chosen())
+    let mut simulated = scenario.clone();
+    simulated.choices.retain(|name, _| !is_view_input(name));
+    // Links of earlier releases hold and hash the values of unknown configs.
+    [scenario, &simulated].into_iter().any(|form| hash == scenario_hash(form) || hash == json_checksum(&form.chosen()))
 }
 
 fn json_checksum(scenario: &Scenario) -> u32 {

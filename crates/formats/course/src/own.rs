@@ -1,6 +1,6 @@
 //! A teacher's own file: a lesson with its scenario, a lesson in the shipped format, or a bare scenario.
 //!
-//! The file is untrusted. `docs/lessons.md` describes the format, and [`LessonFile`] is its type.
+//! The file is untrusted. `docs/reference/lessons.md` describes the format, and [`LessonFile`] is its type.
 
 mod braces;
 mod brokers;

@@ -1,4 +1,4 @@
-//! The figure language of `docs/figures.md`, which compiles to ordinary scenarios.
+//! The figure language of `docs/reference/figures.md`, which compiles to ordinary scenarios.
 //!
 //! `syntax` splits the text into terms, `variants` picks one value of every `|` and `vs`, `read` turns the result into
 //! a `story`, and `compile` makes a scenario of that. [`parse`] and [`Figure::key_map`] never reach the simulator, so

@@ -1,4 +1,4 @@
-//! How large a figure can be. `docs/figures.md` lists these.
+//! How large a figure can be. `docs/reference/figures.md` lists these.
 
 pub const TEXT_BYTES: usize = 20_000;
 /// Of all ranges together.

@@ -1,4 +1,4 @@
-//! Builds a scenario from pasted tool output and config files. `docs/pasting.md` lists what is read.
+//! Builds a scenario from pasted tool output and config files. `docs/reference/imports.md` lists what is read.
 //!
 //! One text may hold several files. Each reader of tool output takes the lines it recognizes and adds to a `Draft`.
 //! `formats` then decides what the remaining lines are, and passes them to that format's reader or refuses them by

@@ -1,4 +1,4 @@
-//! A small simulated shell around Kafka's tools. It follows bash, and docs/terminal.md lists what it supports.
+//! A small simulated shell around Kafka's tools. It follows bash: see `docs/reference/terminal.md`.
 //!
 //! ```
 //! let mut timeline = engine::Timeline::new(engine::Scenario::empty(1), ()).expect("the scenario is valid");

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use course::docs::{self, Pictures};
+use course::docs::{self, GROUPS, Pictures};
 use views::View;
 
 use crate::sources::{self, assert_none, read, root};
@@ -11,6 +11,7 @@ use crate::sources::{self, assert_none, read, root};
 /// Pictures ship in the site and in the npm package.
 const PICTURE_BYTES_MAX: u64 = 100_000;
 const ANIMATION_BYTES_MAX: u64 = 500_000;
+const GUIDE_WORDS_LIMIT: usize = 600;
 
 fn file_names(folder: &str) -> Vec<String> {
     let entries = fs::read_dir(root().join(folder)).expect("the folder exists").flatten();
@@ -23,6 +24,19 @@ fn resolves(folder: &Path, target: &str) -> bool {
     let id = format!("id=\"{}\"", docs::heading_id(anchor));
     let text = fs::read_to_string(root().join(folder).join(file));
     text.is_ok_and(|text| docs::render("page", &text, Pictures::Shown).html.contains(&id))
+}
+
+/// The `FILE` or `FILE#ANCHOR` that the site shows for what follows `#/docs/` in an address.
+fn destination(route: &str) -> Option<String> {
+    let place = match route.split_once("?section=") {
+        Some((name, section)) => docs::locate(name, Some(section))?,
+        None => docs::locate(route, None)?,
+    };
+    Some(place.section.map_or_else(|| place.file(), |section| format!("{}#{section}", place.file())))
+}
+
+fn opens(route: &str) -> bool {
+    destination(route).is_some_and(|target| resolves(Path::new(""), &target))
 }
 
 /// The address that follows each occurrence of `start`.
@@ -49,16 +63,13 @@ fn links_between_pages_resolve() {
 #[test]
 fn links_from_code_resolve() {
     let mut broken = Vec::new();
-    // The renderer's examples name pages that do not exist.
+    // The renderer's examples name pages that do not exist, and outside cases cite the docs of their release.
+    let exempt = ["crates/formats/course/src/docs.rs", "tests/outside/cases/"];
     let code = sources::with_extension(&["rs", "js", "ts", "html", "json", "toml"]);
-    for source in code.iter().filter(|source| source.path != "crates/formats/course/src/docs.rs") {
-        let routes = targets(&source.text, "href=\"#/docs/").map(|route| match route.split_once("?section=") {
-            Some((page, anchor)) => format!("{page}.md#{anchor}"),
-            None => format!("{route}.md"),
-        });
+    for source in code.iter().filter(|source| !exempt.iter().any(|path| source.path.starts_with(path))) {
+        let dead_routes = targets(&source.text, "href=\"#/docs/").filter(|route| !opens(route));
         let files = [" docs/", "`docs/", "(docs/"].into_iter().flat_map(|start| targets(&source.text, start));
-        let links = routes.chain(files.filter(|file| file.contains(".md")).map(String::from));
-        let dead = links.filter(|link| !resolves(Path::new("docs"), link));
+        let dead = dead_routes.chain(files.filter(|file| file.contains(".md") && !resolves(Path::new("docs"), file)));
         broken.extend(dead.map(|link| format!("{}: {link}", source.path)));
     }
     assert_none(&broken, "code names only pages and headings that exist");
@@ -66,11 +77,61 @@ fn links_from_code_resolve() {
 
 #[test]
 fn the_readme_and_the_site_list_every_page() {
-    let (readme, site) = (read("README.md"), read("web/src/pages/docs.rs"));
-    let is_listed = |name: &str| readme.contains(&format!("/{name}.md)")) && site.contains(&format!("(\"{name}\","));
-    let mut missing = file_names("docs");
-    missing.retain(|file| file.strip_suffix(".md").is_some_and(|name| !is_listed(name)));
-    assert_none(&missing, "a page is listed in README.md and in web/src/pages/docs.rs");
+    let readme = read("README.md");
+    let mut listed = Vec::new();
+    for page in GROUPS.iter().flat_map(|group| group.pages) {
+        let file = destination(page.name).unwrap();
+        assert!(readme.contains(&format!("({file})")), "README.md does not list {file}");
+        listed.push(file);
+    }
+    let mut files: Vec<String> = sources::with_extension(&["md"]).into_iter().map(|page| page.path).collect();
+    files.retain(|file| file.starts_with("docs/"));
+    let count = files.len();
+    files.retain(|file| !listed.contains(file));
+    assert_none(&files, "a page has a name of its own, and is listed in course::docs::GROUPS");
+    assert_eq!(listed.len(), count, "a page is listed twice, or has no file");
+}
+
+#[test]
+fn every_released_address_leads_to_a_page_or_heading() {
+    let mut routes = Vec::new();
+    for line in read("tests/data/docs/released-addresses.txt").lines().filter(|line| !line.starts_with('#')) {
+        let mut words = line.split(' ').skip(1);
+        let name = words.next().unwrap();
+        routes.push(name.to_owned());
+        routes.extend(words.map(|section| format!("{name}?section={section}")));
+    }
+    assert!(!routes.is_empty());
+    routes.retain(|route| !opens(route));
+    assert_none(&routes, "a page or heading that has moved is listed in crates/formats/course/src/docs/moved.txt");
+}
+
+#[test]
+fn an_address_follows_its_content() {
+    for (route, target) in [
+        ("api?section=errors", "docs/reference/api.md#errors"),
+        ("embedding?section=events", "docs/reference/widget.md#events"),
+        ("formats", "docs/reference/compatibility.md#share-links"),
+        ("formats?section=secrets", "docs/reference/secrets.md"),
+        ("terminal?section=limits", "docs/reference/terminal.md#limits"),
+        ("tools?section=limits", "docs/reference/terminal.md#limits-of-the-tools"),
+        ("views?section=rules", "docs/contributing/extending.md#rules"),
+    ] {
+        assert_eq!(destination(route).as_deref(), Some(target), "{route}");
+    }
+    for route in ["", "#", "form", "../README", "nowhere?section=secrets"] {
+        assert_eq!(destination(route), None, "{route}");
+    }
+}
+
+#[test]
+fn a_guide_page_is_short_and_has_a_picture() {
+    for file in file_names("docs/guide") {
+        let text = read(&format!("docs/guide/{file}"));
+        let words = text.split_whitespace().count();
+        assert!(words < GUIDE_WORDS_LIMIT, "{file} has {words} words");
+        assert!(text.contains("\n!["), "{file} has no picture");
+    }
 }
 
 #[test]
@@ -80,18 +141,18 @@ fn the_lesson_list_matches_the_course() {
     for group in &index.groups {
         list += &format!("\n## {}\n\n", group.title);
         for lesson in group.lessons.iter().filter(|lesson| !lesson.later) {
-            list += &format!("- [{}](../static/lessons/{1}.toml) (`{1}`)\n", lesson.title, lesson.slug);
+            list += &format!("- [{}](../../static/lessons/{1}.toml) (`{1}`)\n", lesson.title, lesson.slug);
         }
     }
-    assert!(read("docs/lesson-list.md").ends_with(&list), "end docs/lesson-list.md with:\n{list}");
+    assert!(read("docs/reference/lesson-list.md").ends_with(&list), "end docs/reference/lesson-list.md with:\n{list}");
 }
 
 #[test]
 fn every_view_has_a_picture() {
-    let page = read("docs/views.md");
+    let page = read("docs/reference/views.md");
     let mut missing = View::ALL.map(|view| view.id().to_owned()).to_vec();
-    missing.retain(|id| !page.contains(&format!("](pictures/{id}.webp)")));
-    assert_none(&missing, "a view has a picture in docs/views.md");
+    missing.retain(|id| !page.contains(&format!("](../pictures/{id}.webp)")));
+    assert_none(&missing, "a view has a picture in docs/reference/views.md");
 }
 
 #[test]
@@ -109,9 +170,10 @@ fn every_picture_is_generated_shown_and_small() {
 
 #[test]
 fn every_animation_is_generated_shown_and_small() {
+    let pages = sources::with_extension(&["md"]);
     for path in file_names("docs/animations").into_iter().map(|file| format!("animations/{file}")) {
         assert!(read("crates/build/xtask/scripts/pictures.json").contains(&path), "pictures.json lacks {path}");
-        assert!(read("README.md").contains(&path), "README.md does not show {path}");
+        assert!(pages.iter().any(|page| page.text.contains(&path)), "no page shows {path}");
         let bytes = fs::metadata(root().join("docs").join(&path)).unwrap().len();
         assert!(bytes <= ANIMATION_BYTES_MAX, "{path} has {bytes} bytes");
     }

@@ -77,7 +77,7 @@ pub fn Panel(PanelProps { setup, gives_way, on_result, on_watch, on_apply }: &Pa
             <p class="finder-configs">{ for report.configs.iter().map(|config| html! { <code>{ config }</code> }) }</p>
             <ul class="finder-rows">{ for Kind::ALL.map(row) }</ul>
             <div class="finder-notes">
-                <p>{ &report.caveat }{ " " }<a href="#/docs/failures" target="_blank">{ "How the search works" }</a></p>
+                <p>{ &report.caveat }{ " " }<a href="#/docs/failure-search" target="_blank">{ "How the search works" }</a></p>
                 { runs_picker(runs) }
                 if !report.assumptions.is_empty() {
                     <h3>{ "Assumptions" }</h3>

@@ -20,6 +20,8 @@ const STYLES: [&str; 6] =
 pub(super) const SCRIPT_FOLDERS: [&str; 2] = ["loading", "widget"];
 /// The pages, each with its script.
 pub(super) const PAGES: [(&str, &str); 2] = [("index.html", "main.js"), ("frame.html", "embed.js")];
+/// Where the docs of earlier releases are now.
+const MOVED_PAGES: &str = "crates/formats/course/src/docs/moved.txt";
 
 /// A site in a folder.
 #[derive(Clone, Debug)]
@@ -82,8 +84,7 @@ fn sources() -> Result<BTreeMap<String, Vec<u8>>> {
     for path in files::relative(&root.join("docs"))? {
         files.insert(format!("docs/{path}"), files::read(&root.join("docs").join(&path))?);
     }
-    // The released address of that page.
-    files.insert("docs/embed.md".to_owned(), files::read(&root.join("docs/embedding.md"))?);
+    files.extend(moved_pages(&files::read_text(&root.join(MOVED_PAGES))?));
     for entry in fs::read_dir(root.join("web")).context("cannot read web/")?.flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
         if !name.starts_with('.') && [".js", ".html", ".d.ts"].iter().any(|ending| name.ends_with(ending)) {
@@ -99,6 +100,13 @@ fn sources() -> Result<BTreeMap<String, Vec<u8>>> {
         files.insert(format!("assets/styles/{name}"), css.into_bytes());
     }
     Ok(files)
+}
+
+/// A file at each released address of a page of the docs, with a link to its new place.
+fn moved_pages(table: &str) -> Vec<(String, Vec<u8>)> {
+    let rows = table.lines().filter_map(|line| line.split_once(' '));
+    let pages = rows.filter(|(old, _)| !old.contains('#'));
+    pages.map(|(old, new)| (format!("docs/{old}.md"), format!("Moved to [{new}]({new}).\n").into_bytes())).collect()
 }
 
 /// The scripts in the [`SCRIPT_FOLDERS`] of `parent`, relative to it.

@@ -102,7 +102,7 @@ impl Source {
         if message.starts_with("unknown variant") && field.starts_with("commands[") {
             cause.message = format!("There is no command \"{name}\".");
             if !cause.hint.starts_with("Did") {
-                cause.hint += " See docs/scenarios.md for the others.";
+                cause.hint += " See docs/reference/scenarios.md for the others.";
             }
         } else if message.starts_with("unknown field") && !cause.hint.starts_with("Did") {
             if let Some(hint) = misplaced(name, &refused.path) {

@@ -59,6 +59,14 @@ fn a_doc_page_has_githubs_anchors_and_no_dead_links() {
 }
 
 #[test]
+fn a_doc_page_links_to_other_groups_and_to_lessons() {
+    let html = |link: &str| docs::render("views", &format!("[x]({link})"), Pictures::Shown).html;
+    assert!(html("../guide/playground.md#undo").contains("\"#/docs/playground?section=undo\""));
+    assert!(html("../../static/lessons/hot-keys.toml").contains("\"#/learn/hot-keys\""));
+    assert_eq!(html("../../ARCHITECTURE.md"), "<p>x</p>\n");
+}
+
+#[test]
 fn a_figure_fence_is_followed_by_its_widget() {
     let html = docs::render("figures", "```logarium\nkeys \"a&b\"\n```\n```sh\nls\n```", Pictures::Shown).html;
     assert!(html.contains("</pre>\n<logarium-widget figure=\"keys &quot;a&amp;b&quot;\n\">"), "{html}");
@@ -68,10 +76,10 @@ fn a_figure_fence_is_followed_by_its_widget() {
 #[test]
 fn a_doc_page_shows_only_pictures_from_its_own_folder() {
     let html = |path: &str, pictures| docs::render("views", &format!("![Six keys]({path})"), pictures).html;
-    let shown = html("pictures/keys.webp", Pictures::Shown);
+    let shown = html("../pictures/keys.webp", Pictures::Shown);
     assert!(shown.contains("<img src=\"docs/pictures/keys.webp\" alt=\"Six keys\" /></a>"), "{shown}");
-    assert_eq!(html("pictures/keys.webp", Pictures::Described), "<p>Six keys</p>\n");
-    for path in ["../keys.webp", "/keys.webp", "https://example.org/keys.webp", "a\"b.webp"] {
+    assert_eq!(html("../pictures/keys.webp", Pictures::Described), "<p>Six keys</p>\n");
+    for path in ["../../keys.webp", "/keys.webp", "https://example.org/keys.webp", "../a\"b.webp"] {
         assert_eq!(html(path, Pictures::Shown), "<p>Six keys</p>\n", "{path}");
     }
 }

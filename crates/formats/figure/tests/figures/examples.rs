@@ -11,7 +11,7 @@ pub fn twelve() -> Vec<&'static str> {
 }
 
 pub fn documented() -> Vec<&'static str> {
-    let fences = include_str!("../../../../../docs/figures.md").split("```logarium\n").skip(1);
+    let fences = include_str!("../../../../../docs/reference/figures.md").split("```logarium\n").skip(1);
     fences.filter_map(|rest| rest.split("```").next()).collect()
 }
 
@@ -73,7 +73,7 @@ fn the_reference_page_has_a_true_example_of_every_view() {
 
 #[test]
 fn every_documented_layer_can_be_named() {
-    let table = include_str!("../../../../../docs/views.md").split("| View | Layers |").nth(1).unwrap();
+    let table = include_str!("../../../../../docs/reference/views.md").split("| View | Layers |").nth(1).unwrap();
     for row in table.lines().skip(2).take_while(|row| !row.is_empty()) {
         let words: Vec<&str> = row.split('`').skip(1).step_by(2).collect();
         assert_eq!(compile(&format!("{} layers={}", words[0], words[1..].join(",")), &[]).layers.unwrap(), words[1..]);
