@@ -1,12 +1,12 @@
-//! Durations and times. All arguments are microseconds.
+//! Durations and times. All arguments and constants are microseconds.
 
 use crate::{count, decimal, fixed};
 
-const MILLISECOND: u64 = 1_000;
-const SECOND: u64 = 1_000_000;
-const MINUTE: u64 = 60 * SECOND;
-const HOUR: u64 = 60 * MINUTE;
-const DAY: u64 = 24 * HOUR;
+pub const MILLISECOND: u64 = 1_000;
+pub const SECOND: u64 = 1_000_000;
+pub const MINUTE: u64 = 60 * SECOND;
+pub const HOUR: u64 = 60 * MINUTE;
+pub const DAY: u64 = 24 * HOUR;
 
 /// Shorter times stay in seconds, so that they are easy to compare with Kafka's timeouts of up to 300 s.
 const MINUTES_FROM: u64 = 10 * MINUTE;

@@ -7,7 +7,6 @@ pub mod aborted;
 pub mod batch;
 pub mod command;
 pub mod decimal;
-pub mod edit_distance;
 pub mod error;
 pub mod event;
 pub mod group;
@@ -37,3 +36,4 @@ pub mod version;
 mod schema;
 
 pub use sorting;
+pub use suggest::edit_distance;

@@ -3,7 +3,8 @@
 use super::{
     ConfigLibrary, ConfigRefusal, Definition, broker_definitions, consumer_definitions, definitions, topic_definitions,
 };
-use protocol::edit_distance::LEVENSHTEIN;
+use suggest::Tolerance;
+use suggest::edit_distance::LEVENSHTEIN;
 
 /// The error for a producer config that the library does not have.
 pub(super) fn unknown_producer_config(library: ConfigLibrary, name: &str) -> ConfigRefusal {
@@ -72,14 +73,16 @@ pub(super) fn likely_typo(name: &str, table: &[Definition]) -> Option<String> {
 }
 
 /// The closest known name, if it is close enough to suggest a typo.
+///
+/// The hint is part of a warning event, so its tolerance, tie-break and wording are frozen with the trace.
 fn did_you_mean(name: &str, table: &[Definition]) -> Option<String> {
     if name.len() > 100 {
         return None;
     }
-    let plain = |text: &str| text.to_ascii_lowercase().replace(['_', '-', ' '], ".");
-    let typed = plain(name);
-    let allowed = (name.len() / 4).clamp(1, 3);
-    let candidates = table.iter().filter(|known| known.name.len().abs_diff(name.len()) <= allowed);
-    let nearest = candidates.map(|known| (LEVENSHTEIN.distance(&typed, &plain(known.name)), known.name)).min()?;
-    (nearest.0 <= allowed).then(|| format!("Did you mean {}?", nearest.1))
+    let normalize = |text: &str| text.to_ascii_lowercase().replace(['_', '-', ' '], ".");
+    let edits_max = (name.len() / 4).clamp(1, 3);
+    let names = table.iter().map(|known| known.name);
+    let candidates: Vec<&str> = names.filter(|known| known.len().abs_diff(name.len()) <= edits_max).collect();
+    let closest = Tolerance { costs: LEVENSHTEIN, edits_max, normalize }.closest(name, &candidates);
+    closest.into_iter().min().map(|known| format!("Did you mean {known}?"))
 }

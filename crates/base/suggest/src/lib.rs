@@ -1,9 +1,11 @@
 //! "Did you mean" hints, from the closest valid name.
 
-use engine::edit_distance::{Costs, LEVENSHTEIN};
+pub mod edit_distance;
+
+use edit_distance::{Costs, LEVENSHTEIN};
 
 /// Swapping two adjacent characters counts as one edit.
-const TYPING: Costs = Costs { swap: Some(1), ..LEVENSHTEIN };
+pub const TYPING: Costs = Costs { swap: Some(1), ..LEVENSHTEIN };
 /// At most this many names are listed in a hint.
 const LISTED_MAX: usize = 12;
 
@@ -18,10 +20,12 @@ pub fn full_hint<'a>(given: &str, allowed: impl IntoIterator<Item = &'a str>) ->
 }
 
 fn hint_with(given: &str, names: &[&str], list: fn(&[&str]) -> String) -> String {
-    match nearest(given, names) {
-        Some(name) => format!("Did you mean \"{name}\"?"),
-        None => format!("Allowed: {}.", list(names)),
-    }
+    did_you_mean(given, names).unwrap_or_else(|| format!("Allowed: {}.", list(names)))
+}
+
+/// The question alone, if a name is near.
+pub fn did_you_mean(given: &str, names: &[&str]) -> Option<String> {
+    nearest(given, names).map(|name| format!("Did you mean \"{name}\"?"))
 }
 
 /// The names separated by commas, shortened if there are many.
@@ -39,10 +43,38 @@ pub fn nearest<'a>(given: &str, names: &[&'a str]) -> Option<&'a str> {
     if given.is_empty() || given.len() > 64 {
         return None;
     }
-    let given = given.to_ascii_lowercase();
-    let distances = names.iter().map(|name| (TYPING.distance(&given, &name.to_ascii_lowercase()), *name));
-    let (distance, name) = distances.min_by_key(|(distance, _)| *distance)?;
-    (distance <= 1 + given.chars().count() / 4).then_some(name)
+    let edits_max = 1 + given.chars().count() / 4;
+    let tolerance = Tolerance { costs: TYPING, edits_max, normalize: str::to_ascii_lowercase };
+    tolerance.closest(given, names).first().copied()
+}
+
+/// How far a typo may be from the name that was meant.
+#[derive(Clone, Copy, Debug)]
+pub struct Tolerance {
+    pub costs: Costs,
+    pub edits_max: usize,
+    /// Removes the differences that cost nothing, such as case.
+    pub normalize: fn(&str) -> String,
+}
+
+impl Tolerance {
+    /// The names that tie for the smallest tolerated distance, in their order. The caller limits the length of `given`.
+    pub fn closest<'a>(self, given: &str, names: &[&'a str]) -> Vec<&'a str> {
+        let given = (self.normalize)(given);
+        let mut smallest = self.edits_max;
+        let mut closest = Vec::new();
+        for name in names {
+            let distance = self.costs.distance(&given, &(self.normalize)(name));
+            if distance < smallest {
+                smallest = distance;
+                closest.clear();
+            }
+            if distance == smallest {
+                closest.push(*name);
+            }
+        }
+        closest
+    }
 }
 
 #[cfg(test)]
@@ -66,6 +98,13 @@ mod tests {
         check("", "Allowed: client, partitions, seed.");
         check("broker", "Allowed: client, partitions, seed.");
         check(&"c".repeat(10_000), "Allowed: client, partitions, seed.");
+    }
+
+    #[test]
+    fn only_the_closest_tolerated_names_are_found() {
+        let tolerance = Tolerance { costs: LEVENSHTEIN, edits_max: 2, normalize: str::to_ascii_lowercase };
+        assert_eq!(tolerance.closest("ACK", &["racks", "rack", "seed", "acks"]), ["rack", "acks"]);
+        assert!(tolerance.closest("ack", &["seed"]).is_empty());
     }
 
     #[test]
