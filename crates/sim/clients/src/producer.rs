@@ -308,7 +308,7 @@ impl Producer {
     /// Inherits the previous instance's record of where each key went.
     pub fn remember_keys(&mut self, keys: Rc<KeyMemories>) {
         match &mut self.librdkafka {
-            Some(own) => own.keys = keys,
+            Some(own) => own.partitioner.keys = keys,
             None => self.appender.partitioner.keys = keys,
         }
     }
@@ -340,10 +340,8 @@ impl Producer {
         let own = self.librdkafka.as_mut()?;
         let result = act(own);
         self.state = own.state;
-        self.reporter.sent_count = own.sent_count;
-        self.reporter.acknowledged_count = own.acknowledged_count;
-        self.reporter.failed_count = own.failed_count;
-        if let Some(last) = own.last.take() {
+        (self.reporter.sent_count, self.reporter.acknowledged_count, self.reporter.failed_count) = own.counts();
+        if let Some(last) = own.partitioner.last.take() {
             self.appender.partitioner.last = Some(last);
         }
         Some(result)

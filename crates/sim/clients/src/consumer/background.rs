@@ -18,11 +18,11 @@ use runtime::outbox::Outbox;
 use super::coordinator::commits::Failure;
 use super::coordinator::{ConsumerCoordinator, GroupMember};
 use super::librdkafka;
-use super::membership::Identity;
+use super::membership::{Identity, MemberContext};
 use super::network_client::NetworkClient;
 use super::plan::ConsumerPlan;
 use super::subscriptions::SubscriptionState;
-use super::thread::{ApplicationThread, emit};
+use super::thread::emit;
 use crate::connections::RETRY;
 use crate::consumer_call::{Membership as Operation, Topics};
 use crate::consumer_protocol::{Member, Step};
@@ -94,57 +94,36 @@ impl BackgroundThread {
     }
 
     /// One iteration of the background thread.
-    pub fn wake(
-        &mut self,
-        client: &mut NetworkClient,
-        subscriptions: &mut SubscriptionState,
-        coordinator: &mut ConsumerCoordinator,
-        thread: &mut ApplicationThread,
-        outbox: &mut Outbox,
-    ) {
+    pub fn wake(&mut self, context: &mut MemberContext, outbox: &mut Outbox) {
         let now = outbox.now();
 
         // librdkafka keeps sending heartbeats even if the application does not poll.
-        if !thread.is_in_poll(now) && !self.plan.is_librdkafka() {
-            let polled = thread.polled;
+        if !context.thread.is_in_poll(now) && !self.plan.is_librdkafka() {
+            let polled = context.thread.polled;
             self.member.poll_ended(polled);
         }
-        self.resume_commit(client, subscriptions, coordinator, thread, outbox);
+        self.resume_commit(context, outbox);
         let (has_coordinator, known) =
-            (coordinator.ensure_ready(client, self, outbox).is_some(), client.known_topics());
+            (context.coordinator.ensure_ready(context.client, self, outbox).is_some(), context.client.known_topics());
         self.member.background(now, has_coordinator, &|topic| known.contains(topic));
-        self.take_steps(client, subscriptions, coordinator, thread, outbox);
+        self.take_steps(context, outbox);
     }
 
     /// Handles a librdkafka poll that comes after `max.poll.interval.ms`.
-    pub fn polled_late(
-        &mut self,
-        client: &mut NetworkClient,
-        subscriptions: &mut SubscriptionState,
-        coordinator: &mut ConsumerCoordinator,
-        thread: &mut ApplicationThread,
-        outbox: &mut Outbox,
-    ) {
+    pub fn polled_late(&mut self, context: &mut MemberContext, outbox: &mut Outbox) {
         self.member.polled_late(outbox.now());
-        self.take_steps(client, subscriptions, coordinator, thread, outbox);
+        self.take_steps(context, outbox);
     }
 
     /// The application polls.
-    pub fn poll(
-        &mut self,
-        client: &mut NetworkClient,
-        subscriptions: &mut SubscriptionState,
-        coordinator: &mut ConsumerCoordinator,
-        thread: &mut ApplicationThread,
-        outbox: &mut Outbox,
-    ) {
-        let topics: Vec<Name> = subscriptions.topics.iter().cloned().collect();
-        if matches!(subscriptions.subscription, Some(Topics::Pattern(_))) && self.member.topics() != topics {
+    pub fn poll(&mut self, context: &mut MemberContext, outbox: &mut Outbox) {
+        let topics: Vec<Name> = context.subscriptions.topics.iter().cloned().collect();
+        if matches!(context.subscriptions.subscription, Some(Topics::Pattern(_))) && self.member.topics() != topics {
             self.member.subscribe(topics, None);
         }
-        let known = client.known_topics();
+        let known = context.client.known_topics();
         self.member.poll(outbox.now(), &|topic| known.contains(topic));
-        self.take_steps(client, subscriptions, coordinator, thread, outbox);
+        self.take_steps(context, outbox);
     }
 
     /// The application subscribes.
@@ -159,34 +138,19 @@ impl BackgroundThread {
     }
 
     /// Carries out the state machine's pending steps.
-    fn take_steps(
-        &mut self,
-        client: &mut NetworkClient,
-        subscriptions: &mut SubscriptionState,
-        coordinator: &mut ConsumerCoordinator,
-        thread: &mut ApplicationThread,
-        outbox: &mut Outbox,
-    ) {
+    fn take_steps(&mut self, context: &mut MemberContext, outbox: &mut Outbox) {
         loop {
             let steps = self.member.take_steps();
             if steps.is_empty() {
                 return;
             }
             for step in steps {
-                self.take_step(step, client, subscriptions, coordinator, thread, outbox);
+                self.take_step(step, context, outbox);
             }
         }
     }
 
-    fn take_step(
-        &mut self,
-        step: Step,
-        client: &mut NetworkClient,
-        subscriptions: &mut SubscriptionState,
-        coordinator: &mut ConsumerCoordinator,
-        thread: &mut ApplicationThread,
-        outbox: &mut Outbox,
-    ) {
+    fn take_step(&mut self, step: Step, context: &mut MemberContext, outbox: &mut Outbox) {
         match step {
             Step::State(before, state) => {
                 if !std::mem::replace(&mut self.has_emitted_id, true) {
@@ -196,10 +160,12 @@ impl BackgroundThread {
 
                 emit(GroupEvent::ClientMemberStateChanged { consumer: self.plan.name.clone(), before, state }, outbox);
             }
-            Step::Heartbeat(heartbeat) => self.send_member_heartbeat(*heartbeat, client, coordinator, outbox),
+            Step::Heartbeat(heartbeat) => {
+                self.send_member_heartbeat(*heartbeat, context.client, context.coordinator, outbox)
+            }
             Step::Hold(partitions) => {
                 for partition in &partitions {
-                    if let Some(state) = subscriptions.partitions.get_mut(partition) {
+                    if let Some(state) = context.subscriptions.partitions.get_mut(partition) {
                         state.is_held = true;
                     }
                 }
@@ -208,26 +174,28 @@ impl BackgroundThread {
                 let deadline = outbox.now() + time;
                 let commit = Commit { request: None, deadline, not_before: Time::ZERO, attempts: 0 };
                 self.commit = Some(commit);
-                self.resume_commit(client, subscriptions, coordinator, thread, outbox);
+                self.resume_commit(context, outbox);
             }
             // During `close`, the application thread ignores the background thread's events.
-            Step::Call(..) if thread.is_closing() => {}
+            Step::Call(..) if context.thread.is_closing() => {}
             Step::Call(callback, partitions, owned) => {
                 self.requested.push_back(Requested::Member(owned));
-                thread.call_back(callback, partitions);
+                context.thread.call_back(callback, partitions);
             }
-            Step::Release => subscriptions.set_assignment(&[]),
+            Step::Release => context.subscriptions.set_assignment(&[]),
             Step::RestartAutoCommit if self.plan.is_librdkafka() => {}
-            Step::RestartAutoCommit => coordinator.reschedule_auto_commit(outbox.now()),
-            Step::Throw(error) if self.plan.is_librdkafka() => thread.library_failed(&error, librdkafka::OF_CONSUMER),
-            Step::Throw(error) => thread.failures.push_back(error),
-            Step::LoseCoordinator => coordinator.mark_unknown(self, outbox),
+            Step::RestartAutoCommit => context.coordinator.reschedule_auto_commit(outbox.now()),
+            Step::Throw(error) if self.plan.is_librdkafka() => {
+                context.thread.library_failed(&error, librdkafka::OF_CONSUMER)
+            }
+            Step::Throw(error) => context.thread.failures.push_back(error),
+            Step::LoseCoordinator => context.coordinator.mark_unknown(self, outbox),
             Step::RefreshMetadata => {
                 // Only the coordinator knows which topics match the pattern.
                 for topic in self.member.target_topics() {
-                    client.metadata.want(&topic, outbox.now());
+                    context.client.metadata.want(&topic, outbox.now());
                 }
-                client.metadata.request(RefreshReason::Error);
+                context.client.metadata.request(RefreshReason::Error);
             }
             Step::Left => {}
         }
@@ -252,21 +220,13 @@ impl BackgroundThread {
     }
 
     /// The coordinator's response to a heartbeat.
-    pub fn handle_response(
-        &mut self,
-        response: &Payload,
-        client: &mut NetworkClient,
-        subscriptions: &mut SubscriptionState,
-        coordinator: &mut ConsumerCoordinator,
-        thread: &mut ApplicationThread,
-        outbox: &mut Outbox,
-    ) {
+    pub fn handle_response(&mut self, response: &Payload, context: &mut MemberContext, outbox: &mut Outbox) {
         let Payload::ConsumerGroupHeartbeatResponse { request, result } = response else { return };
         let is_ours = |sent: &mut (u64, u32, Time)| sent.0 == *request;
         if let Some((_, broker, _)) = self.sent.take_if(is_ours) {
-            client.connections.responded(broker);
+            context.client.connections.responded(broker);
             self.member.handle_response(*request, result, outbox.now());
-            self.take_steps(client, subscriptions, coordinator, thread, outbox);
+            self.take_steps(context, outbox);
         }
     }
 
@@ -283,51 +243,37 @@ impl BackgroundThread {
     }
 
     /// A callback has returned. Returns whether the member had requested it, so that the thread has to run.
-    pub fn called_back(
-        &mut self,
-        client: &mut NetworkClient,
-        subscriptions: &mut SubscriptionState,
-        coordinator: &mut ConsumerCoordinator,
-        thread: &mut ApplicationThread,
-        outbox: &mut Outbox,
-    ) -> bool {
+    pub fn called_back(&mut self, context: &mut MemberContext, outbox: &mut Outbox) -> bool {
         let Some(Requested::Member(_)) = self.requested.pop_front() else { return false };
         self.member.returned();
-        self.take_steps(client, subscriptions, coordinator, thread, outbox);
+        self.take_steps(context, outbox);
         true
     }
 
     /// Sends the commit before a reconciliation, or sends it again.
-    fn resume_commit(
-        &mut self,
-        client: &mut NetworkClient,
-        subscriptions: &mut SubscriptionState,
-        coordinator: &mut ConsumerCoordinator,
-        thread: &mut ApplicationThread,
-        outbox: &mut Outbox,
-    ) {
+    fn resume_commit(&mut self, context: &mut MemberContext, outbox: &mut Outbox) {
         let now = outbox.now();
         let Some(mut commit) = self.commit.take() else { return };
         if let Some(request) = commit.request {
-            match coordinator.commits.take_result(request) {
+            match context.coordinator.commits.take_result(request) {
                 None => return self.commit = Some(commit),
                 Some(Err(failure)) if self.tries_again(&failure) && now < commit.deadline => {
                     commit.request = None;
-                    commit.not_before = now + RETRY.pause(commit.attempts, &mut client.jitter);
+                    commit.not_before = now + RETRY.pause(commit.attempts, &mut context.client.jitter);
                     commit.attempts += 1;
                 }
-                Some(_) => return self.end_commit(client, subscriptions, coordinator, thread, outbox),
+                Some(_) => return self.end_commit(context, outbox),
             }
         }
         if commit.not_before > now {
             return self.commit = Some(commit);
         }
-        match coordinator.auto_commit_waited(client, subscriptions, self, outbox) {
+        match context.coordinator.auto_commit_waited(context.client, context.subscriptions, self, outbox) {
             Some(Ok(request)) => commit.request = Some(request),
-            None if !coordinator.consumed(subscriptions).is_empty() && now < commit.deadline => {
+            None if !context.coordinator.consumed(context.subscriptions).is_empty() && now < commit.deadline => {
                 commit.not_before = now + RETRY.first();
             }
-            _ => return self.end_commit(client, subscriptions, coordinator, thread, outbox),
+            _ => return self.end_commit(context, outbox),
         }
         self.commit = Some(commit);
     }
@@ -339,16 +285,9 @@ impl BackgroundThread {
         is_stale || (failure.is_retriable && error != "UNKNOWN_TOPIC_OR_PARTITION")
     }
 
-    fn end_commit(
-        &mut self,
-        client: &mut NetworkClient,
-        subscriptions: &mut SubscriptionState,
-        coordinator: &mut ConsumerCoordinator,
-        thread: &mut ApplicationThread,
-        outbox: &mut Outbox,
-    ) {
+    fn end_commit(&mut self, context: &mut MemberContext, outbox: &mut Outbox) {
         self.member.committed();
-        self.take_steps(client, subscriptions, coordinator, thread, outbox);
+        self.take_steps(context, outbox);
     }
 
     /// Classifies an OffsetCommit error (`CommitRequestManager`).
@@ -390,39 +329,25 @@ impl BackgroundThread {
     }
 
     /// `unsubscribe` runs its callbacks through the state machine, while `close` calls the listener directly.
-    pub fn prepare_leave(
-        &mut self,
-        is_close: bool,
-        client: &mut NetworkClient,
-        subscriptions: &mut SubscriptionState,
-        coordinator: &mut ConsumerCoordinator,
-        thread: &mut ApplicationThread,
-        outbox: &mut Outbox,
-    ) {
+    pub fn prepare_leave(&mut self, is_close: bool, context: &mut MemberContext, outbox: &mut Outbox) {
         if !is_close {
             self.member.unsubscribe();
-            return self.take_steps(client, subscriptions, coordinator, thread, outbox);
+            return self.take_steps(context, outbox);
         }
         // An assignment that still waited for `poll` never reached the application, so it is not revoked.
-        if subscriptions.subscription.is_some() && !subscriptions.partitions.is_empty() {
-            let is_member = self.member.generation() > 0 && !thread.library.is_late;
+        if context.subscriptions.subscription.is_some() && !context.subscriptions.partitions.is_empty() {
+            let is_member = self.member.generation() > 0 && !context.thread.library.is_late;
             self.requested.push_back(Requested::Close);
-            thread.call_back(if is_member { Callback::Revoked } else { Callback::Lost }, subscriptions.owned());
+            context
+                .thread
+                .call_back(if is_member { Callback::Revoked } else { Callback::Lost }, context.subscriptions.owned());
         }
     }
 
     /// Leaves the group after `close` has called the listener.
-    pub fn close(
-        &mut self,
-        operation: Operation,
-        client: &mut NetworkClient,
-        subscriptions: &mut SubscriptionState,
-        coordinator: &mut ConsumerCoordinator,
-        thread: &mut ApplicationThread,
-        outbox: &mut Outbox,
-    ) {
+    pub fn close(&mut self, operation: Operation, context: &mut MemberContext, outbox: &mut Outbox) {
         self.member.close(operation);
-        self.take_steps(client, subscriptions, coordinator, thread, outbox);
+        self.take_steps(context, outbox);
     }
 }
 

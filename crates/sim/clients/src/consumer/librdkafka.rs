@@ -14,7 +14,7 @@ use runtime::outbox::Outbox;
 use super::classic::Classic;
 use super::coordinator::commits::Failure;
 use super::coordinator::{ConsumerCoordinator, GroupMember};
-use super::network_client::NetworkClient;
+use super::membership::MemberContext;
 use super::subscriptions::SubscriptionState;
 use super::thread::{ApplicationThread, emit};
 use crate::librdkafka::errors;
@@ -134,20 +134,14 @@ impl ApplicationThread {
 
 impl Classic {
     /// One iteration of the main thread. The member joins as soon as it needs to and no callback is pending.
-    pub fn run_main_thread(
-        &mut self,
-        client: &mut NetworkClient,
-        subscriptions: &mut SubscriptionState,
-        coordinator: &mut ConsumerCoordinator,
-        thread: &mut ApplicationThread,
-        outbox: &mut Outbox,
-    ) {
-        let is_away = thread.library.has_failed || thread.is_leaving() || thread.is_called_back();
-        if !self.plan.is_librdkafka() || !subscriptions.is_auto_assigned() || is_away {
+    pub fn run_main_thread(&mut self, context: &mut MemberContext, outbox: &mut Outbox) {
+        let is_away =
+            context.thread.library.has_failed || context.thread.is_leaving() || context.thread.is_called_back();
+        if !self.plan.is_librdkafka() || !context.subscriptions.is_auto_assigned() || is_away {
             return;
         }
-        if let Err(error) = self.join_if_needed(client, subscriptions, coordinator, thread, outbox) {
-            thread.join_refused(&error);
+        if let Err(error) = self.join_if_needed(context, outbox) {
+            context.thread.join_refused(&error);
         }
     }
 

@@ -19,8 +19,9 @@ use runtime::outbox::Outbox;
 use super::Consumer;
 use super::background::BackgroundThread;
 use super::classic::Classic;
-use super::coordinator::GroupMember;
 use super::coordinator::commits::Failure;
+use super::coordinator::{ConsumerCoordinator, GroupMember};
+use super::network_client::NetworkClient;
 use super::plan::ConsumerPlan;
 use super::subscriptions::SubscriptionState;
 use super::thread::ApplicationThread;
@@ -33,6 +34,14 @@ pub(crate) enum Membership {
     None,
     Classic(Box<Classic>),
     Consumer(Box<BackgroundThread>),
+}
+
+/// The other parts of the consumer that a membership protocol acts on.
+pub(crate) struct MemberContext<'a> {
+    pub client: &'a mut NetworkClient,
+    pub subscriptions: &'a mut SubscriptionState,
+    pub coordinator: &'a mut ConsumerCoordinator,
+    pub thread: &'a mut ApplicationThread,
 }
 
 /// The member fields of an OffsetCommit request.
@@ -164,6 +173,11 @@ impl GroupMember for Membership {
 }
 
 impl Consumer {
+    pub(super) fn membership_with_context(&mut self) -> (&mut Membership, MemberContext<'_>) {
+        let Consumer { membership, client, subscriptions, coordinator, thread, .. } = self;
+        (membership, MemberContext { client, subscriptions, coordinator, thread })
+    }
+
     /// Runs the heartbeat or background thread.
     pub(super) fn wake_membership(&mut self, outbox: &mut Outbox) {
         if let Some(broker) = self.membership.timed_out(outbox.now())
@@ -171,17 +185,10 @@ impl Consumer {
         {
             self.lose_connection(broker, outbox);
         }
-        match &mut self.membership {
-            Membership::Classic(classic) => {
-                classic.wake(&mut self.client, &mut self.subscriptions, &mut self.coordinator, &mut self.thread, outbox)
-            }
-            Membership::Consumer(background) => background.wake(
-                &mut self.client,
-                &mut self.subscriptions,
-                &mut self.coordinator,
-                &mut self.thread,
-                outbox,
-            ),
+        let (membership, mut context) = self.membership_with_context();
+        match membership {
+            Membership::Classic(classic) => classic.wake(&mut context, outbox),
+            Membership::Consumer(background) => background.wake(&mut context, outbox),
             Membership::None => {}
         }
     }
@@ -198,29 +205,17 @@ impl Consumer {
     /// The membership's part of `poll`. Returns true if positions can be updated, and false while it waits. `poll`
     /// throws any error.
     pub(super) fn poll_membership(&mut self, outbox: &mut Outbox) -> Result<bool, KafkaError> {
-        match &mut self.membership {
+        let is_librdkafka = self.plan.is_librdkafka();
+        let (membership, mut context) = self.membership_with_context();
+        match membership {
             // The main thread of librdkafka joins by itself.
-            Membership::Classic(classic) if self.plan.is_librdkafka() => {
-                classic.run_main_thread(
-                    &mut self.client,
-                    &mut self.subscriptions,
-                    &mut self.coordinator,
-                    &mut self.thread,
-                    outbox,
-                );
+            Membership::Classic(classic) if is_librdkafka => {
+                classic.run_main_thread(&mut context, outbox);
                 Ok(true)
             }
-            Membership::Classic(classic) => {
-                classic.poll(&mut self.client, &mut self.subscriptions, &mut self.coordinator, &mut self.thread, outbox)
-            }
+            Membership::Classic(classic) => classic.poll(&mut context, outbox),
             Membership::Consumer(background) => {
-                background.poll(
-                    &mut self.client,
-                    &mut self.subscriptions,
-                    &mut self.coordinator,
-                    &mut self.thread,
-                    outbox,
-                );
+                background.poll(&mut context, outbox);
                 self.wake_membership(outbox);
                 Ok(true)
             }
@@ -230,88 +225,53 @@ impl Consumer {
 
     /// Continues after a rebalance callback has returned.
     pub(super) fn called_back(&mut self, outbox: &mut Outbox) {
+        let is_librdkafka = self.plan.is_librdkafka();
         // The classic protocol resumes in `poll` once all callbacks have returned.
-        match &mut self.membership {
+        let (membership, mut context) = self.membership_with_context();
+        match membership {
             Membership::Consumer(background) => {
-                let was_requested = background.called_back(
-                    &mut self.client,
-                    &mut self.subscriptions,
-                    &mut self.coordinator,
-                    &mut self.thread,
-                    outbox,
-                );
+                let was_requested = background.called_back(&mut context, outbox);
                 if was_requested {
                     self.wake_membership(outbox);
                 }
             }
-            Membership::Classic(classic) if self.plan.is_librdkafka() => classic.run_main_thread(
-                &mut self.client,
-                &mut self.subscriptions,
-                &mut self.coordinator,
-                &mut self.thread,
-                outbox,
-            ),
+            Membership::Classic(classic) if is_librdkafka => classic.run_main_thread(&mut context, outbox),
             _ => {}
         }
     }
 
     /// A response that belongs to the membership.
     pub(super) fn membership_response(&mut self, response: &Payload, outbox: &mut Outbox) {
-        match &mut self.membership {
-            Membership::Classic(classic) => classic.handle_response(
-                response,
-                &mut self.client,
-                &self.subscriptions,
-                &mut self.coordinator,
-                &mut self.thread,
-                outbox,
-            ),
-            Membership::Consumer(background) => background.handle_response(
-                response,
-                &mut self.client,
-                &mut self.subscriptions,
-                &mut self.coordinator,
-                &mut self.thread,
-                outbox,
-            ),
+        let (membership, mut context) = self.membership_with_context();
+        match membership {
+            Membership::Classic(classic) => classic.handle_response(response, &mut context, outbox),
+            Membership::Consumer(background) => background.handle_response(response, &mut context, outbox),
             Membership::None => {}
         }
     }
 
     /// Queues the callbacks that run before the member leaves.
     pub(super) fn prepare_leave(&mut self, is_close: bool, outbox: &mut Outbox) {
-        match &mut self.membership {
-            Membership::Classic(classic) => classic.prepare_leave(&self.subscriptions, &mut self.thread),
-            Membership::Consumer(background) => background.prepare_leave(
-                is_close,
-                &mut self.client,
-                &mut self.subscriptions,
-                &mut self.coordinator,
-                &mut self.thread,
-                outbox,
-            ),
+        let (membership, mut context) = self.membership_with_context();
+        match membership {
+            Membership::Classic(classic) => classic.prepare_leave(context.subscriptions, context.thread),
+            Membership::Consumer(background) => background.prepare_leave(is_close, &mut context, outbox),
             Membership::None => {}
         }
     }
 
     /// Leaves the group after the callbacks have returned.
     pub(super) fn leave(&mut self, operation: Operation, is_close: bool, outbox: &mut Outbox) {
-        match &mut self.membership {
+        let (membership, mut context) = self.membership_with_context();
+        match membership {
             Membership::Classic(classic) => {
                 let reason =
                     if is_close { "the consumer is being closed" } else { "the consumer unsubscribed from all topics" };
-                classic.leave(operation, reason, &mut self.client, &self.coordinator, &self.thread, outbox);
+                classic.leave(operation, reason, context.client, context.coordinator, context.thread, outbox);
             }
             Membership::Consumer(background) => {
                 if is_close {
-                    background.close(
-                        operation,
-                        &mut self.client,
-                        &mut self.subscriptions,
-                        &mut self.coordinator,
-                        &mut self.thread,
-                        outbox,
-                    );
+                    background.close(operation, &mut context, outbox);
                 }
                 self.wake_membership(outbox);
             }

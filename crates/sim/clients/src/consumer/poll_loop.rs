@@ -265,23 +265,17 @@ impl Consumer {
     /// until its next poll.
     pub(super) fn watch_poll(&mut self, outbox: &mut Outbox) {
         if let Some(text) = self.thread.check_poll_interval(outbox.now(), &self.subscriptions)
-            && let Membership::Classic(classic) = &mut self.membership
+            && let (Membership::Classic(classic), mut context) = self.membership_with_context()
         {
-            classic.leave_late(&text, &mut self.client, &self.subscriptions, &self.coordinator, &self.thread, outbox);
+            classic.leave_late(&text, &mut context, outbox);
         }
     }
 
     /// Clears librdkafka's poll timeout when the application polls.
     fn library_polled(&mut self, outbox: &mut Outbox) {
         let was_late = std::mem::take(&mut self.thread.library.is_late);
-        if was_late && let Membership::Consumer(background) = &mut self.membership {
-            background.polled_late(
-                &mut self.client,
-                &mut self.subscriptions,
-                &mut self.coordinator,
-                &mut self.thread,
-                outbox,
-            );
+        if was_late && let (Membership::Consumer(background), mut context) = self.membership_with_context() {
+            background.polled_late(&mut context, outbox);
         }
     }
 }

@@ -95,7 +95,7 @@ impl Producer {
     /// Takes the exception of the last call that had no command, in any library.
     pub fn take_thrown(&mut self) -> Option<KafkaError> {
         match &mut self.librdkafka {
-            Some(own) => own.thrown.take(),
+            Some(own) => own.take_thrown(),
             None => self.calls.take_error(),
         }
     }

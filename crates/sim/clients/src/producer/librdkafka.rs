@@ -3,17 +3,31 @@
 //!
 //! Follows librdkafka 2.16.0. An instance is one `rd_kafka_t`. `run` does the work of all its threads.
 //! Simplified: the librdkafka producer has no compression, statistics callback or TLS.
+//!
+//! Each part has its own state, and its methods take the other parts that they need as arguments:
+//! * `Partitioner`: chooses a message's partition.
+//! * `Topics`: the known partitions and their queues. `Query` requests their metadata.
+//! * `Sender`: batches messages, tracks Produce requests, and handles their errors.
+//! * `Reports`: the delivery reports, and the count of messages that the queue limits apply to.
+//! * `Eos`: the producer id (`Identity`), the transactional calls (`Transactions`) and fatal errors.
+//! * `Network`: the broker connections.
+//!
+//! `Librdkafka` runs them in order (this file), and routes calls and responses to them (`dispatch.rs`).
 
 mod backlog;
 mod brokers;
 mod coordinator;
 mod dispatch;
+mod eos;
+mod error_state;
+mod flushes;
 mod identity;
 mod message;
+mod metadata;
+mod network;
 mod partitioning;
 mod reports;
 mod requests;
-mod responses;
 mod sending;
 mod settings;
 #[cfg(test)]
@@ -23,143 +37,93 @@ mod topics;
 mod transactions;
 mod view;
 
-use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
 use protocol::event::{EventKind, RefreshReason};
-use protocol::heap;
-use protocol::ids::{Name, NodeId, Target};
+use protocol::ids::Name;
 use protocol::record::RecordId;
-use protocol::snapshot::{LastRecord, ProducerState};
+use protocol::snapshot::ProducerState;
+use protocol::sorting::Order;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
-use runtime::rng::{PartitionerSource, Stream};
+use runtime::rng::Stream;
 
 use super::Outgoing;
-use super::key_memory::KeyMemories;
 use crate::Bootstrap;
 use crate::alarm::Alarm;
 use crate::librdkafka::errors;
-use crate::named::Named;
 use crate::producer::plan::ProducerPlan;
 use brokers::Brokers;
-use identity::Identity;
-use message::{Key, Message, wire_size_max};
-use reports::Report;
-use requests::Requests;
-use sending::InFlight;
+use eos::Eos;
+use flushes::Flushes;
+use message::{Message, wire_size_max};
+use metadata::Query;
+use network::Network;
+use partitioning::Partitioner;
+use reports::Reports;
+use sending::{Context, Sender};
 use settings::Settings;
-use topics::{Partition, Query, Topic};
-use transactions::{ClientPhase, Offsets, Step, Transactions};
+use timeouts::ScanTimer;
+use topics::Topics;
+use transactions::Transactions;
 
 #[derive(Clone, Debug)]
 pub struct Librdkafka {
     number: u32,
     plan: Rc<ProducerPlan>,
-    settings: Settings,
+    settings: Rc<Settings>,
     pub state: ProducerState,
-    started: Time,
-    brokers: Brokers,
-    /// The reconnection probes in flight, by request id: the broker and the deadline.
-    probes: BTreeMap<u64, (u32, Time)>,
-    topics: Named<Topic>,
+    pub(super) partitioner: Partitioner,
+    topics: Topics,
     query: Query,
-    requests: Requests,
-    /// The partition at which each broker's next send pass starts, if the in-flight limit cut the last pass short.
-    turns: BTreeMap<u32, Key>,
-    /// `None` if idempotence is disabled.
-    identity: Option<Identity>,
-    /// `None` without a `transactional.id`.
-    txn: Option<Transactions>,
-    /// Once this is set, the producer is unusable.
-    fatal: Option<KafkaError>,
-    /// An error requires the queues to be purged.
-    purge_wanted: bool,
-    reports: VecDeque<Report>,
-    is_polling: bool,
-    /// The messages whose delivery reports have not been served, and the size of their values.
-    queued_records: u64,
-    queued_bytes: u64,
+    sender: Sender,
+    reports: Reports,
+    eos: Eos,
+    network: Network,
+    flushes: Flushes,
+    scan_timer: ScanTimer,
+    alarm: Alarm,
+    sent_count: u64,
     /// The last message was rejected because the queue is full.
     was_queue_full: bool,
-    /// The blocked `flush()` calls, with their commands and deadlines.
-    flushes: Vec<(Option<u64>, Option<Time>)>,
-    /// The error of the last transactional call that had no command.
-    pub thrown: Option<KafkaError>,
+    /// The command that is closing the producer.
     closing: Option<u64>,
     /// When the `flush()` that precedes `rd_kafka_destroy` times out.
     closes_by: Option<Time>,
-    /// The next Produce request breaks its connection.
-    breaks_next: bool,
-    /// The time of the last timeout scan.
-    scanned: Option<Time>,
-    pub keys: Rc<KeyMemories>,
-    random: PartitionerSource,
-    jitter: Stream,
-    alarm: Alarm,
-    pub last: Option<LastRecord>,
-    pub sent_count: u64,
-    pub acknowledged_count: u64,
-    pub failed_count: u64,
 }
 
 impl Librdkafka {
     pub fn new(number: u32, plan: Rc<ProducerPlan>, bootstrap: &Bootstrap, seed: u64) -> Librdkafka {
         let shared = &plan.settings;
-        let settings = Settings::new(shared, &plan.configs);
-        let random = match plan.random_start {
-            Some(start) => PartitionerSource::Counting(start),
-            None => PartitionerSource::Seeded(Stream::new(seed, "partitioner", &plan.name)),
-        };
-        let backoff = shared.reconnect_backoff();
+        let settings = Rc::new(Settings::new(shared, &plan.configs));
+        let jitter = Stream::new(seed, "reconnect", &plan.name);
+        let brokers = Brokers::new(Rc::clone(&bootstrap.brokers), shared.reconnect_backoff(), jitter);
         Librdkafka {
             number,
             state: ProducerState::Ready,
-            started: Time::ZERO,
-            brokers: Brokers::new(Rc::clone(&bootstrap.brokers), backoff, Stream::new(seed, "reconnect", &plan.name)),
-            probes: BTreeMap::new(),
-            topics: Named::default(),
-            query: Query::new(plan.metadata_age),
-            requests: Requests::default(),
-            turns: BTreeMap::new(),
-            identity: settings.is_idempotent.then(Identity::default),
-            txn: settings.transactional_id.clone().map(Transactions::new),
-            fatal: None,
-            purge_wanted: false,
-            reports: VecDeque::new(),
-            is_polling: true,
-            queued_records: 0,
-            queued_bytes: 0,
+            partitioner: Partitioner::new(&plan, seed),
+            topics: Topics::default(),
+            query: Query::new(&plan, &settings),
+            sender: Sender::new(&plan, &settings, seed),
+            reports: Reports::new(Rc::clone(&plan.name)),
+            eos: Eos::new(&plan, &settings),
+            network: Network::new(number, Rc::clone(&plan.name), settings.socket_timeout, brokers),
+            flushes: Flushes::default(),
+            scan_timer: ScanTimer::default(),
+            alarm: Alarm::default(),
+            sent_count: 0,
             was_queue_full: false,
-            flushes: Vec::new(),
-            thrown: None,
             closing: None,
             closes_by: None,
-            breaks_next: false,
-            scanned: None,
-            keys: Rc::default(),
-            random,
-            jitter: Stream::new(seed, "backoff", &plan.name),
-            alarm: Alarm::default(),
-            last: None,
-            sent_count: 0,
-            acknowledged_count: 0,
-            failed_count: 0,
             settings,
             plan,
         }
     }
 
-    fn node(&self) -> NodeId {
-        NodeId::Producer { name: Rc::clone(&self.plan.name) }
-    }
-
     pub fn start(&mut self, outbox: &mut Outbox) {
-        self.started = outbox.now();
-        if let Some(own) = self.identity.as_mut().filter(|_| self.txn.is_none()) {
-            own.request_soon(outbox.now());
-        }
+        self.scan_timer.start(outbox.now());
+        self.eos.start(outbox.now());
         self.wake_soon(outbox);
     }
 
@@ -184,15 +148,7 @@ impl Librdkafka {
         let refused = self.enqueue(&topic, message, outbox).err();
         self.was_queue_full = refused.as_ref().is_some_and(|(_, error)| error.error == "_QUEUE_FULL");
         if let Some((message, error)) = refused {
-            self.failed_count += 1;
-            outbox.emit(EventKind::SendFailed {
-                producer: Rc::clone(&self.plan.name),
-                records: [Rc::clone(&message.record)].into(),
-                error: error.clone().into(),
-            });
-            if let Some(command) = message.record.command {
-                outbox.throw(command, error);
-            }
+            self.reports.rejected(&message, error, outbox);
         }
         self.wake_soon(outbox);
     }
@@ -202,16 +158,15 @@ impl Librdkafka {
     fn enqueue(&mut self, topic: &Name, message: Message, outbox: &mut Outbox) -> Result<(), (Message, KafkaError)> {
         let settings = &self.settings;
         let bytes = message.queue_bytes();
-        let is_outside =
-            self.txn.as_ref().is_some_and(|txn| txn.phase != ClientPhase::InTransaction || txn.is_ending());
-        let is_full = settings.queue_records_max > 0 && self.queued_records >= settings.queue_records_max;
-        let refusal = if self.fatal.is_some() {
+        let is_outside = self.eos.txn.as_ref().is_some_and(|txn| !txn.accepts_messages());
+        let is_full = settings.queue_records_max > 0 && self.reports.queued_records() >= settings.queue_records_max;
+        let refusal = if self.eos.errors.fatal().is_some() {
             Some("_FATAL")
         } else if self.state != ProducerState::Ready || is_outside {
             Some("_STATE")
         } else if wire_size_max(&message.record) > u64::from(settings.record_size_max) {
             Some("MSG_SIZE_TOO_LARGE")
-        } else if is_full || self.queued_bytes + bytes > settings.queue_bytes_max {
+        } else if is_full || self.reports.queued_bytes() + bytes > settings.queue_bytes_max {
             Some("_QUEUE_FULL")
         } else {
             None
@@ -219,28 +174,12 @@ impl Librdkafka {
         if let Some(name) = refusal {
             return Err((message, errors::plain(name)));
         }
-        let now = outbox.now();
-        if !self.topics.contains_key(topic) {
-            self.topics.insert(Rc::clone(topic), Topic::new(now));
+        if !self.topics.contains(topic) {
             self.query.want(RefreshReason::FirstUse);
         }
-        self.assign(topic, message, outbox)?;
-        self.queued_records += 1;
-        self.queued_bytes += bytes;
+        self.partitioner.assign(topic, self.topics.entry(topic, outbox.now()), message, &mut self.eos, outbox)?;
+        self.reports.accepted(bytes);
         Ok(())
-    }
-
-    /// The application calls `flush()`, which polls as well.
-    pub fn flush(&mut self, command: Option<u64>, timeout_ms: Option<u32>, outbox: &mut Outbox) {
-        let deadline = timeout_ms.map(|millis| outbox.now() + Duration::from_millis(u64::from(millis)));
-        self.flushes.push((command, deadline));
-        self.wake_soon(outbox);
-    }
-
-    /// The application calls `purge()`.
-    pub fn call_purge(&mut self, in_flight: bool, outbox: &mut Outbox) {
-        self.purge(true, in_flight, outbox);
-        self.wake_soon(outbox);
     }
 
     /// Closes the producer. `command` is `None` if the process is being replaced. `rd_kafka_destroy` has no timeout, so
@@ -251,14 +190,18 @@ impl Librdkafka {
             self.closes_by = timeout.map(|timeout| outbox.now() + timeout);
         }
         self.closing = command.or(self.closing);
-        self.abort_for_close(outbox);
+        if self.state == ProducerState::Closing
+            && let Some(call) = self.eos.open_transaction().and_then(Transactions::closing_call)
+        {
+            self.call(call, None, None, None, outbox);
+        }
         self.wake_soon(outbox);
     }
 
     /// Drops all state without delivery reports or requests. Returns the unfinished commands.
     pub fn abandon(&mut self) -> Vec<u64> {
         let mut commands = self.forget_messages();
-        commands.extend(self.txn.take().and_then(|txn| txn.running).and_then(|running| running.command));
+        commands.extend(self.eos.txn.take().and_then(|txn| txn.command()));
         commands.extend(self.closing.take());
         commands
     }
@@ -266,22 +209,17 @@ impl Librdkafka {
     /// Drops all messages and returns the commands that were waiting for them.
     fn forget_messages(&mut self) -> Vec<u64> {
         self.state = ProducerState::Closed;
-        let sent = self.requests.take().flat_map(|request| request.messages);
-        let queued = self.topics.values_mut().flat_map(|topic| {
-            let waiting = Vec::from_iter(topic.partitions_mut().iter_mut().flat_map(|it| it.queue.take_all()));
-            topic.unassigned.take_all().into_iter().chain(waiting)
-        });
-        let mut commands: Vec<u64> = sent.chain(queued).filter_map(|message| message.record.command).collect();
-        commands.extend(self.reports.drain(..).flat_map(|report| report.commands()));
-        commands.extend(std::mem::take(&mut self.flushes).into_iter().filter_map(|(command, _)| command));
-        (self.queued_records, self.queued_bytes) = (0, 0);
+        let messages = self.sender.take_messages().chain(self.topics.take_messages());
+        let mut commands: Vec<u64> = messages.filter_map(|message| message.record.command).collect();
+        commands.extend(self.reports.abandon());
+        commands.extend(self.flushes.take_commands());
         commands
     }
 
     /// Schedules `run` at the current time, after the application's other calls.
     pub fn wake_soon(&mut self, outbox: &mut Outbox) {
         if self.state != ProducerState::Closed {
-            self.alarm.set(Target::Producer(self.number), outbox.now(), outbox);
+            self.alarm.set(self.network.target(), outbox.now(), outbox);
         }
     }
 
@@ -295,67 +233,94 @@ impl Librdkafka {
         if self.state == ProducerState::Closed {
             return;
         }
-        self.scan(outbox);
-        if std::mem::take(&mut self.purge_wanted) {
-            self.purge_for_abort(outbox);
+        if self.scan_timer.take_due(outbox.now()) {
+            self.expire_requests(outbox);
+            self.topics.expire(&mut self.eos, &mut self.reports, outbox);
         }
-        self.ensure_producer_id(outbox);
-        self.drive_transaction(outbox);
-        self.send_ready_batches(outbox);
-        self.refresh_metadata(outbox);
-        if !self.flushes.is_empty() || self.state == ProducerState::Closing || self.ignores_linger() {
-            self.serve_reports(outbox);
+        if std::mem::take(&mut self.eos.errors.purge_wanted) {
+            self.topics.purge_for_abort(&mut self.reports, outbox);
         }
-        let before = self.call_step().cloned();
-        self.advance_call(outbox);
-        if before.as_ref() != self.call_step() || self.purge_wanted {
+        self.eos.send_requests(self.sender.requests().is_empty(), &self.settings, &mut self.network, outbox);
+        let is_flushing = self.is_flushing();
+        let (sender, mut context) = self.sender_with_context();
+        sender.send_ready_batches(is_flushing, &mut context, outbox);
+        self.query.refresh(&self.topics, &mut self.network, outbox);
+        if is_flushing {
+            self.reports.serve(outbox);
+        }
+        let has_advanced = self.eos.advance_call(&self.reports, outbox);
+        if has_advanced || self.eos.errors.purge_wanted {
             self.wake_soon(outbox);
         }
         self.finish_flush_and_close(outbox);
-        self.topics.values_mut().for_each(|topic| topic.update_backlog(self.settings.linger, outbox.now()));
+        self.topics.update_backlogs(self.settings.linger, outbox.now());
         self.set_next_wake(outbox);
     }
 
-    /// The progress of the transactional call, if there is one.
-    fn call_step(&self) -> Option<&Step> {
-        Some(&self.txn.as_ref()?.running.as_ref()?.step)
+    fn sender_with_context(&mut self) -> (&mut Sender, Context<'_>) {
+        let Librdkafka { sender, network, query, topics, eos, reports, .. } = self;
+        (sender, Context { network, query, topics, eos, reports })
+    }
+
+    /// Whether the application is flushing, which ignores `linger.ms` and serves delivery reports.
+    fn is_flushing(&self) -> bool {
+        let is_ending = self.eos.txn.as_ref().is_some_and(|txn| txn.is_flushing());
+        !self.flushes.is_empty() || self.state == ProducerState::Closing || is_ending
+    }
+
+    /// A request timeout closes the connection, which fails every request in flight to that broker.
+    fn expire_requests(&mut self, outbox: &mut Outbox) {
+        let now = outbox.now();
+        let late = |(broker, deadline): (u32, Time)| (deadline <= now).then_some(broker);
+        let produce = self.sender.requests().values().map(|request| (request.broker, request.deadline));
+        let mut brokers: Vec<u32> = produce.chain(self.request_deadlines()).filter_map(late).collect();
+        brokers.order();
+        brokers.dedup();
+        let (sender, mut context) = self.sender_with_context();
+        for broker in brokers {
+            sender.lose_connection(broker, "_TIMED_OUT", true, &mut context, outbox);
+        }
+    }
+
+    /// The broker and deadline of each request in flight other than Produce.
+    fn request_deadlines(&self) -> impl Iterator<Item = (u32, Time)> {
+        self.query.request_deadlines().chain(self.eos.request_deadlines())
+    }
+
+    /// The time of the next scan that will find a timeout.
+    fn next_scan(&self) -> Option<Time> {
+        let request_deadlines = self.request_deadlines().map(|(_, deadline)| deadline);
+        let first =
+            request_deadlines.chain(self.sender.requests().next_deadline()).chain(self.topics.next_expiry()).min()?;
+        Some(self.scan_timer.scan_at(first))
     }
 
     fn finish_flush_and_close(&mut self, outbox: &mut Outbox) {
-        let now = outbox.now();
-        let is_over = |deadline: Option<Time>| deadline.is_some_and(|deadline| deadline <= now);
-        if self.state == ProducerState::Closing && is_over(self.closes_by) {
+        let is_overdue = self.closes_by.is_some_and(|deadline| deadline <= outbox.now());
+        if self.state == ProducerState::Closing && is_overdue {
             return self.destroy(outbox);
         }
-        if self.queued_records > 0 {
-            let late: Vec<_> = self.flushes.extract_if(.., |(_, deadline)| is_over(*deadline)).collect();
-            for command in late.into_iter().filter_map(|(command, _)| command) {
-                outbox.throw(command, errors::plain("_TIMED_OUT"));
-            }
-            return;
+        if self.reports.queued_records() > 0 {
+            return self.flushes.expire(outbox);
         }
-        for command in std::mem::take(&mut self.flushes).into_iter().filter_map(|(command, _)| command) {
+        for command in self.flushes.take_commands() {
             outbox.finish(command, Ok(None));
         }
-        let is_ending = self.fatal.is_none()
-            && self.txn.as_ref().is_some_and(|txn| {
-                !matches!(txn.phase, ClientPhase::Init | ClientPhase::Ready | ClientPhase::FatalError)
-            });
-        if self.state == ProducerState::Closing && !is_ending {
+        if self.state == ProducerState::Closing && self.eos.open_transaction().is_none() {
             self.state = ProducerState::Closed;
             outbox.emit(EventKind::ProducerClosed { producer: Rc::clone(&self.plan.name) });
             if let Some(command) = self.closing.take() {
                 outbox.finish(command, Ok(None));
             }
             // Fail any call that is still blocked in another thread.
-            self.end_call(Some(errors::plain("_DESTROY")), outbox);
+            self.eos.cancel_call(outbox);
         }
     }
 
     /// `rd_kafka_destroy` drops outstanding messages without delivery reports. Messages that were sent may be in the
     /// log, and an open transaction stays open.
     fn destroy(&mut self, outbox: &mut Outbox) {
-        self.end_call(Some(errors::plain("_DESTROY")), outbox);
+        self.eos.cancel_call(outbox);
         for command in self.forget_messages() {
             outbox.fail_future(command, errors::plain("_DESTROY"));
         }
@@ -370,36 +335,25 @@ impl Librdkafka {
             return;
         }
         let now = outbox.now();
-        let ready = self.topics.values().filter_map(|topic| topic.backlog.next_ready);
-        let identity = self.identity.as_ref().and_then(Identity::due);
-        let txn = self.txn.iter().flat_map(|txn| {
-            let deadline = txn.running.as_ref().filter(|running| running.is_awaited).and_then(|it| it.deadline);
-            deadline.into_iter().chain([txn.not_before])
-        });
+        let ready = self.topics.iter().filter_map(|(_, topic)| topic.backlog.next_ready);
         let query = self.query.due().map(|(at, _)| at).filter(|_| !self.topics.is_empty());
-        let calls = self.flushes.iter().filter_map(|(_, deadline)| *deadline).chain(self.closes_by);
-        let due = calls.chain(ready).chain(identity).chain(txn).chain(query).chain(self.brokers.next_probe());
+        let calls = self.flushes.deadlines().chain(self.closes_by);
+        let due = calls.chain(ready).chain(self.eos.due()).chain(query).chain(self.network.brokers.next_probe());
         // A batch that is already due is waiting for an in-flight slot, so it needs no timer.
         let due = due.filter(|at| *at > now).chain(self.next_scan().filter(|at| *at > now));
         if let Some(next) = due.min() {
-            self.alarm.set(Target::Producer(self.number), next, outbox);
+            self.alarm.set(self.network.target(), next, outbox);
         }
-    }
-
-    /// `rd_kafka_outq_len`: the messages whose delivery reports have not been served, plus the queued report events.
-    pub fn outq_len(&self) -> u64 {
-        self.queued_records + self.report_count()
     }
 
     /// Whether `flush()` or a transactional call has not returned yet.
     pub fn is_in_call(&self) -> bool {
-        let running = self.txn.as_ref().and_then(|txn| txn.running.as_ref());
-        !self.flushes.is_empty() || running.is_some_and(|running| running.is_awaited)
+        !self.flushes.is_empty() || self.eos.txn.as_ref().is_some_and(|txn| txn.blocked_call().is_some())
     }
 
     /// Whether the producer has failed permanently and can only be closed.
     pub fn has_fatal_error(&self) -> bool {
-        self.fatal.is_some()
+        self.eos.errors.fatal().is_some()
     }
 
     /// Whether the last message was rejected because the queue is full.
@@ -407,19 +361,8 @@ impl Librdkafka {
         self.was_queue_full
     }
 
-    /// Messages that are neither written nor failed.
-    pub fn open_records(&self) -> u64 {
-        let sent: u64 = self.requests.values().map(|request| request.messages.len() as u64).sum();
-        let queued = self.topics.values().map(|topic| {
-            topic.unassigned.len() + topic.partitions().iter().map(|partition| partition.queue.len()).sum::<u64>()
-        });
-        sent + queued.sum::<u64>()
-    }
-
-    /// Rough size of what a checkpoint copies, in bytes.
-    pub fn own_bytes(&self) -> u64 {
-        let partitions: u64 = self.topics.values().map(|topic| heap::list::<Partition>(topic.partitions().len())).sum();
-        let requests = heap::tree::<(u64, InFlight)>(self.requests.len()) + self.requests.len() as u64 * 64;
-        heap::list::<Librdkafka>(2) + partitions + requests + heap::list::<Message>(self.queued_records as usize)
+    /// Takes the error of the last transactional call that had no command.
+    pub fn take_thrown(&mut self) -> Option<KafkaError> {
+        self.eos.errors.thrown.take()
     }
 }

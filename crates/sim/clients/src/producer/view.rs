@@ -115,13 +115,13 @@ impl Producer {
     /// Records that were sent, acknowledged and failed, in any library.
     fn counts(&self) -> (u64, u64, u64) {
         match &self.librdkafka {
-            Some(own) => (own.sent_count, own.acknowledged_count, own.failed_count),
+            Some(own) => own.counts(),
             None => (self.reporter.sent_count, self.reporter.acknowledged_count, self.reporter.failed_count),
         }
     }
 
     fn own_keys(&self) -> &Rc<KeyMemories> {
-        self.librdkafka.as_ref().map_or(&self.appender.partitioner.keys, |own| &own.keys)
+        self.librdkafka.as_ref().map_or(&self.appender.partitioner.keys, |own| &own.partitioner.keys)
     }
 
     /// Each key's last partition, for the next instance with this name.

@@ -17,6 +17,7 @@ use runtime::outbox::Outbox;
 use super::{Classic, Join, Preparing, Sent, State};
 use crate::consumer::coordinator::ConsumerCoordinator;
 use crate::consumer::librdkafka;
+use crate::consumer::membership::MemberContext;
 use crate::consumer::network_client::NetworkClient;
 use crate::consumer::subscriptions::SubscriptionState;
 use crate::consumer::thread::ApplicationThread;
@@ -47,15 +48,8 @@ pub(super) struct Heartbeats {
 
 impl Classic {
     /// One pass through the thread's loop.
-    pub fn wake(
-        &mut self,
-        client: &mut NetworkClient,
-        subscriptions: &mut SubscriptionState,
-        coordinator: &mut ConsumerCoordinator,
-        thread: &mut ApplicationThread,
-        outbox: &mut Outbox,
-    ) {
-        self.run_main_thread(client, subscriptions, coordinator, thread, outbox);
+    pub fn wake(&mut self, context: &mut MemberContext, outbox: &mut Outbox) {
+        self.run_main_thread(context, outbox);
         let now = outbox.now();
         if !self.heartbeats.is_alive || !self.heartbeats.is_enabled {
             return;
@@ -64,53 +58,45 @@ impl Classic {
             self.heartbeats.is_enabled = false;
             return;
         }
-        if coordinator.broker().is_none() {
-            coordinator.ensure_ready(client, self, outbox);
+        if context.coordinator.broker().is_none() {
+            context.coordinator.ensure_ready(context.client, self, outbox);
         } else if self.heartbeats.session_ends <= now && self.plan.is_librdkafka() {
-            self.reset_on_timeout(client, subscriptions, coordinator, thread, outbox);
+            self.reset_on_timeout(context, outbox);
         } else if self.heartbeats.session_ends <= now {
             // The session timed out, so the coordinator may have moved. The thread sleeps during the lookup, so the
             // application's commit reaches the coordinator first.
             self.heartbeat_failed(now);
-            coordinator.mark_unknown(self, outbox);
-            coordinator.ensure_ready(client, self, outbox);
-        } else if !self.plan.is_librdkafka() && thread.is_poll_late(now) {
-            self.leave_late(POLL_TIMEOUT, client, subscriptions, coordinator, thread, outbox);
+            context.coordinator.mark_unknown(self, outbox);
+            context.coordinator.ensure_ready(context.client, self, outbox);
+        } else if !self.plan.is_librdkafka() && context.thread.is_poll_late(now) {
+            self.leave_late(POLL_TIMEOUT, context, outbox);
         } else if self.heartbeats.next <= now {
-            self.send_heartbeat(client, coordinator, outbox);
+            self.send_heartbeat(context.client, context.coordinator, outbox);
         }
     }
 
     /// Leaves the group after a poll timeout.
-    pub fn leave_late(
-        &mut self,
-        text: &str,
-        client: &mut NetworkClient,
-        subscriptions: &SubscriptionState,
-        coordinator: &ConsumerCoordinator,
-        thread: &ApplicationThread,
-        outbox: &mut Outbox,
-    ) {
+    pub fn leave_late(&mut self, text: &str, context: &mut MemberContext, outbox: &mut Outbox) {
         outbox.warn(self.plan.node(), WarningReason::PollTimeout, text);
         self.lost = Some(ClientMemberState::Stale);
-        self.leave(Operation::Default, "consumer poll timeout has expired.", client, coordinator, thread, outbox);
-        self.emit_state(subscriptions, outbox);
+        self.leave(
+            Operation::Default,
+            "consumer poll timeout has expired.",
+            context.client,
+            context.coordinator,
+            context.thread,
+            outbox,
+        );
+        self.emit_state(context.subscriptions, outbox);
     }
 
     /// librdkafka considers its membership lost after a session timeout without a heartbeat response.
-    fn reset_on_timeout(
-        &mut self,
-        client: &mut NetworkClient,
-        subscriptions: &mut SubscriptionState,
-        coordinator: &mut ConsumerCoordinator,
-        thread: &mut ApplicationThread,
-        outbox: &mut Outbox,
-    ) {
+    fn reset_on_timeout(&mut self, context: &mut MemberContext, outbox: &mut Outbox) {
         self.reset("session timed out", true);
         self.lost = Some(ClientMemberState::Fenced);
-        coordinator.mark_unknown(self, outbox);
-        self.emit_state(subscriptions, outbox);
-        self.run_main_thread(client, subscriptions, coordinator, thread, outbox);
+        context.coordinator.mark_unknown(self, outbox);
+        self.emit_state(context.subscriptions, outbox);
+        self.run_main_thread(context, outbox);
     }
 
     /// When the thread must run next.

@@ -8,8 +8,12 @@ use runtime::rng::Stream;
 
 use crate::consumer::plan::ConsumerPlan;
 
-/// The least time between two JoinGroup requests, and the period of the main thread's timer.
-const SECOND: Duration = Duration::from_secs(1);
+/// The least time between two JoinGroup requests.
+const JOIN_INTERVAL: Duration = Duration::from_secs(1);
+/// What a refusal adds to that time.
+const REFUSAL_BACKOFF: Duration = Duration::from_secs(1);
+/// The period of the main thread's timer.
+const TIMER_PERIOD: Duration = Duration::from_secs(1);
 /// How soon the main thread acts on something that is already due.
 const AT_ONCE: Duration = Duration::from_millis(1);
 /// In one of this many starts, the first refused JoinGroup is repeated without a backoff.
@@ -48,12 +52,12 @@ impl JoinInterval {
         if std::mem::take(&mut self.skips_backoff) {
             return now + AT_ONCE;
         }
-        self.next_check(self.last_join + SECOND + SECOND, now)
+        self.next_check(self.last_join + JOIN_INTERVAL + REFUSAL_BACKOFF, now)
     }
 
     /// When to join after a SyncGroup request found the group rebalancing again.
     pub fn after_failed_sync(&self, now: Time) -> Time {
-        self.next_check(self.last_join + SECOND, now)
+        self.next_check(self.last_join + JOIN_INTERVAL, now)
     }
 
     fn next_check(&self, allowed: Time, now: Time) -> Time {
@@ -61,6 +65,6 @@ impl JoinInterval {
             return now + AT_ONCE;
         }
         let started = self.started.unwrap_or(now);
-        started + Duration(allowed.since(started).0.next_multiple_of(SECOND.0))
+        started + Duration(allowed.since(started).0.next_multiple_of(TIMER_PERIOD.0))
     }
 }

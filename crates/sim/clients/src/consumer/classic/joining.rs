@@ -23,6 +23,7 @@ use crate::backoff::SHORTEST_PAUSE;
 use crate::connections::RETRY;
 use crate::consumer::coordinator::ConsumerCoordinator;
 use crate::consumer::coordinator::commits::Failure;
+use crate::consumer::membership::MemberContext;
 use crate::consumer::network_client::NetworkClient;
 use crate::consumer::subscriptions::SubscriptionState;
 use crate::consumer::thread::ApplicationThread;
@@ -30,15 +31,8 @@ use crate::consumer_call::Topics;
 
 impl Classic {
     /// `ConsumerCoordinator.poll`. False while it waits for the group.
-    pub fn poll(
-        &mut self,
-        client: &mut NetworkClient,
-        subscriptions: &mut SubscriptionState,
-        coordinator: &mut ConsumerCoordinator,
-        thread: &mut ApplicationThread,
-        outbox: &mut Outbox,
-    ) -> Result<bool, KafkaError> {
-        if !subscriptions.is_auto_assigned() {
+    pub fn poll(&mut self, context: &mut MemberContext, outbox: &mut Outbox) -> Result<bool, KafkaError> {
+        if !context.subscriptions.is_auto_assigned() {
             return Ok(true);
         }
         if self.plan.settings.member.assignors.is_empty() {
@@ -52,66 +46,59 @@ impl Classic {
                 self.stop_heartbeats();
                 return Err(error);
             }
-            thread.polled = outbox.now();
+            context.thread.polled = outbox.now();
         }
-        self.join_if_needed(client, subscriptions, coordinator, thread, outbox)
+        self.join_if_needed(context, outbox)
     }
 
     /// `joinGroupIfNeeded`, without waiting.
-    pub fn join_if_needed(
-        &mut self,
-        client: &mut NetworkClient,
-        subscriptions: &mut SubscriptionState,
-        coordinator: &mut ConsumerCoordinator,
-        thread: &mut ApplicationThread,
-        outbox: &mut Outbox,
-    ) -> Result<bool, KafkaError> {
+    pub fn join_if_needed(&mut self, context: &mut MemberContext, outbox: &mut Outbox) -> Result<bool, KafkaError> {
         self.join_interval.run(outbox.now());
         loop {
             if self.completing.is_some() {
-                if !self.complete_join(subscriptions, coordinator, thread, outbox) {
+                if !self.complete_join(context.subscriptions, context.coordinator, context.thread, outbox) {
                     return Ok(false);
                 }
                 continue;
             }
-            if self.preparing.is_none() && coordinator.ensure_ready(client, self, outbox).is_none() {
+            if self.preparing.is_none() && context.coordinator.ensure_ready(context.client, self, outbox).is_none() {
                 return Ok(false);
             }
-            if !self.rejoin_needed(client, subscriptions) {
+            if !self.rejoin_needed(context.client, context.subscriptions) {
                 return Ok(true);
             }
-            if self.not_before > outbox.now() || !self.has_fresh_metadata(client, subscriptions) {
+            if self.not_before > outbox.now() || !self.has_fresh_metadata(context.client, context.subscriptions) {
                 return Ok(false);
             }
-            if self.awaits_invalid_topic_error(client, subscriptions, thread) {
+            if self.awaits_invalid_topic_error(context.client, context.subscriptions, context.thread) {
                 return Ok(false);
             }
             self.heartbeats.is_alive = true;
             // A member that is fenced during its callback prepares again, because the partitions that it kept are lost.
             while self.needs_prepare || self.preparing.is_some() {
-                if !self.prepare_join(client, subscriptions, coordinator, thread, outbox) {
+                if !self.prepare_join(context, outbox) {
                     return Ok(false);
                 }
             }
             match &self.join {
                 Join::None => {
-                    if self.may_not_join(subscriptions, coordinator, thread)
-                        || coordinator.ensure_ready(client, self, outbox).is_none()
+                    if self.may_not_join(context.subscriptions, context.coordinator, context.thread)
+                        || context.coordinator.ensure_ready(context.client, self, outbox).is_none()
                     {
                         return Ok(false);
                     }
-                    self.send_join(client, subscriptions, coordinator, outbox);
+                    self.send_join(context.client, context.subscriptions, context.coordinator, outbox);
                     return Ok(false);
                 }
                 Join::Sent(_) => return Ok(false),
                 Join::Leading(_) => {
-                    if !self.assign_group(client, subscriptions, coordinator, outbox) {
+                    if !self.assign_group(context.client, context.subscriptions, context.coordinator, outbox) {
                         return Ok(false);
                     }
                 }
                 Join::Ready(assigned) => {
                     let assigned = assigned.clone();
-                    self.begin_completing(assigned, client, subscriptions, thread);
+                    self.begin_completing(assigned, context.client, context.subscriptions, context.thread);
                 }
                 Join::Failed(failure) => {
                     let failure = failure.clone();
@@ -189,14 +176,7 @@ impl Classic {
     }
 
     /// `onJoinPrepare`. Returns whether it has finished.
-    fn prepare_join(
-        &mut self,
-        client: &mut NetworkClient,
-        subscriptions: &mut SubscriptionState,
-        coordinator: &mut ConsumerCoordinator,
-        thread: &mut ApplicationThread,
-        outbox: &mut Outbox,
-    ) -> bool {
+    fn prepare_join(&mut self, context: &mut MemberContext, outbox: &mut Outbox) -> bool {
         loop {
             match self.preparing.clone() {
                 None => {
@@ -206,30 +186,35 @@ impl Classic {
                     let holds = self.plan.settings.member.auto_commit.is_some() && !self.plan.is_librdkafka();
                     if holds && !self.is_cooperative {
                         // Stop fetching the partitions that are about to be revoked.
-                        subscriptions.partitions.values_mut().for_each(|state| state.is_held = true);
+                        context.subscriptions.partitions.values_mut().for_each(|state| state.is_held = true);
                     }
-                    if !self.commit_before_join(client, subscriptions, coordinator, outbox) {
+                    if !self.commit_before_join(context.client, context.subscriptions, context.coordinator, outbox) {
                         return false;
                     }
                 }
                 Some(Preparing::Committing { .. }) => {
-                    if !self.is_committed_before_join(client, subscriptions, coordinator, outbox) {
+                    if !self.is_committed_before_join(
+                        context.client,
+                        context.subscriptions,
+                        context.coordinator,
+                        outbox,
+                    ) {
                         return false;
                     }
-                    self.revoke_before_join(subscriptions, thread);
-                    if thread.has_callbacks() {
+                    self.revoke_before_join(context.subscriptions, context.thread);
+                    if context.thread.has_callbacks() {
                         return false;
                     }
                 }
                 Some(Preparing::Revoking { kept }) => {
-                    subscriptions.set_assignment(&kept);
-                    subscriptions.partitions.values_mut().for_each(|state| state.is_held = false);
+                    context.subscriptions.set_assignment(&kept);
+                    context.subscriptions.partitions.values_mut().for_each(|state| state.is_held = false);
                     self.is_leader = false;
                     self.group_topics.clear();
                     self.preparing = None;
                     if self.needs_prepare {
                         // Another callback follows, for the partitions that were kept.
-                        subscriptions.emit_assignment(outbox);
+                        context.subscriptions.emit_assignment(outbox);
                     }
                     return true;
                 }

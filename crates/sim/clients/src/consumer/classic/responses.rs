@@ -16,33 +16,30 @@ use runtime::outbox::Outbox;
 use super::{Classic, Join, Sent, State};
 use crate::consumer::coordinator::ConsumerCoordinator;
 use crate::consumer::coordinator::commits::Failure;
-use crate::consumer::membership::Identity;
+use crate::consumer::membership::{Identity, MemberContext};
 use crate::consumer::network_client::NetworkClient;
 use crate::consumer::subscriptions::SubscriptionState;
-use crate::consumer::thread::{ApplicationThread, emit};
+use crate::consumer::thread::emit;
 
 impl Classic {
     /// A response of the classic protocol.
-    pub fn handle_response(
-        &mut self,
-        response: &Payload,
-        client: &mut NetworkClient,
-        subscriptions: &SubscriptionState,
-        coordinator: &mut ConsumerCoordinator,
-        thread: &mut ApplicationThread,
-        outbox: &mut Outbox,
-    ) {
+    pub fn handle_response(&mut self, response: &Payload, context: &mut MemberContext, outbox: &mut Outbox) {
         match response {
-            Payload::JoinGroupResponse(response) => {
-                self.join_response(response, client, subscriptions, coordinator, thread, outbox)
-            }
+            Payload::JoinGroupResponse(response) => self.join_response(response, context, outbox),
             Payload::SyncGroupResponse { request, result } => {
-                self.sync_response(*request, result, client, subscriptions, coordinator, outbox)
+                self.sync_response(*request, result, context.client, context.subscriptions, context.coordinator, outbox)
             }
             Payload::HeartbeatResponse { request, result } => {
                 if let Some(sent) = self.heartbeats.sent.remove(request) {
-                    client.connections.responded(sent.broker);
-                    self.heartbeat_response(&sent, result, subscriptions, coordinator, thread, outbox);
+                    context.client.connections.responded(sent.broker);
+                    self.heartbeat_response(
+                        &sent,
+                        result,
+                        context.subscriptions,
+                        context.coordinator,
+                        context.thread,
+                        outbox,
+                    );
                 }
             }
             Payload::LeaveGroupResponse { request, .. } => {
@@ -50,7 +47,7 @@ impl Classic {
             }
             _ => {}
         }
-        self.emit_state(subscriptions, outbox);
+        self.emit_state(context.subscriptions, outbox);
     }
 
     fn sent_join(&self, request: u64, client: &mut NetworkClient) -> Option<Sent> {
@@ -65,20 +62,12 @@ impl Classic {
     }
 
     /// `JoinGroupResponseHandler`.
-    fn join_response(
-        &mut self,
-        response: &JoinGroupResponse,
-        client: &mut NetworkClient,
-        subscriptions: &SubscriptionState,
-        coordinator: &mut ConsumerCoordinator,
-        thread: &mut ApplicationThread,
-        outbox: &mut Outbox,
-    ) {
+    fn join_response(&mut self, response: &JoinGroupResponse, context: &mut MemberContext, outbox: &mut Outbox) {
         if self.leaving.take_if(|(request, _)| *request == response.request).is_some() {
             let leave = self.leave_behind_join.take();
-            return self.send_leave(leave, client, coordinator, outbox);
+            return self.send_leave(leave, context.client, context.coordinator, outbox);
         }
-        let Some(sent) = self.sent_join(response.request, client) else { return };
+        let Some(sent) = self.sent_join(response.request, context.client) else { return };
         self.emit_join(response, outbox);
         match &response.result {
             // The member was reset while it waited, so the partitions that its request claimed are lost.
@@ -88,7 +77,7 @@ impl Classic {
             }
             Ok(joined) => {
                 self.take_member_id(response, outbox);
-                self.joined(joined, client, subscriptions, coordinator, thread, outbox);
+                self.joined(joined, context, outbox);
             }
             Err(error) => {
                 match error.error.as_str() {
@@ -99,9 +88,9 @@ impl Classic {
                         self.request_rejoin(&reason);
                     }
                     "UNKNOWN_MEMBER_ID" if self.is_unchanged(sent.generation, &sent.member) => {
-                        self.reset_on_error("JOIN_GROUP", error, subscriptions, outbox);
+                        self.reset_on_error("JOIN_GROUP", error, context.subscriptions, outbox);
                     }
-                    "COORDINATOR_NOT_AVAILABLE" | "NOT_COORDINATOR" => coordinator.mark_unknown(self, outbox),
+                    "COORDINATOR_NOT_AVAILABLE" | "NOT_COORDINATOR" => context.coordinator.mark_unknown(self, outbox),
                     "GROUP_MAX_SIZE_REACHED" if self.library == Library::Java => {
                         let group = self.plan.group();
                         let message =
@@ -124,27 +113,19 @@ impl Classic {
     }
 
     /// Starts a generation. The leader computes the assignment, and followers send SyncGroup immediately.
-    fn joined(
-        &mut self,
-        joined: &Joined,
-        client: &mut NetworkClient,
-        subscriptions: &SubscriptionState,
-        coordinator: &ConsumerCoordinator,
-        thread: &mut ApplicationThread,
-        outbox: &mut Outbox,
-    ) {
+    fn joined(&mut self, joined: &Joined, context: &mut MemberContext, outbox: &mut Outbox) {
         self.state = State::Completing;
         self.generation = joined.generation;
         self.protocol = Some(Rc::clone(&joined.protocol));
         let leads = self.member == joined.leader;
-        self.enable_heartbeats(outbox.now(), thread);
+        self.enable_heartbeats(outbox.now(), context.thread);
         if leads {
             // Metadata requested before the join does not cover the other members' topics.
             self.awaited_version = None;
             self.join = Join::Leading(Rc::new(joined.clone()));
-            self.assign_group(client, subscriptions, coordinator, outbox);
+            self.assign_group(context.client, context.subscriptions, context.coordinator, outbox);
         } else {
-            self.send_sync(Vec::new(), client, coordinator, outbox);
+            self.send_sync(Vec::new(), context.client, context.coordinator, outbox);
         }
     }
 

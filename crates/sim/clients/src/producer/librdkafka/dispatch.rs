@@ -1,10 +1,16 @@
-//! Routes the application's calls and the brokers' responses to their handlers.
+//! Routes the application's calls, the brokers' responses and disconnects to the producer's parts.
 
-use protocol::message::Payload;
+use std::rc::Rc;
+
+use protocol::event::{EventKind, MessageView, RefreshReason};
+use protocol::message::{ClusterImage, Payload};
+use protocol::snapshot::ProducerState;
 use protocol::transaction::Call;
 use runtime::outbox::Outbox;
 
-use super::{Librdkafka, Offsets};
+use super::Librdkafka;
+use super::transactions::{Invocation, Offsets};
+use crate::librdkafka::errors;
 use crate::producer::calls::Calling;
 
 impl Librdkafka {
@@ -12,11 +18,14 @@ impl Librdkafka {
     pub fn dispatch(&mut self, calling: Calling, command: Option<u64>, timeout_ms: Option<u32>, outbox: &mut Outbox) {
         match calling {
             Calling::Send(outgoing) => self.produce(outgoing, outbox),
-            Calling::Flush => self.flush(command, timeout_ms, outbox),
+            Calling::Flush => {
+                self.flushes.add(command, timeout_ms, outbox.now());
+                self.wake_soon(outbox);
+            }
             Calling::Close(timeout) => self.close(command, timeout, outbox),
             Calling::PartitionsFor(_) => {
                 // Only the Java client has this call. librdkafka's `metadata()` describes the whole cluster.
-                let error = crate::librdkafka::errors::with_message("_NOT_IMPLEMENTED", "Local: Not implemented");
+                let error = errors::with_message("_NOT_IMPLEMENTED", "Local: Not implemented");
                 command.into_iter().for_each(|command| outbox.throw(command, error.clone()));
             }
             Calling::InitTransactions => self.call(Call::InitTransactions, command, timeout_ms, None, outbox),
@@ -31,21 +40,118 @@ impl Librdkafka {
         }
     }
 
-    pub fn receive(&mut self, response: &Payload, outbox: &mut Outbox) {
-        match response {
-            Payload::MetadataResponse { request, image } => self.metadata_response(*request, image, outbox),
-            Payload::ProduceResponse { request, results } => self.produce_response(*request, results, outbox),
-            Payload::InitProducerIdResponse { request, result } => self.producer_id_response(*request, result, outbox),
-            Payload::FindCoordinatorResponse { request, result } => {
-                self.coordinator_response(*request, result, outbox);
-            }
-            Payload::AddPartitionsToTxnResponse { request, results } => {
-                self.add_partitions_response(*request, results, outbox);
-            }
-            Payload::AddOffsetsToTxnResponse { request, result } => self.add_offsets_response(*request, result, outbox),
-            Payload::EndTxnResponse { request, result } => self.end_response(*request, result, outbox),
-            Payload::TxnOffsetCommitResponse { request, results } => self.offsets_response(*request, results, outbox),
-            _ => panic!("a producer does not handle this message"),
+    /// The application makes a transactional call.
+    pub(super) fn call(
+        &mut self,
+        call: Call,
+        command: Option<u64>,
+        timeout_ms: Option<u32>,
+        offsets: Option<Offsets>,
+        outbox: &mut Outbox,
+    ) {
+        if command.is_some() && self.state != ProducerState::Ready {
+            // Reject a call after `close()`. The abort that closing makes has no command, so it is allowed.
+            return self.eos.errors.end_command(command, Some(errors::plain("_STATE")), outbox);
         }
+        self.eos.call(Invocation { call, command, timeout_ms, offsets }, &mut self.topics, &mut self.reports, outbox);
+        self.wake_soon(outbox);
+    }
+
+    /// `purge()` fails the queued messages, and optionally those in flight.
+    pub fn call_purge(&mut self, in_flight: bool, outbox: &mut Outbox) {
+        self.topics.purge(&mut self.reports, outbox);
+        // An idempotent producer waits for the responses.
+        if in_flight && self.eos.identity.is_none() {
+            self.sender.purge(&mut self.reports, outbox);
+        }
+        self.wake_soon(outbox);
+    }
+
+    /// `poll()` serves all queued reports.
+    pub fn poll(&mut self, outbox: &mut Outbox) {
+        self.reports.serve(outbox);
+        self.wake_soon(outbox);
+    }
+
+    /// Sets whether the application polls continuously.
+    pub fn set_polling(&mut self, is_polling: bool, outbox: &mut Outbox) {
+        self.reports.set_polling(is_polling, outbox);
+        self.wake_soon(outbox);
+    }
+
+    pub fn receive(&mut self, response: &Payload, outbox: &mut Outbox) {
+        let was_awaited = match response {
+            Payload::MetadataResponse { request, image } => self.metadata_response(*request, image, outbox),
+            Payload::ProduceResponse { request, results } => {
+                let (sender, mut context) = self.sender_with_context();
+                sender.produce_response(*request, results, &mut context, outbox)
+            }
+            Payload::InitProducerIdResponse { request, result } => {
+                self.eos.producer_id_response(*request, result, &mut self.network, outbox)
+            }
+            Payload::FindCoordinatorResponse { request, .. }
+            | Payload::AddPartitionsToTxnResponse { request, .. }
+            | Payload::AddOffsetsToTxnResponse { request, .. }
+            | Payload::EndTxnResponse { request, .. }
+            | Payload::TxnOffsetCommitResponse { request, .. } => {
+                self.eos.transaction_response(*request, response, &mut self.network, outbox)
+            }
+            _ => panic!("a producer does not handle this message"),
+        };
+        if was_awaited {
+            self.run(outbox);
+        }
+    }
+
+    /// Returns false if the response is stale.
+    fn metadata_response(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) -> bool {
+        let Some(reason) = self.query.responded(request, &mut self.network, outbox.now()) else { return false };
+        self.topics.update(image, self.settings.propagation_max, &mut self.reports, outbox);
+        if !self.topics.are_settled() {
+            self.query.want(RefreshReason::FirstUse);
+        }
+        let topics = self.topics.partition_counts().collect();
+        outbox.emit_cause(EventKind::MetadataRefreshed { client: self.network.node(), reason, topics });
+        self.partitioner.assign_waiting(&mut self.topics, &mut self.eos, &mut self.reports, outbox);
+        true
+    }
+
+    /// Handles a closed connection or a failed connection attempt.
+    pub fn broker_disconnected(&mut self, broker: u32, outbox: &mut Outbox) {
+        if self.network.brokers.is_used(broker) {
+            self.lose_connection(broker, outbox);
+            self.run(outbox);
+        }
+    }
+
+    /// Whether a message was sent on a connection that has since closed.
+    pub fn has_lost(&self, message: &MessageView) -> bool {
+        self.network.brokers.has_lost(message)
+    }
+
+    /// Drops a message that was sent on a closed connection.
+    pub fn lose(&mut self, message: &Rc<MessageView>, outbox: &mut Outbox) {
+        outbox.emit_cause(EventKind::MessageLost { message: Rc::clone(message) });
+        if let Some(broker) = self.sender.requests().get(message.id).map(|request| request.broker) {
+            self.lose_connection(broker, outbox);
+            self.run(outbox);
+        }
+    }
+
+    /// Injects a disconnect. The requests in flight are lost; if there are none, the next Produce request is.
+    pub fn disconnect(&mut self, outbox: &mut Outbox) {
+        if self.sender.requests().is_empty() {
+            self.network.break_after_next_produce();
+            return;
+        }
+        for broker in self.network.brokers.used() {
+            self.lose_connection(broker, outbox);
+        }
+        self.run(outbox);
+    }
+
+    fn lose_connection(&mut self, broker: u32, outbox: &mut Outbox) {
+        let (sender, mut context) = self.sender_with_context();
+        sender.lose_connection(broker, "_TRANSPORT", false, &mut context, outbox);
     }
 }

@@ -11,13 +11,16 @@ use protocol::ids::{Name, TopicPartition};
 use protocol::record::Decision;
 use protocol::snapshot::LastRecord;
 use runtime::outbox::Outbox;
+use runtime::rng::{PartitionerSource, Stream};
 
-use super::Librdkafka;
-use super::message::{Key, Message};
-use super::topics::Existence;
+use super::eos::Eos;
+use super::message::Message;
+use super::reports::Reports;
+use super::topics::{Existence, Topic, Topics};
 use crate::librdkafka::errors;
-use crate::producer::key_memory::Hashed;
+use crate::producer::key_memory::{Hashed, KeyMemories};
 use crate::producer::partitioning::Sticky;
+use crate::producer::plan::ProducerPlan;
 
 /// A partition with the reason for it.
 struct Choice {
@@ -26,17 +29,51 @@ struct Choice {
     moved_from: Option<u32>,
 }
 
-impl Librdkafka {
+#[derive(Clone, Debug)]
+pub(in crate::producer) struct Partitioner {
+    plan: Rc<ProducerPlan>,
+    random: PartitionerSource,
+    pub keys: Rc<KeyMemories>,
+    pub last: Option<LastRecord>,
+}
+
+impl Partitioner {
+    pub fn new(plan: &Rc<ProducerPlan>, seed: u64) -> Partitioner {
+        let random = match plan.random_start {
+            Some(start) => PartitionerSource::Counting(start),
+            None => PartitionerSource::Seeded(Stream::new(seed, "partitioner", &plan.name)),
+        };
+        Partitioner { plan: Rc::clone(plan), random, keys: Rc::default(), last: None }
+    }
+
+    /// Partitions the messages that were waiting for metadata.
+    pub(super) fn assign_waiting(
+        &mut self,
+        topics: &mut Topics,
+        eos: &mut Eos,
+        reports: &mut Reports,
+        outbox: &mut Outbox,
+    ) {
+        for (name, topic) in topics.existing_mut() {
+            for message in topic.unassigned.take_all() {
+                if let Err((message, error)) = self.assign(name, topic, message, eos, outbox) {
+                    reports.failed(vec![message], None, &error, outbox);
+                }
+            }
+        }
+    }
+
     /// Queues a message on its partition, or as unassigned until metadata arrives. `produce()` returns the error, or
     /// the delivery report has it if the message had to wait.
     #[expect(clippy::result_large_err, reason = "a refused message goes back as it is, and rarely")]
     pub(super) fn assign(
         &mut self,
         name: &Name,
+        topic: &mut Topic,
         mut message: Message,
+        eos: &mut Eos,
         outbox: &mut Outbox,
     ) -> Result<(), (Message, KafkaError)> {
-        let topic = self.topics.get_mut(name).expect("produce() makes the topic");
         let count = topic.partitions().len() as u32;
         let error = match &topic.existence {
             Existence::Exists => None,
@@ -56,18 +93,19 @@ impl Librdkafka {
                 decision: Decision::Explicit,
                 moved_from: None,
             }),
-            None => Some(self.choose(name, &message, count, outbox)),
+            None => Some(self.choose(name, topic, &message, count, outbox)),
         };
         let Some(choice) = choice else { return Err((message, errors::plain("_UNKNOWN_PARTITION"))) };
-        let key: Key = (Rc::clone(name), choice.partition);
-        let partition = self.partition_mut(&key).expect("it is below the count");
+        let partition = topic.partition_mut(choice.partition).expect("it is below the count");
         partition.last_number += 1;
         message.number = partition.last_number;
         let opened_batch = partition.queue.is_empty();
         let record = Rc::clone(&message.record);
         partition.queue.push_back(message);
-        let batch_size_bytes = self.waiting_bytes(&key);
-        self.enter_transaction(&key);
+        let batch_size_bytes = partition.waiting_bytes();
+        if let Some(txn) = &mut eos.txn {
+            txn.enter((Rc::clone(name), choice.partition));
+        }
         self.last = Some(LastRecord {
             record: Rc::clone(&record),
             topic: Rc::clone(name),
@@ -87,18 +125,17 @@ impl Librdkafka {
         Ok(())
     }
 
-    fn choose(&mut self, name: &Name, message: &Message, count: u32, outbox: &mut Outbox) -> Choice {
+    fn choose(&mut self, name: &Name, topic: &mut Topic, message: &Message, count: u32, outbox: &mut Outbox) -> Choice {
         match self.keys.hash(self.plan.rules, name, message.record.key.as_ref(), count) {
             Some(Hashed { partition, explanation, moved_from }) => {
                 Choice { partition, decision: Decision::Hashed { explanation }, moved_from }
             }
-            None => self.drawn(name, message, count, outbox),
+            None => self.drawn(name, topic, message, count, outbox),
         }
     }
 
-    fn drawn(&mut self, name: &Name, message: &Message, count: u32, outbox: &mut Outbox) -> Choice {
+    fn drawn(&mut self, name: &Name, topic: &mut Topic, message: &Message, count: u32, outbox: &mut Outbox) -> Choice {
         let rules = self.plan.rules;
-        let topic = self.topics.get_mut(name).expect("produce() makes the topic");
         let mut sticky =
             topic.sticky.take().unwrap_or_else(|| Sticky::new(rules.keyless(&self.plan.settings.keyless())));
         let view = View { now_us: outbox.now().0, partitions: count, available: &topic.available, queue_sizes: None };
@@ -129,7 +166,6 @@ impl Librdkafka {
             produced_bytes: sticky.keyless.produced_bytes(),
             threshold_bytes: sticky.keyless.threshold_bytes().unwrap_or(0),
         };
-        let topic = self.topics.get_mut(name).expect("it was just there");
         topic.sticky = Some(sticky);
         Choice { partition, decision, moved_from: None }
     }

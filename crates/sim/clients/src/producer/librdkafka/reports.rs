@@ -3,53 +3,92 @@
 //! A message counts toward the queue limits until `poll()` serves its report. The application polls continuously unless
 //! a command stops it.
 
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use protocol::command::RecordMetadata;
 use protocol::error::KafkaError;
 use protocol::event::EventKind;
+use protocol::ids::Name;
 use runtime::outbox::Outbox;
 
-use super::Librdkafka;
 use super::message::{Key, Message};
 use super::sending::InFlight;
 
 /// The reports of one batch: one event for `poll()`.
 #[derive(Clone, Debug)]
-pub(super) struct Report {
+struct Report {
     /// The command and the offset delta of each message that a command sent.
     commands: Vec<(u64, u64)>,
     /// The messages and bytes that serving the report frees in the queue.
     count: u64,
     bytes: u64,
-    topic: protocol::ids::Name,
+    topic: Name,
     partition: u32,
     base_offset: Option<u64>,
     error: Option<KafkaError>,
 }
 
-impl Report {
-    /// The commands that the report completes.
-    pub fn commands(&self) -> Vec<u64> {
-        self.commands.iter().map(|(command, _)| *command).collect()
-    }
+/// The reports that wait for `poll()`, and the counts of messages by result.
+#[derive(Clone, Debug)]
+pub(super) struct Reports {
+    producer: Name,
+    queue: VecDeque<Report>,
+    is_polling: bool,
+    queued_records: u64,
+    queued_bytes: u64,
+    acknowledged_count: u64,
+    undelivered_count: u64,
+    rejected_count: u64,
 }
 
-impl Librdkafka {
+impl Reports {
+    pub fn new(producer: Name) -> Reports {
+        Reports {
+            producer,
+            queue: VecDeque::new(),
+            is_polling: true,
+            queued_records: 0,
+            queued_bytes: 0,
+            acknowledged_count: 0,
+            undelivered_count: 0,
+            rejected_count: 0,
+        }
+    }
+
+    /// Counts a message that `produce()` accepted, until its report is served.
+    pub fn accepted(&mut self, bytes: u64) {
+        self.queued_records += 1;
+        self.queued_bytes += bytes;
+    }
+
+    /// Fails a message that `produce()` rejected. It gets no delivery report.
+    pub fn rejected(&mut self, message: &Message, error: KafkaError, outbox: &mut Outbox) {
+        self.rejected_count += 1;
+        outbox.emit(EventKind::SendFailed {
+            producer: Rc::clone(&self.producer),
+            records: [Rc::clone(&message.record)].into(),
+            error: error.clone().into(),
+        });
+        if let Some(command) = message.record.command {
+            outbox.throw(command, error);
+        }
+    }
+
     /// Reports a successful batch. Messages that have already failed are not reported again.
-    pub(super) fn report_written(&mut self, request: InFlight, base_offset: Option<u64>, outbox: &mut Outbox) {
+    pub fn written(&mut self, request: InFlight, base_offset: Option<u64>, outbox: &mut Outbox) {
         let count = request.messages.len() as u64;
         if count == 0 {
             return;
         }
         self.acknowledged_count += count;
         outbox.emit_with(|| EventKind::BatchAcknowledged {
-            producer: Rc::clone(&self.plan.name),
+            producer: Rc::clone(&self.producer),
             batch: request.view.clone(),
             base_offset,
         });
         let offset = |message: &Message| message.number - request.first;
-        self.reports.push_back(Report {
+        self.queue.push_back(Report {
             commands: request.messages.iter().filter_map(|it| Some((it.record.command?, offset(it)))).collect(),
             count,
             bytes: request.messages.iter().map(Message::queue_bytes).sum(),
@@ -62,27 +101,18 @@ impl Librdkafka {
     }
 
     /// Reports failed messages.
-    pub(super) fn report_failed(
-        &mut self,
-        messages: Vec<Message>,
-        key: Option<&Key>,
-        error: &KafkaError,
-        outbox: &mut Outbox,
-    ) {
+    pub fn failed(&mut self, messages: Vec<Message>, key: Option<&Key>, error: &KafkaError, outbox: &mut Outbox) {
         if messages.is_empty() {
             return;
         }
         let count = messages.len() as u64;
-        self.failed_count += count;
-        if let Some(txn) = &mut self.txn {
-            txn.failed += count;
-        }
+        self.undelivered_count += count;
         outbox.emit(EventKind::SendFailed {
-            producer: Rc::clone(&self.plan.name),
+            producer: Rc::clone(&self.producer),
             records: messages.iter().map(|message| Rc::clone(&message.record)).collect(),
             error: error.clone().into(),
         });
-        self.reports.push_back(Report {
+        self.queue.push_back(Report {
             commands: messages.iter().filter_map(|it| Some((it.record.command?, 0))).collect(),
             count,
             bytes: messages.iter().map(Message::queue_bytes).sum(),
@@ -96,25 +126,19 @@ impl Librdkafka {
 
     fn serve_if_polled(&mut self, outbox: &mut Outbox) {
         if self.is_polling {
-            self.serve_reports(outbox);
+            self.serve(outbox);
         }
-    }
-
-    /// `poll()` serves all queued reports.
-    pub fn poll(&mut self, outbox: &mut Outbox) {
-        self.serve_reports(outbox);
-        self.wake_soon(outbox);
     }
 
     /// Sets whether the application polls continuously.
     pub fn set_polling(&mut self, is_polling: bool, outbox: &mut Outbox) {
         self.is_polling = is_polling;
         self.serve_if_polled(outbox);
-        self.wake_soon(outbox);
     }
 
-    pub(super) fn serve_reports(&mut self, outbox: &mut Outbox) {
-        while let Some(report) = self.reports.pop_front() {
+    /// Serves all queued reports, as `poll()` does.
+    pub fn serve(&mut self, outbox: &mut Outbox) {
+        while let Some(report) = self.queue.pop_front() {
             self.queued_records -= report.count;
             self.queued_bytes -= report.bytes;
             for (command, delta) in report.commands {
@@ -133,44 +157,44 @@ impl Librdkafka {
         }
     }
 
-    /// `purge()` fails the queued messages, and optionally those in flight, which may still reach the log.
-    pub(super) fn purge(&mut self, queued: bool, in_flight: bool, outbox: &mut Outbox) {
-        if queued {
-            let error = crate::librdkafka::errors::plain("_PURGE_QUEUE");
-            for name in self.topics.keys().cloned().collect::<Vec<_>>() {
-                let Some(topic) = self.topics.get_mut(&name) else { continue };
-                let unassigned = topic.unassigned.take_all();
-                let mut all = Vec::new();
-                for (number, partition) in (0..).zip(topic.partitions_mut()) {
-                    all.push(((Rc::clone(&name), number), partition.queue.take_all()));
-                }
-                self.report_failed(unassigned, None, &error, outbox);
-                for (key, messages) in all {
-                    self.report_failed(messages, Some(&key), &error, outbox);
-                }
-            }
-        }
-        // An idempotent producer waits for the responses.
-        if in_flight && self.identity.is_none() {
-            let error = crate::librdkafka::errors::plain("_PURGE_INFLIGHT");
-            let taken = |request: &mut InFlight| (request.key.clone(), std::mem::take(&mut request.messages));
-            for (key, messages) in self.requests.messages_mut().map(taken).collect::<Vec<_>>() {
-                self.report_failed(messages, Some(&key), &error, outbox);
-            }
-        }
-    }
-
-    /// Purges the queues after a fatal error or for an abort. Messages that were never sent return their numbers, so
-    /// that the next transaction leaves no gap in the sequences (`RD_KAFKA_PURGE_F_ABORT_TXN`).
-    pub(super) fn purge_for_abort(&mut self, outbox: &mut Outbox) {
-        for partition in self.topics.values_mut().flat_map(|topic| topic.partitions_mut()) {
-            partition.last_number -= partition.queue.unsent_count();
-        }
-        self.purge(true, false, outbox);
-    }
-
     /// Events that wait for `poll()`.
-    pub fn report_count(&self) -> u64 {
-        self.reports.len() as u64
+    pub fn event_count(&self) -> u64 {
+        self.queue.len() as u64
+    }
+
+    /// Forgets all messages. Returns the commands whose reports were not served.
+    pub fn abandon(&mut self) -> impl Iterator<Item = u64> {
+        self.queued_records = 0;
+        self.queued_bytes = 0;
+        self.queue.drain(..).flat_map(|report| report.commands).map(|(command, _)| command)
+    }
+
+    /// The messages whose delivery reports have not been served.
+    pub fn queued_records(&self) -> u64 {
+        self.queued_records
+    }
+
+    /// The size of the values of those messages.
+    pub fn queued_bytes(&self) -> u64 {
+        self.queued_bytes
+    }
+
+    /// `rd_kafka_outq_len`: the messages whose delivery reports have not been served, plus the queued report events.
+    pub fn outq_len(&self) -> u64 {
+        self.queued_records + self.event_count()
+    }
+
+    pub fn acknowledged_count(&self) -> u64 {
+        self.acknowledged_count
+    }
+
+    /// The messages whose delivery reports have an error.
+    pub fn undelivered_count(&self) -> u64 {
+        self.undelivered_count
+    }
+
+    /// The messages that were rejected or not delivered.
+    pub fn failed_count(&self) -> u64 {
+        self.rejected_count + self.undelivered_count
     }
 }

@@ -3,21 +3,30 @@
 //! Follows `rd_kafka_toppar_producer_serve` and `rd_kafka_msgset_writer` of librdkafka 2.16.0. Each request has one
 //! partition. A batch is sent when it is full or its first message has waited for `linger.ms`.
 
+mod responses;
+
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::batch::{BATCH_OVERHEAD, ProducerStamp, stored_size};
-use protocol::event::{Api, BatchView};
-use protocol::ids::{Target, TopicPartition};
-use protocol::message::{Acks, Payload, Produce, ProduceBatch, ProducerIdentity};
-use protocol::snapshot::ProducerState;
+use protocol::event::BatchView;
+use protocol::ids::TopicPartition;
+use protocol::message::{Acks, Produce, ProduceBatch, ProducerIdentity};
 use protocol::time::Time;
-use runtime::outbox::{Outbox, OutgoingMessage};
+use runtime::outbox::Outbox;
+use runtime::rng::Stream;
 
-use super::Librdkafka;
+use super::eos::Eos;
 use super::identity::Numbering;
 use super::message::{Key, Message, MessageQueue, wire_size_max};
+use super::metadata::Query;
+use super::network::Network;
+use super::reports::Reports;
+use super::requests::Requests;
 use super::settings::Settings;
+use super::topics::Topics;
+use crate::librdkafka::errors;
+use crate::producer::plan::ProducerPlan;
 
 /// librdkafka's version of Produce.
 const PRODUCE_VERSION: u16 = 10;
@@ -36,34 +45,91 @@ pub(super) struct InFlight {
     pub deadline: Time,
 }
 
-impl Librdkafka {
+/// Owns a message from its Produce request to the response, and decides whether to retry it.
+#[derive(Clone, Debug)]
+pub(super) struct Sender {
+    plan: Rc<ProducerPlan>,
+    settings: Rc<Settings>,
+    requests: Requests,
+    /// The partition at which each broker's next send pass starts, if the in-flight limit cut the last pass short.
+    turns: BTreeMap<u32, Key>,
+    jitter: Stream,
+}
+
+/// The other parts of the producer that a Produce request and its response affect.
+pub(super) struct Context<'a> {
+    pub network: &'a mut Network,
+    pub query: &'a mut Query,
+    pub topics: &'a mut Topics,
+    pub eos: &'a mut Eos,
+    pub reports: &'a mut Reports,
+}
+
+/// What stays the same during one send pass.
+#[derive(Clone, Copy)]
+struct Pass {
+    now: Time,
+    identity: Option<ProducerIdentity>,
+    /// A flush ignores `linger.ms`.
+    is_flushing: bool,
+}
+
+impl Sender {
+    pub fn new(plan: &Rc<ProducerPlan>, settings: &Rc<Settings>, seed: u64) -> Sender {
+        Sender {
+            plan: Rc::clone(plan),
+            settings: Rc::clone(settings),
+            requests: Requests::default(),
+            turns: BTreeMap::new(),
+            jitter: Stream::new(seed, "backoff", &plan.name),
+        }
+    }
+
+    pub fn requests(&self) -> &Requests {
+        &self.requests
+    }
+
+    /// Fails the messages in flight, which may still reach the log.
+    pub fn purge(&mut self, reports: &mut Reports, outbox: &mut Outbox) {
+        let error = errors::plain("_PURGE_INFLIGHT");
+        for request in self.requests.messages_mut() {
+            reports.failed(std::mem::take(&mut request.messages), Some(&request.key), &error, outbox);
+        }
+    }
+
+    /// Removes all messages in flight, without delivery reports.
+    pub fn take_messages(&mut self) -> impl Iterator<Item = Message> {
+        self.requests.take().flat_map(|request| request.messages)
+    }
+
     /// Sends every batch that is ready, as far as the limit of requests in flight allows.
-    pub(super) fn send_ready_batches(&mut self, outbox: &mut Outbox) {
-        if self.fatal.is_some() || self.state == ProducerState::Closed {
+    pub fn send_ready_batches(&mut self, is_flushing: bool, context: &mut Context, outbox: &mut Outbox) {
+        if context.eos.errors.fatal().is_some() {
             return;
         }
-        let identity = match &self.identity {
+        let identity = match &context.eos.identity {
             Some(own) => match own.usable() {
                 Some(identity) => Some(identity),
                 None => return,
             },
             None => None,
         };
+        let pass = Pass { now: outbox.now(), identity, is_flushing };
         let mut in_flight: BTreeMap<u32, u32> = BTreeMap::new();
-        for (leader, key) in self.waiting_keys(identity, outbox.now()) {
-            if !self.may_send_in_transaction(&key) || !self.renumber(&key, identity) {
+        for (leader, key) in self.waiting_keys(pass, context) {
+            if !context.eos.may_send(&key) || !renumber(context.topics, &key, identity) {
                 continue;
             }
             let count = in_flight.entry(leader).or_insert_with(|| self.requests.at(leader));
             let before = *count;
-            while self.is_ready(&key, outbox.now()) {
+            while self.is_ready(context.topics, &key, pass) {
                 if *count >= self.settings.in_flight_max {
                     if *count == before {
                         self.turns.entry(leader).or_insert(key);
                     }
                     break;
                 }
-                self.send_batch(leader, &key, outbox);
+                self.send_batch(leader, &key, context, outbox);
                 *count += 1;
             }
         }
@@ -73,10 +139,12 @@ impl Librdkafka {
     /// served round-robin (`rkb_active_toppar_next`).
     /// Simplified: librdkafka's next send pass starts at the first partition that the in-flight limit skipped. The real
     /// library advances by one partition each time its broker thread wakes up.
-    fn waiting_keys(&mut self, identity: Option<ProducerIdentity>, now: Time) -> Vec<(u32, Key)> {
+    fn waiting_keys(&mut self, pass: Pass, context: &Context) -> Vec<(u32, Key)> {
+        let identity = pass.identity;
+        let brokers = &context.network.brokers;
         let mut waiting: Vec<(u32, Key)> = Vec::new();
-        for (name, topic) in self.topics.iter() {
-            if topic.backlog.is_current && !topic.backlog.leaders.iter().any(|leader| self.brokers.is_up(*leader)) {
+        for (name, topic) in context.topics.iter() {
+            if topic.backlog.is_current && !topic.backlog.leaders.iter().any(|leader| brokers.is_up(*leader)) {
                 continue;
             }
             for (number, first) in topic.firsts() {
@@ -87,8 +155,8 @@ impl Librdkafka {
                 }
                 let is_numbered = partition.numbering.map(|numbering| numbering.identity) == identity;
                 // The rotation includes every partition with queued messages, ready or not.
-                if (!is_numbered || !self.turns.is_empty() || self.has_batch(&partition.queue, first, now))
-                    && let Some(leader) = partition.leader.filter(|leader| self.brokers.is_up(*leader))
+                if (!is_numbered || !self.turns.is_empty() || self.has_batch(&partition.queue, first, pass))
+                    && let Some(leader) = partition.leader.filter(|leader| brokers.is_up(*leader))
                 {
                     waiting.push((leader, (Rc::clone(name), number)));
                 }
@@ -104,57 +172,33 @@ impl Librdkafka {
         waiting
     }
 
-    /// Restarts a partition's sequences for a new producer id or epoch. Returns false while older requests are in
-    /// flight.
-    fn renumber(&mut self, key: &Key, identity: Option<ProducerIdentity>) -> bool {
-        let Some(identity) = identity else { return true };
-        let Some(partition) = self.partition_mut(key) else { return false };
-        if partition.numbering.is_some_and(|numbering| numbering.identity == identity) {
-            return true;
-        }
-        if partition.in_flight > 0 {
-            return false;
-        }
-        let Some(first) = partition.queue.front().map(|message| message.number) else { return false };
-        partition.numbering = Some(Numbering { identity, base: first, next_ack: first });
-        partition.queue.forget_batches();
-        true
-    }
-
-    /// Whether `linger.ms` is ignored because the application is flushing.
-    pub(super) fn ignores_linger(&self) -> bool {
-        let is_ending = self.txn.as_ref().is_some_and(|txn| txn.is_flushing());
-        !self.flushes.is_empty() || self.state == ProducerState::Closing || is_ending
-    }
-
     /// `rd_kafka_msgq_allow_wakeup_at`.
-    fn is_ready(&self, key: &Key, now: Time) -> bool {
-        let Some(partition) = self.topics.get(&key.0).and_then(|topic| topic.partitions().get(key.1 as usize)) else {
+    fn is_ready(&self, topics: &Topics, key: &Key, pass: Pass) -> bool {
+        let Some(partition) = topics.partition(key) else {
             return false;
         };
-        partition.queue.front().is_some_and(|first| self.has_batch(&partition.queue, first, now))
+        partition.queue.front().is_some_and(|first| self.has_batch(&partition.queue, first, pass))
     }
 
     #[inline(always)]
-    fn has_batch(&self, queue: &MessageQueue, first: &Message, now: Time) -> bool {
-        if first.not_before > now {
+    fn has_batch(&self, queue: &MessageQueue, first: &Message, pass: Pass) -> bool {
+        if first.not_before > pass.now {
             return false;
         }
         let settings = &self.settings;
         first.retries > 0
             || first.batch_end.is_some()
-            || self.ignores_linger()
-            || first.enqueued + settings.linger <= now
+            || pass.is_flushing
+            || first.enqueued + settings.linger <= pass.now
             || queue.len() >= u64::from(settings.batch_records_max)
             || queue.payload_bytes() >= u64::from(settings.batch_size)
     }
 
-    fn send_batch(&mut self, broker: u32, key: &Key, outbox: &mut Outbox) {
-        let settings = self.settings.clone();
-        let now = outbox.now();
-        let is_idempotent = self.identity.is_some();
-        let Some(partition) = self.partition_mut(key) else { return };
-        let (messages, size_bytes) = take_batch(&mut partition.queue, &settings, key, is_idempotent);
+    fn send_batch(&mut self, broker: u32, key: &Key, context: &mut Context, outbox: &mut Outbox) {
+        let settings = &self.settings;
+        let is_idempotent = context.eos.identity.is_some();
+        let Some(partition) = context.topics.partition_mut(key) else { return };
+        let (messages, size_bytes) = take_batch(&mut partition.queue, settings, key, is_idempotent);
         let first = messages.first().map_or(0, |message| message.number);
         let stamp = partition.numbering.map(|numbering| numbering.stamp(first));
         partition.in_flight += 1;
@@ -166,31 +210,43 @@ impl Librdkafka {
             codec: Default::default(),
         };
         let acks = self.plan.settings.acks;
-        let payload = Payload::Produce(Produce {
+        let produce = Produce {
             acks,
             batches: vec![ProduceBatch { view: view.clone(), stamp }],
-            sender: Target::Producer(self.number),
+            sender: context.network.target(),
             timeout: self.plan.settings.request_timeout,
             transactional_id: settings.transactional_id.clone(),
             version: PRODUCE_VERSION,
-        });
-        let (to, target) = (protocol::ids::NodeId::Broker { id: broker }, outbox.broker_target(broker));
-        let outgoing = OutgoingMessage::request(Api::Produce, self.node(), to, target, payload, true);
-        let id = outbox.send(OutgoingMessage { batches: vec![view.clone()], ..outgoing });
-        self.brokers.sent(broker);
-        if std::mem::take(&mut self.breaks_next) {
-            self.brokers.cut(broker, id + 1);
-        }
+        };
+        let id = context.network.produce(broker, produce, view.clone(), outbox);
         // `rd_kafka_ProduceRequest`: the request times out with its first message, or after `socket.timeout.ms`.
         let expires = messages.first().and_then(|message| message.expires);
-        let deadline = expires.map_or(now + settings.socket_timeout, |at| at.min(now + settings.socket_timeout));
+        let socket_deadline = context.network.deadline(outbox.now());
+        let deadline = expires.map_or(socket_deadline, |at| at.min(socket_deadline));
         let request = InFlight { key: key.clone(), broker, messages, view, stamp, first, deadline };
         if acks == Acks::None {
-            self.settle(request, Ok(None), outbox);
+            self.settle(request, Ok(None), context, outbox);
         } else {
             self.requests.insert(id, request);
         }
     }
+}
+
+/// Restarts a partition's sequences for a new producer id or epoch. Returns false while older requests are in
+/// flight.
+fn renumber(topics: &mut Topics, key: &Key, identity: Option<ProducerIdentity>) -> bool {
+    let Some(identity) = identity else { return true };
+    let Some(partition) = topics.partition_mut(key) else { return false };
+    if partition.numbering.is_some_and(|numbering| numbering.identity == identity) {
+        return true;
+    }
+    if partition.in_flight > 0 {
+        return false;
+    }
+    let Some(first) = partition.queue.front().map(|message| message.number) else { return false };
+    partition.numbering = Some(Numbering { identity, base: first, next_ack: first });
+    partition.queue.forget_batches();
+    true
 }
 
 /// Takes as many messages as fit in a batch, at least one, and returns them with the batch's size. The limit applies to

@@ -88,7 +88,7 @@ fn a_message_takes_its_place_until_its_report_is_served() {
     harness.run(100, |received| healthy(&received, |_| Ok(Some(0))));
     produce(&mut harness, 3, 10, 0);
     assert_eq!([0, 3].map(|command| outcome(&harness, command)), ["", "_QUEUE_FULL"], "written, not reported");
-    assert_eq!(harness.client.outq_len(), 3, "two messages, and one batch of reports");
+    assert_eq!(harness.client.reports.outq_len(), 3, "two messages, and one batch of reports");
     harness.act(|producer, outbox| producer.poll(outbox));
     produce(&mut harness, 4, 10, 0);
     assert_eq!([0, 1, 4].map(|command| outcome(&harness, command)), ["written", "written", ""]);
@@ -231,7 +231,7 @@ fn a_gap_is_fatal_where_none_is_allowed() {
     harness.run(2_000, |received| healthy(&received, |_| Err(error("MESSAGE_TOO_LARGE"))));
     produce(&mut harness, 1, 10, 0);
     assert_eq!([0, 1].map(|command| outcome(&harness, command)), ["MSG_SIZE_TOO_LARGE", "_FATAL"]);
-    assert_eq!(harness.client.fatal.as_ref().map(|error| error.error.as_str()), Some("_GAPLESS_GUARANTEE"));
+    assert_eq!(harness.client.eos.errors.fatal().map(|error| error.error.as_str()), Some("_GAPLESS_GUARANTEE"));
 }
 
 #[test]
@@ -339,7 +339,7 @@ fn flush_returns_after_its_timeout_and_destroy_loses_what_is_left() {
     assert_eq!(outcome(&harness, 1), "");
     harness.run(400, silent);
     assert_eq!((outcome(&harness, 0).as_str(), outcome(&harness, 1).as_str()), ("", "_TIMED_OUT"));
-    assert_eq!(harness.client.outq_len(), 1, "the message is still on its way");
+    assert_eq!(harness.client.reports.outq_len(), 1, "the message is still on its way");
     harness.act(|producer, outbox| {
         let timeout = protocol::time::Duration::from_millis(600);
         producer.dispatch(Calling::Close(Some(timeout)), Some(2), None, outbox);

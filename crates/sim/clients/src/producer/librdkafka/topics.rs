@@ -1,22 +1,24 @@
-//! The client's topic metadata, and the messages that have no partition yet.
+//! The client's topic metadata, and the queues of messages that wait to be sent.
 //!
 //! Follows `rd_kafka_topic_metadata_update` and `rd_kafka_topic_assign_uas` of librdkafka 2.16.0.
 
 use std::rc::Rc;
 
+use protocol::batch::BATCH_OVERHEAD;
 use protocol::error::KafkaError;
-use protocol::event::{EventKind, RefreshReason};
-use protocol::ids::{Name, Target};
-use protocol::message::{ClusterImage, Payload};
+use protocol::ids::Name;
+use protocol::message::ClusterImage;
 use protocol::time::{Duration, Time};
 use protocol::topic_names::check_name;
-use runtime::outbox::{Outbox, OutgoingMessage};
+use runtime::outbox::Outbox;
 
-use super::Librdkafka;
 use super::backlog::Backlog;
+use super::eos::Eos;
 use super::identity::Numbering;
 use super::message::{Key, Message, MessageQueue};
+use super::reports::Reports;
 use crate::librdkafka::errors;
+use crate::named::Named;
 use crate::producer::partitioning::Sticky;
 
 /// Whether a topic is known to exist.
@@ -60,59 +62,15 @@ pub(super) struct Partition {
     pub sending_to: Option<u32>,
 }
 
-/// Schedules Metadata requests.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Query {
-    requested: Option<PendingRequest>,
-    wanted: Option<RefreshReason>,
-    tries: u32,
-    not_before: Time,
-    pub refreshed: Option<Time>,
-    pub due_by_age: Option<Time>,
-    age_at_start: Duration,
-}
-
-#[derive(Clone, Copy, Debug)]
-struct PendingRequest {
-    request: u64,
-    broker: u32,
-    reason: RefreshReason,
-    deadline: Time,
-}
-
-impl Query {
-    pub fn new(age_at_start: Duration) -> Query {
-        Query { age_at_start, ..Query::default() }
-    }
-
-    /// Requests a refresh as soon as the backoff allows.
-    pub fn want(&mut self, reason: RefreshReason) {
-        self.wanted.get_or_insert(reason);
-    }
-
-    /// When the next request is due.
-    pub fn due(&self) -> Option<(Time, RefreshReason)> {
-        if self.requested.is_some() {
-            return None;
-        }
-        let by_age = self.due_by_age.map(|at| (at, RefreshReason::Age));
-        self.wanted.map(|reason| (self.not_before, reason)).or(by_age)
-    }
-
-    /// The broker and deadline of the request in flight.
-    pub fn request_deadlines(&self) -> Option<(u32, Time)> {
-        self.requested.map(|requested| (requested.broker, requested.deadline))
-    }
-
-    pub fn lost(&mut self, broker: u32) {
-        if let Some(requested) = self.requested.take_if(|requested| requested.broker == broker) {
-            self.want(requested.reason);
-        }
+impl Partition {
+    /// The size of the pending batch if it were sent now.
+    pub fn waiting_bytes(&self) -> u32 {
+        BATCH_OVERHEAD + self.queue.stored_bytes()
     }
 }
 
 impl Topic {
-    pub fn new(created: Time) -> Topic {
+    fn new(created: Time) -> Topic {
         Topic {
             existence: Existence::Unknown,
             created,
@@ -136,13 +94,9 @@ impl Topic {
         &self.partitions
     }
 
-    pub fn partitions_mut(&mut self) -> &mut Vec<Partition> {
+    fn partitions_mut(&mut self) -> &mut Vec<Partition> {
         self.backlog.is_current = false;
         &mut self.partitions
-    }
-
-    pub fn update_backlog(&mut self, linger: Duration, now: Time) {
-        self.backlog.update(&self.partitions, linger, now);
     }
 
     fn is_settled(&self) -> bool {
@@ -152,160 +106,189 @@ impl Topic {
             Existence::Missing | Existence::Illegal(_) => true,
         }
     }
-}
 
-impl Librdkafka {
-    /// Probes disconnected brokers, and sends a Metadata request if one is due.
-    pub(super) fn refresh_metadata(&mut self, outbox: &mut Outbox) {
-        let now = outbox.now();
-        for broker in self.brokers.to_probe(now) {
-            let request = self.send_metadata(broker, outbox);
-            self.brokers.probed(broker, request);
-            self.probes.insert(request, (broker, now + self.settings.socket_timeout));
-        }
-        if self.topics.is_empty() {
-            return;
-        }
-        let Some((_, reason)) = self.query.due().filter(|(at, _)| *at <= now) else { return };
-        let Some(broker) = self.brokers.choose() else { return };
-        let request = self.send_metadata(broker, outbox);
-        let deadline = now + self.settings.socket_timeout;
-        let query = &mut self.query;
-        query.requested = Some(PendingRequest { request, broker, reason, deadline });
-        query.wanted = None;
-        // The backoff doubles while the metadata stays incomplete, and resets after an idle second.
-        if now >= query.not_before + Duration::from_secs(1) {
-            query.tries = 0;
-        }
-        let pause = self.settings.refresh_fast.0 << query.tries.min(10);
-        query.not_before = now + Duration(pause.min(self.plan.settings.retry_backoff().longest().0));
-        query.tries += 1;
+    /// Also adds the partition to the backlog, so every enqueue must go through this method.
+    pub fn partition_mut(&mut self, number: u32) -> Option<&mut Partition> {
+        self.backlog.partitions.insert(number);
+        self.partitions_mut().get_mut(number as usize)
     }
 
-    fn send_metadata(&mut self, broker: u32, outbox: &mut Outbox) -> u64 {
-        let topics = self.topics.keys().cloned().collect();
-        let payload = Payload::Metadata { creates: topics, sender: Target::Producer(self.number) };
-        self.request(protocol::event::Api::Metadata, broker, None, payload, outbox)
-    }
-
-    pub(super) fn request(
+    fn update(
         &mut self,
-        api: protocol::event::Api,
-        broker: u32,
-        version: Option<u16>,
-        payload: Payload,
+        name: &Name,
+        image: &ClusterImage,
+        propagation_max: Duration,
+        reports: &mut Reports,
         outbox: &mut Outbox,
-    ) -> u64 {
-        let (to, target) = (protocol::ids::NodeId::Broker { id: broker }, outbox.broker_target(broker));
-        let outgoing = OutgoingMessage::request(api, self.node(), to, target, payload, true);
-        let version = version.or(outgoing.version);
-        self.brokers.sent(broker);
-        outbox.send(OutgoingMessage { version, ..outgoing })
-    }
-
-    pub fn metadata_response(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) {
-        let reason = match self.query.requested.take_if(|requested| requested.request == request) {
-            Some(requested) => {
-                self.brokers.responded(requested.broker);
-                requested.reason
-            }
-            None => match self.probes.remove(&request) {
-                Some((broker, _)) => {
-                    self.brokers.responded(broker);
-                    RefreshReason::Error
-                }
-                None => return,
-            },
-        };
+    ) {
         let now = outbox.now();
-        self.query.refreshed = Some(now);
-        let age = std::mem::take(&mut self.query.age_at_start);
-        let interval = self.settings.refresh_interval;
-        self.query.due_by_age = interval.map(|interval| now + Duration(interval.0.saturating_sub(age.0)));
-        for name in self.topics.keys().cloned().collect::<Vec<_>>() {
-            self.update_topic(&name, image, outbox);
-        }
-        if self.topics.values().any(|topic| !topic.is_settled()) {
-            self.query.want(RefreshReason::FirstUse);
-        }
-        let known = |(name, topic): (&Name, &Topic)| (Rc::clone(name), topic.partitions.len() as u32);
-        let exists = |(_, topic): &(&Name, &Topic)| topic.existence == Existence::Exists;
-        let topics = self.topics.iter().filter(exists).map(known).collect();
-        outbox.emit_cause(EventKind::MetadataRefreshed { client: self.node(), reason, topics });
-        self.assign_all(outbox);
-        self.run(outbox);
-    }
-
-    fn update_topic(&mut self, name: &Name, image: &ClusterImage, outbox: &mut Outbox) {
-        let now = outbox.now();
-        let topic = self.topics.get_mut(name).expect("it is one of the topics");
         match image.topics.get(name).filter(|found| !found.partitions.is_empty()) {
             Some(found) => {
-                topic.existence = Existence::Exists;
-                topic.partitions.resize_with(found.partitions.len().max(topic.partitions.len()), Partition::default);
-                for (partition, image) in topic.partitions_mut().iter_mut().zip(&found.partitions) {
+                self.existence = Existence::Exists;
+                self.partitions.resize_with(found.partitions.len().max(self.partitions.len()), Partition::default);
+                for (partition, image) in self.partitions_mut().iter_mut().zip(&found.partitions) {
                     partition.leader = image.leader;
                 }
-                let leaders = (0..).zip(&topic.partitions);
+                let leaders = (0..).zip(&self.partitions);
                 let led = leaders.filter(|(_, partition)| partition.leader.is_some());
-                topic.available = led.map(|(number, _)| number).collect();
+                self.available = led.map(|(number, _)| number).collect();
             }
             None => match check_name(name) {
                 // The broker returns INVALID_TOPIC_EXCEPTION.
                 Err(_) => {
                     let error = errors::plain("TOPIC_EXCEPTION");
-                    topic.existence = Existence::Illegal(error.clone());
-                    self.lose_topic(name, error, outbox);
+                    self.existence = Existence::Illegal(error.clone());
+                    self.lose(name, error, reports, outbox);
                 }
-                Ok(()) if now < topic.created + self.settings.propagation_max => {}
+                Ok(()) if now < self.created + propagation_max => {}
                 Ok(()) => {
-                    topic.existence = Existence::Missing;
-                    self.lose_topic(name, errors::plain("UNKNOWN_TOPIC_OR_PART"), outbox);
+                    self.existence = Existence::Missing;
+                    self.lose(name, errors::plain("UNKNOWN_TOPIC_OR_PART"), reports, outbox);
                 }
             },
         }
     }
 
     /// Fails the messages of a missing topic: unassigned ones with `error`, the others with `_UNKNOWN_PARTITION`.
-    fn lose_topic(&mut self, name: &Name, error: KafkaError, outbox: &mut Outbox) {
-        let topic = self.topics.get_mut(name).expect("it is one of the topics");
-        topic.available.clear();
-        topic.sticky = None;
-        let unassigned = topic.unassigned.take_all();
-        let partitions = std::mem::take(topic.partitions_mut());
-        self.report_failed(unassigned, None, &error, outbox);
+    fn lose(&mut self, name: &Name, error: KafkaError, reports: &mut Reports, outbox: &mut Outbox) {
+        self.available.clear();
+        self.sticky = None;
+        let unassigned = self.unassigned.take_all();
+        let partitions = std::mem::take(self.partitions_mut());
+        reports.failed(unassigned, None, &error, outbox);
         for (number, mut partition) in (0..).zip(partitions) {
             let key: Key = (Rc::clone(name), number);
             let queued = partition.queue.take_all();
-            self.report_failed(queued, Some(&key), &errors::plain("_UNKNOWN_PARTITION"), outbox);
+            reports.failed(queued, Some(&key), &errors::plain("_UNKNOWN_PARTITION"), outbox);
+        }
+    }
+}
+
+/// All topics that the application has used.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Topics {
+    list: Named<Topic>,
+}
+
+impl Topics {
+    pub fn is_empty(&self) -> bool {
+        self.list.is_empty()
+    }
+
+    pub fn contains(&self, name: &Name) -> bool {
+        self.list.contains_key(name)
+    }
+
+    /// The topic of this name, which is added on its first use.
+    pub fn entry(&mut self, name: &Name, now: Time) -> &mut Topic {
+        self.list.entry(name, || Topic::new(now))
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = (&Name, &Topic)> {
+        self.list.iter()
+    }
+
+    /// The topics that are known to exist.
+    pub fn existing_mut(&mut self) -> impl Iterator<Item = (&Name, &mut Topic)> {
+        self.list.iter_mut().filter(|(_, topic)| topic.existence == Existence::Exists)
+    }
+
+    /// The partition count of each topic that is known to exist.
+    pub fn partition_counts(&self) -> impl Iterator<Item = (Name, u32)> {
+        let existing = self.iter().filter(|(_, topic)| topic.existence == Existence::Exists);
+        existing.map(|(name, topic)| (Rc::clone(name), topic.partitions.len() as u32))
+    }
+
+    pub fn partition(&self, (topic, number): &Key) -> Option<&Partition> {
+        self.list.get(topic)?.partitions.get(*number as usize)
+    }
+
+    /// Also adds the partition to its topic's backlog.
+    pub fn partition_mut(&mut self, (topic, number): &Key) -> Option<&mut Partition> {
+        self.list.get_mut(topic)?.partition_mut(*number)
+    }
+
+    /// A partition's requests in flight and its sequences. They do not affect the backlog.
+    pub fn progress_mut(&mut self, key: &Key) -> Option<(&mut u32, &mut Option<Numbering>)> {
+        let partition = self.list.get_mut(&key.0)?.partitions.get_mut(key.1 as usize)?;
+        Some((&mut partition.in_flight, &mut partition.numbering))
+    }
+
+    /// Applies a Metadata response, and fails the messages of topics that do not exist.
+    pub fn update(
+        &mut self,
+        image: &ClusterImage,
+        propagation_max: Duration,
+        reports: &mut Reports,
+        outbox: &mut Outbox,
+    ) {
+        for (name, topic) in self.list.iter_mut() {
+            topic.update(name, image, propagation_max, reports, outbox);
         }
     }
 
-    /// Partitions the messages that were waiting for metadata.
-    fn assign_all(&mut self, outbox: &mut Outbox) {
-        for name in self.topics.keys().cloned().collect::<Vec<_>>() {
-            let topic = self.topics.get_mut(&name).expect("it is one of the topics");
-            if topic.existence != Existence::Exists {
-                continue;
+    /// Whether no topic is waiting for metadata or for a leader.
+    pub fn are_settled(&self) -> bool {
+        self.list.values().all(Topic::is_settled)
+    }
+
+    pub fn update_backlogs(&mut self, linger: Duration, now: Time) {
+        for topic in self.list.values_mut() {
+            topic.backlog.update(&topic.partitions, linger, now);
+        }
+    }
+
+    /// When the first message at the front of a queue expires.
+    pub fn next_expiry(&self) -> Option<Time> {
+        let unassigned = self.list.values().filter_map(|topic| topic.unassigned.front()?.expires);
+        unassigned.chain(self.list.values().filter_map(|topic| topic.backlog.first_expiry)).min()
+    }
+
+    /// Fails the queued messages that have timed out. In a partition, that leaves a gap in the sequences.
+    pub fn expire(&mut self, eos: &mut Eos, reports: &mut Reports, outbox: &mut Outbox) {
+        let now = outbox.now();
+        for (name, topic) in self.list.iter_mut() {
+            let late = topic.unassigned.take_expired(now);
+            if !late.is_empty() {
+                reports.failed(late, None, &errors::plain("_MSG_TIMED_OUT"), outbox);
             }
-            for message in topic.unassigned.take_all() {
-                if let Err((message, error)) = self.assign(&name, message, outbox) {
-                    self.report_failed(vec![message], None, &error, outbox);
+            for (number, partition) in (0..).zip(topic.partitions_mut()) {
+                let late = partition.queue.take_expired(now);
+                if !late.is_empty() {
+                    eos.drain("_TIMED_OUT", format!("{} message(s) timed out on {name} [{number}]", late.len()));
+                    reports.failed(late, Some(&(Rc::clone(name), number)), &errors::plain("_MSG_TIMED_OUT"), outbox);
                 }
             }
         }
     }
 
-    /// Also adds the partition to the backlog, so every enqueue must go through this method.
-    pub(super) fn partition_mut(&mut self, key: &Key) -> Option<&mut Partition> {
-        let topic = self.topics.get_mut(&key.0)?;
-        topic.backlog.partitions.insert(key.1);
-        topic.partitions_mut().get_mut(key.1 as usize)
+    /// Fails all queued messages.
+    pub fn purge(&mut self, reports: &mut Reports, outbox: &mut Outbox) {
+        let error = errors::plain("_PURGE_QUEUE");
+        for (name, topic) in self.list.iter_mut() {
+            reports.failed(topic.unassigned.take_all(), None, &error, outbox);
+            for (number, partition) in (0..).zip(topic.partitions_mut()) {
+                reports.failed(partition.queue.take_all(), Some(&(Rc::clone(name), number)), &error, outbox);
+            }
+        }
     }
 
-    /// A partition's requests in flight and its sequences. They do not affect the backlog.
-    pub(super) fn progress_mut(&mut self, key: &Key) -> Option<(&mut u32, &mut Option<Numbering>)> {
-        let partition = self.topics.get_mut(&key.0)?.partitions.get_mut(key.1 as usize)?;
-        Some((&mut partition.in_flight, &mut partition.numbering))
+    /// Purges the queues after a fatal error or for an abort. Messages that were never sent return their numbers, so
+    /// that the next transaction leaves no gap in the sequences (`RD_KAFKA_PURGE_F_ABORT_TXN`).
+    pub fn purge_for_abort(&mut self, reports: &mut Reports, outbox: &mut Outbox) {
+        for partition in self.list.values_mut().flat_map(|topic| topic.partitions_mut()) {
+            partition.last_number -= partition.queue.unsent_count();
+        }
+        self.purge(reports, outbox);
+    }
+
+    /// Removes all queued messages, without delivery reports.
+    pub fn take_messages(&mut self) -> Vec<Message> {
+        let mut messages = Vec::new();
+        for topic in self.list.values_mut() {
+            messages.extend(topic.unassigned.take_all());
+            messages.extend(topic.partitions_mut().iter_mut().flat_map(|partition| partition.queue.take_all()));
+        }
+        messages
     }
 }

@@ -2,57 +2,52 @@
 
 use std::rc::Rc;
 
-use protocol::batch::BATCH_OVERHEAD;
+use protocol::heap;
 use protocol::ids::{Name, TopicPartition};
-use protocol::snapshot::{BatchSnapshot, BufferSnapshot, CallSnapshot, ProducerSnapshot, StickySnapshot};
-use protocol::transaction::{Call, WaitReason};
+use protocol::snapshot::{BatchSnapshot, BufferSnapshot, ProducerSnapshot, StickySnapshot};
 
 use super::Librdkafka;
-use super::topics::Existence;
+use super::message::Message;
+use super::sending::InFlight;
+use super::topics::{Partition, Topic};
+use super::transactions::Transactions;
 
 impl Librdkafka {
-    /// The size of a partition's pending batch if it were sent now.
-    pub(super) fn waiting_bytes(&self, (topic, number): &super::message::Key) -> u32 {
-        let partition = self.topics.get(topic).and_then(|topic| topic.partitions().get(*number as usize));
-        BATCH_OVERHEAD + partition.map_or(0, |partition| partition.queue.stored_bytes())
-    }
-
     /// Fills in the snapshot, except for the counters.
     pub fn show(&self, snapshot: &mut ProducerSnapshot) {
-        let identity = self.identity.as_ref().and_then(|own| own.current);
+        let identity = self.eos.identity.as_ref().and_then(|own| own.current());
         snapshot.producer_id = identity.map(|identity| identity.producer_id);
         snapshot.producer_epoch = identity.map(|identity| identity.epoch);
-        let known = self.topics.iter().filter(|(_, topic)| topic.existence == Existence::Exists);
-        snapshot.metadata = known.map(|(name, topic)| (Rc::clone(name), topic.partitions().len() as u32)).collect();
+        snapshot.metadata = self.topics.partition_counts().collect();
         snapshot.metadata_refreshed = self.query.refreshed;
         snapshot.metadata_due = self.query.due_by_age;
         snapshot.batches = self.shown_batches();
-        snapshot.sticky = self.topics.iter().filter_map(|(name, topic)| self.shown_sticky(name, topic)).collect();
-        snapshot.waiting_count = self.topics.values().map(|topic| topic.unassigned.len()).sum();
-        snapshot.transactional_id = self.txn.as_ref().map(|txn| Rc::clone(&txn.id));
-        snapshot.client_state = self.txn.as_ref().map(super::transactions::Transactions::state);
-        let own = self.txn.as_ref().and_then(|txn| txn.error.clone());
-        snapshot.client_error = self.fatal.clone().or(own);
-        let partitions = self.txn.iter().flat_map(|txn| txn.added.iter().chain(&txn.adding));
+        snapshot.sticky = self.topics.iter().filter_map(|(name, topic)| shown_sticky(name, topic)).collect();
+        snapshot.waiting_count = self.topics.iter().map(|(_, topic)| topic.unassigned.len()).sum();
+        snapshot.transactional_id = self.eos.txn.as_ref().map(|txn| Rc::clone(txn.id()));
+        snapshot.client_state = self.eos.txn.as_ref().map(Transactions::state);
+        let own = self.eos.txn.as_ref().and_then(Transactions::error);
+        snapshot.client_error = self.eos.errors.fatal().or(own).cloned();
+        let partitions = self.eos.txn.iter().flat_map(Transactions::partitions);
         snapshot.transaction_partitions = partitions
             .map(|(topic, partition)| TopicPartition { topic: Rc::clone(topic), partition: *partition })
             .collect();
-        snapshot.calls = self.shown_call().into_iter().collect();
+        snapshot.calls = self.eos.txn.iter().filter_map(Transactions::blocked_call).collect();
         snapshot.buffer = BufferSnapshot {
             total_bytes: self.settings.queue_bytes_max,
-            available_bytes: self.settings.queue_bytes_max.saturating_sub(self.queued_bytes),
+            available_bytes: self.settings.queue_bytes_max.saturating_sub(self.reports.queued_bytes()),
             buffer_bytes: 0,
-            messages: Some((self.settings.queue_records_max, self.queued_records)),
+            messages: Some((self.settings.queue_records_max, self.reports.queued_records())),
             batches: Vec::new(),
         };
-        snapshot.metrics.insert("rd_kafka_outq_len", self.outq_len() as i64 * 1_000);
-        snapshot.metrics.insert("msg_cnt", self.queued_records as i64 * 1_000);
-        snapshot.metrics.insert("msg_size", self.queued_bytes as i64 * 1_000);
-        snapshot.metrics.insert("replyq", self.report_count() as i64 * 1_000);
+        snapshot.metrics.insert("rd_kafka_outq_len", self.reports.outq_len() as i64 * 1_000);
+        snapshot.metrics.insert("msg_cnt", self.reports.queued_records() as i64 * 1_000);
+        snapshot.metrics.insert("msg_size", self.reports.queued_bytes() as i64 * 1_000);
+        snapshot.metrics.insert("replyq", self.reports.event_count() as i64 * 1_000);
     }
 
     fn shown_batches(&self) -> Vec<BatchSnapshot> {
-        let open = self.requests.values().filter(|request| !request.messages.is_empty());
+        let open = self.sender.requests().values().filter(|request| !request.messages.is_empty());
         let in_flight = open.map(|request| BatchSnapshot {
             topic: Rc::clone(&request.key.0),
             partition: request.key.1,
@@ -61,35 +56,51 @@ impl Librdkafka {
             is_in_flight: true,
         });
         let queued = self.topics.iter().flat_map(|(name, topic)| {
-            (0..).zip(topic.partitions()).map(move |(number, partition)| (name, number, partition.queue.len() as u32))
-        });
-        let queued = queued.filter(|(_, _, count)| *count > 0).map(|(name, partition, record_count)| BatchSnapshot {
-            topic: Rc::clone(name),
-            partition,
-            record_count,
-            size_bytes: self.waiting_bytes(&(Rc::clone(name), partition)),
-            is_in_flight: false,
+            let waiting = (0..).zip(topic.partitions()).filter(|(_, partition)| !partition.queue.is_empty());
+            waiting.map(move |(number, partition)| BatchSnapshot {
+                topic: Rc::clone(name),
+                partition: number,
+                record_count: partition.queue.len() as u32,
+                size_bytes: partition.waiting_bytes(),
+                is_in_flight: false,
+            })
         });
         in_flight.chain(queued).collect()
     }
 
-    fn shown_sticky(&self, name: &Name, topic: &super::topics::Topic) -> Option<StickySnapshot> {
-        let keyless = &topic.sticky.as_ref()?.keyless;
-        Some(StickySnapshot {
-            topic: Rc::clone(name),
-            partition: keyless.current(),
-            produced_bytes: keyless.produced_bytes(),
-            threshold_bytes: keyless.threshold_bytes().unwrap_or(0),
-        })
+    /// The numbers of messages that were produced, acknowledged and failed.
+    pub fn counts(&self) -> (u64, u64, u64) {
+        (self.sent_count, self.reports.acknowledged_count(), self.reports.failed_count())
     }
 
-    fn shown_call(&self) -> Option<CallSnapshot> {
-        let running = self.txn.as_ref()?.running.as_ref().filter(|running| running.is_awaited)?;
-        let reason = match running.step {
-            super::transactions::Step::Flushing => WaitReason::Batches,
-            _ => WaitReason::Coordinator,
-        };
-        let call: Call = running.call;
-        Some(CallSnapshot { call, reason, since: running.begun, deadline: running.deadline })
+    /// Messages that are neither written nor failed.
+    pub fn open_records(&self) -> u64 {
+        let sent: u64 = self.sender.requests().values().map(|request| request.messages.len() as u64).sum();
+        let queued = self.topics.iter().map(|(_, topic)| {
+            topic.unassigned.len() + topic.partitions().iter().map(|partition| partition.queue.len()).sum::<u64>()
+        });
+        sent + queued.sum::<u64>()
     }
+
+    /// Rough size of what a checkpoint copies, in bytes.
+    pub fn own_bytes(&self) -> u64 {
+        let partitions: u64 =
+            self.topics.iter().map(|(_, topic)| heap::list::<Partition>(topic.partitions().len())).sum();
+        let requests =
+            heap::tree::<(u64, InFlight)>(self.sender.requests().len()) + self.sender.requests().len() as u64 * 64;
+        heap::list::<Librdkafka>(2)
+            + partitions
+            + requests
+            + heap::list::<Message>(self.reports.queued_records() as usize)
+    }
+}
+
+fn shown_sticky(name: &Name, topic: &Topic) -> Option<StickySnapshot> {
+    let keyless = &topic.sticky.as_ref()?.keyless;
+    Some(StickySnapshot {
+        topic: Rc::clone(name),
+        partition: keyless.current(),
+        produced_bytes: keyless.produced_bytes(),
+        threshold_bytes: keyless.threshold_bytes().unwrap_or(0),
+    })
 }
