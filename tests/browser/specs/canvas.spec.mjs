@@ -66,7 +66,7 @@ const difference = (page, shots) =>
   }, shots.map((shot) => shot.toString("base64")));
 
 for (const [lesson, colorScheme] of [["crash-anywhere?act=no-crash", "light"], ["commit-in-two-phases?act=markers", "dark"]]) {
-  test(`the canvas and the SVG show the same picture in ${lesson}`, async ({ page }) => {
+  test(`the canvas and the SVG show the same picture in ${lesson}`, { tag: "@picture" }, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
     await page.goto(`#/learn/${lesson}`);
     const [box, canvas] = [page.locator(".picture-box"), page.locator(".picture-canvas")];

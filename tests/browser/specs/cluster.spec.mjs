@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import { expect, test } from "../fixtures.mjs";
 
 for (const [width, height] of [[1366, 680], [375, 700]]) {
-  test(`every broker of the playground is on screen at ${width} x ${height}`, async ({ page, axe }) => {
+  test(`every broker of the playground is on screen at ${width} x ${height}`, { tag: "@broker-views" }, async ({ page, axe }) => {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.goto("#/play?scenario=online-shop&view=cluster");
@@ -28,7 +28,7 @@ test("compared runs are drawn side by side, under a line that says how they diff
   await expect(figure.locator("[part=strip]")).toContainText(/murmur2.*crc32/);
 });
 
-test("a host's member colors reach the consumers of a group", async ({ page, host, baseURL }) => {
+test("a host's member colors reach the consumers of a group", { tag: "@theme" }, async ({ page, host, baseURL }) => {
   const style = "--logarium-m0: rgb(1, 2, 3); --logarium-on-member: rgb(250, 251, 252)";
   const figure = await widget(page, host, baseURL, `scenario="cooperative-rebalance" t="8" style="${style}"`);
   const fills = () => figure.locator('[data-id^="consumer:"] *').evaluateAll((parts) => parts.map((part) => getComputedStyle(part).fill));

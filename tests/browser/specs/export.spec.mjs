@@ -89,7 +89,7 @@ test("a lesson is embedded at its step, with typed keys and the chosen client", 
   await expect(page.locator(".picture-svg")).toHaveAttribute("aria-label", /librdkafka/);
 });
 
-test("the playground is embedded with its commands, view, focus and time", async ({ page, host }) => {
+test("the playground is embedded with its commands, view, focus and time", { tag: "@workbench" }, async ({ page, host }) => {
   await openPlayground(page, "#/play?scenario=online-shop");
   await clickItem(page, "broker:1");
   await card(page).getByRole("button", { name: "Kill" }).click();

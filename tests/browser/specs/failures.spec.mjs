@@ -24,7 +24,7 @@ async function search(page, text) {
   return panelOf(page);
 }
 
-test("the home page leads to the search, which can be closed", async ({ page }) => {
+test("the home page leads to the search, which can be closed", { tag: "@failures" }, async ({ page }) => {
   await page.goto("#/");
   await page.getByRole("link", { name: /^Find a failure/ }).click();
   await expect(button(panelOf(page), "Use my configs")).toBeVisible();
@@ -35,7 +35,7 @@ test("the home page leads to the search, which can be closed", async ({ page }) 
   await expect(panelOf(page)).toBeVisible();
 });
 
-test("pasted configs lead to a loss that plays, and to a change that prevents it", async ({ page, axe }) => {
+test("pasted configs lead to a loss that plays, and to a change that prevents it", { tag: "@failures" }, async ({ page, axe }) => {
   const panel = await search(page, ACKS_1);
   const [lost, configs] = [panel.locator("[data-kind=lost]"), panel.locator(".finder-configs")];
   await expect(lost).toContainText(/With acks=all.*not found in 100 runs/, SEARCHING);
@@ -91,7 +91,7 @@ test("harm that follows a bug in Kafka is named as such", async ({ page }) => {
   await expect(page.locator(".play .figure")).toHaveAttribute("data-view", "pipeline");
 });
 
-test("on a phone, the search loads when it is used, and the keyboard cancels and closes it", async ({ page, log }) => {
+test("on a phone, the search loads when it is used, and the keyboard cancels and closes it", { tag: "@failures" }, async ({ page, log }) => {
   await page.setViewportSize({ width: 375, height: 700 });
   await openPlayground(page);
   await rest(page);

@@ -27,7 +27,7 @@ const between = (tops) => tops.filter((top) => (top - tops[0]) * (top - tops.at(
 
 test.describe("figure", () => {
   for (const [name, html] of [["by itself", KEYS], ["in one-key-two-libraries", '<logarium-widget lesson="one-key-two-libraries"></logarium-widget>']]) {
-    test(`a key travels to its new partition as the same node, ${name}`, { tag: "@smoke" }, async ({ course }) => {
+    test(`a key travels to its new partition as the same node, ${name}`, { tag: "@picture" }, async ({ course }) => {
       // With the host's own font there is no canvas, so the SVG shows every frame.
       const widget = await course(html, { head: "<style>logarium-widget { --logarium-sans: sans-serif }</style>" });
       await widget.getByRole("button", { name: "librdkafka", exact: true }).waitFor();
@@ -42,7 +42,7 @@ test.describe("figure", () => {
     expect(between(await trace(widget, "key:user-3", "librdkafka"))).toEqual([]);
   });
 
-  test("the fonts on a host page have the widths that picture::font measures with", async ({ page, course }) => {
+  test("the fonts on a host page have the widths that picture::font measures with", { tag: "@picture" }, async ({ page, course }) => {
     const source = await readFile(new URL("../../../crates/draw/picture/src/font/widths.rs", import.meta.url), "utf8");
     const [regular, semibold] = [...source.matchAll(/= \[([^\]]+)\]/g)].map(([, list]) => list.match(/\d+/g).map(Number));
     const mono = regular.map(() => 605);
@@ -58,7 +58,7 @@ test.describe("figure", () => {
     }
   });
 
-  test("text is no wider than the layout reserves, whatever the page's own type", async ({ page, course }) => {
+  test("text is no wider than the layout reserves, whatever the page's own type", { tag: "@picture" }, async ({ page, course }) => {
     const head = "<style>main { letter-spacing: 3px; text-transform: uppercase }</style>";
     const widget = await course('<logarium-widget view="keys" keys="WWWWWWWWWWWWWWWWWWWWWWWW,illili,Ünïcödé-0123456789,m@m.example"></logarium-widget>', { head });
     await widget.locator('[data-id="key:illili"]').waitFor();
@@ -76,7 +76,7 @@ test.describe("figure", () => {
     expect(await spills(), "the check can fail").not.toEqual([]);
   });
 
-  test("a field adds a key, and keeps what was typed when it is refused", async ({ course }) => {
+  test("a field adds a key, and keeps what was typed when it is refused", { tag: "@client-views" }, async ({ course }) => {
     const widget = await course(KEYS, { width: 1000 });
     const field = widget.getByRole("textbox");
     await field.fill("k-1..99999999");
@@ -90,7 +90,7 @@ test.describe("figure", () => {
     await expect(widget.locator(".picture-problem")).toHaveCount(0);
   });
 
-  test("the tree is walked by keyboard, and Enter selects", async ({ page, course, axe }) => {
+  test("the tree is walked by keyboard, and Enter selects", { tag: "@picture" }, async ({ page, course, axe }) => {
     const widget = await course(KEYS);
     const rows = widget.getByRole("treeitem");
     await rows.first().waitFor({ state: "attached" });
@@ -103,7 +103,7 @@ test.describe("figure", () => {
     await axe();
   });
 
-  test("an item's menu gives a command", async ({ page, course, axe }) => {
+  test("an item's menu gives a command", { tag: ["@moves", "@client-views"] }, async ({ page, course, axe }) => {
     const widget = await course('<logarium-widget scenario="grow-the-topic" view="topic"></logarium-widget>');
     const { x, y, height } = await widget.locator('[data-id="topic:events"]').boundingBox();
     await page.mouse.click(x + 12, y + height / 2);
@@ -114,7 +114,7 @@ test.describe("figure", () => {
     await expect(widget.locator('[data-id="partition:events-3"]')).toBeVisible();
   });
 
-  test("words of the caption highlight what they name in zombie-fencing", async ({ course }) => {
+  test("words of the caption highlight what they name in zombie-fencing", { tag: "@player" }, async ({ course }) => {
     const widget = await course(FENCING);
     await widget.locator(".show", { hasText: "coordinator" }).hover();
     await expect(widget.locator('[data-id^="ring:"]').first()).toBeVisible();
@@ -152,7 +152,7 @@ test.describe("figure", () => {
     await expect(widget.locator(".readout")).toHaveText(`t = ${time}`);
   });
 
-  test("after acting in the past, the old future is one click away", async ({ course }) => {
+  test("after acting in the past, the old future is one click away", { tag: ["@player", "@engine"] }, async ({ course }) => {
     const widget = await course('<logarium-widget scenario="grow-the-topic" view="topic"></logarium-widget>');
     await widget.evaluate((element) => {
       for (const [seconds, partitions] of [[2, 6], [1, 4]]) {
@@ -167,7 +167,7 @@ test.describe("figure", () => {
     await expect.poll(partitions).toBe(6);
   });
 
-  test("at rest nothing is painted and no frame is requested in zombie-fencing", async ({ course }) => {
+  test("at rest nothing is painted and no frame is requested in zombie-fencing", { tag: "@player" }, async ({ course }) => {
     const widget = await course(FENCING);
     await widget.getByRole("button", { name: "Play" }).click();
     await widget.getByRole("button", { name: "Pause" }).waitFor();
@@ -186,7 +186,7 @@ test.describe("figure", () => {
     await expect.poll(activity).toBe(0);
   });
 
-  test("forced colors reach the picture", async ({ page, course }) => {
+  test("forced colors reach the picture", { tag: "@theme" }, async ({ page, course }) => {
     await page.emulateMedia({ forcedColors: "active", colorScheme: "dark" });
     const widget = await course(KEYS.replace(">", ' theme="light">'));
     const text = widget.locator('[data-id^="partition:"] text').first();

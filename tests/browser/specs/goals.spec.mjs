@@ -10,7 +10,7 @@ const button = (root, name) => root.getByRole("button", { name });
 test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: "reduce" } });
 
 for (const [name, viewport, colorScheme] of [["laptop", LAPTOP, "light"], ["phone", PHONE, "dark"]]) {
-  test(`a goal is met by keyboard on a ${name}, with a hint, a reply and another try`, async ({ page, axe }) => {
+  test(`a goal is met by keyboard on a ${name}, with a hint, a reply and another try`, { tag: name === "laptop" ? ["@player", "@steps"] : "@steps" }, async ({ page, axe }) => {
     await page.setViewportSize(viewport);
     await page.emulateMedia({ colorScheme });
     await openLesson(page, "share-the-work?step=too-many");
@@ -39,7 +39,7 @@ for (const [name, viewport, colorScheme] of [["laptop", LAPTOP, "light"], ["phon
     expect(Object.keys(await stored("logarium.progress")).sort()).toEqual(["answers", "steps"]);
   });
 
-  test(`a detour on a ${name} keeps the text, and the next step returns and says so`, async ({ page, axe }) => {
+  test(`a detour on a ${name} keeps the text, and the next step returns and says so`, { tag: name === "laptop" ? "@player" : "@steps" }, async ({ page, axe }) => {
     await page.setViewportSize(viewport);
     await page.emulateMedia({ colorScheme });
     await openLesson(page, "share-the-work?step=helped");
@@ -55,14 +55,14 @@ for (const [name, viewport, colorScheme] of [["laptop", LAPTOP, "light"], ["phon
   });
 }
 
-test("doing the next step by hand counts as its button", async ({ page }) => {
+test("doing the next step by hand counts as its button", { tag: ["@moves", "@player"] }, async ({ page }) => {
   await openLesson(page, "share-the-work");
   await button(page, "Add a consumer").click();
   await expect(step(page)).toHaveAttribute("data-step", "helped");
   await expect(page.locator(".step-detour")).toHaveCount(0);
 });
 
-test("a step asks its question, says what to watch, and then replies", async ({ page }) => {
+test("a step asks its question, says what to watch, and then replies", { tag: "@steps" }, async ({ page }) => {
   await openLesson(page, "share-the-work");
   await pressNext(page);
   await button(page, "A copy of every record").click();
@@ -118,7 +118,7 @@ test("a lesson that was finished in the last release is still done", async ({ pa
   await expect(page.locator('.lesson-card[href$="share-the-work"]')).toContainText("Done");
 });
 
-test("a goal's command line can be edited, and keeps what was typed", async ({ page, axe }) => {
+test("a goal's command line can be edited, and keeps what was typed", { tag: "@steps" }, async ({ page, axe }) => {
   await openLesson(page, "create-and-describe?step=durable");
   await speedUp(page);
   const line = page.getByRole("textbox", { name: "Command" });
@@ -156,7 +156,7 @@ for (const width of [640, 343]) {
   });
 }
 
-test("a teacher's goal is met in a widget", async ({ course }) => {
+test("a teacher's goal is met in a widget", { tag: ["@moves", "@broker-views"] }, async ({ course }) => {
   const widget = await course(`<logarium-widget speed="100"><script type="application/toml">${read("examples/my-goal.toml")}</script></logarium-widget>`, { width: 640 });
   await button(widget, /^Kill.*1$/).click();
   await expect(widget.locator("[part=steps]")).toContainText(/Goal met.*Broker 2 had every record/);

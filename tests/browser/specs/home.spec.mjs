@@ -34,7 +34,7 @@ for (const [name, viewport, colorScheme] of [
   test.describe(`on ${name}`, () => {
     test.use({ viewport, colorScheme, contextOptions: { reducedMotion: "reduce" } });
 
-    test("each home tab makes its point on the first screen", { tag: "@smoke" }, async ({ page, axe }) => {
+    test("each home tab makes its point on the first screen", { tag: "@theme" }, async ({ page, axe }) => {
       await page.goto("#/");
       await expect(item(page, "outcome")).toHaveText("14 of 16 keys moved");
       for (const [title, id] of TABS) {
@@ -60,7 +60,7 @@ test("on the home page a key, a marker and a partition travel", async ({ page })
   }
 });
 
-test("the home tabs and the keys figure work by keyboard", async ({ page }) => {
+test("the home tabs and the keys figure work by keyboard", { tag: "@smoke" }, async ({ page }) => {
   await page.goto("#/");
   const field = page.getByRole("textbox", { name: "Try your own key" });
   await field.fill('"order-7');
@@ -96,7 +96,7 @@ test("the home page lists every lesson with its duration, thumbnail and progress
   await expect(page.getByRole("region", { name: "Lesson step" })).toHaveAttribute("data-step", "one-more");
 });
 
-test("search opens by keyboard and leads from a pasted exception to its step", async ({ page, axe }) => {
+test("search opens by keyboard and leads from a pasted exception to its step", { tag: "@search" }, async ({ page, axe }) => {
   await page.goto("#/glossary");
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Glossary");
   await page.keyboard.press("/");

@@ -47,7 +47,7 @@ test.describe("predictions", () => {
     await expect(step(page)).toHaveAttribute("data-step", "names");
   });
 
-  test("a choice survives going back, and is stored in the released format", async ({ page }) => {
+  test("a choice survives going back, and is stored in the released format", { tag: ["@player", "@steps"] }, async ({ page }) => {
     await openLesson(page, "key-bytes");
     await speedUp(page);
     await advanceTo(page, "question");
@@ -73,7 +73,7 @@ test.describe("predictions", () => {
 });
 
 test.describe("text and picture", () => {
-  test("one-key-two-libraries never keeps a caption that the settings have made false", async ({ page }) => {
+  test("one-key-two-libraries never keeps a caption that the settings have made false", { tag: "@player" }, async ({ page }) => {
     await openLesson(page, "one-key-two-libraries?step=java");
     await button(page, "More settings").click();
     const original = await caption(page).innerText();
@@ -128,7 +128,7 @@ test.describe("text and picture", () => {
     await expect(button(page, "More settings")).toBeFocused();
   });
 
-  test("a term is explained without leaving the lesson", async ({ page }) => {
+  test("a term is explained without leaving the lesson", { tag: "@shell" }, async ({ page }) => {
     await openLesson(page, "create-and-describe?step=format");
     await caption(page).getByRole("link", { name: "controller" }).click();
     await expect(page.getByRole("dialog", { name: /Glossary: controller/i })).toBeVisible();
@@ -138,7 +138,7 @@ test.describe("text and picture", () => {
 });
 
 test.describe("drawer", () => {
-  test("every tab opens while the picture and the button stay on screen", async ({ page }) => {
+  test("every tab opens while the picture and the button stay on screen", { tag: "@panels" }, async ({ page }) => {
     await openLesson(page, "commit-in-two-phases");
     for (const name of ["Events", "Terminal", "Code", "Metrics", "Inspector", "Fine print"]) {
       await button(page, name).click();
@@ -151,7 +151,7 @@ test.describe("drawer", () => {
     await expect(button(page, "Fine print")).toBeFocused();
   });
 
-  test("a step opens the terminal, which also takes the user's commands", async ({ page }) => {
+  test("a step opens the terminal, which also takes the user's commands", { tag: "@panels" }, async ({ page }) => {
     await openLesson(page, "create-and-describe?step=format");
     await nextButton(page).click();
     const printed = page.getByRole("log", { name: "What was printed" });
@@ -166,7 +166,7 @@ test.describe("drawer", () => {
     await expect(printed).toContainText("MINE");
   });
 
-  test("the sizing lesson has its steppers in the picture, and the capstone counts its checks", async ({ page }) => {
+  test("the sizing lesson has its steppers in the picture, and the capstone counts its checks", { tag: "@broker-views" }, async ({ page }) => {
     await openLesson(page, "size-a-topic?step=rates");
     await expect(page.getByRole("group", { name: "Partitions", exact: true }).getByRole("button").first()).toBeInViewport();
     await openLesson(page, "settlement-capstone");
@@ -176,7 +176,7 @@ test.describe("drawer", () => {
     await expect(page.locator(".act-counter")).toHaveText(/^1 of \d+ checks passed$/);
   });
 
-  test("the lesson's own views are tabs, the rest are in one list, and the latest event is beside the drawer", async ({ page }) => {
+  test("the lesson's own views are tabs, the rest are in one list, and the latest event is beside the drawer", { tag: "@broker-views" }, async ({ page }) => {
     await openLesson(page, "min-isr?step=stuck-30");
     const tabs = page.getByRole("group", { name: "View" }).getByRole("button");
     await expect(tabs).toHaveText(["Replication"]);
@@ -188,7 +188,7 @@ test.describe("drawer", () => {
     await expect(more).toHaveValue("");
   });
 
-  test("a phone reaches the drawer, the settings and the views from its header", async ({ page, axe }) => {
+  test("a phone reaches the drawer, the settings and the views from its header", { tag: ["@panels", "@steps"] }, async ({ page, axe }) => {
     await page.setViewportSize(PHONE);
     await openLesson(page, "min-isr?step=stuck-30");
     await expect(page.locator(".picture-svg")).toBeInViewport({ ratio: 1 });
@@ -208,7 +208,7 @@ test.describe("drawer", () => {
 });
 
 test.describe("addresses and links", () => {
-  test("an address opens a place, and names a place that does not exist", async ({ page }) => {
+  test("an address opens a place, and names a place that does not exist", { tag: "@shell" }, async ({ page }) => {
     await openLesson(page, "min-isr?act=killed&step=kill-three&view=topic");
     await expect(step(page)).toHaveAttribute("data-step", "kill-three");
     await expect(button(page, "Topic")).toHaveAttribute("aria-pressed", "true");
@@ -220,7 +220,7 @@ test.describe("addresses and links", () => {
     await expect(step(page)).toHaveAttribute("data-act", "floor");
   });
 
-  test("a copied link and the crash card's link restore the step, the view and the time", async ({ page, context }) => {
+  test("a copied link and the crash card's link restore the step, the view and the time", { tag: "@engine" }, async ({ page, context }) => {
     await context.grantPermissions(["clipboard-read", "clipboard-write"]);
     await openLesson(page, "commit-in-two-phases?step=prepare");
     const shown = async () => [await caption(page).innerText(), await page.locator(".readout").innerText()];
@@ -261,7 +261,7 @@ test.describe("addresses and links", () => {
     await expect(page.getByRole("heading", { level: 1 })).toHaveText(next.replace("Next: ", ""));
   });
 
-  test("the header reaches every page by keyboard, and the skip link keeps the page", async ({ page, axe }) => {
+  test("the header reaches every page by keyboard, and the skip link keeps the page", { tag: "@shell" }, async ({ page, axe }) => {
     await page.goto("#/glossary");
     await expect(page.getByRole("contentinfo")).toContainText(/trademark of the Apache Software Foundation.*not affiliated/);
     await page.getByRole("link", { name: "Skip to the content" }).press("Enter");

@@ -11,6 +11,12 @@ const GROUPS = JSON.parse(read("index.json")).groups.map((group) => ({ ...group,
 const isPlayed = ({ slug }) => process.env.LOGARIUM_LESSONS === "all" || LESSONS.includes(slug);
 const PLAYED = GROUPS.flatMap((group) => group.lessons).filter(isPlayed);
 const PRESSES_MAX = 60;
+const TAGS = {
+  "key-to-partition laptop": "@smoke",
+  "grow-the-topic phone": "@client-views",
+  "commit-in-two-phases phone": ["@transaction-views", "@steps"],
+  "eager-rebalance phone": "@group-views",
+};
 
 test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: "reduce" } });
 
@@ -21,7 +27,7 @@ async function expectToFit(page, viewport) {
 
 for (const { slug, title } of PLAYED) {
   for (const [name, viewport, colorScheme] of [["laptop", LAPTOP, "light"], ["phone", PHONE, "dark"]]) {
-    const tag = slug === "commit-in-two-phases" ? "@smoke" : [];
+    const tag = TAGS[`${slug} ${name}`] ?? [];
     test(`${slug} is finished by keyboard and fits a ${name} at every step`, { tag }, async ({ page, axe }) => {
       await page.setViewportSize(viewport);
       await page.emulateMedia({ colorScheme });

@@ -8,7 +8,7 @@ test.use({ viewport: LAPTOP });
 const button = (page, name) => page.locator(".picture-box").getByRole("button", { name });
 const tab = (page, name) => page.locator(".view-tabs").getByRole("button", { name });
 
-test("the playground has six tabs and a closed drawer, and a change of view keeps the time", async ({ page }) => {
+test("the playground has six tabs and a closed drawer, and a change of view keeps the time", { tag: "@picture" }, async ({ page }) => {
   await openPlayground(page);
   await expect(tab(page)).toHaveText(["Topic", "Keys", "Transaction", "Group", "Replication", "Cluster"]);
   await expect(page.locator(".drawer.open")).toHaveCount(0);
@@ -25,7 +25,7 @@ test("the playground has six tabs and a closed drawer, and a change of view keep
   await expect(node(page, "outcome")).toBeAttached();
 });
 
-test("the playground's views have their switches, and a switch can be undone", async ({ page, axe }) => {
+test("the playground's views have their switches, and a switch can be undone", { tag: "@moves" }, async ({ page, axe }) => {
   await openPlayground(page);
   await rest(page);
   await tab(page, "Group").click();

@@ -40,7 +40,7 @@ test("a lesson opens in the playground in its own view", async ({ page }) => {
   await expect(node(page, "producer:orders-service")).toBeAttached();
 });
 
-test("a link is cut with two clicks, and the cluster view has cards and an inspector", async ({ page, axe }) => {
+test("a link is cut with two clicks, and the cluster view has cards and an inspector", { tag: ["@broker-views", "@panels"] }, async ({ page, axe }) => {
   await openPlayground(page);
   await rest(page);
   const id = "link:orders-0:web-shop";
@@ -60,7 +60,7 @@ test("a link is cut with two clicks, and the cluster view has cards and an inspe
   await expect(page.locator(".figure[data-view=storage] .picture-svg")).toContainText("orders-0");
 });
 
-test("two runs are compared, and a branch survives an edit of the initial state", async ({ page, axe }) => {
+test("two runs are compared, and a branch survives an edit of the initial state", { tag: ["@engine", "@workbench"] }, async ({ page, axe }) => {
   await openPlayground(page);
   await kill(page, 1);
   await page.getByRole("button", { name: "Pause" }).click();
@@ -86,7 +86,7 @@ test("two runs are compared, and a branch survives an edit of the initial state"
   await expect(node(page, "run-1/topic:orders")).toHaveAttribute("aria-label", /3 partitions/);
 });
 
-test("a scenario file is saved and opened, and a broken one is shown with its line", async ({ page, axe }) => {
+test("a scenario file is saved and opened, and a broken one is shown with its line", { tag: "@workbench" }, async ({ page, axe }) => {
   await openPlayground(page, "#/play?scenario=grow-the-topic&view=topic");
   const download = page.waitForEvent("download");
   await fromScenarios(page, "Save as TOML");
@@ -106,7 +106,7 @@ test("a scenario file is saved and opened, and a broken one is shown with its li
   expect(await dialog.getByRole("textbox").evaluate((area) => area.value.slice(area.selectionStart, area.selectionEnd))).toMatch(/cleint/);
 });
 
-test("a link to day 30 shows its progress and can be cancelled", async ({ page, axe }) => {
+test("a link to day 30 shows its progress and can be cancelled", { tag: "@workbench" }, async ({ page, axe }) => {
   const producer = [{ name: "busy", workload: { topic: "events", value: "x", every: "100 ms" } }];
   const scenario = { full: { name: "month", topic: [{ name: "events" }], producer } };
   await page.goto(`#/s/${seal(2, { scenario, moment: { time: 30 * 86_400_000 } })}`);
@@ -117,7 +117,7 @@ test("a link to day 30 shows its progress and can be cancelled", async ({ page, 
   await expect(tool(page, "Scenario: Online shop")).toBeVisible();
 });
 
-test("a link past the memory limit opens at the limit, says so, and can go back", async ({ page }) => {
+test("a link past the memory limit opens at the limit, says so, and can go back", { tag: "@engine" }, async ({ page }) => {
   // Each record has a large key of its own, so a few simulated seconds fill the memory.
   const workload = { topic: "events", key_pattern: { prefix: "k".repeat(4_000), first: 1, count: 900_000 }, every: "10 ms", burst: 50 };
   const scenario = { full: { name: "heavy", topic: [{ name: "events" }], producer: [{ name: "busy", workload }] } };
@@ -129,7 +129,7 @@ test("a link past the memory limit opens at the limit, says so, and can go back"
   await expect(problem).toBeHidden();
 });
 
-test("the inspector shows the bytes of a key that is selected in the topic view", async ({ page }) => {
+test("the inspector shows the bytes of a key that is selected in the topic view", { tag: ["@client-views", "@panels"] }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("#/play?scenario=key-to-partition&view=topic");
   await page.locator(".picture-svg text").first().waitFor();

@@ -24,7 +24,7 @@ for (const [name, options, way] of WAYS) {
   test.describe(name, () => {
     test.use(options);
 
-    test(`the playground's actions take two clicks by ${name}`, async ({ page, axe }) => {
+    test(`the playground's actions take two clicks by ${name}`, { tag: name === "phone" ? ["@engine", "@moves", "@workbench"] : [] }, async ({ page, axe }) => {
       await openPlayground(page);
       await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "5×" });
       const act = async (id, button) => {

@@ -59,7 +59,7 @@ for (const [input, options, activate] of [
       expect(await page.evaluate(() => scrollY), "the page stays where it is").toBe(0);
     }
 
-    test("a transaction commits, times out and aborts, and Reset brings it back", async ({ page }) => {
+    test("a transaction commits, times out and aborts, and Reset brings it back", { tag: input === "keyboard" ? ["@transaction-views", "@engine", "@moves"] : [] }, async ({ page }) => {
       const received = async (committed, uncommitted) => {
         await expect(row(page, `read_committed: ${committed} record`)).toBeAttached();
         await expect(row(page, `read_uncommitted: ${uncommitted} record`)).toBeAttached();
@@ -88,7 +88,7 @@ for (const [input, options, activate] of [
       await says(page, OPEN);
     });
 
-    test("a group recovers from a crash and from losing every member, and Reset brings it back", async ({ page }) => {
+    test("a group recovers from a crash and from losing every member, and Reset brings it back", { tag: input === "keyboard" ? ["@group-views", "@engine", "@moves"] : [] }, async ({ page }) => {
       const owns = (name, count) => expect(row(page, new RegExp(`^orders-\\d, (owned by|moved to) Consumer ${name}`))).toHaveCount(count);
       await openTab(page, "Rebalances", activate);
       await says(page, UNREAD);

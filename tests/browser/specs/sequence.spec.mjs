@@ -15,7 +15,7 @@ async function drag(page, id, by) {
   await painted(page);
 }
 
-test("a crash that is dragged across the commit flips the outcome, and an event says why", async ({ page }) => {
+test("a crash that is dragged across the commit flips the outcome, and an event says why", { tag: "@transaction-views" }, async ({ page }) => {
   await openLesson(page, "crash-anywhere?step=try");
   await drag(page, "grip:playhead", -125);
   await item(page, "bolt:fare-writer-7").click();

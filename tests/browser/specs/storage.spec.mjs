@@ -91,7 +91,7 @@ test("a tab with a different run cannot replace the recorded one", async ({ page
   await expect(second.locator(".record-steps .record-warning")).toHaveCount(0);
 });
 
-test("each of two tabs keeps its run, and can open the other's", async ({ page, stage }) => {
+test("each of two tabs keeps its run, and can open the other's", { tag: "@workbench" }, async ({ page, stage }) => {
   const second = await newTab(page, stage);
   const link = (tab) => tab.evaluate(() => localStorage.getItem("logarium.play"));
   const label = (tab, broker) => node(tab, `broker:${broker}`).getAttribute("aria-label");

@@ -18,7 +18,7 @@ async function open(page) {
   return { terminal, line, enter, button, screen: terminal.getByRole("log") };
 }
 
-test("three consumers in tabs form a group, and Ctrl+C leaves it", async ({ page, axe }) => {
+test("three consumers in tabs form a group, and Ctrl+C leaves it", { tag: "@engine" }, async ({ page, axe }) => {
   const { line, enter, button, screen } = await open(page);
   for (const tab of [1, 2, 3]) {
     await enter(`kafka-console-consumer.sh ${SERVER} --topic orders --group tabs`);

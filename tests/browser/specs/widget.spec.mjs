@@ -6,7 +6,7 @@ const heightOf = async (locator) => (await locator.boundingBox()).height;
 
 test.describe("widget", () => {
   for (const width of [640, 343]) {
-    test(`zombie-fencing fits a column of ${width} px at every step`, { tag: width === 640 ? "@smoke" : [] }, async ({ course, axe }) => {
+    test(`zombie-fencing fits a column of ${width} px at every step`, { tag: width === 640 ? "@steps" : [] }, async ({ course, axe }) => {
       const widget = await course(tag('lesson="zombie-fencing" speed="100"'), { width });
       const frame = await widget.boundingBox();
       expect(frame.height).toBeLessThanOrEqual(680);
@@ -61,7 +61,7 @@ test.describe("widget", () => {
     expect(log.requestsFor(".toml")).toEqual([]);
   });
 
-  test("a scenario opens in the view that suits it, and view and focus can change", async ({ page, course }) => {
+  test("a scenario opens in the view that suits it, and view and focus can change", { tag: "@attributes" }, async ({ page, course }) => {
     await course(["zombie-fencing", "eager-rebalance", "one-key-two-libraries-both"].map((name) => tag(`scenario="${name}" t="3" height="280"`)).join(""));
     const views = () => page.locator(".figure").evaluateAll((all) => all.map((figure) => figure.dataset.view));
     await expect.poll(views).toEqual(["transaction", "group", "topic"]);
@@ -72,14 +72,14 @@ test.describe("widget", () => {
     expect(await timeOf(widget)).toBe(3000);
   });
 
-  test("keys and topic replace those of one-key-two-libraries", async ({ course }) => {
+  test("keys and topic replace those of one-key-two-libraries", { tag: "@attributes" }, async ({ course }) => {
     const widget = await course(tag('lesson="one-key-two-libraries" keys="ann,ben" topic="clicks"'));
     await expect(widget.locator('[data-id^="key:"]')).toHaveCount(2);
     await expect(widget.locator('[data-id="partition:clicks-0"]')).toBeVisible();
     expect(await widget.evaluate((element) => element.snapshot().topics[0].name)).toBe("clicks");
   });
 
-  test("step opens zombie-fencing at the end of that step", async ({ course }) => {
+  test("step opens zombie-fencing at the end of that step", { tag: "@attributes" }, async ({ course }) => {
     const widget = await course(tag('lesson="zombie-fencing" step="fence"'));
     await expect(widget.locator("[part=steps]")).toHaveAttribute("data-step", "fence");
     expect(await timeOf(widget)).toBe(31_500);
@@ -91,7 +91,7 @@ test.describe("widget", () => {
     await expect.poll(() => heard(page)).toContainEqual({ kind: "step", step: "fence", done: true });
   });
 
-  test("t is the same as seek(t)", async ({ page, course }) => {
+  test("t is the same as seek(t)", { tag: "@engine" }, async ({ page, course }) => {
     await course(tag('scenario="grow-the-topic" t="1.25"') + tag('scenario="grow-the-topic"'));
     const [opened, sought] = await page.locator("logarium-widget").evaluateAll(async (widgets) => {
       widgets[1].seek(1.25);
@@ -102,7 +102,7 @@ test.describe("widget", () => {
     expect(opened).toEqual(sought);
   });
 
-  test("until plays from t and stops, and loop starts again", async ({ course }) => {
+  test("until plays from t and stops, and loop starts again", { tag: "@player" }, async ({ course }) => {
     const widget = await course(tag('scenario="grow-the-topic" t="0.5" until="2" speed="10"'));
     await expect.poll(() => timeOf(widget)).toBe(2000);
     await widget.getByRole("button", { name: "Play" }).waitFor();
@@ -117,7 +117,7 @@ test.describe("widget", () => {
     expect(earliest[1]).toBe(2000);
   });
 
-  test("theme=auto follows the page's own switch, not the system", async ({ page, course }) => {
+  test("theme=auto follows the page's own switch, not the system", { tag: "@theme" }, async ({ page, course }) => {
     await page.emulateMedia({ colorScheme: "dark" });
     const head = "<style>html { background: white } html.night { background: #111 } html.declared { color-scheme: dark }</style>";
     const widget = await course(tag('view="keys" theme="auto"'), { head });
@@ -160,7 +160,7 @@ test.describe("widget", () => {
     }
   });
 
-  test("each mistake is reported in the widget, in the console and to the page", async ({ page, log, course }) => {
+  test("each mistake is reported in the widget, in the console and to the page", { tag: "@attributes" }, async ({ page, log, course }) => {
     const mistakes = [
       ['lesson="key-bytes" clinet="java"', /no attribute "clinet".*Did you mean client\?/],
       ['lesson="key-byte"', /no lesson "key-byte".*Did you mean "key-bytes"\?/],

@@ -20,7 +20,7 @@ test.describe("stage", () => {
   let t;
   test.beforeEach(({ stage }) => (t = stage));
 
-  test("time is moved by keys alone", async () => {
+  test("time is moved by keys alone", { tag: "@player" }, async () => {
     const { page } = await open(t);
     await page.keyboard.press("ArrowRight");
     await page.locator(".log li", { hasText: "cust-1" }).first().waitFor();
@@ -91,7 +91,7 @@ test.describe("stage", () => {
     });
   });
 
-  test("an event of the log is a place to go to", async () => {
+  test("an event of the log is a place to go to", { tag: "@panels" }, async () => {
     const { page } = await open(t);
     await t.goToEnd(page);
     const event = page.locator(".log li", { hasText: "orders-1 at offset 1: cust-2" });
@@ -112,7 +112,7 @@ test.describe("stage", () => {
     await page.locator(".inspector", { hasText: "63 75 73 74 2d 36" }).waitFor();
   });
 
-  test("the strip opens to the same key with every other client", async () => {
+  test("the strip opens to the same key with every other client", { tag: "@panels" }, async () => {
     const opened = await open(t);
     const { page } = opened;
     await t.goToEnd(page);
