@@ -3,7 +3,6 @@
 //! No Kafka client keeps this; it is for events only.
 
 use std::cell::Cell;
-use std::hint::black_box;
 use std::rc::Rc;
 
 use partitioner::{Client, Explanation};
@@ -14,8 +13,6 @@ use crate::named::compare;
 
 /// Buckets of the hash table. Nothing iterates over them, so their order affects no run.
 const BUCKETS: usize = KEYS_REMEMBERED_MAX;
-/// The number of entries to prefetch while keys arrive in order.
-const READ_AHEAD: usize = 16;
 /// The size of a hash explanation, without copies of the key.
 const EXPLANATION_BYTES: usize = 512;
 
@@ -88,11 +85,6 @@ impl KeyMemories {
                 let memory = &self.memories[*place];
                 memory.key == *key && compare(&memory.topic, topic).is_eq()
             })?;
-        } else if place.is_multiple_of(READ_AHEAD) {
-            // Prefetch, so that the cache misses overlap instead of stalling each of the next records.
-            for next in self.memories[place..].iter().take(READ_AHEAD) {
-                black_box(Rc::strong_count(&next.explanation) + Rc::strong_count(&next.key));
-            }
         }
         self.expected.set(place as u16 + 1);
         Some(place)

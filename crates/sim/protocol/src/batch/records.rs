@@ -5,7 +5,6 @@
 
 use std::cell::{Cell, RefCell};
 use std::fmt;
-use std::hint::black_box;
 use std::rc::Rc;
 
 use crate::record::{Record, RecordId};
@@ -86,28 +85,9 @@ impl Packed {
 
 impl Templates {
     /// Packs the records of several batches.
-    pub fn pack_all<'a>(&self, batches: impl Iterator<Item = &'a Records> + Clone) {
-        batches.clone().for_each(|records| self.prefetch(records));
+    pub fn pack_all<'a>(&self, batches: impl Iterator<Item = &'a Records>) {
         let mut table = self.0.borrow_mut();
         batches.for_each(|records| records.pack(&mut table));
-    }
-
-    /// Prefetches the templates that the records are likely to use. Most are not in the CPU cache, and a tight loop
-    /// lets the cache misses overlap.
-    #[inline]
-    fn prefetch(&self, records: &Records) {
-        let (known, form) = (self.0.borrow(), records.0.take());
-        if let Form::Whole(whole) = &form {
-            for record in whole.iter() {
-                let place = content_hash(record) as usize & known.slots.len().wrapping_sub(1);
-                if let Some(Some((_, template))) = known.slots.get(place) {
-                    black_box(
-                        Rc::strong_count(template) ^ template.value_size as usize ^ address(&template.key) as usize,
-                    );
-                }
-            }
-        }
-        records.0.set(form);
     }
 }
 
