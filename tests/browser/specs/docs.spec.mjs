@@ -37,7 +37,9 @@ for (const [colorScheme, width] of [["light", 1280], ["dark", 360]]) {
       await page.goto(`#/docs/${basename(name, ".md")}`);
       for (const alt of altTexts(name)) {
         const picture = page.getByAltText(alt, { exact: true });
-        expect(await picture.evaluate((image) => image.decode().then(() => image.naturalWidth / image.naturalHeight)), alt).toBeCloseTo(2);
+        const ratio = await picture.evaluate((image) => image.decode().then(() => image.naturalWidth / image.naturalHeight));
+        // An animation has the height of its figure, and is centered in the same box.
+        if (!(await picture.getAttribute("src")).endsWith(".gif")) expect(ratio, alt).toBeCloseTo(2);
         const box = await picture.boundingBox();
         expect(box.width).toBeGreaterThan(width / 2);
         expect(box.x + box.width).toBeLessThanOrEqual(width);
@@ -60,4 +62,25 @@ test("logarium.html describes the pictures that it cannot request", async ({ pag
   await page.goto("logarium.html#/docs/views");
   await expect(page.locator(".docs-text")).toContainText(altTexts("reference/views.md")[0]);
   await expect(page.locator(".docs-text img")).toHaveCount(0);
+});
+
+test("an address of an earlier release shows its content in the new place", async ({ page }) => {
+  await page.goto("#/docs/formats?section=secrets");
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Secrets");
+  await expect(page.locator(".docs nav [aria-current]")).toHaveText("Secrets");
+  await page.goto("#/docs/audit");
+  await expect(page.getByRole("heading", { name: "The audit", exact: true })).toBeFocused();
+  expect(read("embed.md")).toContain("(reference/widget.md)");
+});
+
+test("the header has Docs, and stays one row", async ({ page }) => {
+  await page.goto("#/docs/secrets");
+  const header = page.getByRole("banner");
+  const link = header.getByRole("link", { name: "Docs" });
+  await expect(link).toHaveAttribute("aria-current", "page");
+  for (const width of [360, 375, 425, 621, 861]) {
+    await page.setViewportSize({ width, height: 700 });
+    await expect(link).toBeInViewport({ ratio: 1 });
+    await expect(header, `at ${width} px`).toHaveCSS("height", "52px");
+  }
 });

@@ -1,6 +1,6 @@
 // `pictures.mjs [NAME...]`: regenerates the pictures of the docs from the built site. `pictures.json` lists them:
-// `pages` by their address or by a run to open, `views` by the attributes of a widget, and `renders` by the options of
-// `renderLesson` or `renderGif`.
+// `pages` by their address or by a run to open and buttons to press, `views` by the attributes of a widget, where
+// `null` removes a default, and `renders` by the options of `renderLesson` or `renderGif`.
 // @ts-check
 import { Buffer } from "node:buffer";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -18,8 +18,8 @@ import { setting } from "../../../../tests/node/report.mjs";
  * @typedef {import("playwright-core").Page} Page
  * @typedef {{ width: number, height: number }} Size
  * @typedef {object} Catalog
- * @property {Record<string, string | { src: string, view: string, at: number }>} pages
- * @property {Record<string, Record<string, string>>} views
+ * @property {Record<string, string | { src: string, view: string, at: number, press?: string[] }>} pages
+ * @property {Record<string, Record<string, string | null>>} views
  * @property {Record<string, { src: string }>} renders
  */
 
@@ -72,22 +72,25 @@ function capturePage(place) {
   const simulation = new api.Simulation(api.importScenario(readFileSync(place.src)).scenario);
   simulation.advance(place.at);
   const link = seal(api.version().link, { ...JSON.parse(unpack(simulation.link())), view: place.view });
-  return capture(`#/s/${link}`, PAGE_SIZE);
+  return capture(`#/s/${link}`, PAGE_SIZE, { press: place.press });
 }
 
 /** @param {string} view */
 function captureView(view) {
-  const attributes = new URLSearchParams({ view, height: "fill", steps: "none", ...views[view] });
-  return capture(`frame.html?${attributes}`, VIEW_SIZE, views[view].src);
+  const entries = Object.entries({ view, height: "fill", steps: "none", ...views[view] });
+  const attributes = new URLSearchParams(entries.filter(([, value]) => value !== null));
+  return capture(`frame.html?${attributes}`, VIEW_SIZE, { file: views[view].src });
 }
 
 /**
  * A screenshot of a first visit, as WebP.
  * @param {string} address
  * @param {Size} viewport
- * @param {string} [file] A file of the repository that the page may request.
+ * @param {object} [options]
+ * @param {string | null} [options.file] A file of the repository that the page may request.
+ * @param {string[]} [options.press] The names of buttons, each pressed once the work of the last is done.
  */
-async function capture(address, viewport, file) {
+async function capture(address, viewport, { file, press = [] } = {}) {
   const deviceScaleFactor = PIXELS_WIDE / viewport.width;
   const page = await browser.newPage({ viewport, deviceScaleFactor, locale: "en-US", reducedMotion: "reduce", serviceWorkers: "block" });
   page.setDefaultTimeout(TIMEOUT_MS);
@@ -96,6 +99,11 @@ async function capture(address, viewport, file) {
   // The items of a poster have no ids, so this waits for the live picture.
   const errors = page.locator("[role=alert], .widget-message").filter({ hasText: /\S/ });
   await page.locator("svg [data-id]").or(errors).first().waitFor({ state: "attached" });
+  for (const name of press) {
+    await page.getByRole("button", { name, exact: true }).first().click();
+    await stillScreenshot(page);
+    await page.getByRole("progressbar").waitFor({ state: "hidden" });
+  }
   const png = await stillScreenshot(page);
   if (await errors.count()) throw new Error(`${address} shows an error: ${await errors.first().textContent()}`);
   const webp = await toWebp(page, png);

@@ -3,7 +3,7 @@
 use course::{Answer, Form, OwnLesson};
 use engine::{InputError, Scenario, Time};
 use picture::Theme;
-use player::{LessonReport, LessonRunner, Opening, Severity, check_lesson};
+use player::{LessonRunner, Opening, Report, Severity, check_lesson};
 use views::View;
 
 use crate::support::{LAPTOP, shipped};
@@ -17,7 +17,7 @@ fn example() -> String {
     shipped("examples/my-lesson.toml")
 }
 
-fn check(bytes: impl AsRef<[u8]>) -> LessonReport {
+fn check(bytes: impl AsRef<[u8]>) -> Report {
     check_lesson("mine.toml", bytes.as_ref(), &shipped_scenario)
 }
 
@@ -28,7 +28,8 @@ fn opening(text: &str) -> Opening {
 
 #[test]
 fn the_examples_in_the_docs_pass_the_check() {
-    let page = std::fs::read_to_string("../../../docs/reference/lessons.md").unwrap();
+    let pages = ["../../../docs/guide/first-lesson.md", "../../../docs/reference/lessons.md"];
+    let page = pages.map(|path| std::fs::read_to_string(path).unwrap()).concat();
     let inline = page.split("<script type=\"application/toml\">").skip(2).map(|rest| rest.split("</script>").next());
     let fenced = page.split("```toml\n").skip(1).map(|rest| rest.split("```").next());
     let examples: Vec<&str> = fenced.chain(inline).flatten().collect();

@@ -11,7 +11,9 @@ pub fn twelve() -> Vec<&'static str> {
 }
 
 pub fn documented() -> Vec<&'static str> {
-    let fences = include_str!("../../../../../docs/reference/figures.md").split("```logarium\n").skip(1);
+    let reference = include_str!("../../../../../docs/reference/figures.md");
+    let guide = include_str!("../../../../../docs/guide/first-figure.md");
+    let fences = [reference, guide].into_iter().flat_map(|page| page.split("```logarium\n").skip(1));
     fences.filter_map(|rest| rest.split("```").next()).collect()
 }
 
@@ -73,9 +75,10 @@ fn the_reference_page_has_a_true_example_of_every_view() {
 
 #[test]
 fn every_documented_layer_can_be_named() {
-    let table = include_str!("../../../../../docs/reference/views.md").split("| View | Layers |").nth(1).unwrap();
-    for row in table.lines().skip(2).take_while(|row| !row.is_empty()) {
-        let words: Vec<&str> = row.split('`').skip(1).step_by(2).collect();
+    let (_, tables) = include_str!("../../../../../docs/reference/views.md").split_once("| Layer of ").unwrap();
+    for table in tables.split("| Layer of ") {
+        let rows = table.lines().take_while(|row| !row.is_empty());
+        let words: Vec<&str> = rows.filter_map(|row| row.split('`').nth(1)).collect();
         assert_eq!(compile(&format!("{} layers={}", words[0], words[1..].join(",")), &[]).layers.unwrap(), words[1..]);
     }
     assert_eq!(["all", "none"].map(|it| compile(&format!("topic layers={it}"), &[]).layers), [None, Some(Vec::new())]);
