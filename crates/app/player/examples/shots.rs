@@ -102,7 +102,7 @@ fn print_names(caption: &str, step: &player::ReviewedStep) {
         let now: [BTreeSet<String>; 3] = [
             picture.facts.iter().map(|(name, value)| format!("{name}={value}")).collect(),
             picture.items.iter().flat_map(|item| &item.names).map(|(name, _)| name.clone()).collect(),
-            player::offered(picture).into_iter().map(|offer| offer.name).collect(),
+            player::offered(picture).into_iter().map(|offer| offer.id.to_string()).collect(),
         ];
         println!("After {name}");
         for ((kind, now), before) in ["facts", "names", "moves"].iter().zip(&now).zip(&before) {

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use course::Callout;
-use picture::{Action, Area, ControlKind, Item, Part, Picture, Shape, Tone, point, text};
+use picture::{Action, Area, Item, Part, Picture, Shape, Tone, point, text};
 
-use crate::offered;
+use crate::offered::{self, keep_buttons};
 
 /// How the ids begin of the items that are only controls.
 const DRAWN_BUTTON: &str = "bolt:";
@@ -18,7 +18,7 @@ const REACH: f32 = 56.0;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Annotations {
-    /// How the names of the commands that stay begin. `None` keeps all.
+    /// The commands that stay, as [`keep_buttons`] takes them. `None` keeps all.
     pub buttons: Option<Vec<String>>,
     /// Nothing in the picture gives a command.
     pub is_read_only: bool,
@@ -50,25 +50,6 @@ pub fn without_controls(mut picture: Picture) -> Picture {
     picture.controls.clear();
     picture.items.retain(|item| !item.id.starts_with(DRAWN_BUTTON) && !item.id.starts_with(DRAWN_GRIP));
     picture
-}
-
-fn keep_buttons(picture: &mut Picture, kept: &[String]) {
-    let stays = |name: &str, action: &Action| {
-        !matches!(action, Action::Run(_) | Action::Insert(_) | Action::Refuse(_))
-            || kept.iter().any(|start| name.starts_with(start))
-    };
-    picture.controls.retain_mut(|control| match &mut control.kind {
-        ControlKind::Button(action, _) => stays(&control.label, action),
-        ControlKind::Menu(entries, _) => {
-            entries.retain(|entry| stays(&format!("{}: {}", entry.label, control.label), &entry.action));
-            !entries.is_empty()
-        }
-        _ => true,
-    });
-    for item in picture.items.iter_mut().filter(|item| !item.menu.is_empty()) {
-        let Item { id, menu, .. } = Rc::make_mut(item);
-        menu.retain(|(label, action)| stays(&format!("{label}: {id}"), action));
-    }
 }
 
 fn ring(id: &str, around: Area, picture: &Picture, tone: Tone) -> Item {

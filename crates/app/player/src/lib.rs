@@ -7,6 +7,7 @@
 mod animation;
 mod annotations;
 mod archive;
+mod click;
 pub mod comparison;
 mod cursor;
 mod drag;
@@ -33,16 +34,18 @@ mod viewport;
 
 pub use annotations::without_controls;
 pub use archive::causes;
+pub use click::commands_of;
+pub use course::{Diagnostic, Report, Severity};
 pub use cursor::KeyMoment;
 pub use drag::Drag;
 pub use film::Film;
 pub use focus_names::focus_names;
 pub use lesson::{
-    Bindings, CheckResult, FORMATS, Format, GoalPage, GoalState, LessonEvent, LessonReport, LessonRunner, Opening,
-    Page, Poster, Preview, Problem, Prose, ReviewedStep, Sandbox, Severity, Shipped, Verdict, Verdicts, check_lesson,
-    check_opened, course_flaws, figure_scenario, read_own, review, shown_names,
+    Bindings, CheckResult, FORMATS, Format, GoalPage, GoalState, LessonEvent, LessonRunner, Opening, Page, Poster,
+    Preview, Prose, ReviewedStep, Sandbox, Shipped, Verdict, Verdicts, check_lesson, check_opened, course_flaws,
+    figure_scenario, read_own, review, shown_names,
 };
-pub use offered::{Offered, offered};
+pub use offered::{Offered, find_move, keep_buttons, offered};
 pub use pacing::PaceMode;
 pub use player::{Changed, Player};
 pub use position::Position;

@@ -1,13 +1,21 @@
 //! Everything that a user can do in a picture, by the names that lesson files use for it.
 
-use picture::{Action, Area, Control, ControlKind, Picture};
+use std::rc::Rc;
+
+use course::suggest;
+use picture::{Action, Area, Control, ControlKind, Item, MoveId, MoveName, Picture, Segment};
+use views::Press;
+
+/// The value in the id of a stepper's minus button. The plus button has the stepper's own id.
+const BACK: &str = "back";
 
 /// A button, a choice, a menu entry or a click.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Offered {
-    /// As a move in a goal's solution.
-    pub name: String,
-    /// What the user reads on it.
+    pub id: MoveId,
+    /// What files may write in place of the id, such as `Kill: Broker 1`.
+    pub alias: String,
+    /// What the user reads on it. It is never matched against a file.
     pub label: String,
     pub action: Action,
     /// The place of its control or item.
@@ -17,47 +25,131 @@ pub struct Offered {
 /// What a picture offers, controls first. Disabled buttons and text fields are left out.
 pub fn offered(picture: &Picture) -> Vec<Offered> {
     let mut all = Vec::new();
-    let mut add = |name: String, label: &str, action: &Action, area: Area| {
+    let mut add = |name: Option<MoveName>, label: &str, action: &Action, area: Area| {
         let name = match action {
-            Action::Refuse(_) | Action::Drag(_) => return,
-            Action::Set(setting, value) if setting != views::QUERY => format!("{setting}={value}"),
+            Action::Refuse(_) | Action::Drag(_) => None,
+            Action::Set(setting, value) if setting != views::QUERY => Some(setting_name(setting, value)),
             _ => name,
         };
-        all.push(Offered { name, label: label.to_owned(), action: action.clone(), area });
+        if let Some(MoveName { id, alias }) = name {
+            all.push(Offered { id, alias, label: label.to_owned(), action: action.clone(), area });
+        }
     };
-    for Control { label, area, kind, .. } in &picture.controls {
+    for Control { name, label, area, kind, .. } in &picture.controls {
         match kind {
-            ControlKind::Button(action, _) => add(label.clone(), label, action, *area),
+            ControlKind::Button(action, _) => add(name.clone(), label, action, *area),
             ControlKind::Menu(entries, _) | ControlKind::Segments(entries) => {
                 for entry in entries {
-                    add(format!("{}: {label}", entry.label), &entry.label, &entry.action, *area);
+                    add(name_in_control(entry, name.as_ref()), &entry.label, &entry.action, *area);
                 }
             }
             ControlKind::Stepper { less, more, .. } => {
                 for (sign, action) in [('-', less), ('+', more)] {
-                    let name = format!("{label} {sign}");
-                    action.iter().for_each(|action| add(name.clone(), &name, action, *area));
+                    let Some(action) = action else { continue };
+                    add(name.clone().map(|name| step_name(name, sign)), &format!("{label} {sign}"), action, *area);
                 }
             }
             ControlKind::Field { .. } | ControlKind::Libraries { .. } => {}
         }
     }
     for item in &picture.items {
-        for (label, action) in &item.menu {
-            add(format!("{label}: {}", item.id), label, action, item.bounds());
+        for entry in &item.menu {
+            add(name_on_item(entry, &item.id), &entry.label, &entry.action, item.bounds());
         }
         if let Some(action) = &item.click {
             let label = if matches!(action, Action::Seek(..)) { "Move the playhead" } else { "Select" };
-            add(format!("Click: {}", item.id), label, action, item.bounds());
+            add(Some(Press::CLICK.on(&item.id).titled(&item.id)), label, action, item.bounds());
         }
     }
     all
 }
 
-/// The offer with this name, or else the first whose name continues it, as "Skip ahead: session timeout" does.
-pub(crate) fn find<'a>(offers: &'a [Offered], name: &str) -> Option<&'a Offered> {
-    let continues = |offer: &&Offered| offer.name.strip_prefix(name).is_some_and(|rest| rest.starts_with([':', ' ']));
-    offers.iter().find(|offer| offer.name.eq_ignore_ascii_case(name)).or_else(|| offers.iter().find(continues))
+fn setting_name(setting: &str, value: &str) -> MoveName {
+    let id = MoveId::setting(setting, value);
+    MoveName { alias: id.to_string(), id }
+}
+
+fn step_name(stepper: MoveName, sign: char) -> MoveName {
+    let id = if sign == '-' { stepper.id.with(BACK) } else { stepper.id };
+    MoveName { id, alias: format!("{} {sign}", stepper.alias) }
+}
+
+/// An entry without a target has that of its control.
+fn name_in_control(entry: &Segment, control: Option<&MoveName>) -> Option<MoveName> {
+    let mut name = entry.name.clone()?;
+    let Some(control) = control else { return Some(name) };
+    if let Some(target) = &control.id.target {
+        name = name.on(target);
+    }
+    Some(name.titled(&control.alias))
+}
+
+fn name_on_item(entry: &Segment, item: &str) -> Option<MoveName> {
+    Some(entry.name.clone()?.on(item).titled(item))
+}
+
+/// The offer that a file means by an id or an alias. A whole name comes before a shortened one.
+pub fn find_move<'a>(offers: &'a [Offered], written: &str) -> Option<&'a Offered> {
+    let first = |is_meant: &dyn Fn(&Offered) -> bool| offers.iter().find(|offer| is_meant(offer));
+    let is_whole_id = |offer: &Offered| offer.id.to_string().as_str() == written;
+    first(&|offer| offer.alias.eq_ignore_ascii_case(written))
+        .or_else(|| first(&|offer| continues(&offer.alias, written)))
+        .or_else(|| first(&is_whole_id))
+        .or_else(|| first(&|offer| offer.id.matches(written)))
+        .or_else(|| only_countdown(offers, written))
+}
+
+/// Whether `name` is `start` followed by more words, as "Skip ahead: Session expires" continues "Skip ahead".
+fn continues(name: &str, start: &str) -> bool {
+    name.strip_prefix(start).is_some_and(|rest| rest.starts_with([':', ' ']))
+}
+
+/// The alias of a countdown ends with its caption, which may have been reworded. A single countdown needs no caption.
+fn only_countdown<'a>(offers: &'a [Offered], written: &str) -> Option<&'a Offered> {
+    let mut skips = offers.iter().filter(|offer| matches!(offer.action, Action::Skip(_)));
+    let first = skips.next()?;
+    let is_unambiguous = skips.all(|other| other.action == first.action);
+    (is_unambiguous && continues(written, Press::SKIP.alias())).then_some(first)
+}
+
+/// The hint for a move that is not offered: the nearest id, or else all of them. Clicks are listed only for a click,
+/// because most items have one.
+pub(crate) fn hint(offers: &[Offered], written: &str) -> String {
+    let mut ids: Vec<String> = Vec::new();
+    for id in offers.iter().map(|offer| offer.id.to_string()) {
+        if !ids.contains(&id) {
+            ids.push(id);
+        }
+    }
+    let (clicks, others): (Vec<&str>, Vec<&str>) =
+        ids.iter().map(String::as_str).partition(|id| Press::CLICK.begins(id));
+    if Press::CLICK.begins(written) || others.is_empty() {
+        suggest::hint(written, clicks)
+    } else {
+        suggest::full_hint(written, others)
+    }
+}
+
+/// Removes the buttons and menu entries that give commands, except those that `kept` lists by an id or by the start of
+/// an alias.
+pub fn keep_buttons(picture: &mut Picture, kept: &[String]) {
+    let is_kept =
+        |name: MoveName| kept.iter().any(|written| name.id.matches(written) || name.alias.starts_with(written));
+    let stays = |name: Option<MoveName>, action: &Action| {
+        !matches!(action, Action::Run(_) | Action::Insert(_) | Action::Refuse(_)) || name.is_some_and(is_kept)
+    };
+    picture.controls.retain_mut(|control| match &mut control.kind {
+        ControlKind::Button(action, _) => stays(control.name.clone(), action),
+        ControlKind::Menu(entries, _) => {
+            entries.retain(|entry| stays(name_in_control(entry, control.name.as_ref()), &entry.action));
+            !entries.is_empty()
+        }
+        _ => true,
+    });
+    for item in picture.items.iter_mut().filter(|item| !item.menu.is_empty()) {
+        let Item { id, menu, .. } = Rc::make_mut(item);
+        menu.retain(|entry| stays(name_on_item(entry, id), &entry.action));
+    }
 }
 
 /// The control that changes a setting.

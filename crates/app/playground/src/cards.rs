@@ -4,11 +4,11 @@ mod cluster;
 mod consumers;
 mod producers;
 
-use engine::{Command, Snapshot};
-use moves::actions;
-use moves::actions::{Starts, State};
-use picture::Action;
+use engine::Snapshot;
+use moves::actions::{Offer, Starts, State, Verb};
+use picture::{ItemId, MoveId, Segment};
 use player::Player;
+use views::offer_entry;
 
 use crate::Entity;
 pub use producers::{LIBRARY, Sender, switch_library};
@@ -31,59 +31,16 @@ pub struct Card {
 pub struct Row {
     /// Empty for the general actions.
     pub label: &'static str,
-    pub offers: Vec<Offer>,
+    pub buttons: Vec<Segment>,
 }
 
-/// A button.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Offer {
-    pub label: String,
-    pub effect: Effect,
+fn has_verb(button: &Segment, verb: Verb) -> bool {
+    button.name.as_ref().is_some_and(|name| name.id.verb == verb.id())
 }
 
-/// What a button does.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Effect {
-    /// Applies these commands.
-    Commands(Vec<Command>),
-    /// Changes what the view shows.
-    View(Action),
-    /// Nothing, because it is the current one of several choices.
-    Chosen,
-    /// Nothing, because the present state does not allow it.
-    Unavailable,
-}
-
-impl Offer {
-    fn new(label: &str, commands: impl Into<Vec<Command>>) -> Offer {
-        Offer { label: label.to_owned(), effect: Effect::Commands(commands.into()) }
-    }
-
-    fn of_action(offer: actions::Offer) -> Offer {
-        Offer {
-            label: offer.verb.label().to_owned(),
-            effect: offer.commands.map_or(Effect::Unavailable, Effect::Commands),
-        }
-    }
-
-    fn of_view((label, action): &(String, Action)) -> Offer {
-        let commands = match action {
-            Action::Run(json) => course::read::json(json).ok(),
-            _ => None,
-        };
-        Offer { label: label.clone(), effect: commands.map_or_else(|| Effect::View(action.clone()), Effect::Commands) }
-    }
-
-    /// The same button, with another effect if `is_so`.
-    fn unless(self, is_so: bool, effect: Effect) -> Offer {
-        if is_so { Offer { effect, ..self } } else { self }
-    }
-
-    /// Whether it kills a process.
-    pub fn is_fault(&self) -> bool {
-        let Effect::Commands(commands) = &self.effect else { return false };
-        matches!(commands[..], [Command::KillBroker { .. } | Command::Crash { .. }])
-    }
+/// Whether a button kills a process.
+pub fn is_fault(button: &Segment) -> bool {
+    [Verb::Kill, Verb::KillLeader, Verb::Crash].into_iter().any(|verb| has_verb(button, verb))
 }
 
 impl Card {
@@ -91,46 +48,49 @@ impl Card {
         Card { title: title.into(), detail: detail.into(), entity, sender: None, rows: Vec::new() }
     }
 
-    fn with(mut self, label: &'static str, offers: impl IntoIterator<Item = Offer>) -> Card {
-        let offers: Vec<Offer> = offers.into_iter().collect();
+    fn with(mut self, label: &'static str, buttons: Vec<Segment>) -> Card {
         match self.rows.iter_mut().find(|row| row.label == label) {
-            Some(row) => row.offers.extend(offers),
-            None => self.rows.extend((!offers.is_empty()).then_some(Row { label, offers })),
+            Some(row) => row.buttons.extend(buttons),
+            None => self.rows.extend((!buttons.is_empty()).then_some(Row { label, buttons })),
         }
         self
     }
 
-    fn with_actions(self, label: &'static str, offers: Vec<actions::Offer>) -> Card {
-        self.with(label, offers.into_iter().map(Offer::of_action))
+    fn with_actions(self, label: &'static str, offers: Vec<Offer>) -> Card {
+        self.with(label, offers.iter().map(offer_entry).collect())
     }
 
-    /// The button with this label.
-    pub fn offer(&self, label: &str) -> Option<&Offer> {
-        self.rows.iter().flat_map(|row| &row.offers).find(|offer| offer.label == label)
+    pub fn buttons(&self) -> impl Iterator<Item = &Segment> {
+        self.rows.iter().flat_map(|row| &row.buttons)
     }
 
-    /// Whether it offers the same already.
-    fn covers(&self, other: &Offer) -> bool {
-        (self.sender.is_some() && other.label == actions::Verb::Send.label()) || self.offer(&other.label).is_some()
+    /// The button for a move. Its target is ignored, because a card is about one thing.
+    pub fn button(&self, id: &MoveId) -> Option<&Segment> {
+        self.buttons().find(|button| button.move_id().is_some_and(|own| own.verb == id.verb && own.value == id.value))
+    }
+
+    /// Whether it offers the same move already.
+    fn covers(&self, entry: &Segment) -> bool {
+        let has_field = self.sender.is_some() && has_verb(entry, Verb::Send);
+        has_field || entry.move_id().is_some_and(|id| self.button(&id).is_some())
     }
 }
 
 /// The card of the item with this id in any view; `None` if it has none. `menu` is what the view offers for the item.
-pub fn card(player: &Player, snapshot: &Snapshot, id: &str, menu: &[(String, Action)]) -> Option<Card> {
-    let (kind, name) = id.split_once(':')?;
+pub fn card(player: &Player, snapshot: &Snapshot, id: &str, menu: &[Segment]) -> Option<Card> {
+    let id: ItemId = id.parse().ok()?;
     let state = State { snapshot, last: snapshot, starts: &starts(player) };
-    let card = match kind {
-        // The cluster view has items for the parts of a broker.
-        "broker" => cluster::broker(state, name.split(':').next()?.parse().ok()?),
-        "topic" => cluster::topic(state, name),
-        "partition" => cluster::partition(state, name),
-        "link" => cluster::link(snapshot, name),
-        "producer" => producers::card(state, name),
-        "consumer" => consumers::consumer(state, name),
-        "group" => consumers::group(state, name),
-        _ => None,
+    let card = match id {
+        ItemId::Broker(id) | ItemId::BrokerPart(id, _) => cluster::broker(state, id),
+        ItemId::Topic(name) => cluster::topic(state, &name),
+        ItemId::Partition(name) => cluster::partition(state, &name),
+        ItemId::Link { partition, client } => cluster::link(snapshot, &partition, &client),
+        ItemId::Producer(name) => producers::card(state, &name),
+        ItemId::Consumer(name) => consumers::consumer(state, &name),
+        ItemId::Group(name) => consumers::group(state, &name),
+        ItemId::Rack(_) | ItemId::Key(_) => None,
     }?;
-    let more: Vec<Offer> = menu.iter().map(Offer::of_view).filter(|offer| !card.covers(offer)).collect();
+    let more = menu.iter().filter(|entry| !card.covers(entry)).cloned().collect();
     Some(card.with("", more))
 }
 

@@ -80,6 +80,7 @@ pub fn client_controls(current: &'static Client, setting: &str, room: f32) -> [C
                 label: font::first_that_fits(&[client.name, &short], 13.0, Face::Sans, label_width),
                 action: Action::Set(setting.to_owned(), client.id.to_owned()),
                 is_on: client.id == current.id,
+                name: None,
             }
         };
         Control::new("client", "Client library", ControlKind::Segments(clients.into_iter().map(segment).collect()))

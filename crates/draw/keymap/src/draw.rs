@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use picture::{Action, Area, Item, Part, Picture, Size, Tone, marks, point};
+use picture::{Action, Area, Item, Part, Picture, Segment, Size, Tone, marks, point};
 
 use crate::controls::key_field;
 use crate::grid::Grid;
@@ -45,7 +45,7 @@ impl KeyMap {
     /// The same within a simulation.
     pub fn draw_with(&self, size: Size, overlay: &dyn Overlay) -> Picture {
         let Some(outcome) = Outcome::of(self) else {
-            let offer = ("Use sample keys", Action::Set("keys".to_owned(), "user-1..6".to_owned()));
+            let offer = Segment::new("Use sample keys", Action::Set("keys".to_owned(), "user-1..6".to_owned()));
             let detail = "This view shows which partition each key goes to.";
             return marks::notice(size, "There are no keys", detail, self.controls.keys.then_some(offer));
         };

@@ -171,7 +171,7 @@ mod tests {
         assert_eq!(with(Item::new("lid").with(lid)), [Rule::Covered]);
         assert_eq!(broken(Vec::new(), Vec::new(), "carol"), [Rule::Missing]);
         let kind = ControlKind::button(Action::Select("alice".to_owned()));
-        let button = Control { id: "go".into(), label: "Go".into(), area: Area::new(0.0, 0.0, 60.0, 30.0), kind };
+        let button = Control::new("go", "Go", kind).at(Area::new(0.0, 0.0, 60.0, 30.0));
         assert_eq!(broken(Vec::new(), vec![button], "alice"), [Rule::Overlap]);
     }
 

@@ -6,6 +6,7 @@ use crate::font::{self, Face};
 use crate::geometry::Area;
 use crate::icon::Icon;
 use crate::item::Item;
+use crate::move_id::{MoveId, MoveName};
 use crate::part::{Dash, Part, text};
 
 /// A control and its place.
@@ -19,6 +20,8 @@ pub struct Control {
     pub area: Area,
     /// What it is.
     pub kind: ControlKind,
+    /// What files call it. A control that only changes a setting needs no name.
+    pub name: Option<MoveName>,
 }
 
 /// The kinds of control.
@@ -90,7 +93,7 @@ impl ButtonStyle {
     }
 }
 
-/// One choice of [`ControlKind::Segments`].
+/// One choice of [`ControlKind::Segments`], or an entry of a menu.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Segment {
     /// The text on it.
@@ -99,6 +102,38 @@ pub struct Segment {
     pub action: Action,
     /// Whether it is the current choice.
     pub is_on: bool,
+    /// See [`Control::name`].
+    pub name: Option<MoveName>,
+}
+
+impl Segment {
+    pub fn new(label: impl Into<String>, action: Action) -> Segment {
+        Segment { label: label.into(), action, is_on: false, name: None }
+    }
+
+    #[must_use]
+    pub fn named(self, name: impl Into<MoveName>) -> Segment {
+        Segment { name: Some(name.into()), ..self }
+    }
+
+    #[must_use]
+    pub fn chosen(self, is_on: bool) -> Segment {
+        Segment { is_on, ..self }
+    }
+
+    /// The id in its name, or else that of the setting that it changes.
+    pub fn move_id(&self) -> Option<MoveId> {
+        match (&self.name, &self.action) {
+            (Some(name), _) => Some(name.id.clone()),
+            (None, Action::Set(setting, value)) => Some(MoveId::setting(setting, value)),
+            (None, _) => None,
+        }
+    }
+
+    /// The same move as a plain button.
+    pub fn into_button(self, id: &str) -> Control {
+        Control { name: self.name, ..Control::new(id, self.label, ControlKind::button(self.action)) }
+    }
 }
 
 /// Font size in controls.
@@ -111,7 +146,12 @@ fn padded(label: &str) -> f32 {
 impl Control {
     /// A control that has no place yet.
     pub fn new(id: impl Into<String>, label: impl Into<String>, kind: ControlKind) -> Control {
-        Control { id: id.into(), label: label.into(), area: Area::default(), kind }
+        Control { id: id.into(), label: label.into(), area: Area::default(), kind, name: None }
+    }
+
+    #[must_use]
+    pub fn named(self, name: impl Into<MoveName>) -> Control {
+        Control { name: Some(name.into()), ..self }
     }
 
     #[must_use]

@@ -2,6 +2,7 @@
 
 use crate::action::Action;
 use crate::color::Tone;
+use crate::control::Segment;
 use crate::geometry::{Area, Point};
 use crate::part::{Part, Shape};
 
@@ -22,7 +23,7 @@ pub struct Item {
     /// What a click does.
     pub click: Option<Action>,
     /// Labelled actions that are offered when it is selected.
-    pub menu: Vec<(String, Action)>,
+    pub menu: Vec<Segment>,
     /// Whether it is painted above the items that do not float.
     pub floats: bool,
     /// Clockwise, in degrees.
@@ -121,8 +122,8 @@ impl Item {
 
     /// Selectable, with one more entry in its menu.
     #[must_use]
-    pub fn offers(mut self, label: impl Into<String>, action: Action) -> Item {
-        self.menu.push((label.into(), action));
+    pub fn offers(mut self, entry: Segment) -> Item {
+        self.menu.push(entry);
         self.selectable()
     }
 

@@ -1,8 +1,7 @@
 //! Marks that look the same in every view: cards, lanes, key chips, pills, markers and the empty state.
 
-use crate::action::Action;
 use crate::color::{Color, Shade, Tone};
-use crate::control::{Control, ControlKind};
+use crate::control::Segment;
 use crate::font::{self, Face};
 use crate::geometry::{Area, Point, Size, point};
 use crate::icon::Icon;
@@ -119,7 +118,7 @@ pub fn marker(center: Point, radius: f32, is_commit: bool) -> Vec<Part> {
 }
 
 /// A picture that only says what is missing, with a button to add it. What does not fit is left to the summary.
-pub fn notice(size: Size, heading: &str, detail: &str, offer: Option<(&str, Action)>) -> Picture {
+pub fn notice(size: Size, heading: &str, detail: &str, offer: Option<Segment>) -> Picture {
     let mut picture = Picture { summary: format!("{heading}. {detail}"), ..Picture::new(size) };
     let room = (size.width - 24.0).min(460.0);
     let rows = ((size.height - 16.0) / 22.0) as usize;
@@ -133,9 +132,8 @@ pub fn notice(size: Size, heading: &str, detail: &str, offer: Option<(&str, Acti
     let detail_lines =
         details.iter().enumerate().map(|(row, line)| text(at(headings.len() + row), line).dim().middle());
     picture.add(Item::new("notice").with_all(heading_lines).with_all(detail_lines).label(picture.summary.clone()));
-    if let Some((label, action)) = offer {
-        let kind = ControlKind::button(action);
-        let mut button = Control { id: "offer".to_owned(), label: label.to_owned(), area: Area::default(), kind };
+    if let Some(offer) = offer {
+        let mut button = offer.into_button("offer");
         button.area = Area::around(at(count - 1).offset(0.0, -4.0), button.natural_width(), 34.0);
         picture.controls.extend((button.area.width <= size.width).then_some(button));
     }

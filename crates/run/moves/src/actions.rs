@@ -2,7 +2,9 @@
 
 mod cluster;
 mod consumers;
+mod links;
 mod producers;
+mod protocols;
 mod starts;
 mod verb;
 
@@ -11,7 +13,9 @@ use engine::{Command, Snapshot};
 
 pub use cluster::{broker, is_cut_off, partition, rack, throttle, topic};
 pub use consumers::{add_consumer, consumer, has_ended, new_group, stop_consumer};
+pub use links::{link, link_fault};
 pub use producers::{add_producer, begin, producer, record, restart_producer, write};
+pub use protocols::{ProtocolSwitch, protocol_switch};
 pub use starts::Starts;
 pub use verb::Verb;
 

@@ -2,7 +2,7 @@
 
 use moves::actions::Verb;
 use picture::{Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon};
-use viewkit::{Input, Offers};
+use viewkit::{Input, Offers, Press};
 
 /// The width of a button that shows only an icon.
 pub const ICON_WIDTH: f32 = 28.0;
@@ -15,14 +15,21 @@ pub const KILL: [Choice; 2] = [(Verb::Kill, "Kill", Icon::Bolt), (Verb::Start, "
 /// A button for the first of the choices that is offered. See [`Offers::button`].
 pub fn first_of(offers: &Offers, (item, title): (&str, &str), choices: &[Choice], area: Area) -> Option<Control> {
     let verbs: Vec<Verb> = choices.iter().map(|(verb, ..)| *verb).collect();
-    let (action, words, icon) =
-        choices.iter().find_map(|(verb, words, icon)| Some((offers.action(*verb)?, *words, *icon)))?;
+    let (verb, action, words, icon) =
+        choices.iter().find_map(|(verb, words, icon)| Some((*verb, offers.action(*verb)?, *words, *icon)))?;
     let style =
         if area.width > ICON_WIDTH { ButtonStyle::text(words, ButtonVariant::Plain) } else { ButtonStyle::icon(icon) };
     let button = offers.button(item, title, &verbs)?;
     // The accessible name must contain the visible text.
     let label = if button.label.starts_with(words) { button.label } else { format!("{words}: {title}") };
-    Some(Control::new(button.id, label, ControlKind::Button(action, style)).at(area))
+    let press = match verb {
+        Verb::Freeze => Press::PAUSE,
+        Verb::Unfreeze => Press::RESUME,
+        _ => Press::of(verb),
+    };
+    Some(
+        Control::new(button.id, label, ControlKind::Button(action, style)).named(press.on(item).titled(title)).at(area),
+    )
 }
 
 /// Where the header has no room for a switch, turns it into a menu that shows its value after `prefix`.

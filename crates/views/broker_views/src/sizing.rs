@@ -21,7 +21,7 @@ mod outcome;
 use engine::group::GroupEvent;
 use engine::{Command, Event, EventKind};
 use picture::{Picture, marks};
-use viewkit::{Definition, Input, Outcome, SIZE_MIN, click, header, side_by_side};
+use viewkit::{Definition, Input, Outcome, Press, SIZE_MIN, click, header, side_by_side};
 
 use crate::{cluster, timers};
 use model::Model;
@@ -82,6 +82,9 @@ fn without_topic(input: &Input<'_>) -> Picture {
         assignment: None,
         configs: std::collections::BTreeMap::new(),
     };
-    let offer = input.subject.may_adjust("commands").then(|| ("Create a topic", click::run(&[create])));
+    let offer = input
+        .subject
+        .may_adjust("commands")
+        .then(|| Press::CREATE_TOPIC.entry("Create a topic", click::run(&[create])));
     marks::notice(input.size, "There is no topic", "This view compares a topic's traffic with its capacity.", offer)
 }

@@ -30,8 +30,9 @@ mod summary;
 mod switches;
 mod thread;
 
+use moves::actions::Verb;
 use picture::{Area, Item, Picture, Tone, marks, text};
-use viewkit::{Definition, Input, header, logs};
+use viewkit::{Definition, Input, header, logs, verb_entry};
 
 use layout::Layout;
 use model::Model;
@@ -106,7 +107,7 @@ fn title(model: &Model<'_>, models: &[Model<'_>], line: Area, hidden: usize) -> 
 fn no_producer(input: &Input<'_>) -> Picture {
     let snapshot = input.run().snapshot;
     let Some(topic) = snapshot.topics.iter().find(|topic| !topic.is_internal) else { return logs::no_topic(input) };
-    let offer = crate::topic::add_producer(input, &topic.name).map(|action| ("Add a producer", action));
+    let offer = crate::topic::add_producer(input, &topic.name).map(|action| verb_entry(Verb::AddProducer, action));
     let detail = "This view shows the memory in which a producer holds records until they are acknowledged.";
     marks::notice(input.size, "There is no producer", detail, offer)
 }

@@ -1,20 +1,21 @@
 //! The actions that a lesson step lists. The others take no room, so that the listed ones get a button.
 
 use moves::actions::Verb;
-use viewkit::Subject;
+use viewkit::{Press, Subject};
 
-/// The option that lists how the names of those actions begin, one per line.
+/// The option that lists those actions by their ids or by the start of their aliases, one per line.
 const OPTION: &str = "buttons";
 
 /// Whether the step may offer this action on any item.
 pub fn is_listed(subject: &Subject, verb: Verb) -> bool {
+    let press = Press::of(verb);
     let is_named = |start: &str| {
         let is_control = match verb {
-            Verb::AddPartition => start.starts_with("Partitions"),
-            Verb::AddConsumer => "+ Consumer".starts_with(start),
+            Verb::AddPartition => Press::PARTITION_COUNT.begins(start),
+            Verb::AddConsumer => Press::PLUS_CONSUMER.alias().starts_with(start),
             _ => false,
         };
-        is_control || verb.label().starts_with(start) || start.starts_with(verb.label())
+        is_control || press.alias().starts_with(start) || press.begins(start)
     };
     subject.option(OPTION).is_none_or(|listed| listed.lines().any(is_named))
 }

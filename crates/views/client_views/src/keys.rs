@@ -14,9 +14,9 @@ use engine::{Command, Event, EventKind, NodeId};
 use keymap::{Baseline, Controls, Headline, KeyMap, Mapping, Overlay};
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Action, Area, ControlKind, Picture, Tone, marks};
+use picture::{Action, Area, ControlKind, Item, Picture, Segment, Tone, marks};
 use viewkit::logs::Topic;
-use viewkit::{Beat, Definition, Input, Offers, Outcome, Trace, click, header};
+use viewkit::{Beat, Definition, Input, Offers, Outcome, Press, Trace, click, header, verb_entry};
 
 use self::source::Source;
 use crate::buttons::is_listed;
@@ -168,6 +168,7 @@ fn draw(input: &Input<'_>) -> Picture {
         if let ControlKind::Stepper { less, more, .. } = &mut control.kind {
             if !is_settable {
                 (*less, *more) = (None, growth(input, source));
+                control.name = Some(Press::growing(source.topic));
             }
             for action in less.iter_mut().chain(more) {
                 if let Action::Set(name, _) = action {
@@ -239,18 +240,20 @@ fn add_menus(picture: &mut Picture, input: &Input<'_>, source: &Source<'_>, sour
         names.order();
         names.dedup();
         names.retain(|other| *other != name(source));
-        let entry = |name: String| (format!("Show {}", input.subject.label(&name)), Action::Focus(name));
+        let entry = |name: String| {
+            let label = input.subject.label(&name);
+            Segment::new(format!("Show {label}"), Action::Focus(name.clone())).named(Press::FOCUS_ON.with(&name, label))
+        };
         names.into_iter().take(MENU_MAX).map(entry).collect::<Vec<_>>()
     };
     let mut topics = others(|source| source.topic.to_owned());
     if let Some(grow) = growth(input, source) {
-        topics.insert(0, ("Add a partition".to_owned(), grow));
+        topics.insert(0, verb_entry(Verb::AddPartition, grow));
     }
     let producers = others(|source| source.name.to_owned());
     for (id, menu) in [(format!("producer:{}", source.name), producers), (format!("topic:{}", source.topic), topics)] {
         if let Some(item) = picture.items.iter_mut().find(|item| item.id == id) {
-            *item =
-                Rc::new(menu.into_iter().fold((**item).clone(), |item, (label, action)| item.offers(label, action)));
+            *item = Rc::new(menu.into_iter().fold((**item).clone(), Item::offers));
         }
     }
 }
@@ -289,6 +292,9 @@ fn notice(input: &Input<'_>, source: Option<&Source<'_>>) -> Picture {
         }),
     };
     let commands: Vec<Command> = create.into_iter().chain([send]).collect();
-    let offer = input.subject.may_adjust("commands").then(|| ("Send records with keys", click::run(&commands)));
+    let offer = input
+        .subject
+        .may_adjust("commands")
+        .then(|| Press::ADD_KEYED_PRODUCER.entry("Send records with keys", click::run(&commands)));
     marks::notice(input.size, &heading, "This view shows which partition each key goes to.", offer)
 }

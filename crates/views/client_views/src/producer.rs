@@ -32,9 +32,10 @@ mod stations;
 mod summary;
 mod switch;
 
+use moves::actions::Verb;
 use picture::{Picture, marks};
 use viewkit::logs::{self, RecordIds};
-use viewkit::{Definition, Input, Outcome};
+use viewkit::{Definition, Input, Outcome, verb_entry};
 
 use layout::Layout;
 use model::{Model, Source};
@@ -74,5 +75,10 @@ fn nothing(input: &Input<'_>) -> Picture {
     let Some(topic) = run.snapshot.topics.iter().find(|topic| !topic.is_internal) else { return logs::no_topic(input) };
     let offer = crate::topic::add_producer(input, &topic.name);
     let detail = "This view shows how a producer picks the partition for each record.";
-    marks::notice(input.size, "There is no producer yet", detail, offer.map(|offer| ("Add a producer", offer)))
+    marks::notice(
+        input.size,
+        "There is no producer yet",
+        detail,
+        offer.map(|offer| verb_entry(Verb::AddProducer, offer)),
+    )
 }

@@ -27,7 +27,7 @@ mod summary;
 mod waits;
 
 use picture::{Action, ButtonStyle, Control, ControlKind, Picture, Segment};
-use viewkit::{Definition, Input, Outcome, header, switches};
+use viewkit::{Definition, Input, Outcome, Press, header, switches};
 
 use application::Application;
 use layout::Layout;
@@ -54,13 +54,14 @@ fn single(input: &Input<'_>) -> Picture {
 
 /// A menu of the applications, if there are several.
 fn chooser(all: &[Application], shown: &Application) -> Option<Control> {
-    let entry = |other: &Application| Segment {
-        label: format!("{} to {}", units::list(&other.inputs), other.output),
-        action: Action::Focus(other.instances[0].name.clone()),
-        is_on: std::ptr::eq(other, shown),
+    let entry = |other: &Application| {
+        let instance = &other.instances[0].name;
+        let topics = format!("{} to {}", units::list(&other.inputs), other.output);
+        let name = Press::FOCUS.with(instance, &topics);
+        Segment::new(topics, Action::Focus(instance.clone())).named(name).chosen(std::ptr::eq(other, shown))
     };
     let kind = ControlKind::Menu(all.iter().map(entry).collect(), ButtonStyle::default());
-    (all.len() > 1).then(|| Control::new("application", "Application", kind))
+    (all.len() > 1).then(|| Control::new("application", "Application", kind).named(Press::APPLICATION_MENU))
 }
 
 fn body(input: &Input<'_>, model: &Model<'_>) -> (Picture, Outcome) {

@@ -34,7 +34,7 @@ mod timeouts;
 use moves::actions;
 use moves::actions::Verb;
 use picture::{Picture, marks};
-use viewkit::{Definition, Input, Offers, header, logs};
+use viewkit::{Definition, Input, Offers, header, logs, verb_entry};
 
 use card::Card;
 use excerpt::Excerpt;
@@ -73,7 +73,7 @@ fn body(input: &Input<'_>, scope: &Scope) -> Picture {
         let detail = "Requests appear here as arrows as soon as a producer or consumer talks to a broker.";
         let topic = run.snapshot.topics.iter().find(|topic| !topic.is_internal);
         let offers = Offers::of(input, |state| Vec::from_iter(topic.map(|it| actions::add_producer(state, &it.name))));
-        let offer = offers.action(Verb::AddProducer).map(|action| (Verb::AddProducer.label(), action));
+        let offer = offers.action(Verb::AddProducer).map(|action| verb_entry(Verb::AddProducer, action));
         let mut picture = if topic.is_some() {
             marks::notice(input.size, "No requests yet", detail, offer)
         } else {

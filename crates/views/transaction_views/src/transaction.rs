@@ -68,7 +68,7 @@ fn draw(input: &Input<'_>) -> Picture {
     if input.run().last.producers.is_empty() {
         let detail =
             "A producer with a transactional.id can write to several partitions and commit all of its records at once.";
-        let offer = offers::add_producer(input).map(|action| (offers::ADD_PRODUCER, action));
+        let offer = offers::add_producer(input);
         return marks::notice(input.size, "No transactional producer", detail, offer);
     }
     let switch = offers::switch(input);

@@ -8,7 +8,7 @@ use picture::{
     font, text,
 };
 
-use crate::Input;
+use crate::{Input, Press};
 
 const SECOND: u64 = 1_000_000;
 /// A shorter wait is over before a button could be pressed.
@@ -75,8 +75,9 @@ impl Countdown<'_> {
     /// The button that goes to its end, where the user may act.
     pub fn skip(&self, input: &Input<'_>, text: &str) -> Option<Control> {
         let kind = ControlKind::Button(Action::Skip(self.until.0), ButtonStyle::text(text, ButtonVariant::Link));
-        let label = format!("Skip ahead: {}", self.what.first()?);
+        let what = self.what.first()?;
+        let name = Press::SKIP.with(self.id, what).titled(what);
         (input.subject.may_adjust("commands") && input.now.0 + SKIP_MIN <= self.until.0)
-            .then(|| Control::new(format!("skip:{}", self.id), label, kind))
+            .then(|| Control::new(format!("skip:{}", self.id), format!("Skip ahead: {what}"), kind).named(name))
     }
 }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Picture, Size};
 
-use crate::{DETAILS, Input, Outcome, switches};
+use crate::{DETAILS, Input, Outcome, Press, switches};
 
 /// A lower picture has no room for the outcome's detail.
 const TWO_LINES_FROM: f32 = 340.0;
@@ -46,7 +46,8 @@ pub fn above(
         }
         () => (whole.inset(0.0, (lines - SWITCH_HEIGHT) / 2.0), (whole.width * 0.42).max(280.0)),
     };
-    let reset = Control::new("reset", "Reset", ControlKind::Button(Action::Reset, ButtonStyle::icon(Icon::Restart)));
+    let reset = Control::new("reset", "Reset", ControlKind::Button(Action::Reset, ButtonStyle::icon(Icon::Restart)))
+        .named(Press::RESET);
     let used = switches::place(&mut picture, &switches, input.subject.has_reset.then_some(reset), row, keep);
     for area in [&mut line, &mut detail].into_iter().filter(|area| area.overlaps(row)) {
         area.width -= used;
@@ -71,5 +72,6 @@ pub fn details(input: &Input<'_>, layers: &[&str]) -> Option<Control> {
     let is_on = input.subject.option(DETAILS) == Some("on");
     let action = Action::Show(DETAILS.to_owned(), if is_on { "off" } else { "on" }.to_owned());
     let kind = ControlKind::Button(action, ButtonStyle::text("Details", ButtonVariant::Toggle(is_on)));
-    layers.iter().any(|layer| shown.iter().all(|other| other != layer)).then(|| Control::new(DETAILS, "Details", kind))
+    let hides_layers = layers.iter().any(|layer| shown.iter().all(|other| other != layer));
+    hides_layers.then(|| Control::new(DETAILS, "Details", kind).named(Press::DETAILS))
 }

@@ -16,7 +16,7 @@ pub use controls::{control, place_right, switcher};
 pub use lane::{Cells, Lane, RecordIds, key_width, record_chip};
 pub use overflow::Overflow;
 
-use crate::{Input, Run, click};
+use crate::{Input, Press, Run, click};
 
 /// A topic now and at the end of the look-ahead. It may be missing from either.
 #[derive(Clone, Copy, Debug)]
@@ -167,7 +167,10 @@ pub fn no_topic(input: &Input<'_>) -> Picture {
         assignment: None,
         configs: Default::default(),
     };
-    let offer = input.subject.may_adjust("commands").then(|| ("Create a topic", click::run(&[create])));
+    let offer = input
+        .subject
+        .may_adjust("commands")
+        .then(|| Press::CREATE_TOPIC.entry("Create a topic", click::run(&[create])));
     let detail = "Producers write records to a topic, and consumers read them.";
     marks::notice(input.size, "There is no topic yet", detail, offer)
 }

@@ -1,15 +1,28 @@
-//! The [`actions`] on one thing, as buttons and as its menu.
+//! The [`moves::actions`] on one thing, as buttons and as its menu.
 
 use moves::actions::{Offer, State, Verb};
-use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Item, Picture};
+use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Item, ItemId, Picture, Segment};
 
-use crate::{Input, click};
+use crate::{Input, Press, click};
 
 /// Entries of an item's menu.
-pub type Menu = Vec<(String, Action)>;
+pub type Menu = Vec<Segment>;
 
 #[derive(Clone, Debug, Default)]
-pub struct Offers(Vec<Offer>);
+pub struct Offers {
+    offers: Vec<Offer>,
+    target: Option<String>,
+}
+
+/// A menu entry with the usual label and name of a verb.
+pub fn verb_entry(verb: Verb, action: Action) -> Segment {
+    Press::of(verb).entry(verb.label(), action)
+}
+
+/// An offer as an entry of a menu or a card.
+pub fn offer_entry(offer: &Offer) -> Segment {
+    verb_entry(offer.verb, action(offer))
+}
 
 fn action(offer: &Offer) -> Action {
     offer.commands.as_ref().map_or_else(|reason| Action::Refuse((*reason).to_owned()), |commands| click::run(commands))
@@ -18,16 +31,22 @@ fn action(offer: &Offer) -> Action {
 impl Offers {
     /// For example, `Offers::of(input, |state| actions::broker(state, 2))`. Empty where the user may not act.
     pub fn of(input: &Input<'_>, list: impl FnOnce(State<'_>) -> Vec<Offer>) -> Offers {
-        Offers(if input.subject.may_adjust("commands") { list(input.run().state()) } else { Vec::new() })
+        Offers::always(if input.subject.may_adjust("commands") { list(input.run().state()) } else { Vec::new() })
     }
 
     /// Actions that a view offers even in a lesson that allows no other commands.
     pub fn always(offers: Vec<Offer>) -> Offers {
-        Offers(offers)
+        Offers { offers, target: None }
+    }
+
+    /// Names the thing that the buttons act on, where they are drawn on another item.
+    #[must_use]
+    pub fn on(self, target: ItemId) -> Offers {
+        Offers { target: Some(target.into()), ..self }
     }
 
     pub fn action(&self, verb: Verb) -> Option<Action> {
-        self.0.iter().find(|offer| offer.verb == verb).map(action)
+        self.offers.iter().find(|offer| offer.verb == verb).map(action)
     }
 
     /// A button for the first of these verbs that is offered, such as Crash or else Restart. Its id is `ITEM/VERB`
@@ -36,8 +55,9 @@ impl Offers {
         let (verb, action) = verbs.iter().find_map(|verb| Some((*verb, self.action(*verb)?)))?;
         let variant = if verb == Verb::Commit { ButtonVariant::Primary } else { ButtonVariant::Plain };
         let kind = ControlKind::Button(action, ButtonStyle::text(verb.label(), variant));
-        let id = format!("{item}/{}", verbs[0].label().to_lowercase().replace(' ', "-"));
-        Some(Control::new(id, format!("{}: {title}", verb.label()), kind))
+        let id = format!("{item}/{}", verbs[0].id());
+        let name = Press::of(verb).on(self.target.as_deref().unwrap_or(item)).titled(title);
+        Some(Control::new(id, format!("{}: {title}", verb.label()), kind).named(name))
     }
 
     /// Puts a [button](Offers::button) for each list of verbs at the right end of `row`, the first one rightmost, for
@@ -67,13 +87,13 @@ impl Offers {
 
     /// Everything that can be done now.
     pub fn menu(&self) -> Menu {
-        let possible = self.0.iter().filter(|offer| offer.commands.is_ok());
-        possible.map(|offer| (offer.verb.label().to_owned(), action(offer))).collect()
+        let possible = self.offers.iter().filter(|offer| offer.commands.is_ok());
+        possible.map(offer_entry).collect()
     }
 
     /// The item with that menu.
     pub fn attach(&self, item: Item) -> Item {
-        self.menu().into_iter().fold(item, |item, (label, action)| item.offers(label, action))
+        self.menu().into_iter().fold(item, Item::offers)
     }
 }
 

@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use picture::{Action, Area, Control, ControlKind, Item, Part, Picture, Segment, Shape, Size, Tone, font, marks, text};
 
-use crate::titles;
 use crate::{Input, SIZE_MIN};
+use crate::{Press, titles};
 
 /// The option that chooses the run to draw where compared runs do not fit next to each other.
 pub const SHOWN_RUN: &str = "shown-run";
@@ -111,9 +111,10 @@ fn switch(titles: &[String], shown: usize, area: Area) -> Control {
             label: label(side),
             action: Action::Show(SHOWN_RUN.to_owned(), side.to_string()),
             is_on: side == shown,
+            name: Some(Press::SHOW_RUN.with(&(side + 1).to_string(), &label(side))),
         };
         let kind = ControlKind::Segments((0..titles.len()).map(segment).collect());
-        Control { id: SHOWN_RUN.to_owned(), label: "Run".to_owned(), area, kind }
+        Control::new(SHOWN_RUN, "Run", kind).named(Press::RUN_CHOICES).at(area)
     };
     let named = control(&|side| titles[side].clone());
     if named.natural_width() <= area.width { named } else { control(&|side| format!("Run {}", side + 1)) }

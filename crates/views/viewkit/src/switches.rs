@@ -6,7 +6,7 @@ use picture::{
     Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Icon, Item, Picture, Segment, font, text,
 };
 
-use crate::Input;
+use crate::{Input, Press};
 
 const GAP: f32 = 8.0;
 /// For how long after a switch the outcome explains it.
@@ -24,6 +24,7 @@ pub fn choice(
         label: (*label).to_owned(),
         action: Action::Set(setting.to_owned(), (*value).to_owned()),
         is_on: *value == current,
+        name: None,
     };
     let kind = ControlKind::Segments(values.iter().map(segment).collect());
     input.subject.may_adjust(setting).then(|| Control::new(setting, label, kind))
@@ -54,7 +55,8 @@ pub fn place(picture: &mut Picture, switches: &[Control], last: Option<Control>,
     let arrange = |shown: usize| -> Vec<Control> {
         let (shown, hidden) = switches.split_at(shown);
         let kind = ControlKind::Menu(hidden.iter().flat_map(entries).collect(), ButtonStyle::icon(Icon::More));
-        let menu = (!hidden.is_empty()).then(|| Control::new("options", "More options", kind));
+        let menu =
+            (!hidden.is_empty()).then(|| Control::new("options", "More options", kind).named(Press::OPTIONS_MENU));
         shown.iter().cloned().chain(menu).chain(last.clone()).collect()
     };
     let mut arrangements = (1..=switches.len()).rev().map(arrange);
@@ -87,20 +89,30 @@ fn caption(control: &Control) -> Option<&str> {
 /// A switch as entries of a menu.
 fn entries(control: &Control) -> Vec<Segment> {
     let label = &control.label;
-    let entry = |label: String, action: &Action, is_on: bool| Segment { label, action: action.clone(), is_on };
+
     match &control.kind {
         ControlKind::Button(action, style) => {
-            vec![entry(label.clone(), action, style.variant == ButtonVariant::Toggle(true))]
+            let is_on = style.variant == ButtonVariant::Toggle(true);
+            vec![Segment { label: label.clone(), action: action.clone(), is_on, name: control.name.clone() }]
         }
         ControlKind::Segments(values) | ControlKind::Menu(values, _) => {
-            values.iter().map(|value| entry(format!("{label}: {}", value.label), &value.action, value.is_on)).collect()
+            values.iter().map(|value| choice_entry(control, value.clone())).collect()
         }
         ControlKind::Stepper { value, less, more } => {
             let step = |(verb, action): (&str, &Option<Action>)| {
-                Some(entry(format!("{label}: {verb} from {value}"), action.as_ref()?, false))
+                Some(Segment::new(format!("{label}: {verb} from {value}"), action.clone()?))
             };
             [("decrease", less), ("increase", more)].into_iter().filter_map(step).collect()
         }
         ControlKind::Field { .. } | ControlKind::Libraries { .. } => Vec::new(),
     }
+}
+
+/// One value of a switch, after the switch's own label and alias.
+fn choice_entry(control: &Control, mut value: Segment) -> Segment {
+    value.label = format!("{}: {}", control.label, value.label);
+    if let (Some(switch), Some(name)) = (&control.name, &mut value.name) {
+        name.alias = format!("{}: {}", switch.alias, name.alias);
+    }
+    value
 }

@@ -14,6 +14,6 @@ pub use playground::has_card;
 pub use registry::View;
 pub use viewkit::side_by_side::SHOWN_RUN;
 pub use viewkit::{
-    Archive, Baseline, Beat, Cue, DETAILS, Definition, Disks, Input, KeyStyles, Run, SIZE_MIN, Sample, Subject, Trace,
-    click,
+    Archive, Baseline, Beat, Cue, DETAILS, Definition, Disks, Input, KeyStyles, Press, Run, SIZE_MIN, Sample, Subject,
+    Trace, click, offer_entry,
 };

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use engine::Command;
-use picture::{Area, Size};
-use playground::cards::{self, Card, Effect, Offer, Row};
+use picture::{Action, Area, MoveId, Segment, Size};
+use playground::cards::{self, Card, Row};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::{
@@ -118,21 +118,23 @@ struct Clicks {
 
 impl Clicks {
     fn row(&self, row: &Row) -> Html {
-        let button = |offer: &Offer| {
-            let (clicks, label) = (self.clone(), offer.label.clone());
-            let is_choice = row.offers.iter().any(|offer| offer.effect == Effect::Chosen);
+        let is_choice = row.buttons.iter().any(|button| button.is_on);
+        let button = |button: &Segment| {
+            let Some(id) = button.move_id() else { return Html::default() };
+            let key = id.to_string();
+            let clicks = self.clone();
             html! {
-                <button key={offer.label.as_str()} type="button" class={classes!("button", offer.is_fault().then_some("fault"))}
-                    aria-pressed={is_choice.then(|| (offer.effect == Effect::Chosen).to_string())}
-                    aria-disabled={(offer.effect == Effect::Unavailable).then_some("true")}
-                    onclick={move |_| clicks.press(&label)}>{ &offer.label }</button>
+                <button {key} type="button" class={classes!("button", cards::is_fault(button).then_some("fault"))}
+                    aria-pressed={is_choice.then(|| button.is_on.to_string())}
+                    aria-disabled={matches!(button.action, Action::Refuse(_)).then_some("true")}
+                    onclick={move |_| clicks.press(&id)}>{ &button.label }</button>
             }
         };
         let label = if row.label.is_empty() { "Actions" } else { row.label };
         html! {
             <div key={label} class="action-row" role="group" aria-label={label}>
                 if !row.label.is_empty() { <span aria-hidden="true">{ row.label }</span> }
-                { for row.offers.iter().map(button) }
+                { for row.buttons.iter().map(button) }
                 if row.label == cards::LIBRARY { { self.more_libraries() } }
             </div>
         }
@@ -150,14 +152,16 @@ impl Clicks {
         html! { <LibraryPicker {onpick} /> }
     }
 
-    fn press(&self, label: &str) {
+    fn press(&self, id: &MoveId) {
         let Some((_, card)) = selected(&self.playground) else { return };
-        let is_done = match card.offer(label).map(|offer| &offer.effect) {
-            Some(Effect::Commands(commands)) => self.give(commands.clone(), Some(format!("{}: {label}.", card.title))),
-            Some(Effect::View(action)) => {
-                self.note(self.playground.update(|bench, player| bench.perform(player, action)))
-            }
-            _ => false,
+        let Some(Segment { label, action, is_on: false, .. }) = card.button(id) else { return };
+        let is_done = match action {
+            Action::Refuse(_) => false,
+            Action::Run(_) => match player::commands_of(action) {
+                Ok(commands) => self.give(commands, Some(format!("{}: {label}.", card.title))),
+                Err(error) => self.note(Err(error)),
+            },
+            _ => self.note(self.playground.update(|bench, player| bench.perform(player, action))),
         };
         if is_done {
             self.playground.session().clear_selection();

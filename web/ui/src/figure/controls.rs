@@ -30,7 +30,7 @@ pub struct ControlBoxProps {
 /// A control at its place in the picture.
 #[component]
 pub fn ControlBox(props: &ControlBoxProps) -> Html {
-    let Control { id, label, area, kind } = &props.control;
+    let Control { id, label, area, kind, .. } = &props.control;
     let node = use_node_ref();
     use_area(&node, *area);
     use_effect_with(node.clone(), |node| {

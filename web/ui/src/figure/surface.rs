@@ -233,8 +233,7 @@ impl OpenMenu {
             Some(Control { label, area, kind: ControlKind::Menu(entries, _), .. }) => (label, *area, entries.clone()),
             _ => {
                 let item = picture.item(id).filter(|item| !item.menu.is_empty())?;
-                let entries = item.menu.iter().cloned().map(|(label, action)| Segment { label, action, is_on: false });
-                (item.label.as_ref().unwrap_or(&item.id), item.bounds(), entries.collect())
+                (item.label.as_ref().unwrap_or(&item.id), item.bounds(), item.menu.clone())
             }
         };
         Some(OpenMenu { id: id.to_owned(), label: label.clone().into(), anchor, entries })

@@ -49,7 +49,7 @@ struct Button {
 
 impl Button {
     fn of(control: &Control) -> Option<Button> {
-        let Control { id, label, area: Area { x, y, width, height }, kind } = control.clone();
+        let Control { id, label, area: Area { x, y, width, height }, kind, .. } = control.clone();
         matches!(kind, ControlKind::Button(..)).then_some(Button { id, label, area: [x, y, width, height] })
     }
 }

@@ -3,13 +3,14 @@
 use std::cell::RefMut;
 use std::rc::Rc;
 
-use engine::{Command, InputError, Moment, Time};
+use engine::{InputError, Moment, Time};
 use picture::{Action, Picture, Size};
 use slices::{at_once, pause};
 use views::{Definition, Subject, View};
 
 use super::Player;
 use crate::animation::{Animation, Extent};
+use crate::click::commands_of;
 use crate::cursor::Cursor;
 use crate::position::Position;
 use crate::viewport::Viewport;
@@ -88,7 +89,7 @@ impl Player {
                 let focus = Some(name.clone()).filter(|name| !name.is_empty());
                 self.set_subject(Subject { focus, ..self.subject.clone() });
             }
-            Action::Run(json) | Action::Insert(json) => {
+            Action::Run(_) | Action::Insert(_) => {
                 let plays = matches!(action, Action::Run(_));
                 if plays {
                     self.catch_up();
@@ -97,9 +98,7 @@ impl Player {
                     self.pause();
                     self.set_subject(Subject { top: None, ..self.subject.clone() });
                 }
-                let commands: Result<Vec<Command>, _> = course::read::json(json);
-                let given = commands
-                    .map_err(|refused| refused.input_error("command.invalid"))
+                let given = commands_of(action)
                     .and_then(|commands| commands.iter().try_for_each(|command| self.act(None, command).map(drop)));
                 self.transport.set_playing(plays && given.is_ok());
                 given?;

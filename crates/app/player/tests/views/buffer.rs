@@ -90,8 +90,8 @@ fn the_pool_can_be_resized_in_the_picture() {
     let (mut runner, mut player) = at_step("fill-the-buffer", "full");
     let picture = player.picture(LAPTOP).expect("the view draws");
     let menu = &picture.item("pool").expect("the pool").menu;
-    assert_eq!(menu[1].1, Action::Set("producer.buffer.memory".to_owned(), "4194304".to_owned()));
-    runner.perform(&mut player, &menu[1].1).expect("the size fits");
+    assert_eq!(menu[1].action, Action::Set("producer.buffer.memory".to_owned(), "4194304".to_owned()));
+    runner.perform(&mut player, &menu[1].action).expect("the size fits");
     player.seek(Time::from_millis(13_800));
     assert_eq!(facts(&mut player, ["capacity", "state"]), ["256", "flowing"]);
 }

@@ -30,7 +30,7 @@ fn rest((runner, player): &mut Open) -> GoalPage {
 
 fn press(open: &mut Open, name: &str) -> GoalPage {
     let offers = offered(&open.1.picture(LAPTOP).expect("the view is loaded"));
-    let offer = offers.iter().find(|offer| offer.name.starts_with(name)).unwrap_or_else(|| panic!("{offers:?}"));
+    let offer = offers.iter().find(|offer| offer.alias.starts_with(name)).unwrap_or_else(|| panic!("{offers:?}"));
     open.0.perform(&mut open.1, &offer.action).expect("the action is accepted");
     rest(open)
 }

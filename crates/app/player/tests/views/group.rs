@@ -6,7 +6,7 @@ use std::rc::Rc;
 use course::Recording;
 use engine::standstill::{DowntimeTracker, Stood};
 use engine::{Duration, Scenario, Time};
-use picture::{Action, ControlKind, Item, Picture, Point, Shape, Size, Tone, check};
+use picture::{Action, ControlKind, Item, Picture, Point, Segment, Shape, Size, Tone, check};
 use player::{FORMATS, Player};
 use views::{Subject, View};
 
@@ -67,7 +67,8 @@ pub fn stood(scenario: &Scenario, run: &Recording, group: &str) -> Stood {
 fn choose(player: &mut Player, id: &str, label: &str) {
     let picture = look(player, LAPTOP);
     let menu = &item(&picture, id).menu;
-    let (_, action) = menu.iter().find(|(own, _)| own == label).unwrap_or_else(|| panic!("{label} in {menu:?}"));
+    let Segment { action, .. } =
+        menu.iter().find(|entry| entry.label == label).unwrap_or_else(|| panic!("{label} in {menu:?}"));
     player.perform(action).expect("an offer is accepted");
 }
 

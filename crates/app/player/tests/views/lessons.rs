@@ -67,6 +67,9 @@ fn steps_are_legible(opening: &Opening) {
     let prepared = prepared(opening);
     for step in steps {
         assert_text_needs_no_parser(&prepared, &step.page);
+        if let Some(picture) = step.frames.last() {
+            crate::move_ids::check(picture);
+        }
         let id = step.page.step.clone().unwrap_or_default();
         flaws.extend(command_flaws(opening, &step).iter().map(|flaw| format!("{id}: {flaw}")));
         flaws.extend(step.flaws.iter().map(|flaw| format!("{id}: {flaw}")));

@@ -18,6 +18,7 @@ mod lessons;
 mod live;
 mod metrics;
 mod migration;
+mod move_ids;
 mod own;
 mod pipeline;
 mod predictions;

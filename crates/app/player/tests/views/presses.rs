@@ -77,7 +77,7 @@ fn choose(picture: &Picture, dice: &mut Dice) -> Option<(String, Action)> {
     let entries = picture
         .items
         .iter()
-        .flat_map(|item| item.menu.iter().map(|(label, action)| (format!("{label} on {}", item.id), action.clone())));
+        .flat_map(|item| item.menu.iter().map(|it| (format!("{} on {}", it.label, item.id), it.action.clone())));
     let entries: Vec<_> = entries.collect();
     if !entries.is_empty() && (offered.is_empty() || dice.below(4) == 0) {
         offered = entries;
@@ -174,8 +174,7 @@ macro_rules! views {
 /// Every press has a visible effect or a reason, and leaves a true and legible picture.
 fn check_presses(id: &str) {
     let view = View::from_id(id).expect("there is such a view");
-    let found: Vec<String> =
-        sampling::seeds(SEEDS).filter(|_| is_chosen(id)).flat_map(|seed| flaws(view, seed)).collect();
+    let found: Vec<String> = seeds::up_to(SEEDS).filter(|_| is_chosen(id)).flat_map(|seed| flaws(view, seed)).collect();
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 

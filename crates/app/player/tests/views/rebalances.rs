@@ -47,7 +47,7 @@ impl Tab {
     fn action(&mut self, label: &str) -> Action {
         let picture = self.after(0);
         let found = match label.split_once(" on ") {
-            Some((entry, id)) => item(&picture, id).menu.iter().find(|own| own.0 == entry).map(|own| &own.1),
+            Some((entry, id)) => item(&picture, id).menu.iter().find(|own| own.label == entry).map(|own| &own.action),
             None => picture.controls.iter().find(|control| control.label == label).map(|control| control.actions()[0]),
         };
         found.unwrap_or_else(|| panic!("{label} is not offered beside {:?}", words(&picture))).clone()

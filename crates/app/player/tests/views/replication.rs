@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use engine::{Command, Time};
-use picture::{Action, ControlKind, Item, Picture, Point, Size, Tone, check};
+use picture::{Action, ControlKind, Item, Picture, Point, Segment, Size, Tone, check};
 use player::{FORMATS, Player};
 use views::{Subject, View};
 
@@ -151,7 +151,8 @@ fn choose(player: &mut Player, id: &str, label: &str, seconds: u64) -> Rc<Pictur
         ControlKind::Button(action, _) if control.id.starts_with(id) => Some((control.text(), action)),
         _ => None,
     });
-    let menu = picture.item(id).into_iter().flat_map(|item| &item.menu).map(|(label, action)| (label.as_str(), action));
+    let menu =
+        picture.item(id).into_iter().flat_map(|item| &item.menu).map(|entry| (entry.label.as_str(), &entry.action));
     let (_, action): (_, &Action) = buttons.chain(menu).find(|(own, _)| *own == label).expect("it is offered");
     player.perform(action).expect("the command is valid");
     player.seek(Time(player.now().0 + seconds * 1_000_000));
@@ -208,7 +209,7 @@ fn killing_or_starting_the_broker_by_hand_counts_as_the_step() {
             let (mut runner, mut player) = at_step(slug, &pair[0].id);
             let picture = player.picture(LAPTOP).expect("the view draws");
             let card = picture.item(&format!("broker:{broker}")).expect(&pair[1].id);
-            let (_, action) = card.menu.iter().find(|(label, _)| label == verb).expect(&pair[1].id);
+            let Segment { action, .. } = card.menu.iter().find(|entry| entry.label == verb).expect(&pair[1].id);
             runner.perform(&mut player, action).expect("the command is valid");
             let has_advanced = runner.step().is_some_and(|step| step.id == pair[1].id);
             assert!(has_advanced || runner.page(&player).question.is_some(), "{slug}: {}", pair[1].id);

@@ -1,7 +1,7 @@
 //! The topic view: records fly into logs, positions move along them, and large scenarios are summed up.
 
 use engine::{Scenario, Time};
-use picture::{Action, Item, Picture, Point, Shape, Size, check};
+use picture::{Action, Item, Picture, Point, Segment, Shape, Size, check};
 use player::{FORMATS, Player};
 use views::View;
 
@@ -41,7 +41,8 @@ fn words(picture: &Picture) -> Vec<String> {
 fn choose(player: &mut Player, id: &str, label: &str) -> Picture {
     let picture = draw(player, LAPTOP);
     let menu = &picture.item(id).unwrap_or_else(|| panic!("{id} is missing")).menu;
-    let (_, action) = menu.iter().find(|(own, _)| own == label).unwrap_or_else(|| panic!("{id} offers no {label}"));
+    let Segment { action, .. } =
+        menu.iter().find(|entry| entry.label == label).unwrap_or_else(|| panic!("{id} offers no {label}"));
     player.perform(action).expect("the command is valid");
     player.seek(Time(player.now().0 + 1_000_000));
     frames(player, LAPTOP);

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use engine::event::Api;
 use engine::{Scenario, Time};
-use picture::{Action, ControlKind, Item, Picture, Shape, Size, Theme, check};
+use picture::{Action, ControlKind, Item, Picture, Segment, Shape, Size, Theme, check};
 use player::{FORMATS, Player};
 use views::{SIZE_MIN, Subject, View};
 
@@ -248,8 +248,8 @@ fn the_menu_of_a_producer_runs_a_transaction_and_starts_a_rival() {
     ];
     for (label, state) in choices {
         let before = picture(&mut player, LAPTOP);
-        let (_, action) =
-            item(&before, "producer:fare-writer-7").menu.iter().find(|(other, _)| other == label).expect(label);
+        let Segment { action, .. } =
+            item(&before, "producer:fare-writer-7").menu.iter().find(|entry| entry.label == label).expect(label);
         player.perform(action).expect("the command is valid");
         player.pause();
         player.seek(Time(player.now().0 + 900_000));

@@ -44,8 +44,8 @@ impl Tab {
 
 fn action(picture: &Picture, label: &str) -> Action {
     let button = picture.controls.iter().find(|control| control.label.starts_with(label));
-    let entry = picture.items.iter().flat_map(|item| &item.menu).find(|(other, _)| other == label);
-    button.map(|button| button.actions()[0]).or(entry.map(|(_, action)| action)).expect(label).clone()
+    let entry = picture.items.iter().flat_map(|item| &item.menu).find(|entry| entry.label == label);
+    button.map(|button| button.actions()[0]).or(entry.map(|entry| &entry.action)).expect(label).clone()
 }
 
 fn assert_legible(player: &mut Player, place: &str) {

@@ -2,17 +2,15 @@
 
 use engine::event::LinkState;
 use engine::snapshot::{BrokerState, PartitionSnapshot, TopicSnapshot};
-use engine::{Command, Duration, NodeId, Snapshot};
+use engine::{NodeId, Snapshot};
 use moves::actions;
 use moves::actions::{State, Verb};
 
-use super::{Card, Effect, Offer};
+use super::Card;
 use crate::Entity;
 
 /// The partitions that a broker's card names; more are counted.
 const NAMED_MAX: usize = 4;
-/// The delay of a link that is slowed down.
-const SLOW_MILLIS: u64 = 500;
 
 pub fn broker(state: State<'_>, id: u32) -> Option<Card> {
     let snapshot = state.snapshot;
@@ -62,9 +60,8 @@ pub fn partition(state: State<'_>, name: &str) -> Option<Card> {
     Some(Card::new(entity, format!("Partition {name}"), detail).with_actions("", offers))
 }
 
-/// `name` is `PARTITION:CLIENT`: the link to that partition's leader, or without a partition to all brokers.
-pub fn link(snapshot: &Snapshot, name: &str) -> Option<Card> {
-    let (partition, name) = name.split_once(':')?;
+/// The link from a client to a partition's leader, or without a partition to all brokers.
+pub fn link(snapshot: &Snapshot, partition: &str, name: &str) -> Option<Card> {
     let client = match snapshot.producers.iter().any(|producer| &*producer.name == name) {
         true => NodeId::Producer { name: name.into() },
         false => NodeId::Consumer { name: name.into() },
@@ -72,25 +69,13 @@ pub fn link(snapshot: &Snapshot, name: &str) -> Option<Card> {
     let leader = find(snapshot, partition).and_then(|(_, state)| state.leader);
     let ids = snapshot.brokers.iter().map(|broker| broker.id).filter(|id| leader.is_none_or(|leader| leader == *id));
     let brokers: Vec<NodeId> = ids.map(|id| NodeId::Broker { id }).collect();
-    let is_own = |one: &NodeId, other: &NodeId| *one == client && brokers.contains(other);
-    let own = snapshot.links.iter().filter(|link| is_own(&link.from, &link.to) || is_own(&link.to, &link.from));
-    let state = own.map(|link| &link.link).find(|state| **state != LinkState::Whole);
-    let detail = match state {
+    let detail = match actions::link_fault(snapshot, &client, &brokers) {
         Some(LinkState::Cut) => "Cut".to_owned(),
         Some(LinkState::Slow { delay }) => format!("Slowed by {delay}"),
         _ => "Connected".to_owned(),
     };
-    let offer = |label: &str, command: fn(String, String) -> Command| {
-        let commands = brokers.iter().map(|broker| command(client.in_commands(), broker.in_commands()));
-        Offer::new(label, commands.collect::<Vec<_>>())
-    };
-    let offers = [
-        offer("Cut", |from, to| Command::CutLink { from, to })
-            .unless(state == Some(&LinkState::Cut), Effect::Unavailable),
-        offer("Slow down", |from, to| Command::SlowLink { from, to, delay: Duration::from_millis(SLOW_MILLIS) }),
-        offer("Heal", |from, to| Command::HealLink { from, to }).unless(state.is_none(), Effect::Unavailable),
-    ];
+    let offers = actions::link(snapshot, &client, &brokers);
     let end = leader.map_or("all brokers".to_owned(), |leader| format!("broker {leader}"));
     let entity = Entity::Link(client.clone(), brokers.first()?.clone());
-    Some(Card::new(entity, format!("Link from {name} to {end}"), detail).with("", offers))
+    Some(Card::new(entity, format!("Link from {name} to {end}"), detail).with_actions("", offers))
 }

@@ -1,16 +1,13 @@
 //! The cards of consumers and groups.
 
-use course::Protocol;
-use engine::Command;
-use engine::snapshot::{ClientProcess, ConsumerSnapshot};
+use engine::snapshot::ClientProcess;
 use moves::actions;
 use moves::actions::State;
+use picture::Segment;
+use views::offer_entry;
 
-use super::{Card, Effect, Offer};
+use super::Card;
 use crate::Entity;
-
-const PROTOCOLS: [(Protocol, &str); 3] =
-    [(Protocol::Eager, "Eager"), (Protocol::Cooperative, "Cooperative"), (Protocol::Consumer, "KIP-848")];
 
 pub fn consumer(state: State<'_>, name: &str) -> Option<Card> {
     let consumer = state.snapshot.consumers.iter().rfind(|consumer| &*consumer.name == name)?;
@@ -37,25 +34,7 @@ pub fn group(state: State<'_>, name: &str) -> Option<Card> {
     Some(card.with("Rebalance protocol", protocols(state, name)))
 }
 
-/// Restarts all members with another protocol. They stop together, because eager and cooperative members that have no
-/// assignor in common cannot be in one group.
-fn protocols(state: State<'_>, group: &str) -> Vec<Offer> {
-    let is_member = |consumer: &&ConsumerSnapshot| {
-        !actions::has_ended(consumer) && consumer.membership.as_ref().is_some_and(|own| &*own.group == group)
-    };
-    let members = state.snapshot.consumers.iter().filter(is_member);
-    let members: Vec<_> = members
-        .filter_map(|member| Some((member, state.starts.consumer(&member.name, state.snapshot.moment)?)))
-        .collect();
-    let offer = |(protocol, label): (Protocol, &str)| {
-        let stops = members.iter().filter_map(|(member, _)| actions::stop_consumer(member));
-        let starts = members.iter().map(|(_, spec)| {
-            let mut spec = spec.clone();
-            protocol.ask_for(&mut spec);
-            Command::Consumer(spec)
-        });
-        let is_chosen = members.iter().all(|(_, spec)| Protocol::of_member(spec) == protocol);
-        Offer::new(label, stops.chain(starts).collect::<Vec<_>>()).unless(is_chosen, Effect::Chosen)
-    };
-    PROTOCOLS.into_iter().filter(|_| !members.is_empty()).map(offer).collect()
+fn protocols(state: State<'_>, group: &str) -> Vec<Segment> {
+    let switch = actions::protocol_switch(state, group);
+    switch.offers.iter().map(|offer| offer_entry(offer).chosen(switch.current == Some(offer.verb))).collect()
 }

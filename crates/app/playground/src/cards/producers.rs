@@ -7,9 +7,11 @@ use engine::transaction::ClientState;
 use moves::actions;
 use moves::actions::{State, Verb};
 use moves::variation;
+use picture::Segment;
 use player::Player;
+use views::{Press, click};
 
-use super::{Card, Effect, Offer};
+use super::Card;
 use crate::Entity;
 
 /// The label of the row of libraries.
@@ -84,10 +86,11 @@ pub fn card(state: State<'_>, name: &str) -> Option<Card> {
         card.sender = sender(state, producer);
         card = card.with_actions("Transaction", calls);
         if let Some(spec) = state.starts.producer(name, state.snapshot.moment) {
-            let offer = |(id, label): (&str, &str)| {
-                Offer::new(label, with_library(&spec, id)).unless(spec.client == id, Effect::Chosen)
+            let button = |(id, label): (&str, &str)| {
+                let action = click::run(&with_library(&spec, id));
+                Segment::new(label, action).named(Press::USE_LIBRARY.with(id, id)).chosen(spec.client == id)
             };
-            card = card.with(LIBRARY, LIBRARIES.map(offer));
+            card = card.with(LIBRARY, LIBRARIES.map(button).into());
         }
     }
     Some(card.with_actions("", process))

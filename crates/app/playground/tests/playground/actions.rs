@@ -3,9 +3,9 @@
 use engine::Command;
 use engine::group::{GroupState, GroupType};
 use engine::snapshot::{BrokerState, Fate};
-use picture::Action;
-use playground::cards::Effect;
-use views::View;
+use moves::actions::Verb;
+use picture::{Action, MoveId};
+use views::{Press, View};
 
 use crate::{Page, SIZES};
 
@@ -34,14 +34,15 @@ fn the_protocol_switches_between_any_two() {
         let group = &page.state().groups[0];
         assert_eq!((group.state, &*group.assignor, group.members.len()), (GroupState::Stable, assignor, 3));
         assert_eq!(group.group_type == GroupType::Consumer, label == "KIP-848");
-        assert_eq!(page.card("consumer:B").offer(label).map(|offer| &offer.effect), Some(&Effect::Chosen));
+        assert!(page.card("consumer:B").buttons().all(|button| button.is_on == (button.label == label)));
     }
 }
 
 #[test]
 fn a_transaction_is_committed_and_another_aborted() {
     let mut page = Page::example("online-shop");
-    assert_eq!(page.card("producer:checkout").offer("Commit").map(|offer| &offer.effect), Some(&Effect::Unavailable));
+    let card = page.card("producer:checkout");
+    assert!(matches!(card.button(&MoveId::new("commit")).unwrap().action, Action::Refuse(_)));
     for label in ["Commit", "Abort"] {
         page.click("producer:checkout", "Begin");
         let sender = page.card("producer:checkout").sender.expect("the card has a key field");
@@ -102,8 +103,8 @@ fn every_available_button_of_every_view_is_accepted() {
         let picture = page.picture(SIZES[1]);
         for item in picture.items.iter().filter(|item| item.click == Some(Action::Select(item.id.clone()))) {
             let card = playground::cards::card(&page.player, &page.state(), &item.id, &item.menu);
-            for offer in card.iter().flat_map(|card| &card.rows).flat_map(|row| &row.offers) {
-                let Effect::Commands(commands) = &offer.effect else { continue };
+            for offer in card.iter().flat_map(|card| &card.rows).flat_map(|row| &row.buttons) {
+                let Some(commands) = &crate::button_commands(offer) else { continue };
                 if !tried.contains(commands) {
                     tried.push(commands.clone());
                     let given = page.bench.give(&mut page.player, commands.clone(), None);
@@ -138,4 +139,14 @@ fn a_picture_that_is_too_low_for_a_comparison_says_so() {
         let says_so = picture.summary.starts_with("Only the first of 2 runs");
         assert_eq!((picture.item("run-note").is_some(), says_so), (has_note, has_note), "{width} x {height}");
     }
+}
+
+#[test]
+fn a_card_has_each_move_once_whatever_the_labels_are() {
+    let page = Page::example("online-shop");
+    let entry = |press: Press, label: &str| press.entry(label, Action::Reset);
+    let menu = [entry(Press::of(Verb::Kill), "Pull the plug"), entry(Press::DETAILS, "Kill")];
+    let card = playground::cards::card(&page.player, &page.state(), "broker:1", &menu).expect("it has a card");
+    let added: Vec<_> = card.buttons().filter(|button| button.action == Action::Reset).collect();
+    assert_eq!(added, [&menu[1]]);
 }

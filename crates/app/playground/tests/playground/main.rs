@@ -12,9 +12,9 @@ mod steps;
 mod switches;
 
 use engine::{Duration, Snapshot};
-use picture::{Picture, Size};
+use picture::{Picture, Segment, Size};
 use player::Player;
-use playground::cards::{self, Card, Effect};
+use playground::cards::{self, Card};
 use playground::examples::Example;
 use playground::{Opening, Workbench};
 
@@ -40,7 +40,7 @@ impl Page {
     }
 
     fn finish(&mut self) {
-        self.bench.advance(&mut self.player, &mut || true).expect("the work succeeds");
+        self.bench.advance(&mut self.player, &|| true).expect("the work succeeds");
     }
 
     fn wait(&mut self, seconds: u64) {
@@ -66,7 +66,7 @@ impl Page {
     /// Clicks an item, then a button on its card, and lets a second pass.
     fn click(&mut self, id: &str, label: &str) {
         let card = self.card(id);
-        let Some(Effect::Commands(commands)) = card.offer(label).map(|offer| offer.effect.clone()) else {
+        let Some(commands) = card.buttons().find(|button| button.label == label).and_then(button_commands) else {
             panic!("{label} is not available in {card:?}");
         };
         self.bench.give(&mut self.player, commands, None).expect("the commands are accepted");
@@ -74,4 +74,10 @@ impl Page {
         let report = self.bench.report(&self.player).expect("there is a report");
         assert!(!report.is_problem, "{report:?}");
     }
+}
+
+/// The commands of a card's button, if pressing it gives any.
+fn button_commands(button: &Segment) -> Option<Vec<engine::Command>> {
+    let commands = player::commands_of(&button.action).expect("the commands can be read");
+    (!button.is_on && !commands.is_empty()).then_some(commands)
 }

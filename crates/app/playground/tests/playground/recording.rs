@@ -4,7 +4,7 @@ use course::{OwnLesson, Side};
 use engine::{Command, Duration, Snapshot};
 use player::{LessonRunner, Player};
 use playground::Opening;
-use playground::cards::{self, Effect};
+use playground::cards;
 use playground::examples::EXAMPLES;
 use playground::recording::{Caption, Recording};
 use views::View;
@@ -106,10 +106,7 @@ fn the_buttons_of_every_example_replay_at_a_steps_start_and_in_its_middle() {
         let items = picture.items.iter().filter(|item| item.click.is_some() && views::has_card(&item.id));
         for (index, item) in items.step_by(2).take(4).enumerate() {
             let Some(card) = cards::card(&page.player, &page.state(), &item.id, &item.menu) else { continue };
-            let offers = card.rows.into_iter().flat_map(|row| row.offers);
-            let mut buttons =
-                offers.filter_map(|it| if let Effect::Commands(all) = it.effect { Some(all) } else { None });
-            let Some(commands) = buttons.next() else { continue };
+            let Some(commands) = card.buttons().find_map(crate::button_commands) else { continue };
             page.bench.give(&mut page.player, commands, None).expect("it is valid");
             // The playback stops between any two queue entries.
             page.player.seek(page.player.now() + Duration::from_millis(300));

@@ -51,10 +51,77 @@ pub enum Verb {
     GroupFromEarliest,
     GroupFromLatest,
     Throttle,
+    UseEager,
+    UseCooperative,
+    UseConsumerProtocol,
+    CutLink,
+    SlowLink,
+    HealLink,
 }
 
 impl Verb {
-    /// The text of its button.
+    /// Its name in files, which never changes.
+    pub const fn id(self) -> &'static str {
+        match self {
+            Verb::Kill => "kill",
+            Verb::Stop => "stop",
+            Verb::Start => "start",
+            Verb::Isolate => "isolate",
+            Verb::Reconnect => "reconnect",
+            Verb::PauseFetching => "pause-fetching",
+            Verb::FetchOnce => "fetch-once",
+            Verb::ResumeFetching => "resume-fetching",
+            Verb::FailRack => "fail-rack",
+            Verb::RestoreRack => "restore-rack",
+            Verb::AddPartition => "add-partition",
+            Verb::AddProducer => "add-producer",
+            Verb::AddConsumer => "add-consumer",
+            Verb::KillLeader => "kill-leader",
+            Verb::ElectUnclean => "elect-unclean",
+            Verb::ElectPreferred => "elect-preferred",
+            Verb::Roll => "roll",
+            Verb::Clean => "clean",
+            Verb::DeleteRecords => "delete-records",
+            Verb::Crash => "crash",
+            Verb::Restart => "restart",
+            Verb::Freeze => "freeze",
+            Verb::Unfreeze => "unfreeze",
+            Verb::Close => "close",
+            Verb::Send => "send",
+            Verb::Begin => "begin",
+            Verb::Commit => "commit",
+            Verb::Abort => "abort",
+            Verb::StopSending => "stop-sending",
+            Verb::ResumeSending => "resume-sending",
+            Verb::SecondInstance => "second-instance",
+            Verb::DropResponse => "drop-response",
+            Verb::Leave => "leave",
+            Verb::StopPolling => "stop-polling",
+            Verb::ResumePolling => "resume-polling",
+            Verb::SlowDown => "slow-down",
+            Verb::SpeedUp => "speed-up",
+            Verb::Rewind => "rewind",
+            Verb::SeekToEnd => "seek-to-end",
+            Verb::CommitOffsets => "commit-offsets",
+            Verb::OwnId => "restart-own-id",
+            Verb::Tombstone => "tombstone",
+            Verb::RestartEager => "restart-eager",
+            Verb::RestartBoth => "restart-both-assignors",
+            Verb::RestartCooperative => "restart-cooperative",
+            Verb::RestartConsumer => "restart-consumer-protocol",
+            Verb::GroupFromEarliest => "group-from-earliest",
+            Verb::GroupFromLatest => "group-from-latest",
+            Verb::Throttle => "throttle",
+            Verb::UseEager => "use-eager",
+            Verb::UseCooperative => "use-cooperative",
+            Verb::UseConsumerProtocol => "use-consumer-protocol",
+            Verb::CutLink => "cut-link",
+            Verb::SlowLink => "slow-link",
+            Verb::HealLink => "heal-link",
+        }
+    }
+
+    /// The text of its button. No file depends on it.
     pub fn label(self) -> &'static str {
         match self {
             Verb::Kill => "Kill",
@@ -106,6 +173,12 @@ impl Verb {
             Verb::GroupFromEarliest => "Start a group at earliest",
             Verb::GroupFromLatest => "Start a group at latest",
             Verb::Throttle => "Set the throttle",
+            Verb::UseEager => "Eager",
+            Verb::UseCooperative => "Cooperative",
+            Verb::UseConsumerProtocol => "KIP-848",
+            Verb::CutLink => "Cut",
+            Verb::SlowLink => "Slow down",
+            Verb::HealLink => "Heal",
         }
     }
 }

@@ -3,7 +3,7 @@
 use moves::actions;
 use moves::actions::Verb;
 use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Point, Shade, Size, Text, Tone, font, point, text};
-use viewkit::{Offers, logs};
+use viewkit::{Offers, logs, verb_entry};
 
 use super::layout::Layout;
 use super::model::{Model, Replica, Role};
@@ -190,7 +190,7 @@ fn leadership(model: &Model<'_>, replica: Replica<'_>, area: Area, form: &Form) 
     let actions =
         |state: actions::State<'_>| actions::partition(state, model.topics[replica.key.0].name, partition.partition);
     let election = is_offered.then(|| Offers::of(model.input, actions).action(Verb::ElectPreferred)).flatten();
-    let item = election.into_iter().fold(item, |item, action| item.offers(Verb::ElectPreferred.label(), action));
+    let item = election.into_iter().fold(item, |item, action| item.offers(verb_entry(Verb::ElectPreferred, action)));
     item.with_all(parts)
         .label(format!("Partition {name}: led by broker {leader}, {} of {replicas} in sync", partition.isr.len()))
 }

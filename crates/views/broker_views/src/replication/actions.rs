@@ -8,7 +8,7 @@ use moves::actions;
 use moves::actions::Verb;
 use moves::variation;
 use picture::{Action, Control, ControlKind, Icon, Segment};
-use viewkit::{Menu, Offers, click, switches};
+use viewkit::{Menu, Offers, Press, click, switches};
 
 use super::clients::{acks_of, producer_names};
 use super::model::{Model, Replica};
@@ -71,20 +71,24 @@ pub fn switches(model: &Model<'_>) -> Vec<Control> {
 /// Unlike the other switches, it acts on the running cluster.
 fn throttle(model: &Model<'_>) -> Control {
     let current = model.replicas.iter().filter_map(|replica| model.throttle(replica)).min();
+    let is_narrow = model.input.size.is_narrow();
     let segment = |megabytes: u64| {
         let rate = megabytes * 1_000_000;
         let action = Offers::of(model.input, |state| vec![actions::throttle(state, rate)]).action(Verb::Throttle)?;
-        Some(Segment { label: megabytes.to_string(), action, is_on: current == Some(rate) })
+        let value = megabytes.to_string();
+        let entry = match is_narrow {
+            true => Segment::new(format!("{value} MB/s"), action).named(Press::THROTTLE_WITH_UNIT.with(&value, &value)),
+            false => Segment::new(&value, action).named(Press::THROTTLE.with(&value, &value)),
+        };
+        Some(entry.chosen(current == Some(rate)))
     };
-    let rates = THROTTLES.into_iter().filter_map(segment);
-    let with_unit = |rate: Segment| Segment { label: format!("{} MB/s", rate.label), ..rate };
-    match model.input.size.is_narrow() {
-        true => Control::new(
-            "throttle",
-            "Throttle",
-            ControlKind::Menu(rates.map(with_unit).collect(), picture::ButtonStyle::default()),
-        ),
-        false => Control::new("throttle", "Throttle in MB/s", ControlKind::Segments(rates.collect())),
+    let rates = THROTTLES.into_iter().filter_map(segment).collect();
+    match is_narrow {
+        true => Control::new("throttle", "Throttle", ControlKind::Menu(rates, picture::ButtonStyle::default()))
+            .named(Press::THROTTLE_MENU),
+        false => {
+            Control::new("throttle", "Throttle in MB/s", ControlKind::Segments(rates)).named(Press::THROTTLE_CHOICES)
+        }
     }
 }
 
@@ -104,12 +108,11 @@ pub fn of_producer(model: &Model<'_>, name: &str) -> Offers {
 pub fn of_minimum(model: &Model<'_>) -> Menu {
     const CONFIG: &str = "min.insync.replicas";
     let entry = |value: usize| {
-        let set = BTreeMap::from([(CONFIG.to_owned(), value.to_string())]);
+        let value = value.to_string();
+        let set = BTreeMap::from([(CONFIG.to_owned(), value.clone())]);
         let topic = Some(model.survey.partition.topic.to_string());
-        (
-            format!("Set {CONFIG}={value}"),
-            click::run(&[Command::AlterConfigs { topic, broker: None, set, delete: Vec::new() }]),
-        )
+        let action = click::run(&[Command::AlterConfigs { topic, broker: None, set, delete: Vec::new() }]);
+        Segment::new(format!("Set {CONFIG}={value}"), action).named(Press::SET_MIN_ISR.with(&value, &value))
     };
     let values = 1..=model
         .state
@@ -129,7 +132,8 @@ pub fn other_acks(model: &Model<'_>, producer: &ProducerSnapshot) -> Menu {
             spec.configs.remove("request.required.acks");
             spec.configs.insert("acks".to_owned(), acks.to_owned());
             let commands = [Command::Crash { client: spec.name.clone() }, Command::Producer(spec)];
-            menu.push((format!("Restart with acks={acks}"), click::run(&commands)));
+            let entry = Segment::new(format!("Restart with acks={acks}"), click::run(&commands));
+            menu.push(entry.named(Press::RESTART_WITH_ACKS.with(acks, acks)));
         }
     }
     menu

@@ -3,7 +3,7 @@
 use moves::variation;
 use picture::{Area, Control, ControlKind, Face, Item, Part, Picture, Shade, Tone, text};
 use units::grouped;
-use viewkit::logs;
+use viewkit::{Press, logs};
 
 use super::actions;
 use super::layout::{Form, Layout};
@@ -69,7 +69,7 @@ fn draw_name(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let [less, more] = actions::neighbors(model);
     let stepper = |value: &String| {
         let kind = ControlKind::Stepper { value: value.clone(), less: less.clone(), more: more.clone() };
-        logs::control("partition", "Shown partition", kind)
+        logs::control("partition", "Shown partition", kind).named(Press::REPLICATION_PARTITION)
     };
     let stepper = names.iter().map(stepper).find(|stepper| stepper.natural_width() <= area.width);
     let hidden = model.replicas.len() - layout.rows.len();

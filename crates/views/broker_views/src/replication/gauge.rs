@@ -30,7 +30,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         Area::around(inner.at(0.5, 0.51), inner.width, if area.height > 80.0 { 22.0 } else { 15.0 })
     };
     let card = card.named("min-isr", tone).label(format!("{count} in sync, and min.insync.replicas is {needed}"));
-    picture.add(actions::of_minimum(model).into_iter().fold(card, |card, (label, action)| card.offers(label, action)));
+    picture.add(actions::of_minimum(model).into_iter().fold(card, Item::offers));
     draw_slots(picture, model, slots, tone);
 }
 

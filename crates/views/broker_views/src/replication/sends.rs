@@ -5,7 +5,7 @@ use std::rc::Rc;
 use engine::EventKind;
 use engine::event::Record;
 use moves::actions;
-use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, marks, point, text};
+use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks, point, text};
 use units::grouped;
 use viewkit::Offers;
 
@@ -38,7 +38,8 @@ struct Sent<'a> {
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[Card]) {
     let area = Area { y: layout.clients.y, height: layout.clients.height, ..layout.leader.card };
     let Some(card) = cards.iter().find(|card| card.id.starts_with("producer:")) else {
-        let offers = Offers::of(model.input, |state| actions::topic(state, &model.survey.partition.topic));
+        let offers = Offers::of(model.input, |state| actions::topic(state, &model.survey.partition.topic))
+            .on(ItemId::topic(&model.survey.partition.topic));
         let add = offers.button("producers", &model.survey.partition.topic, &[actions::Verb::AddProducer]);
         return picture.controls.extend(add.map(|add| add.at(Area::around(area.center(), area.width, 34.0))));
     };

@@ -4,7 +4,7 @@ use engine::limits::PARTITIONS_MAX;
 use moves::variation;
 use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Item, Picture, Tone, text};
 use sizelab::{GROWTH_MAX, RATE_MAX};
-use viewkit::{Input, click, logs, switches};
+use viewkit::{Input, Press, click, logs, switches};
 
 use super::model::Model;
 
@@ -92,5 +92,7 @@ fn partitions(input: &Input<'_>, model: &Model<'_>) -> Vec<Control> {
         let (topic, partitions) = (name.to_owned(), count as i32);
         click::run(&[engine::Command::CreatePartitions { topic, partitions, assignment: None }])
     };
-    Vec::from_iter(input.subject.may_adjust("commands").then(|| stepper(None, more.map(grow))))
+    Vec::from_iter(
+        input.subject.may_adjust("commands").then(|| stepper(None, more.map(grow)).named(Press::growing(name))),
+    )
 }

@@ -5,7 +5,7 @@ use moves::actions;
 use moves::actions::Verb;
 use moves::variation;
 use picture::{Action, ButtonStyle, Control, ControlKind, Segment};
-use viewkit::{Menu, Offers, click, logs, switches};
+use viewkit::{Menu, Offers, Press, click, logs, switches};
 
 use super::model::Model;
 use super::query::Query;
@@ -39,27 +39,27 @@ pub fn switches(model: &Model<'_>) -> Vec<Control> {
 }
 
 pub fn buttons(model: &Model<'_>) -> Vec<Control> {
-    let button = |(label, action): (String, Action)| Control::new(&label, &label, ControlKind::button(action));
+    let button = |entry: Segment| {
+        let id = entry.label.clone();
+        entry.into_button(&id)
+    };
     let mut buttons: Vec<Control> = all(model).into_iter().map(button).collect();
     if model.query == Query::Compaction && model.has_policy("compact") {
         let entry = |key: &str| {
-            Some(Segment {
-                label: format!("Send a tombstone for {key}"),
-                action: send(model, key, None)?,
-                is_on: false,
-            })
+            let entry = Segment::new(format!("Send a tombstone for {key}"), send(model, key, None)?);
+            Some(entry.named(Press::TOMBSTONE_FOR.with(key, key)))
         };
         let entries: Vec<Segment> = live_keys(model).into_iter().filter_map(entry).collect();
-        buttons.extend(
-            (!entries.is_empty())
-                .then(|| Control::new("tombstone", "Delete key", ControlKind::Menu(entries, ButtonStyle::default()))),
-        );
+        if !entries.is_empty() {
+            let kind = ControlKind::Menu(entries, ButtonStyle::default());
+            buttons.push(Control::new("tombstone", "Delete key", kind).named(Press::TOMBSTONE_MENU.on(&model.id())));
+        }
     }
     buttons
 }
 
 pub fn menu(model: &Model<'_>) -> Menu {
-    all(model).into_iter().filter(|(_, action)| !matches!(action, Action::Refuse(_))).collect()
+    all(model).into_iter().filter(|entry| !matches!(entry.action, Action::Refuse(_))).collect()
 }
 
 fn all(model: &Model<'_>) -> Menu {
@@ -79,9 +79,17 @@ fn all(model: &Model<'_>) -> Menu {
         let (name, value) = ("cleanup.policy".to_owned(), Some("compact".to_owned()));
         click::run(&[Command::AlterTopicConfig { topic: log.topic.to_string(), name, value }])
     });
-    let write = ("Send", send(model, live_keys(model).first().unwrap_or(&"alice"), Some("new")));
-    let all = [("Roll", roll), ("Clean", clean), ("Enable compaction", enable), write];
-    all.into_iter().filter_map(|(label, action)| Some((label.to_owned(), action?))).collect()
+    let write = send(model, live_keys(model).first().unwrap_or(&"alice"), Some("new"));
+    let entry = |press: Press, label: &str, action: Option<Action>| {
+        Some(Segment::new(label, action?).named(press.on(&model.id())))
+    };
+    let all = [
+        entry(Press::ROLL, "Roll", roll),
+        entry(Press::CLEAN, "Clean", clean),
+        entry(Press::ENABLE_COMPACTION, "Enable compaction", enable),
+        entry(Press::of(Verb::Send), "Send", write),
+    ];
+    all.into_iter().flatten().collect()
 }
 
 /// A record without a value is a tombstone.

@@ -1,8 +1,8 @@
 //! The row above each picture of the storage view: the replica's name and the controls.
 
-use picture::{Action, Area, Control, ControlKind, Item, Picture, Segment, Tone, text};
+use picture::{Action, Area, Control, ControlKind, Item, Picture, Tone, text};
 use units::count;
-use viewkit::logs;
+use viewkit::{Press, logs};
 
 use super::commands;
 use super::model::Model;
@@ -47,20 +47,20 @@ fn title(model: &Model<'_>, area: Area) -> Item {
     ));
     // The menu repeats the controls, some of which a narrow picture has no room for.
     item.menu = commands::menu(model);
-    item.menu.extend(neighbor(model, 1).map(|action| ("Next partition".to_owned(), action)));
+    item.menu.extend(neighbor(model, 1).map(|action| Press::NEXT_PARTITION.entry("Next partition", action)));
     item.click = (!item.menu.is_empty()).then(|| model.query.action());
     item.named(model.id(), Tone::Ink).label(format!("Partition {} {whole}", model.name))
 }
 
 fn pictures(model: &Model<'_>) -> Control {
     let shown = if let Query::Lookup(..) = model.query { Query::Files } else { model.query };
-    let all = [("Files", Query::Files), ("Retention", Query::Retention), ("Compaction", Query::Compaction)];
-    let segment = |(label, query): (&str, Query)| Segment {
-        label: label.to_owned(),
-        action: query.action(),
-        is_on: query == shown,
-    };
-    logs::control("picture", "Picture", ControlKind::Segments(all.map(segment).to_vec()))
+    let segment = |press: Press, label: &str, query: Query| press.entry(label, query.action()).chosen(query == shown);
+    let segments = vec![
+        segment(Press::SHOW_FILES, "Files", Query::Files),
+        segment(Press::SHOW_RETENTION, "Retention", Query::Retention),
+        segment(Press::SHOW_COMPACTION, "Compaction", Query::Compaction),
+    ];
+    logs::control("picture", "Picture", ControlKind::Segments(segments)).named(Press::PICTURE_CHOICES)
 }
 
 /// The other controls, the most important first.
@@ -74,7 +74,8 @@ fn tools(model: &Model<'_>) -> Vec<Control> {
     let (less, more) = (neighbor(model, -1), neighbor(model, 1));
     if less.is_some() || more.is_some() {
         let value = format!("P{}", model.log.partition);
-        tools.push(logs::control("partition", "Partition", ControlKind::Stepper { value, less, more }));
+        let stepper = logs::control("partition", "Partition", ControlKind::Stepper { value, less, more });
+        tools.push(stepper.named(Press::STORAGE_PARTITION));
     }
     let topics = model.run.snapshot.topics.iter().filter(|topic| !topic.is_internal);
     let names: Vec<&str> = topics.map(|topic| &*topic.name).collect();

@@ -1,6 +1,8 @@
 //! The pipes into and out of the pool, their rates, and the dots that move through them at those rates.
 
-use picture::{Action, Area, ControlKind, Face, Icon, Item, Part, Picture, Point, Shade, Tone, font, point, text};
+use picture::{
+    Action, Area, ControlKind, Face, Icon, Item, Part, Picture, Point, Segment, Shade, Tone, font, point, text,
+};
 use viewkit::logs;
 
 use super::layout::{Layout, PIPE_Y};
@@ -36,7 +38,7 @@ struct Pipe {
 /// Offers those of two actions that exist.
 pub fn with_menu(item: Item, labels: [&str; 2], actions: Option<[Option<Action>; 2]>) -> Item {
     let entries = labels.into_iter().zip(actions.into_iter().flatten());
-    entries.filter_map(|(label, action)| Some((label, action?))).fold(item, |item, entry| item.offers(entry.0, entry.1))
+    entries.filter_map(|(label, action)| Some(Segment::new(label, action?))).fold(item, Item::offers)
 }
 
 fn inlet(model: &Model<'_>) -> Pipe {

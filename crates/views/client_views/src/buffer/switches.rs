@@ -23,6 +23,7 @@ pub fn settings(model: &Model<'_>) -> Vec<Setting> {
             label: units::short_duration(seconds * 1_000_000),
             action: Action::Set(setting.clone(), (seconds * 1_000).to_string()),
             is_on: current == seconds * 1_000,
+            name: None,
         };
         let kind = ControlKind::Menu(values.map(entry).into(), ButtonStyle::default());
         let value = units::short_duration(current.saturating_mul(1_000));

@@ -4,7 +4,7 @@ use engine::scenario::WhenFull;
 use engine::transaction::{Call, WaitReason};
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Area, Face, Icon, Item, Part, Picture, Point, Shade, Tone, font, marks, point, text};
+use picture::{Area, Face, Icon, Item, ItemId, Part, Picture, Point, Shade, Tone, font, marks, point, text};
 use viewkit::sample::error_name;
 use viewkit::{Countdown, Input, Offers};
 
@@ -158,7 +158,8 @@ fn remedy(picture: &mut Picture, model: &Model<'_>, area: Area) -> bool {
             true
         }
         State::Stopped(_) if model.side == 0 => {
-            let offers = Offers::of(model.input, |state| actions::producer(state, model.name, None));
+            let offers = Offers::of(model.input, |state| actions::producer(state, model.name, None))
+                .on(ItemId::producer(model.name));
             let title = model.input.subject.label(model.name);
             let Some(button) = offers.button("thread", title, &[Verb::Restart, Verb::Unfreeze]) else { return false };
             picture.controls.push(button.at(Area::around(area.center(), 96.0, area.height.min(30.0))));

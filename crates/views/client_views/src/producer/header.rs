@@ -5,7 +5,7 @@ use moves::actions;
 use moves::actions::Verb;
 use partitioner::encoding::Encoding;
 use picture::{Action, Area, Color, Control, ControlKind, Face, Item, Part, Picture, Segment, Tone, font, marks, text};
-use viewkit::{Countdown, Offers, logs};
+use viewkit::{Countdown, Offers, Press, logs};
 
 use super::layout::{Form, Layout};
 use super::model::{Model, SendPhase};
@@ -145,11 +145,13 @@ pub fn serializer_control(model: &Model<'_>, area: Area) -> Option<Control> {
         let label = encoding.name().split(' ').next().filter(|_| *encoding == Encoding::Json);
         let label = label.unwrap_or(encoding.name()).to_owned();
         if segments.len() < 2 && segments.iter().all(|segment| segment.action != *action) {
-            segments.push(Segment { label, action: action.clone(), is_on: *encoding == current });
+            let name = Press::SERIALIZER.with(&encoding.id(), &label);
+            segments.push(Segment::new(label, action.clone()).named(name).chosen(*encoding == current));
         }
     }
     let is_choice = segments.len() == 2;
-    let mut control = Control::new("key_encoding", "Serializer", ControlKind::Segments(segments));
+    let mut control =
+        Control::new("key_encoding", "Serializer", ControlKind::Segments(segments)).named(Press::SERIALIZER_CHOICES);
     control.area = Area::around(area.center(), control.natural_width(), area.height);
     (is_choice && control.area.width <= area.width).then_some(control)
 }
@@ -174,7 +176,7 @@ fn draw_title(picture: &mut Picture, model: &Model<'_>, mut room: Area) {
     if less.is_some() || more.is_some() {
         let value = if room.width >= 400.0 { partitions.clone() } else { count.to_string() };
         let stepper = Control::new("partitions", "Partitions", ControlKind::Stepper { value, less, more });
-        logs::place_right(picture, &mut room, 80.0, stepper);
+        logs::place_right(picture, &mut room, 80.0, stepper.named(Press::growing(topic.name)));
         detail = "on the brokers".to_owned();
     }
     let written: Vec<&str> = model.source.producer.metadata.keys().map(|topic| &**topic).collect();

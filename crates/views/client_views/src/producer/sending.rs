@@ -6,7 +6,7 @@ use moves::actions;
 use moves::actions::Verb;
 use partitioner::encoding::Encoding;
 use picture::{ButtonStyle, ButtonVariant, Control, ControlKind, Item};
-use viewkit::Offers;
+use viewkit::{Offers, Press};
 
 use super::model::Model;
 
@@ -67,6 +67,7 @@ impl Sending {
                 format!("{KEYLESS}: {title}"),
                 ControlKind::Button(action, style),
             )
+            .named(Press::SEND_KEYLESS.on(item).titled(title))
         });
         send.map(|send| Control { id: format!("{item}/send"), ..send }).into_iter().chain(keyless).collect()
     }
@@ -74,6 +75,6 @@ impl Sending {
     /// The producer's card with its menu.
     pub fn attach(&self, card: Item) -> Item {
         let keyless = self.keyless.action(Verb::Send).into_iter();
-        keyless.fold(self.keyed.attach(card), |card, action| card.offers(KEYLESS, action))
+        keyless.fold(self.keyed.attach(card), |card, action| card.offers(Press::SEND_KEYLESS.entry(KEYLESS, action)))
     }
 }

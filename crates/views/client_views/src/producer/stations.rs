@@ -6,8 +6,8 @@ use engine::sorting;
 use partitioner::encoding::Encoding;
 use partitioner::{HashFunction, HashValue, KeyRule, SignRule};
 use picture::marks::{self, Emphasis};
-use picture::{Area, Color, Dash, Face, Icon, Item, Part, Picture, Shade, Swatch, Tone, font, point, text};
-use viewkit::logs;
+use picture::{Area, Color, Dash, Face, Icon, Item, Part, Picture, Segment, Shade, Swatch, Tone, font, point, text};
+use viewkit::{Press, logs};
 
 use super::header;
 use super::layout::{Form, Layout};
@@ -125,7 +125,8 @@ fn draw_bytes(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let titles = ["Turn it into bytes", "Serialize", "Bytes"].map(str::to_owned);
     let mut item = station(model, layout, SendPhase::Bytes, "serializer", &titles);
     for (encoding, action) in header::encodings(model).into_iter().filter(|(it, _)| Some(*it) != model.encoding()) {
-        item = item.offers(format!("Serialize as {}", encoding.name()), action);
+        let name = Press::SERIALIZE_AS.with(&encoding.id(), encoding.name());
+        item = item.offers(Segment::new(format!("Serialize as {}", encoding.name()), action).named(name));
     }
     let mut content = layout.content(SendPhase::Bytes);
     if layout.form != Form::Rows {

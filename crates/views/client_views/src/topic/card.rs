@@ -1,8 +1,8 @@
 //! The card of a producer or consumer: its name and state, its buttons, and what it waits for.
 
 use moves::actions::Verb;
-use picture::{Action, Area, Dash, Face, Icon, Item, Part, Picture, Tone, font, marks, text};
-use viewkit::{Input, Offers};
+use picture::{Action, Area, Dash, Face, Icon, Item, Part, Picture, Segment, Tone, font, marks, text};
+use viewkit::{Input, Offers, Press};
 
 use super::waits::Wait;
 use crate::buttons::is_listed;
@@ -115,7 +115,8 @@ impl Card {
         item = item.with_all(self.heading(client, status.unwrap_or(&client.status)));
         match (client.wait, &client.notice) {
             (Some(wait), _) if input.subject.may_adjust("commands") && !has_body && input.now < wait.until => {
-                item = item.offers("Skip ahead", Action::Skip(wait.until.0));
+                let name = Press::SKIP.with(wait.countdown().id, "");
+                item = item.offers(Segment::new("Skip ahead", Action::Skip(wait.until.0)).named(name));
             }
             (None, Some(notice)) if has_body => {
                 let words = font::first_that_fits(&notice.wordings, 12.0, Face::Sans, self.body.width);

@@ -5,11 +5,11 @@ use engine::{Command, Duration};
 use moves::actions;
 use moves::actions::Verb;
 use picture::{
-    Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, Picture, Segment, Tone, font, marks,
-    text,
+    Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, ItemId, Picture, Segment, Tone, font,
+    marks, text,
 };
-use viewkit::Offers;
 use viewkit::logs::{self, Topic};
+use viewkit::{Offers, Press};
 
 use super::layout::Layout;
 use super::model::Model;
@@ -61,42 +61,50 @@ fn stepper(model: &Model<'_>, more: Option<Action>, room: f32) -> Control {
     let value = if room >= 345.0 { units::count(count, "partition") } else { count.to_string() };
     let value = if is_growing(model) { format!("{value}…") } else { value };
     Control::new("partitions", "Partitions", ControlKind::Stepper { value, less: None, more })
+        .named(Press::growing(topic.name))
+}
+
+fn scale_entry(model: &Model<'_>) -> Segment {
+    let topic = model.topic().name;
+    match model.is_scaled {
+        true => Press::SHOW_NEWEST.entry("Show the newest records", Action::Focus(topic.to_owned())),
+        false => {
+            Press::SHOW_WHOLE_LOGS.entry("Show the whole logs", Action::Focus(format!("{topic}{}", scale::SUFFIX)))
+        }
+    }
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let [mut producers, mut room, consumers] = layout.headers;
     let (topic, offers) = (model.topic(), additions(model));
-    let button = |id: &str, label: &str, verb: Verb, variant: ButtonVariant| {
-        Some(Control::new(
-            id,
-            label,
-            ControlKind::Button(offers.action(verb)?, ButtonStyle { variant, ..ButtonStyle::default() }),
-        ))
+    let target = ItemId::topic(topic.name).to_string();
+    let add_producer = |label: &str, press: Press| {
+        let kind = ControlKind::button(offers.action(Verb::AddProducer)?);
+        Some(Control::new("add-producer", label, kind).named(press.on(&target)))
     };
-    let add_producer = |label: &str| button("add-producer", label, Verb::AddProducer, ButtonVariant::Plain);
-    let add_consumer = |variant: ButtonVariant| button("add-consumer", "+ Consumer", Verb::AddConsumer, variant);
+    let add_consumer = |variant: ButtonVariant| {
+        let kind =
+            ControlKind::Button(offers.action(Verb::AddConsumer)?, ButtonStyle { variant, ..Default::default() });
+        Some(Control::new("add-consumer", "+ Consumer", kind).named(Press::PLUS_CONSUMER.on(&target)))
+    };
     let mut controls = Vec::new();
     if model.choices.len() > model.topics.len() {
         controls.push(logs::switcher("topic", &model.choices, topic.name, room.width * 0.45, model.input.subject));
     }
     if let more @ Some(_) = offers.action(Verb::AddPartition) {
         if !layout.is_beside && room.width >= 560.0 && controls.is_empty() {
-            controls.extend(add_consumer(ButtonVariant::Plain).into_iter().chain(add_producer("+ Producer")));
+            controls.extend(add_consumer(ButtonVariant::Plain));
+            controls.extend(add_producer("+ Producer", Press::PLUS_PRODUCER));
         } else if !layout.is_beside {
-            let entries = offers.menu().into_iter().map(|(label, action)| Segment { label, action, is_on: false });
-            controls.push(Control::new("add", "Add", ControlKind::Menu(entries.collect(), ButtonStyle::default())));
+            let kind = ControlKind::Menu(offers.menu(), ButtonStyle::default());
+            controls.push(Control::new("add", "Add", kind).named(Press::ADD_MENU.on(&target)));
         }
         controls.extend(is_listed(model.input.subject, Verb::AddPartition).then(|| stepper(model, more, room.width)));
     }
     controls.extend(key_field(model));
     controls.into_iter().for_each(|control| logs::place_right(picture, &mut room, TITLE_MIN, control));
     pipeline::badge(picture, model, topic.name, &mut room, TITLE_MIN / 2.0);
-    let mut item = offers.attach(title(model, topic, room, 15.0));
-    item = match model.is_scaled {
-        true => item.offers("Show the newest records", Action::Focus(topic.name.to_owned())),
-        false => item.offers("Show the whole logs", Action::Focus(format!("{}{}", topic.name, scale::SUFFIX))),
-    };
-    picture.add(item);
+    picture.add(offers.attach(title(model, topic, room, 15.0)).offers(scale_entry(model)));
     for (topic, area) in model.topics.iter().skip(1).zip(&layout.headings) {
         let mut room = *area;
         pipeline::badge(picture, model, topic.name, &mut room, TITLE_MIN / 2.0);
@@ -107,7 +115,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     if !layout.is_beside {
         return;
     }
-    if let Some(add) = add_producer(if producers.width >= 195.0 { "+ Producer" } else { "+ Add" }) {
+    let add = match producers.width >= 195.0 {
+        true => add_producer("+ Producer", Press::PLUS_PRODUCER),
+        false => add_producer("+ Add", Press::PLUS_PRODUCER_BRIEF),
+    };
+    if let Some(add) = add {
         logs::place_right(picture, &mut producers, 80.0, add);
     }
     picture

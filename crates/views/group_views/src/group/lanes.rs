@@ -110,7 +110,11 @@ fn add_footer(picture: &mut Picture, input: &Input<'_>, models: &[Model<'_>], li
 /// Adds a lane's items and facts under ids of their own.
 pub fn merge(picture: &mut Picture, lane: Picture, number: usize) {
     let own = |id: String| format!("run{number}/{id}");
-    for item in lane.items.into_iter().map(Rc::unwrap_or_clone) {
+    for mut item in lane.items.into_iter().map(Rc::unwrap_or_clone) {
+        // A command reaches every run, so its target has no prefix.
+        for entry in &mut item.menu {
+            entry.name = entry.name.take().map(|name| name.on(&item.id));
+        }
         let id = own(item.id);
         let click = item.click.map(|_| Action::Select(id.clone()));
         picture.add(Item { id, click, parent: item.parent.map(own), ..item });

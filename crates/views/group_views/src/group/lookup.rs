@@ -13,7 +13,7 @@ use engine::internal_partition::{hash_of, partition_for};
 use engine::snapshot::{BrokerState, PartitionSnapshot};
 use engine::{Event, EventKind, Snapshot};
 use picture::{Area, Control, ControlKind, Face, Icon, Item, Part, Picture, Tone, font, marks, text};
-use viewkit::{Beat, Input, Outcome, Trace};
+use viewkit::{Beat, Input, Outcome, Press, Trace};
 
 use super::rows;
 use crate::ownership::{self, Aspect, OFFSETS, Roster};
@@ -170,7 +170,7 @@ fn outcome(lookup: &Lookup<'_>) -> Outcome {
 fn add_header(picture: &mut Picture, lookup: &Lookup<'_>, line: Area) {
     let mut line = rows::add_clock(picture, lookup.input.now, line);
     let kind = ControlKind::button(Aspect::Ownership.show(lookup.group));
-    let mut back = Control { id: "members".to_owned(), label: "Show the members".to_owned(), area: line, kind };
+    let mut back = Control::new("members", "Show the members", kind).named(Press::SHOW_MEMBERS);
     if let (true, ControlKind::Button(_, style)) = (lookup.input.size.is_narrow(), &mut back.kind) {
         style.text = Some("Members".to_owned());
     }

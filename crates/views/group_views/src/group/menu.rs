@@ -2,8 +2,8 @@
 
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Item, Picture, Segment};
-use viewkit::Offers;
+use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Item, Picture};
+use viewkit::{Offers, Press, verb_entry};
 
 use super::member::Member;
 use super::model::Model;
@@ -29,23 +29,27 @@ fn add_member(model: &Model<'_>) -> Option<Action> {
 /// "+ Consumer", or "+" in a narrow place.
 pub fn add_button(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let style = ButtonStyle::text(if area.width >= 100.0 { "+ Consumer" } else { "+" }, ButtonVariant::Placeholder);
-    let button = |action| Control::new("add", Verb::AddConsumer.label(), ControlKind::Button(action, style)).at(area);
+    let button = |action| {
+        Control::new("add", Verb::AddConsumer.label(), ControlKind::Button(action, style))
+            .named(Press::of(Verb::AddConsumer))
+            .at(area)
+    };
     picture.controls.extend(add_member(model).map(button));
 }
 
 /// The coordinator's item, with a menu to add a member and to show another aspect.
 pub fn for_group(mut item: Item, model: &Model<'_>) -> Item {
-    item = add_member(model).into_iter().fold(item, |item, action| item.offers(Verb::AddConsumer.label(), action));
+    item = add_member(model).into_iter().fold(item, |item, action| item.offers(verb_entry(Verb::AddConsumer, action)));
     let subject = model.input.subject;
     let others = Aspect::ALL.into_iter().filter(|aspect| subject.may_adjust("focus") && *aspect != Aspect::of(subject));
     others.fold(item, |item, aspect| {
-        let label = match aspect {
-            Aspect::Ownership => "Show ownership over time",
-            Aspect::Coordinator => "Show how the coordinator is found",
-            Aspect::Load => "Show the load of each member",
-            Aspect::Protocols => "Show what each member supports",
+        let (press, label) = match aspect {
+            Aspect::Ownership => (Press::SHOW_OWNERSHIP, "Show ownership over time"),
+            Aspect::Coordinator => (Press::SHOW_COORDINATOR, "Show how the coordinator is found"),
+            Aspect::Load => (Press::SHOW_LOAD, "Show the load of each member"),
+            Aspect::Protocols => (Press::SHOW_PROTOCOLS, "Show what each member supports"),
         };
-        item.offers(label, aspect.show(model.roster.group))
+        item.offers(press.entry(label, aspect.show(model.roster.group)))
     })
 }
 
@@ -64,12 +68,14 @@ fn offers(model: &Model<'_>, member: &Member<'_>) -> Offers {
 
 /// A menu of the ways to restart a stopped member with other assignors or another protocol.
 pub fn migrations(model: &Model<'_>, member: &Member<'_>) -> Option<Control> {
-    let ways = offers(model, member).menu().into_iter().filter(|_| member.client.has_ended());
-    let entries: Vec<_> = ways.map(|(label, action)| Segment { label, action, is_on: false }).collect();
-    let id = format!("{}/migrate", model.roster.id(member.place));
+    let entries = if member.client.has_ended() { offers(model, member).menu() } else { Vec::new() };
+    let item = model.roster.id(member.place);
+    let title = model.roster.title(member.place);
     let style = ButtonStyle::text("Restart with", ButtonVariant::Primary);
-    let label = format!("Restart with: {}", model.roster.title(member.place));
-    (entries.len() > 1).then(|| Control::new(id, label, ControlKind::Menu(entries, style)))
+    (entries.len() > 1).then(|| {
+        Control::new(format!("{item}/migrate"), format!("Restart with: {title}"), ControlKind::Menu(entries, style))
+            .named(Press::RESTART_MENU.on(&item).titled(&title))
+    })
 }
 
 /// Gives a member's card its menu, and puts its buttons in `room`.
@@ -92,7 +98,8 @@ pub fn for_member(
     let item = offers.attach(item);
     let Some(mut room) = room else { return item };
     // A lesson that lists this button first gives it the whole room.
-    if model.input.subject.option("buttons").is_some_and(|listed| listed.starts_with(Verb::StopPolling.label()))
+    let first_listed = model.input.subject.option("buttons").and_then(|listed| listed.lines().next());
+    if first_listed.is_some_and(|written| Press::of(Verb::StopPolling).begins(written))
         && let Some(pause) = offers.button(&item.id, &title, &[Verb::StopPolling, Verb::ResumePolling])
         && pause.natural_width() <= room.width
     {

@@ -6,7 +6,7 @@ use engine::group::ClientMemberState;
 use engine::scenario::ConsumerSpec;
 use engine::{Command, Scenario, Snapshot};
 use picture::{Action, Control, ControlKind, Picture, Segment, marks};
-use viewkit::{Input, Subject, click};
+use viewkit::{Input, Press, Subject, click};
 
 pub const OFFSETS: &str = "__consumer_offsets";
 
@@ -95,9 +95,13 @@ pub fn group_of<'a>(scenario: &'a Scenario, last: &'a Snapshot, subject: &Subjec
 pub fn group_switch(input: &Input<'_>, current: &str) -> Option<Control> {
     let groups = groups(&memberships(input.run().scenario, input.run().last));
     let focus = |group: &str| Aspect::of(input.subject).show(group);
-    let segment = |group: &&str| Segment { label: (*group).to_owned(), action: focus(group), is_on: *group == current };
-    (groups.len() > 1)
-        .then(|| Control::new("group", "Group", ControlKind::Segments(groups.iter().map(segment).collect())))
+    let segment = |group: &&str| {
+        Segment::new(*group, focus(group)).named(Press::FOCUS.with(group, group)).chosen(*group == current)
+    };
+    (groups.len() > 1).then(|| {
+        Control::new("group", "Group", ControlKind::Segments(groups.iter().map(segment).collect()))
+            .named(Press::GROUP_CHOICES)
+    })
 }
 
 /// The picture for a run without a group. Its offer starts one, and creates a topic first if need be.
@@ -126,7 +130,10 @@ pub fn no_group(input: &Input<'_>) -> Picture {
         Command::Consumer(ConsumerSpec { name, subscribe: vec![topic.clone()], configs, ..ConsumerSpec::default() })
     });
     let commands: Vec<Command> = creation.into_iter().flatten().chain(consumers).collect();
-    let offer = input.subject.may_adjust("commands").then(|| ("Add a consumer group", click::run(&commands)));
+    let offer = input
+        .subject
+        .may_adjust("commands")
+        .then(|| Press::ADD_GROUP.entry("Add a consumer group", click::run(&commands)));
     let detail = "This view shows how the members of a group share the partitions of their topics.";
     marks::notice(input.size, "There is no consumer group", detail, offer)
 }

@@ -1,10 +1,8 @@
 //! The switches in the header of both views.
 
 use moves::variation;
-use picture::{
-    Action, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, Picture, Segment, Size, font, point, text,
-};
-use viewkit::{Input, Outcome, switches};
+use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, Picture, Size, font, point, text};
+use viewkit::{Input, Outcome, Press, switches};
 
 use super::cost::{HEADLINE, Measure};
 
@@ -57,15 +55,20 @@ pub fn variations(input: &Input<'_>) -> Vec<Control> {
 
 /// Picks the measure. `default` labels the headline that the view has without one.
 pub fn headline(input: &Input<'_>, current: Option<Measure>, default: Option<&str>) -> Option<Control> {
-    let segment = |value: &str, label: &str, is_on: bool| Segment {
-        label: label.to_owned(),
-        action: Action::Show(HEADLINE.to_owned(), value.to_owned()),
-        is_on,
+    let segment = |measure: Option<Measure>, value: &str, label: &str| {
+        let press = match measure {
+            None => Press::HEADLINE_DEFAULT,
+            Some(Measure::Stopped) => Press::HEADLINE_STOPPED,
+            Some(Measure::Moved) => Press::HEADLINE_MOVED,
+            Some(Measure::Unread | Measure::Unowned) => Press::HEADLINE_UNREAD,
+        };
+        press.entry(label, Action::Show(HEADLINE.to_owned(), value.to_owned())).chosen(measure == current)
     };
-    let measures = Measure::CHOICES.map(|(measure, value, label)| segment(value, label, current == Some(measure)));
-    let first = default.map(|label| segment("", label, current.is_none()));
+    let measures = Measure::CHOICES.map(|(measure, value, label)| segment(Some(measure), value, label));
+    let first = default.map(|label| segment(None, "", label));
     let control =
-        Control::new(HEADLINE, "Headline", ControlKind::Segments(first.into_iter().chain(measures).collect()));
+        Control::new(HEADLINE, "Headline", ControlKind::Segments(first.into_iter().chain(measures).collect()))
+            .named(Press::HEADLINE_CHOICES);
     input.subject.may_adjust(HEADLINE).then(|| if default.is_some() { folded(control) } else { control })
 }
 

@@ -5,7 +5,7 @@ use engine::scenario::ConsumerSpec;
 use engine::{Command, Duration, sorting};
 use moves::actions;
 use picture::{Picture, marks};
-use viewkit::{Input, Run, Subject, click, logs};
+use viewkit::{Input, Press, Run, Subject, click, logs};
 
 /// The consumers of one group that write to one topic.
 pub struct Application {
@@ -124,7 +124,10 @@ pub fn missing(input: &Input<'_>) -> Picture {
     if !is_written(&topic.name) {
         commands.extend(actions::add_producer(run.state(), &topic.name).commands.unwrap_or_default());
     }
-    let offer = input.subject.may_adjust("commands").then(|| ("Add a pipeline", click::run(&commands)));
+    let offer = input
+        .subject
+        .may_adjust("commands")
+        .then(|| Press::ADD_PIPELINE.entry("Add a pipeline", click::run(&commands)));
     let detail = "A pipeline is an application that reads one topic and writes its results to another.";
     marks::notice(input.size, "There is no pipeline", detail, offer)
 }

@@ -8,7 +8,7 @@ use moves::actions;
 use moves::actions::Verb;
 use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Face, Icon, Item, Part};
 use picture::{Picture, Point, Tone, font, marks, text};
-use viewkit::{Countdown, Offers};
+use viewkit::{Countdown, Offers, Press};
 
 use super::application::Instance;
 use super::layout::Layout;
@@ -41,7 +41,9 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout) -> Ve
         shown = &all[page * size..all.len().min((page + 1) * size)];
         let style = ButtonStyle::text(format!("{} more", all.len() - shown.len()), ButtonVariant::Link);
         let kind = ControlKind::Button(Action::Show(PAGE.to_owned(), (page + 1).to_string()), style);
-        picture.controls.push(Control::new(PAGE, "Show the next instances", kind).at(button));
+        picture
+            .controls
+            .push(Control::new(PAGE, "Show the next instances", kind).named(Press::NEXT_INSTANCES).at(button));
     }
     let split = if layout.is_across { Area::row } else { Area::column };
     let mut centers = Vec::new();

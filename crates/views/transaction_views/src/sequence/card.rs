@@ -2,9 +2,9 @@
 
 use engine::event::MessageView;
 use engine::{Event, EventKind};
-use picture::{Action, Area, Control, ControlKind, Face, Item, Part, Picture, Tone, font, marks, point, text};
+use picture::{Action, Area, Control, Face, Item, Part, Picture, Segment, Tone, font, marks, point, text};
 use units::count;
-use viewkit::Input;
+use viewkit::{Input, Press};
 
 use super::summary::{clock, name};
 
@@ -18,9 +18,8 @@ pub struct Card<'a> {
     causes: Option<Vec<Event>>,
 }
 
-fn button(id: &str, label: &str, action: Action, place: impl Fn(f32) -> Area) -> Control {
-    let kind = ControlKind::button(action);
-    let control = Control { id: id.to_owned(), label: label.to_owned(), area: Area::default(), kind };
+fn button(id: &str, entry: Segment, place: impl Fn(f32) -> Area) -> Control {
+    let control = entry.into_button(id);
     Control { area: place(control.natural_width()), ..control }
 }
 
@@ -54,7 +53,8 @@ impl<'a> Card<'a> {
     pub fn draw(&self, picture: &mut Picture, input: &Input<'_>, area: Area) {
         let (head, body) = area.inset(12.0, 8.0).split_top(BUTTON_HEIGHT, 4.0);
         let selection = input.subject.selection.clone().unwrap_or_default();
-        let close = button("close", "Close", Action::Select(selection), |width| head.split_right(width, 0.0).0);
+        let close = Press::CLOSE_CARD.entry("Close", Action::Select(selection));
+        let close = button("close", close, |width| head.split_right(width, 0.0).0);
         let message = match (&self.event.kind, &self.causes) {
             (EventKind::MessageSent { message }, None) => Some(message),
             _ => None,
@@ -70,8 +70,8 @@ impl<'a> Card<'a> {
         picture.controls.push(close);
         let Some(message) = message else { return self.draw_causes(picture, body) };
         let (foot, body) = body.split_bottom(BUTTON_HEIGHT + 2.0, 4.0);
-        let why = Action::Select(format!("event:{}", self.event.index));
-        picture.controls.push(button("why", WHY, why, |width| Area { width, height: BUTTON_HEIGHT, ..foot }));
+        let why = Press::SHOW_CAUSES.entry(WHY, Action::Select(format!("event:{}", self.event.index)));
+        picture.controls.push(button("why", why, |width| Area { width, height: BUTTON_HEIGHT, ..foot }));
         draw_fields(picture, input, message, body);
     }
 

@@ -5,8 +5,8 @@ use engine::snapshot::{BrokerState, ClientProcess};
 use moves::actions;
 use moves::actions::Verb;
 use moves::variation;
-use picture::{Action, ButtonStyle, Control, ControlKind, Segment};
-use viewkit::{Input, click, switches};
+use picture::{Action, ButtonStyle, Control, ControlKind, ItemId, MoveName, Segment};
+use viewkit::{Input, Press, click, switches, verb_entry};
 
 use super::scope::{Scope, memberships};
 use super::summary::name;
@@ -56,9 +56,28 @@ fn participants(input: &Input<'_>) -> Control {
     let listed = processes(input).into_iter().enumerate().filter(|(nth, (_, is_down))| *nth < LISTED_MAX || *is_down);
     let entries = listed.filter_map(|(_, (node, _))| {
         let (verb, action) = crash_or_restart(input, &node)?;
-        Some(Segment { label: format!("{} {}", verb.label(), name(input, &node)), action, is_on: false })
+        let title = name(input, &node);
+        Some(Segment::new(format!("{} {title}", verb.label()), action).named(move_name(verb, &node, &title)?))
     });
     Control::new("participants", "Participants", ControlKind::Menu(entries.collect(), ButtonStyle::default()))
+        .named(Press::PARTICIPANT_MENU)
+}
+
+/// The ids are those of the other views, where a broker is killed and started.
+fn move_name(verb: Verb, node: &NodeId, title: &str) -> Option<MoveName> {
+    let target = match node {
+        NodeId::Broker { id } => ItemId::Broker(*id),
+        NodeId::Producer { name } => ItemId::producer(name),
+        NodeId::Consumer { name } => ItemId::consumer(name),
+        NodeId::Controller | NodeId::Admin => return None,
+    };
+    let press = match (&target, verb) {
+        (ItemId::Broker(_), Verb::Crash) => Press::CRASH_BROKER,
+        (ItemId::Broker(_), _) => Press::RESTART_BROKER,
+        (_, Verb::Crash) => Press::CRASH_CLIENT,
+        _ => Press::RESTART_CLIENT,
+    };
+    Some(press.about(title).on(&target.to_string()))
 }
 
 /// For the producer in focus, or else the first one that is running.
@@ -74,7 +93,7 @@ fn drop_response(input: &Input<'_>, scope: &Scope) -> Option<Control> {
         Ok(commands) => click::run(&commands),
         Err(reason) => Action::Refuse(reason.to_owned()),
     };
-    Some(Control::new("drop-response", Verb::DropResponse.label(), ControlKind::button(action)))
+    Some(verb_entry(Verb::DropResponse, action).into_button("drop-response"))
 }
 
 /// A transactional producer has no choice.
@@ -91,11 +110,10 @@ fn scope_switch(input: &Input<'_>, scope: &Scope) -> Option<Control> {
     let (_, group) = memberships(last).next()?;
     let topic = last.topics.iter().find(|topic| !topic.is_internal && !last.producers.is_empty())?;
     let is_group = matches!(scope, Scope::Group(..));
-    let segment = |label: &str, focus: &str, is_on| Segment {
-        label: label.to_owned(),
-        action: Action::Focus(focus.to_owned()),
-        is_on,
-    };
-    let segments = vec![segment("Group", group, is_group), segment("Records", &topic.name, !is_group)];
-    Some(Control::new("scope", "Requests", ControlKind::Segments(segments)))
+    let focus = |name: &str| Action::Focus(name.to_owned());
+    let segments = vec![
+        Press::SHOW_GROUP_REQUESTS.entry("Group", focus(group)).chosen(is_group),
+        Press::SHOW_RECORD_REQUESTS.entry("Records", focus(&topic.name)).chosen(!is_group),
+    ];
+    Some(Control::new("scope", "Requests", ControlKind::Segments(segments)).named(Press::REQUEST_CHOICES))
 }

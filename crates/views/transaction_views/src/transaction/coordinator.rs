@@ -6,9 +6,7 @@ use engine::event::Api;
 use engine::sorting;
 use engine::transaction::{ClientState, TransactionEvent, TransactionState};
 use engine::{EventKind, NodeId};
-use picture::{
-    Area, Control, ControlKind, Dash, Face, Icon, Item, Part, Picture, Point, Text, Tone, font, marks, point, text,
-};
+use picture::{Area, Control, Dash, Face, Icon, Item, Part, Picture, Point, Text, Tone, font, marks, point, text};
 
 use super::beats::is_for_coordinator;
 use super::chips::first_fitting;
@@ -161,7 +159,7 @@ fn with_log<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) ->
 
 fn without_transactions(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let offer = offers::add_producer(model.input).filter(|_| !(model.has_switch && model.is_flow()));
-    let offer = offer.map(|action| Control::new("offer", offers::ADD_PRODUCER, ControlKind::button(action)));
+    let offer = offer.map(|entry| entry.into_button("offer"));
     let offer = offer.filter(|button| button.natural_width() <= area.width);
     let height = if offer.is_some() { (area.height - 4.0).min(54.0) } else { 18.0 };
     let block = Area::around(area.center(), area.width - 12.0, height);

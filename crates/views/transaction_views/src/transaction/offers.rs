@@ -9,14 +9,12 @@ use engine::transaction::ClientState;
 use moves::actions;
 use moves::actions::Verb;
 use moves::variation;
-use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Picture, Segment};
-use viewkit::{Input, Menu, Offers, click, switches};
+use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, MoveName, Picture, Segment};
+use viewkit::{Input, Menu, Offers, Press, click, switches};
 
 use super::application::{Cursor, Output, first_key, noun};
 use super::model::Model;
 
-/// The label of [`add_producer`].
-pub const ADD_PRODUCER: &str = "Add a transactional producer";
 const NO_TRANSACTION: &str = "Without transactions, each record is final as soon as it is written.";
 const GAP: f32 = 4.0;
 
@@ -34,7 +32,7 @@ pub fn size_switch(input: &Input<'_>) -> Option<Control> {
 }
 
 /// Adds a transactional producer that commits one record, and a topic for it if there is none.
-pub fn add_producer(input: &Input<'_>) -> Option<Action> {
+pub fn add_producer(input: &Input<'_>) -> Option<Segment> {
     if !input.subject.may_adjust("commands") {
         return None;
     }
@@ -61,7 +59,7 @@ pub fn add_producer(input: &Input<'_>) -> Option<Action> {
     commands.push(Command::BeginTransaction { producer: name.clone() });
     commands.push(actions::record(&name, topic, Some(&first_key(topic)), Some(&name), Some(0)));
     commands.push(Command::CommitTransaction { producer: name, timeout_ms: None });
-    Some(click::run(&commands))
+    Some(Press::ADD_TRANSACTIONAL_PRODUCER.entry("Add a transactional producer", click::run(&commands)))
 }
 
 /// The actions on one producer. There are none where the user may not act.
@@ -101,30 +99,34 @@ impl Buttons {
             let send = outputs.get(index).map(|output| output.send(model, &producer.name, cursor.next(index)));
             offers(model, producer, cursor, send)
         };
-        let control =
-            |id: &str, text: &str, kind| Control::new(format!("{item}/{id}"), format!("{text}: {title}"), kind);
-        let button = |id: &str, text: &str, action: Action, variant: ButtonVariant| {
-            control(id, text, ControlKind::Button(action, ButtonStyle::text(text, variant)))
+        let control = |id: &str, name: MoveName, text: &str, kind| {
+            Control::new(format!("{item}/{id}"), format!("{text}: {title}"), kind).named(name.on(&item).titled(title))
+        };
+        let button = |id: &str, verb: Verb, action: Action, variant: ButtonVariant| {
+            let kind = ControlKind::Button(action, ButtonStyle::text(verb.label(), variant));
+            control(id, Press::of(verb).into(), verb.label(), kind)
         };
         let sends = outputs.iter().enumerate().filter_map(|(index, Output { topic, .. })| {
             let action = sending(index).action(Verb::Send)?;
-            Some(button(&format!("send:{topic}"), &format!("Send {}", noun(topic)), action, ButtonVariant::Plain))
+            let text = format!("Send {}", noun(topic));
+            let kind = ControlKind::Button(action, ButtonStyle::text(&text, ButtonVariant::Plain));
+            Some(control(&format!("send:{topic}"), Press::SEND_TO.with(topic, &noun(topic)), &text, kind))
         });
         let all = sending(cursor.next_output(outputs));
         let send = all.button(&item, title, &[Verb::Send]);
         // The buttons stay in place while transactions are switched off.
         let keeps_endings = send.is_some() && model.is_flow() && model.has_switch;
         let endings = [("commit", Verb::Commit), ("abort", Verb::Abort)].into_iter().filter_map(|(id, verb)| {
-            let refusal = || button(id, verb.label(), Action::Refuse(NO_TRANSACTION.to_owned()), ButtonVariant::Plain);
+            let refusal = || button(id, verb, Action::Refuse(NO_TRANSACTION.to_owned()), ButtonVariant::Plain);
             all.button(&item, title, &[verb]).or_else(|| keeps_endings.then(refusal))
         });
         let process = [Verb::Unfreeze, Verb::Restart, Verb::Crash].into_iter().find_map(|verb| {
             let variant = if verb == Verb::Crash { ButtonVariant::Plain } else { ButtonVariant::Primary };
-            Some(button("crash", verb.label(), all.action(verb)?, variant))
+            Some(button("crash", verb, all.action(verb)?, variant))
         });
         let menu = all.menu();
-        let entries = menu.iter().cloned().map(|(label, action)| Segment { label, action, is_on: false });
-        let more = control("more", "More actions", ControlKind::Menu(entries.collect(), ButtonStyle::icon(Icon::More)));
+        let kind = ControlKind::Menu(menu.clone(), ButtonStyle::icon(Icon::More));
+        let more = control("more", Press::ACTIONS_MENU.into(), "More actions", kind);
         let more = (!menu.is_empty()).then_some(more);
         Buttons { sends: sends.collect(), send, endings: endings.collect(), process, more, menu }
     }

@@ -28,7 +28,10 @@ pub fn row(model: &Model<'_>, partitions: &[Partition<'_>], area: Area) -> Item 
         }
     };
     let item = Item::new("more-partitions").with(marks::lane(area)).with(line);
-    let item =
+    let mut item =
         item.with_all(partitions.iter().enumerate().take((signs.width / 15.0) as usize).map(sign)).label(sentence);
-    partitions.first().into_iter().fold(item, |item, next| item.on_click(Action::Focus(next.name.clone())))
+    if let Some(next) = partitions.first() {
+        item = item.on_click(Action::Focus(next.name.clone()));
+    }
+    item
 }

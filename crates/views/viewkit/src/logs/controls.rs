@@ -2,11 +2,11 @@
 
 use picture::{Action, Area, Control, ControlKind, Picture, Segment};
 
-use crate::Subject;
+use crate::{Press, Subject};
 
 /// A control that has no place yet.
 pub fn control(id: &str, label: &str, kind: ControlKind) -> Control {
-    Control { id: id.to_owned(), label: label.to_owned(), area: Area::default(), kind }
+    Control::new(id, label, kind)
 }
 
 /// Puts a control at the right end of `room` and takes that end off, unless less than `keep` would be left.
@@ -21,12 +21,15 @@ pub fn place_right(picture: &mut Picture, room: &mut Area, keep: f32, control: C
 /// Moves the focus between topics or producers: all of them side by side if they fit `room`, else a button.
 pub fn switcher(noun: &str, names: &[&str], current: &str, room: f32, subject: &Subject) -> Control {
     let focus = |name: &str| Action::Focus(name.to_owned());
-    let segment =
-        |name: &&str| Segment { label: subject.label(name).to_owned(), action: focus(name), is_on: *name == current };
+    let segment = |name: &&str| {
+        let label = subject.label(name);
+        Segment::new(label, focus(name)).named(Press::FOCUS.with(name, label)).chosen(*name == current)
+    };
     let all = control(noun, &format!("Shown {noun}"), ControlKind::Segments(names.iter().map(segment).collect()));
     if all.natural_width() <= room {
-        return all;
+        return all.named(Press::FOCUS_CHOICES.about(noun));
     }
     let next = names.iter().position(|name| *name == current).map_or(0, |place| (place + 1) % names.len());
     control(noun, &format!("Next {noun}"), ControlKind::button(focus(names.get(next).unwrap_or(&current))))
+        .named(Press::FOCUS_NEXT.with(noun, noun))
 }

@@ -3,7 +3,7 @@
 //! A goal is played in turns. After a command the run plays for the goal's `play` time and stops. A switch takes no
 //! time: the run so far is replayed under the new setting.
 
-use course::{Move, Settings, suggest};
+use course::{Move, Settings};
 use engine::{Duration, InputError, Time};
 use moves::variation;
 use picture::Action;
@@ -170,12 +170,12 @@ impl Script<'_> {
             }
             Move::Press(name) => {
                 let offers = self.offers(index, player).await;
-                let offer = offered::find(&offers, name).ok_or_else(|| {
+                let offer = offered::find_move(&offers, name).ok_or_else(|| {
                     InputError::new(
                         "lesson.step",
                         format!("The picture has no control \"{name}\" at {}.", player.now()),
                     )
-                    .hint(suggest::hint(name, offers.iter().map(|offer| offer.name.as_str())))
+                    .hint(offered::hint(&offers, name))
                 })?;
                 (Turn::Act(offer.action.clone()), offer.label.clone())
             }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Area, Face, Item, Part, Picture, Tone, marks};
+use picture::{Area, Face, Item, ItemId, Part, Picture, Tone, marks};
 use viewkit::{Offers, logs};
 
 use super::slots::{Content, Slot};
@@ -51,7 +51,7 @@ impl<'a> Table<'a> {
     pub fn draw_received(&self, picture: &mut Picture, model: &Model<'_>, mut area: Area) {
         let Some((name, _)) = model.consumer() else { return };
         let (label, row) = (model.input.subject.label(name), area.split_top(26.0, 0.0).0);
-        let offers = Offers::of(model.input, |state| actions::consumer(state, name));
+        let offers = Offers::of(model.input, |state| actions::consumer(state, name)).on(ItemId::consumer(name));
         let rest = offers.place(picture, ("table", label), &[&[Verb::StopPolling, Verb::ResumePolling]], row, 100.0);
         if area.height < 52.0 {
             area.width = rest.width;

@@ -1,0 +1,118 @@
+//! Files name controls by ids or by frozen aliases, and never by what is drawn.
+
+use std::rc::Rc;
+
+use course::OwnLesson;
+use picture::{Action, ControlKind, Picture, Segment};
+use player::{LessonRunner, Offered, Opening, Player, check_lesson, find_move, keep_buttons, offered};
+
+use crate::support::{LAPTOP, scenario};
+
+const FILE: &str = include_str!("../../../../../examples/my-goal.toml");
+
+fn open(text: &str) -> (LessonRunner, Player) {
+    let own = OwnLesson::read("mine", text.as_bytes()).expect("the file is valid");
+    let opening = Opening::of_own(&own, &|name| Ok(scenario(name))).expect("the lesson is valid");
+    LessonRunner::open(opening).expect("the lesson opens")
+}
+
+fn first_picture(text: &str) -> Rc<Picture> {
+    open(text).1.picture(LAPTOP).expect("the view is loaded")
+}
+
+/// The picture with another label on every control and menu entry.
+fn reworded(picture: &Picture) -> Picture {
+    let reword = |entry: &mut Segment| entry.label = "Reworded".to_owned();
+    let mut picture = picture.clone();
+    for control in &mut picture.controls {
+        control.label = "Reworded".to_owned();
+        match &mut control.kind {
+            ControlKind::Button(_, style) => style.text = None,
+            ControlKind::Menu(entries, _) | ControlKind::Segments(entries) => entries.iter_mut().for_each(reword),
+            _ => {}
+        }
+    }
+    for item in picture.items.iter_mut().filter(|item| !item.menu.is_empty()) {
+        Rc::make_mut(item).menu.iter_mut().for_each(reword);
+    }
+    picture
+}
+
+/// Everything that can be pressed has an id that leads to it, and no name depends on a label.
+pub fn check(picture: &Picture) {
+    let offers = offered(picture);
+    let of_controls = picture.controls.iter().flat_map(|control| control.actions());
+    let of_menus = picture.items.iter().flat_map(|item| &item.menu).map(|entry| &entry.action);
+    for action in of_controls.chain(of_menus).filter(|action| !matches!(action, Action::Refuse(_))) {
+        let offer = offers.iter().find(|offer| offer.action == *action);
+        let id = offer.unwrap_or_else(|| panic!("the control for {action:?} has no name")).id.to_string();
+        assert!(find_move(&offers, &id).is_some_and(|found| found.id.matches(&id)), "{id} finds another move");
+    }
+    let names = |offer: Offered| (offer.id, offer.alias, offer.action);
+    assert!(offered(&reworded(picture)).into_iter().map(names).eq(offers.into_iter().map(names)));
+}
+
+#[test]
+fn released_labels_still_name_their_moves_after_rewording() {
+    let offers = offered(&reworded(&first_picture(FILE)));
+    for (written, id) in [
+        ("Kill: Broker 2", "kill@broker:2"),
+        ("kill: broker 2", "kill@broker:2"),
+        ("Kill: broker:2", "kill@broker:2"),
+        ("Freeze: broker:1", "freeze@broker:1"),
+        ("Send", "send@producer:shop"),
+        ("send", "send@producer:shop"),
+        ("Click: broker:1", "click@broker:1"),
+    ] {
+        assert_eq!(find_move(&offers, written).expect(written).id.to_string(), id);
+    }
+    assert_eq!(find_move(&offers, "Reworded"), None);
+}
+
+#[test]
+fn a_list_of_buttons_keeps_the_same_moves_by_id_and_by_alias_after_rewording() {
+    let picture = reworded(&first_picture(FILE));
+    let kept = |written: &str| -> Vec<String> {
+        let mut picture = picture.clone();
+        keep_buttons(&mut picture, &[written.to_owned()]);
+        let commands = offered(&picture).into_iter().filter(|offer| matches!(offer.action, Action::Run(_)));
+        commands.map(|offer| offer.id.to_string()).collect()
+    };
+    assert_eq!(kept("Stop:"), ["stop@broker:1", "stop@broker:2"]);
+    assert_eq!(kept("stop"), kept("Stop:"));
+    assert_eq!(kept("stop@broker:2"), ["stop@broker:2"]);
+    assert!(kept("Reworded").is_empty());
+}
+
+#[test]
+fn a_countdown_is_found_after_its_caption_has_changed() {
+    let skip = |until: u64| {
+        let name = views::Press::SKIP.with(&until.to_string(), "").titled("A new caption");
+        Segment::new("Skip", Action::Skip(until)).named(name).into_button("skip")
+    };
+    let offers = offered(&Picture { controls: vec![skip(1), skip(2)], ..Picture::default() });
+    assert_eq!(find_move(&offers[..1], "Skip ahead: Session expires"), Some(&offers[0]));
+    assert_eq!(find_move(&offers, "Skip ahead: Session expires"), None);
+    assert_eq!(find_move(&offers, "skip:2"), Some(&offers[1]));
+}
+
+#[test]
+fn a_goal_can_be_written_with_ids_and_an_error_lists_them() {
+    let problems = |text: &str| check_lesson("mine", text.as_bytes(), &|name| Ok(scenario(name))).problems;
+    let text = FILE.replace("Kill: ", "kill@").replace("heading =", "buttons = ['kill']\nheading =");
+    assert_eq!(problems(&text), []);
+    let report = format!("{:?}", problems(&text.replace("kill@broker:1", "Pull the plug")));
+    assert!(report.contains("kill@broker:1") && report.contains("kill@broker:2"), "{report}");
+}
+
+#[test]
+fn an_id_in_by_hand_counts_as_the_button() {
+    let scene = FILE.split("[step.goal]").next().unwrap().replace("layers =", "hands_on = true\nlayers =");
+    let text = scene + "[[step]]\ncaption = 'Later.'\naction = { run_to = '5 s', by_hand = ['stop@broker:2'] }";
+    for (pressed, step) in [("Stop: broker:2", 2), ("Stop: broker:1", 1)] {
+        let (mut runner, mut player) = open(&text);
+        let offers = offered(&player.picture(LAPTOP).unwrap());
+        runner.perform(&mut player, &find_move(&offers, pressed).unwrap().action).unwrap();
+        assert_eq!(runner.page(&player).number, step, "{pressed}");
+    }
+}

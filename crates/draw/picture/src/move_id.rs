@@ -1,0 +1,109 @@
+//! How files refer to a control. Nothing here is drawn, so labels can change without breaking a file.
+
+use std::fmt;
+
+/// The verb of a move that changes a setting. It is not written.
+const SET: &str = "set";
+
+/// The stable id of a move: `VERB[:VALUE][@ITEM]`, such as `kill@broker:1` or `throttle:20`, or `SETTING=VALUE`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MoveId {
+    pub verb: &'static str,
+    /// Distinguishes moves with the same verb and target.
+    pub value: Option<String>,
+    /// The id of the item that it acts on.
+    pub target: Option<String>,
+}
+
+impl MoveId {
+    pub fn new(verb: &'static str) -> MoveId {
+        MoveId { verb, value: None, target: None }
+    }
+
+    pub fn setting(name: &str, value: &str) -> MoveId {
+        MoveId::new(SET).with(&format!("{name}={value}"))
+    }
+
+    #[must_use]
+    pub fn with(self, value: &str) -> MoveId {
+        MoveId { value: Some(value.to_owned()), ..self }
+    }
+
+    /// With this target, unless it has one already.
+    #[must_use]
+    pub fn on(self, target: &str) -> MoveId {
+        MoveId { target: self.target.or_else(|| Some(target.to_owned())), ..self }
+    }
+
+    /// Whether `written` is this id. It may leave out the value, the target or both.
+    pub fn matches(&self, written: &str) -> bool {
+        if self.verb == SET {
+            return self.value.as_deref() == Some(written);
+        }
+        let Some(rest) = written.strip_prefix(self.verb) else { return false };
+        let rest = skip_part(rest, ':', self.value.as_deref());
+        skip_part(rest, '@', self.target.as_deref()).is_empty()
+    }
+}
+
+/// The text after a leading separator and `part`, or all of it if it starts otherwise.
+fn skip_part<'a>(text: &'a str, separator: char, part: Option<&str>) -> &'a str {
+    part.and_then(|part| text.strip_prefix(separator)?.strip_prefix(part)).unwrap_or(text)
+}
+
+impl fmt::Display for MoveId {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.value {
+            Some(setting) if self.verb == SET => return out.write_str(setting),
+            Some(value) => write!(out, "{}:{value}", self.verb)?,
+            None => out.write_str(self.verb)?,
+        }
+        self.target.as_ref().map_or(Ok(()), |target| write!(out, "@{target}"))
+    }
+}
+
+/// The two names of a control in files.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MoveName {
+    pub id: MoveId,
+    /// The label that it was released with, which files may use in place of the id.
+    pub alias: String,
+}
+
+impl MoveName {
+    /// See [`MoveId::on`].
+    #[must_use]
+    pub fn on(self, target: &str) -> MoveName {
+        MoveName { id: self.id.on(target), ..self }
+    }
+
+    /// With the title of its target after the alias, as in "Kill: Broker 1".
+    #[must_use]
+    pub fn titled(self, title: &str) -> MoveName {
+        MoveName { alias: format!("{}: {title}", self.alias), ..self }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::MoveId;
+
+    #[test]
+    fn only_whole_parts_of_an_id_can_be_left_out() {
+        let id = MoveId::new("send").with("fares").on("producer:app");
+        assert_eq!(id.to_string(), "send:fares@producer:app");
+        for written in ["send", "send:fares", "send@producer:app", "send:fares@producer:app"] {
+            assert!(id.matches(written), "{written}");
+        }
+        for written in ["", "sen", "send-keyless", "send:", "send:fare", "send:fares2", "send@producer:app-2"] {
+            assert!(!id.matches(written), "{written}");
+        }
+    }
+
+    #[test]
+    fn a_setting_is_written_without_a_verb() {
+        let id = MoveId::setting("producer.acks", "all");
+        assert_eq!(id.to_string(), "producer.acks=all");
+        assert!(id.matches("producer.acks=all") && !id.matches("set"));
+    }
+}

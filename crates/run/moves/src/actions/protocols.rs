@@ -1,0 +1,53 @@
+//! Switching a running group to another rebalance protocol.
+
+use engine::Command;
+use engine::scenario::ConsumerSpec;
+use engine::snapshot::ConsumerSnapshot;
+
+use crate::actions::{Offer, State, Verb, has_ended, stop_consumer};
+use crate::variation::Protocol;
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct ProtocolSwitch {
+    /// One for each protocol, or none if the group has no member to restart.
+    pub offers: Vec<Offer>,
+    /// The verb of the protocol that all members use.
+    pub current: Option<Verb>,
+}
+
+/// Restarts all members with another protocol. They stop together, because eager and cooperative members that have no
+/// assignor in common cannot be in one group.
+pub fn protocol_switch(state: State<'_>, group: &str) -> ProtocolSwitch {
+    let mut stops = Vec::new();
+    let mut specs = Vec::new();
+    for member in state.snapshot.consumers.iter().filter(|consumer| is_member(consumer, group)) {
+        if let Some(spec) = state.starts.consumer(&member.name, state.snapshot.moment) {
+            stops.extend(stop_consumer(member));
+            specs.push(spec);
+        }
+    }
+    let Some(first) = specs.first().map(Protocol::of_member) else { return ProtocolSwitch::default() };
+    let offer = |protocol: Protocol| {
+        let starts = specs.iter().map(|spec| start_with(spec.clone(), protocol));
+        Offer::new(verb(protocol), stops.iter().cloned().chain(starts).collect())
+    };
+    let is_shared = specs.iter().all(|spec| Protocol::of_member(spec) == first);
+    ProtocolSwitch { offers: Protocol::ALL.map(offer).into(), current: is_shared.then(|| verb(first)) }
+}
+
+fn is_member(consumer: &ConsumerSnapshot, group: &str) -> bool {
+    !has_ended(consumer) && consumer.membership.as_ref().is_some_and(|own| &*own.group == group)
+}
+
+fn start_with(mut spec: ConsumerSpec, protocol: Protocol) -> Command {
+    protocol.ask_for(&mut spec);
+    Command::Consumer(spec)
+}
+
+fn verb(protocol: Protocol) -> Verb {
+    match protocol {
+        Protocol::Eager => Verb::UseEager,
+        Protocol::Cooperative => Verb::UseCooperative,
+        Protocol::Consumer => Verb::UseConsumerProtocol,
+    }
+}
