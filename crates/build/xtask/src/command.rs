@@ -11,6 +11,8 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 
+use crate::cpu_time;
+
 /// A folder that comes before the `PATH`, for xtask and for every program that it starts.
 static FIRST_ON_PATH: OnceLock<PathBuf> = OnceLock::new();
 
@@ -37,8 +39,7 @@ pub fn cargo() -> Command {
 }
 
 /// The packages of every native build. Any other selection enables other features, and so compiles the engine again.
-/// `bindgen` only calls a library, and every build of the site exercises it.
-pub const PACKAGES: [&str; 4] = ["--quiet", "--workspace", "--exclude", "bindgen"];
+pub const PACKAGES: [&str; 2] = ["--quiet", "--workspace"];
 
 /// Runs with its output on the terminal; an exit status other than 0 is an error.
 pub fn run(command: &mut Command) -> Result<()> {
@@ -51,7 +52,7 @@ pub fn run(command: &mut Command) -> Result<()> {
 
 /// Runs with its output on the terminal and returns how it ended.
 pub fn status(command: &mut Command) -> Result<ExitStatus> {
-    command.status().with_context(|| format!("cannot start {}", describe(command)))
+    command.spawn().and_then(cpu_time::wait).with_context(|| format!("cannot start {}", describe(command)))
 }
 
 /// What a captured program left behind.
@@ -63,10 +64,19 @@ pub struct Captured {
 
 /// Runs without showing anything.
 pub fn capture(command: &mut Command) -> Result<Captured> {
-    let output = command.output().with_context(|| format!("cannot start {}", describe(command)))?;
-    let mut text = String::from_utf8_lossy(&output.stdout).into_owned();
-    text.push_str(&String::from_utf8_lossy(&output.stderr));
-    Ok(Captured { success: output.status.success(), text })
+    command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    let mut child = command.spawn().with_context(|| format!("cannot start {}", describe(command)))?;
+    let stdout = child.stdout.take().expect("stdout is piped above");
+    let stderr = child.stderr.take().expect("stderr is piped above");
+    let (output, errors) = cpu_time::join(|| read_all(stdout), || read_all(stderr));
+    let status = cpu_time::wait(child).with_context(|| format!("cannot wait for {}", describe(command)))?;
+    Ok(Captured { success: status.success(), text: output? + &errors? })
+}
+
+fn read_all(mut pipe: impl Read) -> Result<String> {
+    let mut bytes = Vec::new();
+    pipe.read_to_end(&mut bytes).context("cannot read a program's output")?;
+    Ok(String::from_utf8_lossy(&bytes).into_owned())
 }
 
 /// Runs without showing anything; an error shows the last lines of what the program said.
@@ -95,7 +105,7 @@ pub fn watch(command: &mut Command, shown: impl Fn(&str) -> bool) -> Result<Capt
         text.push_str(&line);
         text.push('\n');
     }
-    let status = child.wait().with_context(|| format!("cannot wait for {described}"))?;
+    let status = cpu_time::wait(child).with_context(|| format!("cannot wait for {described}"))?;
     Ok(Captured { success: status.success(), text })
 }
 
@@ -121,7 +131,7 @@ pub fn run_within(command: &mut Command, limit: Duration) -> Result<()> {
         child.wait().with_context(|| format!("cannot end {described}"))?;
         bail!("{described} gave no answer in {} s", limit.as_secs());
     };
-    let status = child.wait().with_context(|| format!("cannot wait for {described}"))?;
+    let status = cpu_time::wait(child).with_context(|| format!("cannot wait for {described}"))?;
     if status.success() {
         return Ok(());
     }

@@ -33,17 +33,11 @@ pub fn brotli_sizes(files: &[PathBuf]) -> Result<Vec<usize>> {
     Ok(sizes)
 }
 
-#[cfg(test)]
-mod tests {
-    use super::brotli_sizes;
-    use crate::{node, workspace};
-
-    #[test]
-    fn brotli_sizes_come_in_the_order_of_the_files() {
-        node::ensure().unwrap();
-        let files = ["LICENSE-APACHE", "LICENSE-MIT"].map(|name| workspace::root().join(name));
-        let sizes = brotli_sizes(&files).unwrap();
-        assert!(matches!(sizes[..], [2000..4000, 300..800]), "{sizes:?}");
-        assert!(brotli_sizes(&["missing".into()]).unwrap_err().to_string().contains("missing"));
-    }
+/// Checks [`brotli_sizes`] on files of known sizes. This is no unit test, because `cargo test` must not need Node.
+pub fn check_brotli_sizes() -> Result<()> {
+    let sizes = brotli_sizes(&["LICENSE-APACHE", "LICENSE-MIT"].map(|name| crate::workspace::root().join(name)))?;
+    ensure!(matches!(sizes[..], [2000..4000, 300..800]), "the licenses cannot have the Brotli sizes {sizes:?}");
+    let names_the_file = brotli_sizes(&["missing".into()]).is_err_and(|error| error.to_string().contains("missing"));
+    ensure!(names_the_file, "measuring a missing file must give an error that names it");
+    Ok(())
 }

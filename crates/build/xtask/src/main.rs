@@ -12,14 +12,17 @@ mod command;
 mod compress;
 mod conda;
 mod conform;
+mod cpu_time;
 mod differential;
 mod effort;
 mod files;
 mod fuzz;
+mod licenses;
 mod mutants;
 mod node;
 mod node_suite;
 mod npm;
+mod orphans;
 mod pictures;
 mod progress;
 mod reference;
@@ -28,6 +31,7 @@ mod serve;
 mod setup;
 mod shots;
 mod site;
+mod snapshot;
 mod system;
 mod test;
 mod tool_cache;
@@ -59,7 +63,7 @@ Usage: cargo xtask COMMAND
                       ARGUMENTs go to the stage's test runner.
   test hosts          Build and open the examples for MkDocs and other hosts. Not part of the full test.
   bench [--engine | --api | --frames | --keys]
-                      Measure speed against the project's targets (about 40 minutes after building).
+                      Measure speed against the project's targets, as ratios to two releases (a few hours).
                       An option measures only the engine, the JavaScript API, frame times or the key lab.
   fuzz [--seeds N]    Run random commands, scenarios and faults on all cores (2000 seeds by default).
                       --from SEED starts there, --only KIND runs one kind, --case FILE replays a case.
@@ -71,6 +75,7 @@ Usage: cargo xtask COMMAND
                       Compare the simulator with a real Kafka on random sequences. Needs Maven and a JDK.
                       It runs 100 by default. Seeds count up from --seed, or from the clock.
   types               Regenerate web/logarium.d.ts and the JSON Schemas from the Rust types.
+  licenses            Regenerate static/licenses.txt after a bundled dependency or font has changed.
   setup               Install every tool now, so that later commands need no network.
   clean [--tools]     Delete build output. With --tools, also delete the installed tools.
   pages DIR           Write the site into DIR. Trunk calls this.
@@ -80,7 +85,7 @@ Environment:
   LOGARIUM_TOOLS            Where tools are kept. The default is the user's cache folder.
   LOGARIUM_WASM_TOOLCHAIN   Where the wasm target comes from: rustup or debian.
 
-docs/getting-started.md says how long the first build takes. See docs/development.md for details.";
+docs/guide/getting-started.md says how long the first build takes. See docs/contributing/development.md for details.";
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
@@ -115,9 +120,13 @@ fn run(arguments: &[String]) -> Result<ExitCode> {
         "mutants" => return mutants::run(rest),
         "differential" => return differential::run(rest),
         "types" => types::run(rest)?,
+        "licenses" => licenses::run(rest)?,
         "setup" => setup::run(rest)?,
         "clean" => clean::run(rest)?,
         "pages" => site::run(rest)?,
+        test::timings::RUNNER => return test::timings::run_program(rest),
+        #[cfg(target_os = "linux")]
+        orphans::ADOPTER => return orphans::run(rest),
         "help" | "--help" | "-h" => println!("{HELP}"),
         compiler if rustc_wrapper::is_compiler(compiler) => return rustc_wrapper::run(compiler, rest),
         other => bail!("unknown command {other:?}; see `cargo xtask help`"),

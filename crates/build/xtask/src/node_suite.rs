@@ -5,13 +5,13 @@ use std::process::Command;
 
 use anyhow::{Result, ensure};
 
-use crate::{chromium, command, node, npm};
+use crate::{chromium, node, npm, orphans};
 
 /// A program that tests the site in the folder `site`.
 pub fn plain(script: &str, site: &Path) -> Result<Command> {
     ensure!(site.is_dir(), "{} is missing: run `cargo xtask build` first, or add --dev", site.display());
     node::ensure()?;
-    let mut node = command::new("node");
+    let mut node = orphans::adopting("node")?;
     node.arg(script).env("LOGARIUM_DIST", site);
     Ok(node)
 }

@@ -2,10 +2,10 @@
 //!
 //! A stage starts as soon as the stages that it follows have ended, so several run at once and no core is idle.
 
-mod changes;
+mod areas;
 mod hosts;
 mod lints;
-mod native;
+pub mod native;
 mod options;
 mod packages;
 mod quick;
@@ -13,19 +13,21 @@ mod report;
 mod scripts;
 pub mod smoke;
 mod stages;
+pub mod timings;
 mod trunk;
 mod views;
 
+use std::fmt;
 use std::process::ExitCode;
 use std::sync::OnceLock;
 use std::thread;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use anyhow::Result;
 
+use crate::snapshot::Snapshot;
 use crate::wasm_target::Toolchain;
-use crate::{node, progress, reference};
-use changes::Snapshot;
+use crate::{cpu_time, node, progress, reference};
 use options::Options;
 use report::Count;
 use stages::TestStage;
@@ -38,8 +40,19 @@ pub struct Job {
 
 /// How a job ended.
 struct Outcome {
-    summary: String,
+    name: &'static str,
     count: Count,
+    wall: Duration,
+    cpu: Duration,
+}
+
+impl fmt::Display for Outcome {
+    fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
+        let Count { passed, failed } = self.count;
+        let verdict = if failed == 0 { "ok" } else { "FAILED" };
+        write!(out, "{:<10} {verdict:<7} {passed:>5} passed {failed:>4} failed ", self.name)?;
+        write!(out, "{:>5} s wall {:>5} s CPU", self.wall.as_secs(), self.cpu.as_secs())
+    }
 }
 
 /// Runs `test`; `Options` describes the arguments.
@@ -61,23 +74,29 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
             "This is {own}. Size budgets, lints and formatting are warnings here, and errors on Rust {reference}."
         );
     }
+    let start = Instant::now();
     let outcomes = run_jobs(&jobs);
+    timings::print_slowest()?;
     let mut total = Count::default();
     println!("{}", report::RELEASED_FAILURES.get().map_or("", String::as_str));
-    for outcome in outcomes {
-        println!("{}", outcome.summary);
+    for outcome in &outcomes {
+        println!("{outcome}");
         total += outcome.count;
     }
+    let cpu = outcomes.iter().map(|outcome| outcome.cpu).sum();
+    println!("{}", Outcome { name: "all", count: total, wall: start.elapsed(), cpu });
     if let Some(snapshot) = snapshot.filter(|_| total.failed == 0) {
         snapshot.save_as_tested()?;
+    }
+    if options.quick {
+        println!("{}", quick::LEFT_OUT);
     }
     println!("{} passed, {} failed", total.passed, total.failed);
     Ok(if total.failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 fn chosen_jobs(options: &Options) -> Vec<Job> {
-    let site_tests = ["wasm", "outside", "released", "package", "browser", "firefox", "webkit", "hosts"];
-    let tests_the_site = options.stages.iter().any(|name| site_tests.contains(&name.as_str()));
+    let tests_the_site = options.stages.iter().any(|name| stages::ON_THE_SITE.contains(&name.as_str()));
     let is_chosen = |stage: &&TestStage| match stage.name {
         // The development build is brought up to date before it is tested. Trunk is compared with `dist/` only.
         "site" if options.dev && tests_the_site => true,
@@ -122,12 +141,9 @@ fn run_job(Job { stage, options }: &Job, start: Instant) -> Outcome {
         eprintln!("error in stage {}: {error:#}", stage.name);
         Count::one(false)
     });
-    let verdict = if count.failed == 0 { "ok" } else { "FAILED" };
-    let seconds = start.elapsed().as_secs();
-    let summary =
-        format!("{:<10} {verdict:<7} {:>5} passed {:>4} failed {seconds:>5} s", stage.name, count.passed, count.failed);
-    println!("{summary}");
-    Outcome { summary, count }
+    let outcome = Outcome { name: stage.name, count, wall: start.elapsed(), cpu: cpu_time::used() };
+    println!("{outcome}");
+    outcome
 }
 
 #[cfg(test)]

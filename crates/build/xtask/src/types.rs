@@ -4,6 +4,7 @@ use std::process::Command;
 
 use anyhow::Result;
 
+use crate::test::native;
 use crate::{command, npm, workspace};
 
 /// Rewrites `web/logarium.d.ts` and the JSON Schemas in `static/`.
@@ -15,9 +16,8 @@ pub fn run(arguments: &[String]) -> Result<()> {
 /// A script that needs the `schemas` example, which prints the schemas of the Rust types.
 pub fn node(script: &str) -> Result<Command> {
     npm::ensure_dev_packages()?;
-    // An example is built with the same features as the tests, so the two share one build of the engine.
-    // Without `--lib`, Cargo would give the macros' dependencies other hashes, and compile it all again.
-    command::run(command::cargo().arg("build").args(command::PACKAGES).args(["--lib", "--example", "schemas"]))?;
+    // Compiling the tests builds every example. Any other command would compile more, or with other features.
+    native::compile()?;
     let mut node = command::new("node");
     node.arg(script).env("LOGARIUM_SCHEMAS", workspace::program("examples/schemas")?);
     Ok(node)

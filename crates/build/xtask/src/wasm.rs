@@ -1,5 +1,6 @@
 //! Builds the module that the browser loads: cargo, then wasm-bindgen. For publishing, it is also split and optimized.
 
+mod cache;
 mod glue;
 pub mod pack;
 
@@ -10,11 +11,10 @@ use anyhow::{Context, Result, ensure};
 
 use crate::effort::Effort;
 use crate::wasm_target::Toolchain;
-use crate::{binary, command, files, node, npm, tool_cache, workspace};
+use crate::{binary, command, cpu_time, files, node, npm, tool_cache, workspace};
 
 const PROGRAM: &str = "logarium_wasm";
 const OPTIMIZER: &str = "crates/build/xtask/scripts/optimize.mjs";
-const STREAMS: &str = "web/loading/streams.js";
 
 impl Effort {
     /// The folder with the last module that was built with this effort.
@@ -35,50 +35,71 @@ pub enum Diagnostics {
     Return,
 }
 
-/// Brings the module up to date; [`with_module`] gives access to it. The steps after cargo run only if it changed.
+/// Brings the module up to date; [`with_module`] gives access to it.
 pub fn build(toolchain: Toolchain, effort: Effort, diagnostics: Diagnostics) -> Result<()> {
     let _building = lock(&effort.folder().with_extension("build-lock"))?;
-    if effort == Effort::Publish {
-        node::ensure()?;
+    let new = effort.folder().with_extension("new");
+    tool_cache::remove(&new)?;
+    match effort {
+        Effort::Develop => build_for_development(toolchain, diagnostics, &new),
+        Effort::Publish => build_for_publishing(toolchain, diagnostics, &new),
     }
-    let compiled = compile(toolchain, effort, diagnostics)?;
-    let bindgen = binary::bindgen()?;
-    let splitter = (effort == Effort::Publish).then(binary::splitter).transpose()?;
+}
+
+/// wasm-bindgen runs only if cargo wrote a new module.
+fn build_for_development(toolchain: Toolchain, diagnostics: Diagnostics, new: &Path) -> Result<()> {
+    let effort = Effort::Develop;
+    let (compiled, bindgen) = cpu_time::join(|| compile(toolchain, effort, diagnostics), binary::bindgen);
+    let (compiled, bindgen) = (compiled?, bindgen?);
     let modified = fs::metadata(&compiled).and_then(|file| file.modified()).context("cargo wrote no module")?;
-    let optimizer = (workspace::tool_version("binaryen")?, scripts()?);
-    let steps = [include_str!("wasm/glue.rs"), include_str!("wasm/pack.rs")];
-    let inputs = format!("{modified:?} {bindgen:?} {splitter:?} {optimizer:?} {steps:?}");
+    let inputs = format!("{modified:?} {bindgen:?} {}", include_str!("wasm/glue.rs"));
     let stamp = effort.folder().with_extension("inputs");
     if effort.folder().is_dir() && fs::read_to_string(&stamp).is_ok_and(|known| known == inputs) {
         return Ok(());
     }
-    let new = effort.folder().with_extension("new");
-    tool_cache::remove(&new)?;
-    let main = new.join("main.wasm");
-    match &splitter {
-        Some(splitter) => command::run_quietly(command::new(splitter).arg(&compiled).arg(&new))?,
-        None => files::write(&new.join("parts.json"), b"{}")?,
-    }
-    command::run_quietly(command::new(bindgen).arg(if splitter.is_some() { &main } else { &compiled }).arg(&new))?;
-    fs::rename(new.join("main_bg.wasm"), &main).context("wasm-bindgen wrote no module")?;
-    files::write(&new.join("glue.js"), glue::as_function(&files::read_text(&new.join("main.js"))?)?.as_bytes())?;
-    fs::remove_file(new.join("main.js")).context("cannot remove main.js")?;
-    if effort == Effort::Publish {
-        println!("shrinking the module with wasm-opt (about 1 min)");
-        let packs = pack::plan(&new)?;
-        packs.link(&new)?;
-        optimize(&new)?;
-        packs.encode(&new)?;
-    }
-    with_module(effort, |folder| files::replace(folder, &new))?;
+    files::write(&new.join("parts.json"), b"{}")?;
+    bind(&compiled, new)?;
+    with_module(effort, |folder| files::replace(folder, new))?;
     files::write(&stamp, inputs.as_bytes())
 }
 
-/// The text of every script that shapes the published module.
-fn scripts() -> Result<Vec<String>> {
-    let (root, folder) = (workspace::root(), workspace::root().join(pack::SCRIPTS));
-    let of_packs = files::relative(&folder)?.into_iter().map(|name| folder.join(name));
-    of_packs.chain([root.join(OPTIMIZER), root.join(STREAMS)]).map(|path| files::read_text(&path)).collect()
+fn build_for_publishing(toolchain: Toolchain, diagnostics: Diagnostics, new: &Path) -> Result<()> {
+    node::ensure()?;
+    let key = cache::key(toolchain)?;
+    if let Some(cached) = cache::find(&key)? {
+        println!("the module was built before, from the same sources");
+        files::copy_folder(&cached, new)?;
+    } else {
+        compile_and_split(toolchain, diagnostics, new)?;
+        let was_edited_meanwhile = cache::key(toolchain)? != key;
+        if !was_edited_meanwhile {
+            cache::store(&key, new)?;
+        }
+    }
+    with_module(Effort::Publish, |folder| files::replace(folder, new))
+}
+
+fn compile_and_split(toolchain: Toolchain, diagnostics: Diagnostics, out: &Path) -> Result<()> {
+    // Much of the compilation uses one core, so a new machine builds the tools meanwhile.
+    let tools = || binary::bindgen().and_then(|_| binary::splitter());
+    let (compiled, splitter) = cpu_time::join(|| compile(toolchain, Effort::Publish, diagnostics), tools);
+    let compiled = compiled?;
+    cache::ensure_key_covers(&compiled)?;
+    command::run_quietly(command::new(splitter?).arg(&compiled).arg(out))?;
+    bind(&out.join("main.wasm"), out)?;
+    println!("shrinking the module with wasm-opt (about 1 min)");
+    let packs = pack::plan(out)?;
+    packs.link(out)?;
+    optimize(out)?;
+    packs.encode(out)
+}
+
+/// Runs wasm-bindgen, and leaves `main.wasm` and `glue.js` in `out`.
+fn bind(module: &Path, out: &Path) -> Result<()> {
+    command::run_quietly(command::new(binary::bindgen()?).arg(module).arg(out))?;
+    fs::rename(out.join("main_bg.wasm"), out.join("main.wasm")).context("wasm-bindgen wrote no module")?;
+    files::write(&out.join("glue.js"), glue::as_function(&files::read_text(&out.join("main.js"))?)?.as_bytes())?;
+    fs::remove_file(out.join("main.js")).context("cannot remove main.js")
 }
 
 /// Runs wasm-opt on every module in a folder.
@@ -124,17 +145,4 @@ fn compile(toolchain: Toolchain, effort: Effort, diagnostics: Diagnostics) -> Re
         }
     }
     Ok(compiled)
-}
-
-/// Builds the bench's plain module with the settings of the published one; its path.
-pub fn bench_module(toolchain: Toolchain) -> Result<PathBuf> {
-    let target = workspace::tool_version("wasm-target")?;
-    println!("compiling the bench's module (about 3 min)");
-    let mut cargo = toolchain.cargo();
-    cargo
-        .args(["build", "--quiet", "--package", "bench", "--example", "bench_wasm", "--target", &target])
-        .args(["--profile", "web", "--target-dir"])
-        .arg(workspace::web_target());
-    command::run(&mut cargo)?;
-    Ok(workspace::web_target().join(target).join("web/examples/bench_wasm.wasm"))
 }

@@ -32,7 +32,7 @@ pub fn docs(_: &Options) -> Result<Count> {
 }
 
 /// A tidy test ensures that no other crate has target-specific code, so `lints` covers the rest.
-pub const WEB_PACKAGES: [&str; 3] = ["partitioner", "allocator", "engine"];
+const WEB_PACKAGES: [&str; 3] = ["partitioner", "allocator", "engine"];
 
 pub fn web_clippy(_: &Options) -> Result<Count> {
     let toolchain = wasm_target::ensure()?;

@@ -7,36 +7,50 @@ use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
 use super::options::Options;
-use super::packages;
+use super::packages::Packages;
 use super::report::{self, Count};
-use crate::{command, rustc_wrapper};
+use super::timings;
+use crate::{command, cpu_time, rustc_wrapper, workspace};
+
+/// The program with the rules of the workspace. They read every file, so they always run.
+const RULES: &str = "workspace";
 
 /// A compiled test program.
 pub struct Program {
-    package: String,
+    name: String,
     folder: PathBuf,
     executable: PathBuf,
 }
 
-/// Runs the tests of every package, or of `options.packages`.
+/// Runs `cargo test` with all seeds, or the tests of `options.packages`.
 pub fn run(options: &Options) -> Result<Count> {
     let programs = compile()?;
-    let Some(packages) = &options.packages else {
-        let total = count(cargo_test().args(["--no-fail-fast", "--"]).args(options.runner_arguments()))?;
-        ensure!(total != Count::default(), "no test matches {:?}", options.filters);
-        return Ok(total);
+    println!("  the Rust tests are compiled, after {} s of CPU time", cpu_time::used().as_secs());
+    let Some(chosen) = &options.packages else { return run_all(options) };
+    let packages = Packages::read()?;
+    let is_chosen = |program: &&Program| {
+        let package = packages.owner(&program.folder).map(|(name, _)| name.to_owned());
+        program.name == RULES || package.is_some_and(|name| chosen.contains(&name))
     };
     // `cargo test --package` would select other features and compile the engine again, so the programs run directly.
     let mut total = Count::default();
-    for program in programs.iter().filter(|program| packages.contains(&program.package)) {
+    for program in programs.iter().filter(is_chosen) {
         let mut test = command::new(&program.executable);
         test.envs(options.lesson.iter().map(|slug| ("LESSON", slug)));
         test.envs(options.views.iter().map(|ids| ("VIEW", ids)));
-        total += count(test.current_dir(&program.folder).env("CARGO_MANIFEST_DIR", &program.folder))?;
+        test.current_dir(&program.folder).env("CARGO_MANIFEST_DIR", &program.folder);
+        total += count(timings::ask_libtest(&mut test))?;
     }
-    if options.doc_tests {
-        total += count(cargo_test().args(["--no-fail-fast", "--doc"]))?;
-    }
+    Ok(total)
+}
+
+fn run_all(options: &Options) -> Result<Count> {
+    let mut cargo = cargo_test();
+    cargo.env("SEEDS", std::env::var_os("SEEDS").unwrap_or_else(|| "all".into()));
+    let runner = serde_json::json!([workspace::program("xtask")?, timings::RUNNER]);
+    cargo.args(["--config", &format!("target.'cfg(all())'.runner = {runner}")]);
+    let total = count(cargo.args(["--no-fail-fast", "--"]).args(options.runner_arguments()))?;
+    ensure!(total != Count::default(), "no test matches {:?}", options.filters);
     Ok(total)
 }
 
@@ -52,8 +66,8 @@ pub fn compile() -> Result<Vec<Program>> {
 
 fn program(artifact: &Value) -> Option<Program> {
     let folder = Path::new(artifact["manifest_path"].as_str()?).parent()?;
-    let package = packages::in_folder(folder.file_name()?.to_str()?).to_owned();
-    Some(Program { package, folder: folder.to_owned(), executable: artifact["executable"].as_str()?.into() })
+    let name = artifact["target"]["name"].as_str()?.to_owned();
+    Some(Program { name, folder: folder.to_owned(), executable: artifact["executable"].as_str()?.into() })
 }
 
 fn cargo_test() -> Command {
@@ -67,8 +81,11 @@ fn cargo_test() -> Command {
 fn count(tests: &mut Command) -> Result<Count> {
     let output = command::watch(tests, |_| false)?;
     let count = report::libtest(&output.text).with_exit(output.success);
+    timings::record("native", timings::libtest(&output.text));
     if count.failed > 0 {
-        println!("{}", output.text);
+        let is_routine =
+            |line: &&str| line.is_empty() || line.contains(" ... ok") || line.starts_with("test result: ok");
+        output.text.lines().filter(|line| !is_routine(line)).for_each(|line| println!("{line}"));
     }
     Ok(count)
 }

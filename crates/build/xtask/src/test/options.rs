@@ -22,14 +22,12 @@ pub struct Options {
     pub filters: Vec<String>,
     /// What follows `--`, for the stage's test runner.
     pub passed_on: Vec<String>,
-    /// Set by `--quick`: the packages whose native tests run. `None` runs all, with their documentation tests.
+    /// Set by `--quick`: the packages whose tests run, on a sample of the seeds. `None` runs `cargo test` on all.
     pub packages: Option<Vec<String>>,
     /// Set by `--quick`: the only lesson that the native tests play.
     pub lesson: Option<String>,
     /// Set by `--quick`: the only views that the native tests draw, separated by commas.
     pub views: Option<String>,
-    /// Set by `--quick`: whether the documentation tests run as well as `packages`.
-    pub doc_tests: bool,
 }
 
 impl Options {

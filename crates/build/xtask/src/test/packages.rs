@@ -1,61 +1,79 @@
-//! Which packages of the workspace use which.
+//! The packages of the workspace: where they are, and which use which.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
-use crate::command;
+use crate::{command, workspace};
 
-/// Each package of the workspace with the packages that it uses.
-pub type Graph = BTreeMap<String, Vec<String>>;
-
-/// The package in a folder of this name. Only `tests` is not named after its folder.
-pub fn in_folder(name: &str) -> &str {
-    if name == "integration" { "tests" } else { name }
+struct Package {
+    name: String,
+    folder: PathBuf,
+    uses: Vec<String>,
 }
 
-/// `package` and every package that uses it, directly or not.
-pub fn dependents(package: &str, graph: &Graph) -> BTreeSet<String> {
-    let mut found = BTreeSet::new();
-    let mut pending = vec![package];
-    while let Some(used) = pending.pop() {
-        if found.insert(used.to_owned()) {
-            let users = graph.iter().filter(|(_, uses)| uses.iter().any(|name| name == used));
-            pending.extend(users.map(|(user, _)| user.as_str()));
-        }
+pub struct Packages(Vec<Package>);
+
+impl Packages {
+    /// Asks cargo. Dependencies of tests count too.
+    pub fn read() -> Result<Self> {
+        let output = command::watch(command::cargo().args(["metadata", "--no-deps", "--format-version=1"]), |_| false)?;
+        ensure!(output.success, "cargo cannot read the workspace");
+        let metadata: Value = serde_json::from_str(&output.text).context("cannot read cargo's metadata")?;
+        let name = |item: &Value| item["name"].as_str().map(String::from);
+        let parse = |package: &Value| {
+            let folder = Path::new(package["manifest_path"].as_str()?).parent()?.to_owned();
+            let uses = package["dependencies"].as_array()?.iter().filter_map(name).collect();
+            Some(Package { name: name(package)?, folder, uses })
+        };
+        let packages: Option<_> = metadata["packages"].as_array().into_iter().flatten().map(parse).collect();
+        packages.map(Self).context("cannot read cargo's list of packages")
     }
-    found
-}
 
-/// Asks cargo for the graph. Dependencies of tests count too.
-pub fn graph() -> Result<Graph> {
-    let output = command::watch(command::cargo().args(["metadata", "--no-deps", "--format-version=1"]), |_| false)?;
-    ensure!(output.success, "cargo cannot read the workspace");
-    let metadata: Value = serde_json::from_str(&output.text).context("cannot read cargo's metadata")?;
-    let name = |item: &Value| item["name"].as_str().unwrap_or_default().to_owned();
-    let uses = |package: &Value| package["dependencies"].as_array().into_iter().flatten().map(name).collect();
-    Ok(metadata["packages"].as_array().into_iter().flatten().map(|package| (name(package), uses(package))).collect())
+    /// The innermost package that holds a file, and the file's path inside it.
+    pub fn owner(&self, file: impl AsRef<Path>) -> Option<(&str, PathBuf)> {
+        let file = workspace::root().join(file);
+        let holders = self.0.iter().filter(|package| file.starts_with(&package.folder));
+        let package = holders.max_by_key(|package| &package.folder)?;
+        Some((&package.name, file.strip_prefix(&package.folder).ok()?.to_owned()))
+    }
+
+    /// The packages in and below a folder of the workspace.
+    pub fn below(&self, folder: &str) -> Vec<String> {
+        let folder = workspace::root().join(folder);
+        self.0
+            .iter()
+            .filter(|package| package.folder.starts_with(&folder))
+            .map(|package| package.name.clone())
+            .collect()
+    }
+
+    /// `name` and every package that uses it, directly or not.
+    pub fn dependents(&self, name: &str) -> BTreeSet<String> {
+        let mut found = BTreeSet::new();
+        let mut pending = vec![name];
+        while let Some(used) = pending.pop() {
+            if found.insert(used.to_owned()) {
+                let users = self.0.iter().filter(|package| package.uses.iter().any(|name| name == used));
+                pending.extend(users.map(|package| package.name.as_str()));
+            }
+        }
+        found
+    }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{dependents, graph, in_folder};
-    use crate::workspace;
+    use super::Packages;
 
     #[test]
-    fn packages_are_named_after_their_folders_and_know_their_indirect_users() {
-        let graph = graph().unwrap();
-        let parents = ["crates", "tests", "tests/bench", "."].map(|parent| workspace::root().join(parent));
-        let folders = parents.iter().flat_map(|parent| parent.read_dir().unwrap().flatten());
-        let found: Vec<String> = folders
-            .filter(|folder| folder.path().join("Cargo.toml").exists())
-            .map(|folder| in_folder(&folder.file_name().to_string_lossy()).to_owned())
-            .collect();
-        for package in graph.keys() {
-            assert!(found.contains(package), "{package}");
-        }
-        let users = dependents("keymap", &graph);
+    fn packages_know_their_files_and_their_indirect_users() {
+        let packages = Packages::read().unwrap();
+        assert_eq!(packages.owner("web/ui/src/lib.rs"), Some(("ui", "src/lib.rs".into())));
+        assert_eq!(packages.owner("README.md"), None);
+        let users = packages.dependents("keymap");
         assert!(users.contains("player") && users.contains("web") && !users.contains("engine"), "{users:?}");
     }
 }

@@ -6,19 +6,21 @@ use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
-use super::native;
 use super::options::Options;
 use super::report::{self, Count};
 use super::stages::check;
+use super::{native, timings};
 use crate::{command, files, node_suite, npm, reference, wasm_target, workspace};
 
 /// The sections of `tests/released/check.mjs`.
-const RELEASED_SECTIONS: [&str; 16] = [
+pub const RELEASED_SECTIONS: [&str; 20] = [
     "exports",
     "ids",
     "commands",
     "links",
     "calls",
+    "figures",
+    "tools",
     "lessons",
     "package",
     "routes",
@@ -30,6 +32,8 @@ const RELEASED_SECTIONS: [&str; 16] = [
     "places",
     "remembered",
     "embedding",
+    "articles",
+    "drafts",
 ];
 
 /// Runs ESLint and the type checker.
@@ -42,10 +46,16 @@ pub fn lint(_: &Options) -> Result<Count> {
     Ok(count)
 }
 
+/// Runs a program that prints a JSON line for each case.
+pub fn run_cases(stage: &str, node: &mut Command) -> Result<Count> {
+    let output = command::watch(node, |line| line.contains("\"ok\":false"))?;
+    timings::record(stage, timings::json_lines(&output.text));
+    Ok(report::json_lines(&output.text).with_exit(output.success))
+}
+
 /// Checks the files that are generated from the Rust types.
 pub fn types(_: &Options) -> Result<Count> {
-    let output = command::watch(&mut crate::types::node("tests/types/run.mjs")?, |line| line.contains("\"ok\":false"))?;
-    Ok(report::json_lines(&output.text).with_exit(output.success))
+    run_cases("types", &mut crate::types::node("tests/types/run.mjs")?)
 }
 
 /// Runs the suites of `tests/wasm`. A filter is the name of a suite.
@@ -64,8 +74,7 @@ pub fn wasm(options: &Options) -> Result<Count> {
         native::compile()?;
     }
     node.args(suites).env("LOGARIUM_TRACE", workspace::program("trace")?);
-    let output = command::watch(&mut node, |line| line.contains("\"ok\":false"))?;
-    Ok(report::json_lines(&output.text).with_exit(output.success))
+    run_cases("wasm", &mut node)
 }
 
 /// Runs the cases of `tests/outside`. A filter is a folder or a file in `tests/outside/cases`.
@@ -75,7 +84,6 @@ pub fn outside(options: &Options) -> Result<Count> {
     let chosen: Vec<PathBuf> = options.runner_arguments().map(|name| cases.join(name)).collect();
     node.arg(options.site()).args(if chosen.is_empty() { vec![cases.to_owned()] } else { chosen });
     let output = command::watch(&mut node, |line| line.starts_with([' ', 'F']))?;
-    report::RELEASED_FAILURES.get_or_init(|| report::failures(&output.text));
     Ok(report::summary_line(&output.text).with_exit(output.success))
 }
 
@@ -93,6 +101,8 @@ pub fn released(options: &Options) -> Result<Count> {
         node.arg("--package").arg(workspace::root());
     }
     let output = command::watch(&mut node, |line| !line.ends_with(" failed") || line.starts_with([' ', 'F']))?;
+    report::RELEASED_FAILURES.get_or_init(|| report::failures(&output.text));
+    timings::record("released", timings::sections(&output.text));
     Ok(report::summary_line(&output.text).with_exit(output.success))
 }
 
@@ -118,8 +128,7 @@ fn offer_chromium(_: &mut Command) -> Result<()> {
 /// Packs and installs the npm package and runs the suites of `tests/package`. A filter is the name of a suite.
 pub fn package(options: &Options) -> Result<Count> {
     let mut node = node_suite::browser("tests/package/run.mjs", &options.site())?;
-    let output = command::watch(node.args(options.runner_arguments()), |line| line.contains("\"ok\":false"))?;
-    Ok(report::json_lines(&output.text).with_exit(output.success))
+    run_cases("package", node.args(options.runner_arguments()))
 }
 
 /// Runs the browser tests.
@@ -137,7 +146,9 @@ pub fn playwright(options: &Options, folder: &str, tools: &[(&str, PathBuf)]) ->
     playwright.envs(tools.iter().cloned());
     playwright.env("LOGARIUM_ENFORCE_BUDGETS", if reference::is(wasm_target::ensure()?)? { "1" } else { "0" });
     let status = command::status(playwright.args(options.playwright_arguments()))?;
-    let count = report::playwright(&files::read_text(&results).context("Playwright wrote no report")?);
+    let json = files::read_text(&results).context("Playwright wrote no report")?;
+    let count = report::playwright(&json);
+    timings::record("browser", timings::playwright(&serde_json::from_str(&json).unwrap_or_default()));
     fs::remove_file(&results).with_context(|| format!("cannot remove {}", results.display()))?;
     Ok(count.with_exit(status.success()))
 }

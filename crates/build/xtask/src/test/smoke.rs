@@ -5,7 +5,8 @@ use std::path::PathBuf;
 use anyhow::{Context, Result, ensure};
 
 use super::options::Options;
-use super::report::{self, Count};
+use super::report::Count;
+use super::scripts;
 use crate::{command, node_suite, npm, system};
 
 const NO_FIREFOX: &str = "no usable Firefox was found. Only Debian packages one that the tests can drive; Ubuntu's is \
@@ -30,8 +31,7 @@ pub fn webkit(options: &Options) -> Result<Count> {
 
 fn run(options: &Options, browser: &str, program: PathBuf) -> Result<Count> {
     let mut node = node_suite::plain("tests/browser/smoke/run.mjs", &options.site())?;
-    let output = command::watch(node.arg(browser).arg(program), |line| line.contains("\"ok\":false"))?;
-    Ok(report::json_lines(&output.text).with_exit(output.success))
+    scripts::run_cases(browser, node.arg(browser).arg(program))
 }
 
 /// A browser that cannot be installed is skipped, unless its stage was asked for by name.

@@ -7,7 +7,7 @@ use anyhow::{Result, ensure};
 use super::options::Options;
 use super::report::Count;
 use super::{hosts, lints, native, scripts, smoke, trunk};
-use crate::{build, command, reference, tool_cache, wasm_target};
+use crate::{build, command, compress, reference, tool_cache, wasm_target};
 
 /// One step of the test command.
 pub struct TestStage {
@@ -19,43 +19,38 @@ pub struct TestStage {
     pub run: fn(&Options) -> Result<Count>,
 }
 
-/// Every stage. `native` and `site` compile into different folders and start at once; the rest fills the gaps.
+/// Every stage. The linters have the machine to themselves, so their errors arrive first. Then `native` and `site`
+/// compile into different folders, and the rest fills the gaps.
 pub const ALL: [TestStage; 17] = [
     TestStage { name: "format", after: &[], about: "cargo fmt", run: lints::format },
     TestStage { name: "scripts", after: &[], about: "ESLint and tsc", run: scripts::lint },
-    TestStage { name: "native", after: &[], about: "unit, conformance, lesson and tidy tests", run: native::run },
+    TestStage { name: "lints", after: &[], about: "clippy", run: lints::clippy },
+    TestStage { name: "web lints", after: &[], about: "clippy for wasm-only code", run: lints::web_clippy },
+    TestStage { name: "native", after: LINTERS, about: "cargo test", run: native::run },
+    TestStage { name: "site", after: LINTERS, about: "build the site", run: site },
     TestStage { name: "types", after: &["native"], about: "generated types and schemas", run: scripts::types },
-    TestStage { name: "site", after: &[], about: "build the site", run: site },
-    TestStage { name: "web lints", after: &["site"], about: "clippy for wasm-only code", run: lints::web_clippy },
-    TestStage {
-        name: "trunk",
-        after: &["site", "web lints"],
-        about: "Trunk builds the same site",
-        run: trunk::same_site,
-    },
+    TestStage { name: "docs", after: &["lints", "native", "types"], about: "rustdoc", run: lints::docs },
+    TestStage { name: "trunk", after: &["site"], about: "Trunk builds the same site", run: trunk::same_site },
     TestStage { name: "wasm", after: &["site"], about: "the JavaScript API in Node", run: scripts::wasm },
-    TestStage {
-        name: "outside",
-        after: &["site"],
-        about: "commands as Kafka's users bring them",
-        run: scripts::outside,
-    },
-    TestStage { name: "package", after: &["site"], about: "the npm package and its commands", run: scripts::package },
-    // It runs alone, because some of its checks give a page only 100 ms to react.
+    TestStage { name: "outside", after: &["site"], about: "cases that Kafka's users bring", run: scripts::outside },
+    TestStage { name: "package", after: &["site", "trunk"], about: "the npm package", run: scripts::package },
+    // A page times out on a machine that is too busy. So the other stages with pages take turns beside this one.
+    TestStage { name: "browser", after: &["site", "native", "wasm"], about: "Playwright", run: scripts::browser },
     TestStage {
         name: "released",
-        after: &["site", "native", "types", "trunk", "wasm", "outside", "package"],
+        after: &["site", "native", "package"],
         about: "what earlier releases promised",
         run: scripts::released,
     },
-    TestStage { name: "browser", after: &["site", "native", "released"], about: "Playwright", run: scripts::browser },
-    // These two use the time in which the browser tests wait for their pages.
-    TestStage { name: "lints", after: &["site", "native", "released"], about: "clippy", run: lints::clippy },
-    TestStage { name: "docs", after: &["lints"], about: "rustdoc", run: lints::docs },
-    TestStage { name: "firefox", after: &["site", "docs"], about: "a smoke suite in Firefox", run: smoke::firefox },
-    TestStage { name: "webkit", after: &["site", "docs", "firefox"], about: "the same in WebKit", run: smoke::webkit },
+    TestStage { name: "firefox", after: &["site", "released"], about: "a smoke suite in Firefox", run: smoke::firefox },
+    TestStage { name: "webkit", after: &["site", "firefox"], about: "the same in WebKit", run: smoke::webkit },
     TestStage { name: "hosts", after: &["site"], about: "the examples in their real hosts", run: hosts::run },
 ];
+
+/// The stages that test a built site.
+pub const ON_THE_SITE: [&str; 8] = ["wasm", "outside", "released", "package", "browser", "firefox", "webkit", "hosts"];
+
+const LINTERS: &[&str] = &["format", "scripts", "lints", "web lints"];
 
 fn site(options: &Options) -> Result<Count> {
     // If the build fails, later stages must not test the site of an earlier run.
@@ -63,6 +58,7 @@ fn site(options: &Options) -> Result<Count> {
     if options.dev {
         return build::development().map(|()| Count::one(true));
     }
+    compress::check_brotli_sizes()?;
     let exceeded = build::release()?;
     if reference::is(wasm_target::ensure()?)? {
         ensure!(exceeded.is_empty(), "over budget: {}. See web/ui/src/loading/parts.rs.", exceeded.join("; "));

@@ -15,7 +15,7 @@ fn module_of(file: &str) -> Option<&str> {
 
 impl Modules {
     pub fn read() -> Result<Self> {
-        let folder = workspace::root().join("crates");
+        let folder = workspace::root().join("crates/views");
         let mut modules = BTreeMap::<String, String>::new();
         for file in files::relative(&folder)? {
             let Some(name) = module_of(&file) else { continue };
@@ -49,7 +49,7 @@ mod tests {
     use super::Modules;
 
     fn redrawn(files: &[&str]) -> Option<Vec<String>> {
-        let changed = files.iter().map(|file| format!("crates/{file}")).collect();
+        let changed = files.iter().map(|file| format!("crates/views/{file}")).collect();
         Modules::read().unwrap().redrawn_by(&changed).map(Vec::from_iter)
     }
 

@@ -1,4 +1,4 @@
-//! Finds the files that have changed since the tests last passed.
+//! Hashes of the source files, which tell what has changed since the tests last passed or a module was built.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -9,8 +9,8 @@ use sha2::{Digest, Sha256};
 
 use crate::{command, files, workspace};
 
-/// Folders that hold no sources.
-const SKIPPED: [&str; 5] = [".git", "target", "dist", "node_modules", "tests/browser/artifacts"];
+/// Folders that hold no sources, besides every `node_modules`.
+const SKIPPED: [&str; 4] = [".git", "target", "dist", "tests/browser/artifacts"];
 
 /// A hash of every source file, by its path in the workspace.
 pub struct Snapshot(BTreeMap<String, String>);
@@ -21,6 +21,11 @@ impl Snapshot {
         let mut hashes = BTreeMap::new();
         hash_folder(workspace::root(), "", &mut hashes)?;
         Ok(Self(hashes))
+    }
+
+    /// Each file with its hash, in the order of their paths.
+    pub fn hashes(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.0.iter().map(|(file, hash)| (file.as_str(), hash.as_str()))
     }
 
     /// Records that the tests passed on these files.
@@ -51,7 +56,7 @@ fn record() -> PathBuf {
 fn hash_folder(folder: &Path, prefix: &str, hashes: &mut BTreeMap<String, String>) -> Result<()> {
     for entry in fs::read_dir(folder).with_context(|| format!("cannot read {}", folder.display()))?.flatten() {
         let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
-        if SKIPPED.contains(&name.as_str()) {
+        if SKIPPED.contains(&name.as_str()) || entry.file_name() == "node_modules" {
             continue;
         }
         if entry.file_type()?.is_dir() {

@@ -1,0 +1,52 @@
+//! The CPU time of the programs that a thread has run. Each stage of the tests has a thread of its own.
+
+use std::cell::Cell;
+use std::io;
+use std::process::{Child, ExitStatus};
+use std::thread;
+use std::time::Duration;
+
+use wait4::Wait4;
+
+thread_local! {
+    static USED: Cell<Duration> = const { Cell::new(Duration::ZERO) };
+}
+
+/// User and system time of the programs that this thread has waited for, and of those that they waited for.
+pub fn used() -> Duration {
+    USED.get()
+}
+
+/// Waits for a program to end, and counts its time.
+pub fn wait(mut child: Child) -> io::Result<ExitStatus> {
+    let ended = child.wait4()?;
+    USED.set(used() + ended.rusage.utime + ended.rusage.stime);
+    Ok(ended.status)
+}
+
+/// Does two things at once, and counts the programs of both for this thread.
+pub fn join<A, B: Send>(first: impl FnOnce() -> A, second: impl FnOnce() -> B + Send) -> (A, B) {
+    thread::scope(|scope| {
+        let other = scope.spawn(|| (second(), used()));
+        let first = first();
+        let (second, time) = other.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
+        USED.set(used() + time);
+        (first, second)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{join, thread, used};
+    use crate::command;
+
+    #[test]
+    fn a_program_counts_for_the_thread_that_asked_for_it() {
+        let run = || command::run_quietly(command::cargo().arg("--version")).unwrap();
+        let before = used();
+        thread::spawn(run).join().unwrap();
+        assert_eq!(used(), before);
+        join(|| (), run);
+        assert!(used() > before);
+    }
+}

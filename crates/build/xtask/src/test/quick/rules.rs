@@ -1,0 +1,95 @@
+//! What an edit affects, besides the packages that use the edited code and the browser tests of its area.
+
+/// A part of the tests.
+pub enum Check {
+    /// The Rust tests of the packages in these folders, which read the file.
+    Native(&'static [&'static str]),
+    /// A whole stage.
+    Stage(&'static str),
+    /// The tests of a stage that match these filters.
+    Part(&'static str, &'static [&'static str]),
+}
+
+use Check::{Native, Part, Stage};
+
+const SITE_READERS: Check = Native(&["crates/app", "crates/formats/course_search", "tests/integration"]);
+
+/// Starts of paths, with what a file there affects. Every row that matches applies.
+pub const RULES: &[(&[&str], &[Check])] = &[
+    (
+        &["crates/base/", "crates/partitioner/", "crates/assignor/", "crates/sim/", "crates/engine/", "crates/run/"],
+        &[Part("wasm", &["api", "determinism"]), Part("released", &["ids", "commands", "links"]), Stage("outside")],
+    ),
+    (&["crates/base/allocator/", "crates/partitioner/", "crates/sim/protocol/src/limits.rs"], &[Stage("web lints")]),
+    (&["crates/engine/", "crates/sim/protocol/", "crates/sim/config/", "crates/views/views/"], &[Stage("types")]),
+    (&["crates/draw/", "crates/views/", "crates/app/player/"], &[Part("wasm", &["views"])]),
+    (&["crates/labs/"], &[Part("wasm", &["api", "identify"])]),
+    (&["crates/tools/"], &[Part("released", &["commands"]), Stage("outside")]),
+    (&["crates/formats/import/"], &[Part("wasm", &["import"]), Part("released", &["calls"]), Stage("outside")]),
+    (&["crates/formats/figure/"], &[Part("wasm", &["figures"]), Part("released", &["figures"])]),
+    (
+        &["crates/formats/course/"],
+        &[Part("wasm", &["own_lessons"]), Part("released", &["links", "lessons"]), Stage("types")],
+    ),
+    (&["crates/formats/routes/"], &[Part("released", &["routes"])]),
+    (&["crates/formats/course_search/", "static/search/"], &[Part("wasm", &["search"])]),
+    (&["crates/app/failures/"], &[Part("wasm", &["failures"])]),
+    (&["crates/app/embedding/", "web/src/element/", "web/element"], &[Part("released", &["embedding"])]),
+    (
+        &["web/src/api/", "web/logarium.js", "web/instance.js"],
+        &[Stage("wasm"), Part("released", &["exports", "calls"])],
+    ),
+    (&["web/logarium.d.ts", "static/lesson.schema", "static/scenario.schema", "tests/types/"], &[Stage("types")]),
+    (&["web/"], &[Native(&["crates/build"])]),
+    (&["web/styles/tokens.css"], &[Native(&["crates/draw"])]),
+    (&["static/lessons/", "static/glossary"], &[SITE_READERS, Part("released", &["ids", "links"])]),
+    (&["static/scenarios/"], &[SITE_READERS, Part("wasm", &["determinism"]), Part("released", &["ids", "links"])]),
+    (&["static/search/"], &[Native(&["crates/formats/course_search", "tests/integration"])]),
+    (&["static/practice/"], &[Native(&["crates/app/practice"])]),
+    (&["crates/app/playground/examples/"], &[Native(&["crates/app"])]),
+    (&["examples/"], &[Native(&["crates/app"]), Part("wasm", &["examples"])]),
+    (
+        &["docs/reference/figures.md", "docs/reference/views.md"],
+        &[Native(&["crates/formats/figure", "crates/app/embedding"])],
+    ),
+    (&["docs/reference/lessons.md"], &[Native(&["crates/app/player"])]),
+    (&["cli/", "tests/package/", "package"], &[Stage("scripts"), Stage("package")]),
+    (&["tests/browser/areas.toml", "tests/browser/specs/"], &[Native(&["crates/build"])]),
+    (&["tests/wasm/", "tests/node/", "tests/data/determinism/"], &[Stage("wasm")]),
+    (&["tests/outside/"], &[Stage("outside")]),
+    (&["tests/released/"], &[Stage("released"), SITE_READERS]),
+    (&["tests/data/recordings/"], &[Native(&["tests/conform"])]),
+    (&["tests/data/imports/", "tests/data/failures/"], &[Native(&["crates/formats/import", "crates/app/failures"])]),
+    (&["tests/data/links/"], &[Native(&["tests/integration"])]),
+    (&["tsconfig.json"], &[Stage("scripts")]),
+    (&["clippy.toml", "rustfmt.toml"], &[Stage("format"), Stage("lints")]),
+    (
+        &["Cargo.", ".cargo/"],
+        &[Native(&[""]), Stage("lints"), Part("wasm", &["api"]), Part("browser", &[super::SMOKE_TAG])],
+    ),
+];
+
+#[cfg(test)]
+mod tests {
+    use super::{Native, Part, RULES, Stage};
+    use crate::snapshot::Snapshot;
+    use crate::test::{scripts, stages};
+
+    #[test]
+    fn the_rules_name_only_what_exists() {
+        let snapshot = Snapshot::take().unwrap();
+        let exists = |start: &str| snapshot.hashes().any(|(file, _)| file.starts_with(start));
+        for (paths, checks) in RULES {
+            assert!(paths.iter().all(|path| exists(path)), "{paths:?}");
+            for check in *checks {
+                let is_known = match check {
+                    Native(folders) => folders.iter().all(|folder| exists(folder)),
+                    Part("wasm", suites) => suites.iter().all(|name| exists(&format!("tests/wasm/suites/{name}.mjs"))),
+                    Part("released", sections) => sections.iter().all(|name| scripts::RELEASED_SECTIONS.contains(name)),
+                    Stage(name) | Part(name, _) => stages::ALL.iter().any(|stage| stage.name == *name),
+                };
+                assert!(is_known, "a check of {paths:?}");
+            }
+        }
+    }
+}

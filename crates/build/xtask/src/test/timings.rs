@@ -1,0 +1,118 @@
+//! How long each test took, from the output of each test runner, and the list of the slowest.
+
+use std::cmp::Reverse;
+use std::path::Path;
+use std::process::{Command, ExitCode};
+use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
+
+use anyhow::{Context, Result};
+use serde_json::Value;
+
+use crate::{command, files, workspace};
+
+/// The internal command through which cargo starts each test program.
+pub const RUNNER: &str = "run-timed";
+const SLOWEST_SHOWN: usize = 20;
+
+/// The wall time of one test.
+#[derive(Debug, PartialEq)]
+pub struct Timing {
+    test: String,
+    time: Duration,
+}
+
+static RECORDED: Mutex<Vec<Timing>> = Mutex::new(Vec::new());
+
+/// Keeps the timings of a stage for [`print_slowest`].
+pub fn record(stage: &str, timings: Vec<Timing>) {
+    let named = timings.into_iter().map(|Timing { test, time }| Timing { test: format!("{stage}: {test}"), time });
+    RECORDED.lock().unwrap_or_else(PoisonError::into_inner).extend(named);
+}
+
+/// Prints the slowest tests, and writes all to a file.
+pub fn print_slowest() -> Result<()> {
+    let mut timings = RECORDED.lock().unwrap_or_else(PoisonError::into_inner);
+    if timings.is_empty() {
+        return Ok(());
+    }
+    timings.sort_by_key(|timing| Reverse(timing.time));
+    let lines: Vec<String> =
+        timings.iter().map(|it| format!("{:>7.1} s  {}\n", it.time.as_secs_f64(), it.test)).collect();
+    let file = "target/test-times.txt";
+    print!("\nThe slowest tests, in wall time ({file} has all):\n{}", lines[..lines.len().min(SLOWEST_SHOWN)].concat());
+    files::write(&workspace::root().join(file), lines.concat().as_bytes())
+}
+
+/// Makes a Rust test program print each test's time.
+pub fn ask_libtest(program: &mut Command) -> &mut Command {
+    // The option is unstable. Only the test program gets the variable: given to cargo, it would cause a rebuild.
+    program.env("RUSTC_BOOTSTRAP", "1").args(["-Zunstable-options", "--report-time", "--format=pretty"])
+}
+
+/// Runs the program that cargo passes to [`RUNNER`].
+pub fn run_program(arguments: &[String]) -> Result<ExitCode> {
+    let (path, arguments) = arguments.split_first().context("the test program is missing")?;
+    let mut program = Command::new(path);
+    // Documentation examples come through here too, from a temporary folder. They take no options.
+    if Path::new(path).parent().is_some_and(|folder| folder.ends_with("deps")) {
+        ask_libtest(&mut program);
+    }
+    let status = command::status(program.args(arguments))?;
+    Ok(if status.success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+/// Reads lines such as `test links::open ... ok <1.250s>`.
+pub fn libtest(text: &str) -> Vec<Timing> {
+    let parse = |line: &str| {
+        let (test, result) = line.strip_prefix("test ")?.split_once(" ... ")?;
+        let (_, seconds) = result.strip_suffix("s>")?.rsplit_once('<')?;
+        Some(Timing { test: test.to_owned(), time: Duration::from_secs_f64(seconds.parse().ok()?) })
+    };
+    text.lines().filter_map(parse).collect()
+}
+
+/// Reads lines such as `{"test":"home: loads","ms":12}`.
+pub fn json_lines(text: &str) -> Vec<Timing> {
+    let parse = |line: &str| {
+        let case: Value = serde_json::from_str(line).ok()?;
+        Some(Timing { test: case["test"].as_str()?.to_owned(), time: Duration::from_millis(case["ms"].as_u64()?) })
+    };
+    text.lines().filter_map(parse).collect()
+}
+
+/// Reads lines such as `2b72a79 links: 40 checks, 3 s`. The check of released behavior times only whole sections.
+pub fn sections(text: &str) -> Vec<Timing> {
+    let parse = |line: &str| {
+        let (section, seconds) = line.strip_suffix(" s")?.rsplit_once(", ")?;
+        Some(Timing { test: section.to_owned(), time: Duration::from_secs(seconds.parse().ok()?) })
+    };
+    text.lines().filter_map(parse).collect()
+}
+
+/// Reads Playwright's JSON report, or one of its nested suites.
+pub fn playwright(suite: &Value) -> Vec<Timing> {
+    let parse = |spec: &Value| {
+        let test = format!("{}: {}", spec["file"].as_str()?, spec["title"].as_str()?);
+        Some(Timing { test, time: Duration::from_millis(spec["tests"][0]["results"][0]["duration"].as_u64()?) })
+    };
+    let list = |name: &str| suite[name].as_array().into_iter().flatten();
+    list("specs").filter_map(parse).chain(list("suites").flat_map(playwright)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::{Duration, Timing, json_lines, libtest, playwright, sections};
+
+    #[test]
+    fn the_times_of_every_runner_are_read() {
+        let only = |test: &str, millis| [Timing { test: test.to_owned(), time: Duration::from_millis(millis) }];
+        assert_eq!(libtest("test a::b ... FAILED <1.250s>\ntest result: ok. 2 passed"), only("a::b", 1_250));
+        assert_eq!(json_lines("{\"test\":\"a\",\"ok\":true,\"ms\":7}\n1 passed"), only("a", 7));
+        assert_eq!(sections("links: 4 checks, 3 s\n4 passed, 0 failed"), only("links: 4 checks", 3_000));
+        let spec = json!({ "file": "a.mjs", "title": "b", "tests": [{ "results": [{ "duration": 9 }] }] });
+        assert_eq!(playwright(&json!({ "suites": [{ "suites": [{ "specs": [spec] }] }] })), only("a.mjs: b", 9));
+    }
+}
