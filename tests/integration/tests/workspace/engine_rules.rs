@@ -47,7 +47,7 @@ fn the_engine_stores_no_number_whose_size_differs_between_machines() {
 fn engine_sources() -> Vec<(String, String)> {
     sources::with_extension(&["rs"])
         .into_iter()
-        .filter(|source| sources::SIMULATOR.iter().any(|name| source.path.starts_with(&format!("crates/{name}/src/"))))
+        .filter(|source| source.path.starts_with("crates/sim/") || source.path.starts_with("crates/engine/src/"))
         .map(|source| (source.path, source.text))
         .collect()
 }

@@ -5,22 +5,10 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use cargo_metadata::{MetadataCommand, Package};
+
 /// Folders that hold nothing written here.
 const SKIPPED: [&str; 6] = ["target", "dist", "artifacts", "recordings", "released", "node_modules"];
-
-/// The crates of the simulator.
-pub const SIMULATOR: [&str; 10] = [
-    "protocol",
-    "config",
-    "runtime",
-    "storage",
-    "controller",
-    "coordinator",
-    "replication",
-    "broker",
-    "clients",
-    "engine",
-];
 
 /// One text file.
 pub struct Source {
@@ -44,6 +32,17 @@ pub fn root() -> PathBuf {
         .nth(2)
         .expect("the package is two folders below the root")
         .to_owned()
+}
+
+/// The packages of the workspace.
+pub fn packages() -> Vec<Package> {
+    MetadataCommand::new().manifest_path(root().join("Cargo.toml")).no_deps().exec().expect("cargo metadata").packages
+}
+
+/// A package's folder from the workspace's root, with a `/` after each name.
+pub fn folder_of(package: &Package) -> String {
+    let folder = package.manifest_path.parent().expect("a manifest is in a folder");
+    folder.strip_prefix(root()).expect("below the root").iter().map(|name| format!("{name}/")).collect()
 }
 
 /// One file as text.

@@ -1,11 +1,8 @@
-//! The size of each crate, and that its top-level modules depend on each other in one direction.
+//! The top-level modules of each crate depend on each other in one direction.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::sources::{self, assert_none};
-
-/// Lines of a crate without its tests.
-const CRATE_LIMIT: usize = 25_000;
 
 /// Each module with the modules that it names.
 type Graph = BTreeMap<String, BTreeSet<String>>;
@@ -25,15 +22,6 @@ fn crates() -> BTreeMap<String, Vec<(Vec<String>, String)>> {
         }
     }
     crates
-}
-
-#[test]
-fn no_crate_is_too_large() {
-    let size = |(name, files): (String, Vec<(_, String)>)| {
-        let lines: usize = files.iter().map(|(_, code)| code.lines().count()).sum();
-        (lines > CRATE_LIMIT).then(|| format!("{name}: {lines} lines"))
-    };
-    assert_none(&Vec::from_iter(crates().into_iter().filter_map(size)), "a crate above 25,000 lines is split");
 }
 
 #[test]

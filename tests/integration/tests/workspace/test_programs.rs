@@ -1,0 +1,50 @@
+//! Each test program costs a compilation and a link, so none is empty. And no test is left without a program.
+
+use cargo_metadata::Target;
+
+use crate::sources::{self, Source, assert_none};
+
+/// Whether a doc comment has a block that rustdoc runs.
+fn has_example(code: &str) -> bool {
+    let comments =
+        code.lines().map(str::trim_start).filter_map(|line| line.strip_prefix("///").or(line.strip_prefix("//!")));
+    let fences = comments.filter_map(|comment| comment.trim().strip_prefix("```"));
+    fences.step_by(2).any(|language| ["", "rust", "no_run", "compile_fail", "should_panic"].contains(&language))
+}
+
+#[test]
+fn tests_are_enabled_exactly_where_there_are_some() {
+    let all = sources::with_extension(&["rs"]);
+    let mut broken = Vec::new();
+    for package in sources::packages() {
+        let src = sources::folder_of(&package) + "src/";
+        let has_library = package.targets.iter().any(Target::is_lib);
+        let is_in_program = |source: &&Source| {
+            !has_library || source.path.ends_with("/src/main.rs") || source.path.contains("/src/bin/")
+        };
+        let (program, library): (Vec<_>, Vec<_>) =
+            all.iter().filter(|source| source.path.starts_with(&src)).partition(is_in_program);
+        for target in package.targets.iter().filter(|target| target.is_lib() || target.is_bin()) {
+            let files = if target.is_lib() { &library } else { &program };
+            if target.test != files.iter().any(|source| source.text.contains("#[test]")) {
+                broken.push(format!("{src}: {} needs test = {}", target.name, !target.test));
+            }
+            if target.is_lib() && target.doctest != files.iter().any(|source| has_example(&source.text)) {
+                broken.push(format!("{src}: {} needs doctest = {}", target.name, !target.doctest));
+            }
+        }
+    }
+    assert_none(&broken, "a manifest says whether a target has tests");
+}
+
+#[test]
+fn a_package_has_one_integration_program() {
+    // In `tests`, the workspace's rules and the released API must compile apart from the product's tests.
+    let broken: Vec<String> = sources::packages()
+        .iter()
+        .filter(|package| package.name.as_str() != "tests")
+        .filter(|package| package.targets.iter().filter(|target| target.is_test()).count() > 1)
+        .map(sources::folder_of)
+        .collect();
+    assert_none(&broken, "integration tests are modules of one tests/NAME/main.rs");
+}
