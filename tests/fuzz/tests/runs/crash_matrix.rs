@@ -3,10 +3,10 @@
 //! The cases and their rules are in `fuzz::crash`.
 
 use engine::transaction::MarkerKind;
-use fuzz::crash::{Setting, run};
+use fuzz::crash::{Parameters, run};
 
 fn check(partitions: u32, transaction_version: u16, end: MarkerKind) {
-    let cases = run(Setting { partitions, transaction_version, end });
+    let cases = run(Parameters { partitions, transaction_version, end });
     assert!(cases > 300, "only {cases} cases: has the transaction lost its events?");
 }
 

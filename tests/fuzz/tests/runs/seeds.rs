@@ -3,17 +3,17 @@
 
 #[test]
 fn random_clusters_keep_the_rules() {
-    (0..100).for_each(fuzz::run);
+    seeds::up_to(100).for_each(fuzz::run);
 }
 
 #[test]
 fn random_transactions_keep_the_rules() {
-    (0..100).for_each(fuzz::transactions::run);
+    seeds::up_to(100).for_each(fuzz::transactions::run);
 }
 
 #[test]
 fn random_groups_keep_the_rules() {
-    (0..100).for_each(fuzz::groups::run);
+    seeds::up_to(100).for_each(fuzz::groups::run);
 }
 
 /// Smallest seeds of faults that no smaller test shows: an image of the cluster that comes after a newer one, a

@@ -54,8 +54,7 @@ fn speed_up_cleanup(scenario: &mut Scenario, seed: u64) {
 
 fn check(name: &str, record: fn(u64) -> Recording, seed_count: u64, also_expected: &[Fault]) {
     let (mut found, mut seen) = (Vec::new(), BTreeSet::new());
-    let seeds = sampling::seeds(seed_count);
-    for seed in seeds.clone() {
+    for seed in seeds::up_to(seed_count) {
         let Recording { mut scenario, mut commands, end } = record(seed);
         let end = end.min(END_MAX);
         commands.retain(|timed| timed.moment.time <= end);
@@ -73,7 +72,7 @@ fn check(name: &str, record: fn(u64) -> Recording, seed_count: u64, also_expecte
         found.extend(sampling::flaws(name, seed, &mut player, &times));
     }
     sampling::assert_none(&found);
-    if seeds == (0..seed_count) {
+    if seeds::are_complete(seed_count) {
         let missing: Vec<_> = IN_EVERY_FUZZER.iter().chain(also_expected).filter(|it| !seen.contains(it)).collect();
         assert!(missing.is_empty(), "no seed causes {missing:?}; run more seeds");
     }

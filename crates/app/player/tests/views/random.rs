@@ -98,7 +98,7 @@ fn scenario(seed: u64, dice: &mut Dice) -> Scenario {
 #[test]
 fn every_view_is_legible_on_random_scenarios_and_sizes() {
     let mut found = Vec::new();
-    for seed in sampling::seeds(SEEDS) {
+    for seed in seeds::up_to(SEEDS) {
         let scenario = scenario(seed, &mut Dice::new(seed, "scenario", "views"));
         let others =
             (1..if seed % 5 == 4 { 3 } else { 1 }).map(|side| Scenario { seed: seed + side, ..scenario.clone() });

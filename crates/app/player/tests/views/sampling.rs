@@ -2,7 +2,6 @@
 //!
 //! `SEEDS=N` runs more seeds, `SEED=N` one seed, and `VIEW=id` one view.
 
-use std::ops::Range;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use engine::rng::Stream;
@@ -34,11 +33,6 @@ impl Dice {
         let width = narrowest + self.below(spread);
         Size::new(width as f32, (280 + self.pick(&[0, 120, 200, 600]) + self.below(100)) as f32)
     }
-}
-
-pub fn seeds(default_count: u64) -> Range<u64> {
-    let number = |name: &str| std::env::var(name).ok().map(|value| value.parse::<u64>().expect("a number"));
-    number("SEED").map_or(0..number("SEEDS").unwrap_or(default_count), |seed| seed..seed + 1)
 }
 
 /// The flaws and panics of every view at three times. A run that has any is saved as a scenario file.

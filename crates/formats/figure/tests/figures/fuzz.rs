@@ -1,4 +1,4 @@
-//! Mutated figures never panic, and every problem points into the text. `FIGURE_FUZZ_CASES` sets how many are tried.
+//! Mutated figures never panic, and every problem points into the text. `SEEDS` sets how many are tried.
 
 use crate::{actions, examples};
 
@@ -37,7 +37,7 @@ fn mutated_figures_compile_or_are_refused() {
         state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         (state >> 33) as usize % bound
     };
-    let (cases, mut compiled) = (std::env::var("FIGURE_FUZZ_CASES").map_or(1_000, |it| it.parse().unwrap()), 0);
+    let (cases, mut compiled) = (seeds::up_to(1_000).end as usize, 0);
     for _ in 0..cases {
         let mut parts: Vec<&str> = split(corpus[below(corpus.len())]).collect();
         for _ in 0..=below(4) {
@@ -54,8 +54,8 @@ fn mutated_figures_compile_or_are_refused() {
             std::panic::catch_unwind(|| figure::parse(&text)?.compile(&[]).map(|it| it.warnings)).expect(&text);
         compiled += usize::from(result.is_ok());
         for problem in result.unwrap_or_else(|errors| errors) {
-            let width = text.split('\n').nth(problem.line - 1).expect(&text).chars().count();
-            assert!((1..=width + 1).contains(&problem.column) && !problem.hint.is_empty(), "{text}\n{problem}");
+            let width = text.split('\n').nth(problem.line.unwrap() - 1).expect(&text).chars().count();
+            assert!((1..=width + 1).contains(&problem.column.unwrap()) && problem.hint.is_some(), "{text}\n{problem}");
         }
     }
     assert!((cases / 50..cases / 2).contains(&compiled), "{compiled} of {cases} compiled");

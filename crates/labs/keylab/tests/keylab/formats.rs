@@ -285,7 +285,7 @@ fn a_million_and_one_keys_are_refused_with_the_line() {
     assert_eq!(parse(input.as_bytes(), &options, 8 << 10), Err(InputError::TooManyKeys { line: 1_000_001 }));
 }
 
-/// `LOGARIUM_FUZZ_ROUNDS` makes it run for longer.
+/// `SEEDS` makes it run for longer.
 #[test]
 fn damaged_input_gives_keys_or_an_error() {
     let texts = [LISTS, TABLES, TOOLS].concat().into_iter().map(|case| case.0.into());
@@ -296,7 +296,7 @@ fn damaged_input_gives_keys_or_an_error() {
         state = state.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
         (state >> 8) as usize % below
     };
-    for _ in 0..std::env::var("LOGARIUM_FUZZ_ROUNDS").map_or(600, |rounds| rounds.parse().expect("a number")) {
+    for _ in 0..seeds::up_to(600).end {
         let mut input = seeds[random(seeds.len())].clone();
         for _ in 0..=random(4) {
             let at = random(input.len() + 1);

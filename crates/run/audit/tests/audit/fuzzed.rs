@@ -1,7 +1,6 @@
 //! The audit on the fuzzer's runs. `SEEDS=2000` tries more of them.
 
 use std::collections::BTreeMap;
-use std::ops::Range;
 use std::rc::Rc;
 
 use audit::{Audit, Harm};
@@ -12,10 +11,6 @@ use engine::{Command, Duration, Event, Observer, Simulation, Time, Timeline};
 use fuzz::Recording;
 
 use crate::recount::History;
-
-fn seeds(count: u64) -> Range<u64> {
-    0..std::env::var("SEEDS").map_or(count, |text| text.parse().expect("SEEDS is a number"))
-}
 
 /// A simulation with its audit, and everything that the recount needs.
 struct Replay {
@@ -102,10 +97,14 @@ fn both_counts(Recording { mut scenario, commands, end }: Recording) -> Option<[
 }
 
 /// `expected` are the harms that must occur in some run, so that the comparison means something.
-fn compare(seeds: Range<u64>, record: fn(u64) -> Recording, expected: &[Harm]) {
+fn compare(seed_count: u64, record: fn(u64) -> Recording, expected: &[Harm]) {
+    let seeds = seeds::up_to(seed_count);
     let runs: Vec<_> = seeds.clone().filter_map(|seed| Some((seed, both_counts(record(seed))?))).collect();
     let differing: Vec<_> = runs.iter().filter(|(_, [audited, recounted])| audited != recounted).collect();
     assert!(differing.is_empty(), "seeds with the audit's counts and the recount: {differing:?}");
+    if !seeds::are_complete(seed_count) {
+        return;
+    }
     assert!(runs.len() * 4 >= seeds.count() * 3, "only {} runs can be recounted", runs.len());
     for harm in expected {
         assert!(runs.iter().any(|(_, [audited, _])| audited[*harm as usize] > 0), "no run has {harm:?}");
@@ -159,33 +158,33 @@ fn applications(seed: u64) -> Recording {
 
 #[test]
 fn clusters_match_the_recount() {
-    compare(seeds(40), fuzz::record, &[Harm::Reordered]);
+    compare(40, fuzz::record, &[Harm::Reordered]);
 }
 
 #[test]
 fn careless_producers_match_the_recount() {
-    compare(seeds(20), careless, &[Harm::Lost, Harm::Duplicated]);
+    compare(20, careless, &[Harm::Lost, Harm::Duplicated]);
 }
 
 #[test]
 fn transactions_match_the_recount() {
-    compare(seeds(8), fuzz::transactions::record, &[]);
+    compare(8, fuzz::transactions::record, &[]);
 }
 
 #[test]
 fn groups_match_the_recount() {
-    compare(seeds(12), fuzz::groups::record, &[Harm::Reprocessed]);
-    compare(seeds(5), forgetful, &[Harm::Skipped]);
+    compare(12, fuzz::groups::record, &[Harm::Reprocessed]);
+    compare(5, forgetful, &[Harm::Skipped]);
 }
 
 #[test]
 fn applications_match_the_recount() {
-    compare(seeds(5), applications, &[Harm::Duplicated, Harm::Reprocessed]);
+    compare(5, applications, &[Harm::Duplicated, Harm::Reprocessed]);
 }
 
 #[test]
 fn seeking_gives_the_audit_of_playing() {
-    for seed in seeds(10) {
+    for seed in seeds::up_to(10) {
         let kinds = [fuzz::record, careless, fuzz::transactions::record, fuzz::groups::record, applications];
         let Recording { scenario, commands, end } = kinds[seed as usize % kinds.len()](seed);
         let commands = engine::timeline::by_time(&commands);

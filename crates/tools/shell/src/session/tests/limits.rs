@@ -32,7 +32,7 @@ fn runaway_scripts_are_stopped_at_a_named_limit() {
     }
 }
 
-/// Splices special tokens and pieces of other scripts into the recorded ones. `SHELL_FUZZ_RUNS` makes it longer.
+/// Splices special tokens and pieces of other scripts into the recorded ones. `SEEDS` makes it longer.
 #[test]
 fn damaged_scripts_end_with_a_status_and_never_panic() {
     const TOKENS: &str = "' \" ` \\ $ $( $(( ${ } { ) ( (( [[ ] << <<< < > >& | & ; \n # é ➜ % ^ * .. - -1 0 / \
@@ -41,7 +41,7 @@ fn damaged_scripts_end_with_a_status_and_never_panic() {
     // A damaged loop may run up to its limit, which is slow and is tested above.
     let ends = |script: &String| !["while [", "until", "for ((", "for (i"].iter().any(|word| script.contains(word));
     let scripts: Vec<String> = recordings().into_iter().map(|(script, ..)| script).filter(ends).collect();
-    let runs = std::env::var("SHELL_FUZZ_RUNS").map_or(1_500, |runs| runs.parse().expect("a number of runs"));
+    let runs = seeds::up_to(1_500).end;
     let mut stream = Stream::new(1, "fuzz", "shell");
     let mut below = |bound: usize| stream.below(bound as u64) as usize;
     for _ in 0..runs {

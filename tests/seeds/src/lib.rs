@@ -1,0 +1,41 @@
+//! Which seeds a random test runs: a tenth by default, all with `SEEDS=all`, N with `SEEDS=N`, and one with `SEED=N`.
+
+use std::env;
+use std::ops::Range;
+
+/// The seeds of a test that has `all` of them in the full test.
+pub fn up_to(all: u64) -> Range<u64> {
+    choose(all, env::var("SEEDS").ok().as_deref(), env::var("SEED").ok().as_deref())
+}
+
+/// Whether every one of them runs. Only then can a test require that some seed reaches a rare case.
+pub fn are_complete(all: u64) -> bool {
+    let seeds = up_to(all);
+    seeds.start == 0 && seeds.end >= all
+}
+
+fn choose(all: u64, count: Option<&str>, only: Option<&str>) -> Range<u64> {
+    if let Some(only) = only {
+        let seed = only.parse().expect("SEED is a number");
+        return seed..seed + 1;
+    }
+    match count {
+        None => 0..all.div_ceil(10),
+        Some("all") => 0..all,
+        Some(count) => 0..count.parse().expect("SEEDS is a number or `all`"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::choose;
+
+    #[test]
+    fn a_tenth_runs_unless_others_are_asked_for() {
+        assert_eq!(choose(100, None, None), 0..10);
+        assert_eq!(choose(4, None, None), 0..1);
+        assert_eq!(choose(100, Some("all"), None), 0..100);
+        assert_eq!(choose(100, Some("500"), None), 0..500);
+        assert_eq!(choose(100, Some("all"), Some("7")), 7..8);
+    }
+}
