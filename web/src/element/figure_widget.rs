@@ -47,7 +47,7 @@ pub struct Pieces {
     picture: Html,
     time_bar: Html,
     panels: Html,
-    warnings: Vec<figure::Problem>,
+    warnings: Vec<course::Diagnostic>,
 }
 
 /// What the widget and its stage share.

@@ -39,7 +39,7 @@ type Staged = Result<Rc<dyn Stage>, FigureError>;
 /// What a figure needs the simulator for.
 #[derive(Clone, Copy)]
 pub struct FigurePlayer {
-    pub parse: fn(&str) -> Result<figure::Figure, Vec<figure::Problem>>,
+    pub parse: fn(&str) -> Result<figure::Figure, Vec<course::Diagnostic>>,
     pub open: fn(Rc<State>) -> Task<Staged>,
     pub scenario: course::own::FigureCompiler,
 }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use course::own::{Layout, check_size};
 use course::{FileError, Index, LinkScenario, Shared};
 use engine::InputError;
-use player::Problem;
+use player::Diagnostic;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Event, File, HtmlInputElement};
 use yew::{Html, Properties, TargetCast, component, html, use_effect_with, use_state};
@@ -103,7 +103,7 @@ async fn read(file: &File) -> Result<Content, FileError> {
     Ok(Content::Lesson(Loaded { guide, index: Rc::new(Index { groups: Vec::new() }), notices }))
 }
 
-fn sentence(name: &str, problem: &Problem) -> String {
+fn sentence(name: &str, problem: &Diagnostic) -> String {
     let cause = InputError::new("lesson.invalid", &problem.message).hint(problem.hint.clone().unwrap_or_default());
     FileError { line: problem.line, ..FileError::new(name, cause) }.to_string()
 }

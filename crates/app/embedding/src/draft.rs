@@ -3,9 +3,10 @@
 mod examples;
 mod scrub;
 
+use course::Diagnostic;
 pub use examples::{CHEAT_SHEET, Example, examples};
 use player::Severity;
-use player::figures::{self, FigureProblem};
+use player::figures;
 use routes::{Location, Route};
 pub use scrub::without_secrets;
 
@@ -45,7 +46,7 @@ fn is_example(text: &str) -> bool {
 }
 
 /// The problems of a text, and whether it can be drawn, as it can with a failed `expect`.
-pub fn check(text: &str) -> (Vec<FigureProblem>, bool) {
+pub fn check(text: &str) -> (Vec<Diagnostic>, bool) {
     // A check runs every value of every switch. Tests do that for the examples.
     let problems = if is_example(text) { Vec::new() } else { figures::check(text).problems };
     let can_draw = problems.iter().all(|problem| problem.severity != Severity::Error)

@@ -7,6 +7,6 @@ mod run;
 mod still;
 
 pub use keys::{key_map, key_map_height};
-pub use report::{FigureError, FigureProblem, FigureReport, text_of};
+pub use report::{FigureError, text_of};
 pub use run::FigureRun;
 pub use still::{Still, check};

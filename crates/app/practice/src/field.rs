@@ -16,7 +16,7 @@ pub struct Field {
     pub id: String,
     /// Plain text.
     pub label: String,
-    /// Its value at first.
+    /// The initial value.
     pub value: String,
     /// Values and their labels. Without any, the value is typed.
     #[serde(default)]
@@ -30,7 +30,7 @@ pub struct Field {
 }
 
 impl Field {
-    /// What was typed or chosen, as the placeholder's value.
+    /// Validates the typed or selected text, and converts it to the placeholder's value.
     pub(crate) fn accept(&self, typed: &str, values: &Values) -> Result<String, InputError> {
         let typed = typed.trim();
         if typed.chars().count() > VALUE_LENGTH_MAX {
@@ -39,30 +39,26 @@ impl Field {
             return Err(refused("Choose one of the listed values."));
         }
         let Some((min, max)) = self.range else { return Ok(typed.to_owned()) };
-        let typed = ungrouped(typed);
         let (converted, advice) = match template::fill(&self.unit, values).rsplit('.').next() {
-            Some("ms") => (course::read_micros(&typed).map(|it| it.div_ceil(1_000)), " ms, or a time such as 30 s"),
-            Some("bytes") => (
-                course::read_bytes(&typed.to_uppercase().replace("IB", "iB").replace("BYTES", "B")),
-                " bytes, or a size such as 4 MiB",
-            ),
-            Some("MB/s") => (course::read_bytes(&typed).map(|it| it.div_ceil(1_000_000)), " MB/s"),
+            Some("ms") => (units::parse_duration(typed).map(|it| it.div_ceil(1_000)), " ms, or a time such as 30 s"),
+            Some("bytes") => (units::parse_size(typed), " bytes, or a size such as 4 MiB"),
+            Some("MB/s") => (megabytes_per_second(typed), " MB/s"),
             _ => (None, ""),
         };
-        match typed.parse::<u64>().ok().or(converted).filter(|number| (min..=max).contains(number)) {
+        match units::parse_count(typed.trim_start_matches('+'))
+            .or(converted)
+            .filter(|number| (min..=max).contains(number))
+        {
             Some(number) => Ok(number.to_string()),
             None => Err(refused(&format!("Type a whole number from {min} to {max}{advice}."))),
         }
     }
 }
 
-/// Removes commas that group digits. A decimal comma stays.
-fn ungrouped(text: &str) -> String {
-    let is_group = |rest: &str| rest.bytes().take_while(u8::is_ascii_digit).count() == 3;
-    if !text.starts_with('0') && text.split(',').skip(1).all(is_group) {
-        text.replace(',', "")
-    } else {
-        text.to_owned()
+fn megabytes_per_second(text: &str) -> Option<u64> {
+    match units::parse_rate(text, units::SECOND)? {
+        units::Rate::Bytes(bytes) if !units::may_mean_bits(text) => Some(bytes.div_ceil(1_000_000)),
+        _ => None,
     }
 }
 

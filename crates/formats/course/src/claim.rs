@@ -3,6 +3,8 @@
 #[cfg(feature = "check")]
 mod source;
 
+use units::{MILLISECOND, Quantity, SECOND, Unit};
+
 /// A number as it is written, and where its value comes from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Claim {
@@ -35,24 +37,6 @@ const WORDS: [&str; 21] = [
     "eighteen",
     "nineteen",
     "twenty",
-];
-
-/// Units as multiples of a millisecond, a byte or one, which is how Kafka's configs count.
-const UNITS: [(&[&str], f64); 14] = [
-    (&["us", "µs"], 0.001),
-    (&["ms", "millisecond", "milliseconds"], 1.0),
-    (&["s", "second", "seconds"], 1e3),
-    (&["min", "minute", "minutes"], 6e4),
-    (&["h", "hour", "hours"], 3.6e6),
-    (&["day", "days"], 8.64e7),
-    (&["KB", "KB/s"], 1e3),
-    (&["MB", "MB/s"], 1e6),
-    (&["GB", "GB/s"], 1e9),
-    (&["TB"], 1e12),
-    (&["KiB", "KiB/s"], 1_024.0),
-    (&["MiB", "MiB/s"], 1_048_576.0),
-    (&["GiB", "GiB/s"], 1_073_741_824.0),
-    (&["million"], 1e6),
 ];
 
 /// Replaces each claim in `text` by its words, and returns the claims.
@@ -111,7 +95,7 @@ impl Claim {
     ///
     /// A value without a unit may count in the text's unit, or in milliseconds or bytes.
     pub fn states(&self, value: &str) -> bool {
-        let (Some(text), Some(value)) = (Quantity::read(&self.text), Quantity::read(value)) else {
+        let (Some(text), Some(value)) = (Amount::read(&self.text), Amount::read(value)) else {
             return self.text == value;
         };
         let is_near = |number: f64| (number - text.number).abs() <= text.last_digit / 2.0 + 1e-9;
@@ -126,31 +110,49 @@ impl Claim {
 /// Orders two numbers that may have units. One without a unit counts in milliseconds or bytes.
 pub(crate) fn compare(one: &str, other: &str) -> Option<std::cmp::Ordering> {
     // In millionths, so that "1.1 s" equals "1100 ms".
-    let amount = |text| Quantity::read(text).map(|read| (read.number * read.unit.unwrap_or(1.0) * 1e6).round());
+    let amount = |text| Amount::read(text).map(|read| (read.number * read.unit.unwrap_or(1.0) * 1e6).round());
     amount(one)?.partial_cmp(&amount(other)?)
 }
 
-struct Quantity {
+/// A quantity in prose, where it may have a sign or be a word.
+struct Amount {
     number: f64,
     /// What the last written digit is worth.
     last_digit: f64,
+    /// In milliseconds, bytes or ones, which is how Kafka's configs count. A rate is per second.
     unit: Option<f64>,
 }
 
-impl Quantity {
-    fn read(text: &str) -> Option<Quantity> {
+impl Amount {
+    fn read(text: &str) -> Option<Amount> {
         let text = text.trim_end_matches('%').trim_end();
-        let (written, unit) = text.split_once([' ', '\u{a0}']).unwrap_or((text, ""));
-        let digits = written.replace(',', "").replace('−', "-");
-        let word = WORDS.iter().position(|word| word.eq_ignore_ascii_case(written));
-        let (whole, decimals) = digits.split_once('.').unwrap_or((&digits, ""));
-        let scaled = word.map(|number| number as i64).or_else(|| format!("{whole}{decimals}").parse().ok())?;
-        let last_digit = 0.1_f64.powi(decimals.len() as i32);
-        let factor = UNITS.iter().find(|(names, _)| names.contains(&unit)).map(|(_, factor)| *factor);
-        let is_one_number = unit.is_empty() || unit.starts_with(char::is_alphabetic);
-        let quantity = Quantity { number: scaled as f64 * last_digit, last_digit, unit: factor };
-        (is_one_number && !unit.contains(|sign: char| sign.is_ascii_digit())).then_some(quantity)
+        let sign = if text.starts_with(['-', '−']) { -1.0 } else { 1.0 };
+        let unsigned = text.strip_prefix(['-', '−', '+']).unwrap_or(text);
+        let quantity = Quantity::parse(&with_digits(unsigned))?;
+        let last_digit = 0.1_f64.powi(quantity.decimals as i32);
+        Some(Amount { number: sign * quantity.digits as f64 * last_digit, last_digit, unit: factor(quantity) })
     }
+}
+
+/// "Two hours" as "2 hours".
+fn with_digits(text: &str) -> String {
+    let (first, rest) = text.split_once([' ', '\u{a0}']).unwrap_or((text, ""));
+    match WORDS.iter().position(|word| word.eq_ignore_ascii_case(first)) {
+        Some(number) => format!("{number} {rest}"),
+        None => text.to_owned(),
+    }
+}
+
+/// `None` for a plain number of things.
+fn factor(quantity: Quantity) -> Option<f64> {
+    let factor = match quantity.unit {
+        Unit::Absent | Unit::Other | Unit::Count(1) if quantity.per.is_none() => return None,
+        Unit::Absent | Unit::Other => 1.0,
+        Unit::Time(micros) => micros as f64 / MILLISECOND as f64,
+        Unit::Size(factor) | Unit::Count(factor) => factor as f64,
+    };
+    let seconds = quantity.per.unwrap_or(SECOND) as f64 / SECOND as f64;
+    Some(factor / seconds)
 }
 
 #[cfg(test)]
@@ -164,6 +166,14 @@ mod tests {
         assert_eq!(text, "Two own {owned} for 10.1 s.");
         let found: Vec<_> = claims.iter().map(|claim| (&*claim.text, &*claim.source, claim.is_live())).collect();
         assert_eq!(found, [("Two", "members", true), ("10.1 s", "check:stall", false)]);
+    }
+
+    #[test]
+    fn comparisons_read_units_as_figures_and_scenarios_do() {
+        for (one, other) in [("1,5 s", "1,500ms"), ("two hrs", "120m"), ("7 d", "168 h"), ("60 mb/min", "1 MB/s")] {
+            assert_eq!(super::compare(one, other), Some(std::cmp::Ordering::Equal), "{one}");
+        }
+        assert_eq!(super::compare("1,5", "15"), None);
     }
 
     #[test]

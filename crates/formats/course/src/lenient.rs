@@ -6,6 +6,7 @@ use std::io::Read as _;
 
 use json_comments::StripComments;
 use serde_json::{Map, Value};
+use units::{Rate, SECOND};
 
 const DURATION_FIELDS: [&str; 13] = [
     "at",
@@ -22,7 +23,6 @@ const DURATION_FIELDS: [&str; 13] = [
     "start",
     "time",
 ];
-const SIZE_FIELDS: [&str; 2] = ["bandwidth", "batch_size"];
 const COUNT_FIELDS: [&str; 12] = [
     "broker",
     "brokers",
@@ -39,27 +39,6 @@ const COUNT_FIELDS: [&str; 12] = [
 ];
 const TEXT_FIELDS: [&str; 3] = ["key", "rack", "value"];
 const TEXT_LIST_FIELDS: [&str; 4] = ["assign", "keys", "subscribe", "values"];
-
-/// Spellings of a unit, and how many of the smallest unit it is.
-type Unit = (&'static str, u64);
-
-const TIME_UNITS: [Unit; 6] = [
-    ("us µs μs microsecond microseconds", 1),
-    ("ms msec millis millisecond milliseconds", 1_000),
-    ("s sec secs second seconds", 1_000_000),
-    ("m min mins minute minutes", 60_000_000),
-    ("h hr hrs hour hours", 3_600_000_000),
-    ("d day days", 86_400_000_000),
-];
-const SIZE_UNITS: [Unit; 7] = [
-    ("B byte bytes", 1),
-    ("KB kB", 1_000),
-    ("MB", 1_000_000),
-    ("GB", 1_000_000_000),
-    ("KiB", 1 << 10),
-    ("MiB", 1 << 20),
-    ("GiB", 1 << 30),
-];
 
 /// JSON with spaces in place of its comments and trailing commas, so that lines keep their numbers. `None` if the text
 /// is not a JSON object.
@@ -92,16 +71,6 @@ pub(crate) fn plain_json(text: &str) -> Option<String> {
     String::from_utf8(bytes).ok()
 }
 
-/// A time such as `1.5 s`, in microseconds.
-pub fn read_micros(text: &str) -> Option<u64> {
-    scaled(&text.to_lowercase(), &TIME_UNITS)
-}
-
-/// A size or rate such as `2 MiB`, in bytes.
-pub fn read_bytes(text: &str) -> Option<u64> {
-    scaled(text.trim_end_matches("/s"), &SIZE_UNITS)
-}
-
 /// Rewrites the values of a scenario's tree.
 pub(crate) fn normalize(tree: &mut Value) {
     match tree {
@@ -120,12 +89,16 @@ pub(crate) fn normalize_field(field: &str, value: &mut Value) {
         // The keys of these maps are the user's names, not fields.
         ("choices" | "coordinators" | "offsets", _) => None,
         (_, Value::String(text)) if DURATION_FIELDS.contains(&field) => {
-            read_micros(text).map(|micros| format!("{micros} us").into())
+            units::parse_duration(text).map(|micros| format!("{micros} us").into())
         }
-        (_, Value::String(text)) if SIZE_FIELDS.contains(&field) => {
-            read_bytes(text).map(|bytes| format!("{bytes} B").into())
+        ("bandwidth" | "batch_size" | "value_size", Value::String(text)) if units::may_mean_bits(text) => None,
+        ("bandwidth", Value::String(text)) => {
+            units::parse_rate(text, SECOND).map(|rate| format!("{} B", rate.amount()).into())
         }
-        (_, Value::String(text)) if COUNT_FIELDS.contains(&field) => text.trim().parse::<u64>().ok().map(Value::from),
+        ("batch_size", Value::String(text)) => {
+            units::parse_size(text.trim_end_matches("/s")).map(|bytes| format!("{bytes} B").into())
+        }
+        (_, Value::String(text)) if COUNT_FIELDS.contains(&field) => whole_number(field, text).map(Value::from),
         (_, Value::Number(number)) if COUNT_FIELDS.contains(&field) => {
             number.to_string().strip_suffix(".0").and_then(|whole| whole.parse::<u64>().ok()).map(Value::from)
         }
@@ -188,18 +161,20 @@ fn texts_of(items: &[Value]) -> Option<Vec<String>> {
     items.iter().map(text_of).collect()
 }
 
-/// `0.5 s` or `0,5 s` in the smallest unit, if that is a whole number. `1,500 ms` can be read two ways and is `None`.
-fn scaled(text: &str, units: &[Unit]) -> Option<u64> {
-    let text = text.trim();
-    let (number, unit) = text.split_at(text.find(|letter: char| !matches!(letter, '0'..='9' | '.' | ','))?);
-    let (_, scale) = units.iter().find(|(spellings, _)| spellings.split(' ').any(|known| known == unit.trim()))?;
-    let (whole, decimals) = number.split_once(['.', ',']).unwrap_or((number, ""));
-    if number.contains(',') && decimals.len() == 3 && whole != "0" {
-        return None;
+/// An amount may have a unit, but an id may not.
+fn whole_number(field: &str, text: &str) -> Option<u64> {
+    if let Ok(number) = text.trim().parse() {
+        return Some(number);
     }
-    let divisor = 10_u64.checked_pow(u32::try_from(decimals.len()).ok()?)?;
-    let product = format!("{whole}{decimals}").parse::<u64>().ok()?.checked_mul(*scale)?;
-    product.is_multiple_of(divisor).then(|| product / divisor)
+    match field {
+        "burst" | "count" | "partitions" | "records" => units::parse_count(text),
+        "value_size" => units::parse_size(text),
+        "rate" => match units::parse_rate(text, SECOND)? {
+            Rate::Records(records) => Some(records),
+            Rate::Bytes(_) => None,
+        },
+        _ => None,
+    }
 }
 
 #[cfg(test)]
@@ -214,7 +189,7 @@ mod tests {
 
     #[test]
     fn values_are_read_as_people_write_them() {
-        for duration in ["1.5 s", "1,5s", "1500 MS", "0.025 minutes", "1.50 sec"] {
+        for duration in ["1.5 s", "1,5s", "1,500 ms", "1500 MS", "0.025 minutes", "1.50 sec"] {
             check(&format!("duration = '{duration}'"), "duration = '1500 ms'");
         }
         check(
@@ -226,6 +201,10 @@ mod tests {
             "[[topic]]\nname = 't'\npartitions = 3\nconfigs = { 'retention.ms' = '5', 'cleanup.policy' = 'compact,delete' }",
         );
         check(
+            "[[producer]]\nname = 'p'\nworkload = { rate = '120/min', count = '1.5k', value_size = '1 kib' }",
+            "[[producer]]\nname = 'p'\nworkload = { rate = 2, count = 1500, value_size = 1024 }",
+        );
+        check(
             "[[producer]]\nname = 'p'\nworkload = { keys = [1, 2], value = 7 }",
             "[[producer]]\nname = 'p'\nworkload = { keys = ['1', '2'], value = '7' }",
         );
@@ -233,7 +212,12 @@ mod tests {
 
     #[test]
     fn unclear_values_are_refused_with_their_line() {
-        for line in ["duration = '1,500 ms'", "duration = '0.5 us'", "cluster.configs = { a.b = 1, 'a.b' = 2 }"] {
+        for line in [
+            "duration = '1,5,0 ms'",
+            "cluster.brokers = [{ id = 1, bandwidth = '100 Mb/s' }]",
+            "duration = '0.5 us'",
+            "cluster.configs = { a.b = 1, 'a.b' = 2 }",
+        ] {
             let error = scenario_from_text(&format!("name = 'x'\n{line}")).expect_err(line);
             assert!(error.path.starts_with("line 2"), "{error}");
         }

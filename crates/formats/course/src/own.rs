@@ -21,7 +21,7 @@ use serde_json::Value;
 
 pub use brokers::missing_coordinators;
 pub use error::FileError;
-pub use figure_text::{FigureCompiler, FigureProblems, FigureScenario, NEEDS_COMPILER};
+pub use figure_text::{FigureCompiler, FigureScenario, NEEDS_COMPILER};
 pub use file::LessonFile;
 use source::Source;
 pub use source::check_size;
@@ -71,13 +71,15 @@ impl OwnLesson {
     /// assert_eq!(error.to_string(), "hello.toml, line 5: \"veiw\" is not a field here. Did you mean \"view\"?");
     /// ```
     pub fn read(name: &str, bytes: &[u8]) -> Result<OwnLesson, FileError> {
-        OwnLesson::read_with(name, bytes, |_| {
-            Err(vec![(1, InputError::new(NEEDS_COMPILER, "The scenario is figure text, which cannot be read here."))])
-        })
+        OwnLesson::parse(name, bytes, None)
     }
 
     /// Like [`OwnLesson::read`], for a lesson whose scenario may be figure text.
     pub fn read_with(name: &str, bytes: &[u8], compile: FigureCompiler) -> Result<OwnLesson, FileError> {
+        OwnLesson::parse(name, bytes, Some(compile))
+    }
+
+    fn parse(name: &str, bytes: &[u8], compile: Option<FigureCompiler>) -> Result<OwnLesson, FileError> {
         let (source, guess) = Source::decode(name, bytes)?;
         let mut tree = read::any_tree(source.text()).map_err(|refused| source.syntax_error(&refused))?;
         let mut dropped = Dropped::default();
@@ -162,9 +164,18 @@ fn has_lesson_fields(tree: &Value) -> bool {
 type Content = (Lesson, Option<Scenario>, Layout);
 
 /// One word is the name of a shipped scenario, and more are figure text.
-fn read_figure(source: &Source, tree: &Value, compile: FigureCompiler) -> Result<Option<FigureScenario>, FileError> {
+fn read_figure(
+    source: &Source,
+    tree: &Value,
+    compile: Option<FigureCompiler>,
+) -> Result<Option<FigureScenario>, FileError> {
     let text = tree.get("scenario").and_then(Value::as_str).filter(|text| text.contains(char::is_whitespace));
-    text.map(compile).transpose().map_err(|problems| {
+    let Some(text) = text else { return Ok(None) };
+    let Some(compile) = compile else {
+        let error = InputError::new(NEEDS_COMPILER, "The scenario is figure text, which cannot be read here.");
+        return Err(source.locate(error.at("scenario")));
+    };
+    compile(text).map(Some).map_err(|problems| {
         let mut errors = figure_text::locate(source, problems).into_iter();
         let first = errors.next().unwrap_or_else(|| source.empty());
         FileError { others: errors.collect(), ..first }

@@ -7,14 +7,15 @@ mod rehearsal;
 mod sending;
 mod stage;
 
+use course::Diagnostic;
 use engine::{Duration, InputError, Scenario};
 use moves::actions;
+use units::SECOND;
 
 use crate::limits;
 use crate::names::is_one_of;
 use crate::output::{Compiled, Run};
-use crate::problem::{Place, Problem, Report};
-use crate::quantity::SECOND;
+use crate::problem::{Place, Reporter};
 use crate::story::{Story, When, find};
 use crate::variants::Variants;
 use crate::verbs::Role;
@@ -25,7 +26,7 @@ pub use configs::check_configs;
 /// In one `send`, or in ten seconds of a stream.
 const MANY_RECORDS: u64 = 50;
 
-pub fn compile(sides: &[Story], variants: &Variants, mut report: Report) -> Result<Compiled, Vec<Problem>> {
+pub fn compile(sides: &[Story], variants: &Variants, mut report: Reporter) -> Result<Compiled, Vec<Diagnostic>> {
     for story in sides {
         check_configs(story, &mut report);
         check_times(story, &mut report);
@@ -90,7 +91,7 @@ fn headline(story: &Story) -> Option<&str> {
     story.options.text("headline").or(usual.map(|(_, headline)| headline))
 }
 
-fn check_times(story: &Story, report: &mut Report) {
+fn check_times(story: &Story, report: &mut Reporter) {
     let shown = ["from", "at", "until"].into_iter().filter_map(|name| story.options.get(name));
     let acted =
         story.acts.iter().filter_map(|act| if let When::At(time) = act.when { Some((time, act.place)) } else { None });
@@ -99,7 +100,7 @@ fn check_times(story: &Story, report: &mut Report) {
     }
 }
 
-fn check_time(story: &Story, time: u64, place: Place) -> Result<(), Problem> {
+fn check_time(story: &Story, time: u64, place: Place) -> Result<(), Diagnostic> {
     let (seconds, figure) = match story.consumers.is_empty() {
         true => (limits::DAYS * 86_400, "A figure"),
         false => (limits::SECONDS_WITH_CONSUMERS, "A figure with consumers"),
@@ -123,7 +124,7 @@ fn layers(story: &Story) -> Option<Vec<String>> {
     listed(named, "all").is_empty().then(|| layers.collect())
 }
 
-fn focus(story: &Story) -> Result<Option<String>, Problem> {
+fn focus(story: &Story) -> Result<Option<String>, Diagnostic> {
     let Some(value) = story.options.get("focus").map(|setting| &setting.value) else {
         return Ok(usual_focus(story));
     };
@@ -137,10 +138,9 @@ fn focus(story: &Story) -> Result<Option<String>, Problem> {
     {
         return Ok(Some(value.text.clone()));
     }
-    Err(value.place.problem(
-        format!("The figure has no \"{}\" to focus on.", value.text),
-        course::suggest::hint(&value.text, known),
-    ))
+    Err(value
+        .place
+        .problem(format!("The figure has no \"{}\" to focus on.", value.text), suggest::hint(&value.text, known)))
 }
 
 fn usual_focus(story: &Story) -> Option<String> {
@@ -175,12 +175,12 @@ fn selection(story: &Story) -> Option<String> {
     Some(format!("{kind}:{name}"))
 }
 
-fn refused(place: Place, error: InputError) -> Problem {
+fn refused(place: Place, error: InputError) -> Diagnostic {
     place.problem(error.message, if error.hint.is_empty() { "Change this, or leave it out." } else { &error.hint })
 }
 
 /// Finds the place of an error in a scenario by its path, such as `producer[1].configs."linger.ms"`.
-fn locate(story: &Story, scenario: &Scenario, mut error: InputError) -> Problem {
+fn locate(story: &Story, scenario: &Scenario, mut error: InputError) -> Diagnostic {
     if error.path.ends_with("batch_records") {
         error.message = "In a log this long, segments must start at round offsets.".to_owned();
     }

@@ -6,7 +6,7 @@ use keymap::KeyMap;
 
 use crate::names::{is_one_of, suggest};
 use crate::output::Compiled;
-use crate::problem::Report;
+use crate::problem::Reporter;
 use crate::variants::Picked;
 
 /// Gives the names and values of the facts in the picture of one run, at the time where the figure opens.
@@ -20,7 +20,7 @@ pub fn check(
     side: usize,
     map: Option<&KeyMap>,
     facts: Facts<'_>,
-    report: &mut Report,
+    report: &mut Reporter,
 ) {
     let (run, mut recording, mut drawn) = (&compiled.runs[side], None, None);
     for Picked { term, value } in expected {
@@ -81,7 +81,7 @@ fn path(name: &str, scenario: &engine::Scenario) -> Option<String> {
 fn holds(found: &str, operator: &str, wanted: &str) -> bool {
     let plain = |text: &str| text.replace(" and ", ",").replace(' ', "").to_lowercase();
     let same = |read: fn(&str) -> Option<u64>| read(found).is_some() && read(found) == read(wanted);
-    let is_equal = plain(found) == plain(wanted) || same(crate::quantity::bytes) || same(crate::quantity::micros);
+    let is_equal = plain(found) == plain(wanted) || same(units::parse_size) || same(units::parse_duration);
     match operator {
         "=" | "==" => is_equal,
         "!=" => !is_equal,

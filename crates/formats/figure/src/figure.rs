@@ -1,11 +1,13 @@
 //! A parsed figure, and what can be made of it.
 
+use course::Diagnostic;
 use keymap::KeyMap;
+use suggest::did_you_mean;
 
 use crate::expect::{self, Facts};
-use crate::names::{did_you_mean, usual};
+use crate::names::usual;
 use crate::output::{Compiled, Switch};
-use crate::problem::{Place, Problem, Report};
+use crate::problem::{Place, Reporter};
 use crate::story::Story;
 use crate::syntax::{self, Statement};
 use crate::variants::{Picked, Variants};
@@ -19,7 +21,7 @@ pub struct Figure {
     view: &'static str,
     caption: Option<String>,
     is_key_map: bool,
-    warnings: Vec<Problem>,
+    warnings: Vec<Diagnostic>,
 }
 
 /// Whether a text is meant as a figure, even a broken one, and not as TOML or JSON.
@@ -43,23 +45,23 @@ pub fn is_figure(text: &str) -> bool {
 }
 
 /// Reads a figure, with every value of its switches. Kafka configs are checked when it is compiled.
-pub fn parse(text: &str) -> Result<Figure, Vec<Problem>> {
+pub fn parse(text: &str) -> Result<Figure, Vec<Diagnostic>> {
     parse_and(text, |_, _| {})
 }
 
 /// Like [`parse`], and reports wrong configs together with the other errors. It needs the simulator's tables.
-pub fn parse_with_configs(text: &str) -> Result<Figure, Vec<Problem>> {
+pub fn parse_with_configs(text: &str) -> Result<Figure, Vec<Diagnostic>> {
     parse_and(text, compile::check_configs)
 }
 
-fn parse_and(text: &str, check: fn(&Story, &mut Report)) -> Result<Figure, Vec<Problem>> {
+fn parse_and(text: &str, check: fn(&Story, &mut Reporter)) -> Result<Figure, Vec<Diagnostic>> {
     if text.len() > limits::TEXT_BYTES {
         let message = format!("The figure is too long. The limit is {} bytes.", units::grouped(limits::TEXT_BYTES));
         return Err(vec![
             Place::START.problem(message, "Use ranges such as user-1..50, or split it into several figures."),
         ]);
     }
-    let mut report = Report::default();
+    let mut report = Reporter::default();
     let mut statements = syntax::statements(text, &mut report);
     if statements.is_empty() {
         report.error(Place::START.problem("The figure is empty.", "Start with a view, as in: keys alice,bob"));
@@ -96,7 +98,7 @@ impl Figure {
         self.caption.as_deref()
     }
 
-    pub fn warnings(&self) -> &[Problem] {
+    pub fn warnings(&self) -> &[Diagnostic] {
         &self.warnings
     }
 
@@ -109,19 +111,19 @@ impl Figure {
         self.is_key_map
     }
 
-    pub fn key_map(&self, choices: &[usize]) -> Result<KeyMap, Vec<Problem>> {
+    pub fn key_map(&self, choices: &[usize]) -> Result<KeyMap, Vec<Diagnostic>> {
         keys::map(&self.sides(choices)?).map_err(|problem| vec![problem])
     }
 
     /// `choices` has the index of a value for each switch. Those that are missing are 0.
-    pub fn compile(&self, choices: &[usize]) -> Result<Compiled, Vec<Problem>> {
-        let report = Report { errors: Vec::new(), warnings: self.warnings.clone() };
+    pub fn compile(&self, choices: &[usize]) -> Result<Compiled, Vec<Diagnostic>> {
+        let report = Reporter { errors: Vec::new(), warnings: self.warnings.clone() };
         compile::compile(&self.sides(choices)?, &self.variants, report)
     }
 
     /// Compiles every value of every switch, and checks the `expect` lines. Returns all warnings.
-    pub fn check(&self, facts: Facts<'_>) -> Result<Vec<Problem>, Vec<Problem>> {
-        let mut report = Report::default();
+    pub fn check(&self, facts: Facts<'_>) -> Result<Vec<Diagnostic>, Vec<Diagnostic>> {
+        let mut report = Reporter::default();
         for choices in self.variants.samples() {
             let compiled = self.compile(&choices).map_err(|errors| errors.into_iter().for_each(|it| report.error(it)));
             let Ok(compiled) = compiled else { continue };
@@ -137,12 +139,12 @@ impl Figure {
         report.finish()
     }
 
-    fn read(&self, choices: &[usize], report: &mut Report) -> Vec<Story> {
+    fn read(&self, choices: &[usize], report: &mut Reporter) -> Vec<Story> {
         (0..self.variants.sides()).map(|side| read::story(&self.statements, choices, side, report)).collect()
     }
 
-    fn sides(&self, choices: &[usize]) -> Result<Vec<Story>, Vec<Problem>> {
-        let mut report = Report::default();
+    fn sides(&self, choices: &[usize]) -> Result<Vec<Story>, Vec<Diagnostic>> {
+        let mut report = Reporter::default();
         for (index, choice) in choices.iter().enumerate() {
             if *choice >= self.switches().get(index).map_or(1, |switch| switch.values.len()) {
                 let message = format!("choices[{index}] is {choice}, but the figure has no such choice.");

@@ -1,8 +1,8 @@
 //! The key map of a `keys` figure in which nothing happens.
 
+use course::Diagnostic;
 use keymap::{Baseline, KeyMap};
 
-use crate::problem::Problem;
 use crate::story::{Story, Thing};
 
 /// Whether a key map can show everything in these sides. It compares at most two mappings of the same keys.
@@ -20,7 +20,7 @@ pub fn suffices(sides: &[Story]) -> bool {
 }
 
 /// Keys move from the first side, or the first producer, to the second.
-pub fn map(sides: &[Story]) -> Result<KeyMap, Problem> {
+pub fn map(sides: &[Story]) -> Result<KeyMap, Diagnostic> {
     let mut maps = sides.iter().flat_map(|story| story.producers.iter().map(move |producer| of(story, producer)));
     let first = maps.next().transpose()?.unwrap_or_default();
     let Some(second) = maps.next().transpose()? else { return Ok(first) };
@@ -29,7 +29,7 @@ pub fn map(sides: &[Story]) -> Result<KeyMap, Problem> {
     Ok(KeyMap { baseline: Some(baseline), ..second })
 }
 
-pub fn of(story: &Story, producer: &Thing) -> Result<KeyMap, Problem> {
+pub fn of(story: &Story, producer: &Thing) -> Result<KeyMap, Diagnostic> {
     let mut map = KeyMap::default();
     let keys = partitioner::key_list::write(story.options.items("keys").iter().map(String::as_str));
     map.set("keys", &keys)

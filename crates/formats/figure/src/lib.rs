@@ -15,7 +15,6 @@ mod names;
 mod options;
 mod output;
 mod problem;
-mod quantity;
 mod read;
 mod story;
 mod syntax;
@@ -27,7 +26,6 @@ pub use expect::Facts;
 pub use figure::{Figure, is_figure, parse, parse_with_configs};
 pub use highlight::highlight;
 pub use output::{Compiled, Run, Switch};
-pub use problem::Problem;
 
 /// Twelve figures, separated by blank lines. Each starts with its number as a comment.
 pub const EXAMPLES: &str = include_str!("examples.txt");

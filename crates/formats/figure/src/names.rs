@@ -1,9 +1,10 @@
 //! Ranges of names, spellings of keywords, and likely typos.
 
-use engine::edit_distance::{Costs, LEVENSHTEIN};
+use course::Diagnostic;
+use suggest::{TYPING, Tolerance, did_you_mean};
 
 use crate::limits;
-use crate::problem::{Place, Problem};
+use crate::problem::Place;
 
 /// Whether a word is one of the space-separated spellings, whatever its case, hyphens and underscores.
 pub fn is_one_of(word: &str, spellings: &str) -> bool {
@@ -28,10 +29,6 @@ pub fn suggest(word: &str, entries: &[&str]) -> String {
     did_you_mean(word, &all).unwrap_or_else(list)
 }
 
-pub fn did_you_mean(word: &str, known: &[&str]) -> Option<String> {
-    course::suggest::nearest(word, known).map(|name| format!("Did you mean \"{name}\"?"))
-}
-
 /// Whether a name is probably a misspelling. Short names and numbered ones are alike on purpose.
 pub fn is_typo_of(name: &str, declared: &str) -> bool {
     let letters = |name: &str| name.replace(|sign: char| sign.is_ascii_digit(), "").trim_end_matches('-').to_owned();
@@ -42,13 +39,13 @@ pub fn is_typo_of(name: &str, declared: &str) -> bool {
     if letters(name) == letters(declared) {
         return name != declared && digits(name) == digits(declared);
     }
-    let allowed = match name.len().max(declared.len()) {
+    let edits_max = match name.len().max(declared.len()) {
         0..3 => 0,
         3..9 => 1,
         _ => 2,
     };
-    Costs { swap: Some(1), ..LEVENSHTEIN }.distance(&name.to_ascii_lowercase(), &declared.to_ascii_lowercase())
-        <= allowed
+    let tolerance = Tolerance { costs: TYPING, edits_max, normalize: str::to_ascii_lowercase };
+    !tolerance.closest(name, &[declared]).is_empty()
 }
 
 fn split_number(name: &str) -> (&str, &str) {
@@ -56,7 +53,7 @@ fn split_number(name: &str) -> (&str, &str) {
 }
 
 /// The names that `user-1..4`, `user-1..user-4` or `A..D` stands for. They are deducted from `room`.
-pub fn expand(word: &str, place: Place, room: &mut usize) -> Result<Vec<String>, Problem> {
+pub fn expand(word: &str, place: Place, room: &mut usize) -> Result<Vec<String>, Diagnostic> {
     let Some((first, last)) = word.split_once("...").or(word.split_once("..")).or(word.split_once('…')) else {
         return Ok(vec![word.to_owned()]);
     };

@@ -1,9 +1,12 @@
 //! Reads `name=value` terms against the tables of the vocabulary.
 
+use course::Diagnostic;
+use suggest::did_you_mean;
+use units::{DAY, HOUR};
+
 use crate::limits;
-use crate::names::{self, did_you_mean, is_one_of, suggest, usual};
-use crate::problem::{Place, Problem};
-use crate::quantity::{self, HOUR};
+use crate::names::{self, is_one_of, suggest, usual};
+use crate::problem::Place;
 use crate::syntax::Value;
 use crate::variants::Picked;
 use crate::vocabulary::{self, Kind, Table};
@@ -85,7 +88,7 @@ pub fn find(name: &str, tables: &[Table]) -> Option<(&'static str, Kind)> {
 }
 
 /// Reads a term as the option `name` of `owner`.
-pub fn read(name: &str, picked: Picked<'_>, tables: &[Table], owner: &str) -> Result<Setting, Problem> {
+pub fn read(name: &str, picked: Picked<'_>, tables: &[Table], owner: &str) -> Result<Setting, Diagnostic> {
     let takes_configs = tables.iter().copied().flatten().any(|(_, kind)| *kind == Kind::Config);
     let (place, lower) = (picked.term.place, name.to_ascii_lowercase());
     let (name, kind) = match find(name, tables) {
@@ -142,7 +145,7 @@ fn misplaced(name: &str, tables: &[Table]) -> String {
 }
 
 pub fn time(text: &str) -> Result<u64, String> {
-    let time = quantity::micros(text).filter(|time| *time <= limits::DAYS * 24 * HOUR);
+    let time = units::parse_duration(text).filter(|time| *time <= limits::DAYS * DAY);
     time.ok_or_else(|| {
         format!("Write a time of at most {} days with its unit, such as 500ms, 5s or 2min.", limits::DAYS)
     })
@@ -151,7 +154,7 @@ pub fn time(text: &str) -> Result<u64, String> {
 /// The error is a hint.
 fn numbers(kind: Kind, value: &Value) -> Result<Vec<u64>, String> {
     let whole = |text: &str, least: u64, most: u64| {
-        let number = quantity::count(text).or(names::broker(text).map(u64::from));
+        let number = units::parse_count(text).or(names::broker(text).map(u64::from));
         let hint = || format!("Use a whole number from {least} to {}.", units::grouped(most));
         number.filter(|number| (least..=most).contains(number)).ok_or_else(hint)
     };
@@ -160,15 +163,13 @@ fn numbers(kind: Kind, value: &Value) -> Result<Vec<u64>, String> {
         Kind::Number(least, most) => whole(text, least, most)?,
         Kind::Numbers(least, most) => return value.items.iter().map(|item| whole(item, least, most)).collect(),
         Kind::Time => time(text)?,
-        Kind::Size => quantity::bytes(text)
+        Kind::Size => units::parse_size(text)
             .filter(|size| (1..=100_000_000).contains(size))
             .ok_or("Write a size of at most 100 MB, such as 1024 or 16KB.")?,
-        Kind::Rate => {
-            quantity::hourly(text)
-                .filter(|(rate, _)| (1..1 << 52).contains(rate))
-                .ok_or("Write a rate above 0, such as 100/s, 6/min or 5MB/s.")?
-                .0
-        }
+        Kind::Rate => units::parse_rate(text, HOUR)
+            .map(units::Rate::amount)
+            .filter(|rate| (1..1 << 52).contains(rate))
+            .ok_or("Write a rate above 0, such as 100/s, 6/min or 5MB/s.")?,
         _ => return Ok(Vec::new()),
     }])
 }
@@ -190,11 +191,11 @@ fn client(word: &str) -> Result<String, String> {
 /// Converts units and keywords to what Kafka expects.
 fn config_value(name: &str, text: &str) -> String {
     let number = match name.rsplit('.').next() {
-        Some("ms") => quantity::micros(text)
+        Some("ms") => units::parse_duration(text)
             .filter(|time| time.is_multiple_of(1_000))
             .map(|time| time / 1_000)
-            .or(quantity::count(text)),
-        Some("bytes" | "size" | "memory") => quantity::bytes(text),
+            .or(units::parse_count(text)),
+        Some("bytes" | "size" | "memory") => units::parse_size(text),
         _ => None,
     };
     let keywords = [

@@ -2,9 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use course::Diagnostic;
 use engine::{Duration, Scenario};
-
-use crate::problem::Problem;
 
 /// A choice that the reader can make.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -48,5 +47,5 @@ pub struct Compiled {
     /// Display names of clients.
     pub labels: BTreeMap<String, String>,
     /// Those of the text, and those that running it has revealed.
-    pub warnings: Vec<Problem>,
+    pub warnings: Vec<Diagnostic>,
 }

@@ -6,7 +6,7 @@ mod declarations;
 
 use crate::names::{self, is_one_of, suggest, usual};
 use crate::options::{self, Options};
-use crate::problem::{Place, Report};
+use crate::problem::{Place, Reporter};
 use crate::story::{Story, Thing};
 use crate::syntax::Statement;
 use crate::variants::Picked;
@@ -15,14 +15,14 @@ use crate::{limits, verbs};
 
 struct Reader<'a> {
     story: Story,
-    report: &'a mut Report,
+    report: &'a mut Reporter,
 }
 
 pub fn keyword(word: &str) -> Option<&'static str> {
     KEYWORDS.iter().find(|spellings| is_one_of(word, spellings)).map(|spellings| usual(spellings))
 }
 
-pub fn story(statements: &[Statement], choices: &[usize], side: usize, report: &mut Report) -> Story {
+pub fn story(statements: &[Statement], choices: &[usize], side: usize, report: &mut Reporter) -> Story {
     let (options, cluster, brokers, topics, partitions, producers, groups, consumers, acts) = Default::default();
     let (view, place) = (&VIEWS[0], Place::START);
     let story = Story {
@@ -119,7 +119,7 @@ impl Reader<'_> {
             } else if let Some((name, value)) = declarations::flag(picked.word(), tables) {
                 options.imply(name, value, place);
             } else {
-                let flag = names::did_you_mean(text, &["transactional", "idempotent", "compact", "static"]);
+                let flag = suggest::did_you_mean(text, &["transactional", "idempotent", "compact", "static"]);
                 let hint = match options::find(text, tables) {
                     Some(_) => format!("Write {text}=VALUE."),
                     None => flag

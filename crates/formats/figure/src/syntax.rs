@@ -1,12 +1,19 @@
 //! Splits text into statements and terms. Secrets are dropped here, so that nothing later can repeat one.
 
+use course::Diagnostic;
+
 use crate::names::{self, is_one_of};
-use crate::problem::{Place, Problem, Report};
-use crate::{limits, quantity};
+use crate::problem::{Place, Reporter};
+use crate::{limits, verbs};
 
 pub const DOUBLE_QUOTES: &str = "\"“”„«»";
 pub const SINGLE_QUOTES: &str = "'‘’‚";
 pub const INVISIBLE: [char; 3] = ['\u{feff}', '\u{200b}', '\u{2060}'];
+/// Units that are ordinary words among keys and values. Published figures rely on `p send t 1 tb` having the key 1.
+const UNRESERVED_UNITS: &str =
+    "hrs msec millis microsecond microseconds μs tb tib kbytes mbytes gbytes kibytes mibytes gibytes";
+/// The options of a `send` that such a word cannot belong to.
+const UNITLESS_OPTIONS: &str = "topic to keys key value values count records skew per-transaction partition";
 
 /// A word, a text in quotes, or a list of them.
 #[derive(Clone, Debug, PartialEq)]
@@ -48,7 +55,7 @@ impl Statement {
     }
 }
 
-pub fn statements(text: &str, report: &mut Report) -> Vec<Statement> {
+pub fn statements(text: &str, report: &mut Reporter) -> Vec<Statement> {
     let (mut statements, mut room) = (Vec::new(), limits::RANGE_NAMES);
     for (index, line) in text.replace("\r\n", "\n").split(['\n', '\r', '\u{2028}']).enumerate() {
         let line = line.replace(INVISIBLE, "");
@@ -58,6 +65,7 @@ pub fn statements(text: &str, report: &mut Report) -> Vec<Statement> {
                 place: Place { line: index + 1, column: 1 },
                 room: &mut room,
                 compares: false,
+                is_at_record: false,
                 report,
             };
             scanner.line(&mut statements);
@@ -72,7 +80,9 @@ struct Scanner<'a> {
     room: &'a mut usize,
     /// Whether `<`, `>` and `!` are operators.
     compares: bool,
-    report: &'a mut Report,
+    /// Whether the next word may be a record's key or value.
+    is_at_record: bool,
+    report: &'a mut Reporter,
 }
 
 impl<'a> Scanner<'a> {
@@ -111,7 +121,10 @@ impl<'a> Scanner<'a> {
         let first = statements.len();
         while !self.rest.is_empty() {
             let mut statement = Statement { terms: Vec::new(), is_chained: statements.len() > first };
+            let mut lists_records = false;
             while !self.rest.is_empty() && !self.eat(";") {
+                self.is_at_record = lists_records;
+                lists_records |= is_one_of(self.peek(), "keys key") || verbs::is_send(self.peek());
                 self.compares = statement.is_expectation();
                 let (before, term) = (self.place, self.term());
                 statement.terms.extend(self.report.take(term).flatten());
@@ -136,12 +149,15 @@ impl<'a> Scanner<'a> {
     }
 
     /// `None` for a secret.
-    fn term(&mut self) -> Result<Option<Term>, Problem> {
+    fn term(&mut self) -> Result<Option<Term>, Diagnostic> {
         let (place, first) = (self.place, self.value()?);
         let mut term =
             Term { place, name: String::new(), operator: "=", values: Vec::new(), is_versus: false, switch: None };
         if self.rest.starts_with('=') && self.skip_secret(&first) {
             return Ok(None);
+        }
+        if self.rest.starts_with('=') {
+            self.is_at_record &= is_one_of(&first.text, UNITLESS_OPTIONS);
         }
         let operators: &[&str] = if self.compares { &["==", "=", "!=", ">=", "<=", ">", "<"] } else { &["="] };
         match operators.iter().find(|operator| self.eat(operator)) {
@@ -205,8 +221,9 @@ impl<'a> Scanner<'a> {
         secrets::hide_url_credentials(&text).inspect(|_| self.dropped("this URL", place)).unwrap_or(text)
     }
 
-    fn value(&mut self) -> Result<Value, Problem> {
+    fn value(&mut self) -> Result<Value, Diagnostic> {
         let mut value = Value { place: self.place, text: String::new(), items: Vec::new(), is_quoted: true };
+        let start = self.rest;
         loop {
             let (place, quotes) = (self.place, self.quotes());
             let word = if let Some(quotes) = quotes { self.quoted(quotes)? } else { self.word()? };
@@ -217,27 +234,43 @@ impl<'a> Scanner<'a> {
             value.items.extend(names.and_then(|names| self.report.take(names)).unwrap_or_else(|| vec![word]));
             // A comma may also stand between two options.
             if !self.eat(",") || self.rest.is_empty() || (self.quotes().is_none() && self.is_at_name()) {
+                // Without its space, the list `1, 5s` would read as 1.5 s.
+                if value.items.len() == 2 && gains_decimal_comma(start, &value.text) {
+                    value.text = value.items.join(", ");
+                }
                 return Ok(value);
             }
             value.text.push(',');
         }
     }
 
-    fn word(&mut self) -> Result<String, Problem> {
+    fn word(&mut self) -> Result<String, Diagnostic> {
         if self.peek().is_empty() {
             return Err(self
                 .place
                 .problem("A value is missing here.", "Add one, or put text that contains , ; | or = in quotes."));
         }
         let mut word = self.take(self.peek().len()).replace(['‐', '‑', '–'], "-");
-        if !self.peek().is_empty() && !self.is_at_name() && quantity::continues(&word, self.peek()) {
+        if !self.peek().is_empty() && !self.is_at_name() && self.is_at_unit_of(&word) {
             word = format!("{word} {}", self.take(self.peek().len()));
         }
         Ok(word)
     }
 
+    /// Whether the next word completes a quantity, such as `5 s` or `10 MB/s`.
+    fn is_at_unit_of(&self, number: &str) -> bool {
+        let unit = self.peek();
+        let is_split = number.chars().all(units::is_numeral) && !unit.starts_with(units::is_numeral);
+        if !is_split || (self.is_at_record && is_one_of(unit, UNRESERVED_UNITS)) {
+            return false;
+        }
+        let whole = format!("{number}{unit}");
+        let is_rate = unit.contains('/') && units::parse_rate(&whole, units::HOUR).is_some();
+        unit == "%" || is_rate || units::parse_duration(&whole).is_some() || units::parse_size(&whole).is_some()
+    }
+
     /// A quote in the middle of a word, such as an apostrophe, does not end the text.
-    fn quoted(&mut self, quotes: &str) -> Result<String, Problem> {
+    fn quoted(&mut self, quotes: &str) -> Result<String, Diagnostic> {
         let (place, mut text, mut signs) = (self.place, String::new(), self.rest.chars());
         signs.next();
         while let Some(sign) = signs.next() {
@@ -256,4 +289,11 @@ impl<'a> Scanner<'a> {
         self.take(self.rest.len());
         Err(place.problem("This quote is never closed.", "Add the closing quote on the same line."))
     }
+}
+
+/// Whether `joined` is a number with a decimal comma, although `written` does not start with that number.
+fn gains_decimal_comma(written: &str, joined: &str) -> bool {
+    let number = joined.split(|sign| !units::is_numeral(sign)).next().unwrap_or_default();
+    let has_fraction = units::Quantity::parse(joined).is_some_and(|quantity| quantity.decimals > 0);
+    has_fraction && !number.contains('.') && !written.starts_with(number)
 }

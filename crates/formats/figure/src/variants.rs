@@ -2,9 +2,9 @@
 
 use crate::names::is_one_of;
 use crate::output::Switch;
-use crate::problem::Report;
+use crate::problem::Reporter;
 use crate::syntax::{Statement, Term, Value};
-use crate::{limits, quantity, verbs};
+use crate::{limits, verbs};
 use moves::variation;
 
 /// A term with one of its values.
@@ -34,7 +34,7 @@ pub struct Variants {
 
 impl Variants {
     /// Also ties each term to its switch.
-    pub fn find(statements: &mut [Statement], report: &mut Report) -> Variants {
+    pub fn find(statements: &mut [Statement], report: &mut Reporter) -> Variants {
         let (mut found, mut owners) = (Variants::default(), Vec::new());
         for statement in statements.iter_mut().filter(|statement| !statement.is_expectation()) {
             let owner = statement.terms.iter().rfind(|term| term.name.is_empty() && term.values.len() == 1);
@@ -63,7 +63,7 @@ impl Variants {
         found
     }
 
-    fn add(&mut self, term: &mut Term, report: &mut Report) {
+    fn add(&mut self, term: &mut Term, report: &mut Reporter) {
         let (message, hint) = match (term.is_versus, term.values.len()) {
             (true, _) if self.versus.is_some() => {
                 ("A figure can have only one vs.".to_owned(), "Use | to make this a switch.")
@@ -124,7 +124,7 @@ fn is_config(name: &str) -> bool {
 fn label(term: &Term) -> String {
     let (name, first) = (term.name.to_ascii_lowercase(), &term.values[0].text);
     match name.as_str() {
-        "" if quantity::micros(first).is_some() => "Time".to_owned(),
+        "" if units::parse_duration(first).is_some() => "Time".to_owned(),
         "" if verbs::is_verb(first) => "Action".to_owned(),
         "" if crate::names::broker(first).is_some() => "Broker".to_owned(),
         "" => "Choice".to_owned(),

@@ -175,3 +175,8 @@ impl Role {
 pub fn is_verb(word: &str) -> bool {
     !word.is_empty() && Role::ALL.iter().any(|role| role.verb(word).is_some())
 }
+
+/// Whether keys and values follow this verb.
+pub fn is_send(word: &str) -> bool {
+    Role::Producer.verb(word).is_some_and(|verb| verb.options == SEND)
+}

@@ -5,7 +5,6 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use picture::Size;
-use player::figures::FigureProblem;
 use web_sys::HtmlElement;
 use yew::{
     AttrValue, Callback, Html, NodeRef, Properties, component, html, use_effect_with, use_force_update, use_memo,
@@ -49,7 +48,7 @@ pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
     let on_size = use_memo(state.generation.get(), |_| fitter(Rc::clone(&props.stage), room.clone()));
     use_resize(&room, &on_size);
     let Pieces { picture, time_bar, panels, warnings } = Rc::clone(&props.stage).pieces();
-    let notices: Vec<String> = warnings.iter().map(|problem| FigureProblem::warning(problem).to_string()).collect();
+    let notices: Vec<String> = warnings.iter().map(ToString::to_string).collect();
     let refusal = state.refusal.borrow().clone();
     html! {
         <>

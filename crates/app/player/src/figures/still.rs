@@ -1,13 +1,14 @@
 //! A figure without a reader: checking its `expect` lines, and drawing it for a file.
 
+use course::{Diagnostic, Report};
 use engine::Time;
-use figure::{Compiled, Figure, Problem};
+use figure::{Compiled, Figure};
 use keymap::{Baseline, KeyMap};
 use picture::{Face, Item, Picture, Size, font, point, text};
 use slices::at_once;
 
 use super::keys::{key_map, key_map_height};
-use super::report::{FigureError, FigureReport};
+use super::report::FigureError;
 use super::run::FigureRun;
 use crate::annotations::without_controls;
 use crate::film::Film;
@@ -21,11 +22,12 @@ const CAPTION_LINES_MAX: usize = 8;
 const MARGIN: f32 = 16.0;
 
 /// Compiles figure text with every value of its switches, and checks its `expect` lines.
-pub fn check(text: &str) -> FigureReport {
-    FigureReport::of(figure::parse_with_configs(text).and_then(|figure| checked(&figure)))
+pub fn check(text: &str) -> Report {
+    let (Ok(problems) | Err(problems)) = figure::parse_with_configs(text).and_then(|figure| checked(&figure));
+    Report { problems, ..Report::default() }
 }
 
-fn checked(figure: &Figure) -> Result<Vec<Problem>, Vec<Problem>> {
+fn checked(figure: &Figure) -> Result<Vec<Diagnostic>, Vec<Diagnostic>> {
     figure.check(&mut |compiled, side| {
         // A key map's facts are about the difference between its runs.
         let runs = if figure.view() == "keys" { &compiled.runs[..] } else { &compiled.runs[side..=side] };

@@ -4,7 +4,7 @@ use course::OwnLesson;
 use engine::scenario::Brokers;
 use engine::{InputError, Scenario};
 use picture::{Picture, check};
-use player::{FORMATS, LessonReport, Severity, check_lesson};
+use player::{FORMATS, Report, Severity, check_lesson};
 use views::View;
 
 use crate::group::words;
@@ -36,7 +36,7 @@ fn brokers(text: &str) -> u32 {
     count(&OwnLesson::read("mine.toml", text.as_bytes()).expect(text).scenario.expect("it has a scenario"))
 }
 
-fn report(text: &str) -> LessonReport {
+fn report(text: &str) -> Report {
     check_lesson("mine.toml", text.as_bytes(), &|name| Ok::<_, InputError>(scenario(name)))
 }
 

@@ -104,7 +104,7 @@ fn a_still_has_the_caption_and_no_controls() {
 fn an_expectation_is_checked_against_the_picture() {
     let lines = |count: u32| {
         let report = figures::check(&format!("group\ntopic t partitions=2\ngroup a,b,c\nexpect imbalance={count}"));
-        Vec::from_iter(report.problems.iter().map(|problem| problem.line))
+        Vec::from_iter(report.problems.iter().map(|problem| problem.line.expect("a line")))
     };
     assert_eq!((lines(1), lines(2)), (vec![], vec![4]));
 }

@@ -6,7 +6,7 @@ use engine::client::configs::{self, ConfigLibrary};
 use engine::client::librdkafka;
 use engine::{limits, topic_names};
 
-use super::{Claim, Quantity};
+use super::{Amount, Claim};
 use crate::settings::Protocol;
 
 /// The numbers that a formula may spell out, with or without a unit. They offset, halve or scale a sourced value.
@@ -59,8 +59,8 @@ fn constant(name: &str) -> Option<String> {
 /// The value of a source, or of a formula with `+ - * / %` between spaces. Formulas count in milliseconds and bytes.
 fn evaluate(source: &str, lookup: Lookup<'_>) -> Option<String> {
     let operand = |text: &str| {
-        let literal = Quantity::read(text).filter(|literal| LITERALS.contains(&literal.number));
-        let quantity = literal.or_else(|| Quantity::read(&evaluate(text, lookup)?))?;
+        let literal = Amount::read(text).filter(|literal| LITERALS.contains(&literal.number));
+        let quantity = literal.or_else(|| Amount::read(&evaluate(text, lookup)?))?;
         Some(quantity.number * quantity.unit.unwrap_or(1.0))
     };
     if let Some((left, operator, right)) = split(source, &['+', '-']).or_else(|| split(source, &['*', '/', '%'])) {

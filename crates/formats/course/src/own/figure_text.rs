@@ -6,14 +6,14 @@ use engine::{InputError, Scenario};
 
 use super::error::FileError;
 use super::source::Source;
+use crate::diagnostic::Diagnostic;
 use crate::lesson::{Act, Headline};
 
 /// The code of the error for figure text that is read without a compiler.
 pub const NEEDS_COMPILER: &str = "lesson.figure_text";
 
-/// Problems with their lines in the figure text, from 1.
-pub type FigureProblems = Vec<(usize, InputError)>;
-pub type FigureCompiler = fn(&str) -> Result<FigureScenario, FigureProblems>;
+/// The lines of its diagnostics count from the start of the figure text.
+pub type FigureCompiler = fn(&str) -> Result<FigureScenario, Vec<Diagnostic>>;
 
 /// What a lesson takes from figure text.
 #[derive(Debug)]
@@ -25,7 +25,7 @@ pub struct FigureScenario {
     pub layers: Option<Vec<String>>,
     pub headline: Option<String>,
     pub labels: BTreeMap<String, String>,
-    pub warnings: FigureProblems,
+    pub warnings: Vec<Diagnostic>,
 }
 
 impl FigureScenario {
@@ -49,15 +49,16 @@ impl FigureScenario {
 }
 
 /// Gives problems their lines in the file.
-pub(super) fn locate(source: &Source, problems: FigureProblems) -> Vec<FileError> {
+pub(super) fn locate(source: &Source, problems: Vec<Diagnostic>) -> Vec<FileError> {
     let start = source.locate(InputError::new("lesson.invalid", "").at("scenario"));
     let opening = start.line.and_then(|line| source.text().lines().nth(line - 1)).unwrap_or_default();
     let after_quotes = opening.split_once("\"\"\"").or(opening.split_once("'''")).map(|(_, rest)| rest);
     // TOML drops a line end right after the opening quotes.
     let below = |line: usize| after_quotes.map_or(0, |rest| line.saturating_sub(usize::from(!rest.is_empty())));
-    let located = |(line, error): (usize, InputError)| FileError {
-        line: start.line.map(|first| first + below(line)),
-        ..FileError::new(&start.file, error.at("scenario"))
+    let located = |problem: Diagnostic| {
+        let line = start.line.map(|first| first + below(problem.line.unwrap_or(1)));
+        let error = InputError::new("lesson.invalid", problem.message).hint(problem.hint.unwrap_or_default());
+        FileError { line, ..FileError::new(&start.file, error.at("scenario")) }
     };
     problems.into_iter().map(located).collect()
 }

@@ -2,17 +2,18 @@
 
 use std::collections::BTreeMap;
 
+use course::Diagnostic;
 use engine::application::{DISABLED_PREFIX, DISABLED_TRANSACTIONAL_ID};
 use engine::pipeline::{OUTPUT_TOPIC, PRODUCER_PREFIX};
 use engine::scenario::{Acknowledging, ConsumerSpec, ProducerSpec, ShareConsumerSpec};
 use engine::{Command, Duration, Scenario};
 use moves::actions::Verb;
 use moves::variation;
+use units::SECOND;
 
 use super::{cluster, configs, refused};
 use crate::options::Options;
-use crate::problem::{Problem, Report};
-use crate::quantity::SECOND;
+use crate::problem::Reporter;
 use crate::story::{Act, Story};
 use crate::verbs::{Does, Role};
 
@@ -31,7 +32,12 @@ fn refresh_often(story: &Story, client: &str, configs: &mut BTreeMap<String, Str
     }
 }
 
-pub fn producer(story: &Story, name: &str, options: &Options, report: &mut Report) -> Result<ProducerSpec, Problem> {
+pub fn producer(
+    story: &Story,
+    name: &str,
+    options: &Options,
+    report: &mut Reporter,
+) -> Result<ProducerSpec, Diagnostic> {
     let (configs, workload, metadata_age, random_start, only) = Default::default();
     let mut spec = ProducerSpec {
         name: name.to_owned(),
@@ -110,7 +116,7 @@ pub fn processing(options: &Options) -> Option<Duration> {
 }
 
 /// The command that starts a consumer.
-pub fn consumer(story: &Story, name: &str, options: &Options, report: &mut Report) -> Result<Command, Problem> {
+pub fn consumer(story: &Story, name: &str, options: &Options, report: &mut Reporter) -> Result<Command, Diagnostic> {
     let mut spec = ConsumerSpec { name: name.to_owned(), processing: processing(options), ..ConsumerSpec::default() };
     for (name, value) in configs::map(options).into_iter().filter(|(name, _)| !configs::is_of_group(name)) {
         let prefix = if options.has("to") && configs::is_of_output(&name) { PRODUCER_PREFIX } else { "" };
@@ -147,7 +153,7 @@ pub fn consumer(story: &Story, name: &str, options: &Options, report: &mut Repor
     vary(spec, options, report).map(Command::Consumer)
 }
 
-fn vary(spec: ConsumerSpec, options: &Options, report: &mut Report) -> Result<ConsumerSpec, Problem> {
+fn vary(spec: ConsumerSpec, options: &Options, report: &mut Reporter) -> Result<ConsumerSpec, Diagnostic> {
     let mut alone = Scenario { consumers: vec![spec], ..Scenario::empty(1) };
     let switches = options.0.iter().filter(|it| it.name != "fetch_from" && variation::Switch::find(&it.name).is_some());
     // Later lines override earlier ones, and within a line the option with alternatives does.

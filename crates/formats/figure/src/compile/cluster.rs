@@ -4,10 +4,10 @@ use engine::scenario::{BrokerSpec, Brokers, Preload, TopicSpec};
 use engine::size::Bytes;
 use engine::{Duration, Scenario};
 use moves::actions;
+use units::DAY;
 
 use super::{configs, sending};
 use crate::options::Options;
-use crate::quantity::SECOND;
 use crate::story::{Story, Thing, find};
 use crate::vocabulary::SIZING;
 
@@ -135,7 +135,7 @@ fn preload(partition: u32, options: &Options, of_topic: Option<u64>) -> Option<P
     // A long log loads quickly in 10,000 batches, but a segment can only start where a batch does.
     let wanted = 10u64.pow(records.ilog10().saturating_sub(3)).max(if records > 1_000 { 10 } else { 1 });
     let in_batch = (1..=wanted).rfind(|size| preload.segments.iter().all(|offset| offset.is_multiple_of(*size)))?;
-    preload.every = preload.every.map(|every| Duration(every.0.saturating_mul(in_batch).min(365 * 86_400 * SECOND)));
+    preload.every = preload.every.map(|every| Duration(every.0.saturating_mul(in_batch).min(365 * DAY)));
     Some(Preload {
         records: Some(records),
         batch_records: Some(in_batch as u32),

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use course::Diagnostic;
 use engine::client::configs::{self, ConfigLibrary, Definition};
+use suggest::did_you_mean;
 
-use crate::names::did_you_mean;
 use crate::options::{Options, Setting};
-use crate::problem::{Problem, Report};
+use crate::problem::Reporter;
 use crate::story::Story;
 use crate::verbs::Role;
 
@@ -23,7 +24,7 @@ pub fn is_of_group(name: &str) -> bool {
     configs::group_definitions().iter().any(|known| known.name == name)
 }
 
-pub fn check_configs(story: &Story, report: &mut Report) {
+pub fn check_configs(story: &Story, report: &mut Reporter) {
     let lists = [
         (Role::Topic, &story.topics),
         (Role::Producer, &story.producers),
@@ -66,7 +67,7 @@ fn names(role: Role) -> Vec<&'static str> {
     definitions.into_iter().map(|definition| definition.name).collect()
 }
 
-fn check(role: Role, config: &Setting, client: Option<&str>) -> Result<(), Problem> {
+fn check(role: Role, config: &Setting, client: Option<&str>) -> Result<(), Diagnostic> {
     let (name, value, known) = (config.name.as_str(), &config.value.text, names(role));
     if !known.contains(&name) {
         let owner = [Role::Topic, Role::Producer, Role::Consumer, Role::Cluster]

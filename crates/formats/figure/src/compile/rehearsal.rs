@@ -2,16 +2,17 @@
 
 mod rest;
 
+use course::Diagnostic;
 use engine::command::SCRIPT_FROM;
 use engine::scenario::{Scripted, Workload};
 use engine::{Command, Duration, Scenario, Simulation, Status, Time};
 use moves::actions::Verb;
+use units::SECOND;
 
 use super::stage::Stage;
 use super::{check_time, clients, cluster, locate, refused, sending};
 use crate::names::usual;
-use crate::problem::{Place, Problem, Report};
-use crate::quantity::SECOND;
+use crate::problem::{Place, Reporter};
 use crate::story::{Act, Story, When};
 use crate::verbs::{Does, Role};
 use crate::{keys, limits};
@@ -58,7 +59,7 @@ struct Rehearsal<'a> {
 }
 
 /// The scenario, and the time at which it has come to rest.
-pub fn rehearse(story: &Story, report: &mut Report) -> Result<(Scenario, u64), Problem> {
+pub fn rehearse(story: &Story, report: &mut Reporter) -> Result<(Scenario, u64), Diagnostic> {
     let mut stage = Stage { story, report, clients: Default::default(), sent: 0 };
     let mut scenario = cast(&mut stage)?;
     let (threads, watch) = threads(&mut stage, &mut scenario)?;
@@ -77,7 +78,7 @@ pub fn rehearse(story: &Story, report: &mut Report) -> Result<(Scenario, u64), P
 }
 
 /// The scenario with the clients that are there from the start.
-fn cast(stage: &mut Stage<'_>) -> Result<Scenario, Problem> {
+fn cast(stage: &mut Stage<'_>) -> Result<Scenario, Diagnostic> {
     let (story, mut scenario) = (stage.story, cluster::scenario(stage.story));
     for thing in story.producers.iter().chain(&story.consumers) {
         stage.clients.entry(thing.name.clone()).or_default().options = thing.options.clone();
@@ -118,7 +119,7 @@ fn cast(stage: &mut Stage<'_>) -> Result<Scenario, Problem> {
 }
 
 /// Every time starts a thread. A stream that is a producer's first action, without a time, becomes its workload.
-fn threads<'a>(stage: &mut Stage<'a>, scenario: &mut Scenario) -> Result<(Vec<Thread<'a>>, Watch), Problem> {
+fn threads<'a>(stage: &mut Stage<'a>, scenario: &mut Scenario) -> Result<(Vec<Thread<'a>>, Watch), Diagnostic> {
     let (story, mut threads, mut watch) = (stage.story, Vec::new(), Watch::new(stage.story));
     let mut thread = Thread { due: if story.view_id() == "keys" { SECOND } else { BEAT }, ..Thread::default() };
     for act in &story.acts {
@@ -150,7 +151,7 @@ fn threads<'a>(stage: &mut Stage<'a>, scenario: &mut Scenario) -> Result<(Vec<Th
 }
 
 impl Rehearsal<'_> {
-    fn play(&mut self, mut threads: Vec<Thread<'_>>) -> Result<(), Problem> {
+    fn play(&mut self, mut threads: Vec<Thread<'_>>) -> Result<(), Diagnostic> {
         let story = self.stage.story;
         let has_members = self.scenario.consumers.iter().any(|it| !it.subscribe.is_empty())
             || !self.scenario.share_consumers.is_empty();
@@ -205,7 +206,7 @@ impl Rehearsal<'_> {
     }
 
     /// Returns how long the action lasts.
-    fn perform(&mut self, act: &Act) -> Result<u64, Problem> {
+    fn perform(&mut self, act: &Act) -> Result<u64, Diagnostic> {
         let (story, now, is_wait) = (self.stage.story, self.simulation.now().0, act.verb.does == Does::Wait);
         let mut length = act.options.number("time").filter(|_| is_wait).unwrap_or(0);
         for name in act.subjects.iter().filter(|_| !is_wait) {
@@ -233,7 +234,7 @@ impl Rehearsal<'_> {
         Ok(length)
     }
 
-    fn advance(&mut self, time: u64, place: Place) -> Result<(), Problem> {
+    fn advance(&mut self, time: u64, place: Place) -> Result<(), Diagnostic> {
         if time > self.simulation.now().0 + SECOND {
             sending::check_volume(&self.scenario, time, self.stage.story)?;
         }
@@ -246,7 +247,7 @@ impl Rehearsal<'_> {
             .problem("Too much happens before this action.", "Use an earlier time, fewer records or fewer clients."))
     }
 
-    fn give(&mut self, command: Command, place: Place) -> Result<(), Problem> {
+    fn give(&mut self, command: Command, place: Place) -> Result<(), Diagnostic> {
         let now = self.simulation.now().0;
         self.advance(now, place)?;
         match self.simulation.act(SCRIPT_FROM + self.places.len() as u64, &command, &mut Vec::new()) {

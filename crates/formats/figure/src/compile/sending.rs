@@ -1,13 +1,13 @@
 //! Turns `send` into single records or a workload, and rates into the engine's terms.
 
+use course::Diagnostic;
 use engine::scenario::Workload;
 use engine::{Command, Duration, Scenario};
 use moves::actions;
+use units::{HOUR, SECOND};
 
 use crate::limits;
 use crate::options::Options;
-use crate::problem::Problem;
-use crate::quantity::{self, HOUR, SECOND};
 use crate::story::{Act, Story};
 
 /// More records than this become a workload.
@@ -23,7 +23,7 @@ fn count(options: &Options) -> u64 {
 }
 
 fn is_in_bytes(options: &Options, name: &str) -> bool {
-    options.text(name).and_then(quantity::hourly).is_some_and(|(_, is_in_bytes)| is_in_bytes)
+    matches!(options.text(name).and_then(|text| units::parse_rate(text, HOUR)), Some(units::Rate::Bytes(_)))
 }
 
 /// Records have a size where bytes matter.
@@ -66,7 +66,7 @@ pub fn records(story: &Story, act: &Act, producer: &str, encoding: Option<&str>,
 }
 
 /// `None` if the records are sent one by one.
-pub fn workload(story: &Story, act: &Act, encoding: Option<&str>) -> Result<Option<Workload>, Problem> {
+pub fn workload(story: &Story, act: &Act, encoding: Option<&str>) -> Result<Option<Workload>, Diagnostic> {
     let options = &act.options;
     let is_plain = !act.is_stream()
         && count(options) <= SINGLE_RECORDS_MAX
@@ -130,7 +130,7 @@ pub fn batch_time(story: &Story, options: &Options) -> Option<Duration> {
 }
 
 /// Refuses a run that sends so much before `until` that opening it would block the page.
-pub fn check_volume(scenario: &Scenario, until: u64, story: &Story) -> Result<(), Problem> {
+pub fn check_volume(scenario: &Scenario, until: u64, story: &Story) -> Result<(), Diagnostic> {
     let mut changes: Vec<_> = scenario.producers.iter().map(|it| (0, &it.name, &it.workload)).collect();
     for entry in &scenario.script {
         match &entry.command {

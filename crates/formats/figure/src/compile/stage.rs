@@ -2,19 +2,20 @@
 
 use std::collections::BTreeMap;
 
+use course::Diagnostic;
 use engine::command::Reassignment;
 use engine::scenario::Workload;
 use engine::snapshot::{BrokerState, ClientProcess};
 use engine::{Command, Duration, Simulation, Snapshot};
 use moves::actions;
 use moves::actions::{Offer, Starts, State, Verb};
+use units::SECOND;
 
 use super::clients::{self, TRANSACTIONAL_ID};
 use super::{configs, sending};
 use crate::names;
 use crate::options::Options;
-use crate::problem::{Problem, Report};
-use crate::quantity::SECOND;
+use crate::problem::Reporter;
 use crate::story::{Act, Story};
 use crate::verbs::{Does, Role};
 
@@ -33,7 +34,7 @@ pub struct Client {
 
 pub struct Stage<'a> {
     pub story: &'a Story,
-    pub report: &'a mut Report,
+    pub report: &'a mut Reporter,
     pub clients: BTreeMap<String, Client>,
     pub sent: u64,
 }
@@ -84,7 +85,7 @@ impl Stage<'_> {
     }
 
     /// Empty if the action makes no sense now.
-    pub fn commands(&mut self, act: &Act, name: &str, simulation: &Simulation) -> Result<Vec<Command>, Problem> {
+    pub fn commands(&mut self, act: &Act, name: &str, simulation: &Simulation) -> Result<Vec<Command>, Diagnostic> {
         let (does, client) = (act.verb.does, name.to_owned());
         let links = |link: fn(String, String) -> Command| {
             Vec::from_iter((1..=self.story.broker_count).map(|id| link(name.to_owned(), format!("broker-{id}"))))
@@ -110,7 +111,7 @@ impl Stage<'_> {
         })
     }
 
-    pub fn on_producer(&mut self, act: &Act, name: &str) -> Result<Vec<Command>, Problem> {
+    pub fn on_producer(&mut self, act: &Act, name: &str) -> Result<Vec<Command>, Diagnostic> {
         let (own, producer, timeout_ms) = (self.clients.entry(name.to_owned()).or_default(), name.to_owned(), None);
         if act.is(Verb::Restart) {
             own.options.extend(&act.options);
@@ -167,7 +168,7 @@ impl Stage<'_> {
         }])
     }
 
-    fn on_consumer(&mut self, act: &Act, name: &str) -> Result<Command, Problem> {
+    fn on_consumer(&mut self, act: &Act, name: &str) -> Result<Command, Diagnostic> {
         let (own, consumer, options) =
             (self.clients.entry(name.to_owned()).or_default(), name.to_owned(), &act.options);
         let usual = clients::processing(&own.options).unwrap_or_default();

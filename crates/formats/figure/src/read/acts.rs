@@ -1,14 +1,17 @@
 //! The lines that make something happen. A name that is not declared gets its role from what it does.
 
+use course::Diagnostic;
+use suggest::did_you_mean;
+
 use super::Reader;
-use crate::names::{self, did_you_mean, is_one_of, suggest, usual};
+use crate::limits;
+use crate::names::{self, is_one_of, suggest, usual};
 use crate::options::{self, Options};
-use crate::problem::{Place, Problem};
+use crate::problem::Place;
 use crate::story::{Act, When, find};
 use crate::variants::Picked;
 use crate::verbs::{Does, Role, Verb, is_verb};
 use crate::vocabulary::{KEYWORDS, PRODUCER, SEND};
-use crate::{limits, quantity};
 use moves::actions;
 
 /// The words that may come before a name, as in `broker 2 crash`.
@@ -38,12 +41,12 @@ pub fn is_action(keyword: &str, terms: &[Picked<'_>]) -> bool {
 }
 
 /// Takes the time off the front of a line.
-fn time(terms: &mut &[Picked<'_>], report: &mut crate::problem::Report) -> Option<u64> {
+fn time(terms: &mut &[Picked<'_>], report: &mut crate::problem::Reporter) -> Option<u64> {
     if terms.len() > 2 && is_one_of(terms[0].word(), "at") {
         *terms = &terms[1..];
     }
     let (word, place) = (terms[0].word().trim_start_matches('@'), terms[0].value.place);
-    let is_name = quantity::micros(word).is_none()
+    let is_name = units::parse_duration(word).is_none()
         && word.contains(char::is_alphabetic)
         && terms.get(1).is_some_and(|it| is_verb(it.word()));
     if is_name || !word.starts_with(|sign: char| sign.is_ascii_digit() || "+-.".contains(sign)) {
@@ -84,7 +87,7 @@ impl Reader<'_> {
         mut terms: &'a [Picked<'a>],
         is_chained: bool,
         before: Option<&Sentence<'a>>,
-    ) -> Result<Sentence<'a>, Problem> {
+    ) -> Result<Sentence<'a>, Diagnostic> {
         let start = terms[0].term.place;
         let when =
             time(&mut terms, self.report).map_or(if is_chained { When::Chained } else { When::NextLine }, When::At);
@@ -163,7 +166,7 @@ impl Reader<'_> {
     }
 
     /// The role of a subject, which exists afterwards.
-    fn cast(&mut self, name: &str, sentence: &Sentence<'_>) -> Result<Role, Problem> {
+    fn cast(&mut self, name: &str, sentence: &Sentence<'_>) -> Result<Role, Diagnostic> {
         let (word, place, story) = (&sentence.verb, sentence.place, &self.story);
         let is_like_producer = story.producers.iter().any(|it| names::is_typo_of(name, &it.name));
         let client = if story.consumers.is_empty() || is_like_producer { Role::Producer } else { Role::Consumer };
@@ -195,7 +198,7 @@ impl Reader<'_> {
         Ok(role)
     }
 
-    fn act(&mut self, sentence: &Sentence<'_>) -> Result<Act, Problem> {
+    fn act(&mut self, sentence: &Sentence<'_>) -> Result<Act, Diagnostic> {
         let (role, mut subjects) = (self.cast(&sentence.subjects[0], sentence)?, Vec::new());
         for name in &sentence.subjects {
             if self.cast(name, sentence)? != role {
@@ -235,7 +238,7 @@ impl Reader<'_> {
         Ok(Act { place, when: sentence.when, role, subjects, verb, options })
     }
 
-    fn arguments(&mut self, verb: &Verb, sentence: &Sentence<'_>) -> Result<Options, Problem> {
+    fn arguments(&mut self, verb: &Verb, sentence: &Sentence<'_>) -> Result<Options, Diagnostic> {
         let (name, is_send) = (usual(verb.spellings), verb.options == SEND);
         let (mut options, mut named, mut index) = (Options::default(), Vec::new(), 0);
         let rest = &sentence.rest[usize::from(sentence.rest.len() > 1 && is_one_of(sentence.rest[0].word(), "to"))..];
@@ -282,7 +285,7 @@ impl Reader<'_> {
 }
 
 /// Either the keyword of a declaration, a name or a verb is wrong.
-fn unknown(name: &str, sentence: &Sentence<'_>) -> Problem {
+fn unknown(name: &str, sentence: &Sentence<'_>) -> Diagnostic {
     let keywords: Vec<&str> = KEYWORDS.iter().map(|spellings| usual(spellings)).collect();
     let verbs: Vec<&str> = Role::ALL.iter().flat_map(|role| role.verbs()).map(|verb| usual(verb.spellings)).collect();
     let (word, place) = (&sentence.verb, sentence.place);

@@ -6,7 +6,8 @@ mod fuzz;
 mod problems;
 mod text;
 
-use figure::{Compiled, Problem};
+use course::Diagnostic;
+use figure::Compiled;
 
 #[track_caller]
 fn compile(text: &str, choices: &[usize]) -> Compiled {
@@ -16,7 +17,7 @@ fn compile(text: &str, choices: &[usize]) -> Compiled {
 }
 
 /// The warnings, or the errors. The facts of pictures are tested in `player`.
-fn check(text: &str) -> Result<Vec<Problem>, Vec<Problem>> {
+fn check(text: &str) -> Result<Vec<Diagnostic>, Vec<Diagnostic>> {
     figure::parse_with_configs(text)?.check(&mut |_, _| Vec::new())
 }
 

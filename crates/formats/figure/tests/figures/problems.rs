@@ -1,5 +1,7 @@
 //! Errors, warnings and limits.
 
+use course::Severity;
+
 use crate::check;
 
 #[test]
@@ -23,7 +25,8 @@ fn all_errors_come_at_once_with_a_place_and_a_suggestion() {
     let errors = check(text).unwrap_err();
     assert_eq!(errors.len(), expected.len(), "{errors:#?}");
     for (error, (line, column, hint)) in errors.iter().zip(expected) {
-        assert!((error.line, error.column) == (line, column) && error.hint.contains(hint), "{error}");
+        assert_eq!((error.severity, error.line, error.column), (Severity::Error, Some(line), Some(column)), "{error}");
+        assert!(error.hint.as_ref().unwrap().contains(hint), "{error}");
     }
 }
 
@@ -61,7 +64,7 @@ fn contradictions_and_excess_are_refused_at_their_line() {
     for (text, expected) in cases {
         let errors = check(text).expect_err(text);
         assert!(
-            matches!(&errors[..], [it] if it.line == text.lines().count() && it.to_string().contains(expected)),
+            matches!(&errors[..], [it] if it.line == Some(text.lines().count()) && it.to_string().contains(expected)),
             "{text}\n{errors:?}"
         );
     }
@@ -84,8 +87,9 @@ fn likely_mistakes_get_a_warning() {
     ];
     for (text, expected) in cases {
         let warnings = check(text).expect(text);
+        assert!(warnings.iter().all(|it| it.severity == Severity::Warning), "{warnings:?}");
         assert!(
-            matches!(&warnings[..], [it] if it.line == text.lines().count() && it.to_string().contains(expected)),
+            matches!(&warnings[..], [it] if it.line == Some(text.lines().count()) && it.to_string().contains(expected)),
             "{text}\n{warnings:?}"
         );
     }

@@ -18,6 +18,8 @@ fn spelling_and_layout_change_nothing() {
         ("5s", "5 s"),
         ("5s", "at 5.0 Seconds"),
         ("5s", "5,000ms:"),
+        ("5s", "5,0 s"),
+        ("5s", "5000 millis"),
         ("5s ", "5\u{a0}S\u{a0}"),
         ("\"it's #1; ok\"", "“it's #1; ok”"),
         ("\"it's #1; ok\"", "value=‘it's #1; ok’"),
@@ -33,6 +35,25 @@ fn spelling_and_layout_change_nothing() {
         assert!(figure::is_figure(&text), "{text}");
         assert_eq!(scenarios(&text), expected, "{text}");
     }
+}
+
+#[test]
+fn a_figure_and_a_scenario_read_a_time_alike() {
+    let valid = [("2hrs", 7_200_000), ("2 hrs", 7_200_000), ("1,000 ms", 1_000), ("1,5 s", 1_500), ("0,500s", 500)];
+    let unclear = ["1, 5 s", "1,2,3s", "1.000,5 s", "1,5"].map(|time| (time, None));
+    for (time, millis) in valid.map(|(time, millis)| (time, Some(millis))).into_iter().chain(unclear) {
+        let figure = figure::parse(&format!("topic until={time}")).and_then(|figure| figure.compile(&[]));
+        assert_eq!(figure.ok().map(|compiled| compiled.until.millis()), millis, "{time}");
+        let scenario = course::scenario_from_text(&format!("name = 'x'\nduration = '{time}'"));
+        assert_eq!(scenario.ok().map(|scenario| scenario.duration.unwrap().millis()), millis, "{time}");
+    }
+}
+
+#[test]
+fn a_value_may_look_like_a_unit() {
+    let runs = |words: &str| compile(&format!("topic until=1s\np send t {words}"), &[]).runs;
+    assert_eq!(runs("1 tb"), runs("key=1 value=tb"));
+    assert_eq!(runs("count=2 millis every=5 millis"), runs("key=millis count=2 every=5ms"));
 }
 
 #[test]

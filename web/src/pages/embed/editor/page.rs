@@ -1,10 +1,10 @@
 //! The editor's state, its toolbar and its layout.
 
+use course::Diagnostic;
 use embedding::choices::FIRST_LESSON;
 use embedding::draft::{self, Draft};
 use embedding::site;
 use gloo_timers::callback::Timeout;
-use player::figures::FigureProblem;
 use playground::embed::Embed;
 use web_sys::HtmlTextAreaElement;
 use yew::{AttrValue, Callback, Component, Context, Html, NodeRef, Properties, classes, html};
@@ -51,7 +51,7 @@ pub enum Message {
 #[derive(Debug, Default)]
 pub struct Editor {
     draft: Draft,
-    problems: Vec<FigureProblem>,
+    problems: Vec<Diagnostic>,
     /// The last text that could be drawn.
     drawn: AttrValue,
     is_stale: bool,

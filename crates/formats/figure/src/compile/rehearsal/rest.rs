@@ -6,11 +6,11 @@ use engine::group::GroupEvent;
 use engine::transaction::TransactionEvent;
 use engine::{EventKind, Simulation, Time};
 use moves::actions::Verb;
+use units::{DAY, SECOND};
 
 use crate::compile::stage::Stage;
 use crate::limits;
 use crate::options::Options;
-use crate::quantity::SECOND;
 use crate::story::{Act, Story};
 use crate::verbs::{Does, Role};
 
@@ -158,6 +158,6 @@ impl Watch {
         }
         let margin = if is_streaming || story.view_id() == "timeline" { 3 * SECOND } else { SECOND / 2 };
         let rest = (last(self) + margin).next_multiple_of(SECOND).max(if is_streaming { 10 * SECOND } else { 0 });
-        rest.min(limits::DAYS * 86_400 * SECOND)
+        rest.min(limits::DAYS * DAY)
     }
 }

@@ -1,0 +1,89 @@
+//! What a check finds in a lesson, a scenario or a figure. The JSON of these types is part of the JavaScript API.
+
+use std::fmt;
+
+use engine::InputError;
+use serde::Serialize;
+
+use crate::own::FileError;
+
+/// One thing to fix.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Diagnostic {
+    pub severity: Severity,
+    /// From 1; `None` if the whole file is meant.
+    pub line: Option<usize>,
+    /// From 1, in characters. Only figures have columns.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub column: Option<usize>,
+    pub message: String,
+    /// A suggested fix.
+    pub hint: Option<String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Severity {
+    /// The file does not open, or does not do what it says.
+    Error,
+    /// The file works, but perhaps not as intended.
+    Warning,
+}
+
+/// The result of a check.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct Report {
+    /// Only a lesson that can be read has one.
+    pub title: Option<String>,
+    /// How many steps were played.
+    pub steps: usize,
+    /// For a lesson, what reading found and then what playing found. For a figure, the errors or else the warnings.
+    pub problems: Vec<Diagnostic>,
+}
+
+impl Diagnostic {
+    /// A diagnostic about the whole file. `hint` may be empty.
+    pub fn new(severity: Severity, message: String, hint: String) -> Diagnostic {
+        let hint = (!hint.is_empty()).then_some(hint);
+        Diagnostic { severity, line: None, column: None, message, hint }
+    }
+}
+
+impl fmt::Display for Diagnostic {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match (self.line, self.column) {
+            (Some(line), Some(column)) => write!(out, "Line {line}, column {column}: ")?,
+            (Some(line), None) => write!(out, "Line {line}: ")?,
+            (None, _) => {}
+        }
+        out.write_str(&self.message)?;
+        self.hint.iter().try_for_each(|hint| write!(out, " {hint}"))
+    }
+}
+
+impl Report {
+    /// Adds the error itself, but not its [`FileError::others`].
+    pub fn add(&mut self, severity: Severity, error: FileError) {
+        let InputError { message, hint, .. } = *error.cause;
+        self.problems.push(Diagnostic { line: error.line, ..Diagnostic::new(severity, message, hint) });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_missing_column_is_left_out_of_the_json() {
+        let of_file = Diagnostic::new(Severity::Warning, "Odd.".into(), String::new());
+        let error = Diagnostic::new(Severity::Error, "Wrong.".into(), "Fix it.".into());
+        let of_figure = Diagnostic { line: Some(2), column: Some(7), ..error };
+        assert_eq!(of_figure.to_string(), "Line 2, column 7: Wrong. Fix it.");
+        let report = Report { problems: vec![of_file, of_figure], ..Report::default() };
+        let expected = concat!(
+            r#"{"title":null,"steps":0,"problems":[{"severity":"warning","line":null,"message":"Odd.","hint":null},"#,
+            r#"{"severity":"error","line":2,"column":7,"message":"Wrong.","hint":"Fix it."}]}"#,
+        );
+        assert_eq!(serde_json::to_string(&report).unwrap(), expected);
+    }
+}
