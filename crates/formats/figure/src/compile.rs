@@ -6,6 +6,7 @@ mod configs;
 mod rehearsal;
 mod sending;
 mod stage;
+mod volume;
 
 use course::Diagnostic;
 use engine::{Duration, InputError, Scenario};
@@ -14,9 +15,11 @@ use units::SECOND;
 
 use crate::limits;
 use crate::names::is_one_of;
+use crate::options::Given;
 use crate::output::{Compiled, Run};
 use crate::problem::{Place, Reporter};
 use crate::story::{Story, When, find};
+use crate::syntax::items;
 use crate::variants::Variants;
 use crate::verbs::Role;
 use crate::vocabulary::PANELS;
@@ -40,12 +43,14 @@ pub fn compile(sides: &[Story], variants: &Variants, mut report: Reporter) -> Re
             runs.push(Run { title: variants.title(side), scenario });
         }
     }
-    let options = &story.options;
-    let (from, at) = (options.number("from").or(lead_in(story, &runs)).unwrap_or(0), options.number("at"));
-    let until = options.number("until").unwrap_or(rest.max(from + SECOND).max(at.unwrap_or(0)));
+    let options = story.options.of_figure();
+    let from = options.from.map(|from| from.value).or(lead_in(story, &runs)).unwrap_or(0);
+    let at = options.at.map(|at| at.value);
+    let usual_end = rest.max(from + SECOND).max(at.unwrap_or(0));
+    let until = options.until.map_or(usual_end, |until| until.value);
     for run in &mut runs {
         run.scenario.duration = Some(Duration(until.max(1_000)));
-        report.take(sending::check_volume(&run.scenario, until, story));
+        report.take(volume::check(&run.scenario, until, story));
     }
     if let (Some(term), [first, second, ..]) = (&variants.versus, &runs[..])
         && first.scenario == second.scenario
@@ -59,17 +64,17 @@ pub fn compile(sides: &[Story], variants: &Variants, mut report: Reporter) -> Re
         from: Duration(from),
         at: Duration(at.unwrap_or(until)),
         until: Duration(until),
-        has_actions: !story.acts.is_empty() || options.has("until"),
+        has_actions: !story.acts.is_empty() || options.until.is_some(),
         layers: layers(story),
         focus: report.take(focus(story)).flatten(),
         select: selection(story),
         headline: headline(story).map(str::to_owned),
-        panels: listed(options.items("show"), PANELS),
+        panels: listed(items(options.show), PANELS),
         runs,
         ..Compiled::default()
     };
     for client in story.producers.iter().chain(&story.consumers) {
-        compiled.labels.extend(client.options.text("label").map(|label| (client.name.clone(), label.to_owned())));
+        compiled.labels.extend(client.options.of_client().label.map(|label| (client.name.clone(), label.to_owned())));
     }
     Ok(Compiled { warnings: report.finish()?, ..compiled })
 }
@@ -77,25 +82,35 @@ pub fn compile(sides: &[Story], variants: &Variants, mut report: Reporter) -> Re
 /// A timeline starts shortly before its first action, if the group has formed by then.
 fn lead_in(story: &Story, runs: &[Run]) -> Option<u64> {
     let first = runs.iter().filter_map(|run| Some(run.scenario.script.first()?.at.0)).min()?;
-    let first = ["at", "until"].into_iter().filter_map(|name| story.options.number(name)).fold(first, u64::min);
+    let options = story.options.of_figure();
+    let first = [options.at, options.until].into_iter().flatten().map(|time| time.value).fold(first, u64::min);
     (story.view_id() == "timeline" && first >= 9 * SECOND).then(|| first - 2 * SECOND)
 }
 
 /// By default a timeline counts what the varied option is meant to reduce.
 fn headline(story: &Story) -> Option<&str> {
-    let is_varied = |name| story.consumers.iter().any(|it| it.options.get(name).is_some_and(|it| it.is_varied));
-    let crashes = story.acts.iter().any(|act| act.is(actions::Verb::Crash));
-    let usual =
-        [("protocol", "stopped"), ("membership", if crashes { "unread" } else { "moved" }), ("assignor", "moved")];
-    let usual = usual.into_iter().find(|(name, _)| story.view_id() == "timeline" && is_varied(name));
-    story.options.text("headline").or(usual.map(|(_, headline)| headline))
+    let given = story.options.of_figure().headline;
+    if given.is_some() || story.view_id() != "timeline" {
+        return given;
+    }
+    let consumers = || story.consumers.iter().map(|consumer| consumer.options.of_consumer());
+    let is_varied = |option: Option<Given<&str>>| option.is_some_and(|option| option.is_varied);
+    if consumers().any(|it| is_varied(it.protocol)) {
+        Some("stopped")
+    } else if consumers().any(|it| is_varied(it.membership)) {
+        let crashes = story.acts.iter().any(|act| act.is(actions::Verb::Crash));
+        Some(if crashes { "unread" } else { "moved" })
+    } else {
+        consumers().any(|it| is_varied(it.assignor)).then_some("moved")
+    }
 }
 
 fn check_times(story: &Story, report: &mut Reporter) {
-    let shown = ["from", "at", "until"].into_iter().filter_map(|name| story.options.get(name));
+    let options = story.options.of_figure();
+    let shown = [options.from, options.at, options.until].into_iter().flatten();
     let acted =
         story.acts.iter().filter_map(|act| if let When::At(time) = act.when { Some((time, act.place)) } else { None });
-    for (time, place) in shown.map(|setting| (setting.numbers[0], setting.place)).chain(acted) {
+    for (time, place) in shown.map(|time| (time.value, time.place)).chain(acted) {
         report.take(check_time(story, time, place));
     }
 }
@@ -118,18 +133,23 @@ fn listed(items: &[String], known: &str) -> Vec<String> {
 }
 
 fn layers(story: &Story) -> Option<Vec<String>> {
-    let (view, named) = (story.view, story.options.items("layers"));
+    let view = story.view;
+    let options = story.options.of_figure();
+    let named = items(options.layers);
     let usual = view.usual_layers.split_whitespace().filter(|_| named.is_empty()).map(str::to_owned);
-    let layers = usual.chain(listed(named, view.layers)).chain(listed(story.options.items("show"), view.layers));
+    let layers = usual.chain(listed(named, view.layers)).chain(listed(items(options.show), view.layers));
     listed(named, "all").is_empty().then(|| layers.collect())
 }
 
 fn focus(story: &Story) -> Result<Option<String>, Diagnostic> {
-    let Some(value) = story.options.get("focus").map(|setting| &setting.value) else {
+    let Some(value) = story.options.of_figure().focus else {
         return Ok(usual_focus(story));
     };
     let things = [&story.topics, &story.producers, &story.consumers].into_iter().flatten();
-    let ids = things.clone().flat_map(|it| ["group", "transactional.id"].map(|id| it.options.text(id))).flatten();
+    let ids = things
+        .clone()
+        .flat_map(|it| [it.options.of_consumer().group, it.options.config_text(clients::TRANSACTIONAL_ID)])
+        .flatten();
     let known: Vec<&str> = things.map(|it| it.name.as_str()).chain(ids).collect();
     if value
         .text
@@ -148,20 +168,20 @@ fn usual_focus(story: &Story) -> Option<String> {
         "replication" | "storage" => story.partitions.first().map(|partition| partition.name.clone()),
         // Skew and lag only show where whole logs are drawn to scale.
         "topic" => {
-            let mut sends = story.acts.iter().map(|act| &act.options);
+            let mut sends = story.acts.iter().map(|act| act.options.of_send());
             let many = sends.find(|it| {
-                let count = it.number("count").or(it.number("rate").map(|hourly| hourly / 360));
-                it.has("skew") || count.unwrap_or(it.items("keys").len() as u64) >= MANY_RECORDS
+                let count = it.count.or(it.rate.map(|rate| rate.per_hour / 360));
+                it.skew_percent.is_some() || count.unwrap_or(items(it.keys).len() as u64) >= MANY_RECORDS
             })?;
-            Some(format!("{}:whole", story.target(many.items("topic").first()?).0))
+            Some(format!("{}:whole", story.target(many.topics.first()?).0))
         }
         _ => None,
     }
 }
 
 fn selection(story: &Story) -> Option<String> {
-    let Some(name) = story.options.text("select") else {
-        return story.options.number("find").map(|offset| format!("offset:{offset}"));
+    let Some(name) = story.options.of_figure().select else {
+        return story.options.of_figure().find.map(|offset| format!("offset:{offset}"));
     };
     let (topic, partition) = story.target(name);
     let kind = match crate::names::broker(name) {

@@ -73,7 +73,7 @@ fn parse_and(text: &str, check: fn(&Story, &mut Reporter)) -> Result<Figure, Vec
         sides.iter().for_each(|story| check(story, &mut report));
         figure.view = sides[0].view_id();
         figure.caption =
-            figure.caption.or(sides[0].options.text("caption").filter(|it| !it.is_empty()).map(str::to_owned));
+            figure.caption.or(sides[0].options.of_figure().caption.filter(|it| !it.is_empty()).map(str::to_owned));
         figure.is_key_map &= keys::suffices(&sides);
         if figure.view == "keys" {
             report.take(keys::map(&sides));

@@ -13,8 +13,8 @@ pub fn suffices(sides: &[Story]) -> bool {
             && story.acts.is_empty()
             && story.consumers.is_empty()
             && story.producers.len() * sides.len() <= 2
-            && story.options.items("keys") == sides[0].options.items("keys")
-            && !story.options.has("show")
+            && story.options.of_figure().keys == sides[0].options.of_figure().keys
+            && story.options.of_figure().show.is_none()
             && !has_configs
     })
 }
@@ -31,18 +31,20 @@ pub fn map(sides: &[Story]) -> Result<KeyMap, Diagnostic> {
 
 pub fn of(story: &Story, producer: &Thing) -> Result<KeyMap, Diagnostic> {
     let mut map = KeyMap::default();
-    let keys = partitioner::key_list::write(story.options.items("keys").iter().map(String::as_str));
+    let keys = partitioner::key_list::write(story.options.of_figure().keys.iter().map(String::as_str));
     map.set("keys", &keys)
         .map_err(|error| story.place.problem(error.message, "List keys like this: keys alice,bob"))?;
-    for (name, option) in [("client", "client"), ("key_encoding", "encoding")] {
-        if let Some(value) = producer.options.get(option).map(|setting| &setting.value) {
-            map.set(name, &value.text)
-                .map_err(|error| value.place.problem(error.message, "Change it, or leave it out."))?;
+    for (name, option) in
+        [("client", producer.options.of_client().library), ("key_encoding", producer.options.of_producer().encoding)]
+    {
+        if let Some(given) = option {
+            map.set(name, given.value)
+                .map_err(|error| given.value_place.problem(error.message, "Change it, or leave it out."))?;
         }
     }
     if let Some(topic) = story.topics.first() {
         (map.topic, map.mapping.partitions) = (Some(topic.name.clone()), story.partition_count(topic));
     }
-    map.selected = story.options.text("select").map(|key| key.strip_prefix("key:").unwrap_or(key).to_owned());
+    map.selected = story.options.of_figure().select.map(|key| key.strip_prefix("key:").unwrap_or(key).to_owned());
     Ok(map)
 }

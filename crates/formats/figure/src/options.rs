@@ -1,8 +1,10 @@
 //! Reads `name=value` terms against the tables of the vocabulary.
 
+mod typed;
+
 use course::Diagnostic;
 use suggest::did_you_mean;
-use units::{DAY, HOUR};
+use units::{DAY, HOUR, SECOND};
 
 use crate::limits;
 use crate::names::{self, is_one_of, suggest, usual};
@@ -10,6 +12,8 @@ use crate::problem::Place;
 use crate::syntax::Value;
 use crate::variants::Picked;
 use crate::vocabulary::{self, Kind, Table};
+
+pub use typed::{ConsumerOptions, PartitionOptions, SendOptions};
 
 const ON_OFF: &[&str] = &["on true yes", "off false no"];
 
@@ -19,43 +23,90 @@ pub struct Setting {
     pub name: String,
     pub place: Place,
     pub value: Value,
-    /// Times are in microseconds, and rates per hour.
+    /// Times are in microseconds.
     pub numbers: Vec<u64>,
+    pub rate: Option<Rate>,
     pub is_config: bool,
     /// It has a `|` or `vs`, so other options give way to it.
     pub is_varied: bool,
 }
 
-/// A later option overrides an earlier one.
+impl Setting {
+    fn text(&self) -> &str {
+        &self.value.text
+    }
+
+    fn items(&self) -> &[String] {
+        &self.value.items
+    }
+
+    fn is_on(&self) -> bool {
+        self.text() == "on"
+    }
+
+    fn number(&self) -> u64 {
+        self.numbers.first().copied().unwrap_or_default()
+    }
+
+    /// For an option whose bounds in the vocabulary fit.
+    fn small_number(&self) -> u32 {
+        self.number() as u32
+    }
+
+    fn given<T>(&self, value: T) -> Option<Given<T>> {
+        Some(Given { value, place: self.place, value_place: self.value.place, is_varied: self.is_varied })
+    }
+}
+
+/// The value of an option that a diagnostic may have to point at.
+#[derive(Clone, Copy)]
+pub struct Given<T> {
+    pub value: T,
+    /// Of the option's name.
+    pub place: Place,
+    pub value_place: Place,
+    pub is_varied: bool,
+}
+
+/// Records or bytes. They count per hour, so that slow rates are whole too.
+#[derive(Clone, Copy, Debug)]
+pub struct Rate {
+    pub per_hour: u64,
+    pub is_in_bytes: bool,
+}
+
+impl Rate {
+    const PER_HOUR_LIMIT: u64 = 1 << 52;
+
+    /// The error is a hint.
+    fn parse(text: &str) -> Result<Rate, String> {
+        let rate = units::parse_rate(text, HOUR)
+            .filter(|rate| (1..Rate::PER_HOUR_LIMIT).contains(&rate.amount()))
+            .ok_or("Write a rate above 0, such as 100/s, 6/min or 5MB/s.")?;
+        Ok(Rate { per_hour: rate.amount(), is_in_bytes: matches!(rate, units::Rate::Bytes(_)) })
+    }
+
+    /// Rounded up.
+    pub fn per_second(self) -> u64 {
+        self.per_hour.div_ceil(HOUR / SECOND)
+    }
+}
+
+/// Options in the order of the text. A later one overrides an earlier one. Their values are read through `typed`.
 #[derive(Clone, Debug, Default)]
 pub struct Options(pub Vec<std::rc::Rc<Setting>>);
 
 impl Options {
-    pub fn get(&self, name: &str) -> Option<&Setting> {
-        self.0.iter().rfind(|setting| setting.name == name).map(|setting| &**setting)
+    /// A Kafka config, by its name in Kafka.
+    pub fn config(&self, name: &str) -> Option<&Setting> {
+        self.configs().rfind(|config| config.name == name)
     }
 
-    pub fn has(&self, name: &str) -> bool {
-        self.get(name).is_some()
+    pub fn config_text(&self, name: &str) -> Option<&str> {
+        self.config(name).map(Setting::text)
     }
 
-    pub fn text(&self, name: &str) -> Option<&str> {
-        self.get(name).map(|setting| setting.value.text.as_str())
-    }
-
-    pub fn items(&self, name: &str) -> &[String] {
-        self.get(name).map_or(&[], |setting| &setting.value.items)
-    }
-
-    pub fn numbers(&self, name: &str) -> &[u64] {
-        self.get(name).map_or(&[], |setting| &setting.numbers)
-    }
-
-    pub fn number(&self, name: &str) -> Option<u64> {
-        self.numbers(name).first().copied()
-    }
-
-    pub fn configs(&self) -> impl Iterator<Item = &Setting> {
+    pub fn configs(&self) -> impl DoubleEndedIterator<Item = &Setting> {
         self.0.iter().map(|setting| &**setting).filter(|setting| setting.is_config)
     }
 
@@ -76,6 +127,7 @@ impl Options {
             place,
             value,
             numbers: Vec::new(),
+            rate: None,
             is_config,
             is_varied: false,
         }));
@@ -100,7 +152,9 @@ pub fn read(name: &str, picked: Picked<'_>, tables: &[Table], owner: &str) -> Re
     let wrong =
         |hint| picked.value.place.problem(format!("\"{}\" is not a valid value for {name}.", picked.value.text), hint);
     let numbers = numbers(kind, &value).map_err(wrong)?;
+    let mut rate = None;
     match kind {
+        Kind::Rate => rate = Some(Rate::parse(&value.text).map_err(wrong)?),
         Kind::Flag => value.text = choose(&value.text, ON_OFF).map_err(wrong)?,
         Kind::Choice(known) => value.text = choose(&value.text, known).map_err(wrong)?,
         Kind::Choices(known) => {
@@ -117,6 +171,7 @@ pub fn read(name: &str, picked: Picked<'_>, tables: &[Table], owner: &str) -> Re
         place,
         value,
         numbers,
+        rate,
         is_config: kind == Kind::Config,
         is_varied: picked.term.values.len() > 1,
     })
@@ -166,10 +221,6 @@ fn numbers(kind: Kind, value: &Value) -> Result<Vec<u64>, String> {
         Kind::Size => units::parse_size(text)
             .filter(|size| (1..=100_000_000).contains(size))
             .ok_or("Write a size of at most 100 MB, such as 1024 or 16KB.")?,
-        Kind::Rate => units::parse_rate(text, HOUR)
-            .map(units::Rate::amount)
-            .filter(|rate| (1..1 << 52).contains(rate))
-            .ok_or("Write a rate above 0, such as 100/s, 6/min or 5MB/s.")?,
         _ => return Ok(Vec::new()),
     }])
 }

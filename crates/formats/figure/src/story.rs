@@ -43,11 +43,12 @@ impl Act {
 
     /// Whether it sends records at a pace.
     pub fn is_stream(&self) -> bool {
-        self.role == Role::Producer && (self.options.has("rate") || self.options.has("every"))
+        let send = self.options.of_send();
+        self.role == Role::Producer && (send.rate.is_some() || send.every.is_some())
     }
 
     pub fn grows(&self) -> bool {
-        self.is(actions::Verb::AddPartition) || self.options.has("partitions")
+        self.is(actions::Verb::AddPartition) || self.options.of_action().partitions.is_some()
     }
 }
 
@@ -102,15 +103,13 @@ impl Story {
         let mentioned = self.partitions_of(&topic.name).iter().map(|(number, _)| number + 1).max();
         let is_about_one =
             matches!(self.view_id(), "replication" | "storage" | "transaction" | "sequence" | "pipeline");
-        topic.options.number("partitions").map(|count| count as u32).or(mentioned).unwrap_or(if is_about_one {
-            1
-        } else {
-            3
-        })
+        let usual_count = if is_about_one { 1 } else { 3 };
+        topic.options.of_topic().partitions.or(mentioned).unwrap_or(usual_count)
     }
 
     pub fn has_drain(&self) -> bool {
-        self.cluster.has("drain") || self.acts.iter().any(|act| act.options.has("drain"))
+        self.cluster.of_cluster().drain.is_some()
+            || self.acts.iter().any(|act| act.options.of_cluster().drain.is_some())
     }
 
     pub fn acts_of(&self, role: Role, name: &str) -> impl Iterator<Item = &Act> {
@@ -119,9 +118,10 @@ impl Story {
 
     /// The racks that brokers are dealt to. A number stands for that many, from `rack-1`.
     pub fn racks(&self) -> Vec<String> {
-        match self.cluster.text("racks").and_then(|text| text.parse::<u8>().ok()) {
-            Some(count) => (1..=count).map(|number| format!("rack-{number}")).collect(),
-            None => self.cluster.items("racks").to_vec(),
+        let Some(racks) = self.cluster.of_cluster().racks else { return Vec::new() };
+        match racks.value.text.parse::<u8>() {
+            Ok(count) => (1..=count).map(|number| format!("rack-{number}")).collect(),
+            Err(_) => racks.value.items.clone(),
         }
     }
 }

@@ -26,6 +26,11 @@ pub struct Value {
     pub is_quoted: bool,
 }
 
+/// The items of a value that may be missing.
+pub fn items(value: Option<&Value>) -> &[String] {
+    value.map_or(&[], |value| &value.items)
+}
+
 /// `value` or `name=value`, with alternatives.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Term {

@@ -98,7 +98,7 @@ const TRANSACTIONS: (&str, Kind) = ("transactions transactional", Flag);
 const COUNT: Kind = Number(1, limits::RECORDS);
 const HEADLINE: Table = &[("headline", Choice(&["stopped", "moved", "unread time"]))];
 
-pub const SIZING: Table =
+const SIZING: Table =
     &[("peak", Rate), ("growth", Number(1, 1_000)), ("produce", Rate), ("consume", Rate), ("second", Rate)];
 
 pub const FIGURE: Table = &[

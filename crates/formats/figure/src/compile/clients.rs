@@ -12,7 +12,7 @@ use moves::variation;
 use units::SECOND;
 
 use super::{cluster, configs, refused};
-use crate::options::Options;
+use crate::options::{ConsumerOptions, Options};
 use crate::problem::Reporter;
 use crate::story::{Act, Story};
 use crate::verbs::{Does, Role};
@@ -50,41 +50,41 @@ pub fn producer(
     };
     let is_call = |act: &Act| {
         matches!(act.verb.does, Does::Init | Does::Offer(Verb::Begin | Verb::Commit | Verb::Abort))
-            || act.options.has("per-transaction")
+            || act.options.of_send().per_transaction.is_some()
     };
-    if options.has("transactions") || options.has(TRANSACTIONAL_ID) || story.acts_of(Role::Producer, name).any(is_call)
-    {
-        let config =
-            if options.text("transactions") == Some("off") { DISABLED_TRANSACTIONAL_ID } else { TRANSACTIONAL_ID };
-        default(&mut spec.configs, config, options.text(TRANSACTIONAL_ID).unwrap_or(name));
+    let transactions = options.of_client().transactions;
+    let id = options.config_text(TRANSACTIONAL_ID);
+    if transactions.is_some() || id.is_some() || story.acts_of(Role::Producer, name).any(is_call) {
+        let is_on = transactions.is_none_or(|transactions| transactions.value);
+        let config = if is_on { TRANSACTIONAL_ID } else { DISABLED_TRANSACTIONAL_ID };
+        default(&mut spec.configs, config, id.unwrap_or(name));
     }
     let mut alone = Scenario { producers: vec![spec], ..Scenario::empty(1) };
     for config in options.configs().filter(|config| config.name != TRANSACTIONAL_ID) {
-        default(&mut alone.producers[0].configs, &config.name, options.text(&config.name).unwrap_or_default());
+        default(&mut alone.producers[0].configs, &config.name, options.config_text(&config.name).unwrap_or_default());
     }
     for config in options.configs().filter(|config| config.is_varied && config.name != TRANSACTIONAL_ID) {
         let switched = variation::switch(
             &alone,
             &format!("producer.{}", config.name),
-            options.text(&config.name).unwrap_or_default(),
+            options.config_text(&config.name).unwrap_or_default(),
         );
         alone = switched.map_err(|error| refused(config.place, error))?;
     }
-    let (mut spec, client) = (alone.producers.remove(0), options.text("client").unwrap_or("java"));
+    let mut spec = alone.producers.remove(0);
+    let library = options.of_client().library;
+    let client = library.map_or("java", |library| library.value);
     variation::set_library(&mut spec, client);
     let is_lacking = |name: &str| {
         !variation::has_producer_config(client, name)
             && [name.to_owned(), format!("{DISABLED_PREFIX}{name}")].iter().any(|it| spec.configs.contains_key(it))
     };
-    if let Some(setting) = options.get("client").filter(|_| is_lacking(TRANSACTIONAL_ID)) {
+    if let Some(setting) = library.filter(|_| is_lacking(TRANSACTIONAL_ID)) {
         return Err(setting
-            .value
-            .place
+            .value_place
             .problem(format!("Transactions are not simulated for {client}."), "Use java or librdkafka."));
     }
-    for config in
-        options.configs().filter(|it| is_lacking(&it.name) && options.get("client").is_none_or(|it| !it.is_varied))
-    {
+    for config in options.configs().filter(|it| is_lacking(&it.name) && library.is_none_or(|it| !it.is_varied)) {
         report.warn(config.place.problem(
             format!("{} has no effect on a {client} producer.", config.name),
             "Remove it, or choose another client.",
@@ -103,48 +103,52 @@ pub fn producer(
 
 /// By default every topic. A pipeline skips the outputs, and beside one a consumer reads only those.
 fn topics(story: &Story, options: &Options) -> Vec<String> {
-    if options.has("topics") {
-        return options.items("topics").to_vec();
+    let own = options.of_consumer();
+    if !own.topics.is_empty() {
+        return own.topics.to_vec();
     }
-    let outputs: Vec<&str> = story.consumers.iter().filter_map(|it| it.options.text("to")).collect();
+    let outputs: Vec<&str> = story.consumers.iter().filter_map(|it| it.options.of_consumer().output).collect();
     let names = story.topics.iter().map(|topic| topic.name.clone());
-    names.filter(|name| outputs.is_empty() || outputs.contains(&name.as_str()) != options.has("to")).collect()
+    names.filter(|name| outputs.is_empty() || outputs.contains(&name.as_str()) != own.output.is_some()).collect()
 }
 
 pub fn processing(options: &Options) -> Option<Duration> {
-    options.number("processing").or(options.has("to").then_some(SECOND)).map(Duration)
+    let own = options.of_consumer();
+    own.processing.or(own.output.is_some().then_some(SECOND)).map(Duration)
 }
 
 /// The command that starts a consumer.
 pub fn consumer(story: &Story, name: &str, options: &Options, report: &mut Reporter) -> Result<Command, Diagnostic> {
+    let own = options.of_consumer();
     let mut spec = ConsumerSpec { name: name.to_owned(), processing: processing(options), ..ConsumerSpec::default() };
     for (name, value) in configs::map(options).into_iter().filter(|(name, _)| !configs::is_of_group(name)) {
-        let prefix = if options.has("to") && configs::is_of_output(&name) { PRODUCER_PREFIX } else { "" };
+        let prefix = if own.output.is_some() && configs::is_of_output(&name) { PRODUCER_PREFIX } else { "" };
         spec.configs.insert(format!("{prefix}{name}"), value);
     }
-    for (config, option) in [("group.id", "group"), (OUTPUT_TOPIC, "to")] {
-        spec.configs.extend(options.text(option).map(|value| (config.to_owned(), value.to_owned())));
+    for (config, option) in [("group.id", own.group), (OUTPUT_TOPIC, own.output)] {
+        spec.configs.extend(option.map(|value| (config.to_owned(), value.to_owned())));
     }
-    match (options.items("assign"), options.has("group")) {
+    match (own.assign, own.group.is_some()) {
         ([], true) => spec.subscribe = topics(story, options),
         ([], false) => spec.assign = topics(story, options),
         (partitions, _) => spec.assign = partitions.to_vec(),
     }
-    if options.has("share") {
+    if own.is_share_consumer {
         return Ok(Command::ShareConsumer(share_consumer(spec, options)));
     }
-    (spec.client, spec.listener.reload) =
-        (options.text("client").map(str::to_owned), options.number("reload").map(Duration));
+    let library = options.of_client().library.map(|library| library.value);
+    spec.client = library.map(str::to_owned);
+    spec.listener.reload = own.reload.map(Duration);
     default(&mut spec.configs, "auto.offset.reset", "earliest");
-    refresh_often(story, options.text("client").unwrap_or("java"), &mut spec.configs);
-    if options.has("to") {
+    refresh_often(story, library.unwrap_or("java"), &mut spec.configs);
+    if own.output.is_some() {
         default(&mut spec.configs, "group.instance.id", name);
     }
-    if let Some(setting) = options.get("fetch_from") {
+    if let Some(setting) = own.fetches_from_rack {
         let problem = || setting.place.problem("The cluster has no racks.", "Add a line such as: cluster racks=a,b,c");
         default(&mut spec.configs, "client.rack", &cluster::broker(story, 1).rack.ok_or_else(problem)?);
     }
-    if let Some(setting) = options.get("transactions").filter(|_| !options.has("to")) {
+    if let Some(setting) = options.of_client().transactions.filter(|_| own.output.is_none()) {
         return Err(setting.place.problem(
             "Only producers and pipelines have transactions.",
             "Use isolation=read_committed, or add to=TOPIC.",
@@ -171,18 +175,17 @@ fn vary(spec: ConsumerSpec, options: &Options, report: &mut Reporter) -> Result<
             }
         }
     }
-    if let (Some(assignor), Some(protocol)) = (options.get("assignor"), options.get("protocol"))
+    let own = options.of_consumer();
+    if let (Some(assignor), Some(protocol)) = (own.assignor, own.protocol)
         && assignor.place.line == protocol.place.line
-        && !(assignor.is_varied
-            || protocol.is_varied
-            || variation::works_with(&assignor.value.text, &protocol.value.text))
+        && !(assignor.is_varied || protocol.is_varied || variation::works_with(assignor.value, protocol.value))
     {
-        let message = format!("The {} assignor needs another protocol, which is used instead.", assignor.value.text);
+        let message = format!("The {} assignor needs another protocol, which is used instead.", assignor.value);
         report.warn(protocol.place.problem(message, "Leave out one of the two."));
     }
     let spec = alone.consumers.remove(0);
     for name in ["session.timeout.ms", "heartbeat.interval.ms"] {
-        if let Some(config) = options.get(name).filter(|_| !spec.configs.contains_key(name)) {
+        if let Some(config) = options.config(name).filter(|_| !spec.configs.contains_key(name)) {
             let message = format!("{name} has no effect with protocol=consumer, where the broker decides.");
             report.warn(config.place.problem(
                 message,
@@ -195,8 +198,7 @@ fn vary(spec: ConsumerSpec, options: &Options, report: &mut Reporter) -> Result<
 
 fn share_consumer(spec: ConsumerSpec, options: &Options) -> ShareConsumerSpec {
     let ConsumerSpec { name, subscribe, mut configs, processing, .. } = spec;
-    let [release_every, reject_every] =
-        ["release-every", "reject-every"].map(|name| options.number(name).map(|it| it as u32));
+    let ConsumerOptions { release_every, reject_every, .. } = options.of_consumer();
     if release_every.or(reject_every).is_some() {
         default(&mut configs, "share.acknowledgement.mode", "explicit");
     }
@@ -211,11 +213,12 @@ fn share_consumer(spec: ConsumerSpec, options: &Options) -> ShareConsumerSpec {
 
 /// Sets the configs that the coordinator keeps for a member's group.
 pub fn group_configs(options: &Options) -> Option<Command> {
+    let own = options.of_consumer();
     let mut set = configs::map(options);
     set.retain(|name, _| configs::is_of_group(name));
-    if options.has("share") {
+    if own.is_share_consumer {
         default(&mut set, "share.auto.offset.reset", "earliest");
     }
-    let group = options.text("group").filter(|_| !set.is_empty())?.to_owned();
+    let group = own.group.filter(|_| !set.is_empty())?.to_owned();
     Some(Command::AlterGroupConfigs { group, set, delete: Vec::new() })
 }

@@ -7,9 +7,8 @@ use moves::actions;
 use units::DAY;
 
 use super::{configs, sending};
-use crate::options::Options;
+use crate::options::{PartitionOptions, Rate};
 use crate::story::{Story, Thing, find};
-use crate::vocabulary::SIZING;
 
 /// What a cluster of fewer than three brokers has to lower before it can have coordinators.
 const INTERNAL_REPLICATION: [&str; 5] = [
@@ -24,12 +23,17 @@ const FILLER_RECORD_BYTES: u64 = 104;
 /// A scenario without clients.
 pub fn scenario(story: &Story) -> Scenario {
     let mut scenario = Scenario { name: "figure".to_owned(), ..Scenario::empty(story.broker_count) };
-    scenario.seed = story.options.number("seed").unwrap_or(1);
-    scenario.network.delay = Duration(story.cluster.number("delay").unwrap_or(1_000));
+    scenario.seed = story.options.of_figure().seed.unwrap_or(1);
+    scenario.network.delay = Duration(story.cluster.of_cluster().delay.unwrap_or(1_000));
     scenario.topics = story.topics.iter().enumerate().map(|(index, own)| topic(story, own, index as u32)).collect();
-    for (name, _) in SIZING {
-        let value =
-            story.options.number(name).map(|value| if *name == "growth" { value } else { value.div_ceil(3_600) });
+    let sizing = story.options.of_sizing();
+    for (name, value) in [
+        ("peak", sizing.peak.map(Rate::per_second)),
+        ("growth", sizing.growth),
+        ("produce", sizing.produce.map(Rate::per_second)),
+        ("consume", sizing.consume.map(Rate::per_second)),
+        ("second", sizing.second.map(Rate::per_second)),
+    ] {
         scenario.choices.extend(value.map(|value| (format!("sizing.{name}"), value.to_string())));
     }
     let cluster = &mut scenario.cluster;
@@ -40,17 +44,17 @@ pub fn scenario(story: &Story) -> Scenario {
     if !story.consumers.is_empty() && !matches!(story.view_id(), "group" | "timeline" | "sequence") {
         set("group.initial.rebalance.delay.ms", "100");
     }
-    if story.consumers.iter().any(|it| it.options.text("fetch_from") == Some("rack")) {
+    if story.consumers.iter().any(|it| it.options.of_consumer().fetches_from_rack.is_some_and(|given| given.value)) {
         set("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector");
     }
     cluster.configs.extend(configs::map(&story.cluster));
     cluster.batch_time = sending::batch_time(story, &story.cluster);
-    cluster.first_producer_id = story.producers.iter().find_map(|producer| producer.options.number("id"));
+    cluster.first_producer_id = story.producers.iter().find_map(|producer| producer.options.of_producer().id);
     for Thing { name, options, .. } in story.producers.iter().chain(&story.consumers) {
-        let id = options.text("group").or(options.text("transactional.id")).unwrap_or(name);
-        cluster.coordinators.extend(options.number("coordinator").map(|broker| (id.to_owned(), broker as u32)));
+        let id = options.of_consumer().group.or(options.config_text("transactional.id")).unwrap_or(name);
+        cluster.coordinators.extend(options.of_client().coordinator.map(|broker| (id.to_owned(), broker)));
     }
-    if story.cluster.has("racks") || story.brokers.iter().any(|broker| !broker.options.0.is_empty()) {
+    if story.cluster.of_cluster().racks.is_some() || story.brokers.iter().any(|broker| !broker.options.0.is_empty()) {
         cluster.brokers = Brokers::List((1..=story.broker_count).map(|id| broker(story, id)).collect());
     }
     scenario
@@ -58,15 +62,16 @@ pub fn scenario(story: &Story) -> Scenario {
 
 pub fn broker(story: &Story, id: u32) -> BrokerSpec {
     let options = find(&story.brokers, &format!("broker-{id}")).map(|it| it.options.clone()).unwrap_or_default();
-    let rack = options.text("rack").map(str::to_owned).or(story.racks().into_iter().cycle().nth(id as usize - 1));
-    let bandwidth = options.number("bandwidth").map(|rate| Bytes(rate.div_ceil(3_600)));
+    let rack = options.of_broker().rack.map(str::to_owned).or(story.racks().into_iter().cycle().nth(id as usize - 1));
+    let bandwidth = options.of_broker().bandwidth.map(|rate| Bytes(rate.per_second()));
     BrokerSpec { id, rack, produce_time: None, bandwidth, configs: configs::map(&options) }
 }
 
 fn topic(story: &Story, topic: &Thing, index: u32) -> TopicSpec {
     let (count, described) = (story.partition_count(topic), story.partitions_of(&topic.name));
-    let listed = described.iter().map(|(_, it)| it.options.numbers("replicas").len()).find(|length| *length > 0);
-    let (factor, shared) = match topic.options.numbers("replicas") {
+    let listed = described.iter().map(|(_, it)| it.options.of_partition().replicas.len()).find(|length| *length > 0);
+    let options = topic.options.of_topic();
+    let (factor, shared) = match options.replicas {
         [] => (listed.unwrap_or(story.broker_count.min(3) as usize), &[][..]),
         [factor] => (*factor as usize, &[][..]),
         brokers => (brokers.len(), brokers),
@@ -74,10 +79,13 @@ fn topic(story: &Story, topic: &Thing, index: u32) -> TopicSpec {
     let racks: Vec<Option<String>> = (1..=story.broker_count).map(|id| broker(story, id).rack).collect();
     let (mut assignment, mut preloads) = (Vec::new(), Vec::new());
     for number in 0..count {
-        let own =
-            described.iter().find(|(own, _)| *own == number).map(|(_, it)| it.options.clone()).unwrap_or_default();
-        let leader = own.number("leader").map(|id| id as u32);
-        let given = if own.has("replicas") { own.numbers("replicas") } else { shared };
+        let own = described
+            .iter()
+            .find(|(own, _)| *own == number)
+            .map(|(_, it)| it.options.of_partition())
+            .unwrap_or_default();
+        let leader = own.leader.map(|id| id.value as u32);
+        let given = if own.replicas.is_empty() { shared } else { own.replicas };
         let mut replicas = match given {
             [] => place(leader.map_or(index + number, |id| id - 1), factor, &racks),
             _ => given.iter().map(|id| *id as u32).collect(),
@@ -85,12 +93,11 @@ fn topic(story: &Story, topic: &Thing, index: u32) -> TopicSpec {
         let first = replicas.iter().position(|id| Some(*id) == leader).unwrap_or(0);
         replicas[..=first].rotate_right(1);
         assignment.push(replicas);
-        preloads.extend(preload(number, &own, topic.options.number("offset")));
+        preloads.extend(preload(number, &own, options.offset));
     }
     let mut configs = configs::map(&topic.options);
     let mut cleaned = story.acts.iter().filter(|act| act.is(actions::Verb::Clean)).flat_map(|act| &act.subjects);
-    if topic.options.text("compact").map_or(cleaned.any(|name| story.target(name).0 == topic.name), |flag| flag == "on")
-    {
+    if options.compact.unwrap_or_else(|| cleaned.any(|name| story.target(name).0 == topic.name)) {
         configs.entry("cleanup.policy".to_owned()).or_insert("compact".to_owned());
     }
     let (name, assignment) = (topic.name.clone(), Some(assignment));
@@ -117,21 +124,19 @@ fn place(start: u32, factor: usize, racks: &[Option<String>]) -> Vec<u32> {
     taken.into_iter().map(|index| index as u32 + 1).collect()
 }
 
-fn preload(partition: u32, options: &Options, of_topic: Option<u64>) -> Option<Preload> {
-    let segments: Vec<u64> = options.numbers("segments").iter().copied().filter(|offset| *offset > 0).collect();
-    let mut preload =
-        Preload { partition, every: options.number("every").map(Duration), segments, ..Preload::default() };
-    if options.has("keys") {
-        (preload.keys, preload.records) = (options.items("keys").to_vec(), options.number("offset"));
-        let mut given = options.items("values").iter().cycle();
+fn preload(partition: u32, options: &PartitionOptions<'_>, of_topic: Option<u64>) -> Option<Preload> {
+    let segments: Vec<u64> = options.segments.iter().copied().filter(|offset| *offset > 0).collect();
+    let mut preload = Preload { partition, every: options.every.map(Duration), segments, ..Preload::default() };
+    if !options.keys.is_empty() {
+        (preload.keys, preload.records) = (options.keys.to_vec(), options.offset);
+        let mut given = options.values.iter().cycle();
         preload.values =
             (1..=preload.keys.len()).map(|number| given.next().cloned().unwrap_or(format!("v{number}"))).collect();
         preload.tombstones =
             (0..).zip(&preload.values).filter(|(_, value)| *value == "null").map(|(at, _)| at).collect();
         return Some(preload);
     }
-    let records =
-        options.number("offset").or(of_topic).or(preload.segments.last().copied()).filter(|count| *count > 0)?;
+    let records = options.offset.or(of_topic).or(preload.segments.last().copied()).filter(|count| *count > 0)?;
     // A long log loads quickly in 10,000 batches, but a segment can only start where a batch does.
     let wanted = 10u64.pow(records.ilog10().saturating_sub(3)).max(if records > 1_000 { 10 } else { 1 });
     let in_batch = (1..=wanted).rfind(|size| preload.segments.iter().all(|offset| offset.is_multiple_of(*size)))?;

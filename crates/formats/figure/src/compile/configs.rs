@@ -35,13 +35,15 @@ pub fn check_configs(story: &Story, report: &mut Reporter) {
     let acted = story.acts.iter().map(|act| (act.role, &act.options));
     let mut seen = Vec::new();
     for (role, options) in declared.chain(acted).chain([(Role::Cluster, &story.cluster)]) {
+        let is_pipeline = options.of_consumer().output.is_some();
+        let library = options.of_client().library.map(|library| library.value);
         for config in options.configs() {
             if !seen.contains(&config.place) {
                 seen.push(config.place);
                 report.take(check(
-                    if options.has("to") && is_of_output(&config.name) { Role::Producer } else { role },
+                    if is_pipeline && is_of_output(&config.name) { Role::Producer } else { role },
                     config,
-                    options.text("client"),
+                    library,
                 ));
             }
         }

@@ -10,7 +10,7 @@ use moves::actions::Verb;
 use units::SECOND;
 
 use super::stage::Stage;
-use super::{check_time, clients, cluster, locate, refused, sending};
+use super::{check_time, clients, cluster, locate, refused, sending, volume};
 use crate::names::usual;
 use crate::problem::{Place, Reporter};
 use crate::story::{Act, Story, When};
@@ -92,7 +92,7 @@ fn cast(stage: &mut Stage<'_>) -> Result<Scenario, Diagnostic> {
                 rate: Some(map.keys.len().max(1) as u32 * 10),
                 count: Some(map.keys.len() as u64),
                 keys: map.keys.into_iter().map(|key| key.text).collect(),
-                key_encoding: thing.options.text("encoding").map(str::to_owned),
+                key_encoding: thing.options.of_producer().encoding.map(|encoding| encoding.value.to_owned()),
                 value: Some("v".to_owned()),
                 ..Workload::default()
             });
@@ -208,7 +208,7 @@ impl Rehearsal<'_> {
     /// Returns how long the action lasts.
     fn perform(&mut self, act: &Act) -> Result<u64, Diagnostic> {
         let (story, now, is_wait) = (self.stage.story, self.simulation.now().0, act.verb.does == Does::Wait);
-        let mut length = act.options.number("time").filter(|_| is_wait).unwrap_or(0);
+        let mut length = act.options.of_action().time.filter(|_| is_wait).unwrap_or(0);
         for name in act.subjects.iter().filter(|_| !is_wait) {
             let commands = self.stage.commands(act, name, &self.simulation)?;
             if commands.is_empty() {
@@ -224,7 +224,7 @@ impl Rehearsal<'_> {
             }
             self.watch.note(act, name, now, &self.stage);
         }
-        if story.options.number("until").is_some_and(|until| now > until) {
+        if story.options.of_figure().until.is_some_and(|until| now > until.value) {
             self.stage
                 .report
                 .warn(act.place.problem("The figure ends before this action.", "Raise until=, or leave it out."));
@@ -236,7 +236,7 @@ impl Rehearsal<'_> {
 
     fn advance(&mut self, time: u64, place: Place) -> Result<(), Diagnostic> {
         if time > self.simulation.now().0 + SECOND {
-            sending::check_volume(&self.scenario, time, self.stage.story)?;
+            volume::check(&self.scenario, time, self.stage.story)?;
         }
         if self.watch.run(&mut self.simulation, Time(time), limits::ENTRIES)
             && self.places.len() < engine::limits::COMMANDS_MAX

@@ -14,7 +14,7 @@ use units::SECOND;
 use super::clients::{self, TRANSACTIONAL_ID};
 use super::{configs, sending};
 use crate::names;
-use crate::options::Options;
+use crate::options::{Options, Rate};
 use crate::problem::Reporter;
 use crate::story::{Act, Story};
 use crate::verbs::{Does, Role};
@@ -70,7 +70,7 @@ impl Stage<'_> {
             (Does::Offer(Verb::Clean), _) if !self.story.acts.iter().any(|act| act.is(Verb::Roll)) => {
                 self.on_log(act, Does::Offer(Verb::Roll), name, &simulation.snapshot(0))
             }
-            (Does::Reassign, _) if act.options.has("throttle") => {
+            (Does::Reassign, _) if act.options.of_action().throttle.is_some() => {
                 let (mut snapshot, (topic, number)) = (simulation.snapshot(0), self.story.target(name));
                 let partitions =
                     snapshot.topics.iter_mut().filter(|it| &*it.name == topic).flat_map(|it| &mut it.partitions);
@@ -118,7 +118,7 @@ impl Stage<'_> {
         }
         let mut spec = clients::producer(self.story, name, &own.options, self.report)?;
         let is_transactional = spec.configs.contains_key(TRANSACTIONAL_ID);
-        let encoding = own.options.text("encoding").map(str::to_owned);
+        let encoding = own.options.of_producer().encoding.map(|encoding| encoding.value.to_owned());
         own.is_gone |= act.is(Verb::Crash) || act.is(Verb::Close);
         own.is_in_transaction &= !(act.is(Verb::Commit) || act.is(Verb::Abort));
         Ok(vec![match act.verb.does {
@@ -179,22 +179,25 @@ impl Stage<'_> {
             Does::Offer(Verb::ResumePolling) => Command::ResumePoll { consumer },
             Does::Offer(Verb::SlowDown) => Command::SetProcessing {
                 consumer,
-                time: Duration(options.number("processing").unwrap_or(usual.0 + 3 * SECOND)),
+                time: Duration(options.of_consumer().processing.unwrap_or(usual.0 + 3 * SECOND)),
             },
             Does::Offer(Verb::SpeedUp) => Command::SetProcessing { consumer, time: usual },
             Does::Offer(Verb::Rewind) => Command::SeekToBeginning { consumer, partitions: Vec::new() },
             Does::Offer(Verb::SeekToEnd) => Command::SeekToEnd { consumer, partitions: Vec::new() },
             Does::Offer(Verb::CommitOffsets) => Command::CommitSync { consumer, offsets: None },
-            Does::Subscribe => {
-                Command::Subscribe { consumer, topics: options.items("topics").to_vec(), pattern: None, re2j: None }
-            }
+            Does::Subscribe => Command::Subscribe {
+                consumer,
+                topics: options.of_consumer().topics.to_vec(),
+                pattern: None,
+                re2j: None,
+            },
             Does::Seek => {
-                let (topic, partition) = self.story.target(options.text("topic").unwrap_or_default());
+                let (topic, partition) = self.story.target(options.of_action().topic.unwrap_or_default());
                 Command::Seek {
                     consumer,
                     topic: topic.to_owned(),
                     partition: partition.unwrap_or(0),
-                    offset: options.number("offset").unwrap_or(0),
+                    offset: options.of_action().offset.unwrap_or(0),
                 }
             }
             _ => {
@@ -210,7 +213,7 @@ impl Stage<'_> {
         let (numbers, topic) = (number.map_or(0..count, |number| number..number + 1), || name.to_owned());
         match does {
             Does::Set | Does::Offer(Verb::AddPartition) => {
-                let partitions = act.options.number("partitions").unwrap_or(u64::from(count) + 1) as i32;
+                let partitions = act.options.of_action().partitions.unwrap_or(count + 1) as i32;
                 let grow =
                     act.grows().then(|| Command::CreatePartitions { topic: topic(), partitions, assignment: None });
                 grow.into_iter().chain(alter(Some(topic()), &act.options)).collect()
@@ -222,7 +225,7 @@ impl Stage<'_> {
                 vec![Command::Reassign { partitions, allow_replication_factor_change: None }]
             }
             Does::Offer(Verb::DeleteRecords) => {
-                let before_offset = act.options.number("before").map_or(-1, |offset| offset as i64);
+                let before_offset = act.options.of_action().before.map_or(-1, |offset| offset as i64);
                 numbers.map(|partition| Command::DeleteRecords { topic: topic(), partition, before_offset }).collect()
             }
             Does::Offer(verb) => numbers
@@ -241,7 +244,7 @@ impl Stage<'_> {
             Does::Offer(Verb::Throttle) => throttle(act, &simulation.snapshot(0)),
             Does::Set => alter(None, &act.options)
                 .into_iter()
-                .chain(act.options.has("drain").then(|| drain(&act.options)))
+                .chain(act.options.of_cluster().drain.is_some().then(|| drain(&act.options)))
                 .collect(),
             _ => vec![drain(&self.story.cluster)],
         }
@@ -264,7 +267,7 @@ fn on_broker(act: &Act, verb: Verb, broker: u32, snapshot: &Snapshot) -> Vec<Com
     let is_frozen = snapshot.brokers.iter().any(|it| it.id == broker && it.state == BrokerState::Paused);
     let verb = match verb {
         Verb::SlowDown => {
-            return vec![Command::SlowDisk { broker, time: Duration(act.options.number("time").unwrap_or(SECOND)) }];
+            return vec![Command::SlowDisk { broker, time: Duration(act.options.of_action().time.unwrap_or(SECOND)) }];
         }
         Verb::SpeedUp => return vec![Command::SlowDisk { broker, time: Duration::ZERO }],
         Verb::Restart => Verb::Start,
@@ -280,12 +283,12 @@ fn offered(snapshot: &Snapshot, verb: Verb, offers: &dyn Fn(State<'_>) -> Vec<Of
 }
 
 fn throttle(act: &Act, snapshot: &Snapshot) -> Vec<Command> {
-    let rate = act.options.number("throttle").unwrap_or(0).div_ceil(3_600);
+    let rate = act.options.of_action().throttle.map_or(0, Rate::per_second);
     offered(snapshot, Verb::Throttle, &|state| vec![actions::throttle(state, rate)])
 }
 
 fn replicas(act: &Act) -> Vec<u32> {
-    act.options.numbers("replicas").iter().map(|id| *id as u32).collect()
+    act.options.of_action().replicas.iter().map(|id| *id as u32).collect()
 }
 
 fn alter(topic: Option<String>, options: &Options) -> Option<Command> {

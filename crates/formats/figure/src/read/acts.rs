@@ -148,7 +148,7 @@ impl Reader<'_> {
             () if is_one_of(name, "cluster") => Role::Cluster,
             () if find(&story.topics, topic).is_some() => partition.map_or(Role::Topic, |_| Role::Partition),
             () if story.racks().iter().any(|rack| rack == name) => Role::Rack,
-            () if story.brokers.iter().any(|broker| broker.options.text("rack") == Some(name)) => Role::Rack,
+            () if story.brokers.iter().any(|broker| broker.options.of_broker().rack == Some(name)) => Role::Rack,
             () => return None,
         })
     }
@@ -271,7 +271,7 @@ impl Reader<'_> {
         }
         options.extend(&self.options(&named, &[verb.options, if is_send { PRODUCER } else { &[] }], name));
         let needed: Vec<&str> = verb.options[..verb.words.0].iter().map(|(spellings, _)| usual(spellings)).collect();
-        if let Some(missing) = needed.iter().find(|option| !options.has(option)) {
+        if let Some(missing) = needed.iter().find(|option| options.0.iter().all(|given| given.name != **option)) {
             let hint = format!("Write: {name} {}", needed.join(" ").to_ascii_uppercase());
             return Err(sentence.verb_place.problem(format!("\"{name}\" is missing its {missing}."), hint));
         }

@@ -18,7 +18,7 @@ impl Reader<'_> {
         let only = |names: &str| Options(own.0.iter().filter(|it| is_one_of(&it.name, names)).cloned().collect());
         if self.story.view_id() != "cluster" || !self.story.consumers.is_empty() {
             let first = self.story.topics.first().map_or("events", |topic| &topic.name);
-            let name = own.text("topic").unwrap_or(first).to_owned();
+            let name = own.of_figure().topic.unwrap_or(first).to_owned();
             self.add(|story| &mut story.topics, &name, place, &only("partitions"));
         }
         if self.story.view_id() == "keys" {
@@ -29,6 +29,7 @@ impl Reader<'_> {
         self.check_topics();
         self.check_display();
         self.check_subject();
+        self.check_rates();
     }
 
     /// Puts a consumer into the first group.
@@ -40,7 +41,7 @@ impl Reader<'_> {
 
     /// The members of a group, which gets one if it has none.
     pub(super) fn members(&mut self, group: &str, place: Place) -> Vec<String> {
-        let members = self.story.consumers.iter().filter(|it| it.options.text("group") == Some(group));
+        let members = self.story.consumers.iter().filter(|it| it.options.of_consumer().group == Some(group));
         let mut names: Vec<String> = members.map(|it| it.name.clone()).collect();
         if names.is_empty() {
             let mut options = Options::default();
@@ -56,16 +57,16 @@ impl Reader<'_> {
         for consumer in self.story.consumers.clone() {
             let (name, place, options) = (&consumer.name, consumer.place, &consumer.options);
             let acts = self.story.acts_of(Role::Consumer, name).any(|act| !act.is(actions::Verb::AddConsumer));
-            let needs_group = acts
-                || options.0.iter().any(|it| {
-                    is_one_of(&it.name, "to protocol assignor membership commit processing reload coordinator")
-                });
-            if !options.has("group") && is_about_groups {
+            let own = options.of_consumer();
+            let has_group_switch = own.protocol.or(own.assignor).or(own.membership).is_some() || own.commit.is_some();
+            let has_application = own.output.is_some() || own.processing.is_some() || own.reload.is_some();
+            let needs_group = acts || has_group_switch || has_application || options.of_client().coordinator.is_some();
+            if own.group.is_none() && is_about_groups {
                 self.enroll(name, place);
-            } else if !options.has("group") && needs_group {
-                let mut own = Options::default();
-                own.imply("group", name, place);
-                self.add(|story| &mut story.consumers, name, place, &own);
+            } else if own.group.is_none() && needs_group {
+                let mut alone = Options::default();
+                alone.imply("group", name, place);
+                self.add(|story| &mut story.consumers, name, place, &alone);
             }
             if find(&self.story.producers, name).is_some() {
                 self.error(place, format!("\"{name}\" is both a producer and a consumer."), "Give each its own name.");
@@ -73,7 +74,7 @@ impl Reader<'_> {
         }
         for group in self.story.groups.clone() {
             let members = self.members(&group.name, group.place);
-            let counted = group.options.number("members").map_or(usize::MAX, |count| count as usize);
+            let counted = group.options.of_group().members.map_or(usize::MAX, |count| count as usize);
             for name in members.iter().skip(counted) {
                 if let Some(act) =
                     self.story.acts_of(Role::Consumer, name).next().filter(|act| !act.is(actions::Verb::AddConsumer))
@@ -84,7 +85,9 @@ impl Reader<'_> {
                         .warn(act.place.problem(message, format!("Use a member's name, such as {}.", members[0])));
                 }
             }
-            for member in self.story.consumers.iter_mut().filter(|it| it.options.text("group") == Some(&group.name)) {
+            for member in
+                self.story.consumers.iter_mut().filter(|it| it.options.of_consumer().group == Some(&group.name))
+            {
                 member.options.0.splice(..0, group.options.0.clone());
             }
         }
@@ -99,8 +102,8 @@ impl Reader<'_> {
             needs.extend(setting.numbers.iter().max().map(|id| (*id, setting.value.place)));
         }
         needs.extend(story.brokers.iter().filter_map(|it| Some((names::broker(&it.name)?.into(), it.place))));
-        needs.extend(story.cluster.get("racks").map(|racks| (story.racks().len() as u64, racks.place)));
-        let given = story.cluster.number("brokers");
+        needs.extend(story.cluster.of_cluster().racks.map(|racks| (story.racks().len() as u64, racks.place)));
+        let given = story.cluster.of_cluster().brokers;
         let count = given.unwrap_or(needs.iter().map(|(id, _)| *id).fold(3, u64::max).min(BROKERS_MAX.into()));
         self.story.broker_count = count as u32;
         for (id, place) in needs {
@@ -132,8 +135,8 @@ impl Reader<'_> {
             }
             let grows = story.acts_of(Role::Topic, name).any(|act| act.grows());
             for (number, partition) in story.partitions_of(name) {
-                let options = &partition.options;
-                if number >= count && !(grows && options.0.is_empty()) {
+                let options = partition.options.of_partition();
+                if number >= count && !(grows && partition.options.0.is_empty()) {
                     let message = format!(
                         "{name} has {}, so {} does not exist.",
                         units::count(count, "partition"),
@@ -145,15 +148,18 @@ impl Reader<'_> {
                             .problem(message, "Partitions are numbered from 0. Raise partitions=, or leave it out."),
                     );
                 }
-                if let ([id @ (2..)], false) = (options.numbers("replicas"), options.has("leader")) {
+                if let [id @ (2..)] = options.replicas
+                    && options.leader.is_none()
+                {
                     let hint =
                         format!("For more, list broker ids, as in replicas=1,2,3. If you mean one, add leader={id}.");
                     self.report.warn(
                         partition.place.problem(format!("This partition has one replica, on broker {id}."), hint),
                     );
                 }
-                if let (Some(leader), Some(replicas)) = (options.get("leader"), options.get("replicas"))
-                    && !replicas.numbers.contains(&leader.numbers[0])
+                if let Some(leader) = options.leader
+                    && !options.replicas.is_empty()
+                    && !options.replicas.contains(&leader.value)
                 {
                     self.report.error(
                         leader.place.problem(
@@ -167,28 +173,48 @@ impl Reader<'_> {
     }
 
     fn check_display(&mut self) {
-        let (options, view) = (self.story.options.clone(), self.story.view);
-        let layers = format!("all none {}", view.layers);
-        for (option, noun, known) in
-            [("layers", "layer", layers.clone()), ("show", "panel or layer", format!("{PANELS} {}", view.layers))]
-        {
-            let Some(setting) = options.get(option) else { continue };
-            if let Some(item) = setting.value.items.iter().find(|item| !is_one_of(item, &known)) {
+        let options = self.story.options.of_figure();
+        let layers = self.story.view.layers;
+        let lists = [
+            (options.layers, "layer", format!("all none {layers}")),
+            (options.show, "panel or layer", format!("{PANELS} {layers}")),
+        ];
+        for (list, noun, known) in lists {
+            let Some(list) = list else { continue };
+            if let Some(item) = list.items.iter().find(|item| !is_one_of(item, &known)) {
                 let message = format!("\"{item}\" is not a {noun} of the {} view.", self.story.view_id());
-                self.error(setting.value.place, message, suggest(item, &Vec::from_iter(known.split_whitespace())));
+                self.report
+                    .error(list.place.problem(message, suggest(item, &Vec::from_iter(known.split_whitespace()))));
             }
         }
-        for (early, late) in [("from", "until"), ("at", "until"), ("from", "at")] {
-            if let Some(setting) =
-                options.get(early).filter(|it| options.number(late).is_some_and(|late| it.numbers[0] > late))
+        for (early, late, message) in [
+            (options.from, options.until, r#""from" is later than "until"."#),
+            (options.at, options.until, r#""at" is later than "until"."#),
+            (options.from, options.at, r#""from" is later than "at"."#),
+        ] {
+            if let (Some(early), Some(late)) = (early, late)
+                && early.value > late.value
             {
-                self.error(setting.place, format!("\"{early}\" is later than \"{late}\"."), "Use an earlier time.");
+                self.report.error(early.place.problem(message, "Use an earlier time."));
             }
         }
-        let until = options.number("until").unwrap_or(u64::MAX);
+        let until = options.until.map_or(u64::MAX, |until| until.value);
         for act in self.story.acts.iter().filter(|act| matches!(act.when, When::At(time) if time > until)) {
             self.report
                 .warn(act.place.problem("The figure ends before this action.", "Raise until=, or leave it out."));
+        }
+    }
+
+    /// Warns of `Mb/s`, which usually means bits but counts bytes here.
+    fn check_rates(&mut self) {
+        let story = &self.story;
+        let of_brokers = story.brokers.iter().map(|broker| &broker.options);
+        let of_acts = story.acts.iter().map(|act| &act.options);
+        for options in of_brokers.chain(of_acts).chain([&story.cluster]) {
+            for setting in options.0.iter().filter(|it| it.rate.is_some() && units::may_mean_bits(&it.value.text)) {
+                let message = format!("\"{}\" is read as bytes, not bits.", setting.value.text);
+                self.report.warn(setting.value.place.problem(message, "Write a capital B. For bits, divide by 8."));
+            }
         }
     }
 
@@ -196,7 +222,7 @@ impl Reader<'_> {
     fn check_subject(&mut self) {
         let story = &self.story;
         let sends = story.acts.iter().any(|act| act.role == Role::Producer);
-        let has_pipeline = story.consumers.iter().any(|it| it.options.has("to"));
+        let has_pipeline = story.consumers.iter().any(|it| it.options.of_consumer().output.is_some());
         let (what, line) = match story.view_id() {
             "group" | "timeline" if story.consumers.is_empty() => ("consumer group", "group A,B"),
             "producer" | "buffer" if !sends => ("records", "p send orders alice,bob"),

@@ -68,9 +68,9 @@ impl Reader<'_> {
     }
 
     pub(super) fn group(&mut self, keyword: &str, names: &[String], place: Place, mut options: Options) {
-        let count = options.number("members").map(|count| count as usize);
-        let is_group_name = names.len() == 1 && count.is_some() && !options.has("name");
-        let name = match options.text("name") {
+        let count = options.of_group().members.map(|count| count as usize);
+        let is_group_name = names.len() == 1 && count.is_some() && options.of_group().name.is_none();
+        let name = match options.of_group().name {
             Some(name) => name.to_owned(),
             None if is_group_name || (keyword == "pipeline" && names.len() == 1) => names[0].clone(),
             None => format!("group-{}", self.story.groups.len() + 1),
@@ -79,13 +79,17 @@ impl Reader<'_> {
         if let Some(count) = count {
             let is_free = |name: &String| {
                 !names.contains(name)
-                    && self.story.consumers.iter().all(|it| it.name != *name || !it.options.has("group"))
+                    && self
+                        .story
+                        .consumers
+                        .iter()
+                        .all(|it| it.name != *name || it.options.of_consumer().group.is_none())
             };
             let like = members.first().cloned().unwrap_or_default();
             members.extend(variation::names_after(&like).filter(is_free).take(count));
             members.truncate(count);
         }
-        if keyword == "pipeline" && !options.has("to") {
+        if keyword == "pipeline" && options.of_consumer().output.is_none() {
             self.error(
                 place,
                 "This pipeline has no output topic.",
@@ -103,7 +107,7 @@ impl Reader<'_> {
                 .story
                 .consumers
                 .iter()
-                .any(|it| it.name == member && it.options.text("group").is_some_and(|own| own != name))
+                .any(|it| it.name == member && it.options.of_consumer().group.is_some_and(|own| own != name))
             {
                 self.error(
                     place,

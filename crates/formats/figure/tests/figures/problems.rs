@@ -84,6 +84,7 @@ fn likely_mistakes_get_a_warning() {
         ("group\ngroup members=2\nB leave", "one more"),
         ("group\ngroup A protocol=consumer session.timeout.ms=6s", "the broker decides"),
         ("group", "no consumer group"),
+        ("topic\nbroker 1 bandwidth=100Mb/s", "bytes, not bits"),
     ];
     for (text, expected) in cases {
         let warnings = check(text).expect(text);

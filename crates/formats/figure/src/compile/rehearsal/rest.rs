@@ -35,14 +35,15 @@ pub struct Watch {
 /// A config in microseconds.
 fn config(options: &Options, name: &str, default_seconds: u64) -> u64 {
     options
-        .text(name)
+        .config_text(name)
         .and_then(|text| text.parse::<u32>().ok())
         .map_or(default_seconds * SECOND, |ms| u64::from(ms) * 1_000)
 }
 
 /// When retention will have been enforced, in the view that shows it.
 fn retention(story: &Story, options: &Options) -> u64 {
-    let applies = story.view_id() == "storage" && (options.has("retention.ms") || options.has("retention.bytes"));
+    let applies = story.view_id() == "storage"
+        && (options.config("retention.ms").is_some() || options.config("retention.bytes").is_some());
     // Records that are there at the start are old already. Those that a producer sends have to age first.
     let age =
         if story.consumers.is_empty() && !story.producers.is_empty() { config(options, "retention.ms", 0) } else { 0 };
@@ -69,10 +70,10 @@ impl Watch {
         let session = config(options, "session.timeout.ms", 45).max(config(options, "consumer.session.timeout.ms", 45));
         let timeout = match (act.role, act.verb.does) {
             (Role::Producer, Does::Offer(Verb::Crash | Verb::Freeze | Verb::Isolate)) => transaction,
-            (Role::Producer, _) if options.has("transaction.timeout.ms") => transaction,
+            (Role::Producer, _) if options.config("transaction.timeout.ms").is_some() => transaction,
             (Role::Producer, _) => config(options, "linger.ms", 0),
             (Role::Consumer, Does::Offer(Verb::StopPolling)) => config(options, "max.poll.interval.ms", 300),
-            (Role::Consumer, _) if options.has("to") => session.max(transaction),
+            (Role::Consumer, _) if options.of_consumer().output.is_some() => session.max(transaction),
             (Role::Consumer, _) => session,
             (_, Does::Offer(Verb::PauseFetching)) => config(options, "replica.lag.time.max.ms", 30) * 3 / 2,
             (_, Does::Reassign | Does::Offer(Verb::Throttle)) => 600 * SECOND,
@@ -132,10 +133,10 @@ impl Watch {
         let (story, is_streaming) = (stage.story, stage.is_streaming());
         let entries = simulation.moment().sequence + ENTRIES;
         let timeout = self.timeouts.values().copied().fold(self.changed, u64::max);
-        let is_slow = story.consumers.iter().any(|it| it.options.has("processing"))
+        let is_slow = story.consumers.iter().any(|it| it.options.of_consumer().processing.is_some())
             || story.acts.iter().any(|act| act.is(Verb::SlowDown));
         // Where the end is known, a second is enough to learn whether the last action is refused.
-        let is_known = story.options.has("until")
+        let is_known = story.options.of_figure().until.is_some()
             || (is_streaming && story.consumers.is_empty() && story.acts.iter().all(Act::is_stream));
         let limit = if is_known {
             simulation.now().0 + if self.timeouts.len() > 1 { SECOND } else { 0 }

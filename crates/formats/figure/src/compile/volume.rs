@@ -1,0 +1,59 @@
+//! Refuses a run that sends so much that opening it would block the page.
+
+use course::Diagnostic;
+use engine::scenario::Workload;
+use engine::{Command, Scenario};
+use units::SECOND;
+
+use super::sending::ENDLESS;
+use crate::limits;
+use crate::story::Story;
+
+/// A producer starts a workload, or stops sending.
+struct Change<'a> {
+    at: u64,
+    producer: &'a str,
+    workload: Option<&'a Workload>,
+}
+
+/// Checks the number of records that the workloads send before `until`.
+pub fn check(scenario: &Scenario, until: u64, story: &Story) -> Result<(), Diagnostic> {
+    let changes = changes(scenario);
+    let mut total = 0;
+    for (index, change) in changes.iter().enumerate() {
+        let Some(workload) = change.workload else { continue };
+        let next = changes[index + 1..].iter().find(|next| next.producer == change.producer);
+        let end = next.map_or(until, |next| next.at.min(until));
+        total += records_in(end.saturating_sub(change.at), workload);
+    }
+    if total <= limits::RECORDS {
+        return Ok(());
+    }
+    let place = story.acts.iter().find(|act| act.is_stream()).map_or(story.place, |act| act.place);
+    let message = format!("The figure sends too many records. The limit is {}.", units::grouped(limits::RECORDS));
+    Err(place.problem(message, "Lower the rate, add count=, or end earlier with until=."))
+}
+
+fn changes(scenario: &Scenario) -> Vec<Change<'_>> {
+    let mut changes = Vec::new();
+    for spec in &scenario.producers {
+        changes.push(Change { at: 0, producer: &spec.name, workload: spec.workload.as_ref() });
+    }
+    for entry in &scenario.script {
+        let at = entry.at.0;
+        changes.push(match &entry.command {
+            Command::SetWorkload { producer, workload } => Change { at, producer, workload: workload.as_ref() },
+            Command::Producer(spec) => Change { at, producer: &spec.name, workload: spec.workload.as_ref() },
+            _ => continue,
+        });
+    }
+    changes
+}
+
+fn records_in(micros: u64, workload: &Workload) -> u64 {
+    let records = match workload.every {
+        Some(interval) => micros / interval.0.max(1),
+        None => micros.saturating_mul(workload.rate.unwrap_or(1).into()) / SECOND,
+    };
+    records.min(workload.count.unwrap_or(ENDLESS))
+}
