@@ -3,9 +3,17 @@
 //! A step's commands reach the real timelines only when its button is pressed. Later steps are rehearsed on copies,
 //! which lets views reserve room for them and binds a caption to the end of its step. Going back or changing a setting
 //! replays the act up to the step.
+//!
+//! [`LessonRunner`] moves between steps, and routes the user's actions to parts that have their own state:
+//! * `Stage`: the open step and its run. Its `Detour` tracks how the learner has changed that run.
+//! * `OpenGoal`: the learner's turns, their judging, the hint and "Show me".
+//! * `Questions`: which predictions are still to be asked.
+//! * `StepText`: the step's text, bound to a run.
 
+mod acting;
 mod asking;
 mod binding;
+mod by_hand;
 mod check;
 mod detour;
 mod embedded;
@@ -18,19 +26,21 @@ mod needs;
 mod opening;
 mod own;
 mod page;
+mod path;
 mod poster;
 mod preview;
 mod review;
 mod runner;
 mod sandbox;
 mod script;
+mod stage;
 mod subject;
 mod switching;
 mod text;
 mod verdicts;
 
 pub use binding::{Bindings, Prose, shown_names};
-pub use check::{LessonReport, Problem, Severity, check_lesson, check_opened};
+pub use check::{check_lesson, check_opened};
 pub use figure_text::{figure_scenario, read_own};
 pub use formats::{FORMATS, Format};
 pub use goal::{CheckResult, GoalPage, GoalState};

@@ -6,24 +6,52 @@
 use course::{Prediction, Settings};
 
 use super::binding;
-use super::runner::LessonRunner;
+use super::stage::Stage;
 
-impl LessonRunner {
+#[derive(Clone, Debug, Default)]
+pub(super) struct Questions {
+    /// The next step's prediction is on screen.
+    pub is_asking: bool,
     /// The predictions of the open act that the settings of the embedding page make untrue.
-    pub(super) fn find_unfit_questions(&self) -> Vec<String> {
-        let asked = self.act().steps.iter().filter_map(|step| self.lesson().prediction(step.ask.as_ref()?));
-        let unfit = asked.filter(|prediction| !self.contradicted(prediction, &self.opening.settings).is_empty());
-        unfit.map(|prediction| prediction.id.clone()).collect()
+    unfit: Vec<String>,
+}
+
+impl Questions {
+    /// The questions at a step that has just been entered.
+    pub fn new(stage: &Stage) -> Questions {
+        let asked = stage.act().steps.iter().filter_map(|step| stage.lesson().prediction(step.ask.as_ref()?));
+        let unfit = asked.filter(|prediction| !contradicted(stage, prediction, &stage.opening.settings).is_empty());
+        Questions { is_asking: false, unfit: unfit.map(|prediction| prediction.id.clone()).collect() }
     }
 
-    /// The names of the settings that change the run in a way that the question does not follow.
-    fn contradicted(&self, prediction: &Prediction, settings: &Settings) -> Vec<String> {
-        let Some(follows) = prediction.follows.as_ref().filter(|_| *settings != Settings::default()) else {
-            return Vec::new();
-        };
-        let Ok(script) = self.opening.script(self.place.0, settings) else { return Vec::new() };
-        let mut changed = binding::changed_settings(script.scenario, &script.written_settings(self.place.1), settings);
-        changed.retain(|name| !follows.contains(name));
-        changed
+    /// The prediction of the next step, unless it was answered or skipped, or does not fit the page's settings.
+    pub fn next(&self, stage: &Stage) -> Option<String> {
+        stage.path().next_step()?.ask.clone().filter(|id| self.is_open(stage, id))
     }
+
+    pub fn has_any_ahead(&self, stage: &Stage) -> bool {
+        let ahead = &stage.act().steps[stage.place.steps_taken()..];
+        ahead.iter().filter_map(|step| step.ask.as_ref()).any(|id| self.is_open(stage, id))
+    }
+
+    fn is_open(&self, stage: &Stage, prediction: &String) -> bool {
+        !is_settled(stage, prediction) && !self.unfit.contains(prediction)
+    }
+}
+
+/// Whether a prediction was answered or skipped.
+pub(super) fn is_settled(stage: &Stage, prediction: &str) -> bool {
+    let slug = &stage.lesson().slug;
+    stage.opening.verdicts.of(slug, prediction).is_some() || stage.opening.progress.answered(slug, prediction).is_some()
+}
+
+/// The names of the settings that change the run in a way that the question does not follow.
+fn contradicted(stage: &Stage, prediction: &Prediction, settings: &Settings) -> Vec<String> {
+    let Some(follows) = prediction.follows.as_ref().filter(|_| *settings != Settings::default()) else {
+        return Vec::new();
+    };
+    let Ok(script) = stage.opening.script(stage.place.act, settings) else { return Vec::new() };
+    let mut changed = binding::changed_settings(script.scenario, &script.written_settings(stage.place.step), settings);
+    changed.retain(|name| !follows.contains(name));
+    changed
 }

@@ -3,12 +3,12 @@
 mod text;
 
 use course::own::{MISSPELLED_TOPIC, missing_coordinators};
-use course::{FileError, OwnLesson, Step};
+use course::{Diagnostic, OwnLesson, Report, Severity, Step};
 use engine::sorting::Order;
 use engine::{Event, EventKind, InputError, KafkaError, Time};
-use serde::Serialize;
 
 use super::figure_text::read_own;
+use super::goal::prove_goal;
 use super::opening::Opening;
 use super::own::Shipped;
 use super::runner::{LessonEvent, LessonRunner};
@@ -20,40 +20,6 @@ const FAILURES_MAX: usize = 3;
 /// How Kafka's errors start that mean a mistake in the command, and not a fault in the cluster.
 const MISTAKES: [&str; 5] = ["UNKNOWN_TOPIC", "TOPIC_ALREADY", "INVALID_PART", "INVALID_REPLICA", "INVALID_CONFIG"];
 
-/// The result of a check.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct LessonReport {
-    /// `None` for a bare scenario, and for a file that cannot be read.
-    pub title: Option<String>,
-    /// How many steps were played.
-    pub steps: usize,
-    /// What reading found, then what playing found, step by step.
-    pub problems: Vec<Problem>,
-}
-
-/// One thing to fix.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Problem {
-    /// Whether the lesson is broken.
-    pub severity: Severity,
-    /// The line, from 1; `None` if the whole file is meant.
-    pub line: Option<usize>,
-    /// What is wrong.
-    pub message: String,
-    /// A suggested fix.
-    pub hint: Option<String>,
-}
-
-/// How bad a problem is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Severity {
-    /// The lesson does not open, or a step does not do what it says.
-    Error,
-    /// The lesson works, but perhaps not as intended.
-    Warning,
-}
-
 /// A problem of a step. Its path is relative to that step.
 type Finding = (Severity, InputError);
 
@@ -62,8 +28,8 @@ fn finding(severity: Severity, field: &str, message: impl Into<String>, hint: im
 }
 
 /// Reads a file and plays it. `name` is the file's.
-pub fn check_lesson(name: &str, bytes: &[u8], shipped: Shipped<'_>) -> LessonReport {
-    let mut report = LessonReport::default();
+pub fn check_lesson(name: &str, bytes: &[u8], shipped: Shipped<'_>) -> Report {
+    let mut report = Report::default();
     let opened = read_own(name, bytes).and_then(|own| {
         report.title = own.title().map(str::to_owned);
         Ok((Opening::of_own(&own, shipped)?, own))
@@ -80,9 +46,9 @@ pub fn check_lesson(name: &str, bytes: &[u8], shipped: Shipped<'_>) -> LessonRep
 }
 
 /// Plays a file that has been read. `opening` is its [`Opening::of_own`].
-pub fn check_opened(own: &OwnLesson, opening: &Opening) -> LessonReport {
-    let mut report = LessonReport { title: own.title().map(str::to_owned), ..LessonReport::default() };
-    let notice = |text: &String| Problem { severity: Severity::Warning, line: None, message: text.clone(), hint: None };
+pub fn check_opened(own: &OwnLesson, opening: &Opening) -> Report {
+    let mut report = Report { title: own.title().map(str::to_owned), ..Report::default() };
+    let notice = |text: &String| Diagnostic::new(Severity::Warning, text.clone(), String::new());
     report.problems.extend(own.notices.iter().map(notice));
     for error in own.warnings.iter().cloned() {
         // The playground opens a scenario with such a topic, so that file is valid.
@@ -120,40 +86,28 @@ pub fn check_opened(own: &OwnLesson, opening: &Opening) -> LessonReport {
     report
 }
 
-impl LessonReport {
-    fn add(&mut self, severity: Severity, error: FileError) {
-        let InputError { message, hint, .. } = *error.cause;
-        self.problems.push(Problem {
-            severity,
-            line: error.line,
-            message,
-            hint: Some(hint).filter(|it| !it.is_empty()),
-        });
-    }
-}
-
 /// Presses the buttons of one act and skips its questions. Returns the findings of each step, and adds the
 /// coordinators that its runs lack to `missing`.
 fn play(opening: Opening, missing: &mut Vec<InputError>) -> Result<Vec<Vec<Finding>>, InputError> {
     let (mut runner, mut player) = LessonRunner::open(opening)?;
     let (mut steps, mut findings) = (Vec::new(), text::check_introduction(&runner, &mut player));
     loop {
-        if let Some(step) = runner.step().filter(|_| !runner.is_asking).cloned() {
+        if let Some(step) = runner.step().filter(|_| !runner.questions.is_asking).cloned() {
             player.pause();
-            player.runs.go(runner.taken.stop);
+            player.runs.go(runner.stage.taken.stop);
             findings.extend(check_action(&step, &runner, &mut player));
-            let flaws = runner.prove_goal(&player, &mut |_, _, _| {});
+            let flaws = prove_goal(&runner, &player, &mut |_, _, _| {});
             findings.extend(flaws.into_iter().map(|flaw| (Severity::Error, flaw)));
             while runner.has_open_goal() {
                 runner.advance(&mut player);
             }
-            findings.extend(focus(step.focus.as_deref(), &runner.opening));
+            findings.extend(focus(step.focus.as_deref(), &runner.stage.opening));
             findings.extend(runner.take_events().into_iter().filter_map(unanswerable));
             findings.extend(text::check(&step, &runner, &mut player));
             steps.push(std::mem::take(&mut findings));
         }
         add_missing(missing, &runner.act().steps, steps.len(), &player);
-        if runner.next_place().is_none() {
+        if runner.stage.path().next().is_none() {
             return Ok(steps);
         }
         runner.advance(&mut player);
@@ -191,7 +145,7 @@ fn unanswerable(event: LessonEvent) -> Option<Finding> {
 
 /// What went wrong when the step's button was pressed. A step with a `done` condition may fail on purpose.
 fn check_action(step: &Step, runner: &LessonRunner, player: &mut Player) -> Vec<Finding> {
-    let taken = &runner.taken;
+    let taken = &runner.stage.taken;
     let refusal = taken.refused.as_ref().map(|refusal| {
         let hint = if refusal.hint.is_empty() { "Check the names and values in the action." } else { &refusal.hint };
         finding(Severity::Error, "action", format!("This step fails: {}", refusal.message), hint)

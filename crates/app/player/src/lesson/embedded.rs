@@ -11,7 +11,7 @@ impl Opening {
     /// The id of the step of a custom lesson that plays up to a time. It does not pass a question, a goal, a restart or
     /// a step whose end is not written down, so nothing has to be loaded or simulated to find it.
     pub fn step_at(&self, time: Time) -> Option<String> {
-        let (act, _) = self.find(self.act.as_deref(), None).ok().filter(|_| self.lesson.is_custom())?;
+        let act = self.find(self.act.as_deref(), None).ok().filter(|_| self.lesson.is_custom())?.act;
         let (mut now, mut found) = (Time::ZERO, None);
         for step in &self.lesson.acts[act].steps {
             if now >= time || step.ask.is_some() || step.goal.is_some() || (now > Time::ZERO && restarts(step)) {
@@ -30,13 +30,8 @@ impl LessonRunner {
     /// Whether the lesson is one picture with a caption, so that no button has anywhere to lead.
     pub fn is_one_picture(&self) -> bool {
         let lesson = self.lesson();
-        let opens_on_it = self.opening.step.is_some() || self.opening.first_place(0) == self.place;
-        self.is_on_only_step() && opens_on_it && lesson.takeaway.is_empty() && lesson.practice.is_none()
-    }
-
-    fn is_on_only_step(&self) -> bool {
-        let is_alone = self.act().steps.len() == 1 && (self.lesson().acts.len() == 1 || self.opening.only_act);
-        self.lesson().is_custom() && is_alone && self.step().is_some_and(|it| it.goal.is_none() && it.ask.is_none())
+        let opens_on_it = self.stage.opening.step.is_some() || self.stage.opening.first_place(0) == self.stage.place;
+        self.stage.is_on_only_step() && opens_on_it && lesson.takeaway.is_empty() && lesson.practice.is_none()
     }
 
     /// The play button of a paused lesson whose text is hidden: it leads from step to step, and then starts again.
@@ -44,12 +39,13 @@ impl LessonRunner {
         let is_custom = self.lesson().is_custom();
         if is_custom && self.goal.is_none() {
             // No text describes the lesson's own run, so the reader's switches stay.
-            (self.kept, self.opening.settings) = (self.own.clone(), self.own.clone());
+            self.stage.detour.kept = self.stage.detour.own.clone();
+            self.stage.opening.settings = self.stage.detour.own.clone();
         }
         let is_over =
             |id: &str| self.progress().is_complete(&self.lesson().slug, id) && (!is_custom || self.has_ended(player));
         let is_under_way = self.step().is_some_and(|step| step.goal.is_none() && !is_over(&step.id));
-        if self.act().steps.is_empty() || is_under_way || self.is_on_only_step() {
+        if self.act().steps.is_empty() || is_under_way || self.stage.is_on_only_step() {
             return self.toggle_play(player);
         }
         if self.page(player).next.is_none() {

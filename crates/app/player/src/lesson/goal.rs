@@ -4,21 +4,23 @@ mod attempt;
 mod judging;
 mod proof;
 
-use course::{Control, Goal, Move};
+use course::{Control, Move};
 use engine::InputError;
 use moves::variation;
 use picture::Action;
 use slices::at_once;
 
 use super::binding::{Bindings, Prose};
+use super::detour::{Signature, last_entry};
 use super::formats::FORMATS;
-use super::runner::{LessonRunner, Signature, command_signature, last_entry};
+use super::stage::Stage;
 use crate::offered::{hidden_switches, switch_for};
 use crate::player::Player;
 use crate::position::Position;
 pub(super) use attempt::{Attempt, Turn};
 pub use judging::CheckResult;
-pub(super) use proof::WAIT_MAX;
+use judging::judge;
+pub(super) use proof::{WAIT_MAX, prove_goal};
 
 /// Settings in a goal's card.
 const SETTINGS_MAX: usize = 2;
@@ -71,9 +73,9 @@ pub struct GoalPage {
 /// The goal of the open step.
 #[derive(Clone, Debug, Default)]
 pub(super) struct OpenGoal {
-    pub page: GoalPage,
+    page: GoalPage,
     /// The action whose control is highlighted.
-    pub hinted: Option<Action>,
+    hinted: Option<Action>,
     hint: Prose,
     /// The names in its texts that have no value.
     unbound: Vec<String>,
@@ -84,11 +86,22 @@ pub(super) struct OpenGoal {
     judged: Option<Fingerprint>,
 }
 
-/// Changes when a run has to be judged again: its position, its commands, and the terminal's last entry.
-type Fingerprint = (Position, Signature, Option<u64>);
+/// Changes when a run has to be judged again.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Fingerprint {
+    position: Position,
+    commands: Signature,
+    terminal_entry: Option<u64>,
+}
 
-fn fingerprint(player: &Player) -> Fingerprint {
-    (player.runs.position(), command_signature(player), last_entry(player))
+impl Fingerprint {
+    fn of(player: &Player) -> Fingerprint {
+        Fingerprint {
+            position: player.runs.position(),
+            commands: Signature::of(player),
+            terminal_entry: last_entry(player),
+        }
+    }
 }
 
 impl GoalPage {
@@ -103,28 +116,12 @@ impl GoalPage {
     }
 }
 
-impl LessonRunner {
-    fn written_goal(&self) -> Option<&Goal> {
-        self.step()?.goal.as_ref()
-    }
-
-    pub(super) fn goal_state(&self) -> Option<GoalState> {
-        self.goal.as_ref().map(|goal| goal.page.state)
-    }
-
-    pub(super) fn has_open_goal(&self) -> bool {
-        self.goal.as_ref().is_some_and(|goal| !goal.page.is_over())
-    }
-
-    pub(super) fn has_own_solution(&self) -> bool {
-        self.goal_state() == Some(GoalState::Met)
-    }
-
+impl OpenGoal {
     /// The goal of a step that has just been entered.
-    pub(super) async fn entered_goal(&self, player: &Player) -> Option<OpenGoal> {
-        let (goal, attempt) = (self.written_goal()?, self.taken.attempt.as_ref()?);
-        let mut observed = self.observe(player, self.taken.stop).await;
-        let (sources, mut unbound) = (observed.sources(&self.settings), Vec::new());
+    pub async fn enter(stage: &Stage, player: &Player) -> Option<OpenGoal> {
+        let (goal, attempt) = (stage.written_goal()?, stage.taken.attempt.as_ref()?);
+        let mut observed = stage.observe(player, stage.taken.stop).await;
+        let (sources, mut unbound) = (observed.sources(&stage.settings), Vec::new());
         let has_checks = !goal.checks.is_empty() && !attempt.is_solved;
         let lacks_switch = |control: &&Control| {
             player.subject().may_adjust(&control.setting)
@@ -134,80 +131,110 @@ impl LessonRunner {
             state: if attempt.is_solved { GoalState::Shown } else { GoalState::Open },
             task: goal.task.clone(),
             text: sources.prose(&goal.text, &mut unbound),
-            checks: if has_checks { self.judge(goal, &observed.player).await.checks } else { Vec::new() },
-            settings: self.controls().into_iter().filter(lacks_switch).take(SETTINGS_MAX).cloned().collect(),
+            checks: if has_checks { judge(stage, goal, &observed.player).await.checks } else { Vec::new() },
+            settings: stage.controls().into_iter().filter(lacks_switch).take(SETTINGS_MAX).cloned().collect(),
             command: goal.command.clone(),
             ..GoalPage::default()
         };
-        let (hint, (_, commands, entry)) = (sources.prose(&goal.hint, &mut unbound), fingerprint(player));
+        let hint = sources.prose(&goal.hint, &mut unbound);
+        let judged = Fingerprint { position: stage.taken.stop, ..Fingerprint::of(player) };
         if !attempt.is_solved && goal.switches().next().is_some() {
             let [.., narrow] = FORMATS;
             observed.player.prepare().await;
             page.hidden_settings = hidden_switches(&observed.player.picture(narrow.size).unwrap_or_default());
             page.hidden_settings.truncate(SETTINGS_MAX - page.settings.len());
         }
-        let judged = Some((self.taken.stop, commands, entry));
-        Some(OpenGoal { page, hinted: None, hint, unbound, commands: commands.0, lasting_moves: 0, judged })
+        Some(OpenGoal {
+            page,
+            hinted: None,
+            hint,
+            unbound,
+            commands: judged.commands.count,
+            lasting_moves: 0,
+            judged: Some(judged),
+        })
+    }
+
+    pub fn page(&self) -> &GoalPage {
+        &self.page
+    }
+
+    /// The action whose control is highlighted.
+    pub fn hinted(&self) -> Option<&Action> {
+        self.hinted.as_ref()
+    }
+
+    /// Starts "Show me". The run must be where the goal was set.
+    pub fn start_showing(&mut self) {
+        self.page.state = GoalState::Showing;
     }
 
     /// Makes the run of a link the learner's attempt.
-    pub(super) fn adopt_attempt(&mut self, player: &Player) {
-        let (Some(goal), Some(attempt)) = (&mut self.goal, &mut self.taken.attempt) else { return };
+    pub fn adopt_attempt(&mut self, stage: &mut Stage, player: &Player) {
+        let Some(attempt) = &mut stage.taken.attempt else { return };
         attempt.start = Position::after(attempt.start.time.min(player.now()));
-        (attempt.settings, attempt.end) = (self.settings.clone(), player.runs.position());
-        (goal.commands, goal.judged, goal.page.has_acted) = (command_signature(player).0, None, true);
+        attempt.settings = stage.settings.clone();
+        attempt.end = player.runs.position();
+        self.commands = Signature::of(player).count;
+        self.judged = None;
+        self.page.has_acted = true;
     }
 
     /// Makes a move of the learner. It interrupts "Show me".
-    pub(super) fn take_turn(&mut self, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
-        self.make_move(player, turn)?;
+    pub fn take_turn(&mut self, stage: &mut Stage, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
+        self.make_move(stage, player, turn)?;
         let only_looks = matches!(turn, Turn::Act(Action::Select(_) | Action::Focus(_) | Action::Show(..)));
-        if let Some(goal) = self.goal.as_mut().filter(|_| !only_looks) {
-            (goal.page.has_acted, goal.page.reply, goal.page.hint, goal.hinted) = (true, None, None, None);
-            if goal.page.state == GoalState::Showing {
-                (goal.page.state, goal.page.shown) = (GoalState::Open, Vec::new());
+        if !only_looks {
+            self.page.has_acted = true;
+            self.page.reply = None;
+            self.page.hint = None;
+            self.hinted = None;
+            if self.page.state == GoalState::Showing {
+                self.page.state = GoalState::Open;
+                self.page.shown = Vec::new();
             }
         }
         Ok(())
     }
 
-    fn make_move(&mut self, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
-        let Some(mut attempt) = self.taken.attempt.clone() else { return Ok(()) };
-        attempt.make(&self.script(), player, turn)?;
-        if attempt.settings != self.settings {
-            (self.settings, self.scripted) = (attempt.settings.clone(), None);
+    fn make_move(&mut self, stage: &mut Stage, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
+        let Some(mut attempt) = stage.taken.attempt.clone() else { return Ok(()) };
+        attempt.make(&stage.script(), player, turn)?;
+        if attempt.settings != stage.settings {
+            stage.settings = attempt.settings.clone();
+            stage.detour.fork();
         }
-        (self.taken.attempt, self.has_undone) = (Some(attempt), false);
-        if let Some(goal) = &mut self.goal {
-            goal.lasting_moves += usize::from(matches!(turn, Turn::Act(Action::Run(_)) | Turn::Type(_)));
-            (goal.commands, goal.judged) = (command_signature(player).0, None);
-        }
+        stage.taken.attempt = Some(attempt);
+        stage.detour.has_undone = false;
+        self.lasting_moves += usize::from(matches!(turn, Turn::Act(Action::Run(_)) | Turn::Type(_)));
+        self.commands = Signature::of(player).count;
+        self.judged = None;
         Ok(())
     }
 
     /// The play button: resumes the turn, or lets another pass. A goal whose turns take no time is played again.
-    pub(super) fn play_turn(&mut self, player: &mut Player) {
-        let Some(Attempt { start, end, .. }) = self.taken.attempt else { return };
+    pub fn play_turn(&mut self, stage: &mut Stage, player: &mut Player) {
+        let Some(Attempt { start, end, .. }) = stage.taken.attempt else { return };
         if !player.runs.has_reached(end) {
             player.play_to(end);
-        } else if self.written_goal().is_some_and(|goal| goal.turn().0 == 0) {
+        } else if stage.written_goal().is_some_and(|goal| goal.turn().0 == 0) {
             player.runs.go(start);
             player.play_to(end);
         } else {
             // Waiting cannot be refused.
-            self.take_turn(player, &Turn::Wait).ok();
+            self.take_turn(stage, player, &Turn::Wait).ok();
         }
     }
 
     /// Whether a turn has ended, or commands have come from the terminal or a card.
-    pub(super) fn is_goal_due(&self, player: &Player) -> bool {
-        let (Some(goal), Some(attempt)) = (&self.goal, &self.taken.attempt) else { return false };
+    pub fn is_due(&self, stage: &Stage, player: &Player) -> bool {
+        let Some(attempt) = &stage.taken.attempt else { return false };
         let is_at_rest = !player.is_playing() && player.runs.has_reached(attempt.end);
         // Dragging a command moves the playhead with it.
-        let was_dragged = !player.is_playing() && goal.judged.is_some_and(|it| it.1 != command_signature(player));
-        let is_due = match goal.page.state {
-            GoalState::Open if command_signature(player).0 > goal.commands => true,
-            GoalState::Open => was_dragged || (is_at_rest && goal.judged != Some(fingerprint(player))),
+        let was_dragged = !player.is_playing() && self.judged.is_some_and(|it| it.commands != Signature::of(player));
+        let is_due = match self.page.state {
+            GoalState::Open if Signature::of(player).count > self.commands => true,
+            GoalState::Open => was_dragged || (is_at_rest && self.judged != Some(Fingerprint::of(player))),
             GoalState::Showing => is_at_rest,
             GoalState::Met | GoalState::Shown => false,
         };
@@ -215,97 +242,72 @@ impl LessonRunner {
     }
 
     /// Makes the next move of "Show me", or judges the learner's.
-    pub(super) async fn continue_goal(&mut self, player: &mut Player) {
-        let (Some(written), Some(goal)) = (self.written_goal().cloned(), &self.goal) else { return };
-        if goal.page.state == GoalState::Showing {
-            return match written.moves().nth(goal.page.shown.len()) {
-                Some(next) => self.show_move(player, next).await,
-                None => self.end_goal(player, GoalState::Shown).await,
+    pub async fn advance(&mut self, stage: &mut Stage, player: &mut Player) {
+        let Some(written) = stage.written_goal().cloned() else { return };
+        if self.page.state == GoalState::Showing {
+            return match written.moves().nth(self.page.shown.len()) {
+                Some(next) => self.show_move(stage, player, next).await,
+                None => self.end(stage, player, GoalState::Shown),
             };
         }
-        if command_signature(player).0 > goal.commands {
-            return drop(self.take_turn(player, &Turn::Wait));
+        if Signature::of(player).count > self.commands {
+            return drop(self.take_turn(stage, player, &Turn::Wait));
         }
-        let judgment = self.judge(&written, player).await;
+        let judgment = judge(stage, &written, player).await;
         let has_selected = written.needs.contains_key("selected") && player.subject().selection.is_some();
-        let has_waited = player.now() > self.taken.stop.time;
-        let Some(OpenGoal { page, judged, commands, lasting_moves, .. }) = &mut self.goal else { return };
-        (*judged, *commands) = (Some(fingerprint(player)), command_signature(player).0);
-        page.has_acted |= has_selected || has_waited;
-        (page.checks, page.is_late) = (judgment.checks, judgment.is_late);
-        page.is_astray = *lasting_moves > written.solution.len() + SPARE_MOVES;
-        page.reply = judgment.reply.filter(|_| page.has_acted);
+        let has_waited = player.now() > stage.taken.stop.time;
+        self.judged = Some(Fingerprint::of(player));
+        self.commands = Signature::of(player).count;
+        self.page.has_acted |= has_selected || has_waited;
+        self.page.checks = judgment.checks;
+        self.page.is_late = judgment.is_late;
+        self.page.is_astray = self.lasting_moves > written.solution.len() + SPARE_MOVES;
+        self.page.reply = judgment.reply.filter(|_| self.page.has_acted);
         if judgment.unmet.is_empty() {
-            self.end_goal(player, GoalState::Met).await;
+            self.end(stage, player, GoalState::Met);
         }
     }
 
-    async fn show_move(&mut self, player: &mut Player, next: Move<'_>) {
-        let resolved = self.script().resolve(self.place.1, player, next).await;
-        let made = resolved.and_then(|(turn, words)| self.make_move(player, &turn).map(|()| (turn, words)));
-        let Some(goal) = &mut self.goal else { return };
+    async fn show_move(&mut self, stage: &mut Stage, player: &mut Player, next: Move<'_>) {
+        let resolved = stage.script().resolve(stage.place.step, player, next).await;
+        let made = resolved.and_then(|(turn, words)| self.make_move(stage, player, &turn).map(|()| (turn, words)));
         match made {
             Ok((turn, words)) => {
-                goal.page.shown.push(words);
-                goal.hinted = if let Turn::Act(action) = turn { Some(action) } else { None };
+                self.page.shown.push(words);
+                self.hinted = if let Turn::Act(action) = turn { Some(action) } else { None };
             }
             Err(error) => {
-                self.taken.refused = Some(error);
-                self.end_goal(player, GoalState::Shown).await;
+                stage.taken.refused = Some(error);
+                self.end(stage, player, GoalState::Shown);
             }
         }
     }
 
-    /// Makes the run on screen the step's result, and explains it with that run's numbers.
-    async fn end_goal(&mut self, player: &mut Player, state: GoalState) {
-        let (Some(goal), Some(attempt)) = (&mut self.goal, &self.taken.attempt) else { return };
-        (goal.page.state, goal.page.hint, goal.hinted) = (state, None, None);
-        (self.taken.start, self.taken.stop) = (attempt.start, player.runs.position());
-        self.scripted = Some(command_signature(player));
-        self.bind_text(player, player.view()).await;
-    }
-
-    /// The step's button on an open goal: plays the solution from the start, or skips to its result.
-    pub(super) async fn show_solution(&mut self, player: &mut Player) {
-        if self.goal_state() == Some(GoalState::Showing) {
-            while let Some(end) = self.taken.attempt.as_ref().map(|it| it.end).filter(|_| self.has_open_goal()) {
-                player.pause();
-                player.runs.go_in_slices(end, None).await;
-                self.continue_goal(player).await;
-            }
-        } else if self.replay(player, self.place, self.kept.clone(), false).await.is_ok() {
-            self.goal.iter_mut().for_each(|goal| goal.page.state = GoalState::Showing);
-        }
-        self.settle_in_slices(player).await;
-    }
-
-    /// Returns to where the goal was set.
-    pub fn try_again(&mut self, player: &mut Player) {
-        at_once(self.replay(player, self.place, self.kept.clone(), false)).ok();
+    /// Makes the run on screen the step's result.
+    fn end(&mut self, stage: &mut Stage, player: &Player, state: GoalState) {
+        let Some(attempt) = &stage.taken.attempt else { return };
+        self.page.state = state;
+        self.page.hint = None;
+        self.hinted = None;
+        stage.taken.start = attempt.start;
+        stage.taken.stop = player.runs.position();
+        stage.detour.accept_run(player);
     }
 
     /// Shows the hint, and highlights the control for the first move of the solution that is still to make.
-    pub fn hint(&mut self, player: &mut Player) {
-        let Some(written) = self.written_goal().filter(|_| self.has_open_goal()) else { return };
+    pub fn show_hint(&mut self, stage: &Stage, player: &Player) {
+        let Some(written) = stage.written_goal() else { return };
         let value_of =
-            |name: &str| self.settings.get(name).or_else(|| variation::current(player.timeline(0).scenario(), name));
-        let action = |written| match at_once(self.script().resolve(self.place.1, player, written)).ok()?.0 {
+            |name: &str| stage.settings.get(name).or_else(|| variation::current(player.timeline(0).scenario(), name));
+        let action = |written| match at_once(stage.script().resolve(stage.place.step, player, written)).ok()?.0 {
             Turn::Act(Action::Set(name, value)) if value_of(&name).as_ref() == Some(&value) => None,
             Turn::Act(action) => Some(action),
             Turn::Type(_) | Turn::Wait => None,
         };
         let hinted = written.moves().find_map(action);
-        if let Some(goal) = &mut self.goal {
-            goal.page.hinted = if let Some(Action::Set(name, _)) = &hinted { Some(name.clone()) } else { None };
-            (goal.page.hint, goal.page.reply, goal.hinted) = (Some(goal.hint.clone()), None, hinted);
-        }
-        self.annotate(player);
-    }
-
-    /// Runs the command line that the learner has edited.
-    pub fn run_line(&mut self, player: &mut Player, line: &str) {
-        // What goes wrong in a command line is printed.
-        self.take_turn(player, &Turn::Type(line.to_owned())).ok();
-        self.settle(player);
+        self.page.hinted = if let Some(Action::Set(name, _)) = &hinted { Some(name.clone()) } else { None };
+        self.page.hint = Some(self.hint.clone());
+        self.page.reply = None;
+        self.hinted = hinted;
     }
 }

@@ -3,7 +3,8 @@
 use course::{Act, Step};
 use views::View;
 
-use super::opening::{Opening, Place};
+use super::opening::Opening;
+use super::path::Place;
 use super::runner::LessonRunner;
 use super::script::uses_console;
 use crate::player::Player;
@@ -20,12 +21,12 @@ pub(super) enum Deferred {
 impl Opening {
     /// The views that its act names up to the step that it opens on. The runner draws them to bind the text.
     pub fn views(&self) -> Vec<View> {
-        let Ok((act, step)) = self.find(self.act.as_deref(), self.step.as_deref()) else { return Vec::new() };
-        let Some(act) = self.lesson.acts.get(act) else { return Vec::new() };
+        let Ok(place) = self.find(self.act.as_deref(), self.step.as_deref()) else { return Vec::new() };
+        let Some(act) = self.lesson.acts.get(place.act) else { return Vec::new() };
         let saved = self.saved.iter().flat_map(|(commands, _)| commands).map(|timed| &*timed.command);
         let scenario = self.scenarios.get(&act.scenario).filter(|_| self.view.is_none() && act.view.is_none());
         let suiting = scenario.map(|scenario| View::suiting(scenario, saved)[0]);
-        named_views(act, &act.steps[..step.map_or(0, |step| step + 1)]).chain(self.view).chain(suiting).collect()
+        named_views(act, &act.steps[..place.steps_taken()]).chain(self.view).chain(suiting).collect()
     }
 
     /// The views that any act names. They can load after the lesson has opened.
@@ -43,8 +44,8 @@ impl Opening {
         self.find(self.act.as_deref(), self.step.as_deref()).is_ok_and(|place| self.has_run_console(place))
     }
 
-    fn has_run_console(&self, (act, step): Place) -> bool {
-        self.lesson.acts[act].steps[..step.map_or(0, |step| step + 1)].iter().any(uses_console)
+    fn has_run_console(&self, place: Place) -> bool {
+        self.lesson.acts[place.act].steps[..place.steps_taken()].iter().any(uses_console)
     }
 
     /// Whether a place cannot be reached until the console has loaded.
@@ -53,9 +54,9 @@ impl Opening {
     }
 
     /// The views of the goals up to a place. Their solutions are played through the controls of those views.
-    fn goal_views(&self, (act, step): Place) -> impl Iterator<Item = View> {
-        let act = &self.lesson.acts[act];
-        let goals = act.steps[..step.map_or(0, |step| step + 1)].iter().filter(|step| step.goal.is_some());
+    fn goal_views(&self, place: Place) -> impl Iterator<Item = View> {
+        let act = &self.lesson.acts[place.act];
+        let goals = act.steps[..place.steps_taken()].iter().filter(|step| step.goal.is_some());
         goals.filter_map(|step| View::from_id(step.view.as_ref().or(act.view.as_ref())?))
     }
 
@@ -68,28 +69,28 @@ impl Opening {
 impl LessonRunner {
     /// Whether the user has asked for a step that cannot run until the console has loaded. Any other move cancels that.
     pub fn awaits_console(&self) -> bool {
-        self.awaited_place().is_some_and(|place| self.opening.lacks_console(place))
+        self.awaited_place().is_some_and(|place| self.stage.opening.lacks_console(place))
     }
 
     /// The same for the view of a goal.
     pub fn awaited_view(&self) -> Option<View> {
-        self.opening.goal_views(self.awaited_place()?).find(|view| view.definition().is_none())
+        self.stage.opening.goal_views(self.awaited_place()?).find(|view| view.definition().is_none())
     }
 
     fn awaited_place(&self) -> Option<Place> {
         match self.deferred? {
-            Deferred::Advance => self.next_place(),
+            Deferred::Advance => self.stage.path().next(),
             Deferred::Enter(place, _) => Some(place),
         }
     }
 
     fn is_wait_over(&self) -> bool {
-        self.awaited_place().is_some_and(|place| !self.opening.lacks_part(place))
+        self.awaited_place().is_some_and(|place| !self.stage.opening.lacks_part(place))
     }
 
     /// Whether the user waits for something that has now loaded: the console, or the view that the text is bound to.
     pub fn can_resume(&self) -> bool {
-        self.is_wait_over() || self.missing_view.is_some_and(|view| view.definition().is_some())
+        self.is_wait_over() || self.text.missing_view.is_some_and(|view| view.definition().is_some())
     }
 
     /// Takes the step that has waited for the console, or binds the text to the view that was missing.
@@ -104,13 +105,16 @@ impl LessonRunner {
 
     /// Whether later steps were left out of the rehearsal for lack of the console, which has now loaded.
     pub fn can_complete_rehearsal(&self, player: &Player) -> bool {
-        self.is_rehearsal_short && (self.opening.has_console)() && !self.is_forked(player) && self.goal.is_none()
+        self.is_rehearsal_short
+            && (self.stage.opening.has_console)()
+            && !self.stage.detour.is_forked(player)
+            && self.goal.is_none()
     }
 
     /// Rehearses those steps, so that the picture is the one that it would have been with the console.
     pub async fn complete_rehearsal(&mut self, player: &mut Player) {
-        let Ok(script) = self.opening.script(self.place.0, &self.own) else { return };
-        let rehearsal = script.rehearse(self.place.1, &self.taken, player).await;
+        let Ok(script) = self.stage.opening.script(self.stage.place.act, &self.stage.detour.own) else { return };
+        let rehearsal = script.rehearse(self.stage.place.step, &self.stage.taken, player).await;
         player.viewport().set_rehearsal(rehearsal);
         self.is_rehearsal_short = false;
         self.bind_text(player, player.view()).await;

@@ -8,6 +8,7 @@ use engine::timeline::TimedCommand;
 use engine::{InputError, Moment, Scenario};
 use views::View;
 
+use super::path::Place;
 use super::sandbox::Sandbox;
 use super::script::Script;
 use super::verdicts::Verdicts;
@@ -59,9 +60,6 @@ pub struct Opening {
     pub has_console: fn() -> bool,
 }
 
-/// An act by its index, and a step in it; no step on the act's introduction.
-pub(super) type Place = (usize, Option<usize>);
-
 impl Opening {
     /// The start of a lesson.
     pub fn new(lesson: Rc<Lesson>, scenarios: BTreeMap<String, Scenario>) -> Opening {
@@ -100,7 +98,7 @@ impl Opening {
     /// Where an act opens: on its first step if that needs neither a button nor a prediction.
     pub(super) fn first_place(&self, act: usize) -> Place {
         let is_open = |step: &Step| step.ask.is_none() && step.action.as_ref().is_none_or(|action| action.instant);
-        (act, self.lesson.acts[act].steps.first().is_some_and(is_open).then_some(0))
+        Place { act, step: self.lesson.acts[act].steps.first().is_some_and(is_open).then_some(0) }
     }
 
     /// Whether a step id is an alias. An alias stands for a result, so it opens a goal solved.
@@ -125,7 +123,8 @@ impl Opening {
         })?;
         let Some(id) = step else { return Ok(self.first_place(act)) };
         let within = |(index, act): (usize, &Act)| {
-            Some((index, Some(act.steps.iter().position(|step| step.ids().any(|known| known == id))?)))
+            let step = act.steps.iter().position(|step| step.ids().any(|known| known == id))?;
+            Some(Place { act: index, step: Some(step) })
         };
         let hint = || suggest::hint(id, acts.iter().flat_map(|act| &act.steps).map(|step| step.id.as_str()));
         acts.iter().enumerate().find_map(within).ok_or_else(|| unknown("step", id, hint()))

@@ -66,7 +66,7 @@ impl Opening {
 
     /// [`Opening::still`] with the lesson's time bar, for a [`crate::Film`].
     pub fn paused(mut self, at: Option<Time>) -> Result<Player, InputError> {
-        let (act, _) = self.find(None, self.step.as_deref())?;
+        let act = self.find(None, self.step.as_deref())?.act;
         if let Some(at) = at {
             check_length(self.script(act, &self.settings)?.scenario, at).map_err(|error| error.at("options.at"))?;
         }
@@ -75,7 +75,7 @@ impl Opening {
         }
         let (runner, mut player) = LessonRunner::open(Opening { is_solved: true, ..self })?;
         if let Some(step) = runner.step().filter(|step| step.done.is_none())
-            && let Some(refusal) = &runner.taken.refused
+            && let Some(refusal) = &runner.stage.taken.refused
         {
             return Err(InputError::new("lesson.step", format!("The step \"{}\" fails: {refusal}", step.id)));
         }

@@ -9,10 +9,12 @@ use picture::{Picture, Size, check};
 use slices::at_once;
 
 use super::binding::shown_names;
+use super::goal::prove_goal;
 use super::opening::Opening;
 use super::page::Page;
 use super::runner::LessonRunner;
 use super::script::uses_console;
+use super::text::bound_to;
 use crate::player::Player;
 pub use rules::course_flaws;
 
@@ -93,7 +95,7 @@ fn watch(
     });
     runner.settle(player);
     if runner.is_done(player) == Some(false) {
-        flaws.push(format!("its condition does not hold at {}: {:?}", player.now(), runner.taken.refused));
+        flaws.push(format!("its condition does not hold at {}: {:?}", player.now(), runner.stage.taken.refused));
     }
     let moves = try_goal(runner, player, &[other_sizes, &[size]].concat(), &mut flaws);
     look(player);
@@ -102,7 +104,7 @@ fn watch(
     flaws.extend(other_sizes.last().into_iter().flat_map(|size| mismatches_at(*size, runner, player)));
     flaws.extend(rules::page_flaws(runner, &page, has_played));
     if let Some((last, _)) = frames.last() {
-        if runner.bound.callout.is_some() && last.item("callout").is_none() {
+        if runner.text.bound.callout.is_some() && last.item("callout").is_none() {
             flaws.push("its callout points at nothing".to_owned());
         }
         if before.is_some_and(|before| before.items == last.items) && !runner.step().is_some_and(uses_console) {
@@ -110,8 +112,8 @@ fn watch(
         }
     }
     for (index, (picture, others)) in frames.iter().enumerate() {
-        let is_pending = index + 1 < frames.len() && (page.goal.is_some() || !runner.bound.watch.text.is_empty());
-        let names = shown_names(if is_pending { &runner.bound.watch.text } else { &page.text });
+        let is_pending = index + 1 < frames.len() && (page.goal.is_some() || !runner.text.bound.watch.text.is_empty());
+        let names = shown_names(if is_pending { &runner.text.bound.watch.text } else { &page.text });
         for frame in others.iter().chain([picture]) {
             let place =
                 format!("frame {} of {} at {} x {}", index + 1, frames.len(), frame.size.width, frame.size.height);
@@ -132,7 +134,7 @@ fn watch(
 fn mismatches_at(size: Size, runner: &LessonRunner, player: &Player) -> Vec<String> {
     let mut player = player.clone();
     player.picture(size);
-    let bound = at_once(runner.bound_to(&player, runner.taken.stop, runner.settings()));
+    let bound = at_once(bound_to(&runner.stage, &player, runner.stage.taken.stop, runner.settings()));
     bound.mismatches.iter().map(|mismatch| format!("{} px wide: {mismatch}", size.width)).collect()
 }
 
@@ -162,7 +164,7 @@ fn try_goal(
     let (mut hinted, mut copy) = (runner.clone(), player.clone());
     hinted.hint(&mut copy);
     look("Hint", &hinted, &mut copy);
-    let unproved = runner.prove_goal(player, &mut look);
+    let unproved = prove_goal(runner, player, &mut look);
     flaws.extend(unproved.iter().map(InputError::to_string));
     while runner.has_open_goal() {
         runner.advance(player);

@@ -9,11 +9,17 @@ use engine::{InputError, Moment, Scenario};
 use slices::at_once;
 use views::View;
 
-use super::binding::{self, BoundText};
+use super::asking::Questions;
+use super::binding;
+use super::detour::Detour;
 use super::goal::OpenGoal;
 use super::needs::Deferred;
-use super::opening::{Opening, Place};
+use super::opening::Opening;
+use super::path::Place;
+use super::sandbox::set_the_scene;
 use super::script::{self, Script, Taken};
+use super::stage::Stage;
+use super::text::StepText;
 use super::verdicts::{Verdict, Verdicts};
 use crate::player::Player;
 use crate::position::Position;
@@ -40,34 +46,15 @@ pub enum LessonEvent {
 /// Its `async` methods have [pauses](slices). Do not display the runner or the player during one.
 #[derive(Clone, Debug)]
 pub struct LessonRunner {
-    pub(super) opening: Opening,
-    pub(super) place: Place,
-    /// What the user has changed.
-    pub(super) own: Settings,
-    /// The part of that which the embedding page has set. It is no detour, and stays for the next step.
-    pub(super) kept: Settings,
-    pub(super) settings: Settings,
-    pub(super) panels: BTreeSet<Panel>,
-    pub(super) taken: Taken,
-    /// The [`command_signature`] after the steps so far; `None` for a run that came from a link.
-    pub(super) scripted: Option<Signature>,
-    pub(super) bound: BoundText,
-    /// The step's text for the lesson's own run, which stays during a detour.
-    pub(super) lesson_text: Option<BoundText>,
+    pub(super) stage: Stage,
     pub(super) goal: Option<OpenGoal>,
-    /// The text's view, if the text was bound without it.
-    pub(super) missing_view: Option<View>,
+    pub(super) questions: Questions,
+    pub(super) text: StepText,
+    panels: BTreeSet<Panel>,
     /// What the user has asked for while the console was missing.
     pub(super) deferred: Option<Deferred>,
     /// The rehearsal was made without the console, which the act uses.
     pub(super) is_rehearsal_short: bool,
-    /// The number of the terminal's last entry when the step began.
-    pub(super) seen_entry: Option<u64>,
-    pub(super) is_asking: bool,
-    /// Going on to this step or question undid changes of the user.
-    pub(super) has_undone: bool,
-    /// The predictions that are not asked under the settings that the lesson was opened with.
-    pub(super) unfit_questions: Vec<String>,
     /// The step has reached its result.
     pub(super) is_reported: bool,
     events: Vec<LessonEvent>,
@@ -89,42 +76,32 @@ impl LessonRunner {
             return Err(InputError::new("file.unreachable", "This step needs the terminal, which has not loaded."));
         }
         let (saved, given) = (opening.saved.take(), opening.settings.clone());
-        let script = opening.script(place.0, &given)?;
+        let script = opening.script(place.act, &given)?;
         let is_solved = opening.is_solved || opening.step.as_ref().is_some_and(|id| opening.is_alias(id));
-        let mut own = binding::without(&given, &script.written_settings(place.1), |own, written| own == written);
-        if saved.is_some() && place.1.is_some_and(|step| script.act.steps[step].goal.is_some()) {
+        let mut own = binding::without(&given, &script.written_settings(place.step), |own, written| own == written);
+        if saved.is_some() && place.step.is_some_and(|step| script.act.steps[step].goal.is_some()) {
             // The settings of the link are moves toward the goal.
             own = Settings::default();
         }
-        let (mut player, taken) = Script { own: &own, ..script }.replay(place.1, is_solved).await?;
+        let (mut player, taken) = Script { own: &own, ..script }.replay(place.step, is_solved).await?;
         opening.settings = if saved.is_some() { Settings::default() } else { own.clone() };
+        let detour = Detour::new(own, opening.settings.clone());
         let mut runner = LessonRunner {
-            kept: opening.settings.clone(),
-            opening,
-            place,
-            settings: Settings::default(),
-            own,
-            panels: BTreeSet::new(),
-            taken: taken.clone(),
-            scripted: None,
-            bound: BoundText::default(),
-            lesson_text: None,
+            stage: Stage { opening, place, settings: Settings::default(), taken: taken.clone(), detour },
             goal: None,
-            missing_view: None,
+            questions: Questions::default(),
+            text: StepText::default(),
+            panels: BTreeSet::new(),
             deferred: None,
             is_rehearsal_short: false,
-            seen_entry: None,
-            is_asking: false,
-            has_undone: false,
-            unfit_questions: Vec::new(),
             is_reported: false,
             events: Vec::new(),
         };
         // A link records the view that was on screen. If that is the lesson's own, later steps keep theirs.
-        let written = runner.written_view(&player);
-        runner.opening.view.take_if(|view| *view == written && saved.is_some());
+        let written = runner.stage.written_view(&player);
+        runner.stage.opening.view.take_if(|view| *view == written && saved.is_some());
         runner.update_for_place(&mut player, taken, true).await;
-        runner.set_the_scene(&mut player).await;
+        set_the_scene(&runner.stage.opening, &mut player).await;
         if let Some((commands, moment)) = saved {
             runner.restore(&mut player, &given, &commands, moment)?;
         }
@@ -143,17 +120,19 @@ impl LessonRunner {
         let brief = |commands: &[TimedCommand]| -> Vec<_> {
             commands.iter().map(|timed| (timed.moment.time, Rc::clone(&timed.command))).collect()
         };
-        if *settings != self.settings || brief(commands) != brief(player.timeline(0).commands()) {
+        let is_forked = *settings != self.stage.settings || brief(commands) != brief(player.timeline(0).commands());
+        if is_forked {
             player.replace_with_replay(script::new_player(self.scenario(), settings, commands)?);
-            (self.settings, self.scripted) = (settings.clone(), None);
+            self.stage.settings = settings.clone();
+            self.stage.detour.fork();
         }
         if at == Moment::default() {
             player.to_start()
         } else {
             player.runs.go(Position::at(at))
         }
-        if self.scripted.is_none() {
-            self.adopt_attempt(player);
+        if is_forked && let Some(goal) = &mut self.goal {
+            goal.adopt_attempt(&mut self.stage, player);
         }
         Ok(())
     }
@@ -168,7 +147,7 @@ impl LessonRunner {
         if self.has_open_goal() {
             return;
         }
-        self.is_asking = true;
+        self.questions.is_asking = true;
         self.advance_in_slices(&mut player).await;
         player.prepare().await;
     }
@@ -180,40 +159,48 @@ impl LessonRunner {
         } else if self.is_watching(player) {
             return self.skip_to_result(player);
         }
-        let Some(next) = self.next_place() else { return };
-        let (was_asking, was_goal) = (self.is_asking, self.goal.is_some());
+        let Some(next) = self.stage.path().next() else { return };
+        let (was_asking, was_goal) = (self.questions.is_asking, self.goal.is_some());
         let has_undone = self.return_to_lesson(player).await;
-        match self.open_question() {
-            Some(_) if !was_asking => return (self.is_asking, self.has_undone) = (true, has_undone),
+        match self.questions.next(&self.stage) {
+            Some(_) if !was_asking => {
+                self.questions.is_asking = true;
+                self.stage.detour.has_undone = has_undone;
+                return;
+            }
             Some(id) => self.answer_in_slices(player, &id, None).await,
             None => {}
         }
-        if self.opening.lacks_part(next) {
+        if self.stage.opening.lacks_part(next) {
             return self.deferred = Some(Deferred::Advance);
         }
         match next {
-            (act, Some(index)) if act == self.place.0 => self.take_step(player, index, was_goal).await,
+            Place { act, step: Some(index) } if act == self.stage.place.act => {
+                self.take_step(player, index, was_goal).await
+            }
             _ => self.enter_act(player, next, false).await,
         }
-        self.has_undone = has_undone;
+        self.stage.detour.has_undone = has_undone;
     }
 
     /// Starts the next step of the act.
     async fn take_step(&mut self, player: &mut Player, index: usize, follows_goal: bool) {
-        let next = (self.place.0, Some(index));
+        let next = Place { step: Some(index), ..self.stage.place };
         let action = self.act().steps[index].action.clone().unwrap_or_default();
         if let Some(written) = &action.settings {
             // The step shows its change against the lesson's run, even if the page has made that change already.
-            self.kept = binding::without(&self.kept, written, |_, _| true);
-            if self.kept != self.own {
-                self.replay_to(player, self.place, self.kept.clone()).await.ok();
+            self.stage.detour.yield_to(written);
+            if self.stage.detour.has_changed_settings() {
+                self.replay_to(player, self.stage.place, self.stage.detour.kept.clone()).await.ok();
             }
         }
-        let Ok(script) = self.opening.script(next.0, &self.own) else { return };
+        let Ok(script) = self.stage.opening.script(next.act, &self.stage.detour.own) else { return };
         let begins_bar = script::begins_bar(&self.act().steps[index], player.now());
-        let before = if begins_bar { Vec::new() } else { script.bar(self.place.1, &self.taken) };
+        let before = if begins_bar { Vec::new() } else { script.bar(self.stage.place.step, &self.stage.taken) };
         let mut taken = Taken { before, ..script.take(index, player).await };
-        (self.place, self.lesson_text, self.is_reported) = (next, None, false);
+        self.stage.place = next;
+        self.text.leave_step();
+        self.is_reported = false;
         // The step is simulated once, here. Its copies and the playback then find checkpoints.
         script.finish(&mut taken, player).await;
         script.open_goal(index, &mut taken);
@@ -227,9 +214,9 @@ impl LessonRunner {
 
     /// Jumps to the end of the step, unless the user has changed its run.
     pub fn skip_to_result(&mut self, player: &mut Player) {
-        if !self.is_forked(player) && !self.has_open_goal() {
+        if !self.stage.detour.is_forked(player) && !self.has_open_goal() {
             player.pause();
-            player.runs.go(self.taken.stop);
+            player.runs.go(self.stage.taken.stop);
             self.sync(player);
             self.annotate(player);
         }
@@ -243,10 +230,10 @@ impl LessonRunner {
     /// [`LessonRunner::back`] with pauses.
     pub async fn back_in_slices(&mut self, player: &mut Player) {
         self.deferred = None;
-        match self.previous_place() {
-            _ if self.is_asking => self.is_asking = false,
-            Some(place) if place.0 != self.place.0 => self.enter_act(player, place, true).await,
-            Some(place) => drop(self.replay_to(player, place, self.kept.clone()).await),
+        match self.stage.path().previous() {
+            _ if self.questions.is_asking => self.questions.is_asking = false,
+            Some(place) if place.act != self.stage.place.act => self.enter_act(player, place, true).await,
+            Some(place) => drop(self.replay_to(player, place, self.stage.detour.kept.clone()).await),
             None => {}
         }
     }
@@ -254,29 +241,29 @@ impl LessonRunner {
     /// Drops the user's own settings and commands, and returns to the end of the step.
     pub fn reset(&mut self, player: &mut Player) {
         if !self.act().steps.is_empty() {
-            self.opening.settings = Settings::default();
+            self.stage.opening.settings = Settings::default();
         }
-        self.kept = self.opening.settings.clone();
-        at_once(self.replay(player, self.place, self.kept.clone(), !self.has_open_goal())).ok();
+        self.stage.detour.kept = self.stage.opening.settings.clone();
+        at_once(self.replay(player, self.stage.place, self.stage.detour.kept.clone(), !self.has_open_goal())).ok();
     }
 
     /// The play button: pauses, resumes the step, or plays it again. Without steps it plays the run.
     pub fn toggle_play(&mut self, player: &mut Player) {
-        let Taken { start, stop, .. } = self.taken;
-        let plays_on = self.step().is_none() || self.opening.plays_past_steps;
+        let Taken { start, stop, .. } = self.stage.taken;
+        let plays_on = self.step().is_none() || self.stage.opening.plays_past_steps;
         if player.is_playing() {
             player.pause();
-        } else if self.goal.is_some() && !plays_on {
-            self.play_turn(player);
-        } else if plays_on && player.runs.has_reached(stop) || self.is_forked(player) {
+        } else if !plays_on && let Some(goal) = &mut self.goal {
+            goal.play_turn(&mut self.stage, player);
+        } else if plays_on && player.runs.has_reached(stop) || self.stage.detour.is_forked(player) {
             // A sandbox has no start to go back to: what lies before its first picture only sets the scene.
-            if !player.play() && self.opening.sandbox.is_none() {
+            if !player.play() && self.stage.opening.sandbox.is_none() {
                 player.to_start();
                 player.play();
             }
         } else if !player.runs.has_reached(stop) {
             player.play_to(stop);
-        } else if start == stop || self.place.1.is_some_and(|step| self.script().sets_scene(step)) {
+        } else if start == stop || self.stage.place.step.is_some_and(|step| self.stage.script().sets_scene(step)) {
             self.advance(player);
         } else {
             player.runs.go(start);
@@ -289,7 +276,7 @@ impl LessonRunner {
     /// # Errors
     /// If there is no such act.
     pub fn open_act(&mut self, player: &mut Player, id: &str) -> Result<(), InputError> {
-        self.opening.find(Some(id), None).map(|place| at_once(self.enter_act(player, place, false)))
+        self.stage.opening.find(Some(id), None).map(|place| at_once(self.enter_act(player, place, false)))
     }
 
     /// Goes to the end of a step, by its id.
@@ -297,7 +284,9 @@ impl LessonRunner {
     /// # Errors
     /// If there is no such step.
     pub fn open_step(&mut self, player: &mut Player, id: &str) -> Result<(), InputError> {
-        self.opening.find(None, Some(id)).map(|place| at_once(self.enter_act(player, place, self.opening.is_alias(id))))
+        let place = self.stage.opening.find(None, Some(id))?;
+        at_once(self.enter_act(player, place, self.stage.opening.is_alias(id)));
+        Ok(())
     }
 
     /// Answers a prediction, or skips it with `None`. The next press of the button takes its step.
@@ -307,22 +296,22 @@ impl LessonRunner {
 
     /// [`LessonRunner::answer`] with pauses.
     pub async fn answer_in_slices(&mut self, player: &mut Player, id: &str, answer: Option<Answer>) {
-        let lesson = Rc::clone(&self.opening.lesson);
+        let lesson = Rc::clone(&self.stage.opening.lesson);
         let Some(prediction) = lesson.prediction(id) else { return };
-        if self.is_asking && self.is_on_detour(player) {
+        if self.questions.is_asking && self.stage.detour.is_active(player) {
             self.return_to_lesson(player).await;
         }
         let act = prediction.act.as_deref().and_then(|act| lesson.act(act)).unwrap_or(self.act());
-        let settings = if act.id == self.act().id { self.settings.clone() } else { act.settings.clone() };
-        let Some(scenario) = self.opening.scenarios.get(&act.scenario).cloned() else { return };
-        let Opening { verdicts, simulated, .. } = &mut self.opening;
+        let settings = if act.id == self.act().id { self.stage.settings.clone() } else { act.settings.clone() };
+        let Some(scenario) = self.stage.opening.scenarios.get(&act.scenario).cloned() else { return };
+        let Opening { verdicts, simulated, .. } = &mut self.stage.opening;
         let verdict = verdicts.compute_once(&lesson.slug, prediction, (&scenario, &settings), simulated).await;
         if let Some(answer) = &answer {
-            self.opening.progress.answer(&lesson.slug, id, answer.clone());
+            self.stage.opening.progress.answer(&lesson.slug, id, answer.clone());
         }
         self.events.push(LessonEvent::Predicted { id: id.to_owned(), answer, verdict });
-        self.is_asking = false;
-        player.set_hides_future(self.has_question_ahead());
+        self.questions.is_asking = false;
+        player.set_hides_future(self.questions.has_any_ahead(&self.stage));
     }
 
     /// Notices that the step has reached its end. Call it after the player has moved.
@@ -332,24 +321,26 @@ impl LessonRunner {
         self.is_reported = true;
         // A page may be waiting for one of the steps that this one has replaced.
         for step in ids {
-            self.opening.progress.complete(&self.opening.lesson.slug, &step);
+            self.stage.opening.progress.complete(&self.stage.opening.lesson.slug, &step);
             self.events.push(LessonEvent::StepCompleted { act: act.clone(), step });
         }
-        if self.place.1 == self.act().steps.len().checked_sub(1) {
+        if self.stage.place.step == self.act().steps.len().checked_sub(1) {
             self.events.push(LessonEvent::ActCompleted { act });
         }
     }
 
     /// Whether the step has reached its result.
     pub(super) fn has_ended(&self, player: &Player) -> bool {
-        let stop = self.taken.stop;
+        let stop = self.stage.taken.stop;
         !self.has_open_goal() && player.runs.has_reached(stop) && !player.transport.is_playing_to(stop)
     }
 
     /// Whether [`LessonRunner::settle`] would change the player.
     pub fn is_unsettled(&self, player: &Player) -> bool {
         let annotations = self.annotations(player);
-        self.is_goal_due(player) || self.has_typed_next_step(player) || *player.viewport().annotations() != annotations
+        self.goal.as_ref().is_some_and(|goal| goal.is_due(&self.stage, player))
+            || self.has_typed_next_step(player)
+            || *player.viewport().annotations() != annotations
     }
 
     /// Reacts to where the player has got to: judges a goal, continues "Show me", and shows or hides the callout.
@@ -360,11 +351,11 @@ impl LessonRunner {
     /// [`LessonRunner::settle`] with pauses.
     pub async fn settle_in_slices(&mut self, player: &mut Player) {
         if self.has_typed_next_step(player) {
-            self.seen_entry = last_entry(player);
+            self.stage.detour.accept_typed_line(player);
             self.take_by_hand(player);
-            self.has_undone = false;
+            self.stage.detour.has_undone = false;
         }
-        while self.is_goal_due(player) {
+        while self.goal.as_ref().is_some_and(|goal| goal.is_due(&self.stage, player)) {
             self.continue_goal(player).await;
         }
         self.sync(player);
@@ -378,26 +369,23 @@ impl LessonRunner {
 
     /// Forgets the progress and the answers of this lesson, and starts it again.
     pub fn forget(&mut self, player: &mut Player) {
-        self.opening.progress.lessons.remove(&self.opening.lesson.slug);
+        self.stage.opening.progress.lessons.remove(&self.stage.opening.lesson.slug);
         self.is_reported = false;
-        self.opening.verdicts.forget(&self.opening.lesson.slug);
-        at_once(self.enter_act(
-            player,
-            self.opening.first_place(if self.opening.only_act { self.place.0 } else { 0 }),
-            false,
-        ));
+        self.stage.opening.verdicts.forget(&self.stage.opening.lesson.slug);
+        let act = if self.stage.opening.only_act { self.stage.place.act } else { 0 };
+        at_once(self.enter_act(player, self.stage.opening.first_place(act), false));
     }
 
     /// The settings that the lesson was opened with carry over to another act if they fit it.
     pub(super) async fn enter_act(&mut self, player: &mut Player, place: Place, is_solved: bool) {
-        if self.opening.lacks_part(place) {
+        if self.stage.opening.lacks_part(place) {
             return self.deferred = Some(Deferred::Enter(place, is_solved));
         }
-        for settings in [self.opening.settings.clone(), Settings::default()] {
-            self.kept = settings.clone();
+        for settings in [self.stage.opening.settings.clone(), Settings::default()] {
+            self.stage.detour.kept = settings.clone();
             match self.replay(player, place, settings, is_solved).await {
                 Ok(()) => break,
-                Err(error) => self.taken.refused = Some(error),
+                Err(error) => self.stage.taken.refused = Some(error),
             }
         }
     }
@@ -420,74 +408,73 @@ impl LessonRunner {
         own: Settings,
         is_solved: bool,
     ) -> Result<(), InputError> {
-        let (fresh, taken) = self.opening.script(place.0, &own)?.replay(place.1, is_solved).await?;
+        let (fresh, taken) = self.stage.opening.script(place.act, &own)?.replay(place.step, is_solved).await?;
         let baseline = fresh.viewport().baseline();
         player.replace_with_replay(fresh);
         player.viewport().set_baseline(baseline);
-        if place != self.place {
-            (self.lesson_text, self.is_reported) = (None, false);
+        if place != self.stage.place {
+            self.text.leave_step();
+            self.is_reported = false;
         }
-        (self.place, self.own) = (place, own);
+        self.stage.place = place;
+        self.stage.detour.own = own;
         self.update_for_place(player, taken, true).await;
         Ok(())
     }
 
     /// Sets everything that follows from the place.
     async fn update_for_place(&mut self, player: &mut Player, taken: Taken, is_new_bar: bool) {
-        let Ok(script) = self.opening.script(self.place.0, &self.own) else { return };
+        let Ok(script) = self.stage.opening.script(self.stage.place.act, &self.stage.detour.own) else { return };
         if is_new_bar || !player.viewport().has_rehearsal() || (self.is_rehearsal_short && script.has_console) {
-            let rehearsal = script.rehearse(self.place.1, &taken, player).await;
+            let rehearsal = script.rehearse(self.stage.place.step, &taken, player).await;
             player.viewport().set_rehearsal(rehearsal);
             self.is_rehearsal_short = !script.has_console && script.act.steps.iter().any(script::uses_console);
         }
-        self.settings = taken.attempt.as_ref().map_or_else(|| script.settings(self.place.1), |it| it.settings.clone());
-        self.panels = script.panels(self.place.1);
-        (self.taken, self.scripted) = (taken, Some(command_signature(player)));
-        (self.is_asking, self.has_undone, self.deferred) = (false, false, None);
-        self.seen_entry = last_entry(player);
-        self.unfit_questions = self.find_unfit_questions();
-        player.set_subject(self.subject(player.subject()));
-        player.set_hides_future(self.has_question_ahead());
-        player.set_view(self.opening.view.unwrap_or(self.written_view(player)));
-        self.goal = self.entered_goal(player).await;
+        self.stage.settings =
+            taken.attempt.as_ref().map_or_else(|| script.settings(self.stage.place.step), |it| it.settings.clone());
+        self.panels = script.panels(self.stage.place.step);
+        self.stage.taken = taken;
+        self.stage.detour.begin_step(player);
+        self.deferred = None;
+        self.questions = Questions::new(&self.stage);
+        player.set_subject(self.stage.subject(player.subject()));
+        player.set_hides_future(self.questions.has_any_ahead(&self.stage));
+        player.set_view(self.stage.opening.view.unwrap_or(self.stage.written_view(player)));
+        self.goal = OpenGoal::enter(&self.stage, player).await;
         self.bind_text(player, player.view()).await;
         self.sync(player);
         self.annotate(player);
     }
 
-    /// The open act under the user's settings.
-    pub(super) fn script(&self) -> Script<'_> {
-        self.opening.script(self.place.0, &self.own).expect("the open act has its scenario")
-    }
-
-    /// Whether the run has commands that are not the lesson's.
-    pub(super) fn is_forked(&self, player: &Player) -> bool {
-        self.scripted != Some(command_signature(player))
+    /// Shows a view, and binds the step's text again.
+    pub(super) async fn bind_text(&mut self, player: &mut Player, shown: View) {
+        player.set_view(shown);
+        self.text.bind(&self.stage, self.goal.as_ref().map(OpenGoal::page), player).await;
     }
 
     /// The open lesson.
     pub fn lesson(&self) -> &Rc<Lesson> {
-        &self.opening.lesson
+        self.stage.lesson()
     }
 
     /// The open act.
     pub fn act(&self) -> &Act {
-        &self.opening.lesson.acts[self.place.0]
+        self.stage.act()
     }
 
     /// The step that is shown; `None` on an introduction.
     pub fn step(&self) -> Option<&Step> {
-        self.act().steps.get(self.place.1?)
+        self.stage.step()
     }
 
     /// The act's scenario, without settings.
     pub fn scenario(&self) -> &Scenario {
-        &self.opening.scenarios[&self.act().scenario]
+        self.stage.scenario()
     }
 
     /// The settings in force.
     pub fn settings(&self) -> &Settings {
-        &self.settings
+        &self.stage.settings
     }
 
     /// The panels that the act and its steps so far have opened.
@@ -497,23 +484,11 @@ impl LessonRunner {
 
     /// Completed steps and given answers, of all lessons.
     pub fn progress(&self) -> &Progress {
-        &self.opening.progress
+        &self.stage.opening.progress
     }
 
     /// The correct answers to predictions, for all lessons.
     pub fn verdicts(&self) -> &Verdicts {
-        &self.opening.verdicts
+        &self.stage.opening.verdicts
     }
-}
-
-/// The number of commands and the time of the last, which the user may have dragged.
-pub(super) type Signature = (usize, Option<engine::Time>);
-
-pub(super) fn command_signature(player: &Player) -> Signature {
-    let commands = player.timeline(0).commands();
-    (commands.len(), commands.last().map(|last| last.moment.time))
-}
-
-pub(super) fn last_entry(player: &Player) -> Option<u64> {
-    player.terminal.transcript().last().map(|entry| entry.number)
 }

@@ -76,7 +76,7 @@ impl LessonRunner {
     /// Plays a sandbox that runs by itself, unless the user prefers reduced motion.
     pub fn start_sandbox(&mut self, player: &mut Player) {
         let is_motion_reduced = player.viewport().is_motion_reduced;
-        if self.opening.sandbox.is_some_and(|sandbox| sandbox.runs_by_itself) && !is_motion_reduced {
+        if self.stage.opening.sandbox.is_some_and(|sandbox| sandbox.runs_by_itself) && !is_motion_reduced {
             player.play();
         }
     }
@@ -86,32 +86,32 @@ impl LessonRunner {
     /// # Errors
     /// If the settings do not fit the scenario.
     pub fn reset_sandbox(&mut self, player: &mut Player, settings: Settings) -> Result<(), InputError> {
-        at_once(self.replay_to(player, self.place, settings))?;
+        at_once(self.replay_to(player, self.stage.place, settings))?;
         player.set_subject(Subject { options: BTreeMap::new(), ..player.subject().clone() });
-        at_once(self.set_the_scene(player));
+        at_once(set_the_scene(&self.stage.opening, player));
         Ok(())
     }
 
     /// The Reset button in a picture. A paused sandbox stays paused.
     pub(super) fn press_reset(&mut self, player: &mut Player) -> Result<(), InputError> {
-        if self.opening.sandbox.is_none() {
+        if self.stage.opening.sandbox.is_none() {
             self.reset(player);
             return Ok(());
         }
         let was_playing = player.is_playing();
-        self.reset_sandbox(player, self.opening.settings.clone())?;
+        self.reset_sandbox(player, self.stage.opening.settings.clone())?;
         if was_playing {
             self.start_sandbox(player);
         }
         Ok(())
     }
+}
 
-    /// Takes the new run of a sandbox to its first picture.
-    pub(super) async fn set_the_scene(&self, player: &mut Player) {
-        if self.opening.sandbox.is_some() {
-            let first = Position::after(player.timeline(0).horizon());
-            player.runs.go_in_slices(first, None).await;
-            player.set_mode(PaceMode::Live);
-        }
+/// Takes the new run of a sandbox to its first picture.
+pub(super) async fn set_the_scene(opening: &Opening, player: &mut Player) {
+    if opening.sandbox.is_some() {
+        let first = Position::after(player.timeline(0).horizon());
+        player.runs.go_in_slices(first, None).await;
+        player.set_mode(PaceMode::Live);
     }
 }

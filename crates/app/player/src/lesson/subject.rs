@@ -8,6 +8,7 @@ use views::{DETAILS, KeyStyles, Subject, View};
 
 use super::runner::LessonRunner;
 use super::script::Script;
+use super::stage::Stage;
 use crate::annotations::Annotations;
 use crate::player::Player;
 
@@ -84,10 +85,10 @@ impl<'a> Script<'a> {
     }
 }
 
-impl LessonRunner {
+impl Stage {
     /// The subject of the current step. Of the subject `before` it, only the user's choice of Details stays.
-    pub(super) fn subject(&self, before: &Subject) -> Subject {
-        let mut written = self.script().subject(self.place.1);
+    pub fn subject(&self, before: &Subject) -> Subject {
+        let mut written = self.script().subject(self.place.step);
         if let Some(details) = before.option(DETAILS) {
             written.options.insert(DETAILS.to_owned(), details.to_owned());
         }
@@ -113,37 +114,48 @@ impl LessonRunner {
             let actions = act.steps.iter().flat_map(|step| &step.action);
             Some(KeyStyles::new(&scenario, actions.flat_map(|action| &action.commands)))
         };
-        let earlier = self.lesson().acts[..self.place.0].iter();
+        let earlier = self.lesson().acts[..self.place.act].iter();
         earlier.filter_map(keys_of).fold(KeyStyles::default(), KeyStyles::followed_by)
     }
 
     /// What the step's text is bound to. Drawing more or less of a run does not make the text untrue.
-    pub(super) fn subject_of_text(&self, shown: &Subject) -> Subject {
-        let Subject { layers, options, selection, .. } = self.script().subject(self.place.1);
+    pub fn subject_of_text(&self, shown: &Subject) -> Subject {
+        let Subject { layers, options, selection, .. } = self.script().subject(self.place.step);
         // A goal about the step's own selection can still be met after the learner has selected something else.
         let goal = self.step().and_then(|step| step.goal.as_ref());
         let written = selection.filter(|_| goal.is_some_and(|goal| !goal.needs.contains_key("selected")));
         Subject { layers, options, selection: written.or_else(|| shown.selection.clone()), ..shown.clone() }
     }
 
-    /// The controls of the step, the most useful first.
-    pub fn controls(&self) -> Vec<&Control> {
-        self.script().controls(self.place.1)
-    }
-
     /// The view that the lesson names, or else one that suits the run.
-    pub(super) fn written_view(&self, player: &Player) -> View {
+    pub fn written_view(&self, player: &Player) -> View {
         let run = player.timeline(0);
         let suiting = || View::suiting(run.scenario(), run.commands().iter().map(|timed| &*timed.command))[0];
-        self.script().view(self.place.1).unwrap_or_else(suiting)
+        self.script().view(self.place.step).unwrap_or_else(suiting)
+    }
+
+    /// The controls of the step, the most useful first.
+    pub fn controls(&self) -> Vec<&Control> {
+        self.script().controls(self.place.step)
+    }
+}
+
+impl LessonRunner {
+    /// The controls of the step, the most useful first.
+    pub fn controls(&self) -> Vec<&Control> {
+        self.stage.controls()
     }
 
     /// The views that the lesson uses on its main path and in the open act, and the one that it was opened in.
     pub fn views(&self, player: &Player) -> Vec<View> {
-        let acts = self.opening.lesson.acts.iter().filter(|act| !act.deeper || act.id == self.act().id);
+        let acts = self.stage.opening.lesson.acts.iter().filter(|act| !act.deeper || act.id == self.act().id);
         let ids = acts.flat_map(|act| act.view.iter().chain(act.steps.iter().flat_map(|step| &step.view)));
         let mut views = Vec::new();
-        for view in ids.filter_map(|id| View::from_id(id)).chain([self.written_view(player)]).chain(self.opening.view) {
+        for view in ids
+            .filter_map(|id| View::from_id(id))
+            .chain([self.stage.written_view(player)])
+            .chain(self.stage.opening.view)
+        {
             if !views.contains(&view) {
                 views.push(view);
             }
@@ -157,8 +169,8 @@ impl LessonRunner {
         Annotations {
             buttons: self.step().and_then(|step| step.buttons.as_ref()).or(self.act().buttons.as_ref()).cloned(),
             is_read_only: false,
-            hinted: self.goal.as_ref().and_then(|goal| goal.hinted.clone()),
-            callout: self.bound.callout.clone().filter(|_| is_true),
+            hinted: self.goal.as_ref().and_then(|goal| goal.hinted().cloned()),
+            callout: self.text.bound.callout.clone().filter(|_| is_true),
         }
     }
 

@@ -20,16 +20,20 @@ impl LessonRunner {
         if self.goal.is_some() {
             return self.take_turn(player, &Turn::Act(Action::Set(name.to_owned(), value.to_owned())));
         }
-        let written = self.opening.script(self.place.0, &self.own)?.written_settings(self.place.1);
-        let own = self.own.switched(&written, self.scenario(), name, value)?;
+        let written = self
+            .stage
+            .opening
+            .script(self.stage.place.act, &self.stage.detour.own)?
+            .written_settings(self.stage.place.step);
+        let own = self.stage.detour.own.switched(&written, self.scenario(), name, value)?;
         let (settings, run) = (written.with(&own), player.timeline(0));
         let commands = variation::carry(run.scenario(), &settings.apply(self.scenario())?, run.commands());
         let carried = script::new_player(self.scenario(), &settings, &commands)?;
         // `grow` changes the commands of the steps, so those must be taken again.
-        let keeps_run = self.place.1.is_none() || (self.is_forked(player) && name != "grow");
+        let keeps_run = self.stage.place.step.is_none() || (self.stage.detour.is_forked(player) && name != "grow");
         let (before, view, subject) = (player.as_baseline(), player.view(), player.subject().clone());
         let (now, is_playing) = (player.now(), player.is_playing());
-        at_once(self.replay_to(player, self.place, own))?;
+        at_once(self.replay_to(player, self.stage.place, own))?;
         if keeps_run {
             player.replace_runs(carried);
             if now > Time::ZERO || !commands.is_empty() {
@@ -51,13 +55,18 @@ impl LessonRunner {
     /// # Errors
     /// If the value does not fit. Nothing is changed then.
     pub fn configure(&mut self, player: &mut Player, name: &str, value: &str) -> Result<(), InputError> {
-        let kept = self.kept.switched(&self.script().written_settings(self.place.1), self.scenario(), name, value)?;
+        let kept = self.stage.detour.kept.switched(
+            &self.stage.script().written_settings(self.stage.place.step),
+            self.scenario(),
+            name,
+            value,
+        )?;
         if self.goal.is_some() {
-            at_once(self.replay(player, self.place, kept.clone(), !self.has_open_goal()))?;
+            at_once(self.replay(player, self.stage.place, kept.clone(), !self.has_open_goal()))?;
         } else {
             self.set(player, name, value)?;
         }
-        self.kept = kept;
+        self.stage.detour.kept = kept;
         Ok(())
     }
 }

@@ -14,7 +14,7 @@ const PATH_BYTES_MAX: usize = 120;
 
 /// The player is at the end of the step.
 pub(super) fn check(step: &Step, runner: &LessonRunner, player: &mut Player) -> Vec<Finding> {
-    let (bound, picture) = (&runner.bound, player.picture(FORMATS[0].size));
+    let (bound, picture) = (&runner.text.bound, player.picture(FORMATS[0].size));
     let mut findings = Vec::new();
     for name in &bound.unbound {
         let is_in = |text: &str| text.contains(&format!("{{{name}}}"));
@@ -50,7 +50,7 @@ pub(super) fn check_introduction(runner: &LessonRunner, player: &mut Player) -> 
         let hint = binding_hint(name, player.picture(FORMATS[0].size).as_deref(), player);
         finding(Severity::Warning, "action.label", message, hint)
     };
-    runner.bound.unbound.iter().filter(|_| runner.step().is_none()).map(warn).collect()
+    runner.text.bound.unbound.iter().filter(|_| runner.step().is_none()).map(warn).collect()
 }
 
 fn binding_hint(name: &str, picture: Option<&Picture>, player: &Player) -> String {

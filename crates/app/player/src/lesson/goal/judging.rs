@@ -6,9 +6,8 @@ use course::condition::EVENTS_SEEN_MAX;
 use course::{Condition, Goal, GoalCheck};
 
 use crate::lesson::binding::{Bindings, Prose};
-use crate::lesson::runner::LessonRunner;
 use crate::lesson::script::Taken;
-use crate::lesson::text::Observed;
+use crate::lesson::stage::{Observed, Stage};
 use crate::player::Player;
 
 /// One line of a checklist.
@@ -30,63 +29,61 @@ pub(super) struct Judgment {
     pub is_late: bool,
 }
 
-impl LessonRunner {
-    pub(super) async fn judge(&self, goal: &Goal, player: &Player) -> Judgment {
-        let entry = player.terminal.transcript().last().cloned();
-        let printed = entry.iter().flat_map(|entry| entry.output.iter()).map(|(_, text)| text.as_str()).collect();
-        let taken = Taken { printed, ..self.taken.clone() };
-        let mut observed = self.observe(player, player.runs.position()).await;
-        let mut unmet = self.unmet(&mut observed, &taken, &goal.needs, goal.done.as_ref());
-        let mut checks = Vec::new();
-        for check in &goal.checks {
-            let mut tried = self.try_on_copy(check, &observed.player).await;
-            let observed = tried.as_mut().unwrap_or(&mut observed);
-            let missing = self.unmet(observed, &taken, &check.needs, check.done.as_ref());
-            checks.push(CheckResult { is_met: missing.is_empty(), ..observed.sources(&self.settings).check(check) });
-            unmet.extend(missing);
-        }
-        let deadline = taken.attempt.and_then(|attempt| attempt.deadline);
-        if deadline.is_some_and(|deadline| player.now() > deadline) {
-            unmet.push("its time is up".to_owned());
-        }
-        let reply = observed.sources(&self.settings).reply(goal).filter(|_| !unmet.is_empty());
-        let is_late = !unmet.is_empty() && deadline.is_some_and(|deadline| player.now() >= deadline);
-        Judgment { unmet, checks, reply, is_late }
+pub(super) async fn judge(stage: &Stage, goal: &Goal, player: &Player) -> Judgment {
+    let entry = player.terminal.transcript().last().cloned();
+    let printed = entry.iter().flat_map(|entry| entry.output.iter()).map(|(_, text)| text.as_str()).collect();
+    let taken = Taken { printed, ..stage.taken.clone() };
+    let mut observed = stage.observe(player, player.runs.position()).await;
+    let mut unmet = unmet_needs(stage, &mut observed, &taken, &goal.needs, goal.done.as_ref());
+    let mut checks = Vec::new();
+    for check in &goal.checks {
+        let mut tried = try_on_copy(stage, check, &observed.player).await;
+        let observed = tried.as_mut().unwrap_or(&mut observed);
+        let missing = unmet_needs(stage, observed, &taken, &check.needs, check.done.as_ref());
+        checks.push(CheckResult { is_met: missing.is_empty(), ..observed.sources(&stage.settings).check(check) });
+        unmet.extend(missing);
     }
+    let deadline = taken.attempt.and_then(|attempt| attempt.deadline);
+    if deadline.is_some_and(|deadline| player.now() > deadline) {
+        unmet.push("its time is up".to_owned());
+    }
+    let reply = observed.sources(&stage.settings).reply(goal).filter(|_| !unmet.is_empty());
+    let is_late = !unmet.is_empty() && deadline.is_some_and(|deadline| player.now() >= deadline);
+    Judgment { unmet, checks, reply, is_late }
+}
 
-    /// The run after a check's commands and its wait; `None` if it has neither.
-    async fn try_on_copy(&self, check: &GoalCheck, player: &Player) -> Option<Observed> {
-        if check.after.is_empty() && check.wait.is_none() {
-            return None;
-        }
-        let mut copy = player.copy_in_view(player.view());
-        for command in &check.after {
-            // The learner may have removed what the command is about. The check's values then decide.
-            copy.act(None, command).ok();
-        }
-        copy.seek(copy.now() + check.wait.unwrap_or_default());
-        let here = copy.runs.position();
-        let rehearsal = self.taken.attempt.as_ref().map(|attempt| attempt.rehearsal(&self.script(), &copy, here));
-        copy.viewport().set_rehearsal(rehearsal);
-        Some(self.observe(&copy, here).await)
+/// The run after a check's commands and its wait; `None` if it has neither.
+async fn try_on_copy(stage: &Stage, check: &GoalCheck, player: &Player) -> Option<Observed> {
+    if check.after.is_empty() && check.wait.is_none() {
+        return None;
     }
+    let mut copy = player.copy_in_view(player.view());
+    for command in &check.after {
+        // The learner may have removed what the command is about. The check's values then decide.
+        copy.act(None, command).ok();
+    }
+    copy.seek(copy.now() + check.wait.unwrap_or_default());
+    let here = copy.runs.position();
+    let rehearsal = stage.taken.attempt.as_ref().map(|attempt| attempt.rehearsal(&stage.script(), &copy, here));
+    copy.viewport().set_rehearsal(rehearsal);
+    Some(stage.observe(&copy, here).await)
+}
 
-    fn unmet(
-        &self,
-        observed: &mut Observed,
-        taken: &Taken,
-        needs: &BTreeMap<String, String>,
-        done: Option<&Condition>,
-    ) -> Vec<String> {
-        let mut unmet = observed.sources(&self.settings).unmet(needs);
-        if let (Some(done), Some(index)) = (done, self.place.1) {
-            // A switch renumbers the events, so those of the step are found by their time.
-            let is_of_step = |event: &engine::Event| event.moment.time >= taken.start.time;
-            let events = observed.player.runs.timelines_mut()[0].recent(EVENTS_SEEN_MAX, &is_of_step);
-            if !self.script().holds(done, (index, &self.settings), taken, &observed.player, &events) {
-                unmet.push("its done condition does not hold".to_owned());
-            }
+fn unmet_needs(
+    stage: &Stage,
+    observed: &mut Observed,
+    taken: &Taken,
+    needs: &BTreeMap<String, String>,
+    done: Option<&Condition>,
+) -> Vec<String> {
+    let mut unmet = observed.sources(&stage.settings).unmet(needs);
+    if let (Some(done), Some(index)) = (done, stage.place.step) {
+        // A switch renumbers the events, so those of the step are found by their time.
+        let is_of_step = |event: &engine::Event| event.moment.time >= taken.start.time;
+        let events = observed.player.runs.timelines_mut()[0].recent(EVENTS_SEEN_MAX, &is_of_step);
+        if !stage.script().holds(done, (index, &stage.settings), taken, &observed.player, &events) {
+            unmet.push("its done condition does not hold".to_owned());
         }
-        unmet
     }
+    unmet
 }

@@ -6,6 +6,7 @@ use picture::{Action, ControlKind, Picture};
 use slices::at_once;
 
 use super::Turn;
+use super::judging::judge;
 use crate::lesson::binding::Bindings;
 use crate::lesson::formats::{FORMATS, PHONE_WITH_LONG_TEXT};
 use crate::lesson::runner::LessonRunner;
@@ -25,141 +26,134 @@ fn flaw(field: &str, message: String, hint: &str) -> InputError {
     InputError::new("lesson.step", message).at(field).hint(hint)
 }
 
-impl LessonRunner {
-    /// What is wrong with a goal that has just been set. The paths are relative to its step.
-    pub(in crate::lesson) fn prove_goal(&self, player: &Player, look: Look<'_>) -> Vec<InputError> {
-        let (Some(goal), Some(open)) = (self.written_goal(), &self.goal) else { return Vec::new() };
-        let unbound = |name| flaw("goal", format!("The binding \"{{{name}}}\" has no value when the goal is set."), "");
-        let mut flaws: Vec<InputError> = open.unbound.iter().map(unbound).collect();
-        flaws.extend(self.clone().wait_out(goal, &mut player.clone()));
-        match self.after_moves(&goal.solution, player, look) {
-            Ok((runner, player)) if runner.has_open_goal() => {
-                let unmet = at_once(runner.judge(goal, &player)).unmet.join(", and ");
-                let message = format!("The solution does not meet the goal at {}: {unmet}.", player.now());
-                flaws.push(flaw(
-                    "goal.solution",
-                    message,
-                    "Correct the moves or the needs, or give it time with play.",
-                ));
-            }
-            Ok(_) => {}
-            Err(error) => flaws.push(error.at("goal.solution")),
+/// What is wrong with a goal that has just been set. The paths are relative to its step.
+pub(in crate::lesson) fn prove_goal(runner: &LessonRunner, player: &Player, look: Look<'_>) -> Vec<InputError> {
+    let (Some(goal), Some(open)) = (runner.stage.written_goal(), &runner.goal) else { return Vec::new() };
+    let unbound = |name| flaw("goal", format!("The binding \"{{{name}}}\" has no value when the goal is set."), "");
+    let mut flaws: Vec<InputError> = open.unbound.iter().map(unbound).collect();
+    flaws.extend(wait_out(runner.clone(), goal, &mut player.clone()));
+    match after_moves(runner, &goal.solution, player, look) {
+        Ok((runner, player)) if runner.has_open_goal() => {
+            let unmet = at_once(judge(&runner.stage, goal, &player)).unmet.join(", and ");
+            let message = format!("The solution does not meet the goal at {}: {unmet}.", player.now());
+            flaws.push(flaw("goal.solution", message, "Correct the moves or the needs, or give it time with play."));
         }
-        for (number, mistake) in goal.mistakes.iter().enumerate().filter(|(_, mistake)| !mistake.moves.is_empty()) {
-            let field = format!("goal.mistake[{number}]");
-            match self.after_moves(&mistake.moves, player, look) {
-                Ok((runner, _)) if !runner.has_open_goal() => {
-                    flaws.push(flaw(&field, "This mistake meets the goal.".to_owned(), "Make the goal stricter."));
-                }
-                Ok((runner, player)) => {
-                    let observed = at_once(runner.observe(&player, player.runs.position()));
-                    let unmet = observed.sources(&runner.settings).unmet(&mistake.when).into_iter();
-                    flaws.extend(unmet.map(|why| flaw(&field, format!("Its moves do not get its reply: {why}."), "")));
-                }
-                Err(error) => flaws.push(error.at(field)),
+        Ok(_) => {}
+        Err(error) => flaws.push(error.at("goal.solution")),
+    }
+    for (number, mistake) in goal.mistakes.iter().enumerate().filter(|(_, mistake)| !mistake.moves.is_empty()) {
+        let field = format!("goal.mistake[{number}]");
+        match after_moves(runner, &mistake.moves, player, look) {
+            Ok((runner, _)) if !runner.has_open_goal() => {
+                flaws.push(flaw(&field, "This mistake meets the goal.".to_owned(), "Make the goal stricter."));
+            }
+            Ok((runner, player)) => {
+                let observed = at_once(runner.stage.observe(&player, player.runs.position()));
+                let unmet = observed.sources(&runner.stage.settings).unmet(&mistake.when).into_iter();
+                flaws.extend(unmet.map(|why| flaw(&field, format!("Its moves do not get its reply: {why}."), "")));
+            }
+            Err(error) => flaws.push(error.at(field)),
+        }
+    }
+    flaws
+}
+
+/// An error if the goal is met without a move.
+fn wait_out(mut runner: LessonRunner, goal: &Goal, player: &mut Player) -> Option<InputError> {
+    let opened = runner.stage.taken.attempt.as_ref()?.opened;
+    for round in 0..=2 * TURNS_WAITED + WAITS.len() {
+        let before = player.now();
+        if round > 2 * TURNS_WAITED {
+            let wait = WAITS[round - 2 * TURNS_WAITED - 1];
+            player.seek(before.max(opened + goal.within.map_or(wait, |within| within.min(wait))));
+        } else if round > TURNS_WAITED {
+            let offers = offered(&player.picture(FORMATS[0].size).unwrap_or_default());
+            let Some(skip) = offers.into_iter().find(|it| matches!(it.action, Action::Skip(_))) else { continue };
+            play_out(&mut runner, player, &Turn::Act(skip.action)).ok()?;
+        } else if round > 0 {
+            play_out(&mut runner, player, &Turn::Wait).ok()?;
+        }
+        if round > 0 && player.now() == before {
+            continue;
+        }
+        let judgment = at_once(judge(&runner.stage, goal, player));
+        if judgment.unmet.is_empty() {
+            let message = format!("The goal is met without a move, at {}.", player.now());
+            return Some(flaw("goal", message, "Ask for more in needs, or set a time limit with within."));
+        } else if judgment.is_late {
+            break;
+        }
+    }
+    None
+}
+
+fn play_out(runner: &mut LessonRunner, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
+    runner.take_turn(player, turn)?;
+    player.pause();
+    runner.stage.taken.attempt.iter().for_each(|attempt| player.runs.go(attempt.end));
+    Ok(())
+}
+
+/// Makes moves on copies. Each must have a control at every size.
+fn after_moves(
+    runner: &LessonRunner,
+    moves: &[String],
+    player: &Player,
+    look: Look<'_>,
+) -> Result<(LessonRunner, Player), InputError> {
+    let (mut runner, mut player) = (runner.clone(), player.clone());
+    player.set_reduced_motion(true);
+    for written in moves {
+        if !runner.has_open_goal() {
+            return Err(flaw("", format!("The goal is met before the move \"{written}\"."), "Remove that move."));
+        }
+        let (turn, _) = at_once(runner.stage.script().resolve(runner.stage.place.step, &player, Move::read(written)))?;
+        for format in FORMATS.into_iter().chain([PHONE_WITH_LONG_TEXT]) {
+            let picture = player.picture(format.size).unwrap_or_default();
+            let may_page = format == PHONE_WITH_LONG_TEXT;
+            if !(has_control(&runner, &picture, &turn)
+                || may_page && has_it_on_next_page(&runner, &player, &picture, &turn))
+            {
+                let message = format!("The learner has no control for \"{written}\" at the size {}.", format.name);
+                return Err(flaw("", message, "Add it to buttons, add a [[control]], or give the goal a command."));
             }
         }
-        flaws
+        play_out(&mut runner, &mut player, &turn)?;
+        runner.settle(&mut player);
+        look(written, &runner, &mut player);
     }
+    Ok((runner, player))
+}
 
-    /// An error if the goal is met without a move.
-    fn wait_out(mut self, goal: &Goal, player: &mut Player) -> Option<InputError> {
-        let opened = self.taken.attempt.as_ref()?.opened;
-        for round in 0..=2 * TURNS_WAITED + WAITS.len() {
-            let before = player.now();
-            if round > 2 * TURNS_WAITED {
-                let wait = WAITS[round - 2 * TURNS_WAITED - 1];
-                player.seek(before.max(opened + goal.within.map_or(wait, |within| within.min(wait))));
-            } else if round > TURNS_WAITED {
-                let offers = offered(&player.picture(FORMATS[0].size).unwrap_or_default());
-                let Some(skip) = offers.into_iter().find(|it| matches!(it.action, Action::Skip(_))) else { continue };
-                self.play_out(player, &Turn::Act(skip.action)).ok()?;
-            } else if round > 0 {
-                self.play_out(player, &Turn::Wait).ok()?;
-            }
-            if round > 0 && player.now() == before {
-                continue;
-            }
-            let judgment = at_once(self.judge(goal, player));
-            if judgment.unmet.is_empty() {
-                let message = format!("The goal is met without a move, at {}.", player.now());
-                return Some(flaw("goal", message, "Ask for more in needs, or set a time limit with within."));
-            } else if judgment.is_late {
-                break;
-            }
-        }
-        None
-    }
+/// Whether a click on an item such as "1 more producer" brings the control into the picture.
+fn has_it_on_next_page(runner: &LessonRunner, player: &Player, picture: &Picture, turn: &Turn) -> bool {
+    let clicks = picture.items.iter().filter_map(|item| item.click.as_ref());
+    clicks.filter(|click| matches!(click, Action::Show(..))).any(|click| {
+        let mut copy = player.clone();
+        copy.perform(click).is_ok() && has_control(runner, &copy.picture(picture.size).unwrap_or_default(), turn)
+    })
+}
 
-    fn play_out(&mut self, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
-        self.take_turn(player, turn)?;
-        player.pause();
-        self.taken.attempt.iter().for_each(|attempt| player.runs.go(attempt.end));
-        Ok(())
-    }
-
-    /// Makes moves on copies. Each must have a control at every size.
-    fn after_moves(
-        &self,
-        moves: &[String],
-        player: &Player,
-        look: Look<'_>,
-    ) -> Result<(LessonRunner, Player), InputError> {
-        let (mut runner, mut player) = (self.clone(), player.clone());
-        player.set_reduced_motion(true);
-        for written in moves {
-            if !runner.has_open_goal() {
-                return Err(flaw("", format!("The goal is met before the move \"{written}\"."), "Remove that move."));
+fn has_control(runner: &LessonRunner, picture: &Picture, turn: &Turn) -> bool {
+    match turn {
+        Turn::Wait => true,
+        Turn::Type(_) => runner.stage.written_goal().is_some_and(|goal| goal.command.is_some()),
+        Turn::Act(action) if offered(picture).iter().any(|offer| offer.action == *action) => true,
+        Turn::Act(Action::Set(name, value)) => match switch_for(picture, name).map(|control| &control.kind) {
+            Some(ControlKind::Field { prefix, .. }) => value.starts_with(prefix),
+            // A narrow picture moves a stepper into a menu.
+            Some(ControlKind::Menu(..)) => value.parse::<u32>().is_ok() || name.starts_with("client"),
+            Some(ControlKind::Stepper { .. } | ControlKind::Libraries { .. }) => true,
+            Some(_) => name.starts_with("client"),
+            None => {
+                let mut in_card = runner.goal.iter().flat_map(|goal| &goal.page.settings);
+                in_card.any(|control| {
+                    let has_value = control.choices.iter().any(|choice| choice.value == *value);
+                    control.setting == *name && (control.choices.is_empty() || has_value)
+                })
             }
-            let (turn, _) = at_once(runner.script().resolve(runner.place.1, &player, Move::read(written)))?;
-            for format in FORMATS.into_iter().chain([PHONE_WITH_LONG_TEXT]) {
-                let picture = player.picture(format.size).unwrap_or_default();
-                let may_page = format == PHONE_WITH_LONG_TEXT;
-                if !(runner.has_control(&picture, &turn)
-                    || may_page && runner.has_it_on_next_page(&player, &picture, &turn))
-                {
-                    let message = format!("The learner has no control for \"{written}\" at the size {}.", format.name);
-                    return Err(flaw("", message, "Add it to buttons, add a [[control]], or give the goal a command."));
-                }
-            }
-            runner.play_out(&mut player, &turn)?;
-            runner.settle(&mut player);
-            look(written, &runner, &mut player);
-        }
-        Ok((runner, player))
-    }
-
-    /// Whether a click on an item such as "1 more producer" brings the control into the picture.
-    fn has_it_on_next_page(&self, player: &Player, picture: &Picture, turn: &Turn) -> bool {
-        let clicks = picture.items.iter().filter_map(|item| item.click.as_ref());
-        clicks.filter(|click| matches!(click, Action::Show(..))).any(|click| {
-            let mut copy = player.clone();
-            copy.perform(click).is_ok() && self.has_control(&copy.picture(picture.size).unwrap_or_default(), turn)
-        })
-    }
-
-    fn has_control(&self, picture: &Picture, turn: &Turn) -> bool {
-        match turn {
-            Turn::Wait => true,
-            Turn::Type(_) => self.written_goal().is_some_and(|goal| goal.command.is_some()),
-            Turn::Act(action) if offered(picture).iter().any(|offer| offer.action == *action) => true,
-            Turn::Act(Action::Set(name, value)) => match switch_for(picture, name).map(|control| &control.kind) {
-                Some(ControlKind::Field { prefix, .. }) => value.starts_with(prefix),
-                // A narrow picture moves a stepper into a menu.
-                Some(ControlKind::Menu(..)) => value.parse::<u32>().is_ok() || name.starts_with("client"),
-                Some(ControlKind::Stepper { .. } | ControlKind::Libraries { .. }) => true,
-                Some(_) => name.starts_with("client"),
-                None => self
-                    .goal
-                    .iter()
-                    .flat_map(|goal| &goal.page.settings)
-                    .filter(|control| control.setting == *name)
-                    .any(|control| {
-                        control.choices.is_empty() || control.choices.iter().any(|choice| choice.value == *value)
-                    }),
-            },
-            // The time bar reaches every moment.
-            Turn::Act(action) => matches!(action, Action::Seek(..)),
-        }
+        },
+        // The time bar reaches every moment.
+        Turn::Act(action) => matches!(action, Action::Seek(..)),
     }
 }

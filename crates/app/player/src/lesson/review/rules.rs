@@ -76,12 +76,12 @@ pub(super) fn page_flaws(runner: &LessonRunner, page: &Page, has_played: bool) -
         (_, true) => 38,
     };
     let mut flaws = Vec::from_iter(too_long("caption", &page.text, most));
-    flaws.extend(too_long("watch line", &runner.bound.watch.text, 16));
+    flaws.extend(too_long("watch line", &runner.text.bound.watch.text, 16));
     flaws.extend(page.next.iter().filter(|label| label.contains('{')).map(|label| format!("its button is {label:?}")));
-    if has_played && page.goal.is_none() && runner.bound.watch.text.is_empty() {
+    if has_played && page.goal.is_none() && runner.text.bound.watch.text.is_empty() {
         flaws.push("it plays without a watch line".to_owned());
     }
-    if page.configs.len() < runner.listed_configs().len() {
+    if page.configs.len() < runner.stage.listed_configs().len() {
         flaws.push(format!("of its configs, only {:?} have a value", page.configs));
     }
     flaws

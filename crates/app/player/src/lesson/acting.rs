@@ -1,0 +1,145 @@
+//! What the learner does in the picture: a move toward a goal, the next step done by hand, or else a detour.
+
+use course::Settings;
+use engine::InputError;
+use picture::Action;
+use slices::at_once;
+
+use super::by_hand;
+use super::goal::{GoalState, Turn};
+use super::runner::LessonRunner;
+use crate::player::Player;
+
+impl LessonRunner {
+    /// Does what was asked for in the picture or in a setting's control.
+    ///
+    /// # Errors
+    /// That of the setting or the command.
+    pub fn perform(&mut self, player: &mut Player, action: &Action) -> Result<(), InputError> {
+        match action {
+            Action::Reset => self.press_reset(player)?,
+            _ if !self.has_open_goal() && by_hand::is_next_step(&self.stage, player, action) => {
+                self.take_by_hand(player)
+            }
+            _ if self.goal.is_some() => self.take_turn(player, &Turn::Act(action.clone()))?,
+            Action::Set(name, value) if name != views::QUERY => self.set(player, name, value)?,
+            Action::Set(..) | Action::Select(_) | Action::Focus(_) => {
+                player.perform(action)?;
+                at_once(self.bind_text(player, player.view()));
+            }
+            Action::Run(_) | Action::Skip(_) if self.step().is_some() => {
+                // A detour plays past the end of the step.
+                player.perform(action)?;
+                player.play();
+            }
+            _ => player.perform(action)?,
+        }
+        self.settle(player);
+        Ok(())
+    }
+
+    /// Takes the next step at once. A control must do what it says, so a question before that step is skipped.
+    pub(super) fn take_by_hand(&mut self, player: &mut Player) {
+        self.skip_to_result(player);
+        self.questions.is_asking = self.questions.next(&self.stage).is_some();
+        self.advance(player);
+    }
+
+    /// Whether the learner has just run the next step's command line in the terminal.
+    pub(super) fn has_typed_next_step(&self, player: &Player) -> bool {
+        !self.has_open_goal() && !self.questions.is_asking && by_hand::has_typed_next_step(&self.stage, player)
+    }
+
+    /// Goes to the end of the step in the lesson's own run. Returns whether that undid something.
+    pub(super) async fn return_to_lesson(&mut self, player: &mut Player) -> bool {
+        let is_replayed = self.stage.taken.attempt.as_ref().is_none_or(|attempt| attempt.is_solved);
+        if is_replayed && !self.stage.detour.is_active(player) {
+            if self.step().is_some() || !player.runs.has_reached(self.stage.taken.stop) {
+                player.pause();
+                player.runs.go_in_slices(self.stage.taken.stop, None).await;
+                self.sync(player);
+            }
+            return false;
+        }
+        let run_of = |player: &Player| {
+            let commands = player.timeline(0).commands().iter().map(|timed| timed.command.clone());
+            (player.timeline(0).scenario().clone(), commands.collect::<Vec<_>>(), player.sides())
+        };
+        // Later steps build on what the solution sets, whatever the embedding page has set.
+        let mut solved = Settings::default();
+        for (name, value) in self.step().iter().flat_map(|step| &step.goal).flat_map(|goal| goal.switches()) {
+            solved.set(name, value).ok();
+        }
+        self.stage.detour.yield_to(&solved);
+        let before = run_of(player);
+        self.replay_to(player, self.stage.place, self.stage.detour.kept.clone()).await.is_ok()
+            && run_of(player) != before
+    }
+
+    /// Why the step's text is not true of what is on screen. Empty if it is.
+    pub fn mismatches(&self, player: &Player) -> Vec<String> {
+        let mut mismatches = self.text.bound.mismatches.clone();
+        if self.step().is_some() && !self.has_open_goal() {
+            if self.stage.detour.is_forked(player) {
+                mismatches.push("the run has other commands".to_owned());
+            } else if player.now() > self.stage.taken.stop.time || player.now() < self.stage.taken.start.time {
+                mismatches.push("the playhead is outside the step".to_owned());
+            }
+        }
+        mismatches
+    }
+
+    pub(super) fn has_open_goal(&self) -> bool {
+        self.goal.as_ref().is_some_and(|goal| !goal.page().is_over())
+    }
+
+    /// Makes a move of the learner, if the step is a goal.
+    pub(super) fn take_turn(&mut self, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
+        let Some(goal) = &mut self.goal else { return Ok(()) };
+        goal.take_turn(&mut self.stage, player, turn)
+    }
+
+    /// Continues an open goal. If that ends it, the text explains it with the numbers of the run on screen.
+    pub(super) async fn continue_goal(&mut self, player: &mut Player) {
+        let Some(goal) = &mut self.goal else { return };
+        goal.advance(&mut self.stage, player).await;
+        if goal.page().is_over() {
+            self.bind_text(player, player.view()).await;
+        }
+    }
+
+    /// The step's button on an open goal: plays the solution from the start, or skips to its result.
+    pub(super) async fn show_solution(&mut self, player: &mut Player) {
+        if self.goal.as_ref().is_some_and(|goal| goal.page().state == GoalState::Showing) {
+            while let Some(end) = self.stage.taken.attempt.as_ref().map(|it| it.end).filter(|_| self.has_open_goal()) {
+                player.pause();
+                player.runs.go_in_slices(end, None).await;
+                self.continue_goal(player).await;
+            }
+        } else if self.replay(player, self.stage.place, self.stage.detour.kept.clone(), false).await.is_ok()
+            && let Some(goal) = &mut self.goal
+        {
+            goal.start_showing();
+        }
+        self.settle_in_slices(player).await;
+    }
+
+    /// Returns to where the goal was set.
+    pub fn try_again(&mut self, player: &mut Player) {
+        at_once(self.replay(player, self.stage.place, self.stage.detour.kept.clone(), false)).ok();
+    }
+
+    /// Shows the hint, and highlights the control for the first move of the solution that is still to make.
+    pub fn hint(&mut self, player: &mut Player) {
+        let Some(goal) = self.goal.as_mut().filter(|goal| !goal.page().is_over()) else { return };
+        goal.show_hint(&self.stage, player);
+        self.annotate(player);
+    }
+
+    /// Runs the command line that the learner has edited.
+    pub fn run_line(&mut self, player: &mut Player, line: &str) {
+        // What goes wrong in a command line is printed.
+        self.take_turn(player, &Turn::Type(line.to_owned())).ok();
+        self.settle(player);
+    }
+}

@@ -1,0 +1,65 @@
+//! Recognizes that the learner has done the next step by hand, in the picture or in the terminal.
+
+use std::collections::BTreeSet;
+
+use course::{Settings, StepAction};
+use engine::{Command, sorting};
+use picture::Action;
+use slices::at_once;
+
+use super::path::Place;
+use super::stage::Stage;
+use crate::offered;
+use crate::player::Player;
+
+/// Whether an action does what the step's button would do.
+pub(super) fn is_next_step(stage: &Stage, player: &Player, action: &Action) -> bool {
+    let Some(Place { act, step: Some(index) }) = stage.path().next().filter(|next| next.act == stage.place.act) else {
+        return false;
+    };
+    let step = &stage.lesson().acts[act].steps[index];
+    let Some(next) = step.action.as_ref().filter(|_| step.goal.is_none()) else { return false };
+    if stage.detour.is_active(player) {
+        return false;
+    }
+    let is_same = match action {
+        Action::Run(_) | Action::Insert(_) => crate::commands_of(action).is_ok_and(|given| gives(next, player, &given)),
+        Action::Set(name, value) if next.settings.is_some() => {
+            let effect = |settings: &Settings| (settings.apply(stage.scenario()).ok(), settings.compare.clone());
+            let switched = stage.settings.switched(&Settings::default(), stage.scenario(), name, value);
+            let wanted = effect(&stage.script().settings(Some(index)));
+            wanted != effect(&stage.settings) && switched.is_ok_and(|switched| effect(&switched) == wanted)
+                || next.by_hand.contains(&format!("{name}={value}"))
+        }
+        _ => false,
+    };
+    is_same
+        || !next.by_hand.is_empty() && {
+            let offers = at_once(stage.script().offers(stage.place.step, player));
+            next.by_hand
+                .iter()
+                .any(|name| offered::find_move(&offers, name).is_some_and(|offer| offer.action == *action))
+        }
+}
+
+/// Whether the learner has just run the next step's command line in the terminal.
+pub(super) fn has_typed_next_step(stage: &Stage, player: &Player) -> bool {
+    let Some(typed) = stage.detour.typed_line(player) else { return false };
+    let next = stage.act().steps.get(stage.place.steps_taken());
+    let written = next.and_then(|step| step.action.as_ref()?.console_line(&stage.settings));
+    !player.terminal.is_busy() && written.is_some_and(|written| arguments(&written) == arguments(typed))
+}
+
+/// Whether a step's button begins with these commands, itself or through the scenario's script.
+fn gives(next: &StepAction, player: &Player, given: &[Command]) -> bool {
+    let is_due = |at: u64| player.now().0 <= at && next.run_to.is_some_and(|until| at <= until.0);
+    let scripted = player.timeline(0).scenario().script.iter().filter(|entry| is_due(entry.at.0));
+    let commands = next.commands.iter().chain(scripted.map(|entry| &entry.command));
+    next.settings.is_none() && !given.is_empty() && commands.take(given.len()).eq(given)
+}
+
+/// The tool and the options of a command line, in any order. Every bootstrap server leads to the same cluster.
+fn arguments(line: &str) -> BTreeSet<String> {
+    let words: Vec<&str> = line.split_whitespace().filter(|word| !["$", "\\"].contains(word)).collect();
+    sorting::set(words.join(" ").split(" --").filter(|part| !part.starts_with("bootstrap-server")).map(str::to_owned))
+}

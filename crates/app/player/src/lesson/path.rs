@@ -1,0 +1,66 @@
+//! The places in a lesson, and the order in which its buttons visit them.
+
+use course::Step;
+use course::template::escape_braces;
+
+use super::opening::Opening;
+
+/// An act and a step in it, by index. Places are ordered as they are played.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Place {
+    pub act: usize,
+    /// `None` on the act's introduction.
+    pub step: Option<usize>,
+}
+
+impl Place {
+    /// How many steps of the act have been taken, which is also the index of the next.
+    pub fn steps_taken(self) -> usize {
+        self.step.map_or(0, |step| step + 1)
+    }
+}
+
+/// The path through a lesson, seen from one place on it.
+pub(super) struct Path<'a> {
+    pub opening: &'a Opening,
+    pub place: Place,
+}
+
+impl<'a> Path<'a> {
+    /// The main path, or the open act alone if that is off the path.
+    pub fn places(&self) -> Vec<Place> {
+        let acts = &self.opening.lesson.acts;
+        let is_alone = self.opening.only_act || acts[self.place.act].deeper;
+        let is_on_path =
+            |act: &usize| *act == self.place.act || (!is_alone && !acts[*act].deeper && acts[*act].later.is_none());
+        let places = |act: usize| {
+            let introduction = Some(self.opening.first_place(act)).filter(|place| place.step.is_none());
+            introduction.into_iter().chain((0..acts[act].steps.len()).map(move |step| Place { act, step: Some(step) }))
+        };
+        (0..acts.len()).filter(is_on_path).flat_map(places).collect()
+    }
+
+    pub fn next(&self) -> Option<Place> {
+        self.places().into_iter().find(|place| *place > self.place)
+    }
+
+    pub fn previous(&self) -> Option<Place> {
+        self.places().into_iter().rev().find(|place| *place < self.place)
+    }
+
+    pub fn next_step(&self) -> Option<&'a Step> {
+        let Place { act, step } = self.next()?;
+        self.opening.lesson.acts[act].steps.get(step?)
+    }
+
+    /// The label of the step's button, before its bindings are replaced.
+    pub fn next_label(&self) -> String {
+        let label = self.next_step().and_then(|step| step.action.as_ref()).map(|action| action.label.clone());
+        label.filter(|label| !label.is_empty()).unwrap_or_else(|| match self.next() {
+            Some(Place { act, .. }) if act != self.place.act => {
+                format!("Next: {}", escape_braces(&self.opening.lesson.acts[act].title))
+            }
+            _ => "Continue".to_owned(),
+        })
+    }
+}

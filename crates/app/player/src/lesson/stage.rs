@@ -1,0 +1,104 @@
+//! The open step and the run that it has led to. Goals, questions and the text all read it.
+
+use std::rc::Rc;
+
+use course::{Act, Goal, Lesson, Settings, Step};
+use engine::{Scenario, Snapshot};
+use picture::Picture;
+use slices::pause;
+
+use super::binding::Sources;
+use super::detour::Detour;
+use super::opening::Opening;
+use super::path::{Path, Place};
+use super::script::{Script, Taken};
+use crate::player::Player;
+use crate::position::Position;
+
+#[derive(Clone, Debug)]
+pub(super) struct Stage {
+    pub opening: Opening,
+    pub place: Place,
+    /// The settings in force.
+    pub settings: Settings,
+    pub taken: Taken,
+    pub detour: Detour,
+}
+
+impl Stage {
+    /// The open lesson.
+    pub fn lesson(&self) -> &Rc<Lesson> {
+        &self.opening.lesson
+    }
+
+    /// The open act.
+    pub fn act(&self) -> &Act {
+        &self.opening.lesson.acts[self.place.act]
+    }
+
+    /// The step that is shown; `None` on an introduction.
+    pub fn step(&self) -> Option<&Step> {
+        self.act().steps.get(self.place.step?)
+    }
+
+    /// The act's scenario, without settings.
+    pub fn scenario(&self) -> &Scenario {
+        &self.opening.scenarios[&self.act().scenario]
+    }
+
+    /// The open act under the user's settings.
+    pub fn script(&self) -> Script<'_> {
+        self.opening.script(self.place.act, &self.detour.own).expect("the open act has its scenario")
+    }
+
+    pub fn written_goal(&self) -> Option<&Goal> {
+        self.step()?.goal.as_ref()
+    }
+
+    pub fn listed_configs(&self) -> &[String] {
+        self.step().and_then(|step| step.configs.as_ref()).unwrap_or(&self.act().configs)
+    }
+
+    pub fn is_on_only_step(&self) -> bool {
+        let is_alone = self.act().steps.len() == 1 && (self.lesson().acts.len() == 1 || self.opening.only_act);
+        self.lesson().is_custom() && is_alone && self.step().is_some_and(|it| it.goal.is_none() && it.ask.is_none())
+    }
+
+    pub async fn observe(&self, player: &Player, position: Position) -> Observed {
+        let view = self.written_view(player);
+        let mut copy = player.copy_in_view(view);
+        copy.set_subject(self.subject_of_text(player.subject()));
+        copy.runs.go_in_slices(position, None).await;
+        // In the rehearsal, the end of that instant would include the commands of the next step.
+        let position = copy.runs.position();
+        let is_shown = player.view() == view && copy.subject() == player.subject();
+        let picture = (if is_shown { player } else { &copy }).picture_at(position).await;
+        pause().await;
+        Observed { snapshot: copy.snapshot(0, 64), picture, player: copy }
+    }
+
+    pub fn path(&self) -> Path<'_> {
+        Path { opening: &self.opening, place: self.place }
+    }
+}
+
+/// A copy of a run at one position, in the view that the step is written for.
+pub(super) struct Observed {
+    pub player: Player,
+    picture: Option<Rc<Picture>>,
+    snapshot: Snapshot,
+}
+
+impl Observed {
+    pub fn sources<'a>(&'a self, settings: &'a Settings) -> Sources<'a> {
+        let run = self.player.timeline(0);
+        Sources {
+            picture: self.picture.as_deref(),
+            snapshot: &self.snapshot,
+            audit: run.observer().audit(),
+            settings,
+            scenario: run.scenario(),
+            selection: self.player.subject().selection.as_deref(),
+        }
+    }
+}
