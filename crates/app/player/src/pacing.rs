@@ -2,17 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use engine::{Moment, Time};
+use engine::{Duration, Moment, Time};
 use picture::Tone;
 use views::{Beat, Cue, Sample};
 
 use crate::position::{Position, SIDES_MAX};
 
-const SECOND: u64 = 1_000_000;
 /// A lesson step plays for this long at least and at most.
-pub const STEP: (u64, u64) = (SECOND, 7_800_000);
+pub const STEP: (u64, u64) = (Duration::from_secs(1).0, 7_800_000);
 /// Outside lessons, one simulated second takes at most this long.
-pub const FREE_SECOND: (u64, u64) = (0, 4 * SECOND);
+pub const FREE_SECOND: (u64, u64) = (0, Duration::from_secs(4).0);
 /// Keyframes are dropped until each lasts this long on average.
 const KEYFRAME_MIN: u64 = 200_000;
 /// The motion into a resting picture that no beat leads to.
@@ -23,7 +22,7 @@ const WAIT_MIN: u64 = 20_000;
 /// In live play, a quiet period has a picture at this interval.
 const TICK: u64 = 500_000;
 /// Nobody would sit through a longer quiet period, so it is skipped.
-const LIVE_WAIT_MAX: u64 = 900 * SECOND;
+const LIVE_WAIT_MAX: u64 = Duration::from_secs(900).0;
 const TICKS_MAX: usize = 20_000;
 
 /// With even pacing, the picture is drawn at least this far apart in simulated time, and at most this many times.
@@ -196,7 +195,7 @@ pub fn evenly(keyframes: Vec<Keyframe>, (start, end): (Time, Time)) -> Vec<Keyfr
 
 /// Whether two keyframes belong to one simulated second.
 pub fn in_one_second(one: &Keyframe, other: &Keyframe) -> bool {
-    one.position.time.0 / SECOND == other.position.time.0 / SECOND
+    one.position.time.millis() / 1_000 == other.position.time.millis() / 1_000
 }
 
 #[cfg(test)]
@@ -210,7 +209,10 @@ mod tests {
                 (0..count).map(|time| Keyframe::resting(Position::after(Time(time)), false)).collect();
             let fitted = fit(&keyframes, STEP);
             let total: u64 = fitted.iter().map(|keyframe| keyframe.micros).sum();
-            assert!((SECOND..=8 * SECOND).contains(&total), "{count} keyframes take {total} us");
+            assert!(
+                (Duration::from_secs(1).0..=Duration::from_secs(8).0).contains(&total),
+                "{count} keyframes take {total} us"
+            );
             assert!(total / fitted.len() as u64 >= KEYFRAME_MIN);
             assert_eq!(fitted.last().map(|last| last.position.time), Some(Time(count - 1)));
         }

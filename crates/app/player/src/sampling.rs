@@ -1,7 +1,7 @@
 //! Samples of a run, for a view that shows levels over time instead of single events.
 
 use engine::sorting::Order;
-use engine::{Time, Timeline};
+use engine::{Duration, Time, Timeline};
 use slices::pause;
 use views::Sample;
 
@@ -9,7 +9,6 @@ use crate::run_stats::RunStats;
 
 /// Regular samples of one run.
 const SAMPLES_MAX: u64 = 48;
-const SECOND: u64 = 1_000_000;
 /// Turning points that are located exactly. Later ones are noticed at the next regular sample.
 const TURNING_POINTS_MAX: usize = 8;
 /// How exactly, in microseconds.
@@ -21,7 +20,7 @@ const FAILURES_MAX: usize = 8;
 /// The time between regular samples up to `end`. It divides a second or is a multiple of one, and it doubles as `end`
 /// grows, so that a longer run keeps sample times of a shorter one.
 pub fn interval(end: Time) -> u64 {
-    let mut interval = SECOND / 8;
+    let mut interval = Duration::from_millis(125).0;
     while end.0 / interval > SAMPLES_MAX {
         interval *= 2;
     }
@@ -52,7 +51,7 @@ pub fn times(stops: &[Time], end: Time) -> Vec<Time> {
     let interval = interval(end);
     let mut times: Vec<u64> = (0..=end.0 / interval).map(|count| count * interval).collect();
     let stops = stops.iter().chain([&end]).filter(|stop| **stop <= end);
-    times.extend(stops.flat_map(|stop| [stop.0.saturating_sub(SECOND), stop.0]));
+    times.extend(stops.flat_map(|stop| [stop.0.saturating_sub(Duration::from_secs(1).0), stop.0]));
     times.order();
     times.dedup();
     times.into_iter().map(Time).collect()

@@ -2,13 +2,15 @@
 
 use std::rc::Rc;
 
-use engine::Time;
+use engine::timeline::TimedCommand;
+use engine::{Time, Timeline};
 use views::Definition;
 
 use super::Viewport;
 use crate::animation::{Animation, Extent, Rehearsal};
 use crate::cursor::{Cursor, KeyMoment};
 use crate::position::Position;
+use crate::run_stats::RunStats;
 use crate::runs::Runs;
 
 impl Viewport {
@@ -34,106 +36,169 @@ impl Viewport {
 
     /// Moves the cursor to the playhead. If its animation does not reach there, returns what a new one is made from.
     pub fn missing_animation(&mut self, runs: &Runs, stop: Option<Position>) -> Option<(Extent, &'static Definition)> {
-        let definition = self.options.view.definition().filter(|_| !self.is_held)?;
+        let definition = self.options.view.definition()?;
+        if self.is_held {
+            return None;
+        }
         let has_jumped = runs.take_jump();
         if self.cursor.is_some() && !has_jumped {
             return None;
         }
-        let (here, rehearsal) = (runs.position(), self.rehearsed(runs, stop));
-        let (start, end) = match &rehearsal {
-            Some(rehearsal) => (rehearsal.start, rehearsal.stops.last().copied().unwrap_or(here)),
-            None => (Position::after(Time::ZERO), Position::after(runs.horizon().max(runs.now()))),
+        let here = runs.position();
+        let rehearsal = self.rehearsed(runs, stop);
+        let end = match &rehearsal {
+            Some(rehearsal) => rehearsal.stops.last().copied().unwrap_or(here),
+            None => Position::after(runs.horizon().max(runs.now())),
         };
         self.touch();
-        if let Some(cursor) = &mut self.cursor {
-            let Animation { window, is_cut, is_lesson, .. } = cursor.animation;
-            let is_covered = window.0 <= here.time && if is_cut { here.time < window.1 } else { window.1 == end.time };
-            if is_covered && is_lesson == rehearsal.is_some() {
-                cursor.locate(here);
-                return None;
-            }
+        if let Some(cursor) = &mut self.cursor
+            && cursor.animation.is_lesson == rehearsal.is_some()
+            && covers(&cursor.animation, here.time, end.time)
+        {
+            cursor.locate(here);
+            return None;
         }
-        let is_lesson = rehearsal.is_some();
-        let (timelines, mut stops) = match rehearsal {
-            Some(rehearsal) => (rehearsal.timelines.clone(), rehearsal.stops.clone()),
-            None => (runs.timelines().to_vec(), Vec::new()),
+        let mut extent = self.extent(runs, rehearsal.as_deref(), end);
+        extent.stops.extend(stop);
+        Some((extent, definition))
+    }
+
+    /// What an animation up to `end` is made from: the rehearsal if there is one, and otherwise the runs.
+    fn extent(&self, runs: &Runs, rehearsal: Option<&Rehearsal>, end: Position) -> Extent {
+        let here = runs.position();
+        let start = match rehearsal {
+            Some(rehearsal) => rehearsal.start,
+            // A run that has not been played yet starts where it stands, so that its first instant is seen too.
+            None if here.time == Time::ZERO => here,
+            None => Position::after(Time::ZERO),
         };
-        stops.extend(stop);
-        // A run that has not been played yet starts where it stands, so that its first instant is seen too.
-        let start = if !is_lesson && here.time == Time::ZERO { here } else { start };
         let simulated = self.rehearsal.as_ref().map(|rehearsal| rehearsal.simulated.clone());
-        let sampler = self.options.view.is_sampled().then(|| simulated.unwrap_or_default());
-        Some((Extent { timelines, here, start, end, stops, is_lesson, mode: self.mode, sampler }, definition))
+        Extent {
+            timelines: rehearsal.map_or_else(|| runs.timelines().to_vec(), |rehearsal| rehearsal.timelines.clone()),
+            here,
+            start,
+            end,
+            stops: rehearsal.map(|rehearsal| rehearsal.stops.clone()).unwrap_or_default(),
+            is_lesson: rehearsal.is_some(),
+            mode: self.mode,
+            sampler: self.options.view.is_sampled().then(|| simulated.unwrap_or_default()),
+        }
     }
 
     /// The rehearsal, if the runs have done only what it did and the playhead is within it.
     fn rehearsed(&self, runs: &Runs, stop: Option<Position>) -> Option<Rc<Rehearsal>> {
         let rehearsal = self.rehearsal.clone()?;
-        let is_on_script = runs.timelines().iter().zip(&rehearsal.timelines).all(|(run, planned)| {
-            let (given, planned) = (run.commands(), planned.commands());
-            let is_same = given.len() <= planned.len()
-                && given
-                    .iter()
-                    .zip(planned)
-                    .all(|(one, other)| one.moment.time == other.moment.time && one.command == other.command);
-            is_same && planned.get(given.len()).is_none_or(|next| run.moment() < next.moment)
-        });
+        let is_on_script = runs.timelines().len() == rehearsal.timelines.len()
+            && runs.timelines().iter().zip(&rehearsal.timelines).all(|(run, planned)| follows(run, planned));
         let end = stop.map_or(runs.now(), |stop| stop.time.max(runs.now()));
         let is_within =
             rehearsal.start.time <= runs.now() && rehearsal.stops.last().is_some_and(|last| end <= last.time);
-        (is_on_script && is_within && runs.timelines().len() == rehearsal.timelines.len()).then_some(rehearsal)
+        (is_on_script && is_within).then_some(rehearsal)
     }
 
     /// Lets display time pass. Returns whether playing has reached its end.
     pub fn advance(&mut self, runs: &mut Runs, stop: Option<Position>, micros: u64) -> bool {
-        let (mut has_arrived, mut is_used_up, mut is_lesson, mut is_cut) = (false, false, false, false);
-        self.move_cursor(runs, |cursor, last| {
-            let target = stop.and_then(|stop| cursor.animation.stop_at(stop)).filter(|target| *target <= last);
-            cursor.advance(micros, target.unwrap_or(last));
-            has_arrived = target.is_some_and(|target| cursor.reached() >= target);
-            is_used_up = cursor.is_at_end() || cursor.reached() >= last;
-            (is_lesson, is_cut) = (cursor.animation.is_lesson, cursor.animation.is_cut);
-        });
-        if has_arrived || !is_used_up {
-            return has_arrived;
+        let progress = self.move_cursor(runs, |cursor, last| play(cursor, stop, last, micros));
+        match progress {
+            None | Some(Progress::Playing) => false,
+            Some(Progress::Arrived) => true,
+            Some(Progress::UsedUp { is_lesson, is_cut }) => {
+                if is_lesson && !is_cut {
+                    self.rehearsal = None;
+                }
+                // The run goes on beyond the look-ahead, or beyond what the lesson has in store.
+                let goes_on = is_cut || is_lesson || runs.now() < runs.horizon();
+                if goes_on {
+                    self.invalidate();
+                }
+                !goes_on
+            }
         }
-        // The run goes on beyond the look-ahead, or beyond what the lesson has in store.
-        self.rehearsal.take_if(|_| is_lesson && !is_cut);
-        if is_cut || is_lesson || runs.now() < runs.horizon() {
-            self.invalidate();
-            return false;
-        }
-        true
     }
 
     /// Moves the cursor, which may go up to the keyframe that it is given, and lets the runs follow.
-    pub fn move_cursor(&mut self, runs: &mut Runs, step: impl FnOnce(&mut Cursor, usize)) {
-        let rehearsal = self.rehearsal.clone();
-        let Some(cursor) = &mut self.cursor else { return };
-        let given = runs.timelines()[0].commands().len();
-        let planned = rehearsal.as_ref().filter(|_| cursor.animation.is_lesson).and_then(|rehearsal| {
-            let command = rehearsal.timelines[0].commands().get(given)?.moment;
-            rehearsal.stops.iter().rev().chain([&rehearsal.start]).find(|stop| stop.moment(0) < command).copied()
-        });
-        let last = planned.map_or(cursor.animation.keyframes.len(), |stop| cursor.animation.next_after(stop)) - 1;
+    /// Returns the result of `step`, or `None` without a cursor.
+    pub fn move_cursor<T>(&mut self, runs: &mut Runs, step: impl FnOnce(&mut Cursor, usize) -> T) -> Option<T> {
+        let cursor = self.cursor.as_mut()?;
+        let last = last_keyframe(&cursor.animation, self.rehearsal.as_deref(), runs);
         let before = cursor.position();
-        step(cursor, last);
+        let result = step(cursor, last);
         let position = cursor.position();
         self.touch();
         if position != before {
             runs.go(position);
             runs.take_jump();
         }
+        Some(result)
     }
 
     /// Goes to the next keyframe or key moment, or to the one before. False if there is none.
     pub fn go_to_neighbor(&mut self, runs: &mut Runs, forward: bool, only_key: bool) -> bool {
-        let mut has_moved = false;
         self.blend();
-        self.move_cursor(runs, |cursor, last| {
-            let neighbor = cursor.neighbor(forward, only_key, last);
-            has_moved = neighbor.map(|index| cursor.go_to_keyframe(index)).is_some();
+        let has_moved = self.move_cursor(runs, |cursor, last| {
+            let Some(neighbor) = cursor.neighbor(forward, only_key, last) else { return false };
+            cursor.go_to_keyframe(neighbor);
+            true
         });
-        has_moved
+        has_moved.unwrap_or(false)
     }
+}
+
+/// Where playing has led.
+enum Progress {
+    Playing,
+    /// It has reached its stop.
+    Arrived,
+    /// The animation has nothing more to play.
+    UsedUp {
+        is_lesson: bool,
+        is_cut: bool,
+    },
+}
+
+/// Plays for `micros` of display time, up to the stop or the keyframe `last`.
+fn play(cursor: &mut Cursor, stop: Option<Position>, last: usize, micros: u64) -> Progress {
+    let target = stop.and_then(|stop| cursor.animation.stop_at(stop)).filter(|target| *target <= last);
+    cursor.advance(micros, target.unwrap_or(last));
+    if target.is_some_and(|target| cursor.reached() >= target) {
+        Progress::Arrived
+    } else if cursor.is_at_end() || cursor.reached() >= last {
+        Progress::UsedUp { is_lesson: cursor.animation.is_lesson, is_cut: cursor.animation.is_cut }
+    } else {
+        Progress::Playing
+    }
+}
+
+/// Whether an animation can play from `here` toward `end`. One that was cut short only has to go beyond `here`.
+fn covers(animation: &Animation, here: Time, end: Time) -> bool {
+    let (from, until) = animation.window;
+    let is_long_enough = if animation.is_cut { here < until } else { until == end };
+    from <= here && is_long_enough
+}
+
+/// Whether a run has had exactly the planned commands that are due so far.
+fn follows(run: &Timeline<RunStats>, planned: &Timeline<RunStats>) -> bool {
+    let Some((due, later)) = planned.commands().split_at_checked(run.commands().len()) else { return false };
+    let is_same = |(one, other): (&TimedCommand, &TimedCommand)| {
+        one.moment.time == other.moment.time && one.command == other.command
+    };
+    let has_missed_none = later.first().is_none_or(|next| run.moment() < next.moment);
+    has_missed_none && run.commands().iter().zip(due).all(is_same)
+}
+
+/// The last keyframe that the cursor may reach. In a lesson, it stops before a command that the runs have not had.
+fn last_keyframe(animation: &Animation, rehearsal: Option<&Rehearsal>, runs: &Runs) -> usize {
+    if animation.is_lesson
+        && let Some(rehearsal) = rehearsal
+        && let Some(stop) = stop_before_next_command(rehearsal, runs)
+    {
+        return animation.next_after(stop) - 1;
+    }
+    animation.keyframes.len() - 1
+}
+
+fn stop_before_next_command(rehearsal: &Rehearsal, runs: &Runs) -> Option<Position> {
+    let given = runs.timelines()[0].commands().len();
+    let next = rehearsal.timelines[0].commands().get(given)?;
+    rehearsal.stops.iter().rev().chain([&rehearsal.start]).find(|stop| stop.moment(0) < next.moment).copied()
 }
