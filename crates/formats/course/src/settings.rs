@@ -141,8 +141,7 @@ impl Settings {
             choice.clone_from(value);
         }
         for (name, value) in &self.variations {
-            if name.starts_with("sizing.") {
-                // Only a view reads these. As choices they travel with the scenario, and leave its run alone.
+            if is_view_input(name) {
                 result.choices.insert(name.clone(), value.clone());
             } else {
                 variation::choose(&mut result, name, value);
@@ -262,6 +261,11 @@ impl Settings {
             (workload.value, workload.values) = (None, Vec::new());
         }
     }
+}
+
+/// Whether only a view reads a setting. It travels with the scenario as a choice, and leaves the run alone.
+pub(crate) fn is_view_input(name: &str) -> bool {
+    name.starts_with("sizing.")
 }
 
 /// Replaces the keys without changing how many records there will be: a list without a count ends after one pass.

@@ -276,3 +276,16 @@ fn the_engine_version_changes_whenever_saved_runs_do() {
     }
     assert_eq!((ENGINE_VERSION, scenarios.finalize(), entries.finalize()), (2, 3_919_048_367, 2_126_137_827));
 }
+
+#[test]
+fn a_scenario_that_has_only_gained_inputs_of_a_view_needs_no_notice() {
+    let link = Shared::new(LinkScenario::Name("size-a-topic".into()));
+    let notices =
+        |saved: &Scenario| place(&Shared { scenario_hash: Some(scenario_hash(saved)), ..link.clone() }).notices;
+    let mut saved = scenario_of(&link);
+    assert_eq!(notices(&saved), [""; 0]);
+    saved.choices.clear();
+    assert_eq!(notices(&saved), [""; 0]);
+    saved.seed += 1;
+    assert_eq!(notices(&saved).len(), 1);
+}
