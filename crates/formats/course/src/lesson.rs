@@ -44,6 +44,9 @@ pub struct Lesson {
     /// The acts, in order. The first opens with the page.
     #[serde(rename = "act")]
     pub acts: Vec<Act>,
+    /// The ids of the acts that earlier releases opened with, the latest first. A widget can fall back to them.
+    #[serde(default)]
+    pub formerly_first: Vec<String>,
     /// The settings that the learner can change.
     #[serde(default, rename = "control")]
     pub controls: Vec<Control>,
@@ -108,7 +111,7 @@ pub struct Act {
     /// Lets the learner run commands in the view, such as killing a broker.
     #[serde(default)]
     pub hands_on: bool,
-    /// Limits those commands to the buttons and menu entries whose names start with one of these, such as `Crash`.
+    /// Limits those commands to these move ids, such as `crash`, or to the aliases that start with one of these.
     #[serde(default)]
     pub buttons: Option<Vec<String>>,
     /// Configs that decide the result, such as `producer.acks`. They are shown with their current values.
