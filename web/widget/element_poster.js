@@ -58,8 +58,13 @@ export class Poster {
     const loading = Promise.all(exists ? [loadText(`assets/posters/${name}.json`), adoptStyles(element.shadowRoot, loadText)] : []);
     this.#shown = loading.then(([json]) => {
       if (!json || key !== this.#key || this.#node) return;
-      const [data, width, isFirstFrame] = [JSON.parse(json), element.clientWidth, !changes.some(text)];
-      this.#node = draw(data, width, isFirstFrame, !sandbox && text("steps") !== "none");
+      /** @type {Data} */
+      const data = JSON.parse(json);
+      const namesFirstAct = !sandbox && data.acts[0].id === text("lesson-act");
+      const isFirstFrame = !changes.some((name) => text(name) && !(name === "lesson-act" && namesFirstAct));
+      // The poster counts the steps of the whole main path.
+      if (namesFirstAct) data.steps = 0;
+      this.#node = draw(data, element.clientWidth, isFirstFrame, !sandbox && text("steps") !== "none");
       this.#fallback.before(this.#node);
       this.#fallback.hidden = true;
       return data;
@@ -140,7 +145,8 @@ function step(data, isFirstFrame, status) {
   const button = make("button", "button primary step-next", make("span", "", data.button));
   rememberPress(button, status);
   status.setAttribute("role", "status");
-  const meter = make("p", "step-meter", make("span", "", data.step > 0 ? `Step ${data.step} of ${data.steps}` : "Introduction"));
+  const place = data.steps > 0 ? `Step ${data.step} of ${data.steps}` : `Step ${data.step}`;
+  const meter = make("p", "step-meter", make("span", "", data.step > 0 ? place : "Introduction"));
   return make("div", "step", meter, text, make("div", "step-buttons", make("span", "poster-back"), button));
 }
 

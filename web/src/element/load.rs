@@ -6,11 +6,12 @@ use std::rc::Rc;
 use course::own::MISSPELLED_TOPIC;
 use course::{Lesson, LinkScenario, Settings};
 use embedding::options::{Options, Source, Steps};
-use embedding::topic;
+use embedding::{fallback, topic};
 use engine::{InputError, Moment, Scenario};
 use player::Opening;
 use views::View;
 
+use super::candidates::Candidates;
 use ui::loading::opening::{self, Opened};
 use ui::loading::parsers::{load_parsers, parsers};
 use ui::loading::shipped;
@@ -24,23 +25,37 @@ pub struct Loaded {
     scenarios: BTreeMap<String, Scenario>,
     /// The text of a teacher's file.
     text: Option<Rc<str>>,
+    /// The act to show in place of the main path, if the attributes name none.
+    former_act: Option<String>,
     is_link: bool,
     is_renamed: bool,
 }
 
 /// Fetches the lesson with all its scenarios, the scenario, or what the link or the file names.
-pub async fn load(source: &Source, options: &Options) -> Result<Loaded, InputError> {
-    let mut loaded = match source {
+pub async fn load(source: &Source, options: &Options) -> Result<Candidates, InputError> {
+    let loaded = match source {
         Source::Lesson(slug) => Loaded::shipped(opening::lesson(slug).await?).await?,
         Source::Scenario(name) => Loaded::shipped(opening::scenario(name).await?).await?,
         Source::Link(link) => Loaded { is_link: true, ..Loaded::shipped(opening::shared(link).await?).await? },
         Source::File { name, bytes, resume } => Loaded::own(name, bytes, resume.as_deref(), options).await?,
     };
     loaded.check_place(options)?;
-    if let Some(name) = options.topic.as_deref().filter(|_| !loaded.is_link) {
-        loaded.rename_topic(name, options).await?;
+    let former_acts = fallback::former_acts(&loaded.lesson, options).iter().cloned().map(Some);
+    let mut all = Vec::new();
+    for former_act in std::iter::once(None).chain(former_acts) {
+        let mut candidate = Loaded { former_act, ..loaded.clone() };
+        let renamed = match &options.topic {
+            Some(name) if !loaded.is_link => candidate.rename_topic(name, options).await,
+            _ => Ok(()),
+        };
+        match renamed {
+            Ok(()) => all.push(candidate),
+            Err(error) if all.is_empty() => return Err(error),
+            // The attribute does not fit this former act.
+            Err(_) => {}
+        }
     }
-    Ok(loaded)
+    Ok(Candidates::new(all, options))
 }
 
 /// The page's author wrote both the lesson and the attributes, so the text holds under their settings.
@@ -61,7 +76,7 @@ impl Loaded {
                 if opened.lesson.is_some() { opening::scenario(name).await?.scenario } else { opened.scenario.clone() };
             scenarios.insert(name.to_owned(), scenario);
         }
-        Ok(Loaded { opened, lesson, scenarios, text: None, is_link: false, is_renamed: false })
+        Ok(Loaded { opened, lesson, scenarios, text: None, former_act: None, is_link: false, is_renamed: false })
     }
 
     async fn own(name: &str, bytes: &[u8], resume: Option<&str>, options: &Options) -> Result<Loaded, InputError> {
@@ -83,7 +98,7 @@ impl Loaded {
         let misspelled = own.warnings.iter().filter(|error| error.cause.code == MISSPELLED_TOPIC);
         opened.notices.extend(own.notices.iter().cloned().chain(misspelled.map(ToString::to_string)));
         let text = Some(own.text().into());
-        Ok(Loaded { opened, lesson, scenarios, text, is_link: link.is_some(), is_renamed: false })
+        Ok(Loaded { opened, lesson, scenarios, text, former_act: None, is_link: link.is_some(), is_renamed: false })
     }
 
     /// The slug of the lesson; `None` for a bare scenario.
@@ -116,10 +131,10 @@ impl Loaded {
             Some((sandbox, scenario)) => sandbox.opening(scenario.clone()),
             None => Opening::new(Rc::clone(&self.lesson), self.scenarios.clone()),
         };
-        (start.act, start.step) = (options.act.clone(), options.step.clone());
+        (start.act, start.step) = (self.act(options).map(str::to_owned), options.step.clone());
         (start.view, start.focus) = (options.view, options.focus.clone());
         start.settings = options.settings.clone();
-        start.only_act = options.act.is_some();
+        start.only_act = start.act.is_some();
         let names_place = options.act.is_some() || options.step.is_some();
         if self.is_link && (options.is_resumed || !names_place) {
             self.resume(&mut start, options)?;
@@ -127,6 +142,10 @@ impl Loaded {
             start.step = options.until.or(options.time).and_then(|time| start.step_at(time));
         }
         Ok(start)
+    }
+
+    fn act<'a>(&'a self, options: &'a Options) -> Option<&'a str> {
+        options.act.as_deref().or(self.former_act.as_deref())
     }
 
     fn resume(&self, start: &mut Opening, options: &Options) -> Result<(), InputError> {
@@ -165,7 +184,7 @@ impl Loaded {
             InputError::new("widget.attribute", format!("The topic cannot be renamed to \"{new}\". {reason}"))
                 .at("topic")
         };
-        let act = options.act.as_deref().and_then(|id| self.lesson.act(id)).or(self.lesson.acts.first());
+        let act = self.act(options).and_then(|id| self.lesson.act(id)).or(self.lesson.acts.first());
         let first = act.and_then(|act| self.scenarios.get(&act.scenario)?.topics.first());
         let old = first.ok_or_else(|| refused("The scenario has no topic.".to_owned()))?.name.clone();
         for scenario in self.scenarios.values_mut() {
@@ -179,7 +198,13 @@ impl Loaded {
             self.scenarios.extend(own.scenario.map(|inline| (inline.name.clone(), inline)));
         } else if let Some(slug) = self.slug() {
             let text = topic::rename(&shipped::source(slug).await?, &old, new);
-            self.lesson = Rc::new((load_parsers().await?.lesson)(&text)?);
+            let mut lesson = (load_parsers().await?.lesson)(&text)?;
+            // An act or its scenario may be named like the topic.
+            for (renamed, act) in lesson.acts.iter_mut().zip(&self.lesson.acts) {
+                renamed.id.clone_from(&act.id);
+                renamed.scenario.clone_from(&act.scenario);
+            }
+            self.lesson = Rc::new(lesson);
         }
         self.is_renamed = true;
         Ok(())

@@ -12,6 +12,7 @@ use player::{LessonRunner, Opening, Player};
 use secrets::Dropped;
 use yew::{Callback, hook, use_effect_with, use_force_update};
 
+use super::candidates::Candidates;
 use super::host::Host;
 use super::load::Loaded;
 use super::playback::{self, Clip};
@@ -27,7 +28,7 @@ pub struct Model(Rc<Inner>);
 
 struct Inner {
     host: Host,
-    loaded: Loaded,
+    candidates: Candidates,
     options: RefCell<Rc<Options>>,
     guide: RefCell<LessonHandle>,
     /// Incremented whenever the lesson handle is replaced.
@@ -51,18 +52,19 @@ impl Model {
     /// That takes several tasks. Returns `None` if `is_wanted` is false after them.
     pub async fn new(
         host: Host,
-        loaded: Loaded,
+        candidates: Candidates,
         options: Options,
         is_wanted: &dyn Fn() -> bool,
     ) -> Result<Option<Model>, InputError> {
-        let guide = LessonHandle::open_in_slices(checked(&host, loaded.opening(&options)?, &options)).await?;
+        let opening = checked(&host, candidates.shown().opening(&options)?, &options);
+        let guide = LessonHandle::open_in_slices(opening).await?;
         if !is_wanted() {
             guide.close();
             return Ok(None);
         }
         let model = Model(Rc::new(Inner {
             host,
-            loaded,
+            candidates,
             options: RefCell::new(Rc::new(options)),
             guide: RefCell::new(guide),
             generation: Cell::new(0),
@@ -82,7 +84,7 @@ impl Model {
     }
 
     pub fn loaded(&self) -> &Loaded {
-        &self.0.loaded
+        self.0.candidates.shown()
     }
 
     /// The running lesson or scenario. A reset replaces it.
@@ -97,7 +99,7 @@ impl Model {
 
     /// How the run differs from what was asked for: a link that cannot replay exactly, or secrets that were dropped.
     pub fn notices(&self) -> Vec<String> {
-        self.0.loaded.notices().iter().cloned().chain(self.0.dropped.borrow().notice()).collect()
+        self.loaded().notices().iter().cloned().chain(self.0.dropped.borrow().notice()).collect()
     }
 
     /// Reads a command from JSON, without any secrets in it.
@@ -113,7 +115,7 @@ impl Model {
     /// The share link of what is shown.
     pub fn link(&self) -> String {
         self.guide().read(|runner, player| {
-            let (lesson, scenario) = self.0.loaded.link_names(&runner.act().scenario);
+            let (lesson, scenario) = self.loaded().link_names(&runner.act().scenario);
             // With a teacher's file, only this widget can use the position, to resume after a crash.
             let has_place = lesson.is_some() || runner.lesson().is_own;
             let head = Shared {
@@ -168,7 +170,7 @@ impl Model {
             self.start();
             return Ok(());
         }
-        self.replace(LessonHandle::open(checked(self.host(), self.0.loaded.opening(&options)?, &options))?);
+        self.replace(LessonHandle::open(checked(self.host(), self.loaded().opening(&options)?, &options))?);
         self.start();
         let session = self.guide().session().clone();
         if self.opens_at_step() && options.step.is_none() && !session.read(Player::is_playing) {
@@ -182,19 +184,72 @@ impl Model {
     pub fn set_options(&self, options: Options) -> Result<(), InputError> {
         self.guide().session().finish_work();
         let before = self.0.options.replace(Rc::new(options));
-        let now = self.options();
         self.notify();
+        let candidates = &self.0.candidates;
+        if !candidates.may_change(&self.guide()) {
+            return self.apply_changes(&before);
+        }
+        if let Some(index) = candidates.better_for_attributes(&self.options()) {
+            return self.change_act(index);
+        }
+        let result = self.apply_changes(&before);
+        candidates.mark_untouched(&self.guide());
+        result
+    }
+
+    /// The time that the page has chosen carries over to another act.
+    pub fn note_seek(&self) {
+        self.0.candidates.set_opened_at(None);
+    }
+
+    /// Changes to the act that a command was written for, if that is allowed. Returns whether it did.
+    pub fn change_act_for(&self, command: &Command) -> Result<bool, InputError> {
+        let candidates = &self.0.candidates;
+        let before = self.guide();
+        if !candidates.may_change(&before) {
+            return Ok(false);
+        }
+        let better = before.session().read(|player| candidates.better_for_command(&self.options(), player, command));
+        let Some(index) = better else { return Ok(false) };
+        let moved_to = before.session().read(|player| candidates.moved_to(player));
+        let was_playing = before.session().read(Player::is_playing);
+        self.change_act(index)?;
+        if let Some(time) = moved_to {
+            self.guide().session().apply(|player| player.seek(time));
+        }
+        if !was_playing {
+            self.pause();
+        } else if !self.guide().session().read(Player::is_playing) {
+            self.play();
+        }
+        Ok(true)
+    }
+
+    fn change_act(&self, candidate: usize) -> Result<(), InputError> {
+        let options = self.options();
+        let opening = self.0.candidates.get(candidate).opening(&options)?;
+        let guide = LessonHandle::open(checked(self.host(), opening, &options))?;
+        self.0.candidates.show(candidate);
+        self.replace(guide);
+        self.start();
+        self.follow();
+        Ok(())
+    }
+
+    /// Applies the attributes that differ from those before to the open act.
+    fn apply_changes(&self, before: &Options) -> Result<(), InputError> {
+        let now = self.options();
         if (before.view, &before.focus, &before.layers, &before.controls, &before.lock)
             != (now.view, &now.focus, &now.layers, &now.controls, &now.lock)
         {
-            self.reframe(&before)?;
+            self.reframe(before)?;
         }
         let guide = self.guide();
         if let Some(speed) = now.speed.filter(|_| before.speed != now.speed) {
             guide.session().apply(|player| player.transport.set_speed(speed));
         }
         let result = now
-            .changed_settings(&before)
+            .changed_settings(before)
             .try_for_each(|(name, value)| guide.apply(|runner, player| runner.configure(player, name, value)));
         if let Some(time) = now.time.filter(|_| before.time != now.time) {
             guide.session().apply(|player| player.seek(time));
@@ -221,7 +276,7 @@ impl Model {
 
     /// Whether the lesson, rather than `t` or a link, decides where the playhead starts.
     fn opens_at_step(&self) -> bool {
-        !self.0.loaded.is_link() && self.options().time.is_none() && self.options().sandbox.is_none()
+        !self.loaded().is_link() && self.options().time.is_none() && self.options().sandbox.is_none()
     }
 
     /// Applies the time attributes to a newly opened lesson.
@@ -241,13 +296,15 @@ impl Model {
             None if options.time.is_none() => guide.apply(LessonRunner::start_sandbox),
             None => guide.apply(|_, _| ()),
         }
+        self.0.candidates.mark_untouched(&guide);
+        self.0.candidates.set_opened_at(Some(guide.session().read(Player::now)));
     }
 
     /// Reopens the same run with the view, focus, layers and controls of the current attributes.
     fn reframe(&self, before: &Options) -> Result<(), InputError> {
         let options = self.options();
         let mut opening =
-            self.0.loaded.opening(&Options { view: options.view, focus: options.focus.clone(), ..before.clone() })?;
+            self.loaded().opening(&Options { view: options.view, focus: options.focus.clone(), ..before.clone() })?;
         let (speed, was_playing) = self.guide().read(|runner, player| {
             let timeline = player.timeline(0);
             (opening.act, opening.step) = (Some(runner.act().id.clone()), runner.step().map(|step| step.id.clone()));

@@ -13,20 +13,21 @@ use super::running::{Driver, Running};
 use super::view::{WidgetProps, WidgetView};
 use ui::lesson::handle::Move;
 use ui::loading::parts::Part;
+use ui::session::Session;
 
 /// Loads what the attributes name and shows it.
 pub async fn open(mount: Mount) -> Mounted {
     let options = &mount.options;
     let Some(source) = &options.source else { return Ok(None) };
-    let loaded = load(source, options).await?;
-    ui::loading::prefetch::load_for(&loaded.opening(options)?).await?;
+    let candidates = load(source, options).await?;
+    ui::loading::prefetch::load_for(&candidates.shown().opening(options)?).await?;
     if options.has_panels() {
         Part::Tools.load().await?;
     }
     if !(mount.is_wanted)() {
         return Ok(None);
     }
-    let model = Model::new(mount.host.clone(), loaded, options.clone(), &mount.is_wanted).await?;
+    let model = Model::new(mount.host.clone(), candidates, options.clone(), &mount.is_wanted).await?;
     let Some(model) = model else { return Ok(None) };
     let app = Rendered::new(&mount, WidgetProps { model: model.clone() });
     let scenario = model.guide().read(|runner, _| runner.scenario().name.clone());
@@ -93,6 +94,14 @@ impl Driver for Model {
 
     fn read_command(&self, json: &str) -> Result<Command, InputError> {
         Model::read_command(self, json)
+    }
+
+    fn note_seek(&self) {
+        Model::note_seek(self);
+    }
+
+    fn reopen_for(&self, command: &Command) -> Result<Option<Session>, InputError> {
+        Ok(self.change_act_for(command)?.then(|| self.guide().session().clone()))
     }
 
     fn link(&self) -> Option<String> {

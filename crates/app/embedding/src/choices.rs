@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 
 use course::{Control, Settings};
-use player::Sandbox;
+use player::{Opening, Sandbox};
 use routes::Location;
 
+use crate::fallback;
 use crate::options::Options;
 
 /// The lesson that the page opens with.
@@ -92,6 +93,8 @@ pub fn offered_without_lesson(view: &str) -> Vec<Offered> {
 pub struct Choices {
     /// Slug of the lesson; empty if `kept` names something else to show.
     pub lesson: String,
+    /// Shows every act of the lesson's main path instead of one.
+    pub is_whole_lesson: bool,
     /// Attributes from the page where "Embed" was pressed that have no field in the form.
     pub kept: Vec<(&'static str, String)>,
     /// Comma-separated keys. Empty for the lesson's default.
@@ -115,6 +118,7 @@ impl Choices {
     pub fn new(lesson: &str) -> Choices {
         Choices {
             lesson: lesson.to_owned(),
+            is_whole_lesson: false,
             kept: Vec::new(),
             keys: String::new(),
             client: String::new(),
@@ -159,11 +163,49 @@ impl Choices {
     /// Shows other [content](Choices::content) from its start.
     pub fn set_content(&mut self, id: &str) {
         if !id.is_empty() && id != self.content() {
+            self.is_whole_lesson = false;
             (self.lesson, self.kept) = match Sandbox::of_view(id) {
                 Some(_) => (String::new(), vec![("view", id.to_owned())]),
                 None => (id.to_owned(), Vec::new()),
             };
         }
+    }
+
+    /// The id of the act that is named; empty if there is none.
+    pub fn act(&self) -> &str {
+        self.kept.iter().find(|(name, _)| *name == "lesson-act").map_or("", |(_, id)| id)
+    }
+
+    /// Shows an act from its start, or the whole main path if `id` is empty.
+    pub fn set_act(&mut self, id: &str) {
+        self.is_whole_lesson = id.is_empty();
+        self.kept.retain(|(name, _)| !matches!(*name, "lesson-act" | "step" | "view" | "focus" | "layers" | "t"));
+        if !id.is_empty() {
+            self.kept.insert(0, ("lesson-act", id.to_owned()));
+        }
+    }
+
+    /// Names the act that the widget would open, so that a snippet keeps it when the lesson's acts are reordered.
+    /// `start` is the lesson with its scenarios.
+    pub fn name_act(&mut self, start: &Opening) {
+        if self.is_whole_lesson || !self.act().is_empty() {
+            return;
+        }
+        let mut attributes = BTreeMap::new();
+        attributes.extend(self.attributes().into_iter().map(|(name, value)| (name.to_owned(), value)));
+        let (options, _) = Options::read(&attributes, |_| None);
+        let acts = &start.lesson.acts;
+        let of_step = options
+            .step
+            .as_deref()
+            .and_then(|step| acts.iter().find(|act| act.steps.iter().any(|known| known.ids().any(|id| id == step))));
+        let first = Opening { settings: options.settings.clone(), focus: options.focus.clone(), ..start.clone() };
+        let mut openings = vec![first.clone()];
+        for id in fallback::former_acts(&start.lesson, &options) {
+            openings.push(Opening { act: Some(id.clone()), ..first.clone() });
+        }
+        let former = openings[fallback::for_attributes(&openings, 0)].act.as_ref();
+        self.kept.insert(0, ("lesson-act", former.unwrap_or(&of_step.unwrap_or(&acts[0]).id).clone()));
     }
 
     /// Shows the run of a share link, which has its own lesson, settings, view and time, but no layers.

@@ -3,6 +3,7 @@
 
 pub mod choices;
 pub mod draft;
+pub mod fallback;
 pub mod options;
 pub mod settings;
 pub mod site;

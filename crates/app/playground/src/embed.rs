@@ -17,14 +17,18 @@ const FRAME_WIDTH: u32 = 640;
 pub struct Embed(pub Vec<(&'static str, String)>);
 
 impl Embed {
-    /// The open lesson with its step, settings, view, focus and time as readable attributes. `None` if those would
+    /// The open lesson with its act, step, settings, view, focus and time as readable attributes. `None` if those would
     /// show another run or moment, which only a share link can hold.
     pub fn of_lesson(runner: &LessonRunner, player: &Player) -> Option<Embed> {
         let (act, step) = (runner.act(), runner.step().map(|step| step.id.clone()));
         let scenarios = [(act.scenario.clone(), runner.scenario().clone())].into();
-        let opening = Opening { step: step.clone(), ..Opening::new(Rc::clone(runner.lesson()), scenarios) };
+        let opening = Opening {
+            act: Some(act.id.clone()),
+            step: step.clone(),
+            ..Opening::new(Rc::clone(runner.lesson()), scenarios)
+        };
         let (written, _) = LessonRunner::open(opening.clone()).ok()?;
-        let mut attributes = vec![("lesson", runner.lesson().slug.clone())];
+        let mut attributes = vec![("lesson", runner.lesson().slug.clone()), ("lesson-act", act.id.clone())];
         attributes.extend(step.map(|step| ("step", step)));
         let mut settings = Settings::default();
         for name in SETTINGS.into_iter().filter(|name| runner.settings().get(name) != written.settings().get(name)) {
@@ -42,7 +46,7 @@ impl Embed {
             shown.seek(player.now());
             attributes.push(("t", seconds(player.now().0)));
         }
-        let is_same = (widget.act().id == act.id && widget.settings() == runner.settings())
+        let is_same = widget.settings() == runner.settings()
             && shown.timeline(0).commands().len() == player.timeline(0).commands().len()
             && state(&shown) == state(player);
         is_same.then_some(Embed(attributes))

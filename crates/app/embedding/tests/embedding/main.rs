@@ -2,3 +2,4 @@
 
 mod custom_lessons;
 mod editor_draft;
+mod released_lessons;

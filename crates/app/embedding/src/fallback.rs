@@ -1,0 +1,163 @@
+//! Chooses the act for a widget that names none.
+//!
+//! Such a page may have been written when the lesson opened with another act. If its attributes or its first command
+//! fit that act better than today's first one, the widget shows that act.
+
+use std::rc::Rc;
+
+use course::{Act, Lesson, Settings};
+use engine::{Command, InputError, Simulation, Time};
+use player::{LessonRunner, Opening, Player, Verdicts};
+use serde_json::Value;
+
+use crate::options::{Options, Source};
+
+/// The places in a command's JSON that refer to topics or groups.
+const REFERENCES: [&str; 4] = ["/topic", "/workload/topic", "/subscribe", "/group"];
+
+/// How well attributes or a command fit an act, from worst to best.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Fit {
+    /// They cause an error.
+    Refused,
+    /// They are accepted, but name something that the act does not have.
+    UnknownName,
+    Full,
+}
+
+/// The acts that a widget with these attributes may show instead of the lesson's first, in order of preference.
+pub fn former_acts<'a>(lesson: &'a Lesson, options: &Options) -> &'a [String] {
+    let is_shipped = matches!(options.source, Some(Source::Lesson(_)));
+    let names_place = options.act.is_some() || options.step.is_some();
+    if is_shipped && !names_place { &lesson.formerly_first } else { &[] }
+}
+
+/// The index of the opening whose settings and focus fit best. `current` wins a tie.
+pub fn for_attributes(openings: &[Opening], current: usize) -> usize {
+    best(openings.len(), current, &|index| attribute_fit(&openings[index]))
+}
+
+/// The same for a command. `player` shows the `current` opening, and the others are tried at `time`, if there is one.
+pub fn for_command(
+    openings: &[Opening],
+    current: usize,
+    player: &Player,
+    time: Option<Time>,
+    command: &Command,
+) -> usize {
+    best(openings.len(), current, &|index| {
+        let opening = &openings[index];
+        let trial = if index == current { Some(player.clone()) } else { player_at(opening, time) };
+        trial.map_or(Fit::Refused, |trial| command_fit(opening, trial, command).min(attribute_fit(opening)))
+    })
+}
+
+fn best(count: usize, current: usize, fit_of: &dyn Fn(usize) -> Fit) -> usize {
+    if count == 1 {
+        return current;
+    }
+    let mut best = current;
+    let mut best_fit = fit_of(current);
+    for index in (0..count).filter(|index| *index != current) {
+        if best_fit == Fit::Full {
+            break;
+        }
+        let fit = fit_of(index);
+        if fit > best_fit {
+            best = index;
+            best_fit = fit;
+        }
+    }
+    best
+}
+
+fn player_at(opening: &Opening, time: Option<Time>) -> Option<Player> {
+    let (_, mut player) = LessonRunner::open(opening.clone()).ok()?;
+    if let Some(time) = time {
+        player.seek(time);
+    }
+    Some(player)
+}
+
+fn attribute_fit(opening: &Opening) -> Fit {
+    if opening.settings != Settings::default() && check_settings(opening).is_err() {
+        return Fit::Refused;
+    }
+    // A focus may be meant for a later act of the main path.
+    let is_shown = |act: &Act| opening.act.as_ref().map_or(!act.deeper, |id| act.id == *id);
+    match &opening.focus {
+        Some(name) if narrowed(opening, &is_shown).check_focus(name).is_err() => Fit::UnknownName,
+        _ => Fit::Full,
+    }
+}
+
+/// Validates the scenario of every side. Unlike opening the lesson, this needs no view and simulates nothing.
+fn check_settings(opening: &Opening) -> Result<(), InputError> {
+    let act = first_act(opening);
+    let scenario = &opening.scenarios[&act.scenario];
+    let settings = act.settings.with(&opening.settings);
+    Simulation::new(&settings.apply(scenario)?)?;
+    settings.apply_compare(scenario)?.iter().try_for_each(|side| Simulation::new(side).map(drop))
+}
+
+fn command_fit(opening: &Opening, mut trial: Player, command: &Command) -> Fit {
+    if trial.act(None, command).is_err() {
+        return Fit::Refused;
+    }
+    // An unknown topic or group is not an input error: Kafka creates it, or responds with an error of its own.
+    let act = narrowed(opening, &|act| act.id == first_act(opening).id);
+    if references(command).iter().all(|name| act.check_focus(name).is_ok()) { Fit::Full } else { Fit::UnknownName }
+}
+
+/// The topics and groups that a command expects to exist.
+fn references(command: &Command) -> Vec<String> {
+    if matches!(command, Command::CreateTopic { .. }) {
+        return Vec::new();
+    }
+    let json = serde_json::to_value(command).unwrap_or_default();
+    let fields = REFERENCES.iter().filter_map(|path| json.pointer(path));
+    let names = fields.flat_map(|field| field.as_array().map_or(std::slice::from_ref(field), Vec::as_slice));
+    names.filter_map(Value::as_str).map(str::to_owned).collect()
+}
+
+fn first_act(opening: &Opening) -> &Act {
+    opening.act.as_deref().and_then(|id| opening.lesson.act(id)).unwrap_or(&opening.lesson.acts[0])
+}
+
+/// The lesson with only some of its acts and their scenarios.
+fn narrowed(opening: &Opening, is_kept: &dyn Fn(&Act) -> bool) -> Opening {
+    let mut lesson = Lesson::clone(&opening.lesson);
+    lesson.acts.retain(is_kept);
+    let mut scenarios = opening.scenarios.clone();
+    scenarios.retain(|name, _| lesson.acts.iter().any(|act| act.scenario == *name));
+    Opening::new(Rc::new(lesson), scenarios)
+}
+
+/// What a change of act would discard. Nobody has acted while it stays the same; playing and seeking leave it alone.
+#[derive(Debug, PartialEq)]
+pub struct Activity {
+    step: Option<String>,
+    is_asking: bool,
+    other_completed_steps: usize,
+    verdicts: Verdicts,
+    settings: Settings,
+    commands: usize,
+    branches: usize,
+}
+
+impl Activity {
+    pub fn of(runner: &LessonRunner, player: &Player) -> Activity {
+        let is_open = |id: &str| runner.step().is_some_and(|step| step.ids().any(|own| own == id));
+        let completed = runner.progress().lessons.values().flat_map(|lesson| &lesson.steps);
+        let runs = player.runs.timelines();
+        Activity {
+            step: runner.step().map(|step| step.id.clone()),
+            is_asking: runner.page(player).question.is_some(),
+            other_completed_steps: completed.filter(|id| !is_open(id)).count(),
+            verdicts: runner.verdicts().clone(),
+            settings: runner.settings().clone(),
+            commands: runs.iter().map(|run| run.commands().len()).sum(),
+            branches: runs.iter().map(|run| run.branches().len()).sum(),
+        }
+    }
+}

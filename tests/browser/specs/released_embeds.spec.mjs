@@ -1,0 +1,50 @@
+// Embeds that were written when their lesson opened with another act.
+import { expect, heard, test, timeOf } from "../course_page.mjs";
+import { seal, unpack } from "../links.mjs";
+
+const SEND = { do: "send", producer: "orders-service", topic: "events" };
+// The hash of the scenario size-a-topic as release 136f00f had it.
+const SIZING_HASH = 4021794184;
+
+const tag = (attributes) => `<logarium-widget ${attributes}></logarium-widget>`;
+const shown = async (widget) => JSON.parse(unpack(await widget.evaluate(async (element) => (await element.ready).link())));
+const act = (widget, command) => widget.evaluate((element, command) => element.act(command), command);
+
+test("attributes open the act that they fit, at the start and when they are set later", async ({ page, course }) => {
+  const widget = await course(tag('lesson="first-offset" client="librdkafka"'));
+  expect(await shown(widget)).toMatchObject({ act: "two-groups", settings: { client: "librdkafka" } });
+  await widget.evaluate((element) => void Object.assign(element, { lesson: "cooperative-rebalance", client: null }));
+  expect(await shown(widget)).toMatchObject({ act: "keep-reading" });
+  await widget.evaluate((element) => element.setAttribute("compare", "choice.assignor=eager"));
+  expect(await shown(widget)).toMatchObject({ act: "join", settings: { compare: "choice.assignor=eager" } });
+  await expect(widget.locator(".step")).toHaveAttribute("data-step", "stable");
+  expect(await heard(page)).not.toContainEqual(expect.objectContaining({ kind: "error" }));
+});
+
+test("a command opens the act that it fits, unless somebody has acted or an act is named", async ({ course }) => {
+  const widget = await course(tag('lesson="grow-the-topic"'));
+  await act(widget, { do: "create_topic", topic: "other" });
+  await expect(act(widget, SEND)).rejects.toThrow(/orders-service/);
+
+  await widget.evaluate((element) => (element.reset(), element.seek(3)));
+  await act(widget, SEND);
+  expect(await shown(widget)).toMatchObject({ act: "to-six", commands: [{ command: SEND }] });
+  expect(await timeOf(widget)).toBe(3000);
+
+  await widget.evaluate((element) => element.setAttribute("lesson-act", "how-many"));
+  expect(await shown(widget)).toMatchObject({ act: "how-many" });
+  await expect(act(widget, SEND)).rejects.toThrow(/orders-service/);
+});
+
+test("a released act keeps its workload, and a released link gets no needless notice", async ({ course }) => {
+  const widget = await course(tag('lesson="eager-rebalance" lesson-act="join"'));
+  const { topics } = await widget.evaluate((element) => (element.seek(30), element.snapshot()));
+  const { partitions } = topics.find(({ name }) => name === "orders");
+  expect(partitions.reduce((sum, partition) => sum + partition.log_end_offset, 0)).toBe(60);
+
+  const link = seal(2, { engine: 2, scenario: { name: "size-a-topic" }, scenario_hash: SIZING_HASH });
+  await widget.evaluate((element, link) => void Object.assign(element, { lesson: null, lessonAct: null, link }), link);
+  expect(await shown(widget)).toMatchObject({ scenario: { name: "size-a-topic" } });
+  await expect(widget.locator(".picture-svg")).toBeVisible();
+  await expect(widget.getByText("may differ")).toHaveCount(0);
+});

@@ -1,0 +1,80 @@
+//! The acts that a widget can open with, which of them it shows, and whether it may still change to another.
+
+use std::cell::{Cell, RefCell};
+
+use embedding::fallback::{self, Activity};
+use embedding::options::Options;
+use engine::{Command, Time};
+use player::{Opening, Player};
+use ui::lesson::handle::LessonHandle;
+
+use super::load::Loaded;
+
+pub struct Candidates {
+    /// What the attributes name, followed by the same with each of the lesson's former first acts.
+    all: Vec<Loaded>,
+    shown: Cell<usize>,
+    /// The lesson's activity before anybody acted.
+    untouched: RefCell<Option<Activity>>,
+    /// Where the playhead was then. `None` after a call of `seek()`.
+    opened_at: Cell<Option<Time>>,
+}
+
+impl Candidates {
+    /// Starts with the one that the attributes fit best.
+    pub fn new(all: Vec<Loaded>, options: &Options) -> Candidates {
+        let candidates =
+            Candidates { all, shown: Cell::new(0), untouched: RefCell::default(), opened_at: Cell::default() };
+        candidates.show(candidates.better_for_attributes(options).unwrap_or(0));
+        candidates
+    }
+
+    pub fn shown(&self) -> &Loaded {
+        self.get(self.shown.get())
+    }
+
+    pub fn get(&self, index: usize) -> &Loaded {
+        &self.all[index]
+    }
+
+    pub fn show(&self, index: usize) {
+        self.shown.set(index);
+    }
+
+    /// Notes that the lesson's present state follows from the attributes alone.
+    pub fn mark_untouched(&self, guide: &LessonHandle) {
+        self.untouched.replace((self.all.len() > 1).then(|| guide.read(Activity::of)));
+    }
+
+    /// Whether there is another act, and nobody has acted in this one.
+    pub fn may_change(&self, guide: &LessonHandle) -> bool {
+        self.untouched.borrow().as_ref().is_some_and(|untouched| *untouched == guide.read(Activity::of))
+    }
+
+    pub fn set_opened_at(&self, time: Option<Time>) {
+        self.opened_at.set(time);
+    }
+
+    /// The playhead's time, unless it is still where the act opened.
+    pub fn moved_to(&self, player: &Player) -> Option<Time> {
+        Some(player.now()).filter(|now| Some(*now) != self.opened_at.get())
+    }
+
+    /// The index of a candidate that the attributes fit better than the one that is shown.
+    pub fn better_for_attributes(&self, options: &Options) -> Option<usize> {
+        let shown = self.shown.get();
+        Some(fallback::for_attributes(&self.openings(options)?, shown)).filter(|best| *best != shown)
+    }
+
+    /// The same for a command.
+    pub fn better_for_command(&self, options: &Options, player: &Player, command: &Command) -> Option<usize> {
+        let shown = self.shown.get();
+        let time = self.moved_to(player).or(options.time);
+        Some(fallback::for_command(&self.openings(options)?, shown, player, time, command))
+            .filter(|best| *best != shown)
+    }
+
+    fn openings(&self, options: &Options) -> Option<Vec<Opening>> {
+        self.all.iter().map(|loaded| loaded.opening(options).ok()).collect()
+    }
+}
