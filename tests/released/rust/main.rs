@@ -25,6 +25,7 @@ macro_rules! released_enum {
 }
 
 mod assignor_types;
+mod dependents;
 mod engine_types;
 mod partitioner_types;
 mod paths;
