@@ -29,6 +29,7 @@ export async function run({ machine, project, read, test }) {
   await test("the package holds the site, the command, its libraries and the licenses, and no install script", () => {
     const expected = ["LICENSE-APACHE", "LICENSE-MIT", "NOTICE", "README.md", "cli", "dist", "node_modules", "package.json"];
     assert.deepEqual(readdirSync(join(project, "node_modules/logarium")).sort(), expected);
+    assert.match(read("node_modules/logarium/dist/licenses.txt"), /^\* markdown-it /m);
     assert.doesNotMatch(read("package-lock.json"), /hasInstallScript/);
   });
 

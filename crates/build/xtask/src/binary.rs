@@ -1,4 +1,4 @@
-//! Tools that are Rust programs, put once into the tool cache: wasm-bindgen, the module splitter, Trunk and mdBook.
+//! Tools that are Rust programs, put once into the tool cache, such as wasm-bindgen, the module splitter and Trunk.
 //!
 //! wasm-bindgen runs after every edit, so it is optimized. The others run rarely and compile for minutes.
 
@@ -44,6 +44,10 @@ pub fn trunk() -> Result<PathBuf> {
 
 pub fn mdbook() -> Result<PathBuf> {
     published_tool("mdbook", &[])
+}
+
+pub fn bundle_licenses() -> Result<PathBuf> {
+    published_tool("cargo-bundle-licenses", &[])
 }
 
 /// Takes conda-forge's build if it can, and otherwise compiles the crate.

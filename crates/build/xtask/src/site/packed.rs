@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use serde_json::json;
@@ -19,6 +19,8 @@ use crate::files;
 const SELF_CONTAINED: [&str; 2] = ["logarium.html", "embed.html"];
 /// Files of these kinds are data that the app may ask for by path.
 const DATA: [&str; 7] = ["css", "csv", "json", "md", "svg", "toml", "txt"];
+/// The license notices. They are for people, so a page has them as a comment, and no pack holds them.
+const NOTICES: &str = "licenses.txt";
 
 const FILES_IN_PAGE: &str = "import { fromPacks } from './loading/files_packed.js';
 let pack;
@@ -37,6 +39,8 @@ pub fn write_pages(site: &Staged) -> Result<()> {
     pack.retain(|path, _| !path.starts_with("assets/posters/"));
     pack.insert("assets/main.wasm".to_owned(), packed_module(site, "logarium_wasm_bg.wasm")?);
     let files = json!(pack).to_string().replace('<', "\\u003c");
+    let notices = files::read_text(&site.path(NOTICES))?;
+    ensure!(!notices.contains("-->"), "{NOTICES} contains \"-->\", which would end its HTML comment");
     for ((source, entry), target) in PAGES.into_iter().zip(SELF_CONTAINED) {
         let script = bundle::script(site, entry, &[("build.js", &site.build_script(FILES_IN_PAGE, false))])?;
         let script = script.replace("<!--", "\\x3C!--");
@@ -44,7 +48,7 @@ pub fn write_pages(site: &Staged) -> Result<()> {
         let head = format!("<meta http-equiv=\"Content-Security-Policy\" content=\"{}\">\n", policy(&script, &styles));
         let tail = format!(
             "<script type=\"application/json\" id=\"logarium-files\">{files}</script>\n\
-             <script type=\"module\">{script}</script>\n</body>"
+             <script type=\"module\">{script}</script>\n<!--\n{notices}-->\n</body>"
         );
         let (before, after) = html.rsplit_once("</body>").with_context(|| format!("{source} has no </body>"))?;
         let before = before.replacen("<meta name=\"viewport\"", &format!("{head}<meta name=\"viewport\""), 1);
@@ -113,7 +117,7 @@ fn pack_of(site: &Staged, path: &str) -> &'static str {
 
 /// Every text file of the site, with the fonts inside their stylesheet.
 fn data(site: &Staged) -> Result<BTreeMap<String, String>> {
-    let is_data = |path: &String| DATA.contains(&path.rsplit('.').next().unwrap_or_default());
+    let is_data = |path: &String| path != NOTICES && DATA.contains(&path.rsplit('.').next().unwrap_or_default());
     let text = |path: String| {
         let text = files::read_text(&site.path(&path))?;
         let font = |name: &str| files::read(&site.path(&format!("assets/fonts/{name}")));
