@@ -1,15 +1,7 @@
 // Main-thread CPU time for loading the example article and scrolling through its figures.
 
-const VISITS = 5;
-
-/** The median of several first visits, in seconds. */
+/** A first visit, in seconds. */
 export async function articleTime(browser, base) {
-  const times = [];
-  for (let visit = 0; visit < VISITS; visit += 1) times.push(await visitTime(browser, base));
-  return times.sort((a, b) => a - b)[VISITS >> 1];
-}
-
-async function visitTime(browser, base) {
   const page = await browser.newPage({ viewport: { width: 1366, height: 680 } });
   const devtools = await page.context().newCDPSession(page);
   await devtools.send("Performance.enable", { timeDomain: "threadTicks" });

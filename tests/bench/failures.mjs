@@ -1,13 +1,12 @@
 // Times the failure search of the shipped module in Node. Each measure has a process of its own, so it starts cold.
 // Started by `cargo xtask bench`. Prints one line for each target, and exits with 1 if one is missed.
-import { execFileSync } from "node:child_process";
+import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { pathToFileURL } from "node:url";
 
-import { setting } from "../node/report.mjs";
+import { threadMs } from "./clock.mjs";
+import { compare, inNewProcess, siteFolders } from "./compare.mjs";
 
-const FINDING_SECONDS_MAX = 3;
-const SEARCH_SECONDS_MAX = 15;
 const SCHEDULES_MIN = 1000;
 const MUST_FIND = [
   ["acks-0", "lost"],
@@ -21,27 +20,23 @@ const MUST_FIND = [
 const WHOLE_SEARCHES = ["acks-1", "safe", "pipeline-transactions", "pipeline-librdkafka"];
 
 // Searches until it finds this kind, or without one to the end.
-async function measure(setup, kind) {
-  const { default: init, findFailures, importScenario } = await import(pathToFileURL(`${setting("LOGARIUM_DIST")}/logarium.js`).href);
+async function measure(site, setup, kind) {
+  const { default: init, findFailures, importScenario } = await import(pathToFileURL(`${site}/logarium.js`).href);
   await init();
   const { scenario } = importScenario(readFileSync(new URL(`../data/failures/${setup}.toml`, import.meta.url)));
   const hasIt = (findings) => findings.some((finding) => finding.kind === kind);
-  const start = performance.now();
+  const start = threadMs();
   const { runs, findings } = findFailures(scenario, { onProgress: (_, found) => !hasIt(found) });
-  return { seconds: (performance.now() - start) / 1000, runs, isComplete: kind ? hasIt(findings) : runs >= SCHEDULES_MIN };
+  const time = (threadMs() - start) / 1000;
+  assert.ok(kind ? hasIt(findings) : runs >= SCHEDULES_MIN, `the search of ${setup} gave up after ${runs} runs`);
+  return { time, note: `${runs} runs` };
 }
 
-function judge(what, limit, ...args) {
-  const { seconds, runs, isComplete } = JSON.parse(execFileSync(process.execPath, [fileURLToPath(import.meta.url), ...args]));
-  const isMet = isComplete && seconds <= limit;
-  if (!isMet) process.exitCode = 1;
-  const details = `at most ${limit}, ratio ${(seconds / limit).toFixed(2)}, ${isComplete ? "" : "gave up after "}${runs} runs`;
-  console.log(`${isMet ? "met   " : "MISSED"} ${what.padEnd(72)} ${seconds.toFixed(2).padStart(8)}  (${details})`);
-}
+const judge = (what, ...args) => compare(what, siteFolders(), (site) => inNewProcess(import.meta.url, site, ...args));
 
 if (process.argv.length > 2) {
   console.log(JSON.stringify(await measure(...process.argv.slice(2))));
 } else {
-  for (const [setup, kind] of MUST_FIND) judge(`seconds to find "${kind}" in ${setup}`, FINDING_SECONDS_MAX, setup, kind);
-  for (const setup of WHOLE_SEARCHES) judge(`seconds for a default failure search of ${setup}`, SEARCH_SECONDS_MAX, setup);
+  for (const [setup, kind] of MUST_FIND) await judge(`CPU seconds to find "${kind}" in ${setup}`, setup, kind);
+  for (const setup of WHOLE_SEARCHES) await judge(`CPU seconds for a default failure search of ${setup}`, setup);
 }

@@ -1,17 +1,17 @@
 // Times `identifyClients` on 10,000 samples with an unknown partition count, in the shipped module.
 // Started by `cargo xtask bench`. Prints one line for each case, and exits with 1 if one misses the target.
+// `identify.mjs SITE CASE` times the first call in its process, which is the slowest.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { pathToFileURL } from "node:url";
 
-import { setting } from "../node/report.mjs";
+import { threadMs } from "./clock.mjs";
+import { compare, inNewProcess, siteFolders } from "./compare.mjs";
 
 const SAMPLES = 10_000;
-const SECONDS_MAX = 2;
-const RUNS = 3;
 
-const { default: init, identifyClients, partition } = await import(pathToFileURL(`${setting("LOGARIUM_DIST")}/logarium.js`).href);
-await init();
+const [site, caseName] = process.argv.slice(2);
+const { default: init, identifyClients, partition } = site ? await import(pathToFileURL(`${site}/logarium.js`).href) : {};
 
 const digest = (text) => createHash("md5").update(`${text}`).digest("hex");
 const user = (index) => `user-${index}`;
@@ -34,21 +34,24 @@ const CASES = [
   ["nothing fits, 128-byte keys", (index) => digest(index).repeat(4), random(3), []],
 ];
 
-for (const [name, keyAt, place, counts] of CASES) {
+function measure([name, keyAt, place, counts]) {
   const samples = [];
   for (let index = 0; samples.length < SAMPLES; index++) {
     const sample = { key: keyAt(index), partition: place(keyAt(index), index) };
     if (sample.partition !== undefined) samples.push(sample);
   }
-  const times = Array.from({ length: RUNS }, () => {
-    const start = process.cpuUsage();
-    const [best] = identifyClients(samples);
-    const used = process.cpuUsage(start);
-    assert.deepEqual(best.certain ? [best, best.rest].filter(Boolean).map((it) => it.partitions) : [], counts, name);
-    return (used.user + used.system) / 1e6;
-  });
-  const slowest = Math.max(...times);
-  if (slowest > SECONDS_MAX) process.exitCode = 1;
-  const what = `CPU seconds to identify 10,000 samples, ${name}`;
-  console.log(`${slowest <= SECONDS_MAX ? "met   " : "MISSED"} ${what.padEnd(72)} ${slowest.toFixed(2).padStart(8)}  (at most ${SECONDS_MAX}, ratio ${(slowest / SECONDS_MAX).toFixed(2)})`);
+  const start = threadMs();
+  const [best] = identifyClients(samples);
+  const time = (threadMs() - start) / 1000;
+  assert.deepEqual(best.certain ? [best, best.rest].filter(Boolean).map((it) => it.partitions) : [], counts, name);
+  return { time };
+}
+
+if (site) {
+  await init();
+  console.log(JSON.stringify(measure(CASES.find(([name]) => name === caseName))));
+} else {
+  for (const [name] of CASES) {
+    await compare(`CPU seconds to identify 10,000 samples, ${name}`, siteFolders(), (folder) => inNewProcess(import.meta.url, folder, name));
+  }
 }

@@ -5,13 +5,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import { launch } from "../browser/chromium.mjs";
-import { serveSite } from "../browser/server.mjs";
-import { setting } from "../node/report.mjs";
+import { compare } from "./compare.mjs";
+import { serveSites } from "./sites.mjs";
 import { workbook } from "./workbook.mjs";
 
 const KEYS = 1_000_000;
-const SECONDS_MAX = 3;
-const RUNS = 5;
 
 // The multiplier is odd, so the keys are distinct, and they come in no order.
 const rows = Array.from({ length: KEYS }, (_, index) => [`user-${Math.imul(index, 0x9e3779b1) >>> 0}`, 1 + (index % 997)]);
@@ -25,14 +23,14 @@ const FILES = [
   ["xlsx with counts", "counts.xlsx", () => workbook([["key", "count"], ...rows])],
 ];
 
-const site = await serveSite(setting("LOGARIUM_DIST"));
+const sites = await serveSites();
 const browser = await launch();
 const folder = await mkdtemp(join(tmpdir(), "logarium-keys-"));
 
-async function seconds(path) {
+async function measure(base, path) {
   const context = await browser.newContext({ viewport: { width: 1366, height: 680 } });
   const page = await context.newPage();
-  await page.goto(`${site.base}#/keys`);
+  await page.goto(`${base}#/keys`);
   await page.locator(".keys-shown").waitFor();
   await page.evaluate((expected) => {
     globalThis.elapsed = new Promise((resolve, reject) => {
@@ -50,24 +48,17 @@ async function seconds(path) {
   await page.getByLabel("A file with keys").setInputFiles(path);
   const elapsed = await page.evaluate(() => globalThis.elapsed);
   await context.close();
-  return elapsed / 1000;
+  return { time: elapsed / 1000 };
 }
 
 try {
-  for (const [, name, content] of FILES) await writeFile(join(folder, name), content());
-  // The formats take turns, so that a slow phase of the machine does not cover all runs of one.
-  const times = FILES.map(() => []);
-  for (let run = 0; run < RUNS; run++) {
-    for (const [index, [, name]] of FILES.entries()) times[index].push(await seconds(join(folder, name)));
-  }
-  for (const [index, [format]] of FILES.entries()) {
-    const median = times[index].sort((one, other) => one - other)[RUNS >> 1];
-    if (median > SECONDS_MAX) process.exitCode = 1;
-    const what = `seconds for a million keys in the key lab, ${format}`;
-    console.log(`${median <= SECONDS_MAX ? "met   " : "MISSED"} ${what.padEnd(72)} ${median.toFixed(2).padStart(8)}  (at most ${SECONDS_MAX}, ratio ${(median / SECONDS_MAX).toFixed(2)})`);
+  for (const [format, name, content] of FILES) {
+    const path = join(folder, name);
+    await writeFile(path, content());
+    await compare(`seconds for a million keys in the key lab, ${format}`, sites.bases, (base) => measure(base, path));
   }
 } finally {
   await rm(folder, { recursive: true });
   await browser.close();
-  await site.close();
+  await sites.close();
 }

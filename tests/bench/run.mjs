@@ -1,19 +1,20 @@
 // Measures the app in Chromium on software raster: renders of Yew while nothing changes, and main-thread time per frame
 // in lessons, with 300 and 1,000 moving records, and while a group of 200 members and 1,000 partitions rebalances. Started by `cargo xtask bench`; prints a line a bar and exits with 1 if one fails.
-import { setting } from "../node/report.mjs";
 import { launch } from "../browser/chromium.mjs";
-import { serveSite } from "../browser/server.mjs";
 import { articleTime } from "./article.mjs";
+import { compare } from "./compare.mjs";
 import { LESSONS, MORE_LESSONS, frameTimes, lessonTimes, tabTime } from "./frames.mjs";
+import { serveSites } from "./sites.mjs";
 
-const site = await serveSite(setting("LOGARIUM_DIST"));
+const sites = await serveSites();
+const [ownBase] = sites.bases;
 const browser = await launch();
 let failed = 0;
 
 function judge(what, value, most) {
   const holds = value <= most;
   failed += holds ? 0 : 1;
-  console.log(`${holds ? "met   " : "MISSED"} ${what.padEnd(72)} ${value.toFixed(2).padStart(8)}  (at most ${most}${most ? `, ratio ${(value / most).toFixed(2)}` : ""})`);
+  console.log(`${holds ? "met   " : "MISSED"} ${what.padEnd(72)} ${value.toFixed(2).padStart(8)}  (at most ${most})`);
 }
 
 // A cluster in which so many records are on their way at any time: each burst travels for a second.
@@ -51,17 +52,17 @@ const group = {
   duration: "10 min",
 };
 
-async function play(scenario, view, speed) {
+async function play(base, scenario, view, speed) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
   const page = await context.newPage();
-  await page.goto(site.base);
+  await page.goto(base);
   const link = await page.evaluate(async (scenario) => {
     const api = await import(new URL("logarium.js", document.baseURI).href);
     await api.default();
     const simulation = new api.Simulation(scenario);
     return simulation.link();
   }, scenario);
-  await page.goto(`${site.base}#/s/${encodeURIComponent(link)}?debug`);
+  await page.goto(`${base}#/s/${encodeURIComponent(link)}?debug`);
   await page.reload();
   await page.locator("#loading").waitFor({ state: "detached" });
   const [tab, more] = [page.getByRole("button", { name: view, exact: true }), page.getByRole("combobox", { name: "More views" })];
@@ -78,7 +79,7 @@ async function renders(page) {
 }
 
 for (const view of ["Topic", "Cluster"]) {
-  const still = await play(quiet, view, "0.1×");
+  const still = await play(ownBase, quiet, view, "0.1×");
   // The start of the cluster is over by then; one request is on its way.
   await still.page.waitForTimeout(3_000);
   await still.page.getByRole("button", { name: /^pause/i }).first().click();
@@ -89,30 +90,36 @@ for (const view of ["Topic", "Cluster"]) {
   await still.context.close();
 }
 
-async function frames(what, scenario, view, most) {
-  const { context, page } = await play(scenario, view);
-  // The button is below a tall stage.
-  await page.evaluate(() => scrollTo(0, 0));
-  await page.waitForTimeout(4_000);
-  const { ms, count } = await frameTimes(page, 6_000);
-  judge(`main-thread ms a frame, ${what}, ${view} view`, ms / count, most);
-  await context.close();
+async function frames(what, scenario, view) {
+  await compare(`main-thread ms a frame, ${what}, ${view} view`, sites.bases, async (base) => {
+    const { context, page } = await play(base, scenario, view);
+    // The button is below a tall stage.
+    await page.evaluate(() => scrollTo(0, 0));
+    await page.waitForTimeout(4_000);
+    const { ms, count } = await frameTimes(page, 6_000);
+    await context.close();
+    return { time: ms / count };
+  });
 }
 
-judge("main-thread s to load and scroll the example article", await articleTime(browser, site.base), 2);
+await compare("main-thread s to load and scroll the example article", sites.bases, async (base) => ({ time: await articleTime(browser, base) }));
 for (const slug of [...LESSONS, ...MORE_LESSONS]) {
-  const { worst, idleRenders } = await lessonTimes(browser, site.base, slug);
-  judge(`main-thread ms a frame, ${slug}, step ${worst.number}`, worst.ms, 4);
-  judge(`Yew renders at rest, ${slug}`, idleRenders, 0);
+  let ownIdleRenders = 0;
+  await compare(`main-thread ms a frame, ${slug}`, sites.withLesson(slug), async (base) => {
+    const { worst, idleRenders } = await lessonTimes(browser, base, slug);
+    if (base === ownBase) ownIdleRenders += idleRenders;
+    return { time: worst.ms, note: `step ${worst.number}` };
+  });
+  judge(`Yew renders at rest, ${slug}`, ownIdleRenders, 0);
 }
 for (const [tab, button] of [["Transactions", "Commit: Producer"], ["Rebalances", "Add a consumer"]]) {
-  judge(`main-thread ms a frame, ${tab} tab`, await tabTime(browser, site.base, tab, button), 4);
+  await compare(`main-thread ms a frame, ${tab} tab`, sites.bases, async (base) => ({ time: await tabTime(browser, base, tab, button) }));
 }
-for (const view of ["Topic", "Producer", "Keys"]) await frames("1000 moving records", crowd(1000), view, 12);
-for (const view of ["Group", "Timeline"]) await frames("200 members rebalance", group, view, 12);
-for (const [records, most] of [[300, 6], [1000, 12]]) await frames(`${records} moving records`, crowd(records), "Cluster", most);
-await frames("200 members rebalance", group, "Cluster", 12);
+for (const view of ["Topic", "Producer", "Keys"]) await frames("1000 moving records", crowd(1000), view);
+for (const view of ["Group", "Timeline"]) await frames("200 members rebalance", group, view);
+for (const records of [300, 1000]) await frames(`${records} moving records`, crowd(records), "Cluster");
+await frames("200 members rebalance", group, "Cluster");
 
 await browser.close();
-await site.close();
-process.exit(failed === 0 ? 0 : 1);
+await sites.close();
+process.exit(failed === 0 ? process.exitCode : 1);

@@ -2,12 +2,12 @@
 // Started by `cargo xtask bench`. Prints one line for each case, and exits with 1 if one misses the target.
 // `shipped.mjs SITE STEP_MS BURST` runs one round, and prints its CPU time and the records that were read.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { pathToFileURL } from "node:url";
 
 import { setting } from "../node/report.mjs";
 import { threadMs } from "./clock.mjs";
+import { inNewProcess } from "./compare.mjs";
 
 const RUN_MS = 60_000;
 const ROUNDS = 5;
@@ -50,7 +50,7 @@ async function round(site, step, burst) {
 }
 
 function milliseconds(...parameters) {
-  const { ms, read } = JSON.parse(execFileSync(process.execPath, [fileURLToPath(import.meta.url), ...parameters.map(String)]));
+  const { ms, read } = inNewProcess(import.meta.url, ...parameters.map(String));
   assert.ok(read > 0.99 * RUN_MS, `the consumers read only ${read} records`);
   return ms;
 }

@@ -1,11 +1,10 @@
 // The longest main-thread task after each press of a step's button and each change of view, as CPU time of the page's
 // thread in Chromium's trace. Arguments name lessons or `playground`; without any, it measures the benchmark's own.
 import { launch } from "../browser/chromium.mjs";
-import { serveSite } from "../browser/server.mjs";
-import { setting } from "../node/report.mjs";
+import { compare } from "./compare.mjs";
 import { LESSONS, MORE_LESSONS } from "./frames.mjs";
+import { serveSites } from "./sites.mjs";
 
-const TASK_MS_MAX = 100;
 /** Long enough for a lesson to prepare its next step. */
 const READING_MS = 1_500;
 /** Lessons whose steps simulate the most, beside those in the other lists. */
@@ -15,7 +14,7 @@ const CATEGORIES = ["disabled-by-default-devtools.timeline", "blink.user_timing"
 const BROWSERS = 3;
 const MARK = "input: ";
 
-const site = await serveSite(setting("LOGARIUM_DIST"));
+const sites = await serveSites();
 
 /** Each input with the longest task that ends between it and the next, longest first. */
 function longestTasks(events) {
@@ -29,18 +28,19 @@ function longestTasks(events) {
   return longest.sort((one, other) => other.ms - one.ms);
 }
 
-/** Traces `use` on a first visit, in which the browser has compiled nothing yet. */
+/** The longest task of `use` on a first visit, in which the browser has compiled nothing yet. */
 async function traced(browser, address, use) {
   const context = await browser.newContext({ viewport: { width: 1366, height: 680 }, serviceWorkers: "block" });
   const page = await context.newPage();
   page.setDefaultTimeout(120_000);
-  await page.goto(site.base + address);
+  await page.goto(address);
   await page.locator(".figure[data-view] [role=treeitem]").first().waitFor({ state: "attached" });
   await browser.startTracing(page, { categories: CATEGORIES });
   await use(page, (input) => page.evaluate((name) => void performance.mark(name), MARK + input));
   const { traceEvents } = JSON.parse(await browser.stopTracing());
   await context.close();
-  return longestTasks(traceEvents);
+  const [{ input, ms }] = longestTasks(traceEvents);
+  return { time: ms, note: `after ${input}` };
 }
 
 /** Goes to every view that is offered. */
@@ -71,20 +71,15 @@ async function takeSteps(page, mark, pauseMs) {
   }
 }
 
-function judge(what, [{ input, ms }]) {
-  const isMet = ms <= TASK_MS_MAX;
-  if (!isMet) process.exitCode = 1;
-  const line = `longest task in ms, ${what}, after ${input}`;
-  console.log(`${isMet ? "met   " : "MISSED"} ${line.padEnd(100)} ${ms.toFixed(0).padStart(5)}  (at most ${TASK_MS_MAX})`);
-}
-
 async function measure(browser, name) {
-  if (name === "playground") return judge(name, await traced(browser, "#/play", changeViews));
-  judge(`${name}, without a pause`, await traced(browser, `#/learn/${name}`, (page, mark) => takeSteps(page, mark, 0)));
-  judge(`${name}, with time to read`, await traced(browser, `#/learn/${name}`, async (page, mark) => {
+  const judge = (what, bases, route, use) => compare(`longest task in ms, ${what}`, bases, (base) => traced(browser, base + route, use));
+  if (name === "playground") return judge(name, sites.bases, "#/play", changeViews);
+  const bases = sites.withLesson(name);
+  await judge(`${name}, without a pause`, bases, `#/learn/${name}`, (page, mark) => takeSteps(page, mark, 0));
+  await judge(`${name}, with time to read`, bases, `#/learn/${name}`, async (page, mark) => {
     await takeSteps(page, mark, READING_MS);
     await changeViews(page, mark);
-  }));
+  });
 }
 
 const named = process.argv.slice(2);
@@ -94,4 +89,4 @@ await Promise.all(Array.from({ length: BROWSERS }, async () => {
   while (left.length > 0) await measure(browser, left.shift());
   await browser.close();
 }));
-await site.close();
+await sites.close();

@@ -1,20 +1,22 @@
 //! `bench`: the engine against its baseline, then partitioners and assignors, then the published site.
 //!
-//! What is measured is in `tests/bench/`. Each part prints a few lines, and writes all its figures to `target/bench/`.
+//! What is measured is in `tests/bench/`. Each part prints its targets, and writes all its figures to `target/bench/`.
+//! A time is judged only by its ratio to another time of the same run.
 
 mod baseline_site;
+mod functions;
 mod pairs;
 mod programs;
+mod releases;
 mod targets;
 
-use std::fs::File;
 use std::path::PathBuf;
 use std::process::{Command, ExitCode};
 
 use anyhow::{Context, Result, bail};
 
 use crate::effort::Effort;
-use crate::wasm;
+use crate::wasm_target::Toolchain;
 use crate::{command, files, node_suite, site, wasm_target, workspace};
 
 /// The measurements of the published site: the option that selects each, the name of its report, and its script.
@@ -40,42 +42,44 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
     std::fs::create_dir_all(folder()).context("cannot create target/bench")?;
     let mut is_met = true;
     if is_wanted("--engine") {
-        is_met &= targets::measure(&programs::build(toolchain)?)?;
+        let programs = programs::build(toolchain)?;
+        is_met &= targets::measure(&programs)?;
+        is_met &= report(&mut programs.seek_command(), "seek")?;
     }
     if only.is_none() {
-        let module = wasm::bench_module(toolchain)?;
-        let mut native = command::cargo();
-        native.args(["run", "--quiet", "--release", "--package", "bench", "--target-dir"]).arg(folder().join("cpu"));
-        // A Java machine compiles for the processor that it runs on; so does this.
-        native.env("LOGARIUM_BENCH_WASM", module).env("RUSTFLAGS", "-C target-cpu=native");
-        is_met &= command::status(native.arg("--").arg(folder().join("functions.txt")))?.success();
+        is_met &= functions::measure(toolchain)?;
     }
     if only != Some("--engine") {
-        println!("building the site (about 11 min from nothing)");
-        site::assemble(toolchain, Effort::Publish, &workspace::dist())?;
-    }
-    for (_, name, script) in ON_SITE.into_iter().filter(|(option, ..)| is_wanted(option)) {
-        let mut node = node_suite::browser(script, &workspace::dist())?;
-        if name == "shipped" {
-            node.env("LOGARIUM_BASELINE", baseline_site::build(toolchain)?);
-        }
-        is_met &= if only.is_some() { command::status(&mut node)?.success() } else { summarize(&mut node, name)? };
+        is_met &= measure_site(toolchain, is_wanted)?;
     }
     Ok(if is_met { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-/// Where the baseline, the programs and the reports are.
+fn measure_site(toolchain: Toolchain, is_wanted: impl Fn(&str) -> bool) -> Result<bool> {
+    let reference = releases::build_reference_site()?;
+    println!("building the site of this checkout");
+    site::assemble(toolchain, Effort::Publish, &workspace::dist())?;
+    let mut is_met = true;
+    for (_, name, script) in ON_SITE.into_iter().filter(|(option, ..)| is_wanted(option)) {
+        let mut node = node_suite::browser(script, &workspace::dist())?;
+        node.env("LOGARIUM_REFERENCE", &reference);
+        if name == "shipped" {
+            node.env("LOGARIUM_BASELINE", baseline_site::build(toolchain)?);
+        }
+        is_met &= report(&mut node, name)?;
+    }
+    Ok(is_met)
+}
+
+/// Where the releases, the programs and the reports are.
 fn folder() -> PathBuf {
     workspace::root().join("target").join("bench")
 }
 
-/// Runs a script that prints a line for each target, and prints only those that were missed.
-fn summarize(script: &mut Command, name: &str) -> Result<bool> {
-    let report = folder().join(format!("{name}.txt"));
-    let is_met = command::status(script.stdout(File::create(&report).context("cannot write a report")?))?.success();
-    let text = files::read_text(&report)?;
-    text.lines().filter(|line| line.starts_with("MISSED")).for_each(|line| println!("{line}"));
-    let met = text.lines().filter(|line| line.starts_with("met")).count();
-    println!("{name}: {met} targets met; see target/bench/{name}.txt");
-    Ok(is_met)
+/// Runs a script that prints a line for each target, and keeps a copy of the lines. Returns whether all are met.
+fn report(script: &mut Command, name: &str) -> Result<bool> {
+    println!("measuring {name}, into target/bench/{name}.txt");
+    let output = command::watch(script, |_| true)?;
+    files::write(&folder().join(format!("{name}.txt")), output.text.as_bytes())?;
+    Ok(output.success)
 }

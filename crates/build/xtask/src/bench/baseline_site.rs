@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use anyhow::{Context, Result};
 
-use super::programs::{BASELINE, export_baseline};
+use super::releases::{BASELINE, export_baseline};
 use crate::wasm_target::Toolchain;
 use crate::{binary, command, files, tool_cache, wasm, workspace};
 

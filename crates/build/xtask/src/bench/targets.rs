@@ -1,11 +1,14 @@
 //! Measures the engine's cases, and judges the medians of their rounds against the targets.
+//!
+//! No absolute time has a target. `tests/bench/seek.mjs` compares seeks with those of the reference release.
 
 use std::collections::BTreeMap;
 
 use anyhow::Result;
 
 use super::pairs::{self, Pair};
-use super::programs::{self, BASELINE, Build, Programs};
+use super::programs::{self, Build, Programs};
+use super::releases::BASELINE;
 use crate::files;
 
 const MIB: f64 = 1_048_576.0;
@@ -34,7 +37,7 @@ const CASES: [(&str, usize, bool); 12] = [
     (LOADED, ROUNDS_MAX, true),
     (LOADED_SHORT, 1, false),
     (FRAMES, 3, true),
-    (SEEK, 3, false),
+    (SEEK, 1, false),
     (FEW, 5, false),
     (MANY, 3, false),
     (MANY_BUSY, 5, false),
@@ -127,7 +130,7 @@ impl Figures {
             ("  times the memory", 2, slight, &|it| growth(LOADED_AUDITED, LOADED, "bytes", it)),
             ("The same with a group: times the time", 2, slight, &|it| self.median(CONSUMED_AUDITED, it, PAIRED)),
             ("  times the memory", 2, slight, &|it| growth(CONSUMED_AUDITED, CONSUMED, "bytes", it)),
-            ("Seek in a one-hour run: p95 in ms", 1, Target::AtMost(16.0), &|it| self.median(SEEK, it, "seek-p95-ms")),
+            ("Seek in a one-hour run: p95 in ms", 1, none, &|it| self.median(SEEK, it, "seek-p95-ms")),
             ("Ten times the duration: times the time", 1, linear, &|it| self.median(LOADED, it, PAIRED)),
             ("  times the memory", 1, linear, &|it| growth(LOADED, LOADED_SHORT, "bytes", it)),
             ("Ten times the partitions: times the time", 1, linear, &|it| growth(MANY, FEW, "ms", it)),

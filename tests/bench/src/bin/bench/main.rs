@@ -2,6 +2,8 @@
 //!
 //! Everything that is compared is measured in one run on one machine. It prints a line for each target, and writes
 //! every figure to the file `REPORT`.
+//!
+//! `bench --time CASE` prints the milliseconds of one simulation, which `clients.mjs` compares with the reference's.
 
 mod measure;
 mod peers;
@@ -10,6 +12,7 @@ mod targets;
 use std::process::ExitCode;
 
 use bench::{assign, rebalance};
+use engine::Scenario;
 use measure::{Figures, Rounds, best_ns, keep_best};
 
 const LENGTHS: [usize; 4] = [8, 16, 32, 64];
@@ -20,14 +23,36 @@ const PASSES: usize = 20;
 const ROUNDS: usize = 15;
 
 fn main() -> ExitCode {
+    let arguments: Vec<String> = std::env::args().skip(1).collect();
+    match &arguments[..] {
+        [option, case] if option == "--time" => print_time(case),
+        _ => measure_all(arguments.first()),
+    }
+}
+
+fn print_time(case: &str) -> ExitCode {
+    let seconds = if let Some(kind) = rebalance::KINDS.iter().position(|(name, ..)| *name == case) {
+        join_seconds(kind)
+    } else if let Some((_, scenario)) = busy_producers().into_iter().find(|(name, _)| *name == case) {
+        let (_, seconds) = run_minute(scenario);
+        seconds
+    } else {
+        eprintln!("There is no case \"{case}\". Try \"keep-up\" or \"eager\".");
+        return ExitCode::FAILURE;
+    };
+    println!("{}", seconds * 1_000.0);
+    ExitCode::SUCCESS
+}
+
+fn measure_all(report: Option<&String>) -> ExitCode {
     let mut figures = native();
     figures.extend(peers::wasm());
     figures.extend(peers::java());
     figures.extend(peers::librdkafka());
     let is_met = targets::judge(&figures);
-    if let Some(report) = std::env::args().nth(1) {
+    if let Some(report) = report {
         let lines: Vec<String> = figures.iter().map(|(name, value)| format!("{name:<60} {value:>16.4}\n")).collect();
-        if let Err(error) = std::fs::write(&report, lines.concat()) {
+        if let Err(error) = std::fs::write(report, lines.concat()) {
             eprintln!("cannot write {report}: {error}");
             return ExitCode::FAILURE;
         }
@@ -36,13 +61,29 @@ fn main() -> ExitCode {
     if is_met { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
+fn busy_producers() -> [(&'static str, Scenario); 2] {
+    [("fill-the-buffer", bench::fill_the_buffer()), ("keep-up", bench::keep_up())]
+}
+
+/// The records that reach the logs, and the seconds that it takes.
+fn run_minute(scenario: Scenario) -> (u64, f64) {
+    let (records, seconds, _) = measure::timed(|| {
+        let timeline = bench::run(scenario, bench::FILL_SECONDS);
+        (bench::records(&timeline), timeline)
+    });
+    (records, seconds)
+}
+
+fn join_seconds(kind: usize) -> f64 {
+    let mut timeline = rebalance::settled(kind);
+    let (_, seconds, ()) = measure::timed(|| (rebalance::join(kind, &mut timeline), ()));
+    seconds
+}
+
 /// One round of a simulated minute of 10,000 records a second, from `send` to the log.
 fn minutes(rounds: &mut Rounds) {
-    for (name, scenario) in [("fill-the-buffer", bench::fill_the_buffer()), ("keep-up", bench::keep_up())] {
-        let (records, seconds, _) = measure::timed(|| {
-            let timeline = bench::run(scenario, bench::FILL_SECONDS);
-            (bench::records(&timeline), timeline)
-        });
+    for (name, scenario) in busy_producers() {
+        let (records, seconds) = run_minute(scenario);
         rounds.add(format!("native/{name}-minute-seconds"), seconds);
         rounds.add(format!("native/{name}-records-per-second"), records as f64 / seconds);
     }
@@ -60,9 +101,7 @@ fn assignments(figures: &mut Figures) {
 /// One round of a member joining a large group, in milliseconds.
 fn rebalances(rounds: &mut Rounds) {
     for (kind, (name, ..)) in rebalance::KINDS.iter().enumerate() {
-        let mut timeline = rebalance::settled(kind);
-        let (_, seconds, ()) = measure::timed(|| (rebalance::join(kind, &mut timeline), ()));
-        rounds.add(format!("native/rebalance-ms/{name}"), seconds * 1_000.0);
+        rounds.add(format!("native/rebalance-ms/{name}"), join_seconds(kind) * 1_000.0);
     }
 }
 

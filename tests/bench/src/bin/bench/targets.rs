@@ -27,6 +27,8 @@ pub fn judge(figures: &Figures) -> bool {
         ("murmur2, keys up to 16 bytes: times as fast as Java", ratios(java, one, &lengths[..2])),
         ("murmur2 in wasm: share of the native speed", ratios("native/", "wasm/", &hashes)),
         ("Assignors in wasm: share of the native speed", ratios("native/", "wasm/", &groups)),
+        ("A busy producer: seconds for a minute", on_both(&MINUTES.map(|name| format!("{name}-minute-seconds")))),
+        ("A member joins 200 others: ms", on_both(&rebalance::KINDS.map(|(name, ..)| format!("rebalance-ms/{name}")))),
     ];
     reported.iter().for_each(|(what, values)| print_range(what, values, "no target"));
     let at_least = [
@@ -40,23 +42,13 @@ pub fn judge(figures: &Figures) -> bool {
         ("Assignors: times as fast as Java", ratios("java/", "native/", &groups), 3.0),
         ("A busy producer in wasm: share of the native speed", ratios("wasm/", "native/", &rates), 0.6),
     ];
-    let at_most = [
-        ("A busy producer: seconds for a minute", on_both(&MINUTES.map(|name| format!("{name}-minute-seconds"))), 1.0),
-        (
-            "A member joins 200 others: ms",
-            on_both(&rebalance::KINDS.map(|(name, ..)| format!("rebalance-ms/{name}"))),
-            100.0,
-        ),
-    ];
-    let at_least = at_least.iter().map(|(what, values, bound)| line(what, values, "at least", *bound, f64::ge));
-    let at_most = at_most.iter().map(|(what, values, bound)| line(what, values, "at most", *bound, f64::le));
-    at_least.chain(at_most).filter(|is_met| !is_met).count() == 0
+    at_least.iter().filter(|(what, values, least)| !line(what, values, *least)).count() == 0
 }
 
 /// Prints a target with its verdict, and returns whether it is met.
-fn line(what: &str, values: &[f64], side: &str, bound: f64, holds: fn(&f64, &f64) -> bool) -> bool {
-    let is_met = values.iter().all(|value| holds(value, &bound));
-    print_range(what, values, &format!("{side} {bound}: {}", if is_met { "met" } else { "MISSED" }));
+fn line(what: &str, values: &[f64], least: f64) -> bool {
+    let is_met = values.iter().all(|value| *value >= least);
+    print_range(what, values, &format!("at least {least}: {}", if is_met { "met" } else { "MISSED" }));
     is_met
 }
 

@@ -1,0 +1,80 @@
+//! The two releases that speed is compared with, exported from the git history.
+//!
+//! Each gets today's benchmark sources, so that both sides of a ratio do the same work. Paths inside a release are those
+//! of its commit.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, Result, ensure};
+
+use crate::{command, files, tool_cache, workspace};
+
+/// The release that speedups are measured from.
+pub const BASELINE: &str = "2b72a79";
+/// The release that every time is compared with. `tests/bench/compare.mjs` judges those ratios.
+pub const REFERENCE: &str = "e7902a8";
+/// The package with the engine's benchmarks.
+pub const WORKLOADS: &str = "tests/bench/workloads";
+
+/// The baseline's workspace, with the workloads as one more package.
+pub fn export_baseline() -> Result<PathBuf> {
+    let folder = export(BASELINE)?;
+    let package = folder.join("crates/workloads");
+    copy_if_changed(&workspace::root().join(WORKLOADS).join("baseline.toml"), &package.join("Cargo.toml"))?;
+    copy_sources(WORKLOADS, &package)?;
+    Ok(folder)
+}
+
+/// The reference's workspace. It has both benchmark packages, and keeps their manifests.
+pub fn export_reference() -> Result<PathBuf> {
+    let folder = export(REFERENCE)?;
+    copy_sources("tests/bench", &folder.join("tests/bench"))?;
+    copy_sources(WORKLOADS, &folder.join("tests/bench/workloads"))?;
+    Ok(folder)
+}
+
+/// Builds the reference's site with that release's own xtask, and returns its folder.
+pub fn build_reference_site() -> Result<PathBuf> {
+    let folder = export(REFERENCE)?;
+    println!("building the site of {REFERENCE}");
+    let arguments = ["run", "--quiet", "--package", "xtask", "--target-dir", "target", "--", "build"];
+    command::run(command::cargo().current_dir(&folder).args(arguments))?;
+    Ok(folder.join("dist"))
+}
+
+fn export(commit: &str) -> Result<PathBuf> {
+    let folder = super::folder().join(commit);
+    if folder.is_dir() {
+        return Ok(folder);
+    }
+    let archive = folder.with_extension("tar");
+    let exported = command::capture(command::new("git").args(["archive", "--output"]).arg(&archive).arg(commit));
+    ensure!(
+        exported.is_ok_and(|exported| exported.success),
+        "cannot export commit {commit}, which speed is compared with. The benchmark needs git and a clone with the \
+         full history; in a shallow clone, run `git fetch --unshallow`"
+    );
+    let new = folder.with_extension("new");
+    tool_cache::remove(&new)?;
+    fs::create_dir_all(&new).with_context(|| format!("cannot create {}", new.display()))?;
+    command::run(command::new("tar").arg("-xf").arg(&archive).arg("-C").arg(&new))?;
+    // Cargo also reads this workspace's config, and the two cannot be merged. Both set the same compiler flags.
+    tool_cache::remove(&new.join(".cargo"))?;
+    fs::remove_file(&archive).with_context(|| format!("cannot remove {}", archive.display()))?;
+    files::replace(&folder, &new)?;
+    Ok(folder)
+}
+
+fn copy_sources(package: &str, to: &Path) -> Result<()> {
+    let from = workspace::root().join(package);
+    let mut names = files::relative(&from)?;
+    names.retain(|name| name.starts_with("src/") || name.starts_with("examples/"));
+    names.iter().try_for_each(|name| copy_if_changed(&from.join(name), &to.join(name)))
+}
+
+/// Writing an unchanged file would make cargo compile it again.
+fn copy_if_changed(from: &Path, to: &Path) -> Result<()> {
+    let bytes = files::read(from)?;
+    if fs::read(to).is_ok_and(|known| known == bytes) { Ok(()) } else { files::write(to, &bytes) }
+}
