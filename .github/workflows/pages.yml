@@ -24,23 +24,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
-        with:
-          node-version: 22
-      - name: Install the reference Rust, on which the test enforces size budgets and lints
-        run: |
-          version=$(sed -n 's/^reference-rust = "\(.*\)"$/\1/p' Cargo.toml)
-          rustup toolchain install "$version" --profile minimal --component clippy,rustfmt --target wasm32-unknown-unknown
-          rustup default "$version"
-      - name: Cache crates and build tools
-        uses: actions/cache@v5
-        with:
-          path: |
-            ~/.cache/logarium
-            ~/.cargo/registry
-          key: tools-${{ runner.os }}-${{ hashFiles('Cargo.toml', 'Cargo.lock', 'crates/build/bindgen/**') }}
-      - name: Build the site into dist and test it
-        run: .ci/run
+      - uses: ./.github/actions/test
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
