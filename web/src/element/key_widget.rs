@@ -7,7 +7,7 @@ use course::Side;
 use embedding::options::Options;
 use engine::InputError;
 use keymap::{Baseline, Controls, KeyMap, SettingError};
-use picture::{Action, Size};
+use picture::{Action, ItemId, Size};
 use yew::{Callback, Html, Properties, component, html, use_callback, use_effect_with, use_force_update};
 
 use super::content::{Content, Mount, Mounted, Rendered, Simulation};
@@ -174,7 +174,7 @@ pub struct KeyPictureProps {
 
 #[component]
 pub fn KeyPicture(KeyPictureProps { map, on_action }: &KeyPictureProps) -> Html {
-    let selected = map.selected.as_ref().map(|key| format!("key:{key}"));
+    let selected = map.selected.as_ref().map(|key| ItemId::key(key).to_string());
     let draw = use_callback(Rc::clone(map), |size: Size, map| map.draw(size));
     html! { <PictureFigure {draw} on_action={on_action.clone()} {selected} label="Keys and their partitions" /> }
 }

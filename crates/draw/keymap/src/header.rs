@@ -1,7 +1,7 @@
 //! Draws what is above the lanes: the headline, the controls, and the line that names the producer and the topic.
 
 use picture::font::{self, Face};
-use picture::{Area, Item, Picture, Point, Severity, Tone, text};
+use picture::{Area, Item, ItemId, Picture, Point, Severity, Tone, text};
 use units::grouped;
 
 use crate::controls::{ControlRow, key_field};
@@ -67,7 +67,7 @@ fn add_subline(picture: &mut Picture, outcome: &Outcome<'_>, wordings: &[String]
     let words = text(at, font::first_that_fits(wordings, size, Face::Sans, room)).size(size).dim();
     let mut item = Item::new("subline").with(words).label(&wordings[0]).cause();
     if let Some(Baseline::Beside(_, Some(other))) = &outcome.map.baseline {
-        item = item.named(format!("producer:{}", other.name), Tone::Dim);
+        item = item.named(ItemId::producer(&other.name), Tone::Dim);
     }
     picture.add(item);
 }
@@ -113,7 +113,7 @@ pub fn add_context(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, mu
         let words = text(at, if is_roomy { "Producer " } else { "" }).size(size).dim().then(&producer.label).bold();
         let words = words.fit(area.width * 0.56);
         at.x = words.bounds().right();
-        let (id, client) = (format!("producer:{}", producer.name), wording::client(&map.mapping));
+        let (id, client) = (ItemId::producer(&producer.name).to_string(), wording::client(&map.mapping));
         let item = Item::new(&id).with(words).named(id, if stale.is_some() { Tone::Warn } else { Tone::Ink });
         picture.add(item.label(format!("Producer {}, using {client}", producer.label)).cause());
     }
@@ -138,6 +138,6 @@ pub fn add_context(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, mu
         let left = room - words.width();
         words = words.then(font::first_that_fits(&notes, size, Face::Bold, left)).bold().tone(Tone::Warn);
     }
-    let id = format!("topic:{topic}");
+    let id = ItemId::topic(topic).to_string();
     picture.add(Item::new(&id).with(words).named(id, Tone::Ink).label(label).cause());
 }

@@ -2,6 +2,7 @@
 
 use partitioner::Client;
 use partitioner::encoding::{Encoding, EncodingError};
+use picture::ItemId;
 use picture::marks::KeyStyle;
 
 pub(crate) const SAMPLE_KEYS: [&str; 16] = [
@@ -133,7 +134,7 @@ impl KeyMap {
     }
 
     pub(crate) fn partition_id(&self, partition: u32) -> String {
-        format!("partition:{}-{partition}", self.topic.as_deref().unwrap_or("topic"))
+        ItemId::partition_of(self.topic.as_deref().unwrap_or("topic"), partition).to_string()
     }
 }
 
@@ -148,7 +149,7 @@ impl Key {
     }
 
     pub(crate) fn id(&self) -> String {
-        format!("key:{}", self.text)
+        ItemId::key(&self.text).to_string()
     }
 
     /// The text on its chip. A blank key is quoted, so that there is something to see.

@@ -5,7 +5,7 @@ use std::fmt;
 
 use partitioner::encoding::Encoding;
 use partitioner::{Client, key_list};
-use picture::Action;
+use picture::{Action, ItemId};
 
 use crate::map::{Baseline, Key, KeyMap, Mapping, SAMPLE_KEYS};
 
@@ -82,7 +82,7 @@ impl KeyMap {
                 }
             }
             Action::Select(id) => {
-                let key = id.strip_prefix("key:");
+                let key = ItemId::key_in(id);
                 self.selected = key.filter(|_| self.selected.as_deref() != key).map(str::to_owned);
             }
             Action::Focus(_) | Action::Run(_) | Action::SeekAlong(..) => {}

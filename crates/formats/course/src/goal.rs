@@ -35,7 +35,7 @@ pub struct Goal {
     /// Further requirements, which the learner sees as a checklist.
     #[serde(default, rename = "check")]
     pub checks: Vec<GoalCheck>,
-    /// The moves that "Show me" makes: the name of a button such as `Crash: Consumer A`, a setting such as
+    /// The moves that "Show me" makes: the id of a move such as `crash@consumer:A`, a setting such as
     /// `producer.acks=all`, `$ ` and a command line, or `wait`. Later steps continue from their result.
     pub solution: Vec<String>,
     /// Tempting moves that do not meet the goal.

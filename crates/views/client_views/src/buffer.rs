@@ -32,7 +32,7 @@ mod thread;
 
 use moves::actions::Verb;
 use picture::{Area, Item, Picture, Tone, marks, text};
-use viewkit::{Definition, Input, header, logs, verb_entry};
+use viewkit::{Definition, Input, font_size, gap, header, logs, verb_entry};
 
 use layout::Layout;
 use model::Model;
@@ -77,7 +77,7 @@ fn compared(input: &Input<'_>, models: &[Model<'_>]) -> Picture {
         }
         let title = title(model, models, line, if is_last { models.len() - shown } else { 0 });
         let outcome = outcome::of(model).audited(model.run);
-        let rest = line.split_left(title.bounds().width, 6.0).1;
+        let rest = line.split_left(title.bounds().width, gap::MEDIUM).1;
         picture.add(title);
         picture.add(outcome.item(&model.id("outcome"), Area { width: rest.width.min(400.0), ..rest }, None));
         if model.side == 0 {
@@ -100,7 +100,13 @@ fn draw_run(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 fn title(model: &Model<'_>, models: &[Model<'_>], line: Area, hidden: usize) -> Item {
     let name = summary::title(model, models);
     let note = if hidden > 0 { format!("  {} not shown", units::count(hidden, "run")) } else { String::new() };
-    let words = text(line.at(0.0, 0.5), &name).size(14.0).bold().then(note).size(12.0).dim().fit(line.width * 0.6);
+    let words = text(line.at(0.0, 0.5), &name)
+        .size(font_size::LARGE)
+        .bold()
+        .then(note)
+        .size(font_size::SMALL)
+        .dim()
+        .fit(line.width * 0.6);
     Item::new(model.id("title")).with(words).named(model.id("title"), Tone::Ink).label(name)
 }
 

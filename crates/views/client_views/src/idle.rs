@@ -1,8 +1,8 @@
 //! Folds the partitions that stay empty into one row, unless the layer `empty-partitions` is on.
 
 use picture::{Face, Item, font, text};
-use viewkit::Input;
 use viewkit::logs::{Overflow, Topic};
+use viewkit::{Input, font_size};
 
 /// Fewer empty partitions than this keep their lanes.
 const FOLDED_MIN: usize = 6;
@@ -28,7 +28,7 @@ pub fn row(folded: &Overflow, topic: &Topic<'_>) -> Item {
     }
     let count = units::count(names.len(), "empty partition");
     let wordings = [format!("{count}: {}", units::list(&names)), count.clone()];
-    let wording = font::first_that_fits(&wordings, 12.0, Face::Sans, folded.area.width - 20.0);
+    let wording = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, folded.area.width - 20.0);
     item.parts.truncate(1);
-    item.with(text(folded.area.at(0.0, 0.5).offset(10.0, 0.0), wording).size(12.0).dim()).label(count)
+    item.with(text(folded.area.at(0.0, 0.5).offset(10.0, 0.0), wording).size(font_size::SMALL).dim()).label(count)
 }

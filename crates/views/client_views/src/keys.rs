@@ -14,9 +14,9 @@ use engine::{Command, Event, EventKind, NodeId};
 use keymap::{Baseline, Controls, Headline, KeyMap, Mapping, Overlay};
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Action, Area, ControlKind, Item, Picture, Segment, Tone, marks};
+use picture::{Action, Area, ControlKind, Item, ItemId, Picture, Segment, Tone, marks};
 use viewkit::logs::Topic;
-use viewkit::{Beat, Definition, Input, Offers, Outcome, Press, Trace, click, header, verb_entry};
+use viewkit::{Beat, Definition, Input, Offers, Outcome, Press, Trace, click, gap, header, verb_entry};
 
 use self::source::Source;
 use crate::buttons::is_listed;
@@ -121,7 +121,7 @@ impl Overlay for RunOverlay<'_> {
         let producer = run.snapshot.producers.iter().rfind(|producer| &*producer.name == self.source.name);
         let wait = producer.and_then(|it| crate::topic::metadata_refresh(it, &Topic::new(run, self.source.topic)));
         let Some(wait) = wait.filter(|_| self.input.shows_future) else { return line };
-        let (area, rest) = line.split_right((line.width * 0.36).clamp(130.0, 320.0), 8.0);
+        let (area, rest) = line.split_right((line.width * 0.36).clamp(130.0, 320.0), gap::LARGE);
         wait.countdown().draw(picture, self.input, area.inset(0.0, -3.0));
         rest
     }
@@ -188,7 +188,7 @@ fn selection(input: &Input<'_>, source: &Source<'_>, keys: &[keymap::Key]) -> Op
         let earlier = earlier.workload.as_ref()?;
         (!earlier.keys.contains(new) && old.iter().all(|key| earlier.keys.contains(key))).then(|| new.clone())
     };
-    let selected = input.subject.selection.as_deref().and_then(|id| id.strip_prefix("key:"));
+    let selected = input.subject.selection.as_deref().and_then(ItemId::key_in);
     let selected = selected.filter(|text| keys.iter().any(|key| key.text == *text));
     selected.map(str::to_owned).or_else(added)
 }
@@ -251,7 +251,9 @@ fn add_menus(picture: &mut Picture, input: &Input<'_>, source: &Source<'_>, sour
         topics.insert(0, verb_entry(Verb::AddPartition, grow));
     }
     let producers = others(|source| source.name.to_owned());
-    for (id, menu) in [(format!("producer:{}", source.name), producers), (format!("topic:{}", source.topic), topics)] {
+    for (id, menu) in
+        [(ItemId::producer(source.name).to_string(), producers), (ItemId::topic(source.topic).to_string(), topics)]
+    {
         if let Some(item) = picture.items.iter_mut().find(|item| item.id == id) {
             *item = Rc::new(menu.into_iter().fold((**item).clone(), Item::offers));
         }

@@ -56,7 +56,7 @@ use std::rc::Rc;
 use engine::group::{ClientMemberState, GroupEvent, GroupState};
 use engine::{EventKind, Time};
 use picture::{Area, Picture};
-use viewkit::{Beat, Definition, Input, Outcome, Subject, Trace};
+use viewkit::{Beat, Definition, Input, Outcome, Subject, Trace, gap};
 
 use crate::ownership::{self, Aspect, Backlog, FUTURE, Kind, Measure, Pace, Roster, switches};
 use layout::Layout;
@@ -114,7 +114,8 @@ fn draw(input: &Input<'_>) -> Picture {
 
 /// A line of the members with their actions, for the timeline.
 pub(crate) fn draw_strip(picture: &mut Picture, model: &Model<'_>, line: Area) {
-    let (button, line) = line.split_right(if model.input.size.is_narrow() { 32.0 } else { layout::ADD_WIDTH }, 6.0);
+    let (button, line) =
+        line.split_right(if model.input.size.is_narrow() { 32.0 } else { layout::ADD_WIDTH }, gap::MEDIUM);
     cards::draw_strip(picture, model, line);
     menu::add_button(picture, model, button);
 }

@@ -23,7 +23,7 @@ mod totals;
 
 use engine::Time;
 use picture::{Action, Area, Dash, Face, Item, Part, Picture, Tone, font, point, text};
-use viewkit::{Definition, Input, Outcome, header};
+use viewkit::{Definition, Input, Outcome, font_size, gap, header};
 
 use crate::group::{self, HEARTBEATS, Model, outcome, waits};
 use crate::ownership::{self, Axis, Bars, FUTURE, Inflow, Kind, Measure, Pace, Roster, switches};
@@ -68,7 +68,7 @@ impl Layout {
         let all = size.area().inset(if size.width < 700.0 { 12.0 } else { 16.0 }, 4.0);
         let has_room = size.height >= 140.0 + 90.0 * count as f32 && model.members.len() <= MEMBERS_MAX;
         let has_members = has_room && input.subject.may_adjust("commands");
-        let (members, all) = if has_members { all.split_bottom(38.0, 6.0) } else { (all, all) };
+        let (members, all) = if has_members { all.split_bottom(38.0, gap::MEDIUM) } else { (all, all) };
         let rows = sides.iter().map(|side| side.ledger.rows.len()).max().unwrap_or(0) as f32;
         let tallest = RULER + 24.0 + count as f32 * (36.0 + rows * (size.height / 11.0).max(44.0)).max(150.0);
         let all = all.inset(0.0, (all.height - tallest).max(0.0) / 2.0);
@@ -131,13 +131,13 @@ fn draw_runs(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
         let inline = layout.panel.is_none().then(|| totals::inline(input, &roster, &sides, side, line));
         line.width -= inline.as_ref().map_or(0.0, |totals| totals.bounds().width + 6.0);
         if layout.panel.is_some() {
-            let spare = line.width - font::width(&side.title.name, 16.0, Face::Bold) - 12.0;
-            let (room, rest) = line.split_right(spare.clamp(0.0, 330.0), 6.0);
+            let spare = line.width - font::width(&side.title.name, font_size::TITLE, Face::Bold) - 12.0;
+            let (room, rest) = line.split_right(spare.clamp(0.0, 330.0), gap::MEDIUM);
             let is_waiting = !waits::draw(&mut picture, model, room, &[], &format!("{}:", side.number)).is_empty();
             line = if is_waiting { rest } else { line };
         }
         let title = title(input, side, line);
-        let spare = line.split_left(title.bounds().width, 8.0).1;
+        let spare = line.split_left(title.bounds().width, gap::LARGE).1;
         picture.add(title);
         inline.into_iter().for_each(|totals| picture.add(totals));
         let (id, ledger, now) = (format!("bars{}", side.number), side.ledger, input.now);
@@ -190,10 +190,10 @@ fn draw_records(picture: &mut Picture, model: &Model<'_>, bars: &Bars<'_>, width
 }
 
 fn title(input: &Input<'_>, side: &Side<'_>, line: Area) -> Item {
-    let size = if input.size.is_narrow() { 14.0 } else { 16.0 };
+    let size = if input.size.is_narrow() { font_size::LARGE } else { font_size::TITLE };
     let name = text(line.at(0.0, 0.5), &side.title.name).size(size).bold().fit(line.width);
     let details = [side.title.detail.as_str(), ""];
-    let detail = font::first_that_fits(&details, 13.0, Face::Sans, line.width - name.width() - 6.0);
+    let detail = font::first_that_fits(&details, font_size::BODY, Face::Sans, line.width - name.width() - 6.0);
     let detail = text(name.at.offset((name.width() + 6.0).min(line.width), 0.5), detail).dim();
     let id = format!("run:{}", side.number);
     let label = format!("{}. {}", side.title.name, side.title.detail);

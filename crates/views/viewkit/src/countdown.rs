@@ -2,15 +2,14 @@
 
 use std::f32::consts::TAU;
 
-use engine::Time;
+use engine::{Duration, Time};
 use picture::{
     Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, Part, Picture, Point, Shade, Tone,
     font, text,
 };
 
-use crate::{Input, Press};
+use crate::{Input, Press, font_size, gap};
 
-const SECOND: u64 = 1_000_000;
 /// A shorter wait is over before a button could be pressed.
 const SKIP_MIN: u64 = 10_000;
 const ARC_POINTS: u8 = 24;
@@ -34,7 +33,7 @@ impl Countdown<'_> {
             return;
         }
         let is_stacked = area.height >= 42.0;
-        let (ring, rest) = area.split_left(if is_stacked { 32.0 } else { 18.0 }, 6.0);
+        let (ring, rest) = area.split_left(if is_stacked { 32.0 } else { 18.0 }, gap::MEDIUM);
         let left = self.time_left(input.now);
         let wordings: Vec<String> =
             self.what.iter().map(|what| format!("{what} in {left}")).chain([left.clone()]).collect();
@@ -42,20 +41,21 @@ impl Countdown<'_> {
         let width = skip.as_ref().map_or(0.0, Control::natural_width);
         let (button, line) = match is_stacked && skip.is_some() {
             true => Area::around(rest.center(), rest.width, 42.0).split_bottom(24.0, 0.0),
-            false => Area::around(rest.center(), rest.width, rest.height.min(26.0)).split_right(width, 2.0),
+            false => Area::around(rest.center(), rest.width, rest.height.min(26.0)).split_right(width, gap::TIGHT),
         };
         picture.controls.extend(skip.filter(|_| width <= rest.width).map(|skip| skip.at(Area { width, ..button })));
-        let words = font::first_that_fits(&wordings, 12.0, Face::Bold, line.width);
+        let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Bold, line.width);
         let item = Item::new(format!("countdown:{}", self.id))
             .with_all(self.ring(input.now, ring.center(), ring.width / 2.0 - 2.0))
-            .with(text(line.at(0.0, 0.5), words).size(12.0).bold().tone(Tone::Warn));
+            .with(text(line.at(0.0, 0.5), words).size(font_size::SMALL).bold().tone(Tone::Warn));
         picture.add(item.named("countdown", Tone::Warn).label(&wordings[0]).counting());
     }
 
     /// "31 s", rounded up to whole seconds.
     pub fn time_left(&self, now: Time) -> String {
         let left = self.until.0.saturating_sub(now.0);
-        let step = if self.until.0.saturating_sub(self.since.0) >= 2 * SECOND { SECOND } else { 1_000 };
+        let is_long = self.until.since(self.since) >= Duration::from_secs(2);
+        let Duration(step) = if is_long { Duration::from_secs(1) } else { Duration::from_millis(1) };
         units::short_duration(left.div_ceil(step) * step)
     }
 

@@ -6,6 +6,8 @@ pub mod click;
 mod countdown;
 mod definition;
 mod disks;
+pub mod font_size;
+pub mod gap;
 pub mod header;
 mod input;
 mod key_styles;

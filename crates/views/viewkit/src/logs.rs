@@ -9,7 +9,7 @@ use engine::event::{Record, TopicPartition};
 use engine::snapshot::{LogRecord, PartitionSnapshot, TopicSnapshot};
 use engine::sorting::Order;
 use engine::{Command, Snapshot};
-use picture::{Area, Dash, Item, Part, Picture, Tone, marks};
+use picture::{Area, Dash, Item, ItemId, Part, Picture, Tone, marks};
 
 pub use bundles::{Bundle, bundles};
 pub use controls::{control, place_right, switcher};
@@ -111,7 +111,7 @@ impl Log<'_> {
 
     /// The id and name of its lane.
     pub fn id(&self) -> String {
-        format!("partition:{}", self.name)
+        ItemId::partition(&self.name).to_string()
     }
 
     /// What a screen reader says of its lane.

@@ -3,7 +3,7 @@
 use moves::actions::{Offer, State, Verb};
 use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Item, ItemId, Picture, Segment};
 
-use crate::{Input, Press, click};
+use crate::{Input, Press, click, gap};
 
 /// Entries of an item's menu.
 pub type Menu = Vec<Segment>;
@@ -78,7 +78,7 @@ impl Offers {
                 *style = ButtonStyle::icon(icon);
             }
             if fits(&button) {
-                (button.area, row) = row.split_right(button.natural_width(), 4.0);
+                (button.area, row) = row.split_right(button.natural_width(), gap::SMALL);
                 picture.controls.insert(first, button);
             }
         }

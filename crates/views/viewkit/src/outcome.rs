@@ -6,7 +6,7 @@ use audit::Harm;
 pub use picture::Severity;
 use picture::{Area, Face, Item, font, text};
 
-use crate::Run;
+use crate::{Run, font_size};
 
 /// Both texts are lists of wordings, longest first. The first one that fits is drawn.
 #[derive(Clone, Debug, PartialEq)]
@@ -94,7 +94,11 @@ impl Outcome {
     /// Draws the icon and the headline in one area, and the detail in another.
     pub fn item(&self, id: &str, line: Area, detail: Option<Area>) -> Item {
         let (tone, at) = (self.severity.tone(), line.at(0.0, 0.5));
-        let (size, detail_size) = if line.width >= 420.0 { (18.0, 13.0) } else { (14.0, 12.0) };
+        let (size, detail_size) = if line.width >= 420.0 {
+            (font_size::HEADLINE, font_size::BODY)
+        } else {
+            (font_size::LARGE, font_size::SMALL)
+        };
         let icon = self.severity.icon(at, self.harms.is_empty());
         let headline = font::first_that_fits(&self.headline, size, Face::Bold, line.width - Severity::INDENT);
         let detail = detail.filter(|_| !self.detail.is_empty()).map(|area| {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use picture::{Action, Area, Control, ControlKind, Item, Part, Picture, Segment, Shape, Size, Tone, font, marks, text};
 
-use crate::{Input, SIZE_MIN};
+use crate::{Input, SIZE_MIN, font_size};
 use crate::{Press, titles};
 
 /// The option that chooses the run to draw where compared runs do not fit next to each other.
@@ -39,8 +39,11 @@ pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, height_min:
             } else {
                 [heading.at(0.02, 0.0), heading.at(0.98, 0.0)]
             };
-            let name =
-                text(heading.center().offset(0.0, 4.0), title).size(14.0).bold().middle().fit(heading.width - 16.0);
+            let name = text(heading.center().offset(0.0, 4.0), title)
+                .size(font_size::LARGE)
+                .bold()
+                .middle()
+                .fit(heading.width - 16.0);
             let divider = (side > 0).then(|| Part::line(ends, Tone::Wire, 1.0));
             picture.add(Item::new(format!("run:{side}")).with(name).with_all(divider).label(title));
             insert(&mut picture, one(side, Size::new(body.width, body.height)), body, side, title);

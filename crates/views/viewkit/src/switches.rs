@@ -6,9 +6,9 @@ use picture::{
     Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Icon, Item, Picture, Segment, font, text,
 };
 
-use crate::{Input, Press};
+use crate::{Input, Press, font_size, gap};
 
-const GAP: f32 = 8.0;
+const GAP: f32 = gap::LARGE;
 /// For how long after a switch the outcome explains it.
 const EXPLAINED: Duration = Duration::from_secs(5);
 
@@ -50,7 +50,8 @@ pub fn just_switched(input: &Input<'_>, name: &str) -> Option<String> {
 /// menu, and `last` follows it. Returns the width taken.
 pub fn place(picture: &mut Picture, switches: &[Control], last: Option<Control>, row: Area, keep: f32) -> f32 {
     let width = |control: &Control| control.natural_width().max(row.height) + GAP;
-    let caption_width = |control: &Control| caption(control).map_or(0.0, |it| font::width(it, 13.0, Face::Sans) + GAP);
+    let caption_width =
+        |control: &Control| caption(control).map_or(0.0, |it| font::width(it, font_size::BODY, Face::Sans) + GAP);
     let total = |controls: &[Control]| controls.iter().map(|it| width(it) + caption_width(it)).sum::<f32>();
     let arrange = |shown: usize| -> Vec<Control> {
         let (shown, hidden) = switches.split_at(shown);

@@ -5,6 +5,7 @@ use engine::snapshot::ConsumerSnapshot;
 use engine::topic_names::{CONSUMER_OFFSETS, SHARE_GROUP_STATE, TRANSACTION_STATE};
 use engine::transaction::Call;
 use picture::{Area, Face, Item, Part, Picture, Shade, Size, Tone, font, marks, point, text};
+use viewkit::font_size;
 
 use crate::{Input, Run, SIZE_MIN};
 
@@ -16,7 +17,7 @@ const LINES_MAX: usize = 4;
 pub fn explained(input: &Input<'_>, draw: &dyn Fn(&Input<'_>) -> Picture) -> Picture {
     let Some(reason) = reason(input.runs) else { return draw(input) };
     let (size, sentence) = (input.size, format!("{HEADING}: {reason}"));
-    let lines = font::wrap(&sentence, 13.0, Face::Bold, size.width - 40.0, LINES_MAX);
+    let lines = font::wrap(&sentence, font_size::BODY, Face::Bold, size.width - 40.0, LINES_MAX);
     let (band, rest) = size.area().split_bottom(lines.len() as f32 * LINE_HEIGHT + 20.0, 0.0);
     if size.width < SIZE_MIN.width || rest.height < SIZE_MIN.height {
         return Picture { facts: draw(input).facts, ..marks::notice(size, HEADING, &reason, None) };

@@ -2,12 +2,11 @@
 
 use std::rc::Rc;
 
-use picture::{Action, Picture};
+use picture::{Action, ItemId, Picture};
 
 /// Whether the playground shows a card of actions when the item with this id is selected.
 pub fn has_card(id: &str) -> bool {
-    let kind = id.split_once(':').map_or("", |(kind, _)| kind);
-    matches!(kind, "broker" | "topic" | "partition" | "producer" | "consumer" | "group" | "link")
+    id.parse::<ItemId>().is_ok_and(|id| !matches!(id, ItemId::Rack(_) | ItemId::Key(_)))
 }
 
 pub fn selectable(mut picture: Picture) -> Picture {

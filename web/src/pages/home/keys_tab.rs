@@ -1,7 +1,7 @@
 //! The Keys tab: the keys view without a simulation, opening in the middle of a switch from Java to librdkafka.
 
 use keymap::{Baseline, KeyMap, Mapping};
-use picture::{Action, Size, tween};
+use picture::{Action, ItemId, Size, tween};
 use wasm_bindgen_futures::spawn_local;
 use yew::{Html, Properties, component, html, use_callback, use_mut_ref, use_state_eq};
 
@@ -56,7 +56,7 @@ pub fn KeysTab(props: &KeysTabProps) -> Html {
     if !props.is_open {
         return Html::default();
     }
-    let selected = shown.selected.as_ref().map(|key| format!("key:{key}"));
+    let selected = shown.selected.as_ref().map(|key| ItemId::key(key).to_string());
     html! { <SavableFigure {draw} {on_action} {selected} label="Keys and their partitions" name="keys" {embed} /> }
 }
 

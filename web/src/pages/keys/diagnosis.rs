@@ -1,7 +1,7 @@
 //! The answer to "Which client wrote this?": the key map, the fix and the libraries.
 
 use keylab::{ConfigLine, Diagnosis, Writer};
-use picture::{Action, Size};
+use picture::{Action, ItemId, Size};
 use units::{count, grouped};
 use yew::{Html, Properties, component, html, use_callback, use_state};
 
@@ -22,11 +22,11 @@ pub fn DiagnosisFigure(props: &DiagnosisProps) -> Html {
     let key = use_state(|| None::<String>);
     let on_action = use_callback(key.setter(), |action: Action, key| {
         if let Action::Select(id) = action {
-            key.set(id.strip_prefix("key:").map(str::to_owned));
+            key.set(ItemId::key_in(&id).map(str::to_owned));
         }
         Ok(())
     });
-    let selected = key.as_ref().map(|key| format!("key:{key}"));
+    let selected = key.as_ref().map(|key| ItemId::key(key).to_string());
     let draw = use_callback((props.diagnosis.clone(), (*key).clone()), |size: Size, (diagnosis, key)| {
         diagnosis.draw(size, key.clone())
     });

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use keylab::{Comparison, Plan};
-use picture::{Action, Size};
+use picture::{Action, ItemId, Size};
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_callback, use_force_update, use_mut_ref};
 
 use super::lab::{Outcome, Shared};
@@ -52,12 +52,12 @@ pub fn KeyFigure(props: &KeyFigureProps) -> Html {
     let on_count = switch(|now, count| count.parse().ok().map(|count| now.with_partitions(count)));
     let on_action = use_callback((), move |action: Action, ()| {
         if let Action::Select(id) = action {
-            chosen.borrow_mut().key = id.strip_prefix("key:").map(str::to_owned);
+            chosen.borrow_mut().key = ItemId::key_in(&id).map(str::to_owned);
             redraw.force_update();
         }
         Ok(())
     });
-    let selected = key.as_ref().map(|key| format!("key:{key}"));
+    let selected = key.as_ref().map(|key| ItemId::key(key).to_string());
     let draw = use_callback((props.outcome.clone(), comparison, key), |size: Size, (outcome, comparison, key)| {
         let mut map = comparison.key_map(&outcome.parsed.keys, outcome.parse.encoding);
         map.selected.clone_from(key);

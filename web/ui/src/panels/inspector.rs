@@ -14,6 +14,7 @@ use std::fmt::Display;
 use engine::Snapshot;
 use engine::event::{NodeId, TopicPartition};
 use engine::snapshot::{BrokerState, PartitionSnapshot, TopicSnapshot};
+use picture::ItemId;
 use yew::{Callback, Html, Properties, component, html};
 
 use super::strip::HashStrip;
@@ -50,24 +51,31 @@ pub fn Inspector(props: &InspectorProps) -> Html {
                 if selection.is_some() { <button class="button quiet" onclick={close}>{ "Clear" }</button> }
             </div>
             { body }
-            if selection.is_none_or(|id| id.starts_with("producer:")) { <HashStrip session={session.clone()} /> }
+            if selection.is_none_or(|id| matches!(id.parse(), Ok(ItemId::Producer(_)))) { <HashStrip session={session.clone()} /> }
         </section>
     }
 }
 
 fn describe(session: &Session, side: usize, id: &str) -> Option<Html> {
-    let (kind, name) = id.split_once(':').unwrap_or((id, ""));
     let snapshot = &session.snapshot(side);
+    match id.parse() {
+        Ok(ItemId::Key(key)) => records::newest_of_key(session, snapshot, Some(&key)),
+        Ok(ItemId::Partition(name)) => cluster::partition(session, side, &name),
+        Ok(ItemId::Broker(id) | ItemId::BrokerPart(id, _)) => cluster::broker(session, side, id),
+        Ok(ItemId::Producer(name)) => clients::producer(session, snapshot, &name),
+        Ok(ItemId::Consumer(name)) => clients::consumer(snapshot, &name),
+        Ok(ItemId::Group(name)) => groups::group(session, side, snapshot, &name),
+        _ => describe_view_item(session, side, snapshot, id),
+    }
+}
+
+/// An item whose id has a form of its own view.
+fn describe_view_item(session: &Session, side: usize, snapshot: &Snapshot, id: &str) -> Option<Html> {
+    let (kind, name) = id.split_once(':').unwrap_or((id, ""));
     match kind {
         "record" => records::record(session, snapshot, name.split('#').next()?),
-        "key" => records::newest_of_key(session, snapshot, Some(name)),
         "keyless" => records::newest_of_key(session, snapshot, None),
-        "partition" => cluster::partition(session, side, name),
         "replica" => cluster::replica(session, side, name),
-        "broker" => cluster::broker(session, side, name.split(':').next()?),
-        "producer" => clients::producer(session, snapshot, name),
-        "consumer" => clients::consumer(snapshot, name),
-        "group" => groups::group(session, side, snapshot, name),
         "message" => message(snapshot, name.split(':').next()?),
         "marker" => transactions::marker(snapshot, name),
         "transaction" => transactions::transaction(snapshot, name),

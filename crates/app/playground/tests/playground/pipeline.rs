@@ -105,7 +105,7 @@ fn a_member_added_in_the_picture_gets_a_producer_of_its_own() {
     player.seek(Time::from_millis(6_000));
     let picture = player.picture(SIZES[1]).unwrap();
     let menus = picture.items.iter().flat_map(|item| &item.menu);
-    let (_, add) = menus.into_iter().find(|(label, _)| label == "Add a consumer").unwrap();
+    let add = &menus.into_iter().find(|entry| entry.label == "Add a consumer").unwrap().action;
     player.perform(add).unwrap();
     player.seek(END);
     let snapshot = player.snapshot(0, 0);

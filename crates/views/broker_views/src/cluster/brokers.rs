@@ -5,8 +5,8 @@ use engine::event::LinkState;
 use engine::snapshot::{BrokerSnapshot, BrokerState};
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Area, Color, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, font, text};
-use viewkit::Offers;
+use picture::{Area, Color, Dash, Face, Icon, Item, ItemId, Part, Picture, Shade, Tone, font, text};
+use viewkit::{Offers, font_size, gap};
 
 use super::grid::split_card;
 use super::layout::{Layout, MARKED_TILE};
@@ -57,7 +57,7 @@ fn place_button(
     (choices, width): (&[Choice], f32),
     row: Area,
 ) -> Area {
-    let (area, rest) = row.split_right(if row.width >= width + 76.0 { width } else { ICON_WIDTH }, 2.0);
+    let (area, rest) = row.split_right(if row.width >= width + 76.0 { width } else { ICON_WIDTH }, gap::TIGHT);
     let area = Area::around(area.center(), area.width, (row.height - 2.0).min(26.0));
     let button = buttons::first_of(offers, names, choices, area).filter(|_| rest.width >= 30.0);
     let left = if button.is_some() { rest } else { row };
@@ -79,7 +79,7 @@ pub fn draw_countdowns(picture: &mut Picture, model: &Model<'_>, layout: &Layout
 }
 
 pub fn rack_id(name: Option<&str>) -> String {
-    format!("rack:{}", name.unwrap_or_default())
+    ItemId::rack(name.unwrap_or_default()).to_string()
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
@@ -90,7 +90,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         let row = frame.inset(spacing.padding + 3.0, 0.0).split_top(spacing.title, 0.0).0;
         let offers = Offers::of(model.input, |state| rack.map(|name| actions::rack(state, name)).unwrap_or_default());
         let row = place_button(picture, &offers, (&rack_id(*name), &title), (&FAIL, 76.0), row);
-        let size = if row.height > 30.0 { 15.0 } else { 12.0 };
+        let size = if row.height > 30.0 { font_size::HEADING } else { font_size::SMALL };
         let shown = font::first_that_fits(&[title.as_str(), name.unwrap_or("none")], size, Face::Bold, row.width);
         let body = Part::rect(*frame, spacing.padding + 6.0).fill(Color::LANE).stroke(Tone::Line, 1.0);
         let item = Item::new(rack_id(*name)).with(body).with(text(row.at(0.0, 0.53), shown).size(size).bold());
@@ -123,7 +123,7 @@ fn card(picture: &mut Picture, model: &Model<'_>, layout: &Layout, index: usize,
         }
         _ => body.fill(Tone::Panel).stroke(Tone::Wire, 1.0),
     };
-    let id = format!("broker:{number}");
+    let id = ItemId::Broker(number).to_string();
     let has_offers = model.brokers.len() <= MENUS_MAX || model.is_marked(&id);
     let offers = Offers::of(model.input, |state| if has_offers { actions::broker(state, number) } else { Vec::new() });
     let top = place_button(picture, &offers, (&id, &format!("Broker {number}")), (&KILL, 52.0), top);
@@ -138,7 +138,8 @@ fn card(picture: &mut Picture, model: &Model<'_>, layout: &Layout, index: usize,
         }
         item = item.with_all(counts(room, &replicas));
         let partitions = replicas.iter().filter(|replica| replica.stands_for_partition());
-        item.names.extend(partitions.map(|replica| (format!("partition:{}", model.name(replica.key)), Tone::Ink)));
+        item.names
+            .extend(partitions.map(|replica| (ItemId::Partition(model.name(replica.key)).to_string(), Tone::Ink)));
     }
     let rack = broker.rack.map(|rack| format!(" in rack {rack}")).unwrap_or_default();
     let state = fault.map_or("running".to_owned(), |_| units::list(faults.iter().map(|fault| fault.word)));
@@ -149,7 +150,7 @@ fn card(picture: &mut Picture, model: &Model<'_>, layout: &Layout, index: usize,
 
 /// The icon, the name and the fault, as far as they fit.
 fn heading(model: &Model<'_>, row: Area, number: u32, fault: Option<Fault>) -> Vec<Part> {
-    let size = if row.height >= 36.0 { 14.0 } else { 12.0 };
+    let size = if row.height >= 36.0 { font_size::LARGE } else { font_size::SMALL };
     let tone = fault.map_or(Tone::Ink, |fault| fault.tone);
     let names = [format!("Broker {number}"), number.to_string()];
     let indent = size * 2.0 - 9.0;
@@ -158,13 +159,14 @@ fn heading(model: &Model<'_>, row: Area, number: u32, fault: Option<Fault>) -> V
     // The widest name decides, so that all cards use the same form.
     let widest = font::width(if model.brokers.len() < 10 { "Broker 0" } else { "Broker 00" }, size, Face::Bold);
     // The tiles of a dead broker say that it is offline. Any other fault is worth shortening the name for.
-    let needed =
-        fault.filter(|fault| fault.icon != Icon::Bolt).map_or(0.0, |fault| font::width(fault.word, 12.0, Face::Sans));
+    let needed = fault
+        .filter(|fault| fault.icon != Icon::Bolt)
+        .map_or(0.0, |fault| font::width(fault.word, font_size::SMALL, Face::Sans));
     let names = &names[usize::from(room.width < widest + needed)..];
     let name = font::first_that_fits(names, size, Face::Bold, room.width);
     let name = if has_icon { text(room.at(0.0, 0.52), name) } else { text(room.at(0.5, 0.52), name).middle() };
     let name = name.size(size).bold().tone(tone);
-    let word = fault.map(|fault| text(room.at(1.0, 0.52), fault.word).size(12.0).tone(tone).end());
+    let word = fault.map(|fault| text(room.at(1.0, 0.52), fault.word).size(font_size::SMALL).tone(tone).end());
     let word = word.filter(|word| has_icon && name.width() + word.width() <= room.width);
     let (icon, color) = fault.map_or((Icon::Server, Tone::Dim), |fault| (fault.icon, tone));
     let icon = has_icon.then(|| Part::icon(icon, row.at(0.0, 0.52).offset(size / 2.0, 0.0), size, color));
@@ -196,7 +198,8 @@ fn counts(room: Area, replicas: &[Replica<'_>]) -> Vec<Part> {
     lines.extend((records > 0).then(|| (units::count(records, "record"), Tone::Dim)));
     let pitch = (rest.height / 4.0).clamp(LINE, 22.0);
     for (row, (line, tone)) in lines.into_iter().take((rest.height / pitch) as usize).enumerate() {
-        let line = text(rest.at(0.0, 0.0).offset(0.0, (row as f32 + 0.5) * pitch), line).size(12.0).tone(tone);
+        let line =
+            text(rest.at(0.0, 0.0).offset(0.0, (row as f32 + 0.5) * pitch), line).size(font_size::SMALL).tone(tone);
         parts.extend((line.width() <= rest.width).then(|| line.into()));
     }
     parts

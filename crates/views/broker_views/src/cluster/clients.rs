@@ -5,7 +5,7 @@ use engine::snapshot::{ClientProcess, ConsumerSnapshot, ProducerSnapshot, Produc
 use engine::transaction::ClientState as TransactionState;
 use moves::actions;
 use picture::{Area, Dash, Face, Item, Part, Picture, Point, Shade, Tone, font, text};
-use viewkit::{Menu, Offers};
+use viewkit::{Menu, Offers, font_size};
 
 use super::brokers::rack_id;
 use super::layout::Layout;
@@ -156,7 +156,7 @@ pub fn groups<'a>(model: &Model<'a>) -> impl Iterator<Item = &'a str> + use<'a> 
 
 /// Marks the members of a group: "G1" for the first. A lone letter or number would be read as a rack or a broker.
 pub fn group_badge(at: Point, index: usize) -> [Part; 2] {
-    let name = text(at, format!("G{}", index + 1)).size(12.0).middle().tone(Tone::OnMember);
+    let name = text(at, format!("G{}", index + 1)).size(font_size::SMALL).middle().tone(Tone::OnMember);
     [Part::rect(Area::around(at, 2.0 * BADGE, 16.0), 5.0).fill(Tone::Member(index as u8)), name.into()]
 }
 
@@ -191,12 +191,14 @@ fn pill(area: Area, name: &str, wordings: &[String], tone: Tone, has_ended: bool
         Tone::Dim => body.fill(Tone::Panel).stroke(Tone::Wire, 1.0),
         _ => body.fill(tone.shade(Shade::Wash)).stroke(tone.shade(Shade::Strong), 1.0),
     };
-    let (room, size) = (area.width - 6.0, if area.height >= 40.0 && area.width >= 120.0 { 13.0 } else { 12.0 });
+    let (room, size) =
+        (area.width - 6.0, if area.height >= 40.0 && area.width >= 120.0 { font_size::BODY } else { font_size::SMALL });
     let name = text(area.center().offset(0.0, -7.5), name).size(size).bold().middle().fit(room);
-    let detail = text(area.center().offset(0.0, 7.5), font::first_that_fits(wordings, 12.0, Face::Sans, room));
+    let detail =
+        text(area.center().offset(0.0, 7.5), font::first_that_fits(wordings, font_size::SMALL, Face::Sans, room));
     [
         body.dash(if has_ended { Dash::Dashed } else { Dash::Solid }),
         name.into(),
-        detail.size(12.0).middle().tone(tone).into(),
+        detail.size(font_size::SMALL).middle().tone(tone).into(),
     ]
 }

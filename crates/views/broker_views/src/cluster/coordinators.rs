@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use picture::{Action, Area, Face, Item, Part, Picture, Tone, font, text};
+use picture::{Action, Area, Face, Item, ItemId, Part, Picture, Tone, font, text};
+use viewkit::{font_size, gap};
 
 use super::layout::Layout;
 use super::model::Model;
 
-const GAP: f32 = 2.0;
+const GAP: f32 = gap::TIGHT;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Kind {
@@ -34,7 +35,7 @@ impl Kind {
     fn id(self, name: &str, broker: u32) -> String {
         match self {
             Kind::Controller => "controller".to_owned(),
-            Kind::Group => format!("group:{name}"),
+            Kind::Group => ItemId::group(name).to_string(),
             Kind::Transaction => format!("transaction:{name}"),
             Kind::Share => format!("share:{name}:{broker}"),
         }
@@ -88,7 +89,7 @@ fn places(tabs: &[Tab<'_>], row: Area, wires: &[Area]) -> Vec<[Part; 2]> {
         count @ 2.. if form < 3 => format!("{} ×{count}", kind.titles()[form]),
         _ => kind.titles()[form].to_owned(),
     };
-    let width = |tab: &Tab<'_>, form| font::width(&title(tab, form), 12.0, Face::Sans) + 8.0 + GAP;
+    let width = |tab: &Tab<'_>, form| font::width(&title(tab, form), font_size::SMALL, Face::Sans) + 8.0 + GAP;
     let total = |form| tabs.iter().map(|tab| width(tab, form)).sum::<f32>();
     let clear_of_wires = |form| {
         let slack = row.width - total(form);
@@ -104,7 +105,7 @@ fn places(tabs: &[Tab<'_>], row: Area, wires: &[Area]) -> Vec<[Part; 2]> {
     let place = |tab: &Tab<'_>| {
         let area = Area { x, width: width(tab, form) * scale - GAP, ..row };
         x = area.right() + GAP;
-        let title = text(area.center(), title(tab, form)).size(12.0).middle().fit(area.width);
+        let title = text(area.center(), title(tab, form)).size(font_size::SMALL).middle().fit(area.width);
         [Part::rect(area, 5.0).fill(Tone::Panel).stroke(Tone::Wire, 1.0), title.into()]
     };
     tabs.iter().map(place).collect()
@@ -115,7 +116,7 @@ fn item(model: &Model<'_>, (kind, names): Tab<'_>, broker: u32) -> Item {
     let target = |name: &&str| if kind == Kind::Share { Kind::Group } else { kind }.id(name, broker);
     let selected = names.iter().position(|name| Some(target(name)) == model.input.subject.selection);
     let next = &names[selected.map_or(0, |index| (index + 1).min(names.len() - 1))];
-    let mut item = Item::new(kind.id(names[0], broker)).inside(format!("broker:{broker}"));
+    let mut item = Item::new(kind.id(names[0], broker)).inside(ItemId::Broker(broker));
     item.names = names.iter().map(|name| (kind.id(name, broker), Tone::Ink)).collect();
     match kind {
         Kind::Controller => item.label("Active controller"),

@@ -1,9 +1,9 @@
 //! The lines under the cluster: the topics and the legend, then cross-rack traffic and what is left out.
 
 use engine::snapshot::TopicSnapshot;
-use picture::{Area, Face, Item, Part, Picture, Tone, font, text};
+use picture::{Area, Face, Item, ItemId, Part, Picture, Tone, font, text};
 
-use viewkit::logs;
+use viewkit::{font_size, logs};
 
 use super::layout::{FOOTER_LINE, Layout};
 use super::model::{Client, Model, Role};
@@ -26,12 +26,14 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: 
     }
     let used = topics(picture, model, first);
     legend(picture, model, first.split_left(used.min(first.width), GAP).1.split_right(GAP, 0.0).1);
-    let shortest = |wordings: &[String]| wordings.last().map_or(0.0, |line| font::width(line, 12.0, Face::Sans) + GAP);
+    let shortest =
+        |wordings: &[String]| wordings.last().map_or(0.0, |line| font::width(line, font_size::SMALL, Face::Sans) + GAP);
     for (index, (id, wordings, tone)) in notes.iter().enumerate().filter(|(_, note)| !note.1.is_empty()) {
         let reserved: f32 = notes[index + 1..].iter().map(|note| shortest(&note.1)).sum();
         let room = (second.width - reserved).max(shortest(wordings)).min(second.width);
-        let line =
-            text(second.at(0.0, 0.5), font::first_that_fits(wordings, 12.0, Face::Sans, room)).size(12.0).tone(*tone);
+        let line = text(second.at(0.0, 0.5), font::first_that_fits(wordings, font_size::SMALL, Face::Sans, room))
+            .size(font_size::SMALL)
+            .tone(*tone);
         second = second.split_left((line.width() + GAP).min(second.width), 0.0).1;
         picture.add(Item::new(*id).with(line).label(&wordings[0]));
     }
@@ -74,18 +76,20 @@ fn topics(picture: &mut Picture, model: &Model<'_>, row: Area) -> f32 {
         let (at, sign, details) = (room.at(0.0, 0.5), model.sign(*index), describe(topic));
         let tone = if sign.is_some() { model.tone((*index, 0)) } else { Tone::Ink };
         let start = if sign.is_some() { text(at.offset(13.0, 0.0), "") } else { text(at, "Topic ") };
-        let name = start.size(12.0).dim().then(&topic.name).bold().tone(tone).fit(share.max(170.0));
-        let detail = font::first_that_fits(&details, 12.0, Face::Sans, share - name.width() - 2.0 * GAP);
+        let name = start.size(font_size::SMALL).dim().then(&topic.name).bold().tone(tone).fit(share.max(170.0));
+        let detail = font::first_that_fits(&details, font_size::SMALL, Face::Sans, share - name.width() - 2.0 * GAP);
         let line = name.then(detail).dim();
         let width = line.bounds().right() - room.x;
         if width + if nth + 1 < topics.len() { MORE_TOPICS + GAP } else { 0.0 } > room.width {
             let more = format!("+{}", units::count(topics.len() - nth, "topic"));
-            let mut item = Item::new("topics").with(text(at, &more).size(12.0).dim().fit(room.width)).label(more);
-            item.names = topics[nth..].iter().map(|(_, topic)| (format!("topic:{}", topic.name), Tone::Ink)).collect();
+            let mut item =
+                Item::new("topics").with(text(at, &more).size(font_size::SMALL).dim().fit(room.width)).label(more);
+            item.names =
+                topics[nth..].iter().map(|(_, topic)| (ItemId::topic(&topic.name).to_string(), Tone::Ink)).collect();
             picture.add(item);
             return row.width;
         }
-        let id = format!("topic:{}", topic.name);
+        let id = ItemId::topic(&topic.name).to_string();
         let item =
             Item::new(&id).with(line).with_all(sign.map(|sign| Part::icon(sign, at.offset(5.0, 0.0), 9.0, tone)));
         picture.add(item.named(id, tone).label(format!("Topic {}{}", topic.name, details[0].replace(" ·", ","))));
@@ -106,7 +110,7 @@ fn legend(picture: &mut Picture, model: &Model<'_>, room: Area) {
     let (mut item, mut x) = (Item::new("legend"), room.x);
     for (role, word) in entries.into_iter().chain(is_reassigning.then_some((Role::Adding, "Being added"))) {
         let swatch = Area::new(x, room.y + 2.0, SWATCH, room.height - 4.0);
-        let word = text(swatch.at(1.0, 0.5).offset(5.0, 0.0), word).size(12.0).dim();
+        let word = text(swatch.at(1.0, 0.5).offset(5.0, 0.0), word).size(font_size::SMALL).dim();
         if word.bounds().right() > room.right() {
             break;
         }
@@ -119,7 +123,7 @@ fn legend(picture: &mut Picture, model: &Model<'_>, room: Area) {
     }
     for (index, group) in super::clients::groups(model).enumerate() {
         let badge = Area::new(x, room.y, SWATCH + 4.0, room.height);
-        let word = text(badge.at(1.0, 0.5).offset(3.0, 0.0), format!("Group {group}")).size(12.0).dim();
+        let word = text(badge.at(1.0, 0.5).offset(3.0, 0.0), format!("Group {group}")).size(font_size::SMALL).dim();
         if word.bounds().right() + GAP > room.right() {
             break;
         }

@@ -2,7 +2,8 @@
 
 use engine::event::TopicPartition;
 use engine::sorting::Order;
-use picture::{Area, Size};
+use picture::{Area, ItemId, Size};
+use viewkit::gap;
 
 use super::grid::{Grid, Request, TileGrid, split_card};
 use super::model::{Model, PartitionKey};
@@ -10,7 +11,7 @@ use super::model::{Model, PartitionKey};
 /// More replicas than this are counted, however much room there is, to keep frames cheap.
 const TILES_MAX: usize = 640;
 const CLIENT_WIDTH: (f32, f32) = (92.0, 240.0);
-const CLIENT_GAP: f32 = 6.0;
+const CLIENT_GAP: f32 = gap::MEDIUM;
 pub const FOOTER_LINE: f32 = 19.0;
 /// Wires get room only if the cards stay at least this large.
 const WIRED_CARD_MIN: Size = Size::new(72.0, 56.0);
@@ -57,8 +58,11 @@ impl Layout {
         let (grid, channel, clients) = found.unwrap_or_default();
         let tiles = grid.cards.first().and_then(|card| TileGrid::new(split_card(*card).1, slots(model)));
         let partition = |id: &str| {
-            let name = id.strip_prefix("partition:").or_else(|| id.strip_prefix("replica:")?.split('@').next())?;
-            TopicPartition::split(name).and_then(|(topic, number)| model.key(topic, number))
+            let name = match id.parse() {
+                Ok(ItemId::Partition(name)) => name,
+                _ => id.strip_prefix("replica:")?.split('@').next()?.to_owned(),
+            };
+            TopicPartition::split(&name).and_then(|(topic, number)| model.key(topic, number))
         };
         let marked = engine::sorting::set(model.marked().filter_map(partition)).into_iter().collect();
         Layout { wired: super::wires::wired_clients(model, &clients), grid, tiles, channel, clients, footer, marked }

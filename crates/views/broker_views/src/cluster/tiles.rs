@@ -2,8 +2,8 @@
 
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Point, Shade, Size, Text, Tone, font, point, text};
-use viewkit::{Offers, logs, verb_entry};
+use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Point, Shade, Size, Text, Tone, font, point, text};
+use viewkit::{Offers, font_size, logs, verb_entry};
 
 use super::layout::Layout;
 use super::model::{Model, Replica, Role};
@@ -26,7 +26,8 @@ impl Form {
     fn new(model: &Model<'_>, area: Area) -> Form {
         let has_sign = model.topics.len() > 1;
         if area.height >= 52.0 && area.width >= 38.0 {
-            let (row, name_size) = if area.height >= 84.0 && area.width >= 54.0 { (22.0, 17.0) } else { (16.0, 13.0) };
+            let (row, name_size) =
+                if area.height >= 84.0 && area.width >= 54.0 { (22.0, 17.0) } else { (16.0, font_size::BODY) };
             let lines = (((area.height - 2.0 * row - 4.0) / LINE) as usize)
                 .min(1 + usize::from(model.shows("offsets")) + usize::from(has_sign));
             let content = Area::around(area.center(), area.width - 4.0, 2.0 * row + lines as f32 * LINE);
@@ -130,7 +131,10 @@ fn tile(model: &Model<'_>, replica: Replica<'_>, area: Area, form: &Form) -> Ite
         (!title.is_empty()).then(|| text(form.name.center(), title).size(form.name_size).bold().middle().tone(ink));
     let end = partition.logs.iter().find(|log| log.broker == broker).map_or(0, |log| log.log_end_offset);
     let line = |(row, line): (usize, String)| -> Text {
-        text(point(area.center().x, form.name.bottom() + (row as f32 + 0.5) * LINE), line).size(12.0).middle().tone(ink)
+        text(point(area.center().x, form.name.bottom() + (row as f32 + 0.5) * LINE), line)
+            .size(font_size::SMALL)
+            .middle()
+            .tone(ink)
     };
     let lines = details(model, replica, end, form.lines, area.width - 2.0).into_iter().enumerate().map(line);
     let sign = model.sign(topic).map(|sign| Part::icon(sign, form.sign, SIGN, ink));
@@ -142,7 +146,7 @@ fn tile(model: &Model<'_>, replica: Replica<'_>, area: Area, form: &Form) -> Ite
     let status = status.first().map(|status| format!(", {status}")).unwrap_or_default();
     let id = format!("replica:{name}@{broker}");
     let item = Item::new(&id).with(body).with_all(title).with_all(sign).with_all(lines).named(id, tone).selectable();
-    item.inside(format!("broker:{broker}")).label(format!("{name}: {kind}{status}, log end offset {end}"))
+    item.inside(ItemId::Broker(broker)).label(format!("{name}: {kind}{status}, log end offset {end}"))
 }
 
 /// The lines under a tile's name: its topic, its status, its log end offset and the leader's newest key.
@@ -150,8 +154,8 @@ fn details(model: &Model<'_>, replica: Replica<'_>, end: u64, lines_max: usize, 
     if lines_max == 0 {
         return Vec::new();
     }
-    let fits = |line: &String| font::width(line, 12.0, Face::Sans) <= room;
-    let shortened = |line: &str| font::fit(line, 12.0, Face::Sans, room - 2.0);
+    let fits = |line: &String| font::width(line, font_size::SMALL, Face::Sans) <= room;
+    let shortened = |line: &str| font::fit(line, font_size::SMALL, Face::Sans, room - 2.0);
     let topic = (model.topics.len() > 1 && lines_max > 1).then(|| shortened(model.topics[replica.key.0].name));
     let status = status(replica).iter().map(|status| (*status).to_owned()).find(fits);
     if !model.shows("offsets") {
@@ -171,8 +175,8 @@ fn leadership(model: &Model<'_>, replica: Replica<'_>, area: Area, form: &Form) 
     let (partition, name, tone) = (replica.partition, model.name(replica.key), model.tone(replica.key));
     let (shape, ink) = body(area, replica.role, tone);
     let (fill, outline) = (shape.fill, Part { fill: None, stroke: None, ..shape });
-    let id = format!("partition:{name}");
-    let item = Item::new(&id).named(id, tone).selectable().floating().inside(format!("broker:{}", replica.broker));
+    let id = ItemId::partition(&name).to_string();
+    let item = Item::new(&id).named(id, tone).selectable().floating().inside(ItemId::Broker(replica.broker));
     let Some(leader) = partition.leader else {
         let cross = form.crown.map(|(at, size)| Part::icon(Icon::Cross, at, size - 2.0, Tone::Bad));
         return item

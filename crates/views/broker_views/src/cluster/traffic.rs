@@ -8,14 +8,13 @@ use std::rc::Rc;
 
 use engine::event::{Record, TopicPartition};
 use engine::share::ShareEvent;
-use engine::{Event, EventKind, sorting};
+use engine::{Duration, Event, EventKind, sorting};
 
 use super::beats::TOGETHER;
 use super::clients;
 use super::model::{ClientState, Model, PartitionKey};
 
-const SECOND: u64 = 1_000_000;
-const WINDOW: u64 = 5 * SECOND;
+const WINDOW: Duration = Duration::from_secs(5);
 /// A past with this many events may have lost its start, so the window begins no earlier than its first event.
 const LONG_PAST: usize = 2_000;
 
@@ -45,11 +44,11 @@ impl Traffic {
     pub fn new(model: &Model<'_>) -> Traffic {
         let (now, past) = (model.input.now.0, model.run.past);
         let span = match past.first().filter(|_| past.len() >= LONG_PAST) {
-            Some(first) => now.saturating_sub(first.moment.time.0).clamp(TOGETHER, WINDOW),
-            None => now.clamp(SECOND, WINDOW),
+            Some(first) => now.saturating_sub(first.moment.time.0).clamp(TOGETHER, WINDOW.0),
+            None => now.clamp(Duration::from_secs(1).0, WINDOW.0),
         };
         let start = past.partition_point(|event| event.moment.time.0 + span <= now);
-        let rate = |bytes: u64| (bytes as f64 * SECOND as f64 / span as f64).round() as u64;
+        let rate = |bytes: u64| (bytes as f64 * Duration::from_secs(1).0 as f64 / span as f64).round() as u64;
         let (mut flows, mut crossing) = (Vec::new(), [0, 0]);
         let (transfers, replication) = scan(model, start);
         for (client, moved) in model.clients.iter().zip(transfers) {

@@ -4,6 +4,7 @@ use engine::NodeId;
 use engine::event::LinkState;
 use engine::snapshot::BrokerState;
 use picture::{Area, Dash, Item, Part, Picture, Point, Shade, Tone, marks, point, text};
+use viewkit::font_size;
 
 use super::layout::{ClientPlace, Layout};
 use super::model::{Client, Model};
@@ -185,7 +186,7 @@ fn label(
     };
     let (wording, area) = [&title, &rate].into_iter().find_map(|wording| Some((wording, place(wording)?)))?;
     let (body, words) =
-        (Part::rect(area, LABEL_HEIGHT / 2.0), text(area.center(), wording).size(12.0).middle().tone(tone));
+        (Part::rect(area, LABEL_HEIGHT / 2.0), text(area.center(), wording).size(font_size::SMALL).middle().tone(tone));
     let item = Item::new(format!("rate:{}", client.id)).inside(&client.id).label(&title);
     Some(match crosses_racks {
         Some(true) => {

@@ -6,6 +6,7 @@
 use engine::scenario::Brokers;
 use picture::{Area, Face, Item, Part, Picture, Shade, Size, Tone, font, text};
 use units::byte_rate;
+use viewkit::font_size;
 
 use super::model::Model;
 
@@ -58,7 +59,7 @@ impl Bandwidth {
         let taken = [format!("The move may take {moving} of the leader's {total}"), format!("Move: {moving}")];
         let left = [format!("{free} left for clients"), format!("Clients: {free}")];
         let words = |x: f32, wordings: &[String]| {
-            text(line.at(x, 0.5), font::first_that_fits(wordings, 13.0, Face::Bold, line.width / 2.0)).bold()
+            text(line.at(x, 0.5), font::first_that_fits(wordings, font_size::BODY, Face::Bold, line.width / 2.0)).bold()
         };
         let used = Area { width: bar.width * self.moving as f32 / self.total as f32, ..bar };
         let item = Item::new("bandwidth")

@@ -1,6 +1,7 @@
 //! Draws the cards above the replicas.
 
 use picture::{Area, Face, Item, Picture, Text, Tone, marks, text};
+use viewkit::font_size;
 
 use super::actions::SEND;
 use super::clients::Card;
@@ -30,7 +31,7 @@ pub fn draw(picture: &mut Picture, layout: &Layout, cards: &[Card]) {
                 if layout.form == Form::Narrow { 12.0 } else { 13.0 },
             ))
             .with(fitting(inner.at(0.0, 0.51), &card.headlines, size, Face::Bold, inner.width).tone(card.tone))
-            .with(fitting(inner.at(0.0, 0.81), &card.details, 12.0, Face::Sans, inner.width).dim());
+            .with(fitting(inner.at(0.0, 0.81), &card.details, font_size::SMALL, Face::Sans, inner.width).dim());
         picture.add(finish(card, item));
     }
 }
@@ -41,8 +42,8 @@ pub fn draw_button(picture: &mut Picture, card: &Card, area: Area, width: f32) -
         true => Area::new(area.right() - width - 8.0, area.y + 6.0, width, 26.0),
         false => Area::new(area.right() - width, area.y - 3.0, width, 21.0),
     };
-    let name = card.id.trim_start_matches("producer:");
-    let Some(button) = buttons::first_of(&card.offers, (&card.id, name), &SEND, place) else { return 0.0 };
+    let name = card.producer().unwrap_or_else(|| card.id.clone());
+    let Some(button) = buttons::first_of(&card.offers, (&card.id, &name), &SEND, place) else { return 0.0 };
     picture.controls.push(button);
     width
 }
@@ -59,8 +60,11 @@ pub fn finish(card: &Card, item: Item) -> Item {
 
 fn title(card: &Card, area: Area, size: f32) -> Text {
     let at = area.at(0.0, 0.2);
-    let titles: Vec<Text> =
-        card.titles.iter().map(|(bold, plain)| text(at, bold).size(size).bold().then(plain).size(12.0).dim()).collect();
+    let titles: Vec<Text> = card
+        .titles
+        .iter()
+        .map(|(bold, plain)| text(at, bold).size(size).bold().then(plain).size(font_size::SMALL).dim())
+        .collect();
     let title = titles.iter().find(|title| title.width() <= area.width).or(titles.last());
     title.cloned().unwrap_or_else(|| text(at, "")).fit(area.width)
 }

@@ -2,7 +2,7 @@
 
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, PositionSnapshot, ProducerSnapshot, ProducerState};
 use engine::{EventKind, KafkaError, Snapshot, Time};
-use picture::Tone;
+use picture::{ItemId, Tone};
 use units::grouped;
 use viewkit::{Menu, Offers};
 
@@ -48,6 +48,11 @@ pub struct Card {
 }
 
 impl Card {
+    /// The name of its client, if that is a producer.
+    pub fn producer(&self) -> Option<String> {
+        if let Ok(ItemId::Producer(name)) = self.id.parse() { Some(name) } else { None }
+    }
+
     fn new(id: String, titles: Vec<(String, String)>) -> Card {
         let (headlines, details, offers, menu) = Default::default();
         Card { id, titles, headlines, details, tone: Tone::Dim, link: Link::None, offers, menu }
@@ -139,7 +144,8 @@ fn consumer(model: &Model<'_>, name: &str, count: usize) -> Card {
     let now = model.snapshot.consumers.iter().rfind(|consumer| &*consumer.name == name);
     let rack = now.and_then(|consumer| consumer.rack.as_ref());
     let tag = rack.map(|rack| format!("client.rack={rack}")).unwrap_or_default();
-    let card = Card::new(format!("consumer:{name}"), titles(model, ("Consumer", name), &tag, count.saturating_sub(1)));
+    let card =
+        Card::new(ItemId::consumer(name).to_string(), titles(model, ("Consumer", name), &tag, count.saturating_sub(1)));
     let Some(&PositionSnapshot { position, read_from, .. }) = now.and_then(|consumer| position(model, consumer)) else {
         return card.says(Tone::Dim, &["Not reading yet", "Idle"], &[]);
     };
@@ -220,7 +226,7 @@ fn producer(model: &Model<'_>, name: &str, more: usize) -> Card {
     let find = |snapshot: &'_ Snapshot| snapshot.producers.iter().rposition(|producer| &*producer.name == name);
     let now = find(model.snapshot).map(|place| &model.snapshot.producers[place]);
     let tag = now.map(|producer| format!("acks={}", acks_of(producer))).unwrap_or_default();
-    let card = Card::new(format!("producer:{name}"), titles(model, ("Producer", name), &tag, more));
+    let card = Card::new(ItemId::producer(name).to_string(), titles(model, ("Producer", name), &tag, more));
     let Some(producer) = now else { return card.says(Tone::Dim, &["Not started"], &[]) };
     let card = Card { offers: actions::of_producer(model, name), menu: actions::other_acks(model, producer), ..card };
     let card = progress(model, producer, card);

@@ -3,7 +3,7 @@
 use moves::variation;
 use picture::{Area, Control, ControlKind, Face, Item, Part, Picture, Shade, Tone, text};
 use units::grouped;
-use viewkit::{Press, logs};
+use viewkit::{Press, font_size, logs};
 
 use super::actions;
 use super::layout::{Form, Layout};
@@ -18,7 +18,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         let acks = variation::current(model.input.run().scenario, "producer.acks").map(|acks| format!("acks={acks}, "));
         let words = format!("{}min ISR {}", acks.unwrap_or_default(), model.min_isr());
         let words = text(layout.name.at(0.0, 0.3).offset(6.0, 0.0), words);
-        picture.add(Item::new("configs").with(words.size(12.0).dim().fit(layout.name.width - 6.0)).cause());
+        picture.add(Item::new("configs").with(words.size(font_size::SMALL).dim().fit(layout.name.width - 6.0)).cause());
     }
     draw_name(picture, model, layout);
     if !model.shows("offsets") && !model.shows("watermark") && !model.survey.is_bulk {
@@ -26,7 +26,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         for offset in layout.axis.offsets().take_while(|offset| *offset < end) {
             let (cell, wordings) =
                 (layout.axis.cell(layout.footer, offset), [format!("Offset {}", grouped(offset)), grouped(offset)]);
-            let words = fitting(cell.at(0.5, 0.3), &wordings, 12.0, Face::Sans, cell.width);
+            let words = fitting(cell.at(0.5, 0.3), &wordings, font_size::SMALL, Face::Sans, cell.width);
             picture.add(Item::new(format!("offset:{offset}")).with(words.middle().dim()));
         }
     }
@@ -51,7 +51,7 @@ fn draw_isr(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         true => ["In-sync replicas (ISR)", "In sync (ISR)"].map(str::to_owned),
         false => [format!("In sync (ISR): {members}"), format!("ISR: {members}")],
     };
-    let title = fitting(layout.title.at(0.0, 0.5), &titles, 13.0, Face::Bold, layout.title.width).tone(tone);
+    let title = fitting(layout.title.at(0.0, 0.5), &titles, font_size::BODY, Face::Bold, layout.title.width).tone(tone);
     let title =
         Item::new("isr-title").with(title).label(format!("In-sync replicas of {}: {members}", model.survey.partition));
     picture.add(if rows[0].0.is_in_sync { title } else { title.named("isr", tone) });

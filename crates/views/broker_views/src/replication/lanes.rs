@@ -1,7 +1,8 @@
 //! The lane of each replica: its background, its log end, what it lacks, and its leader epochs.
 
-use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, font, marks, point, text};
+use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Shade, Tone, font, marks, point, text};
 use units::grouped;
+use viewkit::font_size;
 
 use super::axis::BREAK;
 use super::layout::{EPOCH_STRIP, Form, Layout, Row};
@@ -46,17 +47,17 @@ fn background(model: &Model<'_>, layout: &Layout, replica: &Replica<'_>, row: &R
         ),
         None => "No log".to_owned(),
     };
-    Item::new(&id).with(lane).with(wash).named(id, Tone::Accent).label(label).inside(format!("broker:{}", replica.id))
+    Item::new(&id).with(lane).with(wash).named(id, Tone::Accent).label(label).inside(ItemId::Broker(replica.id))
 }
 
 /// The log end offset, and an outline of the records that have not been fetched.
 fn draw_end(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica: &Replica<'_>, row: &Row) {
     let (track, x) = (row.track, layout.axis.x(replica.end()));
     let is_titled = layout.form != Form::Narrow && track.height >= 36.0;
-    let size = if is_titled { 18.0 } else { 14.0 };
+    let size = if is_titled { font_size::HEADLINE } else { font_size::LARGE };
     let at = point(x + if layout.form == Form::Narrow { 8.0 } else { 10.0 }, track.center().y);
     let value = text(at.offset(0.0, if is_titled { 8.0 } else { 0.0 }), grouped(replica.end())).size(size).bold();
-    let title = is_titled.then(|| text(at.offset(0.0, -11.0), "Log end").size(12.0).dim());
+    let title = is_titled.then(|| text(at.offset(0.0, -11.0), "Log end").size(font_size::SMALL).dim());
     let taken = title.iter().fold(value.bounds().right(), |right, title| right.max(title.bounds().right()));
     let taken = if model.shows("offsets") { taken } else { x };
     let missing = layout.axis.span(track, replica.end(), model.end.max(replica.end()));
@@ -68,7 +69,7 @@ fn draw_end(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica: 
     let behind = model.behind(replica);
     let wordings = [format!("{} behind", records(behind)), format!("{} behind", grouped(behind)), String::new()];
     let room = if is_outlined { missing.right() - taken - 14.0 } else { 0.0 };
-    let words = fitting(missing.at(1.0, 0.5).offset(-7.0, 0.0), &wordings, 12.0, Face::Bold, room.max(0.0));
+    let words = fitting(missing.at(1.0, 0.5).offset(-7.0, 0.0), &wordings, font_size::SMALL, Face::Bold, room.max(0.0));
     let gap = Item::new(format!("missing:{}", replica.id)).with(outline).with(words.end().tone(PENDING));
     picture.add(gap.opacity(if is_outlined && missing.width > 0.0 { 1.0 } else { 0.0 }));
     if !model.shows("offsets") {
@@ -90,11 +91,12 @@ fn draw_epochs(picture: &mut Picture, layout: &Layout, replica: &Replica<'_>, ro
         let span = layout.axis.span(strip, *start, next.unwrap_or(replica.end()).max(*start));
         let wordings = [format!("epoch {epoch}"), format!("e{epoch}"), String::new()];
         // An epoch without records is still a line in the checkpoint file.
-        let least = if next.is_none() { font::width(&wordings[0], 12.0, Face::Bold) + 10.0 } else { 0.0 };
+        let least = if next.is_none() { font::width(&wordings[0], font_size::SMALL, Face::Bold) + 10.0 } else { 0.0 };
         let span = Area { width: span.width.max(least).min(strip.right() - span.x), ..span }.inset(2.0, 0.0);
         if span.width > 0.0 {
             let tone = [Tone::Series(11), Tone::Series(8), Tone::Series(6)][*epoch as usize % 3];
-            let name = fitting(span.center(), &wordings, 12.0, Face::Bold, span.width - 2.0).middle().tone(tone);
+            let name =
+                fitting(span.center(), &wordings, font_size::SMALL, Face::Bold, span.width - 2.0).middle().tone(tone);
             let bracket = Part::rect(span, 5.0).fill(tone.shade(if *epoch == 0 { Shade::Wash } else { Shade::Tint }));
             let item = Item::new(format!("epoch:{}:{epoch}", replica.id)).with(bracket).with(name);
             picture.add(item.named("epochs", Tone::Series(8)));

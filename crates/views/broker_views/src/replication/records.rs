@@ -3,9 +3,9 @@
 use audit::Harm;
 use engine::EventKind;
 use engine::event::Record;
-use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Point, Shade, Tone, font, text};
+use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Point, Shade, Tone, font, text};
 use units::{bytes, grouped};
-use viewkit::harm;
+use viewkit::{font_size, harm};
 
 use super::clients::Card;
 use super::layout::{Layout, Row};
@@ -87,7 +87,7 @@ fn origin(
     if !model.shows("clients") {
         return Some(layout.axis.cell(layout.clients, offset).center());
     }
-    let id = format!("producer:{}", record.producer);
+    let id = ItemId::producer(&record.producer).to_string();
     cards.iter().zip(&layout.cards).find(|(card, _)| card.id == id).map(|(_, area)| area.at(0.25, 0.8))
 }
 
@@ -105,7 +105,7 @@ fn cell(
     // Two records can have one offset, one before and one after a truncation.
     let identity = record.map(|record| format!(":{}.{}", record.id.producer, record.id.number)).unwrap_or_default();
     let (key, digits) = (record.and_then(|record| record.key_text.as_deref()), grouped(offset));
-    let fits = |words: &&str| font::width(words, 12.0, Face::Bold) <= area.width - 2.0;
+    let fits = |words: &&str| font::width(words, font_size::SMALL, Face::Bold) <= area.width - 2.0;
     // Where logs diverge, the key tells the records at one offset apart.
     let (title, below) = match key.filter(fits) {
         _ if !model.shows("offsets") => (record.map_or("…", record_name), None),
@@ -119,16 +119,16 @@ fn cell(
     let is_large =
         area.height >= 42.0 && area.width >= width_min && font::width(title, large, Face::Bold) + 8.0 <= area.width;
     let at = area.center().offset(0.0, if below.is_some() { -8.0 } else { 0.0 });
-    let title = text(at, title).size(if is_large { large } else { 12.0 }).bold().middle().tone(tone);
+    let title = text(at, title).size(if is_large { large } else { font_size::SMALL }).bold().middle().tone(tone);
     let mut item =
         Item::new(format!("record:{}:{offset}{identity}", replica.id)).with_all(parts).with(title.fit(area.width));
     let at = at.offset(0.0, if is_large { 19.0 } else { 15.0 });
-    item = item.with_all(below.map(|words| text(at, words).size(12.0).middle().tone(tone)));
+    item = item.with_all(below.map(|words| text(at, words).size(font_size::SMALL).middle().tone(tone)));
     if replica.is_leader && area.width >= 60.0 && area.height >= 48.0 {
         let harm = audit.harm_at(&partition.topic, partition.partition, offset);
         item = item.with_all(harm.into_iter().flat_map(|harm| harm::badge(harm, area.at(1.0, 0.0).offset(0.0, -2.0))));
     }
-    item.names.extend(key.map(|key| (format!("key:{key}"), tone)));
+    item.names.extend(key.map(|key| (ItemId::key(key).to_string(), tone)));
     item.names.extend(is_lost.then(|| ("lost".to_owned(), tone)));
     if durability == Durability::Divergent { item.named("divergent", Tone::Bad) } else { item }
 }
@@ -174,7 +174,7 @@ fn draw_bars(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica:
             true => [bytes(log.size_bytes), String::new(), String::new()],
             false => [records(to - from), grouped(to - from), String::new()],
         };
-        let size = if area.height >= 36.0 { 14.0 } else { 12.0 };
+        let size = if area.height >= 36.0 { font_size::LARGE } else { font_size::SMALL };
         let words = fitting(area.center(), &wordings, size, Face::Bold, (area.width - 12.0).max(0.0));
         let bar = Item::new(format!("{name}:{}", replica.id)).with_all(parts).with(words.middle().tone(tone));
         picture.add(if durability == Durability::Divergent && from < to { bar.named(name, tone) } else { bar });

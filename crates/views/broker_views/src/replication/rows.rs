@@ -1,8 +1,8 @@
 //! For each replica: its broker's card with the buttons, its wire from the leader, and its status or countdown.
 
 use moves::actions;
-use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, marks, point, text};
-use viewkit::Offers;
+use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks, point, text};
+use viewkit::{Offers, font_size, gap};
 
 use super::actions::pause_choices;
 use super::layout::{Form, Layout, Row};
@@ -56,8 +56,8 @@ fn wire(replica: &Replica<'_>, row: &Row, status: &Status, layout: &Layout) -> I
 fn draw_buttons(picture: &mut Picture, offers: &Offers, replica: &Replica<'_>, area: Area, form: Form) -> Area {
     let inner = area.inset(if form == Form::Wide { 8.0 } else { 3.0 }, 2.0);
     let (places, rest) = if form != Form::Wide && area.height >= 64.0 {
-        let (tray, rest) = inner.inset(0.0, 1.0).split_bottom(26.0, 2.0);
-        let (pause, kill) = tray.split_right(BUTTON_WIDTH, 2.0);
+        let (tray, rest) = inner.inset(0.0, 1.0).split_bottom(26.0, gap::TIGHT);
+        let (pause, kill) = tray.split_right(BUTTON_WIDTH, gap::TIGHT);
         (vec![kill, pause], rest)
     } else {
         let (tray, rest) = inner.split_right(if form == Form::Wide { BUTTON_WIDTH } else { ICON_WIDTH }, 0.0);
@@ -66,7 +66,7 @@ fn draw_buttons(picture: &mut Picture, offers: &Offers, replica: &Replica<'_>, a
         ((0..count).map(|index| tray.row(index, count, 3.0)).collect(), rest)
     };
     let (id, title, before) =
-        (format!("broker:{}", replica.id), format!("Broker {}", replica.id), picture.controls.len());
+        (ItemId::Broker(replica.id).to_string(), format!("Broker {}", replica.id), picture.controls.len());
     for (choices, place) in [&KILL[..], pause_choices(replica)].into_iter().zip(places) {
         picture.controls.extend(buttons::first_of(offers, (&id, &title), choices, place));
     }
@@ -79,7 +79,7 @@ fn draw_card(
     (replica, row, status): (&Replica<'_>, &Row, &Status),
     form: Form,
 ) {
-    let (role, id) = (status::role(model, replica), format!("broker:{}", replica.id));
+    let (role, id) = (status::role(model, replica), ItemId::Broker(replica.id).to_string());
     let (icon, tone) = match replica.is_leader {
         _ if replica.is_down() => (Icon::Bolt, Tone::Bad),
         true => (Icon::Crown, Tone::Warn),
@@ -93,7 +93,7 @@ fn draw_card(
     };
     let offers = Offers::of(model.input, |state| actions::broker(state, replica.id));
     let area = draw_buttons(picture, &offers, replica, row.card, form);
-    let size = if form == Form::Wide { 14.0 } else { 12.5 };
+    let size = if form == Form::Wide { font_size::LARGE } else { 12.5 };
     let mut lines = card_lines(model, replica, (role, tone), status, (form, row.deadline.is_some()));
     lines.truncate((((area.height + 2.0) / 15.0) as usize).saturating_sub(1));
     let count = lines.len() as f32;
@@ -105,7 +105,7 @@ fn draw_card(
     let mut card =
         Item::new(&id).with(body).with(Part::icon(icon, at(0).offset(size / 2.0, 0.0), size, tone)).with(name);
     for (index, (wordings, tone)) in lines.iter().enumerate() {
-        card = card.with(fitting(at(index + 1), wordings, 12.0, Face::Sans, area.width + 4.0).tone(*tone));
+        card = card.with(fitting(at(index + 1), wordings, font_size::SMALL, Face::Sans, area.width + 4.0).tone(*tone));
     }
     let name_tone = if replica.is_leader || replica.is_down() { tone } else { status.tone };
     card =
@@ -148,13 +148,18 @@ fn draw_status(
     let inner = area.inset(if form == Form::Wide { 10.0 } else { 4.0 }, 0.0);
     if let Some(deadline) = row.deadline {
         picture.add(item.with(if model.shows("fetches") { body.fill(Tone::Warn.shade(Shade::Wash)) } else { body }));
-        deadline.wait.countdown(&format!("broker:{}", replica.id), deadline.what).draw(picture, model.input, inner);
+        deadline.wait.countdown(&ItemId::Broker(replica.id).to_string(), deadline.what).draw(
+            picture,
+            model.input,
+            inner,
+        );
     } else if model.shows("fetches") || !status.is_calm() {
         let has_detail = area.height >= 36.0;
         let top = inner.at(0.0, 0.5).offset(0.0, if has_detail { -9.0 } else { 0.0 });
         let titles = [&status.title, &status.short];
-        let title = fitting(top, &titles[usize::from(form != Form::Wide)..], 13.0, Face::Bold, inner.width);
-        let detail = has_detail.then(|| text(top.offset(0.0, 18.0), &status.detail).size(12.0).dim().fit(inner.width));
+        let title = fitting(top, &titles[usize::from(form != Form::Wide)..], font_size::BODY, Face::Bold, inner.width);
+        let detail = has_detail
+            .then(|| text(top.offset(0.0, 18.0), &status.detail).size(font_size::SMALL).dim().fit(inner.width));
         picture.add(item.with(body).with(title.tone(status.tone)).with_all(detail).counting());
     }
 }

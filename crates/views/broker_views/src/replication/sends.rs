@@ -7,7 +7,7 @@ use engine::event::Record;
 use moves::actions;
 use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks, point, text};
 use units::grouped;
-use viewkit::Offers;
+use viewkit::{Offers, font_size};
 
 use super::cards;
 use super::clients::{Card, Link, producer_names};
@@ -37,7 +37,7 @@ struct Sent<'a> {
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[Card]) {
     let area = Area { y: layout.clients.y, height: layout.clients.height, ..layout.leader.card };
-    let Some(card) = cards.iter().find(|card| card.id.starts_with("producer:")) else {
+    let Some(card) = cards.iter().find(|card| card.producer().is_some()) else {
         let offers = Offers::of(model.input, |state| actions::topic(state, &model.survey.partition.topic))
             .on(ItemId::topic(&model.survey.partition.topic));
         let add = offers.button("producers", &model.survey.partition.topic, &[actions::Verb::AddProducer]);
@@ -47,7 +47,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
     let track = layout.leader.track;
     let row = Area::new(track.x, area.center().y - 18.0, layout.clients.right() - track.x, 36.0);
     if model.survey.is_bulk {
-        let words = fitting(row.at(0.0, 0.5), &card.details, 13.0, Face::Sans, row.width);
+        let words = fitting(row.at(0.0, 0.5), &card.details, font_size::BODY, Face::Sans, row.width);
         picture.add(Item::new("sent").with(words.dim()).counting());
     } else {
         draw_chips(picture, model, layout, row);
@@ -78,7 +78,7 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, card: &Card, area: Area, 
         (12.5, area.y + 11.0, 15.0, 0.0)
     };
     let room = inner.width - taken;
-    let state = fitting(point(inner.x, top + pitch), &state, 12.0, Face::Sans, room).tone(if is_calm {
+    let state = fitting(point(inner.x, top + pitch), &state, font_size::SMALL, Face::Sans, room).tone(if is_calm {
         Tone::Dim
     } else {
         card.tone
@@ -134,7 +134,7 @@ fn draw_chips(picture: &mut Picture, model: &Model<'_>, layout: &Layout, row: Ar
     }
     if hidden > 0 {
         let words = text(row.at(1.0, 0.0).offset(-6.0, -7.0), format!("+{} more", grouped(hidden)));
-        picture.add(Item::new("sent-more").with(words.size(12.0).end().dim()));
+        picture.add(Item::new("sent-more").with(words.size(font_size::SMALL).end().dim()));
     }
     if let Some((sent, area)) = placed.iter().find(|(sent, _)| sent.fate == Fate::Lost) {
         picture.add(loss_note(model, layout, sent, *area));
@@ -164,7 +164,9 @@ fn chip(sent: &Sent<'_>, area: Area) -> Item {
             area.at(0.0, 0.5).offset(18.0, 0.0),
             text(area.at(0.0, 0.5).offset(30.0, 0.0), name).fit(area.width - 34.0),
         ),
-        false => (area.at(0.5, 0.28), text(area.at(0.5, 0.7), name).size(12.0).middle().fit(area.width - 2.0)),
+        false => {
+            (area.at(0.5, 0.28), text(area.at(0.5, 0.7), name).size(font_size::SMALL).middle().fit(area.width - 2.0))
+        }
     };
     let item =
         Item::new(format!("sent:{}.{}", id.producer, id.number)).with(body).with(Part::icon(icon, at, 12.0, color));
@@ -186,8 +188,8 @@ fn loss_note(model: &Model<'_>, layout: &Layout, sent: &Sent<'_>, chip: Area) ->
     let at = |side: f32| point(tip.x + side, band.y + 3.0);
     let wordings = [why, "Acknowledged, but lost", "Acked, but lost", "Lost"];
     let words = match after >= before.min(300.0) {
-        true => fitting(at(10.0), &wordings, 13.0, Face::Sans, after),
-        false => fitting(at(-10.0), &wordings, 13.0, Face::Sans, before).end(),
+        true => fitting(at(10.0), &wordings, font_size::BODY, Face::Sans, after),
+        false => fitting(at(-10.0), &wordings, font_size::BODY, Face::Sans, before).end(),
     };
     Item::new("loss").with(Part::arrow([start, tip], Tone::Bad, 1.5)).with(words.tone(Tone::Bad))
 }

@@ -22,7 +22,7 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, cards: &[Card]) {
         picture.fact(format!("diverges.{id}"), replica.diverges.map_or("none".to_owned(), grouped));
     }
     for card in cards {
-        if let Some(name) = card.id.strip_prefix("producer:") {
+        if let Some(name) = card.producer() {
             picture.fact(format!("error.{name}"), if let Link::Failed(error) = &card.link { error } else { "none" });
         }
     }

@@ -2,6 +2,7 @@
 
 use picture::{Area, Face, Icon, Item, Part, Picture, Point, Shade, Text, Tone, font, marks, point, text};
 use units::grouped;
+use viewkit::font_size;
 
 use super::clients::{Card, Link};
 use super::layout::Layout;
@@ -110,7 +111,7 @@ fn draw_divergence(picture: &mut Picture, model: &Model<'_>, layout: &Layout, ba
             format!("Leader to broker {}: epoch {epoch} ends at offset {end}", replica.id),
             format!("Epoch {epoch} ends at {end}"),
         ];
-        let words = font::first_that_fits(&wordings, 12.0, Face::Bold, band.width - 16.0);
+        let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Bold, band.width - 16.0);
         let Some(pill) = take(band, layout.axis.x(end), &words) else { continue };
         let response = Item::new(format!("diverging-epoch:{}", replica.id)).with_all(marks::pill(
             pill,
@@ -137,7 +138,8 @@ fn draw_source(picture: &mut Picture, model: &Model<'_>, layout: &Layout, (card,
 
 /// Names the arrows, as far as the words stay clear of each other and of the other arrows.
 fn draw_notes(picture: &mut Picture, notes: Vec<(&Card, Text)>, band: Area) {
-    let notes: Vec<_> = notes.into_iter().map(|(card, note)| (card, note.size(12.0).bold().tone(card.tone))).collect();
+    let notes: Vec<_> =
+        notes.into_iter().map(|(card, note)| (card, note.size(font_size::SMALL).bold().tone(card.tone))).collect();
     for (card, note) in &notes {
         let crosses = |other: &Text| other.bounds().inset(-4.0, 0.0).overlaps(note.bounds());
         if band.holds(note.bounds()) && !notes.iter().any(|(other, words)| other.id != card.id && crosses(words)) {
@@ -155,7 +157,7 @@ fn draw_fetches(picture: &mut Picture, model: &Model<'_>, layout: &Layout, band:
             format!("Fetch from {offset}"),
             format!("Fetch {offset}"),
         ];
-        let words = font::first_that_fits(&wordings, 12.0, Face::Bold, layout.band.width / 2.0 - 24.0);
+        let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Bold, layout.band.width / 2.0 - 24.0);
         let Some(pill) = take(band, layout.axis.x(model.end) + 30.0, &words) else { continue };
         let request = Item::new(format!("fetch:{}:{offset}", replica.id)).with_all(marks::pill(
             pill,
@@ -171,7 +173,7 @@ fn draw_fetches(picture: &mut Picture, model: &Model<'_>, layout: &Layout, band:
 
 fn is_in_leader_log(model: &Model<'_>, card: &Card, offset: u64) -> bool {
     let entry = model.leader().and_then(|leader| leader.records.iter().find(|entry| entry.offset == offset));
-    offset < model.end && entry.is_none_or(|entry| card.id.strip_prefix("producer:") == Some(&*entry.record.producer))
+    offset < model.end && entry.is_none_or(|entry| card.producer().as_deref() == Some(&*entry.record.producer))
 }
 
 /// Room for a pill as near to `x` as possible. The wider of the two sides stays free for the next one.

@@ -2,6 +2,7 @@
 
 use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Tone, font, marks, point};
 use units::grouped;
+use viewkit::font_size;
 
 use super::layout::Layout;
 use super::model::Model;
@@ -47,8 +48,12 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 
 fn draw_labels(picture: &mut Picture, model: &Model<'_>, layout: &Layout, x: f32) {
     let (footer, offset) = (layout.footer, grouped(model.high_watermark));
-    let label =
-        font::first_that_fits(&[format!("High watermark {offset}"), offset], 13.0, Face::Bold, footer.width - 16.0);
+    let label = font::first_that_fits(
+        &[format!("High watermark {offset}"), offset],
+        font_size::BODY,
+        Face::Bold,
+        footer.width - 16.0,
+    );
     let width = marks::pill_width(&label, 13.0).min(footer.width);
     let left = (x - width / 2.0).min(footer.right() - width).max(footer.x - 4.0);
     let pill = Area::new(left, footer.y + 2.0, width, footer.height - 4.0);
@@ -57,7 +62,7 @@ fn draw_labels(picture: &mut Picture, model: &Model<'_>, layout: &Layout, x: f32
         .add(pill_item.named("high-watermark", Tone::Accent).label(format!("High watermark {}", model.high_watermark)));
     let visible = ["On every in-sync replica, so visible to consumers", "Visible to consumers", "Visible", ""];
     let room = (pill.x - footer.x - 10.0).max(0.0);
-    let visible = fitting(pill.at(0.0, 0.5).offset(-10.0, 0.0), &visible, 12.0, Face::Sans, room);
+    let visible = fitting(pill.at(0.0, 0.5).offset(-10.0, 0.0), &visible, font_size::SMALL, Face::Sans, room);
     if model.is_served() && model.high_watermark > layout.axis.first {
         picture.add(Item::new("visible-note").with(visible.end().tone(Tone::Accent)));
     }
@@ -66,7 +71,7 @@ fn draw_labels(picture: &mut Picture, model: &Model<'_>, layout: &Layout, x: f32
         [format!("{} stored, but not visible yet", records(count)), "Not visible yet".to_owned(), String::new()];
     let room = (footer.right() - pill.right() - 10.0).max(0.0);
     if count > 0 && room > 0.0 {
-        let hidden = fitting(pill.at(1.0, 0.5).offset(10.0, 0.0), &hidden, 12.0, Face::Sans, room);
+        let hidden = fitting(pill.at(1.0, 0.5).offset(10.0, 0.0), &hidden, font_size::SMALL, Face::Sans, room);
         picture.add(Item::new("hidden-note").with(hidden.tone(PENDING)));
     }
 }

@@ -1,8 +1,8 @@
 //! Demand and capacity as bars on one scale. A capacity bar has one block for each available partition.
 
-use picture::{Area, Face, Item, Part, Picture, Shade, Swatch, Tone, font, marks, point, text};
+use picture::{Area, Face, Item, ItemId, Part, Picture, Shade, Swatch, Tone, font, marks, point, text};
 use units::{byte_rate, count, grouped};
-use viewkit::Input;
+use viewkit::{Input, font_size, gap};
 
 use super::controls;
 use super::model::{Model, Rate, Side};
@@ -80,7 +80,7 @@ fn draw_demand(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, row:
         .with(marks::lane(row.track))
         .with(Part::rect(row.span(0, total), 4.0).fill(Tone::Ink.shade(Shade::Soft)))
         .with(Part::rect(row.span(0, model.peak.bytes), 4.0).fill(Tone::Ink.shade(Shade::Vivid)));
-    let bar = model.writers.iter().fold(bar, |bar, (name, _)| bar.named(format!("producer:{name}"), Tone::Ink));
+    let bar = model.writers.iter().fold(bar, |bar, (name, _)| bar.named(ItemId::producer(name), Tone::Ink));
     picture.add(bar.named("demand", Tone::Ink).label(format!("Demand: {}", sums[0])).cause());
     let (rate, per) = (model.peak, "at the peak".to_owned());
     let words = Words { id: "peak", title: "Demand", tone: Tone::Ink, sums, rate, per, total, is_bottleneck: false };
@@ -132,7 +132,7 @@ fn draw_words(picture: &mut Picture, input: &Input<'_>, words: &Words<'_>, row: 
     let label = format!("{}: rate {}", words.title, words.per);
     if let Some(stepper) = controls::rate(input, words.id, &label, words.rate.bytes) {
         let area;
-        (area, line) = line.split_right(stepper.natural_width().max(STEPPER_WIDTH), 4.0);
+        (area, line) = line.split_right(stepper.natural_width().max(STEPPER_WIDTH), gap::SMALL);
         picture.controls.push(stepper.at(area.inset(0.0, 1.0)));
         if !input.size.is_narrow() {
             let caption = text(line.at(1.0, 0.5).offset(-4.0, 0.0), &words.per).dim().end();
@@ -140,7 +140,8 @@ fn draw_words(picture: &mut Picture, input: &Input<'_>, words: &Words<'_>, row: 
             item = item.with(caption);
         }
     }
-    let (size, small, y) = if is_wide { (16.0, 13.0, 0.5) } else { (12.0, 12.0, 0.25) };
+    let (size, small, y) =
+        if is_wide { (font_size::TITLE, font_size::BODY, 0.5) } else { (font_size::SMALL, font_size::SMALL, 0.25) };
     let marks: &[&str] = if words.is_bottleneck { &[" · bottleneck", " · limit"] } else { &[""] };
     let titles: Vec<String> = marks.iter().map(|mark| format!("{}{mark}", words.title)).collect();
     let title = font::first_that_fits(&titles, size, Face::Bold, if is_wide { line.width * 0.55 } else { line.width });
@@ -151,7 +152,7 @@ fn draw_words(picture: &mut Picture, input: &Input<'_>, words: &Words<'_>, row: 
     let least = if words.rate.is_assumed { "assumed rate" } else { short.rsplit(", ").next().unwrap_or(short) };
     let sums = [format!("{long}{note}"), format!("{short}{note}"), least.to_owned()];
     let sum = text(at, font::first_that_fits(&sums, small, Face::Sans, line.right() - at.x)).size(small).dim();
-    let size = if input.size.is_narrow() || row.track.height < 20.0 { 12.0 } else { 16.0 };
+    let size = if input.size.is_narrow() || row.track.height < 20.0 { font_size::SMALL } else { font_size::TITLE };
     let total = text(point(row.heading.right(), row.track.center().y), byte_rate(words.total)).size(size).bold().end();
     let total = total.tone(words.tone).fit(row.heading.right() - row.track.right());
     picture.add(item.with(title).with(sum).with(total).cause());

@@ -2,9 +2,9 @@
 
 use engine::limits::PARTITIONS_MAX;
 use moves::variation;
-use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Item, Picture, Tone, text};
+use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Item, ItemId, Picture, Tone, text};
 use sizelab::{GROWTH_MAX, RATE_MAX};
-use viewkit::{Input, Press, click, logs, switches};
+use viewkit::{Input, Press, click, font_size, gap, logs, switches};
 
 use super::model::Model;
 
@@ -52,11 +52,13 @@ pub fn rate(input: &Input<'_>, id: &str, label: &str, rate: u64) -> Option<Contr
 /// The topic's name and partition count, with the controls that change it.
 pub fn draw_topic(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, mut line: Area) {
     let (name, count) = (&*model.topic.name, units::count(model.partitions(), "partition"));
-    let (controls, size) = (partitions(input, model), if input.size.is_narrow() { 12.0 } else { 15.0 });
+    let (controls, size) =
+        (partitions(input, model), if input.size.is_narrow() { font_size::SMALL } else { font_size::HEADING });
     for control in controls.into_iter().rev() {
         let is_stepper = matches!(control.kind, ControlKind::Stepper { .. });
         let area;
-        (area, line) = line.split_right(control.natural_width().max(if is_stepper { COUNT_WIDTH } else { 0.0 }), 4.0);
+        (area, line) =
+            line.split_right(control.natural_width().max(if is_stepper { COUNT_WIDTH } else { 0.0 }), gap::SMALL);
         picture.controls.insert(0, control.at(area));
     }
     let mut wordings = vec![format!("{name} has {count}"), count, "Partitions".to_owned()];
@@ -65,7 +67,7 @@ pub fn draw_topic(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, m
         wordings.insert(0, format!("{}; {hidden} not shown", wordings[0]));
     }
     let words = picture::font::first_that_fits(&wordings, size, picture::Face::Bold, line.width);
-    let id = format!("topic:{name}");
+    let id = ItemId::topic(name).to_string();
     let item = Item::new(&id).with(text(line.at(0.0, 0.5), words).size(size).bold());
     picture.add(item.named(id, Tone::Ink).label(&wordings[0]).cause());
 }

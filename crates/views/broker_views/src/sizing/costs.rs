@@ -3,9 +3,9 @@
 use engine::snapshot::{BrokerSnapshot, BrokerState};
 use moves::actions;
 use moves::variation;
-use picture::{Area, Face, Item, Part, Picture, Shade, Tone, font, marks, text};
+use picture::{Area, Face, Item, ItemId, Part, Picture, Shade, Tone, font, marks, text};
 use units::{count, grouped};
-use viewkit::{Input, Offers};
+use viewkit::{Input, Offers, font_size, gap};
 
 use super::model::Model;
 use crate::{buttons, timers};
@@ -75,30 +75,32 @@ pub fn draw(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, heights
     let ((mut line, cards), brokers) = (rest.split_top(heights.brokers, 0.0), &model.run.snapshot.brokers);
     if let Some((_, wait)) = timers::sessions(model.run).into_iter().min_by_key(|(_, wait)| wait.until) {
         let area;
-        (area, line) = line.split_right((line.width * 0.6).min(330.0), 4.0);
+        (area, line) = line.split_right((line.width * 0.6).min(330.0), gap::SMALL);
         wait.countdown("session", &["Leader elections", "Elections"]).draw(picture, input, area);
     }
     let most = brokers.iter().map(|broker| model.leaders(broker.id)).max().unwrap_or(0);
     let (replicas, most) = (count(replicas(model), "replica"), format!("up to {} per broker", count(most, "leader")));
     let first = if elections(model) > 0 { count(elections(model), "election") } else { replicas };
     let wordings = [format!("{first}, {most}"), first];
-    let words = text(line.at(0.0, 0.5), font::first_that_fits(&wordings, 13.0, Face::Bold, line.width)).bold();
+    let words =
+        text(line.at(0.0, 0.5), font::first_that_fits(&wordings, font_size::BODY, Face::Bold, line.width)).bold();
     let mut item = Item::new("brokers").with(words).named("brokers", Tone::Ink).label(&wordings[0]);
     if heights.cards == 0.0 {
-        item = brokers.iter().fold(item, |item, broker| item.named(format!("broker:{}", broker.id), Tone::Ink));
+        item = brokers.iter().fold(item, |item, broker| item.named(ItemId::Broker(broker.id), Tone::Ink));
     }
     picture.add(item);
     for (index, broker) in brokers.iter().enumerate().filter(|_| heights.cards > 0.0) {
-        draw_broker(picture, input, model, broker, cards.column(index, brokers.len(), 4.0).inset(0.0, 1.0));
+        draw_broker(picture, input, model, broker, cards.column(index, brokers.len(), gap::SMALL).inset(0.0, 1.0));
     }
 }
 
 fn draw_batch(picture: &mut Picture, batch: &Batch, line: Area) {
-    let (label, gauge) = line.split_left((line.width * 0.62).min(400.0), 4.0);
+    let (label, gauge) = line.split_left((line.width * 0.62).min(400.0), gap::SMALL);
     let size = if batch.bytes == 0 { "1 record".to_owned() } else { units::bytes(batch.bytes) };
     let share = format!("{size} of {}", units::bytes(batch.limit));
     let wordings = [format!("Batch after linger.ms={}: {share}", batch.linger_ms), format!("Batch: {share}")];
-    let words = text(label.at(0.0, 0.5), font::first_that_fits(&wordings, 13.0, Face::Bold, label.width)).bold();
+    let words =
+        text(label.at(0.0, 0.5), font::first_that_fits(&wordings, font_size::BODY, Face::Bold, label.width)).bold();
     let gauge = Area::around(gauge.center(), gauge.width, 12.0);
     let filled = Area { width: gauge.width * batch.bytes as f32 / batch.limit as f32, ..gauge };
     let item = Item::new("batch")
@@ -108,13 +110,13 @@ fn draw_batch(picture: &mut Picture, batch: &Batch, line: Area) {
 }
 
 fn draw_broker(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, broker: &BrokerSnapshot, area: Area) {
-    let (id, title) = (format!("broker:{}", broker.id), format!("Broker {}", broker.id));
+    let (id, title) = (ItemId::Broker(broker.id).to_string(), format!("Broker {}", broker.id));
     let (leaders, is_up) = (model.leaders(broker.id), broker.state == BrokerState::Running);
     let offers = Offers::of(input, |state| actions::broker(state, broker.id));
     let mut inner = area.inset(3.0, 2.0);
     let (place, rest) = match area.height > 50.0 {
         true => inner.split_bottom(26.0, 0.0),
-        false => inner.split_right(if area.width >= 150.0 { 52.0 } else { buttons::ICON_WIDTH }, 2.0),
+        false => inner.split_right(if area.width >= 150.0 { 52.0 } else { buttons::ICON_WIDTH }, gap::TIGHT),
     };
     let place = Area::around(place.center(), if place.width >= 52.0 { 52.0 } else { buttons::ICON_WIDTH }, 26.0);
     if let Some(button) = buttons::first_of(&offers, (&id, &title), &buttons::KILL, place) {
@@ -123,7 +125,9 @@ fn draw_broker(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, brok
     }
     let load = if is_up { [count(leaders, "leader"), grouped(leaders)] } else { ["down", "off"].map(str::to_owned) };
     let line = |y: f32, wordings: &[String]| {
-        text(inner.at(0.5, y), font::first_that_fits(wordings, 12.0, Face::Bold, inner.width)).size(12.0).middle()
+        text(inner.at(0.5, y), font::first_that_fits(wordings, font_size::SMALL, Face::Bold, inner.width))
+            .size(font_size::SMALL)
+            .middle()
     };
     let (body, tone) =
         if is_up { (marks::card(area), Tone::Ink) } else { (marks::tinted_card(area, Tone::Bad), Tone::Bad) };

@@ -1,5 +1,6 @@
 //! The rates of one topic, in bytes per second, and the partitions that they need.
 
+use engine::Duration;
 use engine::scenario::Workload;
 use engine::snapshot::{BrokerState, ClientProcess, PartitionSnapshot, TopicSnapshot};
 use engine::sorting::Order;
@@ -7,9 +8,8 @@ use moves::actions;
 use sizelab::{FRIENDLY_COUNTS, GROWTH_MAX, RATE_MAX, Sizing};
 use viewkit::{Run, Subject};
 
-const SECOND: u64 = 1_000_000;
 /// The default of a workload's `every`.
-const EVERY: u64 = SECOND / 2;
+const EVERY: Duration = Duration::from_millis(500);
 
 pub struct Model<'a> {
     pub run: &'a Run<'a>,
@@ -72,7 +72,11 @@ impl<'a> Model<'a> {
             id,
             title: group.map_or_else(|| title.to_owned(), |group| format!("Group {}", group.name)),
             unit: "consumer",
-            rate: rate(id, group.and_then(|group| (size? * SECOND).checked_div(group.processing)), example.consume),
+            rate: rate(
+                id,
+                group.and_then(|group| (size? * Duration::from_secs(1).0).checked_div(group.processing)),
+                example.consume,
+            ),
             members: group.map(|group| group.members),
         };
         let produce = rate("produce", None, example.produce);
@@ -158,7 +162,7 @@ fn byte_rate(workload: &Workload) -> u64 {
     let burst = record_bytes(workload).saturating_mul(workload.burst.unwrap_or(1).into());
     let rate = match workload.rate {
         Some(rate) => burst.saturating_mul(rate.into()),
-        None => burst.saturating_mul(SECOND) / workload.every.map_or(EVERY, |every| every.0).max(1),
+        None => burst.saturating_mul(Duration::from_secs(1).0) / workload.every.unwrap_or(EVERY).0.max(1),
     };
     rate.min(RATE_MAX)
 }

@@ -8,7 +8,7 @@ mod table;
 use engine::EventKind;
 use picture::{Area, Face, Item, Part, Picture, Shade, Swatch, Tone, font, marks, point, text};
 use units::{count, grouped};
-use viewkit::{Outcome, logs};
+use viewkit::{Outcome, font_size, gap, logs};
 
 use super::model::Model;
 use super::waits;
@@ -37,7 +37,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) -> Outcome {
     let has_pin = model.has_consumers() && body.height >= 260.0;
     let (pin_row, rest) = rest.split_bottom(if has_pin { PIN } else { 0.0 }, if has_pin { 9.0 } else { 0.0 });
     let has_zones = model.input.subject.shows("zones");
-    let (zones, area) = rest.split_top(if has_zones { ZONES } else { 0.0 }, 4.0);
+    let (zones, area) = rest.split_top(if has_zones { ZONES } else { 0.0 }, gap::SMALL);
     let grid = grid(model, area);
     let end = model.log.log_end_offset;
     let slots = slots::read(model, end.saturating_sub(SURVEYED).max(model.log.local_log_start_offset)..end);
@@ -88,7 +88,7 @@ fn add_key_facts(picture: &mut Picture, slots: &[Slot]) {
 fn grid(model: &Model<'_>, area: Area) -> Grid {
     let topic = logs::Topic::new(model.run, &model.replica.topic.name).log(model.log.partition);
     let keys = topic.records.iter().map(|entry| logs::key_label(logs::key_of(&entry.record)));
-    let widest = keys.map(|key| font::width(key, 12.0, Face::Bold)).fold(0.0, f32::max);
+    let widest = keys.map(|key| font::width(key, font_size::SMALL, Face::Bold)).fold(0.0, f32::max);
     let fitting = (area.width / (widest * 1.36 + 3.0).clamp(23.0, 76.0)) as u64;
     let (start, end) = (model.log.local_log_start_offset, model.log.log_end_offset);
     let wanted = (topic.final_end.max(end) + 1 - start).next_multiple_of(4).clamp(COLUMNS.0, COLUMNS.1);
@@ -116,7 +116,7 @@ fn draw_zones(picture: &mut Picture, model: &Model<'_>, grid: Grid, row: Area) {
         let area = Area { y: row.y, height: row.height, ..grid.span(first, end) }.inset(2.0, 0.0);
         let item = Item::new(format!("zone:{name}"))
             .with(Part::rect(area, 6.0).fill(tone.shade(Shade::Tint)))
-            .with(line(area.center(), &words, 12.0, Face::Bold, area.width - 2.0).middle().tone(tone))
+            .with(line(area.center(), &words, font_size::SMALL, Face::Bold, area.width - 2.0).middle().tone(tone))
             .named(name, tone);
         let label = format!("{}, from offset {first}", words[0]);
         picture.add(if first < end { item.label(label).inside(model.id()) } else { item });
@@ -131,7 +131,7 @@ fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], hidden:
     {
         let name = error.exception.rsplit('.').next().unwrap_or_default();
         let wordings = [format!("{name}: {}", error.message), format!("Refused: {name}"), name.to_owned()];
-        let words = font::first_that_fits(&wordings, 13.0, Face::Bold, area.width - 16.0);
+        let words = font::first_that_fits(&wordings, font_size::BODY, Face::Bold, area.width - 16.0);
         let item = Item::new("rejected").with(marks::tinted_card(area, Tone::Bad));
         let item = item.with(text(area.center(), words).bold().middle().tone(Tone::Bad)).cause();
         return picture.add(item.named("rejected", Tone::Bad).label(&wordings[0]).inside(model.id()));

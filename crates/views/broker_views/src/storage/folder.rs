@@ -5,7 +5,7 @@ use engine::event::RollReason;
 use engine::log_view::SegmentView;
 use picture::{Area, Picture, Tone};
 use units::{bytes, count, grouped};
-use viewkit::{Outcome, logs};
+use viewkit::{Outcome, gap, logs};
 
 use super::model::Model;
 use super::segment::{self, Role};
@@ -38,7 +38,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) -> Outcome {
     // In a low picture, the gauge of its age must stand in for the countdown.
     let is_low = model.input.subject.shows("indexes") && body.height < if is_stacked { 305.0 } else { 290.0 };
     let body = if is_low { body } else { waits::draw_below(picture, model, waits::roll(model), body) };
-    let (gauges, cards) = body.split_bottom(gauges_height, if is_stacked { 6.0 } else { 22.0 });
+    let (gauges, cards) = body.split_bottom(gauges_height, if is_stacked { gap::MEDIUM } else { 22.0 });
     let height_min = if model.input.subject.shows("indexes") { HEIGHT_MIN } else { BARE_HEIGHT_MIN };
     let fitting = if is_stacked { (cards.height + gap) / (height_min + gap) } else { cards.width / (WIDTH_MIN + gap) };
     let slots = (segments.len() + coming.len()).min((fitting as usize).min(SLOTS_MAX)).max(2);
@@ -63,8 +63,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) -> Outcome {
         count(segments.len(), "segment"),
     );
     if let Some(active) = segments.last() {
-        let places =
-            [0, 1].map(|place| if is_stacked { gauges.row(place, 2, 4.0) } else { gauges.column(place, 2, 28.0) });
+        let places = [0, 1]
+            .map(|place| if is_stacked { gauges.row(place, 2, gap::SMALL) } else { gauges.column(place, 2, 28.0) });
         draw_gauges(picture, model, active, places);
         picture.summary += &format!(" The active segment starts at offset {}.", grouped(active.base_offset));
     }

@@ -5,7 +5,7 @@ mod search;
 
 use picture::{Area, Face, Item, Part, Picture, Point, Shade, Swatch, Tone, font, marks, point, text};
 use units::count;
-use viewkit::{Outcome, logs};
+use viewkit::{Outcome, font_size, gap, logs};
 
 use super::model::Model;
 use super::query::{Query, STEPS, Target};
@@ -36,7 +36,7 @@ fn rows(body: Area) -> [Row; 3] {
     let (second, third) = rest.split_top(total * 0.335, gap);
     [first, second, third].map(|row| match is_beside {
         true => {
-            let (heading, content) = row.split_left(HEADING_WIDTH, 8.0);
+            let (heading, content) = row.split_left(HEADING_WIDTH, gap::LARGE);
             Row { heading, content, wire_y: row.y - gap / 2.0 }
         }
         false => {
@@ -83,7 +83,7 @@ fn draw_segments(picture: &mut Picture, model: &Model<'_>, area: Area, search: O
     let segments = &model.log.segments;
     let slots = ((area.width / 250.0) as usize).clamp(3, 6).min(segments.len().max(2));
     let shown = segment::window(segments.len(), slots, search.map(|search| search.place));
-    let slot = |place: usize| area.column(place, slots, if area.width >= 500.0 { 10.0 } else { 4.0 });
+    let slot = |place: usize| area.column(place, slots, if area.width >= 500.0 { 10.0 } else { gap::SMALL });
     if shown.len() < segments.len() {
         let place = if shown.start > 0 { 0 } else { slots - 1 };
         picture.add(segment::more(model, segments.len() - shown.len(), slot(place)));
@@ -123,22 +123,31 @@ fn heading(
     };
     let (area, tone) = (row.heading, if is_on { SEARCH } else { Tone::Faint });
     let is_beside = area.height > 40.0;
-    let (radius, size) = if is_beside { (12.0, 15.0) } else { (9.0, 13.0) };
+    let (radius, size) = if is_beside { (12.0, font_size::HEADING) } else { (9.0, font_size::BODY) };
     let at = point(area.x + radius, area.y + if is_beside { 18.0 } else { 9.5 });
     let left = at.offset(radius + 7.0, 0.0);
     let mut item = Item::new(format!("step:{step}"))
         .with(Part::circle(at, radius).fill(tone.shade(Shade::Text)))
-        .with(text(at, step.to_string()).size(12.0).bold().middle().tone(Tone::Panel))
+        .with(text(at, step.to_string()).size(font_size::SMALL).bold().middle().tone(Tone::Panel))
         .with(text(left, title).size(size).bold().tone(if is_on { Tone::Ink } else { Tone::Faint }));
     if is_on && is_beside {
-        let lines =
-            font::wrap(&detail, 12.0, Face::Sans, area.right() - left.x, ((area.height - 32.0) / 17.0) as usize);
+        let lines = font::wrap(
+            &detail,
+            font_size::SMALL,
+            Face::Sans,
+            area.right() - left.x,
+            ((area.height - 32.0) / 17.0) as usize,
+        );
         let place = |nth: usize| left.offset(0.0, 22.0 + 17.0 * nth as f32);
-        item = item.with_all(lines.iter().enumerate().map(|(nth, line)| text(place(nth), line).size(12.0).dim()));
+        item = item
+            .with_all(lines.iter().enumerate().map(|(nth, line)| text(place(nth), line).size(font_size::SMALL).dim()));
     } else if step == 1 {
         let wordings = [format!("Looking for {wanted}"), wanted];
-        item = item
-            .with(line(point(area.right(), at.y), &wordings, 13.0, Face::Bold, area.width - 150.0).end().tone(SEARCH));
+        item = item.with(
+            line(point(area.right(), at.y), &wordings, font_size::BODY, Face::Bold, area.width - 150.0)
+                .end()
+                .tone(SEARCH),
+        );
     }
     let label = if is_on { format!("{title}. {detail}") } else { title.to_owned() };
     item.label(label).inside(model.id()).on_click(Query::Lookup(target, step).action())
@@ -157,7 +166,7 @@ fn draw_miss(picture: &mut Picture, model: &Model<'_>, target: Target, area: Are
         true => format!("{missing} The disk holds {}.", offsets(log.local_log_start_offset, log.log_end_offset - 1)),
         false => format!("{missing} The disk holds no records."),
     };
-    let lines = font::wrap(&picture.summary, 13.0, Face::Sans, area.width - 24.0, 4);
+    let lines = font::wrap(&picture.summary, font_size::BODY, Face::Sans, area.width - 24.0, 4);
     let at = |nth: usize| area.center().offset(0.0, (nth as f32 - (lines.len() - 1) as f32 / 2.0) * 20.0);
     let words = lines.iter().enumerate().map(|(nth, line)| text(at(nth), line).middle());
     picture.add(Item::new("miss").with(marks::lane(area)).with_all(words).label(picture.summary.clone()));

@@ -5,6 +5,7 @@ use engine::event::TopicPartition;
 use engine::log_view::{BatchInSegment, LogView, SegmentView};
 use engine::snapshot::{BrokerState, PartitionSnapshot, TopicSnapshot};
 use engine::{Event, EventKind, Snapshot};
+use picture::ItemId;
 use viewkit::{Input, Run, Subject, logs};
 
 use super::query::Query;
@@ -110,7 +111,7 @@ impl<'a> Model<'a> {
 
     /// The id and the name of the heading, which is the root of the accessibility tree.
     pub fn id(&self) -> String {
-        format!("partition:{}", self.name)
+        ItemId::partition(&self.name).to_string()
     }
 
     /// On the local disk.

@@ -5,7 +5,7 @@ mod tier;
 
 use picture::{Area, Face, Item, Part, Picture, Swatch, Tone, point};
 use units::{agree, bytes, count, grouped};
-use viewkit::Outcome;
+use viewkit::{Outcome, font_size, gap};
 
 use super::model::Model;
 use super::waits;
@@ -28,7 +28,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) -> Outcome {
         model.input.subject.shows("figures") && body.height >= tier_min * tiers as f32 + RULER + FIGURES + 20.0;
     let (figures, rest) = if has_figures { body.split_bottom(FIGURES, body.height * 0.03) } else { (body, body) };
     let (ruler, lanes) = rest.split_bottom(RULER, 0.0);
-    let tier = |id, place| Tier::new(id, &axis, lanes.row(place, tiers, 8.0), model.has_consumers());
+    let tier = |id, place| Tier::new(id, &axis, lanes.row(place, tiers, gap::LARGE), model.has_consumers());
     let (disk, remote) = (tier("disk", 0), axis.is_tiered.then(|| tier("remote", 1)));
     let title = |name: String, short: &str, tier: &Tier<'_>, total: usize| match tier.boxes.len() {
         shown if shown < total => [format!("{name} (newest {shown} of {total})"), format!("{shown} of {total}")],
@@ -113,7 +113,8 @@ fn outcome(model: &Model<'_>, axis: &Axis) -> Outcome {
 
 fn draw_ruler(axis: &Axis, tier: &Tier<'_>, area: Area) -> Item {
     let (left, now, y) = (tier.x(axis.far), tier.x(0.0), area.y + 14.0);
-    let end = line(point(now, y), &[if axis.is_size { "End" } else { "Now" }], 12.0, Face::Bold, area.width);
+    let end =
+        line(point(now, y), &[if axis.is_size { "End" } else { "Now" }], font_size::SMALL, Face::Bold, area.width);
     let end = if now + 20.0 <= area.right() && now >= area.x + 20.0 { end.middle() } else { end.end() };
     let tick = |x: f32| Part::line([point(x, area.y), point(x, area.y + 5.0)], Tone::Faint, 1.5);
     Item::new("ruler")
@@ -142,8 +143,8 @@ fn draw_figures(picture: &mut Picture, model: &Model<'_>, axis: &Axis, oldest_ms
         ],
     };
     for (place, (id, names, value)) in figures.into_iter().enumerate() {
-        let cell = area.column(place, 3, 6.0);
-        let size = if cell.width >= 150.0 { 22.0 } else { 15.0 };
+        let cell = area.column(place, 3, gap::MEDIUM);
+        let size = if cell.width >= 150.0 { 22.0 } else { font_size::HEADING };
         let item = Item::new(format!("figure:{id}"))
             .with(line(cell.at(0.5, 0.32), &[&value], size, Face::Bold, cell.width).middle())
             .with(note(cell.at(0.5, 0.82), &names, cell.width).middle());

@@ -5,6 +5,7 @@ use std::ops::Range;
 use engine::log_view::SegmentView;
 use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, marks, point, text};
 use units::{bytes, count, grouped};
+use viewkit::{font_size, gap};
 
 use super::model::Model;
 use super::query::Query;
@@ -46,7 +47,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, segment: &SegmentView, are
     let (is_listing, has_status) = (has_indexes && area.height >= LISTING_MIN, area.height >= STATUS_MIN);
     let padding = if is_listing { 14.0 } else { ((area.height - 35.0) / 2.0).clamp(0.0, 4.0) };
     let inner = area.inset(if area.width >= 200.0 { 12.0 } else { 6.0 }, padding);
-    let (name, rest) = inner.split_top((inner.height * 0.3).clamp(16.0, 26.0), if is_listing { 8.0 } else { 0.0 });
+    let (name, rest) =
+        inner.split_top((inner.height * 0.3).clamp(16.0, 26.0), if is_listing { gap::LARGE } else { 0.0 });
     let (bar, rest) = match has_status {
         true => rest.split_top(
             if is_listing { (rest.height - 134.0).max(48.0) } else { rest.height - 26.0 },
@@ -71,7 +73,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, segment: &SegmentView, are
         .with(body)
         .with(file_name(name.at(0.0, 0.5), segment.base_offset, ".log", name.width))
         .with(icon.opacity(if has_status { 1.0 } else { 0.0 }))
-        .with(text(word_at, if has_status { word } else { "" }).size(12.0).bold().tone(state_tone))
+        .with(text(word_at, if has_status { word } else { "" }).size(font_size::SMALL).bold().tone(state_tone))
         .named(&id, tone)
         .named(state, state_tone)
         .label(format!("{word} segment {}: {}, {}", segment.base_offset, contents(segment), bytes(segment.size_bytes)))
@@ -117,7 +119,7 @@ fn draw_batches(picture: &mut Picture, model: &Model<'_>, segment: &SegmentView,
         Some(last) => vec![contents(segment), format!("{first} to {}", grouped(last)), format!("from {first}")],
         None => vec!["empty".to_owned()],
     };
-    let words = line(bar.at(0.0, 0.5).offset(6.0, 0.0), &wordings, 12.0, Face::Bold, bar.width - 8.0);
+    let words = line(bar.at(0.0, 0.5).offset(6.0, 0.0), &wordings, font_size::SMALL, Face::Bold, bar.width - 8.0);
     // An outline reads as the segment's capacity, so it is drawn only on the scale of `segment.bytes`.
     let is_to_scale = model.number("segment.bytes").is_some_and(|limit| limit as f32 <= capacity(model));
     let outline = Part::rect(bar, 6.0);
@@ -128,7 +130,8 @@ fn draw_batches(picture: &mut Picture, model: &Model<'_>, segment: &SegmentView,
     for batch in if has_blocks { model.batches(segment.base_offset) } else { Vec::new() } {
         let width = (batch.size_bytes as f32 * scale - 2.0).max(0.5);
         let block = Area::new(bar.x + batch.position as f32 * scale + 1.0, bar.y + 2.0, width, bar.height - 4.0);
-        let number = line(block.center(), &[batch.base_offset.to_string()], 12.0, Face::Bold, block.width - 1.0);
+        let number =
+            line(block.center(), &[batch.base_offset.to_string()], font_size::SMALL, Face::Bold, block.width - 1.0);
         let item = Item::new(format!("batch:{}", batch.base_offset))
             .with(Part::rect(block, 4.0).fill(fill))
             .with_all((block.height >= 15.0).then(|| number.middle()))
@@ -152,10 +155,11 @@ fn file(segment: &SegmentView, ending: &str, entries: usize) -> (Item, Tone) {
 }
 
 fn list_files(picture: &mut Picture, segment: &SegmentView, area: Area) {
-    let row = |place: usize| area.split_top(area.height.min(96.0), 0.0).0.row(place, 3, 4.0);
+    let row = |place: usize| area.split_top(area.height.min(96.0), 0.0).0.row(place, 3, gap::SMALL);
     for (place, (ending, entries)) in indexes(segment).enumerate() {
         let ((item, tone), row) = (file(segment, ending, entries), row(place));
-        let name = text(row.at(0.0, 0.5).offset(8.0, 0.0), format!(".{ending}")).size(12.0).mono().tone(tone);
+        let name =
+            text(row.at(0.0, 0.5).offset(8.0, 0.0), format!(".{ending}")).size(font_size::SMALL).mono().tone(tone);
         let size = [count(entries, "entry")];
         let size = note(row.at(1.0, 0.5).offset(-8.0, 0.0), &size, row.width - name.width() - 20.0).end();
         picture.add(item.with(Part::rect(row, 6.0).fill(tone.shade(Shade::Wash))).with(name).with(size));
@@ -171,12 +175,12 @@ fn name_files(picture: &mut Picture, segment: &SegmentView, mut room: Area, role
         picture.add(placeholder("txnindex", room, Tone::Bad));
     }
     for (ending, entries) in indexes(segment).rev() {
-        let name = text(room.center(), format!(".{ending}")).size(12.0).mono().middle();
+        let name = text(room.center(), format!(".{ending}")).size(font_size::SMALL).mono().middle();
         if name.width() + 8.0 > room.width {
             continue;
         }
         let area;
-        (area, room) = room.split_right(name.width() + 8.0, 2.0);
+        (area, room) = room.split_right(name.width() + 8.0, gap::TIGHT);
         let (item, tone) = file(segment, ending, entries);
         let (fill, ink) = match role {
             Role::Chosen(used) if used == ending => (tone.shade(Shade::Text), Tone::Panel),

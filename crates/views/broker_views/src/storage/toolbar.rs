@@ -2,7 +2,7 @@
 
 use picture::{Action, Area, Control, ControlKind, Item, Picture, Tone, text};
 use units::count;
-use viewkit::{Press, logs};
+use viewkit::{Press, font_size, gap, logs};
 
 use super::commands;
 use super::model::Model;
@@ -34,8 +34,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>) -> Area {
 }
 
 fn title(model: &Model<'_>, area: Area) -> Item {
-    let name = text(area.at(0.0, 0.5), &model.name).size(15.0).bold().fit(area.width);
-    let rest = area.split_left(name.width(), 6.0).1;
+    let name = text(area.at(0.0, 0.5), &model.name).size(font_size::HEADING).bold().fit(area.width);
+    let rest = area.split_left(name.width(), gap::MEDIUM).1;
     let place = format!("on broker {}", model.log.broker);
     let records = count(model.record_count(), "record");
     let segments = count(model.log.segments.len(), "segment");

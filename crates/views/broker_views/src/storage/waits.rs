@@ -4,6 +4,7 @@ use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
 use engine::{Duration, Time};
 use picture::{Area, Face, Picture, font};
 use units::grouped;
+use viewkit::{font_size, gap};
 
 use super::model::Model;
 use crate::timers::{Schedule, Wait};
@@ -36,7 +37,8 @@ impl Deadline {
     pub fn draw(&self, picture: &mut Picture, model: &Model<'_>, row: Area) {
         let (controls, until) = (picture.controls.len(), self.wait.until);
         let extra = if model.input.subject.may_adjust("commands") { 176.0 } else { 96.0 };
-        let area = row.split_right(row.width.min(font::width(&self.what.0, 12.0, Face::Bold) + extra), 0.0).0;
+        let area =
+            row.split_right(row.width.min(font::width(&self.what.0, font_size::SMALL, Face::Bold) + extra), 0.0).0;
         self.wait.countdown(self.id, &[&self.what.0, self.what.1]).draw(picture, model.input, area);
         if until > model.input.window.1 && records_before(model, until, None) > SKIPPED_RECORDS_MAX {
             picture.controls.truncate(controls);
@@ -49,7 +51,7 @@ pub fn draw_below(picture: &mut Picture, model: &Model<'_>, deadline: Option<Dea
     if body.height < BODY_MIN {
         return body;
     }
-    let (row, rest) = body.split_bottom(HEIGHT, 4.0);
+    let (row, rest) = body.split_bottom(HEIGHT, gap::SMALL);
     if let Some(deadline) = deadline {
         deadline.draw(picture, model, row);
     }

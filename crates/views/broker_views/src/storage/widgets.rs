@@ -1,6 +1,7 @@
 //! Small marks that the pictures of the storage view share.
 
-use picture::{Area, Face, Item, Part, Point, Shade, Text, Tone, font, marks, point, text};
+use picture::{Area, Face, Item, ItemId, Part, Point, Shade, Text, Tone, font, marks, point, text};
+use viewkit::font_size;
 
 /// The color of a lookup and of what it finds.
 pub const SEARCH: Tone = Tone::Series(8);
@@ -21,7 +22,7 @@ pub fn line<S: AsRef<str>>(at: Point, wordings: &[S], size: f32, face: Face, roo
 
 /// Secondary text, as long as it fits.
 pub fn note<S: AsRef<str>>(at: Point, wordings: &[S], room: f32) -> Text {
-    line(at, wordings, 12.0, Face::Sans, room).dim()
+    line(at, wordings, font_size::SMALL, Face::Sans, room).dim()
 }
 
 /// A segment file's name. The leading zeros give way first.
@@ -33,7 +34,7 @@ pub fn file_name(at: Point, base_offset: u64, ending: &str, room: f32) -> Text {
     let zeros = "0".repeat(20 - digits.len());
     let forms = [(&*zeros, ending, 14.0), (&*zeros, ending, 12.0), ("…", ending, 13.0), ("…", ending, 12.0)];
     let whole = forms.into_iter().map(|(zeros, ending, size)| name(zeros, ending, size)).find(|it| it.width() <= room);
-    whole.unwrap_or_else(|| text(at, format!("{digits}{ending}")).size(12.0).mono().fit(room))
+    whole.unwrap_or_else(|| text(at, format!("{digits}{ending}")).size(font_size::SMALL).mono().fit(room))
 }
 
 /// How far a value has come toward the limit that a config sets.
@@ -55,7 +56,13 @@ impl Gauge<'_> {
         let track = area.split_bottom(9.0, 0.0).0;
         let tone = if self.share >= 1.0 { Tone::Warn } else { self.tone };
         let limit = note(point(area.right(), area.y + 9.0), &[&self.limit], area.width).end();
-        let value = line(point(area.x, area.y + 9.0), &self.value, 12.0, Face::Bold, area.width - limit.width() - 6.0);
+        let value = line(
+            point(area.x, area.y + 9.0),
+            &self.value,
+            font_size::SMALL,
+            Face::Bold,
+            area.width - limit.width() - 6.0,
+        );
         let filled = track.split_left(track.width * self.share.clamp(0.0, 1.0), 0.0).0;
         Item::new(self.id)
             .with(Part::rect(track, 4.5).fill(Tone::Ink.shade(Shade::Wash)))
@@ -72,7 +79,7 @@ impl Gauge<'_> {
 pub fn consumer_pin(name: &str, label: &str, position: u64, at: Point, row: Area) -> Item {
     let width = marks::pill_width(label, 12.0).min(row.width / 2.0);
     let area = Area::new((at.x - width / 2.0).min(row.right() - width).max(row.x), row.y, width, PIN);
-    let id = format!("consumer:{name}");
+    let id = ItemId::consumer(name).to_string();
     Item::new(&id)
         .with_all(marks::pill(area, label, 12.0, SEARCH, true))
         .with(Part::arrow([point(at.x, row.y), at], SEARCH, 2.0))

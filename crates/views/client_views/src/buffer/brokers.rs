@@ -5,9 +5,9 @@ use engine::sorting::Order;
 use engine::{Command, NodeId};
 use moves::actions;
 use moves::actions::{Offer, Verb};
-use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, font, marks, point, text};
-use viewkit::Offers;
+use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Shade, Tone, font, marks, point, text};
 use viewkit::sample::partitions::{self, Outage, Partition};
+use viewkit::{Offers, font_size, gap};
 
 use super::layout::{Layout, PIPE_Y};
 use super::model::Model;
@@ -16,7 +16,7 @@ use super::pipes::BRANCH;
 /// The least height of a card in a column, and the least width of one in a row.
 const HEIGHT_MIN: f32 = 56.0;
 const WIDTH_MIN: f32 = 72.0;
-const GAP: f32 = 6.0;
+const GAP: f32 = gap::MEDIUM;
 
 struct Broker<'a> {
     id: u32,
@@ -69,16 +69,16 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let mut brokers: Vec<Broker<'_>> = snapshot.brokers.iter().map(broker).collect();
     let (length, least) = if layout.is_wide { (area.height, HEIGHT_MIN) } else { (area.width, WIDTH_MIN) };
     let slots = brokers.len().min(((length + GAP) / (least + GAP)) as usize);
-    let slot = |index| if layout.is_wide { area.row(index, slots, GAP) } else { area.column(index, slots, 4.0) };
+    let slot = |index| if layout.is_wide { area.row(index, slots, GAP) } else { area.column(index, slots, gap::SMALL) };
     if brokers.len() > slots {
         let (hidden, last) = (brokers.len() + 1 - slots, slot(slots - 1));
         brokers.order_by_key(|broker| (broker.outage.is_none(), broker.partitions.is_empty()));
         brokers.truncate(slots - 1);
         brokers.order_by_key(|broker| broker.id);
         let wordings = [format!("{hidden} more brokers"), format!("{hidden} more")];
-        let words = font::first_that_fits(&wordings, 12.0, Face::Sans, last.width - 8.0);
+        let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, last.width - 8.0);
         let item = Item::new(model.id("more-brokers")).with(marks::lane(last)).label(&wordings[0]);
-        picture.add(item.with(text(last.center(), words).size(12.0).dim().middle()));
+        picture.add(item.with(text(last.center(), words).size(font_size::SMALL).dim().middle()));
     }
     let area = |index| Area { height: slot(index).height.min(92.0), ..slot(index) };
     // The branches share a trunk, which the working ones paint over the broken ones.
@@ -110,7 +110,7 @@ fn branch(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, card: A
 }
 
 fn card(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, area: Area) {
-    let (id, is_large) = (model.id(&format!("broker:{}", broker.id)), area.height >= HEIGHT_MIN);
+    let (id, is_large) = (model.id(&ItemId::Broker(broker.id).to_string()), area.height >= HEIGHT_MIN);
     let (body, tone) = match broker.outage {
         Some(_) => (marks::tinted_card(area, Tone::Bad).stroke(Tone::Bad, 1.0).dash(Dash::Dashed), Tone::Bad),
         None if broker.is_slow || broker.is_stalled => (marks::tinted_card(area, Tone::Warn), Tone::Warn),
@@ -118,7 +118,7 @@ fn card(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, area: Are
     };
     let inner = if is_large { area.inset(10.0, ((area.height - 52.0) / 2.0).max(4.0)) } else { area.inset(4.0, 3.0) };
     let (line, rest) = inner.split_top(if is_large { 20.0 } else { 18.0 }, if is_large { 3.0 } else { 0.0 });
-    let (titles, size) = (broker.titles(), if is_large { 13.0 } else { 12.0 });
+    let (titles, size) = (broker.titles(), if is_large { font_size::BODY } else { font_size::SMALL });
     let title = font::first_that_fits(&titles, size, Face::Bold, line.width);
     let led: Vec<String> = broker.partitions.iter().map(|partition| model.label(partition)).collect();
     let label = if led.is_empty() { titles[0].clone() } else { format!("{}: {}", titles[0], units::list(&led)) };
@@ -137,20 +137,23 @@ fn card(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, area: Are
 /// The partitions of a broker, with their names if those fit.
 fn chips(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, row: Area) {
     let count = broker.partitions.len();
-    let cell = |index: usize| row.column(index, count.max((row.width / 40.0) as usize), 2.0);
+    let cell = |index: usize| row.column(index, count.max((row.width / 40.0) as usize), gap::TIGHT);
     if cell(0).width < 3.0 {
-        let words = text(row.at(0.0, 0.5), units::count(count, "partition")).size(12.0).dim().fit(row.width);
+        let words =
+            text(row.at(0.0, 0.5), units::count(count, "partition")).size(font_size::SMALL).dim().fit(row.width);
         return picture.add(Item::new(model.id(&format!("partitions:{}", broker.id))).with(words));
     }
-    let fits = |partition: &&Partition<'_>| font::width(&model.label(partition), 12.0, Face::Bold) <= cell(0).width;
+    let fits = |partition: &&Partition<'_>| {
+        font::width(&model.label(partition), font_size::SMALL, Face::Bold) <= cell(0).width
+    };
     let has_names = broker.partitions.iter().all(fits);
     for (index, partition) in broker.partitions.iter().enumerate() {
-        let id = model.id(&format!("partition:{}-{}", partition.topic, partition.number));
+        let id = model.id(&ItemId::partition_of(partition.topic, partition.number).to_string());
         let name = if has_names { model.label(partition) } else { String::new() };
         let body = Part::rect(cell(index), 5.0).fill(partition.tone.shade(Shade::Strong));
         let item = Item::new(&id)
             .with(if partition.is_stuck { body.stroke(Tone::Bad, 2.0) } else { body })
-            .with(text(cell(index).center(), name).size(12.0).bold().middle())
+            .with(text(cell(index).center(), name).size(font_size::SMALL).bold().middle())
             .named(id, partition.tone);
         let (kind, tone) = if partition.is_stuck { ("stuck", Tone::Bad) } else { ("healthy", Tone::Good) };
         picture.add(item.named(model.id(kind), tone).floating());

@@ -3,6 +3,7 @@
 use engine::Time;
 use picture::{Action, Area, Dash, Face, Item, Part, Picture, Point, Shade, Tone, font, marks, point, text};
 use viewkit::sample::Level;
+use viewkit::{font_size, gap};
 
 use super::model::Model;
 
@@ -27,12 +28,12 @@ impl Plot {
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
-    let (heading, rest) = area.split_top(18.0, 4.0);
-    let (ticks, rest) = rest.split_bottom(15.0, 2.0);
+    let (heading, rest) = area.split_top(18.0, gap::SMALL);
+    let (ticks, rest) = rest.split_bottom(15.0, gap::TIGHT);
     let (gutter, inner) = rest.split_left(38.0, 0.0);
     // The chart begins with the run, even if the time bar begins later.
     let plot = Plot { area: inner, window: (Time::ZERO, model.input.window.1) };
-    let top = text(gutter.at(1.0, 0.1).offset(-6.0, 0.0), "Full").size(12.0).dim().end();
+    let top = text(gutter.at(1.0, 0.1).offset(-6.0, 0.0), "Full").size(font_size::SMALL).dim().end();
     let full = model.full_at().map(|time| format!("first full at {}", units::duration(time.0)));
     let title = text(heading.at(0.0, 0.5), "Memory in use").bold().then(format!("  {}", full.as_deref().unwrap_or("")));
     let id = model.id("chart");
@@ -40,7 +41,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
         .with(Part::rect(inner, 0.0))
         .with(Part::line([inner.at(0.0, 0.0), inner.at(1.0, 0.0)], Tone::Wire, 1.0).dash(Dash::Dashed))
         .with(Part::line([inner.at(0.0, 1.0), inner.at(1.0, 1.0)], Tone::Wire, 1.0))
-        .with_all([title.size(12.0).dim().fit(heading.width), top])
+        .with_all([title.size(font_size::SMALL).dim().fit(heading.width), top])
         .with_all(tick_labels(plot, ticks))
         .label(format!("Chart of the memory in use over time: {}", full.as_deref().unwrap_or("not full so far")));
     picture.add(item.named(id, Tone::Accent).on_click(Action::SeekAlong(plot.window.0.0, plot.window.1.0)));
@@ -63,7 +64,7 @@ fn tick_labels(plot: Plot, line: Area) -> impl Iterator<Item = Part> {
     let step = steps.into_iter().find(|step| *step >= least).unwrap_or(u64::MAX);
     let label = move |tick: u64| {
         let words = units::duration(tick * step).replace(".0 ", " ");
-        text(point(plot.at(Time(tick * step), 0.0).x, line.center().y), words).size(12.0).dim().middle()
+        text(point(plot.at(Time(tick * step), 0.0).x, line.center().y), words).size(font_size::SMALL).dim().middle()
     };
     (0..=plot.span() / step).map(label).filter(move |label| line.holds(label.bounds())).map(Part::from)
 }
@@ -91,7 +92,7 @@ fn wait(model: &Model<'_>, plot: Plot) -> Option<Item> {
     let bar = Area::new(left.x, left.y - 10.0, (right.x - left.x - 2.0).max(1.0), 20.0);
     let time = units::duration(end.since(start).0);
     let wordings = [format!("The thread is blocked for {time}"), format!("Blocked {time}"), time, String::new()];
-    let words = font::first_that_fits(&wordings, 12.0, Face::Bold, bar.width - 8.0);
+    let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Bold, bar.width - 8.0);
     let item =
         Item::new(model.id(&format!("wait:{}", start.0))).with_all(marks::pill(bar, &words, 12.0, Tone::Warn, true));
     Some(item.label(&wordings[0]).inside(model.id("chart")).counting())

@@ -2,8 +2,8 @@
 
 use engine::Time;
 use picture::{Area, Item, Picture, marks};
-use viewkit::Countdown;
 use viewkit::sample::{Level, is_expiry};
+use viewkit::{Countdown, gap};
 
 use super::model::Model;
 
@@ -14,7 +14,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, tank: Area) -> Area {
     let is_shown = model.input.shows_future && model.is_held_up() && tank.height >= HEIGHT;
     let id = model.id("delivery");
     let Some(countdown) = is_shown.then(|| countdown(model, &id)).flatten() else { return tank };
-    let (row, rest) = tank.inset(2.0, if tank.height > 100.0 { 6.0 } else { 0.0 }).split_top(HEIGHT, 2.0);
+    let (row, rest) = tank.inset(2.0, if tank.height > 100.0 { 6.0 } else { 0.0 }).split_top(HEIGHT, gap::TIGHT);
     let plate = Area::around(
         row.center(),
         row.width.min(if model.input.subject.may_adjust("commands") { 340.0 } else { 200.0 }),

@@ -1,7 +1,7 @@
 //! Where the parts of the buffer view go. Records flow left to right where there is room, and otherwise downward.
 
 use picture::{Area, Size};
-use viewkit::Input;
+use viewkit::{Input, gap};
 
 /// From this size on, a single run flows left to right.
 const WIDE: Size = Size::new(900.0, 280.0);
@@ -47,24 +47,26 @@ impl Layout {
     pub fn compared(input: &Input<'_>, runs: usize) -> Vec<Layout> {
         let all = Layout::room(input.size);
         let titled = |area: Area| {
-            let (title, rest) = if area.height > 300.0 { area.split_top(26.0, 4.0) } else { area.split_top(22.0, 0.0) };
+            let (title, rest) =
+                if area.height > 300.0 { area.split_top(26.0, gap::SMALL) } else { area.split_top(22.0, 0.0) };
             Layout { title: Some(title), ..Layout::downward(rest, input.subject.shows("chart")) }
         };
         if all.column(0, runs, 28.0).width >= RUN_MIN.width {
             return (0..runs).map(|run| titled(all.column(run, runs, 28.0))).collect();
         }
         let rows = runs.min(((all.height + 6.0) / (RUN_MIN.height + 6.0)) as usize).max(1);
-        (0..rows).map(|run| titled(all.row(run, rows, 6.0))).collect()
+        (0..rows).map(|run| titled(all.row(run, rows, gap::MEDIUM))).collect()
     }
 
     fn across(all: Area, wants_chart: bool) -> Layout {
         let has_chart = wants_chart && all.height >= 356.0;
-        let (chart, rest) = if has_chart { all.split_bottom((all.height * 0.225).floor(), 6.0) } else { (all, all) };
+        let (chart, rest) =
+            if has_chart { all.split_bottom((all.height * 0.225).floor(), gap::MEDIUM) } else { (all, all) };
         let (thread, rest) = rest.split_left(204.0, 0.0);
         let (brokers, rest) = rest.split_right(176.0, 0.0);
         let (inlet, rest) = rest.split_left(132.0, 0.0);
         let (outlet, pool) = rest.split_right(158.0, 0.0);
-        let (header, tank) = pool.split_top(28.0, 4.0);
+        let (header, tank) = pool.split_top(28.0, gap::SMALL);
         let (pipes, chart) = (Some([inlet, outlet]), has_chart.then_some(chart));
         Layout { is_wide: true, title: None, thread, pipes, header, tank, brokers: Some(brokers), chart }
     }

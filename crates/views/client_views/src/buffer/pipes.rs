@@ -3,7 +3,7 @@
 use picture::{
     Action, Area, ControlKind, Face, Icon, Item, Part, Picture, Point, Segment, Shade, Tone, font, point, text,
 };
-use viewkit::logs;
+use viewkit::{font_size, gap, logs};
 
 use super::layout::{Layout, PIPE_Y};
 use super::model::{Model, State};
@@ -114,7 +114,7 @@ fn stepper(picture: &mut Picture, pipe: &Pipe, id: &str, area: Area, is_wide: bo
     let width = control.natural_width().max(122.0);
     let (place, mut rest) = match is_wide {
         true => (Area::around(point(area.center().x, area.y + PIPE_Y + 34.0), width, 28.0), area),
-        false => area.inset(0.0, 1.0).split_right(width, 4.0),
+        false => area.inset(0.0, 1.0).split_right(width, gap::SMALL),
     };
     picture.controls.push(control.at(place));
     let unit = if is_wide {
@@ -122,7 +122,7 @@ fn stepper(picture: &mut Picture, pipe: &Pipe, id: &str, area: Area, is_wide: bo
     } else {
         text(rest.at(1.0, 0.5), unit).end()
     };
-    let unit = unit.size(12.0).dim();
+    let unit = unit.size(font_size::SMALL).dim();
     if is_wide || rest.width - unit.width() >= GUTTER + 84.0 {
         rest.width -= if is_wide { 0.0 } else { unit.width() + (rest.width - 320.0).clamp(4.0, 60.0) };
         picture.add(Item::new(format!("{id}:unit")).with(unit));
@@ -131,11 +131,11 @@ fn stepper(picture: &mut Picture, pipe: &Pipe, id: &str, area: Area, is_wide: bo
 }
 
 fn above(pipe: &Pipe, area: Area, acknowledged: Option<String>) -> Vec<Part> {
-    let line = |y: f32, words: &str| text(point(area.center().x, area.y + y), words).size(12.0).middle();
+    let line = |y: f32, words: &str| text(point(area.center().x, area.y + y), words).size(font_size::SMALL).middle();
     let rate = line(PIPE_Y - 43.0, &units::grouped(pipe.rate)).size(20.0).bold().tone(pipe.tone).fit(area.width - 4.0);
     let mut lines = vec![line(PIPE_Y - 63.0, pipe.name.1).dim(), rate, line(PIPE_Y - 23.0, "records/s").dim()];
     if let Some(count) = acknowledged {
-        lines.push(line(PIPE_Y + 88.0, &count).size(15.0).bold().fit(area.width - 4.0));
+        lines.push(line(PIPE_Y + 88.0, &count).size(font_size::HEADING).bold().fit(area.width - 4.0));
         lines.push(line(PIPE_Y + 105.0, "acknowledged").dim());
     }
     lines.into_iter().map(Part::from).collect()
@@ -143,14 +143,14 @@ fn above(pipe: &Pipe, area: Area, acknowledged: Option<String>) -> Vec<Part> {
 
 fn beside(pipe: &Pipe, area: Area, acknowledged: Option<String>) -> Vec<Part> {
     let room = area.split_left(GUTTER, 0.0).1;
-    let lead = text(room.at(0.0, 0.5), format!("{} ", pipe.name.1)).size(12.0).dim();
-    let rate = lead.then(units::grouped(pipe.rate)).size(14.0).bold().tone(pipe.tone);
-    let unit = font::first_that_fits(&[" records/s", "/s"], 12.0, Face::Sans, room.width - rate.width());
-    let rate = rate.then(unit).size(12.0).dim().fit(room.width);
+    let lead = text(room.at(0.0, 0.5), format!("{} ", pipe.name.1)).size(font_size::SMALL).dim();
+    let rate = lead.then(units::grouped(pipe.rate)).size(font_size::LARGE).bold().tone(pipe.tone);
+    let unit = font::first_that_fits(&[" records/s", "/s"], font_size::SMALL, Face::Sans, room.width - rate.width());
+    let rate = rate.then(unit).size(font_size::SMALL).dim().fit(room.width);
     let total = acknowledged.map(|count| {
         let wordings = [format!("{count} acknowledged"), format!("{count} acked"), String::new()];
-        let words = font::first_that_fits(&wordings, 12.0, Face::Bold, room.width - rate.width() - 2.0);
-        text(room.at(1.0, 0.5), words).size(12.0).bold().end()
+        let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Bold, room.width - rate.width() - 2.0);
+        text(room.at(1.0, 0.5), words).size(font_size::SMALL).bold().end()
     });
     [rate].into_iter().chain(total).map(Part::from).collect()
 }

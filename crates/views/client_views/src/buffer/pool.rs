@@ -1,8 +1,8 @@
 //! The pool: a tank of cells that fills from the bottom, in the colors of the partitions that hold them.
 
 use picture::{Area, Color, ControlKind, Face, Item, Part, Picture, Shade, Swatch, Tone, font, marks, point, text};
-use viewkit::logs;
 use viewkit::sample::partitions;
+use viewkit::{font_size, gap, logs};
 
 use super::layout::Layout;
 use super::model::Model;
@@ -103,9 +103,9 @@ fn header(picture: &mut Picture, model: &Model<'_>, layout: &Layout, room: Area)
     // In a downward layout, the inlet passes through the left end of the heading.
     let has_pipe = !layout.is_wide && layout.pipes.is_some();
     let room = room.split_left(if has_pipe { pipes::GUTTER } else { 0.0 }, 0.0).1;
-    let (badge, room) = room.split_right(46.0, 4.0);
+    let (badge, room) = room.split_right(46.0, gap::SMALL);
     let name = text(room.at(0.0, 0.5), if room.width < 96.0 && !model.is_queue() { "Pool" } else { noun(model) })
-        .size(if layout.is_wide { 16.0 } else { 14.0 })
+        .size(if layout.is_wide { font_size::TITLE } else { font_size::LARGE })
         .bold();
     let short = format!("{} of {}", units::grouped(model.used()), units::grouped(model.capacity()));
     let has_size = !model.is_queue() && picture.controls.iter().all(|control| control.id != "memory");
@@ -118,8 +118,8 @@ fn header(picture: &mut Picture, model: &Model<'_>, layout: &Layout, room: Area)
             .chain([String::new()])
             .collect();
     }
-    let detail = font::first_that_fits(&wordings, 12.0, Face::Sans, room.width - name.width() - 4.0);
-    let detail = text(name.at.offset(name.width() + 4.0, 0.5), detail).size(12.0).dim();
+    let detail = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, room.width - name.width() - 4.0);
+    let detail = text(name.at.offset(name.width() + 4.0, 0.5), detail).size(font_size::SMALL).dim();
     picture.add(Item::new(model.id("header")).with(name).with(detail));
     let percent = format!("{}%", (model.level.used * 100.0).min(99.0).round());
     let (word, tone) = if model.is_full() { ("Full", Tone::Warn) } else { (percent.as_str(), Tone::Dim) };
@@ -175,18 +175,24 @@ fn former_size(picture: &mut Picture, model: &Model<'_>, area: Area) {
 /// Says how much the stuck partitions hold, and how much is left to the others.
 fn plates(picture: &mut Picture, model: &Model<'_>, area: Area) {
     if model.capacity() == 0 {
-        let lines = font::wrap("This client's memory is not simulated", 12.0, Face::Sans, area.width - 8.0, 1);
-        let lines = lines.iter().map(|line| text(area.center(), line).size(12.0).dim().middle());
+        let lines =
+            font::wrap("This client's memory is not simulated", font_size::SMALL, Face::Sans, area.width - 8.0, 1);
+        let lines = lines.iter().map(|line| text(area.center(), line).size(font_size::SMALL).dim().middle());
         return picture.add(Item::new(model.id("unlimited")).with_all(lines));
     }
     let Some(stuck) = model.stuck_words().filter(|_| area.height >= 42.0 && model.level.stuck > 0.0) else { return };
     let [held, rest] = [true, false].map(|is_stuck| partitions::held(&model.partitions, is_stuck));
     let is_large = area.height >= 170.0;
-    let (size, height) = if is_large { (22.0, 62.0) } else { (14.0, 40.0) };
-    let whose = font::first_that_fits(&stuck.map(|words| format!("for {words}")), 12.0, Face::Sans, area.width - 28.0);
+    let (size, height) = if is_large { (22.0, 62.0) } else { (font_size::LARGE, 40.0) };
+    let whose = font::first_that_fits(
+        &stuck.map(|words| format!("for {words}")),
+        font_size::SMALL,
+        Face::Sans,
+        area.width - 28.0,
+    );
     let number = units::count(held, model.unit());
     let widest = font::width(&units::count(model.capacity(), model.unit()), size, Face::Bold);
-    let width = (font::width(&whose, 12.0, Face::Sans).max(widest) + 20.0).min(area.width - 8.0);
+    let width = (font::width(&whose, font_size::SMALL, Face::Sans).max(widest) + 20.0).min(area.width - 8.0);
     // The plate floats above the level until there is room for it below.
     let y = if model.level.stuck < 0.5 { area.y + area.height * 0.3 } else { area.y + area.height * 0.7 };
     let plate =
@@ -195,15 +201,15 @@ fn plates(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let item = Item::new(model.id("plate"))
         .with(Part::rect(plate, 10.0).fill(Tone::Bad.shade(Shade::Text)))
         .with(line(0.33, &number).size(size).bold().fit(width - 8.0))
-        .with(line(0.74, &whose).size(12.0))
+        .with(line(0.74, &whose).size(font_size::SMALL))
         .named(model.id("stuck"), Tone::Bad);
     picture.add(item.label(format!("{number} {whose}")).inside(model.id("pool")));
     if is_large && model.level.stuck >= 0.5 {
         let words = format!("{} for the healthy partitions", units::count(rest, model.unit()));
-        let words = font::fit(&words, 12.0, Face::Bold, area.width - 28.0);
+        let words = font::fit(&words, font_size::SMALL, Face::Bold, area.width - 28.0);
         let plate = Area::around(plate.at(0.5, 0.0).offset(0.0, -20.0), marks::pill_width(&words, 12.0), 26.0);
         let item = Item::new(model.id("rest")).with(Part::rect(plate, 10.0).fill(Tone::Panel).stroke(Tone::Wire, 1.0));
-        let item = item.with(text(plate.center(), &words).size(12.0).bold().middle());
+        let item = item.with(text(plate.center(), &words).size(font_size::SMALL).bold().middle());
         picture.add(item.named(model.id("healthy"), Tone::Good).label(words).inside(model.id("pool")));
     }
 }

@@ -2,7 +2,7 @@
 
 use moves::variation;
 use picture::{Action, Area, ButtonStyle, Control, ControlKind, Face, Item, Segment, font, text};
-use viewkit::{logs, switches};
+use viewkit::{font_size, logs, switches};
 
 use super::model::Model;
 
@@ -51,6 +51,10 @@ pub fn values(model: &Model<'_>, settings: &[Setting], line: Area) -> Item {
         let name = (length == 0 || model.run.last.producers.len() > 1).then_some(name);
         name.into_iter().chain(settings.iter().map(|it| it.1[length].as_str())).collect::<Vec<_>>().join(" · ")
     });
-    let words = text(line.at(0.0, 0.5), font::first_that_fits(&wordings, 12.0, Face::Sans, line.width));
-    Item::new("title").with(words.size(12.0).dim()).named("title", picture::Tone::Ink).label(&wordings[0]).cause()
+    let words = text(line.at(0.0, 0.5), font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, line.width));
+    Item::new("title")
+        .with(words.size(font_size::SMALL).dim())
+        .named("title", picture::Tone::Ink)
+        .label(&wordings[0])
+        .cause()
 }

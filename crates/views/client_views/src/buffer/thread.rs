@@ -6,7 +6,7 @@ use moves::actions;
 use moves::actions::Verb;
 use picture::{Area, Face, Icon, Item, ItemId, Part, Picture, Point, Shade, Tone, font, marks, point, text};
 use viewkit::sample::error_name;
-use viewkit::{Countdown, Input, Offers};
+use viewkit::{Countdown, Input, Offers, font_size, gap};
 
 use super::layout::{Layout, PIPE_Y};
 use super::model::{Model, State};
@@ -77,30 +77,33 @@ fn card(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let (inner, tone, (status, detail)) = (area.inset(8.0, 8.0), model.tone(), status(model));
     let line = |y: f32, words: &str| text(point(inner.center().x, area.y + y), words).middle();
     let call = model.call();
-    let code = font::first_that_fits(&[format!("producer.{call};"), call], 13.0, Face::MonoBold, inner.width - 8.0);
-    let size = if font::width(&status, 15.0, Face::Bold) <= inner.width { 15.0 } else { 12.5 };
-    let details = font::wrap(&detail, 12.0, Face::Sans, inner.width, 2);
-    let details = details.iter().zip([132.0, 147.0]).map(|(words, y)| line(y, words).size(12.0).dim());
+    let code =
+        font::first_that_fits(&[format!("producer.{call};"), call], font_size::BODY, Face::MonoBold, inner.width - 8.0);
+    let size =
+        if font::width(&status, font_size::HEADING, Face::Bold) <= inner.width { font_size::HEADING } else { 12.5 };
+    let details = font::wrap(&detail, font_size::SMALL, Face::Sans, inner.width, 2);
+    let details = details.iter().zip([132.0, 147.0]).map(|(words, y)| line(y, words).size(font_size::SMALL).dim());
     let marked = Area::around(point(inner.center().x, area.y + PIPE_Y), inner.width, 30.0);
     let item = Item::new(model.id("status"))
         .with(Part::rect(marked, 8.0).fill(tone.shade(Shade::Tint)))
         .with(line(PIPE_Y, &code).mono().bold().tone(tone))
-        .with(line(22.0, "Application thread").size(14.0).bold())
-        .with(line(50.0, "for each record:").size(12.0).dim())
+        .with(line(22.0, "Application thread").size(font_size::LARGE).bold())
+        .with(line(50.0, "for each record:").size(font_size::SMALL).dim())
         .with(line(112.0, &status).size(size).bold().tone(tone).fit(inner.width));
     picture.add(item.with_all(details));
-    let (error, rest) = inner.split_bottom(40.0, 2.0);
-    let (config, rest) = rest.split_bottom(18.0, 4.0);
+    let (error, rest) = inner.split_bottom(40.0, gap::TIGHT);
+    let (config, rest) = rest.split_bottom(18.0, gap::SMALL);
     let room = rest.split_top(152.0, 0.0).1;
     if !remedy(picture, model, Area::around(room.center(), room.width, 44.0)) {
         sign(picture, model, room.center(), room.height / 2.0);
     }
     if let Some(limit) = limit(model) {
-        let words = text(config.center(), limit).size(12.0).mono().dim().middle().fit(config.width);
+        let words = text(config.center(), limit).size(font_size::SMALL).mono().dim().middle().fit(config.width);
         picture.add(Item::new(model.id("limit")).with(words));
     }
     if let Some((name, count, tone)) = failure(model) {
-        let line = |y: f32, words: &str| text(error.at(0.5, y), words).size(12.0).middle().tone(Tone::Panel);
+        let line =
+            |y: f32, words: &str| text(error.at(0.5, y), words).size(font_size::SMALL).middle().tone(Tone::Panel);
         let item = Item::new(model.id("error")).with(Part::rect(error, 8.0).fill(tone.shade(Shade::Text)));
         let room = error.width - 6.0;
         picture.add(item.with(line(0.3, name).mono().bold().fit(room)).with(line(0.7, &count).fit(room)));
@@ -108,7 +111,7 @@ fn card(picture: &mut Picture, model: &Model<'_>, area: Area) {
 }
 
 fn strip(picture: &mut Picture, model: &Model<'_>, area: Area) {
-    let (round, room) = area.inset(6.0, 3.0).split_left(area.height - 22.0, 8.0);
+    let (round, room) = area.inset(6.0, 3.0).split_left(area.height - 22.0, gap::LARGE);
     sign(picture, model, round.center(), round.width / 2.0);
     let middle = Area { width: room.width.min(300.0), ..Area::around(room.at(0.5, 0.52), room.width, 22.0) };
     let has_remedy = remedy(picture, model, middle);

@@ -4,6 +4,7 @@ use engine::event::{Decision, Record};
 use picture::marks::{self, Emphasis, KeyStyle};
 use picture::{Area, Color, Face, Item, Part, Picture, Shade, Tone, font, text};
 use viewkit::logs::{self, RecordIds};
+use viewkit::{font_size, gap};
 
 use super::layout::{Form, Layout};
 use super::model::Model;
@@ -18,9 +19,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
     }
     let (area, is_row, records) = (layout.panel(), layout.form == Form::Rows, open_batch(model));
     let inner = if is_row { area.inset(6.0, 3.0) } else { area.inset(12.0, 9.0) };
-    let (head, rest) = inner.split_top(15.0, if is_row { 2.0 } else { 8.0 });
-    let (meter, rest) = rest.split_bottom(if is_row { 4.0 } else { 7.0 }, if is_row { 3.0 } else { 2.0 });
-    let (note, grid) = if is_row { (head, rest) } else { rest.split_bottom(17.0, 4.0) };
+    let (head, rest) = inner.split_top(15.0, if is_row { gap::TIGHT } else { gap::LARGE });
+    let (meter, rest) = rest.split_bottom(if is_row { 4.0 } else { 7.0 }, if is_row { 3.0 } else { gap::TIGHT });
+    let (note, grid) = if is_row { (head, rest) } else { rest.split_bottom(17.0, gap::SMALL) };
     let grid = Area::around(grid.center(), grid.width, grid.height.min(26.0));
     let capacity = model.batch.map_or(usize::MAX, |batch| batch.capacity).max(records.len());
     let held = model.batch.filter(|_| !records.is_empty()).map_or(records.len(), |batch| batch.record_count);
@@ -28,7 +29,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
         true => format!("Batch for P{partition}"),
         false => format!("Batch for partition {partition}"),
     });
-    let (size, count) = (if is_row { 12.0 } else { 13.0 }, units::count(held, "record"));
+    let (size, count) = (if is_row { font_size::SMALL } else { font_size::BODY }, units::count(held, "record"));
     let count = if held == capacity { format!("Full: {count}") } else { count };
     let title = text(head.at(0.0, 0.5), &heading).size(size).bold().fit(head.width);
     let beside = head.width - title.width() - 4.0;
@@ -41,7 +42,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
         _ => None,
     };
     let right = |wordings: &[String], area: Area, room: f32| {
-        text(area.at(1.0, 0.5), font::first_that_fits(wordings, 12.0, Face::Sans, room)).size(12.0).dim().end()
+        text(area.at(1.0, 0.5), font::first_that_fits(wordings, font_size::SMALL, Face::Sans, room))
+            .size(font_size::SMALL)
+            .dim()
+            .end()
     };
     if !is_row || progress.is_none() {
         item = item.with(right(&[count.clone(), String::new()], head, beside));
@@ -90,7 +94,7 @@ fn container(grid: Area, held: usize, capacity: usize, tone: Tone) -> Vec<Part> 
 /// The place of a record in a batch, to scale.
 fn cell(grid: Area, index: usize, capacity: usize) -> Area {
     match capacity <= CELLS_MAX {
-        true => grid.column(index, capacity, 2.0),
+        true => grid.column(index, capacity, gap::TIGHT),
         false => Area { x: grid.x + grid.width * index as f32 / capacity as f32, width: 4.0, ..grid },
     }
 }

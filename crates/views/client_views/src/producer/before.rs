@@ -6,7 +6,7 @@ use engine::sorting::Order;
 use partitioner::encoding::Encoding;
 use picture::marks::{self, Emphasis};
 use picture::{Face, Item, Picture, Swatch, Tone, font};
-use viewkit::logs;
+use viewkit::{font_size, logs};
 
 use super::layout::Layout;
 use super::model::Model;
@@ -22,8 +22,12 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         let keys = moved.iter().filter(|(old, ..)| *old == lane.log.number);
         for ((_, key, now), slot) in keys.zip(lane.free_slots()) {
             let name = logs::key_label(Some(key));
-            let label =
-                font::first_that_fits(&[&*format!("{name} to P{now}"), name], 12.0, Face::Sans, slot.width - 4.0);
+            let label = font::first_that_fits(
+                &[&*format!("{name} to P{now}"), name],
+                font_size::SMALL,
+                Face::Sans,
+                slot.width - 4.0,
+            );
             let chip = marks::key_chip(slot, &label, model.run.keys.of(Some(key)), 12.0, Emphasis::Ghost);
             let item = Item::new(format!("before:{key}")).with_all(chip).named("before", Tone::Dim);
             picture.add(item.label(format!("{key} went here before the change")).inside(lane.log.id()));

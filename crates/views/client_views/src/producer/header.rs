@@ -4,8 +4,10 @@ use engine::limits::PARTITIONS_MAX;
 use moves::actions;
 use moves::actions::Verb;
 use partitioner::encoding::Encoding;
-use picture::{Action, Area, Color, Control, ControlKind, Face, Item, Part, Picture, Segment, Tone, font, marks, text};
-use viewkit::{Countdown, Offers, Press, logs};
+use picture::{
+    Action, Area, Color, Control, ControlKind, Face, Item, ItemId, Part, Picture, Segment, Tone, font, marks, text,
+};
+use viewkit::{Countdown, Offers, Press, font_size, gap, logs};
 
 use super::layout::{Form, Layout};
 use super::model::{Model, SendPhase};
@@ -21,7 +23,7 @@ const KEYS_TRIED_MAX: usize = 64;
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let (subject, producer) = (model.input.subject, &*model.source.producer.name);
     let (name, client) = (subject.label(producer), model.client.map_or("", |client| client.name));
-    let (id, sending, mut room) = (format!("producer:{producer}"), Sending::new(model), layout.header);
+    let (id, sending, mut room) = (ItemId::producer(producer).to_string(), Sending::new(model), layout.header);
     let buttons = sending.buttons(&id, name, layout.form != Form::Roomy);
     let has_client_control =
         draw_client_controls(picture, model, &mut room, if layout.form == Form::Rows { 90.0 } else { 280.0 });
@@ -36,19 +38,19 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     }
     let status = model.now.and_then(|now| topic::producer_status(&model.input, now));
     let state = status.as_ref().map(|status| {
-        let words = font::first_that_fits(&status.wordings, 12.0, Face::Bold, room.width * 0.6);
-        let words = text(room.at(1.0, 0.5), words).size(12.0).bold().tone(status.tone).end();
+        let words = font::first_that_fits(&status.wordings, font_size::SMALL, Face::Bold, room.width * 0.6);
+        let words = text(room.at(1.0, 0.5), words).size(font_size::SMALL).bold().tone(status.tone).end();
         room.width -= words.width() + 4.0;
         words
     });
-    let size = if layout.form == Form::Rows { 13.0 } else { 14.0 };
+    let size = if layout.form == Form::Rows { font_size::BODY } else { font_size::LARGE };
     let fits = font::width(&format!("Producer {name}"), size, Face::Bold) <= room.width;
     let title = text(room.at(0.0, 0.5), if fits { "Producer " } else { "" }).size(size).dim().then(name).bold();
     let title = title.fit(room.width);
     let library = format!(" · {client}");
     let is_told = !has_client_control && title.width() + font::width(&library, size, Face::Sans) <= room.width;
     let title = title.then(if is_told { &library } else { "" }).dim();
-    let call = call(model, room.split_left(title.width(), 2.0).1).filter(|_| subject.shows("code"));
+    let call = call(model, room.split_left(title.width(), gap::TIGHT).1).filter(|_| subject.shows("code"));
     let body = match &status {
         Some(status) if status.tone == Tone::Bad => marks::tinted_card(layout.card, Tone::Bad).stroke(Tone::Bad, 1.5),
         _ => marks::card(layout.card),
@@ -69,14 +71,14 @@ fn call(model: &Model<'_>, room: Area) -> Option<Item> {
         Some(key) => format!("\"{key}\""),
         None => "null".to_owned(),
     };
-    let key = font::fit(&key, 13.0, Face::MonoBold, 160.0);
+    let key = font::fit(&key, font_size::BODY, Face::MonoBold, 160.0);
     let partition = model.explicit().map(|partition| format!("{partition}, ")).unwrap_or_default();
     let start = format!("\"{}\", {partition}", model.source.topic);
     let java = (format!("producer.send(new ProducerRecord<>({start}"), ", value))");
     let is_java = model.client.is_some_and(|client| client.language == "Java");
     let forms = is_java.then_some(java).into_iter().chain([(format!("send({start}"), ", value)")]);
     let line = |(before, after): (String, &str)| {
-        let line = text(room.at(0.0, 0.5).offset(10.0, 0.0), before).size(12.0).mono();
+        let line = text(room.at(0.0, 0.5).offset(10.0, 0.0), before).size(font_size::SMALL).mono();
         line.then(&key).mono().bold().tone(model.style.tone).then(after).mono()
     };
     let line = forms.map(line).find(|line| line.width() + 20.0 <= room.width)?;
@@ -107,7 +109,7 @@ fn draw_wait(picture: &mut Picture, model: &Model<'_>, room: &mut Area) {
     if let Some(countdown) =
         refresh.as_ref().map(|wait| wait.countdown()).or(linger).filter(|_| room.width >= width + 40.0)
     {
-        let (area, rest) = room.split_right(width, 4.0);
+        let (area, rest) = room.split_right(width, gap::SMALL);
         countdown.draw(picture, &model.input, area);
         *room = rest;
     }
@@ -184,15 +186,15 @@ fn draw_title(picture: &mut Picture, model: &Model<'_>, mut room: Area) {
         let switcher = logs::switcher("topic", &written, topic.name, room.width * 0.5, model.input.subject);
         logs::place_right(picture, &mut room, 80.0, switcher);
     }
-    let size = if room.width >= 300.0 { 15.0 } else { 13.0 };
+    let size = if room.width >= 300.0 { font_size::HEADING } else { font_size::BODY };
     let lead = if room.width >= 300.0 { "Topic " } else { "" };
     draw_wait(picture, model, &mut room);
     let name = text(room.at(0.0, 0.5).offset(2.0, 0.0), lead).size(size).dim().then(topic.name).bold();
     let name = name.fit(room.width - 2.0);
     let detail = if topic.now.is_some() { &detail } else { "does not exist" };
-    let detail = font::first_that_fits(&[detail, ""], 12.0, Face::Sans, room.width - name.width() - 6.0);
-    let detail = text(name.at.offset(name.width() + 4.0, 1.0), detail).size(12.0).dim();
-    let id = format!("topic:{}", topic.name);
+    let detail = font::first_that_fits(&[detail, ""], font_size::SMALL, Face::Sans, room.width - name.width() - 6.0);
+    let detail = text(name.at.offset(name.width() + 4.0, 1.0), detail).size(font_size::SMALL).dim();
+    let id = ItemId::topic(topic.name).to_string();
     let label = format!("Topic {}: {partitions}", topic.name);
     picture.add(Item::new(&id).with(name).with(detail).named(id, Tone::Ink).label(label));
 }

@@ -1,6 +1,7 @@
 //! Where the producer view puts things: stations side by side, or one below the other on a phone, above the logs.
 
 use picture::{Area, Point, point};
+use viewkit::gap;
 use viewkit::logs::{self, Cells, Lane, Log, Overflow};
 
 use super::model::{Model, SendPhase, SendState};
@@ -230,8 +231,8 @@ fn side_by_side(card: Area, form: Form) -> (Area, [Area; 5]) {
 
 /// The header and the stations of a narrow card. A rail at the left is kept free for the record.
 fn in_rows(card: Area) -> (Area, [Area; 5]) {
-    let (header, rest) = card.inset(6.0, 5.0).split_top(28.0, 2.0);
-    let (key, rest) = rest.split_left(20.0, 0.0).1.split_top(30.0, 2.0);
-    let row = |index: usize| rest.row(index, 4, 2.0);
+    let (header, rest) = card.inset(6.0, 5.0).split_top(28.0, gap::TIGHT);
+    let (key, rest) = rest.split_left(20.0, 0.0).1.split_top(30.0, gap::TIGHT);
+    let row = |index: usize| rest.row(index, 4, gap::TIGHT);
     (header.inset(2.0, 0.0), [key, row(0), row(1), row(2), row(3)])
 }

@@ -3,7 +3,7 @@
 use engine::event::Record;
 use engine::snapshot::LogRecord;
 use picture::marks::{self, Emphasis, KeyStyle};
-use picture::{Color, Dash, Face, Item, Part, Picture, Shade, Swatch, Tone, font, point, text};
+use picture::{Color, Dash, Face, Item, ItemId, Part, Picture, Shade, Swatch, Tone, font, point, text};
 use viewkit::logs::{self, Lane, RecordIds};
 
 use super::layout::{Form, Layout};
@@ -85,7 +85,7 @@ fn background(model: &Model<'_>, lane: &Lane<'_>) -> Item {
     let name = text(lane.area.at(0.0, 0.5).offset(indent, 0.0), format!("{name}{}", log.number)).bold().tone(tone);
     let name = name.size(lane.cells.font_size.min(13.0)).fit(room - indent + 2.0);
     let item = Item::new(log.id()).with(body).with(name).named(log.id(), tone).label(log.label());
-    item.inside(format!("topic:{}", log.topic)).selectable()
+    item.inside(ItemId::topic(log.topic)).selectable()
 }
 
 /// Draws the record at its station, and what waits in each pipe. The batch shows the newest `batched` records.

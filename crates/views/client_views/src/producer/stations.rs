@@ -6,8 +6,10 @@ use engine::sorting;
 use partitioner::encoding::Encoding;
 use partitioner::{HashFunction, HashValue, KeyRule, SignRule};
 use picture::marks::{self, Emphasis};
-use picture::{Area, Color, Dash, Face, Icon, Item, Part, Picture, Segment, Shade, Swatch, Tone, font, point, text};
-use viewkit::{Press, logs};
+use picture::{
+    Area, Color, Dash, Face, Icon, Item, ItemId, Part, Picture, Segment, Shade, Swatch, Tone, font, point, text,
+};
+use viewkit::{Press, font_size, gap, logs};
 
 use super::header;
 use super::layout::{Form, Layout};
@@ -50,16 +52,16 @@ pub fn station(model: &Model<'_>, layout: &Layout<'_>, phase: SendPhase, name: &
     let (body, title) = if layout.form == Form::Rows {
         let fill = if is_active { tone.shade(Shade::Wash) } else { Color::LANE };
         let title = text(area.at(0.0, 0.5).offset(6.0, 0.0), titles.last().map_or("", String::as_str));
-        (Part::rect(area, 7.0).fill(fill), title.size(12.0).bold().fit(66.0))
+        (Part::rect(area, 7.0).fill(fill), title.size(font_size::SMALL).bold().fit(66.0))
     } else {
-        let size = if layout.form == Form::Roomy { 13.0 } else { 12.0 };
+        let size = if layout.form == Form::Roomy { font_size::BODY } else { font_size::SMALL };
         let title = font::first_that_fits(titles, size, Face::Bold, area.width - 6.0);
         let body = if is_active { marks::card(area).stroke(tone, 2.0) } else { marks::card(area) };
         (body, text(area.at(0.5, 0.0).offset(0.0, 16.0), title).size(size).bold().middle())
     };
     let tone = if phase == SendPhase::Sign { SIGN } else { tone };
     let item = Item::new(name).with(body).with(title).named(name, tone);
-    item.inside(format!("producer:{}", model.source.producer.name)).label(titles.first().cloned().unwrap_or_default())
+    item.inside(ItemId::producer(&model.source.producer.name)).label(titles.first().cloned().unwrap_or_default())
 }
 
 fn frames(layout: &Layout<'_>) -> Item {
@@ -75,7 +77,7 @@ fn frames(layout: &Layout<'_>) -> Item {
         .with(Part::rect(partitioner, 12.0).fill(PARTITIONER.shade(Shade::Wash)))
         .with(heading(serializer, "Serializer").dim())
         .with(note)
-        .with(text(note_at, "The producer picks the partition, not the broker").size(12.0).dim())
+        .with(text(note_at, "The producer picks the partition, not the broker").size(font_size::SMALL).dim())
 }
 
 /// The band that joins the stations, colored as far as the record has come.
@@ -100,11 +102,11 @@ fn conveyor(model: &Model<'_>, layout: &Layout<'_>) -> Item {
 /// Draws the key. Its station answers to the keys of the run that are nowhere else in the picture.
 pub fn draw_key(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let (chip, station) = (layout.key_chip(), layout.station(SendPhase::Key));
-    let name = |key: Option<&str>| key.map_or("keyless".to_owned(), |key| format!("key:{key}"));
-    let size = if layout.form == Form::Roomy { 16.0 } else { 13.0 };
+    let name = |key: Option<&str>| key.map_or("keyless".to_owned(), |key| ItemId::key(key).to_string());
+    let size = if layout.form == Form::Roomy { font_size::TITLE } else { font_size::BODY };
     let heading = match layout.form {
-        Form::Rows => text(station.at(0.0, 0.5).offset(6.0, 0.0), "Key").size(12.0).bold(),
-        _ => text(chip.at(0.5, 0.0).offset(0.0, -14.0), "Key").size(13.0).bold().middle(),
+        Form::Rows => text(station.at(0.0, 0.5).offset(6.0, 0.0), "Key").size(font_size::SMALL).bold(),
+        _ => text(chip.at(0.5, 0.0).offset(0.0, -14.0), "Key").size(font_size::BODY).bold().middle(),
     };
     // The passing record lies on the key until it leaves, and carries the words.
     let is_covered = layout.form != Form::Rows && model.phase == SendPhase::Key && model.decision().is_some();
@@ -117,7 +119,7 @@ pub fn draw_key(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     for key in keys.into_iter().filter(|key| *key != model.key.as_deref() && picture.tone_of(&name(*key)).is_none()) {
         item = item.named(name(key), model.run.keys.of(key).tone);
     }
-    let producer = format!("producer:{}", model.source.producer.name);
+    let producer = ItemId::producer(&model.source.producer.name).to_string();
     picture.add(item.label(format!("Key: {}", model.key_label())).inside(producer));
 }
 
@@ -130,15 +132,21 @@ fn draw_bytes(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     }
     let mut content = layout.content(SendPhase::Bytes);
     if layout.form != Form::Rows {
-        let (footer, rest) = content.split_bottom(if layout.form == Form::Roomy { 28.0 } else { 26.0 }, 2.0);
+        let (footer, rest) = content.split_bottom(if layout.form == Form::Roomy { 28.0 } else { 26.0 }, gap::TIGHT);
         content = rest;
         let name = model.encoding().map_or("bytes", |each| if each == Encoding::Utf8 { "UTF-8" } else { each.name() });
         let wordings = [format!("{name}, shown in hex"), format!("{name}, in hex"), name.to_owned()];
-        let note =
-            font::first_that_fits(&wordings[if name == "hex" { 2 } else { 0 }..], 12.0, Face::Sans, footer.width);
+        let note = font::first_that_fits(
+            &wordings[if name == "hex" { 2 } else { 0 }..],
+            font_size::SMALL,
+            Face::Sans,
+            footer.width,
+        );
         match header::serializer_control(model, footer.inset(-6.0, 0.0)) {
             Some(control) => picture.controls.push(control),
-            None if model.key.is_some() => item = item.with(text(footer.center(), note).size(12.0).dim().middle()),
+            None if model.key.is_some() => {
+                item = item.with(text(footer.center(), note).size(font_size::SMALL).dim().middle())
+            }
             None => {}
         }
     }
@@ -179,7 +187,7 @@ fn byte_cells(model: &Model<'_>, bytes: &[u8], area: Area) -> Vec<Part> {
     grid.x = if area.height < 30.0 { area.x } else { grid.x };
     let cell =
         |index: usize| grid.row(index / columns, rows, 0.0).column(index % columns, columns, 0.0).inset(1.0, 1.0);
-    let size = if pitch >= 24.0 && height >= 24.0 { 14.0 } else { 12.0 };
+    let size = if pitch >= 24.0 && height >= 24.0 { font_size::LARGE } else { font_size::SMALL };
     let mut parts = Vec::new();
     for (index, byte) in bytes[..shown].iter().enumerate() {
         let cell = cell(index);
@@ -195,12 +203,12 @@ fn byte_cells(model: &Model<'_>, bytes: &[u8], area: Area) -> Vec<Part> {
             && !matches!(model.encoding(), Some(Encoding::Int32 | Encoding::Int64))
         {
             let letter = text(cell.at(0.5, 0.0).offset(0.0, -11.0), char::from(*byte).to_string());
-            parts.push(letter.size(14.0).mono().bold().tone(tone).middle().into());
+            parts.push(letter.size(font_size::LARGE).mono().bold().tone(tone).middle().into());
         }
     }
     if shown < bytes.len() {
         let rest = cell(shown).union(cell(shown + 1));
-        let count = text(rest.center(), format!("+{}", bytes.len() - shown)).size(12.0).dim().middle();
+        let count = text(rest.center(), format!("+{}", bytes.len() - shown)).size(font_size::SMALL).dim().middle();
         parts.push(count.fit(rest.width).into());
     }
     parts
@@ -260,14 +268,15 @@ fn bits(
     has_sign: bool,
 ) -> Vec<Part> {
     let (content, is_row) = (layout.content(phase), layout.form == Form::Rows);
-    let (line, grid) = if is_row { content.split_right(82.0, 4.0) } else { content.split_bottom(20.0, 2.0) };
+    let (line, grid) =
+        if is_row { content.split_right(82.0, gap::SMALL) } else { content.split_bottom(20.0, gap::TIGHT) };
     let grid = match is_row {
         true => Area::around(grid.center(), grid.width, 14.0),
         false => Area::around(grid.center(), grid.width.min(grid.height * 2.25), grid.height),
     };
     let cell = |bit: usize| match is_row {
         true if bit == 0 => grid.split_left(11.0, 0.0).0.inset(0.0, -1.0),
-        true => grid.split_left(11.0, 2.0).1.column(bit - 1, 31, 1.0),
+        true => grid.split_left(11.0, gap::TIGHT).1.column(bit - 1, 31, 1.0),
         false => grid.row(bit / 8, 4, 2.5).column(bit % 8, 8, 2.5),
     };
     let is_set = |bit: usize| value.as_ref().is_some_and(|(word, _)| (word >> (31 - bit)) & 1 == 1);
@@ -282,7 +291,13 @@ fn bits(
         let (fill, ink) = if is_set(0) { (Shade::Text, Tone::Panel) } else { (Shade::Tint, SIGN) };
         parts.push(Part::rect(area, 4.0).fill(SIGN.shade(fill)).stroke(SIGN, 1.0));
         parts.push(
-            text(area.center(), u8::from(is_set(0)).to_string()).size(12.0).mono().bold().middle().tone(ink).into(),
+            text(area.center(), u8::from(is_set(0)).to_string())
+                .size(font_size::SMALL)
+                .mono()
+                .bold()
+                .middle()
+                .tone(ink)
+                .into(),
         );
     }
     let size = (line.width / 6.8).clamp(12.0, 16.0).floor();
@@ -300,10 +315,16 @@ fn message(layout: &Layout<'_>, name: &str, heading: &str, detail: &str, tone: T
         _ => marks::tinted_card(area, tone),
     };
     let (room, pitch) = (area.width - 14.0, if is_row { 14.6 } else { 17.0 });
-    let lines = font::wrap(detail, 12.0, Face::Sans, room, if is_row { 2 } else { 4 });
+    let lines = font::wrap(detail, font_size::SMALL, Face::Sans, room, if is_row { 2 } else { 4 });
     let at = |row: usize| area.center().offset(0.0, (row as f32 - lines.len() as f32 / 2.0) * pitch);
-    let title = text(at(0), heading).size(if is_row { 12.0 } else { 13.0 }).bold().tone(tone).middle().fit(room);
-    let lines = lines.iter().enumerate().map(|(row, line)| text(at(row + 1), line).size(12.0).dim().middle());
+    let title = text(at(0), heading)
+        .size(if is_row { font_size::SMALL } else { font_size::BODY })
+        .bold()
+        .tone(tone)
+        .middle()
+        .fit(room);
+    let lines =
+        lines.iter().enumerate().map(|(row, line)| text(at(row + 1), line).size(font_size::SMALL).dim().middle());
     let item = Item::new(format!("message:{name}")).with(body).with(title).with_all(lines);
     item.named(name, tone).label(format!("{heading}. {detail}"))
 }

@@ -2,6 +2,7 @@
 
 use partitioner::{KeylessRule, SignRule};
 use picture::{Dash, Face, Item, Part, Picture, Shade, Tone, font, text};
+use viewkit::font_size;
 
 use super::layout::{Form, Layout};
 use super::model::{Model, SendPhase};
@@ -45,7 +46,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         picture.add(item.with_all(layout.outlet_pitch.is_none().then_some(line)));
     } else {
         let (formula, size) = (format!("{formula} {result}"), if layout.form == Form::Roomy { 21.0 } else { 17.0 });
-        let size = if font::width(&formula, size, Face::Bold) <= content.width { size } else { 13.0 };
+        let size = if font::width(&formula, size, Face::Bold) <= content.width { size } else { font_size::BODY };
         let line = text(content.at(0.5, 0.0).offset(0.0, 10.0), formula).size(size).bold().tone(ink).middle();
         let pivot = content.at(0.5, 0.0).offset(0.0, if layout.form == Form::Roomy { 37.0 } else { 31.0 });
         let spoke = |index: usize| Part::line([pivot, layout.outlet(index)], Tone::Wire, 1.5).dash(Dash::Dotted);
@@ -73,7 +74,7 @@ fn outlets(model: &Model<'_>, layout: &Layout<'_>, chosen: Option<usize>) -> Ite
     let outlet = |index: usize| {
         let is_chosen = chosen.is_some_and(|chosen| chosen == index || layout.outlet_pitch.is_none());
         let (at, number) = (layout.outlet(index), layout.outlet_pitch.map(|_| index.to_string()).unwrap_or_default());
-        let number = text(at, number).size(12.0).middle();
+        let number = text(at, number).size(font_size::SMALL).middle();
         let circle = Part::circle(at, radius);
         match is_chosen {
             true => [circle.fill(model.tone.shade(Shade::Text)), number.bold().tone(Tone::Panel).into()],

@@ -4,9 +4,9 @@ use engine::snapshot::{BrokerSnapshot, BrokerState, PartitionSnapshot};
 use engine::sorting::Order;
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Point, Shade, Swatch, Tone, font, marks, text};
+use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Point, Shade, Swatch, Tone, font, marks, text};
 use viewkit::logs::{self, Topic};
-use viewkit::{Input, Offers};
+use viewkit::{Input, Offers, font_size, gap};
 
 use super::racks::Racks;
 use super::{card, waits};
@@ -38,8 +38,8 @@ struct Replica {
 /// Whether a partition is selected, or its leader is.
 pub fn is_selected(input: &Input<'_>, topic: &str, state: &PartitionSnapshot) -> bool {
     input.subject.selection.as_ref().is_some_and(|selection| {
-        *selection == format!("partition:{topic}-{}", state.partition)
-            || state.leader.is_some_and(|leader| *selection == format!("broker:{leader}"))
+        let Ok(selected) = selection.parse::<ItemId>() else { return false };
+        selected == ItemId::partition_of(topic, state.partition) || state.leader.map(ItemId::Broker) == Some(selected)
     })
 }
 
@@ -80,9 +80,9 @@ fn line_up<'a>(picture: &mut Picture, input: &Input<'a>, row: Area) -> Vec<(&'a 
         shown.order_by_key(|broker| broker.id);
         let ids: Vec<String> = hidden.iter().map(|broker| broker.id.to_string()).collect();
         let hidden = ids.iter().map(|id| (id.as_str(), Tone::Ink, true)).collect();
-        picture.add(card::rest("broker", row.column(slots - 1, slots, 6.0), hidden));
+        picture.add(card::rest("broker", row.column(slots - 1, slots, gap::MEDIUM), hidden));
     }
-    shown.into_iter().enumerate().map(|(index, broker)| (broker, row.column(index, slots, 6.0))).collect()
+    shown.into_iter().enumerate().map(|(index, broker)| (broker, row.column(index, slots, gap::MEDIUM))).collect()
 }
 
 fn replicas(input: &Input<'_>, topic: &Topic<'_>, id: u32) -> Vec<Replica> {
@@ -117,7 +117,7 @@ fn draw_card(picture: &mut Picture, input: &Input<'_>, topics: &[Topic<'_>], bro
         }
         None => (Tone::Ink, marks::card(area)),
     };
-    let id = format!("broker:{}", broker.id);
+    let id = ItemId::Broker(broker.id).to_string();
     let is_wide = area.width >= 170.0;
     let mut room = area.inset(if is_wide { 12.0 } else { 7.0 }, 0.0);
     let (title, offers) =
@@ -129,18 +129,18 @@ fn draw_card(picture: &mut Picture, input: &Input<'_>, topics: &[Topic<'_>], bro
     if is_wide || trouble.is_some() {
         let icon = trouble.map_or(Icon::Server, |(_, icon)| icon);
         item = item.with(Part::icon(icon, room.at(0.0, 0.5).offset(6.0, 0.0), 14.0, tone));
-        room = room.split_left(14.0, if is_wide { 6.0 } else { 1.0 }).1;
+        room = room.split_left(14.0, if is_wide { gap::MEDIUM } else { 1.0 }).1;
     }
-    let size = if is_wide { 13.0 } else { 12.0 };
+    let size = if is_wide { font_size::BODY } else { font_size::SMALL };
     let name = font::first_that_fits(&[title, format!("B{}", broker.id)], size, Face::Bold, room.width);
     let name = text(room.at(0.0, 0.5), name).size(size).bold().tone(tone);
-    room = room.split_left(name.width(), 2.0).1;
+    room = room.split_left(name.width(), gap::TIGHT).1;
     let led = replicas.iter().filter(|each| each.role == Role::Leader).count();
     let followed = replicas.len() - led;
     replicas.retain(|each| each.role == Role::Leader || input.subject.shows("replicas"));
     if let Some((word, _)) = trouble.filter(|_| room.width >= 150.0) {
-        let word = text(room.at(0.0, 0.5), word).size(12.0).tone(tone);
-        room = room.split_left(word.width(), 6.0).1;
+        let word = text(room.at(0.0, 0.5), word).size(font_size::SMALL).tone(tone);
+        room = room.split_left(word.width(), gap::MEDIUM).1;
         item = item.with(word);
     }
     let state = trouble.map(|(word, _)| format!("{word}, ")).unwrap_or_default();
@@ -157,7 +157,7 @@ fn draw_card(picture: &mut Picture, input: &Input<'_>, topics: &[Topic<'_>], bro
         let at = |index: usize| room.at(1.0, 0.5).offset(-pitch * ((replicas.len() - index) as f32 - 0.5), 0.0);
         item = item.with_all(replicas.iter().enumerate().flat_map(|(index, each)| replica(at(index), pitch, *each)));
     } else {
-        let count = text(room.at(1.0, 0.5), format!("leads {led}")).size(12.0).dim().end();
+        let count = text(room.at(1.0, 0.5), format!("leads {led}")).size(font_size::SMALL).dim().end();
         item = item.with_all((count.width() <= room.width).then_some(count));
     }
     picture.add(item);
@@ -175,5 +175,5 @@ fn replica(at: Point, pitch: f32, Replica { partition, role, is_selected }: Repl
         Role::OutOfSync => (circle.stroke(Tone::Bad, 1.25).dash(Dash::Dashed), Tone::Bad),
     };
     let number = if pitch == NUMBERED { partition.to_string() } else { String::new() };
-    [circle, text(at, number).size(12.0).bold().middle().tone(ink).into()]
+    [circle, text(at, number).size(font_size::SMALL).bold().middle().tone(ink).into()]
 }

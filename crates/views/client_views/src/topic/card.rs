@@ -2,7 +2,7 @@
 
 use moves::actions::Verb;
 use picture::{Action, Area, Dash, Face, Icon, Item, Part, Picture, Segment, Tone, font, marks, text};
-use viewkit::{Input, Offers, Press};
+use viewkit::{Input, Offers, Press, font_size};
 
 use super::waits::Wait;
 use crate::buttons::is_listed;
@@ -119,8 +119,8 @@ impl Card {
                 item = item.offers(Segment::new("Skip ahead", Action::Skip(wait.until.0)).named(name));
             }
             (None, Some(notice)) if has_body => {
-                let words = font::first_that_fits(&notice.wordings, 12.0, Face::Sans, self.body.width);
-                item = item.with(text(self.body.at(0.0, 0.5), words).size(12.0).tone(notice.tone));
+                let words = font::first_that_fits(&notice.wordings, font_size::SMALL, Face::Sans, self.body.width);
+                item = item.with(text(self.body.at(0.0, 0.5), words).size(font_size::SMALL).tone(notice.tone));
             }
             (None, None) => item = item.with_all(details),
             _ => {}
@@ -156,21 +156,24 @@ impl Card {
         let icon =
             has_crashed.then(|| Part::icon(Icon::Bolt, self.name.at(0.0, 0.5).offset(5.0, 0.0), 13.0, Tone::Bad));
         let mut room = self.name.split_left(if has_crashed { 14.0 } else { 0.0 }, 0.0).1;
-        let size = if self.area.height >= 66.0 && self.area.width >= 200.0 { 14.0 } else { 13.0 };
+        let size =
+            if self.area.height >= 66.0 && self.area.width >= 200.0 { font_size::LARGE } else { font_size::BODY };
         let tone = if has_crashed { Tone::Bad } else { client.tone };
         let mut title = text(room.at(0.0, 0.5), client.name).size(size).bold().tone(tone);
-        let words = |room: f32| font::first_that_fits(&status.wordings, 12.0, Face::Sans, room);
+        let words = |room: f32| font::first_that_fits(&status.wordings, font_size::SMALL, Face::Sans, room);
         let state = if self.name == self.status {
             let state = words((room.width - title.width() - 4.0).max(room.width * 0.38));
-            let state = text(room.at(1.0, 0.5), state).size(12.0).end();
+            let state = text(room.at(1.0, 0.5), state).size(font_size::SMALL).end();
             room.width -= state.width() + 4.0;
             state
         } else {
-            text(self.status.at(0.0, 0.5), words(self.status.width)).size(12.0)
+            text(self.status.at(0.0, 0.5), words(self.status.width)).size(font_size::SMALL)
         };
         let suffix = client.suffix.map(|suffix| format!(" · {suffix}"));
-        if let Some(suffix) = suffix.filter(|it| title.width() + font::width(it, 12.0, Face::Sans) <= room.width) {
-            title = title.then(suffix).size(12.0).dim();
+        if let Some(suffix) =
+            suffix.filter(|it| title.width() + font::width(it, font_size::SMALL, Face::Sans) <= room.width)
+        {
+            title = title.then(suffix).size(font_size::SMALL).dim();
         }
         [title.fit(room.width).into(), state.tone(status.tone).into()].into_iter().chain(icon).collect()
     }
@@ -181,11 +184,14 @@ pub fn rest(noun: &str, area: Area, hidden: Vec<(&str, Tone, bool)>) -> Item {
     let count = hidden.iter().filter(|(_, _, has_started)| *has_started).count();
     let label = units::count(count, &format!("more {noun}"));
     let wordings = [label.clone(), format!("{count} more"), format!("+{count}")];
-    let line = font::first_that_fits(&wordings, 12.0, Face::Sans, area.width - 6.0);
+    let line = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, area.width - 6.0);
     let mut item = Item::new(format!("more-{noun}s"));
     item.names = hidden.iter().map(|(name, tone, _)| (format!("{noun}:{name}"), *tone)).collect();
     match count {
         0 => item.with(Part::rect(area, 10.0)),
-        _ => item.with(marks::lane(area)).with(text(area.center(), line).size(12.0).dim().middle()).label(label),
+        _ => item
+            .with(marks::lane(area))
+            .with(text(area.center(), line).size(font_size::SMALL).dim().middle())
+            .label(label),
     }
 }

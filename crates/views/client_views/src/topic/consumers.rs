@@ -5,10 +5,10 @@ use engine::{Command, NodeId};
 use moves::actions;
 use moves::actions::Verb;
 use picture::marks::{self, Emphasis};
-use picture::{Area, Dash, Item, Part, Picture, Point, Shade, Tone, curve, point, text};
-use viewkit::Offers;
+use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Shade, Tone, curve, point, text};
 use viewkit::logs::{self, Lane};
 use viewkit::sample::error_name;
+use viewkit::{Offers, font_size, gap};
 
 use super::card::{self, Card, Client, Status};
 use super::layout::Layout;
@@ -27,7 +27,10 @@ const SEEK: &[Verb] = &[Verb::Rewind];
 
 /// Divides the body of a card between the copies and the assignment.
 fn split(body: Area) -> (Area, Area) {
-    body.split_right(if body.width < 138.0 { body.width } else { (body.width - 144.0).max(body.width * 0.42) }, 4.0)
+    body.split_right(
+        if body.width < 138.0 { body.width } else { (body.width - 144.0).max(body.width * 0.42) },
+        gap::SMALL,
+    )
 }
 
 /// Whether `close()` has finished.
@@ -105,7 +108,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     draw_wires(picture, model, layout);
     for (place, area) in &layout.consumers.shown {
         let consumer = &model.consumers[*place];
-        let id = format!("consumer:{}", consumer.name);
+        let id = ItemId::consumer(consumer.name).to_string();
         match consumer.now {
             Some(now) => draw_card(picture, model, layout, consumer, now, *area),
             None => picture.add(logs::reserved(&id, *area, consumer.tone, model.input.shows_future)),
@@ -180,7 +183,7 @@ fn draw_card(
     // A heading names the group if there is only one.
     let group = consumer.group.filter(|group| *group != name && (model.readers.len() > 1 || !layout.is_beside));
     let client = Client {
-        id: format!("consumer:{}", consumer.name),
+        id: ItemId::consumer(consumer.name).to_string(),
         name,
         suffix: group.filter(|_| !layout.is_single || room.is_none()),
         tone: consumer.tone,
@@ -206,7 +209,7 @@ fn assignment(
     now: &ConsumerSnapshot,
     area: Area,
 ) -> Vec<Part> {
-    let line = |words: String| vec![text(area.at(0.0, 0.5), words).size(12.0).dim().fit(area.width).into()];
+    let line = |words: String| vec![text(area.at(0.0, 0.5), words).size(font_size::SMALL).dim().fit(area.width).into()];
     if layout.is_single {
         return line(consumer.group.map_or("Consumer".to_owned(), |group| format!("Group {group}")));
     }
@@ -221,7 +224,7 @@ fn assignment(
     }
     let tile = |(index, partition): (usize, u32)| {
         let tile = Area::new(area.x + (TILE + 3.0) * index as f32, area.y, TILE, area.height);
-        let number = text(tile.center(), format!("P{partition}")).size(12.0).bold().middle();
+        let number = text(tile.center(), format!("P{partition}")).size(font_size::SMALL).bold().middle();
         [
             Part::rect(tile, 6.0).fill(consumer.tone.shade(if model.colors_consumers {
                 Shade::Strong
@@ -252,7 +255,7 @@ pub fn draw_copies(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>
         let shown = numbered.filter(|(read, _)| model.topics.iter().any(|topic| topic.name == &*read.topic));
         let shown = shown.filter(|(read, _)| is_free || model.input.now.0 < read.read.time.0 + RECENT);
         for (age, (read, number)) in shown.take(count).enumerate() {
-            let (key, slot) = (logs::key_of(&read.record), tray.column(count - 1 - age, count, 4.0));
+            let (key, slot) = (logs::key_of(&read.record), tray.column(count - 1 - age, count, gap::SMALL));
             let slot = Area::around(slot.center(), slot.width.min(84.0), slot.height);
             let chip = marks::key_chip(slot, logs::key_label(key), model.key_style(key), 12.0, Emphasis::Edged);
             let source = layout.lane(&read.topic, read.partition).map(|lane| lane.slot(read.offset));

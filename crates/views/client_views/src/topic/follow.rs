@@ -7,9 +7,9 @@ use engine::snapshot::ProducerSnapshot;
 use engine::{Command, Event, EventKind};
 use moves::actions;
 use picture::marks::{self, Emphasis, KeyStyle};
-use picture::{Area, Face, Item, Part, Picture, Shade, Swatch, Tone, font, text};
+use picture::{Area, Face, Item, ItemId, Part, Picture, Shade, Swatch, Tone, font, text};
 use viewkit::logs::{self, Topic};
-use viewkit::{Input, Run};
+use viewkit::{Input, Run, font_size, gap};
 
 use super::layout::Layout;
 use super::model::Model;
@@ -42,7 +42,7 @@ struct Arrival<'a> {
 
 /// The name of a key's records, which is also the selection that follows them.
 pub fn name(key: Option<&str>) -> String {
-    key.map_or("keyless".to_owned(), |key| format!("key:{key}"))
+    key.map_or("keyless".to_owned(), |key| ItemId::key(key).to_string())
 }
 
 impl<'a> Followed<'a> {
@@ -50,7 +50,7 @@ impl<'a> Followed<'a> {
     pub fn new(input: &Input<'a>, topics: &[Topic<'a>]) -> Option<Followed<'a>> {
         let (run, selection) = (input.run(), input.subject.option("follow").or(input.subject.selection.as_deref())?);
         let sender = selection.strip_prefix("sent:");
-        let key = if selection == "keyless" || sender.is_some() { None } else { Some(selection.strip_prefix("key:")?) };
+        let key = if selection == "keyless" || sender.is_some() { None } else { Some(ItemId::key_in(selection)?) };
         let partitions = topics.iter().filter_map(|topic| topic.now).flat_map(|topic| &topic.partitions);
         let stored = partitions.flat_map(|state| &state.records).map(|entry| &*entry.record);
         let sent = run.events().filter_map(|event| match &event.kind {
@@ -68,7 +68,7 @@ impl<'a> Followed<'a> {
             let number = followed.numbers.len() + 1;
             followed.numbers.entry(record.id).or_insert(number);
             if number <= CHIPS_MAX {
-                let width = font::width(&wordings(record, number)[0], 12.0, Face::Bold);
+                let width = font::width(&wordings(record, number)[0], font_size::SMALL, Face::Bold);
                 followed.label_width = followed.label_width.max(if width <= LABEL_MAX { width } else { 0.0 });
             }
         }
@@ -161,17 +161,18 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
     picture.fact("received", arrivals.len());
     picture.fact("received.list", &numbers);
     let Some(area) = layout.arrivals else { return logs::keep_name(picture, "received", layout.logs, style.tone) };
-    let (head, row) = area.inset(8.0, 4.0).split_top(16.0, 2.0);
+    let (head, row) = area.inset(8.0, 4.0).split_top(16.0, gap::TIGHT);
     let (verdict, tone) = match (fault, seen.first()) {
         (Some(fault), _) => (fault, Tone::Bad),
         (None, None) => ("Nothing yet", Tone::Dim),
         (None, Some(lowest)) if highest - lowest >= seen.len() => ("With a gap", Tone::Warn),
         (None, Some(_)) => ("In order", Tone::Good),
     };
-    let outcome = text(head.at(1.0, 0.5), verdict).size(13.0).bold().tone(tone).end();
+    let outcome = text(head.at(1.0, 0.5), verdict).size(font_size::BODY).bold().tone(tone).end();
     let who = followed.key.or(sender).map_or("Keyless data", |_| key);
-    let title = text(head.at(0.0, 0.5), who).size(13.0).bold().tone(style.tone).then(" was read in this order");
-    let item = Item::new("received").with(marks::card(area)).with(title.size(12.0).fit(head.width - 100.0));
+    let title =
+        text(head.at(0.0, 0.5), who).size(font_size::BODY).bold().tone(style.tone).then(" was read in this order");
+    let item = Item::new("received").with(marks::card(area)).with(title.size(font_size::SMALL).fit(head.width - 100.0));
     let item = item.with(outcome).named("received", style.tone);
     picture.add(item.label(format!("Records of {key} as they were read: {numbers}. {verdict}")));
     let expected = followed.arrivals(model, model.run.events()).len().max(arrivals.len());
@@ -179,7 +180,7 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
     let shown = arrivals.iter().zip(faults).skip(arrivals.len().saturating_sub(slots));
     for (place, (read, fault)) in shown.enumerate() {
         let slot = row.column(place, slots, 5.0);
-        let size = if slot.height >= 26.0 { 13.0 } else { 12.0 };
+        let size = if slot.height >= 26.0 { font_size::BODY } else { font_size::SMALL };
         let mut chip =
             marks::key_chip(slot, &label(read.record, read.number, size, slot.width), style, size, Emphasis::Edged);
         if fault.is_some() {

@@ -9,7 +9,7 @@ use picture::{
     marks, text,
 };
 use viewkit::logs::{self, Topic};
-use viewkit::{Offers, Press};
+use viewkit::{Offers, Press, font_size, gap};
 
 use super::layout::Layout;
 use super::model::Model;
@@ -125,7 +125,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     picture
         .controls
         .extend(layout.add_consumer.and_then(|area| Some(add_consumer(ButtonVariant::Placeholder)?.at(area))));
-    let heading = text(producers.at(0.0, 0.5), "Producers").size(14.0).bold().fit(producers.width);
+    let heading = text(producers.at(0.0, 0.5), "Producers").size(font_size::LARGE).bold().fit(producers.width);
     picture.add(Item::new("producers").with(heading));
     picture.add(consumers_heading(model, consumers));
 }
@@ -144,16 +144,17 @@ fn title(model: &Model<'_>, topic: &Topic<'_>, area: Area, size: f32) -> Item {
         Some(_) if model.topics.len() == 1 => vec![partitions.clone(), String::new()],
         Some(_) => vec![format!("{partitions} with {records}"), records.clone(), String::new()],
     };
-    let detail = font::first_that_fits(&details, 13.0, Face::Sans, area.width - name.width() - 4.0);
+    let detail = font::first_that_fits(&details, font_size::BODY, Face::Sans, area.width - name.width() - 4.0);
     let detail = text(name.at.offset(name.width() + 4.0, 0.5), detail).dim();
-    let id = format!("topic:{}", topic.name);
+    let id = ItemId::topic(topic.name).to_string();
     let label = format!("Topic {}: {partitions}, {records}", topic.name);
     Item::new(&id).with(name).with(detail).named(id, Tone::Ink).label(label)
 }
 
 fn consumers_heading(model: &Model<'_>, area: Area) -> Item {
-    let heading =
-        |lead: &str, name: &str, room: f32| text(area.at(0.0, 0.5), lead).size(14.0).dim().then(name).bold().fit(room);
+    let heading = |lead: &str, name: &str, room: f32| {
+        text(area.at(0.0, 0.5), lead).size(font_size::LARGE).dim().then(name).bold().fit(room)
+    };
     let only = model.readers.first().filter(|reader| reader.is_group && model.readers.len() == 1);
     let group = only.and_then(|only| model.run.snapshot.groups.iter().find(|group| &*group.group == only.name));
     let Some(group) = group else { return Item::new("consumers").with(heading("", "Consumers", area.width)) };
@@ -162,11 +163,11 @@ fn consumers_heading(model: &Model<'_>, area: Area) -> Item {
         GroupState::Empty | GroupState::Dead => (group.state.name(), Tone::Dim),
         _ => ("Rebalancing", Tone::Warn),
     };
-    let (badge, rest) = area.split_right(marks::pill_width(state, 12.0), 4.0);
+    let (badge, rest) = area.split_right(marks::pill_width(state, 12.0), gap::SMALL);
     let has_badge = tone == Tone::Warn || model.input.subject.shows("states");
-    let fits = |lead: &&str| font::width(&format!("{lead}{}", group.group), 14.0, Face::Bold) <= rest.width;
+    let fits = |lead: &&str| font::width(&format!("{lead}{}", group.group), font_size::LARGE, Face::Bold) <= rest.width;
     let leads = if group.group_type == GroupType::Share { ["Share group ", "Group "] } else { ["Group "; 2] };
-    Item::new(format!("group:{}", group.group))
+    Item::new(ItemId::group(&group.group))
         .with(heading(leads.into_iter().find(fits).unwrap_or_default(), &group.group, rest.width))
         .with_all(marks::pill(badge.inset(0.0, 4.0), state, 12.0, tone, false).into_iter().filter(|_| has_badge))
         .label(format!("Group {}: {state}", group.group))

@@ -2,9 +2,9 @@
 
 use engine::snapshot::LogRecord;
 use picture::marks::Emphasis;
-use picture::{Action, Area, Face, Item, Part, Picture, Shade, Tone, font, marks, text};
-use viewkit::Countdown;
+use picture::{Action, Area, Face, Item, ItemId, Part, Picture, Shade, Tone, font, marks, text};
 use viewkit::logs::{self, Lane, RecordIds};
+use viewkit::{Countdown, font_size, gap};
 
 use super::layout::Layout;
 use super::model::Model;
@@ -30,7 +30,7 @@ pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layou
         if log.start <= lane.first() {
             picture.add(logs::reserved(&format!("deleted:{}", log.name), lane.slot(0), Tone::Dim, false));
         }
-        let item = item.inside(format!("topic:{}", log.topic)).selectable();
+        let item = item.inside(ItemId::topic(log.topic)).selectable();
         picture.add(if layout.is_single { item } else { item.with_all(tile(model, lane)) });
     }
     if let Some(overflow) = &layout.overflow {
@@ -42,7 +42,7 @@ pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layou
     }
     if let Some(area) = layout.note {
         let note = format!("Positions of {} of {} groups and consumers", layout.tracks.0, model.readers.len());
-        let line = text(area.center(), &note).size(12.0).dim().middle().fit(area.width);
+        let line = text(area.center(), &note).size(font_size::SMALL).dim().middle().fit(area.width);
         picture.add(Item::new("more-tracks").with(line).label(note));
     }
 }
@@ -74,7 +74,8 @@ fn description(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>) -> Optio
         format!("Replicas: {}", ids(&state.replicas)),
         format!("Isr: {}", ids(&state.isr)),
     ];
-    let (room, size) = (lane.row.width - 8.0, if lane.row.width >= 520.0 { 15.0 } else { 12.0 });
+    let (room, size) =
+        (lane.row.width - 8.0, if lane.row.width >= 520.0 { font_size::HEADING } else { font_size::SMALL });
     let wordings = [fields.join("   "), fields.join(" "), fields[..2].join(" "), fields[0].clone()];
     let is_selected = brokers::is_selected(&model.input, lane.log.topic, state);
     let wording = font::first_that_fits(&wordings, size, Face::Mono, room);
@@ -90,7 +91,7 @@ fn explain_unused(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>)
     let wait = model.producers.iter().filter_map(|producer| producer.wait.as_ref()).min_by_key(|wait| wait.until);
     let (Some(lane), Some(wait)) = (lane, wait) else { return };
     let slot = lane.slot(0);
-    let area = Area { width: lane.row.width.min(620.0), ..slot }.split_left(slot.width, 8.0).1;
+    let area = Area { width: lane.row.width.min(620.0), ..slot }.split_left(slot.width, gap::LARGE).1;
     let what = &[
         "Unused until a producer refreshes its metadata",
         "Unused until the metadata refresh",

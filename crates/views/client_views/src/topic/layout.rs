@@ -2,7 +2,8 @@
 
 use engine::snapshot::BrokerState;
 use moves::actions::Verb;
-use picture::{Area, Point, Size, point};
+use picture::{Area, ItemId, Point, Size, point};
+use viewkit::gap;
 use viewkit::logs::{self, Cells, Lane, Log, Overflow, Topic};
 
 use super::model::Model;
@@ -194,7 +195,7 @@ impl<'a> Layout<'a> {
         let has_room =
             model.topics.len() == 1 || fits_together(Size::new(size.width, size.height - 66.0), &model.topics);
         let area = if has_room && model.followed.is_some() && !model.consumers.is_empty() && size.height >= 296.0 {
-            let (row, rest) = area.split_bottom(if size.height >= 400.0 { 60.0 } else { 46.0 }, 6.0);
+            let (row, rest) = area.split_bottom(if size.height >= 400.0 { 60.0 } else { 46.0 }, gap::MEDIUM);
             layout.arrivals = Some(row);
             rest
         } else {
@@ -229,11 +230,12 @@ impl<'a> Layout<'a> {
         let right = if stays_empty { 0.0 } else { right };
         let (producers, rest) = area.split_left(left, left.min(84.0));
         let (consumers, middle) = rest.split_right(right, right.min(56.0));
-        let columns = [producers, middle, consumers].map(|column| column.split_top(HEADER, 8.0));
+        let columns = [producers, middle, consumers].map(|column| column.split_top(HEADER, gap::LARGE));
         self.headers = columns.map(|(header, _)| header);
         let [producers, middle, consumers] = columns.map(|(_, body)| body.split_top(height, 0.0).0);
         self.logs = Area::around(middle.center(), middle.width, rows.total());
-        let (add, consumers) = if button > 0.0 { consumers.split_bottom(30.0, 8.0) } else { (consumers, consumers) };
+        let (add, consumers) =
+            if button > 0.0 { consumers.split_bottom(30.0, gap::LARGE) } else { (consumers, consumers) };
         self.add_consumer = (button > 0.0 && !stays_empty).then_some(add);
         self.place_cards(model, producers, consumers);
         let row = if !model.may_command()
@@ -272,7 +274,7 @@ impl<'a> Layout<'a> {
         let wider = (spare / 2.0).min(30.0);
         let area = area.inset(0.0, (spare - wider * gaps) / 2.0);
         let gap = |is_needed: bool| if is_needed { gap + wider } else { 0.0 };
-        let (header, rest) = area.split_top(header, 4.0);
+        let (header, rest) = area.split_top(header, gap::SMALL);
         let (producers, rest) = rest.split_top(producers, gap(has_producers));
         let (logs, rest) = rest.split_top(rows.total(), gap(has_consumers));
         (self.headers[1], self.logs) = (header, logs);
@@ -383,6 +385,11 @@ fn may_take(model: &Model<'_>, room: f32, wanted: f32, rows: &dyn Fn(f32) -> Row
     let matter = has_trouble || (run.snapshot.brokers.len() > 1 && !is_about_clients);
     // In the playground they must stay there to be clicked. The lanes of one topic can overflow to make room.
     let is_needed = model.input.subject.is_playground && model.topics.len() == 1 && !is_about_clients;
-    let is_selected = model.input.subject.selection.as_deref().is_some_and(|id| id.starts_with("broker:"));
+    let is_selected = model
+        .input
+        .subject
+        .selection
+        .as_deref()
+        .is_some_and(|id| matches!(id.parse(), Ok(ItemId::Broker(_) | ItemId::BrokerPart(..))));
     (is_selected || is_needed || (matter && fits)) && room - wanted >= 70.0
 }

@@ -2,7 +2,7 @@
 
 use engine::NodeId;
 use engine::event::LinkState;
-use picture::{Dash, Item, Part, Tone};
+use picture::{Dash, Item, ItemId, Part, Tone};
 use viewkit::logs::Lane;
 
 use super::model::Model;
@@ -17,7 +17,8 @@ pub fn item(model: &Model<'_>, client: &NodeId, lane: Option<&Lane<'_>>, wire: P
         links.filter(|link| (link.from == *client && is_end(&link.to)) || (link.to == *client && is_end(&link.from)));
     let states: Vec<&LinkState> = own.map(|link| &link.link).collect();
     let name = client.in_commands();
-    let id = format!("link:{}:{name}", lane.map_or("", |lane| &lane.log.name));
+    let partition = lane.map_or("", |lane| &lane.log.name).to_owned();
+    let id = ItemId::Link { partition, client: name.clone() }.to_string();
     let (wire, state) = match () {
         () if states.contains(&&LinkState::Cut) => (wire.stroke(Tone::Bad, 2.0).dash(Dash::Dashed), ", cut"),
         () if states.iter().any(|state| matches!(state, LinkState::Slow { .. })) => {

@@ -3,6 +3,7 @@
 use engine::share::RecordState;
 use engine::snapshot::{ConsumerSnapshot, InFlightRecord};
 use picture::{Area, Face, Icon, Item, Part, Picture, Swatch, Tone, font, text};
+use viewkit::font_size;
 use viewkit::logs::Lane;
 
 use super::layout::Layout;
@@ -58,8 +59,12 @@ fn mark(model: &Model<'_>, lane: &Lane<'_>, record: &InFlightRecord) -> Option<I
     let badge = Area::around(center, size, size);
     item = item.with(Part::rect(badge, size / 2.0).fill(tone));
     item = item.with(Part::icon(icon, badge.center(), size * 0.65, Tone::Panel));
-    let wording =
-        font::first_that_fits(&[&words, name.unwrap_or(state), state, ""], 12.0, Face::Sans, slot.width - 6.0);
-    let line = is_tall.then(|| text(slot.at(0.5, 1.0).offset(0.0, -10.0), wording).size(12.0).middle());
+    let wording = font::first_that_fits(
+        &[&words, name.unwrap_or(state), state, ""],
+        font_size::SMALL,
+        Face::Sans,
+        slot.width - 6.0,
+    );
+    let line = is_tall.then(|| text(slot.at(0.5, 1.0).offset(0.0, -10.0), wording).size(font_size::SMALL).middle());
     Some(item.with_all(line).label(format!("Offset {}: {words}", record.offset)).inside(lane.log.id()))
 }

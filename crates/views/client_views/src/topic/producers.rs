@@ -7,10 +7,10 @@ use engine::{Command, EventKind, NodeId};
 use moves::actions;
 use moves::actions::Verb;
 use picture::marks::{Emphasis, KeyStyle};
-use picture::{Action, Area, Face, Item, Part, Picture, Point, Shade, Tone, curve, font, point, text};
+use picture::{Action, Area, Face, Item, ItemId, Part, Picture, Point, Shade, Tone, curve, font, point, text};
 use viewkit::logs::{self, Bundle, Lane, RecordIds};
 use viewkit::sample::error_name;
-use viewkit::{Input, Offers, Outcome};
+use viewkit::{Input, Offers, Outcome, font_size};
 
 use super::card::{self, Card, Client, Status};
 use super::layout::Layout;
@@ -61,7 +61,7 @@ pub fn lit_wire(layout: &Layout<'_>, id: &str, card: Area, row: Area, tone: Tone
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     for (place, area) in &layout.producers.shown {
         let producer = &model.producers[*place];
-        let id = format!("producer:{}", producer.name);
+        let id = ItemId::producer(producer.name).to_string();
         match producer.now {
             Some(now) => {
                 if model.writes_elsewhere(now).is_none() && !has_ended(now) {
@@ -242,8 +242,8 @@ fn draw_card(
     let state = status(&model.input, now).or(elsewhere).or_else(|| knowledge(model, now));
     let label = format!("Producer {name}: {}", state.as_ref().unwrap_or(&usual).wordings[0]);
     let details = (card.body.width > 0.0).then(|| {
-        let words = font::first_that_fits(&usual.wordings, 12.0, Face::Sans, card.body.width);
-        Part::from(text(card.body.at(0.0, 0.5), words).size(12.0).dim())
+        let words = font::first_that_fits(&usual.wordings, font_size::SMALL, Face::Sans, card.body.width);
+        Part::from(text(card.body.at(0.0, 0.5), words).size(font_size::SMALL).dim())
     });
     // A small card has one line, on which a record that was sent by hand must show.
     let is_send = |command: &Command| matches!(command, Command::Send { producer: name, .. } if name == producer.name);
@@ -251,7 +251,7 @@ fn draw_card(
     let state = has_sent.then(|| Status::new(format!("{} sent", now.sent_count), Tone::Accent)).or(state);
     let send = model.followed.as_ref().and_then(|followed| followed.next_record(model, now));
     let client = Client {
-        id: format!("producer:{}", producer.name),
+        id: ItemId::producer(producer.name).to_string(),
         name,
         suffix: None,
         tone: pipeline::tone(model, now),

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use engine::snapshot::BrokerSnapshot;
-use picture::{Area, Item, Part, Picture, Shade, Tone, text};
-use viewkit::Input;
+use picture::{Area, Item, ItemId, Part, Picture, Shade, Tone, text};
+use viewkit::{Input, font_size, gap};
 
 const TITLE: f32 = 22.0;
 const CARD: f32 = 34.0;
-const GAP: f32 = 4.0;
+const GAP: f32 = gap::SMALL;
 const RACK_MIN: f32 = 104.0;
 /// Cards stand beside each other if each gets this width, and otherwise up to so many above each other.
 const BESIDE_MIN: f32 = 150.0;
@@ -41,10 +41,11 @@ impl<'a> Racks<'a> {
     pub fn draw(&self, picture: &mut Picture, area: Area) -> Vec<(&'a BrokerSnapshot, Area)> {
         let mut places = Vec::new();
         for (index, (name, brokers)) in self.brokers.iter().enumerate() {
-            let (frame, id) = (area.column(index, self.brokers.len(), 6.0), format!("rack:{name}"));
+            let (frame, id) = (area.column(index, self.brokers.len(), gap::MEDIUM), ItemId::rack(name).to_string());
             let (head, body) = frame.inset(GAP, 0.0).split_top(TITLE, 0.0);
             let (body, title) = (body.split_bottom(GAP, 0.0).1, format!("Rack {name}"));
-            let words = text(head.at(0.0, 0.52).offset(6.0, 0.0), &title).size(12.0).bold().fit(head.width - 6.0);
+            let words =
+                text(head.at(0.0, 0.52).offset(6.0, 0.0), &title).size(font_size::SMALL).bold().fit(head.width - 6.0);
             let shape = Part::rect(frame, 12.0).fill(Tone::Ink.shade(Shade::Wash));
             picture.add(Item::new(&id).with(shape).with(words).named(id, Tone::Ink).label(title));
             let place = |index| match self.rows {

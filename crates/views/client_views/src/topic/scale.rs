@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use picture::{Area, Color, Face, Item, Part, Picture, Shade, Swatch, Tone, font, text};
+use picture::{Area, Color, Face, Item, ItemId, Part, Picture, Shade, Swatch, Tone, font, text};
+use viewkit::font_size;
 use viewkit::logs::{self, Lane};
 
 use super::layout::Layout;
@@ -39,7 +40,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
             Part::line([slot.at(0.0, 0.85), slot.at(0.0, 1.0)], Tone::Panel, 1.0)
         };
         let ticks = log.start + 1..log.end;
-        let count = text(bar.at(1.0, 0.5).offset(5.0, 0.0), log.end.to_string()).size(12.0).mono().dim();
+        let count = text(bar.at(1.0, 0.5).offset(5.0, 0.0), log.end.to_string()).size(font_size::SMALL).mono().dim();
         picture.add(Item::new(format!("length:{}", log.name)).with(count.fit(COUNT_WIDTH - 5.0)));
         if is_ticked && log.end > log.start + 1 {
             picture.add(
@@ -57,9 +58,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
 
 /// A part of a bar, with the first wording that fits.
 fn stretch(id: String, area: Area, fill: Color, wordings: &[String]) -> Item {
-    let fits = |wording: &&String| area.height >= 16.0 && font::width(wording, 13.0, Face::Bold) + 4.0 <= area.width;
+    let fits = |wording: &&String| {
+        area.height >= 16.0 && font::width(wording, font_size::BODY, Face::Bold) + 4.0 <= area.width
+    };
     let label = text(area.center(), wordings.iter().find(fits).map_or("", String::as_str));
-    Item::new(id).with(Part::rect(area, 4.0).fill(fill)).with(label.size(13.0).bold().middle())
+    Item::new(id).with(Part::rect(area, 4.0).fill(fill)).with(label.size(font_size::BODY).bold().middle())
 }
 
 /// Divides a bar by each key's share of the newest records, if the keys are few. Consumers need the bar for their lag.
@@ -74,7 +77,7 @@ fn keys(model: &Model<'_>, lane: &Lane<'_>, bar: Area) -> Option<Vec<Item>> {
         let tone = model.run.keys.of(Some(key)).tone;
         x = area.right();
         stretch(format!("share:{}:{key}", log.name), area, tone.shade(Shade::Strong), &[key.to_owned()])
-            .named(format!("key:{key}"), tone)
+            .named(ItemId::key(key), tone)
     };
     ((1..=KEYS_MAX).contains(&counts.len()) && model.readers.is_empty())
         .then(|| counts.into_iter().map(share).collect())

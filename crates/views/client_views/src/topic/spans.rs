@@ -9,6 +9,7 @@ use engine::group::GroupEvent;
 use engine::sorting::{self, Order};
 use engine::{Command, EventKind};
 use picture::{Area, Face, Item, Part, Picture, Shade, Swatch, Tone, font, text};
+use viewkit::font_size;
 use viewkit::logs::{self, Log};
 
 use super::layout::Layout;
@@ -196,9 +197,11 @@ fn band(area: Area, kind: Kind, wordings: &[String]) -> Vec<Part> {
         Part::rect(area, 6.0).fill(tone.shade(Shade::Wash)).stroke(tone, 1.5),
         Part::hatch(area, 6.0, tone.shade(Shade::Soft)).opacity(if kind == Kind::Replayed { 0.0 } else { 1.0 }),
     ];
-    let fits = |wording: &&String| font::width(wording, 13.0, Face::Bold) + 10.0 <= area.width && area.height >= 16.0;
+    let fits = |wording: &&String| {
+        font::width(wording, font_size::BODY, Face::Bold) + 10.0 <= area.width && area.height >= 16.0
+    };
     if let Some(wording) = wordings.iter().find(fits) {
-        let label = text(area.center(), wording).size(13.0).bold().tone(tone).middle();
+        let label = text(area.center(), wording).size(font_size::BODY).bold().tone(tone).middle();
         let plate = Area::around(area.center(), label.width() + 4.0, (area.height - 3.0).min(22.0));
         parts.extend([Part::rect(plate, 5.0).fill(tone.shade(Shade::Wash)), label.into()]);
     }

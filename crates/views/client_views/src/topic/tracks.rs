@@ -2,6 +2,7 @@
 
 use engine::EventKind;
 use picture::{Area, Color, Dash, Face, Icon, Item, Part, Picture, Shade, Swatch, Tone, font, marks, point, text};
+use viewkit::font_size;
 use viewkit::logs::Lane;
 
 use super::layout::{Layout, TRACK_LABELLED};
@@ -163,7 +164,7 @@ impl<'a, 'b> Track<'a, 'b> {
 
     /// A pill at the position, clear of the commit's marker. If both are at one offset, it ends around that marker.
     fn position_label(&self, label: &str, offset: u64) -> Vec<Part> {
-        let size = if self.area.height >= 30.0 { 13.0 } else { 12.0 };
+        let size = if self.area.height >= 30.0 { font_size::BODY } else { font_size::SMALL };
         let is_committed = self.committed == Some(offset);
         let wordings = [
             format!("{label} at {offset}, committed"),
@@ -216,14 +217,14 @@ impl<'a, 'b> Track<'a, 'b> {
         }
         let at = point(self.x(offset), self.area.center().y);
         [format!("committed {offset}"), offset.to_string()].into_iter().find_map(|wording| {
-            let width = font::width(&wording, 12.0, Face::Sans) + 2.0;
+            let width = font::width(&wording, font_size::SMALL, Face::Sans) + 2.0;
             let sides =
                 [-1.0, 1.0].map(|side| Area::around(at.offset(side * (MARKER - 1.0 + width / 2.0), 0.0), width, 15.0));
             let area =
                 sides.into_iter().find(|area| self.area.holds(*area) && taken.is_none_or(|it| !it.overlaps(*area)))?;
             Some([
                 Part::rect(area, 4.0).fill(Color::LANE),
-                text(area.center(), wording).size(12.0).middle().tone(self.tone).into(),
+                text(area.center(), wording).size(font_size::SMALL).middle().tone(self.tone).into(),
             ])
         })
     }

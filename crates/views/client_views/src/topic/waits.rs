@@ -5,7 +5,7 @@ use engine::group::{GroupEvent, GroupType};
 use engine::snapshot::{BrokerSnapshot, BrokerState, ClientProcess, ConsumerSnapshot, ProducerSnapshot};
 use engine::{Command, Event, EventKind, NodeId, Time};
 use moves::actions;
-use picture::Tone;
+use picture::{ItemId, Tone};
 use viewkit::logs::Topic;
 use viewkit::{Countdown, Input};
 
@@ -89,7 +89,7 @@ pub fn of_broker(input: &Input<'_>, broker: &BrokerSnapshot) -> Option<Wait> {
         EventKind::BrokerStopped { broker: id, .. } | EventKind::BrokerPaused { broker: id } => *id == broker.id,
         _ => !is_silent && matches!(command(event), Some(Command::CutLink { .. })),
     })?;
-    Some(Wait::new(Timer::Session, &format!("broker:{}", broker.id), start.moment.time, end.moment.time))
+    Some(Wait::new(Timer::Session, &ItemId::Broker(broker.id).to_string(), start.moment.time, end.moment.time))
 }
 
 pub fn command(event: &Event) -> Option<&Command> {

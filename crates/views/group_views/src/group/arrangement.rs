@@ -1,6 +1,7 @@
 //! Fits cards into a zone and tiles onto the cards, in the richest style that there is room for.
 
 use picture::{Area, Size};
+use viewkit::gap;
 
 use super::menu::BUTTONS;
 
@@ -96,11 +97,11 @@ impl Style {
                 Area { height: card.height - padding - FOOTER - 8.0, ..inner }
             }
             Style::Stacked => {
-                card.inset(6.0, (card.height / 16.0).min(6.0)).split_top(Style::top_line(card).height, 2.0).1
+                card.inset(6.0, (card.height / 16.0).min(6.0)).split_top(Style::top_line(card).height, gap::TIGHT).1
             }
             Style::Row => {
                 let inner = card.inset(7.0, (card.height / 8.0).min(8.0));
-                let rest = inner.split_left(Style::words_width(card, has_buttons), 4.0).1;
+                let rest = inner.split_left(Style::words_width(card, has_buttons), gap::SMALL).1;
                 rest.split_right(if has_buttons { BUTTONS.1 } else { 0.0 }, 0.0).1
             }
             Style::Named => card.inset(4.0, 4.0).split_top(15.0, 1.0).1,

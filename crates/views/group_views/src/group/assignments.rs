@@ -5,7 +5,8 @@
 
 use assignlab::{Assignor, Outcome, Settings, Step, TopicPartition};
 use engine::sorting::Order;
-use picture::{Area, Face, Item, Part, Picture, Size, Tone, font, marks, text};
+use picture::{Area, Face, Item, ItemId, Part, Picture, Size, Tone, font, marks, text};
+use viewkit::{font_size, gap};
 
 use super::cards::{self, Card};
 use super::lanes;
@@ -72,7 +73,8 @@ pub fn draw(settings: &Settings, assignors: &[Assignor], size: Size) -> Picture 
     let mut picture = Picture { summary, ..Picture::new(size) };
     let mut has_tiles = false;
     for (index, lane) in lanes.iter().enumerate() {
-        let (line, zone) = all.row(index, lanes.len(), 4.0).split_top(if size.is_narrow() { 24.0 } else { 29.0 }, 0.0);
+        let (line, zone) =
+            all.row(index, lanes.len(), gap::SMALL).split_top(if size.is_narrow() { 24.0 } else { 29.0 }, 0.0);
         let layout = Layout::only_cards(zone, positions.len(), capacity, item_count);
         let mut drawn = Picture::new(size);
         lane.add_title(
@@ -88,8 +90,8 @@ pub fn draw(settings: &Settings, assignors: &[Assignor], size: Size) -> Picture 
         lanes::merge(&mut picture, drawn, place + 1);
     }
     let has_moves = has_tiles && lanes.iter().any(|lane| !lane.outcome.moves.is_empty());
-    let note = font::first_that_fits(&notes(&topics, &prefixes, has_moves), 12.0, Face::Sans, footer.width);
-    picture.add(Item::new("footer").with(text(footer.at(0.0, 0.5), note).size(12.0).dim()));
+    let note = font::first_that_fits(&notes(&topics, &prefixes, has_moves), font_size::SMALL, Face::Sans, footer.width);
+    picture.add(Item::new("footer").with(text(footer.at(0.0, 0.5), note).size(font_size::SMALL).dim()));
     picture
 }
 
@@ -101,7 +103,7 @@ fn positions<'a>(settings: &'a Settings, lanes: &[Lane<'_>]) -> Vec<CardPosition
         tone: marks::member_tone(place),
     };
     let is_shown = |position: &CardPosition<'_>| position.member.is_some() || ids.len() <= RESERVED_MAX;
-    let has_unassigned = lanes.iter().any(|lane| !lane.outcome.without_member(plan).is_empty());
+    let has_unassigned = lanes.iter().any(|lane| !lane.outcome.unassigned(plan).is_empty());
     let unassigned = has_unassigned.then_some(CardPosition { label: UNASSIGNED, member: None, tone: Tone::Faint });
     ids.iter().enumerate().map(position).filter(is_shown).chain(unassigned).collect()
 }
@@ -123,7 +125,7 @@ impl Lane<'_> {
     fn held(&self, position: &CardPosition<'_>) -> Vec<TopicPartition> {
         let mut held = match position.member {
             Some(member) => self.outcome.assignment[member].clone(),
-            None if position.label == UNASSIGNED => self.outcome.without_member(&self.step.plan),
+            None if position.label == UNASSIGNED => self.outcome.unassigned(&self.step.plan),
             None => Vec::new(),
         };
         let rank = |own: TopicPartition| {
@@ -150,12 +152,12 @@ impl Lane<'_> {
     /// What came of the step, from the longest wording to the shortest.
     fn results(&self) -> Vec<String> {
         let (outcome, moved) = (self.outcome, self.outcome.moves.len());
-        let meetings = outcome.meetings(&self.step.plan);
+        let copartition_owners = outcome.copartition_owners(&self.step.plan);
         if outcome.error.is_some() {
             return vec!["The assignor failed".to_owned(), "Failed".to_owned()];
         }
-        if self.settings.has_links && !meetings.is_empty() {
-            let share = format!("{} of {}", meetings.iter().flatten().count(), meetings.len());
+        if self.settings.has_links && !copartition_owners.is_empty() {
+            let share = format!("{} of {}", copartition_owners.iter().flatten().count(), copartition_owners.len());
             return vec![format!("{share} partition numbers stay together"), format!("{share} together"), share];
         }
         if self.step.change.is_some() {
@@ -175,9 +177,10 @@ impl Lane<'_> {
     }
 
     fn add_title(&self, lane: &mut Picture, line: Area) {
-        let (name, size) = (self.assignor.title(), if lane.size.is_narrow() { 13.0 } else { 16.0 });
+        let (name, size) =
+            (self.assignor.title(), if lane.size.is_narrow() { font_size::BODY } else { font_size::TITLE });
         let title = text(line.at(0.0, 0.5), name).size(size).bold().fit(line.width * 0.6);
-        let room = line.split_left(title.width(), 4.0).1;
+        let room = line.split_left(title.width(), gap::SMALL).1;
         let label = format!("{name}. {}", self.outcome.sentence(&self.step.plan));
         lane.add(Item::new("coordinator").with(title).label(label));
         let squares = if self.settings.has_links { 0 } else { self.outcome.moves.len() };
@@ -220,8 +223,7 @@ impl Lane<'_> {
         let (label, held_count) = (position.label, held.len());
         let content = Card { label, status: &status, role: None, held_count, area, tone: tone.unwrap_or(Tone::Faint) };
         let spoken = format!("{}: {}. {}", Roster::title_of(label), self.list(&held), status.wordings[0]);
-        let item =
-            Item::new(format!("consumer:{label}")).with(cards::body(area, tone)).with_all(content.content(layout));
+        let item = Item::new(ItemId::consumer(label)).with(cards::body(area, tone)).with_all(content.content(layout));
         // A card has to be there before tiles can land on it.
         lane.add(item.label(spoken).inside("coordinator").cause());
         lane.fact(format!("owns.{label}"), self.list(&held));
@@ -255,7 +257,7 @@ impl Lane<'_> {
                 let link = Part::line([other.center(), area.center()], Tone::Ink, (area.height / 6.0).min(6.0));
                 lane.add(Item::new(format!("link:{}", tile.id)).with(link));
             }
-            lane.add(tile.label(format!("{partition}, {state}")).inside(format!("consumer:{}", position.label)));
+            lane.add(tile.label(format!("{partition}, {state}")).inside(ItemId::consumer(position.label)));
             previous = Some((own.partition, area));
         }
     }

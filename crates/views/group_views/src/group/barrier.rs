@@ -2,6 +2,7 @@
 
 use engine::group::{GroupState, GroupType};
 use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Tone, font, point, text};
+use viewkit::font_size;
 
 use super::layout::Layout;
 use super::model::Model;
@@ -35,7 +36,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, taken: &[
     let wordings = reasons.map(|reason| format!("Barrier: {reason}"));
     let item = item.with(Part::line(ends, Tone::Dim, 4.0)).label(&wordings[0]);
     if layout.is_narrow {
-        let word = text(layout.transit.at(0.5, 1.0).offset(0.0, -8.0), "Barrier").size(12.0).bold().middle().dim();
+        let word =
+            text(layout.transit.at(0.5, 1.0).offset(0.0, -8.0), "Barrier").size(font_size::SMALL).bold().middle().dim();
         return picture.add(item.with(word));
     }
     let strip = note::widest_gap(strip, taken);
@@ -48,9 +50,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, taken: &[
         Face::Bold,
         strip.width - 30.0,
     );
-    let width = font::width(&wording, 12.0, Face::Bold) + 30.0;
+    let width = font::width(&wording, font_size::SMALL, Face::Bold) + 30.0;
     let plate = Area::around(point(strip.right() - width / 2.0, strip.center().y), width, 21.0);
-    let words = text(plate.at(0.0, 0.5).offset(27.0, 0.0), wording).size(12.0).bold().tone(Tone::Panel);
+    let words = text(plate.at(0.0, 0.5).offset(27.0, 0.0), wording).size(font_size::SMALL).bold().tone(Tone::Panel);
     let lock = Part::icon(Icon::Lock, plate.at(0.0, 0.5).offset(15.0, -0.5), 14.0, Tone::Panel);
     picture.add(item.with(Part::rect(plate, 10.5).fill(Tone::Dim)).with(lock).with(words));
 }

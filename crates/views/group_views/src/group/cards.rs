@@ -2,6 +2,7 @@
 
 use engine::group::GroupType;
 use picture::{Area, Dash, Face, Item, Part, Picture, Point, Shade, Text, Tone, font, marks, point, text};
+use viewkit::font_size;
 
 use super::EPOCHS;
 use super::arrangement::{FOOTER, Style};
@@ -118,7 +119,7 @@ impl Card<'_> {
     }
 
     fn status(&self, at: Point, size: f32, room: f32) -> Text {
-        let call = self.status.call.as_ref().map(|call| text(at, call).size(12.0).mono().dim());
+        let call = self.status.call.as_ref().map(|call| text(at, call).size(font_size::SMALL).mono().dim());
         call.filter(|call| call.width() <= room).unwrap_or_else(|| {
             let line = text(at, font::first_that_fits(&self.status.wordings, size, Face::Sans, room)).size(size);
             line.tone(self.status.alarm.map_or(Tone::Dim, |(_, tone)| tone))
@@ -146,7 +147,7 @@ impl Card<'_> {
             Some((icon, _)) => Part::icon(icon, center, radius * 1.1, Tone::Panel),
             None => {
                 let initial = Roster::initial_of(self.label);
-                let size = if initial.chars().count() == 1 { radius.max(12.0) } else { 12.0 };
+                let size = if initial.chars().count() == 1 { radius.max(12.0) } else { font_size::SMALL };
                 text(center, initial).size(size).bold().middle().tone(Tone::Panel).fit(radius * 2.0).into()
             }
         };
@@ -168,8 +169,10 @@ impl Card<'_> {
         let name = if is_repeat || room < 12.0 { text(name.at, "") } else { name };
         let (start, mut width) =
             if is_split { (point(line.x, line.y + 37.0), line.width) } else { (point(left, line.y + 32.5), room) };
-        let mut role =
-            text(point(left + room - 3.0, name.at.y), self.role.as_deref().unwrap_or_default()).size(12.0).dim().end();
+        let mut role = text(point(left + room - 3.0, name.at.y), self.role.as_deref().unwrap_or_default())
+            .size(font_size::SMALL)
+            .dim()
+            .end();
         if name.width() + role.width() + 3.0 > room {
             role.at = start.offset(width, 0.0);
             width -= role.width();

@@ -3,6 +3,7 @@
 use engine::EventKind;
 use engine::group::{GroupEvent, GroupState, GroupType};
 use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Tone, font, marks, text};
+use viewkit::{font_size, gap};
 
 use super::arrangement::Style;
 use super::layout::Layout;
@@ -30,7 +31,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     if width(&cycle) + WORDS_MIN > layout.header.width || !cycle.contains(&state) {
         cycle = vec![state];
     }
-    let (states, room) = layout.header.split_right(width(&cycle), 8.0);
+    let (states, room) = layout.header.split_right(width(&cycle), gap::LARGE);
     picture.add(coordinator(model, layout, room));
     let (mut rest, mut others) = (states.inset(0.0, 1.0), Item::new("states"));
     for (index, &other) in cycle.iter().enumerate() {
@@ -61,7 +62,8 @@ fn badge(model: &Model<'_>, layout: &Layout) -> Item {
     if !layout.has_badge {
         return item.with(Part::rect(layout.header, 0.0)).label(format!("Group {}", model.roster.group));
     }
-    let (title, size) = if layout.is_narrow { ("Coordinator", 12.0) } else { ("Group coordinator", 14.0) };
+    let (title, size) =
+        if layout.is_narrow { ("Coordinator", font_size::SMALL) } else { ("Group coordinator", font_size::LARGE) };
     let title = text(layout.hub.center().offset(10.0, 0.0), title).size(size).bold().middle();
     let crown = Part::icon(Icon::Crown, title.at.offset(-title.width() / 2.0 - 8.0, 0.0), size + 2.0, Tone::Ink);
     let body = Part::rect(layout.hub, 9.0).fill(Tone::Panel).stroke(Tone::Wire, 1.0);
@@ -106,7 +108,8 @@ fn coordinator(model: &Model<'_>, layout: &Layout, area: Area) -> Item {
         count.unwrap_or_default(),
         String::new(),
     ];
-    let (room, size) = (area.width - 24.0, if model.input.size.is_narrow() { 13.0 } else { 15.0 });
+    let (room, size) =
+        (area.width - 24.0, if model.input.size.is_narrow() { font_size::BODY } else { font_size::HEADING });
     let label =
         format!("Group coordinator{}. {}", broker.map(|id| format!(" on broker {id}")).unwrap_or_default(), details[0]);
     let mut titles = vec!["Group coordinator".to_owned(), "Coordinator".to_owned()];
@@ -117,7 +120,7 @@ fn coordinator(model: &Model<'_>, layout: &Layout, area: Area) -> Item {
     }
     let title = font::first_that_fits(&titles, size, Face::Bold, (room - 70.0).max(room.min(112.0)));
     let title = text(area.at(0.0, 0.5).offset(24.0, 0.0), title).size(size).bold();
-    let detail = font::first_that_fits(&details, 13.0, Face::Sans, room - title.width() - 2.0);
+    let detail = font::first_that_fits(&details, font_size::BODY, Face::Sans, room - title.width() - 2.0);
     let detail = text(title.at.offset(title.width() + 2.0, 0.5), detail).dim();
     let crown = Part::icon(Icon::Crown, area.at(0.0, 0.5).offset(9.0, 0.0), 17.0, Tone::Ink);
 

@@ -3,6 +3,7 @@
 //! A real heartbeat takes milliseconds. To be seen, a heart sets out early and arrives when the heartbeat is due.
 
 use picture::{Area, Dash, Icon, Item, Part, Picture, Point, Shade, Tone, along, point, text};
+use viewkit::font_size;
 
 use super::layout::Layout;
 use super::member::Member;
@@ -31,7 +32,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let first =
         wired.map(|(_, card)| card).next().filter(|_| layout.has_badge && !layout.is_narrow && !hearts.is_empty());
     let caption = first.map(|card| point(card.center().x.min(layout.hub.x) - 14.0, layout.hub.center().y));
-    let caption = caption.map(|at| text(at, "Heartbeats").size(12.0).dim().end());
+    let caption = caption.map(|at| text(at, "Heartbeats").size(font_size::SMALL).dim().end());
     if let Some(caption) = caption.filter(|caption| caption.bounds().x >= 0.0) {
         picture.add(Item::new("heartbeats").with(caption));
     }

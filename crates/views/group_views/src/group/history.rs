@@ -3,6 +3,7 @@
 use engine::Time;
 use engine::sorting::Order;
 use picture::{Action, Area, Face, Item, Part, Picture, Tone, font, marks, point, text};
+use viewkit::{font_size, gap};
 
 use super::model::Model;
 use crate::ownership::{self, Axis, Bars, Change, FUTURE, Kind, TOGETHER};
@@ -26,7 +27,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let heading = heading(model, title);
     let pins = match has_future {
         true => has_pins.then_some(Area { x: rows.x, width: rows.width, ..pins }),
-        false => Some(title.split_left(heading.bounds().width, 6.0).1),
+        false => Some(title.split_left(heading.bounds().width, gap::MEDIUM).1),
     };
     picture.add(heading);
     let seek = Item::new("axis").with(Part::rect(rows, 0.0)).on_click(Action::SeekAlong(axis.from.0, axis.to.0));
@@ -76,9 +77,10 @@ fn sums(model: &Model<'_>) -> Vec<String> {
 }
 
 fn heading(model: &Model<'_>, line: Area) -> Item {
-    let size = if model.input.size.is_narrow() { 12.0 } else { 13.0 };
+    let size = if model.input.size.is_narrow() { font_size::SMALL } else { font_size::BODY };
     let (sums, has_future) = (sums(model), model.shows(FUTURE));
-    let mut written = sums.iter().map(|sum| text(line.at(1.0, 0.5), sum).size(12.0).bold().end().tone(Tone::Bad));
+    let mut written =
+        sums.iter().map(|sum| text(line.at(1.0, 0.5), sum).size(font_size::SMALL).bold().end().tone(Tone::Bad));
     let sum = written.find(|sum| has_future && sum.width() <= line.width - 84.0);
     let room = line.width - sum.as_ref().map_or(0.0, |sum| sum.width() + 4.0);
     let title = match model.hidden_count {
@@ -87,7 +89,7 @@ fn heading(model: &Model<'_>, line: Area) -> Item {
     };
     let title = text(line.at(0.0, 0.5), title).size(size).bold();
     let topics = [if has_future { model.ledger.topic_list() } else { String::new() }, String::new()];
-    let topics = font::first_that_fits(&topics, 13.0, Face::Sans, room - title.width() - 6.0);
+    let topics = font::first_that_fits(&topics, font_size::BODY, Face::Sans, room - title.width() - 6.0);
     let topics = text(title.at.offset(title.width(), 0.0), topics).dim();
     let label = sums.first().map_or("Ownership over time".to_owned(), |sum| format!("Ownership over time. {sum}"));
     Item::new("history").with(title).with(topics).with_all(sum).named("history", Tone::Bad).counting().label(label)
@@ -123,7 +125,7 @@ fn add_pins(picture: &mut Picture, model: &Model<'_>, axis: Axis, line: Area) {
             _ => Tone::Dim,
         };
         let (head, words) = (point(axis.x(change.time), line.y + 7.5), pin_label(model, change));
-        let label = |shift: f32| text(head.offset(shift, 0.0), &words).size(12.0).bold().tone(tone);
+        let label = |shift: f32| text(head.offset(shift, 0.0), &words).size(font_size::SMALL).bold().tone(tone);
         let extent = |label: &picture::Text| label.bounds().union(Area::around(head, 10.0, 10.0));
         let is_clear = |label: &picture::Text| {
             line.holds(label.bounds()) && head.x >= line.x && !taken.iter().any(|other| other.overlaps(extent(label)))

@@ -7,8 +7,8 @@
 
 use std::rc::Rc;
 
-use picture::{Action, Area, Control, Face, Item, Part, Picture, Size, Swatch, Tone, font, point, text};
-use viewkit::{Input, Outcome, Severity, titles};
+use picture::{Action, Area, Control, Face, Item, ItemId, Part, Picture, Size, Swatch, Tone, font, point, text};
+use viewkit::{Input, Outcome, Severity, font_size, gap, titles};
 
 use super::arrangement::Grid;
 use super::layout::{ADD_WIDTH, Layout};
@@ -52,7 +52,7 @@ pub fn draw<'a>(input: &Input<'a>, group: &'a str) -> Option<(Picture, Outcome)>
     let (mut picture, mut sentences) = (Picture::new(size), Vec::new());
     for (index, (model, (.., name))) in models.iter().zip(&lanes).enumerate() {
         let (line, zone) =
-            all.row(index, lanes.len(), 4.0).split_top(if size.height < 400.0 { 22.0 } else { 27.0 }, 0.0);
+            all.row(index, lanes.len(), gap::SMALL).split_top(if size.height < 400.0 { 22.0 } else { 27.0 }, 0.0);
         let layout = Layout::lane(zone, model, shared.unwrap_or_else(|| model.capacity()), lanes.len());
         let line = Area { y: layout.cards.first().map_or(zone.y, |card| card.y) - line.height, ..line };
         let mut lane = Picture::new(size);
@@ -93,7 +93,7 @@ fn add_footer(picture: &mut Picture, input: &Input<'_>, models: &[Model<'_>], li
     let is_still = input.subject.option(super::STILL) == Some("true");
     let mut line = if is_still { line } else { rows::add_clock(picture, input.now, line) };
     if input.runs.len() > 1 && input.subject.may_adjust("commands") {
-        let (button, rest) = line.split_right(if input.size.is_narrow() { 32.0 } else { ADD_WIDTH }, 6.0);
+        let (button, rest) = line.split_right(if input.size.is_narrow() { 32.0 } else { ADD_WIDTH }, gap::MEDIUM);
         menu::add_button(picture, &models[0], button);
         line = rest;
     }
@@ -102,9 +102,13 @@ fn add_footer(picture: &mut Picture, input: &Input<'_>, models: &[Model<'_>], li
     }
     let has_moves = models.iter().any(|model| moved(model) > 0);
     let note = if has_moves { "Outlined tiles changed owner".to_owned() } else { models[0].ledger.topic_list() };
-    let note =
-        font::first_that_fits(&[note.as_str(), note.trim_start_matches("Topics ")], 12.0, Face::Sans, line.width);
-    picture.add(Item::new("footer").with(text(line.at(0.0, 0.5), note).size(12.0).dim()));
+    let note = font::first_that_fits(
+        &[note.as_str(), note.trim_start_matches("Topics ")],
+        font_size::SMALL,
+        Face::Sans,
+        line.width,
+    );
+    picture.add(Item::new("footer").with(text(line.at(0.0, 0.5), note).size(font_size::SMALL).dim()));
 }
 
 /// Adds a lane's items and facts under ids of their own.
@@ -163,11 +167,11 @@ fn add_unassigned(lane: &mut Picture, model: &Model<'_>, room: Area) -> bool {
 
 /// The title, and beside it the outcome with a square for each move.
 fn add_title(lane: &mut Picture, model: &Model<'_>, name: &str, number: usize, line: Area) {
-    let size = if model.input.size.is_narrow() { 13.0 } else { 16.0 };
+    let size = if model.input.size.is_narrow() { font_size::BODY } else { font_size::TITLE };
     let title = text(line.at(0.0, 0.5), name).size(size).bold().fit(line.width * 0.6);
-    let (wordings, room) = (outcome(model), line.split_left(title.width(), 4.0).1);
+    let (wordings, room) = (outcome(model), line.split_left(title.width(), gap::SMALL).1);
     let item = Item::new("coordinator").with(title).named(format!("run:{number}"), Tone::Ink);
-    let item = item.named(format!("group:{}", model.roster.group), Tone::Ink);
+    let item = item.named(ItemId::group(model.roster.group), Tone::Ink);
     lane.add(menu::for_group(item.label(format!("{name}. {}", wordings[0])), model));
 
     if add_unassigned(lane, model, room) {

@@ -1,6 +1,7 @@
 //! Where the header, the transit area, the cards and the bars go.
 
 use picture::{Area, Size};
+use viewkit::gap;
 
 use super::arrangement::{Arrangement, Demand, Grid, Style};
 use super::model::Model;
@@ -80,7 +81,7 @@ impl Layout {
             },
             3.0,
         );
-        let (history, body) = rest.split_bottom(history_height(size, model), if is_narrow { 3.0 } else { 8.0 });
+        let (history, body) = rest.split_bottom(history_height(size, model), if is_narrow { 3.0 } else { gap::LARGE });
         let scale = (size.height / 480.0).clamp(1.0, 1.6);
         let tile_max = if is_narrow { Size::new(56.0, 46.0) } else { Size::new(96.0 * scale, 64.0 * scale) };
         let has_records = (1..=INFLOWS_MAX).contains(&model.backlogs.len());
@@ -112,13 +113,13 @@ impl Layout {
 
     /// Places what surrounds the cards on a phone, and returns the room for them.
     fn split_narrow(&mut self, body: Area, has_transit: bool) -> Area {
-        let (line, rest) = body.split_bottom(26.0, 4.0);
+        let (line, rest) = body.split_bottom(26.0, gap::SMALL);
         let (transit, rest) = rest.split_right(if has_transit { TRANSIT_WIDTH } else { 0.0 }, 0.0);
         let (barrier, zone) = rest.split_right(8.0, 0.0);
         (self.transit, self.barrier, self.hub) = (transit, barrier, self.header);
-        (self.add, self.waits) = line.split_left(if self.has_buttons { ADD_WIDTH } else { 0.0 }, 6.0);
+        (self.add, self.waits) = line.split_left(if self.has_buttons { ADD_WIDTH } else { 0.0 }, gap::MEDIUM);
         if self.has_badge {
-            (self.hub, self.waits) = self.header.split_right(110.0, 4.0);
+            (self.hub, self.waits) = self.header.split_right(110.0, gap::SMALL);
             self.add.width = zone.width;
         }
         zone

@@ -3,7 +3,8 @@
 //! Names: `load` and `load:NAME`. Facts: `load.NAME`, `load.TOPIC-N` and `highest_load`, such as "68%".
 
 use engine::sorting::Order;
-use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Tone, font, point, text};
+use picture::{Area, Dash, Face, Item, ItemId, Part, Picture, Shade, Tone, font, point, text};
+use viewkit::font_size;
 
 use super::member::Member;
 use super::model::Model;
@@ -41,8 +42,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
         true => ["Each member's share of the records", "Share of the records"],
         false => ["No records have been written yet", "No records yet"],
     };
-    let heading = text(title.at(0.0, 0.5), font::first_that_fits(&wordings, 14.0, Face::Bold, title.width));
-    picture.add(Item::new("load").with(heading.size(14.0).bold()).named("load", Tone::Ink).label(wordings[0]));
+    let heading = text(title.at(0.0, 0.5), font::first_that_fits(&wordings, font_size::LARGE, Face::Bold, title.width));
+    picture
+        .add(Item::new("load").with(heading.size(font_size::LARGE).bold()).named("load", Tone::Ink).label(wordings[0]));
 
     let mut shown: Vec<&Member<'_>> = model.members.iter().collect();
     let count = rows::room_for(shown.len(), area);
@@ -79,7 +81,8 @@ fn bar(model: &Model<'_>, member: &Member<'_>, load: f32, track: Area, is_divide
         return item.with(lane.stroke(Tone::Wire, 1.0).dash(Dash::Dashed));
     }
     let filled = Part::rect(Area { width: track.width * load, ..track }, 6.0).fill(tone.shade(Shade::Strong));
-    let figure = text(point(track.right() + FIGURE, track.center().y), percent(load)).size(15.0).bold().end();
+    let figure =
+        text(point(track.right() + FIGURE, track.center().y), percent(load)).size(font_size::HEADING).bold().end();
     let label = format!("{} gets {} of the records", model.roster.title(member.place), percent(load));
     let item = item.with(lane.fill(Tone::Ink.shade(Shade::Trace))).with_all((!is_divided).then_some(filled));
     item.with(figure.tone(tone)).label(label).inside("load")
@@ -88,11 +91,11 @@ fn bar(model: &Model<'_>, member: &Member<'_>, load: f32, track: Area, is_divide
 fn segment(model: &Model<'_>, row: usize, tone: Tone, area: Area) -> Item {
     let partition = &model.ledger.rows[row].partition;
     let body = area.inset((area.width / 4.0).min(1.0), 0.0);
-    let label = |content: &str| text(area.center(), content).size(12.0).bold().middle();
+    let label = |content: &str| text(area.center(), content).size(font_size::SMALL).bold().middle();
     let name = Some(label(&model.ledger.short(row))).filter(|name| body.holds(name.bounds()));
     Item::new(format!("share:{partition}"))
         .with(Part::rect(body, (body.width / 2.0).min(6.0)).fill(tone.shade(Shade::Strong)))
         .with(name.unwrap_or_else(|| label("")))
-        .named(format!("partition:{partition}"), tone)
+        .named(ItemId::Partition(partition.to_string()), tone)
         .floating()
 }

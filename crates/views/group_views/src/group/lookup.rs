@@ -13,7 +13,7 @@ use engine::internal_partition::{hash_of, partition_for};
 use engine::snapshot::{BrokerState, PartitionSnapshot};
 use engine::{Event, EventKind, Snapshot};
 use picture::{Area, Control, ControlKind, Face, Icon, Item, Part, Picture, Tone, font, marks, text};
-use viewkit::{Beat, Input, Outcome, Press, Trace};
+use viewkit::{Beat, Input, Outcome, Press, Trace, font_size, gap};
 
 use super::rows;
 use crate::ownership::{self, Aspect, OFFSETS, Roster};
@@ -136,7 +136,7 @@ pub fn draw(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
     let mut picture = Picture::new(size);
     let all = size.area().inset(if size.width < 700.0 { 12.0 } else { 20.0 }, 4.0);
     let all = all.inset(0.0, (all.height - 560.0).max(0.0) / 2.0);
-    let (header, rest) = all.split_top(28.0, 4.0);
+    let (header, rest) = all.split_top(28.0, gap::SMALL);
     let (formula, rest) = rest.split_top((rest.height * 0.2).max(52.0), 0.0);
     let (topic, cluster) = rest.split_top((rest.height * 0.48).max(84.0), 0.0);
     add_header(&mut picture, &lookup, header);
@@ -175,7 +175,7 @@ fn add_header(picture: &mut Picture, lookup: &Lookup<'_>, line: Area) {
         style.text = Some("Members".to_owned());
     }
     if lookup.input.subject.may_adjust("focus") {
-        (back.area, line) = line.split_right(back.natural_width(), 8.0);
+        (back.area, line) = line.split_right(back.natural_width(), gap::LARGE);
         picture.controls.push(back);
     }
     let kind = ControlKind::Field { setting: GROUP_ID.to_owned(), prefix: String::new() };
@@ -196,7 +196,8 @@ fn add_formula(picture: &mut Picture, lookup: &Lookup<'_>, area: Area) -> Area {
     let (mut rest, mut before) = (area, None::<Area>);
     for (name, share, phase, caption, value) in stations {
         let (card, after) = rest.split_left((area.width - gap * 2.0) * share, gap);
-        let heading = text(card.at(0.5, 0.27), &caption).size(12.0).mono().dim().middle().fit(card.width - 4.0);
+        let heading =
+            text(card.at(0.5, 0.27), &caption).size(font_size::SMALL).mono().dim().middle().fit(card.width - 4.0);
         let arrow = before.map(|_| Part::icon(Icon::Arrow, card.at(0.0, 0.5).offset(-gap / 2.0, 0.0), 13.0, Tone::Dim));
         let item = Item::new(name).with(marks::card(card)).with(heading).with_all(arrow).named(name, Tone::Accent);
         let is_known = lookup.phase >= phase;

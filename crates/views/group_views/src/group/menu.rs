@@ -3,7 +3,7 @@
 use moves::actions;
 use moves::actions::Verb;
 use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Item, Picture};
-use viewkit::{Offers, Press, verb_entry};
+use viewkit::{Offers, Press, gap, verb_entry};
 
 use super::member::Member;
 use super::model::Model;
@@ -112,7 +112,7 @@ pub fn for_member(
     let first = picture.controls.len();
     for mut button in buttons.into_iter().rev() {
         if button.natural_width() <= room.width {
-            (button.area, room) = room.split_right(button.natural_width(), 4.0);
+            (button.area, room) = room.split_right(button.natural_width(), gap::SMALL);
             picture.controls.insert(first, button);
         }
     }

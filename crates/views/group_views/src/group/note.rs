@@ -2,6 +2,7 @@
 
 use engine::sorting::Order;
 use picture::{Area, Face, Item, Part, Tone, font, point, text};
+use viewkit::font_size;
 
 use super::layout::Layout;
 use super::model::Model;
@@ -41,12 +42,12 @@ pub fn item(model: &Model<'_>, layout: &Layout, rows: &[usize], taken: &[Area]) 
     let line = if layout.is_narrow {
         let top = taken.iter().map(|area| area.y).fold(layout.transit.bottom(), f32::min);
         text(point(layout.transit.center().x + 3.0, (top - 11.0).max(layout.transit.y + 8.0)), "No owner")
-            .size(12.0)
+            .size(font_size::SMALL)
             .middle()
     } else {
         let gap = widest_gap(layout.transit, taken);
-        let words = font::first_that_fits(&[heading.as_str(), "No owner", ""], 14.0, Face::Bold, gap.width);
-        let line = |x: f32| text(gap.at(x, 0.5), words).size(14.0).bold();
+        let words = font::first_that_fits(&[heading.as_str(), "No owner", ""], font_size::LARGE, Face::Bold, gap.width);
+        let line = |x: f32| text(gap.at(x, 0.5), words).size(font_size::LARGE).bold();
         if gap.x <= layout.transit.x { line(1.0).end() } else { line(0.0) }
     };
     let plate = Part::rect(line.bounds(), 4.0).fill(Tone::Panel);

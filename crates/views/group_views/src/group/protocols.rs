@@ -7,6 +7,7 @@
 
 use engine::group::GroupType;
 use picture::{Area, Face, Item, Picture, Tone, font, marks, text};
+use viewkit::{font_size, gap};
 
 use super::member::Member;
 use super::model::Model;
@@ -67,9 +68,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
         picture.fact(format!("supports.{}", model.roster.names[member.place]), units::list(&names));
     }
     picture.fact("cooperative", cooperative);
-    let (title, area) = area.split_top(rows::TITLE + 2.0, 2.0);
+    let (title, area) = area.split_top(rows::TITLE + 2.0, gap::TIGHT);
     let title = rows::add_clock(picture, model.input.now, title);
-    let (size, pill_width) = (if model.input.size.is_narrow() { 13.0 } else { 15.0 }, marks::pill_width);
+    let (size, pill_width) =
+        (if model.input.size.is_narrow() { font_size::BODY } else { font_size::HEADING }, marks::pill_width);
     let room = title.width - pill_width(COOPERATIVE, size);
     let lead = font::first_that_fits(&["The group uses", "Group:", ""], size, Face::Bold, room);
     let lead = text(title.at(0.0, 0.5), lead).size(size).bold();
@@ -94,11 +96,11 @@ fn add_row(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, used: 
         return picture.add(row);
     }
     if let Some(mut ways) = menu::migrations(model, member).filter(|_| room.height >= 24.0) {
-        (ways.area, room) = room.split_right(ways.natural_width(), 6.0);
+        (ways.area, room) = room.split_right(ways.natural_width(), gap::MEDIUM);
         picture.controls.push(ways);
     }
     let (names, end) = (supported(model, member), room.at(1.0, 0.5));
-    let size = if room.height >= 28.0 && room.width >= 400.0 { 14.0 } else { 12.0 };
+    let size = if room.height >= 28.0 && room.width >= 400.0 { font_size::LARGE } else { font_size::SMALL };
     let lead = (room.width >= 480.0).then(|| text(room.at(0.0, 0.5).offset(8.0, 0.0), "supports").dim());
     room = room.split_left(lead.as_ref().map_or(0.0, |lead| lead.width() + 12.0), 0.0).1;
     let is_stopped = member.client.has_ended() && member.client.error.is_none();
@@ -107,7 +109,7 @@ fn add_row(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, used: 
         if width > room.width {
             break;
         }
-        let (chip, rest) = room.split_left(width, 6.0);
+        let (chip, rest) = room.split_left(width, gap::MEDIUM);
         let is_used = name == used && member.record.is_some();
         let chip = Item::new(format!("{id}:{name}")).with_all(marks::pill(chip, name, size, tone(name), is_used));
         picture.add(chip.opacity(if is_stopped { 0.45 } else { 1.0 }).floating());

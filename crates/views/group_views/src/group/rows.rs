@@ -2,6 +2,7 @@
 
 use engine::Time;
 use picture::{Area, Face, Item, Picture, Tone, font, marks, text};
+use viewkit::{font_size, gap};
 
 use super::member::Member;
 use super::model::Model;
@@ -14,7 +15,8 @@ const ROW: (f32, f32) = (20.0, 52.0);
 /// Adds the simulated time at the right end of a line, and returns what is left of the line.
 pub fn add_clock(picture: &mut Picture, now: Time, line: Area) -> Area {
     let clock = units::duration(now.0);
-    let (room, rest) = line.split_right(marks::pill_width("000.0 s", 12.0).max(marks::pill_width(&clock, 12.0)), 6.0);
+    let (room, rest) =
+        line.split_right(marks::pill_width("000.0 s", 12.0).max(marks::pill_width(&clock, 12.0)), gap::MEDIUM);
     let pill = marks::pill(Area::around(room.center(), room.width, 19.0), &clock, 12.0, Tone::Dim, false);
     picture.add(Item::new("clock").with_all(pill).counting());
     rest
@@ -35,16 +37,17 @@ pub fn add(picture: &mut Picture, model: &Model<'_>, shown: &[&Member<'_>], area
         true => model.roster.label(member.place).to_owned(),
         false => model.roster.title(member.place),
     };
-    let widest = shown.iter().map(|member| font::width(&name(member), 13.0, Face::Bold)).fold(0.0, f32::max);
+    let widest = shown.iter().map(|member| font::width(&name(member), font_size::BODY, Face::Bold)).fold(0.0, f32::max);
     let (mut labels, mut rooms) = (Item::new("rows"), Vec::new());
     for (index, member) in shown.iter().enumerate() {
-        let (left, room) = area.row(index, count, 0.0).split_left(widest.min(area.width * 0.28), 6.0);
+        let (left, room) = area.row(index, count, 0.0).split_left(widest.min(area.width * 0.28), gap::MEDIUM);
         let label = text(left.at(0.0, 0.5), name(member)).bold().tone(model.roster.tone(member.place));
         labels = labels.with_all((member.has_started || model.input.shows_future).then(|| label.fit(left.width)));
         rooms.push(Area::around(room.center(), room.width, (room.height - 4.0).min(room.height * 0.8)));
     }
     let note = format!("and {others} more");
-    let note = (others > 0).then(|| text(area.row(count - 1, count, 0.0).at(0.0, 0.5), note).size(12.0).dim());
+    let note =
+        (others > 0).then(|| text(area.row(count - 1, count, 0.0).at(0.0, 0.5), note).size(font_size::SMALL).dim());
     picture.add(labels.with_all(note));
     rooms
 }

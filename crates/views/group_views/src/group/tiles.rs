@@ -3,7 +3,8 @@
 use engine::Time;
 use engine::event::TopicPartition;
 use engine::sorting::Order;
-use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Text, Tone, font, point, text};
+use picture::{Area, Dash, Face, Item, ItemId, Part, Picture, Shade, Text, Tone, font, point, text};
+use viewkit::font_size;
 
 use super::caches;
 use super::layout::Layout;
@@ -218,8 +219,8 @@ fn radius(inscription: &TileLabel<'_>, area: Area) -> f32 {
 
 /// The partition and its note, side by side or on two lines, if they fit.
 fn annotated(inscription: &TileLabel<'_>, area: Area) -> Option<[Text; 2]> {
-    let mut note = text(area.center(), inscription.note.as_ref()?).size(12.0).bold().middle();
-    let mut name = text(area.center(), &inscription.short).size(15.0).bold().middle();
+    let mut note = text(area.center(), inscription.note.as_ref()?).size(font_size::SMALL).bold().middle();
+    let mut name = text(area.center(), &inscription.short).size(font_size::HEADING).bold().middle();
     if name.width() + note.width() + 16.0 <= area.width {
         (name.at.x, note.at.x) = (area.x + 8.0 + name.width() / 2.0, area.right() - 6.0 - note.width() / 2.0);
     } else {
@@ -237,7 +238,7 @@ fn labels(inscription: &TileLabel<'_>, area: Area, is_bold: bool) -> [Text; 2] {
     let topic_room = area.width - 6.0;
     let has_topic = !inscription.has_one_topic
         && area.height >= 36.0
-        && (topic_room >= 70.0 || font::width(&partition.topic, 12.0, Face::Sans) <= topic_room);
+        && (topic_room >= 70.0 || font::width(&partition.topic, font_size::SMALL, Face::Sans) <= topic_room);
     let number = if has_topic { format!("P{}", partition.partition) } else { inscription.short.clone() };
     let bare = if inscription.has_one_topic { partition.partition.to_string() } else { String::new() };
     let largest = (area.height * 0.38)
@@ -248,9 +249,10 @@ fn labels(inscription: &TileLabel<'_>, area: Area, is_bold: bool) -> [Text; 2] {
     let label = |(content, size): (&str, f32)| text(at, content).size(size).middle();
     let mut wordings = [(&*number, largest), (&number, 12.0), (&bare, 12.0)].into_iter().map(label);
     let fitting = wordings.find(|label| area.inset(1.0, 0.0).holds(label.clone().bold().bounds()));
-    let number = fitting.unwrap_or_else(|| text(at, "").size(12.0).middle());
+    let number = fitting.unwrap_or_else(|| text(at, "").size(font_size::SMALL).middle());
     let above = if has_topic { at.offset(0.0, -7.5 - number.height() * 0.6) } else { at };
-    let topic = text(above, if has_topic { &partition.topic } else { "" }).size(12.0).middle().fit(topic_room);
+    let topic =
+        text(above, if has_topic { &partition.topic } else { "" }).size(font_size::SMALL).middle().fit(topic_room);
     [if is_bold { number.bold() } else { number }, topic]
 }
 
@@ -261,7 +263,7 @@ pub fn tile(model: &Model<'_>, row: usize, area: Area, look: Look) -> Item {
 
 /// A partition's tile. It has the same parts in every look, so that one turns smoothly into another.
 pub fn inscribed(inscription: &TileLabel<'_>, area: Area, look: Look) -> Item {
-    let id = format!("partition:{}", inscription.partition);
+    let id = ItemId::Partition(inscription.partition.to_string()).to_string();
     let words = labels(inscription, area, true);
     let written = words.iter().filter(|label| label.width() > 0.0).map(Text::bounds).reduce(Area::union);
     let patch = written.map_or(Area::around(area.center(), 0.0, 0.0), |written| written.inset(-1.0, 0.0));

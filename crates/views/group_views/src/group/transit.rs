@@ -2,6 +2,7 @@
 
 use engine::sorting::Order;
 use picture::{Area, Dash, Item, Part, Picture, Point, Size, Tone, curve, point, text};
+use viewkit::font_size;
 
 use super::arrangement::Grid;
 use super::layout::Layout;
@@ -172,7 +173,12 @@ fn pile(model: &Model<'_>, layout: &Layout, room: Area, rows: &[usize]) -> Item 
     let (width, height) = (room.width.min(68.0), room.height.min(44.0));
     let center = if layout.is_narrow { room.center() } else { point(room.x + width / 2.0, room.center().y) };
     let area = Area::around(center, width, height);
-    let count = text(center, rows.len().to_string()).size(15.0).bold().middle().tone(Tone::Panel).fit(width - 4.0);
+    let count = text(center, rows.len().to_string())
+        .size(font_size::HEADING)
+        .bold()
+        .middle()
+        .tone(Tone::Panel)
+        .fit(width - 4.0);
     let is_awaited = rows.iter().any(|&row| model.partitions[row].unowned_since.is_some());
     let tone = if is_awaited { Tone::Bad } else { Tone::Dim };
     let [body, stripes] = unowned(area, 9.0);

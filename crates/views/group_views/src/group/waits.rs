@@ -5,7 +5,7 @@ use engine::snapshot::ClientProcess;
 use engine::sorting::Order;
 use engine::{Duration, Time};
 use picture::{Area, Face, Item, Part, Picture, Tone, font};
-use viewkit::Countdown;
+use viewkit::{Countdown, font_size};
 
 use super::HEARTBEATS;
 use super::member::Member;
@@ -145,7 +145,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, line: Area, cards: &[Area]
     let mut taken: Vec<Area> = Vec::new();
     for wait in all(model).iter().filter(|_| line.width >= 110.0) {
         let is_long = wait.until.since(wait.since) > Duration::from_secs(99);
-        let width = font::width(&wait.what[0], 12.0, Face::Bold) + CHROME + if is_long { 16.0 } else { -8.0 };
+        let width =
+            font::width(&wait.what[0], font_size::SMALL, Face::Bold) + CHROME + if is_long { 16.0 } else { -8.0 };
         let width = (width - if model.input.subject.may_adjust("commands") { 0.0 } else { SKIP_WIDTH }).min(line.width);
         let card = wait.member.and_then(|member| cards.get(model.card_of(member)?));
         // The ring of a session interrupts the wire on which no heartbeats come. Others stand beside it.

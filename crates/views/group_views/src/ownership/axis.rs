@@ -1,13 +1,12 @@
 //! The time axis under ownership bars: where a time is, and which times get a label.
 
 use engine::group::GroupEvent;
-use engine::{EventKind, Time};
+use engine::{Duration, EventKind, Time};
 use picture::{Area, Text, point, text};
-use viewkit::Input;
+use viewkit::{Input, font_size};
 
-const SECOND: u64 = 1_000_000;
 /// An older join is not taken for the cause of a handover.
-const HANDOVER_MAX: u64 = 10 * SECOND;
+const HANDOVER_MAX: Duration = Duration::from_secs(10);
 /// Distances between ticks, in milliseconds. Beyond the last one they double.
 const STEPS: [u64; 20] = [
     1, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 30_000, 60_000, 120_000, 300_000, 600_000,
@@ -30,7 +29,7 @@ impl Axis {
     /// The lead-in leaves out a rebalance that was over before the window began.
     pub fn new(input: &Input<'_>, group: &str) -> Axis {
         let (from, to) = (input.window.0.min(input.now), input.window.1.max(input.now));
-        let to = to.max(Time(from.0.saturating_add(SECOND)));
+        let to = to.max(Time(from.0.saturating_add(Duration::from_secs(1).0)));
         let from = unfinished_join(input, group, from).unwrap_or(from);
         let lead_in = Time(from.0.saturating_sub(to.since(from).0 / 6));
         let gaps = input.runs.iter().flat_map(|run| run.ownership.spans(group)).filter(|span| span.owner.is_none());
@@ -42,7 +41,7 @@ impl Axis {
     #[must_use]
     pub fn until(self, now: Time, length: u64) -> Axis {
         let from = self.from.max(Time(now.0.saturating_sub(length)));
-        Axis { from, to: now.max(Time(from.0.saturating_add(5 * SECOND))), ..self }
+        Axis { from, to: now.max(Time(from.0.saturating_add(Duration::from_secs(5).0))), ..self }
     }
 
     /// Laid over the width of `area`.
@@ -75,7 +74,7 @@ impl Axis {
         let step = listed.unwrap_or_else(|| longest.saturating_mul(least.div_ceil(longest).next_power_of_two()));
         let mut ticks: Vec<(Time, Text)> = Vec::new();
         for time in (self.from.0.div_ceil(step)..=self.to.0 / step).map(|number| Time(number * step)) {
-            let mut label = text(point(self.x(time), y), tick_label(time, step)).size(12.0).dim().middle();
+            let mut label = text(point(self.x(time), y), tick_label(time, step)).size(font_size::SMALL).dim().middle();
             label.at.x = self.keep_inside(label.at.x, label.width());
             if ticks.last().is_none_or(|(_, before)| before.bounds().right() + 2.0 < label.bounds().x) {
                 ticks.push((time, label));
@@ -99,7 +98,7 @@ fn unfinished_join(input: &Input<'_>, group: &str, time: Time) -> Option<Time> {
         return None;
     }
     let earlier = input.run().past.iter().rev().filter(|event| event.moment.time < time);
-    let mut recent = earlier.take_while(|event| time.since(event.moment.time).0 <= HANDOVER_MAX);
+    let mut recent = earlier.take_while(|event| time.since(event.moment.time) <= HANDOVER_MAX);
     recent.find_map(|event| match &event.kind {
         EventKind::Group(GroupEvent::MemberJoined { group: own, .. }) if **own == *group => Some(event.moment.time),
         _ => None,
@@ -108,8 +107,8 @@ fn unfinished_join(input: &Input<'_>, group: &str, time: Time) -> Option<Time> {
 
 fn tick_label(time: Time, step: u64) -> String {
     match step / 1_000 {
-        3_600_000.. => format!("{} h", time.0 / (3_600 * SECOND)),
-        60_000.. => format!("{} min", time.0 / (60 * SECOND)),
-        _ => format!("{} s", units::decimal(time.0, SECOND, 3)),
+        3_600_000.. => format!("{} h", time.0 / Duration::from_secs(3_600).0),
+        60_000.. => format!("{} min", time.0 / Duration::from_secs(60).0),
+        _ => format!("{} s", units::decimal(time.0, Duration::from_secs(1).0, 3)),
     }
 }

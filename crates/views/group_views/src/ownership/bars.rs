@@ -4,6 +4,7 @@
 
 use engine::Time;
 use picture::{Area, Color, Face, Item, Part, Picture, Shade, Text, Tone, font, point, text};
+use viewkit::font_size;
 
 use super::{Axis, Ledger, Roster, Row, Span, chart, unowned};
 
@@ -58,7 +59,11 @@ impl Bars<'_> {
     pub fn gutter(ledger: &Ledger, height: f32) -> f32 {
         let (count, step) = (ledger.rows.len(), band_size(ledger, height));
         let labels = (0..count.min(ROWS_MAX)).step_by(step).map(|row| band_label(ledger, row, step));
-        labels.chain([count.to_string()]).map(|label| font::width(&label, 12.0, Face::Sans)).fold(0.0, f32::max) + 7.0
+        labels
+            .chain([count.to_string()])
+            .map(|label| font::width(&label, font_size::SMALL, Face::Sans))
+            .fold(0.0, f32::max)
+            + 7.0
     }
 
     /// Whether there is too much for a row per partition.
@@ -177,7 +182,8 @@ impl Bars<'_> {
                     None => (Tone::Panel, Tone::Bad.into()),
                 };
                 let wordings = [format!("Not read for {}", length(span)), length(span)].into_iter();
-                let mut labels = wordings.map(|wording| text(area.center(), wording).size(12.0).bold().middle());
+                let mut labels =
+                    wordings.map(|wording| text(area.center(), wording).size(font_size::SMALL).bold().middle());
                 let fits = |label: &Text| label.width() * 1.12 <= area.width && self.is_free(label.bounds());
                 let Some(label) = labels.find(fits) else { continue };
                 let plate = Area::around(area.center(), label.width() + 2.0, (band.height - 2.4).min(20.0));
@@ -196,7 +202,10 @@ impl Bars<'_> {
     fn row_labels(&self) -> Vec<Text> {
         let step = band_size(self.ledger, self.area.height);
         let label = |(first, band): (usize, Area)| {
-            text(band.at(0.0, 0.5).offset(-6.0, 0.0), band_label(self.ledger, first, step)).size(12.0).dim().end()
+            text(band.at(0.0, 0.5).offset(-6.0, 0.0), band_label(self.ledger, first, step))
+                .size(font_size::SMALL)
+                .dim()
+                .end()
         };
         self.bands().filter(|(first, _)| self.ledger.rows[*first].exists).map(label).collect()
     }
@@ -255,7 +264,7 @@ impl Bars<'_> {
             names(&|member| self.roster.initial(member)),
         ];
         let labels = wordings.into_iter().skip(usize::from(!is_spelled_out)).map(|wording| {
-            let label = text(point(block.x + 7.0, block.center().y), wording).size(12.0);
+            let label = text(point(block.x + 7.0, block.center().y), wording).size(font_size::SMALL);
             if span.from <= self.now { label.bold() } else { label.dim() }
         });
         let fitting = labels.filter(|label| label.width() + 9.0 <= block.width && self.is_free(label.bounds()));

@@ -2,6 +2,7 @@
 
 use engine::Time;
 use picture::{Area, Face, Item, Part, Picture, Shade, Tone, font, point, text};
+use viewkit::font_size;
 
 use super::{Bars, unowned};
 
@@ -15,7 +16,8 @@ pub fn draw(bars: &Bars<'_>, picture: &mut Picture, parent: &str) {
     let lane = Item::new(format!("{}:lanes", bars.id)).with(Part::rect(area, 3.0).fill(Tone::Ink.shade(Shade::Trace)));
     let ahead = bars.shows_future.then(|| columns(bars, bars.axis.to)).into_iter().flatten();
     let scale = [(area.y + 7.5, total), (area.bottom() - 7.5, 0)].into_iter().take((area.height / 15.0) as usize);
-    let scale = scale.map(|(y, count)| text(point(area.x - 6.0, y), count.to_string()).size(12.0).dim().end());
+    let scale =
+        scale.map(|(y, count)| text(point(area.x - 6.0, y), count.to_string()).size(font_size::SMALL).dim().end());
     picture
         .add(lane.with_all(ahead.map(|column| Part::rect(column, 0.0).fill(Tone::Bad).opacity(0.2))).with_all(scale));
 
@@ -25,8 +27,8 @@ pub fn draw(bars: &Bars<'_>, picture: &mut Picture, parent: &str) {
     let red = columns(bars, bars.now).into_iter().flat_map(|column| unowned(column, 0.0));
     let all = units::count(bars.ledger.count(), "partition");
     let wordings = [format!("Red shows how many of the {all} had no owner"), "Count without an owner".to_owned()];
-    let wording = font::first_that_fits(&wordings, 12.0, Face::Sans, area.width - 16.0);
-    let note = text(point(area.x + 8.0, area.y + 10.0), wording).size(12.0).dim();
+    let wording = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, area.width - 16.0);
+    let note = text(point(area.x + 8.0, area.y + 10.0), wording).size(font_size::SMALL).dim();
     let plate = Part::rect(note.bounds().inset(-3.0, 0.0), 4.0).fill(Tone::Panel);
     let note = (area.height >= 20.0).then(|| [plate, note.into()]).into_iter().flatten();
     let counts = Item::new(format!("{}:counts", bars.id)).with(Part::rect(area, 0.0)).with_all(red).with_all(note);

@@ -5,7 +5,7 @@
 use engine::Time;
 use engine::snapshot::LogRecord;
 use picture::{Area, Item, Part, Picture, Shade, Size, Tone, text};
-use viewkit::harm;
+use viewkit::{font_size, harm};
 
 use super::Backlog;
 
@@ -75,7 +75,7 @@ impl Inflow<'_> {
     fn label(&self, inner: Area) -> (Vec<Part>, Area) {
         let end = if self.is_upright { inner.at(1.0, 0.0).offset(0.0, 8.0) } else { inner.at(1.0, 0.5) };
         let parts = match (self.count, self.backlog.harm) {
-            (Some(count), _) => vec![text(end, units::grouped(count)).size(12.0).bold().end().into()],
+            (Some(count), _) => vec![text(end, units::grouped(count)).size(font_size::SMALL).bold().end().into()],
             (_, Some(harm)) => harm::badge(harm, end),
             _ => return (Vec::new(), inner),
         };

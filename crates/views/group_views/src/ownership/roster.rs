@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use engine::sorting::Order;
 use engine::{Scenario, Snapshot};
-use picture::{Tone, marks};
+use picture::{ItemId, Tone, marks};
 use viewkit::Subject;
 
 use super::choice::memberships;
@@ -55,7 +55,7 @@ impl<'a> Roster<'a> {
 
     /// Its item's id, and its name for captions.
     pub fn id(&self, member: usize) -> String {
-        format!("consumer:{}", self.names[member])
+        ItemId::consumer(self.names[member]).to_string()
     }
 
     /// "A", "worker-1".

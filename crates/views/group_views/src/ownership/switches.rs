@@ -2,7 +2,7 @@
 
 use moves::variation;
 use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, Picture, Size, font, point, text};
-use viewkit::{Input, Outcome, Press, switches};
+use viewkit::{Input, Outcome, Press, font_size, switches};
 
 use super::cost::{HEADLINE, Measure};
 
@@ -82,8 +82,11 @@ pub fn with_values(input: &Input<'_>, draw: &dyn Fn(&Input<'_>) -> (Picture, Out
     let Size { width, height } = input.size;
     let (mut picture, outcome) = draw(&Input { size: Size::new(width, height - CAPTION), ..*input });
     let wordings = [format!("Assignor: {assignor} · Membership: {membership}"), format!("{assignor} · {membership}")];
-    let words = font::first_that_fits(&wordings, 12.0, Face::Sans, width - 24.0);
-    picture
-        .add(Item::new("values").with(text(point(width / 2.0, height - 9.0), words).size(12.0).dim().middle()).cause());
+    let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, width - 24.0);
+    picture.add(
+        Item::new("values")
+            .with(text(point(width / 2.0, height - 9.0), words).size(font_size::SMALL).dim().middle())
+            .cause(),
+    );
     (picture, outcome)
 }

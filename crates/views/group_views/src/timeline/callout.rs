@@ -1,6 +1,7 @@
 //! Points out a moment at which every partition stopped, if it is too short to carry its own label.
 
 use picture::{Area, Item, Part, Shade, Tone, marks, point, text};
+use viewkit::font_size;
 
 use crate::ownership::{Bars, Span};
 
@@ -32,7 +33,7 @@ pub fn all_stop(bars: &Bars<'_>) -> Option<Item> {
     let y = plate.center().y;
     let item = Item::new(format!("{}:callout", bars.id))
         .with(Part::rect(plate, 10.5).fill(Tone::Panel).stroke(Tone::Bad.shade(Shade::Soft), 1.0))
-        .with(text(plate.center(), wording).size(12.0).bold().middle().tone(Tone::Bad))
+        .with(text(plate.center(), wording).size(font_size::SMALL).bold().middle().tone(Tone::Bad))
         .with(Part::arrow([point(plate.x, y), point(tip, y)], Tone::Bad, 1.5));
     bars.area.holds(plate).then_some(item)
 }

@@ -3,6 +3,7 @@
 use engine::event::{Api, NodeId};
 use engine::{Event, EventKind, Time};
 use picture::{Area, Item, Part, Picture, Point, Shape, Tone, point, text};
+use viewkit::font_size;
 
 use crate::group::{HEARTBEATS, Model};
 use crate::ownership::{Bars, Kind, Row};
@@ -47,7 +48,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, bars: &Bars<'_>, spare: Ar
             picture.add(item.named(HEARTBEATS, Tone::Ink));
         }
     }
-    let key = text(spare.at(1.0, 0.5), "Ticks: heartbeats").size(12.0).dim().end();
+    let key = text(spare.at(1.0, 0.5), "Ticks: heartbeats").size(font_size::SMALL).dim().end();
     if key.width() <= spare.width && picture.items.iter().all(|item| !item.id.starts_with(HEARTBEATS)) {
         // With an id for each run, it does not travel across the bars when a countdown displaces it.
         picture.add(Item::new(format!("{HEARTBEATS}:{}", bars.id)).with(key));

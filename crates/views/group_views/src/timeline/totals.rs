@@ -1,7 +1,7 @@
 //! What each run has cost, by the chosen measure: in a panel beside the bars, or in the titles' lines on a phone.
 
 use picture::{Area, Color, Face, Item, Part, Picture, Shade, Text, Tone, font, point, text};
-use viewkit::Input;
+use viewkit::{Input, font_size, gap};
 
 use super::side::Side;
 use super::{COUNTS, ruler};
@@ -82,14 +82,16 @@ fn explanation(measure: Measure) -> [&'static str; 2] {
 pub fn panel(picture: &mut Picture, input: &Input<'_>, roster: &Roster<'_>, sides: &[Side<'_>], area: Area) {
     let inner = area.inset(if area.width < 240.0 { 12.0 } else { 18.0 }, 0.0);
     let measure = Measure::of(input.subject);
-    let title = text(point(inner.x, area.y + 18.0), measure.title()).size(14.0).bold().fit(inner.width);
+    let title = text(point(inner.x, area.y + 18.0), measure.title()).size(font_size::LARGE).bold().fit(inner.width);
     let details = explanation(measure);
-    let detail = text(title.at.offset(0.0, 18.0), font::first_that_fits(&details, 12.0, Face::Sans, inner.width))
-        .size(12.0)
-        .dim();
+    let detail =
+        text(title.at.offset(0.0, 18.0), font::first_that_fits(&details, font_size::SMALL, Face::Sans, inner.width))
+            .size(font_size::SMALL)
+            .dim();
     picture.add(Item::new("totals").with(Part::rect(area, 12.0).fill(Color::LANE)).with(title).with(detail));
     let blocks = inner.split_top(50.0, 0.0).1;
-    let headings = sides[0].periods.iter().map(|period| font::width(&period.change.sentence(roster), 13.0, Face::Bold));
+    let headings =
+        sides[0].periods.iter().map(|period| font::width(&period.change.sentence(roster), font_size::BODY, Face::Bold));
     let columns = (((inner.width + 20.0) / (headings.fold(COLUMN_MIN, f32::max) + 12.0)) as usize).max(1);
     let rows = ((blocks.height / sides.len() as f32 / BLOCK_MIN) as usize).max(1);
     let sums: Vec<Vec<Sum>> = sides.iter().map(|side| sums(input, roster, sides, side, columns * rows)).collect();
@@ -115,7 +117,9 @@ fn cell(input: &Input<'_>, sum: &Sum, partitions: usize, largest: u64, area: Are
     let [heading, number, meter, counts] = if is_roomy { [19.0, 46.0, 66.0, 90.0] } else { [12.0, 33.0, 47.0, 66.0] };
     let at = |y: f32| point(area.x, area.y + y);
     let small = |y: f32, wordings: &[String]| {
-        text(at(y), font::first_that_fits(wordings, 12.0, Face::Sans, area.width + 8.0)).size(12.0).dim()
+        text(at(y), font::first_that_fits(wordings, font_size::SMALL, Face::Sans, area.width + 8.0))
+            .size(font_size::SMALL)
+            .dim()
     };
     let (measure, cost) = (Measure::of(input.subject), sum.cost.unwrap_or_default());
     let (Cost { stopped, moved, .. }, value) = (cost, measure.value(cost));
@@ -126,7 +130,7 @@ fn cell(input: &Input<'_>, sum: &Sum, partitions: usize, largest: u64, area: Are
             Some(_) if !measure.is_time() || stopped == 0 => large(text(at(number), value.to_string())),
             Some(_) => {
                 let count = large(text(at(number), stopped.to_string()));
-                large(count.then(format!("{noun} × ")).size(13.0).dim().then(cost.each()))
+                large(count.then(format!("{noun} × ")).size(font_size::BODY).dim().then(cost.each()))
             }
         }
     };
@@ -171,15 +175,17 @@ pub fn inline(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side<'_>], side: 
             let lead = if has_headings { format!("{gap}{} ", sum.heading) } else { gap.to_owned() };
             let [_, amount] = if has_results && measure.is_time() { cost.equations() } else { measure.amounts(cost) };
             let tone = if measure.value(cost) > 0 { Tone::Bad } else { Tone::Dim };
-            line.then(lead).size(12.0).dim().then(amount).size(12.0).bold().tone(if has_headings {
-                tone
-            } else {
-                sum.tone
-            })
+            line.then(lead)
+                .size(font_size::SMALL)
+                .dim()
+                .then(amount)
+                .size(font_size::SMALL)
+                .bold()
+                .tone(if has_headings { tone } else { sum.tone })
         };
         sums.iter().filter_map(|sum| Some((sum, sum.cost?))).fold(text(line.at(1.0, 0.5), "").end(), add)
     };
-    let titles = sides.iter().map(|side| font::width(&side.title.name, 14.0, Face::Bold));
+    let titles = sides.iter().map(|side| font::width(&side.title.name, font_size::LARGE, Face::Bold));
     let room = line.width - titles.fold(0.0, f32::max).min(line.width * 0.45) - 6.0;
     let fits = |&(most, has_headings, has_results): &(usize, bool, bool)| {
         sides
@@ -194,9 +200,10 @@ pub fn inline(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side<'_>], side: 
 
 /// What the red and the sums mean, for a picture without the panel.
 pub fn key(measure: Measure, line: Area) -> Item {
-    let (swatch, room) = Area::new(line.x, line.y + 5.0, line.width, 12.0).split_left(20.0, 6.0);
+    let (swatch, room) = Area::new(line.x, line.y + 5.0, line.width, 12.0).split_left(20.0, gap::MEDIUM);
     let wordings = [format!("{}: {}", measure.title(), explanation(measure)[1]), measure.title().to_owned()];
-    let words =
-        text(room.at(0.0, 0.5), font::first_that_fits(&wordings, 12.0, Face::Sans, room.width)).size(12.0).dim();
+    let words = text(room.at(0.0, 0.5), font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, room.width))
+        .size(font_size::SMALL)
+        .dim();
     Item::new("totals").with_all(unowned(swatch, 3.0)).with(words)
 }

@@ -4,7 +4,8 @@ use audit::Harm;
 use engine::event::Record;
 use engine::snapshot::{Fate, LogRecord};
 use engine::transaction::MarkerKind;
-use picture::{Area, Dash, Face, Item, Part, Picture, Point, Shade, Swatch, Tone, font, marks, point, text};
+use picture::{Area, Dash, Face, Item, ItemId, Part, Picture, Point, Shade, Swatch, Tone, font, marks, point, text};
+use viewkit::font_size;
 use viewkit::logs::Log;
 
 use super::lanes::{Lane, Lanes};
@@ -99,7 +100,8 @@ impl<'a> Cell<'a> {
         let is_commit = marker == MarkerKind::Commit;
         let (word, tone) = if is_commit { ("COMMIT", Tone::Good) } else { ("ABORT", Tone::Bad) };
         let notes = self.lane.notes.filter(|_| !self.is_input);
-        let note = notes.map(|row| text(point(area.center().x, row.center().y), word).size(12.0).middle().tone(tone));
+        let note = notes
+            .map(|row| text(point(area.center().x, row.center().y), word).size(font_size::SMALL).middle().tone(tone));
         item.with_all(marks::marker(area.center(), (area.width.min(area.height) / 2.0).min(21.0), is_commit))
             .with_all(note.filter(|note| note.width() <= self.lane.pitch))
             .named(format!("marker:{word}"), tone)
@@ -128,10 +130,15 @@ impl<'a> Cell<'a> {
         let badge = badge.map(|harm| Badge { harm, copies: source.map_or(0, |source| model.copies(source)) });
         let has_noun = area.height >= 44.0;
         let is_low = area.height < 32.0;
-        let size = if !is_low && font::width(&tag, 18.0, Face::Bold) <= area.width - 4.0 { 18.0 } else { 12.0 };
+        let size = if !is_low && font::width(&tag, font_size::HEADLINE, Face::Bold) <= area.width - 4.0 {
+            font_size::HEADLINE
+        } else {
+            font_size::SMALL
+        };
         let drop = if has_noun { 10.0 } else { badge.map_or(0.0, |_| 3.0) };
         let words = text(area.center().offset(0.0, drop), &tag).size(size).bold().middle().tone(tone);
-        let kind = text(area.center().offset(0.0, -9.0), noun).size(12.0).middle().tone(tone).fit(area.width);
+        let kind =
+            text(area.center().offset(0.0, -9.0), noun).size(font_size::SMALL).middle().tone(tone).fit(area.width);
         let strike = Part::line([area.at(0.1, 0.88), area.at(0.9, 0.12)], Tone::Bad, 1.5);
         let corner = area.at(1.0, 0.0).offset(3.0, -1.5);
         let badge_parts = badge.map(|badge| badge.parts(corner)).map(|parts| match parts[0].bounds().width {
@@ -150,7 +157,8 @@ impl<'a> Cell<'a> {
             ("aborted", Tone::Bad, is_aborted),
         ];
         item.names.extend(names.iter().filter(|it| it.2).map(|(name, tone, _)| ((*name).to_owned(), *tone)));
-        item.names.extend(record.and_then(|record| record.key_text.as_ref()).map(|key| (format!("key:{key}"), tone)));
+        item.names
+            .extend(record.and_then(|record| record.key_text.as_ref()).map(|key| (ItemId::key(key).to_string(), tone)));
         // The first record of a lane fades before its neighbor takes its place. Others change when a marker lands.
         item.motion.is_cause = self.offset == self.lane.offsets.start && self.log.end >= self.lane.offsets.end;
         item

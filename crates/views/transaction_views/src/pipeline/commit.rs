@@ -2,6 +2,7 @@
 
 use engine::transaction::MarkerKind;
 use picture::{Area, Dash, Face, Item, Part, Picture, Point, Tone, font, marks, point, text};
+use viewkit::font_size;
 
 use super::lanes::{Lane, Lanes};
 use super::layout::Layout;
@@ -30,7 +31,7 @@ fn notes(picture: &mut Picture, model: &Model<'_>, lane: &Lane) {
     let (from, to) = (lane.x(progress.pending), lane.x(progress.written));
     // Words start at their mark. Where they would cross the next one, they are left out.
     let note = |x: f32, limit: f32, words: &str| {
-        let words = text(point(x + 5.0, lane.notes?.center().y), words).size(12.0);
+        let words = text(point(x + 5.0, lane.notes?.center().y), words).size(font_size::SMALL);
         (words.bounds().right() <= limit).then_some(words)
     };
     let resumed = progress.resumed.and_then(|offset| Some((offset, lane.edge(offset)?)));
@@ -68,7 +69,7 @@ fn flag(picture: &mut Picture, model: &Model<'_>, layout: &Layout, lanes: &[Lane
         false => vec!["No committed offset".to_owned(), "No commit".to_owned()],
     };
     let row = layout.flag.split_left(if layout.is_across { 0.0 } else { 14.0 }, 0.0).1;
-    let words = font::first_that_fits(&wordings, 12.0, Face::Bold, row.width - 22.0);
+    let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Bold, row.width - 22.0);
     let width = marks::pill_width(&words, 12.0);
     let right = if let [lane] = lanes { lane.x(model.progress[lane.index].pending) + 1.25 } else { row.right() - 8.0 };
     let area = Area { x: (right - width).max(row.x), width, ..row };
@@ -113,11 +114,11 @@ fn arrow(picture: &mut Picture, model: &Model<'_>, layout: &Layout, lanes: &Lane
     picture.add(if is_together {
         let below = Area::around(point(layout.application.center().x, end.y), layout.application.width + 44.0, 26.0);
         let row = if layout.is_across { Area { x: layout.application.x - 6.0, ..below } } else { caption };
-        let words = font::first_that_fits(&wordings, 12.0, Face::Bold, row.width - 16.0);
+        let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Bold, row.width - 16.0);
         let area = Area::around(row.center(), marks::pill_width(&words, 12.0), row.height);
         item.with(Part::rect(area, 13.0).fill(Tone::Panel)).with_all(marks::pill(area, &words, 12.0, tone, false))
     } else {
-        let words = font::first_that_fits(&wordings, 13.0, Face::Sans, caption.width);
+        let words = font::first_that_fits(&wordings, font_size::BODY, Face::Sans, caption.width);
         item.with(text(caption.at(0.0, 0.5), words).dim())
     });
 }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use picture::{Area, Control, Item, Part, Picture, Size, Tone, text};
-use viewkit::{Input, header, side_by_side, switches, titles};
+use viewkit::{Input, font_size, header, side_by_side, switches, titles};
 
 use super::application::Application;
 use super::layout::ACROSS_MIN;
@@ -37,7 +37,8 @@ pub fn stacked(input: &Input<'_>) -> Option<Picture> {
             Rc::new(outcome.item("outcome", line, (detail.width >= 300.0).then_some(detail.inset(4.0, 0.0)))),
         );
         header::add_facts(&mut part, &outcome);
-        let words = text(name.at(0.0, 0.5).offset(0.0, area.y), &title.name).size(14.0).bold().fit(name.width);
+        let words =
+            text(name.at(0.0, 0.5).offset(0.0, area.y), &title.name).size(font_size::LARGE).bold().fit(name.width);
         let rule = (side > 0).then(|| Part::line([head.at(0.002, 0.0), head.at(0.998, 0.0)], Tone::Line, 1.0));
         picture.add(Item::new(format!("run:{side}")).with(words).with_all(rule).label(&title.name));
         insert(&mut picture, part, area.y, side, &title.name);

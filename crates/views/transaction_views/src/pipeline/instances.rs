@@ -6,9 +6,9 @@ use engine::transaction::{ClientState, TransactionEvent};
 use engine::{Event, EventKind, NodeId};
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Face, Icon, Item, Part};
+use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Face, Icon, Item, ItemId, Part};
 use picture::{Picture, Point, Tone, font, marks, text};
-use viewkit::{Countdown, Offers, Press};
+use viewkit::{Countdown, Offers, Press, font_size, gap};
 
 use super::application::Instance;
 use super::layout::Layout;
@@ -17,7 +17,7 @@ use super::waits;
 
 /// The option that chooses which instances are drawn where not all fit.
 const PAGE: &str = "instances";
-const GAP: f32 = 6.0;
+const GAP: f32 = gap::MEDIUM;
 const ROW_MIN: f32 = 22.0;
 
 /// A line of a card, with its wordings, longest first.
@@ -33,7 +33,8 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout) -> Ve
     let mut shown = &all[..];
     if all.len() > capacity(area) {
         let button;
-        (button, area) = if layout.is_across { area.split_top(24.0, 2.0) } else { area.split_right(76.0, 2.0) };
+        (button, area) =
+            if layout.is_across { area.split_top(24.0, gap::TIGHT) } else { area.split_right(76.0, gap::TIGHT) };
         let (size, subject) = (capacity(area), model.input.subject);
         let focused = all.iter().position(|instance| subject.focus.as_ref() == Some(&instance.name)).unwrap_or(0);
         let page = subject.option(PAGE).and_then(|it| it.parse().ok()).unwrap_or(focused / size);
@@ -56,7 +57,7 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout) -> Ve
 }
 
 fn card(picture: &mut Picture, model: &Model<'_>, instance: &Instance, area: Area) {
-    let (id, title) = (format!("consumer:{}", instance.name), model.input.subject.label(&instance.name));
+    let (id, title) = (ItemId::consumer(&instance.name).to_string(), model.input.subject.label(&instance.name));
     let status = status(model, instance);
     let (body, tone) = match status.1 {
         tone @ (Tone::Bad | Tone::Warn) => (marks::tinted_card(area, tone).stroke(tone, 1.5).dash(Dash::Dashed), tone),
@@ -70,10 +71,10 @@ fn card(picture: &mut Picture, model: &Model<'_>, instance: &Instance, area: Are
         offers.retain(|offer| matches!(offer.verb, Verb::Crash | Verb::Restart | Verb::Freeze | Verb::Unfreeze));
         offers
     });
-    let (head, rest) = area.inset(10.0, if area.height >= 116.0 { 10.0 } else { 4.0 }).split_top(28.0, 2.0);
-    let keep = font::width(title, 15.0, Face::Bold).min(head.width - 60.0);
+    let (head, rest) = area.inset(10.0, if area.height >= 116.0 { 10.0 } else { 4.0 }).split_top(28.0, gap::TIGHT);
+    let keep = font::width(title, font_size::HEADING, Face::Bold).min(head.width - 60.0);
     let head = offers.place(picture, (&id, title), &[&[Verb::Crash, Verb::Restart]], head, keep);
-    let name = text(head.at(0.0, 0.5), title).size(15.0).bold().tone(tone).fit(head.width);
+    let name = text(head.at(0.0, 0.5), title).size(font_size::HEADING).bold().tone(tone).fit(head.width);
     let item = Item::new(&id).with(body).with(name).label(format!("{title}: {}", status.2[0])).cause();
     let item = item.named(id.replace(' ', "-"), tone).named("app", tone);
     let crash = last_crash(model, instance);
@@ -87,10 +88,11 @@ fn card(picture: &mut Picture, model: &Model<'_>, instance: &Instance, area: Are
     let lines = [Some(status), epoch(model, instance), history].into_iter().flatten().take(count - waits.len());
     let mut rows = (0..count).map(|row| (row, rest.row(row, count, 0.0)));
     for (Line(icon, tone, wordings), (row, area)) in lines.zip(&mut rows) {
-        let (at, words) = (area.at(0.0, 0.5), font::first_that_fits(&wordings, 12.0, Face::Sans, area.width - 24.0));
+        let (at, words) =
+            (area.at(0.0, 0.5), font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, area.width - 24.0));
         let item = Item::new(format!("status:{}:{row}", instance.name))
             .with(Part::icon(icon, at.offset(9.0, 0.0), 14.0, tone))
-            .with(text(at.offset(24.0, 0.0), words).size(12.0).tone(tone));
+            .with(text(at.offset(24.0, 0.0), words).size(font_size::SMALL).tone(tone));
         picture.add(item.label(&wordings[0]).inside(&id).cause());
     }
     for (wait, (_, area)) in waits.iter().zip(rows) {

@@ -4,14 +4,15 @@ use std::ops::Range;
 
 use audit::Harm;
 use engine::sorting::Order;
-use picture::{Area, Face, Item, Part, Picture, Tone, font, marks, point, text};
+use picture::{Area, Face, Item, ItemId, Part, Picture, Tone, font, marks, point, text};
 use viewkit::logs::Log;
+use viewkit::{font_size, gap};
 
 use super::layout::{HEADING, Layout};
 use super::model::Model;
 
 const HEIGHT_MIN: f32 = 30.0;
-const GAP: f32 = 4.0;
+const GAP: f32 = gap::SMALL;
 
 pub struct Lane {
     /// Its place among the model's inputs or outputs.
@@ -97,7 +98,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) -> Lanes 
 /// What a lane is called. The only one needs no name.
 fn label(logs: &[Log<'_>], log: &Log<'_>) -> String {
     match logs {
-        [first, .., last] if first.topic != last.topic => font::fit(&log.name, 12.0, Face::Sans, 76.0),
+        [first, .., last] if first.topic != last.topic => font::fit(&log.name, font_size::SMALL, Face::Sans, 76.0),
         [_, _, ..] => format!("P{}", log.number),
         _ => String::new(),
     }
@@ -114,7 +115,7 @@ fn place(model: &Model<'_>, logs: &[Log<'_>], area: Area, noun: &str) -> Vec<Lan
     });
     shown.truncate((((area.height + GAP) / (HEIGHT_MIN + GAP)) as usize).clamp(1, 8));
     shown.order();
-    let width = |words: &str| font::width(words, 12.0, Face::Sans);
+    let width = |words: &str| font::width(words, font_size::SMALL, Face::Sans);
     let gutter = shown.iter().map(|index| width(&label(logs, &logs[*index])) + 3.0).fold(0.0, f32::max);
     let inputs = model.run.last.topics.iter().filter(|it| model.inputs.iter().any(|log| log.topic == &*it.name));
     let entries = inputs.flat_map(|topic| topic.partitions.iter().flat_map(|partition| &partition.records).take(64));
@@ -134,20 +135,22 @@ fn side(picture: &mut Picture, (role, title): (&str, &str), logs: &[Log<'_>], la
         (later > 0).then(|| format!("{} later", units::grouped(later))),
     ];
     let notes: Vec<String> = notes.into_iter().flatten().collect();
-    let name = text(heading.at(0.0, 0.5), title).size(14.0).bold().fit(heading.width * 0.45);
+    let name = text(heading.at(0.0, 0.5), title).size(font_size::LARGE).bold().fit(heading.width * 0.45);
     let mut wordings: Vec<String> = (1..=notes.len()).rev().map(|count| notes[..count].join(", ")).collect();
     wordings.push(if lanes.len() < logs.len() { format!("{} of {}", lanes.len(), logs.len()) } else { String::new() });
-    let name = name.then(format!("  {role}")).size(12.0).dim();
-    let note = font::first_that_fits(&wordings, 12.0, Face::Sans, heading.width - name.width() - 8.0);
-    let item = Item::new(role).with(name).with(text(heading.at(1.0, 0.5), note).size(12.0).tone(Tone::Faint).end());
-    let item = title.split(", ").fold(item, |item, topic| item.named(format!("topic:{topic}"), Tone::Ink));
+    let name = name.then(format!("  {role}")).size(font_size::SMALL).dim();
+    let note = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, heading.width - name.width() - 8.0);
+    let item = Item::new(role)
+        .with(name)
+        .with(text(heading.at(1.0, 0.5), note).size(font_size::SMALL).tone(Tone::Faint).end());
+    let item = title.split(", ").fold(item, |item, topic| item.named(ItemId::topic(topic), Tone::Ink));
     picture.add(item.named(role, Tone::Ink).label(format!("The {role}: {title}. {}", notes.join(", ")).trim_end()));
     for lane in lanes {
         let log = &logs[lane.index];
         // An application may read its own output.
         let id = if picture.item(&log.id()).is_some() { format!("{role}:{}", log.name) } else { log.id() };
         let body = if log.is_offline() { marks::tinted_card(lane.area, Tone::Bad) } else { marks::lane(lane.area) };
-        let name = text(point(lane.area.x + 6.0, lane.cells.center().y), label(logs, log)).size(12.0).dim();
+        let name = text(point(lane.area.x + 6.0, lane.cells.center().y), label(logs, log)).size(font_size::SMALL).dim();
         picture.add(Item::new(id).with(body).with(name).named(log.id(), Tone::Ink).label(log.label()).inside(role));
     }
 }

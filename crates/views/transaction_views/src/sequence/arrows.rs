@@ -3,6 +3,7 @@
 use engine::NodeId;
 use engine::transaction::MarkerKind;
 use picture::{Action, Area, Color, Dash, Icon, Item, Part, Picture, Shade, Tone, marks, point, text};
+use viewkit::font_size;
 
 use super::Diagram;
 use super::excerpt::Message;
@@ -103,7 +104,7 @@ fn tag(picture: &mut Picture, diagram: &Diagram<'_>, message: &Message<'_>, rout
     let Some((area, words)) = &route.tag else { return };
     let now = diagram.placement.playhead();
     let ground = if area.y > now { Color::LANE } else { Tone::Panel.into() };
-    let words = text(area.center(), words).size(12.0).middle().tone(if route.start.y > now {
+    let words = text(area.center(), words).size(font_size::SMALL).middle().tone(if route.start.y > now {
         Tone::Faint
     } else {
         message.tone

@@ -4,7 +4,7 @@ use engine::event::MessageView;
 use engine::{Event, EventKind};
 use picture::{Action, Area, Control, Face, Item, Part, Picture, Segment, Tone, font, marks, point, text};
 use units::count;
-use viewkit::{Input, Press};
+use viewkit::{Input, Press, font_size, gap};
 
 use super::summary::{clock, name};
 
@@ -51,7 +51,7 @@ impl<'a> Card<'a> {
     }
 
     pub fn draw(&self, picture: &mut Picture, input: &Input<'_>, area: Area) {
-        let (head, body) = area.inset(12.0, 8.0).split_top(BUTTON_HEIGHT, 4.0);
+        let (head, body) = area.inset(12.0, 8.0).split_top(BUTTON_HEIGHT, gap::SMALL);
         let selection = input.subject.selection.clone().unwrap_or_default();
         let close = Press::CLOSE_CARD.entry("Close", Action::Select(selection));
         let close = button("close", close, |width| head.split_right(width, 0.0).0);
@@ -64,12 +64,12 @@ impl<'a> Card<'a> {
             || [WHY.to_owned(), "Why?".to_owned()],
             |message| [format!("{} {}", message.api, kind(message)), message.api.to_string()],
         );
-        let title = font::first_that_fits(&titles, 13.0, Face::Bold, head.width - close.area.width - 4.0);
+        let title = font::first_that_fits(&titles, font_size::BODY, Face::Bold, head.width - close.area.width - 4.0);
         let card = Item::new("card").with(marks::card(area)).with(text(head.at(0.0, 0.5), title).bold());
         picture.add(card.label(titles[0].clone()).cause());
         picture.controls.push(close);
         let Some(message) = message else { return self.draw_causes(picture, body) };
-        let (foot, body) = body.split_bottom(BUTTON_HEIGHT + 2.0, 4.0);
+        let (foot, body) = body.split_bottom(BUTTON_HEIGHT + 2.0, gap::SMALL);
         let why = Press::SHOW_CAUSES.entry(WHY, Action::Select(format!("event:{}", self.event.index)));
         picture.controls.push(button("why", why, |width| Area { width, height: BUTTON_HEIGHT, ..foot }));
         draw_fields(picture, input, message, body);
@@ -79,7 +79,7 @@ impl<'a> Card<'a> {
         let causes = self.causes.as_deref().unwrap_or_default();
         for (nth, event) in [self.event].into_iter().chain(causes).enumerate() {
             let sentence = event.description();
-            let lines = font::wrap(&sentence, 12.0, Face::Sans, rest.width - 16.0, 4);
+            let lines = font::wrap(&sentence, font_size::SMALL, Face::Sans, rest.width - 16.0, 4);
             let height = LINE * (lines.len() + 1) as f32;
             if height + LINE > rest.height {
                 return picture
@@ -95,8 +95,13 @@ impl<'a> Card<'a> {
                 .with(Part::rect(area, 0.0))
                 .with_all((nth < causes.len()).then_some(link))
                 .with(Part::circle(dot, 4.0).fill(if nth == 0 { Tone::Ink } else { Tone::Accent }))
-                .with(text(at(0), &when).size(12.0).bold().fit(area.width - 16.0))
-                .with_all(lines.iter().enumerate().map(|(line, words)| text(at(line + 1), words).size(12.0).dim()))
+                .with(text(at(0), &when).size(font_size::SMALL).bold().fit(area.width - 16.0))
+                .with_all(
+                    lines
+                        .iter()
+                        .enumerate()
+                        .map(|(line, words)| text(at(line + 1), words).size(font_size::SMALL).dim()),
+                )
                 .on_click(Action::Seek(event.moment.time.0, event.moment.sequence));
             picture.add(item.label(format!("{when}: {sentence}")).inside("card"));
         }
@@ -107,7 +112,8 @@ impl<'a> Card<'a> {
 }
 
 fn remark(rest: Area, words: &str) -> Item {
-    let line = text(point(rest.x + 16.0, rest.y + LINE / 2.0), words).size(12.0).dim().fit(rest.width - 16.0);
+    let line =
+        text(point(rest.x + 16.0, rest.y + LINE / 2.0), words).size(font_size::SMALL).dim().fit(rest.width - 16.0);
     Item::new("card-remark").with(line).label(words).inside("card")
 }
 
@@ -121,11 +127,11 @@ fn draw_fields(picture: &mut Picture, input: &Input<'_>, message: &MessageView, 
             rest = rest.split_top(8.0, 0.0).1;
         }
         let at = |line: usize| point(rest.x, rest.y + LINE * (line as f32 + 0.5));
-        let key = text(at(0), field).size(12.0).dim();
+        let key = text(at(0), field).size(font_size::SMALL).dim();
         let key = if is_field { key.mono() } else { key }.fit(rest.width);
         // A value stands beside its name if it fits there, and below it otherwise.
-        let is_beside = key.width() + 10.0 + font::width(value, 12.0, Face::Sans) <= rest.width;
-        let lines = font::wrap(value, 12.0, Face::Sans, rest.width, 3);
+        let is_beside = key.width() + 10.0 + font::width(value, font_size::SMALL, Face::Sans) <= rest.width;
+        let lines = font::wrap(value, font_size::SMALL, Face::Sans, rest.width, 3);
         let height = LINE * if is_beside { 1.0 } else { (lines.len() + 1) as f32 } + 2.0;
         let left = route.len() + details.fields.len() - nth;
         if height + if left > 1 { LINE } else { 0.0 } > rest.height {
@@ -134,7 +140,10 @@ fn draw_fields(picture: &mut Picture, input: &Input<'_>, message: &MessageView, 
         let tone =
             if details.error.as_ref().is_some_and(|error| value.contains(error)) { Tone::Bad } else { Tone::Ink };
         let line = |(line, words): (usize, &String)| {
-            text(at(line + usize::from(!is_beside)).offset(rest.width, 0.0), words).size(12.0).tone(tone).end()
+            text(at(line + usize::from(!is_beside)).offset(rest.width, 0.0), words)
+                .size(font_size::SMALL)
+                .tone(tone)
+                .end()
         };
         let item = Item::new(format!("field:{nth}")).with(key).with_all(lines.iter().enumerate().map(line));
         picture.add(item.label(format!("{field}: {value}")).inside("card"));

@@ -1,6 +1,7 @@
 //! Divides the picture into headings, rows, the footer and the card of the selection.
 
 use picture::{Area, Size};
+use viewkit::gap;
 
 const GUTTER: (f32, f32) = (76.0, 0.0);
 const LANE_WIDTH_MIN: (f32, f32) = (128.0, 82.0);
@@ -25,7 +26,7 @@ impl Frame {
         let width = (size.width * 0.3).clamp(CARD_WIDTH.0, CARD_WIDTH.1);
         let (card, diagram) = if is_beside { size.area().split_right(width, 0.0) } else { (size.area(), size.area()) };
         let is_narrow = diagram.width < 620.0;
-        let (header, rest) = diagram.split_top(if is_narrow { 42.0 } else { 48.0 }, 2.0);
+        let (header, rest) = diagram.split_top(if is_narrow { 42.0 } else { 48.0 }, gap::TIGHT);
         let (footer, rows) = rest.split_bottom(24.0, 0.0);
         Frame {
             header,

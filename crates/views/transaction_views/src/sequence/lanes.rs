@@ -4,9 +4,11 @@ use engine::NodeId;
 use engine::snapshot::{BrokerState, ClientProcess};
 use moves::actions::Verb;
 use moves::variation;
-use picture::{Action, Area, Color, Dash, Face, Handle, Icon, Item, Part, Picture, Point, Shade, Tone, font, marks};
+use picture::{
+    Action, Area, Color, Dash, Face, Handle, Icon, Item, ItemId, Part, Picture, Point, Shade, Tone, font, marks,
+};
 use picture::{point, text};
-use viewkit::Input;
+use viewkit::{Input, font_size};
 
 use super::notes::Kind;
 use super::participants::{Lane, Role};
@@ -89,8 +91,10 @@ fn describe(diagram: &Diagram<'_>, lane: &Lane) -> (String, String, Tone, Vec<St
             (own, detail.to_owned(), tone, client("consumer", name))
         }
         NodeId::Broker { id } => {
-            let mut names = vec![format!("broker:{id}")];
-            names.extend(lane.partitions.iter().map(|(partition, _)| format!("partition:{partition}")));
+            let mut names = vec![ItemId::Broker(*id).to_string()];
+            names.extend(
+                lane.partitions.iter().map(|(partition, _)| ItemId::Partition(partition.to_string()).to_string()),
+            );
             let has_taken_over = lane.takeover.zip(run.past.last()).is_some_and(|(at, last)| at <= last.index);
             names.extend((lane.role == Role::Coordinator || has_taken_over).then(|| "coordinator".to_owned()));
             match (lane.only_partition(), lane.role) {
@@ -112,7 +116,7 @@ fn describe(diagram: &Diagram<'_>, lane: &Lane) -> (String, String, Tone, Vec<St
 
 fn heading(diagram: &Diagram<'_>, lane: &Lane, x: f32) -> Item {
     let frame = &diagram.frame;
-    let (gap, size) = if frame.is_narrow() { (3.0, 12.0) } else { (10.0, 13.0) };
+    let (gap, size) = if frame.is_narrow() { (3.0, font_size::SMALL) } else { (10.0, font_size::BODY) };
     let width = (frame.pitch(diagram.participants.lanes.len()) - gap).min(170.0);
     let area = Area::new(x - width / 2.0, frame.header.bottom() - 37.0 - gap / 2.0, width, 35.0 + gap / 2.0);
     let (title, detail, tone, names) = describe(diagram, lane);
@@ -133,7 +137,7 @@ fn heading(diagram: &Diagram<'_>, lane: &Lane, x: f32) -> Item {
     let item = Item::new(format!("lane:{:?}", lane.node))
         .with(body)
         .with(first.fit(width))
-        .with(line(8.0, &detail).size(12.0).dim().fit(width - 2.0))
+        .with(line(8.0, &detail).size(font_size::SMALL).dim().fit(width - 2.0))
         .label(said.into_iter().filter(|words| !words.is_empty()).collect::<Vec<_>>().join(", "));
     let item = names.into_iter().fold(item, |item, name| item.named(name, tone));
     if is_down { item.named("crash", Tone::Bad) } else { item }
@@ -171,7 +175,7 @@ pub fn playhead(picture: &mut Picture, diagram: &Diagram<'_>) {
             let pill = Part::rect(Area::around(at.offset(-39.0, 0.0), 102.0, 24.0), 12.0).fill(tone.shade(Shade::Wash));
             item.with(pill.stroke(tone.shade(Shade::Vivid), 1.25))
                 .with(Part::icon(icon, at.offset(-2.0, 0.0), 13.0, tone))
-                .with(text(at.offset(-47.0, 0.0), words).size(12.0).bold().middle().tone(tone))
+                .with(text(at.offset(-47.0, 0.0), words).size(font_size::SMALL).bold().middle().tone(tone))
         } else {
             let disc = Part::circle(at, 11.0).fill(Tone::Panel).stroke(Tone::Wire, 1.0);
             item.with(disc).with(Part::icon(icon, at, 13.0, tone))

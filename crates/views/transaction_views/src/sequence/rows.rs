@@ -2,6 +2,7 @@
 
 use engine::{Event, EventKind};
 use picture::{Action, Area, Color, Dash, Handle, Icon, Item, Part, Picture, Shade, Tone, point, text};
+use viewkit::font_size;
 
 use super::notes::{Kind, Note};
 use super::placement::{PLAYHEAD_HEIGHT, Spot};
@@ -40,8 +41,9 @@ pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
             let id = format!("time:{}ms:{}", row.moment.time.0 / 1_000, row.moment.sequence);
             let mut stop = Item::new(id).with(Part::rect(area, 0.0));
             if is_clear && time != last_time.1 && !diagram.frame.is_narrow() && diagram.input.subject.shows("times") {
-                stop =
-                    stop.with(text(area.at(0.0, 0.5).offset(12.0, 0.0), &time).size(12.0).tone(Tone::Faint).fit(62.0));
+                stop = stop.with(
+                    text(area.at(0.0, 0.5).offset(12.0, 0.0), &time).size(font_size::SMALL).tone(Tone::Faint).fit(62.0),
+                );
                 last_time = (y, time);
             }
             let seek = Action::Seek(row.moment.time.0, row.moment.sequence);
@@ -63,7 +65,7 @@ pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
 fn chip(event: &Event, note: &Note, spot: &Spot, is_past: bool) -> Item {
     let (body, words) = (
         Part::rect(spot.area, 7.0),
-        text(spot.area.center().offset(-note.badge_width() / 2.0, 0.0), &spot.words).size(12.0).middle(),
+        text(spot.area.center().offset(-note.badge_width() / 2.0, 0.0), &spot.words).size(font_size::SMALL).middle(),
     );
     let (body, words) = match note.kind {
         _ if !is_past => {
@@ -98,7 +100,7 @@ fn crash(picture: &mut Picture, diagram: &Diagram<'_>, (event, index): (&Event, 
     let item = Item::new(id)
         .with(Part::rect(area, 10.0).fill(ground).stroke(Tone::Bad.shade(Shade::Text), 1.0))
         .with(Part::icon(Icon::Bolt, point(area.x + 13.0, y), 12.0, ink))
-        .with(text(area.center().offset(7.0, 0.0), &spot.words).size(12.0).bold().middle().tone(ink));
+        .with(text(area.center().offset(7.0, 0.0), &spot.words).size(font_size::SMALL).bold().middle().tone(ink));
     picture.add(item.named("crash", Tone::Bad).label(label).on_click(click));
     if is_movable && area.right() < frame.rows.right() - 24.0 {
         picture.add(lanes::grip("crash", point(frame.rows.right() - 13.0, y), Tone::Bad, Handle::LastCommand));
@@ -115,6 +117,6 @@ fn wait(diagram: &Diagram<'_>, y: f32, micros: u64, sequence: u64) -> Item {
         .with(Part::rect(area, 0.0).fill(ground))
         .with(Part::hatch(area, 0.0, Tone::Ink.shade(Shade::Wash)))
         .with(Part::rect(Area::around(area.center(), 110.0, 16.0), 0.0).fill(ground))
-        .with(text(area.center(), &words).size(12.0).dim().middle().fit(110.0));
+        .with(text(area.center(), &words).size(font_size::SMALL).dim().middle().fit(110.0));
     diagram.finish(item.label(words), None)
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use engine::transaction::{MarkerKind, TransactionEvent, TransactionState};
 use engine::{Event, EventKind, NodeId, Time};
 use picture::{Area, Dash, Face, Item, Picture, Swatch, Tone, font, point, text};
-use viewkit::Input;
+use viewkit::{Input, font_size};
 
 use super::scope::Scope;
 use super::{Diagram, controls, notes, timeouts};
@@ -103,8 +103,8 @@ pub fn footer(picture: &mut Picture, diagram: &Diagram<'_>, scope: &Scope) {
     let said =
         if missing.is_empty() { "Not to scale".to_owned() } else { format!("Not shown: {}", missing.join(", ")) };
     let short = missing.first().map_or(said.clone(), |first| format!("+ {first}"));
-    let shown = font::first_that_fits(&[said.as_str(), &short, ""], 12.0, Face::Sans, rest.width - 6.0);
-    let line = text(point(rest.x + 6.0, rest.center().y), shown).size(12.0).tone(Tone::Faint);
+    let shown = font::first_that_fits(&[said.as_str(), &short, ""], font_size::SMALL, Face::Sans, rest.width - 6.0);
+    let line = text(point(rest.x + 6.0, rest.center().y), shown).size(font_size::SMALL).tone(Tone::Faint);
     picture.add(Item::new("left-out").with(line).label(said));
     picture.explain(Swatch::Arrow(Dash::Solid), Tone::Ink, "Request");
     picture.explain(Swatch::Arrow(Dash::Dashed), Tone::Dim, "Response");

@@ -1,7 +1,8 @@
 //! The lines of code in a producer's card.
 
 use engine::transaction::Call;
-use picture::{Area, Icon, Item, Part, Picture, Shade, Tone, point, text};
+use picture::{Area, Icon, Item, ItemId, Part, Picture, Shade, Tone, point, text};
+use viewkit::font_size;
 
 use super::calls::{Line, Progress};
 use super::chips::first_fitting;
@@ -34,7 +35,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, place: usize, area: Area) 
             ))
             .label(words)
             .cause()
-            .inside(format!("producer:{name}"));
+            .inside(ItemId::producer(name));
         picture.add(if is_last { item.named(format!("call:{name}"), tone) } else { item });
     }
 }
@@ -60,13 +61,17 @@ fn line_parts(
         (1, None) => format!("{method}();"),
         (count, _) => format!("{method}() × {count}"),
     };
-    let size = if area.width >= 240.0 && area.height >= 21.0 { 13.0 } else { 12.0 };
+    let size = if area.width >= 240.0 && area.height >= 21.0 { font_size::BODY } else { font_size::SMALL };
     let styled = |code: &str| {
         let code = text(area.at(0.0, 0.5), code).size(size).mono();
         if is_last { code.bold().tone(tone) } else { code.dim() }
     };
     let note = |word: &str| {
-        text(area.at(1.0, 0.5), word).size(12.0).end().tone(if is_last || shows_epochs { tone } else { Tone::Dim })
+        text(area.at(1.0, 0.5), word).size(font_size::SMALL).end().tone(if is_last || shows_epochs {
+            tone
+        } else {
+            Tone::Dim
+        })
     };
     if let Some(exception) = line.exception() {
         // "KafkaException" would say nothing without its suffix.

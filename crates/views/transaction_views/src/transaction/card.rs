@@ -2,7 +2,8 @@
 
 use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
 use engine::transaction::{Call, ClientState};
-use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Tone, font, marks, text};
+use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Tone, font, marks, text};
+use viewkit::{font_size, gap};
 
 use super::application::{self, Cursor, Output};
 use super::calls::Progress;
@@ -14,7 +15,7 @@ use super::{call_list, fleet};
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, place: usize, area: Area, shows_id: bool) {
     let name = &*model.participants.producers[place].name;
-    let (id, label, tone) = (format!("producer:{name}"), model.title(name), model.participants.tone(name));
+    let (id, label, tone) = (ItemId::producer(name).to_string(), model.title(name), model.participants.tone(name));
     let is_alone = model.participants.producers.len() == 1;
     // A link in a caption cannot contain a space.
     let item = Item::new(&id).named(id.replace(' ', "-"), if is_alone || model.is_fleet() { Tone::Ink } else { tone });
@@ -112,7 +113,7 @@ impl Rows {
                 (Some(calls), rest, body)
             }
             (_, Some(_)) if height > 0.0 => {
-                let (calls, rest) = body.split_bottom(height, 2.0);
+                let (calls, rest) = body.split_bottom(height, gap::TIGHT);
                 (Some(calls), header, rest)
             }
             _ => (None, header, body),
@@ -120,7 +121,7 @@ impl Rows {
         calls.into_iter().for_each(|calls| buttons.place_calls(picture, calls));
         let row = if inline.is_some() { &mut body } else { &mut header };
         let pill;
-        (pill, *row) = row.split_right(epoch, 2.0);
+        (pill, *row) = row.split_right(epoch, gap::TIGHT);
         let pill = Area::around(pill.center(), pill.width, (pill.height - 2.0).clamp(16.0, 25.0));
         let title = header.split_left(if has_list { 6.0 } else { 3.0 }, 0.0).1;
         Rows { title, epoch: (epoch > 0.0 && producer.producer_epoch.is_some()).then_some(pill), body, is_tall }
@@ -160,12 +161,13 @@ impl Card<'_> {
                 model.shows_epochs(),
             ));
         }
-        let size = if rows.is_tall { 15.0 } else { 13.0 };
+        let size = if rows.is_tall { font_size::HEADING } else { font_size::BODY };
         if model.layers.calls {
             parts.extend(title(model, producer, rows.title, size, shows_id));
             let words = if producer.sent_count > 0 { "No recent calls" } else { "No calls yet" };
-            let words =
-                text(rows.body.at(0.0, 0.0).offset(7.0, (rows.body.height / 2.0).min(12.0)), words).size(12.0).dim();
+            let words = text(rows.body.at(0.0, 0.0).offset(7.0, (rows.body.height / 2.0).min(12.0)), words)
+                .size(font_size::SMALL)
+                .dim();
             parts.extend(model.calls[self.place].is_empty().then(|| words.into()));
             return parts;
         }
@@ -175,9 +177,10 @@ impl Card<'_> {
             .bold()
             .tone(model.participants.tone(&producer.name));
         let name = name.fit(rows.title.width * if is_inline { 0.55 } else { 1.0 });
-        let line = if is_inline { rows.title.split_left(name.width(), 4.0).1 } else { rows.body.inset(3.0, 0.0) };
+        let line =
+            if is_inline { rows.title.split_left(name.width(), gap::SMALL).1 } else { rows.body.inset(3.0, 0.0) };
         let id = id_of(producer).filter(|_| model.layers.ids);
-        let id = id.map(|id| text(line.at(1.0, 0.5), format!("ID: {id}")).size(12.0).end());
+        let id = id.map(|id| text(line.at(1.0, 0.5), format!("ID: {id}")).size(font_size::SMALL).end());
         let id = first_fitting(id, line.width - 50.0);
         let line = Area { width: line.width - id.as_ref().map_or(0.0, |id| id.width() + 2.0), ..line };
         parts.extend(id.map(Part::from));
@@ -266,7 +269,8 @@ fn title(model: &Model<'_>, producer: &ProducerSnapshot, room: Area, size: f32, 
     let is_alone = model.participants.producers.len() == 1;
     let ink = if is_alone { Tone::Ink } else { model.participants.tone(&producer.name) };
     let start = |word: &str, size: f32| text(room.at(0.0, 0.5), word).size(size).bold().tone(ink);
-    let after = |title: &str, word: &str| start(title, size).then(format!("\u{a0}\u{a0}{word}")).size(13.0).dim();
+    let after =
+        |title: &str, word: &str| start(title, size).then(format!("\u{a0}\u{a0}{word}")).size(font_size::BODY).dim();
     let condition = condition(producer);
     let whole = match (condition, id_of(producer)) {
         (Some((word, tone, _)), _) => Some(after(label, word).bold().tone(tone)),

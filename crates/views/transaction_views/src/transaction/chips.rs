@@ -5,6 +5,7 @@ use engine::event::internal::InternalRecord;
 use engine::snapshot::Fate;
 use engine::transaction::MarkerKind;
 use picture::{Area, Face, Icon, Part, Shade, Text, Tone, font, point, text};
+use viewkit::font_size;
 
 use super::model::Model;
 
@@ -68,7 +69,9 @@ pub fn chip(model: &Model<'_>, area: Area, record: &Record, fate: Option<Fate>) 
     let is_offset = matches!(record.internal.as_deref(), Some(InternalRecord::Offset(_))) && !is_aborted;
     let key = match () {
         () if !has_text => "",
-        () if is_offset && !has_value && font::width(&value, 12.0, Face::Bold) + 6.0 <= area.width => &value,
+        () if is_offset && !has_value && font::width(&value, font_size::SMALL, Face::Bold) + 6.0 <= area.width => {
+            &value
+        }
         () => key_of(record),
     };
     let key_width = font::width(key, 1.0, Face::Bold).max(0.1);
@@ -83,7 +86,7 @@ pub fn chip(model: &Model<'_>, area: Area, record: &Record, fate: Option<Fate>) 
     let half = key.width() / 2.2;
     let sign_at = key_at.offset(if has_text { -half - size * 0.6 } else { 0.0 }, 0.0);
     let value = text(area.at(0.5, 0.72), if has_value { &value } else { "" })
-        .size(if size >= 16.0 { 13.0 } else { 12.0 })
+        .size(if size >= 16.0 { font_size::BODY } else { font_size::SMALL })
         .middle();
     let value = if face.is_mono() { value.mono() } else { value };
     let reach = if has_text { half } else { area.width * 0.35 };

@@ -1,6 +1,7 @@
 //! A card for each isolation level, with the records that its consumers have received from each topic.
 
-use picture::{Area, Dash, Face, Item, Part, Picture, Tone, font, marks, point, text};
+use picture::{Area, Dash, Face, Item, ItemId, Part, Picture, Tone, font, marks, point, text};
+use viewkit::{font_size, gap};
 
 use super::chips::{self, capitalized, first_fitting};
 use super::consumer_set::{ConsumerSet, Delivery, Receipt};
@@ -75,18 +76,17 @@ impl Card<'_> {
         let note = if name != consumers.level() && self.model.participants.ids.is_empty() { &who } else { note };
         let title = text(header.at(0.0, 0.45), name).size(size).bold().tone(tone).fit(header.width);
         let counts = [format!("{} received", consumers.received), consumers.received.to_string()];
-        let counts = counts.map(|count| text(header.at(1.0, 0.45), count).size(12.0).bold().end().tone(tone));
+        let counts =
+            counts.map(|count| text(header.at(1.0, 0.45), count).size(font_size::SMALL).bold().end().tone(tone));
         let count = first_fitting(counts, header.width - title.width() - 2.0)
             .filter(|_| self.model.layers.pending || !consumers.is_complete);
         let room = header.width - count.as_ref().map_or(0.0, |count| count.width() + 4.0);
         let title =
-            first_fitting([title.clone().then(format!("\u{a0}\u{a0}{note}")).size(12.0).dim()], room).unwrap_or(title);
+            first_fitting([title.clone().then(format!("\u{a0}\u{a0}{note}")).size(font_size::SMALL).dim()], room)
+                .unwrap_or(title);
         let card = Item::new(self.id()).with(marks::card(area)).with(title).with_all(count).named(self.id(), tone);
-        let card = consumers
-            .names
-            .iter()
-            .take(NAMED_MAX)
-            .fold(card, |card, name| card.named(format!("consumer:{name}"), tone));
+        let card =
+            consumers.names.iter().take(NAMED_MAX).fold(card, |card, name| card.named(ItemId::consumer(name), tone));
         let received = units::count(consumers.received, "record");
         picture.add(card.label(format!("{} with {}: {received} received", capitalized(&who), consumers.level())));
 
@@ -96,7 +96,7 @@ impl Card<'_> {
         }
         if topics.len() as f32 * (CHIP_MIN + 2.0) - 2.0 <= list.height {
             for (index, topic) in topics.iter().enumerate() {
-                self.section(picture, Some(topic), list.row(index, topics.len(), 2.0), topics.len() > 1);
+                self.section(picture, Some(topic), list.row(index, topics.len(), gap::TIGHT), topics.len() > 1);
             }
         } else if list.height >= CHIP_MIN {
             self.section(picture, None, list, false);
@@ -111,7 +111,8 @@ impl Card<'_> {
         let expected: usize = expected.map(|lane| model.partitions[lane].records.len()).sum();
         let all =
             model.partitions.iter().flat_map(|one| one.records.values()).filter(|record| record.internal.is_none());
-        let key = all.map(|record| font::width(chips::key_of(record), 12.0, Face::Bold)).fold(26.0, f32::max);
+        let key =
+            all.map(|record| font::width(chips::key_of(record), font_size::SMALL, Face::Bold)).fold(26.0, f32::max);
         if let Some(topic) = topic.filter(|_| needs_heading || area.height >= 100.0) {
             area = heading(picture, &id, topic, area, 2.0 * key + 16.0);
         }
@@ -129,7 +130,7 @@ impl Card<'_> {
         let receipts = || self.consumers.receipts.iter().filter(|receipt| is_own(receipt.lane));
         let received: Vec<_> = receipts().filter(|receipt| receipt.delivery == Delivery::Received).collect();
         if self.consumers.received == 0 && !model.layers.pending {
-            let words = text(cells.row.at(0.0, 0.5), "Nothing yet").size(12.0).dim().fit(area.width);
+            let words = text(cells.row.at(0.0, 0.5), "Nothing yet").size(font_size::SMALL).dim().fit(area.width);
             picture.add(Item::new(format!("empty:{id}")).with(words));
         }
         let mut hidden = 0;
@@ -139,7 +140,7 @@ impl Card<'_> {
             hidden = received.len().saturating_sub(cells.capacity(width));
             let word = if self.consumers.is_complete { format!("+{hidden}") } else { "…".to_owned() };
             let item = Item::new(format!("earlier:{id}")).with(marks::lane(fold));
-            picture.add(item.with(text(fold.center(), word).size(12.0).dim().middle()));
+            picture.add(item.with(text(fold.center(), word).size(font_size::SMALL).dim().middle()));
         }
         for (index, receipt) in received.iter().enumerate().skip(hidden) {
             let Some(cell) = cells.take(width) else { break };
@@ -147,11 +148,11 @@ impl Card<'_> {
         }
         for (delivery, wordings) in REASONS.into_iter().filter(|_| model.layers.pending) {
             let count = receipts().filter(|receipt| receipt.delivery == delivery).count();
-            let mut place = |word| Some((word, cells.take(font::width(word, 12.0, Face::Sans) + 8.0)?));
+            let mut place = |word| Some((word, cells.take(font::width(word, font_size::SMALL, Face::Sans) + 8.0)?));
             let Some((word, cell)) = wordings.into_iter().filter(|_| count > 0).find_map(&mut place) else { continue };
             let outline = Part::rect(cell, cell.height * 0.25).stroke(Tone::Faint, 1.0).dash(Dash::Dashed).opacity(0.7);
             let item = Item::new(format!("{id}:{delivery:?}")).with(outline).inside(self.id());
-            picture.add(item.with(text(cell.center(), word).size(12.0).dim().middle()).label(wordings[0]));
+            picture.add(item.with(text(cell.center(), word).size(font_size::SMALL).dim().middle()).label(wordings[0]));
         }
     }
 
@@ -187,10 +188,10 @@ fn heading(picture: &mut Picture, id: &str, topic: &str, area: Area, keep: f32) 
     let name = capitalized(topic.rsplit(['-', '.']).next().filter(|word| word.ends_with('s')).unwrap_or(topic));
     let (line, rest) = match () {
         () if area.height >= CHIP_MIN + 16.0 => area.split_top((area.height * 0.4).clamp(16.0, 22.0), 0.0),
-        () if area.width - 56.0 >= keep => area.split_left(54.0, 2.0),
+        () if area.width - 56.0 >= keep => area.split_left(54.0, gap::TIGHT),
         () => return area,
     };
-    let words = font::first_that_fits(&[format!("{name} received"), name], 12.0, Face::Sans, line.width);
-    picture.add(Item::new(format!("heading:{id}")).with(text(line.at(0.0, 0.5), words).size(12.0).dim()));
+    let words = font::first_that_fits(&[format!("{name} received"), name], font_size::SMALL, Face::Sans, line.width);
+    picture.add(Item::new(format!("heading:{id}")).with(text(line.at(0.0, 0.5), words).size(font_size::SMALL).dim()));
     rest
 }

@@ -7,6 +7,7 @@ use engine::sorting;
 use engine::transaction::{ClientState, TransactionEvent, TransactionState};
 use engine::{EventKind, NodeId};
 use picture::{Area, Control, Dash, Face, Icon, Item, Part, Picture, Point, Text, Tone, font, marks, point, text};
+use viewkit::{font_size, gap};
 
 use super::beats::is_for_coordinator;
 use super::chips::first_fitting;
@@ -69,9 +70,10 @@ fn with_state(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let (is_tall, is_line) = (area.height >= 100.0 && area.width >= 250.0, area.height < 56.0);
     let inner = if is_tall { area.inset(14.0, 11.0) } else { area.inset(8.0, 3.0) };
     let (header, body) = inner.split_top(if is_line { inner.height } else { (inner.height / 2.0).min(30.0) }, 0.0);
-    let title =
-        text(header.at(0.0, 0.5).offset(20.0, 0.0), "Coordinator").size(if is_tall { 15.0 } else { 13.0 }).bold();
-    let beside = header.split_left(20.0 + title.width(), 4.0).1;
+    let title = text(header.at(0.0, 0.5).offset(20.0, 0.0), "Coordinator")
+        .size(if is_tall { font_size::HEADING } else { font_size::BODY })
+        .bold();
+    let beside = header.split_left(20.0 + title.width(), gap::SMALL).1;
     let ((word, tone, sentence), countdown) = (activity(model), timeout::countdown(model));
     let mut card = Item::new(ID)
         .with(marks::card(area))
@@ -134,7 +136,7 @@ fn with_log<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) ->
         };
         let offset = offsets.filter(|_| entry.status != EntryStatus::Future).map(|row| {
             text(point(slot.center().x, row.center().y), entry.offset.to_string())
-                .size(12.0)
+                .size(font_size::SMALL)
                 .mono()
                 .dim()
                 .middle()
@@ -164,10 +166,12 @@ fn without_transactions(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let height = if offer.is_some() { (area.height - 4.0).min(54.0) } else { 18.0 };
     let block = Area::around(area.center(), area.width - 12.0, height);
     let wordings = ["No transactions, so nothing ties records together", "No transactions"];
-    let sentence =
-        text(block.at(0.5, 0.0).offset(0.0, 9.0), font::first_that_fits(&wordings, 13.0, Face::Sans, block.width))
-            .dim()
-            .middle();
+    let sentence = text(
+        block.at(0.5, 0.0).offset(0.0, 9.0),
+        font::first_that_fits(&wordings, font_size::BODY, Face::Sans, block.width),
+    )
+    .dim()
+    .middle();
     let outline = Part::rect(area, 12.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed);
     let item = Item::new(ID).with(outline).with_all((offer.is_none() || height >= 46.0).then_some(sentence));
     picture.add(item.named(ID, Tone::Dim).label(wordings[0]));
@@ -229,7 +233,7 @@ fn complaint(model: &Model<'_>) -> Option<[String; 2]> {
 }
 
 fn titles(model: &Model<'_>, area: Area, size: f32) -> Vec<Text> {
-    let note = |word: &String| text(area.at(1.0, 0.5), word).size(12.0).end();
+    let note = |word: &String| text(area.at(1.0, 0.5), word).size(font_size::SMALL).end();
     let notes = match complaint(model) {
         Some(wordings) => wordings.each_ref().map(|word| note(word).bold().tone(Tone::Bad)),
         None if model.layers.brokers => whereabouts(model).each_ref().map(|word| note(word).dim()),
@@ -276,7 +280,7 @@ fn request(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     };
     let arrow = Part::arrow([gap.at(0.0, 0.58), gap.at(1.0, 0.58)], Tone::Faint, 1.5);
     let lines = name.iter().rev().zip(0_u8..).map(|(word, row)| {
-        text(gap.at(0.5, 0.58).offset(0.0, -13.0 - 15.0 * f32::from(row)), word).size(12.0).dim().middle()
+        text(gap.at(0.5, 0.58).offset(0.0, -13.0 - 15.0 * f32::from(row)), word).size(font_size::SMALL).dim().middle()
     });
     let item = Item::new(format!("request:{}", message.id))
         .with(arrow)

@@ -2,13 +2,14 @@
 
 use engine::transaction::TransactionState;
 use picture::{Area, Color, Dash, Face, Item, Part, Shade, Tone, font, text};
+use viewkit::{font_size, gap};
 
 use super::chips::{first_fitting, marker_tone};
 use super::coordinator::ID;
 use super::model::Model;
 use super::state_log::{Entry, EntryStatus, is_decision, marker_of};
 
-const GAP: f32 = 6.0;
+const GAP: f32 = gap::MEDIUM;
 
 /// The font size, and a slot for each entry that is shown: all of the run if they fit, or else the latest.
 pub fn places<'a>(model: &'a Model<'a>, row: Area) -> (f32, Vec<(&'a Entry<'a>, Area)>) {
@@ -64,7 +65,8 @@ pub fn state(model: &Model<'_>, entry: &Entry<'_>, item: Item, slot: Area, size:
         ),
     };
     let details = details(model, entry);
-    let lines = details.iter().map(|detail| text(slot.at(0.5, 0.72), detail).size(12.0).middle().tone(second_ink));
+    let lines =
+        details.iter().map(|detail| text(slot.at(0.5, 0.72), detail).size(font_size::SMALL).middle().tone(second_ink));
     let id = (model.participants.ids.len() > 1)
         .then(|| lines.clone().next_back().map(|line| line.fit(slot.width - 6.0)))
         .flatten();

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use engine::snapshot::ProducerSnapshot;
 use engine::transaction::ClientState;
 use picture::{Area, Face, Icon, Item, Part, Shade, Tone, font, point, text};
+use viewkit::{font_size, gap};
 
 use super::calls::Line;
 use super::card::condition;
@@ -19,7 +20,7 @@ const TILES_MAX: usize = 24;
 /// The smallest tile, and a comfortable one.
 const TILE_MIN: (f32, f32) = (76.0, 34.0);
 const TILE: (f32, f32) = (170.0, 56.0);
-const GAP: f32 = 4.0;
+const GAP: f32 = gap::SMALL;
 
 /// Up to `count` tiles, in the arrangement that comes closest to the comfortable size.
 pub fn grid(area: Area, count: usize) -> Vec<Area> {
@@ -76,7 +77,7 @@ pub fn tile(
     let (mut wordings, tone, mut icon) = status(model, place, producer);
     if condition(producer).is_none() {
         if let Some(call) = pending_call {
-            wordings = vec![font::fit(&call, 12.0, Face::Bold, area.width - 34.0)];
+            wordings = vec![font::fit(&call, font_size::SMALL, Face::Bold, area.width - 34.0)];
         }
         if producer.client_state == Some(ClientState::InTransaction) {
             icon = Icon::Clock;
@@ -87,14 +88,18 @@ pub fn tile(
     let rows = if inner.height >= 49.0 { 3 } else { 2 };
     let row = |index: usize| inner.row(index, rows, 0.0);
     let label = model.input.subject.label(&producer.name);
-    let name = text(row(0).at(0.0, 0.5), label).size(if is_large { 14.0 } else { 12.0 }).bold().fit(inner.width);
+    let name = text(row(0).at(0.0, 0.5), label)
+        .size(if is_large { font_size::LARGE } else { font_size::SMALL })
+        .bold()
+        .fit(inner.width);
     let epoch = producer.producer_epoch.filter(|_| id_of(producer).is_some() && model.layers.epochs);
-    let epoch = epoch.map(|epoch| text(row(0).at(1.0, 0.5), format!("Epoch {epoch}")).size(12.0).end().tone(tone));
+    let epoch =
+        epoch.map(|epoch| text(row(0).at(1.0, 0.5), format!("Epoch {epoch}")).size(font_size::SMALL).end().tone(tone));
     let epoch = first_fitting(epoch, inner.width - name.width() - 4.0);
     let id = id_of(producer).unwrap_or("no transactions");
-    let id = (rows == 3).then(|| text(row(1).at(0.0, 0.5), id).size(12.0).mono().dim().fit(inner.width));
+    let id = (rows == 3).then(|| text(row(1).at(0.0, 0.5), id).size(font_size::SMALL).mono().dim().fit(inner.width));
     let at = point(inner.x + 16.0, row(rows - 1).center().y);
-    let lines = wordings.iter().map(|wording| text(at, wording).size(12.0).bold().tone(tone));
+    let lines = wordings.iter().map(|wording| text(at, wording).size(font_size::SMALL).bold().tone(tone));
     let shade = if tone == Tone::Dim { Shade::Trace } else { Shade::Wash };
     item.with(Part::rect(area, 9.0).fill(tone.shade(shade)).stroke(tone.shade(Shade::Strong), 1.25))
         .with(Part::icon(icon, at.offset(-10.0, 0.0), 12.0, tone))

@@ -2,6 +2,7 @@
 //! in a narrow picture.
 
 use picture::{Area, Dash, Item, Part, Picture, Point, Tone, point};
+use viewkit::gap;
 
 use super::layout::Layout;
 use super::model::Model;
@@ -38,12 +39,12 @@ fn rows(layout: &mut Layout, model: &Model<'_>, area: Area) -> Area {
     let cards = model.foreground.len().min(if area.height >= needed_for_two { 2 } else { 1 });
     let more = if model.participants.producers.len() > cards { MORE_HEIGHT + 4.0 } else { 0.0 };
     let height = more + if cards > 1 { 130.0 } else { (area.height * 0.215).clamp(62.0, 88.0) };
-    let (top, mut rest) = area.split_top(height, 4.0);
+    let (top, mut rest) = area.split_top(height, gap::SMALL);
     if area.width >= 560.0 {
         (layout.coordinator, layout.producers) = top.split_right((area.width * 0.37).max(222.0), 16.0);
     } else {
         layout.producers = top;
-        (layout.coordinator, rest) = rest.split_top(32.0, 2.0);
+        (layout.coordinator, rest) = rest.split_top(32.0, gap::TIGHT);
     }
     let count = model.consumer_sets.len();
     if count == 0 {
@@ -54,8 +55,8 @@ fn rows(layout: &mut Layout, model: &Model<'_>, area: Area) -> Area {
         165.0.. => 68.0,
         _ => 46.0,
     };
-    let (bottom, lanes) = rest.split_bottom(height, 4.0);
-    layout.consumers = (0..count).map(|place| bottom.column(place, count, 6.0)).collect();
+    let (bottom, lanes) = rest.split_bottom(height, gap::SMALL);
+    layout.consumers = (0..count).map(|place| bottom.column(place, count, gap::MEDIUM)).collect();
     lanes
 }
 

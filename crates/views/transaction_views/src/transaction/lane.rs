@@ -2,8 +2,8 @@
 
 use engine::snapshot::{ClientProcess, Fate, LogRecord, ProducerSnapshot};
 use engine::transaction::MarkerKind;
-use picture::{Area, Dash, Item, Part, Picture, Point, Shade, Shape, Text, Tone, marks, point, text};
-use viewkit::harm;
+use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Shade, Shape, Text, Tone, marks, point, text};
+use viewkit::{font_size, gap, harm};
 
 use super::application::noun;
 use super::chips::{self, first_fitting, marker_tone, marker_word};
@@ -28,16 +28,17 @@ pub struct Track<'a> {
 impl<'a> Track<'a> {
     /// Lays a partition out in its lane.
     pub fn new(model: &'a Model<'a>, partition: &'a Partition<'a>, lane: Lane) -> Track<'a> {
-        let size = if lane.header.height >= 26.0 && lane.header.width >= 440.0 { 16.0 } else { 13.0 };
+        let size =
+            if lane.header.height >= 26.0 && lane.header.width >= 440.0 { font_size::TITLE } else { font_size::BODY };
         let at = point(lane.header.x + 2.0, lane.header.bottom() - (lane.header.height / 2.0).min(size * 0.9));
         let title = title(model, partition, at, size, lane.header.width);
-        let aside = lane.header.split_left(title.width() + 2.0, 8.0).1;
+        let aside = lane.header.split_left(title.width() + 2.0, gap::LARGE).1;
         Track { model, partition, lane, slots: Slots::new(model, partition, &lane), aside, title }
     }
 
     /// The id of the lane's own item.
     pub fn id(&self) -> String {
-        format!("partition:{}", self.partition.name)
+        ItemId::partition(&self.partition.name).to_string()
     }
 
     /// The radius of a marker in its slot.
@@ -47,7 +48,7 @@ impl<'a> Track<'a> {
 
     /// A line in the header, as close to starting at `x` as the title allows; `None` if no wording fits.
     pub fn note(&self, wordings: &[&str], x: f32, tone: Tone) -> Option<Text> {
-        let size = if self.lane.header.height >= 26.0 { 13.0 } else { 12.0 };
+        let size = if self.lane.header.height >= 26.0 { font_size::BODY } else { font_size::SMALL };
         let lines = wordings.iter().map(|word| text(self.title.at, word).size(size).bold().tone(tone).end());
         let line = first_fitting(lines, self.aside.width - 2.0)?;
         let right = (x.max(self.aside.x) + line.width()).min(self.aside.right() - 2.0);
@@ -82,7 +83,7 @@ impl<'a> Track<'a> {
             }
             if self.lane.ruler.height > 0.0 && offset < partition.end_offset() {
                 let number = text(point(slot.center().x, self.lane.ruler.center().y), offset.to_string())
-                    .size(12.0)
+                    .size(font_size::SMALL)
                     .mono()
                     .dim()
                     .middle();
@@ -119,7 +120,8 @@ impl<'a> Track<'a> {
         }
         let (cells, x) = (self.lane.cells, self.slots.edge(partition.end_offset()) + 8.0);
         let slot = Area::new(x, cells.y, (cells.right() - x).min(140.0), cells.height);
-        let wordings = ["Nothing written", "Empty"].map(|word| text(slot.center(), word).size(12.0).bold().middle());
+        let wordings =
+            ["Nothing written", "Empty"].map(|word| text(slot.center(), word).size(font_size::SMALL).bold().middle());
         let words = first_fitting(wordings, slot.width - 4.0).filter(|_| slot.height >= 16.0)?;
         let outline = Part::rect(slot, (slot.height * 0.22).min(10.0)).stroke(Tone::Bad, 1.25).dash(Dash::Dashed);
         Some(Item::new(format!("nothing:{}", partition.name)).with(outline).with(words.tone(Tone::Bad)))
@@ -146,7 +148,7 @@ impl<'a> Track<'a> {
         for (_, record) in
             partition.records.range(partition.end_offset()..).filter(|(offset, _)| !has_slot(offset)).take(4)
         {
-            item = item.named(format!("key:{}", chips::key_of(record)), chips::tone_of(self.model, record));
+            item = item.named(ItemId::key(chips::key_of(record)), chips::tone_of(self.model, record));
         }
         item
     }
@@ -170,7 +172,7 @@ impl<'a> Track<'a> {
         parts.extend(badge);
         Item::new(&id)
             .with_all(parts)
-            .named(format!("key:{}", chips::key_of(&record.record)), tone)
+            .named(ItemId::key(chips::key_of(&record.record)), tone)
             .named(id, if fate(record) == Some(Fate::Aborted) { Tone::Dim } else { tone })
             .label(format!("Offset {}: {}", record.offset, chips::describe(&record.record, fate(record))))
             .inside(self.id())
@@ -199,7 +201,8 @@ impl<'a> Track<'a> {
             Part::diamond(slot.center(), self.marker_radius(slot) - 1.0).stroke(tone, 1.0).dash(Dash::Dashed)
         };
         if partition.is_cleaned(offset) {
-            let word = first_fitting([text(slot.center(), "removed").size(12.0).dim().middle()], slot.width - 4.0);
+            let word =
+                first_fitting([text(slot.center(), "removed").size(font_size::SMALL).dim().middle()], slot.width - 4.0);
             let item = item.with(body.stroke(Tone::Faint, 1.0).dash(Dash::Dotted)).with_all(word);
             let item = item.named(partition.item_id("record", offset), Tone::Dim).inside(self.id());
             picture.add(item.label(format!("Offset {offset}: removed by compaction")));
@@ -214,8 +217,7 @@ impl<'a> Track<'a> {
             let tone = chips::tone_of(self.model, record);
             let item = item.with(body.stroke(Tone::Wire, 1.0).dash(Dash::Dashed)).cause();
             picture.add(
-                item.named(format!("key:{}", chips::key_of(record)), tone)
-                    .named(partition.item_id("record", offset), tone),
+                item.named(ItemId::key(chips::key_of(record)), tone).named(partition.item_id("record", offset), tone),
             );
         }
     }
@@ -225,8 +227,9 @@ impl<'a> Track<'a> {
         let partition = self.partition;
         let count = self.slots.first - partition.first_offset;
         let is_open = partition.open_from().is_some_and(|start| start < self.slots.first);
-        let line =
-            |y: f32, word: &str| text(area.center().offset(0.0, y), word).size(12.0).middle().fit(area.width - 4.0);
+        let line = |y: f32, word: &str| {
+            text(area.center().offset(0.0, y), word).size(font_size::SMALL).middle().fit(area.width - 4.0)
+        };
         let lines = if area.height >= 34.0 {
             vec![line(-8.0, &count.to_string()), line(8.0, "earlier").dim()]
         } else {
@@ -253,7 +256,7 @@ impl<'a> Track<'a> {
             return self.fate_label(record?, slot);
         }
         let at = point(slot.center().x, footer.center().y);
-        let number = text(at, offset.to_string()).size(12.0).mono().dim().middle();
+        let number = text(at, offset.to_string()).size(font_size::SMALL).mono().dim().middle();
         let mut lines = Vec::new();
         if let Some((record, origin)) = record
             .and_then(|record| Some((record, record.origin?)))
@@ -261,7 +264,7 @@ impl<'a> Track<'a> {
         {
             let tone = origin.marker.map_or_else(|| self.model.participants.tone(&record.record.producer), marker_tone);
             lines.push(number.clone().then(format!("\u{a0}Epoch {}", origin.epoch)).bold().tone(tone));
-            lines.push(text(at, format!("Epoch {}", origin.epoch)).size(12.0).bold().middle().tone(tone));
+            lines.push(text(at, format!("Epoch {}", origin.epoch)).size(font_size::SMALL).bold().middle().tone(tone));
         }
         lines.retain(|line| line.width() <= slot.width + 12.0);
         let placed = lines.into_iter().chain([number]).map(|line| {
@@ -283,7 +286,8 @@ impl<'a> Track<'a> {
             (_, Some(Fate::Aborted)) => ("aborted".to_owned(), Tone::Dim),
             _ => (format!("no {}", noun(self.model.uneven.missing_topic(record)?)), Tone::Bad),
         };
-        let line = text(point(slot.center().x, self.lane.footer.center().y), word).size(12.0).middle().tone(tone);
+        let line =
+            text(point(slot.center().x, self.lane.footer.center().y), word).size(font_size::SMALL).middle().tone(tone);
         Some(if slot.height >= 44.0 { line.bold() } else { line })
             .filter(|line| self.lane.footer.inset(-4.0, 0.0).holds(line.bounds()))
     }
@@ -295,7 +299,8 @@ fn title(model: &Model<'_>, partition: &Partition<'_>, at: Point, size: f32, wid
     let total =
         model.input.run().snapshot.topics.iter().find(|one| one.name == *topic).map_or(0, |one| one.partitions.len());
     let lanes = || model.partitions.iter().filter(|other| other.at.topic == *topic);
-    let then = |title: &Text, words: &str| title.clone().then(format!("\u{a0}\u{a0}{words}")).size(12.0).dim();
+    let then =
+        |title: &Text, words: &str| title.clone().then(format!("\u{a0}\u{a0}{words}")).size(font_size::SMALL).dim();
     let is_spelled_out = model.is_flow() && (total == 1 || width >= 440.0);
     let mut title = text(at, if is_spelled_out { &**topic } else { &partition.name }).size(size).bold();
     if is_spelled_out && width >= 440.0 {

@@ -5,6 +5,7 @@
 //! [`flow`].
 
 use picture::{Area, Size, point};
+use viewkit::gap;
 
 use super::flow;
 use super::model::Model;
@@ -141,8 +142,8 @@ impl Layout {
             return middle;
         }
         let width = if area.width >= 900.0 && !model.has_rejections() { (area.width * 0.29).min(340.0) } else { 164.0 };
-        let (column, lanes) = middle.split_right(width, if model.has_rejections() { 8.0 } else { 0.0 });
-        self.consumers = (0..count).map(|place| column.row(place, count, 6.0)).collect();
+        let (column, lanes) = middle.split_right(width, if model.has_rejections() { gap::LARGE } else { 0.0 });
+        self.consumers = (0..count).map(|place| column.row(place, count, gap::MEDIUM)).collect();
         lanes
     }
 
@@ -157,8 +158,8 @@ impl Layout {
                 280.0.. => 46.0,
                 _ => 26.0,
             };
-            let (row, rest) = area.split_bottom(height, 4.0);
-            self.consumers = (0..count).map(|place| row.column(place, count, 6.0)).collect();
+            let (row, rest) = area.split_bottom(height, gap::SMALL);
+            self.consumers = (0..count).map(|place| row.column(place, count, gap::MEDIUM)).collect();
             area = rest;
         }
         let is_roomy = is_one_lane && area.height >= 290.0;
@@ -183,7 +184,7 @@ impl Layout {
         } else {
             52.0
         };
-        let (producers, rest) = area.split_top(top_height + spare * 0.25, 6.0);
+        let (producers, rest) = area.split_top(top_height + spare * 0.25, gap::MEDIUM);
         self.producers = producers;
         let lanes;
         if self.is_coordinator_below {
@@ -219,7 +220,7 @@ impl Layout {
         self.gutter = gutter;
         let mut count = total;
         if total > LANES_MAX || (total > 1 && total as f32 * PITCH.0 > rest.height) {
-            let (overflow, above) = rest.split_bottom(OVERFLOW, 2.0);
+            let (overflow, above) = rest.split_bottom(OVERFLOW, gap::TIGHT);
             (self.overflow, rest) = (Some(overflow), above);
             count = ((rest.height / PITCH.0) as usize).clamp(1, LANES_MAX.min(total - 1));
         }

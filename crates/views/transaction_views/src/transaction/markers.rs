@@ -3,6 +3,7 @@
 use engine::snapshot::LogRecord;
 use engine::transaction::MarkerKind;
 use picture::{Area, Dash, Item, Part, Picture, Point, Shade, Shape, Text, Tone, marks, point, text};
+use viewkit::font_size;
 
 use super::chips::{marker_tone, marker_word};
 use super::coordinator::Outlet;
@@ -149,7 +150,10 @@ fn bus_note(
 ) {
     let (source, at) = (route.outbound[0], point(route.inbound[0].x, layout.bus.y + 10.0));
     let line = |x: f32| {
-        text(at.offset(x, 0.0), format!("{} marker", marker_word(kind))).size(12.0).bold().tone(marker_tone(kind))
+        text(at.offset(x, 0.0), format!("{} marker", marker_word(kind)))
+            .size(font_size::SMALL)
+            .bold()
+            .tone(marker_tone(kind))
     };
     let sides = if source.x > at.x { [line(-10.0).end(), line(10.0)] } else { [line(10.0), line(-10.0).end()] };
     let is_free =

@@ -9,14 +9,16 @@ use engine::transaction::ClientState;
 use moves::actions;
 use moves::actions::Verb;
 use moves::variation;
-use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, MoveName, Picture, Segment};
-use viewkit::{Input, Menu, Offers, Press, click, switches};
+use picture::{
+    Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, ItemId, MoveName, Picture, Segment,
+};
+use viewkit::{Input, Menu, Offers, Press, click, gap, switches};
 
 use super::application::{Cursor, Output, first_key, noun};
 use super::model::Model;
 
 const NO_TRANSACTION: &str = "Without transactions, each record is final as soon as it is written.";
-const GAP: f32 = 4.0;
+const GAP: f32 = gap::SMALL;
 
 /// Transactions off or on, where the run can be replayed either way.
 pub fn switch(input: &Input<'_>) -> Option<Control> {
@@ -94,7 +96,7 @@ fn offers(model: &Model<'_>, producer: &ProducerSnapshot, cursor: &Cursor, send:
 
 impl Buttons {
     pub fn new(model: &Model<'_>, producer: &ProducerSnapshot, outputs: &[Output], cursor: &Cursor) -> Buttons {
-        let (item, title) = (format!("producer:{}", producer.name), model.title(&producer.name));
+        let (item, title) = (ItemId::producer(&producer.name).to_string(), model.title(&producer.name));
         let sending = |index: usize| {
             let send = outputs.get(index).map(|output| output.send(model, &producer.name, cursor.next(index)));
             offers(model, producer, cursor, send)

@@ -1,6 +1,7 @@
 //! The row for the partitions that have no lane.
 
 use picture::{Action, Area, Face, Item, Part, Shade, Tone, font, marks, point, text};
+use viewkit::font_size;
 
 use super::chips::marker_tone;
 use super::model::Model;
@@ -12,10 +13,12 @@ pub fn row(model: &Model<'_>, partitions: &[Partition<'_>], area: Area) -> Item 
     let more = units::count(partitions.len(), "more partition");
     let sentence = format!("{more}, {open} in an open transaction");
     let wordings = [&sentence, &format!("{more}, {open} open"), &more];
-    let line =
-        text(area.at(0.0, 0.5).offset(8.0, 0.0), font::first_that_fits(&wordings, 12.0, Face::Sans, area.width * 0.62))
-            .size(12.0)
-            .dim();
+    let line = text(
+        area.at(0.0, 0.5).offset(8.0, 0.0),
+        font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, area.width * 0.62),
+    )
+    .size(font_size::SMALL)
+    .dim();
     let signs = area.inset(8.0, 0.0).split_right(area.width * 0.38 - 20.0, 0.0).0;
     let sign = |(place, partition): (usize, &Partition<'_>)| {
         let at = point(signs.x + 7.0 + 15.0 * place as f32, signs.center().y);

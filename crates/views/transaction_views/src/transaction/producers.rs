@@ -1,6 +1,7 @@
 //! Which producers have a card, and where.
 
 use picture::{Action, Area, Face, Item, Part, Picture, Tone, font, marks, text};
+use viewkit::{font_size, gap};
 
 use super::model::Model;
 use super::{card, fleet};
@@ -53,7 +54,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) -> Vec<Option<
         let next = producers[order[shown]].name.to_string();
         let item = Item::new("more-producers").with(Part::rect(*cell, 10.0).stroke(Tone::Wire, 1.0));
         picture.add(
-            item.with(text(cell.center(), words).size(12.0).dim().middle())
+            item.with(text(cell.center(), words).size(font_size::SMALL).dim().middle())
                 .label(more)
                 .on_click(Action::Show(FIRST.to_owned(), next)),
         );
@@ -68,10 +69,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) -> Vec<Option<
 fn column(model: &Model<'_>, area: Area) -> Vec<Area> {
     let least = if area.width >= 280.0 { 62.0 } else { 80.0 };
     let fitting = |area: Area| (((area.height + 4.0) / (least + 4.0)) as usize).min(model.foreground.len()).max(1);
-    let (more, above) = area.split_bottom(MORE_HEIGHT, 4.0);
+    let (more, above) = area.split_bottom(MORE_HEIGHT, gap::SMALL);
     let more = (fitting(area) < model.participants.producers.len()).then_some(more);
     let area = if more.is_some() { above } else { area };
-    (0..fitting(area)).map(|place| area.row(place, fitting(area), 4.0)).chain(more).collect()
+    (0..fitting(area)).map(|place| area.row(place, fitting(area), gap::SMALL)).chain(more).collect()
 }
 
 /// Up to `count` cards.
@@ -82,7 +83,7 @@ fn grid(area: Area, count: usize) -> Vec<Area> {
     let rows = if area.width < 560.0 && count <= rows_max { count } else { count.div_ceil(columns_max) };
     let columns = count.div_ceil(rows);
     let gap = if area.width < 560.0 { 6.0 } else { 10.0 };
-    (0..count).map(|place| area.row(place / columns, rows, 6.0).column(place % columns, columns, gap)).collect()
+    (0..count).map(|place| area.row(place / columns, rows, gap::MEDIUM).column(place % columns, columns, gap)).collect()
 }
 
 fn link(model: &Model<'_>, area: Area) -> Item {
@@ -98,8 +99,8 @@ fn link(model: &Model<'_>, area: Area) -> Item {
     Item::new("transactional-id")
         .with(marks::card(body))
         .with_all([wire(0.0, 0), wire(1.0, 1)])
-        .with(text(body.at(0.5, 0.31), "Same transactional.id").size(12.0).dim().middle())
-        .with(text(body.at(0.5, 0.68), id).size(14.0).bold().middle().fit(body.width - 12.0))
+        .with(text(body.at(0.5, 0.31), "Same transactional.id").size(font_size::SMALL).dim().middle())
+        .with(text(body.at(0.5, 0.68), id).size(font_size::LARGE).bold().middle().fit(body.width - 12.0))
         .named("transactional-id", Tone::Ink)
         .label(format!("Both producers have the transactional ID {id}"))
 }

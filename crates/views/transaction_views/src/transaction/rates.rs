@@ -2,16 +2,15 @@
 
 use engine::snapshot::ClientProcess;
 use engine::transaction::{TransactionEvent, TransactionState};
-use engine::{Event, EventKind, Time};
+use engine::{Duration, Event, EventKind, Time};
 use picture::{Area, Item, Part, Picture, Shade, Tone, text};
-use viewkit::{Outcome, Run};
+use viewkit::{Outcome, Run, font_size};
 
 use super::chips::first_fitting;
 use super::participants::Participants;
 
-const SECOND: u64 = 1_000_000;
 /// The delay that fills its bar. It is fixed, so that runs with different sizes share a scale.
-const DELAY_FULL: u64 = 4 * SECOND;
+const DELAY_FULL: Duration = Duration::from_secs(4);
 /// The share of its demand, in percent, below which a producer counts as held back.
 const KEEPING_UP: u64 = 75;
 
@@ -51,7 +50,7 @@ impl Rates {
                         }
                         TransactionState::CompleteCommit if opened.is_some() => {
                             committed += std::mem::take(&mut open);
-                            rates.throughput = (committed * SECOND / since(first).max(1)).min(demand);
+                            rates.throughput = (committed * Duration::from_secs(1).0 / since(first).max(1)).min(demand);
                             rates.delay = since(opened.take());
                             rates.is_steady = true;
                         }
@@ -74,7 +73,7 @@ impl Rates {
             Outcome::warning(format!("Only {rate} a second"))
                 .or("Falling behind")
                 .because("The producer cannot send while it commits.")
-        } else if self.delay >= SECOND {
+        } else if self.delay >= Duration::from_secs(1).0 {
             Outcome::warning(format!("Consumers wait up to {delay}"))
                 .or(format!("{delay} delay"))
                 .because("No record is delivered before its commit.")
@@ -97,11 +96,11 @@ impl Rates {
         let delay = [format!("Delay for read_committed: {delay}"), format!("Delay: {delay}")];
         let bars = [
             ("throughput", rate, self.throughput as f32 / self.demand.max(1) as f32, Tone::Accent),
-            ("delay", delay, self.delay as f32 / DELAY_FULL as f32, Tone::Warn),
+            ("delay", delay, self.delay as f32 / DELAY_FULL.0 as f32, Tone::Warn),
         ];
         for (place, (name, wordings, share, tone)) in bars.into_iter().enumerate() {
             let (line, track) = area.column(place, 2, 16.0).split_top(area.height * 0.58, 0.0);
-            let size = if area.height >= 40.0 && area.width >= 600.0 { 15.0 } else { 12.0 };
+            let size = if area.height >= 40.0 && area.width >= 600.0 { font_size::HEADING } else { font_size::SMALL };
             let titles = wordings.iter().map(|words| text(line.at(0.0, 0.45), words).size(size).bold().tone(tone));
             let item = Item::new(name)
                 .with(Part::rect(track, 4.0).fill(Tone::Dim.shade(Shade::Wash)))

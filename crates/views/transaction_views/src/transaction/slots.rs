@@ -4,6 +4,7 @@
 
 use engine::sorting::Order;
 use picture::{Area, Face, font};
+use viewkit::font_size;
 
 use super::chips::{key_of, value_of};
 use super::layout::Lane;
@@ -144,8 +145,8 @@ fn steady_widths(model: &Model<'_>, partition: &Partition<'_>, row: Area) -> Wid
     let badge = if row.height < 50.0 && partition.log().iter().any(is_harmed) { BADGE } else { 0.0 };
     let needed = partition.records.values().map(|record| {
         let has_value = row.height >= 34.0 || record.internal.is_some();
-        let value = if has_value { font::width(&value_of(record), 12.0, Face::Sans) } else { 0.0 };
-        (font::width(key_of(record), 12.0, Face::Bold) + badge).max(value) + 9.0
+        let value = if has_value { font::width(&value_of(record), font_size::SMALL, Face::Sans) } else { 0.0 };
+        (font::width(key_of(record), font_size::SMALL, Face::Bold) + badge).max(value) + 9.0
     });
     Widths {
         record: needed.fold((row.width / 5.5).min(row.height * 2.2), f32::max).clamp(36.0, 116.0),

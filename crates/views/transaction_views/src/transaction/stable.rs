@@ -1,6 +1,7 @@
 //! The line at a lane's last stable offset, and its label.
 
 use picture::{Area, Face, Item, Part, Picture, Text, Tone, font, point, text};
+use viewkit::font_size;
 
 use super::lane::Track;
 
@@ -18,7 +19,7 @@ fn is_hanging(track: &Track<'_>) -> bool {
 /// The place of the label for a line at `edge`. It has no height if the lane has no room for it.
 pub fn tag(track: &Track<'_>, edge: f32) -> Area {
     let (lane, is_named) = (&track.lane, track.model.layers.offsets);
-    let width = font::width(&words(track), 12.0, Face::Bold) + if is_named { 10.0 } else { 20.0 };
+    let width = font::width(&words(track), font_size::SMALL, Face::Bold) + if is_named { 10.0 } else { 20.0 };
     let row = match is_hanging(track) {
         true => Area::around(lane.margin.center(), width, lane.margin.height.min(24.0)),
         false => lane.footer.split_bottom(if is_named { lane.footer.height.min(20.0) } else { 0.0 }, 0.0).0,
@@ -36,8 +37,11 @@ pub fn note(track: &Track<'_>) -> Option<Text> {
     if !is_needed || !track.has_stable_offset() || tag(track, edge).height > 0.0 {
         return None;
     }
-    let x =
-        if track.model.layers.offsets { f32::MAX } else { edge - font::width(PLAIN_WORDS, 12.0, Face::Bold) + 12.0 };
+    let x = if track.model.layers.offsets {
+        f32::MAX
+    } else {
+        edge - font::width(PLAIN_WORDS, font_size::SMALL, Face::Bold) + 12.0
+    };
     track.note(&[&words(track)], x, Tone::Accent)
 }
 
@@ -51,11 +55,12 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, edge: f32, tag: Area) {
     if tag.height > 0.0 {
         item = item
             .with(Part::rect(tag, 5.0).fill(Tone::Accent))
-            .with(text(tag.center(), words(track)).size(12.0).bold().middle().tone(Tone::Panel));
+            .with(text(tag.center(), words(track)).size(font_size::SMALL).bold().middle().tone(Tone::Panel));
     }
     picture.add(item.label(format!("Last stable offset {}", partition.stable_offset())).inside(track.id()));
-    let hint =
-        text(tag.at(1.0, 0.5).offset(9.0, 1.0), "read_committed consumers stop here").size(12.0).tone(Tone::Accent);
+    let hint = text(tag.at(1.0, 0.5).offset(9.0, 1.0), "read_committed consumers stop here")
+        .size(font_size::SMALL)
+        .tone(Tone::Accent);
     if track.model.layers.offsets && is_hanging(track) && hint.bounds().right() <= lane.band.right() {
         picture.add(Item::new(format!("lso-hint:{}", partition.name)).with(hint));
     }

@@ -3,7 +3,7 @@
 use engine::transaction::{TransactionEvent, TransactionState};
 use engine::{Event, EventKind};
 use picture::{Area, Item, Part, Shade, Tone, point, text};
-use viewkit::{Countdown, Input};
+use viewkit::{Countdown, Input, font_size};
 
 use super::chips::first_fitting;
 use super::excerpt;
@@ -87,7 +87,7 @@ impl Timeout {
     /// A bar that grows toward the limit and turns red beyond it, under a line of text.
     pub fn draw(&self, area: Area) -> Item {
         let (line, track) = area.split_top(area.height * 0.58, 0.0);
-        let size = if area.height >= 40.0 { 15.0 } else { 12.0 };
+        let size = if area.height >= 40.0 { font_size::HEADING } else { font_size::SMALL };
         let share = self.open_for.unwrap_or(0) as f32 / self.limit.max(1) as f32 * LIMIT_AT;
         let (allowed, late) = track.split_left(track.width * LIMIT_AT, 0.0);
         let tone = if self.has_expired || share > LIMIT_AT { Tone::Bad } else { Tone::Warn };

@@ -2,8 +2,8 @@
 
 use engine::event::Record;
 use engine::snapshot::Fate;
-use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Point, Text, Tone, font, marks, point, text};
-use viewkit::Cue;
+use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Point, Text, Tone, font, marks, point, text};
+use viewkit::{Cue, font_size};
 
 use super::beats::IMPACT;
 use super::chips::{self, first_fitting};
@@ -75,7 +75,7 @@ fn travelling(track: &Track<'_>, record: &Record, offset: Option<u64>, area: Are
     Item::new(id)
         .with_all(chips::chip(model, area, record, is_transactional.then_some(Fate::Open)))
         .with_all(badge.into_iter().flatten())
-        .named(format!("key:{}", chips::key_of(record)), chips::tone_of(model, record))
+        .named(ItemId::key(chips::key_of(record)), chips::tone_of(model, record))
         .inside(track.id())
         .floating()
 }
@@ -256,10 +256,14 @@ fn verdict(area: Area, reason: &str, is_large: bool) -> Vec<Part> {
     let cross = Part::icon(Icon::Cross, at.offset(-size * 0.7, 0.0), size * 0.8, Tone::Bad);
     let reasons = [reason, if reason.starts_with("Epoch") { "Old epoch" } else { reason }];
     if is_stacked {
-        let lines = reasons.map(|why| text(point(area.x, at.y + 18.0), why).size(12.0).dim());
+        let lines = reasons.map(|why| text(point(area.x, at.y + 18.0), why).size(font_size::SMALL).dim());
         return [cross, word.into()].into_iter().chain(first_fitting(lines, area.width).map(Part::from)).collect();
     }
-    let lines = reasons
-        .map(|why| word.clone().then(format!("\u{a0}\u{a0}{why}")).size(if is_large { 13.0 } else { 12.0 }).dim());
+    let lines = reasons.map(|why| {
+        word.clone()
+            .then(format!("\u{a0}\u{a0}{why}"))
+            .size(if is_large { font_size::BODY } else { font_size::SMALL })
+            .dim()
+    });
     vec![cross, first_fitting(lines, room).unwrap_or(word).into()]
 }

@@ -2,7 +2,7 @@
 
 use picture::{Action, Area, Control, ControlKind, Picture, Segment};
 
-use crate::{Press, Subject};
+use crate::{Press, Subject, gap};
 
 /// A control that has no place yet.
 pub fn control(id: &str, label: &str, kind: ControlKind) -> Control {
@@ -11,7 +11,7 @@ pub fn control(id: &str, label: &str, kind: ControlKind) -> Control {
 
 /// Puts a control at the right end of `room` and takes that end off, unless less than `keep` would be left.
 pub fn place_right(picture: &mut Picture, room: &mut Area, keep: f32, control: Control) {
-    let (area, rest) = room.split_right(control.natural_width(), 8.0);
+    let (area, rest) = room.split_right(control.natural_width(), gap::LARGE);
     if rest.width >= keep {
         *room = rest;
         picture.controls.push(Control { area, ..control });

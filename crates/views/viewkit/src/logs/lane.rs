@@ -9,10 +9,10 @@ use engine::snapshot::{Fate, LogRecord};
 use engine::transaction::MarkerKind;
 use engine::{EventKind, Time};
 use picture::marks::{self, Emphasis, KeyStyle};
-use picture::{Area, Color, Dash, Face, Item, Part, Picture, Shade, Shape, Text, Tone, font, point, text};
+use picture::{Area, Color, Dash, Face, Item, ItemId, Part, Picture, Shade, Shape, Text, Tone, font, point, text};
 
 use super::{Log, key_label, key_of};
-use crate::{Input, Run, harm};
+use crate::{Input, Run, font_size, harm};
 
 /// Slots in one lane, and in all lanes together.
 const SLOTS_MAX: usize = 20;
@@ -75,7 +75,7 @@ pub fn key_width(run: &Run<'_>, logs: &[Log<'_>]) -> f32 {
     let preloaded = logs.iter().flat_map(|log| log.records.iter().rev().take(SLOTS_MAX)).map(|entry| &*entry.record);
     let preloaded = preloaded.filter(|record| record.producer.is_empty() && record.key.is_some());
     let keys = sent.take(SAMPLES_MAX).chain(preloaded.take(SAMPLES_MAX)).map(|record| key_label(key_of(record)));
-    keys.map(|key| font::width(key, 12.0, Face::Bold)).fold(24.0, f32::max)
+    keys.map(|key| font::width(key, font_size::SMALL, Face::Bold)).fold(24.0, f32::max)
 }
 
 /// A chip outside a log. It has the parts of a chip in a log, so that one turns smoothly into the other.
@@ -94,7 +94,7 @@ impl Cells {
             380.0.. if row.height >= 20.0 => (13.0, 5.0),
             _ => (12.0, 3.0),
         };
-        let offset = font::width(&needed.to_string(), 12.0, Face::Mono);
+        let offset = font::width(&needed.to_string(), font_size::SMALL, Face::Mono);
         let lead = if !has_offsets {
             UNNUMBERED
         } else if row.height >= 44.0 {
@@ -232,8 +232,8 @@ impl Lane<'_> {
         } else {
             ["next".to_owned(), String::new()]
         };
-        let word = font::first_that_fits(&wordings, 12.0, Face::Sans, area.width - 2.0);
-        let word = text(area.center(), word).size(12.0).middle().tone(tone.unwrap_or(Tone::Faint));
+        let word = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, area.width - 2.0);
+        let word = text(area.center(), word).size(font_size::SMALL).middle().tone(tone.unwrap_or(Tone::Faint));
         item.with(word).with_all((self.cells.lead == 0.0).then(|| self.offset(end)))
     }
 
@@ -255,7 +255,7 @@ impl Lane<'_> {
             (point(slot.center().x, (self.row.y + slot.y) / 2.0 - 1.0), slot.width)
         };
         text(at, if lead == UNNUMBERED { String::new() } else { offset.to_string() })
-            .size(12.0)
+            .size(font_size::SMALL)
             .mono()
             .dim()
             .middle()
@@ -293,14 +293,15 @@ impl Lane<'_> {
             Emphasis::Ghost => label += ", above the high watermark",
             _ => {}
         }
-        item.named(key.map_or("keyless".to_owned(), |key| format!("key:{key}")), style.tone).label(label)
+        item.named(key.map_or("keyless".to_owned(), |key| ItemId::key(key).to_string()), style.tone).label(label)
     }
 
     fn marker(&self, offset: u64, kind: MarkerKind) -> Item {
         let (content, is_commit) = (self.content(offset), kind == MarkerKind::Commit);
         let radius = (content.height.min(content.width) / 2.0).min(20.0);
         let (word, tone) = if is_commit { ("commit", Tone::Good) } else { ("abort", Tone::Bad) };
-        let caption = text(content.at(0.0, 0.5).offset(radius * 2.0 + 4.0, 0.0), word).size(12.0).bold().tone(tone);
+        let caption =
+            text(content.at(0.0, 0.5).offset(radius * 2.0 + 4.0, 0.0), word).size(font_size::SMALL).bold().tone(tone);
         let caption = content.holds(caption.bounds()).then_some(caption);
         let center = if caption.is_some() { content.at(0.0, 0.5).offset(radius, 0.0) } else { content.center() };
         Item::new(format!("marker:{}@{offset}", self.log.name))
@@ -315,10 +316,10 @@ impl Lane<'_> {
     /// An offset whose record is gone.
     fn gap(&self, offset: u64, why: &str) -> Item {
         let (slot, content) = (self.slot(offset), self.content(offset));
-        let word = font::first_that_fits(&[why, "gone", ""], 12.0, Face::Sans, content.width - 2.0);
+        let word = font::first_that_fits(&[why, "gone", ""], font_size::SMALL, Face::Sans, content.width - 2.0);
         Item::new(format!("gap:{}@{offset}", self.log.name))
             .with(Part::hatch(slot, 6.0, Tone::Ink.shade(Shade::Wash)))
-            .with(text(content.center(), word).size(12.0).middle().dim())
+            .with(text(content.center(), word).size(font_size::SMALL).middle().dim())
             .with(self.offset(offset))
             .named(format!("deleted:{}", self.log.name), Tone::Dim)
             .label(format!("Offset {offset}: {why}"))

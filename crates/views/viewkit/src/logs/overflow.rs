@@ -1,8 +1,9 @@
 //! The row that stands for the partitions that have no lane of their own.
 
-use picture::{Area, Item, Part, Shade, Tone, marks, text};
+use picture::{Area, Item, ItemId, Part, Shade, Tone, marks, text};
 
 use super::Topic;
+use crate::font_size;
 
 /// Bars in the row. With more partitions, neighbors share a bar.
 const BARS_MAX: usize = 48;
@@ -25,13 +26,16 @@ impl Overflow {
         let partition = |number: &u32| topic.now?.partitions.get(*number as usize);
         let counts: Vec<u64> = self.hidden.iter().filter_map(partition).map(|state| state.record_count).collect();
         let mut item = Item::new("more-partitions").with(marks::lane(self.area));
-        item.names =
-            self.hidden.iter().map(|number| (format!("partition:{}-{number}", topic.name), Tone::Ink)).collect();
+        item.names = self
+            .hidden
+            .iter()
+            .map(|number| (ItemId::partition_of(topic.name, *number).to_string(), Tone::Ink))
+            .collect();
         if counts.is_empty() {
             return item;
         }
         let partitions = units::count(counts.len(), "more partition");
-        let caption = text(self.area.at(0.0, 0.5).offset(10.0, 0.0), &partitions).size(12.0).dim();
+        let caption = text(self.area.at(0.0, 0.5).offset(10.0, 0.0), &partitions).size(font_size::SMALL).dim();
         let caption = caption.fit(self.area.width - 20.0);
         let chart = self.area.inset(10.0, 3.0).split_left(caption.width(), 10.0).1;
         let sums: Vec<u64> = counts.chunks(counts.len().div_ceil(BARS_MAX)).map(|some| some.iter().sum()).collect();

@@ -13,9 +13,8 @@ use crate::panels::configs::in_force;
 use crate::session::Session;
 
 /// A broker: its process, its place in the cluster, its settings.
-pub(super) fn broker(session: &Session, side: usize, name: &str) -> Option<Html> {
+pub(super) fn broker(session: &Session, side: usize, id: u32) -> Option<Html> {
     let snapshot = session.snapshot(side);
-    let id: u32 = name.parse().ok()?;
     let broker: &BrokerSnapshot = snapshot.brokers.iter().find(|known| known.id == id)?;
     let is = |truth: bool, yes: &'static str, no: &'static str| text(if truth { yes } else { no });
     let replicas = snapshot.topics.iter().flat_map(|topic| &topic.partitions).flat_map(|partition| &partition.logs);

@@ -1,9 +1,9 @@
 //! The log of the compaction picture: a column for each offset, inside the card of its segment.
 
 use engine::transaction::MarkerKind;
-use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, curve, font, marks, point, text};
+use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Shade, Tone, curve, font, marks, point, text};
 use units::grouped;
-use viewkit::logs;
+use viewkit::{font_size, logs};
 
 use super::slots::{Content, Slot};
 use crate::storage::model::Model;
@@ -58,7 +58,14 @@ pub fn draw_segments(picture: &mut Picture, model: &Model<'_>, grid: Grid) {
         let id = format!("segment:{}", segment.base_offset);
         let item =
             Item::new(&id).with(body).with(Part::icon(icon, title.at(0.0, 0.55).offset(5.0, 0.0), 11.0, tone)).with(
-                line(title.at(0.0, 0.55).offset(15.0, 0.0), &wordings, 12.0, Face::Bold, title.width - 12.0).tone(tone),
+                line(
+                    title.at(0.0, 0.55).offset(15.0, 0.0),
+                    &wordings,
+                    font_size::SMALL,
+                    Face::Bold,
+                    title.width - 12.0,
+                )
+                .tone(tone),
             );
         picture.add(item.named(name, tone).label(format!("{word} segment {}", segment.base_offset)).inside(model.id()));
     }
@@ -69,10 +76,11 @@ pub fn draw_segments(picture: &mut Picture, model: &Model<'_>, grid: Grid) {
 pub fn draw_slots(picture: &mut Picture, model: &Model<'_>, grid: Grid, slots: &[Slot]) {
     let pitch = grid.area.width / grid.columns as f32;
     let last = grouped(grid.first + grid.columns);
-    let stride = ((font::width(&last, 12.0, Face::Sans) + 4.0) / pitch).ceil() as u64;
+    let stride = ((font::width(&last, font_size::SMALL, Face::Sans) + 4.0) / pitch).ceil() as u64;
     for (place, slot) in slots.iter().enumerate() {
         let (offset, area) = (slot.offset, grid.chip(slot.offset));
-        let number = text(area.at(0.5, 1.0).offset(0.0, NUMBERS / 2.0), grouped(offset)).size(12.0).dim().middle();
+        let number =
+            text(area.at(0.5, 1.0).offset(0.0, NUMBERS / 2.0), grouped(offset)).size(font_size::SMALL).dim().middle();
         if offset.is_multiple_of(stride) && grid.area.holds(number.bounds()) {
             picture.add(Item::new(format!("number:{offset}")).with(number));
         }
@@ -93,12 +101,18 @@ pub fn draw_slots(picture: &mut Picture, model: &Model<'_>, grid: Grid, slots: &
 
 fn chip(model: &Model<'_>, slot: &Slot, area: Area) -> Item {
     let (offset, tone) = (slot.offset, model.run.keys.of(slot.key()).tone);
-    let (size, body) = (if area.width >= 44.0 && area.height >= 50.0 { 16.0 } else { 12.0 }, Part::rect(area, 6.0));
+    let (size, body) = (
+        if area.width >= 44.0 && area.height >= 50.0 { font_size::TITLE } else { font_size::SMALL },
+        Part::rect(area, 6.0),
+    );
     let key = logs::key_label(slot.key());
     let key_line = |share: f32| {
         let words = line(area.at(0.5, share), &[key], size, Face::Bold, area.width - 2.0);
-        let words =
-            if words.width() > 0.0 { words } else { text(words.at, key).size(12.0).bold().fit(area.width - 2.0) };
+        let words = if words.width() > 0.0 {
+            words
+        } else {
+            text(words.at, key).size(font_size::SMALL).bold().fit(area.width - 2.0)
+        };
         words.middle()
     };
     let item = Item::new(format!("record:{offset}"));
@@ -131,7 +145,7 @@ fn chip(model: &Model<'_>, slot: &Slot, area: Area) -> Item {
                 .label(format!("Offset {offset}: {key} = {value}"))
         }
     };
-    let item = item.named(format!("key:{key}"), tone).floating();
+    let item = item.named(ItemId::key(key), tone).floating();
     item.enters_from(area.center().offset(0.0, -60.0)).exits_along([area.center().offset(0.0, area.height + 70.0)])
 }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use moves::actions;
 use moves::actions::Verb;
 use picture::{Area, Face, Item, ItemId, Part, Picture, Tone, marks};
-use viewkit::{Offers, logs};
+use viewkit::{Offers, font_size, gap, logs};
 
 use super::slots::{Content, Slot};
 use crate::storage::model::Model;
@@ -61,10 +61,11 @@ impl<'a> Table<'a> {
 
     pub fn draw(&self, picture: &mut Picture, model: &Model<'_>, id: &str, titles: [&str; 2], area: Area) {
         let (row, heading) = match area.height > 40.0 {
-            true => area.split_bottom(26.0, 2.0),
-            false => area.split_right(area.width - 54.0, 4.0),
+            true => area.split_bottom(26.0, gap::TIGHT),
+            false => area.split_right(area.width - 54.0, gap::SMALL),
         };
-        let title = line(heading.at(0.0, 0.5), &titles, 12.0, Face::Bold, heading.width.min(area.width - 130.0));
+        let title =
+            line(heading.at(0.0, 0.5), &titles, font_size::SMALL, Face::Bold, heading.width.min(area.width - 130.0));
         let item = Item::new(id).with(Part::rect(area, 8.0)).with(title).named(id, Tone::Ink);
         picture.add(item.label(titles[0]).inside(model.id()));
         let (mut room, total, size) = (row, self.values.len(), if row.width >= 560.0 { 14.0 } else { 12.0 });

@@ -2,6 +2,7 @@
 
 use picture::{Area, Face, Item, Part, Picture, Point, Shade, Tone, curve, font, marks, point};
 use units::{count, grouped};
+use viewkit::{font_size, gap};
 
 use super::search::Search;
 use crate::storage::query::Query;
@@ -28,12 +29,13 @@ fn cell(id: String, area: Area, [upper, lower]: [&[String]; 2], how: Use) -> Ite
         Use::Checked => (body.fill(SEARCH.shade(Shade::Tint)).stroke(SEARCH.shade(Shade::Vivid), 1.25), SEARCH),
         Use::Found => (body.fill(SEARCH.shade(Shade::Text)), Tone::Panel),
     };
-    let (size, spread) = if area.height >= 40.0 && area.width >= 112.0 { (13.0, 8.5) } else { (12.0, 7.3) };
+    let (size, spread) =
+        if area.height >= 40.0 && area.width >= 112.0 { (font_size::BODY, 8.5) } else { (font_size::SMALL, 7.3) };
     let at = |y: f32| area.center().offset(0.0, y);
     Item::new(id)
         .with(body)
         .with(line(at(-spread), upper, size, Face::Bold, area.width - 4.0).middle().tone(ink))
-        .with(line(at(spread), lower, 12.0, Face::Sans, area.width - 4.0).middle().tone(ink))
+        .with(line(at(spread), lower, font_size::SMALL, Face::Sans, area.width - 4.0).middle().tone(ink))
         .label(format!("{}, {}", upper[0], lower[0]))
 }
 
@@ -65,7 +67,7 @@ pub fn draw_index(picture: &mut Picture, search: &Search<'_>, area: Area) -> Are
     }
     funnel = funnel.with_all(remark.map(|row| note(row.at(1.0, 0.5), &wordings, row.width).end()));
     picture.add(if funnel.parts.is_empty() { funnel.with(Part::rect(cells, 8.0)) } else { funnel });
-    let column = |place: usize| cells.column(place, 3, 6.0);
+    let column = |place: usize| cells.column(place, 3, gap::MEDIUM);
     let before = search.entry.and_then(|entry| entry.checked_sub(1));
     let after = Some(search.entry.map_or(0, |entry| entry + 1)).filter(|after| *after < entries);
     for (place, entry) in [before, search.entry, after].into_iter().enumerate() {
@@ -114,11 +116,12 @@ fn shown_batches(search: &Search<'_>, slots: usize) -> Vec<Option<usize>> {
 /// Draws the batches around the scan. Returns the way of the scan, from above its first batch to above its last.
 pub fn draw_log(picture: &mut Picture, search: &Search<'_>, area: Area) -> Vec<Point> {
     let (cells, remark) = open(picture, search, ".log", area, HOP - 4.0);
-    let widest = font::width(&format!("byte {}", grouped(search.segment.size_bytes)), 12.0, Face::Sans) + 14.0;
+    let widest =
+        font::width(&format!("byte {}", grouped(search.segment.size_bytes)), font_size::SMALL, Face::Sans) + 14.0;
     let slots = ((cells.width / widest) as usize).clamp(4, CELLS_MAX);
     let mut tops = Vec::new();
     for (column, place) in shown_batches(search, slots).into_iter().enumerate() {
-        let area = cells.column(column, slots, 4.0);
+        let area = cells.column(column, slots, gap::SMALL);
         let how = match place {
             Some(place) if place == search.found => Use::Found,
             Some(place) if !(search.first..search.found).contains(&place) => Use::Unneeded,
@@ -150,7 +153,8 @@ pub fn draw_log(picture: &mut Picture, search: &Search<'_>, area: Area) -> Vec<P
     };
     let hops: Vec<Vec<Point>> = tops.windows(2).map(hop).collect();
     let result = [format!("Found offset {}", grouped(search.offset)), format!("Offset {}", grouped(search.offset))];
-    let result = remark.map(|row| line(row.at(1.0, 0.5), &result, 13.0, Face::Bold, row.width).end().tone(SEARCH));
+    let result =
+        remark.map(|row| line(row.at(1.0, 0.5), &result, font_size::BODY, Face::Bold, row.width).end().tone(SEARCH));
     let arrows = hops.iter().filter(|_| rise >= 10.0).map(|hop| Part::arrow(hop.clone(), SEARCH, 1.75));
     picture.add(Item::new("hops").with_all(arrows).with_all(result));
     tops.first().copied().into_iter().chain(hops.concat()).chain(tops.last().copied()).collect()

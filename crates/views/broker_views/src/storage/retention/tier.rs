@@ -2,6 +2,7 @@
 
 use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Point, Shade, Tone, font, marks, point};
 use units::grouped;
+use viewkit::{font_size, gap};
 
 use super::axis::{Axis, Limit, Span};
 use crate::storage::query::Query;
@@ -30,7 +31,7 @@ impl<'a> Tier<'a> {
     pub fn new(id: &'static str, axis: &'a Axis, area: Area, has_consumers: bool) -> Tier<'a> {
         let (spans, limit) =
             if id == "disk" { (&axis.local, axis.local_limit) } else { (&axis.remote, axis.remote_limit) };
-        let inner = area.inset(6.0, 0.0).split_top(TITLE, 2.0).1;
+        let inner = area.inset(6.0, 0.0).split_top(TITLE, gap::TIGHT).1;
         let has_pin = has_consumers && inner.height >= 76.0;
         let (below, inner) = inner.split_bottom(if has_pin { PIN + 12.0 } else { (inner.height * 0.1).min(16.0) }, 0.0);
         let track = inner.split_right(if axis.is_size { 0.0 } else { (area.width * 0.07).max(26.0) }, 0.0).1;
@@ -81,8 +82,8 @@ impl<'a> Tier<'a> {
         let pill = Area::new(left.min(heading.right() - width), heading.y + 4.0, width, 20.0);
         let (before, after) = (pill.x - heading.x, heading.right() - pill.right());
         let name = match before >= after || before >= 170.0 {
-            true => line(heading.at(0.0, 0.55), title, 13.0, Face::Bold, before - 4.0),
-            false => line(heading.at(1.0, 0.55), title, 13.0, Face::Bold, after - 4.0).end(),
+            true => line(heading.at(0.0, 0.55), title, font_size::BODY, Face::Bold, before - 4.0),
+            false => line(heading.at(1.0, 0.55), title, font_size::BODY, Face::Bold, after - 4.0).end(),
         };
         let past = area.split_left(if is_in_view { x - area.x } else { 0.0 }, 0.0).0;
         let lane =
@@ -110,7 +111,7 @@ impl<'a> Tier<'a> {
         let item = Item::new("deleted")
             .with(Part::rect(area, 8.0).stroke(tone, 1.5).dash(Dash::Dashed))
             .with_all(is_tall.then(|| Part::icon(Icon::Cross, at(-30.0), 14.0, tone)))
-            .with(line(at(-8.0), &[word, "Gone"], 13.0, Face::Bold, area.width - 4.0).middle().tone(tone))
+            .with(line(at(-8.0), &[word, "Gone"], font_size::BODY, Face::Bold, area.width - 4.0).middle().tone(tone))
             .with(note(at(8.0), &[range.as_str(), range.trim_start_matches("offsets ")], area.width - 4.0).middle());
         picture.add(item.named("deleted", tone).label(format!("{word}: {range}")).inside(self.id));
     }
@@ -130,12 +131,12 @@ impl<'a> Tier<'a> {
                 // Under the dot, and clear of the segment's offsets.
                 let range = offsets(span.base_offset, span.last_offset.unwrap_or(0));
                 let room = if is_shown && area.height >= 56.0 {
-                    area.width - 18.0 - font::width(&range, 12.0, Face::Sans)
+                    area.width - 18.0 - font::width(&range, font_size::SMALL, Face::Sans)
                 } else {
                     0.0
                 };
                 let at = bar(*area).at(1.0, 1.0).offset(0.0, 9.0);
-                let item = item.with(line(at, &["Newest record", "Newest"], 12.0, Face::Bold, room).end());
+                let item = item.with(line(at, &["Newest record", "Newest"], font_size::SMALL, Face::Bold, room).end());
                 picture.add(item.exits_along([bar(*area).at(1.0, 0.5).offset(-4.0, area.height * 0.9)]));
             }
         }

@@ -3,8 +3,8 @@
 use engine::sorting::Order;
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Tone, font, marks, point, text};
-use viewkit::Offers;
+use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Tone, font, marks, point, text};
+use viewkit::{Offers, font_size};
 
 use super::{Lookup, LookupPhase};
 use crate::ownership::unowned;
@@ -29,7 +29,8 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, slot: Area) 
     ids.order();
     let (note, area) = area.split_bottom(if total > most { 16.0 } else { 0.0 }, 0.0);
     if total > most {
-        let more = text(note.at(1.0, 0.6), format!("{most} of {total} brokers shown")).size(12.0).dim().end();
+        let more =
+            text(note.at(1.0, 0.6), format!("{most} of {total} brokers shown")).size(font_size::SMALL).dim().end();
         picture.add(Item::new("brokers").with(more));
     }
     let is_found = lookup.phase == LookupPhase::Leader;
@@ -39,7 +40,7 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, slot: Area) 
         let content = content_area(card);
         let line = Area::around(point(content.center().x, (card.y + content.y) / 2.0), content.width, 24.0);
         let offers = Offers::of(lookup.input, |state| actions::broker(state, id));
-        let names = (format!("broker:{id}"), format!("Broker {id}"));
+        let names = (ItemId::Broker(id).to_string(), format!("Broker {id}"));
         let rest = offers.place(picture, (&names.0, &names.1), &[&[Verb::Kill, Verb::Start]], line, 40.0);
         picture.add(broker(lookup, id, card, rest.width, is_found && !is_host && replicas.contains(&id)));
         if is_host {
@@ -58,7 +59,7 @@ fn content_area(card: Area) -> Area {
 }
 
 fn broker(lookup: &Lookup<'_>, id: u32, card: Area, title_room: f32, is_follower: bool) -> Item {
-    let (name, is_up, content_area) = (format!("broker:{id}"), lookup.is_up(id), content_area(card));
+    let (name, is_up, content_area) = (ItemId::Broker(id).to_string(), lookup.is_up(id), content_area(card));
     let (tone, icon) = if is_up { (tone(id), Icon::Server) } else { (Tone::Bad, Icon::Bolt) };
     let body = if is_up {
         marks::tinted_card(card, tone)
@@ -72,9 +73,12 @@ fn broker(lookup: &Lookup<'_>, id: u32, card: Area, title_room: f32, is_follower
     let title = font::first_that_fits(&titles, size, Face::Bold, title_room - 20.0);
     let title = text(at.offset(12.0, 0.0), title).size(size).bold().tone(tone);
     let roles = [format!("Has a replica of P{}", lookup.number), "Replica".to_owned()];
-    let role = text(content_area.center(), font::first_that_fits(&roles, 13.0, Face::Sans, content_area.width - 4.0))
-        .dim()
-        .middle();
+    let role = text(
+        content_area.center(),
+        font::first_that_fits(&roles, font_size::BODY, Face::Sans, content_area.width - 4.0),
+    )
+    .dim()
+    .middle();
     let outline = Part::rect(content_area, 9.0).stroke(Tone::Faint, 1.0).dash(Dash::Dashed);
     let replica = is_follower.then(|| [outline, role.into()]).into_iter().flatten();
     let item = Item::new(&name).with(body).with(Part::icon(icon, at, 15.0, tone)).with(title).with_all(replica);
@@ -98,10 +102,11 @@ fn add_group(picture: &mut Picture, lookup: &Lookup<'_>, card: Area, slot: Area)
     let titles =
         if is_led { ["Group coordinator", "Coordinator", "Leader"] } else { ["No coordinator", "Down", "Down"] };
     let (room, is_tall) = (content_area.width - 6.0, content_area.height >= 76.0);
-    let size = if room >= 170.0 && content_area.height >= 42.0 { 16.0 } else { 12.0 };
+    let size = if room >= 170.0 && content_area.height >= 42.0 { font_size::TITLE } else { font_size::SMALL };
     let at = content_area.center().offset(0.0, if is_tall { 4.0 } else { -8.0 });
     let title = text(at, font::first_that_fits(&titles, size, Face::Bold, room)).size(size).bold();
-    let status = text(at.offset(0.0, size + 4.0), font::first_that_fits(&status, 12.0, Face::Sans, room)).size(12.0);
+    let status = text(at.offset(0.0, size + 4.0), font::first_that_fits(&status, font_size::SMALL, Face::Sans, room))
+        .size(font_size::SMALL);
     let sign = Part::icon(if is_led { Icon::Crown } else { Icon::Cross }, at.offset(0.0, -24.0), 22.0, Tone::Panel);
     let [body, stripes] = unowned(content_area, 9.0);
     let item = Item::new("coordinator").with(body.fill(tone)).with(stripes.opacity(if is_led { 0.0 } else { 0.2 }));
