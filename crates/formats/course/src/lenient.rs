@@ -71,6 +71,11 @@ pub(crate) fn plain_json(text: &str) -> Option<String> {
     String::from_utf8(bytes).ok()
 }
 
+/// A time such as `1.5 s`, in the form that the engine reads.
+pub(crate) fn strict_duration(text: &str) -> Option<String> {
+    units::parse_duration(text).map(|micros| format!("{micros} us"))
+}
+
 /// Rewrites the values of a scenario's tree.
 pub(crate) fn normalize(tree: &mut Value) {
     match tree {
@@ -88,9 +93,7 @@ pub(crate) fn normalize_field(field: &str, value: &mut Value) {
         }
         // The keys of these maps are the user's names, not fields.
         ("choices" | "coordinators" | "offsets", _) => None,
-        (_, Value::String(text)) if DURATION_FIELDS.contains(&field) => {
-            units::parse_duration(text).map(|micros| format!("{micros} us").into())
-        }
+        (_, Value::String(text)) if DURATION_FIELDS.contains(&field) => strict_duration(text).map(Value::from),
         ("bandwidth" | "batch_size" | "value_size", Value::String(text)) if units::may_mean_bits(text) => None,
         ("bandwidth", Value::String(text)) => {
             units::parse_rate(text, SECOND).map(|rate| format!("{} B", rate.amount()).into())

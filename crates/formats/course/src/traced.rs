@@ -1,5 +1,8 @@
 //! Deserializes a JSON tree and tracks the path to the value that fails. Every format goes through this one
 //! deserializer, so each type's `Deserialize` code is compiled once, which keeps the wasm module small.
+//!
+//! `serde_path_to_error` on a `Value` is nearly as small, but it fills a struct from a list by position. It would take
+//! `action = ["Kill"]` for a button that does nothing.
 
 use std::fmt::{self, Display, Formatter};
 

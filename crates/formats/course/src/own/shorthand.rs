@@ -13,6 +13,7 @@ pub(super) fn lesson(tree: &mut Value) -> Option<String> {
     // Editors find the schema of a JSON file by this field.
     fields.remove("$schema");
     items(fields, "step").for_each(step);
+    items(fields, "prediction").for_each(prediction);
     for control in items(fields, "control") {
         control.get_mut("choices").and_then(Value::as_array_mut).into_iter().flatten().for_each(choice);
     }
@@ -42,11 +43,43 @@ fn step(step: &mut Map<String, Value>) {
             lenient::normalize_field(field, value);
         }
     }
+    table(step, "done").into_iter().for_each(condition);
+    table(step, "goal").into_iter().for_each(goal);
     // `choices = [2, 3]` and `answer = 3`.
     for (_, value) in entries(step, "question") {
         match value {
             Value::Array(choices) => choices.iter_mut().for_each(as_text),
             other => as_text(other),
+        }
+    }
+}
+
+/// A goal, or one of its checks.
+fn goal(fields: &mut Map<String, Value>) {
+    durations(fields, &["play", "within", "wait"]);
+    fields.get_mut("after").into_iter().for_each(lenient::normalize);
+    table(fields, "done").into_iter().for_each(condition);
+    items(fields, "check").for_each(goal);
+}
+
+fn condition(fields: &mut Map<String, Value>) {
+    durations(fields, &["at"]);
+    items(fields, "of").for_each(condition);
+}
+
+fn prediction(fields: &mut Map<String, Value>) {
+    fields.get_mut("commands").into_iter().for_each(lenient::normalize);
+    if let Some(compute) = table(fields, "compute") {
+        durations(compute, &["at", "by", "from", "to", "within"]);
+    }
+}
+
+fn durations(fields: &mut Map<String, Value>, names: &[&str]) {
+    for name in names {
+        if let Some(Value::String(text)) = fields.get_mut(*name)
+            && let Some(strict) = lenient::strict_duration(text)
+        {
+            *text = strict;
         }
     }
 }
@@ -70,7 +103,11 @@ fn items<'a>(fields: &'a mut Map<String, Value>, name: &str) -> impl Iterator<It
     fields.get_mut(name).and_then(Value::as_array_mut).into_iter().flatten().filter_map(Value::as_object_mut)
 }
 
+fn table<'a>(fields: &'a mut Map<String, Value>, name: &str) -> Option<&'a mut Map<String, Value>> {
+    fields.get_mut(name)?.as_object_mut()
+}
+
 /// The fields of a table.
 fn entries<'a>(fields: &'a mut Map<String, Value>, name: &str) -> impl Iterator<Item = (&'a String, &'a mut Value)> {
-    fields.get_mut(name).and_then(Value::as_object_mut).into_iter().flatten()
+    table(fields, name).into_iter().flatten()
 }

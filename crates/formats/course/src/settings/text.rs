@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize, Serializer};
 
 use super::side::side;
 use super::{KeyKind, Settings, Side};
-use crate::suggest;
+use crate::{lenient, suggest};
 
 /// The names of all settings. `NAME` is a placeholder, such as for a producer, a consumer or a Kafka config.
 pub const NAMES: [&str; 42] = [
@@ -363,7 +363,8 @@ fn explicit(value: &str) -> Result<i32, InputError> {
 
 fn duration(name: &str, value: &str) -> Result<Duration, InputError> {
     // No valid duration is long enough to be truncated, so this affects only error messages.
-    Duration::parse(&short(value)).map_err(|message| InputError::new("settings.value", message).at(name))
+    let text = lenient::strict_duration(value).unwrap_or_else(|| short(value));
+    Duration::parse(&text).map_err(|message| InputError::new("settings.value", message).at(name))
 }
 
 /// `linger.ms` takes whole milliseconds, and rounding would silently change the value.

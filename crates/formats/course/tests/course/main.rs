@@ -2,3 +2,4 @@
 
 mod markdown;
 mod own_secrets;
+mod own_values;
