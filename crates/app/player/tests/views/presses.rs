@@ -8,7 +8,7 @@ use picture::{Action, ControlKind, Picture, Size, check};
 use player::{LessonRunner, Opening, Player};
 use views::{Subject, View};
 
-use crate::sampling::{self, Dice};
+use crate::sampling::Dice;
 use crate::support::is_chosen;
 
 /// Each seed starts afresh, with another size and scenario. That makes 200 presses in each view.
