@@ -1,10 +1,8 @@
-//! What must be true of a partition once everything has come to rest, whatever was done to it before.
-//!
-//! The crash matrix and the fuzz of transactions both ask for it.
+//! Invariants of a partition after a run has settled. The crash matrix and the transaction fuzzer both check them.
 
 use engine::snapshot::{Fate, LogRecord, PartitionSnapshot};
 
-/// No transaction is open, and readers of committed data reach the end.
+/// No transaction is open, and `read_committed` consumers reach the end of the log.
 pub(crate) fn ends_clean(partition: &PartitionSnapshot) -> Result<(), String> {
     let PartitionSnapshot { last_stable_offset, high_watermark, log_end_offset, .. } = partition;
     if last_stable_offset != log_end_offset || high_watermark != log_end_offset {
@@ -22,7 +20,7 @@ pub(crate) fn is_data(record: &&LogRecord) -> bool {
     record.origin.is_none_or(|origin| origin.marker.is_none())
 }
 
-/// Whether a reader of committed data gets a record.
+/// Whether a `read_committed` consumer receives a record.
 pub(crate) fn is_committed(record: &&LogRecord) -> bool {
     is_data(record) && record.origin.is_none_or(|origin| !matches!(origin.fate, Some(Fate::Aborted | Fate::Open)))
 }

@@ -1,7 +1,5 @@
-//! The crash matrix: one transaction, a fault before and after everything that happens in it, and what must
-//! be true when the fault is over.
-//!
-//! Deliberately not here: random runs (`fuzz`), and what the client's calls answer, which the recordings tell.
+//! The crash matrix: runs one transaction with a fault before and after each of its events, and checks the invariants
+//! after recovery. The results of the client's calls are tested by the recordings.
 
 use std::collections::BTreeMap;
 
@@ -14,20 +12,20 @@ use serde_json::json;
 
 use crate::at_rest::{ends_clean, is_committed};
 
-/// How long a fault lasts: longer than the session of a broker, so that others take its place.
+/// How long a fault lasts: longer than a broker's session, so that a failover happens.
 const FAULT: Duration = Duration::from_secs(15);
-/// When everything must be settled: the delivery timeout, and the transaction's timeout with its scan.
+/// The time to settle: the delivery timeout, plus the transaction timeout and its cleanup interval.
 const SETTLED: Duration = Duration::from_secs(260);
-/// What is left of a run for which nothing more is to be expected.
-const CALM: Duration = Duration::from_secs(2);
+/// How long a run continues once nothing more is expected to happen.
+const QUIET_PERIOD: Duration = Duration::from_secs(2);
 /// Steps of a run without a fault, at most.
 const STEPS_MAX: usize = 5_000;
 /// The producer, its transactional id, and its topic.
 const PRODUCER: &str = "A";
 
-/// What a family of cases has in common.
+/// The parameters that a family of cases shares.
 #[derive(Clone, Copy, Debug)]
-pub struct Setting {
+pub struct Parameters {
     /// Partitions that take part: the leaders are brokers 2, 3 and 1, the coordinator is broker 1.
     pub partitions: u32,
     /// `transaction.version`.
@@ -36,14 +34,13 @@ pub struct Setting {
     pub end: MarkerKind,
 }
 
-/// What goes wrong.
 #[derive(Clone, Copy, Debug)]
 enum Fault {
     /// The producer's process dies and is started again.
     Producer,
     /// A broker is killed and started again.
     Broker(u32),
-    /// Nothing gets through between two nodes for a while.
+    /// The link between two nodes is cut for a while.
     Link(&'static str, &'static str),
 }
 
@@ -72,16 +69,16 @@ struct Run {
 }
 
 impl Run {
-    fn new(setting: Setting) -> Run {
+    fn new(parameters: Parameters) -> Run {
         let assignment: Vec<_> =
-            [[2, 3, 1], [3, 1, 2], [1, 2, 3]].into_iter().take(setting.partitions as usize).collect();
+            [[2, 3, 1], [3, 1, 2], [1, 2, 3]].into_iter().take(parameters.partitions as usize).collect();
         let scenario = json!({
             "name": "crash",
             "cluster": {
                 "brokers": 3,
                 "coordinators": { "tx": 1 },
                 "configs": { "min.insync.replicas": "2" },
-                "features": { "transaction.version": setting.transaction_version },
+                "features": { "transaction.version": parameters.transaction_version },
             },
             "topic": [{ "name": "t", "assignment": assignment }],
             "producer": [producer()],
@@ -107,23 +104,23 @@ impl Run {
         self.simulation.run_until(until, &mut self.trace);
     }
 
-    /// The application's whole program, each call behind the one before.
-    fn give_program(&mut self, setting: Setting) {
+    /// Queues all of the application's calls, in order.
+    fn queue_calls(&mut self, parameters: Parameters) {
         let name = || PRODUCER.to_owned();
         self.act(&Command::InitTransactions { producer: name(), timeout_ms: None });
         self.act(&Command::BeginTransaction { producer: name() });
-        for partition in 0..setting.partitions {
+        for partition in 0..parameters.partitions {
             self.act(&send(partition));
         }
         // An abort drops what has not been sent, so that there would be little to abort.
         self.act(&Command::Flush { producer: name(), timeout_ms: None });
-        self.act(&match setting.end {
+        self.act(&match parameters.end {
             MarkerKind::Commit => Command::CommitTransaction { producer: name(), timeout_ms: None },
             MarkerKind::Abort => Command::AbortTransaction { producer: name(), timeout_ms: None },
         });
     }
 
-    fn strike(&mut self, fault: Fault) {
+    fn inject(&mut self, fault: Fault) {
         self.act(&match fault {
             Fault::Producer => Command::Crash { client: PRODUCER.to_owned() },
             Fault::Broker(broker) => Command::KillBroker { broker },
@@ -131,7 +128,7 @@ impl Run {
         });
     }
 
-    fn cure(&mut self, fault: Fault) {
+    fn repair(&mut self, fault: Fault) {
         match fault {
             Fault::Producer => {
                 let spec = serde_json::from_value::<ProducerSpec>(producer()).expect("it is written below");
@@ -157,20 +154,20 @@ fn send(partition: u32) -> Command {
     serde_json::from_value(send).expect("it is written above")
 }
 
-/// Runs every case of a setting; returns how many there were. Panics with the case that breaks a rule.
-pub fn run(setting: Setting) -> u64 {
-    let points = points(setting);
+/// Runs every case with these parameters, and returns their number. Panics with the case that violates an invariant.
+pub fn run(parameters: Parameters) -> u64 {
+    let points = points(parameters);
     let mut cases = 0;
     for (point, before) in points.iter().enumerate() {
         for fault in FAULTS {
             let mut run = before.clone();
-            run.strike(fault);
+            run.inject(fault);
             run.pass(FAULT);
-            run.cure(fault);
+            run.repair(fault);
             run.pass(SETTLED);
-            check(setting, &run).unwrap_or_else(|broken| {
+            check(parameters, &run).unwrap_or_else(|broken| {
                 let at = before.simulation.now();
-                panic!("{setting:?}, {fault:?} at point {point} ({at}): {broken}")
+                panic!("{parameters:?}, {fault:?} at point {point} ({at}): {broken}")
             });
             cases += 1;
         }
@@ -178,18 +175,18 @@ pub fn run(setting: Setting) -> u64 {
     cases
 }
 
-/// The instants between two things that happen in a run without a fault, first to last.
-fn points(setting: Setting) -> Vec<Run> {
-    let mut run = Run::new(setting);
-    run.give_program(setting);
-    // What has happened so far is the same in all cases and is not looked at.
+/// The states between consecutive events of a run without a fault, in order.
+fn points(parameters: Parameters) -> Vec<Run> {
+    let mut run = Run::new(parameters);
+    run.queue_calls(parameters);
+    // The events so far are the same in all cases, and are not checked.
     run.trace.clear();
     let mut points = vec![run.clone()];
     let mut quiet_since = run.simulation.now();
     for _ in 0..STEPS_MAX {
-        let is_over = run.simulation.next_time().is_none_or(|next| next.since(quiet_since) > CALM);
+        let is_over = run.simulation.next_time().is_none_or(|next| next.since(quiet_since) > QUIET_PERIOD);
         if is_over {
-            check(setting, &run).unwrap_or_else(|broken| panic!("{setting:?} without a fault: {broken}"));
+            check(parameters, &run).unwrap_or_else(|broken| panic!("{parameters:?} without a fault: {broken}"));
             return points;
         }
         let told = run.trace.len();
@@ -199,10 +196,10 @@ fn points(setting: Setting) -> Vec<Run> {
             points.push(Run { trace: Vec::new(), ..run.clone() });
         }
     }
-    panic!("{setting:?}: the transaction does not end");
+    panic!("{parameters:?}: the transaction does not end");
 }
 
-/// Whether an event belongs to the transaction, and not to replication that goes on anyway.
+/// Whether an event belongs to the transaction, rather than to background replication.
 fn is_of_transaction(event: &Event) -> bool {
     match &event.kind {
         EventKind::MessageArrived { message } => message.is_notable,
@@ -212,8 +209,8 @@ fn is_of_transaction(event: &Event) -> bool {
     }
 }
 
-/// What must be true at the end.
-fn check(setting: Setting, run: &Run) -> Result<(), String> {
+/// Checks the invariants at the end of a case.
+fn check(parameters: Parameters, run: &Run) -> Result<(), String> {
     let snapshot = run.simulation.snapshot(1_000);
     let known = snapshot.transactions.iter().find(|known| &*known.transactional_id == "tx");
     let states = known.iter().flat_map(|known| &known.log).filter_map(|entry| entry.state);
@@ -226,20 +223,20 @@ fn check(setting: Setting, run: &Run) -> Result<(), String> {
             *committed.entry(value).or_default() += 1;
         }
     }
-    let expected = if is_decided { setting.partitions } else { 0 };
+    let expected = if is_decided { parameters.partitions } else { 0 };
     if committed.len() as u32 != expected || committed.values().any(|count| *count != 1) {
-        return Err(format!("PrepareCommit durable: {is_decided}, but committed readers see {committed:?}"));
+        return Err(format!("PrepareCommit durable: {is_decided}, but read_committed consumers see {committed:?}"));
     }
     // The last call of the first instance is the one that ends the transaction.
-    let end = u64::from(setting.partitions) + 3;
+    let end = u64::from(parameters.partitions) + 3;
     let returned = run.simulation.outcome(end).is_some_and(|outcome| outcome.status == Status::Done);
-    if returned && is_decided != (setting.end == MarkerKind::Commit) {
-        return Err(format!("the call {:?} returned, PrepareCommit durable: {is_decided}", setting.end));
+    if returned && is_decided != (parameters.end == MarkerKind::Commit) {
+        return Err(format!("the call {:?} returned, PrepareCommit durable: {is_decided}", parameters.end));
     }
     Ok(())
 }
 
-/// What a reader of committed data gets.
+/// The values that a `read_committed` consumer receives.
 fn committed_values(partition: &PartitionSnapshot) -> Vec<String> {
     let values = partition.records.iter().filter(is_committed).filter_map(|record| record.record.value.as_deref());
     values.map(str::to_owned).collect()

@@ -1,12 +1,12 @@
-//! Random groups of every protocol and assignor under faults, and the rules of their protocols.
+//! Random groups of every protocol and assignor under faults, and the protocols' invariants.
 //!
-//! No partition has two owners in one generation; everything that is subscribed to is owned once faults are over;
-//! what is committed stays, but for resets; and only those partitions stand still that the protocol stops.
+//! No partition has two owners in one generation. After recovery, every subscribed partition has an owner. Committed
+//! offsets are kept unless they are reset. Only the partitions that the protocol revokes are paused.
 
 mod acts;
-mod calm;
+mod extra_join;
 mod races;
-mod rest;
+mod settled;
 mod setup;
 mod watch;
 
@@ -24,14 +24,14 @@ use crate::Recording;
 use setup::Plan;
 use watch::Watch;
 
-/// How long the longest of all timeouts takes once every fault is over: a session, then a rebalance.
+/// The longest wait after the last fault: a session timeout, then a rebalance.
 const SETTLED: Duration = Duration::from_secs(150);
-/// For how many seconds faults are ended again, because a broker that was shutting down has to be started.
-const CURES: u64 = 30;
-/// One seed in so many is played again, backwards and forwards.
+/// Repairs are repeated for this many seconds, because a broker can only be restarted after its shutdown has finished.
+const REPAIR_SECONDS: u64 = 30;
+/// One in this many seeds is also replayed, backwards and forwards.
 const REPEATED: u64 = 10;
 
-/// A run, and what was done to it.
+/// A run and its commands.
 struct Run {
     simulation: Simulation,
     trace: Vec<Event>,
@@ -39,11 +39,11 @@ struct Run {
     standstill: DowntimeTracker,
     plans: Vec<Plan>,
     scenario: Scenario,
-    /// Every command with its moment, refused ones left out.
+    /// Every accepted command, with its moment.
     commands: Vec<TimedCommand>,
-    /// Whether offsets are set back, or forward, and topics are deleted.
+    /// Whether offsets are reset and topics are deleted.
     has_resets: bool,
-    /// What the newest instance of each name was given.
+    /// The spec of each consumer's latest instance.
     specs: BTreeMap<String, ConsumerSpec>,
     /// Groups in which some consumer began at the end of the log.
     late: Vec<String>,
@@ -78,12 +78,12 @@ impl Run {
         }
     }
 
-    /// Whether all members of a group read from the beginning on.
+    /// Whether all members of a group start at the earliest offset.
     fn starts_early(&self, group: &str) -> bool {
         !self.late.iter().any(|late| late == group)
     }
 
-    /// Does something; a refusal is an answer like any other.
+    /// Applies a command. A refusal is not a failure.
     fn act(&mut self, command: Command) -> bool {
         if !self.has_resets && is_reset(&command) {
             return false;
@@ -113,7 +113,9 @@ impl Run {
         }
         self.simulation.wait_until(until);
         self.check_events()?;
-        self.watch.see(&self.simulation.snapshot(0)).map_err(|broken| format!("at {}: {broken}", self.simulation.now()))
+        self.watch
+            .check_commits(&self.simulation.snapshot(0))
+            .map_err(|broken| format!("at {}: {broken}", self.simulation.now()))
     }
 
     fn check_events(&mut self) -> Result<(), String> {
@@ -126,7 +128,7 @@ impl Run {
     }
 }
 
-/// Offsets that an operator or an application sets, and records that go.
+/// Whether a command sets offsets or deletes records.
 fn is_reset(command: &Command) -> bool {
     matches!(
         command,
@@ -157,32 +159,32 @@ pub fn record(seed: u64) -> Recording {
 
 /// Starts a random scenario and gives it random commands.
 fn inject_faults(seed: u64) -> Result<(Stream, Run), String> {
-    let mut dice = Stream::new(seed, "groups", "");
-    let plans = setup::plans(&mut dice);
-    let scenario = setup::scenario(&mut dice, &plans);
-    let mut run = Run::new(scenario, plans, dice.below(2) == 0)?;
+    let mut random = Stream::new(seed, "groups", "");
+    let plans = setup::plans(&mut random);
+    let scenario = setup::scenario(&mut random, &plans);
+    let mut run = Run::new(scenario, plans, random.below(2) == 0)?;
     run.pass(Duration::from_millis(500))?;
-    let pause = if dice.below(2) == 0 { 900_000 } else { 4_000_000 };
-    for _ in 0..dice.below(50) + 15 {
-        acts::act(&mut dice, &mut run);
-        run.pass(Duration(dice.below(pause)))?;
+    let pause = if random.below(2) == 0 { 900_000 } else { 4_000_000 };
+    for _ in 0..random.below(50) + 15 {
+        acts::act(&mut random, &mut run);
+        run.pass(Duration(random.below(pause)))?;
     }
-    Ok((dice, run))
+    Ok((random, run))
 }
 
 fn play(seed: u64) -> Result<(), String> {
-    let (mut dice, mut run) = inject_faults(seed)?;
+    let (mut random, mut run) = inject_faults(seed)?;
     settle(&mut run)?;
-    rest::check(&run)?;
-    calm::check(&mut dice, &mut run)?;
-    if seed.is_multiple_of(REPEATED) { repeat(&mut dice, &run) } else { Ok(()) }
+    settled::check(&run)?;
+    extra_join::check(&mut random, &mut run)?;
+    if seed.is_multiple_of(REPEATED) { repeat(&mut random, &run) } else { Ok(()) }
 }
 
-/// Ends every fault and waits until nothing more is to be expected.
+/// Repairs every fault and waits for the run to settle.
 fn settle(run: &mut Run) -> Result<(), String> {
-    for _ in 0..CURES {
+    for _ in 0..REPAIR_SECONDS {
         let snapshot = run.simulation.snapshot(0);
-        for command in super::recovery::cures(&snapshot, false) {
+        for command in super::recovery::repairs(&snapshot, false) {
             run.act(command);
         }
         for found in &snapshot.consumers {
@@ -199,29 +201,29 @@ fn settle(run: &mut Run) -> Result<(), String> {
     for producer in run.scenario.producers.iter().map(|spec| spec.name.clone()).collect::<Vec<_>>() {
         run.act(Command::SetWorkload { producer, workload: None });
     }
-    for consumer in twins(run) {
+    for consumer in duplicate_instances(run) {
         run.act(Command::CloseConsumer { consumer, operation: Some("LEAVE_GROUP".to_string()) });
     }
     run.pass(SETTLED)
 }
 
-/// Consumers whose `group.instance.id` an earlier one has too: they would fence each other without end.
-fn twins(run: &Run) -> Vec<String> {
+/// Consumers that share their `group.instance.id` with an earlier one. They would fence each other forever.
+fn duplicate_instances(run: &Run) -> Vec<String> {
     let snapshot = run.simulation.snapshot(0);
     let mut seen = Vec::new();
-    let mut twins = Vec::new();
+    let mut duplicate_instances = Vec::new();
     for found in snapshot.consumers.iter().filter(|found| found.process == ClientProcess::Running) {
         let Some(own) = found.membership.as_ref().filter(|own| own.instance.is_some() && !own.is_closed) else {
             continue;
         };
         let key = (own.group.clone(), own.instance.clone());
-        if seen.contains(&key) { twins.push(found.name.to_string()) } else { seen.push(key) }
+        if seen.contains(&key) { duplicate_instances.push(found.name.to_string()) } else { seen.push(key) }
     }
-    twins
+    duplicate_instances
 }
 
 /// The same commands give the same run on a timeline, and a moment looks the same however it is reached.
-fn repeat(dice: &mut Stream, run: &Run) -> Result<(), String> {
+fn repeat(random: &mut Stream, run: &Run) -> Result<(), String> {
     let started = Timeline::with_commands(run.scenario.clone(), run.commands.clone(), ());
     let mut timeline = started.map_err(|error| error.to_string())?;
     let (end, hash) = (run.simulation.now(), run.simulation.trace_hash());
@@ -230,8 +232,8 @@ fn repeat(dice: &mut Stream, run: &Run) -> Result<(), String> {
         return Err("a second run differs".to_string());
     }
     for _ in 0..4 {
-        timeline.seek(engine::Time(dice.below(end.0 + 1)));
+        timeline.seek(engine::Time(random.below(end.0 + 1)));
     }
     timeline.seek(end);
-    if timeline.trace_hash() == hash { Ok(()) } else { Err("the end differs after jumping about".to_string()) }
+    if timeline.trace_hash() == hash { Ok(()) } else { Err("the end differs after seeking".to_string()) }
 }

@@ -1,6 +1,6 @@
-//! Random clusters, faults, commands and jumps in time, and the rules that hold for all of them.
+//! Random clusters, faults, commands and seeks, and the invariants that hold for all of them.
 //!
-//! A seed decides everything, so a seed that breaks a rule is its own reproduction. Nothing is timed.
+//! A run is determined by its seed, so a failing seed reproduces the failure. Nothing is timed.
 
 mod acts;
 mod at_rest;
@@ -25,24 +25,24 @@ use model::{Watch, Watched};
 pub use recording::Recording;
 
 /// Starts a random scenario and gives it random commands.
-fn inject_faults(seed: u64) -> (Stream, Watched, logs::Marks) {
-    let mut dice = Stream::new(seed, "fuzz", "");
-    let scenario = clusters::scenario(&mut dice);
+fn inject_faults(seed: u64) -> (Stream, Watched, logs::HighWatermarks) {
+    let mut random = Stream::new(seed, "fuzz", "");
+    let scenario = clusters::scenario(&mut random);
     let watch = Watch::new(seed, &scenario);
     let started = Timeline::new(scenario, watch);
     let mut timeline = started.unwrap_or_else(|error| panic!("seed {seed}: {error}"));
     let mut at = Time::ZERO;
-    let mut marks = logs::Marks::new();
-    let pause = if dice.below(2) == 0 { 900_000 } else { 4_000_000 };
-    for _ in 0..dice.below(16) + 3 {
-        at = at + Duration(dice.below(pause));
+    let mut watermarks = logs::HighWatermarks::new();
+    let pause = if random.below(2) == 0 { 900_000 } else { 4_000_000 };
+    for _ in 0..random.below(16) + 3 {
+        at = at + Duration(random.below(pause));
         timeline.advance_to(at);
-        logs::check(seed, &timeline, &mut marks);
-        // A refused command is an answer like any other.
-        let _ = timeline.act(acts::command(&mut dice));
+        logs::check(seed, &timeline, &mut watermarks);
+        // A refused command is not a failure.
+        let _ = timeline.act(acts::command(&mut random));
     }
     timeline.advance_to(at + Duration::from_secs(3));
-    (dice, timeline, marks)
+    (random, timeline, watermarks)
 }
 
 /// The scenario and the commands of one seed.
@@ -53,16 +53,16 @@ pub fn record(seed: u64) -> Recording {
 
 /// Runs one seed; panics with the rule that it breaks.
 pub fn run(seed: u64) {
-    let (mut dice, mut timeline, mut marks) = inject_faults(seed);
-    logs::check(seed, &timeline, &mut marks);
+    let (mut random, mut timeline, mut watermarks) = inject_faults(seed);
+    logs::check(seed, &timeline, &mut watermarks);
     recovery::check(seed, &mut timeline);
-    // A visit of a time shows everything that happens at it.
+    // Seeking to a time includes all events at that time.
     timeline.advance_to(timeline.now());
-    logs::check(seed, &timeline, &mut marks);
+    logs::check(seed, &timeline, &mut watermarks);
     let hash = timeline.trace_hash();
-    check_jumps(seed, &mut dice, &mut timeline);
+    check_jumps(seed, &mut random, &mut timeline);
     check_repeat(seed, &timeline, hash);
-    check_past(seed, &mut dice, &mut timeline);
+    check_past(seed, &mut random, &mut timeline);
 }
 
 /// Playing a second time, from the commands alone, gives the same trace.
@@ -75,12 +75,12 @@ fn check_repeat(seed: u64, timeline: &Watched, hash: u64) {
 }
 
 /// A moment looks the same however it is reached.
-fn check_jumps(seed: u64, dice: &mut Stream, timeline: &mut Watched) {
+fn check_jumps(seed: u64, random: &mut Stream, timeline: &mut Watched) {
     let end = timeline.now();
     let hash = timeline.trace_hash();
     let mut seen = BTreeMap::new();
     for _ in 0..12 {
-        timeline.seek(Time(dice.below(end.0 + 1)));
+        timeline.seek(Time(random.below(end.0 + 1)));
         let here = timeline.trace_hash();
         assert_eq!(
             *seen.entry(timeline.now()).or_insert(here),
@@ -88,20 +88,20 @@ fn check_jumps(seed: u64, dice: &mut Stream, timeline: &mut Watched) {
             "seed {seed}: two visits of {} differ",
             timeline.now()
         );
-        if dice.below(2) == 0 && timeline.step_back().is_some() {
+        if random.below(2) == 0 && timeline.step_back().is_some() {
             timeline.step();
         }
     }
     timeline.seek(end);
-    assert_eq!(timeline.trace_hash(), hash, "seed {seed}: the end differs after jumping about");
+    assert_eq!(timeline.trace_hash(), hash, "seed {seed}: the end differs after seeking");
 }
 
-/// Acting in the past keeps the future, and the future can be opened again.
-fn check_past(seed: u64, dice: &mut Stream, timeline: &mut Watched) {
+/// A command in the past keeps the old future as a branch, which can be reopened.
+fn check_past(seed: u64, random: &mut Stream, timeline: &mut Watched) {
     let (end, hash) = (timeline.now(), timeline.trace_hash());
     let branches = timeline.branches().len();
     timeline.seek(Time(end.0 / 2));
-    if timeline.act(acts::command(dice)).is_err() || timeline.branches().len() == branches {
+    if timeline.act(acts::command(random)).is_err() || timeline.branches().len() == branches {
         return;
     }
     timeline.advance_to(end);

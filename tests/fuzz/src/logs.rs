@@ -1,6 +1,4 @@
-//! Rules about the state: in-sync sets, log ends, and the records in every replica's log.
-//!
-//! Deliberately not here: rules about single events (`model.rs`).
+//! Invariants of the state: ISRs, log end offsets and every replica's records. Those of events are in `model.rs`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -8,36 +6,36 @@ use std::rc::Rc;
 use engine::event::{Record, RecordId};
 use engine::snapshot::{PartitionSnapshot, ReplicaSnapshot, Snapshot, TopicSnapshot};
 
-use super::model::{Known, Promise};
+use super::model::{Guarantees, PartitionState};
 use crate::model::Watched;
 
-/// High watermarks that leaders have told their readers, by topic id, partition and leader epoch.
-pub(super) type Marks = BTreeMap<(String, u32, u32), u64>;
+/// The high watermarks that leaders have exposed to consumers, by topic id, partition and leader epoch.
+pub(super) type HighWatermarks = BTreeMap<(String, u32, u32), u64>;
 
 /// Leader epoch and record by offset.
 type Records = BTreeMap<u64, (u32, Rc<Record>)>;
 
 /// Checks the present state.
-pub(super) fn check(seed: u64, timeline: &Watched, marks: &mut Marks) {
+pub(super) fn check(seed: u64, timeline: &Watched, watermarks: &mut HighWatermarks) {
     let snapshot = timeline.snapshot(0);
     for topic in &snapshot.topics {
-        let promise = timeline.observer().promise(&topic.name);
+        let guarantees = timeline.observer().guarantees(&topic.name);
         let mut written = BTreeSet::new();
         for partition in &topic.partitions {
             let place = format!("seed {seed}: {}-{} at {}", topic.name, partition.partition, timeline.now());
-            check_sets(&place, &snapshot, partition);
-            check_ends(&place, promise, partition);
-            check_mark(&place, topic, partition, marks);
-            let logs = contents(&place, promise, timeline, topic, partition);
-            if promise.is_clean {
+            check_isr(&place, &snapshot, partition);
+            check_ends(&place, guarantees, partition);
+            check_high_watermark(&place, topic, partition, watermarks);
+            let logs = contents(&place, guarantees, timeline, topic, partition);
+            if guarantees.is_clean {
                 check_agreement(&place, partition, &logs);
             }
             let leader = partition.leader.and_then(|leader| logs.get(&leader));
             let known = timeline.observer().known(&topic.name, partition.partition);
             if let (Some(leader), Some(known)) = (leader, known) {
-                check_promises(&place, promise, partition, known, leader);
+                check_guarantees(&place, guarantees, partition, known, leader);
             }
-            if let (Some(leader), true) = (leader, promise.is_clean) {
+            if let (Some(leader), true) = (leader, guarantees.is_clean) {
                 check_once(&place, timeline, leader, &mut written);
             }
         }
@@ -45,7 +43,7 @@ pub(super) fn check(seed: u64, timeline: &Watched, marks: &mut Marks) {
 }
 
 /// Only live replicas are in sync. Without eligible leader replicas, the last one stays in the set.
-fn check_sets(place: &str, snapshot: &Snapshot, partition: &PartitionSnapshot) {
+fn check_isr(place: &str, snapshot: &Snapshot, partition: &PartitionSnapshot) {
     let PartitionSnapshot { isr, replicas, leader, .. } = partition;
     assert!(isr.iter().all(|broker| replicas.contains(broker)), "{place}: ISR {isr:?} is not among {replicas:?}");
     assert!(leader.is_none_or(|leader| isr.contains(&leader)), "{place}: {leader:?} leads outside of {isr:?}");
@@ -54,36 +52,41 @@ fn check_sets(place: &str, snapshot: &Snapshot, partition: &PartitionSnapshot) {
     assert!(is_last || !isr.iter().any(is_fenced), "{place}: a fenced broker is in {isr:?}");
 }
 
-fn check_ends(place: &str, promise: Promise, partition: &PartitionSnapshot) {
+fn check_ends(place: &str, guarantees: Guarantees, partition: &PartitionSnapshot) {
     for log in &partition.logs {
         let (start, mark, end) = (log.log_start_offset, log.high_watermark, log.log_end_offset);
         assert!(start <= end && mark <= end, "{place}: {start}, {mark}, {end} at broker {}", log.broker);
         let is_member = partition.isr.contains(&log.broker) && partition.leader.is_some();
         let least = partition.high_watermark;
         assert!(
-            !(is_member && promise.is_clean) || end >= least,
+            !(is_member && guarantees.is_clean) || end >= least,
             "{place}: {} is in sync and ends at {end}, below {least}",
             log.broker
         );
     }
 }
 
-/// For the readers of one leader the high watermark never goes back.
-fn check_mark(place: &str, topic: &TopicSnapshot, partition: &PartitionSnapshot, marks: &mut Marks) {
+/// The high watermark that one leader exposes to consumers never decreases.
+fn check_high_watermark(
+    place: &str,
+    topic: &TopicSnapshot,
+    partition: &PartitionSnapshot,
+    watermarks: &mut HighWatermarks,
+) {
     let leads = |log: &&ReplicaSnapshot| {
         let knows_it = log.epochs.last().is_none_or(|(epoch, _)| *epoch <= partition.leader_epoch);
         Some(log.broker) == partition.leader && log.is_leader && knows_it
     };
     let Some(log) = partition.logs.iter().find(leads) else { return };
     let key = (topic.topic_id.to_string(), partition.partition, partition.leader_epoch);
-    let before = marks.insert(key, log.high_watermark).unwrap_or(0);
-    assert!(log.high_watermark >= before, "{place}: readers are taken back from {before} to {}", log.high_watermark);
+    let before = watermarks.insert(key, log.high_watermark).unwrap_or(0);
+    assert!(log.high_watermark >= before, "{place}: the high watermark fell from {before} to {}", log.high_watermark);
 }
 
 /// Every replica's records by offset: offsets rise, and none is missing unless something was compacted.
 fn contents(
     place: &str,
-    promise: Promise,
+    guarantees: Guarantees,
     timeline: &Watched,
     topic: &TopicSnapshot,
     partition: &PartitionSnapshot,
@@ -100,13 +103,13 @@ fn contents(
                     let is_next = last.is_none_or(|last| *offset == last + 1);
                     let rises = last.is_none_or(|last| *offset > last);
                     assert!(rises, "{place}: offset {offset} follows {last:?} at {}", log.broker);
-                    assert!(is_next || !promise.has_no_gaps, "{place}: {offset} follows {last:?} at {}", log.broker);
+                    assert!(is_next || !guarantees.has_no_gaps, "{place}: {offset} follows {last:?} at {}", log.broker);
                     records.insert(*offset, (batch.leader_epoch, Rc::clone(record)));
                 }
             }
         }
         let last = records.last_key_value().map(|(last, _)| *last);
-        assert!(last.is_none_or(|last| last < log.log_end_offset), "{place}: {last:?} lies behind the end");
+        assert!(last.is_none_or(|last| last < log.log_end_offset), "{place}: {last:?} is past the log end");
         logs.insert(log.broker, records);
     }
     logs
@@ -126,15 +129,21 @@ fn check_agreement(place: &str, partition: &PartitionSnapshot, logs: &BTreeMap<u
 }
 
 /// What was acknowledged or read is still there, at its offset.
-fn check_promises(place: &str, promise: Promise, partition: &PartitionSnapshot, known: &Known, leader: &Records) {
+fn check_guarantees(
+    place: &str,
+    guarantees: Guarantees,
+    partition: &PartitionSnapshot,
+    known: &PartitionState,
+    leader: &Records,
+) {
     let start = partition.log_start_offset;
-    for (offset, id) in known.acknowledged.range(start..).filter(|_| promise.keeps) {
+    for (offset, id) in known.acknowledged.range(start..).filter(|_| guarantees.is_durable) {
         let found = leader.get(offset).map(|(_, record)| &record.id);
         assert_eq!(found, Some(id), "{place}: acknowledged offset {offset} is lost");
     }
-    for (offset, id) in known.read.range(start..).filter(|_| promise.is_clean) {
+    for (offset, id) in known.read.range(start..).filter(|_| guarantees.is_clean) {
         let found = leader.get(offset).map(|(_, record)| &record.id);
-        let may_miss = !promise.has_no_gaps && found.is_none();
+        let may_miss = !guarantees.has_no_gaps && found.is_none();
         assert!(may_miss || found == Some(id), "{place}: offset {offset} was read as {id:?} and is {found:?}");
     }
 }
@@ -143,7 +152,7 @@ fn check_promises(place: &str, promise: Promise, partition: &PartitionSnapshot, 
 fn check_once(place: &str, timeline: &Watched, leader: &Records, written: &mut BTreeSet<RecordId>) {
     for (offset, (_, record)) in leader {
         let is_new = written.insert(record.id);
-        let may_repeat = !timeline.observer().is_careful(&record.producer);
+        let may_repeat = !timeline.observer().is_idempotent(&record.producer);
         assert!(is_new || may_repeat, "{place}: {:?} is written twice, at {offset} again", record.id);
     }
 }

@@ -1,6 +1,4 @@
-//! Rules about single events, checked while they happen, and what is remembered for rules about states.
-//!
-//! Deliberately not here: rules that need whole logs (`logs.rs`). This sees events only.
+//! Checks each event as it happens, and tracks what `logs.rs` needs to check whole logs.
 
 use std::collections::BTreeMap;
 
@@ -9,47 +7,48 @@ use engine::event::{BatchView, Name, RecordId, TopicPartition};
 use engine::scenario::{ProducerSpec, TopicSpec};
 use engine::{Command, Event, EventKind, Moment, Observer, Scenario};
 
-/// Settings that decide what a topic promises.
-const PROMISES: [&str; 3] = ["min.insync.replicas", "unclean.leader.election.enable", "cleanup.policy"];
+/// The configs that determine a topic's guarantees.
+const GUARANTEE_CONFIGS: [&str; 3] = ["min.insync.replicas", "unclean.leader.election.enable", "cleanup.policy"];
 
-/// What an observer of one run knows.
+/// The state that is tracked from a run's events.
 #[derive(Clone, Debug)]
 pub(super) struct Watch {
     seed: u64,
-    /// Whether every instance of a producer's name waits for all replicas and writes each record once.
-    careful: BTreeMap<String, bool>,
-    topics: BTreeMap<Name, Promise>,
+    /// By producer name: whether all its instances use `acks=all` and idempotence.
+    idempotent: BTreeMap<String, bool>,
+    topics: BTreeMap<Name, Guarantees>,
     were_elrs_cleared: bool,
-    partitions: BTreeMap<(Name, u32), Known>,
+    partitions: BTreeMap<(Name, u32), PartitionState>,
 }
 
-/// What a topic promises; a promise is given up once and for all.
+/// A topic's guarantees. Once lost, a guarantee never returns.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Promise {
+pub(super) struct Guarantees {
     /// Leaders come from the in-sync or eligible replicas only.
     pub is_clean: bool,
-    /// What is acknowledged to `acks=all` stays: clean, two replicas at least, and nothing compacts.
-    pub keeps: bool,
+    /// Records acknowledged with `acks=all` survive: elections are clean, there are at least two replicas, and nothing
+    /// is compacted.
+    pub is_durable: bool,
     /// No offset is ever missing between two others.
     pub has_no_gaps: bool,
 }
 
-impl Promise {
-    /// A topic that came later promises nothing but clean elections.
-    const OF_LATER: Promise = Promise { is_clean: true, keeps: false, has_no_gaps: true };
+impl Guarantees {
+    /// A topic that is created during the run does not guarantee durability.
+    const OF_NEW_TOPIC: Guarantees = Guarantees { is_clean: true, is_durable: false, has_no_gaps: true };
 }
 
-/// What is known of a partition.
+/// The tracked state of a partition.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Known {
+pub(super) struct PartitionState {
     /// Log ends by broker.
     ends: BTreeMap<u32, u64>,
     leader_epoch: u32,
     /// The highest high watermark.
     highest: u64,
-    /// Records acknowledged to careful producers while the topic kept its promise.
+    /// Records acknowledged to idempotent producers while the topic guaranteed durability.
     pub acknowledged: BTreeMap<u64, RecordId>,
-    /// Records as readers got them.
+    /// The records that consumers received.
     pub read: BTreeMap<u64, RecordId>,
 }
 
@@ -57,7 +56,7 @@ impl Watch {
     pub fn new(seed: u64, scenario: &Scenario) -> Watch {
         let mut watch = Watch {
             seed,
-            careful: BTreeMap::new(),
+            idempotent: BTreeMap::new(),
             topics: BTreeMap::new(),
             were_elrs_cleared: false,
             partitions: BTreeMap::new(),
@@ -65,16 +64,15 @@ impl Watch {
         for spec in &scenario.producers {
             watch.producer(spec);
         }
-        watch.topics = scenario.topics.iter().map(|topic| (topic.name.as_str().into(), promise(topic))).collect();
+        watch.topics = scenario.topics.iter().map(|topic| (topic.name.as_str().into(), guarantees(topic))).collect();
         watch
     }
 
-    /// What a topic promises.
-    pub fn promise(&self, topic: &str) -> Promise {
-        self.topics.get(topic).copied().unwrap_or(Promise::OF_LATER)
+    pub fn guarantees(&self, topic: &str) -> Guarantees {
+        self.topics.get(topic).copied().unwrap_or(Guarantees::OF_NEW_TOPIC)
     }
 
-    pub fn known(&self, topic: &str, partition: u32) -> Option<&Known> {
+    pub fn known(&self, topic: &str, partition: u32) -> Option<&PartitionState> {
         self.partitions.get(&(topic.into(), partition))
     }
 
@@ -83,31 +81,31 @@ impl Watch {
         self.were_elrs_cleared
     }
 
-    /// Whether a name only ever stood for producers that write each record once.
-    pub fn is_careful(&self, producer: &str) -> bool {
-        self.careful.get(producer).is_some_and(|careful| *careful)
+    /// Whether every producer with this name was idempotent.
+    pub fn is_idempotent(&self, producer: &str) -> bool {
+        self.idempotent.get(producer).is_some_and(|idempotent| *idempotent)
     }
 
     fn producer(&mut self, spec: &ProducerSpec) {
         let acks = spec.configs.get("acks").map_or("all", String::as_str);
-        let is_idempotent = spec.configs.get("enable.idempotence").is_none_or(|value| value == "true");
-        let is_careful = spec.client == "java" && matches!(acks, "all" | "-1") && is_idempotent;
-        // Batches of a careless instance may still be on their way when another takes its name.
-        let careful = self.careful.entry(spec.name.clone()).or_insert(true);
-        *careful &= is_careful;
+        let is_enabled = spec.configs.get("enable.idempotence").is_none_or(|value| value == "true");
+        let is_idempotent = spec.client == "java" && matches!(acks, "all" | "-1") && is_enabled;
+        // Batches of a non-idempotent instance may still be in flight when another instance takes its name.
+        let idempotent = self.idempotent.entry(spec.name.clone()).or_insert(true);
+        *idempotent &= is_idempotent;
     }
 
-    fn give_up(&mut self, topic: Option<&Name>, name: &str) {
-        let change = |promise: &mut Promise| match name {
-            "unclean.leader.election.enable" => (promise.is_clean, promise.keeps) = (false, false),
-            "cleanup.policy" => (promise.keeps, promise.has_no_gaps) = (false, false),
-            _ => promise.keeps = false,
+    fn drop_guarantees(&mut self, topic: Option<&Name>, name: &str) {
+        let change = |guarantees: &mut Guarantees| match name {
+            "unclean.leader.election.enable" => (guarantees.is_clean, guarantees.is_durable) = (false, false),
+            "cleanup.policy" => (guarantees.is_durable, guarantees.has_no_gaps) = (false, false),
+            _ => guarantees.is_durable = false,
         };
         match topic {
             Some(topic) => {
-                let mut promise = self.promise(topic);
-                change(&mut promise);
-                self.topics.insert(topic.clone(), promise);
+                let mut guarantees = self.guarantees(topic);
+                change(&mut guarantees);
+                self.topics.insert(topic.clone(), guarantees);
             }
             None => self.topics.values_mut().for_each(change),
         }
@@ -117,16 +115,16 @@ impl Watch {
         match command {
             Command::Producer(spec) => self.producer(spec),
             Command::ElectLeaders { election: ElectionKind::Unclean, .. } => {
-                self.give_up(None, "unclean.leader.election.enable");
+                self.drop_guarantees(None, "unclean.leader.election.enable");
                 let all: Vec<Name> = self.partitions.keys().map(|(topic, _)| topic.clone()).collect();
-                all.iter().for_each(|topic| self.give_up(Some(topic), "unclean.leader.election.enable"));
+                all.iter().for_each(|topic| self.drop_guarantees(Some(topic), "unclean.leader.election.enable"));
             }
-            Command::CleanLog { topic, .. } => self.give_up(Some(&topic.as_str().into()), "cleanup.policy"),
+            Command::CleanLog { topic, .. } => self.drop_guarantees(Some(&topic.as_str().into()), "cleanup.policy"),
             _ => {}
         }
     }
 
-    fn partition(&mut self, partition: &TopicPartition) -> &mut Known {
+    fn partition(&mut self, partition: &TopicPartition) -> &mut PartitionState {
         self.partitions.entry((partition.topic.clone(), partition.partition)).or_default()
     }
 
@@ -135,7 +133,7 @@ impl Watch {
     }
 
     fn acknowledged(&mut self, producer: &str, batch: &BatchView, base_offset: u64) {
-        if self.is_careful(producer) && self.promise(&batch.partition.topic).keeps {
+        if self.is_idempotent(producer) && self.guarantees(&batch.partition.topic).is_durable {
             let records = (base_offset..).zip(batch.records.iter().map(|record| record.id));
             self.partition(&batch.partition).acknowledged.extend(records);
         }
@@ -143,13 +141,13 @@ impl Watch {
 
     /// A new leader has everything that was acknowledged and everything that could be read.
     fn elected(&mut self, partition: &TopicPartition, leader: u32, leader_epoch: u32) {
-        let (seed, promise) = (self.seed, self.promise(&partition.topic));
+        let (seed, guarantees) = (self.seed, self.guarantees(&partition.topic));
         let known = self.partition(partition);
         let end = known.ends.get(&leader).copied().unwrap_or(0);
-        if let Some((last, _)) = known.acknowledged.last_key_value().filter(|_| promise.keeps) {
+        if let Some((last, _)) = known.acknowledged.last_key_value().filter(|_| guarantees.is_durable) {
             assert!(end > *last, "seed {seed}: {partition:?} is led by {leader} without acknowledged offset {last}");
         }
-        if promise.is_clean {
+        if guarantees.is_clean {
             let highest = known.highest;
             assert!(
                 end >= highest,
@@ -163,17 +161,17 @@ impl Watch {
         known.leader_epoch = leader_epoch;
     }
 
-    /// A leader that does not know yet that it leads no more may tell of a lower one.
+    /// A deposed leader that does not know it yet may report a lower high watermark.
     fn readable(&mut self, partition: &TopicPartition, high_watermark: u64) {
         let known = self.partition(partition);
         known.highest = known.highest.max(high_watermark);
     }
 
-    /// Whoever joins the in-sync set has everything that can be read.
+    /// A replica that joins the ISR has every record below the high watermark.
     fn in_sync(&mut self, partition: &TopicPartition, before: &[u32], isr: &[u32]) {
-        let (seed, promise) = (self.seed, self.promise(&partition.topic));
+        let (seed, guarantees) = (self.seed, self.guarantees(&partition.topic));
         let known = self.partition(partition);
-        let joined = isr.iter().filter(|broker| !before.contains(broker) && promise.is_clean);
+        let joined = isr.iter().filter(|broker| !before.contains(broker) && guarantees.is_clean);
         for broker in joined {
             let end = known.ends.get(broker).copied().unwrap_or(0);
             let least = known.highest;
@@ -184,13 +182,13 @@ impl Watch {
     fn event(&mut self, kind: &EventKind) {
         match kind {
             EventKind::CommandApplied { command, .. } => self.command(command),
-            EventKind::ConfigChanged { topic, name, .. } if PROMISES.contains(&&**name) => {
+            EventKind::ConfigChanged { topic, name, .. } if GUARANTEE_CONFIGS.contains(&&**name) => {
                 self.were_elrs_cleared |= &**name == "min.insync.replicas";
-                self.give_up(topic.as_ref(), name);
+                self.drop_guarantees(topic.as_ref(), name);
             }
             EventKind::TopicDeleted { topic } => {
                 self.forget(topic);
-                self.topics.insert(topic.clone(), Promise::OF_LATER);
+                self.topics.insert(topic.clone(), Guarantees::OF_NEW_TOPIC);
             }
             EventKind::TopicCreated { topic, .. } => self.forget(topic),
             EventKind::BatchAppended { broker, batch, base_offset } => {
@@ -211,9 +209,9 @@ impl Watch {
                 self.readable(partition, *high_watermark);
             }
             EventKind::IsrChanged { partition, before, isr, .. } => self.in_sync(partition, before, isr),
-            // Compaction leaves gaps, behind which the offsets of one answer are not known.
+            // Compaction leaves gaps, after which the offsets in a fetch response are unknown.
             EventKind::RecordsRead { partition, first_offset, records, .. }
-                if self.promise(&partition.topic).has_no_gaps =>
+                if self.guarantees(&partition.topic).has_no_gaps =>
             {
                 let records = (*first_offset..).zip(records.iter().map(|record| record.id));
                 self.partition(partition).read.extend(records);
@@ -231,13 +229,13 @@ impl Observer for Watch {
     }
 }
 
-fn promise(topic: &TopicSpec) -> Promise {
+fn guarantees(topic: &TopicSpec) -> Guarantees {
     let is = |name: &str, value: &str| topic.configs.get(name).is_some_and(|found| found == value);
     let min_isr = topic.configs.get("min.insync.replicas").and_then(|value| value.parse().ok()).unwrap_or(1);
     let is_clean = !is("unclean.leader.election.enable", "true");
     let has_no_gaps = !is("cleanup.policy", "compact");
     let replicas = topic.replication_factor.unwrap_or(1);
-    Promise { is_clean, keeps: is_clean && has_no_gaps && replicas.min(min_isr) >= 2, has_no_gaps }
+    Guarantees { is_clean, is_durable: is_clean && has_no_gaps && replicas.min(min_isr) >= 2, has_no_gaps }
 }
 
 /// A timeline whose events are checked while they happen.

@@ -1,6 +1,6 @@
-//! Random producers, zombies, timeouts and faults around transactions, and what must be true once all is over.
+//! Random producers, zombies, timeouts and faults around transactions, and the invariants after recovery.
 //!
-//! The rules are those of the crash matrix (`crash.rs`), for any number of transactions and any faults.
+//! They are those of the crash matrix (`crash.rs`), for any number of transactions and faults.
 
 mod acts;
 mod orphans;
@@ -19,20 +19,20 @@ use engine::{Command, Duration, Event, EventKind, Scenario, Simulation};
 
 use crate::Recording;
 
-/// How long the longest of all timeouts takes once every fault is over: a delivery, a transaction and its scan.
+/// The longest wait after the last fault: the delivery timeout, the transaction timeout and its cleanup interval.
 const SETTLED: Duration = Duration::from_secs(120);
-/// For how many seconds faults are ended again, because a broker that was shutting down has to be started.
-const CURES_MIN: u64 = 30;
-/// For how many seconds calls of applications may stand in a queue.
-const CURES_MAX: u64 = 900;
+/// Repairs are repeated for this many seconds, because a broker can only be restarted after its shutdown has finished.
+const REPAIR_SECONDS_MIN: u64 = 30;
+/// How many seconds the applications' calls may stay queued.
+const REPAIR_SECONDS_MAX: u64 = 900;
 
-/// What is remembered of a run.
+/// The state that is tracked from a run's events.
 #[derive(Default)]
 struct Seen {
-    /// Partitions that got no marker, because nobody led them or because no coordinator knew of the transaction.
+    /// Partitions that got no marker, because they had no leader or no coordinator knew of the transaction.
     skipped: BTreeSet<TopicPartition>,
     orphans: orphans::Orphans,
-    /// What each reader got of each partition, in order.
+    /// The records that each consumer received from each partition, in order.
     read: BTreeMap<String, BTreeMap<TopicPartition, Vec<RecordId>>>,
 }
 
@@ -54,21 +54,21 @@ impl Seen {
     }
 }
 
-/// A run, and what was done to it.
+/// A run and its commands.
 struct Run {
     simulation: Simulation,
     trace: Vec<Event>,
     seen: Seen,
     scenario: Scenario,
-    /// Every command that was taken, by its number.
+    /// Every accepted command, by its number.
     commands: BTreeMap<u64, Command>,
     timed_commands: Vec<TimedCommand>,
-    /// What the newest instance of each name was given.
+    /// The spec of each producer's latest instance.
     specs: BTreeMap<String, ProducerSpec>,
-    /// The command that started the newest instance of a name, or that ended it.
+    /// The command that started or ended each producer's latest instance.
     starts: BTreeMap<String, u64>,
     /// Records that must not be written twice: those of Java's producers and of transactions.
-    careful: BTreeSet<u64>,
+    idempotent: BTreeSet<u64>,
     /// Number of the next command.
     next: u64,
 }
@@ -86,25 +86,25 @@ impl Run {
             timed_commands: Vec::new(),
             specs,
             starts: BTreeMap::new(),
-            careful: BTreeSet::new(),
+            idempotent: BTreeSet::new(),
             next: 0,
         }
     }
 
-    /// Does something; a refusal is an answer like any other.
+    /// Applies a command. A refusal is not a failure.
     fn act(&mut self, command: Command) -> Option<u64> {
         let number = self.next;
         let taken = self.simulation.act(number, &command, &mut self.trace).is_ok();
-        // A number that was refused is not used again either.
+        // A refused command uses up its number too.
         self.next += 1;
         if taken {
             if let Command::Producer(ProducerSpec { name, .. }) | Command::Crash { client: name } = &command {
                 self.starts.insert(name.clone(), number);
             }
             if let Command::Send { producer, .. } = &command
-                && self.specs.get(producer).is_some_and(is_careful)
+                && self.specs.get(producer).is_some_and(is_idempotent)
             {
-                self.careful.insert(number);
+                self.idempotent.insert(number);
             }
             self.timed_commands
                 .push(TimedCommand { moment: self.simulation.moment(), command: command.clone().into() });
@@ -125,21 +125,21 @@ impl Run {
     }
 }
 
-/// librdkafka gives a message that it may have written a new sequence when another one timed out.
-fn is_careful(spec: &ProducerSpec) -> bool {
+/// After one message times out, librdkafka may give a new sequence number to another that is already written.
+fn is_idempotent(spec: &ProducerSpec) -> bool {
     spec.client == "java" || spec.configs.contains_key("transactional.id")
 }
 
 /// Starts a random scenario and gives it random commands.
 fn inject_faults(seed: u64) -> Run {
-    let mut dice = Stream::new(seed, "transactions", "");
-    let scenario = setup::scenario(&mut dice);
+    let mut random = Stream::new(seed, "transactions", "");
+    let scenario = setup::scenario(&mut random);
     let mut run = Run::new(seed, scenario);
     run.pass(Duration::from_millis(500));
-    let pause = if dice.below(2) == 0 { 60_000 } else { 900_000 };
-    for _ in 0..dice.below(60) + 20 {
-        acts::act(&mut dice, &mut run);
-        run.pass(Duration(dice.below(pause)));
+    let pause = if random.below(2) == 0 { 60_000 } else { 900_000 };
+    for _ in 0..random.below(60) + 20 {
+        acts::act(&mut random, &mut run);
+        run.pass(Duration(random.below(pause)));
         rules::while_it_runs(&run).unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
     }
     run
@@ -160,13 +160,13 @@ pub fn run(seed: u64) {
     rules::at_rest(&run, &snapshot).unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
 }
 
-/// Ends every fault and waits until nothing more is to be expected.
+/// Repairs every fault and waits for the run to settle.
 fn settle(run: &mut Run) {
     let is_busy = |run: &Run| run.simulation.snapshot(0).producers.iter().any(|producer| !producer.calls.is_empty());
-    let mut cures = 0;
-    while cures < CURES_MIN || (cures < CURES_MAX && is_busy(run)) {
-        cures += 1;
-        for command in super::recovery::cures(&run.simulation.snapshot(0), false) {
+    let mut repairs = 0;
+    while repairs < REPAIR_SECONDS_MIN || (repairs < REPAIR_SECONDS_MAX && is_busy(run)) {
+        repairs += 1;
+        for command in super::recovery::repairs(&run.simulation.snapshot(0), false) {
             run.act(command);
         }
         let snapshot = run.simulation.snapshot(0);

@@ -14,7 +14,7 @@ use crate::playback::{Excerpt, Playback, Start};
 use crate::template::Values;
 use system::{Readings, System};
 
-/// A challenge as the learner has left it.
+/// A challenge with the learner's changes so far.
 #[derive(Clone, Debug)]
 pub struct Attempt {
     system: System,
@@ -107,7 +107,7 @@ impl Attempt {
         self.page.hinted = self.next_control();
     }
 
-    /// The field or the button of the solution's first move that is still to make.
+    /// The field or button for the first move of the solution that has not been made yet.
     fn next_control(&self) -> Option<String> {
         let mut pressed = self.pressed.iter();
         self.challenge().goal.moves().find_map(|made| match made {

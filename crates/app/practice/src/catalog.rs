@@ -1,4 +1,4 @@
-//! The list of all items, `practice/index.toml`, and the learner's progress in it.
+//! The list of all items, `practice/index.toml`, and the learner's progress.
 
 use course::{Answer, Progress, suggest};
 use engine::InputError;
@@ -11,7 +11,6 @@ const SLUG: &str = "practice";
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Catalog {
-    /// Its parts.
     #[serde(rename = "section")]
     pub sections: Vec<Section>,
 }
@@ -20,11 +19,9 @@ pub struct Catalog {
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Section {
-    /// Its heading.
     pub title: String,
     /// What the learner does here, in one sentence.
     pub intro: String,
-    /// In their order.
     pub items: Vec<Entry>,
 }
 
@@ -32,13 +29,13 @@ pub struct Section {
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Entry {
-    /// Such as `C9`: the name of its file, and of it in addresses, events and stored progress.
+    /// Such as `C9`. It names the item's file, and identifies the item in URLs, events and stored progress.
     pub id: String,
     /// It must not give the answer away.
     pub title: String,
 }
 
-/// How far the learner has got with an item.
+/// The learner's progress on an item.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
     /// Nothing is stored.

@@ -40,7 +40,7 @@ pub struct Item {
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Link {
-    /// What is seen there.
+    /// The link text.
     pub text: String,
     /// The lesson's slug.
     pub lesson: String,
@@ -64,14 +64,14 @@ pub struct Prompt {
 pub struct Question {
     /// The situation and what is asked.
     pub text: String,
-    /// The answer that each choice stands for, and its words. `*` stands for any answer that no other choice has.
-    /// Without choices a number is asked for.
+    /// The answer that each choice stands for, and its label. `*` stands for any answer that no other choice has.
+    /// Without choices, the learner enters a number.
     pub choices: Vec<(String, String)>,
     /// The label of the number's field.
     pub unit: String,
     /// What is read at `until`.
     pub measures: Vec<Measure>,
-    /// Why, for someone who was wrong. `{0}` is the first reading. Other numbers, here and in the correct choice, name
+    /// Explains the correct answer. `{0}` is the first reading. Other numbers, here and in the correct choice, name
     /// their source for the tests: `{six @0}`.
     pub explanation: String,
     /// Overrides the item's `stage`.
@@ -112,7 +112,7 @@ pub struct Challenge {
     /// What the learner can do with a button.
     #[serde(default, rename = "action")]
     pub actions: Vec<Action>,
-    /// What the cluster can be set to refuse.
+    /// An ACL that the learner can set.
     pub guard: Option<Guard>,
     /// What the system has to withstand.
     #[serde(rename = "test")]
@@ -128,7 +128,7 @@ pub struct Action {
     /// The engine's commands.
     #[serde(default)]
     pub commands: Vec<Value>,
-    /// Command lines. `{printed}` is the last line that the one before has printed.
+    /// Command lines. `{printed}` is the last line of the previous command's output.
     #[serde(default)]
     pub console: Vec<String>,
     /// How long the system runs afterward.
@@ -143,7 +143,7 @@ pub struct Guard {
     pub prefix: String,
 }
 
-/// Something that happens to a copy of the system as the learner has left it. Its times count from there.
+/// A script that runs on a copy of the learner's system. Its times are relative to the system's current time.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Test {
@@ -156,7 +156,7 @@ pub struct Test {
     /// Faults and calls, like a scenario's script.
     #[serde(default)]
     pub script: Vec<Value>,
-    /// If this is `retry`, applications send every record again that failed.
+    /// If this is `retry`, applications resend every failed record.
     #[serde(default)]
     pub on_failure: String,
     /// When the measures are read.
@@ -173,7 +173,7 @@ impl Challenge {
         self.tests.iter().position(|test| check.needs.keys().all(|name| test.measures.contains_key(name)))
     }
 
-    /// A move in the words of its control.
+    /// Describes a move with its control's label.
     pub(crate) fn describe(&self, made: Move<'_>) -> String {
         match made {
             Move::Set(id, value) => {
@@ -186,7 +186,7 @@ impl Challenge {
         }
     }
 
-    /// Whether its goal is judged by its tests alone, and sets nothing that only a lesson would heed.
+    /// Whether the goal is judged by the tests alone, and sets no field that applies only to lessons.
     fn is_judged_by_tests(&self) -> bool {
         let Goal { needs, done: None, play: None, within: None, command: None, checks, .. } = &self.goal else {
             return false;
@@ -227,7 +227,7 @@ impl Item {
         stages.find_map(Value::as_str).map(str::to_owned)
     }
 
-    /// Puts the text of a scenario file in the place of its name.
+    /// Replaces a scenario's name with the contents of its file.
     ///
     /// # Errors
     /// The text is not TOML.

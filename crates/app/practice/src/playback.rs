@@ -1,4 +1,4 @@
-//! What is on screen: a stretch of a scenario, as a lesson of two steps so that the lesson runner paces it.
+//! The part of a scenario that is on screen. It is a two-step lesson, so that the lesson runner can play it.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;

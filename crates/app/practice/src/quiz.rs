@@ -21,14 +21,14 @@ pub struct Quiz {
     verdicts: Vec<Verdict>,
 }
 
-/// An answer beside what was computed.
+/// The learner's answer and the computed one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
-    /// The learner's answer in words; `None` if the learner asked to see the answer.
+    /// The learner's answer as text; `None` if the learner asked to see the answer.
     pub given: Option<String>,
     /// The readings, joined by `; `.
     pub computed: String,
-    /// The correct answer in words.
+    /// The correct answer as text.
     pub correct: String,
     /// Whether the learner gave it.
     pub is_right: bool,
@@ -67,7 +67,7 @@ impl Quiz {
         self.index = self.verdicts.len().min(self.item.questions.len() - 1);
     }
 
-    /// Answers with the words of a choice or a typed number, or gives up with `None`. Only the first answer counts.
+    /// Answers with a choice's label or a typed number, or gives up with `None`. Only the first answer counts.
     ///
     /// # Errors
     /// The text is not a number, or the item is broken.

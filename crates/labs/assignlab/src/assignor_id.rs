@@ -1,11 +1,8 @@
-//! The assignors under one name each, and a group that owns its texts as what they are given.
-//!
-//! Deliberately not here: how they assign. That is the crate `assignor`.
+//! The assignors' ids, and the group that they take as input. The algorithms are in the `assignor` crate.
 
 use assignor::{Assignment, AssignorError, TopicPartition, Uuid, client, server, share};
 use thiserror::Error;
 
-/// An assignor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Assignor {
     /// The leader of a classic group runs it.
@@ -27,25 +24,23 @@ pub enum Side {
     ShareBroker,
 }
 
-/// A group as an assignor is given it: texts and lists are its own.
+/// The input of an assignor. It owns its strings and lists.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Group {
-    /// The topics.
     pub topics: Vec<GroupTopic>,
-    /// The members in the order of Java's map of them.
+    /// In the iteration order of Java's member map.
     pub members: Vec<GroupMember>,
 }
 
 /// A topic of a [`Group`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct GroupTopic {
-    /// Its name.
     pub name: String,
-    /// Its id; one that orders as the list of topics does if there is none. Only the coordinator's assignors look.
+    /// Only server-side assignors use it. By default, topics get ids that keep them in the order of the list.
     pub id: Option<Uuid>,
-    /// How many partitions it has; `None` if the metadata does not know it.
+    /// The partition count; `None` if the topic is missing from the metadata.
     pub partitions: Option<u32>,
-    /// For each partition the racks of its replicas, or nothing. Only assignors that run in a member look.
+    /// The replicas' racks for each partition, or empty. Only client-side assignors use them.
     pub racks: Vec<Vec<String>>,
     /// Share groups: the partitions that may be assigned, if not all.
     pub assignable: Option<Vec<u32>>,
@@ -54,39 +49,32 @@ pub struct GroupTopic {
 /// A member of a [`Group`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct GroupMember {
-    /// Its id.
     pub id: String,
     /// `group.instance.id`.
     pub instance_id: Option<String>,
     /// `client.rack`.
     pub rack: Option<String>,
-    /// Places of its topics.
+    /// Indexes of the subscribed topics.
     pub topics: Vec<u32>,
-    /// What it had.
+    /// The previous assignment.
     pub owned: Vec<TopicPartition>,
-    /// The generation in which it got that; below 0 for none.
+    /// The generation of that assignment; negative if there is none.
     pub generation: i32,
 }
 
-/// A name that no assignor has.
+/// An unknown assignor name.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum UnknownAssignor {
-    /// Of the coordinator; the words are those of UNSUPPORTED_ASSIGNOR.
+    /// A server-side name. The message is that of UNSUPPORTED_ASSIGNOR.
     #[error("ServerAssignor {name} is not supported. Supported assignors: uniform, range.")]
-    Server {
-        /// What was asked for.
-        name: String,
-    },
-    /// Any other.
+    Server { name: String },
+    /// Any other name.
     #[error("There is no assignor \"{name}\".")]
-    Other {
-        /// What was asked for.
-        name: String,
-    },
+    Other { name: String },
 }
 
 impl Assignor {
-    /// All of them; those of Kafka 4.3.1 come first.
+    /// All assignors, starting with those of Kafka 4.3.1.
     pub const ALL: [Self; 8] = [
         Self::Client(client::Assignor::Range),
         Self::Client(client::Assignor::RoundRobin),
@@ -98,7 +86,7 @@ impl Assignor {
         Self::Server(server::Assignor::Uniform400),
     ];
 
-    /// Those of Kafka 4.3.1.
+    /// The assignors of Kafka 4.3.1.
     pub const fn current() -> &'static [Self] {
         Self::ALL.split_at(7).0
     }
@@ -117,7 +105,7 @@ impl Assignor {
         }
     }
 
-    /// Its name in Kafka: of the protocol, of `group.remote.assignor`, of the share group's list.
+    /// Kafka's name for it: the protocol name, the value of `group.remote.assignor`, or the share assignor's name.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Client(assignor) => assignor.name(),
@@ -140,10 +128,10 @@ impl Assignor {
         }
     }
 
-    /// The assignor of an id. Kafka's own name is one too; `range` alone is the client's.
+    /// Looks up an assignor by its id or by Kafka's name. Plain `range` means the client-side one.
     ///
     /// # Errors
-    /// If there is none; for `server-…` in the words of the coordinator.
+    /// The id is unknown. For `server-…`, the message is the coordinator's.
     pub fn from_id(id: &str) -> Result<Self, UnknownAssignor> {
         let found = Self::ALL.into_iter().find(|assignor| assignor.id() == id || assignor.name() == id);
         found.ok_or_else(|| match id.strip_prefix("server-") {
@@ -152,7 +140,7 @@ impl Assignor {
         })
     }
 
-    /// Who runs it.
+    /// Where it runs.
     pub const fn side(self) -> Side {
         match self {
             Self::Client(_) => Side::Member,
@@ -161,20 +149,20 @@ impl Assignor {
         }
     }
 
-    /// Its place in [`Assignor::ALL`].
-    pub fn place(self) -> usize {
+    /// Its index in [`Assignor::ALL`].
+    pub fn index(self) -> usize {
         Self::ALL.iter().position(|assignor| *assignor == self).expect("the list has every assignor")
     }
 
-    /// Do members give up everything before each rebalance?
+    /// Whether members revoke all their partitions before each rebalance.
     pub const fn is_eager(self) -> bool {
         matches!(self, Self::Client(assignor) if !matches!(assignor, client::Assignor::CooperativeSticky))
     }
 
-    /// The assignment: for each member its partitions.
+    /// Computes the partitions of each member.
     ///
     /// # Errors
-    /// What Kafka's assignor throws, and groups that contradict themselves.
+    /// Kafka's assignor would throw, or the group is inconsistent.
     pub fn assign(self, group: &Group) -> Result<Assignment, AssignorError> {
         match self {
             Self::Client(assignor) => on_client(assignor, group),
@@ -211,12 +199,12 @@ fn on_server(
     group: &Group,
     assign: impl FnOnce(&server::Group<'_>) -> Result<Assignment, AssignorError>,
 ) -> Result<Assignment, AssignorError> {
-    // Hashes that follow each other stand side by side in a hash set, so the topics keep their order.
-    let stand_in = |place: usize| Uuid { most_significant: 0, least_significant: 1_024 + place as u64 };
+    // Consecutive hashes are adjacent in a hash set, so the topics keep their order.
+    let default_id = |index: usize| Uuid { most_significant: 0, least_significant: 1_024 + index as u64 };
     let topics: Vec<server::Topic<'_>> = (group.topics.iter().enumerate())
-        .map(|(place, topic)| server::Topic {
+        .map(|(index, topic)| server::Topic {
             name: &topic.name,
-            id: topic.id.unwrap_or_else(|| stand_in(place)),
+            id: topic.id.unwrap_or_else(|| default_id(index)),
             partitions: topic.partitions,
             assignable: topic.assignable.as_deref(),
         })

@@ -1,63 +1,49 @@
-//! What can happen to a group and its topics.
-//!
-//! Deliberately not here: what an assignor makes of it.
+//! Changes to a group and its topics.
 
 use std::fmt;
 
 use crate::{Member, Plan, Refused, Subscription, Topic};
 
-/// Something that happens; a rebalance follows.
+/// A change that triggers a rebalance.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
     /// A member joins.
     Join(Member),
     /// A member leaves.
-    Leave {
-        /// Its id.
-        member: String,
-    },
-    /// A member subscribes anew.
-    Subscribe {
-        /// Its id.
-        member: String,
-        /// To what.
-        subscription: Subscription,
-    },
+    Leave { member: String },
+    /// A member changes its subscription.
+    Subscribe { member: String, subscription: Subscription },
     /// A topic is created.
     Create(Topic),
     /// A topic gets more partitions.
     Grow {
-        /// Its name.
         topic: String,
-        /// How many it has afterwards.
+        /// The new partition count.
         partitions: u32,
     },
-    /// A topic is deleted, and with it every mention of it.
-    Delete {
-        /// Its name.
-        topic: String,
-    },
+    /// A topic is deleted, and removed from all subscriptions.
+    Delete { topic: String },
 }
 
 impl Change {
     /// The plan after the change.
     ///
     /// # Errors
-    /// What Kafka or the lab refuses; see [`Refused`].
+    /// The change is invalid; see [`Refused`].
     pub fn apply(&self, plan: &Plan) -> Result<Plan, Refused> {
         let mut next = plan.clone();
         match self {
             Self::Join(member) => next.members.push(member.clone()),
             Self::Leave { member } => {
-                next.members.remove(place_of_member(plan, member)?);
+                next.members.remove(member_index(plan, member)?);
             }
             Self::Subscribe { member, subscription } => {
-                next.members[place_of_member(plan, member)?].subscription.clone_from(subscription);
+                next.members[member_index(plan, member)?].subscription.clone_from(subscription);
             }
             Self::Create(topic) => next.topics.push(topic.clone()),
             Self::Grow { topic, partitions } => {
-                let place = place_of_topic(plan, topic)?;
-                let before = std::mem::replace(&mut next.topics[place].partitions, *partitions);
+                let index = topic_index(plan, topic)?;
+                let before = std::mem::replace(&mut next.topics[index].partitions, *partitions);
                 if *partitions <= before {
                     return Err(Refused::NotAnIncrease {
                         topic: topic.clone(),
@@ -67,7 +53,7 @@ impl Change {
                 }
             }
             Self::Delete { topic } => {
-                next.topics.remove(place_of_topic(plan, topic)?);
+                next.topics.remove(topic_index(plan, topic)?);
                 for member in &mut next.members {
                     if let Subscription::Named(names) = &mut member.subscription {
                         names.retain(|name| name != topic);
@@ -80,11 +66,11 @@ impl Change {
     }
 }
 
-fn place_of_member(plan: &Plan, id: &str) -> Result<usize, Refused> {
+fn member_index(plan: &Plan, id: &str) -> Result<usize, Refused> {
     plan.member(id).ok_or_else(|| Refused::NoMember { id: id.to_owned() })
 }
 
-fn place_of_topic(plan: &Plan, name: &str) -> Result<usize, Refused> {
+fn topic_index(plan: &Plan, name: &str) -> Result<usize, Refused> {
     plan.topic(name).ok_or_else(|| Refused::NoTopic { topic: name.to_owned() })
 }
 

@@ -1,19 +1,19 @@
-//! A plan and the changes that followed, with what every assignor made of each.
+//! A plan and the changes to it, with every assignor's outcome for each change.
 //!
-//! Deliberately not here: undoing. A history is cheap to clone, so whoever wants to go back keeps the one before.
+//! A history is cheap to clone, so callers implement undo by keeping earlier ones.
 
 use std::rc::Rc;
 
 use crate::{Assignor, Change, Outcome, Plan, Refused, limits};
 
-/// One plan of a history, and how it came to be.
+/// One plan of a history, and the change that led to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// What happened; `None` at the start.
+    /// `None` for the first step.
     pub change: Option<Change>,
     /// The group and its topics afterwards.
     pub plan: Plan,
-    /// What each assignor of [`Assignor::ALL`] made of it.
+    /// In the order of [`Assignor::ALL`].
     pub outcomes: Vec<Outcome>,
 }
 
@@ -25,9 +25,9 @@ pub struct History {
 }
 
 impl Step {
-    /// What an assignor made of it.
+    /// An assignor's outcome for this step.
     pub fn outcome(&self, assignor: Assignor) -> &Outcome {
-        &self.outcomes[assignor.place()]
+        &self.outcomes[assignor.index()]
     }
 
     fn after(before: Option<&Step>, change: Option<Change>, plan: Plan) -> Rc<Self> {
@@ -44,7 +44,7 @@ impl History {
     /// A history that begins with this plan.
     ///
     /// # Errors
-    /// What is wrong with the plan.
+    /// The plan is invalid.
     pub fn new(plan: Plan) -> Result<Self, Refused> {
         plan.check()?;
         Ok(Self { steps: vec![Step::after(None, None, plan)], at: 0 })
@@ -55,36 +55,35 @@ impl History {
         &self.steps
     }
 
-    /// The step that is looked at: 0 is the start.
+    /// The index of the current step; 0 is the start.
     pub fn at(&self) -> usize {
         self.at
     }
 
-    /// The step that is looked at.
+    /// The current step.
     pub fn step(&self) -> &Rc<Step> {
         &self.steps[self.at]
     }
 
-    /// The step before it.
+    /// The previous step.
     pub fn before(&self) -> Option<&Rc<Step>> {
         self.at.checked_sub(1).map(|at| &self.steps[at])
     }
 
-    /// What happens next, if it is known already.
+    /// The next change, if there is one.
     pub fn next(&self) -> Option<&Change> {
         self.steps.get(self.at + 1).and_then(|step| step.change.as_ref())
     }
 
-    /// Looks at another step; the last one if there are not so many.
+    /// Selects a step, or the last one if the index is out of range.
     pub fn go(&mut self, at: usize) {
         self.at = at.min(self.steps.len() - 1);
     }
 
-    /// Lets something happen after the step that is looked at. What happened after it is forgotten, unless it is just
-    /// this.
+    /// Applies a change after the current step. Later steps are discarded, unless the next one has the same change.
     ///
     /// # Errors
-    /// What Kafka or the lab refuses; the history stays as it is.
+    /// The change is invalid. The history is left unchanged.
     pub fn act(&mut self, change: Change) -> Result<(), Refused> {
         if self.next() != Some(&change) {
             let plan = change.apply(&self.step().plan)?;
@@ -99,15 +98,15 @@ impl History {
         Ok(())
     }
 
-    /// A history that begins with the present plan, as if everybody had just joined.
-    pub fn anew(&self) -> Self {
+    /// A new history that starts from the current plan, as if all members had just joined.
+    pub fn restarted(&self) -> Self {
         Self { steps: vec![Step::after(None, None, self.step().plan.clone())], at: 0 }
     }
 
-    /// The same history with another rack or instance id of a member, or other racks of a topic, from the start on.
+    /// Changes a member's rack or instance id, or a topic's racks, throughout the history.
     ///
     /// # Errors
-    /// What is wrong with the plan then; the history stays as it is.
+    /// An amended plan is invalid. The history is left unchanged.
     pub fn amend(&mut self, amend: impl Fn(&mut Plan)) -> Result<(), Refused> {
         let mut plan = self.steps[0].plan.clone();
         amend(&mut plan);
@@ -120,8 +119,8 @@ impl History {
         Ok(())
     }
 
-    /// Ids of all members that were ever in the group, in the order of their first joining: who is where in this list
-    /// has a color.
+    /// The ids of all past and present members, in the order in which they first joined. A member's index in this list
+    /// determines its color.
     pub fn ids(&self) -> Vec<&str> {
         let mut ids: Vec<&str> = Vec::new();
         for member in self.steps.iter().flat_map(|step| &step.plan.members) {
@@ -133,7 +132,7 @@ impl History {
     }
 }
 
-/// A change that brings a member or a topic, with that one amended.
+/// Applies an amendment to the member or topic that a change adds.
 fn amended(change: Change, amend: impl Fn(&mut Plan)) -> Change {
     let mut plan = Plan::default();
     match change {

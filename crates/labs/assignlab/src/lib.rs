@@ -1,8 +1,8 @@
-//! The arithmetic of the assignment lab: a group that changes, and what every assignor makes of each change.
+//! The assignment lab's calculations: how each assignor responds when a group changes.
 //!
-//! A [`Plan`] is a group with its topics, a [`Change`] makes another plan of it, and a [`History`] is a plan with the
-//! changes that followed. Every assignor of Kafka goes through the history by itself: after each change it continues
-//! from what it gave before. An [`Outcome`] says who has what, what moved, and whose partitions stood still.
+//! A [`Plan`] is a group with its topics, a [`Change`] turns it into a new plan, and a [`History`] is a plan with the
+//! changes that followed. Each of Kafka's assignors runs through the history independently, starting each rebalance
+//! from its own previous assignment. An [`Outcome`] has the assignment, and the partitions that moved or were revoked.
 //!
 //! ```
 //! use assignlab::{Assignor, Settings};
@@ -15,8 +15,8 @@
 //!
 //! Reading order: [`limits`], `plan`, `change`, `error`, `assignor_id`, `outcome`, `history`, `settings`.
 //!
-//! Deliberately not here: a coordinator. Nobody waits, polls or fails; a change is followed by one rebalance, or by
-//! as many as the cooperative assignor needs. Assignors themselves are the crate `assignor`'s.
+//! The lab simulates no coordinator, polling or failures. Each change causes one rebalance, or as many as the
+//! cooperative assignor needs. The assignors themselves are in the `assignor` crate.
 
 mod assignor_id;
 mod change;

@@ -1,4 +1,4 @@
-//! How much the lab does side by side: what a page can show, and a browser can compute while somebody waits.
+//! The lab's limits, which keep the page readable and responsive.
 
 /// Topics of a plan.
 pub const TOPICS_MAX: usize = 8;
@@ -12,7 +12,7 @@ pub const MEMBERS_MAX: usize = 24;
 pub const CHANGES_MAX: usize = 40;
 /// Characters of a member's id, an instance id or a rack.
 pub const ID_LENGTH_MAX: usize = 24;
-/// Characters of a topic's name; Kafka takes 249.
+/// Characters in a topic name. Kafka allows 249.
 pub const TOPIC_LENGTH_MAX: usize = 40;
 /// Racks that are listed for one topic.
 pub const RACKS_MAX: usize = 100;

@@ -1,53 +1,50 @@
-//! What one assignor made of one change: who has what, what moved, and whose partitions stood still.
-//!
-//! Deliberately not here: the other assignors, and the changes before.
+//! One assignor's result for one change: the assignment, and the partitions that moved or were revoked.
 
 use assignor::{Assignment, AssignorError, TopicPartition, client, java};
 
 use crate::{Assignor, Group, GroupMember, GroupTopic, Plan};
 
-/// A rebalance of the cooperative assignor is followed by another one until nothing is taken away; two are enough.
+/// A cooperative rebalance repeats until nothing more is revoked. Two rounds are enough.
 const ROUNDS_MAX: u32 = 4;
 
-/// A partition whose members changed. One that nobody had before does not move: it is newly assigned.
+/// A partition whose owners changed. A partition without a previous owner counts as newly assigned instead.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Move {
-    /// The partition.
     pub partition: TopicPartition,
-    /// Ids of the members that had it; several in a share group.
+    /// The ids of its previous owners; several in a share group.
     pub from: Vec<String>,
-    /// Ids of the members that have it now; none if nobody takes it.
+    /// The ids of its new owners; empty if it is unassigned.
     pub to: Vec<String>,
 }
 
-/// What one assignor made of one change.
+/// One assignor's result for one change.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Outcome {
-    /// For each member of the plan its partitions, ascending. After an error it is what members had before.
+    /// The sorted partitions of each member of the plan. After an error, this is the previous assignment.
     pub assignment: Assignment,
     /// The generation of the group, which grows with each rebalance.
     pub generation: i32,
-    /// How many rebalances the change took: 2 if the cooperative assignor had to take something away first.
+    /// How many rebalances the change took: 2 if the cooperative assignor had to revoke partitions first.
     pub rounds: u32,
-    /// What nobody had between the first rebalance and the second.
+    /// Partitions that were unowned between the two rebalances.
     pub freed: Vec<TopicPartition>,
-    /// What changed hands.
+    /// Partitions whose owners changed.
     pub moves: Vec<Move>,
-    /// What nobody had before.
+    /// Partitions without a previous owner.
     pub newly_assigned: Vec<TopicPartition>,
     /// How many partitions stayed where they were.
     pub stayed: u32,
-    /// How many partitions were taken from members that stay in the group, if only to be given back.
+    /// How many partitions were revoked from remaining members, including those that were assigned back to them.
     pub revoked: u32,
-    /// What the assignor threw.
+    /// The assignor's exception.
     pub error: Option<AssignorError>,
 }
 
 impl Outcome {
-    /// What the assignor makes of a plan, coming from another one and from what it gave then.
+    /// Runs an assignor on a plan, starting from the previous plan and its outcome.
     pub(crate) fn after(assignor: Assignor, before: Option<(&Plan, &Outcome)>, plan: &Plan) -> Self {
         let generation = before.map_or(0, |(_, outcome)| outcome.generation);
-        let mut held = Held::carried(before, plan);
+        let mut held = Ownership::carried(before, plan);
         let mut outcome = Self { generation, ..Self::default() };
         let had = held.partitions.clone();
         while !plan.members.is_empty() && outcome.rounds < ROUNDS_MAX {
@@ -61,7 +58,7 @@ impl Outcome {
             outcome.generation += 1;
             outcome.rounds += 1;
             let is_over = assignor != COOPERATIVE || !held.loses(plan, &given);
-            held = Held { generations: vec![outcome.generation; given.len()], partitions: given };
+            held = Ownership { generations: vec![outcome.generation; given.len()], partitions: given };
             if is_over {
                 break;
             }
@@ -77,10 +74,10 @@ impl Outcome {
         outcome
     }
 
-    /// Finds out what moved.
+    /// Computes which partitions moved.
     fn compare(&mut self, assignor: Assignor, before: Option<(&Plan, &Outcome)>, had: &Assignment, plan: &Plan) {
         for own in plan.partitions() {
-            let mut from = before.map(|(old, outcome)| outcome.ids_of_named(old, plan, own)).unwrap_or_default();
+            let mut from = before.map(|(old, outcome)| outcome.previous_owner_ids(old, plan, own)).unwrap_or_default();
             let mut to: Vec<String> = self.owners(own).map(|member| plan.members[member].id.clone()).collect();
             from.sort_unstable();
             to.sort_unstable();
@@ -97,19 +94,19 @@ impl Outcome {
         self.revoked = lost as u32;
     }
 
-    /// Members that had a partition of another plan, by id.
-    fn ids_of_named(&self, old: &Plan, plan: &Plan, own: TopicPartition) -> Vec<String> {
+    /// The ids of the members that owned a partition of another plan.
+    fn previous_owner_ids(&self, old: &Plan, plan: &Plan, own: TopicPartition) -> Vec<String> {
         let Some(topic) = old.topic(&plan.topics[own.topic as usize].name) else { return Vec::new() };
         let own = TopicPartition { topic: topic as u32, ..own };
         self.owners(own).map(|member| old.members[member].id.clone()).collect()
     }
 
-    /// Places of the members that have a partition; several in a share group.
+    /// The indexes of a partition's owners; several in a share group.
     pub fn owners(&self, own: TopicPartition) -> impl Iterator<Item = usize> + '_ {
         owners(&self.assignment, own)
     }
 
-    /// How a partition came to where it is, if it was elsewhere.
+    /// A partition's move, if its owners changed.
     pub fn move_of(&self, own: TopicPartition) -> Option<&Move> {
         self.moves.iter().find(|moved| moved.partition == own)
     }
@@ -125,19 +122,19 @@ impl Outcome {
         counts().min().zip(counts().max())
     }
 
-    /// How many members have nothing.
+    /// How many members have no partitions.
     pub fn idle(&self) -> usize {
         self.assignment.iter().filter(|list| list.is_empty()).count()
     }
 
-    /// Partitions that nobody has.
-    pub fn without_member(&self, plan: &Plan) -> Vec<TopicPartition> {
+    /// Partitions without an owner.
+    pub fn unassigned(&self, plan: &Plan) -> Vec<TopicPartition> {
         plan.partitions().filter(|own| self.owners(*own).next().is_none()).collect()
     }
 
-    /// For each partition number that every topic has, the member that has it of all topics. Empty unless there are
-    /// two topics or more.
-    pub fn meetings(&self, plan: &Plan) -> Vec<Option<usize>> {
+    /// For each partition number that all topics have, the member that owns it in every topic, if one does. Empty if
+    /// there are fewer than two topics.
+    pub fn copartition_owners(&self, plan: &Plan) -> Vec<Option<usize>> {
         let shared = plan.topics.iter().map(|topic| topic.partitions).min().unwrap_or(0);
         let topics = plan.topics.len() as u32;
         let has_all = |member: &usize, partition: u32| {
@@ -147,7 +144,7 @@ impl Outcome {
         if topics < 2 { Vec::new() } else { (0..shared).map(meeting).collect() }
     }
 
-    /// What happened, in words: `P2 and P5 move to C. 4 partitions stay.`
+    /// A summary, such as `P2 and P5 move to C. 4 partitions stay.`
     pub fn sentence(&self, plan: &Plan) -> String {
         if let Some(error) = &self.error {
             return error.java().unwrap_or_else(|| error.to_string());
@@ -178,26 +175,26 @@ impl Outcome {
     }
 }
 
-/// The assignor that takes away before it gives.
+/// The assignor that revokes a partition in one rebalance and assigns it in the next.
 const COOPERATIVE: Assignor = Assignor::Client(client::Assignor::CooperativeSticky);
 
-/// What members have before a rebalance, in the order of the plan.
-struct Held {
+/// The members' partitions before a rebalance, in the order of the plan.
+struct Ownership {
     partitions: Assignment,
     generations: Vec<i32>,
 }
 
-impl Held {
-    /// What is left of an outcome in another plan: members and topics that are still there.
+impl Ownership {
+    /// Restricts an outcome to the members and topics that still exist in a new plan.
     fn carried(before: Option<(&Plan, &Outcome)>, plan: &Plan) -> Self {
         let of_member = |member: &crate::Member| {
             let (old, outcome) = before?;
-            let place = old.member(&member.id)?;
+            let index = old.member(&member.id)?;
             let still = |own: &TopicPartition| {
                 let topic = plan.topic(&old.topics[own.topic as usize].name)?;
                 Some(TopicPartition { topic: topic as u32, ..*own })
             };
-            Some((outcome.assignment[place].iter().filter_map(still).collect(), outcome.generation))
+            Some((outcome.assignment[index].iter().filter_map(still).collect(), outcome.generation))
         };
         let nothing = || (Vec::new(), client::NO_GENERATION);
         let members = plan.members.iter().map(|member| of_member(member).unwrap_or_else(nothing));
@@ -217,20 +214,20 @@ impl Held {
         // Simplified: when member ids share a hash bucket, they are ordered by join time. A real coordinator iterates
         // over its own table first, which can swap two of them.
         let order = java::hash_map_order(&ids);
-        let members = order.iter().map(|&place| self.member(assignor, plan, place as usize));
+        let members = order.iter().map(|&index| self.member(assignor, plan, index as usize));
         let given = assignor.assign(&Group { topics: topics.collect(), members: members.collect() })?;
         let mut by_plan = vec![Vec::new(); ids.len()];
-        for (place, list) in order.into_iter().zip(given) {
-            by_plan[place as usize] = list;
+        for (index, list) in order.into_iter().zip(given) {
+            by_plan[index as usize] = list;
         }
         Ok(by_plan)
     }
 
-    fn member(&self, assignor: Assignor, plan: &Plan, place: usize) -> GroupMember {
-        let member = &plan.members[place];
+    fn member(&self, assignor: Assignor, plan: &Plan, index: usize) -> GroupMember {
+        let member = &plan.members[index];
         let topics = plan.subscribed(member);
-        let mut owned = self.partitions[place].clone();
-        // A cooperative member gives up what it does not subscribe to any more before it joins.
+        let mut owned = self.partitions[index].clone();
+        // Before it rejoins, a cooperative member revokes the partitions of topics that it no longer subscribes to.
         if assignor == COOPERATIVE {
             owned.retain(|own| topics.contains(&own.topic));
         }
@@ -240,16 +237,16 @@ impl Held {
             rack: member.rack.clone(),
             topics,
             owned,
-            generation: self.generations[place],
+            generation: self.generations[index],
         }
     }
 
-    /// Does a member lose something that it subscribes to?
+    /// Whether a member loses a partition of a topic that it subscribes to.
     fn loses(&self, plan: &Plan, given: &Assignment) -> bool {
-        let topics = |place: usize| plan.subscribed(&plan.members[place]);
+        let topics = |index: usize| plan.subscribed(&plan.members[index]);
         let is_lost =
-            |place: usize, own: &TopicPartition| topics(place).contains(&own.topic) && !given[place].contains(own);
-        self.partitions.iter().enumerate().any(|(place, list)| list.iter().any(|own| is_lost(place, own)))
+            |index: usize, own: &TopicPartition| topics(index).contains(&own.topic) && !given[index].contains(own);
+        self.partitions.iter().enumerate().any(|(index, list)| list.iter().any(|own| is_lost(index, own)))
     }
 }
 
@@ -268,7 +265,7 @@ fn moving(plan: &Plan, to: &[String], list: &[TopicPartition]) -> String {
     format!("{} {what}.", named(plan, list))
 }
 
-/// Up to four partitions by name, more of them as a number.
+/// Names up to four partitions, and counts them if there are more.
 fn named(plan: &Plan, list: &[TopicPartition]) -> String {
     if list.len() > 4 {
         return format!("{} partitions", list.len());

@@ -1,34 +1,29 @@
-//! A group and its topics at one moment, and what both must hold.
-//!
-//! Deliberately not here: who has which partition. A plan is what an assignor is given.
+//! A group and its topics at one moment, without an assignment, and their validation.
 
 use assignor::TopicPartition;
 
 use crate::{Refused, limits};
 
-/// A topic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Topic {
-    /// Its name.
     pub name: String,
     /// How many partitions it has, 1 or more.
     pub partitions: u32,
-    /// For each partition the racks of its replicas; the list begins again when there are more partitions. Empty if no
-    /// broker has a rack.
+    /// The replicas' racks for each partition. The list repeats if there are more partitions, and is empty if no broker
+    /// has a rack.
     pub racks: Vec<Vec<String>>,
 }
 
 /// What a member subscribes to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Subscription {
-    /// Every topic, also those to come.
+    /// All topics, including future ones.
     #[default]
     All,
-    /// These topics, by name; none of them may be left out twice or be unknown.
+    /// These topics. Each must exist and be listed only once.
     Named(Vec<String>),
 }
 
-/// A member.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Member {
     /// `member.id`; in a real group it ends with a random UUID.
@@ -37,7 +32,6 @@ pub struct Member {
     pub instance_id: Option<String>,
     /// `client.rack`.
     pub rack: Option<String>,
-    /// Its topics.
     pub subscription: Subscription,
 }
 
@@ -69,7 +63,7 @@ impl Member {
         Self { id: id.into(), ..Self::default() }
     }
 
-    /// Does it subscribe to this topic?
+    /// Whether it subscribes to this topic.
     pub fn subscribes_to(&self, topic: &str) -> bool {
         match &self.subscription {
             Subscription::All => true,
@@ -79,24 +73,24 @@ impl Member {
 }
 
 impl Plan {
-    /// The place of a member.
+    /// The index of a member.
     pub fn member(&self, id: &str) -> Option<usize> {
         self.members.iter().position(|member| member.id == id)
     }
 
-    /// The place of a topic.
+    /// The index of a topic.
     pub fn topic(&self, name: &str) -> Option<usize> {
         self.topics.iter().position(|topic| topic.name == name)
     }
 
-    /// Places of the topics that a member subscribes to.
+    /// The indexes of the topics that a member subscribes to.
     pub fn subscribed(&self, member: &Member) -> Vec<u32> {
-        (0..).zip(&self.topics).filter(|(_, topic)| member.subscribes_to(&topic.name)).map(|(place, _)| place).collect()
+        (0..).zip(&self.topics).filter(|(_, topic)| member.subscribes_to(&topic.name)).map(|(index, _)| index).collect()
     }
 
-    /// Every partition, topic after topic.
+    /// All partitions, ordered by topic.
     pub fn partitions(&self) -> impl Iterator<Item = TopicPartition> + '_ {
-        let of = |(place, topic): (u32, &Topic)| (0..topic.partitions).map(move |partition| (place, partition));
+        let of = |(index, topic): (u32, &Topic)| (0..topic.partitions).map(move |partition| (index, partition));
         (0..).zip(&self.topics).flat_map(of).map(|(topic, partition)| TopicPartition { topic, partition })
     }
 
@@ -108,10 +102,10 @@ impl Plan {
         }
     }
 
-    /// Holds the plan to what the lab does and Kafka takes.
+    /// Validates the plan against the lab's limits and Kafka's rules.
     ///
     /// # Errors
-    /// The first thing that is wrong.
+    /// The first violation.
     pub fn check(&self) -> Result<(), Refused> {
         if self.topics.len() > limits::TOPICS_MAX {
             return Err(Refused::TooManyTopics);
@@ -119,9 +113,9 @@ impl Plan {
         if self.members.len() > limits::MEMBERS_MAX {
             return Err(Refused::TooManyMembers);
         }
-        for (place, topic) in self.topics.iter().enumerate() {
+        for (index, topic) in self.topics.iter().enumerate() {
             topic.check()?;
-            if self.topic(&topic.name) != Some(place) {
+            if self.topic(&topic.name) != Some(index) {
                 return Err(Refused::TopicExists { topic: topic.name.clone() });
             }
         }
@@ -129,17 +123,17 @@ impl Plan {
         if total > limits::PARTITIONS_TOTAL_MAX {
             return Err(Refused::TooManyPartitions { total });
         }
-        self.members.iter().enumerate().try_for_each(|(place, member)| self.check_member(place, member))
+        self.members.iter().enumerate().try_for_each(|(index, member)| self.check_member(index, member))
     }
 
-    fn check_member(&self, place: usize, member: &Member) -> Result<(), Refused> {
+    fn check_member(&self, index: usize, member: &Member) -> Result<(), Refused> {
         check_name("A consumer name", &member.id)?;
-        if self.member(&member.id) != Some(place) {
+        if self.member(&member.id) != Some(index) {
             return Err(Refused::MemberExists { id: member.id.clone() });
         }
         if let Some(instance) = &member.instance_id {
             check_name("A group.instance.id", instance)?;
-            let other = self.members[..place].iter().find(|other| other.instance_id.as_ref() == Some(instance));
+            let other = self.members[..index].iter().find(|other| other.instance_id.as_ref() == Some(instance));
             if let Some(other) = other {
                 return Err(Refused::InstanceTaken { instance: instance.clone(), member: other.id.clone() });
             }
@@ -148,11 +142,11 @@ impl Plan {
             check_rack(rack)?;
         }
         let Subscription::Named(names) = &member.subscription else { return Ok(()) };
-        for (place, name) in names.iter().enumerate() {
+        for (index, name) in names.iter().enumerate() {
             if self.topic(name).is_none() {
                 return Err(Refused::NoTopic { topic: name.clone() });
             }
-            if names[..place].contains(name) {
+            if names[..index].contains(name) {
                 return Err(Refused::SubscribedTwice { member: member.id.clone(), topic: name.clone() });
             }
         }

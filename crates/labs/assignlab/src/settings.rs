@@ -1,12 +1,11 @@
-//! A history as the fields of a link, and back.
+//! Converts a history to and from the query parameters of a link.
 //!
-//! `topics=orders:6,payments:3:a~b.c` names topics with partitions and, for each partition, the racks of its replicas.
-//! `members=A,B:instance:rack:orders~payments` are the members of the start, and `do=join:C,leave:B` what followed.
-//! Deliberately not here: the address of a page.
+//! `topics=orders:6,payments:3:a~b.c` lists topics with their partition counts and each partition's replica racks.
+//! `members=A,B:instance:rack:orders~payments` lists the initial members, and `do=join:C,leave:B` the changes.
 
 use crate::{Assignor, Change, History, LinkError, Member, Plan, Subscription, Topic};
 
-/// Stories to begin with: a title, and the text of a link.
+/// Example histories: a title and a link's query string.
 pub const SAMPLES: [(&str, &str); 6] = [
     ("C joins, then B leaves", "topics=orders:6&members=A&do=join:B,join:C,leave:B&at=2"),
     ("Two co-partitioned topics", "topics=orders:3,payments:3&members=c1,c2&do=join:c3&at=0&links=yes"),
@@ -28,11 +27,11 @@ pub const SAMPLES: [(&str, &str); 6] = [
 /// What a link restores.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
-    /// The history, at the step that is looked at.
+    /// The history and its current step.
     pub history: History,
     /// The assignors that are shown.
     pub shown: Vec<Assignor>,
-    /// Whether partitions of one number are drawn together.
+    /// Whether partitions with the same number are linked in the picture.
     pub has_links: bool,
 }
 
@@ -43,7 +42,7 @@ impl Default for Settings {
 }
 
 impl Settings {
-    /// The fields of a link. What is as by default is left out.
+    /// The query parameters of a link. Defaults are omitted.
     ///
     /// ```
     /// use assignlab::Settings;
@@ -77,7 +76,7 @@ impl Settings {
         fields
     }
 
-    /// Reads the text of a link whose values hold no escapes.
+    /// Parses a query string without percent-encoding.
     ///
     /// # Errors
     /// As [`Settings::from_fields`].
@@ -89,7 +88,7 @@ impl Settings {
     /// Reads the fields of a link.
     ///
     /// # Errors
-    /// If this version did not write it and could not have, or if Kafka or the lab refuses what it tells.
+    /// The link is malformed, or its history is invalid.
     pub fn from_fields<'a>(fields: impl Iterator<Item = (&'a str, &'a str)>) -> Result<Self, LinkError> {
         let mut plan = Plan::default();
         let (mut changes, mut at, mut has_links) = (Vec::new(), None, false);
@@ -121,7 +120,7 @@ impl Settings {
         if let Some(at) = at {
             history.go(at);
         }
-        // They are shown in one order, whatever the link says.
+        // Assignors are shown in a fixed order, regardless of their order in the link.
         let shown = Assignor::ALL.into_iter().filter(|assignor| shown.contains(assignor)).collect();
         Ok(Self { history, shown, has_links })
     }
@@ -180,8 +179,8 @@ fn member_text(member: &Member) -> String {
 
 fn member(text: &str) -> Option<Member> {
     let parts: Vec<&str> = text.split(':').collect();
-    let part = |place: usize| parts.get(place).copied().unwrap_or_default();
-    let named = |place: usize| Some(part(place)).filter(|text| !text.is_empty()).map(str::to_owned);
+    let part = |index: usize| parts.get(index).copied().unwrap_or_default();
+    let named = |index: usize| Some(part(index)).filter(|text| !text.is_empty()).map(str::to_owned);
     let subscription = if part(3).is_empty() { Subscription::All } else { subscription(part(3)) };
     (parts.len() <= 4).then(|| Member { id: part(0).to_owned(), instance_id: named(1), rack: named(2), subscription })
 }

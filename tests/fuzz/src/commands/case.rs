@@ -10,14 +10,14 @@ use serde_json::Value;
 use super::meter::Meter;
 use super::scenarios::SHIPPED;
 
-/// Entries and events after which a case lets no more time pass. It keeps a seed cheap.
+/// Entries and events after which a case stops advancing time. This keeps a seed cheap.
 const BUDGET: u64 = 12_000;
 /// The same while the run looks as if it will break the bound on work.
 const SUSPICIOUS_BUDGET: u64 = 100_000;
 /// Records of a partition in a snapshot.
 const SNAPSHOT_RECORDS: usize = 20;
 
-/// Panics if the engine does, or if it works too much. Returns the commands that the engine accepted.
+/// Panics if the engine panics or exceeds the bound on work. Returns the commands that the engine accepted.
 pub fn replay(case: &Value) -> Vec<Command> {
     let scenario = case["scenario"].as_str().map_or(Some(&case["scenario"]), |name| SHIPPED.get(name));
     let scenario = scenario.expect("the case names a shipped scenario");
@@ -48,7 +48,7 @@ impl Run {
         let mut spare = BUDGET / 100;
         while self.timeline.peek().is_some_and(|next| next.time <= time) {
             let meter = self.timeline.observer();
-            // Past the budget, each command still gets to show what it does first.
+            // Past the budget, only the first effects of each command are simulated.
             if meter.total > BUDGET && !(meter.is_suspicious() && meter.total < SUSPICIOUS_BUDGET) {
                 let Some(left) = spare.checked_sub(1) else { return };
                 spare = left;

@@ -163,7 +163,7 @@ impl Generator {
             return self.fill(&alternatives[index]);
         }
         let random = &mut self.random;
-        // Recent names are likelier, so that several commands meet in one client.
+        // Recent names are more likely, so that several commands target the same client.
         let mut known = |names: &[Value], otherwise: Value| match names.len() as u64 {
             0 => {
                 self.is_pointless = true;

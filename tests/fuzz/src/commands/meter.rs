@@ -22,7 +22,7 @@ pub(super) struct Meter {
     /// Entries and events of the whole run.
     pub total: u64,
     now: Time,
-    /// Of the last request that was an event: a clue to what repeats.
+    /// The API of the last request event, as a clue to what is looping.
     last_api: Option<(Api, Time)>,
     /// The JavaScript API keeps these two as well.
     downtime: DowntimeTracker,

@@ -11,7 +11,7 @@ use engine::group::ClientMemberState;
 
 use super::watch::Partitions;
 
-/// The partitions of one member that its coordinator may give away without waiting.
+/// The partitions of one member that its coordinator may reassign without waiting.
 #[derive(Default)]
 pub(super) struct Races {
     /// Assigned, and not yet reported as owned in a heartbeat.

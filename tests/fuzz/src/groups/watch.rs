@@ -1,6 +1,6 @@
-//! What must be true at any time, told from events: who owns what, what stands still, what is committed.
+//! Invariants about ownership, revocation and committed offsets that always hold, checked on every event.
 //!
-//! Deliberately not here: what must be true once everything is calm (`rest.rs`, `calm.rs`).
+//! The invariants of settled groups are in `settled.rs` and `extra_join.rs`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,32 +12,32 @@ use engine::transaction::TransactionEvent;
 use engine::{Command, Event, EventKind, NodeId, Time};
 
 use super::races::Races;
-use super::setup::{self, Way};
+use super::setup::{self, RebalanceProtocol};
 
 pub(super) type Partitions = BTreeSet<TopicPartition>;
 type Check = Result<(), String>;
 
-/// What is known of a run.
+/// The state that is tracked from a run's events.
 #[derive(Default)]
 pub(super) struct Watch {
-    /// Whether offsets are set back now and then.
+    /// Whether the run resets offsets.
     has_resets: bool,
-    /// The newest instance of each name.
+    /// The latest instance of each consumer.
     consumers: BTreeMap<Name, Consumer>,
     /// How many members were removed.
     removed: u32,
-    /// Members that some coordinator has, by group.
+    /// The members known to any coordinator, by group.
     present: BTreeSet<(Name, Name)>,
-    /// Assignments of a generation, by group and generation: a coordinator that was deposed may make one too.
+    /// Assignments by group and generation. A deposed coordinator may produce one too.
     made: BTreeMap<(Name, i32), Vec<BTreeMap<Name, Partitions>>>,
     /// When each group got its newest assignment.
     assigned_at: BTreeMap<Name, Time>,
-    /// Groups that were deleted: their generations begin anew.
-    reborn: BTreeSet<Name>,
-    /// Classic groups with a static member that came back, until their next generation.
+    /// Deleted groups, whose generations start over.
+    deleted_groups: BTreeSet<Name>,
+    /// Classic groups in which a static member has rejoined, until their next generation.
     replaced: BTreeSet<Name>,
-    /// Groups whose sticky assignor has given something twice, because a topic has come back smaller.
-    misled: BTreeSet<Name>,
+    /// Groups whose sticky assignor assigned a partition twice, because a topic was recreated with fewer partitions.
+    double_assigned: BTreeSet<Name>,
     /// Topics that were deleted.
     deleted: BTreeSet<Name>,
     /// The highest offset of each partition that a member knows to be committed, by group.
@@ -46,39 +46,38 @@ pub(super) struct Watch {
     read: BTreeMap<(Name, TopicPartition), BTreeSet<u64>>,
 }
 
-/// A consumer in its own eyes.
+/// A consumer's own view of its state.
 struct Consumer {
     group: Name,
-    way: Way,
+    protocol: RebalanceProtocol,
     instance: Option<String>,
     member: Name,
     generation: i32,
     owned: Partitions,
-    /// Given up by a callback that has returned, and in `assignment()` until the rebalance goes on.
+    /// Revoked by a callback that has returned, but still in `assignment()` until the rebalance continues.
     released: Partitions,
     callback: Option<(Callback, Partitions)>,
-    /// What its coordinator has told it to give up.
+    /// The partitions that its coordinator has asked it to revoke.
     withdrawn: Partitions,
     told: Partitions,
     races: Races,
-    /// The application changed what it wants: then it lets go of what it likes.
+    /// The application changed its subscription, so it may revoke any partition.
     is_changed: bool,
     /// Another process has its instance id, and poll throws each time.
     is_fenced: bool,
 }
 
 impl Watch {
-    /// A watch of a run with or without resets of offsets.
     pub fn new(has_resets: bool) -> Watch {
         Watch { has_resets, ..Watch::default() }
     }
 
-    /// A new instance of a name.
+    /// Tracks a new instance of a consumer.
     pub fn start(&mut self, spec: &ConsumerSpec) {
         let text = |name: &str| spec.configs.get(name).cloned();
         let consumer = Consumer {
             group: text("group.id").unwrap_or_default().as_str().into(),
-            way: setup::way(spec),
+            protocol: setup::protocol(spec),
             instance: text("group.instance.id"),
             member: "".into(),
             generation: -1,
@@ -108,8 +107,8 @@ impl Watch {
         self.assigned_at.get(group).copied().unwrap_or_default()
     }
 
-    /// Whether a static member came back that its group has not rebalanced for since. If it subscribes to something
-    /// else now, nobody but itself knows.
+    /// Whether a static member has rejoined since the group's last rebalance. If its subscription has changed, the
+    /// group does not know that yet.
     pub fn has_replaced(&self, group: &Name) -> bool {
         self.replaced.contains(group)
     }
@@ -124,9 +123,9 @@ impl Watch {
         self.read.get(&(group.clone(), partition.clone()))
     }
 
-    /// Whether an assignor may have lost count: once a topic was deleted and has come back smaller, the sticky ones keep
-    /// partitions that are gone and give others twice, as Kafka's do.
-    pub fn may_mislead(&self, assignor: &str) -> bool {
+    /// Whether an assignor may be working with deleted partitions. After a topic is recreated with fewer partitions,
+    /// the sticky assignors keep the deleted ones and assign others twice, as Kafka's do.
+    pub fn may_keep_deleted_partitions(&self, assignor: &str) -> bool {
         !self.deleted.is_empty() && assignor.ends_with("sticky")
     }
 
@@ -142,7 +141,7 @@ impl Watch {
         }
     }
 
-    /// Takes the next event in; an error names the rule that it breaks.
+    /// Processes the next event. An error names the violated invariant.
     pub fn take(&mut self, event: &Event) -> Check {
         match &event.kind {
             EventKind::Group(kind) => self.group_event(kind, event.moment.time),
@@ -201,7 +200,7 @@ impl Watch {
                 Ok(())
             }
             GroupEvent::GroupStateChanged { group, state: GroupState::Dead, .. } => {
-                self.reborn.insert(group.clone());
+                self.deleted_groups.insert(group.clone());
                 Ok(())
             }
             GroupEvent::AssignmentMade { group, epoch, assignor, assignment, .. } => {
@@ -209,7 +208,7 @@ impl Watch {
                 if &**assignor == "cooperative-sticky" {
                     self.revocations_ordered(assignment);
                 }
-                self.assignment_made(group, *epoch, assignment, self.may_mislead(assignor))
+                self.assignment_made(group, *epoch, assignment, self.may_keep_deleted_partitions(assignor))
             }
             GroupEvent::GenerationStarted { group, generation, members, .. } => {
                 self.replaced.remove(group);
@@ -267,14 +266,14 @@ impl Watch {
         group: &Name,
         epoch: i32,
         assignment: &[(Name, Vec<TopicPartition>)],
-        is_misled: bool,
+        may_have_stale_partitions: bool,
     ) -> Check {
         let mut owners: BTreeMap<&TopicPartition, &Name> = BTreeMap::new();
         for (member, partitions) in assignment {
             for partition in partitions {
                 match owners.insert(partition, member) {
-                    Some(_) if is_misled => {
-                        self.misled.insert(group.clone());
+                    Some(_) if may_have_stale_partitions => {
+                        self.double_assigned.insert(group.clone());
                     }
                     Some(other) => {
                         return Err(format!("{group} gives {partition:?} to {other} and to {member} in {epoch}"));
@@ -297,9 +296,11 @@ impl Watch {
         }
     }
 
-    /// Eager: whoever is in a generation has let everything go. A static member may be in it without having joined.
+    /// Eager: every member of a new generation has revoked all its partitions. A static member may be in the generation
+    /// without having rejoined.
     fn generation_started(&self, generation: i32, members: &[Name]) -> Check {
-        let is_eager = |consumer: &&Consumer| consumer.way == Way::Eager && consumer.instance.is_none();
+        let is_eager =
+            |consumer: &&Consumer| consumer.protocol == RebalanceProtocol::Eager && consumer.instance.is_none();
         let mut listed = self.consumers.values().filter(is_eager).filter(|consumer| members.contains(&consumer.member));
         match listed.find(|consumer| !consumer.owned.is_empty()) {
             Some(consumer) => {
@@ -309,15 +310,15 @@ impl Watch {
         }
     }
 
-    /// Consumer protocol: what the coordinator takes out of a member's assignment is to be given up.
+    /// Consumer protocol: a member must revoke the partitions that the coordinator removes from its assignment.
     fn reconciled(&mut self, member: &Name, assigned: &[TopicPartition]) {
         let now: Partitions = assigned.iter().cloned().collect();
         for consumer in self.consumers.values_mut().filter(|consumer| consumer.member == *member) {
             let before = std::mem::replace(&mut consumer.told, now.clone());
-            if consumer.way == Way::Consumer {
+            if consumer.protocol == RebalanceProtocol::Consumer {
                 consumer.races.assigned(&before, &now, &consumer.owned);
             }
-            // A group that was converted tells nothing of what its members had.
+            // A converted group emits no events for its members' previous assignments.
             let taken = before.union(&consumer.owned).filter(|partition| !now.contains(partition)).cloned();
             let taken: Vec<TopicPartition> = taken.collect();
             consumer.withdrawn.retain(|partition| !now.contains(partition));
@@ -344,7 +345,7 @@ impl Watch {
         let is_wrong = match callback {
             Callback::Assigned => given.iter().any(|partition| consumer.owned.contains(partition)),
             Callback::Revoked => !given.is_subset(&consumer.owned),
-            // Who is put out while it gives something up is called with all that it has not got rid of.
+            // If a member is removed during a revocation, the callback gets all partitions that it has not yet revoked.
             Callback::Lost => {
                 !given.iter().all(|lost| consumer.owned.contains(lost) || consumer.released.contains(lost))
             }
@@ -370,11 +371,11 @@ impl Watch {
         Ok(())
     }
 
-    /// A member gets only what no other member owns. A process that was removed may not know it yet; it may even be
-    /// called with an assignment that has waited for it. The other exceptions are in `races.rs`.
+    /// A member is assigned only partitions that no other member owns. A removed member may not know of its removal
+    /// yet, and may even get a callback for a pending assignment. The other exceptions are in `races.rs`.
     fn nobody_else_owns(&self, name: &Name, given: &Partitions, generation: i32) -> Check {
         let Some(own) = self.consumers.get(name) else { return Ok(()) };
-        if !self.is_present(own) || self.misled.contains(&own.group) {
+        if !self.is_present(own) || self.double_assigned.contains(&own.group) {
             return Ok(());
         }
         for (other_name, other) in &self.consumers {
@@ -383,7 +384,7 @@ impl Watch {
                 continue;
             }
             let is_present = self.is_present(other);
-            let is_of_generation = other.generation == generation && !self.reborn.contains(&own.group);
+            let is_of_generation = other.generation == generation && !self.deleted_groups.contains(&own.group);
             let is_race = |partition: &TopicPartition| {
                 let is_converted = own.told.contains(partition) && other.races.unrevoked.contains(partition);
                 is_converted || [own, other].iter().any(|one| one.races.cancelled.contains(partition))
@@ -400,9 +401,11 @@ impl Watch {
         Ok(())
     }
 
-    /// A member gives up only what the newest assignment takes from it, unless everything stands anyway.
+    /// A member revokes only the partitions that the latest assignment takes from it, unless the rebalance is eager.
     fn only_what_moves(&self, name: &Name, given: &Partitions, generation: i32) -> Check {
-        let Some(own) = self.consumers.get(name).filter(|own| !own.is_changed && own.way != Way::Eager) else {
+        let Some(own) =
+            self.consumers.get(name).filter(|own| !own.is_changed && own.protocol != RebalanceProtocol::Eager)
+        else {
             return Ok(());
         };
         let kept = |partition: &&TopicPartition| {
@@ -412,11 +415,12 @@ impl Watch {
             let by_coordinator = own.withdrawn.contains(*partition);
             let made = self.made.get(&(own.group.clone(), generation)).into_iter().flatten();
             let mut lists = made.filter_map(|made| made.get(&own.member));
-            let by_leader = own.way == Way::Cooperative && lists.any(|list| !list.contains(*partition));
+            let by_leader =
+                own.protocol == RebalanceProtocol::Cooperative && lists.any(|list| !list.contains(*partition));
             !by_coordinator && !by_leader
         };
         match given.iter().find(kept) {
-            Some(partition) => Err(format!("{name} gives {partition:?} up in {generation}, which does not move")),
+            Some(partition) => Err(format!("{name} revokes {partition:?} in {generation}, which does not move")),
             None => Ok(()),
         }
     }
@@ -432,18 +436,18 @@ impl Watch {
         Ok(())
     }
 
-    /// Eager: who waits for an assignment owns nothing.
+    /// Eager: a member that is waiting for its assignment owns no partitions.
     fn state_changed(&mut self, name: &Name, before: ClientMemberState, state: ClientMemberState) -> Check {
         let consumer = self.of(name)?;
         consumer.races.state_changed(before, state, &consumer.owned);
-        let waits = consumer.way == Way::Eager && state == ClientMemberState::CompletingRebalance;
+        let waits = consumer.protocol == RebalanceProtocol::Eager && state == ClientMemberState::CompletingRebalance;
         if waits && !consumer.owned.is_empty() {
             return Err(format!("{name} waits for its assignment and owns {:?}", consumer.owned));
         }
         Ok(())
     }
 
-    /// Records are read by whoever owns them, and not inside a callback.
+    /// Only a partition's owner reads its records, and never inside a callback.
     fn records_read(&mut self, name: &Name, partition: &TopicPartition, first: u64, count: u64) -> Check {
         let consumer = self.of(name)?;
         if consumer.callback.is_some() || !consumer.owned.contains(partition) {
@@ -464,9 +468,9 @@ impl Watch {
         Ok(())
     }
 
-    /// What somebody was told to be committed stays, whoever coordinates the group. A new coordinator knows it once its
-    /// high watermark has come up to what it found in its log.
-    pub fn see(&self, snapshot: &Snapshot) -> Check {
+    /// An acknowledged commit survives a change of coordinator. The new coordinator serves it once its high watermark
+    /// has reached the end of the log that it loaded.
+    pub fn check_commits(&self, snapshot: &Snapshot) -> Check {
         if self.has_resets {
             return Ok(());
         }

@@ -1,7 +1,7 @@
-//! What must be true: at any time of a producer's memory, at rest of logs, readers, coordinators and outcomes.
+//! Invariants of producers' buffers at all times, and of logs, consumers, coordinators and results after recovery.
 //!
-//! A partition that got no marker because nobody led it is excused: Kafka leaves its transaction open. So is one
-//! whose transaction the coordinator has lost (`orphans.rs`).
+//! A partition that got no marker because it had no leader is exempt, since Kafka leaves its transaction open. So is
+//! one whose transaction the coordinator has lost (`orphans.rs`).
 
 use std::collections::BTreeMap;
 
@@ -14,13 +14,13 @@ use engine::transaction::{MarkerKind, TransactionState};
 use super::Run;
 use crate::at_rest::{ends_clean, is_committed, is_data};
 
-/// Records of a partition that are looked at, at most: more than a run can write.
+/// The most records of a partition that are checked, which is more than a run can write.
 pub(super) const RECORDS: usize = 10_000;
 
 /// Partitions at rest, by name.
 type Partitions = BTreeMap<TopicPartition, PartitionSnapshot>;
 
-/// A producer's memory is never more than it has.
+/// A producer never uses more memory than its buffer has.
 pub(super) fn while_it_runs(run: &Run) -> Result<(), String> {
     let snapshot = run.simulation.snapshot(0);
     let full = |producer: &&ProducerSnapshot| producer.buffer.available_bytes > producer.buffer.total_bytes;
@@ -40,14 +40,14 @@ pub(super) fn at_rest(run: &Run, snapshot: &Snapshot) -> Result<(), String> {
     }
     coordinators(snapshot)?;
     for (name, partition) in &partitions {
-        let in_words = |broken: String| format!("{}-{}: {broken}", name.topic, name.partition);
-        sequences(partition).map_err(in_words)?;
+        let describe = |broken: String| format!("{}-{}: {broken}", name.topic, name.partition);
+        sequences(partition).map_err(describe)?;
         if run.seen.skipped.contains(name) {
             continue;
         }
-        ends_clean(partition).map_err(in_words)?;
-        markers(snapshot, name, partition).map_err(in_words)?;
-        readers(run, name, partition).map_err(in_words)?;
+        ends_clean(partition).map_err(describe)?;
+        markers(snapshot, name, partition).map_err(describe)?;
+        consumers(run, name, partition).map_err(describe)?;
     }
     producers(run, snapshot)?;
     outcomes(run, &partitions)?;
@@ -78,14 +78,14 @@ fn sequences(partition: &PartitionSnapshot) -> Result<(), String> {
     Ok(())
 }
 
-/// The markers of a producer id in a partition are its coordinator's decisions over that partition, in their
-/// order. A marker may come again after a coordinator failed.
+/// A producer id's markers in a partition match the coordinator's decisions, in order. A marker may be repeated after a
+/// coordinator failover.
 fn markers(snapshot: &Snapshot, name: &TopicPartition, partition: &PartitionSnapshot) -> Result<(), String> {
     let mut decided: BTreeMap<u64, Vec<(MarkerKind, u16)>> = BTreeMap::new();
     let mut written = decided.clone();
     for known in &snapshot.transactions {
-        // A decision whose append got no answer in time counts for nothing, and another one may be made instead:
-        // two transactions have a state of completion between their decisions.
+        // A decision whose append timed out has no effect, and another may replace it. The decisions of two different
+        // transactions have a completed state between them.
         let mut pending = None;
         for entry in &known.log {
             let kind = match entry.state {
@@ -131,7 +131,7 @@ fn markers(snapshot: &Snapshot, name: &TopicPartition, partition: &PartitionSnap
     }
 }
 
-/// Equal neighbours, counted.
+/// Run-length encoding.
 fn runs(all: &[(MarkerKind, u16)]) -> Vec<((MarkerKind, u16), u32)> {
     let mut runs: Vec<((MarkerKind, u16), u32)> = Vec::new();
     for one in all {
@@ -143,23 +143,23 @@ fn runs(all: &[(MarkerKind, u16)]) -> Vec<((MarkerKind, u16), u32)> {
     runs
 }
 
-/// Each reader got what its isolation level shows, each record once and in order.
-fn readers(run: &Run, name: &TopicPartition, partition: &PartitionSnapshot) -> Result<(), String> {
+/// Each consumer received the records that its isolation level allows, once each and in order.
+fn consumers(run: &Run, name: &TopicPartition, partition: &PartitionSnapshot) -> Result<(), String> {
     if !run.scenario.topics.iter().any(|topic| *topic.name == *name.topic) {
         return Ok(());
     }
     let committed: Vec<_> = partition.records.iter().filter(is_committed).map(|record| record.record.id).collect();
     let all: Vec<_> = partition.records.iter().filter(is_data).map(|record| record.record.id).collect();
-    for (reader, expected) in [("read_committed", committed), ("read_uncommitted", all)] {
-        let read = run.seen.read.get(reader).and_then(|read| read.get(name)).cloned().unwrap_or_default();
+    for (consumer, expected) in [("read_committed", committed), ("read_uncommitted", all)] {
+        let read = run.seen.read.get(consumer).and_then(|read| read.get(name)).cloned().unwrap_or_default();
         if read != expected {
-            return Err(format!("{reader} got {read:?} instead of {expected:?}"));
+            return Err(format!("{consumer} got {read:?} instead of {expected:?}"));
         }
     }
     Ok(())
 }
 
-/// Nothing waits any more, and all memory is free.
+/// Nothing is pending, and all buffer memory is free.
 fn producers(run: &Run, snapshot: &Snapshot) -> Result<(), String> {
     for producer in snapshot.producers.iter().filter(|producer| producer.process == ClientProcess::Running) {
         if producer.buffer.available_bytes != producer.buffer.total_bytes {
@@ -172,7 +172,7 @@ fn producers(run: &Run, snapshot: &Snapshot) -> Result<(), String> {
         let is_pending = |number: &u64| run.outcome(*number).is_some_and(|outcome| outcome.status == Status::Pending);
         for (number, command) in run.commands.range(started..) {
             if caller(command) == Some(&*producer.name) && is_pending(number) {
-                return Err(format!("{number} has no answer: {command:?}"));
+                return Err(format!("{number} has no result: {command:?}"));
             }
         }
     }
@@ -193,15 +193,15 @@ fn caller(command: &Command) -> Option<&str> {
     }
 }
 
-/// Records that an application was told of, in the transaction that it has begun.
+/// The acknowledged records of an application's open transaction.
 #[derive(Default)]
 struct Group {
     is_transaction: bool,
     sent: Vec<(u64, RecordMetadata)>,
 }
 
-/// What applications were told is so: acknowledged records outside of transactions are there; those of a
-/// transaction are visible together, and as its end said.
+/// The results that applications got are true. Acknowledged records outside transactions are in the log, and a
+/// transaction's records are all visible or all hidden, according to its result.
 fn outcomes(run: &Run, partitions: &Partitions) -> Result<(), String> {
     let mut groups: BTreeMap<&str, Group> = BTreeMap::new();
     for (number, command) in &run.commands {
@@ -260,7 +260,7 @@ fn once(run: &Run, partitions: &Partitions) -> Result<(), String> {
     let mut written = BTreeMap::new();
     for (name, partition) in partitions {
         for record in partition.records.iter().filter(is_committed) {
-            let is_once = |command: &u64| record.origin.is_some() && run.careful.contains(command);
+            let is_once = |command: &u64| record.origin.is_some() && run.idempotent.contains(command);
             let Some(command) = record.record.command.filter(is_once) else { continue };
             if let Some(other) = written.insert(command, record.offset) {
                 let topic = &name.topic;

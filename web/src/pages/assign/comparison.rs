@@ -46,9 +46,9 @@ fn row(step: &Step, assignor: Assignor) -> Html {
         Some((least, most)) if least == most => least.to_string(),
         Some((least, most)) => format!("{least} to {most}"),
     };
-    let meetings = outcome.meetings(&step.plan);
-    let together =
-        (!meetings.is_empty()).then(|| format!("{} of {}", meetings.iter().flatten().count(), meetings.len()));
+    let copartition_owners = outcome.copartition_owners(&step.plan);
+    let together = (!copartition_owners.is_empty())
+        .then(|| format!("{} of {}", copartition_owners.iter().flatten().count(), copartition_owners.len()));
     let numbers = [changed(outcome.moves.len()), changed(outcome.revoked as usize), spread, outcome.idle().to_string()];
     html! {
         <tr key={assignor.id()}>

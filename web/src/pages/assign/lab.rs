@@ -112,7 +112,7 @@ impl Lab {
     /// Takes the present group as the start of a new history.
     pub fn start_here(&self) {
         let mut settings = (*self.view().settings).clone();
-        settings.history = settings.history.anew();
+        settings.history = settings.history.restarted();
         self.show(settings, true);
         self.keep();
     }

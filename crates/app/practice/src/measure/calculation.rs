@@ -13,7 +13,7 @@ use sizelab::{BATCH_SIZE, BUFFER_MEMORY, Sizing};
 pub enum Calculation {
     /// The percentage of keys that Java moves at least once while a topic goes through these partition counts.
     KeysMoved { keys: u32, counts: Vec<u32> },
-    /// The percentage of the others.
+    /// The percentage of keys that never move.
     KeysKept { keys: u32, counts: Vec<u32> },
     /// The remainders by the last count that give the same partition at every count.
     StableRemainders { counts: Vec<u32> },
@@ -21,7 +21,8 @@ pub enum Calculation {
     Agreeing { client: String, keys: u32, partitions: u32 },
     /// The clients, of those listed, that agree with Java on every key.
     MatchingJava { clients: Vec<String>, keys: u32, partitions: u32 },
-    /// Keys that murmur2 places elsewhere than Java if the hash is read as unsigned, or else made positive with `abs`.
+    /// Keys that murmur2 sends to a different partition than Java does, if the hash is read as unsigned or made
+    /// positive with `abs`.
     Misplaced { unsigned: bool, keys: u32, partitions: u32 },
     /// Where a client sends a record without a key.
     NullKey { client: String, partitions: u32 },

@@ -36,7 +36,7 @@ fn check_moved(link: &str, cases: &[(&str, &str)]) {
 }
 
 #[test]
-fn range_gives_runs_and_round_robin_deals() {
+fn range_is_contiguous_and_round_robin_alternates() {
     check_held(
         "topics=orders:6&members=c1,c2,c3,c4",
         &[(RANGE, "c1 P0,P1 · c2 P2,P3 · c3 P4 · c4 P5"), (ROUND_ROBIN, "c1 P0,P4 · c2 P1,P5 · c3 P2 · c4 P3")],
@@ -64,10 +64,10 @@ fn range_loads_the_first_member_topic_after_topic() {
 }
 
 #[test]
-fn partitions_of_one_number_meet_under_range_only() {
+fn only_range_keeps_topics_copartitioned() {
     let two = history("topics=orders:3,payments:3&members=c1,c2");
-    assert_eq!(outcome(two.step(), RANGE).meetings(&two.step().plan), [Some(0), Some(0), Some(1)]);
-    assert_eq!(outcome(two.step(), ROUND_ROBIN).meetings(&two.step().plan), [None; 3]);
+    assert_eq!(outcome(two.step(), RANGE).copartition_owners(&two.step().plan), [Some(0), Some(0), Some(1)]);
+    assert_eq!(outcome(two.step(), ROUND_ROBIN).copartition_owners(&two.step().plan), [None; 3]);
 }
 
 #[test]
@@ -110,7 +110,7 @@ fn sticky_moves_less() {
 }
 
 #[test]
-fn sticky_takes_everything_away_and_cooperative_sticky_what_moves() {
+fn sticky_revokes_everything_and_cooperative_sticky_only_what_moves() {
     let history = history(IN_TURN);
     let joined = &history.steps()[2];
     let figures = |id| (outcome(joined, id).revoked, outcome(joined, id).rounds, outcome(joined, id).freed.len());
@@ -122,7 +122,7 @@ fn sticky_takes_everything_away_and_cooperative_sticky_what_moves() {
 }
 
 #[test]
-fn assignors_of_the_coordinator_balance_counts() {
+fn server_side_assignors_balance_counts() {
     let joined = history("topics=orders:6&members=A&do=join:B,join:C");
     assert_eq!(outcome(joined.step(), UNIFORM).counts(), [2, 2, 2]);
     assert_eq!(moved(joined.step(), UNIFORM), "P2 P5");
@@ -132,7 +132,7 @@ fn assignors_of_the_coordinator_balance_counts() {
 }
 
 #[test]
-fn uniform_of_4_0_0_leaves_what_does_not_divide_with_the_first_new_members() {
+fn uniform_of_4_0_0_assigns_the_remainder_to_the_first_new_members() {
     let first = |link, counts| check_counts(link, &[("server-uniform-4.0.0", counts)]);
     first("topics=orders:5&members=A,B", &[3, 2]);
     first("topics=orders:8&members=A,B,C", &[3, 3, 2]);
@@ -141,7 +141,7 @@ fn uniform_of_4_0_0_leaves_what_does_not_divide_with_the_first_new_members() {
 }
 
 #[test]
-fn assignors_of_the_coordinator_ignore_racks() {
+fn server_side_assignors_ignore_racks() {
     let racks = "topics=orders:6:a.b.c&members=A::c,B::a,C::b";
     let none = "topics=orders:6&members=A,B,C";
     for id in [UNIFORM, SERVER_RANGE, "share-simple"] {

@@ -1,4 +1,4 @@
-//! Links: what goes in comes out, and what cannot be read says why.
+//! Links survive a round trip, and invalid ones get a clear error.
 
 use assignlab::{Assignor, SAMPLES, Settings};
 
@@ -23,7 +23,7 @@ fn every_field_survives_the_link() {
 }
 
 #[test]
-fn the_samples_are_stories() {
+fn the_samples_are_valid_histories() {
     for (title, link) in SAMPLES {
         let settings = Settings::from_link(link).unwrap_or_else(|error| panic!("{title}: {error}"));
         assert_eq!(text(&settings), format!("v=1&{link}"), "{title}");
@@ -71,11 +71,11 @@ fn a_thousand_mutations_give_settings_or_an_error() {
     for _ in 0..1_000 {
         let mut bytes = seed.as_bytes().to_vec();
         for _ in 0..1 + next(3) {
-            let place = next(bytes.len());
+            let index = next(bytes.len());
             match next(3) {
-                0 => bytes[place] = b"abA:,~.&=-*019\xc3"[next(15)],
-                1 => drop(bytes.remove(place)),
-                _ => bytes.insert(place, b":,~.&="[next(6)]),
+                0 => bytes[index] = b"abA:,~.&=-*019\xc3"[next(15)],
+                1 => drop(bytes.remove(index)),
+                _ => bytes.insert(index, b":,~.&="[next(6)]),
             }
         }
         let link = String::from_utf8_lossy(&bytes);

@@ -1,4 +1,4 @@
-//! Stories as the lessons tell them, what the lab refuses, and links.
+//! Tests of the lessons' examples, invalid input and links.
 
 mod lessons;
 mod links;
@@ -7,7 +7,7 @@ mod refusals;
 
 use assignlab::{Assignor, History, Outcome, Settings, Step};
 
-/// The history of a link, at the step that the link says.
+/// The history in a link, at the link's step.
 #[track_caller]
 fn history(link: &str) -> History {
     Settings::from_link(link).unwrap_or_else(|error| panic!("{link}: {error}")).history
@@ -17,11 +17,11 @@ fn outcome<'a>(step: &'a Step, id: &str) -> &'a Outcome {
     step.outcome(Assignor::from_id(id).expect("an assignor"))
 }
 
-/// `A p0,p1 · C p2`, members without anything included.
+/// `A p0,p1 · C p2`, including members without partitions.
 fn held(step: &Step, id: &str) -> String {
-    let of_member = |(place, list): (usize, &Vec<assignlab::TopicPartition>)| {
+    let of_member = |(index, list): (usize, &Vec<assignlab::TopicPartition>)| {
         let labels: Vec<String> = list.iter().map(|own| step.plan.label(*own)).collect();
-        format!("{} {}", step.plan.members[place].id, labels.join(",")).trim_end().to_owned()
+        format!("{} {}", step.plan.members[index].id, labels.join(",")).trim_end().to_owned()
     };
     outcome(step, id).assignment.iter().enumerate().map(of_member).collect::<Vec<_>>().join(" · ")
 }

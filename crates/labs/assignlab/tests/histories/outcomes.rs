@@ -1,4 +1,4 @@
-//! Outcomes in the corners: empty groups, topics that grow or go, subscriptions, share groups, Kafka's exceptions.
+//! Edge cases: empty groups, topics that grow or are deleted, subscriptions, share groups and Kafka's exceptions.
 
 use assignlab::{Assignor, Change, Group, GroupMember, GroupTopic, TopicPartition};
 
@@ -92,7 +92,7 @@ fn every_partition_has_one_member_in_every_step() {
 }
 
 #[test]
-fn a_deleted_topic_takes_its_partitions_along() {
+fn deleting_a_topic_removes_its_partitions() {
     let mut history = history("topics=a:2,b:2&members=A,B:::b&do=delete:b");
     assert_eq!(held(history.step(), "client-sticky"), "A P0,P1 · B");
     assert_eq!(moved(history.step(), "client-sticky"), "");
@@ -105,20 +105,20 @@ fn members_of_a_share_group_share() {
     let three = history("topics=orders:2&members=A,B,C");
     let outcome = outcome(three.step(), "share-simple");
     assert_eq!(outcome.counts().iter().sum::<usize>(), 4);
-    assert_eq!(outcome.without_member(&three.step().plan), []);
+    assert_eq!(outcome.unassigned(&three.step().plan), []);
 }
 
 #[test]
-fn partitions_that_nobody_subscribes_to_have_nobody() {
+fn partitions_without_a_subscriber_are_unassigned() {
     let history = history("topics=a:2,b:1&members=A:::a");
     for assignor in Assignor::ALL {
-        let without = history.step().outcome(assignor).without_member(&history.step().plan);
+        let without = history.step().outcome(assignor).unassigned(&history.step().plan);
         assert_eq!(without, [TopicPartition { topic: 1, partition: 0 }], "{assignor:?}");
     }
 }
 
 #[test]
-fn the_whole_lab_at_its_limits_is_computed_soon() {
+fn the_lab_works_at_its_limits() {
     let topics: Vec<String> = (0..8).map(|number| format!("t{number}:30")).collect();
     let members: Vec<String> =
         (0..23).map(|number| format!("m{number}:::t{}~t{}", number % 8, (number + 3) % 8)).collect();

@@ -1,10 +1,10 @@
-//! What the lab and Kafka refuse, in words.
+//! The error messages for invalid plans and changes.
 
 use assignlab::{Change, Member, Plan, Settings, Subscription, Topic};
 
 use crate::history;
 
-/// What a link is refused for.
+/// Checks the error message for a link.
 #[track_caller]
 fn check(link: &str, expected: &str) {
     let text = Settings::from_link(link).expect_err(link).to_string();
@@ -26,7 +26,7 @@ fn kafka_refuses_in_its_own_words() {
 }
 
 #[test]
-fn names_say_what_they_may_be() {
+fn an_invalid_name_gets_the_naming_rule() {
     let letters = "letters, digits, dots, dashes or underscores";
     check("members=A B", &format!("A consumer name must be 1 to 24 {letters}, not \"A B\"."));
     check("members=A:i/1", &format!("A group.instance.id must be 1 to 24 {letters}, not \"i/1\"."));
@@ -71,22 +71,22 @@ fn a_refused_change_leaves_the_history_as_it_is() {
 }
 
 #[test]
-fn what_happened_later_is_forgotten_unless_it_happens_again() {
+fn a_different_change_discards_the_later_steps() {
     let mut history = history("topics=orders:6&members=A&do=join:B,join:C&at=0");
     history.act(Change::Join(Member::new("B"))).unwrap();
     assert_eq!((history.at(), history.steps().len()), (1, 3));
     history.act(Change::Subscribe { member: "A".into(), subscription: Subscription::Named(vec![]) }).unwrap();
     assert_eq!((history.at(), history.steps().len(), history.next()), (2, 3, None));
     assert_eq!(history.ids(), ["A", "B"]);
-    assert_eq!(history.anew().step().plan, history.step().plan);
+    assert_eq!(history.restarted().step().plan, history.step().plan);
 }
 
 #[test]
 fn racks_are_amended_from_the_start_on() {
     let mut history = history("topics=orders:2:a.b&members=A&do=join:B,leave:B,join:B&at=1");
     let rack = |plan: &mut Plan| {
-        let place = plan.member("B");
-        place.into_iter().for_each(|place| plan.members[place].rack = Some("a".into()));
+        let index = plan.member("B");
+        index.into_iter().for_each(|index| plan.members[index].rack = Some("a".into()));
     };
     history.amend(rack).unwrap();
     assert_eq!(history.at(), 1);

@@ -10,7 +10,7 @@ use serde_json::Value;
 
 /// The argument that makes the program a worker.
 pub const ARGUMENT: &str = "--worker";
-/// What a job that ran out of time failed with.
+/// The error of a job that timed out.
 pub const ENDLESS: &str = "it does not end";
 
 /// Runs a seed, and panics where a rule is broken.

@@ -1,6 +1,4 @@
-//! What must be true once every fault is over and nothing has happened for a while.
-//!
-//! Deliberately not here: what is true all the time (`watch.rs`).
+//! Invariants that hold after recovery, once the groups have settled. Those that always hold are in `watch.rs`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,13 +19,13 @@ pub(super) struct Member<'a> {
     pub membership: &'a MembershipSnapshot,
 }
 
-/// The members of a group in their own eyes: consumers that run and subscribe to something.
+/// The consumers that consider themselves members of a group: they are running and have a subscription.
 pub(super) fn members<'a>(snapshot: &'a Snapshot, group: &str) -> Vec<Member<'a>> {
     let member = |consumer: &'a ConsumerSnapshot| {
         let membership = consumer.membership.as_ref()?;
         let is_out = match membership.state {
             ClientMemberState::Unsubscribed | ClientMemberState::Fatal => true,
-            // Left because it did not poll, and then it unsubscribed: Java's member stays so.
+            // A Java member stays in this state if it unsubscribes after its poll timeout has expired.
             ClientMemberState::Stale => membership.topics.is_empty(),
             _ => false,
         };
@@ -38,9 +36,9 @@ pub(super) fn members<'a>(snapshot: &'a Snapshot, group: &str) -> Vec<Member<'a>
     snapshot.consumers.iter().filter_map(member).collect()
 }
 
-/// Whether the group's assignor may have lost count.
-pub(super) fn is_misled(run: &Run, group: Option<&GroupSnapshot>) -> bool {
-    group.is_some_and(|group| run.watch.may_mislead(&group.assignor))
+/// Whether the group's assignor may be working with deleted partitions.
+pub(super) fn may_have_stale_partitions(run: &Run, group: Option<&GroupSnapshot>) -> bool {
+    group.is_some_and(|group| run.watch.may_keep_deleted_partitions(&group.assignor))
 }
 
 pub(super) fn check(run: &Run) -> Check {
@@ -50,7 +48,7 @@ pub(super) fn check(run: &Run) -> Check {
         members.retain(|member| !run.watch.is_fenced(&member.consumer.name));
         let group = snapshot.groups.iter().find(|group| *group.group == **id);
         let words = |broken: String| format!("{broken}; group {group:?}");
-        if is_misled(run, group) {
+        if may_have_stale_partitions(run, group) {
             continue;
         }
         agrees(&members, group).map_err(words)?;
@@ -64,7 +62,7 @@ pub(super) fn check(run: &Run) -> Check {
     Ok(())
 }
 
-/// The coordinator has exactly the members that there are, each with what it owns.
+/// The coordinator and the consumers agree on the members and their partitions.
 fn agrees(members: &[Member<'_>], group: Option<&GroupSnapshot>) -> Check {
     for Member { consumer, membership } in members {
         if membership.state != ClientMemberState::Stable || membership.callback.is_some() {
@@ -99,7 +97,7 @@ fn subscribes(member: &Member<'_>, group: &GroupSnapshot, topic: &Name) -> bool 
     member.membership.topics.contains(topic) || matches
 }
 
-/// Every partition of a topic that somebody subscribes to has one owner, who subscribes to it.
+/// Every partition of a subscribed topic has exactly one owner, which subscribes to that topic.
 fn owned_once(snapshot: &Snapshot, members: &[Member<'_>], group: &GroupSnapshot) -> Check {
     for topic in snapshot.topics.iter().filter(|topic| !topic.is_internal) {
         let is_wanted = members.iter().any(|member| subscribes(member, group, &topic.name));
@@ -128,12 +126,12 @@ fn partition<'a>(snapshot: &'a Snapshot, name: &TopicPartition) -> Option<&'a Pa
     topic.partitions.iter().find(|partition| partition.partition == name.partition)
 }
 
-/// Everybody has read to the end, and a group without resets has read everything.
+/// Every member has reached the end of the log, and a group without resets has read every record.
 fn has_read(run: &Run, snapshot: &Snapshot, members: &[Member<'_>]) -> Check {
     for Member { consumer, membership } in members {
         for name in &membership.owned {
             let Some(found) = partition(snapshot, name) else { return Err(format!("{name:?} is not there")) };
-            // Whoever commits what it has read of a log of commits never comes to its end.
+            // A consumer of the offsets topic never reaches its end, because each commit appends to it.
             if membership.paused.contains(name) || name.topic.starts_with("__") {
                 continue;
             }
@@ -142,7 +140,7 @@ fn has_read(run: &Run, snapshot: &Snapshot, members: &[Member<'_>]) -> Check {
             let position = position.map(|position| position.position);
             if position != Some(found.high_watermark) {
                 let end = found.high_watermark;
-                return Err(format!("{} stands at {position:?} of {name:?}, which ends at {end}", consumer.name));
+                return Err(format!("{} is at {position:?} of {name:?}, which ends at {end}", consumer.name));
             }
             let is_whole = !run.has_resets && run.starts_early(&membership.group);
             if is_whole && !run.watch.is_deleted(&name.topic) {
