@@ -80,6 +80,7 @@ test("a tab with a different run cannot replace the recorded one", async ({ page
   await heading(second).fill("Three");
   await expect(second.getByRole("dialog")).toContainText("recorded in another tab");
   await expect(button(second, "Add step")).toBeDisabled();
+  await expect(button(second, "Save lesson file")).toBeDisabled();
   await heading(second).press("Enter");
   expect((await stored(second, "recording")).link).toBe(link);
 

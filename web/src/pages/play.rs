@@ -24,7 +24,9 @@ mod status;
 mod toolbar;
 
 use engine::InputError;
-use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_memo, use_state, use_state_eq};
+use yew::{
+    AttrValue, Html, Properties, component, html, use_callback, use_effect_with, use_memo, use_state, use_state_eq,
+};
 
 use address::Wanted;
 use handle::Playground;
@@ -53,9 +55,24 @@ pub fn PlayPage(props: &PlayProps) -> Html {
     });
     let error = use_state_eq(|| None::<InputError>);
     let wanted = Wanted::of(props.link.as_deref(), &location);
-    use_effect_with((playground.clone(), wanted, error.setter()), |(playground, wanted, error)| {
-        let (playground, wanted, error) = (playground.clone(), wanted.clone(), error.clone());
-        wasm_bindgen_futures::spawn_local(async move { error.set(wanted.open(&playground).await.err()) });
+    let open = use_callback((playground.clone(), error.setter()), |wanted: Wanted, (playground, error)| {
+        let (playground, error) = (playground.clone(), error.clone());
+        wasm_bindgen_futures::spawn_local(async move {
+            let result = wanted.open(&playground).await;
+            if result.is_ok() {
+                playground.set_origin(Wanted::named_by(&Location::current()));
+            }
+            error.set(result.err());
+        });
+    });
+    use_effect_with((wanted.clone(), open.clone()), |(wanted, open)| open.emit(wanted.clone()));
+    // Storing the run rewrites the address, so a link can lead to the first address again.
+    use_memo(wanted.clone(), move |_| {
+        Watch::new(move |next| {
+            if Wanted::named_by(&next).as_ref() == Some(&wanted) {
+                open.emit(wanted.clone());
+            }
+        })
     });
     let is_open = use_selector(&playground, Rate::Frame, |playground| playground.read(|bench, _| bench.is_open()));
     html! {

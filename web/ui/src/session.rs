@@ -233,12 +233,7 @@ impl Session {
         Rc::clone(&snapshots.entry(side).or_insert_with(|| (revision, self.read(take))).1)
     }
 
-    /// The last `limit` events of a side up to now that are accepted, oldest first.
-    pub fn recent_where(&self, side: usize, limit: usize, accept: &dyn Fn(&Event) -> bool) -> Vec<Event> {
-        self.recent_from(side, 0, limit, accept)
-    }
-
-    /// The same, of the events from number `first` on.
+    /// The last `limit` accepted events of a side, from number `first` up to now, oldest first.
     pub fn recent_from(&self, side: usize, first: u64, limit: usize, accept: &dyn Fn(&Event) -> bool) -> Vec<Event> {
         let side = self.existing(side);
         self.query(|player| player.runs.timelines_mut()[side].recent_from(first, limit, accept))

@@ -12,6 +12,22 @@ pub enum Refused {
     Full,
     /// The browser does not let this page store anything.
     Blocked,
+    /// It is larger than we store, or could read again.
+    TooLarge,
+    /// It may contain a secret.
+    Secret,
+}
+
+impl Refused {
+    /// The clause that follows "because".
+    pub fn reason(self) -> &'static str {
+        match self {
+            Refused::Full => "this browser's storage is full",
+            Refused::Blocked => "this browser blocks storage",
+            Refused::TooLarge => "it is too large",
+            Refused::Secret => "it may contain a secret",
+        }
+    }
 }
 
 /// Reads a stored value.
@@ -27,7 +43,25 @@ pub fn set(name: &str, value: Option<&str>) -> Result<(), Refused> {
     if get(name).as_deref() == value {
         return Ok(());
     }
-    let (storage, name) = (storage().ok_or(Refused::Blocked)?, format!("{PREFIX}{name}"));
+    write(storage(), name, value)
+}
+
+/// Reads a value from session storage, which belongs to this tab and survives a reload.
+pub fn get_in_tab(name: &str) -> Option<String> {
+    tab_storage()?.get_item(&format!("{PREFIX}{name}")).ok().flatten()
+}
+
+/// Stores or removes a value in session storage.
+///
+/// # Errors
+/// As for [`set`].
+pub fn set_in_tab(name: &str, value: Option<&str>) -> Result<(), Refused> {
+    write(tab_storage(), name, value)
+}
+
+fn write(storage: Option<web_sys::Storage>, name: &str, value: Option<&str>) -> Result<(), Refused> {
+    let storage = storage.ok_or(Refused::Blocked)?;
+    let name = format!("{PREFIX}{name}");
     let result = match value {
         Some(value) => storage.set_item(&name, value),
         None => storage.remove_item(&name),
@@ -40,4 +74,8 @@ pub fn set(name: &str, value: Option<&str>) -> Result<(), Refused> {
 
 fn storage() -> Option<web_sys::Storage> {
     web_sys::window()?.local_storage().ok().flatten()
+}
+
+fn tab_storage() -> Option<web_sys::Storage> {
+    web_sys::window()?.session_storage().ok().flatten()
 }

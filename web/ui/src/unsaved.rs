@@ -1,9 +1,10 @@
-//! Tells the user what the browser refused to store.
+//! Tells the user what is not stored.
 
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
-use yew::{Callback, Html, Properties, component, html, use_effect_with, use_force_update};
+use gloo_events::{EventListener, EventListenerOptions};
+use yew::{Callback, Html, Properties, component, hook, html, use_effect_with, use_force_update, use_memo};
 
 use super::notices::Notices;
 use super::store::Refused;
@@ -50,6 +51,19 @@ pub fn refusal(work: Work) -> Option<Refused> {
     FAILURES.with_borrow(|failures| failures.iter().find(|failure| failure.work == work).map(|failure| failure.reason))
 }
 
+/// Makes the browser ask before it reloads or closes the page, until the listener is dropped.
+pub fn unload_warning() -> Option<EventListener> {
+    let window = web_sys::window()?;
+    let options = EventListenerOptions::enable_prevent_default();
+    Some(EventListener::new_with_options(&window, "beforeunload", options, web_sys::Event::prevent_default))
+}
+
+/// Holds an [`unload_warning`] while a component has input that a reload would lose.
+#[hook]
+pub fn use_unload_warning(has_unsaved_input: bool) {
+    use_memo(has_unsaved_input, |is_needed| is_needed.then(unload_warning));
+}
+
 fn change(job: impl FnOnce(&mut Vec<Failure>)) {
     FAILURES.with_borrow_mut(job);
     WATCHERS.with_borrow(Vec::clone).iter().filter_map(Weak::upgrade).for_each(|watcher| watcher());
@@ -61,14 +75,11 @@ impl Failure {
             Work::Theme => ("Your theme", ""),
             Work::Progress => ("Your progress", ""),
             Work::Figure => ("This figure", " To keep it, press Share."),
+            Work::Run if self.reason == Refused::TooLarge => ("This run", " A reload loses your latest changes."),
             Work::Run => ("This run", " To keep it, press Share."),
             Work::Recording => ("The recording", " To keep it, save the lesson file before you leave the playground."),
         };
-        let reason = match self.reason {
-            Refused::Full => "this browser's storage is full",
-            Refused::Blocked => "this browser blocks storage",
-        };
-        format!("{subject} could not be saved, because {reason}.{advice}")
+        format!("{subject} could not be saved, because {}.{advice}", self.reason.reason())
     }
 }
 

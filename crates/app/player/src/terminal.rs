@@ -145,6 +145,11 @@ impl Terminal {
         (tab.shell, tab.entries, tab.entry_count) = (shell, entries, entry_count);
     }
 
+    /// Removes the finished commands from every tab's screen. The history and the files stay.
+    pub fn clear_screens(&mut self) {
+        self.tabs.iter_mut().for_each(|tab| tab.entries.clear());
+    }
+
     /// The commands of the active tab that have ended, oldest first.
     pub fn transcript(&self) -> &[ConsoleEntry] {
         &self.active().entries

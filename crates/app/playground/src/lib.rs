@@ -10,9 +10,11 @@ pub mod configs;
 pub mod embed;
 mod entity;
 pub mod examples;
+mod link_size;
 pub mod recording;
 mod workbench;
 
 pub use change::Change;
 pub use entity::Entity;
+pub use link_size::can_reopen;
 pub use workbench::{Opening, Progress, Report, Workbench, current_setup, error_text};

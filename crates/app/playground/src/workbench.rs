@@ -30,7 +30,7 @@ use report::Status;
 pub use report::{Report, error_text};
 use version::{Setup, Version};
 pub use work::Progress;
-use work::{Phase, Purpose, Work};
+use work::{Finished, Purpose, Task, Work};
 
 /// The state of the playground besides its player.
 #[derive(Default)]
@@ -105,7 +105,7 @@ impl Workbench {
     /// The scenario is invalid.
     pub fn open(&mut self, player: &mut Player, opening: Opening) -> Result<(), InputError> {
         let version = opening.version()?;
-        self.begin(player, Phase::Running(version), Purpose::Open { notices: opening.notices });
+        self.begin(player, Task::Seek(version), Purpose::Open { notices: opening.notices });
         self.work.iter_mut().for_each(|work| work.plays = opening.plays);
         Ok(())
     }
@@ -116,8 +116,8 @@ impl Workbench {
     /// The link does not fit its scenario.
     pub fn open_link(&mut self, player: &mut Player, shared: Shared, scenario: &Scenario) -> Result<(), InputError> {
         let opening = Opening::of_link(&shared, scenario);
-        let phase = Phase::Placing(Box::new((Placing::new(shared, scenario)?, opening)));
-        self.begin(player, phase, Purpose::Open { notices: Vec::new() });
+        let task = Task::Link(Box::new((Placing::new(shared, scenario)?, opening)));
+        self.begin(player, task, Purpose::Open { notices: Vec::new() });
         self.work.iter_mut().for_each(|work| work.plays = false);
         Ok(())
     }
@@ -136,7 +136,7 @@ impl Workbench {
                 let first = player.timeline(0).restarted(*scenario)?;
                 let version = Version::around(first, Position::after(player.now()), self.setup.clone())
                     .map_err(|error| error.hint("The comparison needs it. Stop comparing first."))?;
-                self.begin(player, Phase::Running(version), Purpose::Change);
+                self.begin(player, Task::Seek(version), Purpose::Change);
                 Ok(())
             }
         }
@@ -179,9 +179,8 @@ impl Workbench {
     /// # Errors
     /// A command's or the view's own.
     pub fn perform(&mut self, player: &mut Player, action: &Action) -> Result<(), InputError> {
-        if let Action::Run(json) = action {
-            let commands = course::read::json(json).map_err(|refused| refused.input_error("command.invalid"))?;
-            return self.give(player, commands, None);
+        if let Action::Run(_) = action {
+            return self.give(player, player::commands_of(action)?, None);
         }
         if let Action::Set(name, value) = action
             && name != views::QUERY
@@ -202,7 +201,7 @@ impl Workbench {
         }
         // A switch that is still being replayed must not be lost to the next one.
         let run = match &self.work {
-            Some(Work { phase: Phase::Running(version), purpose: Purpose::Switch, .. }) => &version.timelines[0],
+            Some(Work { purpose: Purpose::Switch { run }, .. }) => run.as_ref(),
             _ => player.timeline(0),
         };
         // `members` is the number that a group starts with, so added members come on top of it.
@@ -212,7 +211,8 @@ impl Workbench {
             let scenario = variation::without_added(run.scenario(), &from, &to)?;
             let first = run.restarted_with(scenario, &|commands| variation::carry(&from, &to, &commands))?;
             let version = Version::around(first, Position::after(player.now()), self.setup.clone())?;
-            self.begin(player, Phase::Running(version), Purpose::Switch);
+            let run = Box::new(version.timelines[0].clone());
+            self.begin(player, Task::Seek(version), Purpose::Switch { run });
         }
         Ok(())
     }
@@ -234,7 +234,7 @@ impl Workbench {
         }
         let first = current::restarted(player.timeline(0), varied)?;
         let version = Version::around(first, Position::after(player.now()), self.setup.clone())?;
-        self.begin(player, Phase::Running(version), Purpose::Change);
+        self.begin(player, Task::Seek(version), Purpose::Change);
         // At its first instant no consumer has joined, which would look like the effect of the change.
         self.work.iter_mut().for_each(|work| work.plays |= player.now() == Time::ZERO);
         Ok(())
@@ -247,7 +247,7 @@ impl Workbench {
     pub fn compare(&mut self, player: &mut Player, compare: Option<Side>) -> Result<(), InputError> {
         let (first, setup) = (player.timeline(0).clone(), Setup { compare, ..self.setup.clone() });
         let version = Version::around(first, Position::at(player.timeline(0).moment()), setup)?;
-        self.begin(player, Phase::Running(version), Purpose::Change);
+        self.begin(player, Task::Seek(version), Purpose::Change);
         Ok(())
     }
 
@@ -260,7 +260,7 @@ impl Workbench {
         let missing = || InputError::new("branch.unknown", "This branch no longer exists.");
         let (forked, _) = first.enter_branch(id).ok_or_else(missing)?;
         let version = Version::around(first, Position::at(forked), self.setup.clone())?;
-        self.begin(player, Phase::Running(version), Purpose::Change);
+        self.begin(player, Task::Seek(version), Purpose::Change);
         Ok(())
     }
 
@@ -279,7 +279,7 @@ impl Workbench {
     pub fn undo(&mut self, player: &mut Player) {
         self.follow(player);
         if let Some(version) = self.history.previous().cloned() {
-            self.begin(player, Phase::Running(version), Purpose::Undo);
+            self.begin(player, Task::Seek(version), Purpose::Undo);
         }
     }
 
@@ -287,14 +287,14 @@ impl Workbench {
     pub fn redo(&mut self, player: &mut Player) {
         self.follow(player);
         if let Some(version) = self.history.next().cloned() {
-            self.begin(player, Phase::Running(version), Purpose::Redo);
+            self.begin(player, Task::Seek(version), Purpose::Redo);
         }
     }
 
-    fn begin(&mut self, player: &mut Player, phase: Phase, purpose: Purpose) {
+    fn begin(&mut self, player: &mut Player, task: Task, purpose: Purpose) {
         let was_playing = self.work.as_ref().map_or(player.is_playing(), |work| work.was_playing);
         player.pause();
-        self.work = Some(Work { phase, purpose, was_playing, plays: was_playing, done: 0 });
+        self.work = Some(Work::new(task, purpose, player.runs.memory_limit(), was_playing));
     }
 
     /// The progress of the pending work, if there is any.
@@ -313,9 +313,9 @@ impl Workbench {
     ///
     /// # Errors
     /// A link's commands do not fit its scenario, or a change needs more than the memory limit. The work is dropped.
-    pub fn advance(&mut self, player: &mut Player, has_time: &mut dyn FnMut() -> bool) -> Result<(), InputError> {
+    pub fn advance(&mut self, player: &mut Player, has_time: &dyn Fn() -> bool) -> Result<(), InputError> {
         let Some(mut work) = self.work.take() else { return Ok(()) };
-        let Some(version) = work.advance(player.runs.memory_limit(), has_time)? else {
+        let Some(Finished { version, link_notices }) = work.slices.work(has_time).transpose()? else {
             self.work = Some(work);
             return Ok(());
         };
@@ -323,7 +323,7 @@ impl Workbench {
         let before = Version::of(player, &self.setup);
         version.setup.frame(&self.setup, player);
         self.setup = version.setup.clone();
-        let baseline = matches!(work.purpose, Purpose::Switch).then(|| player.as_baseline());
+        let baseline = matches!(work.purpose, Purpose::Switch { .. }).then(|| player.as_baseline());
         version.show(player, work.plays);
         player.show_against(baseline);
         let present = Version::of(player, &self.setup);
@@ -331,10 +331,11 @@ impl Workbench {
         match work.purpose {
             Purpose::Undo => self.history.undo(before, present),
             Purpose::Redo => self.history.redo(before, present),
-            Purpose::Change | Purpose::Switch => self.history.record(before, present),
+            Purpose::Change | Purpose::Switch { .. } => self.history.record(before, present),
             Purpose::Open { notices } => {
                 self.history.record(before, present);
-                self.notices = notices;
+                self.notices = [notices, link_notices].concat();
+                player.terminal.clear_screens();
             }
         }
         self.history.trim(player.runs.memory_limit());

@@ -8,7 +8,7 @@ use views::View;
 use super::handle::Playground;
 use super::last_run::LastRun;
 use ui::loading::opening;
-use ui::router::Location;
+use ui::router::{AddressBar, Location, Route};
 
 /// What to open.
 #[derive(Clone, Debug, PartialEq)]
@@ -31,6 +31,25 @@ impl Wanted {
         }
     }
 
+    /// The link or scenario that an address names, if it does.
+    pub fn named_by(location: &Location) -> Option<Wanted> {
+        match &location.route {
+            Route::Shared(link) => Some(Wanted::Link(link.clone())),
+            Route::Play => Some(Wanted::of(None, location)).filter(|wanted| *wanted != Wanted::Nothing),
+            _ => None,
+        }
+    }
+
+    /// Takes it out of the address, if it is still there, so that a reload opens the stored run.
+    pub fn remove_from_address(&self) {
+        let mut location = Location::current();
+        if Wanted::named_by(&location).as_ref() == Some(self) {
+            location.route = Route::Play;
+            location.query.retain(|(name, _)| !matches!(name.as_str(), "link" | "scenario" | "view"));
+            location.replace();
+        }
+    }
+
     /// Fetches what it needs and starts opening it.
     pub async fn open(&self, playground: &Playground) -> Result<(), InputError> {
         match self {
@@ -50,10 +69,8 @@ impl Wanted {
             Wanted::Nothing => {
                 let mut opening = Opening::of_example(&EXAMPLES[0]);
                 if let Some(link) = LastRun::find() {
-                    let Err(error) = open_link(playground, &link).await else {
-                        playground.resume(&link);
-                        return Ok(());
-                    };
+                    playground.resume(&link);
+                    let Err(error) = open_link(playground, &link).await else { return Ok(()) };
                     opening.notices.push(format!("Your last state could not be opened. {error}"));
                 }
                 playground.open(opening)
@@ -67,7 +84,7 @@ async fn open_link(playground: &Playground, link: &str) -> Result<(), InputError
     let opened = opening::named_in(&shared).await?;
     // A lesson's link names its scenario through the lesson.
     let scenario = if shared.lesson.is_some() { opened.named } else { shared.scenario.clone() };
-    playground.update(|bench, player| bench.open_link(player, course::Shared { scenario, ..shared }, &opened.scenario))
+    playground.open_link(course::Shared { scenario, ..shared }, &opened.scenario)
 }
 
 #[cfg(test)]
@@ -81,5 +98,13 @@ mod tests {
         assert_eq!(wanted(None, "#/play?link=abc"), Wanted::Link("abc".into()));
         assert_eq!(wanted(None, "#/play?scenario=a&view=keys"), Wanted::Scenario("a".into(), Some(View::Keys)));
         assert_eq!(wanted(Some("xyz"), "#/s/xyz"), Wanted::Link("xyz".into()));
+    }
+
+    #[test]
+    fn the_options_of_other_pages_name_nothing() {
+        let named = |hash| Wanted::named_by(&Location::parse(hash));
+        assert_eq!(named("#/s/xyz"), Some(Wanted::Link("xyz".into())));
+        assert_eq!(named("#/play?mode=failures"), None);
+        assert_eq!(named("#/embed?scenario=a"), None);
     }
 }

@@ -69,7 +69,7 @@ impl Watched {
         let start = Time(faults.first().map_or(0, |fault| fault.time.0.saturating_sub(LEAD_IN_US)));
         let opened = playground.update(|bench, player| {
             bench.open(player, Opening { view, focus, commands, ..Opening::new(replay.scenario) })?;
-            bench.advance(player, &mut || true)?;
+            bench.advance(player, &|| true)?;
             bench.say(Ok("This is a run of the search. Your own run is kept.".to_owned()));
             // As in a lesson, quiet periods are skipped.
             player.set_subject(Subject {

@@ -1,9 +1,9 @@
 //! The playground's session and workbench, and the timer that advances long work between frames.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use engine::InputError;
+use engine::{InputError, Scenario};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use player::Player;
@@ -12,7 +12,9 @@ use playground::recording::{Recording, StoredRecording};
 use playground::{Opening, Workbench};
 use yew::Properties;
 
+use super::address::Wanted;
 use super::last_run::LastRun;
+use ui::frame_loop::time_slice;
 use ui::session::{Rate, Session, Subscription};
 use ui::unsaved::{self, Work};
 use ui::{share, store};
@@ -40,7 +42,12 @@ struct Inner {
     is_stored: bool,
     bench: RefCell<Workbench>,
     next_slice: RefCell<Option<Timeout>>,
-    saving: RefCell<Option<Subscription>>,
+    saving: RefCell<Option<[Subscription; 2]>>,
+    /// A save is waiting for a change or a terminal command to finish.
+    is_save_deferred: Cell<bool>,
+    unload_warning: RefCell<Option<EventListener>>,
+    /// The link or scenario in the address, until the run is first stored.
+    origin: RefCell<Option<Wanted>>,
     last_run: RefCell<LastRun>,
     stored_recording: RefCell<StoredRecording>,
     /// The link of the run when this tab last added a step. From then on, its run is stored even without a command.
@@ -79,6 +86,9 @@ impl Playground {
             bench: RefCell::default(),
             next_slice: RefCell::default(),
             saving: RefCell::default(),
+            is_save_deferred: Cell::default(),
+            unload_warning: RefCell::default(),
+            origin: RefCell::default(),
             last_run: RefCell::default(),
             stored_recording: RefCell::default(),
             recorded_link: RefCell::default(),
@@ -90,7 +100,14 @@ impl Playground {
             |window: web_sys::Window| EventListener::new(&window, "storage", move |_| follower.load_recording());
         playground.0.other_tabs.replace(web_sys::window().map(listen));
         let saved = playground.clone();
-        playground.0.saving.replace(Some(session.listen(Rate::Speech, move |_| saved.save())));
+        let regular = session.listen(Rate::Speech, move |_| saved.save());
+        let saved = playground.clone();
+        let deferred = session.listen(Rate::Frame, move |_| {
+            if saved.0.is_save_deferred.get() {
+                saved.save();
+            }
+        });
+        playground.0.saving.replace(Some([regular, deferred]));
         playground
     }
 
@@ -98,6 +115,7 @@ impl Playground {
     pub fn close(&self) {
         self.save();
         drop((self.0.next_slice.take(), self.0.saving.take(), self.0.other_tabs.take()));
+        self.warn_before_unload(false);
         self.0.session.close();
     }
 
@@ -147,6 +165,11 @@ impl Playground {
         self.0.last_run.borrow_mut().resume(link);
     }
 
+    /// Notes what the address named when the run was opened.
+    pub fn set_origin(&self, origin: Option<Wanted>) {
+        self.0.origin.replace(origin);
+    }
+
     /// Whether the steps belong to a run of another tab or visit. A new step would replace that run for good.
     pub fn has_foreign_steps(&self) -> bool {
         self.read(|Workbench { recording, .. }, player| {
@@ -166,7 +189,23 @@ impl Playground {
 
     /// Opens a scenario.
     pub fn open(&self, opening: Opening) -> Result<(), InputError> {
+        // If nothing is open, opening the stored run may have failed or been cancelled.
+        if self.has_commands() || !self.0.bench.borrow().is_open() {
+            self.0.last_run.borrow_mut().set_aside();
+        }
         self.update(|bench, player| bench.open(player, opening))
+    }
+
+    /// Opens a link. `scenario` is the one that it names.
+    pub fn open_link(&self, shared: course::Shared, scenario: &Scenario) -> Result<(), InputError> {
+        if self.has_commands() {
+            self.0.last_run.borrow_mut().set_aside();
+        }
+        self.update(|bench, player| bench.open_link(player, shared, scenario))
+    }
+
+    fn has_commands(&self) -> bool {
+        self.0.session.read(|player| !player.timeline(0).commands().is_empty())
     }
 
     /// Shows an error in the status line.
@@ -204,10 +243,8 @@ impl Playground {
         if is_closed || self.0.bench.borrow().progress().is_none() {
             return;
         }
-        let clock = web_sys::window().and_then(|window| window.performance());
-        let now = || clock.as_ref().map_or(0.0, web_sys::Performance::now);
-        let deadline = now() + millis;
-        let result = self.0.session.apply(|player| self.0.bench.borrow_mut().advance(player, &mut || now() < deadline));
+        let has_time = time_slice(millis);
+        let result = self.0.session.apply(|player| self.0.bench.borrow_mut().advance(player, &has_time));
         if result.is_err() {
             self.open_default();
             return self.report(result);
@@ -218,8 +255,13 @@ impl Playground {
 
     /// Keeps the link for the crash card, and for the next visit once the user has changed something.
     fn save(&self) {
-        if !self.read(|bench, player| bench.is_open() && bench.progress().is_none() && !player.terminal.is_busy()) {
+        if !self.0.bench.borrow().is_open() {
             return;
+        }
+        let is_busy = self.read(|bench, player| bench.progress().is_some() || player.terminal.is_busy());
+        self.0.is_save_deferred.set(is_busy);
+        if is_busy {
+            return self.warn_before_unload(self.0.is_stored);
         }
         if self.0.session.read(|player| self.0.bench.borrow_mut().follow(player)) {
             self.0.last_run.borrow_mut().note_change();
@@ -231,10 +273,30 @@ impl Playground {
         self.0.session.read(|player| self.0.bench.borrow_mut().recording.follow_terminal(player));
         let link = self.link();
         share::keep(&link);
-        if self.read(|bench, _| bench.can_undo_and_redo() != (false, false)) || self.0.recorded_link.borrow().is_some()
-        {
-            let saved = self.0.last_run.borrow_mut().save(&link);
-            unsaved::report(Work::Run, saved);
+        let has_changed = self.read(|bench, _| bench.can_undo_and_redo() != (false, false));
+        let should_store = has_changed || self.0.recorded_link.borrow().is_some();
+        let is_refused = should_store && self.store_run(&link).is_err();
+        // A link holds neither the other branches nor the terminal's files.
+        let has_branches = self.0.session.read(|player| !player.timeline(0).branches().is_empty());
+        let has_files = self.0.session.read(|player| player.terminal.shell().files().names().next().is_some());
+        let is_recording_unsaved = unsaved::refusal(Work::Recording).is_some();
+        self.warn_before_unload(is_refused || has_branches || has_files || is_recording_unsaved);
+    }
+
+    fn store_run(&self, link: &str) -> Result<(), store::Refused> {
+        let saved = self.0.last_run.borrow_mut().save(link);
+        unsaved::report(Work::Run, saved);
+        saved?;
+        if let Some(origin) = self.0.origin.take() {
+            origin.remove_from_address();
+        }
+        Ok(())
+    }
+
+    fn warn_before_unload(&self, is_needed: bool) {
+        let existing = self.0.unload_warning.take();
+        if is_needed {
+            self.0.unload_warning.replace(existing.or_else(unsaved::unload_warning));
         }
     }
 }

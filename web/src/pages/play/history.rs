@@ -50,6 +50,7 @@ pub fn History(HistoryProps { session, on_branch }: &HistoryProps) -> Html {
                     <p class="hint">{ "If you act in the past, the old future is kept here." }</p>
                 } else {
                     <ul>{ for branches.iter().rev().map(branch) }</ul>
+                    <p class="hint">{ "A link or a reload keeps only the current branch." }</p>
                 }
             </section>
         </div>

@@ -12,7 +12,7 @@ use ui::store::{self, Refused};
 const EARLIER: &str = "earlier-runs";
 const EARLIER_MAX: usize = 8;
 /// In session storage, which is the tab's own and outlives a reload: the link that the tab stored last.
-const OWN: &str = "logarium.own-run";
+const OWN: &str = "own-run";
 
 /// What one playground knows about the stored runs.
 #[derive(Default)]
@@ -25,13 +25,20 @@ pub struct LastRun {
 impl LastRun {
     /// The link to resume from: this tab's own if another tab has replaced it, otherwise the latest.
     pub fn find() -> Option<String> {
-        let own = session().and_then(|session| session.get_item(OWN).ok()?);
-        own.filter(|own| earlier().contains(own)).or_else(|| store::get(REMEMBERED))
+        let earlier = earlier();
+        // A full list may have dropped it.
+        let was_replaced = |own: &String| earlier.contains(own) || earlier.len() >= EARLIER_MAX;
+        store::get_in_tab(OWN).filter(was_replaced).or_else(|| store::get(REMEMBERED))
     }
 
     /// Notes that the run is that of a stored link, which later saves replace.
     pub fn resume(&mut self, link: &str) {
         *self = LastRun { link: Some(link.to_owned()), has_changes: false };
+    }
+
+    /// Notes that a different run begins. Its first save moves the stored one to the earlier runs.
+    pub fn set_aside(&mut self) {
+        self.link = None;
     }
 
     /// Notes that the user has done more than move the playhead.
@@ -41,6 +48,9 @@ impl LastRun {
 
     /// Stores the run. Without changes, it does not take the place of another tab's.
     pub fn save(&mut self, link: &str) -> Result<(), Refused> {
+        if !playground::can_reopen(link) {
+            return Err(Refused::TooLarge);
+        }
         let stored = store::get(REMEMBERED);
         // The link of an earlier release is rewritten without its secrets while it opens.
         let is_own = |stored: &String| {
@@ -61,16 +71,12 @@ impl LastRun {
         store::set(REMEMBERED, Some(link))?;
         self.resume(link);
         // Without this note, a reload opens the last run of any tab, and this one is among the earlier runs.
-        let _ = session().map(|session| session.set_item(OWN, link));
+        let _ = store::set_in_tab(OWN, Some(link));
         Ok(())
     }
 }
 
-/// The links of runs that were replaced by another tab or visit, the newest first.
+/// The links of runs that were replaced by another tab, visit or scenario, the newest first.
 pub fn earlier() -> Vec<String> {
     store::get(EARLIER).unwrap_or_default().lines().map(str::to_owned).collect()
-}
-
-fn session() -> Option<web_sys::Storage> {
-    web_sys::window()?.session_storage().ok().flatten()
 }

@@ -19,6 +19,7 @@ use yew::{
 use super::files;
 use crate::pages::dropped;
 use ui::frame_loop::time_slice;
+use ui::unsaved::use_unload_warning;
 
 /// Skipped lines that are listed. The others are counted.
 const SKIPPED_MAX: usize = 100;
@@ -69,13 +70,20 @@ pub fn PasteDialog(props: &PasteDialogProps) -> Html {
         use_effect_with(file.as_ref().map(Rc::as_ptr), move |_| file.into_iter().for_each(|file| oninput.emit(file)));
     }
     let pasted = use_reading(&input);
+    // The text may hold secrets, so only the scenario that is built from it is stored.
+    let used = use_state(Rc::<FileText>::default);
+    use_unload_warning(!input.text.trim().is_empty() && !Rc::ptr_eq(&input, &used));
     let using = |accept: &Accept| {
+        let (text, used) = (Rc::clone(&input), used.setter());
         let (accept, pasted, problem, onclose) = (accept.clone(), pasted.clone(), problem.setter(), onclose.clone());
         Callback::from(move |_| {
             let Some(Pasted { scenario, report }) = pasted.as_deref() else { return };
             let notices = report.dropped.notice().into_iter().collect();
             match scenario.clone().and_then(|scenario| accept.emit((scenario, notices))) {
-                Ok(()) => onclose.emit(()),
+                Ok(()) => {
+used.set(Rc::clone(&text));
+onclose.emit(());
+}
                 Err(error) => problem.set(Some(error.to_string())),
             }
         })

@@ -17,7 +17,6 @@ use super::handle::Playground;
 use finish::Finish;
 use steps::Steps;
 use ui::controls::{Choice, Select};
-use ui::router::{AddressBar, Location, Route};
 use ui::session::{Rate, use_selector};
 use ui::unsaved::{self, Unsaved, Work};
 
@@ -28,20 +27,31 @@ pub struct RecorderProps {
     pub onclose: Callback<()>,
 }
 
+/// The properties of the dialog's sections.
+#[derive(Clone, PartialEq, Properties)]
+pub struct SectionProps {
+    playground: Playground,
+    onclose: Callback<()>,
+    /// See [`Playground::has_foreign_steps`].
+    has_foreign_steps: bool,
+}
+
 #[component]
 pub fn Recorder(props: &RecorderProps) -> Html {
     let playground = &props.playground;
     let has_begun = use_selector(playground, Rate::Frame, |it| it.read(|bench, _| bench.recording.has_begun()));
+    let has_foreign_steps = use_selector(playground, Rate::Frame, Playground::has_foreign_steps);
+    let section = SectionProps { playground: playground.clone(), onclose: props.onclose.clone(), has_foreign_steps };
     html! {
         <>
             <Unsaved only={Work::Recording} />
             if !has_begun {
                 <p class="hint">{ "A lesson is a series of captions. Write one for this moment, act or play on, and add the next. Readers see your actions replayed." }</p>
             }
-            <NewStep ..props.clone() />
+            <NewStep ..section.clone() />
             if has_begun {
-                <Steps ..props.clone() />
-                <Finish playground={playground.clone()} />
+                <Steps ..section.clone() />
+                <Finish ..section />
             }
         </>
     }
@@ -49,11 +59,10 @@ pub fn Recorder(props: &RecorderProps) -> Html {
 
 /// The form for a step at the playhead. It takes the focus.
 #[component]
-fn NewStep(RecorderProps { playground, onclose }: &RecorderProps) -> Html {
+fn NewStep(SectionProps { playground, onclose, has_foreign_steps }: &SectionProps) -> Html {
     let (draft, now, view) = use_selector(playground, Rate::Frame, |playground| {
         playground.read(|bench, player| (bench.recording.draft.clone(), player.now(), player.view()))
     });
-    let is_blocked = use_selector(playground, Rate::Frame, Playground::has_foreign_steps);
     let (form, error) = (use_node_ref(), use_state_eq(|| None::<(Caption, String)>));
     use_effect_with(form.clone(), |form| {
         let form = form.clone();
@@ -85,7 +94,7 @@ fn NewStep(RecorderProps { playground, onclose }: &RecorderProps) -> Html {
             { caption_fields(playground, &draft, error, |recording| Some(&mut recording.draft)) }
             <div class="button-row">
                 { view_picker(view, &onview) }
-                <button type="submit" class="button primary" disabled={is_blocked}>{ "Add step" }</button>
+                <button type="submit" class="button primary" disabled={*has_foreign_steps}>{ "Add step" }</button>
             </div>
         </form>
     }
@@ -94,8 +103,6 @@ fn NewStep(RecorderProps { playground, onclose }: &RecorderProps) -> Html {
 fn add_step(playground: &Playground) -> Result<(), String> {
     let number = playground.record(Recording::add_step)?;
     playground.save_recorded_run();
-    // A reload must open the stored run, not the example or the link that it began with.
-    Location::new(Route::Play).replace();
     playground.say(match unsaved::refusal(Work::Recording) {
         None => Ok(format!("Step {number} added. Act or play on, then press Caption.")),
         Some(_) => Err(format!("Step {number} is not saved. It is lost when you reload or leave the playground.")),

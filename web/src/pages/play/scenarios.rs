@@ -92,7 +92,7 @@ struct PickerProps {
     onopen: Callback<()>,
 }
 
-/// The runs that another tab or a later visit has replaced in the browser's storage.
+/// The runs that another tab, visit or scenario has replaced in the browser's storage.
 #[component]
 fn EarlierRuns(props: &PickerProps) -> Html {
     let runs = use_memo((), |()| {
@@ -109,7 +109,7 @@ fn EarlierRuns(props: &PickerProps) -> Html {
     };
     html! {
         if !runs.is_empty() {
-            <h3>{ "From other tabs and earlier visits" }</h3>
+            <h3>{ "Your earlier runs" }</h3>
             <ul class="examples">{ for runs.iter().map(run) }</ul>
         }
     }

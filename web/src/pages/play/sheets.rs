@@ -15,6 +15,7 @@ use super::scenario_text::ScenarioText;
 use super::scenarios::Scenarios;
 use crate::pages::play::editor::{CommandPicker, ConfigEditor};
 use crate::pages::play::paste::PasteDialog;
+use ui::unsaved::use_unload_warning;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Sheet {
@@ -89,6 +90,7 @@ pub struct SheetsProps {
 #[component]
 pub fn Sheets(props: &SheetsProps) -> Html {
     let SheetsProps { playground, state, on_find } = props;
+    use_unload_warning(state.draft.is_some());
     let on_change = use_callback(playground.clone(), |change: Change, playground| {
         playground.update(|bench, player| bench.change(player, change))
     });

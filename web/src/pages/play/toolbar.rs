@@ -97,7 +97,11 @@ fn tool(icon: Icon, label: &'static str, is_active: bool, onclick: Callback<Mous
 fn on_share(playground: Playground, onsheet: Callback<Sheet>) -> Callback<MouseEvent> {
     Callback::from(move |_| {
         let (playground, onsheet) = (playground.clone(), onsheet.clone());
-        let address = share::absolute(&playground.link());
+        let link = playground.link();
+        if !::playground::can_reopen(&link) {
+            return playground.say(Err("This run is too large for a link. Save its scenario as a file.".to_owned()));
+        }
+        let address = share::absolute(&link);
         copy(&address.clone(), move |is_copied| match is_copied {
             true => playground.say(Ok("Link copied. It opens this run at this moment.".to_owned())),
             false => onsheet.emit(Sheet::Link(address)),

@@ -17,14 +17,15 @@ const CLOSE_ENTRIES_MAX: usize = 100_000;
 
 /// Applies the commands to all runs and plays, so that what follows can be watched. Returns their numbers.
 ///
-/// In a recording, each command comes after everything else in its instant, as it will in the lesson file.
+/// In a recording, each command comes after everything else in its instant, as it will in the lesson file. The caller
+/// finishes the instant of the first one, before it takes the undo step.
 pub fn give(player: &mut Player, commands: &[Command], is_recording: bool) -> Result<Range<u64>, InputError> {
     let (mut numbers, mut closing) = (None::<Range<u64>>, Vec::new());
     for command in commands {
         if matches!(command, Command::Consumer(_) | Command::ShareConsumer(_)) && !closing.is_empty() {
             wait_for(player, &std::mem::take(&mut closing));
         }
-        if is_recording {
+        if is_recording && numbers.is_some() {
             finish_instant(player);
         }
         player.play();

@@ -1,13 +1,17 @@
 //! Simulating up to a version's playhead, in slices.
 
+use std::cell::Cell;
+use std::rc::Rc;
+
 use course::link::Placing;
-use engine::{InputError, Time};
-use player::Position;
+use engine::{InputError, Time, Timeline};
+use player::{Position, RunStats};
+use slices::{Slices, pause};
 
 use super::opening::Opening;
 use super::version::Version;
 
-/// Queue entries between clock checks. On a large cluster, one entry can take a millisecond.
+/// Queue entries between pauses. On a large cluster, one entry can take a millisecond.
 const ENTRIES: usize = 16;
 /// Thousandths of a link's work that placing its commands takes. It keeps no checkpoints, so it is the faster part.
 const PLACING_SHARE: u64 = 400;
@@ -21,21 +25,12 @@ pub struct Progress {
     pub thousandths: u64,
 }
 
-pub struct Work {
-    pub phase: Phase,
-    pub purpose: Purpose,
-    pub was_playing: bool,
-    /// Whether the result plays.
-    pub plays: bool,
-    /// Thousandths of the whole that earlier phases have done.
-    pub done: u64,
-}
-
-pub enum Phase {
-    /// A link's commands are placed in the run.
-    Placing(Box<(Placing, Opening)>),
-    /// The runs go to the playhead.
-    Running(Version),
+/// What there is to simulate.
+pub enum Task {
+    /// Place a link's commands in its run, and then go to its playhead.
+    Link(Box<(Placing, Opening)>),
+    /// Bring a version's runs to its playhead.
+    Seek(Version),
 }
 
 pub enum Purpose {
@@ -44,62 +39,96 @@ pub enum Purpose {
     },
     Change,
     /// A change that the picture shows against the run before it.
-    Switch,
+    Switch {
+        /// The new first run, on which a further switch builds.
+        run: Box<Timeline<RunStats>>,
+    },
     Undo,
     Redo,
 }
 
+pub struct Finished {
+    /// Its runs are at its playhead.
+    pub version: Version,
+    /// Why a link's run may differ from the one that was shared.
+    pub link_notices: Vec<String>,
+}
+
+pub struct Work {
+    pub slices: Slices<'static, Result<Finished, InputError>>,
+    pub purpose: Purpose,
+    pub was_playing: bool,
+    /// Whether the result plays.
+    pub plays: bool,
+    progress: Rc<Cell<Progress>>,
+}
+
 impl Work {
-    /// The version, once its runs are at its playhead. If they need more than `bytes_max` to get there, an
-    /// opening ends at that limit, and other work fails.
-    pub fn advance(
-        &mut self,
-        bytes_max: u64,
-        has_time: &mut dyn FnMut() -> bool,
-    ) -> Result<Option<Version>, InputError> {
-        loop {
-            match &mut self.phase {
-                Phase::Placing(link) => {
-                    if link.0.advance(bytes_max) {
-                        let opening = link.1.clone().placed(link.0.replay());
-                        self.done = self.progress().thousandths;
-                        self.phase = Phase::Running(opening.version()?);
-                        self.purpose = Purpose::Open { notices: opening.notices };
-                    }
-                }
-                Phase::Running(version) => {
-                    let (position, mut runs) = (version.position, version.timelines.iter_mut().enumerate());
-                    if runs.all(|(side, timeline)| timeline.approach(position.moment(side), ENTRIES)) {
-                        return Ok(Some(version.clone()));
-                    }
-                    let share = bytes_max / version.timelines.len() as u64;
-                    let mut behind = version.timelines.iter().filter(|run| run.now() < position.time);
-                    if let Some(full) = behind.find(|run| run.is_full(share)) {
-                        if !matches!(self.purpose, Purpose::Open { .. }) {
-                            return Err(player::memory_error(full.now(), bytes_max));
-                        }
-                        version.position = Position::after(full.now());
-                    }
-                }
-            }
-            if !has_time() {
-                return Ok(None);
-            }
-        }
+    /// If the runs need more than `bytes_max`, an opening ends at that limit, and other work fails.
+    pub fn new(task: Task, purpose: Purpose, bytes_max: u64, was_playing: bool) -> Work {
+        let goal = match &task {
+            Task::Link(link) => link.0.times().1,
+            Task::Seek(version) => version.position.time,
+        };
+        let progress = Rc::new(Cell::new(Progress { goal, thousandths: 0 }));
+        let stops_at_limit = matches!(purpose, Purpose::Open { .. });
+        let runner = Runner { bytes_max, stops_at_limit, progress: Rc::clone(&progress) };
+        Work { slices: Slices::new(runner.run(task)), purpose, was_playing, plays: was_playing, progress }
     }
 
     pub fn progress(&self) -> Progress {
-        let share = |now: Time, goal: Time| (u128::from(now.min(goal).0) * 1_000 / u128::from(goal.0.max(1))) as u64;
-        match &self.phase {
-            Phase::Placing(link) => {
-                let (now, goal) = link.0.times();
-                Progress { goal, thousandths: share(now, goal) * PLACING_SHARE / 1_000 }
-            }
-            Phase::Running(Version { timelines, position, .. }) => {
-                let sum: u64 = timelines.iter().map(|timeline| share(timeline.now(), position.time)).sum();
-                let thousandths = self.done + sum / timelines.len() as u64 * (1_000 - self.done) / 1_000;
-                Progress { goal: position.time, thousandths }
-            }
-        }
+        self.progress.get()
     }
+}
+
+struct Runner {
+    bytes_max: u64,
+    stops_at_limit: bool,
+    progress: Rc<Cell<Progress>>,
+}
+
+impl Runner {
+    async fn run(self, task: Task) -> Result<Finished, InputError> {
+        let (version, link_notices) = match task {
+            Task::Seek(version) => (version, Vec::new()),
+            Task::Link(link) => {
+                let (placing, opening) = *link;
+                let opening = opening.placed(self.place(placing).await);
+                (opening.version()?, opening.notices)
+            }
+        };
+        Ok(Finished { version: self.seek(version).await?, link_notices })
+    }
+
+    async fn place(&self, mut placing: Placing) -> course::link::Replay {
+        while !placing.advance(self.bytes_max) {
+            let (now, goal) = placing.times();
+            self.progress.set(Progress { goal, thousandths: thousandths(now, goal) * PLACING_SHARE / 1_000 });
+            pause().await;
+        }
+        placing.replay()
+    }
+
+    async fn seek(&self, mut version: Version) -> Result<Version, InputError> {
+        let done_before = self.progress.get().thousandths;
+        let Version { timelines, position, .. } = &mut version;
+        let sides = timelines.len() as u64;
+        while !timelines.iter_mut().enumerate().all(|(side, run)| run.approach(position.moment(side), ENTRIES)) {
+            let full = timelines.iter().find(|run| run.now() < position.time && run.is_full(self.bytes_max / sides));
+            match full {
+                Some(run) if self.stops_at_limit => *position = Position::after(run.now()),
+                Some(run) => return Err(player::memory_error(run.now(), self.bytes_max)),
+                None => {}
+            }
+            let goal = position.time;
+            let mean = timelines.iter().map(|run| thousandths(run.now(), goal)).sum::<u64>() / sides;
+            self.progress.set(Progress { goal, thousandths: done_before + mean * (1_000 - done_before) / 1_000 });
+            pause().await;
+        }
+        Ok(version)
+    }
+}
+
+fn thousandths(now: Time, goal: Time) -> u64 {
+    (u128::from(now.min(goal).0) * 1_000 / u128::from(goal.0.max(1))) as u64
 }

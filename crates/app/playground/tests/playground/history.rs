@@ -81,7 +81,7 @@ fn a_late_link_opens_in_slices_and_can_be_cancelled() {
     let mut page = Page::example("rebalancing");
     let before = mark(&page);
     page.bench.open_link(&mut page.player, shared.clone(), scenario).expect("the link fits");
-    page.bench.advance(&mut page.player, &mut || false).expect("the link fits");
+    page.bench.advance(&mut page.player, &|| false).expect("the link fits");
     assert_eq!(page.bench.progress().map(|progress| progress.goal), Some(Time::ZERO + Duration::from_secs(317)));
     page.bench.cancel(&mut page.player);
     assert_eq!((mark(&page), page.bench.progress(), page.player.is_playing()), (before, None, true));
@@ -91,7 +91,7 @@ fn a_late_link_opens_in_slices_and_can_be_cancelled() {
     let mut shares = Vec::new();
     while let Some(progress) = page.bench.progress() {
         shares.push(progress.thousandths);
-        page.bench.advance(&mut page.player, &mut || false).expect("the link fits");
+        page.bench.advance(&mut page.player, &|| false).expect("the link fits");
     }
     assert!(shares.len() > 100 && shares.is_sorted() && shares.last() > Some(&950), "{shares:?}");
     assert_eq!((mark(&page), page.bench.title()), (mark(&source), "Online shop"));
@@ -129,6 +129,36 @@ fn a_clone_of_a_run_has_the_same_memory_estimate() {
 }
 
 #[test]
+fn undo_brings_back_the_message_of_a_run_at_the_memory_limit() {
+    let mut page = Page::example("online-shop");
+    page.wait(100);
+    let run = page.player.timeline(0).clone();
+    page.player.runs.set_memory_limit(run.memory_bytes() / 2);
+    let late = Opening { position: player::Position::after(run.now()), ..Opening::new(run.scenario().clone()) };
+    for (opening, is_full) in [(late, true), (Opening::empty(), false)] {
+        page.bench.open(&mut page.player, opening).expect("the scenario is valid");
+        page.finish();
+        assert_eq!(page.player.runs.memory_problem().is_some(), is_full);
+    }
+    page.bench.undo(&mut page.player);
+    page.finish();
+    assert!(page.player.runs.memory_problem().is_some());
+}
+
+#[test]
+fn another_scenario_clears_the_terminal_but_keeps_its_files() {
+    let mut page = Page::open(Opening::empty());
+    page.player.run_console("echo a > file; cat file");
+    reseed(&mut page);
+    page.finish();
+    assert_eq!(page.player.terminal.transcript().len(), 1);
+    page.bench.open(&mut page.player, Opening::empty()).expect("the scenario is valid");
+    page.finish();
+    assert!(page.player.terminal.transcript().is_empty());
+    assert_eq!(page.player.terminal.shell().files().get("file"), Some("a\n"));
+}
+
+#[test]
 fn undo_steps_and_long_work_stay_within_the_memory_limit() {
     let mut page = Page::example("online-shop");
     page.wait(20);
@@ -149,7 +179,7 @@ fn undo_steps_and_long_work_stay_within_the_memory_limit() {
     page.player.runs.set_memory_limit(one_run / 4);
     let before = mark(&page);
     reseed(&mut page);
-    let error = page.bench.advance(&mut page.player, &mut || true).expect_err("the new run is too large");
+    let error = page.bench.advance(&mut page.player, &|| true).expect_err("the new run is too large");
     assert_eq!((error.code, mark(&page)), ("run.memory_limit", before));
 }
 

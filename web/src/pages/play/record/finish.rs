@@ -5,8 +5,9 @@ use playground::recording::Export;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, MouseEvent, TargetCast, UseStateSetter, component, html, use_state_eq};
 
+use super::SectionProps;
 use crate::pages::play::files::safe_name;
-use crate::pages::play::handle::{Playground, PlaygroundProps};
+use crate::pages::play::handle::Playground;
 use ui::controls::{copy, save_file};
 use ui::session::{Rate, use_selector};
 use ui::share;
@@ -22,7 +23,7 @@ struct Outcome {
 
 /// The title and the buttons.
 #[component]
-pub fn Finish(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
+pub fn Finish(SectionProps { playground, has_foreign_steps, .. }: &SectionProps) -> Html {
     let (title, first) = use_selector(playground, Rate::Frame, |playground| {
         playground.read(|bench, _| {
             (bench.recording.title.clone(), bench.recording.steps().first().map(|step| step.caption.heading.clone()))
@@ -52,8 +53,8 @@ pub fn Finish(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
                 <input type="text" autocomplete="off" placeholder={first} value={title} {oninput} />
             </label>
             <div class="button-row">
-                <button type="button" class="button" onclick={exports(playground, outcome.setter(), download)}>{ "Save lesson file" }</button>
-                <button type="button" class="button" onclick={exports(playground, outcome.setter(), copy_snippet)}>{ "Copy embed snippet" }</button>
+                <button type="button" class="button" disabled={*has_foreign_steps} onclick={exports(playground, outcome.setter(), download)}>{ "Save lesson file" }</button>
+                <button type="button" class="button" disabled={*has_foreign_steps} onclick={exports(playground, outcome.setter(), copy_snippet)}>{ "Copy embed snippet" }</button>
                 <button type="button" class="text-link" aria-expanded={is_asking.to_string()} onclick={asks(true)}>{ "Discard" }</button>
             </div>
             if *is_asking {

@@ -5,21 +5,20 @@ use playground::recording::{RecordedStep, Recording};
 use wasm_bindgen_futures::spawn_local;
 use yew::{Callback, Html, MouseEvent, component, html};
 
-use super::{RecorderProps, caption_fields, view_picker};
+use super::{SectionProps, caption_fields, view_picker};
 use crate::pages::play::address::Wanted;
 use crate::pages::play::handle::Playground;
 use ui::session::{Rate, use_selector};
 
 /// The steps in the order of their moments.
 #[component]
-pub fn Steps(RecorderProps { playground, onclose }: &RecorderProps) -> Html {
+pub fn Steps(SectionProps { playground, onclose, has_foreign_steps }: &SectionProps) -> Html {
     let steps: Vec<(RecordedStep, bool)> = use_selector(playground, Rate::Frame, |playground| {
         playground.read(|bench, player| {
             bench.recording.steps().iter().map(|step| (step.clone(), step.is_outdated(player))).collect()
         })
     });
-    let is_foreign = use_selector(playground, Rate::Frame, Playground::has_foreign_steps);
-    let warning = if is_foreign {
+    let warning = if *has_foreign_steps {
         "The marked steps were recorded in another tab or visit, on a different run. Before you add a step or save the \
          lesson, return to that run, or confirm or remove them. "
     } else {

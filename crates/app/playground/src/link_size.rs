@@ -1,0 +1,26 @@
+//! Whether a run's link is within the limits for reading it.
+
+use course::link::{CONTENT_BYTES_MAX, decode};
+
+/// The best compression that DEFLATE can achieve.
+const COMPRESSION_RATIO_MAX: usize = 1_032;
+
+/// Whether a link that has just been written can be opened. Only a long one has to be decoded to find out.
+pub fn can_reopen(link: &str) -> bool {
+    link.len() <= CONTENT_BYTES_MAX / COMPRESSION_RATIO_MAX || decode(link).is_ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use course::link::{CONTENT_BYTES_MAX, LINK_CHARS_MAX, LinkScenario, Shared, encode};
+
+    use super::can_reopen;
+
+    #[test]
+    fn a_short_link_can_have_too_much_content() {
+        let link = |bytes| encode(&Shared::new(LinkScenario::Name("x".repeat(bytes))));
+        assert!(can_reopen(&link(10)));
+        let too_large = link(CONTENT_BYTES_MAX);
+        assert!(too_large.len() < LINK_CHARS_MAX && !can_reopen(&too_large));
+    }
+}
