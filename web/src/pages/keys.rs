@@ -16,6 +16,7 @@ mod plan;
 mod preview;
 mod progress;
 mod share;
+mod stored;
 mod table;
 
 use units::grouped;
@@ -35,6 +36,7 @@ use self::plan::PlanPanel;
 use self::preview::{InputReport, input_summary};
 use self::progress::progress;
 use self::share::SharePanel;
+use self::stored::{OnReload, use_stored_lab};
 use self::table::KeyTable;
 use ui::controls::{Choice, Segments};
 use ui::router::{AddressBar, Location, Route, Watch};
@@ -48,7 +50,8 @@ struct OpenLab {
 impl OpenLab {
     fn new(changed: Callback<()>) -> Self {
         let lab = Lab::new();
-        if !open_address(&lab) {
+        let is_restored = stored::restore(&lab);
+        if !open_address(&lab) && !is_restored {
             lab.put_text(&sample());
         }
         lab.listen(changed.clone());
@@ -76,6 +79,7 @@ pub fn KeysPage() -> Html {
     let redraw = use_force_update();
     // Not in an effect, where the sample could replace what was typed after the first render.
     let lab = use_memo((), |()| OpenLab::new(Callback::from(move |()| redraw.force_update()))).lab.clone();
+    let on_reload = use_stored_lab(lab.clone());
     let report = use_node_ref();
     let is_identifying = is_identifying();
     // The link between the two screens disappears with its screen, and must not take the focus with it.
@@ -90,7 +94,7 @@ pub fn KeysPage() -> Html {
     });
     html! {
         <>
-            if !is_identifying { { comparison(lab.clone(), report) } }
+            if !is_identifying { { comparison(lab.clone(), report, on_reload) } }
             <Identify {lab} is_shown={is_identifying} />
         </>
     }
@@ -100,7 +104,7 @@ fn is_identifying() -> bool {
     Location::current().option("mode") == Some("identify")
 }
 
-fn comparison(lab: Lab, report: yew::NodeRef) -> Html {
+fn comparison(lab: Lab, report: yew::NodeRef, on_reload: OnReload) -> Html {
     let view = lab.view();
     let parsed = view.outcome.as_ref().map(|outcome| outcome.parsed.clone());
     html! {
@@ -114,6 +118,7 @@ fn comparison(lab: Lab, report: yew::NodeRef) -> Html {
                 <section class="lab-figure figure-card" aria-label="Where your keys go">{ figure(&view) }</section>
                 <div class="lab-inputs">
                     <InputPanel lab={lab.clone()} text={view.text.clone()} input_name={view.input_name.clone()} />
+                    { on_reload.notice() }
                     if let Some(parsed) = parsed.clone().filter(|_| !matches!(view.phase, Phase::Failed(_))) {
                         { input_summary(&parsed, &report) }
                     }

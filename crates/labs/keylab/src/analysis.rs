@@ -1,43 +1,42 @@
-//! Places keys in steps, and counts as it goes.
-//!
-//! Deliberately not here: a clock. The caller says how many keys a step takes, and drops the analysis to cancel it.
+//! Computes the partitions of all keys, and the totals of a report.
+
+use std::cell::Cell;
 
 use crate::{
     Keys, Load, Overlap, Plan, Report, limits,
     report::{NOT_BY_KEY, pair},
 };
 
-/// How far a piece of work has come.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The progress of long-running work, in units such as keys or bytes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
-    /// Units done.
     pub done: u64,
-    /// Units in all.
     pub total: u64,
 }
 
-impl Progress {
-    /// Is everything done?
-    pub fn is_done(self) -> bool {
-        self.done == self.total
+/// Keys are partitioned for all clients and counts in blocks of this size, so that their bytes stay in the cache.
+const BLOCK: usize = 1_024;
+
+/// Partitions the keys for every client and partition count of a plan. Run it with [`slices`].
+pub async fn analyze(keys: &Keys, plan: Plan, progress: &Cell<Progress>) -> Report {
+    let mut analysis = Analysis::new(keys, plan);
+    while analysis.done < keys.len() {
+        analysis.add_block(keys);
+        progress.set(Progress { done: analysis.done as u64, total: keys.len() as u64 });
+        slices::pause().await;
     }
+    analysis.report
 }
 
-/// The work of answering a [`Plan`] for some keys.
-#[derive(Debug)]
-pub struct Analysis {
+/// A report on the first `done` keys.
+struct Analysis {
     report: Report,
     placed: Vec<i32>,
     done: usize,
-    total: usize,
 }
 
-/// Keys that are placed for all clients and counts before the next ones: their bytes stay in the cache.
-const BLOCK: usize = 1_024;
-
 impl Analysis {
-    /// Work that has not begun.
-    pub fn new(keys: &Keys, plan: Plan) -> Self {
+    fn new(keys: &Keys, plan: Plan) -> Self {
         let (clients, counts, total) = (plan.clients().len(), plan.counts().len(), keys.len());
         let pairs = |count: usize| vec![Overlap::default(); count * (count - 1) / 2];
         let report = Report {
@@ -52,32 +51,17 @@ impl Analysis {
             heaviest: Vec::new(),
             plan,
         };
-        Self { report, placed: Vec::new(), done: 0, total }
+        Self { report, placed: Vec::new(), done: 0 }
     }
 
-    /// Places about `budget` further keys, at least one. `keys` are those the analysis was made for.
     // Not inlined into its caller, which wasm builds optimize for size.
     #[inline(never)]
-    pub fn advance(&mut self, keys: &Keys, budget: usize) -> Progress {
-        assert_eq!(keys.len(), self.total, "an analysis goes on with the keys that it began with");
-        let until = self.total.min(self.done.saturating_add(budget.max(1)));
-        while self.done < until {
-            let end = until.min(self.done + BLOCK);
-            self.place(keys, end);
-            self.compare(keys, end);
-            (self.done..end).for_each(|key| note_heavy(&mut self.report.heaviest, keys, key));
-            self.done = end;
-        }
-        Progress { done: self.done as u64, total: self.total as u64 }
-    }
-
-    /// The report.
-    ///
-    /// # Panics
-    /// If keys are left to place.
-    pub fn finish(self) -> Report {
-        assert_eq!(self.done, self.total, "an analysis is finished when every key is placed");
-        self.report
+    fn add_block(&mut self, keys: &Keys) {
+        let end = keys.len().min(self.done + BLOCK);
+        self.place(keys, end);
+        self.compare(keys, end);
+        (self.done..end).for_each(|key| note_heavy(&mut self.report.heaviest, keys, key));
+        self.done = end;
     }
 
     fn place(&mut self, keys: &Keys, end: usize) {
@@ -137,7 +121,7 @@ fn pairs(count: usize) -> impl Iterator<Item = (usize, usize)> {
     (0..count).flat_map(move |one| (one + 1..count).map(move |other| (one, other)))
 }
 
-/// Visits the keys that decide the partition in both columns, with whether it is the same one.
+/// Visits the keys that have a fixed partition in both columns, and says whether the partitions are equal.
 fn for_each_placed(one: &[u16], other: &[u16], mut visit: impl FnMut(usize, bool)) {
     for (key, (one, other)) in one.iter().zip(other).enumerate() {
         if *one != NOT_BY_KEY && *other != NOT_BY_KEY {
@@ -146,7 +130,7 @@ fn for_each_placed(one: &[u16], other: &[u16], mut visit: impl FnMut(usize, bool
     }
 }
 
-/// Keeps the heaviest keys in order; of equally heavy ones the first.
+/// Keeps the heaviest keys sorted. Ties go to the earlier key.
 fn note_heavy(heaviest: &mut Vec<u32>, keys: &Keys, key: usize) {
     let weight = keys.weight(key);
     let full = heaviest.len() == limits::HEAVIEST_MAX;
@@ -160,7 +144,9 @@ fn note_heavy(heaviest: &mut Vec<u32>, keys: &Keys, key: usize) {
 
 #[cfg(test)]
 mod tests {
-    use super::Analysis;
+    use std::cell::Cell;
+
+    use super::analyze;
     use crate::{Keys, ParseOptions, Parser, Place, Plan, Report};
 
     fn keys(text: &str) -> Keys {
@@ -169,15 +155,13 @@ mod tests {
         parser.finish().unwrap().keys
     }
 
-    /// The keys of the published shares.
+    /// The keys behind the published percentages.
     fn users() -> Keys {
         keys(&(0..20_000).map(|number| format!("user-{number}\n")).collect::<String>())
     }
 
-    fn report(keys: &Keys, clients: &[&str], counts: &[u32], budget: usize) -> Report {
-        let mut analysis = Analysis::new(keys, Plan::new(clients, counts).unwrap());
-        while !analysis.advance(keys, budget).is_done() {}
-        analysis.finish()
+    fn report(keys: &Keys, clients: &[&str], counts: &[u32]) -> Report {
+        slices::at_once(analyze(keys, Plan::new(clients, counts).unwrap(), &Cell::default()))
     }
 
     #[track_caller]
@@ -190,7 +174,7 @@ mod tests {
 
     #[test]
     fn published_shares_of_keys_move_when_a_topic_grows() {
-        let report = report(&users(), &["java"], &[3, 4, 6, 7, 8, 12, 16], 1_000);
+        let report = report(&users(), &["java"], &[3, 4, 6, 7, 8, 12, 16]);
         check(&report, 3, 6, 9_935, "49.68%");
         check(&report, 3, 4, 14_994, "74.97%");
         check(&report, 6, 8, 14_939, "74.70%");
@@ -202,31 +186,34 @@ mod tests {
     #[test]
     fn published_shares_of_keys_agree_between_clients() {
         let users = users();
-        let all = report(&users, &["java", "librdkafka", "librdkafka-murmur2_random", "platformatic"], &[6, 8], 7_777);
+        let all = report(&users, &["java", "librdkafka", "librdkafka-murmur2_random", "platformatic"], &[6, 8]);
         assert_eq!(all.agreement(0, 0, 1).keys.to_string(), "16.95%");
         assert_eq!(all.agreement(0, 1, 0), all.agreement(0, 0, 1));
         assert_eq!(all.agreement(0, 0, 2).keys.to_string(), "100.00%");
-        // murmur2 read as unsigned: half of all keys elsewhere, and none at a power of two.
+        // Reading murmur2 as unsigned moves half of all keys, but none if the count is a power of two.
         assert_eq!(all.agreement(0, 0, 3).keys.to_string(), "49.92%");
         assert_eq!(all.agreement(1, 0, 3).keys.to_string(), "100.00%");
         let thirty = keys(&(1..=30).map(|number| format!("user-{number}\n")).collect::<String>());
-        assert_eq!(report(&thirty, &["java", "librdkafka"], &[6], 9).agreement(0, 0, 1).keys.part, 7);
+        assert_eq!(report(&thirty, &["java", "librdkafka"], &[6]).agreement(0, 0, 1).keys.part, 7);
     }
 
     #[test]
-    fn steps_of_any_length_give_the_same_report() {
-        let keys = keys("key,count\na,5\nb,0\n,7\nc,5\n\u{e9},1\n");
+    fn slices_report_their_progress_and_give_the_same_report() {
+        let keys = keys(&(0..2_500).map(|number| format!("user-{number}\n")).collect::<String>());
         let clients = ["java", "librdkafka", "kafka-go", "sarama"];
-        let whole = report(&keys, &clients, &[1, 3, 10], usize::MAX);
-        for budget in 0..4 {
-            assert_eq!(report(&keys, &clients, &[1, 3, 10], budget), whole);
+        let progress = Cell::default();
+        let mut work = slices::Slices::new(analyze(&keys, Plan::new(&clients, &[1, 3, 10]).unwrap(), &progress));
+        for done in [1_024, 2_048, 2_500] {
+            assert_eq!(work.work(&|| false), None);
+            assert_eq!(progress.get().done, done);
         }
+        assert_eq!(work.work(&|| false), Some(report(&keys, &clients, &[1, 3, 10])));
     }
 
     #[test]
-    fn loads_add_up_and_keys_that_do_not_decide_are_counted_apart() {
+    fn loads_add_up_and_keys_without_a_fixed_partition_are_counted_separately() {
         let keys = keys("key,count\na,5\nb,0\n\"\",7\nc,5\n");
-        let report = report(&keys, &["java", "librdkafka", "kafka-go"], &[3], 10);
+        let report = report(&keys, &["java", "librdkafka", "kafka-go"], &[3]);
         for (client, (placed, apart)) in [(17, 0), (10, 7), (0, 17)].into_iter().enumerate() {
             let place = Place { client, count: 0 };
             let records: u64 = report.loads(place).iter().map(|load| load.records).sum();

@@ -90,7 +90,7 @@ impl Comparison {
     }
 }
 
-/// The text is also the chip's id, so a key that cannot be shown as it is gets its place to stay distinct.
+/// The text is also the chip's id, so a key that cannot be shown verbatim gets its index to stay unique.
 pub(crate) fn label(text: &str, place: std::fmt::Arguments<'_>) -> String {
     let visible = |letter: char| if letter.is_control() { '␣' } else { letter };
     let shown: String = text.chars().take(LABEL_LENGTH_MAX).map(visible).collect();

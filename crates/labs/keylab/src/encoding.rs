@@ -1,6 +1,4 @@
-//! How a key is written in a file, and which bytes that means.
-//!
-//! Deliberately not here: serializers of records. The lab reads what people have in files and consoles.
+//! The notations in which keys are written in files, and their conversion to bytes.
 
 use std::fmt::{self, Write};
 
@@ -34,7 +32,7 @@ pub enum KeyError {
     NotUtf8 {
         /// 1-based position in the field, in bytes.
         position: usize,
-        /// The first byte that does not fit.
+        /// The first invalid byte.
         byte: u8,
     },
     /// The text does not follow the notation; the sentence says what was expected.
@@ -43,7 +41,7 @@ pub enum KeyError {
 }
 
 impl KeyEncoding {
-    /// Every notation with its name in links and its words for a menu.
+    /// Every notation, with its name in links and its menu label.
     pub const ALL: [(Self, &'static str, &'static str); 6] = [
         (Self::Text, "text", "Text (UTF-8)"),
         (Self::Hex, "hex", "Hex"),
@@ -63,7 +61,7 @@ impl KeyEncoding {
         Self::ALL.iter().find(|entry| entry.1 == name).map(|entry| entry.0)
     }
 
-    /// Appends the bytes that `field` means to `out`. White space around every notation but text is ignored.
+    /// Decodes `field` and appends its bytes to `out`. Surrounding white space is ignored, except in text keys.
     ///
     /// # Errors
     /// If `field` is not a key in this notation; `out` is then unchanged.
@@ -117,7 +115,7 @@ impl KeyEncoding {
     }
 }
 
-/// A sentence may quote what was found, which may be long.
+/// Truncates an error message, which may quote long input.
 fn shortened(sentence: String) -> String {
     const CHARACTERS: usize = 200;
     match sentence.char_indices().nth(CHARACTERS) {
@@ -165,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn each_notation_means_its_bytes() {
+    fn each_notation_is_decoded() {
         use KeyEncoding::{Base64, Hex, Int32, Int64, Text, Uuid};
         check(Text, " user-1 ".as_bytes(), b" user-1 ");
         check(Text, "\u{e9}".as_bytes(), &[0xc3, 0xa9]);
@@ -181,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn what_does_not_fit_says_what_was_expected() {
+    fn an_invalid_key_says_what_was_expected() {
         use KeyEncoding::{Hex, Int32, Text};
         check_error(Text, b"caf\xe9", "Expected UTF-8, found byte 0xe9 at position 4; save the file as UTF-8.");
         check_error(Hex, b" zz", "Expected a hex digit (0-9, a-f), found 'z' at character 1.");

@@ -1,6 +1,4 @@
-//! What can be wrong with an input: one line (listed, reading goes on) or all of it (reading stops).
-//!
-//! Deliberately not here: errors of settings and links, which live beside their types.
+//! Input errors. An invalid line is listed and skipped; other errors stop the parser.
 
 use thiserror::Error;
 
@@ -9,7 +7,7 @@ use crate::{KeyError, SampleError, limits};
 /// Why reading stopped.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum InputError {
-    /// The bytes are in no encoding that is supported.
+    /// The text encoding is not supported.
     #[error("{0}")]
     NotText(#[from] decode::NotText),
     /// A binary format that is recognized by its first bytes, with an article: "a Parquet file".
@@ -18,19 +16,19 @@ pub enum InputError {
     /// A workbook that is damaged or too large, with the reason.
     #[error("this workbook cannot be read ({0}); save the sheet as CSV")]
     Workbook(String),
-    /// More different keys than the lab holds.
+    /// The number of distinct keys exceeds the limit.
     #[error("line {line}: more than {max} distinct keys; use a sample", max = limits::KEYS_MAX)]
     TooManyKeys {
         /// The line of the first key that does not fit.
         line: u32,
     },
-    /// More bytes of keys than the lab holds.
+    /// The total size of the keys exceeds the limit.
     #[error("line {line}: the keys take more than {max}; use a sample", max = units::bytes(limits::KEY_BYTES_MAX as u64))]
     TooManyKeyBytes {
         /// The line of the first key that does not fit.
         line: u32,
     },
-    /// A larger input than the lab reads.
+    /// The size of the input exceeds the limit.
     #[error("line {line}: the input is larger than {max}; use a sample", max = units::bytes(limits::INPUT_BYTES_MAX))]
     TooManyBytes {
         /// The line at which the limit was reached.
@@ -42,7 +40,7 @@ pub enum InputError {
          print.partition=true, run kcat with -J, or give a table the columns \"key\" and \"partition\""
     )]
     NoPartitions,
-    /// More samples than the lab holds.
+    /// The samples exceed a limit.
     #[error("{0}")]
     Samples(#[from] SampleError),
     /// A column that does not exist.
@@ -50,9 +48,9 @@ pub enum InputError {
     UnknownColumn {
         /// The line of the header, or the first row.
         line: u32,
-        /// What was asked for.
+        /// The requested column.
         wanted: String,
-        /// What there is.
+        /// The available columns.
         columns: Vec<String>,
     },
 }
@@ -130,7 +128,7 @@ pub enum Reason {
     /// The key is too long.
     #[error("The key is {length} bytes long. The limit is {max} bytes.", max = limits::KEY_LENGTH_MAX)]
     KeyTooLong {
-        /// Its bytes.
+        /// In bytes.
         length: usize,
     },
     /// The row is too long.
@@ -144,7 +142,7 @@ pub enum Reason {
     QuoteNotClosed,
 }
 
-/// The lines that gave no key: the first ones in full, all of them counted.
+/// The skipped lines. All are counted, and the first ones are listed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SkippedLines {
     listed: Vec<SkippedLine>,
@@ -173,7 +171,7 @@ impl SkippedLines {
     }
 }
 
-/// The start of a text that may be long, for showing it.
+/// The start of a long text, for display.
 pub(crate) fn excerpt(text: &str) -> String {
     match text.char_indices().nth(limits::EXCERPT_CHARACTERS_MAX) {
         Some((end, _)) => format!("{}\u{2026}", &text[..end]),

@@ -1,12 +1,9 @@
-//! Writes keys and their placements as CSV after RFC 4180, row by row.
-//!
-//! Deliberately not here: files. Rows are appended to bytes; the caller decides how many at a time.
+//! Writes keys and their partitions as CSV (RFC 4180). The caller appends rows to a buffer one at a time.
 
 use std::io::Write;
 
 use crate::{KeyEncoding, Keys, Report, encoding::hex};
 
-/// What an export holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ExportOptions {
     /// The notation of the key column.
@@ -15,14 +12,13 @@ pub struct ExportOptions {
     pub guard_formulas: bool,
 }
 
-/// A writer of rows.
+/// A CSV writer. It keeps no state between rows.
 #[derive(Clone, Copy, Debug)]
 pub struct Export {
     options: ExportOptions,
 }
 
 impl Export {
-    /// A writer; it keeps nothing between rows.
     pub fn new(options: ExportOptions) -> Self {
         Self { options }
     }
@@ -40,7 +36,7 @@ impl Export {
         out.extend_from_slice(b",clients_disagree,moves\r\n");
     }
 
-    /// Appends the row of one key. A partition that the key does not decide is an empty field.
+    /// Appends the row of one key. A field is empty if the client does not partition by this key.
     pub fn row(&self, keys: &Keys, report: &Report, key: usize, out: &mut Vec<u8>) {
         let to_memory = "writing into memory succeeds";
         write!(out, "{},", keys.line(key)).expect(to_memory);
@@ -74,7 +70,7 @@ pub(crate) fn write_field(text: &str, out: &mut Vec<u8>) {
     out.push(b'"');
 }
 
-/// Would a spreadsheet run this text? A plain number with a sign is only a number.
+/// Whether a spreadsheet would run this text as a formula. A signed number is not one.
 fn is_formula(text: &str) -> bool {
     text.starts_with(['=', '+', '-', '@', '\t', '\r', '\n']) && text.parse::<i64>().is_err()
 }
@@ -86,7 +82,7 @@ fn yes_no(answer: bool) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::{Export, ExportOptions};
-    use crate::{Analysis, Column, Format, Header, KeyEncoding, ParseOptions, Parser, Plan};
+    use crate::{Column, Format, Header, KeyEncoding, ParseOptions, Parser, Plan};
 
     #[track_caller]
     fn check(input: &[u8], encoding: KeyEncoding, guard_formulas: bool, expected: &[&str]) {
@@ -95,9 +91,8 @@ mod tests {
         let mut parser = Parser::new(options.clone());
         parser.feed(input).unwrap();
         let keys = parser.finish().unwrap().keys;
-        let mut analysis = Analysis::new(&keys, Plan::new(&["java", "librdkafka"], &[6]).unwrap());
-        analysis.advance(&keys, usize::MAX);
-        let report = analysis.finish();
+        let plan = Plan::new(&["java", "librdkafka"], &[6]).unwrap();
+        let report = slices::at_once(crate::analyze(&keys, plan, &std::cell::Cell::default()));
         let export = Export::new(ExportOptions { encoding, guard_formulas });
         let mut out = Vec::new();
         export.header(&report, &mut out);

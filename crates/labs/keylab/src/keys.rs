@@ -1,6 +1,6 @@
-//! The keys of an input: different ones only, in the order of their first line, in one block of memory.
+//! The distinct keys of an input, in order of first appearance, in one block of memory.
 //!
-//! Deliberately not here: how they were written. A key is bytes; [`crate::KeyEncoding`] shows them.
+//! Keys are bytes; [`crate::KeyEncoding`] formats them.
 
 use std::hint::black_box;
 
@@ -8,7 +8,7 @@ use partitioner::hash::xxh32::xxh32;
 
 use crate::{InputError, limits};
 
-/// Different keys with their line and their weight.
+/// Distinct keys with their line numbers and weights.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Keys {
     bytes: Vec<u8>,
@@ -19,12 +19,11 @@ pub struct Keys {
 }
 
 impl Keys {
-    /// How many different keys there are.
+    /// The number of distinct keys.
     pub fn len(&self) -> usize {
         self.ends.len()
     }
 
-    /// Is there no key?
     pub fn is_empty(&self) -> bool {
         self.ends.is_empty()
     }

@@ -1,21 +1,20 @@
-//! The arithmetic of the key lab: a user's own keys, placed by any clients into any partition counts.
+//! The key lab's calculations: where a user's own keys go, for any clients and partition counts.
 //!
-//! [`Parser`] reads keys from pieces of a file, [`Analysis`] places them in steps, [`Report`] says where clients
-//! agree, what moves when the count changes and how even the load is, [`Selection`] filters and sorts for a table,
+//! [`Parser`] reads keys from chunks of a file, [`analyze`] partitions them, [`Report`] says where clients agree,
+//! what moves when the count changes and how even the load is, [`select`] filters and sorts for a table,
 //! [`Comparison`] draws a sample with the `keys` view, [`Export`] writes CSV and [`Settings`] become a link.
 //! [`identify()`] and [`Diagnosis`] go the other way, from [`Samples`] to the clients that wrote them.
 //!
 //! ```
-//! use keylab::{Analysis, ParseOptions, Parser, Plan};
+//! use keylab::{ParseOptions, Parser, Plan, analyze};
 //!
 //! let mut parser = Parser::new(ParseOptions::default());
 //! parser.feed(b"user-1\nuser-2\nuser-3\n")?;
 //! let parsed = parser.finish()?;
 //!
 //! let plan = Plan::new(&["java", "librdkafka"], &[3, 6])?;
-//! let mut analysis = Analysis::new(&parsed.keys, plan);
-//! while !analysis.advance(&parsed.keys, 10_000).is_done() {}
-//! let report = analysis.finish();
+//! let progress = std::cell::Cell::default();
+//! let report = slices::at_once(analyze(&parsed.keys, plan, &progress));
 //! assert_eq!(report.agreement(1, 0, 1).keys.to_string(), "33.33%");
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
@@ -23,9 +22,8 @@
 //! Reading order: [`limits`], `encoding`, `read`, `keys`, `plan`, `analysis`, `report`,
 //! `selection`, `export`, `settings`, `samples`, `identify`.
 //!
-//! Deliberately not here: the browser. Every piece of work is cut into steps that the caller drives, so the same
-//! code runs in a page without blocking it, in a worker, and natively. Counts are integers; a percentage is made
-//! only where it is printed.
+//! The crate does not use the browser. The caller drives long work in slices, so it does not block a page. Counts are
+//! integers, and percentages are computed only for display.
 
 mod analysis;
 mod comparison;
@@ -42,7 +40,7 @@ mod samples;
 mod selection;
 mod settings;
 
-pub use analysis::{Analysis, Progress};
+pub use analysis::{Progress, analyze};
 pub use comparison::Comparison;
 pub use encoding::{KeyEncoding, KeyError};
 pub use error::{InputError, Reason, SkippedLine, SkippedLines};
@@ -53,5 +51,5 @@ pub use plan::{Place, Plan, PlanError};
 pub use read::{Column, Format, Header, Layout, ParseOptions, Parsed, Parser, PreviewRow};
 pub use report::{Load, Overlap, Report, Share};
 pub use samples::{SampleError, Samples};
-pub use selection::{Filter, Order, Selection};
+pub use selection::{Filter, Order, select};
 pub use settings::{LinkError, Settings, keys_from_link, keys_to_link};

@@ -1,8 +1,6 @@
-//! Every bound of the key lab, with why it is there.
-//!
-//! Deliberately not here: Kafka's own limits. The lab places keys; it does not create topics.
+//! The key lab's limits, each with its reason.
 
-/// Different keys in one analysis. More than a million rows of a sample change no percentage that is shown.
+/// Distinct keys in one analysis. A larger sample would not change any percentage that is shown.
 pub const KEYS_MAX: usize = 1_000_000;
 
 /// Bytes of all different keys together. They are held in memory, and positions are 32 bits wide.
@@ -14,7 +12,7 @@ pub const INPUT_BYTES_MAX: u64 = 1 << 30;
 /// Bytes of a workbook. Unlike text, it is held in memory as a whole.
 pub const WORKBOOK_BYTES_MAX: u64 = 128 << 20;
 
-/// Sheets of a workbook among which the one with the keys is looked for.
+/// Sheets of a workbook that are searched for keys.
 pub const SHEETS_MAX: usize = 64;
 
 /// Bytes of one row. A longer one is skipped and listed.
@@ -29,13 +27,13 @@ pub const NESTED_COLUMNS_MAX: usize = 100;
 /// Bytes of one key. Kafka's default `max.request.size` is 1 MiB; a key of this size is already a mistake.
 pub const KEY_LENGTH_MAX: usize = 64 << 10;
 
-/// Bytes at the start of an input that are looked at to find delimiter and header.
+/// Bytes at the start of an input that are used to detect the delimiter and the header.
 pub const HEAD_BYTES_MAX: usize = 64 << 10;
 
 /// Skipped lines that are listed one by one; all of them are counted.
 pub const SKIPPED_LINES_LISTED_MAX: usize = 1_000;
 
-/// Rows at the start of an input that are looked at for the same purpose.
+/// Rows at the start of an input that are used to detect the delimiter and the header.
 pub const SAMPLE_ROWS_MAX: usize = 200;
 
 /// Rows of titles and export details above a header.
@@ -53,10 +51,10 @@ pub const EXCERPT_CHARACTERS_MAX: usize = 120;
 /// The largest number in a count column. A row count and this bound keep every sum inside 64 bits.
 pub const COUNT_MAX: u64 = 1_000_000_000;
 
-/// Clients side by side.
+/// Clients in one comparison.
 pub const CLIENTS_MAX: usize = 12;
 
-/// Partition counts side by side.
+/// Partition counts in one comparison.
 pub const COUNTS_MAX: usize = 8;
 
 /// Pairs of a client and a count. Each pair holds two bytes per key: 80 MB for a million keys.

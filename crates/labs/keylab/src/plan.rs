@@ -1,13 +1,11 @@
-//! What is asked: which clients, and which partition counts.
-//!
-//! Deliberately not here: keys. One plan can be answered for any of them.
+//! The clients and partition counts to compare. A plan is independent of the keys.
 
 use partitioner::{Client, client, clients};
 use thiserror::Error;
 
 use crate::limits;
 
-/// Clients and partition counts side by side, checked once.
+/// A validated list of clients and partition counts.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Plan {
     clients: Vec<&'static Client>,
@@ -23,38 +21,27 @@ pub struct Place {
     pub count: usize,
 }
 
-/// Why a plan cannot be answered.
+/// Why a plan is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum PlanError {
-    /// No client.
     #[error("choose at least one client")]
     NoClient,
-    /// No partition count.
     #[error("choose at least one partition count")]
     NoCount,
     /// A client that the catalogue does not have.
     #[error("there is no client \"{id}\"{}", hint(*similar))]
     UnknownClient {
-        /// What was asked for.
         id: String,
-        /// The id in the catalogue that is most like it.
+        /// The most similar id in the catalogue.
         similar: Option<&'static str>,
     },
-    /// A partition count that the lab does not do.
+    /// A partition count outside the supported range.
     #[error("the partition count must be from 1 to {max}, not {count}", max = limits::PARTITIONS_MAX)]
-    CountOutOfRange {
-        /// What was asked for.
-        count: u32,
-    },
-    /// Too much side by side.
+    CountOutOfRange { count: u32 },
+    /// Too many clients, partition counts or combinations of them.
     #[error("the lab compares at most {max_clients} clients, {max_counts} partition counts and {max_places} combinations; you chose {clients} × {counts}",
         max_clients = limits::CLIENTS_MAX, max_counts = limits::COUNTS_MAX, max_places = limits::PLACES_MAX)]
-    TooMuch {
-        /// Clients asked for.
-        clients: usize,
-        /// Counts asked for.
-        counts: usize,
-    },
+    TooMuch { clients: usize, counts: usize },
 }
 
 fn hint(similar: Option<&str>) -> String {
@@ -62,10 +49,10 @@ fn hint(similar: Option<&str>) -> String {
 }
 
 impl Plan {
-    /// A plan for the clients with these ids of the catalogue. Repeated ones count once; counts are sorted.
+    /// A plan for these client ids from the catalogue. Duplicates are removed, and the counts are sorted.
     ///
     /// # Errors
-    /// If there is nothing to do, too much of it, or something that does not exist.
+    /// A list is empty or too long, a client is unknown, or a count is out of range.
     pub fn new<S: AsRef<str>>(ids: &[S], counts: &[u32]) -> Result<Self, PlanError> {
         let mut chosen: Vec<&'static Client> = Vec::new();
         for id in ids.iter().map(AsRef::as_ref) {
@@ -93,7 +80,7 @@ impl Plan {
         }
     }
 
-    /// The clients in the order in which they were asked for.
+    /// The clients, in the given order.
     pub fn clients(&self) -> &[&'static Client] {
         &self.clients
     }
@@ -109,7 +96,7 @@ impl Plan {
         (0..clients).flat_map(move |client| (0..counts).map(move |count| Place { client, count }))
     }
 
-    /// Does the plan have this place?
+    /// Whether both indexes are in range.
     pub fn has(&self, place: Place) -> bool {
         place.client < self.clients.len() && place.count < self.counts.len()
     }
@@ -120,7 +107,7 @@ impl Plan {
     }
 }
 
-/// The id of the catalogue that shares the longest beginning with `id`, if at least three letters.
+/// The catalogue id that shares the longest prefix with `id`, if that has at least three letters.
 fn similar_id(id: &str) -> Option<&'static str> {
     let id = id.to_lowercase();
     let shared = |other: &str| other.bytes().zip(id.bytes()).take_while(|(a, b)| a == b).count();
@@ -150,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_done_says_why() {
+    fn an_invalid_plan_says_why() {
         check(&[], &[6], "choose at least one client");
         check(&["java"], &[], "choose at least one partition count");
         check(&["librdkafak"], &[6], "there is no client \"librdkafak\"; did you mean \"librdkafka\"?");

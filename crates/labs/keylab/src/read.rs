@@ -50,7 +50,7 @@ use self::stored::StoredCell;
 use self::workbook::Workbook;
 use crate::{InputError, Keys, Samples, SkippedLines, limits};
 
-/// What an input held.
+/// The result of parsing an input.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Parsed {
     /// The distinct keys.
@@ -104,7 +104,7 @@ impl Parsed {
     }
 }
 
-/// The reader. Feed it pieces, then finish it.
+/// A streaming parser. Feed it chunks, then finish it.
 pub struct Parser {
     source: Source,
     text: TextReader,
@@ -121,7 +121,6 @@ enum Source {
 }
 
 impl Parser {
-    /// A reader that has read nothing yet.
     pub fn new(options: ParseOptions) -> Self {
         let text = TextReader {
             options,
@@ -135,17 +134,17 @@ impl Parser {
         Self { source: Source::Unknown(Vec::new()), text, bytes_read: 0 }
     }
 
-    /// A reader of records that each have a key and a partition.
+    /// A parser for records that each have a key and a partition.
     pub fn with_partitions() -> Self {
         let mut parser = Self::new(ParseOptions { count_column: None, ..ParseOptions::default() });
         parser.text.has_partitions = true;
         parser
     }
 
-    /// Reads a piece.
+    /// Parses a chunk.
     ///
     /// # Errors
-    /// If reading cannot go on. Lines that are merely invalid are listed instead.
+    /// Parsing cannot continue. Lines that are merely invalid are listed instead.
     pub fn feed(&mut self, piece: &[u8]) -> Result<(), InputError> {
         self.bytes_read += piece.len() as u64;
         if self.bytes_read > limits::INPUT_BYTES_MAX {
@@ -245,7 +244,7 @@ struct TextReader {
     pending: String,
     /// What a workbook adds to the cells in `pending`.
     stored: Vec<StoredCell>,
-    /// The length of `pending` at which to go on. It doubles while a row is incomplete, to keep the work linear.
+    /// The length of `pending` at which parsing resumes. It doubles while a row is incomplete, to keep the work linear.
     wanted: usize,
     body: Option<(Splitter, Collector)>,
 }

@@ -1,18 +1,16 @@
-//! What an analysis found, for reading: placements, loads, agreement, moves. Shares are exact until printed.
-//!
-//! Deliberately not here: pictures and tables. Whoever shows a report chooses their form.
+//! The results of an analysis: partitions, loads, agreement and moves. Fractions are exact until they are printed.
 
 use std::fmt;
 
 use crate::{Keys, Place, Plan};
 
-/// A placement that the key did not decide, in the 16 bits of a stored placement.
+/// The stored partition of a key that the client does not partition by.
 pub(crate) const NOT_BY_KEY: u16 = u16::MAX;
 
 /// Keys, and the records that they stand for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Load {
-    /// Different keys.
+    /// Distinct keys.
     pub keys: u64,
     /// Records: the sum of the keys' weights.
     pub records: u64,
@@ -34,14 +32,14 @@ impl Load {
 /// ```
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Share {
-    /// How many of them.
+    /// The numerator.
     pub part: u64,
-    /// Of how many.
+    /// The denominator.
     pub whole: u64,
 }
 
 impl Share {
-    /// The share in hundredths of a percent, rounded to the nearest; `None` of nothing.
+    /// The share in hundredths of a percent, rounded to the nearest; `None` if the denominator is 0.
     pub fn basis_points(self) -> Option<u64> {
         let (part, whole) = (u128::from(self.part), u128::from(self.whole));
         (part * 20_000 + whole).checked_div(whole * 2).map(|points| points as u64)
@@ -60,7 +58,7 @@ impl fmt::Display for Share {
 /// A share of the keys, and of the records that they stand for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Overlap {
-    /// Each different key counts once.
+    /// Each distinct key counts once.
     pub keys: Share,
     /// Each key counts with its weight.
     pub records: Share,
@@ -76,7 +74,7 @@ impl Overlap {
     }
 }
 
-/// The answer to a [`Plan`] for some keys.
+/// The results of a [`Plan`] for a set of keys.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Report {
     pub(crate) plan: Plan,
@@ -90,7 +88,7 @@ pub struct Report {
     pub(crate) agreement: Vec<Vec<Overlap>>,
     /// By client, then by pair of counts.
     pub(crate) moves: Vec<Vec<Overlap>>,
-    /// By count: keys that not all clients place alike.
+    /// By count: the keys on which clients disagree.
     pub(crate) disagreement: Vec<Overlap>,
     /// Per key, one bit per count: clients disagree.
     pub(crate) disagrees: Vec<u8>,
@@ -101,7 +99,7 @@ pub struct Report {
 }
 
 impl Report {
-    /// The question.
+    /// The clients and partition counts that were analyzed.
     pub fn plan(&self) -> &Plan {
         &self.plan
     }
@@ -117,38 +115,38 @@ impl Report {
         (partition != NOT_BY_KEY).then_some(u32::from(partition))
     }
 
-    /// What each partition gets, by number.
+    /// The load of each partition.
     pub fn loads(&self, place: Place) -> &[Load] {
         &self.loads[self.plan.slot(place)]
     }
 
-    /// What this client places without looking at the key.
+    /// The load that this client does not partition by key.
     pub fn not_by_key(&self, place: Place) -> Load {
         self.not_by_key[self.plan.slot(place)]
     }
 
-    /// The share of keys that two clients place alike at a count, of those that both place by the key.
+    /// The share of keys that two clients send to the same partition, among those that both partition by key.
     pub fn agreement(&self, count: usize, one: usize, other: usize) -> Overlap {
         self.agreement[count][pair(one, other, self.plan.clients().len())]
     }
 
-    /// The share of keys that land elsewhere when a client's topic goes from one count to another.
+    /// The share of keys that change partition when the partition count changes.
     pub fn moves(&self, client: usize, from: usize, to: usize) -> Overlap {
         self.moves[client][pair(from, to, self.plan.counts().len())]
     }
 
-    /// The share of keys that not all clients place alike at a count, of those that any client places by the key.
+    /// The share of keys on which clients disagree, among those that any client partitions by key.
     pub fn disagreement(&self, count: usize) -> Overlap {
         self.disagreement[count]
     }
 
-    /// Do clients disagree about a key, at this count or at any?
+    /// Whether clients disagree about a key, at this count or at any.
     pub fn disagrees(&self, key: usize, count: Option<usize>) -> bool {
         let bits = self.disagrees[key];
         count.map_or(bits != 0, |count| bits >> count & 1 == 1)
     }
 
-    /// Does a key move between any two of the counts, for this client or for any?
+    /// Whether a key moves between any two of the counts, for this client or for any.
     pub fn key_moves(&self, key: usize, client: Option<usize>) -> bool {
         let bits = self.moving[key];
         client.map_or(bits != 0, |client| bits >> client & 1 == 1)
@@ -159,18 +157,13 @@ impl Report {
         &self.heaviest
     }
 
-    /// How much more the busiest partition gets than an even spread would give it, in percent of the even spread:
-    /// 100 is even, 250 is two and a half times as much. By records; 0 if nothing is placed.
+    /// The busiest partition's records as a percentage of the average: 100 is even, and 250 is two and a half times the
+    /// average. 0 if no key has a fixed partition.
     pub fn busiest_percent(&self, place: Place) -> u64 {
         let loads = self.loads(place);
         let total: u128 = loads.iter().map(|load| u128::from(load.records)).sum();
         let busiest = loads.iter().map(|load| load.records).max().unwrap_or(0);
         (u128::from(busiest) * loads.len() as u128 * 100).checked_div(total).map_or(0, |percent| percent as u64)
-    }
-
-    /// Memory for placements, in bytes.
-    pub fn placement_bytes(&self) -> usize {
-        self.placements.len() * self.key_count() * size_of::<u16>()
     }
 
     pub(crate) fn assert_matches(&self, keys: &Keys) {

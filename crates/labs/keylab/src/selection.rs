@@ -1,8 +1,8 @@
-//! Which keys a table shows, and in which order, worked out in steps.
-//!
-//! Deliberately not here: rows. A selection is positions; a table asks for the few it draws.
+//! Filters and sorts the keys of a table. The result is indexes, so a table builds only the rows that it draws.
 
+use std::cell::Cell;
 use std::cmp::Ordering;
+use std::ops::Range;
 
 use crate::{Keys, Place, Progress, Report};
 
@@ -13,7 +13,7 @@ pub struct Filter {
     pub disagrees: bool,
     /// Only keys that move between counts.
     pub moves: bool,
-    /// Only keys in this partition: the keys that share it.
+    /// Only keys in this partition.
     pub partition: Option<(Place, u32)>,
     /// Only keys that contain these bytes.
     pub contains: Vec<u8>,
@@ -42,7 +42,7 @@ pub enum Order {
     Weight,
     /// By their bytes.
     Key,
-    /// By partition; keys that do not decide come last.
+    /// By partition. Keys without a fixed partition come last.
     Partition(Place),
 }
 
@@ -62,139 +62,106 @@ impl Order {
     }
 }
 
-/// The work of filtering and sorting: scan, sort short runs, merge them until one is left.
-#[derive(Clone, Debug)]
-pub struct Selection {
-    filter: Filter,
+/// Keys that are filtered, sorted or merged between two pauses.
+const BLOCK: usize = 512;
+
+/// The indexes of the keys that pass a filter, in order. Run it with [`slices`].
+///
+/// This is a bottom-up merge sort, because the standard library's sort cannot be interrupted.
+pub async fn select(
+    keys: &Keys,
+    report: &Report,
+    filter: &Filter,
     order: Order,
-    scanned: usize,
-    positions: Vec<u32>,
-    sorted_until: usize,
-    run: usize,
-    merged: Vec<u32>,
-    left: usize,
-    right: usize,
-    done: bool,
+    progress: &Cell<Progress>,
+) -> Vec<u32> {
+    report.assert_matches(keys);
+    let table = Table { keys, report, order };
+    let mut done = 0;
+    let mut pause_after = |handled: usize, rows_to_sort: usize| {
+        done += handled as u64;
+        progress.set(Progress { done, total: table.total_work(rows_to_sort) });
+        slices::pause()
+    };
+
+    let mut rows = Vec::new();
+    for start in (0..keys.len()).step_by(BLOCK) {
+        let end = keys.len().min(start + BLOCK);
+        table.filter_block(filter, start..end, &mut rows);
+        pause_after(end - start, keys.len()).await;
+    }
+    if order == Order::Input {
+        return rows;
+    }
+
+    let count = rows.len();
+    for block in rows.chunks_mut(BLOCK) {
+        table.sort_block(block);
+        pause_after(block.len(), count).await;
+    }
+    let mut merged = vec![0; count];
+    for run_length in (0..merge_passes(count)).map(|pass| BLOCK << pass) {
+        for (pair, output) in rows.chunks(2 * run_length).zip(merged.chunks_mut(2 * run_length)) {
+            let (mut left, mut right) = pair.split_at(run_length.min(pair.len()));
+            for block in output.chunks_mut(BLOCK) {
+                table.merge_block(&mut left, &mut right, block);
+                pause_after(block.len(), count).await;
+            }
+        }
+        std::mem::swap(&mut rows, &mut merged);
+    }
+    rows
 }
 
-const RUN: usize = 512;
+fn merge_passes(rows: usize) -> u32 {
+    rows.div_ceil(BLOCK).next_power_of_two().ilog2()
+}
 
-impl Selection {
-    /// Work that has not begun.
-    pub fn new(filter: Filter, order: Order) -> Self {
-        Self {
-            filter,
-            order,
-            scanned: 0,
-            positions: Vec::new(),
-            sorted_until: 0,
-            run: RUN,
-            merged: Vec::new(),
-            left: 0,
-            right: 0,
-            done: false,
-        }
+/// The work between two pauses. It is not inlined into its caller, which wasm builds optimize for size.
+struct Table<'a> {
+    keys: &'a Keys,
+    report: &'a Report,
+    order: Order,
+}
+
+impl Table<'_> {
+    /// Every key counts once for the filter, and every row once for each pass of the sort.
+    fn total_work(&self, rows: usize) -> u64 {
+        let passes = if self.order == Order::Input { 0 } else { 1 + merge_passes(rows) };
+        self.keys.len() as u64 + rows as u64 * u64::from(passes)
     }
 
-    /// Works on about `budget` further keys. `keys` and `report` are the same in every step.
-    pub fn advance(&mut self, keys: &Keys, report: &Report, budget: usize) -> Progress {
-        report.assert_matches(keys);
-        let mut budget = budget.max(1);
-        while !self.done && budget > 0 {
-            let used = if self.scanned < keys.len() {
-                self.scan(keys, report, budget)
-            } else if self.order == Order::Input {
-                self.done = true;
-                0
-            } else if self.sorted_until < self.positions.len() {
-                self.sort_run(keys, report)
-            } else {
-                self.merge(keys, report, budget)
+    #[inline(never)]
+    fn filter_block(&self, filter: &Filter, block: Range<usize>, rows: &mut Vec<u32>) {
+        rows.extend(block.filter(|key| filter.keeps(self.keys, self.report, *key)).map(|key| key as u32));
+    }
+
+    #[inline(never)]
+    fn sort_block(&self, block: &mut [u32]) {
+        block.sort_unstable_by(|one, other| self.order.compare(self.keys, self.report, *one, *other));
+    }
+
+    /// Fills `block` with the first rows of two sorted runs, and removes them from the runs.
+    #[inline(never)]
+    fn merge_block<'r>(&self, left: &mut &'r [u32], right: &mut &'r [u32], block: &mut [u32]) {
+        for slot in block {
+            let is_left_next = match (left.first(), right.first()) {
+                (Some(one), Some(other)) => self.order.compare(self.keys, self.report, *one, *other).is_le(),
+                _ => right.is_empty(),
             };
-            budget = budget.saturating_sub(used);
+            let run = if is_left_next { &mut *left } else { &mut *right };
+            *slot = run[0];
+            *run = &run[1..];
         }
-        self.done |= keys.is_empty();
-        self.progress(keys.len())
-    }
-
-    /// Positions of the keys, in order.
-    ///
-    /// # Panics
-    /// If something is left to do.
-    pub fn into_positions(self) -> Vec<u32> {
-        assert!(self.done, "a selection is read when it is done");
-        self.positions
-    }
-
-    fn progress(&self, total: usize) -> Progress {
-        let count = self.positions.len().max(1);
-        let passes = count.div_ceil(RUN).next_power_of_two().ilog2();
-        let passes_done = (self.run / RUN).ilog2();
-        let all = total + if self.order == Order::Input { 0 } else { count * (passes as usize + 1) };
-        let now = self.scanned + self.sorted_until + count * passes_done as usize + self.merged.len();
-        let done = if self.done { all } else { now.min(all.saturating_sub(1)) };
-        Progress { done: done as u64, total: all as u64 }
-    }
-
-    fn scan(&mut self, keys: &Keys, report: &Report, budget: usize) -> usize {
-        let until = keys.len().min(self.scanned + budget);
-        let kept = (self.scanned..until).filter(|key| self.filter.keeps(keys, report, *key));
-        self.positions.extend(kept.map(|key| key as u32));
-        let used = until - self.scanned;
-        self.scanned = until;
-        used
-    }
-
-    fn sort_run(&mut self, keys: &Keys, report: &Report) -> usize {
-        let end = self.positions.len().min(self.sorted_until + RUN);
-        let order = self.order;
-        self.positions[self.sorted_until..end].sort_unstable_by(|a, b| order.compare(keys, report, *a, *b));
-        let used = (end - self.sorted_until) * RUN.ilog2() as usize / 2;
-        self.sorted_until = end;
-        used
-    }
-
-    /// Merges pairs of runs of length `self.run`, one element at a time.
-    fn merge(&mut self, keys: &Keys, report: &Report, budget: usize) -> usize {
-        let count = self.positions.len();
-        if self.run >= count {
-            self.done = true;
-            return 0;
-        }
-        if self.merged.is_empty() {
-            self.merged.reserve_exact(count);
-            (self.left, self.right) = (0, self.run);
-        }
-        let until = count.min(self.merged.len() + budget);
-        let used = until - self.merged.len();
-        while self.merged.len() < until {
-            let pair = self.merged.len() / (2 * self.run) * (2 * self.run);
-            if self.merged.len() == pair {
-                (self.left, self.right) = (pair, count.min(pair + self.run));
-            }
-            let (middle, end) = (count.min(pair + self.run), count.min(pair + 2 * self.run));
-            let (left, right) = (self.positions.get(self.left), self.positions.get(self.right));
-            let take_left = match (left.filter(|_| self.left < middle), right.filter(|_| self.right < end)) {
-                (Some(left), Some(right)) => self.order.compare(keys, report, *left, *right).is_le(),
-                (left, _) => left.is_some(),
-            };
-            let from = if take_left { &mut self.left } else { &mut self.right };
-            self.merged.push(self.positions[*from]);
-            *from += 1;
-        }
-        if self.merged.len() == count {
-            std::mem::swap(&mut self.positions, &mut self.merged);
-            self.merged.clear();
-            self.run *= 2;
-        }
-        used
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Filter, Order, Selection};
-    use crate::{Analysis, Keys, ParseOptions, Parser, Place, Plan, Report};
+    use std::cell::Cell;
+
+    use super::{Filter, Order, select};
+    use crate::{Keys, ParseOptions, Parser, Place, Plan, Report, analyze};
 
     fn sample(count: u32) -> (Keys, Report) {
         let mut parser = Parser::new(ParseOptions::default());
@@ -203,30 +170,28 @@ mod tests {
             parser.feed(format!("user-{},{}\n", number * 7919 % 10_007, number * 31 % 97).as_bytes()).unwrap();
         }
         let keys = parser.finish().unwrap().keys;
-        let mut analysis = Analysis::new(&keys, Plan::new(&["java", "librdkafka"], &[6, 12]).unwrap());
-        analysis.advance(&keys, usize::MAX);
-        (keys, analysis.finish())
+        let plan = Plan::new(&["java", "librdkafka"], &[6, 12]).unwrap();
+        let report = slices::at_once(analyze(&keys, plan, &Cell::default()));
+        (keys, report)
     }
 
-    /// Equals what the standard library's stable sort gives, for steps of several lengths.
+    /// Compares a selection with the standard library's stable sort.
     #[track_caller]
     fn check(count: u32, filter: &Filter, order: Order) {
         let (keys, report) = sample(count);
         let mut expected: Vec<u32> = (0..count).filter(|key| filter.keeps(&keys, &report, *key as usize)).collect();
         expected.sort_by(|a, b| order.compare(&keys, &report, *a, *b));
-        for budget in [1_000_000, 700, 1] {
-            let mut selection = Selection::new(filter.clone(), order);
-            let mut before = 0;
-            loop {
-                let progress = selection.advance(&keys, &report, budget);
-                if progress.is_done() {
-                    break;
-                }
-                assert!(progress.done >= before || selection.scanned < keys.len(), "progress never goes back");
-                before = progress.done;
+        let progress = Cell::default();
+        let mut work = slices::Slices::new(select(&keys, &report, filter, order, &progress));
+        let rows = loop {
+            let before = progress.get().done;
+            if let Some(rows) = work.work(&|| false) {
+                break rows;
             }
-            assert_eq!(selection.into_positions(), expected, "{filter:?} {order:?} steps of {budget}");
-        }
+            assert!(progress.get().done > before, "every slice makes progress");
+        };
+        assert_eq!(rows, expected, "{filter:?} {order:?}");
+        assert_eq!(progress.get().done, progress.get().total);
     }
 
     #[test]

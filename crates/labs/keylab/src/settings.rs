@@ -1,6 +1,4 @@
-//! The lab's settings as the text of a link, and back. Keys travel only if the reader asks for it.
-//!
-//! Deliberately not here: the address of a page. The text starts behind its question mark.
+//! Converts the lab's settings to and from a link's query string. Keys are included only if the user asks for it.
 
 use std::fmt::Write;
 
@@ -13,13 +11,13 @@ use crate::{Column, Format, Header, KeyEncoding, Keys, ParseOptions, export::wri
 /// What a link restores.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
-    /// Ids of clients; checked when a [`Plan`](crate::Plan) is made of them.
+    /// Client ids. They are validated when a [`Plan`](crate::Plan) is created.
     pub clients: Vec<String>,
     /// Partition counts; checked likewise.
     pub counts: Vec<u32>,
     /// How to read the input.
     pub parse: ParseOptions,
-    /// An input that travels in the link.
+    /// The input, if the link includes it.
     pub input: Option<Vec<u8>>,
 }
 
@@ -34,40 +32,27 @@ impl Default for Settings {
     }
 }
 
-/// Why the text of a link is not settings.
+/// Why a link is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum LinkError {
-    /// A later version of the lab made it.
+    /// A later version of the lab created the link.
     #[error(
         "this link has format version {version}, but this page supports only version 1. Reload the page, or open the link on the site that created it"
     )]
-    NewerVersion {
-        /// What the link says.
-        version: String,
-    },
+    NewerVersion { version: String },
     /// A field that does not exist.
     #[error("the link has an unknown parameter \"{field}\"")]
-    UnknownField {
-        /// Its name.
-        field: String,
-    },
+    UnknownField { field: String },
     /// A value that does not fit its field.
     #[error("the link has an invalid parameter {field}={value}; expected {expected}")]
-    BadValue {
-        /// Name of the field.
-        field: &'static str,
-        /// What the link says.
-        value: String,
-        /// What it could say.
-        expected: &'static str,
-    },
-    /// The keys were cut or changed.
+    BadValue { field: &'static str, value: String, expected: &'static str },
+    /// The keys were truncated or altered.
     #[error("the keys in the link are incomplete or damaged. Copy the whole link again")]
     BrokenKeys,
     /// Too many keys for a link.
     #[error("the keys take {bytes} bytes, but a link holds at most {max}. Share the file instead", max = limits::LINK_KEY_BYTES_MAX)]
     TooManyKeys {
-        /// Their bytes as text.
+        /// Their size as text.
         bytes: usize,
     },
 }
@@ -103,7 +88,7 @@ impl Settings {
         Ok(Self { parse, input: Some(text), ..self.clone() })
     }
 
-    /// The text of a link. What is as by default is left out.
+    /// The query string of a link. Defaults are omitted.
     ///
     /// ```
     /// use keylab::Settings;
@@ -138,10 +123,10 @@ impl Settings {
         text
     }
 
-    /// Reads the text of a link.
+    /// Parses the query string of a link.
     ///
     /// # Errors
-    /// If it is not one that this version wrote, or could have.
+    /// The link is malformed, or has a newer version.
     pub fn from_link(text: &str) -> Result<Self, LinkError> {
         let mut settings = Self::default();
         for part in text.split('&').filter(|part| !part.is_empty()) {
@@ -213,7 +198,7 @@ pub fn keys_to_link(input: &[u8]) -> String {
 /// The input in a field of a link.
 ///
 /// # Errors
-/// [`LinkError::BrokenKeys`] if it was cut or changed, [`LinkError::TooManyKeys`] if it is too long.
+/// [`LinkError::BrokenKeys`] if it was truncated or altered, [`LinkError::TooManyKeys`] if it is too long.
 pub fn keys_from_link(text: &str) -> Result<Vec<u8>, LinkError> {
     let (sum, body) = text.split_at_checked(8).ok_or(LinkError::BrokenKeys)?;
     if body.len() / 4 * 3 > limits::LINK_KEY_BYTES_MAX * 2 {

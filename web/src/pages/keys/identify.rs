@@ -16,7 +16,13 @@ use yew::{
 use super::diagnosis::{DiagnosisFigure, Fix, details};
 use super::job::{TYPING_MS, next_task, sleep, slice_ms, unreadable};
 use super::lab::{Lab, Shared, Source, TYPED_BYTES_MAX};
+use super::stored::use_stored_input;
 use ui::frame_loop::time_slice;
+use ui::store;
+
+/// The names of the inputs in the tab's storage.
+const RECORDS: &str = "records";
+const PARTITION_COUNT: &str = "partition-count";
 
 const EXAMPLES: [(Example, &str); 2] = [(Example::TwoWriters, "Two writers"), (Example::Grown, "Grown topic")];
 
@@ -37,9 +43,11 @@ pub fn Identify(props: &IdentifyProps) -> Html {
     let inherited = use_memo(props.is_shown, |_| {
         Shared::new(props.lab.own_input().unwrap_or_else(|| text_source(Example::TwoWriters.text())))
     });
-    let own = use_state(|| None::<Shared<Source>>);
+    let own = use_state(|| store::get_in_tab(RECORDS).map(|text| Shared::new(text_source(text))));
+    let on_reload = use_stored_input(RECORDS, own.as_deref().cloned());
     let source = own.as_ref().unwrap_or(&inherited);
-    let count = use_state(AttrValue::default);
+    let count = use_state(|| AttrValue::from(store::get_in_tab(PARTITION_COUNT).unwrap_or_default()));
+    use_stored_input(PARTITION_COUNT, (!count.is_empty()).then(|| Source::Typed((*count).clone())));
     let chooser = use_node_ref();
     let is_empty = matches!(&**source, Source::Typed(text) if text.trim().is_empty());
     let (answer, is_busy) = use_answer((props.is_shown && !is_empty).then(|| (source.clone(), (*count).clone())));
@@ -70,6 +78,7 @@ pub fn Identify(props: &IdentifyProps) -> Html {
                 </section>
                 <div class="lab-inputs">
                     { records_field(source, &put) }
+                    { on_reload.notice() }
                     if let Some(Err(error)) = answer { <p class="lab-error" role="alert">{ error }</p> }
                     { buttons(&put, &chooser) }
                     <label class="field keys-count">
@@ -122,7 +131,7 @@ async fn diagnose((source, count): &Input, is_cancelled: &Cell<bool>) -> Result<
 async fn bytes(source: &Source) -> Result<Rc<[u8]>, String> {
     match source {
         Source::Typed(text) => Ok(text.as_bytes().into()),
-        Source::Pasted(bytes) => Ok(bytes.clone()),
+        Source::Pasted(text) => Ok(text.as_bytes().into()),
         Source::File(file) if file.size() as u64 > SAMPLE_FILE_BYTES_MAX => Err(format!(
             "The file is larger than {}. A few hundred records are enough.",
             units::bytes(SAMPLE_FILE_BYTES_MAX)
@@ -135,14 +144,14 @@ async fn bytes(source: &Source) -> Result<Rc<[u8]>, String> {
 }
 
 fn text_source(text: String) -> Source {
-    if text.len() > TYPED_BYTES_MAX { Source::Pasted(text.into_bytes().into()) } else { Source::Typed(text.into()) }
+    if text.len() > TYPED_BYTES_MAX { Source::Pasted(Shared::new(text)) } else { Source::Typed(text.into()) }
 }
 
 fn records_field(source: &Source, put: &Callback<Source>) -> Html {
     let (value, placeholder) = match source {
         Source::Typed(text) => (text.clone(), "key,partition\nalice,3\nbob,0".to_owned()),
-        Source::Pasted(bytes) => {
-            (AttrValue::default(), format!("Using {} of pasted text", units::bytes(bytes.len() as u64)))
+        Source::Pasted(text) => {
+            (AttrValue::default(), format!("Using {} of pasted text", units::bytes(text.len() as u64)))
         }
         Source::File(file) => (AttrValue::default(), format!("Using {}", file.name())),
     };

@@ -2,8 +2,11 @@
 //!
 //! A job feeds `keylab` and stores the result in the lab.
 
+use std::cell::Cell;
+
 use js_sys::{Array, Promise, Uint8Array};
-use keylab::{Analysis, Export, ExportOptions, Order, Parsed, Parser, Plan, Progress, Selection, Settings};
+use keylab::{Export, ExportOptions, Order, Parsed, Parser, Plan, Progress, Settings};
+use slices::Slices;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -23,26 +26,26 @@ pub const TYPING_MS: i32 = 200;
 const BLOCK_BYTES: f64 = 4.0 * 1_048_576.0;
 /// Bytes parsed between clock checks.
 const PIECE_BYTES: usize = 8 << 10;
-/// Keys partitioned, sorted or written between clock checks.
-const PIECE_KEYS: usize = 1_024;
+/// Keys written between clock checks.
+const PIECE_KEYS: usize = 256;
 
 /// A newer job has started, so this one must end without changing anything.
 struct Superseded;
 
-/// Divides a job into time slices.
-struct Slices {
+/// A running job and its current time slice.
+struct Job {
     lab: Lab,
-    job: u32,
+    number: u32,
     clock: Option<web_sys::Performance>,
     slice_ends: f64,
     reported_ms: f64,
 }
 
-impl Slices {
+impl Job {
     fn begin(lab: &Lab, step: Step) -> Self {
         let clock = web_sys::window().and_then(|window| window.performance());
         let now = clock.as_ref().map_or(0.0, web_sys::Performance::now);
-        Self { lab: lab.clone(), job: lab.start_job(step), clock, slice_ends: now + slice_ms(), reported_ms: now }
+        Self { lab: lab.clone(), number: lab.start_job(step), clock, slice_ends: now + slice_ms(), reported_ms: now }
     }
 
     fn now(&self) -> f64 {
@@ -64,6 +67,22 @@ impl Slices {
         self.check()
     }
 
+    /// Runs work that reports to `progress`, and yields to the browser between its slices.
+    async fn run<T>(
+        &mut self,
+        step: Step,
+        progress: &Cell<Progress>,
+        work: impl Future<Output = T>,
+    ) -> Result<T, Superseded> {
+        let mut slices = Slices::new(work);
+        loop {
+            if let Some(result) = slices.work(&|| self.now() < self.slice_ends) {
+                return Ok(result);
+            }
+            self.yield_if_due(step, progress.get()).await?;
+        }
+    }
+
     /// Awaits a promise without counting the wait as work.
     async fn wait(&mut self, promise: Promise) -> Result<Result<JsValue, JsValue>, Superseded> {
         let result = JsFuture::from(promise).await;
@@ -72,26 +91,26 @@ impl Slices {
     }
 
     fn check(&self) -> Result<(), Superseded> {
-        if self.lab.is_current(self.job) { Ok(()) } else { Err(Superseded) }
+        if self.lab.is_current(self.number) { Ok(()) } else { Err(Superseded) }
     }
 }
 
 /// Reads the input, places its keys, and shows them.
 pub fn read(lab: Lab, source: Source, input: u32) {
-    let mut slices = Slices::begin(&lab, Step::Reading);
+    let mut job = Job::begin(&lab, Step::Reading);
     let settings = lab.view().settings;
     spawn_local(async move {
         if matches!(source, Source::Typed(_)) {
             sleep(TYPING_MS).await;
-            if slices.check().is_err() {
+            if job.check().is_err() {
                 return;
             }
         }
-        match parse(&mut slices, &settings, &source).await {
+        match parse(&mut job, &settings, &source).await {
             Ok(Ok(parsed)) => {
                 // Settings may change while a file is read, so use the plan that is current at the end.
                 let settings = lab.view().settings;
-                let _superseded = analyse(&lab, &mut slices, Shared::new(parsed), &settings, input).await;
+                let _superseded = analyse(&lab, &mut job, Shared::new(parsed), &settings, input).await;
             }
             Ok(Err(sentence)) => lab.fail(sentence),
             Err(Superseded) => {}
@@ -101,19 +120,19 @@ pub fn read(lab: Lab, source: Source, input: u32) {
 
 /// Places the keys that were read already.
 pub fn place(lab: Lab, outcome: Shared<Outcome>) {
-    let mut slices = Slices::begin(&lab, Step::Placing);
+    let mut job = Job::begin(&lab, Step::Placing);
     spawn_local(async move {
         let mut settings = (*lab.view().settings).clone();
         settings.parse = outcome.parse.clone();
-        let _superseded = analyse(&lab, &mut slices, outcome.parsed.clone(), &settings, outcome.input).await;
+        let _superseded = analyse(&lab, &mut job, outcome.parsed.clone(), &settings, outcome.input).await;
     });
 }
 
 /// Filters and sorts the table.
 pub fn select(lab: Lab, outcome: Shared<Outcome>) {
-    let mut slices = Slices::begin(&lab, Step::Sorting);
+    let mut job = Job::begin(&lab, Step::Sorting);
     spawn_local(async move {
-        if let Ok(rows) = sort(&mut slices, &outcome).await {
+        if let Ok(rows) = sort(&mut job, &outcome).await {
             lab.end_job(|view| view.rows = Some(Shared::new(rows)));
         }
     });
@@ -121,51 +140,43 @@ pub fn select(lab: Lab, outcome: Shared<Outcome>) {
 
 /// Writes the rows of the table into a file that the browser saves.
 pub fn export(lab: Lab, outcome: Shared<Outcome>, rows: Shared<Rows>, guard_formulas: bool) {
-    let mut slices = Slices::begin(&lab, Step::Writing);
+    let mut job = Job::begin(&lab, Step::Writing);
     spawn_local(async move {
-        if let Ok(parts) = write(&mut slices, &outcome, &rows, guard_formulas).await {
+        if let Ok(parts) = write(&mut job, &outcome, &rows, guard_formulas).await {
             save_blob("keys.csv", "text/csv", &parts);
             lab.end_job(|_| {});
         }
     });
 }
 
-async fn parse(
-    slices: &mut Slices,
-    settings: &Settings,
-    source: &Source,
-) -> Result<Result<Parsed, String>, Superseded> {
+async fn parse(job: &mut Job, settings: &Settings, source: &Source) -> Result<Result<Parsed, String>, Superseded> {
     let mut parser = Parser::new(settings.parse.clone());
     let fed = match source {
-        Source::Typed(text) => feed(slices, &mut parser, text.as_bytes(), text.len() as u64).await?,
-        Source::Pasted(bytes) => feed(slices, &mut parser, bytes, bytes.len() as u64).await?,
-        Source::File(file) => feed_file(slices, &mut parser, file).await?,
+        Source::Typed(text) => feed(job, &mut parser, text.as_bytes(), text.len() as u64).await?,
+        Source::Pasted(text) => feed(job, &mut parser, text.as_bytes(), text.len() as u64).await?,
+        Source::File(file) => feed_file(job, &mut parser, file).await?,
     };
     if let Err(sentence) = fed {
         return Ok(Err(sentence));
     }
     loop {
         match parser.advance() {
-            Ok(Some(progress)) => slices.yield_if_due(Step::Reading, progress).await?,
+            Ok(Some(progress)) => job.yield_if_due(Step::Reading, progress).await?,
             Ok(None) => return Ok(parser.finish().map_err(|error| error.to_string())),
             Err(error) => return Ok(Err(error.to_string())),
         }
     }
 }
 
-async fn feed_file(
-    slices: &mut Slices,
-    parser: &mut Parser,
-    file: &web_sys::File,
-) -> Result<Result<(), String>, Superseded> {
+async fn feed_file(job: &mut Job, parser: &mut Parser, file: &web_sys::File) -> Result<Result<(), String>, Superseded> {
     let size = file.size();
     let mut from = 0.0;
     while from < size {
         let until = size.min(from + BLOCK_BYTES);
         let Ok(block) = file.slice_with_f64_and_f64(from, until) else { return Ok(Err(unreadable())) };
-        let Ok(buffer) = slices.wait(block.array_buffer()).await? else { return Ok(Err(unreadable())) };
+        let Ok(buffer) = job.wait(block.array_buffer()).await? else { return Ok(Err(unreadable())) };
         let bytes = Uint8Array::new(&buffer).to_vec();
-        if let Err(sentence) = feed(slices, parser, &bytes, size as u64).await? {
+        if let Err(sentence) = feed(job, parser, &bytes, size as u64).await? {
             return Ok(Err(sentence));
         }
         from = until;
@@ -177,25 +188,20 @@ pub fn unreadable() -> String {
     "The file could not be read. It may have been moved or changed, so open it again.".to_owned()
 }
 
-async fn feed(
-    slices: &mut Slices,
-    parser: &mut Parser,
-    bytes: &[u8],
-    total: u64,
-) -> Result<Result<(), String>, Superseded> {
+async fn feed(job: &mut Job, parser: &mut Parser, bytes: &[u8], total: u64) -> Result<Result<(), String>, Superseded> {
     for piece in bytes.chunks(PIECE_BYTES) {
         if let Err(error) = parser.feed(piece) {
             return Ok(Err(error.to_string()));
         }
         let progress = Progress { done: parser.bytes_read(), total };
-        slices.yield_if_due(Step::Reading, progress).await?;
+        job.yield_if_due(Step::Reading, progress).await?;
     }
     Ok(Ok(()))
 }
 
 async fn analyse(
     lab: &Lab,
-    slices: &mut Slices,
+    job: &mut Job,
     parsed: Shared<Parsed>,
     settings: &Settings,
     input: u32,
@@ -207,17 +213,11 @@ async fn analyse(
             return Ok(());
         }
     };
-    let mut analysis = Analysis::new(&parsed.keys, plan);
-    loop {
-        let progress = analysis.advance(&parsed.keys, PIECE_KEYS);
-        if progress.is_done() {
-            break;
-        }
-        slices.yield_if_due(Step::Placing, progress).await?;
-    }
-    let outcome = Shared::new(Outcome { parsed, parse: settings.parse.clone(), input, report: analysis.finish() });
+    let progress = Cell::default();
+    let report = job.run(Step::Placing, &progress, keylab::analyze(&parsed.keys, plan, &progress)).await?;
+    let outcome = Shared::new(Outcome { parsed, parse: settings.parse.clone(), input, report });
     forget_old_places(lab, &outcome);
-    let rows = sort(slices, &outcome).await?;
+    let rows = sort(job, &outcome).await?;
     lab.end_job(|view| (view.outcome, view.rows) = (Some(outcome), Some(Shared::new(rows))));
     Ok(())
 }
@@ -236,37 +236,27 @@ fn forget_old_places(lab: &Lab, outcome: &Outcome) {
     });
 }
 
-async fn sort(slices: &mut Slices, outcome: &Outcome) -> Result<Rows, Superseded> {
+async fn sort(job: &mut Job, outcome: &Outcome) -> Result<Rows, Superseded> {
     loop {
-        let View { filter, order, .. } = slices.lab.view();
-        let mut selection = Selection::new(filter.clone(), order);
-        loop {
-            let progress = selection.advance(&outcome.parsed.keys, &outcome.report, PIECE_KEYS);
-            if progress.is_done() {
-                break;
-            }
-            slices.yield_if_due(Step::Sorting, progress).await?;
-        }
+        let View { filter, order, .. } = job.lab.view();
+        let progress = Cell::default();
+        let selection = keylab::select(&outcome.parsed.keys, &outcome.report, &filter, order, &progress);
+        let rows = job.run(Step::Sorting, &progress, selection).await?;
         // The user may have changed the filter or order in the meantime.
-        let view = slices.lab.view();
+        let view = job.lab.view();
         if view.filter == filter && view.order == order {
-            return Ok(selection.into_positions());
+            return Ok(rows);
         }
     }
 }
 
-async fn write(
-    slices: &mut Slices,
-    outcome: &Outcome,
-    rows: &[u32],
-    guard_formulas: bool,
-) -> Result<Array, Superseded> {
+async fn write(job: &mut Job, outcome: &Outcome, rows: &[u32], guard_formulas: bool) -> Result<Array, Superseded> {
     const PART_BYTES: usize = 1 << 20;
     let export = Export::new(ExportOptions { encoding: outcome.parse.encoding, guard_formulas });
     let parts = Array::new();
     let mut bytes = Vec::with_capacity(PART_BYTES + (64 << 10));
     export.header(&outcome.report, &mut bytes);
-    for (piece, positions) in rows.chunks(PIECE_KEYS / 4).enumerate() {
+    for (piece, positions) in rows.chunks(PIECE_KEYS).enumerate() {
         for position in positions {
             export.row(&outcome.parsed.keys, &outcome.report, *position as usize, &mut bytes);
         }
@@ -274,8 +264,8 @@ async fn write(
             parts.push(&part(&bytes));
             bytes.clear();
         }
-        let done = (piece * PIECE_KEYS / 4 + positions.len()) as u64;
-        slices.yield_if_due(Step::Writing, Progress { done, total: rows.len() as u64 }).await?;
+        let done = (piece * PIECE_KEYS + positions.len()) as u64;
+        job.yield_if_due(Step::Writing, Progress { done, total: rows.len() as u64 }).await?;
     }
     parts.push(&part(&bytes));
     Ok(parts)

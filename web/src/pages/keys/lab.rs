@@ -43,12 +43,12 @@ impl<T> Deref for Shared<T> {
 }
 
 /// Where keys come from.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Source {
     /// The content of the text field.
     Typed(AttrValue),
     /// A text that is too long for the field.
-    Pasted(Rc<[u8]>),
+    Pasted(Shared<String>),
     File(web_sys::File),
 }
 
@@ -121,6 +121,7 @@ pub struct Lab(Rc<Inner>);
 struct Inner {
     view: RefCell<View>,
     source: RefCell<Option<Source>>,
+    is_input_from_link: Cell<bool>,
     changed: RefCell<Callback<()>>,
     input: Cell<u32>,
     job: Cell<u32>,
@@ -157,6 +158,7 @@ impl Lab {
         Self(Rc::new(Inner {
             view: RefCell::new(view),
             source: RefCell::new(None),
+            is_input_from_link: Cell::new(false),
             changed: RefCell::new(Callback::noop()),
             input: Cell::new(0),
             job: Cell::new(0),
@@ -183,9 +185,14 @@ impl Lab {
         match checked {
             Ok(mut settings) => {
                 let input = settings.input.take();
+                let is_read_differently = settings.parse != self.view().settings.parse;
                 self.edit(|view| view.settings = Rc::new(settings));
                 match input {
-                    Some(input) => self.put_text(&String::from_utf8_lossy(&input)),
+                    Some(input) => {
+                        self.put_text(&String::from_utf8_lossy(&input));
+                        self.0.is_input_from_link.set(true);
+                    }
+                    None if is_read_differently => self.renew_input(),
                     None => self.replan(),
                 }
             }
@@ -197,7 +204,7 @@ impl Lab {
     pub fn put_text(&self, text: &str) {
         if text.len() > TYPED_BYTES_MAX {
             let name = format!("Pasted text, {}", units::bytes(text.len() as u64));
-            self.put(Source::Pasted(text.as_bytes().into()), AttrValue::default(), Some(name.into()));
+            self.put(Source::Pasted(Shared::new(text.to_owned())), AttrValue::default(), Some(name.into()));
         } else {
             let text = AttrValue::from(text.to_owned());
             self.put(Source::Typed(text.clone()), text, None);
@@ -227,7 +234,13 @@ impl Lab {
         self.0.source.borrow().clone().filter(|source| !matches!(source, Source::Typed(text) if **text == *sample()))
     }
 
+    /// Whether the input came in a link and has not been edited.
+    pub fn is_input_from_link(&self) -> bool {
+        self.0.is_input_from_link.get()
+    }
+
     fn put(&self, source: Source, text: AttrValue, name: Option<AttrValue>) {
+        self.0.is_input_from_link.set(false);
         if text.is_empty() && name.is_none() {
             return self.clear();
         }

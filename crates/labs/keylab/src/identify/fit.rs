@@ -36,7 +36,7 @@ impl Fit {
         self.partitions[sample.key_number] == Some(sample.partition)
     }
 
-    /// Some clients send an empty key to any partition, so it speaks neither for nor against them.
+    /// Some clients send an empty key to any partition, so it is no evidence for or against them.
     fn ignores(&self, sample: &Sample<'_>) -> bool {
         sample.key.is_empty() && self.partitions[sample.key_number].is_none()
     }
@@ -138,7 +138,7 @@ enum Mixing {
     Poor,
 }
 
-/// Can it give thousands of similar keys the same partition?
+/// Whether it can send thousands of similar keys to the same partition.
 pub fn mixes_poorly(mapping: Mapping) -> bool {
     matches!(
         function(mapping),

@@ -73,7 +73,7 @@ impl Prior {
     }
 }
 
-/// Does it hash as Java, librdkafka or Sarama do by default?
+/// Whether it hashes like the default partitioner of Java, librdkafka or Sarama.
 pub fn is_common(client: &Client) -> bool {
     share(client) > RARE
 }

@@ -41,7 +41,6 @@ pub struct Remedy {
 pub struct ConfigLine {
     /// The library that takes it, with its versions.
     pub library: String,
-    /// The line itself.
     pub text: String,
 }
 

@@ -1,4 +1,4 @@
-//! The rival of every hash: a writer that ignores keys and takes partitions in turn, while the keys count up.
+//! The alternative to every hash: a round-robin writer that ignores keys, while the keys count up.
 
 use crate::samples::{Sample, least_count};
 

@@ -87,7 +87,7 @@ fn top(mut found: Vec<(f64, Mapping)>, count: usize) -> Vec<Mapping> {
     found.into_iter().take(count).map(|(_, mapping)| mapping).collect()
 }
 
-/// One sample from each of some equal stretches, at an irregular place, so that writers that take turns are all seen.
+/// One sample from each of several equal ranges, at an irregular position, so that alternating writers are all seen.
 fn spread<'a>(samples: &[Sample<'a>], count_max: usize) -> Vec<Sample<'a>> {
     let length = samples.iter().map(|sample| sample.key.len()).sum::<usize>() / samples.len().max(1);
     let count = (count_max * KEY_BYTES / length.max(KEY_BYTES)).max(SCREENED_MIN).min(samples.len());

@@ -1,4 +1,4 @@
-//! What the best candidate amounts to, in words.
+//! Classifies and describes the best candidate.
 
 use partitioner::encoding::Encoding;
 use picture::Severity;

@@ -84,7 +84,7 @@ impl Read for PartReader {
         match status {
             _ if state.total_out() > limits::INPUT_BYTES_MAX => Err(io::Error::other("it is too large when unpacked")),
             Ok(Status::StreamEnd) => Ok(written),
-            // All input is at hand, so no output means that the data ends too early.
+            // The input is complete, so no output means that it is truncated.
             Ok(_) if written > 0 => Ok(written),
             _ => Err(io::Error::other("its compressed data is damaged")),
         }
@@ -102,14 +102,14 @@ pub struct Xml {
     reader: quick_xml::Reader<BufReader<io::Take<PartReader>>>,
     buffer: Vec<u8>,
     depth: usize,
-    /// Only then has the library read nothing of what follows.
+    /// Only after a closing tag is the library sure not to have read ahead.
     is_after_close: bool,
 }
 
 impl Xml {
     pub fn next(&mut self) -> Result<Node<'_>, InputError> {
         self.buffer.clear();
-        // The library holds a whole tag or text in memory, so neither may be endless.
+        // The library holds a whole tag or text in memory, so their length must be limited.
         self.reader.get_mut().get_mut().set_limit(limits::ROW_BYTES_MAX as u64);
         let event = self.reader.read_event_into(&mut self.buffer).map_err(damaged)?;
         self.is_after_close = matches!(event, Event::End(_));
@@ -132,8 +132,8 @@ impl Xml {
         })
     }
 
-    /// Lets `read` take one whole element past the library, which is several times faster. If it gives `None`, nothing
-    /// is consumed.
+    /// Lets `read` parse one whole element without the library, which is several times faster. If it returns `None`,
+    /// nothing is consumed.
     pub fn plain<T>(&mut self, read: impl FnOnce(&mut Plain<'_>) -> Option<T>) -> Option<T> {
         let source = self.reader.get_mut();
         let mut plain = Plain(source.buffer());

@@ -196,7 +196,7 @@ fn restore_tabs(line: &str) -> String {
     restored + rest
 }
 
-/// Does the text start with something that the console consumer prints before the key?
+/// Whether the text starts with metadata that the console consumer prints before the key.
 pub fn is_metadata(text: &str) -> bool {
     text.starts_with(NO_HEADERS) || metadata(text).is_some()
 }
@@ -227,7 +227,7 @@ fn unindented<'a>(lines: &[&'a str]) -> Vec<&'a str> {
     lines.iter().copied().filter(|line| !is_continuation(line)).collect()
 }
 
-/// What stands between a key and a value that is a JSON object.
+/// The separator between a key and a value that is a JSON object.
 fn json_separator(line: &str) -> Option<&str> {
     let start = if line.starts_with('{') { json_text::object_length(line)? } else { 0 };
     let value = start + line[start..].find('{')?;

@@ -3,7 +3,7 @@
 use crate::{Reason, limits};
 
 const GROUP_SEPARATORS: [char; 9] = [',', '.', ' ', '\u{a0}', '\u{202f}', '\u{2009}', '\'', '’', '_'];
-/// Longer text is no count, however it is written.
+/// Longer text is never a count.
 const LENGTH_MAX: usize = 64;
 
 pub fn parse(field: &str) -> Result<u64, Reason> {
@@ -15,12 +15,12 @@ pub fn parse(field: &str) -> Result<u64, Reason> {
     if count <= limits::COUNT_MAX { Ok(count) } else { Err(Reason::CountTooLarge) }
 }
 
-/// Could it be a decimal fraction as well, like `1.200`?
+/// Whether it could also be a decimal fraction, like `1.200`.
 pub fn is_ambiguous(field: &str) -> bool {
     field.trim().split_once(['.', ',']).is_some_and(|(whole, part)| part.len() == 3 && is_grouped(&[whole, part]))
 }
 
-/// Is it a number of any kind, whether or not it can be a count?
+/// Whether it is any kind of number, even one that cannot be a count.
 pub fn is_number(field: &str) -> bool {
     let text = field.trim().trim_start_matches(['-', '+']);
     let is_part = |it: char| it.is_ascii_digit() || it == '.' || it == ',';

@@ -15,8 +15,8 @@ impl CsvReader {
         Self { reader: Box::new(ReaderBuilder::new().delimiter(delimiter).build()), field: Vec::new() }
     }
 
-    /// Reads the row at the start of `text`, which `is_all` that the row can take. A row with a misplaced quote takes
-    /// only its first line, so that one stray quote does not swallow the rows below it.
+    /// Reads the row at the start of `text`. `is_all` means that the row cannot continue beyond it. A row with a
+    /// misplaced quote takes only its first line, so that one stray quote does not swallow the rows below it.
     pub fn scan(&mut self, text: &str, is_all: bool, fields: &mut Fields) -> Scan {
         let line_end = |from: usize| text[from..].find('\n').map_or(text.len(), |end| from + end + 1);
         self.reader.reset();

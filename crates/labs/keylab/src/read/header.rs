@@ -41,7 +41,7 @@ pub fn first_row(sample: &Sample) -> usize {
     if is_wide || is_set_apart { titles } else { 0 }
 }
 
-/// Is the first of these rows a header of unknown names? It is if it has text above a column of numbers or times.
+/// Whether the first row is a header with unknown names, that is, has text above a column of numbers or times.
 pub fn is_unnamed(rows: &[SampleRow]) -> bool {
     let [row, below @ ..] = rows else { return false };
     let is_typed = |column: usize| {
@@ -57,7 +57,7 @@ pub fn is_unnamed(rows: &[SampleRow]) -> bool {
         && (0..row.cells.len()).any(is_typed)
 }
 
-/// Does the first of these rows differ from all the others enough to mention it?
+/// Whether the first row differs enough from the others to deserve a note.
 pub fn stands_out(rows: &[SampleRow], key_column: usize) -> bool {
     let [row, below @ ..] = rows else { return false };
     let first = row.cell(key_column);
@@ -79,7 +79,7 @@ fn has_only_names(row: &SampleRow, below: &[SampleRow]) -> bool {
     !row.filled().any(is_data) && (!(0..row.cells.len()).any(recurs) || is_certain())
 }
 
-/// Is this cell the name of a key column, and not one of several keys such as `api-key` or `user`?
+/// Whether this cell names a key column, rather than being a key such as `api-key` or `user`.
 fn names_keys(row: &SampleRow, below: &[SampleRow], column: usize) -> bool {
     let cell = row.cell(column);
     let Some(rank) = names::key_rank(cell) else { return false };
@@ -95,7 +95,7 @@ fn is_count_heading(row: &SampleRow) -> bool {
     row.cell(0).is_empty() && row.filled().all(names::is_count)
 }
 
-/// Could this row stand above a header with so many names?
+/// Whether this row could be a title above a header with this many columns.
 fn is_title(row: &SampleRow, names: usize) -> bool {
     let first = row.filled().next().unwrap_or_default();
     row.filled().count() < names || first.ends_with(':') || names == 1 && first.contains(' ')

@@ -64,7 +64,7 @@ impl JsonFormat {
         Self { rows: rows_of(head.text), before: 0, is_closed: false }
     }
 
-    /// Is it one object per line, without a member that is named like a key? Then each object may be a key itself.
+    /// Whether there is one object per line and no member is named like a key. Each object may then be a key itself.
     pub fn has_no_key(&self) -> bool {
         let is_key = |name: &String| names::key_rank(name).is_some() || names::is_count(name);
         self.before == 0 && matches!(&self.rows, Rows::Objects(members) if !members.iter().any(is_key))
@@ -96,7 +96,7 @@ impl JsonFormat {
             return Scan::Filler(1);
         }
         let stop = match self.read_row(text, fields) {
-            // A number may go on in the next piece.
+            // A number may continue in the next chunk.
             Ok(("", _)) if !at_end => return Scan::Incomplete,
             Ok((rest, result)) => return Scan::Row(text.len() - rest.len(), result),
             Err(stop) => stop,
@@ -105,7 +105,7 @@ impl JsonFormat {
             let reason = Reason::Expected("the rest of this JSON value, but the input ends");
             return if at_end { Scan::Row(text.len(), Err(reason)) } else { Scan::Incomplete };
         };
-        // Reading goes on at the line of the error, which may be a valid row after one that was cut off.
+        // Parsing resumes at the line of the error, which may be a valid row after a truncated one.
         let valid = &text.as_bytes()[..text.len() - left];
         let Some(end) = valid.iter().rposition(|byte| *byte == b'\n').or_else(|| text.find('\n')) else {
             return Scan::Incomplete;
@@ -154,7 +154,7 @@ impl JsonFormat {
     }
 }
 
-/// Does the line go on after a value, with something other than the next value?
+/// Whether a value is followed on its line by something other than the next value.
 fn has_more_fields(rest: &str) -> bool {
     let line = rest.lines().next().unwrap_or_default();
     !line.trim_matches([' ', '\t', ',', ';']).is_empty() && !line.starts_with('{')

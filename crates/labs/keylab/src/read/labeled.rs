@@ -56,7 +56,7 @@ fn is_java_record(line: &str) -> bool {
     is_record(line) && ["RecordHeaders(", "Record(topic = "].iter().any(|mark| line.contains(mark))
 }
 
-/// Does it name a log level before any JSON?
+/// Whether a log level appears before any JSON.
 fn is_log(line: &str) -> bool {
     let start = line[..line.floor_char_boundary(160)].split('{').next().unwrap_or_default();
     start.contains("level=") || start.split([' ', '\t', '[', ']', ':', '|']).any(|word| LEVELS.contains(&word))
@@ -147,10 +147,10 @@ struct Word<'a> {
     start: usize,
     /// Where the word ends, with its separator.
     end: usize,
-    /// Is it a label: `name:`, `name = `, `name => ` or `name (6 bytes):`?
+    /// Whether it is a label: `name:`, `name = `, `name => ` or `name (6 bytes):`.
     has_separator: bool,
     has_size: bool,
-    /// Is it a string by itself, as in `"name":`?
+    /// Whether it is a whole string, as in `"name":`.
     is_quoted: bool,
     is_in_string: bool,
 }

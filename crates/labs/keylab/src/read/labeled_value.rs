@@ -9,7 +9,7 @@ use crate::Reason;
 const NULLS: [&str; 8] = ["None", "nil", "undefined", "Optional.empty", "<none>", "[]", "[]byte(nil)", "[]uint8(nil)"];
 /// Types that are printed around a key.
 const WRAPPERS: [(&str, char); 4] = [("Some(", ')'), ("Optional[", ']'), ("bytearray(", ')'), ("Ok(", ')')];
-/// Words with which a sentence goes on after a key.
+/// Words that continue a sentence after a key.
 const CONNECTIVES: &str = "to at in into on from for with and as is was has by via after because due sent failed \
                            partition offset topic value";
 const FIELDS: [&str; 7] = ["partition", "offset", "topic", "timestamp", "headers", "msg", "count"];
@@ -19,7 +19,7 @@ const NOT_PRINTED: Reason = Reason::Expected("the key's bytes, but Java printed 
 #[derive(Clone, Copy)]
 pub struct Value<'a> {
     text: &'a str,
-    /// Is the text the key itself, and not a notation for it?
+    /// Whether the text is the key itself, rather than a notation for it.
     is_exact: bool,
     doubt: Option<Oddity>,
 }
@@ -174,7 +174,7 @@ fn next_label(rest: &str) -> Option<(&str, &str)> {
     (name.starts_with(|it: char| it.is_ascii_alphabetic()) && after.starts_with([':', '='])).then_some((name, after))
 }
 
-/// Is this label, right after the label of the key, the next field? Then the key is empty.
+/// Whether a label right after the key's label starts the next field, which means that the key is empty.
 fn is_next_field(name: &str, after: &str) -> bool {
     is_known_field(name) && (after.starts_with('=') || after.starts_with(": "))
 }
@@ -211,7 +211,7 @@ fn first_word_length(text: &str) -> usize {
     field_length(text, |rest| rest.starts_with(' '))
 }
 
-/// Does the text start with a word or a sign that leads on to something else?
+/// Whether the text starts with a connecting word or symbol.
 fn is_connective(words: &str) -> bool {
     let word = words.trim_start_matches(' ').split(' ').next().unwrap_or_default();
     let is_sign = word.starts_with(['-', '=', '(', '[', '{', '@', '>', '→', ':']);

@@ -17,11 +17,11 @@ const WRAPPERS: [(&str, &str); 6] = [("'", "'"), ("`", "`"), ("=\"", "\""), ("- 
 pub struct Layout {
     /// Never [`Format::Auto`].
     pub format: Format,
-    /// Was it a workbook? Then the format cannot be chosen.
+    /// Whether the input was a workbook, whose format cannot be chosen.
     pub is_workbook: bool,
-    /// Was a row taken as a header?
+    /// Whether a row was read as a header.
     pub header: bool,
-    /// Do the names of the columns come from the format? Then it has no header.
+    /// Whether the format determines the column names, and so has no header.
     pub has_fixed_columns: bool,
     /// Names from the header or the format, or "column 1" and so on.
     pub columns: Vec<String>,
@@ -54,11 +54,11 @@ pub struct Table {
     pub first_line: u32,
     /// The header as it was written.
     pub header_text: Option<String>,
-    /// Is the white space around keys padding?
+    /// Whether the white space around keys is padding.
     pub is_padded: bool,
     /// What to remove before and after each key.
     pub wrapper: Option<(&'static str, &'static str)>,
-    /// Are the keys written as `b'…'` and `None`?
+    /// Whether the keys are written as `b'…'` and `None`.
     pub has_python_bytes: bool,
     pub notes: Vec<String>,
 }

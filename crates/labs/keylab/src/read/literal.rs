@@ -125,7 +125,7 @@ pub fn group_length(text: &str) -> Option<usize> {
     None
 }
 
-/// Does a quote after these bytes start a string? An apostrophe in a word does not.
+/// Whether a quote after these bytes starts a string. An apostrophe in a word does not.
 pub fn opens_string(before: &[u8]) -> bool {
     let before = before.strip_suffix(b"b").unwrap_or(before);
     !before.last().is_some_and(|last| last.is_ascii_alphanumeric() || *last == b'\\')

@@ -63,7 +63,7 @@ fn is_in(list: &str, word: &str) -> bool {
     list.split(' ').any(|listed| listed == word)
 }
 
-/// Are two names spellings of the same one?
+/// Whether two names are spellings of the same one.
 pub fn is_same(one: &str, other: &str) -> bool {
     let one = words(one).concat();
     !one.is_empty() && one == words(other).concat()
@@ -97,7 +97,7 @@ pub fn key_rank(name: &str) -> Option<u8> {
     }
 }
 
-/// Does the name say that the column counts records? `count(*)` and `num_messages` do, `retry_count` does not.
+/// Whether the name says that the column counts records. `count(*)` and `num_messages` do, `retry_count` does not.
 pub fn is_count(name: &str) -> bool {
     let words = words(name);
     let Some(first) = words.first() else { return false };
@@ -110,24 +110,24 @@ pub fn is_count(name: &str) -> bool {
     is_in(COUNT, &words.concat()) || is_aggregate || is_phrase || is_in("recordcount messagecount msgcount", first)
 }
 
-/// Could the column count records, if there is no other one beside the keys?
+/// Whether the column could count records, if it is the only one besides the keys.
 pub fn may_be_count(name: &str) -> bool {
     let words = words(name);
     is_in(MAYBE_COUNT, &words.concat()) || words.iter().any(|word| is_in(COUNT, word) || is_in("num total", word))
 }
 
-/// Is the column about where or when a record was written, and so neither key nor count?
+/// Whether the column says where or when a record was written, and so is neither key nor count.
 pub fn is_metadata(name: &str) -> bool {
     name.trim() == "#" || words(name).last().is_some_and(|last| is_in(METADATA, last))
 }
 
-/// Does the name say that the column holds a record's partition? `partition_key` does not.
+/// Whether the name says that the column holds a record's partition. `partition_key` does not.
 pub fn is_partition(name: &str) -> bool {
     let name = words(name.split('(').next().unwrap_or(name)).concat();
     is_in(PARTITION, PARTITION_OWNERS.iter().find_map(|owner| name.strip_prefix(owner)).unwrap_or(&name))
 }
 
-/// Is it a common name of a column of any kind?
+/// Whether it is a common column name of any kind.
 pub fn is_known(name: &str) -> bool {
     key_rank(name).is_some()
         || is_count(name)
@@ -136,7 +136,7 @@ pub fn is_known(name: &str) -> bool {
         || is_in(OTHER, &words(name).concat())
 }
 
-/// Is it the label of a row of totals? This is asked of every row, so most texts are ruled out quickly.
+/// Whether it labels a row of totals. This runs for every row, so most texts are ruled out quickly.
 pub fn is_total(label: &str) -> bool {
     if label.len() > 24 || label.bytes().any(|byte| byte.is_ascii_digit()) {
         return false;

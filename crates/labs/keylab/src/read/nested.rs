@@ -5,7 +5,7 @@ use super::rows::Fields;
 use super::sample::SampleRow;
 use crate::limits;
 
-/// Objects inside each other that are opened.
+/// The deepest nesting of objects that is searched.
 const DEPTH_MAX: usize = 4;
 
 /// A field inside the JSON object in one of a row's own columns.

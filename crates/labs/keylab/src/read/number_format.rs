@@ -90,7 +90,8 @@ impl CellFormat {
         Self { numbers: Numbers::Unknown, affixes: None }
     }
 
-    /// Is a whole number of up to 15 digits shown as it is stored? Most cells of a large workbook are such numbers.
+    /// Whether a whole number of up to 15 digits is shown as it is stored. Most cells of a large workbook are such
+    /// numbers.
     pub fn shows_as_stored(&self, stored: &str) -> bool {
         matches!(self.numbers, Numbers::General) && stored.len() <= 15 && stored.bytes().all(|it| it.is_ascii_digit())
     }
@@ -99,7 +100,7 @@ impl CellFormat {
         matches!(&self.numbers, Numbers::Code(format) | Numbers::Regional(format) if format.is_date_format())
     }
 
-    /// `number` is what [`number`] made of `stored`.
+    /// `number` is `stored`, parsed by [`number`].
     pub fn show(&self, stored: &str, number: f64, options: &FormatOptions) -> Shown {
         if number.abs() >= EXACT_MAX {
             return Shown { text: stored.to_owned(), doubt: Some(Oddity::Inexact) };

@@ -1,4 +1,4 @@
-//! What the user can say about an input. Whatever is left on `Auto` is detected.
+//! The user's parsing options. Whatever is left on `Auto` is detected.
 
 use std::fmt;
 
@@ -9,7 +9,7 @@ use crate::KeyEncoding;
 pub struct ParseOptions {
     /// How rows are split into fields.
     pub format: Format,
-    /// Is the first row a header?
+    /// Whether the first row is a header.
     pub header: Header,
     /// The notation of the keys.
     pub encoding: KeyEncoding,
@@ -17,9 +17,9 @@ pub struct ParseOptions {
     pub key_column: Column,
     /// The column that holds how many records a line stands for; `None`: one each.
     pub count_column: Option<Column>,
-    /// Is an empty line an empty key? Otherwise it is left out and counted.
+    /// Whether an empty line is an empty key. Otherwise it is skipped and counted.
     pub blank_lines_are_keys: bool,
-    /// Are `null` and an empty field keys? Otherwise they stand for a record without a key.
+    /// Whether `null` and an empty field are keys. Otherwise they stand for a record without a key.
     pub nulls_are_keys: bool,
 }
 
@@ -39,8 +39,8 @@ impl Default for ParseOptions {
 }
 
 impl ParseOptions {
-    /// Do the options leave nothing to detect? Then no line is taken for a title, a comment or a null key.
-    /// Links that carry keys rely on this.
+    /// Whether the options leave nothing to detect. No line is then treated as a title, a comment or a null key. Links
+    /// that carry keys rely on this.
     pub fn is_literal(&self) -> bool {
         let is_spelled_out = self.header == Header::Absent && matches!(self.key_column, Column::Number(_));
         self.format == Format::Lines || self.format == Format::Comma && is_spelled_out
@@ -100,7 +100,7 @@ pub enum Format {
 }
 
 impl Format {
-    /// Every format with its name in links and its words for a menu.
+    /// Every format, with its name in links and its menu label.
     pub const ALL: [(Self, &'static str, &'static str); 12] = [
         (Self::Auto, "auto", "Auto-detect"),
         (Self::Lines, "lines", "One key per line"),
@@ -121,7 +121,7 @@ impl Format {
         Self::ALL[self as usize].1
     }
 
-    /// The words for a menu.
+    /// The menu label.
     pub fn words(self) -> &'static str {
         Self::ALL[self as usize].2
     }
@@ -132,14 +132,12 @@ impl Format {
     }
 }
 
-/// Is the first row a header?
+/// Whether the first row is a header.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Header {
     /// Detect it.
     #[default]
     Auto,
-    /// Yes.
     Present,
-    /// No.
     Absent,
 }

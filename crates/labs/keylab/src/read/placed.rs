@@ -145,7 +145,7 @@ impl Cells<'_> {
         })
     }
 
-    /// Does it count the records of each partition, or the rows of a table with a later column of ids?
+    /// Whether the column numbers the records of each partition, or the rows of a table with a later column of ids.
     fn is_offset(&self, column: usize, partition: usize) -> bool {
         let is_label = |cell: &str| cell == "@" || cell.to_lowercase().trim_end_matches([':', '=']) == "offset";
         if column > 0 && self.most(column - 1, is_label) || self.most(column, |cell| cell.starts_with("offset=")) {
@@ -168,7 +168,7 @@ impl Cells<'_> {
         self.rows.iter().filter_map(step).collect()
     }
 
-    /// Is it the indented count that `uniq -c` adds?
+    /// Whether it is the indented count that `uniq -c` adds.
     fn is_count(&self, column: usize) -> bool {
         column == 0
             && self.names.len() > 2

@@ -5,32 +5,49 @@ use super::sample::{is_time, most};
 use super::{json_text, labeled, names, separator::is_separator};
 use crate::{Reason, limits};
 
-/// Labels that are only safe to take for a key's where a partition is named too.
+/// These are ambiguous, so they count as a key's label only in input that also names partitions.
 const SHORT_LABELS: [&str; 8] = ["key ", "Key ", "key=", "key:", "Key=", "Key:", "k=", "k:"];
 
 /// The partition in a field such as `3`, `3.0`, `P3`, `partition=3`, `orders[3]`, `3:1042` or `orders-3@1042`.
 pub fn partition_in(field: &str) -> Option<u32> {
     let field = field.trim().trim_matches(['"', '\'', '`', '=']);
-    let is_offset =
-        |text: &str| !text.is_empty() && text.trim_end_matches(':').bytes().all(|byte| byte.is_ascii_digit());
-    let with_offset = field.rsplit_once(['@', ':', '/']).filter(|(before, offset)| {
-        is_offset(offset) && before.ends_with(|it: char| it.is_ascii_digit() || it == ']') && !is_time(field)
-    });
-    let text = with_offset.map_or(field, |(before, _)| before).trim_end_matches([':', ',', ']', ')']);
-    let text = [".0", ".00", ",0", ",00"].iter().find_map(|zeros| text.strip_suffix(zeros)).unwrap_or(text);
-    let label = text.trim_end_matches(|it: char| it.is_ascii_digit());
-    let is_topic = !label.contains(['{', '"'])
-        && (label.ends_with('[')
-            || with_offset.is_some() && label.starts_with(char::is_alphabetic) && label.ends_with(['-', ':', '/']));
-    let is_label =
-        ["", "(", "+"].contains(&label) || !label.contains(['"', '{']) && names::is_partition(label.trim_end());
-    text[label.len()..].parse().ok().filter(|partition| (is_topic || is_label) && *partition < limits::PARTITIONS_MAX)
+    let before_offset = strip_offset(field);
+    let text = strip_zero_decimals(before_offset.unwrap_or(field).trim_end_matches([':', ',', ']', ')']));
+    let prefix = text.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    let partition = text[prefix.len()..].parse().ok()?;
+    let is_partition = partition < limits::PARTITIONS_MAX && introduces_partition(prefix, before_offset.is_some());
+    is_partition.then_some(partition)
+}
+
+/// `orders-3` for `orders-3@1042`; `None` if the field does not end with an offset.
+fn strip_offset(field: &str) -> Option<&str> {
+    let (before, offset) = field.rsplit_once(['@', ':', '/'])?;
+    let is_number = !offset.is_empty() && offset.trim_end_matches(':').bytes().all(|byte| byte.is_ascii_digit());
+    let follows_partition = before.ends_with(|letter: char| letter.is_ascii_digit() || letter == ']');
+    (is_number && follows_partition && !is_time(field)).then_some(before)
+}
+
+/// Spreadsheets export 3 as `3.0` or `3,00`.
+fn strip_zero_decimals(text: &str) -> &str {
+    [".0", ".00", ",0", ",00"].iter().find_map(|zeros| text.strip_suffix(zeros)).unwrap_or(text)
+}
+
+/// Whether the number after this text is a partition.
+fn introduces_partition(prefix: &str, has_offset: bool) -> bool {
+    let is_json = prefix.contains(['{', '"']);
+    if is_json {
+        return false;
+    }
+    let is_bare = ["", "(", "+"].contains(&prefix);
+    // Without an offset, `orders-3` looks just like the key `user-3`.
+    let is_topic = has_offset && prefix.starts_with(char::is_alphabetic) && prefix.ends_with(['-', ':', '/']);
+    is_bare || is_topic || prefix.ends_with('[') || names::is_partition(prefix.trim_end())
 }
 
 /// Records whose key has a label. Their fields are the key and the partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LabeledPairs {
-    /// Are the key and the partition on different lines? Then the first of them waits for the other.
+    /// Whether the key and the partition are on different lines. The first is then kept until the other is read.
     spans_lines: bool,
     key_line: Option<String>,
     partition: Option<u32>,
@@ -39,21 +56,25 @@ pub struct LabeledPairs {
 impl LabeledPairs {
     pub fn detect(lines: &[&str]) -> Option<Self> {
         let count = |test: fn(&str) -> bool| lines.iter().filter(|line| test(line)).count();
-        let (keys, partitions) = (count(has_key), count(|line| partition(line).is_some()));
+        let keys = count(has_key);
+        let partitions = count(|line| partition(line).is_some());
         let both = count(|line| has_key(line) && partition(line).is_some());
-        let is_paired = keys.min(partitions) * 2 > keys.max(partitions);
-        (is_paired || both * 2 > keys && labeled::detect(lines).is_some())
-            .then(|| Self { spans_lines: both == 0, ..Self::default() })
+        let are_counts_similar = keys.min(partitions) * 2 > keys.max(partitions);
+        let most_keys_have_partition = both * 2 > keys;
+        let is_match = are_counts_similar || (most_keys_have_partition && labeled::detect(lines).is_some());
+        is_match.then(|| Self { spans_lines: both == 0, ..Self::default() })
     }
 
-    /// Forgets half a record, as at the start of a paste that was cut off.
+    /// Discards an incomplete record, as at the start of a paste that was cut off.
     pub fn end_record(&mut self) {
-        (self.key_line, self.partition) = (None, None);
+        self.key_line = None;
+        self.partition = None;
     }
 
     /// A line that completes no record gets no fields.
     pub fn split(&mut self, line: &str, fields: &mut Fields) -> Result<(), Reason> {
-        if !self.spans_lines || !line.contains(char::is_alphanumeric) && !line.starts_with(' ') {
+        let is_divider = !line.contains(char::is_alphanumeric) && !line.starts_with(' ');
+        if !self.spans_lines || is_divider {
             self.end_record();
         }
         self.partition = partition(line).or(self.partition);
@@ -75,18 +96,26 @@ fn has_key(line: &str) -> bool {
 }
 
 fn push_key(line: &str, fields: &mut Fields) -> Result<(), Reason> {
-    labeled::split(line, false, fields).or_else(|reason| {
-        let start = line.split('{').next().unwrap_or_default();
-        let mut labels = SHORT_LABELS.iter().flat_map(|label| start.match_indices(label));
-        let is_word = |at: usize| at == 0 || line[..at].ends_with([' ', '\t', ',', ';', '|']);
-        let (at, label) = labels.find(|(at, _)| is_word(*at)).ok_or(reason)?;
-        labeled::split(&format!("with key={}", &line[at + label.len()..]), false, fields)
-    })
+    let Err(reason) = labeled::split(line, false, fields) else { return Ok(()) };
+    let rest = after_short_label(line).ok_or(reason)?;
+    labeled::split(&format!("with key={rest}"), false, fields)
+}
+
+fn after_short_label(line: &str) -> Option<&str> {
+    let starts_word = |at: usize| at == 0 || line[..at].ends_with([' ', '\t', ',', ';', '|']);
+    let start = before_brace(line);
+    let mut labels = SHORT_LABELS.iter().flat_map(|label| start.match_indices(label));
+    let (at, label) = labels.find(|(at, _)| starts_word(*at))?;
+    Some(&line[at + label.len()..])
+}
+
+fn before_brace(line: &str) -> &str {
+    line.split_once('{').map_or(line, |(start, _)| start)
 }
 
 /// The number after a label, or in `orders [3]` or `orders-3@1042`. A JSON value may have a partition of its own.
 fn partition(line: &str) -> Option<u32> {
-    let start = line.split('{').next()?;
+    let start = before_brace(line);
     let marked = start.split([' ', '\t', ',']).filter(|word| word.contains(['[', '@']));
     labeled::partition(start)
         .or_else(|| marked.filter_map(partition_in).next_back())
@@ -108,46 +137,77 @@ enum Cut {
     Last,
 }
 
+impl Cut {
+    /// `rows` are sample lines, split at every separator.
+    fn detect(rows: &[Vec<&str>], separator: &str) -> Cut {
+        let is_numeric_column = |column: &usize| most(rows, |row| is_number(row.get(*column)));
+        let leading_numbers = (0..limits::COLUMNS_MAX).take_while(is_numeric_column).count();
+        if leading_numbers > 0 {
+            let ends_with_key = is_one_key(rows, separator, leading_numbers, leading_numbers + 1);
+            return if ends_with_key { Cut::First(leading_numbers) } else { Cut::All };
+        }
+        let ends_with_partition = most(rows, |row| {
+            let is_partition_second = row.len() > 3 && is_number(row.get(1));
+            is_number(row.last()) && !is_partition_second
+        });
+        if ends_with_partition && is_one_key(rows, separator, 0, 2) { Cut::Last } else { Cut::All }
+    }
+}
+
+fn is_number(piece: Option<&&str>) -> bool {
+    piece.is_some_and(|piece| piece.trim().parse::<u64>().is_ok())
+}
+
+/// Whether rows with more than `field_count` pieces have a key that contains the separator. That is likely if a quarter
+/// of the rows have no extra piece, or if all keys have the same prefix, as in `user:17`.
+fn is_one_key(rows: &[Vec<&str>], separator: &str, key_column: usize, field_count: usize) -> bool {
+    let exact_rows = rows.iter().filter(|row| row.len() == field_count).count();
+    let has_prefix = |row: &Vec<&str>| row.len() > field_count && row.get(key_column) == rows[0].get(key_column);
+    let share_prefix = separator != " " && rows.iter().all(has_prefix);
+    exact_rows * 4 >= rows.len() || share_prefix
+}
+
 impl Pieces {
     pub fn detect(lines: &[&str], separator: &'static str) -> Option<Self> {
-        let pieces = |line| around_json(line, separator).0.trim_end().split(separator).collect();
+        if !most(lines, |line| line.contains(separator)) {
+            return None;
+        }
+        let pieces = |line| AroundJson::of(line, separator).before.trim_end().split(separator).collect();
         let rows: Vec<Vec<&str>> = lines.iter().copied().map(pieces).collect();
-        let is_number = |piece: Option<&&str>| piece.is_some_and(|piece| piece.trim().parse::<u64>().is_ok());
-        // Either some keys have no separator, or all have the same prefix, as in `user:17`.
-        let is_one_key = |start: usize, fields: usize| {
-            let has_prefix = |row: &Vec<&str>| row.len() > fields && row.get(start) == rows[0].get(start);
-            rows.iter().filter(|row| row.len() == fields).count() * 4 >= rows.len()
-                || separator != " " && rows.iter().all(has_prefix)
-        };
-        let numbers = (0..limits::COLUMNS_MAX).take_while(|at| most(&rows, |row| is_number(row.get(*at)))).count();
-        let cut = match numbers {
-            1.. if is_one_key(numbers, numbers + 1) => Cut::First(numbers),
-            0 if most(&rows, |row| is_number(row.last()) && !is_number(row.get(1).filter(|_| row.len() > 3)))
-                && is_one_key(0, 2) =>
-            {
-                Cut::Last
-            }
-            _ => Cut::All,
-        };
-        most(lines, |line| line.contains(separator)).then_some(Self { separator, cut })
+        Some(Self { separator, cut: Cut::detect(&rows, separator) })
     }
 
     pub fn split(&self, line: &str, fields: &mut Fields) {
-        let (start, json) = around_json(line, self.separator);
-        match (self.cut, start.trim_end().rsplit_once(self.separator)) {
-            (Cut::First(count), _) => fields.extend(start.splitn(count + 1, self.separator)),
-            (Cut::Last, Some((key, partition))) => fields.extend([key, partition].into_iter()),
-            _ => fields.extend(start.split(self.separator)),
+        let AroundJson { before, object, after } = AroundJson::of(line, self.separator);
+        if let Cut::First(count) = self.cut {
+            fields.extend(before.splitn(count + 1, self.separator));
+        } else if self.cut == Cut::Last
+            && let Some((key, partition)) = before.trim_end().rsplit_once(self.separator)
+        {
+            fields.extend([key, partition].into_iter());
+        } else {
+            fields.extend(before.split(self.separator));
         }
-        if let Some((object, end)) = json {
-            fields.extend(std::iter::once(object).chain(end.split(self.separator).skip(1)));
+        if let Some(object) = object {
+            fields.extend(std::iter::once(object).chain(after.split(self.separator).skip(1)));
         }
     }
 }
 
-/// The text before a JSON object, the object, and the text after it. The object may follow a separator of its own.
-fn around_json<'a>(line: &'a str, separator: &str) -> (&'a str, Option<(&'a str, &'a str)>) {
-    let Some((start, rest)) = line.find("{\"").map(|at| line.split_at(at)) else { return (line, None) };
-    let start = start.strip_suffix(separator).unwrap_or_else(|| start.trim_end_matches(is_separator));
-    (start, Some(rest.split_at(json_text::object_length(rest).unwrap_or(rest.len()))))
+/// A line, divided at its first JSON object.
+struct AroundJson<'a> {
+    /// Without the separator in front of the object, which may differ from the line's other separators.
+    before: &'a str,
+    object: Option<&'a str>,
+    after: &'a str,
+}
+
+impl<'a> AroundJson<'a> {
+    fn of(line: &'a str, separator: &str) -> Self {
+        let Some(start) = line.find("{\"") else { return Self { before: line, object: None, after: "" } };
+        let (before, rest) = line.split_at(start);
+        let before = before.strip_suffix(separator).unwrap_or_else(|| before.trim_end_matches(is_separator));
+        let (object, after) = rest.split_at(json_text::object_length(rest).unwrap_or(rest.len()));
+        Self { before, object: Some(object), after }
+    }
 }

@@ -151,7 +151,7 @@ pub enum Scan {
     Row(usize, Result<(), Reason>),
     /// This many bytes between rows.
     Filler(usize),
-    /// The row goes on in text that has not arrived yet.
+    /// The row continues in text that has not arrived yet.
     Incomplete,
 }
 

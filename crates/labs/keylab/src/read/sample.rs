@@ -32,9 +32,9 @@ pub struct SampleRow {
     pub line: u32,
     pub text: String,
     pub cells: Vec<String>,
-    /// Is there a blank row between this one and the one before?
+    /// Whether a blank row precedes this one.
     pub follows_gap: bool,
-    /// Is there a table border right below?
+    /// Whether a table border follows this row.
     pub is_underlined: bool,
 }
 
@@ -82,13 +82,13 @@ impl Sample {
         Self { width: widths.max_by_key(|width| frequency(*width)).unwrap_or(1), rows }
     }
 
-    /// Do most rows from this one on have several cells?
+    /// Whether most rows from this one on have several cells.
     pub fn is_table_from(&self, first: usize) -> bool {
         self.width > 1 && most(&self.rows[first..], |row| row.cells.len() > 1)
     }
 }
 
-/// Does the test hold for at least 60% of the items, and are there any?
+/// Whether there are items, and at least 60% of them pass the test.
 pub fn most<T>(items: &[T], test: impl Fn(&T) -> bool) -> bool {
     !items.is_empty() && items.iter().filter(|item| test(item)).count() * 100 >= items.len() * 60
 }
@@ -110,7 +110,7 @@ pub fn is_time(cell: &str) -> bool {
             .any(starts_like)
 }
 
-/// Has every row another text in this column?
+/// Whether every row has a different value in this column.
 pub fn is_distinct(rows: &[SampleRow], column: usize) -> bool {
     let is_new = |(index, row): (usize, &SampleRow)| rows[..index].iter().all(|it| it.cell(column) != row.cell(column));
     rows.iter().enumerate().all(is_new)

@@ -10,7 +10,7 @@ pub fn is_separator(character: char) -> bool {
     !character.is_alphanumeric() && !"{}[]()\"'_".contains(character)
 }
 
-/// The signs and spaces that `text` starts with.
+/// The punctuation and spaces that `text` starts with.
 fn leading(text: &str) -> &str {
     &text[..text.len() - text.trim_start_matches(is_separator).len()]
 }
@@ -21,7 +21,7 @@ pub fn possible<'a>(lines: &[&'a str]) -> Option<&'a str> {
     distinctive(lines).into_iter().chain([":", "|", "=", "#", "~", "^", "\u{1}"]).find(is_everywhere)
 }
 
-/// A run of signs that most lines have, such as ` - `, `::` or `->`.
+/// A run of punctuation that most lines have, such as ` - `, `::` or `->`.
 pub fn distinctive<'a>(lines: &[&'a str]) -> Option<&'a str> {
     let is_distinctive = |run: &&str| {
         let signs = run.trim_matches(' ');

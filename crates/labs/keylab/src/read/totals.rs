@@ -39,7 +39,7 @@ impl Totals {
         self.rows += 1;
     }
 
-    /// Is this the sum of the two or more rows so far?
+    /// Whether this is the sum of the rows so far, of which there must be at least two.
     pub fn is_sum(&self, count: u64) -> bool {
         self.rows >= 2 && count == self.sum && count > 0
     }

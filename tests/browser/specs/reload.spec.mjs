@@ -1,0 +1,91 @@
+// A reload keeps the user's commands and pasted records, or the page warns first.
+import { expect, test } from "../fixtures.mjs";
+import { LAPTOP } from "../lesson_page.mjs";
+import { seal } from "../links.mjs";
+import { card, clickItem, fromScenarios, node, openPlayground, tool } from "../playground_page.mjs";
+
+test.use({ viewport: LAPTOP });
+
+const RECORDS = "key,partition\nalice,1\nbob,2";
+
+const warnsBeforeUnload = (page) => page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
+const earlierRuns = (page) => page.evaluate(() => localStorage.getItem("logarium.earlier-runs"));
+const broker = (page, id) => node(page, `broker:${id}`);
+
+async function kill(page, id) {
+  await clickItem(page, `broker:${id}`);
+  await card(page).getByRole("button", { name: "Kill" }).click();
+  await expect(broker(page, id)).toHaveAttribute("aria-label", /Down/);
+}
+
+test("commands survive a reload of an example and of a link", { tag: "@workbench" }, async ({ page }) => {
+  await openPlayground(page, "#/play?scenario=online-shop");
+  await kill(page, 1);
+  await expect(page).toHaveURL(/#\/play$/);
+  expect(await warnsBeforeUnload(page)).toBe(false);
+  const link = await page.evaluate(() => localStorage.getItem("logarium.play"));
+
+  // The first address still opens the example, and the replaced run is kept.
+  await page.goto("#/play?scenario=online-shop");
+  await expect(broker(page, 1)).not.toHaveAttribute("aria-label", /Down/);
+  await expect.poll(() => earlierRuns(page)).not.toBeNull();
+
+  await page.goto(`#/s/${link}`);
+  await expect(broker(page, 1)).toHaveAttribute("aria-label", /Down/);
+  await kill(page, 2);
+  await page.reload();
+  for (const id of [1, 2]) await expect(broker(page, id)).toHaveAttribute("aria-label", /Down/);
+});
+
+test("a stored run survives when its opening is cancelled", async ({ page }) => {
+  const producer = [{ name: "busy", workload: { topic: "events", value: "x", every: "100 ms" } }];
+  const link = seal(2, { scenario: { full: { name: "month", topic: [{ name: "events" }], producer } }, moment: { time: 30 * 86_400_000 } });
+  await page.goto("#/nowhere");
+  await page.evaluate((link) => localStorage.setItem("logarium.play", link), link);
+  await page.goto("#/play");
+  await page.getByRole("dialog", { name: /^Simulating/ }).getByRole("button", { name: "Cancel" }).click();
+  await expect(tool(page, "Scenario: Online shop")).toBeVisible();
+  await kill(page, 1);
+  await expect.poll(() => earlierRuns(page)).toBe(link);
+});
+
+test("the playground warns about an unused paste and about other branches", async ({ page }) => {
+  await openPlayground(page);
+  await kill(page, 1);
+  await page.getByRole("slider").first().press("Home");
+  await kill(page, 2);
+  await expect.poll(() => warnsBeforeUnload(page)).toBe(true);
+  await fromScenarios(page, /^One hot key/);
+  await expect.poll(() => warnsBeforeUnload(page)).toBe(false);
+
+  await fromScenarios(page, /^Paste/);
+  await page.getByRole("dialog").getByRole("textbox").fill("bootstrap.servers=localhost:9092\nacks=1");
+  await expect.poll(() => warnsBeforeUnload(page)).toBe(true);
+  await page.getByRole("button", { name: "Build this cluster" }).click();
+  await expect.poll(() => warnsBeforeUnload(page)).toBe(false);
+});
+
+test("the key lab keeps keys, settings and records, but no text with a secret", async ({ page }) => {
+  const keys = page.getByRole("textbox", { name: /^Your keys/ });
+  const records = page.getByLabel("Keys with their partitions");
+  await page.goto("#/keys?clients=java,sarama&counts=8");
+  await keys.fill("user-1\nuser-2");
+  await expect(page).toHaveURL(/#\/keys$/);
+  await page.getByRole("link", { name: "Which client wrote this?" }).click();
+  await records.fill(RECORDS);
+  await page.getByLabel("Partition count").fill("6");
+  await expect(page.getByRole("status").filter({ hasText: "too small to tell" })).toBeVisible();
+  await page.reload();
+  await expect(records).toHaveValue(RECORDS);
+  await expect(page.getByLabel("Partition count")).toHaveValue("6");
+  expect(await warnsBeforeUnload(page)).toBe(false);
+
+  await records.fill(`$ kcat -C -X sasl.password=hunter2\n${RECORDS}`);
+  await expect(page.getByText("it may contain a secret")).toBeVisible();
+  expect(await warnsBeforeUnload(page)).toBe(true);
+  expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage, location.href]))).not.toMatch(/hunter2|alice/);
+
+  await page.getByRole("main").getByRole("link", { name: "Key lab" }).click();
+  await expect(keys).toHaveValue("user-1\nuser-2");
+  await expect(page.locator(".keys-answer").first()).toContainText(/Java and Sarama.* 8 partitions/);
+});
