@@ -76,6 +76,7 @@ test("on a phone, the finding of each paste plays in view", async ({ page }) => 
   await expect(marks).toHaveCount(1, SEARCHING);
   await expect(page.locator(".play .figure")).toBeInViewport({ ratio: 0.9 });
   await panel.locator("[data-kind=unavailable]").getByRole("button", { name: /Found/ }).click();
+  await expect(panel.locator("[data-kind=unavailable]")).toContainText("enough faults stop any cluster");
   await button(panel, "Use my configs").click();
   await expect(marks).toHaveCount(0);
   await paste(page, ACKS_1);

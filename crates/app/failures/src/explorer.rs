@@ -25,20 +25,20 @@ const RESHRINKS_MAX: u32 = 6;
 /// A small scenario, run up to where its faults begin.
 struct Subject {
     start: Trial,
-    /// By the wait before a first fault: the run at the end of that wait.
-    waited: BTreeMap<Duration, Trial>,
+    /// The runs at the end of the wait before a first fault, by their time.
+    waited: BTreeMap<Time, Trial>,
     plans: Plans,
     tried: BTreeSet<Vec<TimedFault>>,
 }
 
 impl Subject {
-    /// A trial of the next plan. If no plan before it has had its first wait, that wait is returned too.
-    fn draw(&mut self) -> (Trial, Option<Duration>) {
+    /// A trial of the next plan. It skips its first wait if an earlier plan has had the same one.
+    fn draw(&mut self) -> Trial {
         let mut plan = self.plans.draw();
-        let wait = plan.aims[0].wait;
-        let Some(waited) = self.waited.get(&wait) else { return (self.start.with_plan(plan), Some(wait)) };
+        let wait_end = self.start.run.now() + plan.aims[0].wait;
+        let Some(waited) = self.waited.get(&wait_end) else { return self.start.with_plan(plan) };
         plan.aims[0].wait = Duration::ZERO;
-        (waited.with_plan(plan), None)
+        waited.with_plan(plan)
     }
 }
 
@@ -51,8 +51,6 @@ enum Purpose {
     Explore {
         subject: usize,
         is_new: bool,
-        /// Its first wait, until the subject has the run at the end of it.
-        unshared_wait: Option<Duration>,
     },
     /// A finding's one fault in a clearer form of its scenario, or, as a control, that form without the fault.
     Clarify(Clarification),
@@ -141,8 +139,7 @@ impl Explorer {
         let (mut purpose, mut trial) = self.queue.pop_front().unwrap_or_else(|| {
             let subject = self.turn % self.subjects.len();
             (self.turn, self.misses) = (subject + 1, self.misses + 1);
-            let (trial, unshared_wait) = self.subjects[subject].draw();
-            (Purpose::Explore { subject, is_new: false, unshared_wait }, trial)
+            (Purpose::Explore { subject, is_new: false }, self.subjects[subject].draw())
         });
         let mut status = trial.advance();
         match &mut purpose {
@@ -151,8 +148,8 @@ impl Explorer {
                 self.results.assumptions.push(format!("Your own workload ran without faults for its first {time}."));
                 status = Status::Finished;
             }
-            Purpose::Explore { subject, unshared_wait, .. } if trial.awaits_first_cue() => {
-                self.subjects[*subject].waited.extend(unshared_wait.take().map(|wait| (wait, trial.clone())));
+            Purpose::Explore { subject, .. } if trial.has_just_waited() => {
+                self.subjects[*subject].waited.entry(trial.run.now()).or_insert_with(|| trial.clone());
             }
             Purpose::Explore { subject, is_new, .. } if !*is_new && trial.has_all_faults() => {
                 *is_new = self.subjects[*subject].tried.insert(trial.schedule());
@@ -264,5 +261,36 @@ impl Explorer {
             *self.results.place(kind, trial) = Some(describe::finding(kind, trial));
             self.results.revision += 1;
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Explorer;
+
+    fn explore(shares_waits: bool) -> Explorer {
+        let text = r#"
+            cluster = { brokers = 3 }
+            topic = [{ name = "orders", partitions = 1, replication_factor = 3 }]
+            producer = [{ name = "app", configs = { acks = "1" }, workload = { topic = "orders", value = "x", every = "1 s" } }]
+        "#;
+        let mut explorer = Explorer::new(&course::scenario_from_text(text).unwrap(), 60, 0).unwrap();
+        while !explorer.is_done() {
+            if !shares_waits {
+                explorer.subjects.iter_mut().for_each(|subject| subject.waited.clear());
+            }
+            explorer.step();
+        }
+        explorer
+    }
+
+    #[test]
+    fn sharing_waits_changes_neither_the_schedules_nor_the_findings() {
+        let [shared, separate] = [true, false].map(explore);
+        let waits = shared.subjects[0].waited.len();
+        assert!((1..shared.results.runs as usize).contains(&waits), "some plans share a wait");
+        assert!(shared.subjects[0].tried == separate.subjects[0].tried, "the schedules differ");
+        assert_eq!(shared.results.harmful_runs, separate.results.harmful_runs);
+        assert_eq!(shared.results.findings, separate.results.findings);
     }
 }

@@ -109,9 +109,15 @@ impl Trial {
         matches!(self.next, Next::Drain(_) | Next::End)
     }
 
-    /// Whether the wait before its first fault is over. Until then, all plans with that wait run alike.
-    pub fn awaits_first_cue(&self) -> bool {
-        self.injections.is_empty() && matches!(self.next, Next::Strike(_, None))
+    /// Whether the wait before its first fault has just ended. Until then, all plans with that wait run alike.
+    pub fn has_just_waited(&self) -> bool {
+        let Next::Strike(aim, None) = &self.next else { return false };
+        self.injections.is_empty() && self.deadline == self.cue_deadline(aim)
+    }
+
+    /// When a fault that starts to wait for its cue now stops waiting.
+    fn cue_deadline(&self, aim: &Aim) -> Time {
+        self.run.now() + aim.cue.map_or(Duration::ZERO, |_| self.timing.patience)
     }
 
     pub fn shows(&self, kind: Kind) -> bool {
@@ -174,7 +180,7 @@ impl Trial {
         let now = self.run.now();
         match std::mem::replace(&mut self.next, Next::End) {
             Next::Watch(aim) => {
-                self.deadline = now + aim.cue.map_or(Duration::ZERO, |_| self.timing.patience);
+                self.deadline = self.cue_deadline(&aim);
                 self.next = Next::Strike(aim, None);
             }
             Next::Strike(aim, seen) => {
