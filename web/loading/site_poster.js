@@ -49,7 +49,7 @@ function showLesson(root) {
     // The poster has its own progress bar.
     document.getElementById("loading")?.remove();
     const isFirstFrame = !["act", "step", "view"].some((name) => options.get(name));
-    cover(root, () => root.querySelector("main"), isFirstFrame ? first : elsewhere, isFirstFrame ? pictures : [], signal);
+    cover(root, () => root.querySelector("main"), isFirstFrame ? first : elsewhere, isFirstFrame ? pictures : [], signal, hasProgress(slug));
   }, ignore);
 }
 
@@ -69,10 +69,13 @@ function showTab(panel) {
 /** Without its poster, a page shows its usual loading text, and any error. */
 function ignore() {}
 
-/** Whether the stored progress names the lesson in the address. */
-function hasProgress() {
+/**
+ * Whether the stored progress names a lesson.
+ * @param {string} slug
+ */
+function hasProgress(slug) {
   try {
-    return (localStorage.getItem("logarium.progress") ?? "").includes(`"${LESSON_ADDRESS.exec(location.hash)?.[1]}"`);
+    return (localStorage.getItem("logarium.progress") ?? "").includes(`"${slug}"`);
   } catch {
     // A sandboxed frame has no storage.
     return false;
@@ -91,8 +94,9 @@ function begin() {
  * @param {string} html
  * @param {Picture[]} pictures
  * @param {AbortSignal} signal
+ * @param {boolean} isReturnVisit
  */
-function cover(watched, findParent, html, pictures, signal) {
+function cover(watched, findParent, html, pictures, signal, isReturnVisit = false) {
   const holder = Object.assign(document.createElement("div"), { innerHTML: html });
   const poster = /** @type {HTMLElement} */ (holder.firstElementChild);
   const pressed = rememberPress(poster, poster.querySelector("[role=status]"));
@@ -103,7 +107,7 @@ function cover(watched, findParent, html, pictures, signal) {
     /** @type {HTMLElement | null | undefined} */ (button && real(button.dataset.for ? `[data-control="${button.dataset.for}"] button` : ".step-next"));
   colorWords(poster);
   // The poster's count is that of a first visit.
-  if (hasProgress()) poster.querySelector(".act-counter")?.replaceChildren("\u00a0");
+  if (isReturnVisit) poster.querySelector(".act-counter")?.replaceChildren("\u00a0");
   /** @type {HTMLElement | null} */
   let focused = null;
   /** @param {Event} event */

@@ -54,9 +54,11 @@ pub(crate) fn scenario(text: &str, dropped: &mut Dropped) -> Result<Scenario, Re
     lenient::normalize(&mut tree);
     let mut scenario: Scenario = typed(text, &tree)?;
     // Programs rely on the default of one broker. It changes only where clients would wait in vain for a coordinator.
-    let needs = brokers::Needs::new(&scenario);
-    if !brokers::are_given(&tree) && needs.created_on_demand().next().is_some() {
-        scenario.cluster.brokers = Brokers::Count(needs.brokers(&scenario.cluster));
+    if !brokers::are_given(&tree) {
+        let needs = brokers::Needs::new(&scenario);
+        if needs.created_on_demand().next().is_some() {
+            scenario.cluster.brokers = Brokers::Count(needs.brokers(&scenario.cluster));
+        }
     }
     Ok(scenario)
 }

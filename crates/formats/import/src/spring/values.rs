@@ -1,10 +1,16 @@
 //! Converts the durations, data sizes, booleans and enum constants of Spring Boot to the values of Kafka's configs.
 
-const SECOND: u64 = 1_000;
-const MINUTE: u64 = 60 * SECOND;
-const HOUR: u64 = 60 * MINUTE;
-const DAY: u64 = 24 * HOUR;
-const TIMES: [(&str, u64); 6] = [("", 1), ("ms", 1), ("s", SECOND), ("m", MINUTE), ("h", HOUR), ("d", DAY)];
+use units::{DAY, HOUR, MILLISECOND, MINUTE, SECOND};
+
+/// In milliseconds.
+const TIMES: [(&str, u64); 6] = [
+    ("", 1),
+    ("ms", 1),
+    ("s", SECOND / MILLISECOND),
+    ("m", MINUTE / MILLISECOND),
+    ("h", HOUR / MILLISECOND),
+    ("d", DAY / MILLISECOND),
+];
 const SIZES: [(&str, u64); 4] = [("b", 1), ("kb", 1 << 10), ("mb", 1 << 20), ("gb", 1 << 30)];
 
 /// A value that cannot be converted stays as it is, so that Kafka's own error names it.

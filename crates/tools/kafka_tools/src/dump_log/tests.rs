@@ -20,7 +20,7 @@ struct Folder {
     times: Vec<(i64, u32)>,
 }
 
-const SECOND: u64 = 5;
+const SECOND_SEGMENT: u64 = 5;
 
 impl Disk for Folder {
     fn directory(&self, broker: u32, topic: &str, partition: u32) -> Option<LogView> {
@@ -57,8 +57,9 @@ impl Disk for Folder {
             transaction_start: None,
         };
         let names = ["log", "index", "timeindex", "snapshot", "txnindex"];
-        let files =
-            names.iter().flat_map(|name| [(format!("{:020}.{name}", 0), 0), (format!("{SECOND:020}.{name}"), 0)]);
+        let files = names
+            .iter()
+            .flat_map(|name| [(format!("{:020}.{name}", 0), 0), (format!("{SECOND_SEGMENT:020}.{name}"), 0)]);
         Some(LogView {
             topic: topic.into(),
             partition,
@@ -69,11 +70,11 @@ impl Disk for Folder {
             high_watermark: 0,
             clean_until: 0,
             dirty_bytes: (0, 0),
-            segments: vec![segment(0, &self.first, false), segment(SECOND, &self.second, true)],
+            segments: vec![segment(0, &self.first, false), segment(SECOND_SEGMENT, &self.second, true)],
             remote_segments: Vec::new(),
             epochs: Vec::new(),
             producers: Vec::new(),
-            snapshots: vec![(SECOND, vec![state])],
+            snapshots: vec![(SECOND_SEGMENT, vec![state])],
             files: files.collect(),
         })
     }
@@ -186,7 +187,7 @@ fn a_log_is_shown_batch_by_batch() {
 #[test]
 fn an_index_is_shown_and_checked() {
     let path = |offset: u64, kind: &str| format!("/var/lib/kafka/data-1/t-0/{offset:020}.{kind}");
-    let (closed, open) = (path(0, "index"), path(SECOND, "index"));
+    let (closed, open) = (path(0, "index"), path(SECOND_SEGMENT, "index"));
     check(&folder(), &format!("--files {closed}"), &format!("Dumping {closed}\n{closed} is empty.\n"), "");
     check(&folder(), &format!("--files {open}"), &format!("Dumping {open}\noffset: 7 position: 119\n"), "");
     check(
@@ -196,7 +197,7 @@ fn an_index_is_shown_and_checked() {
         "",
     );
     check(&folder(), &format!("--files {open} --verify-index-only"), &format!("Dumping {open}\n"), "");
-    let times = path(SECOND, "timeindex");
+    let times = path(SECOND_SEGMENT, "timeindex");
     check(
         &folder(),
         &format!("--files {times}"),
@@ -208,7 +209,7 @@ fn an_index_is_shown_and_checked() {
 #[test]
 fn an_active_index_without_entries_shows_the_zeros_behind_them() {
     let empty = Folder { index: Vec::new(), times: Vec::new(), ..folder() };
-    let path = |kind: &str| format!("/var/lib/kafka/data-1/t-0/{SECOND:020}.{kind}");
+    let path = |kind: &str| format!("/var/lib/kafka/data-1/t-0/{SECOND_SEGMENT:020}.{kind}");
     let (index, times) = (path("index"), path("timeindex"));
     check(&empty, &format!("--files {index}"), &format!("Dumping {index}\noffset: 5 position: 0\n"), "");
     check(
@@ -221,7 +222,7 @@ fn an_active_index_without_entries_shows_the_zeros_behind_them() {
 
 #[test]
 fn a_snapshot_lists_the_last_batch_of_each_producer() {
-    let path = format!("/var/lib/kafka/data-1/t-0/{SECOND:020}.snapshot");
+    let path = format!("/var/lib/kafka/data-1/t-0/{SECOND_SEGMENT:020}.snapshot");
     check(
         &folder(),
         &format!("--files {path}"),
@@ -234,7 +235,7 @@ fn a_snapshot_lists_the_last_batch_of_each_producer() {
 
 #[test]
 fn an_index_of_aborted_transactions_shows_its_entries() {
-    let path = format!("/var/lib/kafka/data-1/t-0/{SECOND:020}.txnindex");
+    let path = format!("/var/lib/kafka/data-1/t-0/{SECOND_SEGMENT:020}.txnindex");
     let entry = "version: 0 producerId: 4 firstOffset: 1 lastOffset: 5 lastStableOffset: 2";
     check(&folder(), &format!("--files {path}"), &format!("Dumping {path}\n{entry}\n"), "");
 }
