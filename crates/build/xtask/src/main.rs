@@ -85,7 +85,7 @@ Environment:
   LOGARIUM_TOOLS            Where tools are kept. The default is the user's cache folder.
   LOGARIUM_WASM_TOOLCHAIN   Where the wasm target comes from: rustup or debian.
 
-docs/guide/getting-started.md says how long the first build takes. See docs/contributing/development.md for details.";
+docs/reference/performance.md has the build times. See docs/contributing/development.md for details.";
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();

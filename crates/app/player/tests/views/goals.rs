@@ -135,13 +135,14 @@ fn typing_the_command_of_the_next_step_counts_as_its_button() {
 fn check_reports_a_goal_that_is_free_unreachable_or_loose() {
     let problems = |text: &str| check_lesson("mine", text.as_bytes(), &|name| Ok(scenario(name))).problems;
     assert_eq!(problems(FILE), []);
+    assert_eq!(problems(&FILE.replace("kill@", "Kill: ")), [], "with the released labels");
     let script = "script = [{ at = '4 min', command = { do = 'kill_broker', broker = 1 } }]\ntopic = [";
     for (from, to, message, line) in [
         ("topic = [", script, "met without a move", "[step.goal]"),
         ("15 s", "1 s", "does not meet the goal", "solution"),
-        ("Kill: broker:1", "Kil: broker:1", "has no control", "solution"),
+        ("kill@broker:1", "Kil: broker:1", "has no control", "solution"),
         ("heading =", "buttons = ['Stop']\nheading =", "The learner has no control", "solution"),
-        ("Kill: broker:2", "Stop: broker:1", "mistake meets the goal", "[[step.goal.mistake]]"),
+        ("kill@broker:2", "Stop: broker:1", "mistake meets the goal", "[[step.goal.mistake]]"),
         (r#"keys = ["a", "b"], every = "1 s""#, "rate = 100000", "the limit is", "[step.goal]"),
         ("needs =", "#", "does not say when it is met", "[step.goal]"),
     ] {

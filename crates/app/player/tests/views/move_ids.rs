@@ -99,7 +99,7 @@ fn a_countdown_is_found_after_its_caption_has_changed() {
 #[test]
 fn a_goal_can_be_written_with_ids_and_an_error_lists_them() {
     let problems = |text: &str| check_lesson("mine", text.as_bytes(), &|name| Ok(scenario(name))).problems;
-    let text = FILE.replace("Kill: ", "kill@").replace("heading =", "buttons = ['kill']\nheading =");
+    let text = FILE.replace("heading =", "buttons = ['kill']\nheading =");
     assert_eq!(problems(&text), []);
     let report = format!("{:?}", problems(&text.replace("kill@broker:1", "Pull the plug")));
     assert!(report.contains("kill@broker:1") && report.contains("kill@broker:2"), "{report}");
