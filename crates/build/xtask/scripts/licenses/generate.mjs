@@ -63,7 +63,8 @@ function ofVendoredCode() {
     const folder = dirname(crate.manifest_path);
     const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
     const paths = files.map((file) => relative(folder, join(file.parentPath, file.name)).replaceAll(sep, "/")).sort();
-    return paths.filter((path) => NESTED_LICENSE.test(path)).map((path) => ({ name, license: path, text: read(folder, path) }));
+    const licenses = paths.filter((path) => NESTED_LICENSE.test(path) && !path.startsWith("test"));
+    return licenses.map((path) => ({ name, license: path, text: read(folder, path) }));
   });
 }
 
