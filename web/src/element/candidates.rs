@@ -42,13 +42,13 @@ impl Candidates {
     }
 
     /// Notes that the lesson's present state follows from the attributes alone.
-    pub fn mark_untouched(&self, guide: &LessonHandle) {
-        self.untouched.replace((self.all.len() > 1).then(|| guide.read(Activity::of)));
+    pub fn mark_untouched(&self, lesson: &LessonHandle) {
+        self.untouched.replace((self.all.len() > 1).then(|| lesson.read(Activity::of)));
     }
 
     /// Whether there is another act, and nobody has acted in this one.
-    pub fn may_change(&self, guide: &LessonHandle) -> bool {
-        self.untouched.borrow().as_ref().is_some_and(|untouched| *untouched == guide.read(Activity::of))
+    pub fn may_change(&self, lesson: &LessonHandle) -> bool {
+        self.untouched.borrow().as_ref().is_some_and(|untouched| *untouched == lesson.read(Activity::of))
     }
 
     pub fn set_opened_at(&self, time: Option<Time>) {

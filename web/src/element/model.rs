@@ -30,7 +30,7 @@ struct Inner {
     host: Host,
     candidates: Candidates,
     options: RefCell<Rc<Options>>,
-    guide: RefCell<LessonHandle>,
+    lesson: RefCell<LessonHandle>,
     /// Incremented whenever the lesson handle is replaced.
     generation: Cell<u32>,
     clip: RefCell<Option<Rc<Clip>>>,
@@ -57,16 +57,16 @@ impl Model {
         is_wanted: &dyn Fn() -> bool,
     ) -> Result<Option<Model>, InputError> {
         let opening = checked(&host, candidates.shown().opening(&options)?, &options);
-        let guide = LessonHandle::open_in_slices(opening).await?;
+        let lesson = LessonHandle::open_in_slices(opening).await?;
         if !is_wanted() {
-            guide.close();
+            lesson.close();
             return Ok(None);
         }
         let model = Model(Rc::new(Inner {
             host,
             candidates,
             options: RefCell::new(Rc::new(options)),
-            guide: RefCell::new(guide),
+            lesson: RefCell::new(lesson),
             generation: Cell::new(0),
             clip: RefCell::default(),
             subscriptions: RefCell::default(),
@@ -88,8 +88,8 @@ impl Model {
     }
 
     /// The running lesson or scenario. A reset replaces it.
-    pub fn guide(&self) -> LessonHandle {
-        self.0.guide.borrow().clone()
+    pub fn lesson(&self) -> LessonHandle {
+        self.0.lesson.borrow().clone()
     }
 
     /// The current attributes.
@@ -114,14 +114,14 @@ impl Model {
 
     /// The share link of what is shown.
     pub fn link(&self) -> String {
-        self.guide().read(|runner, player| {
-            let (lesson, scenario) = self.loaded().link_names(&runner.act().scenario);
+        self.lesson().read(|runner, player| {
+            let (slug, scenario) = self.loaded().link_names(&runner.act().scenario);
             // With a teacher's file, only this widget can use the position, to resume after a crash.
-            let has_place = lesson.is_some() || runner.lesson().is_own;
+            let has_place = slug.is_some() || runner.lesson().is_own;
             let head = Shared {
                 act: has_place.then(|| runner.act().id.clone()),
                 step: runner.step().filter(|_| has_place).map(|step| step.id.clone()),
-                lesson,
+                lesson: slug,
                 view: Some(player.view().id().to_owned()),
                 focus: player.subject().focus.clone(),
                 settings: runner.settings().clone(),
@@ -135,29 +135,29 @@ impl Model {
     pub fn play(&self) {
         match self.clip() {
             Some(clip) => clip.play(),
-            None => self.guide().session().apply(playback::play),
+            None => self.lesson().session().apply(playback::play),
         }
     }
 
     pub fn pause(&self) {
         match self.clip() {
             Some(clip) => clip.pause(),
-            None => self.guide().session().apply(Player::pause),
+            None => self.lesson().session().apply(Player::pause),
         }
     }
 
     /// What the play button does.
     pub fn toggle_play(&self) {
         match self.clip() {
-            Some(clip) if self.guide().session().read(Player::is_playing) => clip.pause(),
+            Some(clip) if self.lesson().session().read(Player::is_playing) => clip.pause(),
             Some(clip) => clip.play(),
-            None => playback::toggle(&self.guide(), &self.options()),
+            None => playback::toggle(&self.lesson(), &self.options()),
         }
     }
 
     /// Does what was asked for in the picture.
     pub fn perform(&self, action: &Action) -> Result<(), InputError> {
-        if *action == Action::Reset { self.reset() } else { self.guide().perform(action) }
+        if *action == Action::Reset { self.reset() } else { self.lesson().perform(action) }
     }
 
     /// Drops all that has happened, and returns to `t`, to the link's moment, to `step`, to a sandbox's first
@@ -165,14 +165,14 @@ impl Model {
     pub fn reset(&self) -> Result<(), InputError> {
         let options = self.options();
         if options.sandbox.is_some() {
-            self.guide().apply(|runner, player| runner.reset_sandbox(player, options.settings.clone()))?;
+            self.lesson().apply(|runner, player| runner.reset_sandbox(player, options.settings.clone()))?;
             self.0.writer.take();
             self.start();
             return Ok(());
         }
         self.replace(LessonHandle::open(checked(self.host(), self.loaded().opening(&options)?, &options))?);
         self.start();
-        let session = self.guide().session().clone();
+        let session = self.lesson().session().clone();
         if self.opens_at_step() && options.step.is_none() && !session.read(Player::is_playing) {
             session.apply(Player::to_start);
         }
@@ -182,18 +182,18 @@ impl Model {
 
     /// Applies attribute changes that need no reload.
     pub fn set_options(&self, options: Options) -> Result<(), InputError> {
-        self.guide().session().finish_work();
+        self.lesson().session().finish_work();
         let before = self.0.options.replace(Rc::new(options));
         self.notify();
         let candidates = &self.0.candidates;
-        if !candidates.may_change(&self.guide()) {
+        if !candidates.may_change(&self.lesson()) {
             return self.apply_changes(&before);
         }
         if let Some(index) = candidates.better_for_attributes(&self.options()) {
             return self.change_act(index);
         }
         let result = self.apply_changes(&before);
-        candidates.mark_untouched(&self.guide());
+        candidates.mark_untouched(&self.lesson());
         result
     }
 
@@ -205,7 +205,7 @@ impl Model {
     /// Changes to the act that a command was written for, if that is allowed. Returns whether it did.
     pub fn change_act_for(&self, command: &Command) -> Result<bool, InputError> {
         let candidates = &self.0.candidates;
-        let before = self.guide();
+        let before = self.lesson();
         if !candidates.may_change(&before) {
             return Ok(false);
         }
@@ -215,11 +215,11 @@ impl Model {
         let was_playing = before.session().read(Player::is_playing);
         self.change_act(index)?;
         if let Some(time) = moved_to {
-            self.guide().session().apply(|player| player.seek(time));
+            self.lesson().session().apply(|player| player.seek(time));
         }
         if !was_playing {
             self.pause();
-        } else if !self.guide().session().read(Player::is_playing) {
+        } else if !self.lesson().session().read(Player::is_playing) {
             self.play();
         }
         Ok(true)
@@ -228,9 +228,9 @@ impl Model {
     fn change_act(&self, candidate: usize) -> Result<(), InputError> {
         let options = self.options();
         let opening = self.0.candidates.get(candidate).opening(&options)?;
-        let guide = LessonHandle::open(checked(self.host(), opening, &options))?;
+        let lesson = LessonHandle::open(checked(self.host(), opening, &options))?;
         self.0.candidates.show(candidate);
-        self.replace(guide);
+        self.replace(lesson);
         self.start();
         self.follow();
         Ok(())
@@ -244,18 +244,18 @@ impl Model {
         {
             self.reframe(before)?;
         }
-        let guide = self.guide();
+        let lesson = self.lesson();
         if let Some(speed) = now.speed.filter(|_| before.speed != now.speed) {
-            guide.session().apply(|player| player.transport.set_speed(speed));
+            lesson.session().apply(|player| player.transport.set_speed(speed));
         }
         let result = now
             .changed_settings(before)
-            .try_for_each(|(name, value)| guide.apply(|runner, player| runner.configure(player, name, value)));
+            .try_for_each(|(name, value)| lesson.apply(|runner, player| runner.configure(player, name, value)));
         if let Some(time) = now.time.filter(|_| before.time != now.time) {
-            guide.session().apply(|player| player.seek(time));
+            lesson.session().apply(|player| player.seek(time));
         }
         if (before.time, before.until, before.loops) != (now.time, now.until, now.loops) {
-            self.0.clip.replace(Clip::new(guide.session(), &now));
+            self.0.clip.replace(Clip::new(lesson.session(), &now));
             self.clip().iter().for_each(|clip| clip.restart());
         }
         if now.autoplay && !before.autoplay {
@@ -267,7 +267,7 @@ impl Model {
     /// Leaves the frame loop, because the widget is taken out of the page.
     pub fn close(&self) {
         drop((self.0.subscriptions.take(), self.0.clip.take(), self.0.on_change.take()));
-        self.guide().close();
+        self.lesson().close();
     }
 
     fn clip(&self) -> Option<Rc<Clip>> {
@@ -281,23 +281,23 @@ impl Model {
 
     /// Applies the time attributes to a newly opened lesson.
     fn start(&self) {
-        let (guide, options) = (self.guide(), self.options());
+        let (lesson, options) = (self.lesson(), self.options());
         // A loop without `until` ends where the lesson has opened, so this comes before the seek.
-        self.0.clip.replace(Clip::new(guide.session(), &options));
-        guide.session().apply(|player| {
+        self.0.clip.replace(Clip::new(lesson.session(), &options));
+        lesson.session().apply(|player| {
             options.speed.into_iter().for_each(|speed| player.transport.set_speed(speed));
             options.time.filter(|_| !options.is_resumed).into_iter().for_each(|time| player.seek(time));
         });
         match self.clip() {
             Some(clip) => clip.restart(),
             None if options.autoplay => {
-                guide.apply(|runner, player| playback::autoplay(runner, player, self.opens_at_step()))
+                lesson.apply(|runner, player| playback::autoplay(runner, player, self.opens_at_step()))
             }
-            None if options.time.is_none() => guide.apply(LessonRunner::start_sandbox),
-            None => guide.apply(|_, _| ()),
+            None if options.time.is_none() => lesson.apply(LessonRunner::start_sandbox),
+            None => lesson.apply(|_, _| ()),
         }
-        self.0.candidates.mark_untouched(&guide);
-        self.0.candidates.set_opened_at(Some(guide.session().read(Player::now)));
+        self.0.candidates.mark_untouched(&lesson);
+        self.0.candidates.set_opened_at(Some(lesson.session().read(Player::now)));
     }
 
     /// Reopens the same run with the view, focus, layers and controls of the current attributes.
@@ -305,7 +305,7 @@ impl Model {
         let options = self.options();
         let mut opening =
             self.loaded().opening(&Options { view: options.view, focus: options.focus.clone(), ..before.clone() })?;
-        let (speed, was_playing) = self.guide().read(|runner, player| {
+        let (speed, was_playing) = self.lesson().read(|runner, player| {
             let timeline = player.timeline(0);
             (opening.act, opening.step) = (Some(runner.act().id.clone()), runner.step().map(|step| step.id.clone()));
             (opening.progress, opening.verdicts) = (runner.progress().clone(), runner.verdicts().clone());
@@ -315,9 +315,9 @@ impl Model {
         });
         self.replace(LessonHandle::open(checked(self.host(), opening, &options))?);
         // The page already knows about the opening step, so it is not reported again.
-        self.guide().apply(|_, player| player.transport.set_speed(speed));
+        self.lesson().apply(|_, player| player.transport.set_speed(speed));
         let end = self.clip().map(|clip| clip.end());
-        self.0.clip.replace(Clip::new(self.guide().session(), &Options { until: end, ..Options::clone(&options) }));
+        self.0.clip.replace(Clip::new(self.lesson().session(), &Options { until: end, ..Options::clone(&options) }));
         if was_playing {
             self.play();
         }
@@ -325,9 +325,9 @@ impl Model {
         Ok(())
     }
 
-    fn replace(&self, guide: LessonHandle) {
+    fn replace(&self, lesson: LessonHandle) {
         self.0.subscriptions.take();
-        self.0.guide.replace(guide).close();
+        self.0.lesson.replace(lesson).close();
         self.0.writer.take();
         self.0.generation.set(self.0.generation.get() + 1);
         self.notify();
@@ -340,11 +340,11 @@ impl Model {
 
     /// Reports to the page what happens, and keeps the link current in case of a crash.
     fn follow(&self) {
-        let (guide, model) = (self.guide(), Rc::downgrade(&self.0));
+        let (lesson, model) = (self.lesson(), Rc::downgrade(&self.0));
         let keep_link = move |_| model.upgrade().map(Model).iter().for_each(|model| model.host().saved(&model.link()));
         self.0
             .subscriptions
-            .replace(vec![reports::follow(self.host(), &guide), guide.session().listen(Rate::Speech, keep_link)]);
+            .replace(vec![reports::follow(self.host(), &lesson), lesson.session().listen(Rate::Speech, keep_link)]);
         self.host().saved(&self.link());
     }
 }

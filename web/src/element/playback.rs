@@ -114,12 +114,12 @@ pub fn autoplay(runner: &mut LessonRunner, player: &mut Player, opens_at_step: b
 }
 
 /// What the play button does when there is no clip.
-pub fn toggle(guide: &LessonHandle, options: &Options) {
-    let is_playing = guide.session().read(Player::is_playing);
+pub fn toggle(lesson: &LessonHandle, options: &Options) {
+    let is_playing = lesson.session().read(Player::is_playing);
     match options.steps {
-        Steps::Omitted if options.step.is_none() => guide.session().toggle_play(),
+        Steps::Omitted if options.step.is_none() => lesson.session().toggle_play(),
         // There is no other button that leads to the next step.
-        Steps::Hidden if options.step.is_none() && !is_playing => guide.apply(LessonRunner::play_next_step),
-        _ => guide.toggle_play(),
+        Steps::Hidden if options.step.is_none() && !is_playing => lesson.apply(LessonRunner::play_next_step),
+        _ => lesson.toggle_play(),
     }
 }

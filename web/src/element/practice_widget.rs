@@ -41,7 +41,7 @@ pub async fn open(mount: Mount) -> Mounted {
         return Ok(None);
     }
     let app = Rendered::new(&mount, PracticeWidgetProps { handle: handle.clone() });
-    let scenario = handle.guide().map(|guide| guide.read(|runner, _| runner.scenario().name.clone()));
+    let scenario = handle.lesson().map(|lesson| lesson.read(|runner, _| runner.scenario().name.clone()));
     mount.ready(None, scenario.as_deref());
     Ok(Some(Rc::new(Shown { handle, _app: app })))
 }
@@ -74,8 +74,8 @@ impl Content for Shown {
     }
 
     fn simulation(&self) -> Option<Box<dyn Simulation>> {
-        let guide = self.handle.guide()?;
-        Some(Box::new(Running { session: guide.session().clone(), driver: Rc::new(guide) }))
+        let lesson = self.handle.lesson()?;
+        Some(Box::new(Running { session: lesson.session().clone(), driver: Rc::new(lesson) }))
     }
 }
 
@@ -105,6 +105,6 @@ pub struct PracticeWidgetProps {
 pub fn PracticeWidget(props: &PracticeWidgetProps) -> Html {
     let handle = props.handle.clone();
     let revision = use_practice(&handle);
-    let class = classes!("figure-card", "widget-body", "practice", handle.guide().is_none().then_some("no-picture"));
+    let class = classes!("figure-card", "widget-body", "practice", handle.lesson().is_none().then_some("no-picture"));
     html! { <><div {class} tabindex="-1"><PracticeView {handle} {revision} /></div><TermDialog /></> }
 }

@@ -34,12 +34,12 @@ struct CompleteDetail<'a> {
 }
 
 /// Reports until the subscription is dropped and the lesson is closed.
-pub fn follow(host: &Host, guide: &LessonHandle) -> Subscription {
+pub fn follow(host: &Host, lesson: &LessonHandle) -> Subscription {
     let listener = host.clone();
-    guide.on_event(move |guide, event| report_lesson_event(&listener, guide, event));
-    let (host, watched) = (host.clone(), guide.clone());
-    let (reported, open_step) = (Cell::new(guide.session().event_count(0)), RefCell::new(guide.page().step.clone()));
-    guide.session().listen(Rate::Frame, move |_| {
+    lesson.on_event(move |lesson, event| report_lesson_event(&listener, lesson, event));
+    let (host, watched) = (host.clone(), lesson.clone());
+    let (reported, open_step) = (Cell::new(lesson.session().event_count(0)), RefCell::new(lesson.page().step.clone()));
+    lesson.session().listen(Rate::Frame, move |_| {
         report_events(&host, watched.session(), &reported);
         let state = watched.state();
         if *open_step.borrow() != state.page.step {
@@ -57,11 +57,11 @@ pub fn follow_events(host: &Host, session: &Session) -> Subscription {
     session.listen(Rate::Frame, move |_| report_events(&host, &watched, &reported))
 }
 
-fn report_lesson_event(host: &Host, guide: &LessonHandle, event: &LessonEvent) {
+fn report_lesson_event(host: &Host, lesson: &LessonHandle, event: &LessonEvent) {
     match event {
         LessonEvent::StepCompleted { step, .. } => host.emit("step", &StepDetail { step, done: true }),
-        LessonEvent::ActCompleted { .. } if guide.page().is_finished => {
-            host.emit("complete", &CompleteDetail { lesson: &guide.read(|runner, _| runner.lesson().slug.clone()) });
+        LessonEvent::ActCompleted { .. } if lesson.page().is_finished => {
+            host.emit("complete", &CompleteDetail { lesson: &lesson.read(|runner, _| runner.lesson().slug.clone()) });
         }
         LessonEvent::Predicted { id, answer: Some(answer), verdict } => {
             host.emit("predict", &PredictDetail { prediction: id, answer, correct: verdict.as_ref() == Ok(answer) });

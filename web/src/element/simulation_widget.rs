@@ -30,7 +30,7 @@ pub async fn open(mount: Mount) -> Mounted {
     let model = Model::new(mount.host.clone(), candidates, options.clone(), &mount.is_wanted).await?;
     let Some(model) = model else { return Ok(None) };
     let app = Rendered::new(&mount, WidgetProps { model: model.clone() });
-    let scenario = model.guide().read(|runner, _| runner.scenario().name.clone());
+    let scenario = model.lesson().read(|runner, _| runner.scenario().name.clone());
     mount.ready(model.loaded().slug(), Some(&scenario));
     Ok(Some(Rc::new(Shown { model, _app: app })))
 }
@@ -51,8 +51,8 @@ impl Content for Shown {
 
     fn simulation(&self) -> Option<Box<dyn Simulation>> {
         // A method sees the result of the last press of a button.
-        self.model.guide().session().finish_work();
-        Some(Box::new(Running { session: self.model.guide().session().clone(), driver: Rc::new(self.model.clone()) }))
+        self.model.lesson().session().finish_work();
+        Some(Box::new(Running { session: self.model.lesson().session().clone(), driver: Rc::new(self.model.clone()) }))
     }
 }
 
@@ -72,21 +72,21 @@ impl Driver for Model {
     }
 
     fn turn(&self, forward: bool) -> bool {
-        let (guide, steps) = (self.guide(), self.options().steps);
-        if steps == Steps::Omitted || guide.read(|runner, _| runner.act().steps.is_empty()) {
+        let (lesson, steps) = (self.lesson(), self.options().steps);
+        if steps == Steps::Omitted || lesson.read(|runner, _| runner.act().steps.is_empty()) {
             return false;
         }
         if !forward {
-            guide.take(Move::Back);
+            lesson.take(Move::Back);
             return true;
         }
-        guide.apply(LessonRunner::skip_to_result);
-        guide.take(Move::Next);
+        lesson.apply(LessonRunner::skip_to_result);
+        lesson.take(Move::Next);
         if steps == Steps::Hidden {
-            guide.session().finish_work();
+            lesson.session().finish_work();
             // A prediction cannot be asked without the text, so it is skipped.
-            if guide.page().question.is_some() {
-                guide.take(Move::Next);
+            if lesson.page().question.is_some() {
+                lesson.take(Move::Next);
             }
         }
         true
@@ -101,7 +101,7 @@ impl Driver for Model {
     }
 
     fn reopen_for(&self, command: &Command) -> Result<Option<Session>, InputError> {
-        Ok(self.change_act_for(command)?.then(|| self.guide().session().clone()))
+        Ok(self.change_act_for(command)?.then(|| self.lesson().session().clone()))
     }
 
     fn link(&self) -> Option<String> {

@@ -45,34 +45,34 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
     statistics::rendered();
     let model = &props.model;
     let generation = use_model(model);
-    let (guide, options) = (model.guide(), model.options());
-    let state = use_lesson(&guide);
+    let (lesson, options) = (model.lesson(), model.options());
+    let state = use_lesson(&lesson);
     let highlight = use_state_eq(|| None::<AttrValue>);
     let onhighlight = use_callback(highlight.setter(), |name, highlight| highlight.set(name));
     let on_action =
         use_callback(model.clone(), |action, model| model.perform(&action).map_err(|error| error.to_string()));
     let on_toggle_play = use_callback(model.clone(), |(), model| model.toggle_play());
-    let (session, label) = (guide.session(), label(&guide));
+    let (session, label) = (lesson.session(), label(&lesson));
     let has_steps = model.loaded().slug().is_some() && options.steps == Steps::Shown;
-    let (editable, locked) = guide.read(|runner, player| settings::rows(runner, player, &options));
+    let (editable, locked) = lesson.read(|runner, player| settings::rows(runner, player, &options));
     // The steps in the cluster view refer to their panels.
     let has_drawer = has_steps && options.panels.is_none() && state.view == View::Cluster && !state.panels.is_empty();
     let tabs: Rc<[Tab]> = state.panels.iter().copied().map(Tab::Panel).collect();
     let panels = options.has_panels().then(|| {
-        let (guide, named) = (guide.clone(), Vec::from_iter(options.panels.iter().flatten().cloned()));
+        let (lesson, named) = (lesson.clone(), Vec::from_iter(options.panels.iter().flatten().cloned()));
         lazy(Part::Tools, move || {
-            (tables::tools().panels)(guide.session(), &guide.state().settings, &named, generation)
+            (tables::tools().panels)(lesson.session(), &lesson.state().settings, &named, generation)
         })
     });
     html! {
         <>
             <Notices notices={model.notices()} />
-            <div class="figure-card widget-body" tabindex="-1" data-one-picture={guide.read(|runner, _| runner.is_one_picture()).then_some("")}>
+            <div class="figure-card widget-body" tabindex="-1" data-one-picture={lesson.read(|runner, _| runner.is_one_picture()).then_some("")}>
                 <div class="widget-stage" part="stage" role="group" aria-label={label.clone()}>
                     <div class="widget-controls" part="controls">
-                        { view_tabs(&guide, &options) }
-                        if !editable.is_empty() { <SettingFields guide={guide.clone()} controls={editable} /> }
-                        if !locked.is_empty() { <SettingFields guide={guide.clone()} controls={locked} locked=true /> }
+                        { view_tabs(&lesson, &options) }
+                        if !editable.is_empty() { <SettingFields lesson={lesson.clone()} controls={editable} /> }
+                        if !locked.is_empty() { <SettingFields lesson={lesson.clone()} controls={locked} locked=true /> }
                         { buttons(model, &options) }
                     </div>
                     <Figure session={session.clone()} {on_action} highlight={(*highlight).clone()}
@@ -80,16 +80,16 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
                     if options.controls.as_ref().is_none_or(|named| !named.is_empty()) {
                         <TimeBar session={session.clone()} parts={bar_parts(&options)} present={options.controls.is_none()} {on_toggle_play} />
                     }
-                    if !has_steps { <Waiting guide={guide.clone()} /> }
+                    if !has_steps { <Waiting lesson={lesson.clone()} /> }
                     if has_drawer {
-                        <Drawer key={generation} guide={guide.clone()} {tabs} />
+                        <Drawer key={generation} lesson={lesson.clone()} {tabs} />
                     } else if has_steps && !options.named_panels().any(|panel| panel == Panel::Terminal) {
-                        <StepCommand key={generation} guide={guide.clone()} />
+                        <StepCommand key={generation} lesson={lesson.clone()} />
                     }
                 </div>
                 if has_steps {
-                    <StepCard key={generation} guide={guide.clone()} {onhighlight} is_embedded=true>
-                        <div class="closing">{ guide.read(|runner, _| takeaway(runner.lesson(), true)) }</div>
+                    <StepCard key={generation} lesson={lesson.clone()} {onhighlight} is_embedded=true>
+                        <div class="closing">{ lesson.read(|runner, _| takeaway(runner.lesson(), true)) }</div>
                     </StepCard>
                 }
             </div>
@@ -99,8 +99,8 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
     }
 }
 
-fn label(guide: &LessonHandle) -> AttrValue {
-    guide.read(|runner, _| match runner.lesson().title.as_str() {
+fn label(lesson: &LessonHandle) -> AttrValue {
+    lesson.read(|runner, _| match runner.lesson().title.as_str() {
         "" => runner.scenario().name.clone().into(),
         title => title.to_owned().into(),
     })
@@ -117,13 +117,13 @@ pub fn bar_parts(options: &Options) -> BarParts {
 }
 
 /// Tabs for the views that names in `panels` stand for, beside the lesson's own.
-fn view_tabs(guide: &LessonHandle, options: &Options) -> Html {
+fn view_tabs(lesson: &LessonHandle, options: &Options) -> Html {
     let named: Vec<View> = options.named_panels().filter_map(|panel| View::from_id(panel.view()?)).collect();
-    let own = guide.read(|runner, player| runner.views(player));
+    let own = lesson.read(|runner, player| runner.views(player));
     let views: Rc<[View]> = View::ALL.into_iter().filter(|view| named.contains(view) || own.contains(view)).collect();
     html! {
         if !named.is_empty() && views.len() > 1 {
-            <ViewTabs session={guide.session().clone()} compact={views.len() > TABS_MAX} offered={Offered::Only(views)} />
+            <ViewTabs session={lesson.session().clone()} compact={views.len() > TABS_MAX} offered={Offered::Only(views)} />
         }
     }
 }
@@ -149,7 +149,7 @@ fn buttons(model: &Model, options: &Options) -> Html {
     let offers = |name| options.shows(name) && !options.locks(name);
     let (reset, undo) = (model.clone(), model.clone());
     let onreset = move |_| reset.reset().unwrap_or_else(|error| reset.host().problem(&error, false));
-    let onundo = move |_| undo.guide().session().queue(|player| player.runs.undo(None));
+    let onundo = move |_| undo.lesson().session().queue(|player| player.runs.undo(None));
     html! {
         <>
             if offers("reset") && options.sandbox.is_none() { <button type="button" class="button" onclick={onreset}>{ "Reset" }</button> }

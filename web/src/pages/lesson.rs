@@ -64,7 +64,7 @@ pub fn LessonPage(props: &LessonProps) -> Html {
             let has_left = Rc::clone(&is_gone);
             wasm_bindgen_futures::spawn_local(async move {
                 match load(&props).await {
-                    Ok(lesson) if has_left.get() => lesson.guide.close(),
+                    Ok(opened) if has_left.get() => opened.lesson.close(),
                     result => loaded.set(Some(result)),
                 }
             });

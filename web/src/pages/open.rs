@@ -41,7 +41,7 @@ pub fn OpenPage(props: &OpenProps) -> Html {
         if let Some((file, has_left)) = file.clone().zip(Some(Rc::clone(&is_gone))) {
             spawn_local(async move {
                 match read(&file).await {
-                    Ok(Content::Lesson(loaded)) if has_left.get() => loaded.guide.close(),
+                    Ok(Content::Lesson(loaded)) if has_left.get() => loaded.lesson.close(),
                     _ if has_left.get() => {}
                     Ok(Content::Scenario(address, problems)) if problems.is_empty() => redirect(&address),
                     result => setter.set(Some(result)),
@@ -98,9 +98,9 @@ async fn read(file: &File) -> Result<Content, FileError> {
         let link = course::link::encode(&Shared::new(LinkScenario::Full(Box::new(scenario))));
         return Ok(Content::Scenario(Location::new(Route::Play).with("link", link).to_string(), notices));
     }
-    let guide = LessonHandle::open(start).map_err(|error| FileError::new(&name, error))?;
+    let lesson = LessonHandle::open(start).map_err(|error| FileError::new(&name, error))?;
     // The lesson is no part of the course, whatever its slug is.
-    Ok(Content::Lesson(Loaded { guide, index: Rc::new(Index { groups: Vec::new() }), notices }))
+    Ok(Content::Lesson(Loaded { lesson, index: Rc::new(Index { groups: Vec::new() }), notices }))
 }
 
 fn sentence(name: &str, problem: &Diagnostic) -> String {

@@ -72,7 +72,7 @@ fn ItemView(props: &ItemViewProps) -> Html {
     };
     let onclick = Callback::from(move |()| Location::new(Route::Practice(id.clone())).go());
     html! {
-        <article class={classes!("lesson", "practice", handle.guide().is_none().then_some("no-picture"))}>
+        <article class={classes!("lesson", "practice", handle.lesson().is_none().then_some("no-picture"))}>
             <header class="lesson-head">
                 <a class="lesson-crumb" href="#/practice">
                     { Icon::Back.html() }<span>{ format!("Practice · {} · {}", handle.section(), handle.entry().id) }</span>

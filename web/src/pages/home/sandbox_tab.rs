@@ -19,8 +19,8 @@ enum State {
 
 impl Drop for State {
     fn drop(&mut self) {
-        if let State::Running(guide) = self {
-            guide.close();
+        if let State::Running(lesson) = self {
+            lesson.close();
         }
     }
 }
@@ -28,9 +28,9 @@ impl Drop for State {
 async fn load(sandbox: &'static Sandbox) -> Result<LessonHandle, InputError> {
     let opening = sandbox.opening(shipped::scenario(sandbox.scenario).await?);
     prefetch::load_for(&opening).await?;
-    let guide = LessonHandle::open_in_slices(opening).await?;
-    guide.apply(LessonRunner::start_sandbox);
-    Ok(guide)
+    let lesson = LessonHandle::open_in_slices(opening).await?;
+    lesson.apply(LessonRunner::start_sandbox);
+    Ok(lesson)
 }
 
 #[derive(PartialEq, Properties)]
@@ -52,7 +52,7 @@ pub fn SandboxTab(&SandboxTabProps { sandbox, is_open }: &SandboxTabProps) -> Ht
     });
     match &*state {
         _ if !is_open => Html::default(),
-        State::Running(guide) => html! { <Run guide={guide.clone()} label={sandbox.title} /> },
+        State::Running(lesson) => html! { <Run lesson={lesson.clone()} label={sandbox.title} /> },
         State::Failed(error) => html! {
             <div class="part-waiting" role="alert">
                 <p>{ error.to_string() }</p>
@@ -65,21 +65,21 @@ pub fn SandboxTab(&SandboxTabProps { sandbox, is_open }: &SandboxTabProps) -> Ht
 
 #[derive(PartialEq, Properties)]
 struct RunProps {
-    guide: LessonHandle,
+    lesson: LessonHandle,
     label: &'static str,
 }
 
 #[component]
-fn Run(RunProps { guide, label }: &RunProps) -> Html {
-    let is_playing = use_selector(guide.session(), Rate::Frame, |session| session.read(Player::is_playing));
+fn Run(RunProps { lesson, label }: &RunProps) -> Html {
+    let is_playing = use_selector(lesson.session(), Rate::Frame, |session| session.read(Player::is_playing));
     let (path, verb) = if is_playing { ("M5.5 3v10M10.5 3v10", "Pause") } else { ("M4.5 2.5v11l9-5.5z", "Play") };
-    let onclick = guide.handler(LessonRunner::toggle_play);
+    let onclick = lesson.handler(LessonRunner::toggle_play);
     let on_action =
-        use_callback(guide.clone(), |action, guide| guide.perform(&action).map_err(|error| error.to_string()));
+        use_callback(lesson.clone(), |action, lesson| lesson.perform(&action).map_err(|error| error.to_string()));
     html! {
         <>
             <button type="button" class="showcase-play" aria-label={verb} title={verb} {onclick}>{ icon(path) }</button>
-            <Figure session={guide.session().clone()} {on_action} label={*label} />
+            <Figure session={lesson.session().clone()} {on_action} label={*label} />
         </>
     }
 }

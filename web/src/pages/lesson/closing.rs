@@ -16,7 +16,7 @@ use ui::router::{AddressBar, Location, Route};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct ClosingProps {
-    pub guide: LessonHandle,
+    pub lesson: LessonHandle,
     pub index: Rc<Index>,
     /// Called to show the fine print.
     pub onfineprint: Callback<()>,
@@ -25,24 +25,24 @@ pub struct ClosingProps {
 /// The page after the last step.
 #[component]
 pub fn Closing(props: &ClosingProps) -> Html {
-    let ClosingProps { guide, index, onfineprint } = props;
-    use_lesson(guide);
-    guide.read(|runner, _| {
-        let lesson = runner.lesson();
-        let deeper: Vec<&Act> = lesson.acts.iter().filter(|act| act.deeper && act.later.is_none()).collect();
+    let ClosingProps { lesson, index, onfineprint } = props;
+    use_lesson(lesson);
+    lesson.read(|runner, _| {
+        let content = runner.lesson();
+        let deeper: Vec<&Act> = content.acts.iter().filter(|act| act.deeper && act.later.is_none()).collect();
         html! {
             <div class="closing">
-                { takeaway(lesson, false) }
+                { takeaway(content, false) }
                 if !deeper.is_empty() {
                     <h3>{ "Go deeper" }</h3>
-                    <ul class="acts">{ for deeper.iter().map(|act| act_item(guide, runner, act, &Callback::noop())) }</ul>
+                    <ul class="acts">{ for deeper.iter().map(|act| act_item(lesson, runner, act, &Callback::noop())) }</ul>
                 }
                 <p class="closing-links">
-                    if !lesson.fine_print.is_empty() {
+                    if !content.fine_print.is_empty() {
                         <button type="button" class="text-link" onclick={onfineprint.reform(|_| ())}>{ "Read the fine print" }</button>
                     }
-                    <sharing::PlaygroundLink guide={guide.clone()} />
-                    if let Some(next) = index.neighbors(&lesson.slug).1.filter(|_| address::tour_stop(&lesson.slug).is_none()) {
+                    <sharing::PlaygroundLink lesson={lesson.clone()} />
+                    if let Some(next) = index.neighbors(&content.slug).1.filter(|_| address::tour_stop(&content.slug).is_none()) {
                         <a class="text-link" href={Location::new(Route::Learn(next.slug.clone())).to_string()}>
                             { format!("Next: {}", next.title) }
                         </a>
@@ -66,11 +66,11 @@ pub fn onward(index: &Index, slug: &str) -> Onward {
 }
 
 /// A list item that opens an act and says whether it is finished.
-pub fn act_item(guide: &LessonHandle, runner: &LessonRunner, act: &Act, onopen: &Callback<()>) -> Html {
+pub fn act_item(lesson: &LessonHandle, runner: &LessonRunner, act: &Act, onopen: &Callback<()>) -> Html {
     let onclick = {
-        let (guide, id, onopen) = (guide.clone(), act.id.clone(), onopen.clone());
+        let (lesson, id, onopen) = (lesson.clone(), act.id.clone(), onopen.clone());
         Callback::from(move |_| {
-            if guide.apply(|runner, player| runner.open_act(player, &id)).is_ok() {
+            if lesson.apply(|runner, player| runner.open_act(player, &id)).is_ok() {
                 onopen.emit(());
             }
         })
@@ -88,8 +88,8 @@ pub fn act_item(guide: &LessonHandle, runner: &LessonRunner, act: &Act, onopen: 
 }
 
 /// For a lesson whose acts are checks: how many of them have passed.
-pub fn act_counter(guide: &LessonHandle) -> Html {
-    guide.read(|runner, _| {
+pub fn act_counter(lesson: &LessonHandle) -> Html {
+    lesson.read(|runner, _| {
         let acts = &runner.lesson().acts;
         let passed = acts.iter().filter(|act| is_finished(runner, act)).count();
         html! {

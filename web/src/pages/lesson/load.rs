@@ -16,7 +16,7 @@ use ui::loading::opening::{self, Opened};
 /// A lesson that is ready to show.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Loaded {
-    pub guide: LessonHandle,
+    pub lesson: LessonHandle,
     pub index: Rc<Index>,
     /// How what is shown may differ from what a link saved.
     pub notices: Vec<String>,
@@ -48,7 +48,7 @@ pub async fn load(props: &LessonProps) -> Result<Loaded, InputError> {
     };
     let index = Rc::new(index().await?);
     ui::loading::prefetch::load_for(&start).await?;
-    Ok(Loaded { guide: LessonHandle::open_in_slices(start).await?, index, notices })
+    Ok(Loaded { lesson: LessonHandle::open_in_slices(start).await?, index, notices })
 }
 
 fn view(id: &str) -> Result<View, InputError> {

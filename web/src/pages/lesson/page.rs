@@ -35,26 +35,27 @@ pub struct LessonViewProps {
 /// The whole page below the site's header.
 #[component]
 pub fn LessonView(props: &LessonViewProps) -> Html {
-    let Loaded { guide, index, notices } = &props.loaded;
-    let state = use_lesson(guide);
-    use_page_effects(guide);
+    let Loaded { lesson, index, notices } = &props.loaded;
+    let state = use_lesson(lesson);
+    use_page_effects(lesson);
     let highlight = use_state_eq(|| None::<AttrValue>);
     let notices = use_state(|| notices.clone());
     let (drawer, sidebar) = (use_reducer_eq(DrawerState::default), use_reducer_eq(Expansion::default));
     let settings_button = use_node_ref();
     let onhighlight = use_callback(highlight.setter(), |name, highlight| highlight.set(name));
     let ondismiss = use_callback(notices.setter(), |(), notices| notices.set(Vec::new()));
-    let on_action =
-        use_callback(guide.clone(), |action: Action, guide| guide.perform(&action).map_err(|error| error.to_string()));
-    let on_toggle_play = use_callback(guide.clone(), |(), guide| guide.toggle_play());
+    let on_action = use_callback(lesson.clone(), |action: Action, lesson| {
+        lesson.perform(&action).map_err(|error| error.to_string())
+    });
+    let on_toggle_play = use_callback(lesson.clone(), |(), lesson| lesson.toggle_play());
     let onfineprint =
         use_callback(drawer.dispatcher(), |(), drawer| drawer.dispatch(DrawerAction::Toggle(Tab::FinePrint)));
     let ondrawer = use_callback(drawer.dispatcher(), |_, drawer| drawer.dispatch(DrawerAction::Flip));
     let onsettings = use_callback(sidebar.dispatcher(), |_, sidebar| sidebar.dispatch(None));
-    let (slug, title) = guide.read(|runner, _| (runner.lesson().slug.clone(), runner.lesson().title.clone()));
-    let preface = html! { <><Notices notices={(*notices).clone()} {ondismiss} />{ act_counter(guide) }</> };
-    let session = guide.session();
-    let offered = Offered::First(guide.read(|runner, player| runner.views(player)).into());
+    let (slug, title) = lesson.read(|runner, _| (runner.lesson().slug.clone(), runner.lesson().title.clone()));
+    let preface = html! { <><Notices notices={(*notices).clone()} {ondismiss} />{ act_counter(lesson) }</> };
+    let session = lesson.session();
+    let offered = Offered::First(lesson.read(|runner, player| runner.views(player)).into());
     html! {
         <article class={classes!("lesson", sidebar.is_open.then_some("shows-settings"))}>
             <header class="lesson-head">
@@ -68,16 +69,16 @@ pub fn LessonView(props: &LessonViewProps) -> Html {
                         ref={settings_button.clone()} onclick={onsettings}>{ Icon::Settings.html() }</button>
                 </div>
             </header>
-            <StepCard guide={guide.clone()} {onhighlight} onward={onward(index, &slug)} {preface}>
-                <Closing guide={guide.clone()} index={index.clone()} {onfineprint} />
+            <StepCard lesson={lesson.clone()} {onhighlight} onward={onward(index, &slug)} {preface}>
+                <Closing lesson={lesson.clone()} index={index.clone()} {onfineprint} />
             </StepCard>
-            <Sidebar guide={guide.clone()} expansion={sidebar} opener={settings_button} />
-            <section class="lesson-stage figure-card" aria-label={guide.read(|runner, _| figure_label(runner.scenario()))} data-view={state.view.id()}>
+            <Sidebar lesson={lesson.clone()} expansion={sidebar} opener={settings_button} />
+            <section class="lesson-stage figure-card" aria-label={lesson.read(|runner, _| figure_label(runner.scenario()))} data-view={state.view.id()}>
                 <div class="figure-bar"><ViewTabs session={session.clone()} {offered} /><Legend session={session.clone()} /></div>
                 <Figure session={session.clone()} {on_action} highlight={(*highlight).clone()}
                     strip=true label={title.clone()} />
                 <TimeBar session={session.clone()} page_keys=true present=true {on_toggle_play} />
-                <Drawer guide={guide.clone()} state={drawer} />
+                <Drawer lesson={lesson.clone()} state={drawer} />
             </section>
         </article>
     }
@@ -86,13 +87,13 @@ pub fn LessonView(props: &LessonViewProps) -> Html {
 /// Sets the window's title, stores progress, keeps the address and the crash card's link current, and closes the
 /// lesson on unmount.
 #[hook]
-fn use_page_effects(guide: &LessonHandle) {
-    use_effect_with(guide.clone(), |guide| {
+fn use_page_effects(lesson: &LessonHandle) {
+    use_effect_with(lesson.clone(), |lesson| {
         if let Some(document) = web_sys::window().and_then(|window| window.document()) {
-            document.set_title(&guide.read(|runner, _| format!("{} · Logarium", runner.lesson().title)));
+            document.set_title(&lesson.read(|runner, _| format!("{} · Logarium", runner.lesson().title)));
         }
-        guide.on_event(|guide, _| guide.read(|runner, _| progress::save(runner)));
-        let (watched, shown) = (guide.clone(), RefCell::new(guide.page()));
+        lesson.on_event(|lesson, _| lesson.read(|runner, _| progress::save(runner)));
+        let (watched, shown) = (lesson.clone(), RefCell::new(lesson.page()));
         let watcher: Rc<dyn Fn()> = Rc::new(move || {
             let (before, page) = (shown.replace(watched.page()), watched.page());
             if (&before.act, &before.step) != (&page.act, &page.step) {
@@ -102,11 +103,11 @@ fn use_page_effects(guide: &LessonHandle) {
                 watched.read(|runner, _| progress::save_goal(runner));
             }
         });
-        guide.watch(&watcher);
-        let (guide, subscription) = (guide.clone(), sharing::keep_for_crash(guide));
+        lesson.watch(&watcher);
+        let (lesson, subscription) = (lesson.clone(), sharing::keep_for_crash(lesson));
         move || {
             drop((subscription, watcher));
-            guide.close();
+            lesson.close();
         }
     });
 }

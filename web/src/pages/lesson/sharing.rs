@@ -16,12 +16,12 @@ use ui::session::{Rate, Subscription, use_session};
 use ui::share;
 
 /// The link to what is on screen now.
-fn link(guide: &LessonHandle, writer: &mut LinkWriter) -> String {
-    guide.read(|runner, player| {
+fn link(lesson: &LessonHandle, writer: &mut LinkWriter) -> String {
+    lesson.read(|runner, player| {
         let head = Shared {
             lesson: Some(runner.lesson().slug.clone()),
             act: Some(runner.act().id.clone()),
-            step: guide.page().step.clone(),
+            step: lesson.page().step.clone(),
             view: Some(player.view().id().to_owned()),
             focus: player.subject().focus.clone(),
             settings: runner.settings().clone(),
@@ -37,59 +37,59 @@ fn link(guide: &LessonHandle, writer: &mut LinkWriter) -> String {
 }
 
 /// Returns the attributes of a widget that shows what is on screen then.
-pub fn embed(guide: &LessonHandle) -> Callback<(), Attributes> {
-    let guide = guide.clone();
-    Callback::from(move |()| match guide.read(Embed::of_lesson) {
-        Some(Embed(attributes)) if !guide.read(|runner, _| runner.lesson().is_own) => attributes,
-        _ => vec![("link", link(&guide, &mut LinkWriter::default()))],
+pub fn embed(lesson: &LessonHandle) -> Callback<(), Attributes> {
+    let lesson = lesson.clone();
+    Callback::from(move |()| match lesson.read(Embed::of_lesson) {
+        Some(Embed(attributes)) if !lesson.read(|runner, _| runner.lesson().is_own) => attributes,
+        _ => vec![("link", link(&lesson, &mut LinkWriter::default()))],
     })
 }
 
 /// The menu that saves or embeds the picture.
-pub fn export_menu(guide: &LessonHandle) -> Html {
-    let (session, name) = (guide.session().clone(), guide.read(|runner, _| runner.lesson().slug.clone()));
+pub fn export_menu(lesson: &LessonHandle) -> Html {
+    let (session, name) = (lesson.session().clone(), lesson.read(|runner, _| runner.lesson().slug.clone()));
     let svg = Callback::from(move |theme| session.svg(theme));
     html! {
-        <ExportMenu {name} {svg} source={run_of(guide.session().clone())} embed={embed(guide)}>
+        <ExportMenu {name} {svg} source={run_of(lesson.session().clone())} embed={embed(lesson)}>
             <button type="button" data-present="">{ "Present" }</button>
         </ExportMenu>
     }
 }
 
 /// Keeps the crash card's link current: every few seconds while playing, and at once while paused.
-pub fn keep_for_crash(guide: &LessonHandle) -> Subscription {
-    let (watched, writer) = (guide.clone(), RefCell::default());
+pub fn keep_for_crash(lesson: &LessonHandle) -> Subscription {
+    let (watched, writer) = (lesson.clone(), RefCell::default());
     let keep = move || share::keep(&link(&watched, &mut writer.borrow_mut()));
     // The session's first frame may be over already.
     keep();
-    guide.session().listen(Rate::Speech, move |_| keep())
+    lesson.session().listen(Rate::Speech, move |_| keep())
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct SharingProps {
-    pub guide: LessonHandle,
+    pub lesson: LessonHandle,
 }
 
 /// A link that continues the current run in the playground.
 #[component]
 pub fn PlaygroundLink(props: &SharingProps) -> Html {
-    use_session(props.guide.session(), Rate::Speech);
+    use_session(props.lesson.session(), Rate::Speech);
     let writer = use_mut_ref(LinkWriter::default);
-    let href = Location::new(Route::Play).with("link", link(&props.guide, &mut writer.borrow_mut())).to_string();
+    let href = Location::new(Route::Play).with("link", link(&props.lesson, &mut writer.borrow_mut())).to_string();
     html! { <a class="text-link" {href}>{ "Open in the playground" }</a> }
 }
 
 /// A button that copies the link. If the browser refuses, the link is shown for copying by hand.
 #[component]
 pub fn CopyLink(props: &SharingProps) -> Html {
-    let state = use_lesson(&props.guide);
+    let state = use_lesson(&props.lesson);
     // The result holds for the state in which the button was pressed.
     let copied = use_state(|| None);
     let onclick = {
-        let (guide, copied) = (props.guide.clone(), copied.setter());
+        let (lesson, copied) = (props.lesson.clone(), copied.setter());
         Callback::from(move |_| {
-            let address = AttrValue::from(share::absolute(&link(&guide, &mut LinkWriter::default())));
-            let (state, copied) = (guide.state(), copied.clone());
+            let address = AttrValue::from(share::absolute(&link(&lesson, &mut LinkWriter::default())));
+            let (state, copied) = (lesson.state(), copied.clone());
             copy(&address.clone(), move |worked| copied.set(Some((state, (!worked).then_some(address)))));
         })
     };

@@ -38,7 +38,7 @@ impl Reducible for Expansion {
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct SidebarProps {
-    pub guide: LessonHandle,
+    pub lesson: LessonHandle,
     /// Whether everything is shown.
     pub expansion: UseReducerHandle<Expansion>,
     /// The button that opens it on a phone, where it is hidden while closed.
@@ -48,8 +48,8 @@ pub struct SidebarProps {
 /// The settings and tools.
 #[component]
 pub fn Sidebar(props: &SidebarProps) -> Html {
-    let SidebarProps { guide, expansion, opener } = props;
-    use_lesson(guide);
+    let SidebarProps { lesson, expansion, opener } = props;
+    use_lesson(lesson);
     let toggle = use_node_ref();
     let onclose = {
         let (expansion, buttons) = (expansion.dispatcher(), [toggle.clone(), opener.clone()]);
@@ -66,23 +66,23 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
         let expansion = expansion.dispatcher();
         Callback::from(move |_| expansion.dispatch(Some(true)))
     };
-    let (visible, rest) = guide.read(|runner, _| controls(runner));
+    let (visible, rest) = lesson.read(|runner, _| controls(runner));
     html! {
         <section class="lesson-settings" aria-label="Settings and tools" onkeydown={move |event| _ = onkeydown.emit(event)}>
-            <SettingFields guide={guide.clone()} controls={visible} />
+            <SettingFields lesson={lesson.clone()} controls={visible} />
             <div class="settings-bar">
                 <button type="button" class="tool" aria-expanded={expansion.is_open.to_string()} ref={toggle} onclick={ontoggle}>
                     { Icon::Settings.html() }{ if expansion.is_open { "Fewer settings" } else { "More settings" } }
                 </button>
-                <CopyLink guide={guide.clone()} />
-                { sharing::export_menu(guide) }
+                <CopyLink lesson={lesson.clone()} />
+                { sharing::export_menu(lesson) }
             </div>
             <div class="more-settings" hidden={!expansion.is_open}>
                 if expansion.is_open {
-                    <SettingFields guide={guide.clone()} controls={rest} />
-                    { tools(guide, &onclose) }
+                    <SettingFields lesson={lesson.clone()} controls={rest} />
+                    { tools(lesson, &onclose) }
                 }
-                { guide.read(|runner, _| outline(guide, runner, &onclose)) }
+                { lesson.read(|runner, _| outline(lesson, runner, &onclose)) }
             </div>
         </section>
     }
@@ -105,20 +105,20 @@ pub(crate) fn controls(runner: &LessonRunner) -> (Rc<[Control]>, Rc<[Control]>) 
     (visible.into(), rest.into())
 }
 
-fn tools(guide: &LessonHandle, onclose: &Callback<()>) -> Html {
-    let onembed = sharing::embed(guide).reform(|_| ());
+fn tools(lesson: &LessonHandle, onclose: &Callback<()>) -> Html {
+    let onembed = sharing::embed(lesson).reform(|_| ());
     let onforget = {
-        let (guide, onclose) = (guide.clone(), onclose.clone());
+        let (lesson, onclose) = (lesson.clone(), onclose.clone());
         Callback::from(move |_| {
-            guide.read(|runner, _| progress::forget(runner));
-            guide.apply(LessonRunner::forget);
+            lesson.read(|runner, _| progress::forget(runner));
+            lesson.apply(LessonRunner::forget);
             onclose.emit(());
         })
     };
     html! {
         <div class="lesson-tools">
-            <button type="button" class="text-link" onclick={guide.handler(LessonRunner::reset)}>{ "Reset the settings" }</button>
-            <PlaygroundLink guide={guide.clone()} />
+            <button type="button" class="text-link" onclick={lesson.handler(LessonRunner::reset)}>{ "Reset the settings" }</button>
+            <PlaygroundLink lesson={lesson.clone()} />
             <button type="button" class="text-link" onclick={move |event: MouseEvent| open_embed_page(onembed.emit(event))}>{ "Embed" }</button>
             <button type="button" class="text-link" onclick={onforget}>{ "Start the lesson again" }</button>
         </div>
@@ -126,7 +126,7 @@ fn tools(guide: &LessonHandle, onclose: &Callback<()>) -> Html {
 }
 
 /// The acts, the progress in them and the results of the predictions made so far.
-fn outline(guide: &LessonHandle, runner: &LessonRunner, onclose: &Callback<()>) -> Html {
+fn outline(lesson: &LessonHandle, runner: &LessonRunner, onclose: &Callback<()>) -> Html {
     let Lesson { slug, acts, predictions, .. } = &**runner.lesson();
     let acts = || acts.iter().filter(|act| act.later.is_none());
     let steps = || acts().flat_map(|act| &act.steps);
@@ -137,7 +137,7 @@ fn outline(guide: &LessonHandle, runner: &LessonRunner, onclose: &Callback<()>) 
     html! {
         <>
             <h2>{ "In this lesson" }<span>{ format!("{completed} of {} steps done", steps().count()) }</span></h2>
-            <ul class="acts">{ for acts().map(|act| act_item(guide, runner, act, onclose)) }</ul>
+            <ul class="acts">{ for acts().map(|act| act_item(lesson, runner, act, onclose)) }</ul>
             if met > 0 { <h2>{ "Goals" }<span>{ format!("{met} of {goals} met by yourself") }</span></h2> }
             if !made.is_empty() {
                 <h2>{ "Your predictions" }</h2>

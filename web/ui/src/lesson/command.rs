@@ -15,7 +15,7 @@ use crate::session::{Rate, Session, use_selector};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct StepCommandProps {
-    pub guide: LessonHandle,
+    pub lesson: LessonHandle,
     /// A panel has its place. What was typed is kept meanwhile.
     #[prop_or_default]
     pub is_covered: bool,
@@ -24,21 +24,21 @@ pub struct StepCommandProps {
 /// Empty on a step that is not about a command. The command and its output scroll separately, so that a long one never
 /// hides the other.
 #[component]
-pub fn StepCommand(StepCommandProps { guide, is_covered }: &StepCommandProps) -> Html {
-    let state = use_lesson(guide);
+pub fn StepCommand(StepCommandProps { lesson, is_covered }: &StepCommandProps) -> Html {
+    let state = use_lesson(lesson);
     let latest = |session: &Session| session.read(|player| player.terminal.transcript().last().cloned());
-    let entry = use_selector(guide.session(), Rate::Table, latest);
+    let entry = use_selector(lesson.session(), Rate::Table, latest);
     let given = state.page.goal.as_ref().and_then(|goal| goal.command.clone());
     let typed = use_memo(given, |given| RefCell::new(given.clone().unwrap_or_default()));
     if *is_covered {
         return Html::default();
     }
     let is_shown =
-        state.page.step.as_ref().is_some_and(|step| guide.read(|runner, _| runner.act().shows_command(step)));
+        state.page.step.as_ref().is_some_and(|step| lesson.read(|runner, _| runner.act().shows_command(step)));
     let goal = state.page.goal.as_ref().filter(|goal| goal.state == GoalState::Open);
     let entry = entry.filter(|_| is_shown && goal.is_none_or(|goal| goal.has_acted));
     let (key, command) = match (goal.and_then(|goal| goal.command.clone()), &entry) {
-        (Some(line), _) => (line, editor(guide, typed)),
+        (Some(line), _) => (line, editor(lesson, typed)),
         (None, Some(entry)) => {
             let line = entry.line.strip_prefix("$ ").unwrap_or(&entry.line).trim();
             let prompt = html! { <p class="prompt"><u>{ "$ " }</u>{ line }</p> };
@@ -62,9 +62,9 @@ pub fn StepCommand(StepCommandProps { guide, is_covered }: &StepCommandProps) ->
 }
 
 /// A goal's command line. Enter runs it, and what was typed stays for the next try.
-fn editor(guide: &LessonHandle, typed: Rc<RefCell<String>>) -> Html {
-    let (value, guide, line) = (typed.borrow().clone(), guide.clone(), typed.clone());
-    let run = Callback::from(move |()| guide.apply(|runner, player| runner.run_line(player, &line.borrow())));
+fn editor(lesson: &LessonHandle, typed: Rc<RefCell<String>>) -> Html {
+    let (value, lesson, line) = (typed.borrow().clone(), lesson.clone(), typed.clone());
+    let run = Callback::from(move |()| lesson.apply(|runner, player| runner.run_line(player, &line.borrow())));
     let onenter = run.filter_reform(|event: KeyboardEvent| {
         (event.key() == "Enter" && !event.shift_key()).then(|| event.prevent_default())
     });

@@ -20,7 +20,7 @@ use crate::tables;
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct DrawerProps {
     /// The lesson.
-    pub guide: LessonHandle,
+    pub lesson: LessonHandle,
     /// Exactly these tabs instead of the usual ones.
     #[prop_or_default]
     pub tabs: Option<Rc<[Tab]>>,
@@ -32,70 +32,70 @@ pub struct DrawerProps {
 /// A row of tabs, and below it the open panel. While no panel is open, the command of the step is above the tabs.
 #[component]
 pub fn Drawer(props: &DrawerProps) -> Html {
-    let guide = &props.guide;
-    let lesson = use_lesson(guide);
+    let lesson = &props.lesson;
+    let shown = use_lesson(lesson);
     let own = use_reducer_eq(DrawerState::default);
     let state = props.state.as_ref().unwrap_or(&own);
-    use_suggestions(guide, &lesson, state);
-    let watched = guide.clone();
+    use_suggestions(lesson, &shown, state);
+    let watched = lesson.clone();
     // A goal, or a selection that the step makes, needs the room for the picture.
     let is_wanted = move || {
         watched.read(|runner, player| {
             runner.step().is_none_or(|step| step.goal.is_none() && step.select != player.subject().selection)
         })
     };
-    use_inspector_for_selection(guide.session(), state.dispatcher(), Rc::new(is_wanted));
-    let tabs = props.tabs.clone().unwrap_or_else(|| usual_tabs(guide, &lesson));
-    let session = guide.session();
+    use_inspector_for_selection(lesson.session(), state.dispatcher(), Rc::new(is_wanted));
+    let tabs = props.tabs.clone().unwrap_or_else(|| usual_tabs(lesson, &shown));
+    let session = lesson.session();
     let panel = state.open.map(|tab| {
-        let (guide, settings) = (guide.clone(), lesson.settings.clone());
-        lazy(Part::Tools, move || panel(&guide, tab, &settings))
+        let (lesson, settings) = (lesson.clone(), shown.settings.clone());
+        lazy(Part::Tools, move || panel(&lesson, tab, &settings))
     });
     let aside = html! { if props.tabs.is_none() { <Latest session={session.clone()} /> } };
     let is_closed = state.open.is_none_or(|tab| !tabs.contains(&tab));
     html! {
         <>
-            <StepCommand guide={guide.clone()} is_covered={!is_closed} />
+            <StepCommand lesson={lesson.clone()} is_covered={!is_closed} />
             <Dock {tabs} state={state.clone()} {aside}>{ panel }</Dock>
         </>
     }
 }
 
-fn panel(guide: &LessonHandle, tab: Tab, settings: &Settings) -> Html {
-    let (tools, session) = (tables::panels(), guide.session().clone());
+fn panel(lesson: &LessonHandle, tab: Tab, settings: &Settings) -> Html {
+    let (tools, session) = (tables::panels(), lesson.session().clone());
     let children = match tab {
         Tab::FinePrint => {
-            let text = guide.read(|runner, _| prose(&runner.lesson().fine_print));
+            let text = lesson.read(|runner, _| prose(&runner.lesson().fine_print));
             html! { <div class="panel fine-print">{ text }<p>{ TRADEMARK }</p></div> }
         }
         Tab::Panel(panel) => (tools.lesson_panel)(panel, &session, settings).unwrap_or_default(),
         _ => Html::default(),
     };
-    let preferred: Rc<[Language]> = guide.read(|runner, _| runner.lesson().code.iter().map(language).collect());
+    let preferred: Rc<[Language]> = lesson.read(|runner, _| runner.lesson().code.iter().map(language).collect());
     (tools.session_panel)(SessionPanelProps { session, tab, preferred, children })
 }
 
-fn usual_tabs(guide: &LessonHandle, state: &LessonState) -> Rc<[Tab]> {
+fn usual_tabs(lesson: &LessonHandle, state: &LessonState) -> Rc<[Tab]> {
     let mut tabs = vec![Tab::Events, Tab::Panel(Panel::Terminal), Tab::Code, Tab::Metrics, Tab::Inspector];
     if state.view == View::Cluster {
         tabs.extend([Tab::Describe, Tab::Configs]);
     }
     tabs.extend(state.panels.iter().copied().filter(|panel| *panel != Panel::Terminal).map(Tab::Panel));
-    tabs.extend(guide.read(|runner, _| !runner.lesson().fine_print.is_empty()).then_some(Tab::FinePrint));
+    tabs.extend(lesson.read(|runner, _| !runner.lesson().fine_print.is_empty()).then_some(Tab::FinePrint));
     tabs.into()
 }
 
 /// Opens the panel that a step asks for. A step that runs a command closes a panel that would hide it.
 #[hook]
-fn use_suggestions(guide: &LessonHandle, state: &LessonState, drawer: &UseReducerHandle<DrawerState>) {
+fn use_suggestions(lesson: &LessonHandle, state: &LessonState, drawer: &UseReducerHandle<DrawerState>) {
     let page = &state.page;
-    let runs_command = guide.read(|runner, _| {
+    let runs_command = lesson.read(|runner, _| {
         let edited = page.goal.as_ref().and_then(|goal| goal.command.as_ref());
         edited.or_else(|| runner.step()?.action.as_ref()?.console.as_ref()).and(page.step.clone())
     });
     let (open, drawer) = (drawer.open, drawer.dispatcher());
     // With the step's id, so that each step opens its panel even if the user has closed it.
-    let wanted = guide.read(|runner, _| runner.step()?.panel().map(Tab::Panel).zip(page.step.clone()));
+    let wanted = lesson.read(|runner, _| runner.step()?.panel().map(Tab::Panel).zip(page.step.clone()));
     use_effect_with((wanted, runs_command), move |(wanted, runs_command)| {
         if let Some(tab) = open.filter(|tab| runs_command.is_some() && *tab != Tab::Panel(Panel::Terminal)) {
             drawer.dispatch(DrawerAction::Toggle(tab));

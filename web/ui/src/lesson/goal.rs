@@ -39,7 +39,7 @@ pub fn checklist(checks: &[CheckResult]) -> Html {
 }
 
 /// A goal that is not over. It shows one text at a time, so that it fits a phone.
-pub fn card(guide: &LessonHandle, goal: &GoalPage, onhighlight: &Callback<Option<AttrValue>>) -> Html {
+pub fn card(lesson: &LessonHandle, goal: &GoalPage, onhighlight: &Callback<Option<AttrValue>>) -> Html {
     let (kind, words) = match (&goal.reply, goal.hint.as_ref().filter(|hint| !hint.text.is_empty())) {
         _ if goal.state == GoalState::Showing => ("shown", html! { <p>{ goal.shown.join(" → ") }</p> }),
         (Some(reply), _) => ("reply", caption(reply, onhighlight)),
@@ -55,8 +55,8 @@ pub fn card(guide: &LessonHandle, goal: &GoalPage, onhighlight: &Callback<Option
             <div class={format!("goal-{kind}")}>{ words }</div>
             if goal.is_late { <p class="goal-reply">{ "Time is up. Try again." }</p> }
             { checklist(&goal.checks) }
-            <SettingFields guide={guide.clone()} controls={Rc::from(goal.settings.clone())} />
-            <div class="goal-narrow"><SettingFields guide={guide.clone()} controls={Rc::from(goal.hidden_settings.clone())} /></div>
+            <SettingFields lesson={lesson.clone()} controls={Rc::from(goal.settings.clone())} />
+            <div class="goal-narrow"><SettingFields lesson={lesson.clone()} controls={Rc::from(goal.hidden_settings.clone())} /></div>
         </div>
     }
 }

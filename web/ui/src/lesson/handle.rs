@@ -119,14 +119,14 @@ impl LessonHandle {
             player.prepare().await;
             Ok::<_, InputError>((runner, player))
         };
-        let guide = LessonHandle::new(frame_loop::in_slices(Slices::new(open)).await?);
+        let lesson = LessonHandle::new(frame_loop::in_slices(Slices::new(open)).await?);
         prefetch::load_in_background(later);
-        Ok(guide)
+        Ok(lesson)
     }
 
     fn new((runner, player): (LessonRunner, Player)) -> LessonHandle {
         let state = RefCell::new(Rc::new(state_of(&runner, &player)));
-        let guide = LessonHandle(Rc::new(Inner {
+        let lesson = LessonHandle(Rc::new(Inner {
             runner: RefCell::new(runner),
             session: Session::new(player),
             state,
@@ -139,20 +139,20 @@ impl LessonHandle {
             prepared: RefCell::default(),
             rest: RefCell::default(),
         }));
-        let inner = Rc::downgrade(&guide.0);
-        let subscription = guide.session().listen(Rate::Frame, move |_| {
+        let inner = Rc::downgrade(&lesson.0);
+        let subscription = lesson.session().listen(Rate::Frame, move |_| {
             if let Some(inner) = inner.upgrade() {
                 LessonHandle(inner).refresh();
             }
         });
-        guide.0.subscription.replace(Some(subscription));
-        let inner = Rc::downgrade(&guide.0);
-        guide.0.part_watcher.replace(Some(parts::watch(move || {
+        lesson.0.subscription.replace(Some(subscription));
+        let inner = Rc::downgrade(&lesson.0);
+        lesson.0.part_watcher.replace(Some(parts::watch(move || {
             if let Some(inner) = inner.upgrade() {
                 LessonHandle(inner).refresh();
             }
         })));
-        guide
+        lesson
     }
 
     /// Stops the session and drops the listeners.
@@ -276,8 +276,8 @@ impl LessonHandle {
 
     /// An event handler that runs a method of the runner, such as `LessonRunner::back`.
     pub fn handler<E>(&self, job: fn(&mut LessonRunner, &mut Player)) -> Callback<E> {
-        let guide = self.clone();
-        Callback::from(move |_| guide.apply(job))
+        let lesson = self.clone();
+        Callback::from(move |_| lesson.apply(job))
     }
 
     /// Does what a control in the picture asks for.
@@ -356,16 +356,16 @@ fn state_of(runner: &LessonRunner, player: &Player) -> LessonState {
 
 /// The lesson's state. The component re-renders when it changes.
 #[hook]
-pub fn use_lesson(guide: &LessonHandle) -> Rc<LessonState> {
+pub fn use_lesson(lesson: &LessonHandle) -> Rc<LessonState> {
     let update = use_force_update();
-    let state = guide.state();
+    let state = lesson.state();
     let rendered = Rc::clone(&state);
-    use_effect_with(guide.clone(), move |guide| {
-        if !Rc::ptr_eq(&rendered, &guide.state()) {
+    use_effect_with(lesson.clone(), move |lesson| {
+        if !Rc::ptr_eq(&rendered, &lesson.state()) {
             update.force_update();
         }
         let watcher: Rc<dyn Fn()> = Rc::new(move || update.force_update());
-        guide.watch(&watcher);
+        lesson.watch(&watcher);
         move || drop(watcher)
     });
     state

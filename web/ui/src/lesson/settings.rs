@@ -22,7 +22,7 @@ const MORE_WIDTH: f32 = 58.0;
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct SettingFieldsProps {
-    pub guide: LessonHandle,
+    pub lesson: LessonHandle,
     pub controls: Rc<[Control]>,
     /// Shows the values as text that cannot be changed.
     #[prop_or_default]
@@ -32,19 +32,19 @@ pub struct SettingFieldsProps {
 /// One row for each control.
 #[component]
 pub fn SettingFields(props: &SettingFieldsProps) -> Html {
-    let SettingFieldsProps { guide, controls, locked } = props;
-    let state = use_lesson(guide);
+    let SettingFieldsProps { lesson, controls, locked } = props;
+    let state = use_lesson(lesson);
     let row = |control: &Control| {
-        let value = guide.read(|runner, _| effective(&control.setting, &state.settings, runner.scenario()));
+        let value = lesson.read(|runner, _| effective(&control.setting, &state.settings, runner.scenario()));
         let is_hinted = state.page.goal.as_ref().is_some_and(|goal| goal.hints_at(&control.setting));
-        html! { <Row key={control.setting.clone()} guide={guide.clone()} control={control.clone()} {value} {is_hinted} locked={*locked} /> }
+        html! { <Row key={control.setting.clone()} lesson={lesson.clone()} control={control.clone()} {value} {is_hinted} locked={*locked} /> }
     };
     controls.iter().map(row).collect()
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 struct RowProps {
-    guide: LessonHandle,
+    lesson: LessonHandle,
     control: Control,
     value: AttrValue,
     is_hinted: bool,
@@ -53,12 +53,12 @@ struct RowProps {
 
 #[component]
 fn Row(props: &RowProps) -> Html {
-    let RowProps { guide, control, value, is_hinted, locked } = props;
+    let RowProps { lesson, control, value, is_hinted, locked } = props;
     let error = use_state(|| None::<String>);
     let accept = {
-        let (guide, name) = (guide.clone(), control.setting.clone());
+        let (lesson, name) = (lesson.clone(), control.setting.clone());
         Callback::from(move |value: AttrValue| {
-            guide.perform(&Action::Set(name.clone(), value.to_string())).map_err(|error| error.to_string())
+            lesson.perform(&Action::Set(name.clone(), value.to_string())).map_err(|error| error.to_string())
         })
     };
     let onselect = {
@@ -81,7 +81,7 @@ fn Row(props: &RowProps) -> Html {
     html! {
         <div class={classes!("setting", is_hinted.then_some("hinted"))}>
             { field }
-            if !locked && is_client(&control.setting) && !guide.read(|runner, _| runner.lesson().limits_choices(control)) { <LibraryPicker {onpick} /> }
+            if !locked && is_client(&control.setting) && !lesson.read(|runner, _| runner.lesson().limits_choices(control)) { <LibraryPicker {onpick} /> }
             if let Some(error) = &*error { <p class="field-error" role="alert">{ error }</p> }
         </div>
     }

@@ -27,7 +27,7 @@ pub struct Onward {
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct StepCardProps {
     /// Give the card a new `key` when this changes.
-    pub guide: LessonHandle,
+    pub lesson: LessonHandle,
     /// Receives the `show:` name under the pointer or the focus.
     #[prop_or_default]
     pub onhighlight: Callback<Option<AttrValue>>,
@@ -82,9 +82,9 @@ impl Component for StepCard {
     fn create(ctx: &Context<Self>) -> StepCard {
         let link = ctx.link().clone();
         let watcher: Rc<dyn Fn()> = Rc::new(move || link.send_message(Message::Changed));
-        ctx.props().guide.watch(&watcher);
+        ctx.props().lesson.watch(&watcher);
         StepCard {
-            page: ctx.props().guide.page(),
+            page: ctx.props().lesson.page(),
             guesses: BTreeMap::new(),
             answered: None,
             is_waiting: false,
@@ -99,21 +99,21 @@ impl Component for StepCard {
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
-        let guide = &ctx.props().guide;
+        let lesson = &ctx.props().lesson;
         self.had_focus |= self.has_focus();
         let before = self.place();
         if matches!(message, Message::Next | Message::Back) {
             // What a button does depends on where the last press has led.
-            guide.session().finish_work();
+            lesson.session().finish_work();
         }
-        self.follow(guide);
+        self.follow(lesson);
         match message {
             Message::Changed => {}
             // An impatient second press must not give away a goal that has not been on screen.
             Message::Next if self.place() != before && self.page.goal.as_ref().is_some_and(|goal| !goal.is_over()) => {}
             Message::Next => self.next(ctx.props()),
             Message::Back if self.shows_closing => self.shows_closing = false,
-            Message::Back if self.page.can_go_back => guide.take(Move::Back),
+            Message::Back if self.page.can_go_back => lesson.take(Move::Back),
             Message::Back => {}
             Message::Edit(edit) => {
                 if let Some(id) = &self.page.question {
@@ -121,7 +121,7 @@ impl Component for StepCard {
                 }
             }
         }
-        self.follow(guide);
+        self.follow(lesson);
         self.has_new_text |= self.place() != before;
         true
     }
@@ -132,7 +132,7 @@ impl Component for StepCard {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let (page, guide) = (&self.page, &ctx.props().guide);
+        let (page, lesson) = (&self.page, &ctx.props().lesson);
         let goal = page.goal.as_ref().filter(|_| page.question.is_none() && !self.shows_closing);
         let is_open = goal.is_some_and(|goal| !goal.is_over());
         let can_go_back = page.can_go_back || self.shows_closing;
@@ -145,16 +145,16 @@ impl Component for StepCard {
                     { ctx.props().preface.clone() }
                     <div aria-live="polite">{ self.content(ctx) }</div>
                 </div>
-                <Waiting guide={ctx.props().guide.clone()} />
+                <Waiting lesson={ctx.props().lesson.clone()} />
                 <div class="step-buttons">
                     <button type="button" class="button step-back" aria-label="Previous step"
                         aria-disabled={(!can_go_back).then_some("true")}
                         onclick={ctx.link().callback(|_| Message::Back)}>{ Icon::Back.html() }</button>
                     if goal.is_some_and(|goal| goal.state == GoalState::Open) {
-                        <button type="button" class="button step-hint" onclick={guide.handler(LessonRunner::hint)}>{ "Hint" }</button>
+                        <button type="button" class="button step-hint" onclick={lesson.handler(LessonRunner::hint)}>{ "Hint" }</button>
                     }
                     if goal.is_some_and(|goal| goal.has_acted || goal.is_over()) {
-                        <button type="button" class="button step-retry" onclick={guide.handler(LessonRunner::try_again)}>{ "Try again" }</button>
+                        <button type="button" class="button step-retry" onclick={lesson.handler(LessonRunner::try_again)}>{ "Try again" }</button>
                     }
                     <button type="button" class={classes!("button", (!is_open).then_some("primary"), "step-next")}
                         ref={self.button.clone()} aria-busy={self.is_waiting.then_some("true")}
@@ -184,11 +184,11 @@ impl Component for StepCard {
 }
 
 impl StepCard {
-    fn follow(&mut self, guide: &LessonHandle) {
-        let page = guide.page();
+    fn follow(&mut self, lesson: &LessonHandle) {
+        let page = lesson.page();
         self.shows_closing &= page.next.is_none() && (&page.act, &page.step) == (&self.page.act, &self.page.step);
         self.page = page;
-        self.is_waiting = matches!(guide.state().wait, Some(Wait::Simulation | Wait::Download(_)));
+        self.is_waiting = matches!(lesson.state().wait, Some(Wait::Simulation | Wait::Download(_)));
         if let Some(id) = self.answered.take_if(|_| !self.is_waiting) {
             self.guesses.remove(&id);
         }
@@ -234,37 +234,37 @@ impl StepCard {
     }
 
     fn next(&mut self, props: &StepCardProps) {
-        let guide = &props.guide;
-        if let Some((prediction, form)) = asked(guide, &self.page) {
+        let lesson = &props.lesson;
+        if let Some((prediction, form)) = asked(lesson, &self.page) {
             let guess = self.guesses.entry(prediction.id.clone()).or_default();
             match guess.answer(&form) {
                 Ok(answer) => {
                     self.answered = Some(prediction.id.clone());
-                    guide.take(Move::Answer(prediction.id, answer));
+                    lesson.take(Move::Answer(prediction.id, answer));
                 }
                 Err(error) => guess.error = Some(error),
             }
         } else if self.page.next.is_some() {
-            guide.take(Move::Next);
+            lesson.take(Move::Next);
         } else if self.has_closing_ahead(props) {
             if let Some(id) = self.page.step.as_ref().filter(|_| !self.page.is_finished && self.page.goal.is_none()) {
                 // Skips to the end of the step, which completes it. The id is the runner's own, so it is known.
-                let _ = guide.apply(|runner, player| runner.open_step(player, id));
+                let _ = lesson.apply(|runner, player| runner.open_step(player, id));
             }
             self.shows_closing = true;
         } else if let Some(onward) = &props.onward {
             onward.onclick.emit(());
         } else {
-            guide.apply(LessonRunner::forget);
+            lesson.apply(LessonRunner::forget);
         }
     }
 
     fn content(&self, ctx: &Context<Self>) -> Html {
-        let (StepCardProps { guide, onhighlight, children, .. }, page) = (ctx.props(), &self.page);
+        let (StepCardProps { lesson, onhighlight, children, .. }, page) = (ctx.props(), &self.page);
         if self.shows_closing {
             return children.clone();
         }
-        if let (Some((prediction, form)), Some(guess)) = (asked(guide, page), self.guess()) {
+        if let (Some((prediction, form)), Some(guess)) = (asked(lesson, page), self.guess()) {
             let (onedit, onsubmit) = (ctx.link().callback(Message::Edit), ctx.link().callback(|()| Message::Next));
             return html! {
                 <div key="question">
@@ -274,13 +274,13 @@ impl StepCard {
                 </div>
             };
         }
-        text(guide, page, onhighlight)
+        text(lesson, page, onhighlight)
     }
 }
 
 /// The prediction that is being asked, and the kind of answer that it takes under the current settings.
-fn asked(guide: &LessonHandle, page: &Page) -> Option<(Prediction, Form)> {
-    guide.read(|runner, player| {
+fn asked(lesson: &LessonHandle, page: &Page) -> Option<(Prediction, Form)> {
+    lesson.read(|runner, player| {
         let prediction = runner.lesson().prediction(page.question.as_ref()?)?;
         Some((prediction.clone(), prediction.form(player.timeline(0).scenario())))
     })

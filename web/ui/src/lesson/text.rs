@@ -13,11 +13,11 @@ pub fn return_note(page: &Page) -> Html {
     html! { if page.has_undone { <p class="step-note step-returned">{ "Back on the lesson's run." }</p> } }
 }
 
-pub fn text(guide: &LessonHandle, page: &Page, onhighlight: &Callback<Option<AttrValue>>) -> Html {
+pub fn text(lesson: &LessonHandle, page: &Page, onhighlight: &Callback<Option<AttrValue>>) -> Html {
     let body = match (page.goal.as_ref().filter(|goal| !goal.is_over()), &page.watch) {
-        (Some(open), _) => goal::card(guide, open, onhighlight),
+        (Some(open), _) => goal::card(lesson, open, onhighlight),
         (None, Some(watch)) => html! { <div class="step-watch">{ caption(watch, onhighlight) }</div> },
-        (None, None) => result(guide, page, onhighlight),
+        (None, None) => result(lesson, page, onhighlight),
     };
     html! {
         <div key="text">
@@ -31,7 +31,7 @@ pub fn text(guide: &LessonHandle, page: &Page, onhighlight: &Callback<Option<Att
     }
 }
 
-fn result(guide: &LessonHandle, page: &Page, onhighlight: &Callback<Option<AttrValue>>) -> Html {
+fn result(lesson: &LessonHandle, page: &Page, onhighlight: &Callback<Option<AttrValue>>) -> Html {
     let is_met = page.goal.as_ref().is_some_and(|goal| goal.state == GoalState::Met);
     let verdicts = page.verdict.iter().chain(&page.earlier_verdicts);
     html! {
@@ -41,11 +41,11 @@ fn result(guide: &LessonHandle, page: &Page, onhighlight: &Callback<Option<AttrV
                 <p class="step-note step-detour">
                     { if is_met { "This text describes another run. " } else { "This text describes the lesson's run. " } }
                     <button type="button" class="step-reset" aria-label="Return to the lesson's run"
-                        onclick={guide.handler(LessonRunner::reset)}>{ "Return" }</button>
+                        onclick={lesson.handler(LessonRunner::reset)}>{ "Return" }</button>
                 </p>
             }
             if !page.heading.is_empty() { <h2>{ &page.heading }</h2> }
-            <>{ for verdicts.map(|id| guide.read(|runner, _| verdict(runner, id))) }</>
+            <>{ for verdicts.map(|id| lesson.read(|runner, _| verdict(runner, id))) }</>
             <Caption text={page.text.clone()} template={page.template.clone()} tones={page.tones.clone()} {onhighlight} />
         </div>
     }

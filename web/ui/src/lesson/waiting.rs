@@ -7,15 +7,15 @@ use crate::loading::parts::Part;
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct WaitingProps {
-    pub guide: LessonHandle,
+    pub lesson: LessonHandle,
 }
 
 /// Empty unless a step waits for a download.
 #[component]
 pub fn Waiting(props: &WaitingProps) -> Html {
-    let guide = props.guide.clone();
+    let lesson = props.lesson.clone();
     let name = |part: &Part| if *part == Part::Console { "terminal" } else { "picture" };
-    match &use_lesson(&guide).wait {
+    match &use_lesson(&lesson).wait {
         None | Some(Wait::Simulation) => Html::default(),
         Some(Wait::Download(part)) => html! {
             <div key="loading" class="step-waiting" role="status">
@@ -25,7 +25,7 @@ pub fn Waiting(props: &WaitingProps) -> Html {
         Some(Wait::Failed(part, message)) => html! {
             <div key="failed" class="step-waiting step-problem" role="alert">
                 <p>{ format!("This step needs the {}. ", name(part)) }{ message }</p>
-                <button type="button" class="button" onclick={move |_| guide.retry()}>{ "Try again" }</button>
+                <button type="button" class="button" onclick={move |_| lesson.retry()}>{ "Try again" }</button>
             </div>
         },
     }

@@ -61,7 +61,7 @@ struct Inner {
     item: Rc<Item>,
     task: RefCell<Task>,
     /// Absent while there is no picture.
-    guide: RefCell<Option<(LessonHandle, Subscription)>>,
+    lesson: RefCell<Option<(LessonHandle, Subscription)>>,
     /// Why the last action or command was refused.
     problem: RefCell<Option<String>>,
     revision: Cell<u32>,
@@ -111,7 +111,7 @@ impl PracticeHandle {
             next: catalog.after(&entry.id).cloned(),
             task: RefCell::new(untouched(&item)?),
             item,
-            guide: RefCell::default(),
+            lesson: RefCell::default(),
             problem: RefCell::default(),
             revision: Cell::new(0),
             on_change: RefCell::default(),
@@ -122,7 +122,7 @@ impl PracticeHandle {
 
     /// Stops the picture.
     pub fn close(&self) {
-        self.0.guide.take().iter().for_each(|(guide, _)| guide.close());
+        self.0.lesson.take().iter().for_each(|(lesson, _)| lesson.close());
     }
 
     /// Its id and title.
@@ -150,8 +150,8 @@ impl PracticeHandle {
     }
 
     /// What plays the picture, if there is one.
-    pub fn guide(&self) -> Option<LessonHandle> {
-        self.0.guide.borrow().as_ref().map(|(guide, _)| guide.clone())
+    pub fn lesson(&self) -> Option<LessonHandle> {
+        self.0.lesson.borrow().as_ref().map(|(lesson, _)| lesson.clone())
     }
 
     /// Why the last action or command was refused.
@@ -232,11 +232,11 @@ impl PracticeHandle {
     }
 
     fn change(&self, job: impl FnOnce(&mut Attempt, &mut Player) -> Result<(), InputError>) -> Result<(), InputError> {
-        let Some(guide) = self.guide() else { return Ok(()) };
+        let Some(lesson) = self.lesson() else { return Ok(()) };
         let (was_solved, page, fields) = match &mut *self.0.task.borrow_mut() {
             Task::Challenge(attempt) => {
                 let was_solved = attempt.page().is_over();
-                guide.session().apply(|player| job(attempt, player))?;
+                lesson.session().apply(|player| job(attempt, player))?;
                 (was_solved, attempt.page().clone(), attempt.values().clone())
             }
             _ => return Ok(()),
@@ -251,10 +251,10 @@ impl PracticeHandle {
     /// Makes commands from the picture, the terminal or a script part of a challenge's system.
     fn adopt_commands(&self) {
         // Adopting replaces the run, which would stop a command that is still running.
-        let has_commands = |guide: LessonHandle| {
-            guide.read(|_, player| player.terminal.is_idle() && !player.timeline(0).commands().is_empty())
+        let has_commands = |lesson: LessonHandle| {
+            lesson.read(|_, player| player.terminal.is_idle() && !player.timeline(0).commands().is_empty())
         };
-        if matches!(*self.task(), Task::Challenge(_)) && self.guide().is_some_and(has_commands) {
+        if matches!(*self.task(), Task::Challenge(_)) && self.lesson().is_some_and(has_commands) {
             let adopted = self.change(|attempt, player| attempt.adopt(player));
             // Showing the playback again drops commands that could not be adopted.
             self.settle(adopted.or_else(|error| self.show().and(Err(error))));
@@ -268,8 +268,8 @@ impl PracticeHandle {
             Task::Challenge(attempt) => Some(attempt.playback()?),
             Task::Prompt => None,
         };
-        match (playback, self.guide()) {
-            (Some(playback), Some(guide)) => return guide.apply(|runner, player| playback.replace(runner, player)),
+        match (playback, self.lesson()) {
+            (Some(playback), Some(lesson)) => return lesson.apply(|runner, player| playback.replace(runner, player)),
             (Some(playback), None) => self.open(&playback)?,
             (None, _) => self.close(),
         }
@@ -277,11 +277,11 @@ impl PracticeHandle {
     }
 
     fn open(&self, playback: &Playback) -> Result<(), InputError> {
-        let (guide, handle) = (LessonHandle::open(playback.opening.clone())?, Rc::downgrade(&self.0));
-        guide.apply(|runner, player| playback.begin(runner, player));
+        let (lesson, handle) = (LessonHandle::open(playback.opening.clone())?, Rc::downgrade(&self.0));
+        lesson.apply(|runner, player| playback.begin(runner, player));
         let adopt = move |_| handle.upgrade().map(PracticeHandle).iter().for_each(PracticeHandle::adopt_commands);
-        let subscription = guide.session().listen(Rate::Table, adopt);
-        self.0.guide.replace(Some((guide, subscription)));
+        let subscription = lesson.session().listen(Rate::Table, adopt);
+        self.0.lesson.replace(Some((lesson, subscription)));
         Ok(())
     }
 

@@ -50,12 +50,12 @@ pub fn PracticeView(props: &PracticeViewProps) -> Html {
         Task::Challenge(attempt) => (html! { <ChallengeCard ..props.clone() /> }, Some(checks(handle, attempt))),
         Task::Prompt => (html! { <PromptCard ..props.clone() /> }, None),
     };
-    html! { <>{ card }{ strip }{ handle.guide().map(|guide| figure_section(props, &guide)) }</> }
+    html! { <>{ card }{ strip }{ handle.lesson().map(|lesson| figure_section(props, &lesson)) }</> }
 }
 
 /// While a question is open there is no time bar and no other view, because they would give the answer away.
-fn figure_section(props: &PracticeViewProps, guide: &LessonHandle) -> Html {
-    let (handle, session, is_embedded) = (&props.handle, guide.session(), props.is_embedded());
+fn figure_section(props: &PracticeViewProps, lesson: &LessonHandle) -> Html {
+    let (handle, session, is_embedded) = (&props.handle, lesson.session(), props.is_embedded());
     let (is_asking, story) = match &*handle.task() {
         Task::Quiz(quiz) => (quiz.verdict().is_none(), None),
         Task::Challenge(attempt) => {
@@ -63,7 +63,7 @@ fn figure_section(props: &PracticeViewProps, guide: &LessonHandle) -> Html {
         }
         Task::Prompt => (false, None),
     };
-    let (acting, playing, leaving) = (guide.clone(), guide.clone(), handle.clone());
+    let (acting, playing, leaving) = (lesson.clone(), lesson.clone(), handle.clone());
     let on_action = Callback::from(move |action: Action| acting.perform(&action).map_err(|error| error.to_string()));
     let on_toggle_play = Callback::from(move |()| playing.toggle_play());
     let panels = handle.item().challenge.as_ref().map(|challenge| challenge.panels.clone());
@@ -76,7 +76,7 @@ fn figure_section(props: &PracticeViewProps, guide: &LessonHandle) -> Html {
         None if is_embedded || is_asking => Rc::default(),
         None => [Tab::Events, Tab::Inspector].into(),
     };
-    let offered = Offered::First(guide.read(|runner, player| runner.views(player)).into());
+    let offered = Offered::First(lesson.read(|runner, player| runner.views(player)).into());
     let parts = BarParts { help: !is_embedded, branches: false, ..BarParts::ALL };
     let place = if is_embedded { classes!("widget-stage") } else { classes!("lesson-stage", "figure-card") };
     html! {
@@ -98,7 +98,7 @@ fn figure_section(props: &PracticeViewProps, guide: &LessonHandle) -> Html {
             } else {
                 <TimeBar session={session.clone()} {parts} page_keys={!is_embedded} {on_toggle_play} />
             }
-            if !tabs.is_empty() { <Drawer guide={guide.clone()} {tabs} /> }
+            if !tabs.is_empty() { <Drawer lesson={lesson.clone()} {tabs} /> }
         </section>
     }
 }
