@@ -84,7 +84,7 @@ pub const DEFINITION: Definition =
 
 /// Whether a layer was asked for by name, and not as one of all.
 fn is_named(subject: &Subject, layer: &str) -> bool {
-    subject.layers.as_ref().is_some_and(|named| named.len() < LAYERS.len() && named.iter().any(|name| name == layer))
+    subject.names_layer(layer) && subject.layers.as_ref().is_some_and(|named| named.len() < LAYERS.len())
 }
 
 fn beats(trace: &Trace<'_>) -> Vec<Beat> {

@@ -1,4 +1,4 @@
-//! A countdown on whoever is waiting: a ring, the time that is left, and "Skip ahead".
+//! A countdown on a waiting client or broker: a ring, the time that is left, and "Skip ahead".
 
 use std::f32::consts::TAU;
 

@@ -159,8 +159,12 @@ impl Subject {
 
     /// Whether a layer is drawn.
     pub fn shows(&self, layer: &str) -> bool {
-        self.option(DETAILS) == Some("on")
-            || self.layers.as_ref().is_none_or(|layers| layers.iter().any(|it| it == layer))
+        self.option(DETAILS) == Some("on") || self.layers.is_none() || self.names_layer(layer)
+    }
+
+    /// Whether the author asked for a layer by name.
+    pub fn names_layer(&self, layer: &str) -> bool {
+        self.layers.iter().flatten().any(|name| name == layer)
     }
 
     /// Whether the view may offer a control for this setting.

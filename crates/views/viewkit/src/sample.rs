@@ -71,7 +71,7 @@ fn failure(event: &Event) -> Option<(&Name, &KafkaError)> {
 }
 
 impl Level {
-    /// What a snapshot does not tell is carried over from the level `before`.
+    /// What a snapshot does not contain is carried over from the level `before`.
     pub fn new(snapshot: &Snapshot, producer: &ProducerSnapshot, before: Option<&Level>) -> Level {
         let (buffer, call) = (&producer.buffer, producer.calls.first());
         let share = |part: u64, whole: u64| (part as f32 / whole.max(1) as f32).min(1.0);

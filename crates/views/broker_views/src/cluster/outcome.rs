@@ -86,7 +86,9 @@ fn available(model: &Model<'_>, traffic: &Traffic, total: usize) -> Outcome {
 
 /// What fetching costs in traffic or latency. Reads across racks are normal, unless `rates` is named as the subject.
 fn locality(model: &Model<'_>, traffic: &Traffic) -> Option<Outcome> {
-    model.input.subject.layers.iter().flatten().find(|layer| *layer == "rates")?;
+    if !model.input.subject.names_layer("rates") {
+        return None;
+    }
     if let [(_, rate @ 1..), ..] = traffic.cross_rack {
         let rate = units::byte_rate(rate);
         let outcome = Outcome::warning(format!("Consumers fetch {rate} from other racks"));

@@ -1,4 +1,4 @@
-//! The producer's row: each record that was sent, above its offset, with what the producer was told about it.
+//! The producer's row: each record that was sent, above its offset, with the result that the producer got.
 
 use std::rc::Rc;
 

@@ -8,7 +8,7 @@ use units::grouped;
 use super::model::{Model, Replica};
 use super::wording::{brokers, records, seconds};
 
-/// The color of what is stored but not replicated, and of whoever holds it up.
+/// The color of what is stored but not replicated, and of the replicas that delay it.
 pub const PENDING: Tone = Tone::Series(1);
 
 pub struct Status {

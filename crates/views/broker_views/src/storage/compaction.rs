@@ -30,8 +30,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) -> Outcome {
     let gap = ((body.height - 220.0) / 12.0).clamp(2.0, 12.0);
     let (status, rest) = body.split_bottom(Gauge::HEIGHT, gap);
     // It takes the place of the latest values, so it is drawn only where it is named.
-    let shows_received =
-        model.consumer().is_some() && model.input.subject.layers.iter().flatten().any(|layer| layer == "table");
+    let shows_received = model.consumer().is_some() && model.input.subject.names_layer("table");
     let is_tall = body.height >= if shows_received { 210.0 } else { 280.0 };
     let (table, rest) = rest.split_bottom(if is_tall { 54.0 } else { 26.0 }, gap);
     let has_pin = model.has_consumers() && body.height >= 260.0;

@@ -19,7 +19,7 @@ use super::model::{Model, SendPhase, SendState, error_name};
 const PARTITIONER: Tone = Tone::Series(8);
 /// No key has this color.
 const SIGN: Tone = Tone::Ink;
-/// Sends whose keys the key station answers to.
+/// Sends whose keys a caption can use to point at the key station.
 const NAMED_MAX: usize = 32;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
@@ -99,7 +99,7 @@ fn conveyor(model: &Model<'_>, layout: &Layout<'_>) -> Item {
     Item::new("conveyor").with_all(steps.windows(2).flat_map(link))
 }
 
-/// Draws the key. Its station answers to the keys of the run that are nowhere else in the picture.
+/// Draws the key. A caption that names a key that is drawn nowhere else points at this station.
 pub fn draw_key(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let (chip, station) = (layout.key_chip(), layout.station(SendPhase::Key));
     let name = |key: Option<&str>| key.map_or("keyless".to_owned(), |key| ItemId::key(key).to_string());

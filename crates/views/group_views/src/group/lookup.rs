@@ -56,7 +56,7 @@ impl Lookup<'_> {
         brokers.any(|broker| broker.id == id && !matches!(broker.state, BrokerState::Stopped | BrokerState::Paused))
     }
 
-    /// The leader of a partition, if it is there to answer.
+    /// The leader of a partition, if it can respond.
     fn leader(&self, number: usize) -> Option<u32> {
         self.partitions.get(number)?.leader.filter(|id| self.is_up(*id))
     }

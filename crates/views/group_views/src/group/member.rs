@@ -48,7 +48,7 @@ pub struct Member<'a> {
     pub has_started: bool,
     /// It takes longer for each record than when it started.
     pub is_slow: bool,
-    /// It was told to close, and `close()` has not returned yet.
+    /// `close()` was called and has not returned yet.
     pub is_leaving: bool,
     /// Rows of the partitions that it owns.
     pub held: Vec<usize>,

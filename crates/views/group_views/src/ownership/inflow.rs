@@ -1,4 +1,4 @@
-//! The records of one partition on their way to its consumer. Those that nobody takes pile up.
+//! The records of one partition on their way to its consumer. Unconsumed records pile up.
 //!
 //! A record's place follows from the time since it was appended, so it moves whenever the clock does.
 

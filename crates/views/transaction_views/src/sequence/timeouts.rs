@@ -1,4 +1,4 @@
-//! The next timeout that the run is waiting for, as a countdown below the lifeline of whoever waits.
+//! The next timeout that the run is waiting for, as a countdown below the lifeline of the waiting node.
 
 use engine::snapshot::{BrokerState, ClientProcess};
 use engine::transaction::{TransactionEvent, TransactionState};

@@ -21,7 +21,7 @@ impl Overflow {
         Overflow { area, hidden: (0..topic.lane_count() as u32).filter(|number| !shown.contains(number)).collect() }
     }
 
-    /// Their number, and a bar for the records of each. It answers to the names of all of them.
+    /// Their number, and a bar for the records of each. A caption can point at it by any of their names.
     pub fn item(&self, topic: &Topic<'_>) -> Item {
         let partition = |number: &u32| topic.now?.partitions.get(*number as usize);
         let counts: Vec<u64> = self.hidden.iter().filter_map(partition).map(|state| state.record_count).collect();
