@@ -55,6 +55,14 @@ fn a_chosen_producer_id_is_drawn() {
 }
 
 #[test]
+fn a_chosen_producer_id_is_drawn_beside_its_epoch() {
+    let text = "transaction layers=calls,epochs,ids\nproducer p id=4001 transactional.id=x\n\
+                producer q transactional.id=x\np begin\nq begin; send t a";
+    let picture = Still::new(text, None, None).unwrap().picture(1200.0, Some(600.0));
+    assert!(picture::svg(&picture, Theme::Light).contains("id 4001, epoch 0"));
+}
+
+#[test]
 fn a_comparison_of_assignors_states_the_uneven_split() {
     let headline = |partitions: u32| {
         let text = format!("group\ntopic a,b partitions={partitions}\ngroup c1,c2 assignor=roundrobin vs range");

@@ -43,7 +43,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, place: usize, area: Area) 
 /// The producer id, if the author has chosen it and named the layer `ids`.
 fn shown_id(model: &Model<'_>, name: &str) -> Option<u64> {
     model.input.run().scenario.cluster.first_producer_id?;
-    model.producer(name)?.producer_id.filter(|_| model.layers.ids && model.input.subject.layers.is_some())
+    model.producer(name)?.producer_id.filter(|_| model.input.subject.names_layer("ids"))
 }
 
 fn line_parts(
@@ -84,10 +84,14 @@ fn line_parts(
         return vec![code.into(), error.into()];
     }
     let id = id.filter(|_| line.call == Call::InitTransactions);
+    let mut fuller = None;
     let word = match (line.progress, line.epoch.filter(|_| shows_epochs), line.offset, id) {
         _ if line.then_froze => "then froze".to_owned(),
         (Progress::Waiting, ..) => if line.call == Call::Send { "sending" } else { "waiting" }.to_owned(),
-        (_, Some(epoch), ..) => format!("got epoch {epoch}"),
+        (_, Some(epoch), ..) => {
+            fuller = id.map(|id| format!("id {id}, epoch {epoch}"));
+            format!("got epoch {epoch}")
+        }
         (_, _, Some(offset), _) => format!("offset {offset}"),
         (.., Some(id)) => format!("id {id}"),
         _ => if is_last && line.call != Call::Send { "returned" } else { "" }.to_owned(),
@@ -95,7 +99,8 @@ fn line_parts(
     let short = if line.call == Call::Send { code.clone() } else { verb.to_owned() };
     let code =
         first_fitting([styled(&code)], area.width - 16.0).unwrap_or_else(|| styled(&short).fit(area.width - 16.0));
-    let note = first_fitting([note(&word)], area.width - code.width() - 18.0).unwrap_or_else(|| note(""));
+    let notes = [note(fuller.as_ref().unwrap_or(&word)), note(&word)];
+    let note = first_fitting(notes, area.width - code.width() - 18.0).unwrap_or_else(|| note(""));
     let icon = if line.progress == Progress::Waiting { Icon::Clock } else { Icon::Check };
     let icon = Part::icon(icon, point(area.right() - note.width() / 1.05 - 9.0, area.center().y), 12.0, tone);
     vec![code.into(), note.into(), icon.opacity(if is_last && !line.then_froze { 1.0 } else { 0.0 })]
