@@ -114,15 +114,20 @@ impl Attempt {
             Move::Set(id, value) => {
                 (self.system.with_value(id, value).ok()?.values != *self.values()).then(|| id.to_owned())
             }
-            Move::Press(name) if !pressed.any(|label| label.starts_with(name)) => {
-                Some(self.action(name)?.label.clone())
+            Move::Press(name) => {
+                let label = &self.action(name)?.label;
+                let was_pressed = pressed.any(|other| other == label);
+                (!was_pressed).then(|| label.clone())
             }
             _ => None,
         })
     }
 
+    /// The challenge's own button with this label, or else the first whose label starts with it.
     fn action(&self, name: &str) -> Option<&Action> {
-        self.challenge().actions.iter().find(|action| action.label.starts_with(name))
+        let actions = &self.challenge().actions;
+        let exact = actions.iter().find(|action| action.label == name);
+        exact.or_else(|| actions.iter().find(|action| action.label.starts_with(name)))
     }
 
     /// Sets a field, presses the button whose label starts with these words, runs a command line, or waits.

@@ -251,3 +251,13 @@ fn a_goal_that_the_tests_cannot_judge_is_refused() {
         assert!(error.to_string().contains("judged only by its checks"), "{error}");
     }
 }
+
+#[test]
+fn a_button_is_not_mistaken_for_an_earlier_one_with_a_longer_label() {
+    let mut renamed = Item::clone(&item("C2"));
+    let actions = &mut renamed.challenge.as_mut().expect("it is a challenge").actions;
+    actions[0].label = format!("{} later", actions[1].label);
+    let mut attempt = Attempt::new(renamed.into()).expect("it is valid");
+    attempt.show_solution(&mut terminal()).expect("the moves are valid");
+    assert_eq!(attempt.page().state, GoalState::Shown);
+}
