@@ -71,3 +71,11 @@ fn bad_input_is_refused() {
     }
     assert!(Search::new(&Scenario::empty(0), Options::default()).is_err());
 }
+
+/// Each checks the limit itself, to name its own option in the error.
+#[test]
+fn the_api_and_the_command_line_have_the_same_limit_on_runs() {
+    let declaration = format!("const RUNS_MAX = {};", units::grouped(RUNS_MAX).replace(',', "_"));
+    assert!(include_str!("../../../../../web/logarium.js").contains(&declaration));
+    assert!(include_str!("../../../../../cli/failures.js").contains(&declaration));
+}

@@ -72,3 +72,13 @@ fn clients_of_the_old_topic_are_not_drawn_as_using_the_new_one() {
         assert_eq!(label("consumer:R").contains("Reads events"), !has_moved, "{step}");
     }
 }
+
+#[test]
+fn a_narrow_picture_has_an_arrow_only_to_a_consumer_of_its_topic() {
+    for (step, has_moved) in [("backfill", false), ("resume", true)] {
+        let (_, mut player) = at_step("change-the-count-safely", step);
+        let picture = player.picture(picture::Size::new(375.0, 480.0)).expect("the view draws");
+        assert!(picture.item("consumer:R").is_some(), "{step}");
+        assert_eq!(picture.item("wire:R").is_some(), has_moved, "{step}");
+    }
+}
