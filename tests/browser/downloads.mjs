@@ -2,7 +2,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 
-import { DIST } from "./fixtures.mjs";
+import { DIST, IS_PUBLISHED } from "./fixtures.mjs";
 
 /** The hash of the build. */
 export const [VERSION] = readdirSync(join(DIST, "assets"));
@@ -11,7 +11,7 @@ export const [VERSION] = readdirSync(join(DIST, "assets"));
 export const siteFile = (path) => readFileSync(join(DIST, path.replace(/^assets\//, `assets/${VERSION}/`)));
 
 /** By milestone and then by address, the files that `crates/build/xtask/src/budget.rs` adds up. */
-export const VISITS = JSON.parse(siteFile("assets/visits.json"));
+export const VISITS = IS_PUBLISHED ? JSON.parse(siteFile("assets/visits.json")) : {};
 
 /** The slugs of all lessons. */
 export const LESSONS = JSON.parse(siteFile("lessons/index.json")).groups.flatMap(({ lessons }) => lessons.filter(({ later }) => !later).map(({ slug }) => slug));

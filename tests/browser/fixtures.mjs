@@ -2,6 +2,7 @@
 //
 // The site is served under a sub-path with the headers of its `_headers` file. A test fails if one of its pages writes
 // to the console, throws, gets an error response or makes a request to another host.
+import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, dirname } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -9,6 +10,8 @@ import { fileURLToPath } from "node:url";
 import { test as base } from "@playwright/test";
 
 import { setting } from "../node/report.mjs";
+import { batchDrawing, paceFrames } from "./frames.mjs";
+import { Profiles } from "./profiles.mjs";
 import { serveHosts, serveSite } from "./server.mjs";
 import { Stage } from "./stage.mjs";
 
@@ -16,6 +19,9 @@ export { expect } from "@playwright/test";
 
 /** The folder of the site under test. */
 export const DIST = setting("LOGARIUM_DIST");
+
+/** The development build is one module, without posters or a service worker. */
+export const IS_PUBLISHED = existsSync(`${DIST}/sw.js`);
 
 const ARTIFACTS = fileURLToPath(new URL("artifacts", import.meta.url));
 const AXE = dirname(createRequire(import.meta.url).resolve("axe-core"));
@@ -36,18 +42,34 @@ export const test = base.extend({
   // Makes `page.goto("#/play")` and `page.goto("embed.html")` relative to the site.
   baseURL: ({ servers }, use) => use(servers.site.base),
 
+  profiles: [({ browser, servers }, use) => use(new Profiles(browser, servers, DIST)), { scope: "worker" }],
+
+  // Whether a test gets a new browser profile; see profiles.mjs. With LOGARIUM_OWN_PROFILES=1, every test does.
+  ownProfile: [Boolean(process.env.LOGARIUM_OWN_PROFILES), { option: true }],
+
+  // "sparse" or "fast", as in frames.mjs, or "real".
+  frames: ["sparse", { option: true }],
+
+  // What `test.use` can choose for a page. Playwright's other options go into `contextOptions`.
+  pageOptions: ({ ownProfile, contextOptions, viewport, colorScheme, reducedMotion, forcedColors, contrast, permissions, hasTouch, isMobile, deviceScaleFactor, javaScriptEnabled }, use) =>
+    use({ ownProfile, ...contextOptions, viewport, colorScheme, reducedMotion, forcedColors, contrast, permissions, hasTouch, isMobile, deviceScaleFactor, javaScriptEnabled }),
+
   // Opens and watches any number of pages; see stage.mjs.
-  stage: async ({ browser, servers }, use, info) => {
+  stage: async ({ profiles, pageOptions, frames, servers }, use, info) => {
     const suite = basename(info.file).split(".")[0];
-    const stage = new Stage({ suite, browser, ...servers, dist: DIST, artifacts: ARTIFACTS, axe: AXE, slowdown: SLOWDOWN });
+    const newPage = (options) => profiles.open({ ...pageOptions, ...options });
+    const prepare = (page) => frames === "real" || Promise.all([page.addInitScript(paceFrames, frames), page.addInitScript(batchDrawing)]);
+    const stage = new Stage({ suite, newPage, prepare, ...servers, dist: DIST, artifacts: ARTIFACTS, axe: AXE, slowdown: SLOWDOWN });
     await use(stage);
     await stage.finish(info.errors.length > 0);
   },
 
   // The record of `page`: `requests`, `requestsFor(suffix)`, and `hear(...patterns)` for messages that a test expects.
-  log: async ({ context, stage }, use) => use(await stage.watch(await context.newPage())),
+  log: async ({ stage }, use) => use(await stage.blank()),
 
   page: ({ log }, use) => use(log.page),
+
+  context: ({ log }, use) => use(log.context),
 
   // `host(html)` is the URL of a new page on another origin, such as a course page with a widget.
   host: ({ stage }, use) => use((html) => stage.host(html)),

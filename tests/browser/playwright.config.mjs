@@ -5,10 +5,21 @@ import { defineConfig } from "@playwright/test";
 
 import { setting } from "../node/report.mjs";
 import { FLAGS } from "./chromium.mjs";
+import { ONE_PROCESS } from "./profiles.mjs";
 
-// Most pages close within seconds, so optimizing their warm wasm functions would waste a fifth of the tests' CPU time.
-// With twenty times V8's budget, only those that run for long are optimized.
-const LATE_OPTIMIZATION = "--js-flags=--wasm-tiering-budget=260000000";
+const V8_FLAGS = [
+  // Optimizing a wasm function pays only if it runs for long. This is twenty times V8's budget.
+  "--wasm-tiering-budget=260000000",
+  // The same goes for scripts, whose optimized code ends with their page. Long loops are still optimized while they run.
+  "--invocation-count-for-maglev=10000",
+  "--invocation-count-for-turbofan=60000",
+  // The next page runs the same scripts.
+  "--no-flush-bytecode",
+  "--min-semi-space-size=16",
+];
+
+// No request leaves the machine. Routing each one through Playwright to that end would double its cost.
+const NO_OTHER_HOSTS = ["--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"];
 
 export default defineConfig({
   testDir: ".",
@@ -16,6 +27,8 @@ export default defineConfig({
   // The development build is one module, without posters or a service worker.
   testIgnore: existsSync(`${setting("LOGARIUM_DIST")}/sw.js`) ? [] : ["specs/deploys.spec.mjs", "specs/downloads.spec.mjs", "specs/early_drop.spec.mjs", "specs/late_terminal.spec.mjs", "specs/loading.spec.mjs", "specs/posters.spec.mjs"],
   outputDir: "artifacts/results",
+  // These need no Babel, and without its source maps each step finds its place in the code sooner.
+  build: { external: ["**/*.mjs"] },
   fullyParallel: true,
   workers: 2,
   // A test that passes only on a second try has found a bug.
@@ -27,6 +40,6 @@ export default defineConfig({
   use: {
     viewport: { width: 1280, height: 900 },
     screenshot: "only-on-failure",
-    launchOptions: { executablePath: setting("LOGARIUM_CHROMIUM"), args: [...FLAGS, LATE_OPTIMIZATION] },
+    launchOptions: { executablePath: setting("LOGARIUM_CHROMIUM"), args: [...FLAGS, ...NO_OTHER_HOSTS, ONE_PROCESS, `--js-flags=${V8_FLAGS.join(" ")}`] },
   },
 });

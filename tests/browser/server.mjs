@@ -54,6 +54,7 @@ export async function serveHosts() {
 async function listen(answer) {
   const server = createServer((request, response) => {
     const path = decodeURIComponent(new URL(request.url, "http://host").pathname);
+    if (path === "/favicon.ico") return void response.writeHead(204).end();
     answer(path, response).catch(() => response.writeHead(404, { "content-type": "text/plain" }).end("There is no such file.\n"));
   });
   await new Promise((listening) => server.listen(0, "127.0.0.1", listening));

@@ -16,16 +16,19 @@ const LOOK_AGAIN = 20;
 
 export class Stage {
   #suite;
-  #browser;
+  #newPage;
+  #prepare;
   #hosts;
   #artifacts;
   #axe;
   #slowdown;
   #open = [];
+  #closers = [];
 
-  constructor({ suite, browser, site, hosts, dist, artifacts, axe, slowdown }) {
+  constructor({ suite, newPage, prepare, site, hosts, dist, artifacts, axe, slowdown }) {
     this.#suite = suite;
-    this.#browser = browser;
+    this.#newPage = newPage;
+    this.#prepare = prepare;
     this.#hosts = hosts;
     this.#artifacts = artifacts;
     this.#axe = axe;
@@ -40,7 +43,7 @@ export class Stage {
   // Ends a case: closes the pages that it opened, and checks them unless it has failed already.
   async finish(hasFailed) {
     const lines = this.#open.flatMap((opened) => opened.take());
-    await Promise.all(this.#open.splice(0).map((opened) => opened.context.close()));
+    await Promise.all(this.#closers.splice(0).map((close) => close()));
     if (!hasFailed) assert.deepEqual(lines, [], "the page was quiet");
     else if (lines.length > 0) console.log(lines.join("\n"));
   }
@@ -48,11 +51,17 @@ export class Stage {
   // Opens a page in a browser profile of its own. `address` is relative to the site, or whole.
   // Options are Playwright's for a context (viewport, colorScheme, reducedMotion, forcedColors ...).
   async open(address, options = {}) {
-    const context = await this.#browser.newContext({ viewport: { width: 1280, height: 900 }, ...options });
     const url = new URL(address, this.base).href;
-    const opened = await this.watch(await context.newPage(), url.startsWith("file:") ? [url] : []);
+    const opened = await this.blank(options, url.startsWith("file:") ? [url] : []);
     await opened.page.goto(url);
     return opened;
+  }
+
+  // The same without an address.
+  async blank(options = {}, allowed = []) {
+    const { page, close } = await this.#newPage(options);
+    this.#closers.push(close);
+    return this.watch(page, allowed);
   }
 
   // Records a page until the case ends. It may ask for our two origins and for `allowed`.
@@ -62,6 +71,7 @@ export class Stage {
     const opened = new Opened(context, page);
     this.#open.push(opened);
     await opened.record([...this.origins, ...allowed]);
+    await this.#prepare(page);
     if (this.#slowdown > 1) {
       const session = await context.newCDPSession(opened.page);
       await session.send("Emulation.setCPUThrottlingRate", { rate: this.#slowdown });
@@ -97,11 +107,13 @@ export class Stage {
   // No rule of axe is broken in the page as it stands.
   async assertAccessible(opened) {
     if (await opened.page.evaluate(() => !globalThis.axe)) {
-      await opened.page.evaluate(await readFile(join(this.#axe, "axe.min.js"), "utf8"));
+      // Unlike what `evaluate` runs, a script is compiled once for all pages of a process.
+      const session = await opened.context.newCDPSession(opened.page);
+      await session.send("Runtime.evaluate", { expression: await readFile(join(this.#axe, "axe.min.js"), "utf8") });
     }
     const broken = await opened.page.evaluate(async () => {
       // Every rule runs; only what breaks one is described, since naming each node that passes is slow.
-      const { violations } = await globalThis.axe.run(document, { resultTypes: ["violations"] });
+      const { violations } = await globalThis.axe.run(document, { resultTypes: ["violations"], preload: { assets: ["media"] } });
       return violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => `${node.target} ${node.failureSummary}`).join("; ")}`);
     });
     assert.deepEqual(broken, [], "axe finds nothing");
@@ -131,19 +143,17 @@ class Opened {
     this.page = page;
   }
 
-  // Starts recording; a request that starts with none of `allowed` is stopped and recorded.
+  // Starts recording; a request that starts with none of `allowed` fails the case.
   async record(allowed) {
-    const isAllowed = (url) => url.startsWith("data:") || url.startsWith("blob:") || allowed.some((start) => url.startsWith(start));
-    await this.context.addInitScript(() => delete Navigator.prototype.serviceWorker);
-    await this.context.route("**/*", (route) => {
-      const url = route.request().url();
+    await this.page.addInitScript(() => delete Navigator.prototype.serviceWorker);
+    const note = (request) => {
+      const url = request.url();
+      if (url.startsWith("data:") || url.startsWith("blob:")) return;
       this.requests.push(url);
-      if (isAllowed(url)) {
-        return route.continue();
-      }
-      this.#lines.push(`outside request: ${url}`);
-      return route.abort();
-    });
+      if (!allowed.some((start) => url.startsWith(start))) this.#lines.push(`outside request: ${url}`);
+    };
+    this.context.on("request", note);
+    this.page.once("close", () => this.context.off("request", note));
     this.page.on("console", (message) => this.#lines.push(`console ${message.type()}: ${message.text()}`));
     this.page.on("pageerror", (error) => this.#lines.push(`error: ${error.message}`));
     this.page.on("response", (response) => {

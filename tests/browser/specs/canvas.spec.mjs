@@ -2,6 +2,8 @@
 import { expect, test } from "../course_page.mjs";
 import { nextButton, settled, speedUp } from "../lesson_page.mjs";
 
+test.use({ frames: "real" });
+
 const KEYS = '<logarium-widget view="keys" keys="user-1..4"></logarium-widget>';
 
 // Switches the client. Returns the tops of a chip: before, in each frame that the canvas showed, and afterwards.

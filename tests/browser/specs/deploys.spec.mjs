@@ -1,6 +1,6 @@
 // The published site on a host that caches as GitHub Pages does, is deployed again, fails or never answers.
 //
-// The usual fixtures turn off the HTTP cache and hide the service worker, so these tests have a context of their own.
+// The usual fixtures let nothing be cached and hide the service worker, so these tests have a context of their own.
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { createServer } from "node:http";
 import { extname, join } from "node:path";

@@ -1,6 +1,5 @@
 // The published site's real requests: the files and rounds until each milestone, and what loads in the background.
 import { setTimeout as delay } from "node:timers/promises";
-import { brotliCompressSync } from "node:zlib";
 
 import { hold, LESSONS, pathOf, saveData, siteFile, VISITS } from "../downloads.mjs";
 import { DIST, expect, test } from "../fixtures.mjs";
@@ -26,18 +25,6 @@ async function allowOnly(page, site, paths) {
   return allowed;
 }
 
-/** The largest Brotli size of a milestone's visits must be within its budget. Another compiler only gets a warning. */
-function expectWithin(kilobytes, visits) {
-  const sizes = new Map([...new Set(visits.flat())].map((path) => [path, brotliCompressSync(siteFile(path)).length]));
-  const largest = Math.max(...visits.map((paths) => paths.reduce((sum, path) => sum + sizes.get(path), 0))) / 1000;
-  if (process.env.LOGARIUM_ENFORCE_BUDGETS !== "0") expect(largest).toBeLessThanOrEqual(kilobytes);
-  else if (largest > kilobytes) console.warn(`warning: ${largest} KB is over the budget of ${kilobytes} KB`);
-}
-
-for (const [milestone, kilobytes] of [["key map", 320], ["poster", 150], ["live", 1850]]) {
-  test(`the files until the milestone "${milestone}" are within ${kilobytes} KB`, () => expectWithin(kilobytes, Object.values(VISITS[milestone])));
-}
-
 for (const [address, paths] of Object.entries(VISITS["key map"])) {
   test(`the key map in ${address} reacts after exactly the files that its budget counts`, async ({ page, baseURL, log }) => {
     await saveData(page);
@@ -52,11 +39,8 @@ for (const [address, paths] of Object.entries(VISITS["key map"])) {
 }
 
 for (const [place, addressOf] of PLACES) {
-  test(`every lesson's ${place} shows its poster after the files that its budget counts`, async ({ page, baseURL }) => {
+  test(`every lesson's ${place} shows its poster after the files that its budget counts`, async ({ page, baseURL, log }) => {
     test.slow();
-    // The usual log leaves out requests that are held.
-    const log = { requests: [] };
-    page.on("request", (request) => log.requests.push(request.url()));
     const allowed = await allowOnly(page, baseURL, []);
     for (const address of LESSONS.map(addressOf)) {
       await page.goto("about:blank");

@@ -2,6 +2,9 @@
 import { expect, test } from "../fixtures.mjs";
 import { node, useTool } from "../playground_page.mjs";
 
+// Otherwise the playground plays behind the dialogs.
+test.use({ reducedMotion: "reduce" });
+
 /** Opens one of the toolbar's dialogs. */
 async function open(page, name) {
   await useTool(page, name);

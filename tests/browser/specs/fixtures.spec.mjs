@@ -20,8 +20,9 @@ test("axe accepts a sound page and rejects an image without a text alternative",
 
 test("a request to another origin is blocked and recorded", async ({ page, host, log }) => {
   await page.goto(host(BLANK));
-  await page.evaluate(() => fetch("https://outside.invalid/").catch(() => {}));
-  await log.hear(/^outside request: https:\/\/outside\.invalid/, /Failed to load resource/);
+  // Under this name, the same server would answer if the request were let through.
+  await page.evaluate((url) => fetch(url).catch(() => {}), page.url().replace("127.0.0.1", "localhost"));
+  await log.hear(/^outside request: http:\/\/localhost/, /ERR_NAME_NOT_RESOLVED/);
 });
 
 test("a console error fails the test", async ({ page, host }) => {
@@ -29,4 +30,33 @@ test("a console error fails the test", async ({ page, host }) => {
   await Promise.all([page.waitForEvent("console"), page.evaluate(() => console.error("Something broke"))]);
   // Set last, so that only the check at the end of the test can be the expected failure.
   test.fail();
+});
+
+test("the next page in the kept profile has no storage, route or permission of the last", async ({ profiles, pageOptions, host }) => {
+  const contexts = new Set();
+  for (const round of [1, 2]) {
+    const { page, close } = await profiles.open({ ...pageOptions, ownProfile: false });
+    for (const address of ["package.json", host(BLANK)]) {
+      await page.goto(address);
+      const found = await page.evaluate(async () => {
+        addEventListener("pagehide", () => (localStorage.left = sessionStorage.left = "behind"));
+        return [localStorage.length, sessionStorage.length, (await navigator.permissions.query({ name: "clipboard-read" })).state];
+      });
+      expect(found, `${address} in round ${round}`).toEqual([0, 0, expect.not.stringMatching("granted")]);
+    }
+    await page.context().grantPermissions(["clipboard-read"]);
+    await page.context().route("**/*", (route) => route.abort());
+    contexts.add(page.context());
+    await close();
+  }
+  expect(contexts.size).toBe(1);
+});
+
+test("a profile whose clock was set is not used again", async ({ profiles, pageOptions }) => {
+  const first = await profiles.open(pageOptions);
+  await first.page.clock.setFixedTime(0);
+  await first.close();
+  const second = await profiles.open(pageOptions);
+  expect(await second.page.evaluate(() => Date.now())).toBeGreaterThan(0);
+  await second.close();
 });

@@ -4,6 +4,9 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "../fixtures.mjs";
 import { fromScenarios, openFile } from "../playground_page.mjs";
 
+// Otherwise the playground plays behind the dialogs.
+test.use({ reducedMotion: "reduce" });
+
 /** @param {string} name */
 const file = (name) => fileURLToPath(new URL(`../../data/imports/${name}`, import.meta.url));
 

@@ -3,7 +3,9 @@ import { readFileSync } from "node:fs";
 
 import { LESSONS } from "../../bench/frames.mjs";
 import { expect, test } from "../course_page.mjs";
+import { IS_PUBLISHED } from "../fixtures.mjs";
 import { LAPTOP, PHONE, expectNoFlaws, layoutFlaws, nextButton, openLesson, painted, pictureFlaws, settled, speedUp, step } from "../lesson_page.mjs";
+import { openThroughPoster } from "../posters.mjs";
 
 const read = (file) => readFileSync(new URL(`../../../static/lessons/${file}`, import.meta.url), "utf8");
 const GROUPS = JSON.parse(read("index.json")).groups.map((group) => ({ ...group, lessons: group.lessons.filter((lesson) => !lesson.later) }));
@@ -21,14 +23,19 @@ const TAGS = {
 test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: "reduce" } });
 
 async function expectToFit(page, viewport) {
-  const place = `${await step(page).getAttribute("data-step")} (${await step(page).getAttribute("data-state")})`;
+  const place = await page.evaluate(() => {
+    const { step, state } = document.querySelector(".lesson .step").dataset;
+    return `${step} (${state})`;
+  });
   await expectNoFlaws(page, { message: `at step ${place}`, textMayScroll: viewport === PHONE && place.endsWith("(end)") });
 }
+
+const fastTest = test.extend({ frames: "fast" });
 
 for (const { slug, title } of PLAYED) {
   for (const [name, viewport, colorScheme] of [["laptop", LAPTOP, "light"], ["phone", PHONE, "dark"]]) {
     const tag = TAGS[`${slug} ${name}`] ?? [];
-    test(`${slug} is finished by keyboard and fits a ${name} at every step`, { tag }, async ({ page, axe }) => {
+    fastTest(`${slug} is finished by keyboard and fits a ${name} at every step`, { tag }, async ({ page, axe }) => {
       await page.setViewportSize(viewport);
       await page.emulateMedia({ colorScheme });
       await openLesson(page, slug);
@@ -81,10 +88,11 @@ function skipWith(page, selector) {
 
 /**
  * Painting takes time and does not affect the text, and after a resize the picture keeps its old width for a frame.
- * A stylesheet also hides the picture that replaces a poster. Returns a function that shows it again.
+ * A stylesheet also hides the picture that replaces a poster. The rest is laid out as usual, but transparent.
+ * Returns a function that shows everything again.
  */
 async function hidePicture(page) {
-  await page.evaluate(async () => void document.adoptedStyleSheets.push(await new CSSStyleSheet().replace(".lesson .figure > * { display: none }")));
+  await page.evaluate(async () => void document.adoptedStyleSheets.push(await new CSSStyleSheet().replace(".lesson .figure > * { display: none } body { opacity: 0 }")));
   return () => page.evaluate(() => void document.adoptedStyleSheets.pop());
 }
 
@@ -94,6 +102,7 @@ async function expectPathToFit(page, slug) {
   let card = await step(page).evaluate(({ dataset }) => ({ ...dataset }));
   for (;;) {
     ids.push(card.step);
+    // Resizing costs a third of what taking the step again in a second visit would.
     for (const isSecond of [false, true]) {
       if (isSecond) await page.setViewportSize(page.viewportSize().width === PHONE.width ? LAPTOP : PHONE);
       const { width } = page.viewportSize();
@@ -111,11 +120,15 @@ async function expectPathToFit(page, slug) {
   }
 }
 
-for (const { title: chapter, lessons } of GROUPS) {
-  test(`every step, goal, question, answer and closing page fits a laptop and a phone: ${chapter}`, async ({ page, axe }) => {
+// A chapter shares a page. In the development build, where one edited lesson is tested, each has a test of its own.
+const WALKS = GROUPS.flatMap(({ lessons }) => (IS_PUBLISHED ? [lessons] : lessons.map((lesson) => [lesson])));
+
+for (const lessons of WALKS) {
+  test(`every step, goal, question, answer and closing page fits a laptop and a phone: ${lessons.map(({ slug }) => slug).join(", ")}`, async ({ page, axe }) => {
     test.slow();
     for (const { slug, title } of lessons) {
-      await page.goto(`#/learn/${slug}`);
+      await page.setViewportSize(LAPTOP);
+      await (IS_PUBLISHED ? openThroughPoster(page, slug) : page.goto(`#/learn/${slug}`));
       await expect(page.locator("#app").getByRole("heading", { level: 1 })).toHaveText(title);
       await expect(page.locator(".lesson .picture-svg g").first()).toBeAttached();
       if (slug === lessons.at(-1).slug) await axe();

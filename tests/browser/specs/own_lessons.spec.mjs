@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 
 import { expect, heard, test } from "../course_page.mjs";
+import { IS_PUBLISHED } from "../fixtures.mjs";
 
 const LESSON = readFileSync(new URL("../../../static/examples/my-lesson.toml", import.meta.url), "utf8");
 
@@ -39,6 +40,7 @@ test.describe("own lessons", () => {
   });
 
   test("a failed download of the lesson parser offers a retry", async ({ page, course, log }) => {
+    test.skip(!IS_PUBLISHED, "Only the published module has parts.");
     await page.route("**/mine.toml", (route) => route.fulfill({ body: LESSON }));
     const widget = await course('<logarium-widget view="keys"></logarium-widget>');
     await page.route(/parsers\.wasm$/, (route) => route.abort(), { times: 1 });

@@ -117,7 +117,9 @@ test("a link to day 30 shows its progress and can be cancelled", { tag: "@workbe
   await expect(tool(page, "Scenario: Online shop")).toBeVisible();
 });
 
-test("a link past the memory limit opens at the limit, says so, and can go back", { tag: "@engine" }, async ({ page }) => {
+test("a link past the memory limit opens at the limit, says so, and can go back", { tag: "@engine" }, async ({ stage }) => {
+  // The memory is freed with the profile's process.
+  const { page } = await stage.blank({ ownProfile: true });
   // Each record has a large key of its own, so a few simulated seconds fill the memory.
   const workload = { topic: "events", key_pattern: { prefix: "k".repeat(4_000), first: 1, count: 900_000 }, every: "10 ms", burst: 50 };
   const scenario = { full: { name: "heavy", topic: [{ name: "events" }], producer: [{ name: "busy", workload }] } };

@@ -2,47 +2,23 @@
 import { hold, LESSONS, saveData } from "../downloads.mjs";
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP, PHONE, step } from "../lesson_page.mjs";
+import { LESSON_PIECES, measure, openThroughPoster, picture, poster } from "../posters.mjs";
 
 const SIMULATOR = /\/simulator\.wasm$/;
-const LESSON_PIECES = ["h1", ".lesson-crumb", ".step-meter", ".step-text", ".caption", ".step-next", ".time", ".poster-figure, .figure"];
 const TAB_PIECES = [".poster-figure, .figure"];
 
-const poster = (page) => page.locator(".site-poster");
-const picture = (page) => page.locator(".site-poster .poster-figure > svg:first-child");
-
-/** The text and the box of each piece, and the size that the picture was drawn for. */
-const measure = (root, pieces) =>
-  root.evaluate((root, pieces) => {
-    const piece = (selector) => {
-      const element = root.querySelector(selector);
-      const { x, y, width, height } = element.getBoundingClientRect();
-      return [selector, { box: [x, y, width, height].map(Math.round), text: /time|figure/.test(selector) ? "" : element.textContent.trim() }];
-    };
-    const { width, height } = root.querySelector(".poster-figure > svg")?.viewBox.baseVal ?? root.querySelector(".figure").getBoundingClientRect();
-    return { ...Object.fromEntries(pieces.map(piece)), drawnFor: [width, height].map(Math.round) };
-  }, pieces);
+// lessons.spec.mjs does the same on a laptop, before it walks through each lesson.
+test("on a phone, every lesson comes alive exactly in the place of its poster", async ({ page }) => {
+  test.slow();
+  await page.setViewportSize(PHONE);
+  await page.emulateMedia({ colorScheme: "dark" });
+  await saveData(page);
+  for (const slug of LESSONS) await openThroughPoster(page, slug);
+});
 
 for (const [name, viewport, colorScheme] of [["a laptop", LAPTOP, "light"], ["a phone", PHONE, "dark"]]) {
   test.describe(`on ${name}`, () => {
     test.use({ viewport, colorScheme });
-
-    test("every lesson comes alive exactly in the place of its poster", async ({ page }) => {
-      test.slow();
-      await saveData(page);
-      for (const slug of LESSONS) {
-        const release = await hold(page, new RegExp(`/lessons/prepared/${slug}\\.`));
-        await page.goto(`#/learn/${slug}`);
-        await expect(picture(page)).toBeVisible();
-        await page.evaluate(() => document.fonts.ready.then(() => null));
-        const before = await measure(poster(page), LESSON_PIECES);
-        release();
-        await expect(poster(page)).toHaveCount(0);
-        const after = await measure(page.locator(".lesson"), LESSON_PIECES);
-        // The build can only estimate how the lines of a command break, which decides the room for the picture.
-        if (await page.locator(".step-command").count()) [before.drawnFor, after.drawnFor] = [before.drawnFor[0], after.drawnFor[0]];
-        expect.soft(before, slug).toEqual(after);
-      }
-    });
 
     test("a lesson's poster needs no wasm, and stays while the app starts", async ({ page, axe }) => {
       const [releaseSimulator, releaseMain] = [await hold(page, SIMULATOR), await hold(page, /\/main\.wasm$/)];

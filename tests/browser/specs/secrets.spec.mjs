@@ -3,6 +3,9 @@ import { expect, test } from "../fixtures.mjs";
 import { seal, unpack } from "../links.mjs";
 import { fromScenarios, openFile, tool, openTerminal } from "../playground_page.mjs";
 
+// Otherwise the playground plays behind the dialogs.
+test.use({ reducedMotion: "reduce" });
+
 const SECRET = "hunter2";
 const CONFIGS = { "ssl.keystore.password": SECRET, "ssl.keystore.type": "PKCS12" };
 const SCENARIO = { name: "leaky", cluster: { configs: CONFIGS }, topic: [{ name: "events" }] };
