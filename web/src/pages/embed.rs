@@ -22,7 +22,7 @@ use yew::{
 
 use super::lesson;
 use ui::controls::{Choice, Segments, Select, TextField, copy};
-use ui::export::FigureDownloads;
+use ui::figure::export::FigureDownloads;
 use ui::loading::shipped;
 use ui::router::{AddressBar, Location, Route};
 use ui::{share, store, unsaved};

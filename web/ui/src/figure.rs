@@ -8,6 +8,7 @@ mod colors;
 mod controls;
 mod display;
 mod drag;
+pub mod export;
 pub mod fonts;
 mod help;
 mod keys;

@@ -3,7 +3,6 @@
 pub mod controls;
 pub mod drawer;
 pub mod dropdown;
-pub mod export;
 pub mod figure;
 pub mod frame_loop;
 pub mod glossary;

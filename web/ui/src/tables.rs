@@ -7,8 +7,8 @@ use wasm_bindgen::JsValue;
 use yew::{AttrValue, Html};
 
 use super::drawer::SessionPanelProps;
-use super::export::PAGE;
 use super::session::Session;
+use crate::figure::export::PAGE;
 use crate::loading::parts::{Task, tables};
 
 type SaveTask = Task<Result<(), JsValue>>;

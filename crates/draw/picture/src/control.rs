@@ -6,8 +6,9 @@ use crate::font::{self, Face};
 use crate::geometry::Area;
 use crate::icon::Icon;
 use crate::item::Item;
-use crate::move_id::{MoveId, MoveName};
+use crate::move_id::MoveName;
 use crate::part::{Dash, Part, text};
+use crate::segment::Segment;
 
 /// A control and its place.
 #[derive(Clone, Debug, PartialEq)]
@@ -93,43 +94,7 @@ impl ButtonStyle {
     }
 }
 
-/// One choice of [`ControlKind::Segments`], or an entry of a menu.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Segment {
-    /// The text on it.
-    pub label: String,
-    /// What choosing it does.
-    pub action: Action,
-    /// Whether it is the current choice.
-    pub is_on: bool,
-    /// See [`Control::name`].
-    pub name: Option<MoveName>,
-}
-
 impl Segment {
-    pub fn new(label: impl Into<String>, action: Action) -> Segment {
-        Segment { label: label.into(), action, is_on: false, name: None }
-    }
-
-    #[must_use]
-    pub fn named(self, name: impl Into<MoveName>) -> Segment {
-        Segment { name: Some(name.into()), ..self }
-    }
-
-    #[must_use]
-    pub fn chosen(self, is_on: bool) -> Segment {
-        Segment { is_on, ..self }
-    }
-
-    /// The id in its name, or else that of the setting that it changes.
-    pub fn move_id(&self) -> Option<MoveId> {
-        match (&self.name, &self.action) {
-            (Some(name), _) => Some(name.id.clone()),
-            (None, Action::Set(setting, value)) => Some(MoveId::setting(setting, value)),
-            (None, _) => None,
-        }
-    }
-
     /// The same move as a plain button.
     pub fn into_button(self, id: &str) -> Control {
         Control { name: self.name, ..Control::new(id, self.label, ControlKind::button(self.action)) }

@@ -2,9 +2,9 @@
 
 use crate::action::Action;
 use crate::color::Tone;
-use crate::control::Segment;
 use crate::geometry::{Area, Point};
 use crate::part::{Part, Shape};
+use crate::segment::Segment;
 
 /// An object made of parts. The first part is its body: the item travels by that part's center, and text that starts on
 /// the body must stay inside it.

@@ -1,13 +1,13 @@
 //! Marks that look the same in every view: cards, lanes, key chips, pills, markers and the empty state.
 
 use crate::color::{Color, Shade, Tone};
-use crate::control::Segment;
 use crate::font::{self, Face};
 use crate::geometry::{Area, Point, Size, point};
 use crate::icon::Icon;
 use crate::item::Item;
 use crate::part::{Dash, Part, text};
 use crate::picture::Picture;
+use crate::segment::Segment;
 
 /// The color and the sign of a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,10 +2,7 @@
 
 use std::fmt;
 
-use engine::InputError;
 use serde::Serialize;
-
-use crate::own::FileError;
 
 /// One thing to fix.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -58,14 +55,6 @@ impl fmt::Display for Diagnostic {
         }
         out.write_str(&self.message)?;
         self.hint.iter().try_for_each(|hint| write!(out, " {hint}"))
-    }
-}
-
-impl Report {
-    /// Adds the error itself, but not its [`FileError::others`].
-    pub fn add(&mut self, severity: Severity, error: FileError) {
-        let InputError { message, hint, .. } = *error.cause;
-        self.problems.push(Diagnostic { line: error.line, ..Diagnostic::new(severity, message, hint) });
     }
 }
 

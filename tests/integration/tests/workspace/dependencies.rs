@@ -20,6 +20,7 @@ const THIRD_PARTY: &[(&str, &[&str])] = &[
     ("failures", &["regex-lite"]),
     ("viewkit", &["serde_json"]),
     ("player", &["serde", "serde_json"]),
+    ("embedding", &["serde_json"]),
     ("practice", &["serde", "serde_json"]),
     ("playground", &["serde", "serde_json"]),
     ("keylab", &["base64", "csv-core", "zlib-rs", "quick-xml", "rawzip", "ssfmt", "serde", "serde_json", "thiserror"]),

@@ -28,7 +28,12 @@ fn crates() -> BTreeMap<String, Vec<(Vec<String>, String)>> {
 fn the_modules_of_a_crate_form_no_cycle() {
     let mut broken = Vec::new();
     for (name, files) in crates() {
-        let cyclic = cyclic(graph(&files));
+        let mut graph = graph(&files);
+        if name == "web/ui" {
+            // It exists so that code can call a module above it, which is downloaded later.
+            graph.remove("tables");
+        }
+        let cyclic = cyclic(graph);
         broken.extend(cyclic.iter().map(|(module, used)| format!("{name}::{module} uses {used:?}")));
     }
     assert_none(&broken, "top-level modules depend on each other in one direction");

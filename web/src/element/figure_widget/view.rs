@@ -13,7 +13,7 @@ use yew::{
 
 use super::{Pieces, Stage, State};
 use ui::controls::{Choice, Segments};
-use ui::export::ExportMenu;
+use ui::figure::export::ExportMenu;
 use ui::figure::observe::use_resize;
 use ui::notices::Notices;
 

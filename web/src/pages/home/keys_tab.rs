@@ -5,8 +5,8 @@ use picture::{Action, ItemId, Size, tween};
 use wasm_bindgen_futures::spawn_local;
 use yew::{Html, Properties, component, html, use_callback, use_mut_ref, use_state_eq};
 
-use ui::export::Attributes;
 use ui::figure::SavableFigure;
+use ui::figure::export::Attributes;
 use ui::theme;
 
 /// How far the keys have slid in the first frame.

@@ -7,7 +7,7 @@ use playground::embed::Embed;
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_mut_ref, use_state};
 
 use ui::controls::copy;
-use ui::export::{Attributes, ExportMenu, run_of};
+use ui::figure::export::{Attributes, ExportMenu, run_of};
 use ui::icons::Icon;
 use ui::lesson::handle::{LessonHandle, use_lesson};
 use ui::loading::opening::write_link;

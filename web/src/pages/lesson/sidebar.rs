@@ -12,7 +12,7 @@ use yew::{
 
 use super::closing::act_item;
 use super::sharing::{self, CopyLink, PlaygroundLink};
-use ui::export::open_embed_page;
+use ui::figure::export::open_embed_page;
 use ui::icons::Icon;
 use ui::lesson::handle::{LessonHandle, use_lesson};
 use ui::lesson::progress;

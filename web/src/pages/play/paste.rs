@@ -81,9 +81,9 @@ pub fn PasteDialog(props: &PasteDialogProps) -> Html {
             let notices = report.dropped.notice().into_iter().collect();
             match scenario.clone().and_then(|scenario| accept.emit((scenario, notices))) {
                 Ok(()) => {
-used.set(Rc::clone(&text));
-onclose.emit(());
-}
+                    used.set(Rc::clone(&text));
+                    onclose.emit(());
+                }
                 Err(error) => problem.set(Some(error.to_string())),
             }
         })

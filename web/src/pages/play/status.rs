@@ -11,7 +11,7 @@ use yew::{AttrValue, Callback, Html, component, html, use_callback};
 use super::files;
 use super::handle::{Playground, PlaygroundProps};
 use ui::controls::{Choice, Select};
-use ui::export::{ExportMenu, run_of};
+use ui::figure::export::{ExportMenu, run_of};
 use ui::icons::Icon;
 use ui::session::{Rate, use_selector};
 

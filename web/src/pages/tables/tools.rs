@@ -33,7 +33,7 @@ pub(crate) static PANELS: Panels = Panels {
     differences: |session| html! { <Differences session={session.clone()} /> },
     strip: |session| html! { <HashStrip session={session.clone()} /> },
     session_panel: |props| html! { <SessionPanel key={props.tab.name()} ..props.clone() /> },
-    download: |request| html! { <ui::saving::Download page={&ui::export::PAGE} {request} /> },
+    download: |request| html! { <ui::saving::Download page={&ui::figure::export::PAGE} {request} /> },
     lesson_panel,
 };
 

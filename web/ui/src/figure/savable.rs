@@ -6,7 +6,7 @@ use yew::{AttrValue, Callback, Html, Properties, component, html, use_callback, 
 use super::OnAction;
 use super::picture_figure::{PictureFigure, PictureFigureProps};
 use super::surface::Surface;
-use crate::export::{Attributes, ExportMenu};
+use crate::figure::export::{Attributes, ExportMenu};
 use crate::tables;
 
 /// Properties of [`SavableFigure`]. The first four are those of [`PictureFigure`].

@@ -4,6 +4,8 @@ use std::fmt;
 
 use engine::InputError;
 
+use crate::diagnostic::{Diagnostic, Report, Severity};
+
 /// What is wrong with a file, and where.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FileError {
@@ -42,5 +44,13 @@ impl From<FileError> for InputError {
     fn from(error: FileError) -> InputError {
         let place = error.place();
         error.cause.at(place)
+    }
+}
+
+impl Report {
+    /// Adds the error itself, but not its [`FileError::others`].
+    pub fn add(&mut self, severity: Severity, error: FileError) {
+        let InputError { message, hint, .. } = *error.cause;
+        self.problems.push(Diagnostic { line: error.line, ..Diagnostic::new(severity, message, hint) });
     }
 }

@@ -9,12 +9,12 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
 use yew::{AttrValue, Callback, Html, NodeRef, Properties, component, hook, html, use_node_ref, use_state_eq};
 
-use super::controls::save_blob;
-use super::dropdown::{Dropdown, set_open};
-use super::figure::{fonts, icon};
-use super::router::{AddressBar, Location, Route};
-use super::session::Session;
+use crate::controls::save_blob;
+use crate::dropdown::{Dropdown, set_open};
+use crate::figure::{fonts, icon};
 use crate::loading::parts::{Part, lazy};
+use crate::router::{AddressBar, Location, Route};
+use crate::session::Session;
 use crate::tables;
 
 pub static PAGE: Page = Page { faces: fonts::our_faces, offer: save_blob };

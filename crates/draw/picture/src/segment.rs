@@ -1,0 +1,42 @@
+//! A choice in a control, or an entry of a menu.
+
+use crate::action::Action;
+use crate::move_id::{MoveId, MoveName};
+
+/// One choice of [`crate::ControlKind::Segments`], or an entry of a menu.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Segment {
+    /// The text on it.
+    pub label: String,
+    /// What choosing it does.
+    pub action: Action,
+    /// Whether it is the current choice.
+    pub is_on: bool,
+    /// See [`crate::Control::name`].
+    pub name: Option<MoveName>,
+}
+
+impl Segment {
+    pub fn new(label: impl Into<String>, action: Action) -> Segment {
+        Segment { label: label.into(), action, is_on: false, name: None }
+    }
+
+    #[must_use]
+    pub fn named(self, name: impl Into<MoveName>) -> Segment {
+        Segment { name: Some(name.into()), ..self }
+    }
+
+    #[must_use]
+    pub fn chosen(self, is_on: bool) -> Segment {
+        Segment { is_on, ..self }
+    }
+
+    /// The id in its name, or else that of the setting that it changes.
+    pub fn move_id(&self) -> Option<MoveId> {
+        match (&self.name, &self.action) {
+            (Some(name), _) => Some(name.id.clone()),
+            (None, Action::Set(setting, value)) => Some(MoveId::setting(setting, value)),
+            (None, _) => None,
+        }
+    }
+}
