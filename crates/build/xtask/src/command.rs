@@ -27,6 +27,10 @@ pub fn new(program: impl AsRef<OsStr>) -> Command {
     let found = program.as_ref().to_str().filter(|_| cfg!(windows)).and_then(find);
     let mut command = Command::new(found.as_deref().map_or(program.as_ref(), Path::as_os_str));
     command.current_dir(crate::workspace::root());
+    if cfg!(windows) && std::env::var_os("RUSTC_WRAPPER").is_none() {
+        // The wrapper of `.cargo/config.toml` is a shell script.
+        command.env("RUSTC_WRAPPER", "");
+    }
     if let (Some(_), Ok(path)) = (FIRST_ON_PATH.get(), path_with(&[])) {
         command.env("PATH", path);
     }

@@ -26,7 +26,6 @@ mod orphans;
 mod pictures;
 mod progress;
 mod reference;
-mod rustc_wrapper;
 mod serve;
 mod setup;
 mod shots;
@@ -128,7 +127,6 @@ fn run(arguments: &[String]) -> Result<ExitCode> {
         #[cfg(target_os = "linux")]
         orphans::ADOPTER => return orphans::run(rest),
         "help" | "--help" | "-h" => println!("{HELP}"),
-        compiler if rustc_wrapper::is_compiler(compiler) => return rustc_wrapper::run(compiler, rest),
         other => bail!("unknown command {other:?}; see `cargo xtask help`"),
     }
     Ok(ExitCode::SUCCESS)

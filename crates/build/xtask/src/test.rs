@@ -5,7 +5,7 @@
 mod areas;
 mod hosts;
 mod lints;
-pub mod native;
+mod native;
 mod options;
 mod packages;
 mod quick;

@@ -4,7 +4,6 @@ use std::process::Command;
 
 use anyhow::Result;
 
-use crate::test::native;
 use crate::{command, npm, workspace};
 
 /// Rewrites `web/logarium.d.ts` and the JSON Schemas in `static/`.
@@ -17,7 +16,7 @@ pub fn run(arguments: &[String]) -> Result<()> {
 pub fn node(script: &str) -> Result<Command> {
     npm::ensure_dev_packages()?;
     // Compiling the tests builds every example. Any other command would compile more, or with other features.
-    native::compile()?;
+    command::run(command::cargo().arg("test").args(command::PACKAGES).arg("--no-run"))?;
     let mut node = command::new("node");
     node.arg(script).env("LOGARIUM_SCHEMAS", workspace::program("examples/schemas")?);
     Ok(node)

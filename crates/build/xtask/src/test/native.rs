@@ -10,7 +10,7 @@ use super::options::Options;
 use super::packages::Packages;
 use super::report::{self, Count};
 use super::timings;
-use crate::{command, cpu_time, rustc_wrapper, workspace};
+use crate::{command, cpu_time, workspace};
 
 /// The program with the rules of the workspace. They read every file, so they always run.
 const RULES: &str = "workspace";
@@ -38,6 +38,7 @@ pub fn run(options: &Options) -> Result<Count> {
         let mut test = command::new(&program.executable);
         test.envs(options.lesson.iter().map(|slug| ("LESSON", slug)));
         test.envs(options.views.iter().map(|ids| ("VIEW", ids)));
+        test.envs(options.samples_lessons.then_some(("LESSONS_PER_CHAPTER", "1")));
         test.current_dir(&program.folder).env("CARGO_MANIFEST_DIR", &program.folder);
         total += count(timings::ask_libtest(&mut test))?;
     }
@@ -73,7 +74,6 @@ fn program(artifact: &Value) -> Option<Program> {
 fn cargo_test() -> Command {
     let mut cargo = command::cargo();
     cargo.arg("test").args(command::PACKAGES);
-    rustc_wrapper::install(&mut cargo);
     cargo
 }
 

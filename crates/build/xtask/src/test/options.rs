@@ -28,6 +28,8 @@ pub struct Options {
     pub lesson: Option<String>,
     /// Set by `--quick`: the only views that the native tests draw, separated by commas.
     pub views: Option<String>,
+    /// Set by `--quick`: whether the native tests draw only the first lesson of each chapter.
+    pub samples_lessons: bool,
 }
 
 impl Options {

@@ -14,7 +14,7 @@ use super::{Job, stages};
 use rules::{Check, RULES};
 
 /// Printed after a quick test.
-pub const LEFT_OUT: &str = "`cargo xtask test` also runs: all seeds, rustdoc and its examples, the release build with \
+pub const LEFT_OUT: &str = "`cargo xtask test` also runs: all seeds and lessons, rustdoc and its examples, the release build with \
                             its budgets, and the other Node and browser tests.";
 /// The browser tests that run after any edit to the product.
 const SMOKE_TAG: &str = "@smoke";
@@ -35,6 +35,8 @@ struct Plan {
     lesson: Option<String>,
     /// The views that can look different, if nothing but the code of views has changed.
     views: Option<BTreeSet<String>>,
+    /// Whether the file of a lesson, a scenario or a view has changed.
+    changes_lessons: bool,
 }
 
 /// The jobs that check these files.
@@ -56,6 +58,8 @@ impl Plan {
             Self { lesson: only_lesson(changed), views: Modules::read()?.redrawn_by(changed), ..Self::default() };
         plan.add_stage("native");
         for file in changed {
+            plan.changes_lessons |=
+                ["static/lessons/", "static/scenarios/", "crates/views/"].iter().any(|start| file.starts_with(start));
             plan.add_linters(file);
             match packages.owner(file) {
                 Some((name, inside)) if inside.starts_with("tests") => {
@@ -135,6 +139,7 @@ impl Plan {
         match stage {
             "native" => {
                 options.packages = Some(self.packages.iter().cloned().collect());
+                options.samples_lessons = !self.changes_lessons;
                 options.lesson = self.lesson.clone();
                 options.views = self.views.clone().map(|views| Vec::from_iter(views).join(","));
             }
@@ -200,6 +205,13 @@ mod tests {
         assert_eq!(plan.lesson, None);
         assert!(plan.packages.contains("conform") && !plan.packages.contains("xtask"));
         assert_eq!(plan.options("wasm").unwrap().filters, ["api", "determinism"]);
+    }
+
+    #[test]
+    fn lessons_are_sampled_only_if_none_has_changed() {
+        let is_sampled = |changed| plan(changed).options("native").unwrap().samples_lessons;
+        assert!(is_sampled(&["crates/app/player/src/lib.rs"]));
+        assert!(!is_sampled(&["crates/app/player/src/lib.rs", "static/lessons/a.toml"]));
     }
 
     #[test]

@@ -10,7 +10,7 @@ use super::options::Options;
 use super::report::{self, Count};
 use super::stages::check;
 use super::{native, timings};
-use crate::{command, files, node_suite, npm, reference, wasm_target, workspace};
+use crate::{command, files, node_suite, npm, workspace};
 
 /// The sections of `tests/released/check.mjs`.
 pub const RELEASED_SECTIONS: [&str; 20] = [
@@ -144,7 +144,6 @@ pub fn playwright(options: &Options, folder: &str, tools: &[(&str, PathBuf)]) ->
     let reporters = if options.filters.is_empty() { "--reporter=dot,json" } else { "--reporter=list,json" };
     playwright.args(["test", "--config", folder, reporters]).env("PLAYWRIGHT_JSON_OUTPUT_FILE", &results);
     playwright.envs(tools.iter().cloned());
-    playwright.env("LOGARIUM_ENFORCE_BUDGETS", if reference::is(wasm_target::ensure()?)? { "1" } else { "0" });
     let status = command::status(playwright.args(options.playwright_arguments()))?;
     let json = files::read_text(&results).context("Playwright wrote no report")?;
     let count = report::playwright(&json);

@@ -56,6 +56,8 @@ pub const RULES: &[(&[&str], &[Check])] = &[
     (&["cli/", "tests/package/", "package"], &[Stage("scripts"), Stage("package")]),
     (&["tests/browser/areas.toml", "tests/browser/specs/"], &[Native(&["crates/build"])]),
     (&["tests/wasm/", "tests/node/", "tests/data/determinism/"], &[Stage("wasm")]),
+    (&["Cargo.lock", "package-lock.json", "static/licenses.txt"], &[Part("wasm", &["licenses"])]),
+    (&["tests/bench/"], &[Part("wasm", &["bench"])]),
     (&["tests/outside/"], &[Stage("outside")]),
     (&["tests/released/"], &[Stage("released"), SITE_READERS]),
     (&["tests/data/recordings/"], &[Native(&["tests/conform"])]),
