@@ -270,6 +270,7 @@ mod tests {
 
     fn explore(shares_waits: bool) -> Explorer {
         let text = r#"
+            name = "waits"
             cluster = { brokers = 3 }
             topic = [{ name = "orders", partitions = 1, replication_factor = 3 }]
             producer = [{ name = "app", configs = { acks = "1" }, workload = { topic = "orders", value = "x", every = "1 s" } }]
