@@ -5,6 +5,8 @@ mod points;
 
 use std::sync::OnceLock;
 
+use ui::loading::parsers::{FIGURE_COMPILER, LOADED_PARSERS};
+use ui::loading::parts::{self, Failed, Part};
 use views::{Definition, View};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -13,8 +15,6 @@ use crate::api::exports;
 use crate::element::tables as element;
 use crate::pages::tables::simulator::Simulator;
 use crate::pages::tables::{self as pages};
-use ui::loading::parsers::{FIGURE_COMPILER, LOADED_PARSERS};
-use ui::loading::parts::{self, Failed, Part};
 
 /// For scripts: loads a part by its name in `split/points.rs`.
 #[wasm_bindgen]

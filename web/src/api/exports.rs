@@ -3,6 +3,7 @@
 //! An export is always in the first download, so each only forwards to a table in one of [`ui::loading::parts`]. The scripts
 //! load that part before they call it.
 
+use ui::loading::parts::tables;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -10,7 +11,6 @@ use super::simulation::Simulation;
 use super::{
     assign, catalog, figures, find_failures, identify, import, key_file, keys, lesson, picture, poster, search,
 };
-use ui::loading::parts::tables;
 
 tables! {
     keys_api, LOADED_KEYS_API: &'static KeysApi;

@@ -7,12 +7,12 @@ use engine::InputError;
 use picture::Size;
 use player::{LessonRunner, Opening, Player, Poster, Sandbox};
 use serde_json::{Value, json};
+use ui::lesson::settings;
 use views::View;
 use wasm_bindgen::JsValue;
 
 use super::{catalog, error};
 use crate::pages::lesson::{page, sidebar};
-use ui::lesson::settings;
 
 /// The poster of the lesson with this text, and what the lesson loads before it opens, as JSON.
 ///

@@ -14,6 +14,7 @@ use engine::InputError;
 use figure::Figure;
 use player::figures::FigureError;
 use serde::Serialize;
+use ui::loading::parts::Part;
 use views::View;
 use yew::{Callback, Html};
 
@@ -21,7 +22,6 @@ use self::view::{FigureWidget, FigureWidgetProps};
 use super::content::{Content, Mount, Mounted, Rendered, Simulation};
 use super::host::Host;
 use super::tables;
-use ui::loading::parts::Part;
 
 /// What draws a figure: a key map or a simulation.
 pub trait Stage {

@@ -9,6 +9,7 @@ use std::rc::Rc;
 use embedding::options::Options;
 use engine::{InputError, Time, limits};
 use js_sys::{Array, Object};
+use ui::loading::parts::Part;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Element;
@@ -17,7 +18,6 @@ use super::content::{Content, Mount, Mounted, Simulation};
 use super::host::Host;
 use crate::api::error;
 use crate::element::tables;
-use ui::loading::parts::Part;
 
 /// One mounted widget. Freeing it removes the widget's content.
 #[wasm_bindgen]

@@ -8,10 +8,10 @@ use embedding::options::Options;
 use engine::InputError;
 use keymap::{Baseline, Controls, KeyMap, SettingError};
 use picture::{Action, ItemId, Size};
+use ui::figure::{OnAction, PictureFigure};
 use yew::{Callback, Html, Properties, component, html, use_callback, use_effect_with, use_force_update};
 
 use super::content::{Content, Mount, Mounted, Rendered, Simulation};
-use ui::figure::{OnAction, PictureFigure};
 
 /// Shows the keys that the attributes name.
 pub fn open(mount: &Mount) -> Mounted {

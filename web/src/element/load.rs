@@ -9,12 +9,12 @@ use embedding::options::{Options, Source, Steps};
 use embedding::{fallback, topic};
 use engine::{InputError, Moment, Scenario};
 use player::Opening;
-use views::View;
-
-use super::candidates::Candidates;
 use ui::loading::opening::{self, Opened};
 use ui::loading::parsers::{load_parsers, parsers};
 use ui::loading::shipped;
+use views::View;
+
+use super::candidates::Candidates;
 
 /// All that a widget needs to start, and to start again.
 #[derive(Clone, Debug)]

@@ -10,6 +10,9 @@ use engine::{Command, InputError};
 use picture::Action;
 use player::{LessonRunner, Opening, Player};
 use secrets::Dropped;
+use ui::lesson::handle::LessonHandle;
+use ui::loading::opening::write_link;
+use ui::session::{Rate, Subscription};
 use yew::{Callback, hook, use_effect_with, use_force_update};
 
 use super::candidates::Candidates;
@@ -18,9 +21,6 @@ use super::load::Loaded;
 use super::playback::{self, Clip};
 use super::reports;
 use crate::api::error;
-use ui::lesson::handle::LessonHandle;
-use ui::loading::opening::write_link;
-use ui::session::{Rate, Subscription};
 
 /// A shared handle; two are equal if they are of the same widget.
 #[derive(Clone)]

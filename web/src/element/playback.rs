@@ -7,7 +7,6 @@ use embedding::options::{Options, Steps};
 use engine::Time;
 use gloo_timers::callback::Timeout;
 use player::{LessonRunner, Player};
-
 use ui::lesson::handle::LessonHandle;
 use ui::session::{Rate, Session, Subscription};
 

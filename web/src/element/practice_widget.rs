@@ -6,15 +6,15 @@ use embedding::options::Options;
 use engine::InputError;
 use player::Player;
 use serde::Serialize;
+use ui::glossary::TermDialog;
+use ui::lesson::handle::LessonHandle;
+use ui::practice::handle::{Given, PracticeHandle, Report, use_practice};
+use ui::practice::view::PracticeView;
 use yew::{Callback, Html, Properties, classes, component, html};
 
 use super::content::{Content, Mount, Mounted, Rendered, Simulation};
 use super::host::Host;
 use super::running::{Driver, Running};
-use ui::glossary::TermDialog;
-use ui::lesson::handle::LessonHandle;
-use ui::practice::handle::{Given, PracticeHandle, Report, use_practice};
-use ui::practice::view::PracticeView;
 
 #[derive(Serialize)]
 struct PredictDetail<'a> {

@@ -6,11 +6,11 @@ use course::Answer;
 use engine::{Event, EventKind};
 use player::LessonEvent;
 use serde::Serialize;
+use ui::lesson::handle::LessonHandle;
+use ui::session::{Rate, Session, Subscription};
 
 use super::host::Host;
 use crate::api::simulation::DescribedEvent;
-use ui::lesson::handle::LessonHandle;
-use ui::session::{Rate, Session, Subscription};
 
 /// Events of the simulation that one frame reports; at high speed the oldest are left out.
 const EVENTS_MAX: usize = 200;

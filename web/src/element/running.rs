@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use engine::{Command, Event, InputError, Time, limits};
 use player::Player;
+use ui::session::Session;
 use wasm_bindgen::JsValue;
 
 use super::content::Simulation;
 use crate::api::simulation::DescribedEvent;
 use crate::api::{error, value};
-use ui::session::Session;
 
 /// What differs between a lesson, a practice item and a figure.
 pub trait Driver {

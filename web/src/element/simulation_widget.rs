@@ -5,15 +5,15 @@ use std::rc::Rc;
 use embedding::options::{Options, Steps};
 use engine::{Command, InputError};
 use player::LessonRunner;
+use ui::lesson::handle::Move;
+use ui::loading::parts::Part;
+use ui::session::Session;
 
 use super::content::{Content, Mount, Mounted, Rendered, Simulation};
 use super::load::load;
 use super::model::Model;
 use super::running::{Driver, Running};
 use super::view::{WidgetProps, WidgetView};
-use ui::lesson::handle::Move;
-use ui::loading::parts::Part;
-use ui::session::Session;
 
 /// Loads what the attributes name and shows it.
 pub async fn open(mount: Mount) -> Mounted {

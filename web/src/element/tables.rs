@@ -7,14 +7,14 @@ use course::Settings;
 use embedding::options::{Options, adopt_figure_file};
 use engine::InputError;
 use player::figures::FigureError;
+use ui::loading::parts::{Task, tables};
+use ui::session::Session;
 use wasm_bindgen::JsValue;
 use yew::Html;
 
 use super::content::{Mount, Mounted};
 use super::figure_widget::{self, Stage, State};
 use super::{handle, key_widget, practice_widget, simulation_widget, view};
-use ui::loading::parts::{Task, tables};
-use ui::session::Session;
 
 /// What other pages use without the simulator.
 pub struct Widget {

@@ -5,12 +5,6 @@ use std::rc::Rc;
 use course::{Panel, Settings};
 use embedding::options::{Options, Steps};
 use embedding::settings;
-use views::View;
-use yew::{AttrValue, Callback, Html, Properties, component, html, use_callback, use_state_eq};
-
-use super::model::{Model, use_model};
-use crate::element::tables;
-use crate::pages::lesson::panels::lesson_panel;
 use ui::controls;
 use ui::drawer::Tab;
 use ui::figure::{BarParts, Figure, Offered, TimeBar, ViewTabs};
@@ -30,6 +24,12 @@ use ui::panels::log::Log;
 use ui::panels::strip::HashStrip;
 use ui::session::Session;
 use ui::statistics;
+use views::View;
+use yew::{AttrValue, Callback, Html, Properties, component, html, use_callback, use_state_eq};
+
+use super::model::{Model, use_model};
+use crate::element::tables;
+use crate::pages::lesson::panels::lesson_panel;
 
 /// More view tabs than this do not fit a phone, and become a drop-down list.
 const TABS_MAX: usize = 3;

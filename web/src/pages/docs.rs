@@ -4,13 +4,12 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use course::docs::{self, DocPage, GROUPS, Pictures};
+use ui::loading::data;
+use ui::router::{Location, Route};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
 use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_state};
-
-use ui::loading::data;
-use ui::router::{Location, Route};
 
 /// Properties of [`DocsPage`].
 #[derive(Clone, Debug, PartialEq, Properties)]

@@ -13,6 +13,11 @@ use embedding::draft;
 use engine::InputError;
 use player::{Opening, Sandbox};
 use playground::embed::Embed;
+use ui::controls::{Choice, Segments, Select, TextField, copy};
+use ui::figure::export::FigureDownloads;
+use ui::loading::shipped;
+use ui::router::{AddressBar, Location, Route};
+use ui::{share, store, unsaved};
 use wasm_bindgen::JsCast;
 use yew::virtual_dom::VTag;
 use yew::{
@@ -21,11 +26,6 @@ use yew::{
 };
 
 use super::lesson;
-use ui::controls::{Choice, Segments, Select, TextField, copy};
-use ui::figure::export::FigureDownloads;
-use ui::loading::shipped;
-use ui::router::{AddressBar, Location, Route};
-use ui::{share, store, unsaved};
 
 /// What the form needs to know about the content that is picked.
 struct Content {

@@ -3,10 +3,9 @@
 use std::rc::Rc;
 
 use course::Glossary;
-use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_state};
-
 use ui::glossary::load;
 use ui::prose;
+use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_state};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct GlossaryProps {

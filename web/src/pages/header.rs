@@ -2,17 +2,16 @@
 
 use std::rc::Rc;
 
+use ui::icons::Icon;
+use ui::notices::TRADEMARK;
+use ui::router::{Location, Route};
+use ui::theme::Theme;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, Node};
 use yew::{
     Callback, FocusEvent, Html, KeyboardEvent, Properties, Reducible, component, html, use_effect_with, use_node_ref,
     use_reducer, use_state_eq,
 };
-
-use ui::icons::Icon;
-use ui::notices::TRADEMARK;
-use ui::router::{Location, Route};
-use ui::theme::Theme;
 
 const LABS: [(Route, &str); 3] =
     [(Route::Keys, "Key lab"), (Route::Assign, "Assignment lab"), (Route::Size, "Sizing lab")];

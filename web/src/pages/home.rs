@@ -7,15 +7,15 @@ pub mod sandbox_tab;
 mod showcase;
 
 use ::course::index::TOUR;
-use yew::{Callback, Html, component, html, use_effect_with, use_state, use_state_eq};
-
-use self::showcase::Showcase;
-use crate::pages::tables;
 use ui::figure::icon;
 use ui::lesson::progress;
 use ui::loading::data;
 use ui::loading::parts::{Part, lazy};
 use ui::router::{Location, Route};
+use yew::{Callback, Html, component, html, use_effect_with, use_state, use_state_eq};
+
+use self::showcase::Showcase;
+use crate::pages::tables;
 
 const FIRST_LESSON: &str = "log-not-queue";
 const ARROW: &str = "M3 8h10M9 4l4 4-4 4";

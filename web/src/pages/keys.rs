@@ -19,6 +19,8 @@ mod share;
 mod stored;
 mod table;
 
+use ui::controls::{Choice, Segments};
+use ui::router::{AddressBar, Location, Route, Watch};
 use units::grouped;
 use yew::{Callback, Html, Properties, component, html, use_force_update, use_memo, use_node_ref, use_state_eq};
 
@@ -38,8 +40,6 @@ use self::progress::progress;
 use self::share::SharePanel;
 use self::stored::{OnReload, use_stored_lab};
 use self::table::KeyTable;
-use ui::controls::{Choice, Segments};
-use ui::router::{AddressBar, Location, Route, Watch};
 
 /// The lab of an open page. It follows the address, and its jobs end when it is dropped.
 struct OpenLab {

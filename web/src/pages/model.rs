@@ -3,9 +3,8 @@
 //! Lists are read from data: the clients from the catalogue, the simplifications from a generated file.
 
 use serde::Deserialize;
-use yew::{Html, component, html, use_effect_with, use_state};
-
 use ui::loading::data;
+use yew::{Html, component, html, use_effect_with, use_state};
 
 /// What the engine does, by topic.
 const SIMULATED: &[(&str, &str)] = &[

@@ -7,16 +7,16 @@ use course::own::{Layout, check_size};
 use course::{FileError, Index, LinkScenario, Shared};
 use engine::InputError;
 use player::Diagnostic;
+use ui::lesson::handle::LessonHandle;
+use ui::loading::opening;
+use ui::notices::Notices;
+use ui::router::{Location, Route};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Event, File, HtmlInputElement};
 use yew::{Html, Properties, TargetCast, component, html, use_effect_with, use_state};
 
 use super::dropped;
 use super::lesson::{LessonView, Loaded};
-use ui::lesson::handle::LessonHandle;
-use ui::loading::opening;
-use ui::notices::Notices;
-use ui::router::{Location, Route};
 
 /// Give [`OpenPage`] a new `key` for each file.
 #[derive(Clone, Debug, PartialEq, Properties)]

@@ -24,6 +24,8 @@ mod status;
 mod toolbar;
 
 use engine::InputError;
+use ui::router::{AddressBar, Location, Watch};
+use ui::session::{Rate, use_selector};
 use yew::{
     AttrValue, Html, Properties, component, html, use_callback, use_effect_with, use_memo, use_state, use_state_eq,
 };
@@ -32,8 +34,6 @@ use address::Wanted;
 use handle::Playground;
 use progress::ProgressDialog;
 use screen::Screen;
-use ui::router::{AddressBar, Location, Watch};
-use ui::session::{Rate, use_selector};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct PlayProps {

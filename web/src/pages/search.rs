@@ -4,6 +4,9 @@ use std::rc::Rc;
 
 use course_search::{Entry, FILES, Search, Target};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
+use ui::icons::Icon;
+use ui::loading::data;
+use ui::router::{Location, Route};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlDialogElement, HtmlElement, HtmlInputElement};
@@ -13,9 +16,6 @@ use yew::{
 };
 
 use crate::pages::tables;
-use ui::icons::Icon;
-use ui::loading::data;
-use ui::router::{Location, Route};
 
 const DIALOG: &str = "search-dialog";
 const EXAMPLES: &str = "Describe a symptom such as “duplicate messages”, paste a log line, or name a config.";

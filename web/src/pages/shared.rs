@@ -1,11 +1,11 @@
 //! Parses a share link and opens it in its lesson or in the playground.
 
+use ui::loading::parsers::parsers;
+use ui::loading::parts::{Part, lazy};
 use yew::{AttrValue, Html, Properties, component, html};
 
 use super::lesson::LessonPage;
 use crate::pages::tables;
-use ui::loading::parsers::parsers;
-use ui::loading::parts::{Part, lazy};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct SharedProps {

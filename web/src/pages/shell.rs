@@ -1,5 +1,9 @@
 //! The frame around every page, which follows the address and shows the page that it names.
 
+use ui::loading::parts::{Part, lazy, use_loaded};
+use ui::router::{AddressBar, Location, Route, VISIT, Watch};
+use ui::share;
+use ui::unsaved::Unsaved;
 use wasm_bindgen::JsCast;
 use yew::{Html, MouseEvent, component, hook, html, use_effect_with, use_memo, use_mut_ref, use_state};
 
@@ -9,10 +13,6 @@ use super::home::HomePage;
 use super::not_found::NotFoundPage;
 use super::search::SearchDialog;
 use crate::pages::tables;
-use ui::loading::parts::{Part, lazy, use_loaded};
-use ui::router::{AddressBar, Location, Route, VISIT, Watch};
-use ui::share;
-use ui::unsaved::Unsaved;
 
 /// Renders the app in place of the content of `root`.
 pub fn start(root: web_sys::Element) {

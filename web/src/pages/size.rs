@@ -7,15 +7,14 @@ mod cost;
 use engine::InputError;
 use picture::{Action, Size};
 use sizelab::{FIELDS, FRIENDLY_COUNTS, Plan, Sizing};
-use yew::{
-    AttrValue, Callback, Html, InputEvent, TargetCast, UseStateHandle, component, html, use_callback, use_memo,
-    use_state,
-};
-
 use ui::controls::{TextField, unique_name};
 use ui::figure::PictureFigure;
 use ui::notices::Notices;
 use ui::router::{AddressBar, Location, Route, Watch};
+use yew::{
+    AttrValue, Callback, Html, InputEvent, TargetCast, UseStateHandle, component, html, use_callback, use_memo,
+    use_state,
+};
 
 /// The end of the slider: far more than one topic needs, so that the cost shows.
 const SLIDER_MAX: u32 = 1_000;

@@ -6,9 +6,8 @@ pub(crate) mod simulator;
 pub(crate) mod tools;
 
 use engine::InputError;
-use yew::{Callback, Html};
-
 use ui::loading::parts::{Part, tables};
+use yew::{Callback, Html};
 
 /// Renders the site.
 pub type Shell = fn(web_sys::Element);

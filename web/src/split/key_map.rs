@@ -2,9 +2,8 @@
 
 use keymap::{KeyMap, SettingError};
 use picture::{Action, Picture, Size};
-use yew::{Html, html};
-
 use ui::figure::{PictureFigure, PictureFigureProps};
+use yew::{Html, html};
 
 type Figure = fn(PictureFigureProps) -> Html;
 type Draw = fn(&KeyMap, Size) -> Picture;

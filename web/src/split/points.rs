@@ -2,6 +2,10 @@
 #![cfg_attr(feature = "split", allow(unsafe_code))]
 
 use player::Interpreter;
+use ui::loading::parsers::{PARSERS, Parsers};
+use ui::loading::parts::Failed;
+use ui::share;
+use ui::tables::{Panels, SAVING_CODE, Saving};
 use views::{Definition, View};
 
 use crate::api::exports::{API, Api, FAILURES_API, FailuresApi, KEYS_API, KeysApi};
@@ -12,10 +16,6 @@ use crate::pages::tables::course::{COURSE, Course};
 use crate::pages::tables::lesson_page::{LESSON_PAGE, LessonPage};
 use crate::pages::tables::simulator::{SIMULATOR, Simulator};
 use crate::pages::tables::{self as pages, Shell};
-use ui::loading::parsers::{PARSERS, Parsers};
-use ui::loading::parts::Failed;
-use ui::share;
-use ui::tables::{Panels, SAVING_CODE, Saving};
 
 /// The tables of everything that parses TOML, Markdown or share links.
 pub struct Parsing {

@@ -1,6 +1,5 @@
 //! The functions that shared components call in a [part](crate::loading::parts) that loads later.
 
-use crate::saving::{Format, Request};
 use course::{Panel, Settings};
 use picture::{Picture, Theme};
 use wasm_bindgen::JsValue;
@@ -10,6 +9,7 @@ use super::drawer::SessionPanelProps;
 use super::session::Session;
 use crate::figure::export::PAGE;
 use crate::loading::parts::{Task, tables};
+use crate::saving::{Format, Request};
 
 type SaveTask = Task<Result<(), JsValue>>;
 

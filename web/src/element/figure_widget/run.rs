@@ -9,6 +9,11 @@ use picture::Action;
 use player::Player;
 use player::figures::{FigureError, FigureRun};
 use slices::Slices;
+use ui::figure::{Figure, TimeBar};
+use ui::frame_loop;
+use ui::loading::opening::write_link;
+use ui::loading::parts::{Part, lazy};
+use ui::session::{Session, Subscription};
 use yew::{Callback, html};
 
 use super::{Pieces, Stage, State};
@@ -16,11 +21,6 @@ use crate::element::content::Simulation;
 use crate::element::playback::Clip;
 use crate::element::running::{Driver, Running};
 use crate::element::{reports, tables, view};
-use ui::figure::{Figure, TimeBar};
-use ui::frame_loop;
-use ui::loading::opening::write_link;
-use ui::loading::parts::{Part, lazy};
-use ui::session::{Session, Subscription};
 
 struct RunStage {
     state: Rc<State>,

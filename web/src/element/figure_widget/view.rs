@@ -5,6 +5,10 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use picture::Size;
+use ui::controls::{Choice, Segments};
+use ui::figure::export::ExportMenu;
+use ui::figure::observe::use_resize;
+use ui::notices::Notices;
 use web_sys::HtmlElement;
 use yew::{
     AttrValue, Callback, Html, NodeRef, Properties, component, html, use_effect_with, use_force_update, use_memo,
@@ -12,10 +16,6 @@ use yew::{
 };
 
 use super::{Pieces, Stage, State};
-use ui::controls::{Choice, Segments};
-use ui::figure::export::ExportMenu;
-use ui::figure::observe::use_resize;
-use ui::notices::Notices;
 
 /// The height follows the width once that has stopped changing for this long.
 const RESIZE_MS: u32 = 80;

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use assignlab::Settings;
+use ui::controls::TextField;
 use yew::{AttrValue, Callback, Html, UseStateHandle, component, html, use_state};
 
 use super::figure::AssignmentFigure;
-use ui::controls::TextField;
 
 /// The assignors of the bench, as a link of the lab names them.
 const SHOWN: &str = "server-uniform,server-uniform-4.0.0";

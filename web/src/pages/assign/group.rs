@@ -4,10 +4,10 @@
 //! one applies to the whole history.
 
 use assignlab::{Change, Member, Plan, Subscription, Topic};
+use ui::controls::TextField;
 use yew::{AttrValue, Callback, Html, html};
 
 use super::lab::{Lab, View};
-use ui::controls::TextField;
 
 /// Names for new topics.
 const TOPICS: [&str; 8] = ["orders", "payments", "shipments", "refunds", "customers", "prices", "stock", "invoices"];

@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use assignlab::{Change, Member, Plan, SAMPLES, Step};
+use ui::controls::{Choice, Select, copy};
 use web_sys::HtmlInputElement;
 use yew::{
     AttrValue, Callback, FocusEvent, Html, MouseEvent, Properties, TargetCast, classes, component, html, use_state_eq,
 };
 
 use super::lab::{Lab, View};
-use ui::controls::{Choice, Select, copy};
 
 /// Consumers that get a button to remove them here. All of them have one in the list of consumers.
 const LEAVERS: usize = 6;

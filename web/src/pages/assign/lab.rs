@@ -6,9 +6,8 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use assignlab::{Assignor, Change, History, Plan, Refused, SAMPLES, Settings};
-use yew::{AttrValue, Callback, MouseEvent};
-
 use ui::router::{Location, Route};
+use yew::{AttrValue, Callback, MouseEvent};
 
 /// The maximum undo depth.
 const UNDO_MAX: usize = 50;

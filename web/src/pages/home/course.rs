@@ -5,6 +5,11 @@ use std::rc::Rc;
 
 use course::IndexEntry;
 use player::Preview;
+use ui::figure::icon;
+use ui::icons::Icon;
+use ui::lesson::progress;
+use ui::loading::data;
+use ui::router::{Location, Route};
 use wasm_bindgen_futures::spawn_local;
 use yew::{Callback, Html, component, hook, html, use_effect_with, use_state};
 
@@ -12,11 +17,6 @@ use super::cards::{self, Card, Chapter, Completion};
 use super::{ARROW, lesson_address};
 use crate::pages::search;
 use crate::pages::tables;
-use ui::figure::icon;
-use ui::icons::Icon;
-use ui::lesson::progress;
-use ui::loading::data;
-use ui::router::{Location, Route};
 
 /// The course and the user's progress in it.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -2,12 +2,11 @@
 
 use keymap::{Baseline, KeyMap, Mapping};
 use picture::{Action, ItemId, Size, tween};
-use wasm_bindgen_futures::spawn_local;
-use yew::{Html, Properties, component, html, use_callback, use_mut_ref, use_state_eq};
-
 use ui::figure::SavableFigure;
 use ui::figure::export::Attributes;
 use ui::theme;
+use wasm_bindgen_futures::spawn_local;
+use yew::{Html, Properties, component, html, use_callback, use_mut_ref, use_state_eq};
 
 /// How far the keys have slid in the first frame.
 const HEAD_START: f32 = 0.3;

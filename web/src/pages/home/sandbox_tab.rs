@@ -2,13 +2,12 @@
 
 use engine::InputError;
 use player::{LessonRunner, Player, Sandbox};
-use wasm_bindgen_futures::spawn_local;
-use yew::{Html, Properties, component, html, use_callback, use_effect_with, use_state};
-
 use ui::figure::{Figure, icon};
 use ui::lesson::handle::LessonHandle;
 use ui::loading::{prefetch, shipped};
 use ui::session::{Rate, use_selector};
+use wasm_bindgen_futures::spawn_local;
+use yew::{Html, Properties, component, html, use_callback, use_effect_with, use_state};
 
 enum State {
     Unopened,

@@ -1,6 +1,8 @@
 //! The card with the three live tabs. Each keeps its state, but only the open one has a figure.
 
 use player::Sandbox;
+use ui::figure::icon;
+use ui::loading::parts::{Part, lazy};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::{Callback, Html, component, html, use_state_eq};
@@ -8,8 +10,6 @@ use yew::{Callback, Html, component, html, use_state_eq};
 use super::keys_tab::KeysTab;
 use super::{ARROW, lesson_address};
 use crate::pages::tables;
-use ui::figure::icon;
-use ui::loading::parts::{Part, lazy};
 
 struct Tab {
     id: &'static str,

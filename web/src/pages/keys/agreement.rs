@@ -4,11 +4,11 @@
 
 use std::rc::Rc;
 
+use ui::controls::{Choice, Segments};
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_state_eq};
 
 use super::Measure;
 use super::lab::{Outcome, Shared};
-use ui::controls::{Choice, Segments};
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct AgreementProps {

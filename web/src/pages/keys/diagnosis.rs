@@ -2,12 +2,12 @@
 
 use keylab::{ConfigLine, Diagnosis, Writer};
 use picture::{Action, ItemId, Size};
+use ui::controls::copy;
+use ui::figure::SavableFigure;
 use units::{count, grouped};
 use yew::{Html, Properties, component, html, use_callback, use_state};
 
 use super::lab::Shared;
-use ui::controls::copy;
-use ui::figure::SavableFigure;
 
 /// Notes and skipped lines that are listed.
 const NOTES_MAX: usize = 20;

@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use keylab::{Comparison, Plan};
 use picture::{Action, ItemId, Size};
+use ui::controls::{Choice, Segments, Select};
+use ui::figure::SavableFigure;
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_callback, use_force_update, use_mut_ref};
 
 use super::lab::{Outcome, Shared};
-use ui::controls::{Choice, Segments, Select};
-use ui::figure::SavableFigure;
 
 /// Choices whose labels are longer than this together are offered as a menu.
 const SEGMENT_LETTERS_MAX: usize = 22;

@@ -3,6 +3,7 @@
 //! The lab does the filtering and sorting, in time slices.
 
 use keylab::{Filter, Order, Place};
+use ui::controls::TextField;
 use web_sys::{HtmlInputElement, SubmitEvent};
 use yew::{
     AttrValue, Callback, Html, InputEvent, KeyboardEvent, MouseEvent, Properties, TargetCast, component, html,
@@ -11,7 +12,6 @@ use yew::{
 
 use super::lab::{Lab, Outcome, Shared};
 use super::load::{chosen_place, place_choice};
-use ui::controls::TextField;
 
 /// The row of filters. `shown` is the number of keys in the table.
 pub fn filters(lab: &Lab, outcome: &Shared<Outcome>, filter: &Filter, shown: usize) -> Html {

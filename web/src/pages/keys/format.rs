@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use keylab::{Column, Format, Header, KeyEncoding, Layout, ParseOptions, Parsed};
+use ui::controls::{Choice, Select};
 use web_sys::HtmlInputElement;
 use yew::{AttrValue, Callback, Event, Html, TargetCast, html};
 
 use super::lab::Lab;
-use ui::controls::{Choice, Select};
 
 /// The options for the input's format. Each automatic choice says what it detected.
 pub fn format_options(lab: &Lab, parse: &ParseOptions, parsed: Option<&Parsed>) -> Html {

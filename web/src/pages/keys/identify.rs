@@ -5,6 +5,8 @@ use std::rc::Rc;
 
 use keylab::{Diagnosis, Example, limits::SAMPLE_FILE_BYTES_MAX};
 use slices::Slices;
+use ui::frame_loop::time_slice;
+use ui::store;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{ClipboardEvent, DragEvent, HtmlInputElement, HtmlTextAreaElement};
@@ -17,8 +19,6 @@ use super::diagnosis::{DiagnosisFigure, Fix, details};
 use super::job::{TYPING_MS, next_task, sleep, slice_ms, unreadable};
 use super::lab::{Lab, Shared, Source, TYPED_BYTES_MAX};
 use super::stored::use_stored_input;
-use ui::frame_loop::time_slice;
-use ui::store;
 
 /// The names of the inputs in the tab's storage.
 const RECORDS: &str = "records";

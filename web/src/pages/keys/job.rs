@@ -7,12 +7,12 @@ use std::cell::Cell;
 use js_sys::{Array, Promise, Uint8Array};
 use keylab::{Export, ExportOptions, Order, Parsed, Parser, Plan, Progress, Settings};
 use slices::Slices;
+use ui::controls::save_blob;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
 use super::lab::{Lab, Outcome, Phase, Rows, Shared, Source, Step, View};
-use ui::controls::save_blob;
 
 /// The length of a time slice. Input stays responsive, and shorter slices lose a tenth of the time to yielding.
 const SLICE_MS: f64 = 32.0;

@@ -5,12 +5,12 @@
 use std::rc::Rc;
 
 use keylab::{Filter, Load, Order, Place, Plan, Share};
+use ui::controls::{Choice, Select};
 use yew::{AttrValue, Callback, Html, Properties, UseStateHandle, component, html, use_state_eq};
 
 use super::lab::{Lab, Outcome, Shared};
 use super::moves::bar;
 use super::{Measure, grouped};
-use ui::controls::{Choice, Select};
 
 /// Up to this many partitions get a row each.
 const ROWS_MAX: usize = 48;

@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use keylab::Settings;
 use partitioner::Client;
+use ui::controls::TextField;
 use web_sys::HtmlInputElement;
 use yew::{
     AttrValue, Callback, Html, InputEvent, KeyboardEvent, Properties, TargetCast, component, html, use_state,
@@ -14,7 +15,6 @@ use yew::{
 
 use super::lab::Lab;
 use super::sentence;
-use ui::controls::TextField;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct PlanProps {

@@ -3,6 +3,7 @@
 //! Nothing is uploaded.
 
 use keylab::Settings;
+use ui::controls::copy;
 use web_sys::HtmlInputElement;
 use yew::{
     Callback, Event, FocusEvent, Html, MouseEvent, Properties, TargetCast, UseStateHandle, component, html,
@@ -10,7 +11,6 @@ use yew::{
 };
 
 use super::lab::{Lab, View};
-use ui::controls::copy;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ShareProps {

@@ -2,12 +2,12 @@
 //!
 //! Keys are often personal data, so they go into session storage, which ends with the tab.
 
-use yew::{Html, hook, html, use_memo};
-
-use super::lab::{Lab, Source};
 use ui::router::{AddressBar, Location, Route};
 use ui::store::{self, Refused};
 use ui::unsaved::use_unload_warning;
+use yew::{Html, hook, html, use_memo};
+
+use super::lab::{Lab, Source};
 
 const KEYS: &str = "keys";
 const SETTINGS: &str = "key-settings";

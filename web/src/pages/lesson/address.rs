@@ -2,7 +2,6 @@
 
 use course::index::TOUR;
 use player::LessonRunner;
-
 use ui::router::{AddressBar, Location, Route};
 
 /// The lesson's index in the tour, if the learner is on it.

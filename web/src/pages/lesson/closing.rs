@@ -5,14 +5,14 @@ use std::rc::Rc;
 use course::index::TOUR;
 use course::{Act, Index};
 use player::LessonRunner;
-use yew::{Callback, Html, Properties, component, html};
-
-use super::{address, sharing};
 use ui::icons::Icon;
 use ui::lesson::handle::{LessonHandle, use_lesson};
 use ui::lesson::step::Onward;
 use ui::lesson::takeaway::takeaway;
 use ui::router::{AddressBar, Location, Route};
+use yew::{Callback, Html, Properties, component, html};
+
+use super::{address, sharing};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct ClosingProps {

@@ -6,12 +6,12 @@ use std::rc::Rc;
 use course::Index;
 use engine::InputError;
 use player::Opening;
-use views::View;
-
-use super::{LessonProps, index};
 use ui::lesson::handle::LessonHandle;
 use ui::lesson::progress;
 use ui::loading::opening::{self, Opened};
+use views::View;
+
+use super::{LessonProps, index};
 
 /// A lesson that is ready to show.
 #[derive(Clone, Debug, PartialEq)]

@@ -8,6 +8,14 @@ use course::index::TOUR;
 use engine::Scenario;
 use picture::Action;
 use player::GoalState;
+use ui::drawer::{DrawerAction, DrawerState, Tab};
+use ui::figure::{Figure, Legend, Offered, TimeBar, ViewTabs};
+use ui::icons::Icon;
+use ui::lesson::drawer::Drawer;
+use ui::lesson::handle::{LessonHandle, use_lesson};
+use ui::lesson::progress;
+use ui::lesson::step::StepCard;
+use ui::notices::Notices;
 use yew::{
     AttrValue, Html, Properties, classes, component, hook, html, use_callback, use_effect_with, use_node_ref,
     use_reducer_eq, use_state, use_state_eq,
@@ -17,14 +25,6 @@ use super::closing::{Closing, act_counter, onward};
 use super::load::Loaded;
 use super::sidebar::{Expansion, Sidebar};
 use super::{address, sharing};
-use ui::drawer::{DrawerAction, DrawerState, Tab};
-use ui::figure::{Figure, Legend, Offered, TimeBar, ViewTabs};
-use ui::icons::Icon;
-use ui::lesson::drawer::Drawer;
-use ui::lesson::handle::{LessonHandle, use_lesson};
-use ui::lesson::progress;
-use ui::lesson::step::StepCard;
-use ui::notices::Notices;
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct LessonViewProps {

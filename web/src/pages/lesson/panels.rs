@@ -1,9 +1,6 @@
 //! Maps a panel's name in a lesson file to its component.
 
 use course::{Panel, Settings};
-use yew::{Html, html};
-
-use crate::pages::assign::AssignorBench;
 use ui::panels::counter::Counter;
 use ui::panels::hash_steps::HashSteps;
 use ui::panels::key_bytes::KeyBytes;
@@ -11,6 +8,9 @@ use ui::panels::residue_wheel::ResidueWheel;
 use ui::panels::sign_rules::SignRules;
 use ui::panels::terminal::Terminal;
 use ui::session::Session;
+use yew::{Html, html};
+
+use crate::pages::assign::AssignorBench;
 
 /// The panel that a lesson opens; `None` for a name that stands for a view.
 pub fn lesson_panel(panel: Panel, session: &Session, settings: &Settings) -> Option<Html> {

@@ -4,8 +4,6 @@ use std::cell::RefCell;
 
 use course::{LinkScenario, LinkWriter, Shared};
 use playground::embed::Embed;
-use yew::{AttrValue, Callback, Html, Properties, component, html, use_mut_ref, use_state};
-
 use ui::controls::copy;
 use ui::figure::export::{Attributes, ExportMenu, run_of};
 use ui::icons::Icon;
@@ -14,6 +12,7 @@ use ui::loading::opening::write_link;
 use ui::router::{Location, Route};
 use ui::session::{Rate, Subscription, use_session};
 use ui::share;
+use yew::{AttrValue, Callback, Html, Properties, component, html, use_mut_ref, use_state};
 
 /// The link to what is on screen now.
 fn link(lesson: &LessonHandle, writer: &mut LinkWriter) -> String {

@@ -4,6 +4,12 @@ use std::rc::Rc;
 
 use course::{Control, Lesson};
 use player::LessonRunner;
+use ui::figure::export::open_embed_page;
+use ui::icons::Icon;
+use ui::lesson::handle::{LessonHandle, use_lesson};
+use ui::lesson::progress;
+use ui::lesson::question::verdict;
+use ui::lesson::settings::{SettingFields, applies_to, comparison};
 use web_sys::HtmlElement;
 use yew::{
     Callback, Html, KeyboardEvent, MouseEvent, NodeRef, Properties, Reducible, UseReducerHandle, component, html,
@@ -12,12 +18,6 @@ use yew::{
 
 use super::closing::act_item;
 use super::sharing::{self, CopyLink, PlaygroundLink};
-use ui::figure::export::open_embed_page;
-use ui::icons::Icon;
-use ui::lesson::handle::{LessonHandle, use_lesson};
-use ui::lesson::progress;
-use ui::lesson::question::verdict;
-use ui::lesson::settings::{SettingFields, applies_to, comparison};
 
 /// The number of settings that are visible without "More settings".
 const VISIBLE_MAX: usize = 2;

@@ -3,12 +3,12 @@
 use engine::InputError;
 use playground::Opening;
 use playground::examples::{EXAMPLES, Example};
+use ui::loading::opening;
+use ui::router::{AddressBar, Location, Route};
 use views::View;
 
 use super::handle::Playground;
 use super::last_run::LastRun;
-use ui::loading::opening;
-use ui::router::{AddressBar, Location, Route};
 
 /// What to open.
 #[derive(Clone, Debug, PartialEq)]

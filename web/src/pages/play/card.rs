@@ -5,6 +5,10 @@ use std::rc::Rc;
 use engine::Command;
 use picture::{Action, Area, MoveId, Segment, Size};
 use playground::cards::{self, Card, Row};
+use ui::figure::observe::use_resize;
+use ui::figure::{LibraryPicker, place_beside};
+use ui::icons::Icon;
+use ui::session::{Rate, use_selector};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::{
@@ -14,10 +18,6 @@ use yew::{
 
 use super::handle::Playground;
 use super::sheets::Sheet;
-use ui::figure::observe::use_resize;
-use ui::figure::{LibraryPicker, place_beside};
-use ui::icons::Icon;
-use ui::session::{Rate, use_selector};
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct CardsProps {

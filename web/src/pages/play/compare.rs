@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use course::Side;
 use playground::compare::{Difference, differences};
+use ui::controls::{Choice, Select};
+use ui::session::{Rate, use_selector};
 use yew::{AttrValue, Callback, Html, component, html, use_state_eq};
 
 use super::handle::PlaygroundProps;
-use ui::controls::{Choice, Select};
-use ui::session::{Rate, use_selector};
 
 /// A list for each possible difference. Choosing in one resets the others.
 #[component]

@@ -4,12 +4,12 @@ use engine::InputError;
 use import::Pasted;
 use import::file::{self, FileText, is_scenario};
 use playground::Opening;
+use ui::controls::save_file;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::UseReducerDispatcher;
 
 use super::handle::Playground;
 use super::sheets::{SheetAction, SheetState};
-use ui::controls::save_file;
 
 /// The format of a saved scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,7 +2,13 @@
 
 use std::rc::Rc;
 
-use crate::pages::failure_search::{PanelProps, Variation};
+use ui::controls::unique_name;
+use ui::figure::observe::use_width;
+use ui::icons::Icon;
+use ui::loading::parts::{Part, lazy};
+use ui::router::{AddressBar, Location, Watch};
+use ui::session::{Rate, use_selector, use_session};
+
 use engine::{InputError, Scenario, Time};
 use failures::{Fault, Finding};
 use gloo_timers::callback::Timeout;
@@ -16,13 +22,8 @@ use yew::{
 };
 
 use super::handle::Playground;
+use crate::pages::failure_search::{PanelProps, Variation};
 use crate::pages::tables;
-use ui::controls::unique_name;
-use ui::figure::observe::use_width;
-use ui::icons::Icon;
-use ui::loading::parts::{Part, lazy};
-use ui::router::{AddressBar, Location, Watch};
-use ui::session::{Rate, use_selector, use_session};
 
 /// How much of a run plays before its first fault.
 const LEAD_IN_US: u64 = 2_000_000;

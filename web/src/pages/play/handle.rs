@@ -10,14 +10,14 @@ use player::Player;
 use playground::examples::EXAMPLES;
 use playground::recording::{Recording, StoredRecording};
 use playground::{Opening, Workbench};
-use yew::Properties;
-
-use super::address::Wanted;
-use super::last_run::LastRun;
 use ui::frame_loop::time_slice;
 use ui::session::{Rate, Session, Subscription};
 use ui::unsaved::{self, Work};
 use ui::{share, store};
+use yew::Properties;
+
+use super::address::Wanted;
+use super::last_run::LastRun;
 
 /// Work that is done within this time shows no progress.
 const AT_ONCE_MS: f64 = 150.0;

@@ -4,9 +4,8 @@ use std::rc::Rc;
 
 use engine::event::EventKind;
 use engine::timeline::{BranchInfo, TimedCommand};
-use yew::{Callback, Html, Properties, component, html};
-
 use ui::session::{Rate, Session, use_selector};
+use yew::{Callback, Html, Properties, component, html};
 
 /// Commands that are listed. Older ones are in the event log.
 const COMMANDS_MAX: usize = 40;

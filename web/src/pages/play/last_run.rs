@@ -4,7 +4,6 @@
 //! to `logarium.earlier-runs`, so every tab's latest run is in one of the two.
 
 use course::link::without_secrets;
-
 use ui::share::REMEMBERED;
 use ui::store::{self, Refused};
 

@@ -3,14 +3,14 @@
 use std::rc::Rc;
 
 use course::Panel;
+use ui::drawer::{Dock, DrawerState, SessionPanel, Tab, use_inspector_for_selection};
+use ui::panels::breaks::Breaks;
+use ui::panels::terminal::Terminal;
 use yew::{Callback, Html, Properties, UseReducerHandle, component, html};
 
 use super::handle::Playground;
 use super::history::History;
 use super::status::StatusLine;
-use ui::drawer::{Dock, DrawerState, SessionPanel, Tab, use_inspector_for_selection};
-use ui::panels::breaks::Breaks;
-use ui::panels::terminal::Terminal;
 
 const TERMINAL: Tab = Tab::Panel(Panel::Terminal);
 const TABS: [Tab; 8] =

@@ -7,6 +7,8 @@ use engine::{InputError, Scenario};
 use gloo_timers::callback::Interval;
 use import::file::{self, FileText};
 use import::{Pasted, Skipped};
+use ui::frame_loop::time_slice;
+use ui::unsaved::use_unload_warning;
 use units::count;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
@@ -18,8 +20,6 @@ use yew::{
 
 use super::files;
 use crate::pages::dropped;
-use ui::frame_loop::time_slice;
-use ui::unsaved::use_unload_warning;
 
 /// Skipped lines that are listed. The others are counted.
 const SKIPPED_MAX: usize = 100;

@@ -1,10 +1,10 @@
 //! The progress of long work, with a button to cancel it.
 
+use ui::session::{Rate, use_selector};
 use yew::{Callback, Html, component, html};
 
 use super::dialog::Dialog;
 use super::handle::PlaygroundProps;
-use ui::session::{Rate, use_selector};
 
 /// A modal dialog that is shown while work is pending.
 #[component]

@@ -5,6 +5,9 @@ mod steps;
 
 use player::Player;
 use playground::recording::{Caption, Recording};
+use ui::controls::{Choice, Select};
+use ui::session::{Rate, use_selector};
+use ui::unsaved::{self, Unsaved, Work};
 use views::View;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement, HtmlTextAreaElement};
@@ -16,9 +19,6 @@ use yew::{
 use super::handle::Playground;
 use finish::Finish;
 use steps::Steps;
-use ui::controls::{Choice, Select};
-use ui::session::{Rate, use_selector};
-use ui::unsaved::{self, Unsaved, Work};
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct RecorderProps {

@@ -6,6 +6,9 @@ use course::LinkScenario;
 use playground::Opening;
 use playground::examples::{EXAMPLES, Example};
 use serde::Deserialize;
+use ui::controls::{Choice, Select};
+use ui::loading::data;
+use ui::notices::TRADEMARK;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::{
@@ -17,9 +20,6 @@ use super::files::{self, Format};
 use super::handle::Playground;
 use super::last_run;
 use super::sheets::{Sheet, SheetAction, SheetsProps};
-use ui::controls::{Choice, Select};
-use ui::loading::data;
-use ui::notices::TRADEMARK;
 
 #[component]
 pub fn Scenarios(SheetsProps { playground, state, .. }: &SheetsProps) -> Html {

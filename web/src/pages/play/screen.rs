@@ -4,6 +4,10 @@ use std::rc::Rc;
 
 use engine::Scenario;
 use picture::Action;
+use ui::drawer::{DrawerAction, DrawerState, Tab};
+use ui::figure::{Figure, Legend, TimeBar};
+use ui::icons::Icon;
+use ui::session::{Rate, use_selector};
 use yew::{
     Callback, DragEvent, Html, Properties, UseReducerHandle, UseStateSetter, classes, component, hook, html,
     use_callback, use_effect_with, use_node_ref, use_reducer, use_reducer_eq, use_state_eq,
@@ -19,10 +23,6 @@ use super::sheets::{Sheet, SheetAction, SheetState, Sheets};
 use super::status::Problems;
 use super::toolbar::Toolbar;
 use crate::pages::dropped;
-use ui::drawer::{DrawerAction, DrawerState, Tab};
-use ui::figure::{Figure, Legend, TimeBar};
-use ui::icons::Icon;
-use ui::session::{Rate, use_selector};
 
 /// The whole page below the site's header. A file can be dropped anywhere on it.
 #[component]

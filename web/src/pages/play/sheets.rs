@@ -5,6 +5,7 @@ use std::rc::Rc;
 use engine::{InputError, Scenario};
 use import::file::FileText;
 use playground::{Change, Entity, Opening};
+use ui::unsaved::use_unload_warning;
 use yew::{AttrValue, Callback, Html, Properties, Reducible, UseReducerHandle, component, html, use_callback};
 
 use super::compare::ComparePicker;
@@ -15,7 +16,6 @@ use super::scenario_text::ScenarioText;
 use super::scenarios::Scenarios;
 use crate::pages::play::editor::{CommandPicker, ConfigEditor};
 use crate::pages::play::paste::PasteDialog;
-use ui::unsaved::use_unload_warning;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Sheet {

@@ -6,14 +6,14 @@ use picture::Action;
 use player::Player;
 use playground::examples::{EXAMPLES, Example};
 use playground::{Report, Workbench};
-use yew::{AttrValue, Callback, Html, component, html, use_callback};
-
-use super::files;
-use super::handle::{Playground, PlaygroundProps};
 use ui::controls::{Choice, Select};
 use ui::figure::export::{ExportMenu, run_of};
 use ui::icons::Icon;
 use ui::session::{Rate, use_selector};
+use yew::{AttrValue, Callback, Html, component, html, use_callback};
+
+use super::files;
+use super::handle::{Playground, PlaygroundProps};
 
 /// The maximum number of names in the focus picker.
 const FOCI_MAX: usize = 200;

@@ -2,13 +2,6 @@
 
 use gloo_events::{EventListener, EventListenerOptions};
 use playground::Workbench;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, KeyboardEvent};
-use yew::{Callback, Html, MouseEvent, Properties, component, html, use_effect_with, use_node_ref};
-
-use super::handle::Playground;
-use super::sheets::Sheet;
-use super::status::FocusPicker;
 use ui::controls::copy;
 use ui::dropdown::Dropdown;
 use ui::figure::observe::use_width;
@@ -16,6 +9,13 @@ use ui::figure::{Offered, ViewTabs, icon};
 use ui::icons::Icon;
 use ui::session::{Rate, use_selector};
 use ui::share;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, KeyboardEvent};
+use yew::{Callback, Html, MouseEvent, Properties, component, html, use_effect_with, use_node_ref};
+
+use super::handle::Playground;
+use super::sheets::Sheet;
+use super::status::FocusPicker;
 
 /// Below this width the view tabs become a drop-down list.
 const TABS_WIDTH_MIN: u32 = 1_080;

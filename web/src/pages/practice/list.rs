@@ -3,12 +3,11 @@
 use course::Progress;
 use engine::InputError;
 use practice::{Catalog, Entry, Section, Status};
-use yew::{Html, component, html, use_effect_with, use_state};
-
 use ui::icons::Icon;
 use ui::lesson::progress;
 use ui::practice::handle::catalog;
 use ui::router::{Location, Route};
+use yew::{Html, component, html, use_effect_with, use_state};
 
 #[component]
 pub fn PracticeList() -> Html {

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use ui::loading::parts::Task;
+
 use crate::pages::home::cards::{self, Chapter, Completion};
 use crate::pages::search;
-use ui::loading::parts::Task;
 
 /// The functions that read the whole course.
 pub struct Course {

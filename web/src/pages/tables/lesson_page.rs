@@ -1,12 +1,12 @@
 //! The table of [`ui::loading::parts::Part::LessonPage`].
 
+use ui::loading::parts::{Part, lazy};
+use ui::router::{Location, Route, VISIT};
 use yew::{Html, html};
 
 use crate::pages::glossary::GlossaryPage;
 use crate::pages::lesson::{self, Place};
 use crate::pages::shared::SharedPage;
-use ui::loading::parts::{Part, lazy};
-use ui::router::{Location, Route, VISIT};
 
 /// The site's pages that need the simulator but no tools.
 pub struct LessonPage {

@@ -1,12 +1,12 @@
 //! The table of [`ui::loading::parts::Part::Simulator`].
 
 use player::Sandbox;
-use yew::{Html, html};
-
-use crate::pages::home::sandbox_tab::SandboxTab;
 use ui::glossary::TermDialog;
 use ui::overlay::Overlay;
 use ui::router::Location;
+use yew::{Html, html};
+
+use crate::pages::home::sandbox_tab::SandboxTab;
 
 /// Entry points to the simulator.
 pub struct Simulator {

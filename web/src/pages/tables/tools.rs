@@ -1,5 +1,10 @@
 //! The table of [`ui::loading::parts::Part::Tools`].
 
+use ui::drawer::SessionPanel;
+use ui::panels::differences::Differences;
+use ui::panels::strip::HashStrip;
+use ui::router::{Location, Route, VISIT};
+use ui::tables::Panels;
 use yew::{AttrValue, Html, html};
 
 use crate::pages::assign::AssignPage;
@@ -13,11 +18,6 @@ use crate::pages::open::OpenPage;
 use crate::pages::play::PlayPage;
 use crate::pages::practice::{PracticeList, PracticePage};
 use crate::pages::size::SizePage;
-use ui::drawer::SessionPanel;
-use ui::panels::differences::Differences;
-use ui::panels::strip::HashStrip;
-use ui::router::{Location, Route, VISIT};
-use ui::tables::Panels;
 
 /// Entry points to everything that a lesson does not need.
 pub struct Tools {

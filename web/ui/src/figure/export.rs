@@ -2,7 +2,6 @@
 //!
 //! The home page's key map uses it, so the menu must not depend on the simulator.
 
-use crate::saving::{Format, Page, Request, Source};
 use picture::Theme;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
@@ -14,6 +13,7 @@ use crate::dropdown::{Dropdown, set_open};
 use crate::figure::{fonts, icon};
 use crate::loading::parts::{Part, lazy};
 use crate::router::{AddressBar, Location, Route};
+use crate::saving::{Format, Page, Request, Source};
 use crate::session::Session;
 use crate::tables;
 

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use crate::variation;
-use crate::variation::Protocol;
 use engine::group::GroupType;
 use engine::scenario::{ConsumerSpec, ShareConsumerSpec};
 use engine::snapshot::{ClientProcess, ConsumerSnapshot};
 use engine::{Command, Duration};
 
 use crate::actions::{Offer, State, Verb, faults};
+use crate::variation;
+use crate::variation::Protocol;
 
 /// A consumer that is slowed down takes this much longer for each record.
 const SLOWDOWN: Duration = Duration::from_secs(3);

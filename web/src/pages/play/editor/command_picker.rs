@@ -2,14 +2,14 @@
 
 use playground::commands::{self, Entry, Field, Form, Kind, Prefill, REFUSED_BY_KAFKA, Section};
 use playground::{Change, Entity};
+use ui::controls::{Choice, unique_name};
+use ui::icons::Icon;
+use ui::session::Session;
 use yew::{Callback, Html, MouseEvent, Properties, SubmitEvent, component, html, use_effect_with, use_node_ref};
 
 use super::OnChange;
 use super::input::{FAILED_INPUT, Input, error_text, focus, keep_keys, search_field};
 use super::store::{Store, use_store};
-use ui::controls::{Choice, unique_name};
-use ui::icons::Icon;
-use ui::session::Session;
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct CommandPickerProps {

@@ -4,6 +4,8 @@ use std::rc::Rc;
 
 use playground::Entity;
 use playground::configs::{self, Edit, Owner, Row, Sheet, When};
+use ui::controls::{Choice, Segments, Select, unique_name};
+use ui::session::{Rate, Session, use_selector};
 use yew::{
     AttrValue, Html, MouseEvent, Properties, SubmitEvent, classes, component, html, use_effect_with, use_node_ref,
 };
@@ -11,8 +13,6 @@ use yew::{
 use super::OnChange;
 use super::input::{FAILED_INPUT, Input, error_text, focus, keep_keys, search_field};
 use super::store::{Store, use_store};
-use ui::controls::{Choice, Segments, Select, unique_name};
-use ui::session::{Rate, Session, use_selector};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct ConfigEditorProps {

@@ -3,11 +3,10 @@
 use std::rc::Rc;
 
 use engine::InputError;
+use ui::controls::{Choice, Select};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::{AttrValue, Callback, Html, InputEvent, KeyboardEvent, NodeRef, TargetCast, html};
-
-use ui::controls::{Choice, Select};
 
 /// A value that is typed or chosen.
 #[derive(Default)]

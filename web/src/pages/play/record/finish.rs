@@ -2,15 +2,15 @@
 
 use playground::embed::inline_lesson;
 use playground::recording::Export;
+use ui::controls::{copy, save_file};
+use ui::session::{Rate, use_selector};
+use ui::share;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, MouseEvent, TargetCast, UseStateSetter, component, html, use_state_eq};
 
 use super::SectionProps;
 use crate::pages::play::files::safe_name;
 use crate::pages::play::handle::Playground;
-use ui::controls::{copy, save_file};
-use ui::session::{Rate, use_selector};
-use ui::share;
 
 /// The result of the last button press.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -2,13 +2,13 @@
 
 use player::Player;
 use playground::recording::{RecordedStep, Recording};
+use ui::session::{Rate, use_selector};
 use wasm_bindgen_futures::spawn_local;
 use yew::{Callback, Html, MouseEvent, component, html};
 
 use super::{SectionProps, caption_fields, view_picker};
 use crate::pages::play::address::Wanted;
 use crate::pages::play::handle::Playground;
-use ui::session::{Rate, use_selector};
 
 /// The steps in the order of their moments.
 #[component]
