@@ -93,7 +93,7 @@ fn with_simulator<T>((simulator, rest): (&'static Simulator, T)) -> T {
     rest
 }
 
-async fn load_view(view: View) -> Result<(&'static Simulator, &'static Definition), Failed> {
+async fn load_view(view: View) -> Result<(&'static Simulator, &'static Definition), points::Failed> {
     match view {
         View::Keys => points::keys().await,
         View::Producer => points::producer().await,

@@ -3,7 +3,6 @@
 
 use player::Interpreter;
 use ui::loading::parsers::{PARSERS, Parsers};
-use ui::loading::parts::Failed;
 use ui::share;
 use ui::tables::{Panels, SAVING_CODE, Saving};
 use views::{Definition, View};
@@ -58,6 +57,15 @@ fn install() {
         view.install(view.code());
     }
     Interpreter::CODE.install();
+}
+
+/// A point's code could not be downloaded.
+pub struct Failed;
+
+impl From<Failed> for ui::loading::parts::Failed {
+    fn from(_: Failed) -> Self {
+        Self
+    }
 }
 
 #[cfg(feature = "split")]
