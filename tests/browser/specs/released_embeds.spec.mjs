@@ -21,6 +21,17 @@ test("attributes open the act that they fit, at the start and when they are set 
   expect(await heard(page)).not.toContainEqual(expect.objectContaining({ kind: "error" }));
 });
 
+test("a late attribute keeps the time, and a topic's new name must be free", async ({ course }) => {
+  const widget = await course(tag('lesson="first-offset"'));
+  await widget.evaluate((element) => (element.seek(3), element.setAttribute("client", "librdkafka")));
+  expect(await shown(widget)).toMatchObject({ act: "two-groups" });
+  expect(await timeOf(widget)).toBe(3000);
+
+  await widget.evaluate((element) => void Object.assign(element, { lesson: "server-side-assignors", client: null, topic: "payments" }));
+  const { scenario } = await shown(widget);
+  expect(scenario.full.topic.filter(({ name }) => name === "payments")).toHaveLength(1);
+});
+
 test("a command opens the act that it fits, unless somebody has acted or an act is named", async ({ course }) => {
   const widget = await course(tag('lesson="grow-the-topic"'));
   await act(widget, { do: "create_topic", topic: "other" });

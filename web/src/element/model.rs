@@ -190,7 +190,9 @@ impl Model {
             return self.apply_changes(&before);
         }
         if let Some(index) = candidates.better_for_attributes(&self.options()) {
-            return self.change_act(index);
+            let now = self.options();
+            let sets_playback = (before.time, before.autoplay) != (now.time, now.autoplay);
+            return if sets_playback { self.change_act(index) } else { self.continue_in_act(index) };
         }
         let result = self.apply_changes(&before);
         candidates.mark_untouched(&self.lesson());
@@ -211,7 +213,14 @@ impl Model {
         }
         let better = before.session().read(|player| candidates.better_for_command(&self.options(), player, command));
         let Some(index) = better else { return Ok(false) };
-        let moved_to = before.session().read(|player| candidates.moved_to(player));
+        self.continue_in_act(index)?;
+        Ok(true)
+    }
+
+    /// Changes the act, and keeps the time that the page has chosen and whether it plays.
+    fn continue_in_act(&self, index: usize) -> Result<(), InputError> {
+        let before = self.lesson();
+        let moved_to = before.session().read(|player| self.0.candidates.moved_to(player));
         let was_playing = before.session().read(Player::is_playing);
         self.change_act(index)?;
         if let Some(time) = moved_to {
@@ -222,7 +231,7 @@ impl Model {
         } else if !self.lesson().session().read(Player::is_playing) {
             self.play();
         }
-        Ok(true)
+        Ok(())
     }
 
     fn change_act(&self, candidate: usize) -> Result<(), InputError> {

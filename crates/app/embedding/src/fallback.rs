@@ -83,12 +83,22 @@ fn attribute_fit(opening: &Opening) -> Fit {
     if opening.settings != Settings::default() && check_settings(opening).is_err() {
         return Fit::Refused;
     }
+    if repeats_a_topic(opening) {
+        return Fit::Refused;
+    }
     // A focus may be meant for a later act of the main path.
     let is_shown = |act: &Act| opening.act.as_ref().map_or(!act.deeper, |id| act.id == *id);
     match &opening.focus {
         Some(name) if narrowed(opening, &is_shown).check_focus(name).is_err() => Fit::UnknownName,
         _ => Fit::Full,
     }
+}
+
+/// The attribute `topic` may have given the first topic the name of another.
+fn repeats_a_topic(opening: &Opening) -> bool {
+    let scenario = opening.scenarios[&first_act(opening).scenario].chosen();
+    let Some((first, others)) = scenario.topics.split_first() else { return false };
+    others.iter().any(|topic| topic.name == first.name)
 }
 
 /// Validates the scenario of every side. Unlike opening the lesson, this needs no view and simulates nothing.
