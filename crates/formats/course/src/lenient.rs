@@ -95,9 +95,10 @@ pub(crate) fn normalize_field(field: &str, value: &mut Value) {
         ("choices" | "coordinators" | "offsets", _) => None,
         (_, Value::String(text)) if DURATION_FIELDS.contains(&field) => strict_duration(text).map(Value::from),
         ("bandwidth" | "batch_size" | "value_size", Value::String(text)) if units::may_mean_bits(text) => None,
-        ("bandwidth", Value::String(text)) => {
-            units::parse_rate(text, SECOND).map(|rate| format!("{} B", rate.amount()).into())
-        }
+        ("bandwidth", Value::String(text)) => match units::parse_rate(text, SECOND) {
+            Some(Rate::Bytes(bytes)) => Some(format!("{bytes} B").into()),
+            _ => units::parse_size(text).map(|bytes| format!("{bytes} B").into()),
+        },
         ("batch_size", Value::String(text)) => {
             units::parse_size(text.trim_end_matches("/s")).map(|bytes| format!("{bytes} B").into())
         }
@@ -218,6 +219,7 @@ mod tests {
         for line in [
             "duration = '1,5,0 ms'",
             "cluster.brokers = [{ id = 1, bandwidth = '100 Mb/s' }]",
+            "cluster.brokers = [{ id = 1, bandwidth = '50 records/s' }]",
             "duration = '0.5 us'",
             "cluster.configs = { a.b = 1, 'a.b' = 2 }",
         ] {
