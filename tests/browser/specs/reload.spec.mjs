@@ -65,6 +65,29 @@ test("the playground warns about an unused paste and about other branches", asyn
   await expect.poll(() => warnsBeforeUnload(page)).toBe(false);
 });
 
+test("a pasted cluster without commands is kept when an example replaces it", async ({ page }) => {
+  await openPlayground(page);
+  await fromScenarios(page, /^Paste/);
+  await page.getByRole("dialog").getByRole("textbox").fill("bootstrap.servers=localhost:9092\nacks=1");
+  await page.getByRole("button", { name: "Build this cluster" }).click();
+  await expect.poll(() => page.evaluate(() => localStorage.getItem("logarium.play"))).not.toBeNull();
+  expect(await earlierRuns(page)).toBeNull();
+  await page.goto("#/play?scenario=online-shop");
+  await expect.poll(() => earlierRuns(page)).not.toBeNull();
+});
+
+test("a link with keys does not displace the user's own", async ({ page }) => {
+  const keys = page.getByRole("textbox", { name: /^Your keys/ });
+  await page.goto("#/keys");
+  await keys.fill("user-1");
+  await expect.poll(() => page.evaluate(() => sessionStorage.getItem("logarium.keys"))).toBe("user-1");
+  await page.goto("#/keys?v=1&clients=java&counts=12&format=comma&header=no&encoding=int32&key=1&count=none&keys=da327303NDIKLTcK");
+  await expect(keys).toHaveValue(/42/);
+  await page.goBack();
+  await page.reload();
+  await expect(keys).toHaveValue("user-1");
+});
+
 test("the key lab keeps keys, settings and records, but no text with a secret", async ({ page }) => {
   const keys = page.getByRole("textbox", { name: /^Your keys/ });
   const records = page.getByLabel("Keys with their partitions");

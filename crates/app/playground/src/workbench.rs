@@ -22,6 +22,7 @@ use player::{Player, Position};
 use secrets::Dropped;
 
 use crate::Change;
+use crate::examples::Example;
 use crate::recording::{self, Recording};
 pub use current::current_setup;
 use history::History;
@@ -56,6 +57,17 @@ impl Workbench {
     /// Whether something has been opened.
     pub fn is_open(&self) -> bool {
         self.history.has_begun()
+    }
+
+    /// Whether the run has commands, or a scenario that the site does not ship.
+    pub fn has_own_work(&self, player: &Player) -> bool {
+        let run = player.timeline(0);
+        let scenario = run.scenario();
+        let is_shipped_file = self.setup.file.as_ref().is_some_and(|(_, file)| **file == *scenario);
+        let is_example =
+            Example::find(&scenario.name).is_some_and(|example| Opening::of_example(example).scenario == *scenario);
+        let is_untouched = run.commands().is_empty() && (is_shipped_file || is_example);
+        self.is_open() && !is_untouched
     }
 
     /// What the open scenario is called.

@@ -44,13 +44,19 @@ pub fn use_stored_input(name: &'static str, source: Option<Source>) -> OnReload 
 /// Stores the keys of the lab's first screen with their settings.
 #[hook]
 pub fn use_stored_lab(lab: Lab) -> OnReload {
-    let on_reload = use_stored_input(KEYS, lab.own_input().filter(|_| !lab.is_input_from_link()));
+    // A link's keys are in the address, and must not displace the user's own.
+    let is_from_link = lab.is_input_from_link();
+    let on_reload = *use_memo((lab.own_input(), is_from_link), |(source, is_from_link)| {
+        if *is_from_link { OnReload::NothingToRestore } else { store_input(KEYS, source.as_ref()) }
+    });
+    use_unload_warning(matches!(on_reload, OnReload::Lost(_)));
     let settings = (on_reload == OnReload::Restored).then(|| lab.view().settings.to_link());
     use_memo(settings, |settings| {
+        let Some(settings) = settings else { return };
         // If this fails, the keys come back with the default settings.
-        let _ = store::set_in_tab(SETTINGS, settings.as_deref());
+        let _ = store::set_in_tab(SETTINGS, Some(settings));
         // A link in the address would replace what is stored.
-        if settings.is_some() && Location::current().route == Route::Keys && !super::is_identifying() {
+        if Location::current().route == Route::Keys && !super::is_identifying() {
             Location::new(Route::Keys).replace();
         }
     });

@@ -190,7 +190,7 @@ impl Playground {
     /// Opens a scenario.
     pub fn open(&self, opening: Opening) -> Result<(), InputError> {
         // If nothing is open, opening the stored run may have failed or been cancelled.
-        if self.has_commands() || !self.0.bench.borrow().is_open() {
+        if self.has_own_work() || !self.0.bench.borrow().is_open() {
             self.0.last_run.borrow_mut().set_aside();
         }
         self.update(|bench, player| bench.open(player, opening))
@@ -198,14 +198,14 @@ impl Playground {
 
     /// Opens a link. `scenario` is the one that it names.
     pub fn open_link(&self, shared: course::Shared, scenario: &Scenario) -> Result<(), InputError> {
-        if self.has_commands() {
+        if self.has_own_work() {
             self.0.last_run.borrow_mut().set_aside();
         }
         self.update(|bench, player| bench.open_link(player, shared, scenario))
     }
 
-    fn has_commands(&self) -> bool {
-        self.0.session.read(|player| !player.timeline(0).commands().is_empty())
+    fn has_own_work(&self) -> bool {
+        self.0.session.read(|player| self.0.bench.borrow().has_own_work(player))
     }
 
     /// Shows an error in the status line.
