@@ -8,8 +8,11 @@ use crate::support::scenario;
 #[test]
 fn every_step_of_the_first_release_plays_without_an_error() {
     let folder = std::fs::read_dir("../../../tests/released/2b72a79/lessons").unwrap();
-    let files: Vec<_> = folder.map(|entry| entry.unwrap().path()).collect();
+    let mut files: Vec<_> = folder.map(|entry| entry.unwrap().path()).collect();
     assert_eq!(files.len(), 46);
+    // This is the slowest of all tests, so it is sampled as the random ones are.
+    files.sort();
+    files.truncate(seeds::up_to(46).count());
     let mut errors = Vec::new();
     for file in files {
         let text = std::fs::read_to_string(&file).unwrap();

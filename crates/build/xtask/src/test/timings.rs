@@ -57,6 +57,9 @@ pub fn run_program(arguments: &[String]) -> Result<ExitCode> {
     // Documentation examples come through here too, from a temporary folder. They take no options.
     if Path::new(path).parent().is_some_and(|folder| folder.ends_with("deps")) {
         ask_libtest(&mut program);
+    } else {
+        // Rustdoc leaves this out when there is a runner, and the examples would then share a process.
+        program.env("RUSTDOC_DOCTEST_BIN_PATH", path);
     }
     let status = command::status(program.args(arguments))?;
     Ok(if status.success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
