@@ -122,7 +122,11 @@ pub fn parse_rate(text: &str, period: u64) -> Option<Rate> {
 /// Whether the unit is spelled as that of bits is, as in "100 Mb/s". The parser reads it as bytes.
 pub fn may_mean_bits(text: &str) -> bool {
     let unit = text.trim().trim_start_matches(is_numeral).trim_start();
-    matches!(unit.as_bytes(), [b'K' | b'M' | b'G' | b'T', b'b'] | [b'K' | b'M' | b'G' | b'T', b'b', b'/' | b' ', ..])
+    unit.starts_with("kb/")
+        || matches!(
+            unit.as_bytes(),
+            [b'K' | b'M' | b'G' | b'T', b'b'] | [b'K' | b'M' | b'G' | b'T', b'b', b'/' | b' ', ..]
+        )
 }
 
 /// Whether a character can be part of a number.
@@ -246,6 +250,7 @@ mod tests {
         ] {
             assert_eq!(parse_rate(text, period), expected, "{text}");
         }
+        assert_eq!(["512 kb/s", "512 kb"].map(may_mean_bits), [true, false]);
         assert_eq!(["100 Mb/s", "1Gb", "100 MB/s", "1 Mbytes"].map(may_mean_bits), [true, true, false, false]);
     }
 
