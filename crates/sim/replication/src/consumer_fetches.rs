@@ -5,6 +5,7 @@
 //! A fetch does not read a partition that it has found quiet, until the consumer moves or the partition is
 //! marked as changed. So whatever changes a leader's high watermark, log start offset or role must mark it.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
@@ -13,7 +14,6 @@ use protocol::heap;
 use protocol::ids::{Name, NodeId, Target, TopicPartition};
 use protocol::message::{EpochOffset, FetchPosition, FetchedPartition, Payload};
 use protocol::sorting::Order;
-use protocol::topic_names::CONSUMER_OFFSETS;
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::partition_map::search_partition;
 use runtime::queue::Timer;
@@ -29,8 +29,8 @@ use crate::throttle::Throttle;
 pub(crate) struct ConsumerFetches {
     /// By the consumer's number.
     readers: SmallMap<u32, Reader>,
-    /// Whether one of them has ever asked for `__consumer_offsets`. If not, a commit need not visit them all.
-    reads_offsets: bool,
+    /// The topics that they have ever asked for. A write to any other, such as a commit, need not visit them all.
+    topics: Rc<BTreeSet<Name>>,
 }
 
 /// What is known from a consumer's last fetch.
@@ -69,7 +69,16 @@ impl ConsumerFetches {
     }
 
     fn may_read(&self, partition: &TopicPartition) -> bool {
-        self.reads_offsets || *partition.topic != *CONSUMER_OFFSETS
+        self.topics.contains(&partition.topic)
+    }
+
+    /// Checkpoints share the set until a topic is added.
+    fn add_topics(&mut self, partitions: &[TopicPartition]) {
+        for partition in partitions {
+            if !self.may_read(partition) {
+                Rc::make_mut(&mut self.topics).insert(Rc::clone(&partition.topic));
+            }
+        }
     }
 
     /// Makes fetches read all their partitions again.
@@ -93,7 +102,7 @@ impl ConsumerFetches {
             // A restarted consumer has the same name and another number.
             self.readers.retain(|_, reader| reader.consumer != message.from);
             self.readers.insert(*sender, Reader::new(message, &from.partitions));
-            self.reads_offsets |= from.partitions.iter().any(|partition| *partition.topic == *CONSUMER_OFFSETS);
+            self.add_topics(&from.partitions);
         }
         let reader = self.readers.get_mut(sender).expect("it was just there");
         from.moved.iter().for_each(|index| reader.mark(*index));
@@ -326,5 +335,23 @@ fn without_records(partition: &TopicPartition, (high_watermark, last_stable_offs
         error: None,
         preferred_read_replica: None,
         diverging: None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{ConsumerFetches, TopicPartition};
+
+    #[test]
+    fn only_writes_to_requested_topics_visit_the_fetches() {
+        let partitions = ["__consumer_offsets", "orders", "payments"]
+            .map(|topic| TopicPartition { topic: topic.into(), partition: 0 });
+        let visited = |fetches: &ConsumerFetches| partitions.each_ref().map(|partition| fetches.may_read(partition));
+        let mut fetches = ConsumerFetches::default();
+        fetches.add_topics(&partitions[1..2]);
+        let checkpoint = fetches.clone();
+        fetches.add_topics(&partitions[..1]);
+        assert_eq!(visited(&checkpoint), [false, true, false]);
+        assert_eq!(visited(&fetches), [true, true, false]);
     }
 }
