@@ -88,13 +88,12 @@ impl ConsumerGroup {
 
     /// The earliest deadline of any member.
     pub fn next_due(&self) -> Option<Time> {
-        // This runs after every request, so it does not work out the reasons as `Timers::next` does.
-        let micros = |due: Option<Time>| due.unwrap_or(Time::MAX).0;
+        // This runs after every request, so the scan compares plain numbers.
         let mut first = Time::MAX.0;
         for member in self.members.values() {
-            let super::Timers { session, revocation, join, sync } = member.timers;
-            let revocation = revocation.map(|(due, _)| due);
-            first = first.min(micros(session)).min(micros(revocation)).min(micros(join)).min(micros(sync));
+            for (due, _) in member.timers.deadlines() {
+                first = first.min(due.unwrap_or(Time::MAX).0);
+            }
         }
         (first < Time::MAX.0).then_some(Time(first))
     }
@@ -131,17 +130,20 @@ impl ConsumerGroup {
 }
 
 impl super::Timers {
-    /// The timer that fires first.
-    fn next(&self) -> Option<(Time, RemovalReason)> {
-        let revocation = self.revocation.map(|(due, _)| due);
+    /// Each timer's deadline, with the reason for removing a member that misses it.
+    #[inline]
+    fn deadlines(&self) -> [(Option<Time>, RemovalReason); 4] {
         [
             (self.session, RemovalReason::SessionExpired),
-            (revocation, RemovalReason::RevocationTimeout),
+            (self.revocation.map(|(due, _)| due), RemovalReason::RevocationTimeout),
             (self.join, RemovalReason::RebalanceTimeout),
             (self.sync, RemovalReason::NeverSynced),
         ]
-        .into_iter()
-        .filter_map(|(due, reason)| due.map(|due| (due, reason)))
-        .min_by_key(|(due, _)| *due)
+    }
+
+    /// The timer that fires first.
+    fn next(&self) -> Option<(Time, RemovalReason)> {
+        let running = self.deadlines().into_iter().filter_map(|(due, reason)| due.map(|due| (due, reason)));
+        running.min_by_key(|(due, _)| *due)
     }
 }
