@@ -21,6 +21,12 @@ const ENTRIES_MAX: u64 = 4_900;
 const LARGE_BYTES_PER_ENTRY: u64 = 256;
 const LARGE_ENTRIES_MAX: u64 = 12 * CHECKPOINT_ENTRIES;
 
+/// The entries from a checkpoint to the next, given its size and the simulation's share of that.
+fn spacing(bytes: u64, simulation_bytes: u64) -> u64 {
+    let capped = (bytes / BYTES_PER_ENTRY).clamp(CHECKPOINT_ENTRIES, ENTRIES_MAX);
+    (simulation_bytes / LARGE_BYTES_PER_ENTRY).clamp(capped, LARGE_ENTRIES_MAX)
+}
+
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoint<O> {
     pub simulation: Simulation,
@@ -68,8 +74,7 @@ impl<O: Observer> Checkpoints<O> {
         let changed = checkpoint.simulation.bytes_beyond(Some(&before.simulation));
         checkpoint.bytes =
             heap::shared::<Checkpoint<O>>(1) + changed + checkpoint.observer.bytes_beyond(&before.observer);
-        let capped = (checkpoint.bytes / BYTES_PER_ENTRY).clamp(CHECKPOINT_ENTRIES, ENTRIES_MAX);
-        checkpoint.spacing = (changed / LARGE_BYTES_PER_ENTRY).clamp(capped, LARGE_ENTRIES_MAX);
+        checkpoint.spacing = spacing(checkpoint.bytes, changed);
         self.bytes += checkpoint.bytes;
         self.list.insert(index, Rc::new(checkpoint));
     }
@@ -198,5 +203,17 @@ impl<O: Observer> Timeline<O> {
         self.observer = checkpoint.observer;
         self.applied = checkpoint.applied;
         self.trace.clear();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::spacing;
+
+    #[test]
+    fn only_a_simulation_that_changes_megabytes_is_spaced_beyond_a_frame() {
+        let sizes = [10_000, 96_000, 1_000_000, 2_560_000, 50_000_000];
+        assert_eq!(sizes.map(|bytes| spacing(bytes, bytes)), [2_048, 4_000, 4_900, 10_000, 24_576]);
+        assert_eq!(spacing(50_000_000, 10_000), 4_900, "a large observer does not slow down seeks");
     }
 }
