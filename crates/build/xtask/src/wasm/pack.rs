@@ -58,46 +58,31 @@ pub fn plan(folder: &Path) -> Result<Packs> {
     Ok(Packs(packs))
 }
 
-/// The pack for a module that these parts use. What figures share with a large pack is kept out of that pack, in few
-/// files: each one costs a request and an instantiation.
+/// The pack for a module that these parts use. The earlier a part loads, the less it may get that it does not need.
 fn pack_name(users: &BTreeSet<&str>, bytes: u64) -> String {
-    if users.iter().all(|part| *part == "failures") {
-        return "failures".to_owned();
-    }
-    // The failure search comes on top of `tools`, so it has no say in where shared code goes.
-    let (figures, others): (BTreeSet<&str>, _) =
-        users.iter().filter(|part| **part != "failures").partition(|part| part.starts_with("figure"));
-    let name = pack_without_figures(&others, bytes);
-    match (figures.first().copied(), name.as_str()) {
-        (None, _) | (_, "shell" | "widget" | "shell-widget") => name,
-        (Some(first), "tools") => first.to_owned(),
-        (Some("figure"), _) => "figure-shared".to_owned(),
-        (_, "lesson" | "lesson-shared") => "lesson-shared".to_owned(),
-        (_, "lesson_widget") => "lesson_widget-shared".to_owned(),
-        _ if users.contains("home") => "home-shared".to_owned(),
-        _ => "simulator".to_owned(),
-    }
-}
-
-/// The earlier a part loads, the less it may get that it does not need.
-fn pack_without_figures(users: &BTreeSet<&str>, bytes: u64) -> String {
-    // `tools` needs nearly everything anyway.
-    let others: Vec<&str> = users.iter().copied().filter(|part| *part != "tools").collect();
+    let uses = |part: &str| users.contains(part);
+    // `tools` needs nearly everything anyway, and `failures` comes on top of it, so they have no say.
+    let deciding = users.iter().copied().filter(|part| !matches!(*part, "tools" | "failures"));
+    let (figures, others): (Vec<&str>, Vec<&str>) = deciding.partition(|part| part.starts_with("figure"));
     // The home page's tabs load the simulator and one of these views, and no lesson.
-    let is_for_a_tab = ["simulator", "group", "transaction"].iter().any(|part| users.contains(part));
-    let name = match others[..] {
-        [] => "tools",
-        [only] => only,
-        _ if users.contains("shell") && users.contains("widget") => "shell-widget",
-        _ if users.contains("shell") => "shell",
-        _ if users.contains("widget") => "widget",
-        ["lesson_page", "lesson_widget"] => "lesson",
-        [one, other] if bytes >= OWN_FILE_BYTES => return format!("{one}-{other}"),
-        _ if users.contains("home") => "home-shared",
-        _ if !is_for_a_tab && users.contains("lesson_page") && users.contains("lesson_widget") => "lesson-shared",
-        _ if is_for_a_tab || users.contains("lesson_page") || users.contains("lesson_widget") => "simulator",
+    let is_for_a_tab = uses("simulator") || uses("group") || uses("transaction");
+    let name = match (&figures[..], &others[..]) {
+        ([], []) if uses("tools") => "tools",
+        ([], []) => "failures",
+        ([], [owner]) | ([owner, ..], []) => *owner,
+        _ if uses("shell") && uses("widget") => "shell-widget",
+        _ if uses("shell") => "shell",
+        _ if uses("widget") => "widget",
+        ([], ["lesson_page", "lesson_widget"]) => "lesson",
+        ([], [one, other]) if bytes >= OWN_FILE_BYTES => return format!("{one}-{other}"),
+        // What figures share with a large pack stays out of it, in few files: each one costs a request.
+        _ if uses("figure") => "figure-shared",
+        (_, ["lesson_widget"]) => "lesson_widget-shared",
+        _ if uses("home") => "home-shared",
+        _ if !is_for_a_tab && uses("lesson_page") && uses("lesson_widget") => "lesson-shared",
+        _ if is_for_a_tab || !figures.is_empty() || uses("lesson_page") || uses("lesson_widget") => "simulator",
         // The tabs' views and `topic` are the largest, so they must not carry what only the others share.
-        _ if users.contains("topic") => "topic-shared",
+        _ if uses("topic") => "topic-shared",
         _ => "views-shared",
     };
     name.to_owned()
@@ -144,6 +129,7 @@ mod tests {
         assert_eq!(name("figure console tools"), "figure-shared");
         assert_eq!(name("figure_player home"), "home-shared");
         assert_eq!(name("figure_player lesson_page lesson_widget"), "lesson-shared");
+        assert_eq!(name("figure_player lesson_widget"), "lesson_widget-shared");
         assert_eq!(name("figure widget"), "widget");
     }
 
