@@ -95,6 +95,8 @@ fn play(opening: Opening, missing: &mut Vec<InputError>) -> Result<Vec<Vec<Findi
         if let Some(step) = runner.step().filter(|_| !runner.questions.is_asking).cloned() {
             player.pause();
             player.runs.go(runner.stage.taken.stop);
+            // No real time passes here, so a blend would keep showing the items of an earlier step.
+            player.viewport().cut();
             findings.extend(check_action(&step, &runner, &mut player));
             let flaws = prove_goal(&runner, &player, &mut |_, _, _| {});
             findings.extend(flaws.into_iter().map(|flaw| (Severity::Error, flaw)));

@@ -132,6 +132,23 @@ fn typing_the_command_of_the_next_step_counts_as_its_button() {
 }
 
 #[test]
+fn check_finds_a_menu_entry_that_an_earlier_step_did_not_offer() {
+    let text = r#"
+        title = "T"
+        scenario = "rebalance-pair"
+        view = "group"
+        [[step]]
+        caption = "Both poll."
+        action = { instant = true, run_to = "8 s" }
+        [[step]]
+        caption = "B polls again."
+        action = { label = "Stop", run_to = "10 s", commands = [{ do = "stop_poll", consumer = "B" }] }
+        goal = { task = "Resume B", hint = "Select B.", needs = { unread = "0" }, solution = ["Resume polling: consumer:B"], play = "2 s", within = "4 s" }
+    "#;
+    assert_eq!(check_lesson("mine", text.as_bytes(), &|name| Ok(scenario(name))).problems, []);
+}
+
+#[test]
 fn check_reports_a_goal_that_is_free_unreachable_or_loose() {
     let problems = |text: &str| check_lesson("mine", text.as_bytes(), &|name| Ok(scenario(name))).problems;
     assert_eq!(problems(FILE), []);
