@@ -2,7 +2,7 @@
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP } from "../lesson_page.mjs";
 import { seal } from "../links.mjs";
-import { card, clickItem, fromScenarios, node, openPlayground, tool } from "../playground_page.mjs";
+import { card, clickItem, fromScenarios, node, openPlayground, openTerminal, tool } from "../playground_page.mjs";
 
 test.use({ viewport: LAPTOP });
 
@@ -49,7 +49,7 @@ test("a stored run survives when its opening is cancelled", async ({ page }) => 
   await expect.poll(() => earlierRuns(page)).toBe(link);
 });
 
-test("the playground warns about an unused paste and about other branches", async ({ page }) => {
+test("the playground warns about other branches, an unused paste and the terminal's history", async ({ page }) => {
   await openPlayground(page);
   await kill(page, 1);
   await page.getByRole("slider").first().press("Home");
@@ -63,6 +63,14 @@ test("the playground warns about an unused paste and about other branches", asyn
   await expect.poll(() => warnsBeforeUnload(page)).toBe(true);
   await page.getByRole("button", { name: "Build this cluster" }).click();
   await expect.poll(() => warnsBeforeUnload(page)).toBe(false);
+
+  await openTerminal(page);
+  const terminal = page.getByRole("region", { name: "Terminal", exact: true });
+  await terminal.getByLabel("Command line").fill("echo hunter2 $((6 * 7))");
+  await terminal.getByLabel("Command line").press("Enter");
+  await expect(terminal.getByRole("log")).toContainText("hunter2 42");
+  await expect.poll(() => warnsBeforeUnload(page)).toBe(true);
+  expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toContain("hunter2");
 });
 
 test("a pasted cluster without commands is kept when an example replaces it", async ({ page }) => {
@@ -76,7 +84,7 @@ test("a pasted cluster without commands is kept when an example replaces it", as
   await expect.poll(() => earlierRuns(page)).not.toBeNull();
 });
 
-test("a link with keys does not displace the user's own", async ({ page }) => {
+test("a link with keys does not displace the user's own, and an opened file causes a warning", async ({ page }) => {
   const keys = page.getByRole("textbox", { name: /^Your keys/ });
   await page.goto("#/keys");
   await keys.fill("user-1");
@@ -86,6 +94,10 @@ test("a link with keys does not displace the user's own", async ({ page }) => {
   await page.goBack();
   await page.reload();
   await expect(keys).toHaveValue("user-1");
+  expect(await warnsBeforeUnload(page)).toBe(false);
+
+  await page.getByLabel("A file with keys").setInputFiles({ name: "keys.csv", mimeType: "text/csv", buffer: Buffer.from(RECORDS) });
+  await expect.poll(() => warnsBeforeUnload(page)).toBe(true);
 });
 
 test("the key lab keeps keys, settings and records, but no text with a secret", async ({ page }) => {

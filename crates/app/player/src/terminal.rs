@@ -160,6 +160,11 @@ impl Terminal {
         self.tabs.iter().any(Tab::has_work)
     }
 
+    /// Whether there are files, or any tab has a history.
+    pub fn holds_input(&self) -> bool {
+        self.shell().files().names().next().is_some() || self.tabs.iter().any(|tab| tab.shell.recall(1).is_some())
+    }
+
     /// Whether every tab is at its prompt.
     pub fn is_idle(&self) -> bool {
         self.tabs.iter().all(|tab| tab.foreground.is_none() && tab.typed.is_empty())
@@ -219,6 +224,16 @@ mod tests {
             .iter()
             .map(|(_, text)| text.as_str())
             .collect()
+    }
+
+    #[test]
+    fn the_history_of_a_hidden_tab_counts_as_input() {
+        let mut terminal = super::Terminal::default();
+        terminal.add_tab();
+        assert!(!terminal.holds_input());
+        terminal.shell_mut().remember("echo a");
+        terminal.select_tab(1);
+        assert!(terminal.holds_input());
     }
 
     #[test]

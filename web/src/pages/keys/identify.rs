@@ -18,7 +18,7 @@ use yew::{
 use super::diagnosis::{DiagnosisFigure, Fix, details};
 use super::job::{TYPING_MS, next_task, sleep, slice_ms, unreadable};
 use super::lab::{Lab, Shared, Source, TYPED_BYTES_MAX};
-use super::stored::use_stored_input;
+use super::stored::{Field, use_stored_input};
 
 /// The names of the inputs in the tab's storage.
 const RECORDS: &str = "records";
@@ -44,10 +44,10 @@ pub fn Identify(props: &IdentifyProps) -> Html {
         Shared::new(props.lab.own_input().unwrap_or_else(|| text_source(Example::TwoWriters.text())))
     });
     let own = use_state(|| store::get_in_tab(RECORDS).map(|text| Shared::new(text_source(text))));
-    let on_reload = use_stored_input(RECORDS, own.as_deref().cloned());
+    let on_reload = use_stored_input(RECORDS, Field::Own(own.as_deref().cloned()));
     let source = own.as_ref().unwrap_or(&inherited);
     let count = use_state(|| AttrValue::from(store::get_in_tab(PARTITION_COUNT).unwrap_or_default()));
-    use_stored_input(PARTITION_COUNT, (!count.is_empty()).then(|| Source::Typed((*count).clone())));
+    use_stored_input(PARTITION_COUNT, Field::Own((!count.is_empty()).then(|| Source::Typed((*count).clone()))));
     let chooser = use_node_ref();
     let is_empty = matches!(&**source, Source::Typed(text) if text.trim().is_empty());
     let (answer, is_busy) = use_answer((props.is_shown && !is_empty).then(|| (source.clone(), (*count).clone())));

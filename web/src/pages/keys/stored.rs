@@ -2,6 +2,7 @@
 //!
 //! Keys are often personal data, so they go into session storage, which ends with the tab.
 
+use presentation::key_lab::stored::check;
 use ui::router::{AddressBar, Location, Route};
 use ui::store::{self, Refused};
 use ui::unsaved::use_unload_warning;
@@ -11,17 +12,24 @@ use super::lab::{Lab, Source};
 
 const KEYS: &str = "keys";
 const SETTINGS: &str = "key-settings";
-/// A text is searched for secrets in one task, so it must be short.
-const TEXT_BYTES_MAX: usize = 512 << 10;
-/// The lines in which a table's header is expected.
-const HEADER_LINES: usize = 20;
+
+/// What a field holds.
+#[derive(Debug, PartialEq)]
+pub enum Field {
+    /// What the user has entered, if anything.
+    Own(Option<Source>),
+    /// A link's keys are in the address, and must not displace the user's own.
+    FromLink,
+}
 
 /// What a reload does to an input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OnReload {
-    /// There is no input, or it is a file, which the user still has.
+    /// There is no input, or it is in the address.
     NothingToRestore,
     Restored,
+    /// A page cannot open a file again by itself.
+    FileClosed,
     Lost(Refused),
 }
 
@@ -35,21 +43,20 @@ impl OnReload {
 
 /// Stores an input under a name whenever it changes.
 #[hook]
-pub fn use_stored_input(name: &'static str, source: Option<Source>) -> OnReload {
-    let on_reload = *use_memo(source, move |source| store_input(name, source.as_ref()));
-    use_unload_warning(matches!(on_reload, OnReload::Lost(_)));
+pub fn use_stored_input(name: &'static str, field: Field) -> OnReload {
+    let on_reload = *use_memo(field, move |field| match field {
+        Field::Own(source) => store_input(name, source.as_ref()),
+        Field::FromLink => OnReload::NothingToRestore,
+    });
+    use_unload_warning(matches!(on_reload, OnReload::Lost(_) | OnReload::FileClosed));
     on_reload
 }
 
 /// Stores the keys of the lab's first screen with their settings.
 #[hook]
 pub fn use_stored_lab(lab: Lab) -> OnReload {
-    // A link's keys are in the address, and must not displace the user's own.
-    let is_from_link = lab.is_input_from_link();
-    let on_reload = *use_memo((lab.own_input(), is_from_link), |(source, is_from_link)| {
-        if *is_from_link { OnReload::NothingToRestore } else { store_input(KEYS, source.as_ref()) }
-    });
-    use_unload_warning(matches!(on_reload, OnReload::Lost(_)));
+    let field = if lab.is_input_from_link() { Field::FromLink } else { Field::Own(lab.own_input()) };
+    let on_reload = use_stored_input(KEYS, field);
     let settings = (on_reload == OnReload::Restored).then(|| lab.view().settings.to_link());
     use_memo(settings, |settings| {
         let Some(settings) = settings else { return };
@@ -79,43 +86,11 @@ fn store_input(name: &str, source: Option<&Source>) -> OnReload {
     let text: &str = match source {
         Some(Source::Typed(text)) => text,
         Some(Source::Pasted(text)) => text,
-        Some(Source::File(_)) | None => return OnReload::NothingToRestore,
+        Some(Source::File(_)) => return OnReload::FileClosed,
+        None => return OnReload::NothingToRestore,
     };
     match check(text).and_then(|()| store::set_in_tab(name, Some(text))) {
         Ok(()) => OnReload::Restored,
         Err(refused) => OnReload::Lost(refused),
-    }
-}
-
-/// Whether a text may be stored. Hiding only its secrets could change its keys, and with them the results.
-fn check(text: &str) -> Result<(), Refused> {
-    if text.len() > TEXT_BYTES_MAX {
-        return Err(Refused::TooLarge);
-    }
-    let mut headings = text.lines().take(HEADER_LINES).flat_map(|line| line.split([',', ';', '|', '\t', ' ']));
-    if headings.any(secrets::is_secret_name) || secrets::redact(text).is_some() {
-        return Err(Refused::Secret);
-    }
-    Ok(())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{Refused, TEXT_BYTES_MAX, check};
-
-    #[test]
-    fn only_short_texts_without_secrets_are_stored() {
-        assert_eq!(check("key,partition\nalice,3\n"), Ok(()));
-        assert_eq!(check(&keylab::Example::TwoWriters.text()), Ok(()));
-        assert_eq!(check(&"a".repeat(TEXT_BYTES_MAX + 1)), Err(Refused::TooLarge));
-        let with_secrets = [
-            "$ kcat -C -X sasl.password=hunter2\nalice 3",
-            "Partition:3\talice\t{\"id\":1,\"token\":\"hunter2\"}",
-            "key,password\nalice,hunter2",
-            "postgres://alice:hunter2@db/orders",
-        ];
-        for text in with_secrets {
-            assert_eq!(check(text), Err(Refused::Secret), "{text}");
-        }
     }
 }

@@ -9,14 +9,14 @@ use gloo_timers::callback::Timeout;
 use player::Player;
 use playground::examples::EXAMPLES;
 use playground::recording::{Recording, StoredRecording};
-use playground::{Opening, Workbench};
+use playground::{Opening, Wanted, Workbench};
 use ui::frame_loop::time_slice;
 use ui::session::{Rate, Session, Subscription};
 use ui::unsaved::{self, Work};
 use ui::{share, store};
 use yew::Properties;
 
-use super::address::Wanted;
+use super::address;
 use super::last_run::LastRun;
 
 /// Work that is done within this time shows no progress.
@@ -276,11 +276,11 @@ impl Playground {
         let has_changed = self.read(|bench, _| bench.can_undo_and_redo() != (false, false));
         let should_store = has_changed || self.0.recorded_link.borrow().is_some();
         let is_refused = should_store && self.store_run(&link).is_err();
-        // A link holds neither the other branches nor the terminal's files.
+        // A link holds neither the other branches nor the terminal's files and history, which may contain secrets.
         let has_branches = self.0.session.read(|player| !player.timeline(0).branches().is_empty());
-        let has_files = self.0.session.read(|player| player.terminal.shell().files().names().next().is_some());
+        let has_terminal_input = self.0.session.read(|player| player.terminal.holds_input());
         let is_recording_unsaved = unsaved::refusal(Work::Recording).is_some();
-        self.warn_before_unload(is_refused || has_branches || has_files || is_recording_unsaved);
+        self.warn_before_unload(is_refused || has_branches || has_terminal_input || is_recording_unsaved);
     }
 
     fn store_run(&self, link: &str) -> Result<(), store::Refused> {
@@ -288,7 +288,7 @@ impl Playground {
         unsaved::report(Work::Run, saved);
         saved?;
         if let Some(origin) = self.0.origin.take() {
-            origin.remove_from_address();
+            address::remove(&origin);
         }
         Ok(())
     }
