@@ -38,6 +38,7 @@ class LogariumWidget extends Base {
   #waiting = [];
   #problems = [];
   #link = null;
+  #untouched = null;
   #file = {};
   #changed = false;
   #stopWatching = [];
@@ -243,7 +244,10 @@ class LogariumWidget extends Base {
       this.#file = file;
       const host = {
         emit: (kind, detail) => this.#heard(mounting, kind, detail),
-        saved: (text) => (this.#link = text),
+        saved: (text, untouched) => {
+          this.#link = text;
+          this.#untouched = untouched;
+        },
       };
       root.replaceChildren();
       this.#handle = guard(() => glue.mount_widget(root, this.#attributes(resume), host));
@@ -376,6 +380,7 @@ class LogariumWidget extends Base {
     for (const name of ATTRIBUTES) if (this.hasAttribute(name)) values[name] = this.getAttribute(name);
     // Going on after a crash, or after having been out of the document.
     if (link) values.resume = link;
+    if (link && this.#untouched) values.untouched = this.#untouched;
     return values;
   }
 

@@ -10,6 +10,14 @@ const tag = (attributes) => `<logarium-widget ${attributes}></logarium-widget>`;
 const shown = async (widget) => JSON.parse(unpack(await widget.evaluate(async (element) => (await element.ready).link())));
 const act = (widget, command) => widget.evaluate((element, command) => element.act(command), command);
 
+async function reattach(element) {
+  const parent = element.parentNode;
+  element.remove();
+  await globalThis.nextFrame();
+  parent.append(element);
+  await element.ready;
+}
+
 test("attributes open the act that they fit, at the start and when they are set later", async ({ page, course }) => {
   const widget = await course(tag('lesson="first-offset" client="librdkafka"'));
   expect(await shown(widget)).toMatchObject({ act: "two-groups", settings: { client: "librdkafka" } });
@@ -45,6 +53,21 @@ test("a command opens the act that it fits, unless somebody has acted or an act 
   await widget.evaluate((element) => element.setAttribute("lesson-act", "how-many"));
   expect(await shown(widget)).toMatchObject({ act: "how-many" });
   await expect(act(widget, SEND)).rejects.toThrow(/orders-service/);
+});
+
+test("a widget that returns to the document still changes its act, unless somebody had acted", async ({ course }) => {
+  const widget = await course(tag('lesson="grow-the-topic"'));
+  await widget.evaluate((element) => element.seek(3));
+  await widget.evaluate(reattach);
+  await act(widget, SEND);
+  expect(await shown(widget)).toMatchObject({ act: "to-six", commands: [{ command: SEND }] });
+  expect(await timeOf(widget)).toBe(3000);
+
+  await widget.evaluate((element) => void (element.lesson = "first-offset"));
+  expect(await shown(widget)).toMatchObject({ act: "retry" });
+  await act(widget, { do: "create_topic", topic: "other" });
+  await widget.evaluate(reattach);
+  await expect(act(widget, { do: "send", producer: "shop", topic: "orders" })).rejects.toThrow(/shop/);
 });
 
 test("a released act keeps its workload, and a released link gets no needless notice", async ({ course }) => {

@@ -3,7 +3,7 @@
 use std::cell::{Cell, RefCell};
 
 use embedding::fallback::{self, Activity};
-use embedding::options::Options;
+use embedding::options::{Options, Untouched};
 use engine::{Command, Time};
 use player::{Opening, Player};
 use ui::lesson::handle::LessonHandle;
@@ -21,11 +21,13 @@ pub struct Candidates {
 }
 
 impl Candidates {
-    /// Starts with the one that the attributes fit best.
+    /// Starts with the one that the attributes fit best, or with the run that is resumed.
     pub fn new(all: Vec<Loaded>, options: &Options) -> Candidates {
         let candidates =
             Candidates { all, shown: Cell::new(0), untouched: RefCell::default(), opened_at: Cell::default() };
-        candidates.show(candidates.better_for_attributes(options).unwrap_or(0));
+        if !options.is_resumed {
+            candidates.show(candidates.better_for_attributes(options).unwrap_or(0));
+        }
         candidates
     }
 
@@ -51,6 +53,19 @@ impl Candidates {
         self.untouched.borrow().as_ref().is_some_and(|untouched| *untouched == lesson.read(Activity::of))
     }
 
+    /// What a resumed widget has to know besides its link, if it may still change.
+    pub fn untouched(&self, lesson: &LessonHandle) -> Option<Untouched> {
+        self.may_change(lesson).then(|| match lesson.session().read(|player| self.moved_to(player)) {
+            Some(_) => Untouched::Moved,
+            None => Untouched::AtOpening,
+        })
+    }
+
+    /// Whether `t` or `until` puts any of them at a step whose run needs the console.
+    pub fn any_step_needs_console(&self, options: &Options) -> bool {
+        self.openings(options).iter().flatten().any(|opening| opening.step.is_some() && opening.needs_console())
+    }
+
     pub fn set_opened_at(&self, time: Option<Time>) {
         self.opened_at.set(time);
     }
@@ -63,14 +78,14 @@ impl Candidates {
     /// The index of a candidate that the attributes fit better than the one that is shown.
     pub fn better_for_attributes(&self, options: &Options) -> Option<usize> {
         let shown = self.shown.get();
-        Some(fallback::for_attributes(&self.openings(options)?, shown)).filter(|best| *best != shown)
+        Some(fallback::for_attributes(&self.openings(options)?, options, shown)).filter(|best| *best != shown)
     }
 
     /// The same for a command.
     pub fn better_for_command(&self, options: &Options, player: &Player, command: &Command) -> Option<usize> {
         let shown = self.shown.get();
         let time = self.moved_to(player).or(options.time);
-        Some(fallback::for_command(&self.openings(options)?, shown, player, time, command))
+        Some(fallback::for_command(&self.openings(options)?, options, shown, player, time, command))
             .filter(|best| *best != shown)
     }
 

@@ -35,7 +35,8 @@ enum State {
 }
 
 /// Mounts a widget in `root`, a `div` inside the element's shadow root. `attributes` is a plain object of strings, and
-/// `host` an object with the methods `emit(kind, detail)` and `saved(link)`. [`Part::Widget`] must be loaded.
+/// `host` an object with the methods `emit(kind, detail)` and `saved(link, untouched)`. [`Part::Widget`] must be
+/// loaded.
 #[wasm_bindgen]
 pub fn mount_widget(root: Element, attributes: JsValue, host: JsValue) -> WidgetHandle {
     let handle = WidgetHandle { host: Host::new(host), root, state: Rc::new(RefCell::new(State::Gone)) };

@@ -4,6 +4,7 @@
 
 use std::rc::Rc;
 
+use embedding::options::Untouched;
 use engine::InputError;
 use js_sys::{Function, Reflect};
 use serde::Serialize;
@@ -64,6 +65,11 @@ impl Host {
     /// Saves the current share link for crash recovery.
     pub fn saved(&self, link: &str) {
         self.call("saved", &link.into(), &JsValue::UNDEFINED);
+    }
+
+    /// The same for a lesson that may still change its act when it is resumed.
+    pub fn saved_untouched(&self, link: &str, untouched: Untouched) {
+        self.call("saved", &link.into(), &untouched.name().into());
     }
 
     fn call(&self, name: &str, first: &JsValue, second: &JsValue) {

@@ -43,7 +43,9 @@ pub async fn load(source: &Source, options: &Options) -> Result<Candidates, Inpu
     let former_acts = fallback::former_acts(&loaded.lesson, options).iter().cloned().map(Some);
     let mut all = Vec::new();
     for former_act in std::iter::once(None).chain(former_acts) {
-        let mut candidate = Loaded { former_act, ..loaded.clone() };
+        // The link of a resumed widget describes only the act that it was showing.
+        let is_link = loaded.is_link && former_act.is_none();
+        let mut candidate = Loaded { former_act, is_link, ..loaded.clone() };
         let renamed = match &options.topic {
             Some(name) if !loaded.is_link => candidate.rename_topic(name, options).await,
             _ => Ok(()),
@@ -135,6 +137,7 @@ impl Loaded {
         (start.view, start.focus) = (options.view, options.focus.clone());
         start.settings = options.settings.clone();
         start.only_act = start.act.is_some();
+        start.may_open_earlier = self.former_act.is_some();
         let names_place = options.act.is_some() || options.step.is_some();
         if self.is_link && (options.is_resumed || !names_place) {
             self.resume(&mut start, options)?;

@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use course::{LinkWriter, Shared};
-use embedding::options::Options;
+use embedding::options::{Options, Untouched};
 use embedding::settings;
 use engine::{Command, InputError};
 use picture::Action;
@@ -275,6 +275,9 @@ impl Model {
 
     /// Leaves the frame loop, because the widget is taken out of the page.
     pub fn close(&self) {
+        if let Some(untouched) = self.0.candidates.untouched(&self.lesson()) {
+            self.host().saved_untouched(&self.link(), untouched);
+        }
         drop((self.0.subscriptions.take(), self.0.clip.take(), self.0.on_change.take()));
         self.lesson().close();
     }
@@ -291,11 +294,12 @@ impl Model {
     /// Applies the time attributes to a newly opened lesson.
     fn start(&self) {
         let (lesson, options) = (self.lesson(), self.options());
+        let is_resumed = options.is_resumed && self.loaded().is_link();
         // A loop without `until` ends where the lesson has opened, so this comes before the seek.
         self.0.clip.replace(Clip::new(lesson.session(), &options));
         lesson.session().apply(|player| {
             options.speed.into_iter().for_each(|speed| player.transport.set_speed(speed));
-            options.time.filter(|_| !options.is_resumed).into_iter().for_each(|time| player.seek(time));
+            options.time.filter(|_| !is_resumed).into_iter().for_each(|time| player.seek(time));
         });
         match self.clip() {
             Some(clip) => clip.restart(),
@@ -306,7 +310,8 @@ impl Model {
             None => lesson.apply(|_, _| ()),
         }
         self.0.candidates.mark_untouched(&lesson);
-        self.0.candidates.set_opened_at(Some(lesson.session().read(Player::now)));
+        let has_moved = is_resumed && options.untouched == Some(Untouched::Moved);
+        self.0.candidates.set_opened_at((!has_moved).then(|| lesson.session().read(Player::now)));
     }
 
     /// Reopens the same run with the view, focus, layers and controls of the current attributes.

@@ -21,6 +21,10 @@ pub async fn open(mount: Mount) -> Mounted {
     let Some(source) = &options.source else { return Ok(None) };
     let candidates = load(source, options).await?;
     ui::loading::prefetch::load_for(&candidates.shown().opening(options)?).await?;
+    // A later change of act cannot wait for a download.
+    if candidates.any_step_needs_console(options) {
+        Part::Console.load().await?;
+    }
     if options.has_panels() {
         Part::Tools.load().await?;
     }

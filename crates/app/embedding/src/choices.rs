@@ -199,12 +199,12 @@ impl Choices {
             .step
             .as_deref()
             .and_then(|step| acts.iter().find(|act| act.steps.iter().any(|known| known.ids().any(|id| id == step))));
-        let first = Opening { settings: options.settings.clone(), focus: options.focus.clone(), ..start.clone() };
+        let first = Opening { settings: options.settings.clone(), ..start.clone() };
         let mut openings = vec![first.clone()];
         for id in fallback::former_acts(&start.lesson, &options) {
             openings.push(Opening { act: Some(id.clone()), ..first.clone() });
         }
-        let former = openings[fallback::for_attributes(&openings, 0)].act.as_ref();
+        let former = openings[fallback::for_attributes(&openings, &options, 0)].act.as_ref();
         self.kept.insert(0, ("lesson-act", former.unwrap_or(&of_step.unwrap_or(&acts[0]).id).clone()));
     }
 

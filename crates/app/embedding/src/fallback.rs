@@ -3,6 +3,9 @@
 //! Such a page may have been written when the lesson opened with another act. If its attributes or its first command
 //! fit that act better than today's first one, the widget shows that act.
 
+mod effect;
+
+use std::cmp::Reverse;
 use std::rc::Rc;
 
 use course::{Act, Lesson, Settings};
@@ -22,24 +25,27 @@ enum Fit {
     Refused,
     /// They are accepted, but name something that the act does not have.
     UnknownName,
+    /// They are accepted, but this many have no effect.
+    NoEffect(Reverse<usize>),
     Full,
 }
 
 /// The acts that a widget with these attributes may show instead of the lesson's first, in order of preference.
 pub fn former_acts<'a>(lesson: &'a Lesson, options: &Options) -> &'a [String] {
-    let is_shipped = matches!(options.source, Some(Source::Lesson(_)));
+    let is_shipped = matches!(options.source, Some(Source::Lesson(_))) || options.untouched.is_some();
     let names_place = options.act.is_some() || options.step.is_some();
     if is_shipped && !names_place { &lesson.formerly_first } else { &[] }
 }
 
-/// The index of the opening whose settings and focus fit best. `current` wins a tie.
-pub fn for_attributes(openings: &[Opening], current: usize) -> usize {
-    best(openings.len(), current, &|index| attribute_fit(&openings[index]))
+/// The index of the opening that the attributes fit best. `current` wins a tie.
+pub fn for_attributes(openings: &[Opening], options: &Options, current: usize) -> usize {
+    best(openings.len(), current, &|index| attribute_fit(&openings[index], options))
 }
 
 /// The same for a command. `player` shows the `current` opening, and the others are tried at `time`, if there is one.
 pub fn for_command(
     openings: &[Opening],
+    options: &Options,
     current: usize,
     player: &Player,
     time: Option<Time>,
@@ -48,7 +54,7 @@ pub fn for_command(
     best(openings.len(), current, &|index| {
         let opening = &openings[index];
         let trial = if index == current { Some(player.clone()) } else { player_at(opening, time) };
-        trial.map_or(Fit::Refused, |trial| command_fit(opening, trial, command).min(attribute_fit(opening)))
+        trial.map_or(Fit::Refused, |trial| command_fit(opening, trial, command).min(attribute_fit(opening, options)))
     })
 }
 
@@ -79,18 +85,24 @@ fn player_at(opening: &Opening, time: Option<Time>) -> Option<Player> {
     Some(player)
 }
 
-fn attribute_fit(opening: &Opening) -> Fit {
+fn attribute_fit(opening: &Opening, options: &Options) -> Fit {
     if opening.settings != Settings::default() && check_settings(opening).is_err() {
         return Fit::Refused;
     }
     if repeats_a_topic(opening) {
         return Fit::Refused;
     }
-    // A focus may be meant for a later act of the main path.
-    let is_shown = |act: &Act| opening.act.as_ref().map_or(!act.deeper, |id| act.id == *id);
-    match &opening.focus {
-        Some(name) if narrowed(opening, &is_shown).check_focus(name).is_err() => Fit::UnknownName,
-        _ => Fit::Full,
+    // An attribute may be meant for a later act of the main path.
+    let first = first_act(opening);
+    let is_main_path = first.id == opening.lesson.acts[0].id;
+    let is_shown = |act: &Act| if is_main_path { !act.deeper } else { act.id == first.id };
+    if options.focus.as_ref().is_some_and(|name| narrowed(opening, &is_shown).check_focus(name).is_err()) {
+        return Fit::UnknownName;
+    }
+    let shown: Vec<&Act> = opening.lesson.acts.iter().filter(|act| is_shown(act)).collect();
+    match effect::count_missing(opening, &shown, options) {
+        0 => Fit::Full,
+        count => Fit::NoEffect(Reverse(count)),
     }
 }
 

@@ -59,6 +59,29 @@ pub enum Steps {
     Omitted,
 }
 
+/// Where a widget was when it left the document before anybody had acted. It may still change its act.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Untouched {
+    /// Where its act opens.
+    AtOpening,
+    /// At a time that it has played to, or that was chosen.
+    Moved,
+}
+
+impl Untouched {
+    /// The text that the element keeps beside the link.
+    pub fn name(self) -> &'static str {
+        match self {
+            Untouched::AtOpening => "at-opening",
+            Untouched::Moved => "moved",
+        }
+    }
+
+    fn from_name(name: &str) -> Option<Untouched> {
+        [Untouched::AtOpening, Untouched::Moved].into_iter().find(|state| state.name() == name)
+    }
+}
+
 /// The attributes of a widget.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Options {
@@ -78,6 +101,8 @@ pub struct Options {
     pub steps: Steps,
     /// The source is the link at which the element was before a crash, or before it left the document.
     pub is_resumed: bool,
+    /// Set if it is resumed from a shipped lesson in which nobody had acted.
+    pub untouched: Option<Untouched>,
     /// Overrides the lesson's view, or the scenario's default view.
     pub view: Option<View>,
     /// What the view is about.
@@ -124,6 +149,7 @@ impl Options {
         let practice = reader.practice().filter(|_| figure.is_none());
         let mut options = Options {
             is_resumed: resume.is_some(),
+            untouched: resume.as_ref().and_then(|_| Untouched::from_name(&reader.text("untouched")?)),
             source: if practice.is_some() || figure.is_some() { None } else { reader.source(view, resume) },
             practice,
             figure,

@@ -47,20 +47,21 @@ fn check_releases(check: impl Fn(&Opening, &Released) -> Vec<String>) {
     assert!(flaws.is_empty(), "{}", flaws.join("\n"));
 }
 
-/// What a widget with these `name=value` attributes can open.
-fn candidates(start: &Opening, attributes: &[&str]) -> Vec<Opening> {
+/// What a widget with these `name=value` attributes can open, and its options.
+fn candidates(start: &Opening, attributes: &[&str]) -> (Vec<Opening>, Options) {
     let pairs = attributes.iter().filter_map(|pair| pair.split_once('=')).chain([("lesson", &*start.lesson.slug)]);
     let attributes = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
     let (options, problems) = Options::read(&attributes, |_| None);
     assert_eq!(problems, []);
     let former = fallback::former_acts(&start.lesson, &options).iter().cloned().map(Some);
     let open = |act| Opening { act, settings: options.settings.clone(), focus: options.focus.clone(), ..start.clone() };
-    std::iter::once(options.act.clone()).chain(former).map(open).collect()
+    let all = std::iter::once(options.act.clone()).chain(former).map(open).collect();
+    (all, options)
 }
 
 fn chosen(start: &Opening, attributes: &[&str]) -> Opening {
-    let all = candidates(start, attributes);
-    all[fallback::for_attributes(&all, 0)].clone()
+    let (all, options) = candidates(start, attributes);
+    all[fallback::for_attributes(&all, &options, 0)].clone()
 }
 
 /// The lesson without its steps, which take nearly all the time of opening it.
@@ -93,7 +94,11 @@ fn every_lesson_takes_the_attributes_of_each_release() {
         assert!(lesson.formerly_first.iter().all(|id| lesson.act(id).is_some()), "{}", lesson.slug);
         let flaw = |attribute: &String| {
             let opening = chosen(start, &[attribute]);
-            if is_still_first && opening.act.is_some() {
+            let are_keys_ignored = || {
+                let with_keys = Opening { act: None, ..opening.clone() };
+                opening.settings.keys.is_some() && sides(&with_keys) == sides(start)
+            };
+            if is_still_first && opening.act.is_some() && !are_keys_ignored() {
                 return Some(format!("{attribute} leaves the first act"));
             }
             sides(&opening).err().map(|error| format!("{attribute}: {error}"))
@@ -105,10 +110,10 @@ fn every_lesson_takes_the_attributes_of_each_release() {
 #[test]
 fn every_lesson_takes_the_commands_of_each_release() {
     check_releases(|start, then| {
-        let all = candidates(&without_steps(start), &[]);
+        let (all, options) = candidates(&without_steps(start), &[]);
         let (_, first) = open(&all[0]);
         let flaw = |command: &Command| {
-            let mut player = match fallback::for_command(&all, 0, &first, None, command) {
+            let mut player = match fallback::for_command(&all, &options, 0, &first, None, command) {
                 0 => first.clone(),
                 _ if start.lesson.acts[0].id == then.first => return Some(format!("{command:?} leaves the first act")),
                 former => open(&all[former]).1,
@@ -148,8 +153,32 @@ fn attributes_fall_back_only_if_no_place_is_named_and_they_all_fit() {
 }
 
 #[test]
+fn attributes_without_an_effect_fall_back_to_an_act_that_uses_them() {
+    let cases: [(&str, &[&str], Option<&str>); 8] = [
+        ("protocol-race", &["keys=a,b"], Some("race")),
+        ("eager-rebalance", &["keys=a,b"], None),
+        ("eager-rebalance", &["controls=play choice.busy"], Some("join")),
+        ("eager-rebalance", &["controls=play consumer choice reload"], None),
+        ("protocol-race", &["view=producer"], Some("race")),
+        ("protocol-race", &["view=group"], None),
+        ("protocol-race", &["view=pipeline"], None),
+        ("protocol-race", &["view=pipeline", "keys=a,b"], Some("race")),
+    ];
+    for (slug, attributes, act) in cases {
+        assert_eq!(chosen(&start(slug), attributes).act.as_deref(), act, "{slug} {attributes:?}");
+    }
+}
+
+#[test]
+fn a_resumed_widget_has_former_acts_only_if_nobody_had_acted() {
+    let start = start("eager-rebalance");
+    assert_eq!(candidates(&start, &["resume=abc"]).0.len(), 1);
+    assert_eq!(candidates(&start, &["resume=abc", "untouched=moved"]).0.len(), 2);
+}
+
+#[test]
 fn a_command_falls_back_to_the_act_that_has_its_names() {
-    let all = candidates(&start("abort-and-readers"), &[]);
+    let (all, options) = candidates(&start("abort-and-readers"), &[]);
     let (_, player) = open(&all[0]);
     for (json, expected) in [
         (r#"{"do":"create_partitions","topic":"ledger","partitions":9}"#, 1),
@@ -157,7 +186,7 @@ fn a_command_falls_back_to_the_act_that_has_its_names() {
         (r#"{"do":"send","producer":"nobody","topic":"ledger"}"#, 0),
     ] {
         let command = serde_json::from_str(json).unwrap();
-        assert_eq!(fallback::for_command(&all, 0, &player, None, &command), expected, "{json}");
+        assert_eq!(fallback::for_command(&all, &options, 0, &player, None, &command), expected, "{json}");
     }
 }
 

@@ -1,6 +1,7 @@
 //! What has to be loaded before a lesson opens, and how an open lesson catches up with what arrives later.
 
 use course::{Act, Step};
+use engine::InputError;
 use views::View;
 
 use super::opening::Opening;
@@ -42,6 +43,19 @@ impl Opening {
     /// Whether it opens at or after a step with a command line, so that the console has to load first.
     pub fn needs_console(&self) -> bool {
         self.find(self.act.as_deref(), self.step.as_deref()).is_ok_and(|place| self.has_run_console(place))
+    }
+
+    /// Where it can open with what has loaded.
+    pub(super) fn reachable_place(&self) -> Result<Place, InputError> {
+        let place = self.find(self.act.as_deref(), self.step.as_deref())?;
+        if !self.lacks_console(place) {
+            return Ok(place);
+        }
+        if !self.may_open_earlier {
+            return Err(InputError::new("file.unreachable", "This step needs the terminal, which has not loaded."));
+        }
+        let reachable = self.lesson.acts[place.act].steps.iter().take_while(|step| !uses_console(step)).count();
+        Ok(Place { step: reachable.checked_sub(1), ..place })
     }
 
     fn has_run_console(&self, place: Place) -> bool {

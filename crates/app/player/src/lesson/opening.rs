@@ -58,6 +58,8 @@ pub struct Opening {
     pub simulated: Simulated,
     /// Whether command lines can run yet. Until then, a step that has one waits.
     pub has_console: fn() -> bool,
+    /// Without the console, it opens before the first step that needs it, instead of failing.
+    pub may_open_earlier: bool,
 }
 
 impl Opening {
@@ -84,6 +86,7 @@ impl Opening {
             verdicts: Verdicts::default(),
             simulated: Simulated::default(),
             has_console: Interpreter::is_installed,
+            may_open_earlier: false,
         }
     }
 

@@ -71,10 +71,7 @@ impl LessonRunner {
 
     /// [`LessonRunner::open`] with pauses.
     pub async fn open_in_slices(mut opening: Opening) -> Result<(LessonRunner, Player), InputError> {
-        let place = opening.find(opening.act.as_deref(), opening.step.as_deref())?;
-        if opening.lacks_console(place) {
-            return Err(InputError::new("file.unreachable", "This step needs the terminal, which has not loaded."));
-        }
+        let place = opening.reachable_place()?;
         let (saved, given) = (opening.saved.take(), opening.settings.clone());
         let script = opening.script(place.act, &given)?;
         let is_solved = opening.is_solved || opening.step.as_ref().is_some_and(|id| opening.is_alias(id));

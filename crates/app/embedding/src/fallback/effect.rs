@@ -1,0 +1,39 @@
+//! Finds the attributes that acts accept but do nothing with.
+
+use course::Act;
+use engine::Scenario;
+use player::Opening;
+use views::View;
+
+use crate::options::Options;
+
+/// How many of `keys`, `view` and the names in `controls` have an effect in none of these acts.
+pub(super) fn count_missing(opening: &Opening, acts: &[&Act], options: &Options) -> usize {
+    let has_workload = |act: &&Act| opening.scenarios[&act.scenario].producers.iter().any(|it| it.workload.is_some());
+    let ignores_keys = options.settings.keys.is_some() && !acts.iter().any(has_workload);
+
+    let is_filled = |view: View| acts.iter().any(|act| fills(act, &opening.scenarios[&act.scenario], view));
+    let has_empty_view = options.view.is_some_and(|view| !is_filled(view));
+
+    // The embed builder lists the first word of each of a lesson's settings, whichever act it shows. So only a longer
+    // name, such as `choice.busy`, tells which act the page was written for.
+    let settings = options.controls.iter().flatten().filter(|name| name.contains('.'));
+    let known = settings.filter(|name| opening.lesson.control(name).is_some());
+    let missing_controls = known.filter(|name| !acts.iter().any(|act| offers(act, name))).count();
+
+    usize::from(ignores_keys) + usize::from(has_empty_view) + missing_controls
+}
+
+/// Whether an act gives a view something to show.
+fn fills(act: &Act, scenario: &Scenario, view: View) -> bool {
+    let mut own_views = act.view.iter().chain(act.steps.iter().flat_map(|step| &step.view));
+    let commands = act.steps.iter().flat_map(|step| &step.action).flat_map(|action| &action.commands);
+    own_views.any(|id| id == view.id()) || View::suiting(scenario, commands).contains(&view)
+}
+
+/// Whether an act has a control for a setting at any step. One without a list has all of the lesson's.
+fn offers(act: &Act, setting: &str) -> bool {
+    let Some(listed) = &act.controls else { return true };
+    let in_steps = act.steps.iter().flat_map(|step| &step.controls).flatten();
+    listed.iter().chain(in_steps).any(|name| name == setting)
+}
