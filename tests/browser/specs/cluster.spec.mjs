@@ -26,6 +26,9 @@ test("compared runs are drawn side by side, under a line that says how they diff
   await expect(figure.locator('[data-id="run-1/broker:0"]')).toBeVisible();
   await expect(figure.locator(".difference")).toContainText("elsewhere");
   await expect(figure.locator("[part=strip]")).toContainText(/murmur2.*crc32/);
+
+  await figure.evaluate((element) => void (element.style.width = "640px"));
+  await expect.poll(() => figure.locator(".strip-rows").evaluate((rows) => rows.scrollHeight - rows.clientHeight)).toBe(0);
 });
 
 test("a host's member colors reach the consumers of a group", { tag: "@theme" }, async ({ page, host, baseURL }) => {
