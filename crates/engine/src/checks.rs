@@ -1,11 +1,10 @@
 //! Invariant checks, run after every entry in tests, debug builds and the fuzzer. A violation is a simulator bug, so it
-//! panics.
+//! panics. A timeline checks an entry only the first time; a replay must reach the same trace hash.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use broker::{Broker, Replica};
-use protocol::ids::{Name, TopicPartition};
+use broker::Broker;
+use protocol::ids::TopicPartition;
 use protocol::limits::QUEUE_MAX;
 use protocol::message::PartitionImage;
 use protocol::snapshot::ProducerState;
@@ -21,9 +20,8 @@ const BATCHES_OFTEN: u32 = 64;
 impl Simulation {
     /// Panics if an invariant of the simulator is violated.
     pub fn check(&self) {
-        if self.replicas().take(REPLICAS_OFTEN + 1).count() <= REPLICAS_OFTEN
-            || self.moment().sequence.is_multiple_of(64)
-        {
+        let replicas: usize = self.brokers.iter().map(|broker| broker.replicas().len()).sum();
+        if replicas <= REPLICAS_OFTEN || self.moment().sequence.is_multiple_of(64) {
             self.check_logs();
         }
         self.check_clients();
@@ -39,14 +37,15 @@ impl Simulation {
     }
 
     fn check_logs(&self) {
-        for (topic, number, log) in self.replicas().map(|(_, topic, number, replica)| (topic, number, &replica.log)) {
+        self.brokers.iter().flat_map(|broker| broker.replicas().iter()).for_each(|(topic, number, replica)| {
+            let log = &replica.log;
             assert!(log.log_start_offset <= log.high_watermark, "{topic}-{number}: log start above the high watermark");
             assert!(log.high_watermark <= log.log_end_offset, "{topic}-{number}: high watermark above the log end");
-        }
-        let brokers: BTreeSet<u32> = BTreeSet::from_iter(self.brokers.iter().map(|broker| broker.id()));
+        });
         for (topic, topic_image) in &self.controller.image().topics {
             for (number, partition) in (0..).zip(&topic_image.partitions) {
-                let is_replica = |leader: u32| partition.replicas.contains(&leader) && brokers.contains(&leader);
+                let is_replica =
+                    |leader: u32| partition.replicas.contains(&leader) && self.broker_with_id(leader).is_some();
                 assert!(partition.leader.is_none_or(is_replica), "{topic}-{number}: the leader is no replica");
                 assert!(
                     partition.isr.iter().all(|id| partition.replicas.contains(id)),
@@ -58,33 +57,34 @@ impl Simulation {
         }
     }
 
-    fn replicas(&self) -> impl Iterator<Item = (u32, &Name, u32, &Replica)> {
-        let of = |broker: &Broker| broker.id();
-        self.brokers.iter().flat_map(move |broker| {
-            broker.replicas().iter().map(move |(topic, number, replica)| (of(broker), topic, number, &**replica))
-        })
+    fn broker_with_id(&self, id: u32) -> Option<&Broker> {
+        self.brokers.iter().find(|broker| broker.id() == id)
     }
 
     /// Every in-sync replica must match the leader below the high watermark.
     fn check_replicas(&self, key: &TopicPartition, partition: &PartitionImage) {
-        let replica = |id: u32| self.brokers.iter().find(|broker| broker.id() == id)?.replicas().get(key);
+        let replica = |id: u32| self.broker_with_id(id)?.replicas().get(key);
         let Some(leader) = partition.leader.and_then(replica) else { return };
         let Some(leadership) = leader.leadership().filter(|_| leader.leader_epoch == partition.leader_epoch) else {
             return;
         };
         let high_watermark = leader.log.high_watermark;
-        for id in leadership.isr.iter().filter(|id| partition.replicas.contains(id)) {
+        let mut committed = None;
+        let is_follower = |id: &&u32| partition.leader != Some(**id) && partition.replicas.contains(id);
+        for id in leadership.isr.iter().filter(is_follower) {
             let Some(other) = replica(*id).filter(|other| other.topic_number == leader.topic_number) else { continue };
             let end = other.log.log_end_offset;
             assert!(end >= high_watermark, "{key}: in-sync replica {id} ends at {end}, below {high_watermark}");
             // Compare the last batch below both high watermarks. Earlier checks covered the preceding ones.
             let below = high_watermark.min(other.log.high_watermark);
-            let last = |log: &Log| {
-                let offset = below.checked_sub(1).filter(|offset| *offset >= log.log_start_offset)?;
-                let batch = log.batch_at(offset).filter(|batch| batch.end() <= below)?;
-                (batch.base_offset <= offset).then_some((batch.last_offset, batch.leader_epoch))
+            let of_leader = if below == high_watermark {
+                *committed.get_or_insert_with(|| last_batch(&leader.log, below))
+            } else {
+                last_batch(&leader.log, below)
             };
-            if let (Some(one), Some(two)) = (last(&leader.log), last(&other.log)) {
+            if let Some(one) = of_leader
+                && let Some(two) = last_batch(&other.log, below)
+            {
                 assert_eq!(one, two, "{key}: replica {id} differs from the leader below the high watermark");
             }
         }
@@ -117,4 +117,11 @@ impl Simulation {
             assert!(producer.state != ProducerState::Closed || open == 0, "{name}: closed with {open} open records");
         }
     }
+}
+
+/// The last offset and the leader epoch of the batch that ends at `end`.
+fn last_batch(log: &Log, end: u64) -> Option<(u64, u32)> {
+    let offset = end.checked_sub(1).filter(|offset| *offset >= log.log_start_offset)?;
+    let batch = log.batch_at(offset).filter(|batch| batch.end() <= end)?;
+    (batch.base_offset <= offset).then_some((batch.last_offset, batch.leader_epoch))
 }

@@ -49,7 +49,7 @@ use drain::Drain;
 use processes::{Hosting, Process};
 
 /// A simulated cluster and its clients. A clone serves as a checkpoint.
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub struct Simulation {
     plan: Rc<Plan>,
     moment: Moment,
@@ -72,6 +72,32 @@ pub struct Simulation {
     admin: Admin,
     bootstrap: Bootstrap,
     pub(crate) runtime: Runtime,
+}
+
+// A derived `clone` is inline, so every crate that copies a simulation would compile the copying of every node.
+impl Clone for Simulation {
+    #[inline(never)]
+    fn clone(&self) -> Simulation {
+        Simulation {
+            plan: Rc::clone(&self.plan),
+            moment: self.moment,
+            at_this_time: self.at_this_time,
+            controller: self.controller.clone(),
+            brokers: self.brokers.clone(),
+            processes: self.processes.clone(),
+            hosting: self.hosting.clone(),
+            drain: self.drain.clone(),
+            producers: self.producers.clone(),
+            consumers: self.consumers.clone(),
+            shares: self.shares.clone(),
+            pipelines: self.pipelines.clone(),
+            frozen: self.frozen.clone(),
+            losing_response: self.losing_response.clone(),
+            admin: self.admin.clone(),
+            bootstrap: self.bootstrap.clone(),
+            runtime: self.runtime.clone(),
+        }
+    }
 }
 
 /// The entry that will be processed next.
@@ -182,9 +208,14 @@ impl Simulation {
     }
 
     /// Processes one entry and appends its events to `trace`. Returns false if the queue is empty.
+    pub fn step(&mut self, trace: &mut Vec<Event>) -> bool {
+        self.step_after(0, trace)
+    }
+
+    /// [`Simulation::step`] in a run whose first `checked` entries have passed the invariant checks before.
     // A timeline is compiled with its caller, which wasm builds optimize for size.
     #[inline(never)]
-    pub fn step(&mut self, trace: &mut Vec<Event>) -> bool {
+    pub(crate) fn step_after(&mut self, checked: u64, trace: &mut Vec<Event>) -> bool {
         let Some(entry) = self.runtime.queue.pop() else { return false };
         let time = entry.time.max(self.moment.time);
         self.at_this_time = if time == self.moment.time { self.at_this_time + 1 } else { 0 };
@@ -197,7 +228,7 @@ impl Simulation {
         if !self.runtime.copied.is_empty() {
             self.send_copies(trace);
         }
-        if cfg!(any(debug_assertions, feature = "invariants")) {
+        if cfg!(any(debug_assertions, feature = "invariants")) && self.moment.sequence > checked {
             // An entry for a client cannot change a log.
             if is_of_client { self.check_clients() } else { self.check() }
         }

@@ -7,6 +7,7 @@
 
 mod advance;
 mod bar;
+mod bookmark;
 mod branches;
 mod checkpoints;
 mod logs;
@@ -35,6 +36,7 @@ use memory::Usage;
 use trace::Chunks;
 
 pub use bar::{Mark, MarkKind};
+pub use bookmark::Bookmark;
 pub use branches::BranchInfo;
 pub use memory::{log_bytes_of, memory_bytes_of};
 
@@ -429,13 +431,15 @@ impl<O: Observer> Timeline<O> {
     }
 
     /// Processes the next entry or command if it is due up to `limit`.
+    // Never inlined, so that an unoptimized crate links the copy that an optimized one has compiled for its observer.
+    #[inline(never)]
     fn step_before(&mut self, limit: Time) -> bool {
         let first = self.trace.len();
         if let Some(time) = self.due_command(limit) {
             self.simulation.wait_until(time);
             self.apply_next_command();
         } else if self.simulation.next_time().is_some_and(|next| next <= limit) {
-            self.simulation.step(&mut self.trace);
+            self.simulation.step_after(self.end.sequence, &mut self.trace);
         } else {
             return false;
         }

@@ -26,6 +26,11 @@ pub fn pause_at_entry(sequence: u64) -> Pause {
     Pause { is_due: sequence.is_multiple_of(ENTRIES_PER_PAUSE) }
 }
 
+/// How many more queue entries are processed until [`pause_at_entry`] pauses.
+pub fn entries_until_pause(sequence: u64) -> usize {
+    (ENTRIES_PER_PAUSE - sequence % ENTRIES_PER_PAUSE) as usize
+}
+
 impl Future for Pause {
     type Output = ();
 

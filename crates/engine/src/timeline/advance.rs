@@ -22,6 +22,8 @@ impl<O: Observer> Timeline<O> {
 
     /// As [`Timeline::advance_to`], but it runs no further than it has before once [`Timeline::memory_bytes`] is above
     /// `bytes_max`. Returns whether it reached `time`.
+    // Shared between crates, as `step_before` is.
+    #[inline(never)]
     pub fn advance_within(&mut self, time: Time, bytes_max: u64) -> bool {
         let start = (self.now(), self.simulation.event_count());
         let (mut is_full, mut counted) = (false, start.1);

@@ -8,6 +8,7 @@ use protocol::heap;
 use protocol::ids::Moment;
 use protocol::limits::{CHECKPOINT_BYTES_MAX, CHECKPOINT_ENTRIES};
 
+use super::bookmark::leads_to;
 use super::memory::Usage;
 use super::{Observer, Timeline};
 use crate::simulation::Simulation;
@@ -177,6 +178,8 @@ impl<O: Observer> Timeline<O> {
     }
 
     /// Goes to a checkpoint at or before the moment, if that is nearer than the present.
+    // Shared between crates, as `step_before` is.
+    #[inline(never)]
     pub(super) fn jump(&mut self, moment: Moment) {
         let here = self.moment();
         let target = self.checkpoints.at_or_before(moment);
@@ -186,6 +189,19 @@ impl<O: Observer> Timeline<O> {
         } || moment.time < here.time;
         if is_back || target.moment().sequence > here.sequence {
             self.load(target.clone());
+        }
+    }
+
+    /// Goes forward over the chunks whose events are kept, within both the time and the sequence of `limit`.
+    #[doc(hidden)]
+    pub fn skip_toward(&mut self, limit: Moment) {
+        let chunks = self.checkpoints.list[self.present_chunk()..].windows(2);
+        let skipped = chunks.take_while(|ends| {
+            self.chunks.get(ends[0].moment().sequence).is_some() && leads_to(ends[1].moment(), limit)
+        });
+        if let Some(target) = skipped.last().map(|ends| ends[1].moment()) {
+            self.jump(target);
+            self.revision += 1;
         }
     }
 

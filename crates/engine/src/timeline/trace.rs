@@ -70,9 +70,15 @@ impl Chunks {
         self.bytes
     }
 
-    fn get(&self, start: u64) -> Option<Rc<Vec<Event>>> {
+    pub fn get(&self, start: u64) -> Option<Rc<Vec<Event>>> {
         self.chunks.get(&start).map(|chunk| Rc::clone(&chunk.events))
     }
+}
+
+/// Adds the accepted events from number `first` on, newest first, until `found` has `limit`.
+fn add_newest(found: &mut Vec<Event>, events: &[Event], first: u64, limit: usize, accept: &dyn Fn(&Event) -> bool) {
+    let newest = events.iter().rev().take_while(|event| event.index >= first);
+    found.extend(newest.filter(|event| accept(event)).take(limit - found.len()).cloned());
 }
 
 impl<O: Observer> Timeline<O> {
@@ -84,14 +90,14 @@ impl<O: Observer> Timeline<O> {
     /// As [`Timeline::recent`], of the events from number `first` on. It looks no further back, so a filter that
     /// accepts few events stays cheap in a long run.
     pub fn recent_from(&mut self, first: u64, limit: usize, accept: &dyn Fn(&Event) -> bool) -> Vec<Event> {
-        let accept = |event: &&Event| event.index >= first && accept(event);
-        let mut found: Vec<Event> = self.trace.iter().rev().filter(accept).take(limit).cloned().collect();
+        let mut found = Vec::new();
+        add_newest(&mut found, &self.trace, first, limit, accept);
         let mut oldest = self.trace.first().map(|event| event.index);
         let mut chunk = self.present_chunk();
         while found.len() < limit && chunk > 0 && oldest.is_none_or(|oldest| oldest > first) {
             chunk -= 1;
             let events = self.chunk(chunk);
-            found.extend(events.iter().rev().filter(accept).take(limit - found.len()).cloned());
+            add_newest(&mut found, &events, first, limit, accept);
             oldest = events.first().map(|event| event.index).or(oldest);
         }
         found.reverse();
@@ -124,7 +130,7 @@ impl<O: Observer> Timeline<O> {
     }
 
     /// Index of the chunk (and checkpoint) that the present moment is in.
-    fn present_chunk(&self) -> usize {
+    pub(super) fn present_chunk(&self) -> usize {
         let sequence = self.simulation.moment().sequence;
         self.checkpoints.list.partition_point(|checkpoint| checkpoint.moment().sequence <= sequence) - 1
     }

@@ -21,7 +21,7 @@ impl Observer for Heavy {
 
 /// The same run twice: with few checkpoints, and with all of them.
 fn runs() -> (Timeline<Heavy>, Timeline) {
-    let scenario: Scenario = serde_json::from_value(json!({
+    let scenario: Scenario = inputs::scenario_from_value(json!({
         "name": "test",
         "cluster": { "brokers": 3 },
         "topic": [{ "name": "t", "partitions": 3, "replication_factor": 3 }],
@@ -69,4 +69,38 @@ fn dropped_checkpoints_change_neither_the_past_nor_a_new_branch() {
     assert!(few.checkpoint_bytes() < 4 * HEAVY_BYTES);
     assert_eq!(few.advance_to(seconds(40)), all.advance_to(seconds(40)));
     assert_eq!(few.trace_hash(), all.trace_hash());
+}
+
+#[test]
+fn a_seek_by_way_of_a_bookmark_gives_the_same_state_and_events() {
+    let (_, mut plain) = runs();
+    plain.advance_to(seconds(3));
+    let bookmark = plain.bookmark();
+    plain.advance_to(seconds(8));
+    let mut run = plain.clone();
+    for (millis, is_used) in [(3_000, true), (2_990, false), (7_900, false), (3_001, true)] {
+        let (time, before) = (Time::from_millis(millis), run.moment());
+        run.approach_by(&bookmark, Moment { time, sequence: u64::MAX });
+        assert_eq!(run.moment(), if is_used { bookmark.moment() } else { before }, "to {time}");
+        run.seek(time);
+        plain.seek(time);
+        assert_eq!((run.moment(), run.trace_hash()), (plain.moment(), plain.trace_hash()));
+        assert!(run.recent(5_000, &|_| true) == plain.recent(5_000, &|_| true), "at {time}");
+    }
+}
+
+#[test]
+fn skipping_stays_within_both_the_time_and_the_sequence() {
+    let (_, mut run) = runs();
+    run.advance_to(seconds(10));
+    let limit = run.moment();
+    run.advance_to(seconds(20));
+    let [by_time, by_sequence] =
+        [Moment { sequence: u64::MAX, ..limit }, Moment { time: Time::MAX, ..limit }].map(|limit| {
+            run.seek(Time::ZERO);
+            run.skip_toward(limit);
+            run.moment()
+        });
+    assert_eq!(by_time, by_sequence);
+    assert!(Time::ZERO < by_time.time && by_time <= limit, "{by_time:?}");
 }

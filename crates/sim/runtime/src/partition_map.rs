@@ -137,6 +137,10 @@ impl<T> PartitionMap<T> {
         self.topics.iter_mut().flat_map(|(_, list)| list).map(|(_, value)| value)
     }
 
+    pub fn len(&self) -> usize {
+        self.topics.iter().map(|(_, list)| list.len()).sum()
+    }
+
     pub fn is_empty(&self) -> bool {
         self.topics.is_empty()
     }
