@@ -13,12 +13,13 @@ export async function run(t) {
   const { assign, clients, explain, lessons, LogariumError, partition, partitionMany, scenarios, Simulation, version } = door;
 
   // Calls `body` and checks the error that it must throw.
-  function refuse(body, code, path) {
+  function refuse(body, code, path, messageStart = "") {
     assert.throws(body, (error) => {
       assert.ok(error instanceof LogariumError, `${error}`);
       assert.equal(error.name, "LogariumError");
       assert.equal(error.code, code, error.message);
-      if (path !== undefined) assert.equal(error.path, path);
+      if (path !== undefined) assert.equal(error.path ?? "", path);
+      assert.ok(error.message.startsWith(messageStart), error.message);
       assert.ok(error.message.length > 10, "the message is a sentence");
       return true;
     });
@@ -145,7 +146,7 @@ export async function run(t) {
     }
   });
 
-  await t.test("assign says who runs the assignor, and what is wrong with its input", () => {
+  await t.test("assign says who runs the assignor", () => {
     const input = { topics: { orders: 6 }, members: ["A", "B"].map((id) => ({ id, topics: ["orders"] })) };
     assert.deepEqual(assign("range", input), {
       assignor: "client-range",
@@ -154,12 +155,44 @@ export async function run(t) {
       error: null,
     });
     assert.equal(assign("uniform", input).runs, "broker");
+  });
+
+  const subscriber = (id, fields) => ({ id, topics: ["t"], ...fields });
+
+  await t.test("assign reads a group in the format of the recordings", () => {
+    const two = { topics: { t: 3 }, members: [subscriber("a"), subscriber("b")] };
+    assert.deepEqual(assign("client-range", two).assignment, { a: ["t-0", "t-1"], b: ["t-2"] });
+    assert.deepEqual(assign("roundrobin", two).assignment, { a: ["t-0", "t-2"], b: ["t-1"] });
+    const kept = {
+      topics: { t: { id: "ZrotitD03wn9NXg3C1zgXA", partitions: 2 } },
+      members: [subscriber("a", { previous: { t: [1] } }), subscriber("b", { owned: ["t-0"] })],
+    };
+    assert.deepEqual(assign("uniform", kept).assignment, { a: ["t-1"], b: ["t-0"] });
+    assert.deepEqual(assign("sticky", kept).assignment, { a: ["t-1"], b: ["t-0"] });
     assert.equal(assign("sticky", { topics: {}, members: [] }).error, "java.lang.ArithmeticException: / by zero");
-    refuse(() => assign("rang", input), "assignor.unknown", "assignor");
-    assert.throws(() => assign("server-X", input), /ServerAssignor X is not supported\. Supported assignors: uniform, range\./);
+    const gone = { topics: {}, members: [subscriber("a")] };
+    assert.deepEqual(assign("client-range", gone).assignment, { a: [] });
+    assert.match(assign("server-range", gone).error, /^org\.apache\.kafka\.coordinator\.group\.api\.assignor\.PartitionAssignorException: /);
+  });
+
+  await t.test("assign names wrong input with its place", () => {
+    const input = { topics: {}, members: [] };
+    refuse(() => assign("rang", input), "assignor.unknown", "assignor", 'There is no assignor "rang".');
+    const unsupported = "ServerAssignor X is not supported. Supported assignors: uniform, range.";
+    refuse(() => assign("server-X", input), "assignor.unknown", "assignor", unsupported);
     refuse(() => assign("range", null), "input.invalid", "input");
-    refuse(() => assign("range", { topics: { t: "six" }, members: [] }), "input.invalid", "topics.t");
     refuse(() => assign("range", { ...input, colour: 1 }), "input.unknown_field", "colour");
+    refuse(() => assign("range", { topics: {} }), "input.invalid", "", 'The field "members" is missing.');
+    const assignTopic = (topic) => assign("range", { topics: { t: topic }, members: [] });
+    refuse(() => assignTopic("six"), "input.invalid", "topics.t");
+    refuse(() => assignTopic({ count: 6 }), "input.unknown_field", "topics.t.count");
+    refuse(() => assignTopic(-2), "input.too_large", "topics.t");
+    refuse(() => assignTopic(100_001), "input.too_large", "topics.t");
+    refuse(() => assignTopic({ id: "x", partitions: 1 }), "input.invalid", "topics.t.id");
+    const owned = { topics: { t: 2 }, members: [subscriber("a", { owned: ["t"] })] };
+    refuse(() => assign("sticky", owned), "input.invalid", "members[0].owned[0]", '"t" is not a partition.');
+    const idle = subscriber("a", { topics: [] });
+    refuse(() => assign("range", { topics: { t: 2 }, members: [idle, idle] }), "input.invalid", "members", "Two members have the id a");
   });
 
   await t.test("scenarios and lessons are listed", () => {
@@ -253,6 +286,10 @@ export async function run(t) {
     refuse(() => simulation.act({ do: "explode" }), "command.unknown", "do");
     refuse(() => simulation.act({ do: "flush", producer: "p", colour: 1 }), "command.unknown_field", "colour");
     refuse(() => simulation.act({ do: "flush" }), "command.missing_field", "producer");
+    refuse(() => simulation.act({ topic: "events" }), "command.missing_field", "do");
+    refuse(() => simulation.act({ do: "create_partitions", topic: "events", partitions: "six" }), "command.invalid", "");
+    // This passes for an object in JavaScript, and reaches the module as a number.
+    refuse(() => simulation.act({ toJSON: () => 7 }), "command.invalid", "");
     refuse(() => simulation.act({ do: "flush", producer: "nobody" }), "command.unknown_producer");
     refuse(() => simulation.act("flush"), "command.invalid");
     const circle = {};

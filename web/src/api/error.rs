@@ -53,26 +53,3 @@ pub fn from_command_json(refused: &Refused) -> InputError {
     };
     InputError::new(code, sentence).at(path).hint(hint)
 }
-
-#[cfg(test)]
-mod tests {
-    use engine::Command;
-
-    use super::from_command_json;
-
-    fn check(json: &str, code: &str, path: &str) {
-        let refused = course::read::json::<Command>(json).expect_err(json);
-        let error = from_command_json(&refused);
-        assert_eq!((error.code, error.path.as_str()), (code, path), "{json}: {error}");
-    }
-
-    #[test]
-    fn a_wrong_command_is_named_with_its_field() {
-        check(r#"{"do":"explode"}"#, "command.unknown", "do");
-        check(r#"{"do":"flush","producer":"p","colour":1}"#, "command.unknown_field", "colour");
-        check(r#"{"do":"flush"}"#, "command.missing_field", "producer");
-        check(r#"{"topic":"events"}"#, "command.missing_field", "do");
-        check(r#"{"do":"create_partitions","topic":"events","partitions":"six"}"#, "command.invalid", "");
-        check("7", "command.invalid", "");
-    }
-}

@@ -6,6 +6,7 @@ use course::{Act, Index, Lesson, Prepared};
 use engine::InputError;
 use picture::Size;
 use player::{LessonRunner, Opening, Player, Poster, Sandbox};
+use presentation::settings::{effective, is_client};
 use serde_json::{Value, json};
 use ui::lesson::settings;
 use views::View;
@@ -69,14 +70,14 @@ fn of_lesson(opening: Opening, index: &str, sizes: &[Size]) -> Result<Value, Inp
 /// What decides the layout of the lesson page around the step and the picture.
 fn of_page(runner: &LessonRunner, player: &Player, index: &Index) -> Value {
     let setting = |control: &course::Control| {
-        let value = settings::effective(&control.setting, runner.settings(), runner.scenario());
+        let value = effective(&control.setting, runner.settings(), runner.scenario());
         let choices = settings::choices(control, &value);
         let labels: Vec<&str> = choices.iter().map(|choice| choice.label.as_str()).collect();
         let chosen = choices.iter().position(|choice| choice.value == value);
         let is_row = settings::fits_in_a_row(control, &choices);
         json!({
             "label": control.label, "value": value, "choices": labels, "chosen": chosen,
-            "isRow": is_row, "isClient": settings::is_client(&control.setting),
+            "isRow": is_row, "isClient": is_client(&control.setting),
         })
     };
     let settings: Vec<Value> = sidebar::controls(runner).0.iter().map(setting).collect();

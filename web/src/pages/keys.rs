@@ -19,6 +19,7 @@ mod share;
 mod stored;
 mod table;
 
+use presentation::key_lab::sentence;
 use ui::controls::{Choice, Segments};
 use ui::router::{AddressBar, Location, Route, Watch};
 use units::grouped;
@@ -237,24 +238,5 @@ fn Charts(props: &ChartsProps) -> Html {
                 <LoadChart lab={props.lab.clone()} outcome={props.outcome.clone()} {measure} />
             </div>
         </>
-    }
-}
-
-/// Capitalizes an error and ends it with a period.
-fn sentence(error: &str) -> String {
-    let mut letters = error.chars();
-    let first = letters.next().map_or_else(String::new, |first| first.to_uppercase().collect());
-    let end = if error.ends_with(['.', '?', '!']) { "" } else { "." };
-    format!("{first}{}{end}", letters.as_str())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::sentence;
-
-    #[test]
-    fn errors_become_sentences() {
-        assert_eq!(sentence("line 1: é"), "Line 1: é.");
-        assert_eq!(sentence("did you mean \"java\"?"), "Did you mean \"java\"?");
     }
 }

@@ -24,13 +24,13 @@ mod status;
 mod toolbar;
 
 use engine::InputError;
+use playground::Wanted;
 use ui::router::{AddressBar, Location, Watch};
 use ui::session::{Rate, use_selector};
 use yew::{
     AttrValue, Html, Properties, component, html, use_callback, use_effect_with, use_memo, use_state, use_state_eq,
 };
 
-use address::Wanted;
 use handle::Playground;
 use progress::ProgressDialog;
 use screen::Screen;
@@ -58,7 +58,7 @@ pub fn PlayPage(props: &PlayProps) -> Html {
     let open = use_callback((playground.clone(), error.setter()), |wanted: Wanted, (playground, error)| {
         let (playground, error) = (playground.clone(), error.clone());
         wasm_bindgen_futures::spawn_local(async move {
-            let result = wanted.open(&playground).await;
+            let result = address::open(&wanted, &playground).await;
             if result.is_ok() {
                 playground.set_origin(Wanted::named_by(&Location::current()));
             }

@@ -17,7 +17,6 @@ mod libraries;
 mod live;
 mod menu;
 pub mod observe;
-mod outline;
 mod painter;
 mod picture_box;
 mod picture_figure;
@@ -33,7 +32,6 @@ mod tree;
 mod worker;
 
 pub use crate::icons::icon;
-pub use colors::tone_class;
 pub use legend::Legend;
 pub use libraries::LibraryPicker;
 pub use picture_figure::{PictureFigure, PictureFigureProps};

@@ -3,32 +3,9 @@
 //! All tabs share the storage without a lock, so read a value just before you replace it. Storage can be full, and in
 //! a sandboxed frame it throws. Pass the result of each save to [`super::unsaved::report`].
 
+pub use presentation::storage::Refused;
+
 const PREFIX: &str = "logarium.";
-
-/// Why a value was not stored.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Refused {
-    /// The browser has no room for it.
-    Full,
-    /// The browser does not let this page store anything.
-    Blocked,
-    /// It is larger than we store, or could read again.
-    TooLarge,
-    /// It may contain a secret.
-    Secret,
-}
-
-impl Refused {
-    /// The clause that follows "because".
-    pub fn reason(self) -> &'static str {
-        match self {
-            Refused::Full => "this browser's storage is full",
-            Refused::Blocked => "this browser blocks storage",
-            Refused::TooLarge => "it is too large",
-            Refused::Secret => "it may contain a secret",
-        }
-    }
-}
 
 /// Reads a stored value.
 pub fn get(name: &str) -> Option<String> {

@@ -10,11 +10,15 @@ pub mod configs;
 pub mod embed;
 mod entity;
 pub mod examples;
+mod file_name;
 mod link_size;
 pub mod recording;
+mod wanted;
 mod workbench;
 
 pub use change::Change;
 pub use entity::Entity;
+pub use file_name::safe_name;
 pub use link_size::can_reopen;
+pub use wanted::Wanted;
 pub use workbench::{Opening, Progress, Report, Workbench, current_setup, error_text};

@@ -23,6 +23,7 @@ const THIRD_PARTY: &[(&str, &[&str])] = &[
     ("embedding", &["serde_json"]),
     ("practice", &["serde", "serde_json"]),
     ("playground", &["serde", "serde_json"]),
+    ("presentation", &["serde", "serde_json"]),
     ("keylab", &["base64", "csv-core", "zlib-rs", "quick-xml", "rawzip", "ssfmt", "serde", "serde_json", "thiserror"]),
     ("assignlab", &["thiserror"]),
     (
@@ -64,8 +65,6 @@ const THIRD_PARTY: &[(&str, &[&str])] = &[
             "gloo-timers",
             "js-sys",
             "serde",
-            "serde-wasm-bindgen",
-            "serde_json",
             "wasm-bindgen",
             "wasm-bindgen-futures",
             "web-sys",

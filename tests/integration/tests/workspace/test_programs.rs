@@ -48,3 +48,14 @@ fn a_package_has_one_integration_program() {
         .collect();
     assert_none(&broken, "integration tests are modules of one tests/NAME/main.rs");
 }
+
+#[test]
+fn the_web_packages_have_no_rust_tests() {
+    let broken: Vec<String> = sources::with_extension(&["rs"])
+        .into_iter()
+        .filter(|source| source.path.starts_with("web/"))
+        .filter(|source| source.text.contains("#[test]") || has_example(&source.text))
+        .map(|source| source.path)
+        .collect();
+    assert_none(&broken, "logic is tested in crates/, so that `cargo test` need not compile Yew");
+}

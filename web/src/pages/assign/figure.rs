@@ -4,12 +4,11 @@ use std::rc::Rc;
 
 use assignlab::{Assignor, Settings, Side};
 use picture::{Action, Size};
+use presentation::assign_lab::steps::step_title;
 use ui::controls::{Choice, Segments};
 use ui::figure::SavableFigure;
 use views::assignments::{self, LANES_MAX};
 use yew::{AttrValue, Html, Properties, component, html, use_callback, use_state_eq};
-
-use super::history::step_title;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct FigureProps {

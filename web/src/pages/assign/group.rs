@@ -3,7 +3,9 @@
 //! Changing a subscription or a partition count adds a step. An instance id and a rack are startup configs, so changing
 //! one applies to the whole history.
 
-use assignlab::{Change, Member, Plan, Subscription, Topic};
+use assignlab::{Change, Member, Plan, Topic};
+use presentation::assign_lab::fields::{racks, racks_text, topic, whole};
+use presentation::assign_lab::steps::toggle_topic;
 use ui::controls::TextField;
 use yew::{AttrValue, Callback, Html, html};
 
@@ -89,15 +91,6 @@ fn subscription(lab: &Lab, plan: &Plan, member: &Member) -> Html {
     }
 }
 
-/// Adds a topic to a consumer's subscription, or removes it.
-fn toggle_topic(plan: &Plan, id: &str, name: &str) -> Option<Change> {
-    let member = &plan.members[plan.member(id)?];
-    let wanted = |topic: &&Topic| member.subscribes_to(&topic.name) != (topic.name == name);
-    let names: Vec<String> = plan.topics.iter().filter(wanted).map(|topic| topic.name.clone()).collect();
-    let subscription = if names.len() == plan.topics.len() { Subscription::All } else { Subscription::Named(names) };
-    Some(Change::Subscribe { member: id.to_owned(), subscription })
-}
-
 fn topic_row(lab: &Lab, topic: &Topic) -> Html {
     let name = topic.name.clone();
     let partitions = {
@@ -132,51 +125,4 @@ fn created(lab: &Lab, plan: &Plan) -> Html {
     let partitions = plan.topics.first().map_or(6, |topic| topic.partitions);
     let onclick = lab.doing(move |lab| lab.try_act(Change::Create(Topic::new(name, partitions))));
     html! { <button class="button" {onclick}>{ format!("Create {name} with {}", units::count(partitions, "partition")) }</button> }
-}
-
-/// `payments 6`; a name alone has six partitions.
-fn topic(text: &str) -> Result<Topic, String> {
-    let mut words = text.split_whitespace();
-    let name = words.next().unwrap_or_default();
-    let partitions = words.next().map_or(Ok(6), whole)?;
-    match words.next() {
-        None => Ok(Topic::new(name, partitions)),
-        Some(_) => Err("Enter a name and a number of partitions, such as payments 6.".to_owned()),
-    }
-}
-
-fn whole(text: &str) -> Result<u32, String> {
-    text.trim().parse().map_err(|_| format!("\"{}\" is not a number of partitions, such as 6.", text.trim()))
-}
-
-/// Partitions are separated by spaces or commas, and the racks of one partition by `+`.
-fn racks(text: &str) -> Vec<Vec<String>> {
-    let partitions = text.split([' ', ',']).filter(|part| !part.is_empty());
-    partitions.map(|part| part.split('+').map(str::to_owned).collect()).collect()
-}
-
-fn racks_text(topic: &Topic) -> String {
-    topic.racks.iter().map(|racks| racks.join("+")).collect::<Vec<_>>().join(" ")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{racks, racks_text, topic};
-    use assignlab::Topic;
-
-    #[test]
-    fn a_topic_is_a_name_and_a_number() {
-        assert_eq!(topic("payments 3"), Ok(Topic::new("payments", 3)));
-        assert_eq!(topic(" payments "), Ok(Topic::new("payments", 6)));
-        assert_eq!(topic("payments x"), Err("\"x\" is not a number of partitions, such as 6.".to_owned()));
-        assert_eq!(topic("a 1 2"), Err("Enter a name and a number of partitions, such as payments 6.".to_owned()));
-    }
-
-    #[test]
-    fn racks_come_back_as_they_were_typed() {
-        for text in ["", "a b c", "a+b b+c"] {
-            assert_eq!(racks_text(&Topic { racks: racks(text), ..Topic::new("t", 3) }), text);
-        }
-        assert_eq!(racks("a, b").len(), 2);
-    }
 }

@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use assignlab::{Change, Member, Plan, SAMPLES, Step};
+use assignlab::{Change, Member, SAMPLES, Step};
+use presentation::assign_lab::steps::{add_consumer, add_partition, step_title};
 use ui::controls::{Choice, Select, copy};
 use web_sys::HtmlInputElement;
 use yew::{
@@ -56,16 +57,6 @@ fn step_button(lab: &Lab, at: usize, place: usize, step: &Step) -> Html {
     }
 }
 
-/// "C joins", "Start with 3 consumers".
-pub fn step_title(step: &Step) -> String {
-    match (&step.change, step.plan.members.as_slice()) {
-        (Some(change), _) => change.to_string(),
-        (None, []) => "Start with no consumers".to_owned(),
-        (None, [one]) => format!("Start with {}", one.id),
-        (None, members) => format!("Start with {} consumers", members.len()),
-    }
-}
-
 /// Buttons that add a consumer, add a partition to the first topic, and remove a consumer.
 fn acts(lab: &Lab, view: &View) -> Html {
     let plan = &view.settings.history.step().plan;
@@ -84,15 +75,6 @@ fn acts(lab: &Lab, view: &View) -> Html {
     }
 }
 
-fn add_consumer(plan: &Plan) -> Option<Change> {
-    let ids: Vec<&str> = plan.members.iter().map(|member| member.id.as_str()).collect();
-    Some(Change::Join(Member::new(free_id(&ids))))
-}
-
-fn add_partition(plan: &Plan) -> Option<Change> {
-    plan.topics.first().map(|topic| Change::Grow { topic: topic.name.clone(), partitions: topic.partitions + 1 })
-}
-
 /// The menu of examples.
 fn samples(lab: &Lab) -> Html {
     let onselect = {
@@ -108,19 +90,6 @@ fn samples(lab: &Lab) -> Html {
     let own = sample.is_none().then(|| Choice::new("", "Your own group"));
     let selected = sample.map(|place| place.to_string()).unwrap_or_default();
     html! { <Select legend="Example" choices={choices.chain(own).collect::<Rc<[_]>>()} {selected} {onselect} /> }
-}
-
-/// The id for the next member: after A, B the letter C, after c1, c2 the id c3.
-pub fn free_id(taken: &[&str]) -> String {
-    let is_numbered = taken.last().is_some_and(|id| id.ends_with(|letter: char| letter.is_ascii_digit()));
-    let stem = taken.last().map_or("", |id| id.trim_end_matches(|letter: char| letter.is_ascii_digit()));
-    let letters = ('A'..='Z').map(String::from);
-    let numbered = (1..).map(|number| format!("{}{number}", if stem.is_empty() { "c" } else { stem }));
-    let mut candidates: Box<dyn Iterator<Item = String>> = match is_numbered {
-        true => Box::new(numbered),
-        false => Box::new(letters.chain(numbered)),
-    };
-    candidates.find(|id| !taken.contains(&id.as_str())).expect("numbers do not end")
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -153,25 +122,5 @@ fn CopyLink(props: &CopyLinkProps) -> Html {
                 },
             } }</span>
         </>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::free_id;
-
-    #[test]
-    fn newcomers_are_named_as_the_others() {
-        for (taken, expected) in [
-            (&[][..], "A"),
-            (&["A", "B"], "C"),
-            (&["B"], "A"),
-            (&["c1", "c2"], "c3"),
-            (&["c2"], "c1"),
-            (&["7"], "c1"),
-            (&["main"], "A"),
-        ] {
-            assert_eq!(free_id(taken), expected, "{taken:?}");
-        }
     }
 }

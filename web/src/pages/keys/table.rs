@@ -3,9 +3,9 @@
 //! Rows are built from their indexes at render time, so the keys are not copied.
 
 use keylab::{Filter, Order, Place};
-use partitioner::Decision;
 use picture::Tone;
 use picture::marks::KeyStyle;
+use presentation::key_lab::table::{ROWS, hash, moved, shortened, spaced_hex};
 use web_sys::HtmlElement;
 use yew::{
     Callback, Event, Html, KeyboardEvent, MouseEvent, NodeRef, Properties, classes, component, html, use_effect_with,
@@ -15,15 +15,11 @@ use yew::{
 use super::lab::{Lab, Outcome, Rows, Shared};
 use super::{filters, grouped};
 
-/// The number of visible rows, which the style sheet makes room for.
-const ROWS: usize = 14;
 /// Height of a row and of the two header rows, as in the style sheet.
 const ROW_PX: f64 = 34.0;
 const HEAD_PX: f64 = 64.0;
 /// Browsers limit an element's height. Above this height, scrolling is scaled.
 const HEIGHT_PX_MAX: f64 = 8_000_000.0;
-/// Longer keys are truncated in the table and shown in full in the details.
-const KEY_CHARACTERS: usize = 48;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct TableProps {
@@ -95,20 +91,6 @@ pub fn KeyTable(props: &TableProps) -> Html {
             }
         </>
     }
-}
-
-/// The first visible row after a navigation key.
-fn moved(key: &str, first: usize, last: usize) -> Option<usize> {
-    let next = match key {
-        "ArrowDown" => first + 1,
-        "ArrowUp" => first.saturating_sub(1),
-        "PageDown" => first + ROWS,
-        "PageUp" => first.saturating_sub(ROWS),
-        "Home" => 0,
-        "End" => last,
-        _ => return None,
-    };
-    Some(next.min(last))
 }
 
 fn set_height(node: &NodeRef, pixels: f64) {
@@ -220,21 +202,6 @@ fn partition_cell(props: &TableProps, client: usize, count: usize, key: usize) -
     }
 }
 
-fn hash(client: &partitioner::Client, key: &[u8], partitions: u32) -> String {
-    match client.explain(Some(key), partitions).decision {
-        Decision::Hashed(hashed) if hashed.raw.len() > 20 => format!("{}…", &hashed.raw[..12]),
-        Decision::Hashed(hashed) => hashed.raw,
-        Decision::NotHashed(_) => "–".to_owned(),
-    }
-}
-
-/// The beginning of a long text, without line ends.
-fn shortened(text: &str) -> String {
-    let shown: String =
-        text.chars().take(KEY_CHARACTERS).map(|letter| if letter.is_control() { '␣' } else { letter }).collect();
-    if text.chars().nth(KEY_CHARACTERS).is_some() { shown + "…" } else { shown }
-}
-
 /// How every client of the plan places one key, and a way to the keys that share each partition.
 fn details(props: &TableProps, position: usize) -> Html {
     let Outcome { parsed, parse, report, .. } = &*props.outcome;
@@ -263,41 +230,5 @@ fn details(props: &TableProps, position: usize) -> Html {
             <p class="mono bytes">{ spaced_hex(bytes) }</p>
             <ul>{ for plan.places().map(item) }</ul>
         </section>
-    }
-}
-
-/// The first bytes of a key in hex.
-fn spaced_hex(bytes: &[u8]) -> String {
-    const SHOWN: usize = 64;
-    let shown: Vec<_> = bytes.iter().take(SHOWN).map(|byte| format!("{byte:02x}")).collect();
-    let rest = if bytes.len() > SHOWN { " …" } else { "" };
-    if bytes.is_empty() { "0 bytes".to_owned() } else { shown.join(" ") + rest }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{ROWS, moved, shortened, spaced_hex};
-
-    #[track_caller]
-    fn check(key: &str, first: usize, last: usize, expected: Option<usize>) {
-        assert_eq!(moved(key, first, last), expected, "{key} at {first} of {last}");
-    }
-
-    #[test]
-    fn keys_of_the_keyboard_never_lead_out_of_the_table() {
-        check("ArrowDown", 0, 10, Some(1));
-        check("ArrowDown", 10, 10, Some(10));
-        check("ArrowUp", 0, 10, Some(0));
-        check("PageDown", 0, 1_000, Some(ROWS));
-        check("PageDown", 995, 1_000, Some(1_000));
-        check("End", 3, 1_000, Some(1_000));
-        check("ArrowLeft", 3, 1_000, None);
-    }
-
-    #[test]
-    fn long_and_odd_keys_are_shown_short() {
-        assert_eq!(shortened("a\nb"), "a␣b");
-        assert_eq!(shortened(&"é".repeat(60)).chars().count(), 49);
-        assert_eq!((spaced_hex(b"ab").as_str(), spaced_hex(b"").as_str()), ("61 62", "0 bytes"));
     }
 }

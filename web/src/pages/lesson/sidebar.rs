@@ -4,12 +4,13 @@ use std::rc::Rc;
 
 use course::{Control, Lesson};
 use player::LessonRunner;
+use presentation::settings::{applies_to, comparison};
 use ui::figure::export::open_embed_page;
 use ui::icons::Icon;
 use ui::lesson::handle::{LessonHandle, use_lesson};
 use ui::lesson::progress;
 use ui::lesson::question::verdict;
-use ui::lesson::settings::{SettingFields, applies_to, comparison};
+use ui::lesson::settings::SettingFields;
 use web_sys::HtmlElement;
 use yew::{
     Callback, Html, KeyboardEvent, MouseEvent, NodeRef, Properties, Reducible, UseReducerHandle, component, html,

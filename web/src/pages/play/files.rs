@@ -3,7 +3,7 @@
 use engine::InputError;
 use import::Pasted;
 use import::file::{self, FileText, is_scenario};
-use playground::Opening;
+use playground::{Opening, safe_name};
 use ui::controls::save_file;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::UseReducerDispatcher;
@@ -31,16 +31,6 @@ pub fn save(playground: &Playground, format: Format) {
 /// The name for the scenario's files.
 pub fn stem(playground: &Playground) -> String {
     playground.read(|_, player| safe_name(&player.timeline(0).scenario().name))
-}
-
-/// A name that every file system accepts.
-pub fn safe_name(name: &str) -> String {
-    let stem: String = name
-        .chars()
-        .map(|letter| if letter.is_alphanumeric() || "-_.".contains(letter) { letter } else { '-' })
-        .collect();
-    let stem = stem.trim_matches(['.', '-']);
-    if stem.is_empty() { "scenario".to_owned() } else { stem.to_owned() }
 }
 
 /// Opens a scenario file, or shows it as text with its error. Other files, or several, go to the paste dialog.
@@ -92,14 +82,4 @@ async fn read(file: &web_sys::File) -> Result<FileText, InputError> {
     let unreadable = |_| InputError::new("file.unreadable", format!("The browser cannot read {}.", file.name()));
     let buffer = JsFuture::from(file.array_buffer()).await.map_err(unreadable)?;
     file::decode(&js_sys::Uint8Array::new(&buffer).to_vec())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::safe_name;
-
-    #[test]
-    fn a_file_gets_a_name_that_every_system_accepts() {
-        assert_eq!(["two services", "a/b", "../x", ""].map(safe_name), ["two-services", "a-b", "x", "scenario"]);
-    }
 }

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use course::LinkScenario;
-use playground::Opening;
 use playground::examples::{EXAMPLES, Example};
+use playground::{Opening, Wanted};
 use serde::Deserialize;
 use ui::controls::{Choice, Select};
 use ui::loading::data;
@@ -15,7 +15,7 @@ use yew::{
     AttrValue, Callback, Event, Html, Properties, TargetCast, component, html, use_effect_with, use_memo, use_state,
 };
 
-use super::address::Wanted;
+use super::address;
 use super::files::{self, Format};
 use super::handle::Playground;
 use super::last_run;
@@ -103,7 +103,7 @@ fn EarlierRuns(props: &PickerProps) -> Html {
         let onclick = move |_| {
             let (playground, link) = (props.playground.clone(), link.clone());
             props.onopen.emit(());
-            spawn_local(async move { playground.report(Wanted::Link(link).open(&playground).await) });
+            spawn_local(async move { playground.report(address::open(&Wanted::Link(link), &playground).await) });
         };
         html! { <li><button type="button" {onclick}><b>{ name }</b><span>{ details }</span></button></li> }
     };
@@ -147,7 +147,7 @@ fn LessonScenarios(props: &PickerProps) -> Html {
         move |_| {
             let (playground, wanted) = (props.playground.clone(), Wanted::Scenario(chosen.to_string(), None));
             props.onopen.emit(());
-            spawn_local(async move { playground.report(wanted.open(&playground).await) });
+            spawn_local(async move { playground.report(address::open(&wanted, &playground).await) });
         }
     };
     let (selected, onselect) = ((*chosen).clone(), Callback::from(move |name| chosen.set(name)));

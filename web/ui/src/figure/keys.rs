@@ -2,13 +2,11 @@
 
 use gloo_events::{EventListener, EventListenerOptions};
 use player::Player;
+use presentation::figure::time_bar::next_speed;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, EventTarget, KeyboardEvent};
 
 use super::time_bar::TimeBarProps;
-
-/// The speeds on offer, in thousandths.
-pub const SPEEDS: [u32; 9] = [100, 250, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 100_000];
 
 /// Listens on the whole page if the bar asks for that, and otherwise in the card around `bar`.
 pub fn listen(props: &TimeBarProps, bar: Element, open_help: impl Fn() + 'static) -> Option<EventListener> {
@@ -62,31 +60,4 @@ fn is_free(event: &KeyboardEvent) -> bool {
         _ => "input, select, textarea, dialog, [role=menu], [role=tablist]",
     };
     !matches!(target.closest(owners), Ok(Some(_)))
-}
-
-fn next_speed(speed: u32, is_faster: bool) -> u32 {
-    let next = match is_faster {
-        true => SPEEDS.into_iter().find(|known| *known > speed),
-        false => SPEEDS.into_iter().rev().find(|known| *known < speed),
-    };
-    next.unwrap_or(speed)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::next_speed;
-
-    #[test]
-    fn brackets_walk_through_the_speeds_and_stop_at_the_ends() {
-        let cases = [
-            (1_000, true, 2_000),
-            (1_000, false, 500),
-            (1_500, true, 2_000),
-            (100, false, 100),
-            (100_000, true, 100_000),
-        ];
-        for (speed, is_faster, expected) in cases {
-            assert_eq!(next_speed(speed, is_faster), expected, "{speed} faster: {is_faster}");
-        }
-    }
 }

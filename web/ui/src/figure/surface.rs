@@ -4,10 +4,10 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use picture::{Action, Area, Control, ControlKind, Item, Picture, Point, Segment, Size, Tone};
+use presentation::figure::outline::{self, Row};
 use yew::{AttrValue, Callback};
 
 use super::display::Display;
-use super::outline::{self, Row};
 use crate::frame_loop::Throttle;
 
 /// While things move, the accessibility tree follows at this interval.

@@ -6,10 +6,11 @@ use engine::Time;
 use engine::sorting;
 use player::PaceMode;
 use player::Player;
+use presentation::figure::time_bar::{SPEEDS, speed_name};
 use views::View;
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_effect_with, use_node_ref};
 
-use super::keys::{self, SPEEDS};
+use super::keys;
 use super::track::Track;
 use super::{aria, colors, help, icon};
 use crate::controls::{Choice, Select};
@@ -189,21 +190,5 @@ fn pace_toggle(session: &Session, pace: PaceMode) -> Html {
             title="Play at a constant rate instead of skipping quiet periods">
             { "Even time" }
         </button>
-    }
-}
-
-/// `0.25×`, `10×`.
-fn speed_name(thousandths: u32) -> String {
-    units::decimal(thousandths.into(), 1_000, 3) + "×"
-}
-
-#[cfg(test)]
-mod tests {
-    use super::speed_name;
-
-    #[test]
-    fn speeds_are_named_without_needless_zeros() {
-        let names = [100, 250, 1_000, 100_000].map(speed_name);
-        assert_eq!(names, ["0.1×", "0.25×", "1×", "100×"]);
     }
 }

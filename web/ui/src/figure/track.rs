@@ -3,9 +3,9 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use engine::Time;
 use picture::Tone;
 use player::Player;
+use presentation::figure::time_bar::clock;
 use web_sys::{Element, HtmlElement};
 use yew::{
     Callback, Html, KeyboardEvent, NodeRef, PointerEvent, Properties, component, html, use_effect_with, use_memo,
@@ -200,28 +200,4 @@ fn set(node: &NodeRef, name: &str, value: &str) {
 
 fn percent(share: f32) -> String {
     format!("{:.2}%", share * 100.0)
-}
-
-/// `2.4 s` while playing, `2.407 s` when paused.
-fn clock(time: Time, is_playing: bool) -> String {
-    units::clock(time.0, if is_playing || time.millis().is_multiple_of(100) { 1 } else { 3 })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_time_is_rounded_while_playing_and_exact_when_paused() {
-        let cases = [
-            (633_600_000_000, false, "7 d 8 h"),
-            (0, false, "0.0 s"),
-            (2_400_000, false, "2.4 s"),
-            (1_634_512, false, "1.634 s"),
-            (1_634_512, true, "1.6 s"),
-        ];
-        for (micros, is_playing, expected) in cases {
-            assert_eq!(clock(Time(micros), is_playing), expected);
-        }
-    }
 }

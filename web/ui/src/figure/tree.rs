@@ -5,13 +5,13 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use presentation::figure::outline::{self, Row};
 use web_sys::{Element, FocusEvent};
 use yew::{
     AttrValue, Callback, Html, KeyboardEvent, NodeRef, Properties, TargetCast, component, html, use_force_update,
     use_memo, use_mut_ref,
 };
 
-use super::outline::{self, Row};
 use super::surface::Surface;
 use super::{OnAction, aria};
 use crate::statistics;
@@ -57,7 +57,7 @@ pub fn Tree(props: &TreeProps) -> Html {
         Callback::from(move |event: FocusEvent| {
             if event.target_dyn_into::<Element>().is_some_and(|tree| tree.matches(":focus-visible") == Ok(true)) {
                 let rows = surface.overlay().rows;
-                surface.set_focus(rows.get(place(&rows, &active)).map(|row| row.id.clone()));
+                surface.set_focus(rows.get(place(&rows, &active)).map(|row| row.id.clone().into()));
             }
         })
     };
@@ -69,7 +69,7 @@ pub fn Tree(props: &TreeProps) -> Html {
         html! {
             <div role="treeitem" id={(index == active).then(|| active_id.clone())} data-node={row.id.clone()}
                 aria-label={row.label.clone()} aria-level={row.level.to_string()} aria-haspopup={row.has_menu.then_some("menu")}
-                aria-selected={aria(props.selected.as_ref() == Some(&row.id))} />
+                aria-selected={aria(props.selected.as_deref() == Some(&*row.id))} />
         }
     };
     html! {
@@ -82,7 +82,7 @@ pub fn Tree(props: &TreeProps) -> Html {
 
 /// The index of the active row; the first if that has left the picture.
 fn place(rows: &[Row], active: &RefCell<Option<AttrValue>>) -> usize {
-    rows.iter().position(|row| active.borrow().as_ref() == Some(&row.id)).unwrap_or(0)
+    rows.iter().position(|row| active.borrow().as_deref() == Some(&*row.id)).unwrap_or(0)
 }
 
 impl TreeProps {
@@ -94,8 +94,8 @@ impl TreeProps {
         let (rows, key) = (self.surface.overlay().rows, event.key());
         let from = place(&rows, active);
         if let Some(to) = outline::step(&rows, from, &key) {
-            active.replace(Some(rows[to].id.clone()));
-            self.surface.set_focus(Some(rows[to].id.clone()));
+            active.replace(Some(rows[to].id.clone().into()));
+            self.surface.set_focus(Some(rows[to].id.clone().into()));
             return true;
         }
         let picture = self.surface.picture();

@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 use course::Template;
 use picture::Tone;
 use player::Prose;
+use presentation::figure::colors::tone_class;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event};
 use yew::{AttrValue, Callback, FocusEvent, Html, MouseEvent, Properties, component, html, use_effect_with};
 
-use crate::figure::tone_class;
 use crate::markdown;
 
 #[derive(Clone, Debug, PartialEq, Properties)]

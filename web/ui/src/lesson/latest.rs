@@ -2,9 +2,9 @@
 
 use engine::Time;
 use player::Player;
+use presentation::panels::log::sentence;
 use yew::{Html, Properties, component, html};
 
-use crate::panels::log::sentence;
 use crate::session::{Rate, Session, use_selector};
 use player::event_filter::is_notable;
 

@@ -4,8 +4,7 @@
 
 use std::rc::Rc;
 
-use engine::Snapshot;
-use engine::config_view::{ConfigEntry, ConfigSource, ConfigsOf};
+use presentation::panels::configs::{BROKERS, Row, SET, choices, rows};
 use yew::{
     AttrValue, Callback, Event, Html, InputEvent, KeyboardEvent, Properties, TargetCast, component, html, use_state_eq,
 };
@@ -21,20 +20,6 @@ pub struct ConfigsProps {
     pub side: usize,
 }
 
-/// A table row: resource, name, value and source.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct Row {
-    of: String,
-    name: String,
-    value: String,
-    source: String,
-}
-
-/// Everything that was set.
-const SET: &str = "set";
-/// The dynamic defaults of all brokers.
-const BROKERS: &str = "brokers";
-
 /// The table of one resource, or of everything that was set.
 #[component]
 pub fn Configs(props: &ConfigsProps) -> Html {
@@ -44,9 +29,10 @@ pub fn Configs(props: &ConfigsProps) -> Html {
     let filter = use_state_eq(String::new);
     let shows_defaults = use_state_eq(|| false);
     let snapshot = session.snapshot(*side);
-    let choices = choices(&snapshot);
+    let choices: Rc<[Choice]> =
+        choices(&snapshot).into_iter().map(|(value, label)| Choice::new(value, label)).collect();
     let of = choices.iter().find(|choice| choice.value == *chosen).map_or(SET, |choice| &choice.value).to_owned();
-    let mut rows = rows(session, *side, &snapshot, &of, *shows_defaults);
+    let mut rows = session.read(|player| rows(player.timeline(*side), &snapshot, &of, *shows_defaults));
     let words = filter.trim().to_lowercase();
     rows.retain(|row| row.name.contains(&words) || row.of.to_lowercase().contains(&words));
     let onselect = {
@@ -83,85 +69,6 @@ pub fn Configs(props: &ConfigsProps) -> Html {
     }
 }
 
-fn choices(snapshot: &Snapshot) -> Rc<[Choice]> {
-    let first = [Choice::new(SET, "Every config that was set")].into_iter();
-    let topics = snapshot
-        .topics
-        .iter()
-        .map(|topic| Choice::new(format!("topic {}", topic.name), format!("Topic {}", topic.name)));
-    let all = [Choice::new(BROKERS, "Dynamic defaults for all brokers")].into_iter();
-    let brokers = snapshot
-        .brokers
-        .iter()
-        .map(|broker| Choice::new(format!("broker {}", broker.id), format!("Broker {}", broker.id)));
-    let groups = snapshot
-        .groups
-        .iter()
-        .map(|group| Choice::new(format!("group {}", group.group), format!("Group {}", group.group)));
-    first.chain(topics).chain(groups).chain(all).chain(brokers).collect()
-}
-
-/// What a value of the menu stands for.
-fn resource(value: &str) -> Option<ConfigsOf> {
-    match value.split_once(' ') {
-        Some(("topic", name)) => Some(ConfigsOf::Topic(name.to_owned())),
-        Some(("group", id)) => Some(ConfigsOf::Group(id.to_owned())),
-        Some(("broker", id)) => id.parse().ok().map(ConfigsOf::Broker),
-        _ => (value == BROKERS).then_some(ConfigsOf::Brokers),
-    }
-}
-
-fn rows(session: &Session, side: usize, snapshot: &Snapshot, of: &str, shows_defaults: bool) -> Vec<Row> {
-    if let Some(resource) = resource(of) {
-        let entries = session.read(|player| player.timeline(side).configs(&resource)).unwrap_or_default();
-        return entries
-            .into_iter()
-            .filter(|entry| shows_defaults || is_set(entry))
-            .map(|entry| row(of, entry))
-            .collect();
-    }
-    let mut rows = Vec::new();
-    let topics = snapshot.topics.iter().map(|topic| format!("topic {}", topic.name));
-    let brokers = snapshot.brokers.iter().map(|broker| format!("broker {}", broker.id));
-    let groups = snapshot.groups.iter().map(|group| format!("group {}", group.group));
-    for of in topics.chain(groups).chain([BROKERS.to_owned()]).chain(brokers) {
-        let entries =
-            resource(&of).and_then(|resource| session.read(|player| player.timeline(side).configs(&resource)));
-        let own = entries.unwrap_or_default().into_iter().filter(|entry| is_own(&of, entry));
-        rows.extend(own.map(|entry| row(&of, entry)));
-    }
-    for producer in &snapshot.producers {
-        rows.extend(producer.configs.iter().map(|(name, value)| Row {
-            of: producer.name.to_string(),
-            name: name.to_string(),
-            value: value.to_string(),
-            source: "Client config".to_owned(),
-        }));
-    }
-    rows
-}
-
-fn is_set(entry: &ConfigEntry) -> bool {
-    entry.source != ConfigSource::DefaultConfig
-}
-
-/// Whether the config is set on this resource itself. Inherited values are listed under the broker.
-fn is_own(of: &str, entry: &ConfigEntry) -> bool {
-    match entry.source {
-        ConfigSource::DynamicTopicConfig => of.starts_with("topic"),
-        ConfigSource::DynamicGroupConfig => of.starts_with("group "),
-        ConfigSource::DynamicBrokerConfig | ConfigSource::StaticBrokerConfig => of.starts_with("broker "),
-        ConfigSource::DynamicDefaultBrokerConfig => of == BROKERS,
-        ConfigSource::DefaultConfig => false,
-    }
-}
-
-fn row(of: &str, entry: ConfigEntry) -> Row {
-    let hidden = if entry.is_sensitive { "(hidden)" } else { "(not set)" };
-    let source = entry.source.to_string();
-    Row { of: of.to_owned(), name: entry.name, value: entry.value.unwrap_or_else(|| hidden.to_owned()), source }
-}
-
 fn table(rows: &[Row], is_filtered: bool) -> Html {
     if rows.is_empty() {
         let reason =
@@ -182,48 +89,5 @@ fn table(rows: &[Row], is_filtered: bool) -> Html {
                 <tbody>{ for rows.iter().map(line) }</tbody>
             </table>
         </div>
-    }
-}
-
-/// The non-default configs of a topic or broker, each with its source.
-pub fn in_force(session: &Session, side: usize, of: &ConfigsOf) -> Vec<String> {
-    let entries = session.read(|player| player.timeline(side).configs(of)).unwrap_or_default();
-    let set = entries.into_iter().filter(is_set);
-    set.map(|entry| format!("{}={} ({})", entry.name, entry.value.unwrap_or_default(), entry.source)).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn check(of: &str, source: ConfigSource, expected: bool) {
-        let entry = ConfigEntry {
-            name: "retention.ms".to_owned(),
-            value: Some("5".to_owned()),
-            source,
-            is_sensitive: false,
-            is_read_only: false,
-            synonyms: Vec::new(),
-        };
-        assert_eq!(is_own(of, &entry), expected, "{of} {source}");
-    }
-
-    #[test]
-    fn a_setting_is_listed_where_somebody_set_it() {
-        check("topic a", ConfigSource::DynamicTopicConfig, true);
-        check("topic a", ConfigSource::StaticBrokerConfig, false);
-        check("broker 1", ConfigSource::StaticBrokerConfig, true);
-        check("broker 1", ConfigSource::DynamicDefaultBrokerConfig, false);
-        check(BROKERS, ConfigSource::DynamicDefaultBrokerConfig, true);
-        check("broker 1", ConfigSource::DefaultConfig, false);
-    }
-
-    #[test]
-    fn every_choice_but_the_first_names_a_resource() {
-        assert_eq!(resource("topic a-b"), Some(ConfigsOf::Topic("a-b".to_owned())));
-        assert_eq!(resource("group g-1"), Some(ConfigsOf::Group("g-1".to_owned())));
-        assert_eq!(resource("broker 7"), Some(ConfigsOf::Broker(7)));
-        assert_eq!(resource(BROKERS), Some(ConfigsOf::Brokers));
-        assert_eq!(resource(SET), None);
     }
 }

@@ -1,6 +1,5 @@
 //! Details of the selected item, read from the snapshot by its id: a record, partition, broker, client or request.
 
-mod buffer;
 mod clients;
 mod cluster;
 mod files;
@@ -12,9 +11,8 @@ mod transactions;
 use std::fmt::Display;
 
 use engine::Snapshot;
-use engine::event::{NodeId, TopicPartition};
-use engine::snapshot::{BrokerState, PartitionSnapshot, TopicSnapshot};
 use picture::ItemId;
+use presentation::panels::inspector::node_name;
 use yew::{Callback, Html, Properties, component, html};
 
 use super::strip::HashStrip;
@@ -128,75 +126,10 @@ fn message(snapshot: &Snapshot, name: &str) -> Option<Html> {
     ))
 }
 
-/// A node in words.
-pub fn node_name(node: &NodeId) -> String {
-    match node {
-        NodeId::Controller => "the controller".to_owned(),
-        NodeId::Broker { id } => format!("broker {id}"),
-        NodeId::Producer { name } | NodeId::Consumer { name } => name.to_string(),
-        NodeId::Admin => "the Admin client".to_owned(),
-    }
-}
-
 /// Items one below the other, or a word for none.
 fn items(rows: &[String], none: &'static str) -> Html {
     if rows.is_empty() {
         return text(none);
     }
     html! { <ul>{ for rows.iter().map(|row| html! { <li key={row.clone()}>{ row }</li> }) }</ul> }
-}
-
-/// How a process is, in a word or two.
-pub fn process_state(state: BrokerState) -> &'static str {
-    match state {
-        BrokerState::Running => "running",
-        BrokerState::ShuttingDown => "shutting down",
-        BrokerState::Paused => "paused",
-        BrokerState::Stopped => "stopped",
-    }
-}
-
-/// The partition of a name such as `page-views-2`.
-pub fn partition_named<'a>(
-    topics: &'a [TopicSnapshot],
-    name: &str,
-) -> Option<(&'a TopicSnapshot, &'a PartitionSnapshot)> {
-    let (topic, number) = TopicPartition::split(name)?;
-    let topic = topics.iter().find(|known| &*known.name == topic)?;
-    Some((topic, topic.partitions.get(number as usize)?))
-}
-
-/// Bytes as the strip shows them.
-pub fn hex(bytes: &[u8]) -> String {
-    if bytes.is_empty() {
-        return "0 bytes".to_owned();
-    }
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect::<Vec<_>>().join(" ")
-}
-
-fn list(ids: &[u32]) -> String {
-    if ids.is_empty() {
-        return "none".to_owned();
-    }
-    ids.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn check(name: &str, expected: Option<u32>) {
-        let partitions = (0..3).map(|partition| PartitionSnapshot { partition, ..PartitionSnapshot::default() });
-        let topic =
-            TopicSnapshot { name: "page-views".into(), partitions: partitions.collect(), ..TopicSnapshot::default() };
-        assert_eq!(partition_named(&[topic], name).map(|(_, found)| found.partition), expected, "{name}");
-    }
-
-    #[test]
-    fn a_partition_is_found_by_its_name() {
-        check("page-views-2", Some(2));
-        check("page-views-3", None);
-        check("page-views", None);
-        check("views-0", None);
-    }
 }

@@ -2,9 +2,9 @@
 
 use partitioner::encoding::Encoding;
 use partitioner::{Client, Decision};
+use presentation::panels::inspector::hex;
 use yew::{Html, Properties, component, html};
 
-use super::inspector::hex;
 use crate::session::{Rate, Session, use_session};
 use course::query::keys::first_key;
 

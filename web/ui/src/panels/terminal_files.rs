@@ -2,8 +2,7 @@
 
 use std::rc::Rc;
 
-use engine::Snapshot;
-use serde::Serialize;
+use presentation::panels::terminal_files::{create, plan};
 use shell::Files;
 use yew::{
     AttrValue, Callback, Html, InputEvent, KeyboardEvent, MouseEvent, Properties, TargetCast, component, html,
@@ -63,13 +62,6 @@ pub fn FilesEditor(props: &FilesEditorProps) -> Html {
             }
         </div>
     }
-}
-
-/// Creates an empty file, and returns its name.
-fn create(files: &mut Files) -> Result<String, String> {
-    let mut names = std::iter::once("plan.json".to_owned()).chain((2..).map(|number| format!("plan-{number}.json")));
-    let name = names.find(|name| files.get(name).is_none()).unwrap_or_default();
-    files.write(&name, "").map(|()| name)
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -142,39 +134,4 @@ fn last_plan(session: &Session) -> Option<String> {
             player.terminal.transcript().iter().flat_map(|entry| &*entry.output).filter(|(is_error, _)| !is_error);
         texts.flat_map(|(_, text)| text.lines()).rfind(|line| line.starts_with('{')).map(str::to_owned)
     })
-}
-
-#[derive(Serialize)]
-struct Line<'a> {
-    topic: &'a str,
-    partition: u32,
-    replicas: &'a [u32],
-}
-
-/// The replicas of all topics as a plan, with one partition on each line so that it is easy to edit.
-fn plan(snapshot: &Snapshot) -> String {
-    let partitions = snapshot.topics.iter().flat_map(|topic| {
-        let line = |partition: &'_ engine::snapshot::PartitionSnapshot| {
-            let line = Line { topic: &topic.name, partition: partition.partition, replicas: &partition.replicas };
-            serde_json::to_string(&line).expect("a plan is made of text and numbers")
-        };
-        topic.partitions.iter().map(line).collect::<Vec<_>>()
-    });
-    let lines = partitions.map(|line| format!("  {line}")).collect::<Vec<_>>().join(",\n");
-    format!("{{\"version\":1,\"partitions\":[\n{lines}\n]}}\n")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use engine::snapshot::{PartitionSnapshot, TopicSnapshot};
-
-    #[test]
-    fn a_plan_of_the_present_replicas_can_be_read() {
-        let partition = PartitionSnapshot { replicas: vec![2, 1], ..PartitionSnapshot::default() };
-        let topic = TopicSnapshot { name: "t".into(), partitions: vec![partition], ..TopicSnapshot::default() };
-        let text = plan(&Snapshot { topics: vec![topic], ..Snapshot::default() });
-        let scenario = import::read(&text).scenario.expect("it is a plan");
-        assert_eq!(scenario.topics[0].assignment, Some(vec![vec![2, 1]]));
-    }
 }

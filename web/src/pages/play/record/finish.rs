@@ -2,6 +2,7 @@
 
 use playground::embed::inline_lesson;
 use playground::recording::Export;
+use playground::safe_name;
 use ui::controls::{copy, save_file};
 use ui::session::{Rate, use_selector};
 use ui::share;
@@ -9,7 +10,6 @@ use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, MouseEvent, TargetCast, UseStateSetter, component, html, use_state_eq};
 
 use super::SectionProps;
-use crate::pages::play::files::safe_name;
 use crate::pages::play::handle::Playground;
 
 /// The result of the last button press.

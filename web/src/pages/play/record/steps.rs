@@ -1,13 +1,14 @@
 //! The list of recorded steps. Each one opens to be edited, shown or removed.
 
 use player::Player;
+use playground::Wanted;
 use playground::recording::{RecordedStep, Recording};
 use ui::session::{Rate, use_selector};
 use wasm_bindgen_futures::spawn_local;
 use yew::{Callback, Html, MouseEvent, component, html};
 
 use super::{SectionProps, caption_fields, view_picker};
-use crate::pages::play::address::Wanted;
+use crate::pages::play::address;
 use crate::pages::play::handle::Playground;
 
 /// The steps in the order of their moments.
@@ -29,7 +30,7 @@ pub fn Steps(SectionProps { playground, onclose, has_foreign_steps }: &SectionPr
         move |_| {
             let wanted = Wanted::Link(playground.read(|bench, _| bench.recording.link.clone()));
             let playground = playground.clone();
-            spawn_local(async move { playground.report(wanted.open(&playground).await) });
+            spawn_local(async move { playground.report(address::open(&wanted, &playground).await) });
         }
     };
     html! {

@@ -3,9 +3,10 @@
 use engine::Snapshot;
 use engine::event::Decision;
 use engine::snapshot::{ClientProcess, PositionSnapshot, ProducerSnapshot};
+use presentation::panels::inspector::buffer;
 use yew::{Html, html};
 
-use super::{buffer, facts, groups, items, shares, text};
+use super::{facts, groups, items, shares, text};
 use crate::panels::key_chip;
 use crate::panels::strip::client_name;
 use crate::session::Session;

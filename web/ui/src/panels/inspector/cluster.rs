@@ -5,11 +5,12 @@ use std::rc::Rc;
 use engine::config_view::ConfigsOf;
 use engine::event::TopicPartition;
 use engine::snapshot::{BrokerSnapshot, PartitionSnapshot, ReplicaSnapshot, TopicSnapshot};
+use presentation::panels::configs::in_force;
+use presentation::panels::inspector::{list, partition_named, process_state};
 use yew::{Html, html};
 
 use super::files::files;
-use super::{facts, items, list, partition_named, process_state, text};
-use crate::panels::configs::in_force;
+use super::{facts, items, text};
 use crate::session::Session;
 
 /// A broker: its process, its place in the cluster, its settings.
@@ -34,7 +35,7 @@ pub(super) fn broker(session: &Session, side: usize, id: u32) -> Option<Html> {
             ("queued Produce requests", text(broker.queue_size)),
             ("time per Produce request", text(broker.produce_time)),
             ("replica fetching", is(broker.fetches_held, "paused", "running")),
-            ("effective configs", items(&in_force(session, side, &ConfigsOf::Broker(id)), "all defaults")),
+            ("effective configs", effective_configs(session, side, &ConfigsOf::Broker(id))),
         ],
     ))
 }
@@ -51,10 +52,7 @@ pub(super) fn partition(session: &Session, side: usize, name: &str) -> Option<Ht
         ("log end offset", text(found.log_end_offset)),
         ("records", text(found.record_count)),
         ("size", text(units::bytes(found.size_bytes))),
-        (
-            "effective configs",
-            items(&in_force(session, side, &ConfigsOf::Topic(topic.name.to_string())), "all defaults"),
-        ),
+        ("effective configs", effective_configs(session, side, &ConfigsOf::Topic(topic.name.to_string()))),
     ]);
     Some(html! {
         <>
@@ -96,10 +94,7 @@ pub(super) fn replica(session: &Session, side: usize, name: &str) -> Option<Html
         ("leader epochs", items(&epochs, "none yet")),
     ];
     rows.extend(leadership(found));
-    rows.push((
-        "effective configs",
-        items(&in_force(session, side, &ConfigsOf::Topic(topic.name.to_string())), "all defaults"),
-    ));
+    rows.push(("effective configs", effective_configs(session, side, &ConfigsOf::Topic(topic.name.to_string()))));
     Some(html! {
         <>
             { facts(text(format!("Replica of {partition} on broker {broker}")), rows) }
@@ -152,4 +147,8 @@ fn replicas(found: &PartitionSnapshot) -> Html {
             </table>
         </div>
     }
+}
+
+fn effective_configs(session: &Session, side: usize, of: &ConfigsOf) -> Html {
+    items(&session.read(|player| in_force(player.timeline(side), of)), "all defaults")
 }

@@ -6,9 +6,10 @@ use engine::Snapshot;
 use engine::event::TopicPartition;
 use engine::group::GroupType;
 use engine::snapshot::{ConsumerSnapshot, GroupMemberSnapshot, GroupSnapshot, MembershipSnapshot, PartitionSnapshot};
+use presentation::panels::inspector::shares;
 use yew::Html;
 
-use super::{facts, items, shares, text};
+use super::{facts, items, text};
 use crate::session::Session;
 
 /// A group: its state, its epochs, what paused still, its members, and where it is in each partition.

@@ -6,9 +6,10 @@ use engine::Snapshot;
 use engine::event::TopicPartition;
 use engine::snapshot::{LogRecord, PartitionSnapshot, TopicSnapshot};
 use picture::Action;
+use presentation::panels::inspector::{hex, shares};
 use yew::{Html, html};
 
-use super::{facts, hex, items, shares, text, transactions};
+use super::{facts, items, text, transactions};
 use crate::panels::key_chip;
 use crate::session::Session;
 

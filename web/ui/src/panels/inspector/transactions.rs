@@ -6,9 +6,10 @@ use engine::snapshot::{
     TransactionLogSnapshot, TransactionSnapshot,
 };
 use engine::transaction::{MarkerKind, TransactionState};
+use presentation::panels::inspector::partition_named;
 use yew::{Html, html};
 
-use super::{facts, items, partition_named, text};
+use super::{facts, items, text};
 
 /// Who coordinates an id, and where it is logged.
 fn coordinator_words(transaction: &TransactionSnapshot) -> String {

@@ -29,7 +29,7 @@ pub const RULES: &[(&[&str], &[Check])] = &[
     (&["crates/formats/figure/"], &[Part("wasm", &["figures"]), Part("released", &["figures"])]),
     (
         &["crates/formats/course/"],
-        &[Part("wasm", &["own_lessons"]), Part("released", &["links", "lessons"]), Stage("types")],
+        &[Part("wasm", &["api", "own_lessons"]), Part("released", &["links", "lessons"]), Stage("types")],
     ),
     (&["crates/formats/routes/"], &[Part("released", &["routes"])]),
     (&["crates/formats/course_search/", "static/search/"], &[Part("wasm", &["search"])]),

@@ -1,17 +1,17 @@
 //! The labelled items of a picture as the rows of a tree, and where the arrow keys lead from each.
 
 use std::collections::{HashMap, HashSet};
+use std::rc::Rc;
 
 use picture::{Item, Picture};
-use yew::AttrValue;
 
 /// One labelled item.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
     /// The item's id.
-    pub id: AttrValue,
+    pub id: Rc<str>,
     /// What a screen reader says.
-    pub label: AttrValue,
+    pub label: Rc<str>,
     /// 1 for a row without a parent.
     pub level: usize,
     /// Whether Enter opens a menu.
@@ -73,7 +73,7 @@ mod tests {
     #[test]
     fn children_follow_their_parent() {
         let rows = example();
-        let found: Vec<(&str, usize)> = rows.iter().map(|row| (row.id.as_str(), row.level)).collect();
+        let found: Vec<(&str, usize)> = rows.iter().map(|row| (&*row.id, row.level)).collect();
         assert_eq!(found, [("a", 1), ("p0", 2), ("p1", 2), ("b", 1)]);
     }
 

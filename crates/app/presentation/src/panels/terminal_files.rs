@@ -1,0 +1,47 @@
+//! The names and contents that the terminal's editor offers for a reassignment plan.
+
+use engine::Snapshot;
+use serde::Serialize;
+use shell::Files;
+
+/// Creates an empty file, and returns its name.
+pub fn create(files: &mut Files) -> Result<String, String> {
+    let mut names = std::iter::once("plan.json".to_owned()).chain((2..).map(|number| format!("plan-{number}.json")));
+    let name = names.find(|name| files.get(name).is_none()).unwrap_or_default();
+    files.write(&name, "").map(|()| name)
+}
+
+#[derive(Serialize)]
+struct Line<'a> {
+    topic: &'a str,
+    partition: u32,
+    replicas: &'a [u32],
+}
+
+/// The replicas of all topics as a plan, with one partition on each line so that it is easy to edit.
+pub fn plan(snapshot: &Snapshot) -> String {
+    let partitions = snapshot.topics.iter().flat_map(|topic| {
+        let line = |partition: &'_ engine::snapshot::PartitionSnapshot| {
+            let line = Line { topic: &topic.name, partition: partition.partition, replicas: &partition.replicas };
+            serde_json::to_string(&line).expect("a plan is made of text and numbers")
+        };
+        topic.partitions.iter().map(line).collect::<Vec<_>>()
+    });
+    let lines = partitions.map(|line| format!("  {line}")).collect::<Vec<_>>().join(",\n");
+    format!("{{\"version\":1,\"partitions\":[\n{lines}\n]}}\n")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use engine::snapshot::{PartitionSnapshot, TopicSnapshot};
+
+    #[test]
+    fn a_plan_of_the_present_replicas_can_be_read() {
+        let partition = PartitionSnapshot { replicas: vec![2, 1], ..PartitionSnapshot::default() };
+        let topic = TopicSnapshot { name: "t".into(), partitions: vec![partition], ..TopicSnapshot::default() };
+        let text = plan(&Snapshot { topics: vec![topic], ..Snapshot::default() });
+        let scenario = import::read(&text).scenario.expect("it is a plan");
+        assert_eq!(scenario.topics[0].assignment, Some(vec![vec![2, 1]]));
+    }
+}
