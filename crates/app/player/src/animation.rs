@@ -6,6 +6,7 @@
 
 use engine::{Snapshot, Time, Timeline};
 use picture::{Picture, Size};
+use run_stats::RunStats;
 use slices::pause;
 use views::{Baseline, Cue, Definition, Input, Subject, View};
 
@@ -13,7 +14,6 @@ use crate::annotations::Annotations;
 use crate::look_ahead::LookAhead;
 use crate::pacing::{self, Keyframe, PaceMode};
 use crate::position::Position;
-use crate::run_stats::RunStats;
 use crate::simulated::Simulated;
 
 /// Orders positions by what a view can tell apart: the time, then the number of its events that have happened.

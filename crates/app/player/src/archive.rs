@@ -6,8 +6,7 @@ use std::rc::Rc;
 
 use engine::event::MessageView;
 use engine::{Event, EventKind, MessageDetails, Timeline};
-
-use crate::run_stats::RunStats;
+use run_stats::RunStats;
 
 /// Messages whose fields are remembered.
 const REMEMBERED_MAX: usize = 2_000;

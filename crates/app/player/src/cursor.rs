@@ -96,6 +96,12 @@ impl Cursor {
         }
     }
 
+    /// The display time that is left until a keyframe.
+    pub fn micros_until(&self, index: usize) -> u64 {
+        let arrivals = &self.animation.arrivals;
+        arrivals[index].saturating_sub(arrivals[self.reached()] + self.elapsed)
+    }
+
     /// Goes to a share of the animation's display time, but not beyond keyframe `last`.
     pub fn seek(&mut self, progress: f32, last: usize) {
         self.go_to_keyframe(0);

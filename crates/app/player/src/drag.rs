@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use engine::{Command, Moment, Time, Timeline};
 use picture::{Action, Handle, Picture, Size};
+use run_stats::RunStats;
 use views::Subject;
 
 use crate::player::Player;
 use crate::position::Position;
-use crate::run_stats::RunStats;
 
 /// A handle that is being held.
 #[derive(Clone, Debug)]

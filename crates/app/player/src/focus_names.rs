@@ -2,8 +2,7 @@
 
 use engine::sorting::Order;
 use engine::{Command, Timeline};
-
-use crate::run_stats::RunStats;
+use run_stats::RunStats;
 
 /// The topics, partitions, groups, producers and transactional ids of a run, and
 /// those that its scenario will start later.

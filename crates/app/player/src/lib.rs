@@ -23,7 +23,6 @@ mod offered;
 mod pacing;
 mod player;
 mod position;
-mod run_stats;
 mod runs;
 mod sampling;
 mod share_members;

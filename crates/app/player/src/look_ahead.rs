@@ -6,12 +6,13 @@ use engine::event::{MessageView, WarningReason};
 use engine::standstill::DowntimeTracker;
 use engine::{Duration, Event, KafkaError, MessageDetails, Moment, Snapshot, Time, Timeline};
 use moves::actions::Starts;
-use slices::{pause, pause_at_entry};
+use run_stats::stepping::{self, Halt};
+use run_stats::{Bookmarks, RunStats};
+use slices::{entries_until_pause, pause, pause_at_entry};
 use views::{KeyStyles, Run, Sample, Subject, Trace};
 
 use crate::archive::Archive;
 use crate::position::Position;
-use crate::run_stats::RunStats;
 use crate::sampling;
 use crate::share_members::with_share_members;
 use crate::simulated::Simulated;
@@ -37,11 +38,12 @@ const REFUSAL_SHOWN: Duration = Duration::from_secs(12);
 #[derive(Clone, Debug)]
 pub struct LookAhead {
     timeline: Timeline<RunStats>,
+    bookmarks: Bookmarks,
     archive: Archive,
-    events: Vec<Event>,
+    events: Rc<Vec<Event>>,
     /// By event index. `timeline` follows the playhead, so it does not know the reasons for later warnings.
     warnings: Vec<(u64, WarningReason)>,
-    last: Snapshot,
+    last: Rc<Snapshot>,
     ownership: DowntimeTracker,
     pub keys: KeyStyles,
     starts: Starts,
@@ -76,14 +78,16 @@ fn entries_ahead(timeline: &Timeline<RunStats>) -> usize {
 /// Returns whether that was enough.
 pub(crate) async fn play(timeline: &mut Timeline<RunStats>, end: Moment, entries: usize) -> bool {
     let bytes_max = timeline.memory_bytes() + BYTES_AHEAD_MAX;
-    for _ in 0..=entries {
-        let is_due =
-            timeline.moment().sequence < end.sequence && timeline.peek().is_some_and(|next| next.time <= end.time);
-        if !is_due || !timeline.step_entry() {
-            return true;
-        }
-        if timeline.memory_bytes() > bytes_max {
-            break;
+    let last = timeline.moment().sequence + entries as u64;
+    timeline.skip_toward(Moment { sequence: end.sequence.min(last), ..end });
+    // One more round finds out that nothing is due.
+    let mut left = (last - timeline.moment().sequence) as usize + 1;
+    while left > 0 {
+        let slice = left.min(entries_until_pause(timeline.moment().sequence));
+        match stepping::play(timeline, end, slice, bytes_max) {
+            Halt::Arrived => return true,
+            Halt::OutOfMemory => return false,
+            Halt::OutOfEntries => left -= slice,
         }
         pause_at_entry(timeline.moment().sequence).await;
     }
@@ -121,6 +125,8 @@ impl LookAhead {
         let is_whole = searched == 0 && events.len() < PAST_MAX;
         let first =
             if is_whole { Time::ZERO } else { events.first().map_or(timeline.now(), |event| event.moment.time) };
+        let mut bookmarks = Bookmarks::default();
+        bookmarks.add(&timeline);
         let mut is_cut = false;
         for stop in stops.iter().chain([&end]) {
             pause().await;
@@ -137,7 +143,7 @@ impl LookAhead {
             }
         }
         let warnings = events.iter().filter_map(|event| Some((event.index, timeline.warning_reason(event)?))).collect();
-        LookAhead { events, warnings, first, ..LookAhead::at_end(timeline, is_cut) }
+        LookAhead { bookmarks, events: Rc::new(events), warnings, first, ..LookAhead::at_end(timeline, is_cut) }
     }
 
     /// The same for a sampled view, which needs no events. A rehearsed run is not cut.
@@ -163,12 +169,13 @@ impl LookAhead {
     fn at_end(timeline: Timeline<RunStats>, is_cut: bool) -> LookAhead {
         LookAhead {
             archive: Archive::default(),
-            events: Vec::new(),
+            bookmarks: Bookmarks::default(),
+            events: Rc::default(),
             warnings: Vec::new(),
             samples: Rc::default(),
             first: Time::ZERO,
             cut: is_cut.then(|| timeline.moment()),
-            last: snapshot(&timeline),
+            last: Rc::new(snapshot(&timeline)),
             ownership: timeline.observer().downtime().clone(),
             keys: KeyStyles::new(timeline.scenario(), timeline.commands().iter().map(|timed| &*timed.command)),
             starts: Starts::new(timeline.scenario(), timeline.commands()),
@@ -193,7 +200,7 @@ impl LookAhead {
     }
 
     pub fn snapshot_at(&mut self, side: usize, position: Position) -> Snapshot {
-        position.place(side, &mut self.timeline);
+        self.bookmarks.go_to(&mut self.timeline, position.moment(side));
         self.refusal = refusal(&self.timeline);
         // A sampled view shows no single records.
         if self.samples.is_empty() { snapshot(&self.timeline) } else { self.timeline.snapshot(0) }
@@ -202,7 +209,7 @@ impl LookAhead {
     /// The run as a view sees it when `snapshot`, the latest result of [`Self::snapshot_at`], is the present.
     pub fn run<'a>(&'a self, snapshot: &'a Snapshot) -> Run<'a> {
         let (past, future) = self.events.split_at(self.count_until(snapshot.moment));
-        let (scenario, last, disks) = (self.timeline.scenario(), &self.last, &self.timeline);
+        let (scenario, last, disks) = (self.timeline.scenario(), &*self.last, &self.timeline);
         let (ownership, keys, samples) = (&self.ownership, &self.keys, &self.samples[..]);
         let (audit, starts, refusal) = (self.timeline.observer().audit(), &self.starts, self.refusal.as_ref());
         Run {

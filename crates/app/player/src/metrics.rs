@@ -8,11 +8,11 @@ use std::collections::BTreeMap;
 use engine::sorting::Order;
 use engine::timeline::TimedCommand;
 use engine::{Scenario, Time, Timeline};
+use run_stats::RunStats;
 
 use catalog::{Metric, Reading};
 
 use crate::player::Player;
-use crate::run_stats::RunStats;
 use crate::sampling;
 
 /// Lines in one chart. Beyond that, those with the highest values are kept.

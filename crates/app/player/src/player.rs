@@ -8,10 +8,10 @@ use std::cell::RefCell;
 use engine::timeline::TimedCommand;
 use engine::{Command, InputError, Outcome, Scenario, Snapshot, Time, Timeline};
 use kafka_tools::Printed;
+use run_stats::RunStats;
 use views::{Baseline, Subject, View};
 
 use crate::position::SIDES_MAX;
-use crate::run_stats::RunStats;
 use crate::runs::Runs;
 use crate::terminal::{AttachedTerminal, Terminal};
 use crate::transport::Transport;

@@ -1,8 +1,7 @@
 //! A place of the playhead across all compared runs.
 
 use engine::{Moment, Time, Timeline};
-
-use crate::run_stats::RunStats;
+use run_stats::{RunStats, stepping};
 
 /// Runs that can be compared at once.
 pub const SIDES_MAX: usize = 3;
@@ -34,10 +33,6 @@ impl Position {
 
     /// Moves one run here.
     pub(crate) fn place(self, side: usize, timeline: &mut Timeline<RunStats>) {
-        match self.moment(side) {
-            moment if moment == timeline.moment() => {}
-            Moment { time, sequence: u64::MAX } => timeline.seek(time),
-            moment => timeline.seek_moment(moment),
-        }
+        stepping::go_to(timeline, self.moment(side));
     }
 }

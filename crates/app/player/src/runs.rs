@@ -8,9 +8,9 @@ mod start;
 use std::cell::Cell;
 
 use engine::{Duration, Snapshot, Time, Timeline};
+use run_stats::RunStats;
 
 use crate::position::{Position, SIDES_MAX};
-use crate::run_stats::RunStats;
 use crate::share_members::with_share_members;
 pub use memory::memory_error;
 pub use start::seek_start;

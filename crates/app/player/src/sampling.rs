@@ -2,10 +2,9 @@
 
 use engine::sorting::Order;
 use engine::{Duration, Time, Timeline};
+use run_stats::RunStats;
 use slices::pause;
 use views::Sample;
-
-use crate::run_stats::RunStats;
 
 /// Regular samples of one run.
 const SAMPLES_MAX: u64 = 48;

@@ -6,9 +6,9 @@ use std::rc::Rc;
 
 use course::{Answer, Prediction, Settings};
 use engine::{Scenario, Time, Timeline};
+use run_stats::RunStats;
 use views::Sample;
 
-use crate::run_stats::RunStats;
 use crate::sampling;
 
 /// The memory for runs, their logs included. Those that were used longest ago go first.

@@ -83,9 +83,10 @@ fn watch(
     let has_played = player.is_playing();
     // Drawing sets the size that the copy plays at. It finds out how long the step takes, to spread the frames over it.
     player.picture(size);
-    let count = play(&mut player.clone(), |_, _| {});
-    play(player, |player, frame| {
-        if has_played && [1, 2, 3].iter().any(|quarter| count * quarter / 4 == frame) {
+    let count = play(&mut player.clone(), &[], |_, _| {});
+    let quarters = [1, 2, 3].map(|quarter| count * quarter / 4);
+    play(player, &[&quarters[..], &[FRAMES_UNTIL_MOTION]].concat(), |player, frame| {
+        if has_played && quarters.contains(&frame) {
             look(player);
         }
         let is_still = |now: Rc<Picture>| before.as_ref().is_some_and(|before| before.items == now.items);
@@ -169,17 +170,23 @@ fn try_goal(
     while runner.has_open_goal() {
         runner.advance(player);
     }
-    play(player, |_, _| {});
+    play(player, &[], |_, _| {});
     moves
 }
 
-/// Ticks until nothing moves; the number of frames.
-fn play(player: &mut Player, mut look: impl FnMut(&mut Player, u64)) -> u64 {
+/// Ticks until nothing moves, and looks at the `wanted` frames; the number of frames.
+///
+/// The frames between those pass in one tick, because the runs seek at every keyframe that a tick ends on.
+fn play(player: &mut Player, wanted: &[u64], mut look: impl FnMut(&mut Player, u64)) -> u64 {
     let mut frame = 0;
     while player.is_animating() && frame < FRAMES_MAX {
-        player.tick(FRAME);
-        frame += 1;
-        look(player, frame);
+        let next = wanted.iter().copied().filter(|next| *next > frame).min().unwrap_or(FRAMES_MAX);
+        let frames = player.micros_left().div_ceil(FRAME).clamp(1, next - frame);
+        player.tick(frames * FRAME);
+        frame += frames;
+        if wanted.contains(&frame) {
+            look(player, frame);
+        }
     }
     frame
 }

@@ -2,10 +2,10 @@
 
 use engine::Snapshot;
 use engine::snapshot::{BrokerState, ClientProcess, ConsumerSnapshot, PartitionSnapshot, PositionSnapshot};
+use run_stats::Tally;
 
 use super::Source;
 use super::unit::Unit::{self, Bytes, Count, Millis, Nanos, PerSecond, Ratio, Seconds};
-use crate::run_stats::Tally;
 
 /// A metric's name, its unit, and what it means.
 pub type Metric = (&'static str, Unit, &'static str);

@@ -141,6 +141,11 @@ impl Player {
         if forward { self.runs.step() } else { self.runs.step_back() }
     }
 
+    /// The display time for which playing goes on at least.
+    pub(crate) fn micros_left(&self) -> u64 {
+        if self.is_playing() { self.prepared().micros_left(&self.runs, self.transport.stop()) } else { 0 }
+    }
+
     /// Advances by `elapsed_us` of real time.
     pub fn tick(&mut self, elapsed_us: u64) -> Changed {
         let moved = self.viewport().tick(elapsed_us) || self.is_playing();

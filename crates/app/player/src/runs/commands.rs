@@ -2,9 +2,9 @@
 
 use engine::{Command, InputError, Outcome, Timeline};
 use moves::variation;
+use run_stats::RunStats;
 
 use super::{EXTENSION, Runs};
-use crate::run_stats::RunStats;
 
 impl Runs {
     /// Acts on one side, or on all. In the past this sets the future aside. While playing, what follows is left to

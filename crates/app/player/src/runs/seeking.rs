@@ -1,11 +1,12 @@
 //! Moves the runs through simulated time: to a time, to a position, or by one event.
 
 use engine::{Event, Time, Timeline};
-use slices::{pause, pause_at_entry};
+use run_stats::RunStats;
+use run_stats::stepping::{self, Halt};
+use slices::{entries_until_pause, pause};
 
 use super::Runs;
 use crate::position::Position;
-use crate::run_stats::RunStats;
 use crate::simulated::Simulated;
 
 impl Runs {
@@ -101,7 +102,7 @@ async fn simulate_until(run: &mut Timeline<RunStats>, time: Time, bytes_max: u64
         return;
     }
     run.approach(Position::after(time).moment(0), 0);
-    while run.peek().is_some_and(|next| next.time <= time) && !run.is_full(bytes_max) && run.step_entry() {
-        pause_at_entry(run.moment().sequence).await;
+    while stepping::extend(run, time, entries_until_pause(run.moment().sequence), bytes_max) == Halt::OutOfEntries {
+        pause().await;
     }
 }

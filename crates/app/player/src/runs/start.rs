@@ -4,9 +4,9 @@
 
 use engine::event::{Event, EventKind};
 use engine::{Moment, Time, Timeline};
+use run_stats::RunStats;
 
 use super::Runs;
-use crate::run_stats::RunStats;
 
 /// Events of one entry that are looked at, at most.
 const EVENTS_MAX: usize = 400;
@@ -26,7 +26,7 @@ pub fn seek_start(timeline: &mut Timeline<RunStats>) {
     while timeline.peek().is_some_and(|next| next.time == Time::ZERO) {
         let (here, before) = (timeline.moment(), timeline.observer().event_count());
         timeline.step_entry();
-        if !timeline.recent(EVENTS_MAX, &|event| event.index >= before).iter().all(is_setting_up) {
+        if !timeline.recent_from(before, EVENTS_MAX, &|_| true).iter().all(is_setting_up) {
             timeline.seek_moment(here);
             return;
         }

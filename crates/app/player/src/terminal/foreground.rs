@@ -3,12 +3,12 @@
 
 use engine::{Duration, Moment, Time};
 use kafka_tools::Activity;
+use run_stats::RunStats;
 use shell::Job;
 
 use super::Interpreter;
 use super::Terminal;
 use super::tab::Tab;
-use crate::run_stats::RunStats;
 use crate::runs::Runs;
 use crate::transport::Transport;
 

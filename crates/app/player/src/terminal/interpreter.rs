@@ -4,9 +4,8 @@ use std::sync::OnceLock;
 
 use engine::Timeline;
 use kafka_tools::Printed;
+use run_stats::RunStats;
 use shell::{Job, Shell};
-
-use crate::run_stats::RunStats;
 
 static INSTALLED: OnceLock<&Interpreter> = OnceLock::new();
 

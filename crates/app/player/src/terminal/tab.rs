@@ -5,11 +5,11 @@ use std::rc::Rc;
 
 use engine::{Time, Timeline};
 use kafka_tools::Activity;
+use run_stats::RunStats;
 use shell::{Job, Shell};
 
 use super::output::{LINES_MAX, Output, RUNNING_LINES_MAX, shown};
 use super::{ConsoleEntry, Interpreter};
-use crate::run_stats::RunStats;
 
 /// Commands that stay on the screen.
 const ENTRIES_MAX: usize = 100;

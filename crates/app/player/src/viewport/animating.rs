@@ -4,13 +4,13 @@ use std::rc::Rc;
 
 use engine::timeline::TimedCommand;
 use engine::{Time, Timeline};
+use run_stats::RunStats;
 use views::Definition;
 
 use super::Viewport;
 use crate::animation::{Animation, Extent, Rehearsal};
 use crate::cursor::{Cursor, KeyMoment};
 use crate::position::Position;
-use crate::run_stats::RunStats;
 use crate::runs::Runs;
 
 impl Viewport {
@@ -114,6 +114,14 @@ impl Viewport {
                 !goes_on
             }
         }
+    }
+
+    /// The display time until the animation reaches `stop` or is used up.
+    pub fn micros_left(&self, runs: &Runs, stop: Option<Position>) -> u64 {
+        let Some(cursor) = &self.cursor else { return 0 };
+        let last = last_keyframe(&cursor.animation, self.rehearsal.as_deref(), runs);
+        let target = stop.and_then(|stop| cursor.animation.stop_at(stop));
+        cursor.micros_until(target.map_or(last, |target| target.min(last)))
     }
 
     /// Moves the cursor, which may go up to the keyframe that it is given, and lets the runs follow.

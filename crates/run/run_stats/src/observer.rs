@@ -1,16 +1,13 @@
 //! What the player counts while a run is simulated. It is part of each checkpoint, so seeking cannot change a count.
 
-mod instants;
-mod tally;
-
 use std::rc::Rc;
 
 use audit::Audit;
 use engine::standstill::DowntimeTracker;
 use engine::{Event, Moment, Observer, Simulation, Time};
 
-use instants::Instants;
-pub use tally::Tally;
+use crate::instants::Instants;
+use crate::tally::Tally;
 
 /// The observer of every timeline that is played.
 #[derive(Clone, Debug, Default, PartialEq)]
