@@ -15,11 +15,16 @@ const EXEMPT: [&str; 6] = [
 ];
 
 fn is_formatter(line: &str) -> bool {
-    let has_size = ["KiB", "MiB", "GiB", "kB", "KB", "MB", "GB"].iter().any(|unit| {
-        // Rates are left out: the sizing lab and the perf tools have MB/s as their fixed unit.
-        let follows_value = line.split(&format!("}} {unit}")).skip(1).any(|rest| !rest.starts_with('/'));
-        follows_value || line.contains(&format!("\" {unit}\"")) || line.contains(&format!("0, \"{unit}\")"))
-    });
+    // Every pattern has a B or a string, and most lines have neither.
+    if !line.contains('B') && !line.contains('"') {
+        return false;
+    }
+    let has_size = line.contains('B')
+        && ["KiB", "MiB", "GiB", "kB", "KB", "MB", "GB"].iter().any(|unit| {
+            // Rates are left out: the sizing lab and the perf tools have MB/s as their fixed unit.
+            let follows_value = line.split(&format!("}} {unit}")).skip(1).any(|rest| !rest.starts_with('/'));
+            follows_value || line.contains(&format!("\" {unit}\"")) || line.contains(&format!("0, \"{unit}\")"))
+        });
     has_size || [r#"{ "" } else { "s" }"#, r#"{ "s" } else { "" }"#, r#""", "s")"#].iter().any(|it| line.contains(it))
 }
 

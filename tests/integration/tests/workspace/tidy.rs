@@ -176,7 +176,8 @@ fn every_script_and_style_is_part_of_the_site() {
         .iter()
         .filter_map(|source| {
             let name = source.path.strip_prefix("web/")?.rsplit('/').next()?;
-            let is_named = || all.iter().any(|other| other.path != source.path && other.text.contains(name));
+            // Backward, because `web/` comes last and is where most of them are imported.
+            let is_named = || all.iter().rev().any(|other| other.path != source.path && other.text.contains(name));
             ((name.ends_with(".js") || name.ends_with(".css")) && !is_named()).then(|| source.path.clone())
         })
         .collect();

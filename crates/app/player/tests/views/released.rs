@@ -6,17 +6,29 @@ use player::{Severity, check_lesson};
 use crate::support::scenario;
 
 #[test]
-fn every_step_of_the_first_release_plays_without_an_error() {
-    let folder = std::fs::read_dir("../../../tests/released/2b72a79/lessons").unwrap();
-    let mut files: Vec<_> = folder.map(|entry| entry.unwrap().path()).collect();
-    assert_eq!(files.len(), 46);
-    // This is the slowest of all tests, so it is sampled as the random ones are.
-    files.sort();
+fn every_step_of_the_first_release_plays_without_an_error_in_even_files() {
+    check_first_release(0);
+}
+
+#[test]
+fn every_step_of_the_first_release_plays_without_an_error_in_odd_files() {
+    check_first_release(1);
+}
+
+/// This is the slowest of all tests, so its halves run side by side, and it is sampled as the random ones are.
+fn check_first_release(parity: usize) {
+    let folder = std::fs::read_dir("../../../tests/released/2b72a79/lessons").expect("the folder exists");
+    let mut paths: Vec<_> = folder.map(|entry| entry.expect("an entry").path()).collect();
+    assert_eq!(paths.len(), 46);
+    paths.sort();
+    // The default sample is every tenth file.
+    let mut files: Vec<_> = paths.into_iter().enumerate().collect();
+    files.sort_by_key(|(index, _)| index % 10);
     files.truncate(seeds::up_to(46).count());
     let mut errors = Vec::new();
-    for file in files {
-        let text = std::fs::read_to_string(&file).unwrap();
-        for act in &OwnLesson::read("old.toml", text.as_bytes()).unwrap().lesson.acts {
+    for (_, file) in files.into_iter().skip(parity).step_by(2) {
+        let text = std::fs::read_to_string(&file).expect("the file is readable");
+        for act in &OwnLesson::read("old.toml", text.as_bytes()).expect("the file is valid").lesson.acts {
             let is_converted = act.steps.iter().all(|step| step.heading.as_ref() == Some(&act.title));
             assert!(is_converted && act.view.is_some(), "{file:?}, act {}", act.id);
         }
