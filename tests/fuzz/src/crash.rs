@@ -84,7 +84,7 @@ impl Run {
             "producer": [producer()],
             "network": { "delay": "2 ms" },
         });
-        let scenario: Scenario = serde_json::from_value(scenario).expect("the scenario is written above");
+        let scenario: Scenario = inputs::scenario_from_value(scenario).expect("the scenario is written above");
         let simulation = Simulation::new(&scenario).expect("the scenario makes sense");
         let mut run = Run { simulation, trace: Vec::new(), commands: 0 };
         run.pass(Duration::from_secs(1));
@@ -151,7 +151,7 @@ fn producer() -> serde_json::Value {
 
 fn send(partition: u32) -> Command {
     let send = json!({ "do": "send", "producer": PRODUCER, "topic": "t", "partition": partition, "value": format!("v{partition}") });
-    serde_json::from_value(send).expect("it is written above")
+    inputs::command_from_value(send).expect("it is written above")
 }
 
 /// Runs every case with these parameters, and returns their number. Panics with the case that violates an invariant.

@@ -47,7 +47,7 @@ fn application(rate: u32, configs: &str) -> String {
 }
 
 fn timeline(text: &str) -> Timeline {
-    let scenario: Scenario = toml::from_str(text).unwrap();
+    let scenario: Scenario = inputs::scenario_from_toml(text).unwrap();
     Timeline::new(scenario, ()).unwrap()
 }
 

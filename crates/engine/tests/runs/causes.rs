@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use engine::event::{Api, EventKind};
 use engine::group::GroupEvent;
-use engine::{Command, Event, Scenario, Simulation, Time};
+use engine::{Command, Event, Simulation, Time};
 
 const GROUP: &str = r#"
     name = "causes"
@@ -14,7 +14,7 @@ const GROUP: &str = r#"
 "#;
 
 fn simulation() -> Simulation {
-    Simulation::new(&toml::from_str::<Scenario>(GROUP).unwrap()).unwrap()
+    Simulation::new(&inputs::scenario_from_toml(GROUP).unwrap()).unwrap()
 }
 
 fn chain<'a>(trace: &'a [Event], event: &'a Event) -> Vec<&'a Event> {
@@ -25,7 +25,7 @@ fn chain<'a>(trace: &'a [Event], event: &'a Event) -> Vec<&'a Event> {
 fn a_rebalance_leads_back_to_the_command_that_started_a_consumer() {
     let (mut simulation, mut trace) = (simulation(), Vec::new());
     simulation.run_until(Time::from_millis(10_000), &mut trace);
-    let mut spec = toml::from_str::<Scenario>(GROUP).unwrap().consumers.remove(0);
+    let mut spec = inputs::scenario_from_toml(GROUP).unwrap().consumers.remove(0);
     spec.name = "B".to_owned();
     let first = trace.len();
     simulation.act(1, &Command::Consumer(spec), &mut trace).unwrap();

@@ -27,7 +27,7 @@ fn at(millis: u64) -> Time {
 }
 
 fn timeline(consumers: Vec<ConsumerSpec>) -> Timeline {
-    let mut scenario: Scenario = toml::from_str(CLUSTER).unwrap();
+    let mut scenario: Scenario = inputs::scenario_from_toml(CLUSTER).unwrap();
     scenario.consumers = consumers;
     Timeline::new(scenario, ()).unwrap()
 }

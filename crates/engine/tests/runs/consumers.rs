@@ -19,7 +19,7 @@ fn scenario(assignor: &str, script: &str, members: &[(&str, &str)]) -> Scenario 
              \"partition.assignment.strategy\" = \"org.apache.kafka.clients.consumer.{assignor}\"\n"
         );
     }
-    toml::from_str(&(text + script)).unwrap()
+    inputs::scenario_from_toml(&(text + script)).unwrap()
 }
 
 fn numbers(partitions: &[TopicPartition]) -> String {
@@ -134,7 +134,7 @@ fn unsubscribed_partitions_have_no_downtime() {
              [consumer.configs]\n\"group.id\" = \"g\"\n\"{kept}\"\n\
              [[script]]\nat = \"20 s\"\ncommand = {{ do = \"subscribe\", consumer = \"A\", topics = [\"orders\"] }}\n"
         );
-        let scenario: Scenario = toml::from_str(&text).unwrap();
+        let scenario: Scenario = inputs::scenario_from_toml(&text).unwrap();
         let mut simulation = Simulation::new(&scenario).unwrap();
         let mut standstill = DowntimeTracker::new(&scenario);
         let mut run = |until: u64| {
@@ -173,7 +173,7 @@ fn a_copier_sends_every_record_on_and_its_producer_chooses_the_partition() {
          [[producer]]\nname = \"out\"\n\
          [[consumer]]\nname = \"in\"\nsubscribe = [\"events\"]\ncopy_to = { producer = \"out\", topic = \"events.v2\" }\n\
          configs = { \"group.id\" = \"copier\", \"auto.offset.reset\" = \"earliest\" }\n";
-    let mut simulation = Simulation::new(&toml::from_str(text).unwrap()).unwrap();
+    let mut simulation = Simulation::new(&inputs::scenario_from_toml(text).unwrap()).unwrap();
     simulation.run_until(Time::from_millis(20_000), &mut Vec::new());
     let snapshot = simulation.snapshot(64);
     let copies = &snapshot.topics.iter().find(|topic| &*topic.name == "events.v2").unwrap().partitions;
@@ -221,7 +221,7 @@ fn copiers_in_a_ring_do_not_stop_time() {
         .to_string()
         + &copier("P", "a", "b")
         + &copier("Q", "b", "a");
-    let mut simulation = Simulation::new(&toml::from_str(&text).unwrap()).unwrap();
+    let mut simulation = Simulation::new(&inputs::scenario_from_toml(&text).unwrap()).unwrap();
     simulation.run_until(Time::from_millis(100), &mut Vec::new());
     let ends: Vec<u64> = simulation.snapshot(0).topics.iter().map(|topic| topic.partitions[0].log_end_offset).collect();
     assert!(ends.iter().all(|end| (10..=110).contains(end)), "the record goes round, {ends:?} times in 100 ms");

@@ -58,7 +58,7 @@ fn the_seed_decides() {
 #[test]
 fn values_out_of_range_are_refused() {
     for (jitter, loss, expected) in [("-1", "0", "0 to 60000"), ("5 ms", "0", "0 to 60000"), ("0", "51", "0 to 50")] {
-        let scenario: Scenario = serde_json::from_value(scenario(1, jitter, loss)).unwrap();
+        let scenario: Scenario = inputs::scenario_from_value(scenario(1, jitter, loss)).unwrap();
         let error = Simulation::new(&scenario).unwrap_err();
         assert!(error.message.contains(expected), "{error}");
     }

@@ -7,7 +7,7 @@ use engine::snapshot::Snapshot;
 use engine::{Command, Event, EventKind, Scenario, Status, Time, Timeline};
 
 fn scenario(text: &str) -> Scenario {
-    toml::from_str(text).unwrap()
+    inputs::scenario_from_toml(text).unwrap()
 }
 
 fn two_libraries(client: &str) -> Scenario {

@@ -8,7 +8,7 @@ pub fn run(mut scenario: Value, commands: &[(u64, Value)], until_ms: u64) -> (Si
     scenario["name"] = json!("test");
     let scripted = |(at, command): &(u64, Value)| json!({ "at": format!("{at} ms"), "command": command });
     scenario["script"] = commands.iter().map(scripted).collect();
-    let mut simulation = Simulation::new(&serde_json::from_value(scenario).unwrap()).unwrap();
+    let mut simulation = Simulation::new(&inputs::scenario_from_value(scenario).unwrap()).unwrap();
     let mut trace = Vec::new();
     simulation.run_until(Time::from_millis(until_ms), &mut trace);
     (simulation, trace)
@@ -89,7 +89,7 @@ fn a_step_that_finds_no_event_leaves_the_time_alone() {
         json!({ "do": "alter_share_group_offsets", "group": "g", "offsets": { "__consumer_offsets-50": 5 } }),
     ];
     for command in commands {
-        timeline.act(serde_json::from_value(command).unwrap()).unwrap();
+        timeline.act(inputs::command_from_value(command).unwrap()).unwrap();
         timeline.advance_to(timeline.now() + engine::Duration::from_secs(10));
     }
     while timeline.step().is_some() {}

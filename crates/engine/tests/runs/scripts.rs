@@ -33,7 +33,7 @@ const STAGE: &str = r#"
 
 #[track_caller]
 fn check(choice: &str, expected: &[&str]) {
-    let mut scenario: Scenario = toml::from_str(STAGE).unwrap();
+    let mut scenario: Scenario = inputs::scenario_from_toml(STAGE).unwrap();
     scenario.choices.insert("key".to_string(), choice.to_string());
     let mut simulation = Simulation::new(&scenario).unwrap();
     let mut trace = Vec::new();
@@ -56,7 +56,7 @@ fn a_script_runs_by_itself_and_a_closed_program_runs_no_further() {
 #[test]
 fn a_choice_that_is_not_declared_is_refused() {
     let text = STAGE.replace("key=never", "kee=never");
-    let error = Simulation::new(&toml::from_str::<Scenario>(&text).unwrap()).unwrap_err();
+    let error = Simulation::new(&inputs::scenario_from_toml(&text).unwrap()).unwrap_err();
     assert_eq!(
         error.to_string(),
         "\"kee=never\" does not match any of this scenario's choices. Write NAME=VALUE, with NAME listed in choices. \
@@ -66,7 +66,7 @@ fn a_choice_that_is_not_declared_is_refused() {
 
 #[test]
 fn acting_does_not_stop_a_script() {
-    let mut timeline = Timeline::new(toml::from_str(STAGE).unwrap(), ()).unwrap();
+    let mut timeline = Timeline::new(inputs::scenario_from_toml(STAGE).unwrap(), ()).unwrap();
     timeline.advance_to(Time::from_millis(500));
     let flush = engine::Command::Flush { producer: "p".to_string(), timeout_ms: None };
     timeline.act(flush).unwrap();
@@ -97,10 +97,10 @@ fn what_was_sent_behind_a_request_that_found_a_broken_connection_is_lost_with_it
         at = "1 s"
         command = { do = "send", producer = "p", topic = "events", value = "2" }
     "#;
-    let mut timeline = Timeline::new(toml::from_str(stage).unwrap(), ()).unwrap();
+    let mut timeline = Timeline::new(inputs::scenario_from_toml(stage).unwrap(), ()).unwrap();
     // Send a record first, so that the producer has metadata.
     let first = r#"{ "do": "send", "producer": "p", "topic": "events", "value": "0" }"#;
-    timeline.act(serde_json::from_str(first).unwrap()).unwrap();
+    timeline.act(inputs::command_from_json(first).unwrap()).unwrap();
     timeline.advance_to(Time::from_millis(5_000));
     let lost = timeline.events(
         Time::ZERO,

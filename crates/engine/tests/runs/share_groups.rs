@@ -34,7 +34,7 @@ fn member(name: &str, mode: &str, more: &str) -> String {
 }
 
 fn timeline(members: &[String]) -> Timeline {
-    let scenario: Scenario = toml::from_str(&format!("{CLUSTER}{}", members.concat())).unwrap();
+    let scenario: Scenario = inputs::scenario_from_toml(&format!("{CLUSTER}{}", members.concat())).unwrap();
     let mut timeline = Timeline::new(scenario, ()).unwrap();
     timeline.advance_to(Time::ZERO);
     let set = BTreeMap::from([("share.auto.offset.reset".to_string(), "earliest".to_string())]);
@@ -187,9 +187,12 @@ fn an_application_by_itself_says_what_its_rules_say() {
 #[test]
 fn two_members_by_themselves_share_one_partition() {
     let slow = "processing = \"1 s\"";
-    let mut scenario: Scenario =
-        toml::from_str(&format!("{CLUSTER}{}{}", member("A", "implicit", slow), member("B", "implicit", slow)))
-            .unwrap();
+    let mut scenario: Scenario = inputs::scenario_from_toml(&format!(
+        "{CLUSTER}{}{}",
+        member("A", "implicit", slow),
+        member("B", "implicit", slow)
+    ))
+    .unwrap();
     for consumer in &mut scenario.share_consumers {
         consumer.configs.insert("max.poll.records".into(), "1".into());
         consumer.configs.insert("share.acquire.mode".into(), "record_limit".into());
@@ -207,7 +210,7 @@ fn two_members_by_themselves_share_one_partition() {
 fn equal_runs_are_equal() {
     let rules = "processing = \"700 ms\"\nacknowledge = { release_every = 2 }";
     let text = format!("{CLUSTER}{}{}", member("A", "explicit", rules), member("B", "explicit", rules));
-    let scenario: Scenario = toml::from_str(&text).unwrap();
+    let scenario: Scenario = inputs::scenario_from_toml(&text).unwrap();
     let hash = || {
         let mut simulation = Simulation::new(&scenario).unwrap();
         simulation.run_until(Time::from_millis(90_000), &mut Vec::new());

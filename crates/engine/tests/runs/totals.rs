@@ -1,11 +1,11 @@
 //! Limits on products and sums, which no single value exceeds.
 
 use engine::scenario::Plan;
-use engine::{Command, Scenario, Timeline};
+use engine::{Scenario, Timeline};
 use serde_json::{Value, json};
 
 fn scenario(list: &str, items: Vec<Value>) -> Scenario {
-    serde_json::from_value(json!({ "name": "test", "cluster": { "brokers": 64 }, list: items })).unwrap()
+    inputs::scenario_from_value(json!({ "name": "test", "cluster": { "brokers": 64 }, list: items })).unwrap()
 }
 
 /// `count` copies of an item are allowed, or refused with a message that names the limit.
@@ -43,7 +43,7 @@ fn a_command_is_refused_for_the_totals() {
     let mut scenario = scenario("producer", vec![json!({ "name": "p", "workload": workload })]);
     scenario.topics = serde_json::from_value(json!([{ "name": "t", "replication_factor": 9 }])).unwrap();
     let mut timeline = Timeline::new(scenario, ()).unwrap();
-    let mut refusal = |command: Value| match timeline.act(serde_json::from_value::<Command>(command).unwrap()) {
+    let mut refusal = |command: Value| match timeline.act(inputs::command_from_value(command).unwrap()) {
         Ok(outcome) => outcome.error.map(|error| error.message),
         Err(error) => Some(error.message),
     };

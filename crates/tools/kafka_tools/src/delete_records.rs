@@ -128,7 +128,7 @@ mod tests {
     /// A cluster whose partition `dr-0` has ten records.
     fn cluster() -> Timeline {
         let json = r#"{ "name": "t", "topic": [{ "name": "dr", "preload": [{ "partition": 0, "records": 10 }] }] }"#;
-        let scenario: Scenario = serde_json::from_str(json).expect("a valid scenario");
+        let scenario: Scenario = inputs::scenario_from_json(json).expect("a valid scenario");
         let mut timeline = Timeline::new(scenario, ()).expect("a valid scenario");
         timeline.advance_to(engine::Time::from_millis(100));
         timeline

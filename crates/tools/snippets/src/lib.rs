@@ -112,7 +112,8 @@ mod tests {
             topic = [{ name = "events", partitions = 3 }]
             producer = [{ name = "orders", workload = { topic = "events", keys = ["user-2"], every = "500 ms" } }]
         "#;
-        let mut run = Timeline::new(toml::from_str(text).expect("it is a scenario"), ()).expect("it is valid");
+        let mut run =
+            Timeline::new(inputs::scenario_from_toml(text).expect("it is a scenario"), ()).expect("it is valid");
         run.advance_to(Time::from_millis(100));
         ProducerSnapshot { client: client.into(), ..run.snapshot(0).producers.swap_remove(0) }
     }

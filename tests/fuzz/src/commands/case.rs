@@ -21,7 +21,7 @@ const SNAPSHOT_RECORDS: usize = 20;
 pub fn replay(case: &Value) -> Vec<Command> {
     let scenario = case["scenario"].as_str().map_or(Some(&case["scenario"]), |name| SHIPPED.get(name));
     let scenario = scenario.expect("the case names a shipped scenario");
-    let scenario: Scenario = serde_json::from_value(scenario.clone()).expect("the case's scenario is well-formed");
+    let scenario: Scenario = inputs::scenario_from_value(scenario.clone()).expect("the case's scenario is well-formed");
     let Ok(timeline) = Timeline::new(scenario, Meter::default()) else { return Vec::new() };
     let mut run = Run { timeline, accepted: Vec::new() };
     for timed in list(&case["commands"]) {
@@ -59,7 +59,7 @@ impl Run {
     }
 
     fn act(&mut self, command: &Value) {
-        let command: Command = serde_json::from_value(command.clone()).expect("the case's command is well-formed");
+        let command: Command = inputs::command_from_value(command.clone()).expect("the case's command is well-formed");
         if self.timeline.act(command.clone()).is_ok() {
             self.accepted.push(command);
         }

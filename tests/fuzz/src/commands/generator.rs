@@ -266,7 +266,7 @@ impl Generator {
 
 /// Whether an empty cluster takes the command without an error. Nothing runs.
 fn is_accepted(command: &Value) -> bool {
-    let command = serde_json::from_value(command.clone()).expect("the templates make well-formed commands");
+    let command = inputs::command_from_value(command.clone()).expect("the templates make well-formed commands");
     let mut simulation = Simulation::new(&Scenario::empty(1)).expect("an empty cluster is valid");
     simulation.act(0, &command, &mut Vec::new()).is_ok() && simulation.outcome(0).is_none_or(|it| it.error.is_none())
 }

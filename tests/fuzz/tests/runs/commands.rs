@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::panic::catch_unwind;
 
-use engine::Command;
 use fuzz::commands::{generate, replay, shrink};
 use serde_json::{Value, json};
 
@@ -29,7 +28,7 @@ fn random_commands_neither_panic_nor_hang() {
 
 /// The names that serde expects instead of an unknown one.
 fn variants(command: Value) -> BTreeSet<String> {
-    let error = serde_json::from_value::<Command>(command).expect_err("the verb is unknown").to_string();
+    let error = inputs::command_from_value(command).expect_err("the verb is unknown").to_string();
     error.split('`').skip(3).step_by(2).map(str::to_string).collect()
 }
 

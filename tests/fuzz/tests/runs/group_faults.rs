@@ -26,7 +26,7 @@ fn timeline(configs: &str, members: Vec<ConsumerSpec>) -> Timeline {
         network = {{ delay = "0 ms" }}
         "#
     );
-    let mut scenario: Scenario = toml::from_str(&text).expect("the text is a scenario");
+    let mut scenario: Scenario = inputs::scenario_from_toml(&text).expect("the text is a scenario");
     scenario.consumers = members;
     let mut timeline = Timeline::new(scenario, ()).expect("the scenario is valid");
     timeline.advance_to(Time::from_millis(20_000));

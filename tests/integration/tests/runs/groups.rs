@@ -28,7 +28,7 @@ fn group(members: [ConsumerSpec; 2]) -> Timeline {
         client = "java"
         workload = { topic = "orders", key_pattern = { prefix = "k-", count = 20 }, every = "100 ms" }
     "#;
-    let mut scenario: Scenario = toml::from_str(text).expect("the text is a scenario");
+    let mut scenario: Scenario = inputs::scenario_from_toml(text).expect("the text is a scenario");
     scenario.consumers = members.to_vec();
     let mut timeline = Timeline::new(scenario, ()).expect("the scenario is valid");
     pass(&mut timeline, 30);

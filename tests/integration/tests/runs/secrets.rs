@@ -60,7 +60,7 @@ fn a_secret_of_the_wrong_type_or_with_an_unquoted_name_is_dropped_and_not_echoed
 
 #[test]
 fn writers_drop_what_got_past_the_readers() {
-    let scenario: Scenario = serde_json::from_value(leaky_scenario()).expect("a scenario");
+    let scenario: Scenario = inputs::scenario_from_value(leaky_scenario()).expect("a scenario");
     assert_clean(&scenario_to_toml(&scenario));
     assert_clean(&scenario_to_json(&scenario));
     let mut shared = Shared::new(LinkScenario::Full(Box::new(scenario)));

@@ -11,7 +11,7 @@ use super::*;
 use crate::PaceMode;
 
 fn scenario(client: &str, partitions: u32, duration: &str) -> Scenario {
-    toml::from_str(&format!(
+    inputs::scenario_from_toml(&format!(
         r#"
         name = "test"
         duration = "{duration}"

@@ -13,7 +13,7 @@ fn facts<const N: usize>(player: &mut Player, names: [&str; N]) -> [String; N] {
 }
 
 fn give(player: &mut Player, json: &str) {
-    let command: Command = serde_json::from_str(json).expect("a command");
+    let command: Command = inputs::command_from_json(json).expect("a command");
     player.act(None, &command).expect("it is accepted");
     player.seek(Time(player.now().0 + 500_000));
 }

@@ -21,7 +21,7 @@ fn scenario(is_busy: bool) -> Scenario {
         if is_busy { json!([{ "name": "app", "client": "java", "workload": workload }]) } else { json!([]) };
     let cluster = json!({ "brokers": 3, "configs": { "offsets.topic.num.partitions": "1" } });
     let topics = json!([{ "name": "t", "partitions": 3 }]);
-    serde_json::from_value(json!({ "name": "x", "cluster": cluster, "topic": topics, "producer": producers }))
+    inputs::scenario_from_value(json!({ "name": "x", "cluster": cluster, "topic": topics, "producer": producers }))
         .expect("the scenario is valid")
 }
 

@@ -57,7 +57,7 @@ fn form(timeline: &Timeline, title: &str, entity: Option<Entity>, typed: &[(&str
 
 /// The variants that serde lists when it meets an unknown one.
 fn variants(json: &str) -> BTreeSet<String> {
-    let message = serde_json::from_str::<Command>(json).expect_err("the variant is unknown").to_string();
+    let message = inputs::command_from_json(json).expect_err("the variant is unknown").to_string();
     message.split('`').skip(3).step_by(2).map(str::to_string).collect()
 }
 

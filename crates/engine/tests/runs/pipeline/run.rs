@@ -63,7 +63,7 @@ pub fn scenario((client, group): Setup, configs: &str) -> Scenario {
              [consumer.configs]\n{configs}\n"
         );
     }
-    let mut scenario: Scenario = toml::from_str(&text).unwrap();
+    let mut scenario: Scenario = inputs::scenario_from_toml(&text).unwrap();
     let defaults = [
         ("group.id", "billing"),
         ("auto.offset.reset", "earliest"),
@@ -108,7 +108,7 @@ impl Run {
     }
 
     pub fn try_act(&mut self, json: &str) -> Result<(), InputError> {
-        self.give(&serde_json::from_str(json).unwrap())
+        self.give(&inputs::command_from_json(json).unwrap())
     }
 
     pub fn act(&mut self, json: &str) {

@@ -193,7 +193,7 @@ fn commands_that_name_no_node_or_come_at_the_wrong_time_are_refused() {
     let check = |json: &str, code: &str| {
         let mut run = Run::new(ONE_TOPIC);
         run.broker("kill_broker", 3);
-        let error = run.0.act(serde_json::from_str(json).unwrap()).unwrap_err();
+        let error = run.0.act(inputs::command_from_json(json).unwrap()).unwrap_err();
         assert_eq!(error.code, code, "{error}");
     };
     check(r#"{ "do": "kill_broker", "broker": 9 }"#, "command.unknown_broker");
@@ -211,7 +211,7 @@ fn commands_that_name_no_node_or_come_at_the_wrong_time_are_refused() {
 #[test]
 fn a_run_with_faults_is_the_same_forward_and_back() {
     let scenario: Scenario =
-        toml::from_str(&format!("name = \"faults\"\ncluster = {{ brokers = 3 }}\n{ONE_TOPIC}")).unwrap();
+        inputs::scenario_from_toml(&format!("name = \"faults\"\ncluster = {{ brokers = 3 }}\n{ONE_TOPIC}")).unwrap();
     let mut run = Run(Timeline::new(scenario, ()).unwrap());
     let steps =
         [("kill_broker", 2), ("pause_broker", 1), ("start_broker", 2), ("resume_broker", 1), ("stop_broker", 3)];

@@ -22,7 +22,8 @@ impl Run {
 
     /// Like `new`, with a custom cluster table.
     pub fn on(cluster: &str, text: &str) -> Run {
-        let scenario: Scenario = toml::from_str(&format!("name = \"run\"\n[cluster]\n{cluster}\n{text}")).unwrap();
+        let scenario: Scenario =
+            inputs::scenario_from_toml(&format!("name = \"run\"\n[cluster]\n{cluster}\n{text}")).unwrap();
         let mut run = Run(Timeline::new(scenario, ()).unwrap());
         run.until(10);
         run
@@ -35,7 +36,7 @@ impl Run {
 
     /// Applies a command and processes all entries at the current time.
     pub fn act(&mut self, json: &str) -> Outcome {
-        let command: Command = serde_json::from_str(json).unwrap();
+        let command: Command = inputs::command_from_json(json).unwrap();
         let outcome = self.0.act(command).unwrap();
         self.0.advance_to(self.0.now());
         self.0.outcome(outcome.command).unwrap_or(outcome)

@@ -12,7 +12,7 @@ struct Run(Timeline);
 impl Run {
     fn new(text: &str) -> Run {
         let cluster = "name = \"run\"\n[cluster]\nbrokers = 3\n[[topic]]\nname = \"fares\"\nassignment = [[1, 2, 3]]";
-        let scenario: Scenario = toml::from_str(&format!("{cluster}\n{text}")).unwrap();
+        let scenario: Scenario = inputs::scenario_from_toml(&format!("{cluster}\n{text}")).unwrap();
         let mut run = Run(Timeline::new(scenario, ()).unwrap());
         run.until(10);
         run
@@ -24,7 +24,7 @@ impl Run {
 
     /// Applies a command and returns its number.
     fn act(&mut self, json: &str) -> u64 {
-        let command: Command = serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"));
+        let command: Command = inputs::command_from_json(json).unwrap_or_else(|error| panic!("{json}: {error}"));
         self.0.act(command).unwrap_or_else(|error| panic!("{json}: {error}")).command
     }
 
@@ -120,7 +120,7 @@ fn a_producer_that_died_leaves_its_transaction_open_until_its_next_start() {
     run.until(1_100);
     // Its last request was on its way, and the coordinator knows nothing of the crash.
     assert_ne!(run.result(commit), "waits");
-    let refused = serde_json::from_str(r#"{ "do": "flush", "producer": "A" }"#).unwrap();
+    let refused = inputs::command_from_json(r#"{ "do": "flush", "producer": "A" }"#).unwrap();
     assert_eq!(run.0.act(refused).unwrap_err().code, "command.client_state");
     run.act(
         r#"{ "do": "producer", "name": "A", "client": "java",

@@ -11,7 +11,7 @@ impl Run {
         let topics =
             "[[topic]]\nname = \"t\"\nassignment = [[1, 2, 3]]\n[[topic]]\nname = \"u\"\nassignment = [[2, 3, 1]]";
         let text = format!("name = \"run\"\n[cluster]\nbrokers = 3\n{cluster}\n{topics}");
-        let scenario: Scenario = toml::from_str(&text).unwrap();
+        let scenario: Scenario = inputs::scenario_from_toml(&text).unwrap();
         let mut run = Run(Timeline::new(scenario, ()).unwrap());
         run.pass(10);
         run
@@ -36,7 +36,7 @@ impl Run {
 
     /// Applies a command and waits up to two minutes for its outcome.
     pub fn act(&mut self, json: &str) -> Outcome {
-        let command: Command = serde_json::from_str(json).unwrap_or_else(|error| panic!("{json}: {error}"));
+        let command: Command = inputs::command_from_json(json).unwrap_or_else(|error| panic!("{json}: {error}"));
         let outcome = self.0.act(command).unwrap_or_else(|error| panic!("{json}: {error}"));
         for _ in 0..12_000 {
             let now = self.0.now();

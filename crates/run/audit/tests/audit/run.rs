@@ -7,8 +7,8 @@ use engine::{Command, Duration, EventKind, Scenario, Timeline};
 pub struct Run(pub Timeline<Audit>);
 
 pub fn command(fields: &str) -> Command {
-    let table: toml::Table = format!("command = {{ {fields} }}").parse().expect("the command is TOML");
-    table["command"].clone().try_into().unwrap_or_else(|error| panic!("{fields}: {error}"))
+    let mut table: serde_json::Value = toml::from_str(&format!("command = {{ {fields} }}")).expect("it is TOML");
+    inputs::command_from_value(table["command"].take()).unwrap_or_else(|error| panic!("{fields}: {error}"))
 }
 
 impl Run {
@@ -16,7 +16,7 @@ impl Run {
     pub fn new(parts: &str) -> Run {
         let text =
             format!("name = 'audit'\nkafka = '4.3.1'\n{parts}\n[cluster]\nbrokers = 4\n[network]\ndelay = '10 ms'");
-        let scenario: Scenario = toml::from_str(&text).unwrap_or_else(|error| panic!("{error}"));
+        let scenario: Scenario = inputs::scenario_from_toml(&text).unwrap_or_else(|error| panic!("{error}"));
         let mut run = Run(Timeline::new(scenario, Audit::default()).unwrap_or_else(|error| panic!("{error}")));
         run.wait(1_000);
         run

@@ -50,7 +50,7 @@ fn member_of(topic: &str, more: &str) -> Harness<Member> {
         "name = \"r\"\n[[consumer]]\nname = \"c\"\nsubscribe = [\"{topic}\"]\n{more}\n[consumer.configs]\n\"group.id\" = \"g\"\n\
          \"enable.auto.commit\" = \"false\"\n"
     );
-    let scenario: Scenario = toml::from_str(&text).unwrap();
+    let scenario: Scenario = inputs::scenario_from_toml(&text).unwrap();
     let plan = ConsumerPlan::new(&scenario.consumers[0], "consumer", scenario.seed).unwrap();
     let mut harness = Harness::new(Member(Consumer::new(0, plan, &crate::harness::bootstrap())));
     harness.act(|member, outbox| member.0.wake(Timer::Start, outbox));

@@ -46,7 +46,7 @@ fn started(mode: &str, line: &str) -> Harness<Member> {
         "name = \"s\"\n[[share_consumer]]\nname = \"c\"\nsubscribe = [\"t\"]\n{line}\n\
          configs = {{ \"group.id\" = \"g\", \"share.acknowledgement.mode\" = \"{mode}\" }}\n"
     );
-    let scenario: Scenario = toml::from_str(&text).unwrap();
+    let scenario: Scenario = inputs::scenario_from_toml(&text).unwrap();
     let plan = Rc::new(ShareConsumerPlan::new(&scenario.share_consumers[0], "consumer", scenario.seed).unwrap());
     let mut harness = Harness::new(Member(ShareConsumer::new(0, plan, &crate::harness::bootstrap())));
     harness.act(|member, outbox| member.0.wake(Timer::Start, outbox));

@@ -94,7 +94,8 @@ mod tests {
 
     /// Validates a three-broker cluster with additional TOML lines. `expected` is empty if it is valid.
     fn check(lines: &str, expected: &str) {
-        let scenario: Scenario = toml::from_str(&format!("name = \"s\"\n[cluster]\nbrokers = 3\n{lines}")).unwrap();
+        let scenario: Scenario =
+            inputs::scenario_from_toml(&format!("name = \"s\"\n[cluster]\nbrokers = 3\n{lines}")).unwrap();
         let found = ClusterPlan::new(&scenario)
             .map_or_else(|error| format!("{}: {}", error.path, error.message), |_| String::new());
         assert_eq!(found, expected, "{lines}");

@@ -30,7 +30,7 @@ struct Harness {
 /// - `isr` partition members; `preferred`, `unclean` partition; `move` partition replicas; `cancel` partition
 /// - `create` name replicas; `set` and `unset` configs of `all`, a broker or a topic
 fn check(cluster: &str, steps: &[(&str, &str)]) {
-    let scenario: Scenario = toml::from_str(&format!("name = \"test\"\n{cluster}")).unwrap();
+    let scenario: Scenario = inputs::scenario_from_toml(&format!("name = \"test\"\n{cluster}")).unwrap();
     let plan = ClusterPlan::new(&scenario).unwrap();
     let runtime = Runtime { brokers: plan.brokers.iter().map(|broker| broker.id).collect(), ..Runtime::default() };
     let mut harness = Harness { controller: Controller::new(&plan), runtime, trace: Vec::new(), now: Time::ZERO };

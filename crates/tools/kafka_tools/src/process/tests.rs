@@ -1,7 +1,7 @@
 //! Several running tools on one timeline. Also the cluster that the tests of all client tools use.
 
 use engine::group::{GroupEvent, GroupState, RemovalReason};
-use engine::{Command, Duration, EventKind, Scenario, Time, Timeline};
+use engine::{Duration, EventKind, Scenario, Time, Timeline};
 use serde_json::{Value, json};
 
 use crate::{Input, Invocation, Printed, Process, Tool, invoke};
@@ -12,7 +12,7 @@ pub(crate) fn cluster(mut topic: Value) -> Timeline {
     let configs = json!({ "offsets.topic.num.partitions": "1", "transaction.state.log.num.partitions": "1" });
     let cluster = json!({ "brokers": 3, "configs": configs });
     let scenario: Scenario =
-        serde_json::from_value(json!({ "name": "x", "cluster": cluster, "topic": [topic] })).unwrap();
+        inputs::scenario_from_value(json!({ "name": "x", "cluster": cluster, "topic": [topic] })).unwrap();
     let mut timeline = Timeline::new(scenario, ()).unwrap();
     timeline.advance_to(Time::ZERO);
     timeline
@@ -34,7 +34,7 @@ pub(crate) fn run(timeline: &mut Timeline, tool: Tool, text: &str) -> Printed {
 
 /// Gives a command and lets it take effect.
 pub(crate) fn act(timeline: &mut Timeline, command: Value) {
-    timeline.act(serde_json::from_value::<Command>(command).unwrap()).unwrap();
+    timeline.act(inputs::command_from_value(command).unwrap()).unwrap();
     pass(timeline, 1);
 }
 

@@ -10,7 +10,7 @@ fn cluster() -> Timeline<()> {
         "cluster": { "brokers": 3, "coordinators": { "cli-tx-1": 1 }, "first_producer_id": 4001 },
         "topic": [{ "name": "t", "assignment": [[1, 2, 3], [2, 3, 1]] }],
         "producer": [{ "name": "p", "configs": { "transactional.id": "cli-tx-1" } }] }"#;
-    let scenario: Scenario = serde_json::from_str(text).expect("a good scenario");
+    let scenario: Scenario = inputs::scenario_from_json(text).expect("a good scenario");
     let mut timeline = Timeline::new(scenario, ()).expect("a good scenario");
     for json in [
         r#"{ "do": "init_transactions", "producer": "p" }"#,
@@ -18,7 +18,7 @@ fn cluster() -> Timeline<()> {
         r#"{ "do": "send", "producer": "p", "topic": "t", "partition": 0, "value": "v" }"#,
         r#"{ "do": "send", "producer": "p", "topic": "t", "partition": 1, "value": "v" }"#,
     ] {
-        let command: Command = serde_json::from_str(json).expect("a good command");
+        let command: Command = inputs::command_from_json(json).expect("a good command");
         timeline.act(command).expect("a good command");
         let later = timeline.now() + engine::Duration::from_millis(500);
         timeline.advance_to(later);

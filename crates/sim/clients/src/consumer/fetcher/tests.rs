@@ -37,7 +37,7 @@ impl Client for Consumer {
 
 fn consumer(more: &str) -> Harness<Consumer> {
     let text = format!("name = \"r\"\n[[consumer]]\nname = \"r\"\nassign = [\"t\"]\n{more}");
-    let scenario: Scenario = toml::from_str(&text).unwrap();
+    let scenario: Scenario = inputs::scenario_from_toml(&text).unwrap();
     let plan = ConsumerPlan::new(&scenario.consumers[0], "consumer", scenario.seed).unwrap();
     let mut harness = Harness::new(Consumer::new(0, plan, &crate::harness::bootstrap()));
     harness.act(|consumer, outbox| consumer.wake(Timer::Start, outbox));

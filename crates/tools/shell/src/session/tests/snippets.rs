@@ -214,7 +214,7 @@ fn a_snippet_fails_where_the_run_reaches_its_memory_limit() {
     let workload = serde_json::json!({ "topic": "t", "every": "1 ms", "burst": 100 });
     let producer = serde_json::json!({ "name": "p", "client": "java", "workload": workload });
     let scenario = serde_json::json!({ "name": "x", "cluster": { "brokers": 1 }, "topic": [{ "name": "t" }], "producer": [producer] });
-    let mut timeline = engine::Timeline::new(serde_json::from_value(scenario).unwrap(), ()).unwrap();
+    let mut timeline = engine::Timeline::new(inputs::scenario_from_value(scenario).unwrap(), ()).unwrap();
     let mut cluster = crate::session::Limited { timeline: &mut timeline, bytes_max: 4 << 20 };
     let printed = Shell::default().run_on(&mut cluster, "echo before; sleep 3600; echo after");
     let message = format!("The simulation stopped at {} because it reached its memory limit.\n", timeline.now());

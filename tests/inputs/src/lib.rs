@@ -1,0 +1,28 @@
+//! Reads the scenarios and commands that tests spell out.
+//!
+//! A program that calls `toml::from_str` or `serde_json::from_value` for these types compiles its own deserializer,
+//! which takes about five seconds for each format. These functions are not generic, so they are compiled once.
+
+use protocol::command::Command;
+use protocol::scenario::Scenario;
+use serde_json::Value;
+
+pub fn scenario_from_toml(text: &str) -> Result<Scenario, toml::de::Error> {
+    toml::from_str(text)
+}
+
+pub fn scenario_from_value(value: Value) -> serde_json::Result<Scenario> {
+    serde_json::from_value(value)
+}
+
+pub fn scenario_from_json(text: &str) -> serde_json::Result<Scenario> {
+    scenario_from_value(text.parse()?)
+}
+
+pub fn command_from_value(value: Value) -> serde_json::Result<Command> {
+    serde_json::from_value(value)
+}
+
+pub fn command_from_json(text: &str) -> serde_json::Result<Command> {
+    command_from_value(text.parse()?)
+}
