@@ -45,6 +45,13 @@ pub fn cargo() -> Command {
 /// The packages of every native build. Any other selection enables other features, and so compiles the engine again.
 pub const PACKAGES: [&str; 2] = ["--quiet", "--workspace"];
 
+/// `cargo test` for [`PACKAGES`].
+pub fn cargo_test() -> Command {
+    let mut cargo = cargo();
+    cargo.arg("test").args(PACKAGES);
+    cargo
+}
+
 /// Runs with its output on the terminal; an exit status other than 0 is an error.
 pub fn run(command: &mut Command) -> Result<()> {
     let status = status(command)?;

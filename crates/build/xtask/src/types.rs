@@ -16,7 +16,7 @@ pub fn run(arguments: &[String]) -> Result<()> {
 pub fn node(script: &str) -> Result<Command> {
     npm::ensure_dev_packages()?;
     // Compiling the tests builds every example. Any other command would compile more, or with other features.
-    command::run(command::cargo().arg("test").args(command::PACKAGES).arg("--no-run"))?;
+    command::run(command::cargo_test().arg("--no-run"))?;
     let mut node = command::new("node");
     node.arg(script).env("LOGARIUM_SCHEMAS", workspace::program("examples/schemas")?);
     Ok(node)

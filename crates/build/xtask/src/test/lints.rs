@@ -2,6 +2,7 @@
 //!
 //! They can fail only on the [reference version](crate::reference). Elsewhere their findings are warnings.
 
+use std::path::Path;
 use std::process::Command;
 
 use anyhow::Result;
@@ -28,11 +29,22 @@ pub fn docs(_: &Options) -> Result<Count> {
     cargo.arg("doc").args(command::PACKAGES).args(["--no-deps", "--document-private-items"]);
     // With examples, cargo enables the same features as for clippy and reuses the dependencies that clippy checked.
     cargo.args(["--lib", "--bins", "--examples"]);
+    if is_enforced && cfg!(unix) {
+        // Both shortcuts rely on details that another version of Rust may change.
+        reuse_clippys_results(&mut cargo);
+        cargo.env("RUSTDOC", workspace::root().join(".cargo/rustdoc-check"));
+    }
     judge(cargo.env("RUSTDOCFLAGS", level(is_enforced)), is_enforced)
 }
 
+/// Sets the variables that `cargo clippy` sets. Without them, cargo checks each of our libraries again for rustdoc.
+fn reuse_clippys_results(cargo: &mut Command) {
+    let driver = Path::new(cargo.get_program()).with_file_name("clippy-driver");
+    cargo.env("RUSTC_WORKSPACE_WRAPPER", driver).env("CLIPPY_ARGS", format!("{}__CLIPPY_HACKERY__", level(true)));
+}
+
 /// A tidy test ensures that no other crate has target-specific code, so `lints` covers the rest.
-const WEB_PACKAGES: [&str; 3] = ["partitioner", "allocator", "engine"];
+const WEB_PACKAGES: [&str; 3] = ["partitioner", "allocator", "protocol"];
 
 pub fn web_clippy(_: &Options) -> Result<Count> {
     let toolchain = wasm_target::ensure()?;

@@ -15,6 +15,9 @@ use crate::{command, cpu_time, workspace};
 /// The program with the rules of the workspace. They read every file, so they always run.
 const RULES: &str = "workspace";
 
+/// Variables that make tests check less. The full test ignores them, in case one was left in the shell.
+const NARROWING: [&str; 6] = ["SEED", "SEEDS", "LESSON", "LESSONS_PER_CHAPTER", "VIEW", "UPDATE"];
+
 /// A compiled test program.
 pub struct Program {
     name: String,
@@ -46,8 +49,15 @@ pub fn run(options: &Options) -> Result<Count> {
 }
 
 fn run_all(options: &Options) -> Result<Count> {
-    let mut cargo = cargo_test();
+    let mut cargo = command::cargo_test();
     cargo.env("SEEDS", std::env::var_os("SEEDS").unwrap_or_else(|| "all".into()));
+    let is_full_test = options.stages.is_empty();
+    if is_full_test {
+        for name in NARROWING {
+            cargo.env_remove(name);
+        }
+        cargo.env("SEEDS", "all");
+    }
     let runner = serde_json::json!([workspace::program("xtask")?, timings::RUNNER]);
     cargo.args(["--config", &format!("target.'cfg(all())'.runner = {runner}")]);
     let total = count(cargo.args(["--no-fail-fast", "--"]).args(options.runner_arguments()))?;
@@ -58,7 +68,9 @@ fn run_all(options: &Options) -> Result<Count> {
 /// Compiles every test, and with them the programs that the tests start.
 pub fn compile() -> Result<Vec<Program>> {
     let output =
-        command::watch(cargo_test().args(["--no-run", "--message-format=json-render-diagnostics"]), |_| false)?;
+        command::watch(command::cargo_test().args(["--no-run", "--message-format=json-render-diagnostics"]), |_| {
+            false
+        })?;
     ensure!(output.success, "the tests do not compile");
     let messages = output.text.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
     let is_test = |message: &Value| message["profile"]["test"] == true && message["executable"].is_string();
@@ -69,12 +81,6 @@ fn program(artifact: &Value) -> Option<Program> {
     let folder = Path::new(artifact["manifest_path"].as_str()?).parent()?;
     let name = artifact["target"]["name"].as_str()?.to_owned();
     Some(Program { name, folder: folder.to_owned(), executable: artifact["executable"].as_str()?.into() })
-}
-
-fn cargo_test() -> Command {
-    let mut cargo = command::cargo();
-    cargo.arg("test").args(command::PACKAGES);
-    cargo
 }
 
 /// Runs tests and counts them. Their output is shown if one fails.
