@@ -78,7 +78,7 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
     let outcomes = run_jobs(&jobs);
     timings::print_slowest()?;
     let mut total = Count::default();
-    println!("{}", report::RELEASED_FAILURES.get().map_or("", String::as_str));
+    println!("{}", report::kept_failures());
     for outcome in &outcomes {
         println!("{outcome}");
         total += outcome.count;

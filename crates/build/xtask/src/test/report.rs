@@ -1,12 +1,11 @@
 //! Counting what test programs say: libtest's result lines and the JSON lines of our Node programs.
 
 use std::ops::AddAssign;
-use std::sync::OnceLock;
+use std::sync::{Mutex, PoisonError};
 
 use serde_json::Value;
 
-/// What failed in the `released` stage. It is repeated before the summary, because CI may show only the end of a log.
-pub static RELEASED_FAILURES: OnceLock<String> = OnceLock::new();
+static KEPT_FAILURES: Mutex<String> = Mutex::new(String::new());
 
 /// How many cases passed and failed.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -81,9 +80,19 @@ pub fn summary_line(text: &str) -> Count {
     text.lines().rev().find_map(parse).unwrap_or_default()
 }
 
-/// The lines that start with `FAILED`, and their indented reasons.
-pub fn failures(text: &str) -> String {
-    text.split_inclusive('\n').filter(|line| line.starts_with("FAILED ") || line.starts_with("    ")).collect()
+/// Keeps the failures in a program's output for the summary, because CI may show only the end of a log.
+pub fn keep_failures(text: &str) {
+    KEPT_FAILURES.lock().unwrap_or_else(PoisonError::into_inner).push_str(&failures(text));
+}
+
+/// All that [`keep_failures`] has kept.
+pub fn kept_failures() -> String {
+    KEPT_FAILURES.lock().unwrap_or_else(PoisonError::into_inner).clone()
+}
+
+/// The lines that start with `FAIL` or `FAILED`, and their indented reasons.
+fn failures(text: &str) -> String {
+    text.split_inclusive('\n').filter(|line| line.starts_with("FAIL") || line.starts_with("  ")).collect()
 }
 
 #[cfg(test)]
@@ -125,8 +134,11 @@ mod tests {
 
     #[test]
     fn failures_keep_their_reasons() {
-        let failure = "FAILED stored theme\n    dark is not shown\n";
-        assert_eq!(failures(&format!("links: 3 checks, 1 s\n{failure}3 passed, 1 failed\n")), failure);
+        let of_released = "FAILED stored theme\n    dark is not shown\n";
+        let of_outside = "FAIL cases/brokers.json\n  at       step 3\n  expected [1]\n  got      [1,100]\n";
+        for failure in [of_released, of_outside] {
+            assert_eq!(failures(&format!("links: 3 checks, 1 s\n{failure}3 passed, 1 failed\n")), failure);
+        }
     }
 
     #[test]

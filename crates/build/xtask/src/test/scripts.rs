@@ -84,6 +84,7 @@ pub fn outside(options: &Options) -> Result<Count> {
     let chosen: Vec<PathBuf> = options.runner_arguments().map(|name| cases.join(name)).collect();
     node.arg(options.site()).args(if chosen.is_empty() { vec![cases.to_owned()] } else { chosen });
     let output = command::watch(&mut node, |line| line.starts_with([' ', 'F']))?;
+    report::keep_failures(&output.text);
     Ok(report::summary_line(&output.text).with_exit(output.success))
 }
 
@@ -101,7 +102,7 @@ pub fn released(options: &Options) -> Result<Count> {
         node.arg("--package").arg(workspace::root());
     }
     let output = command::watch(&mut node, |line| !line.ends_with(" failed") || line.starts_with([' ', 'F']))?;
-    report::RELEASED_FAILURES.get_or_init(|| report::failures(&output.text));
+    report::keep_failures(&output.text);
     timings::record("released", timings::sections(&output.text));
     Ok(report::summary_line(&output.text).with_exit(output.success))
 }
@@ -143,6 +144,8 @@ pub fn playwright(options: &Options, folder: &str, tools: &[(&str, PathBuf)]) ->
     let mut playwright = node_suite::browser("node_modules/@playwright/test/cli.js", &options.site())?;
     let reporters = if options.filters.is_empty() { "--reporter=dot,json" } else { "--reporter=list,json" };
     playwright.args(["test", "--config", folder, reporters]).env("PLAYWRIGHT_JSON_OUTPUT_FILE", &results);
+    // No test needs compiling, and Playwright's loader for TypeScript slows every import down.
+    playwright.env("PW_DISABLE_TS_ESM", "1");
     playwright.envs(tools.iter().cloned());
     let status = command::status(playwright.args(options.playwright_arguments()))?;
     let json = files::read_text(&results).context("Playwright wrote no report")?;
