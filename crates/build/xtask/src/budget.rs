@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::Result;
 
-use crate::compress;
+use crate::compress::{self, Quality};
 use crate::site::Staged;
-use crate::site::visits::{KEY_MAP, LIVE, POSTER, Visits};
+use crate::site::visits::{KEY_MAP, LIVE, POSTER, Visit, Visits};
 
 struct Budget {
     milestone: &'static str,
@@ -23,16 +23,72 @@ const BUDGETS: [Budget; 3] = [
 
 /// Prints the largest visit of each budget, and returns the names of the budgets that are exceeded.
 pub fn check(site: &Staged, visits: &Visits) -> Result<Vec<String>> {
+    let measure = |files: Vec<&String>, quality| -> Result<SizeByFile> {
+        let paths: Vec<_> = files.iter().map(|file| site.path(file)).collect();
+        Ok(files.into_iter().cloned().zip(compress::brotli_sizes(&paths, quality)?).collect())
+    };
     let files: BTreeSet<&String> = visits.values().flat_map(BTreeMap::values).flatten().collect();
-    let paths: Vec<_> = files.iter().map(|file| site.path(file)).collect();
-    let sizes: BTreeMap<&String, usize> = files.into_iter().zip(compress::brotli_sizes(&paths)?).collect();
+    let mut sizes = Sizes { quick: measure(Vec::from_iter(files), Quality::Quick)?, best: SizeByFile::new() };
     println!("{:<48} {:>8} {:>8}  largest", "KB after Brotli until", "size", "budget");
     let mut exceeded = Vec::new();
     for Budget { milestone, until, kilobytes } in BUDGETS {
-        let totals = visits[milestone].iter().map(|(name, visit)| (visit.iter().map(|file| sizes[file]).sum(), name));
-        let Some((bytes, name)): Option<(usize, _)> = totals.max() else { continue };
+        let largest = sizes.largest(&visits[milestone], |files| measure(files, Quality::Best))?;
+        let Some((bytes, name)) = largest else { continue };
         println!("{until:<48} {:>8} {kilobytes:>8}  {name}", bytes.div_ceil(1000));
         exceeded.extend((bytes > kilobytes * 1000).then(|| until.to_owned()));
     }
     Ok(exceeded)
+}
+
+type SizeByFile = BTreeMap<String, usize>;
+
+/// The best quality is slow, so it is used only for visits that the quick one cannot rule out as the largest.
+struct Sizes {
+    quick: SizeByFile,
+    best: SizeByFile,
+}
+
+impl Sizes {
+    /// A file that is tiny or already compressed can be a few bytes larger at the best quality.
+    const MARGIN_BYTES: usize = 64;
+
+    fn at_most(&self, visit: &Visit) -> usize {
+        visit.iter().map(|file| self.best.get(file).copied().unwrap_or(self.quick[file] + Self::MARGIN_BYTES)).sum()
+    }
+
+    /// The size at the best quality and the name of the largest visit.
+    fn largest<'a>(
+        &mut self,
+        visits: &'a BTreeMap<String, Visit>,
+        measure_best: impl Fn(Vec<&String>) -> Result<SizeByFile>,
+    ) -> Result<Option<(usize, &'a str)>> {
+        while let Some((name, visit)) = visits.iter().max_by_key(|(_, visit)| self.at_most(visit)) {
+            let unmeasured: Vec<&String> = visit.iter().filter(|file| !self.best.contains_key(*file)).collect();
+            if unmeasured.is_empty() {
+                return Ok(Some((self.at_most(visit), name.as_str())));
+            }
+            self.best.extend(measure_best(unmeasured)?);
+        }
+        Ok(None)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{BTreeMap, SizeByFile, Sizes, Visit};
+
+    #[test]
+    fn the_largest_visit_is_found_without_measuring_the_small_ones() {
+        let by_file = |sizes: [usize; 4]| -> SizeByFile {
+            ["a", "b", "c", "shared"].map(String::from).into_iter().zip(sizes).collect()
+        };
+        let best = by_file([3_000, 4_000, 1_500, 800]);
+        let mut sizes = Sizes { quick: by_file([5_000, 4_500, 2_000, 1_000]), best: SizeByFile::new() };
+        let visit = |file: &str| (file.to_owned(), Visit::from([file, "shared"].map(String::from)));
+        let visits = BTreeMap::from(["a", "b", "c"].map(visit));
+        let largest =
+            sizes.largest(&visits, |files| Ok(files.into_iter().map(|file| (file.clone(), best[file])).collect()));
+        assert_eq!(largest.unwrap(), Some((4_800, "b")));
+        assert!(!sizes.best.contains_key("c"));
+    }
 }

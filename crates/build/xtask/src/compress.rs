@@ -8,9 +8,19 @@ use anyhow::{Context, Result, ensure};
 use crate::command;
 use crate::effort::Effort;
 
-/// Node includes the reference Brotli encoder, already optimized. Its defaults are the best compression.
-const BROTLI_SIZES: &str = "for (const file of process.argv.slice(1)) \
-    console.log(String(require('zlib').brotliCompressSync(require('fs').readFileSync(file)).length))";
+/// Node includes the reference Brotli encoder, already optimized.
+const BROTLI_SIZES: &str = "const zlib = require('zlib'), [quality, ...files] = process.argv.slice(1); \
+    const params = { [zlib.constants.BROTLI_PARAM_QUALITY]: Number(quality) }; \
+    for (const file of files) \
+    console.log(String(zlib.brotliCompressSync(require('fs').readFileSync(file), { params }).length))";
+
+/// Brotli's quality levels.
+#[derive(Clone, Copy)]
+pub enum Quality {
+    /// About a tenth larger than the best, in a fortieth of the time.
+    Quick = 5,
+    Best = 11,
+}
 
 /// Compresses `bytes` with gzip: quickly for development, as small as possible for publishing.
 pub fn gzip(bytes: &[u8], effort: Effort) -> Result<Vec<u8>> {
@@ -24,9 +34,9 @@ pub fn gzip(bytes: &[u8], effort: Effort) -> Result<Vec<u8>> {
 }
 
 /// The size of each of these files after Brotli compression. Needs Node.
-pub fn brotli_sizes(files: &[PathBuf]) -> Result<Vec<usize>> {
+pub fn brotli_sizes(files: &[PathBuf], quality: Quality) -> Result<Vec<usize>> {
     let mut node = command::new("node");
-    node.args(["--input-type=commonjs", "--eval", BROTLI_SIZES]).args(files);
+    node.args(["--input-type=commonjs", "--eval", BROTLI_SIZES]).arg((quality as u8).to_string()).args(files);
     let output = command::capture(&mut node)?;
     let sizes: Vec<usize> = output.text.lines().map_while(|line| line.parse().ok()).collect();
     ensure!(output.success && sizes.len() == files.len(), "cannot measure Brotli sizes:\n{}", output.text);
@@ -35,9 +45,12 @@ pub fn brotli_sizes(files: &[PathBuf]) -> Result<Vec<usize>> {
 
 /// Checks [`brotli_sizes`] on files of known sizes. This is no unit test, because `cargo test` must not need Node.
 pub fn check_brotli_sizes() -> Result<()> {
-    let sizes = brotli_sizes(&["LICENSE-APACHE", "LICENSE-MIT"].map(|name| crate::workspace::root().join(name)))?;
+    let licenses = ["LICENSE-APACHE", "LICENSE-MIT"].map(|name| crate::workspace::root().join(name));
+    let sizes = brotli_sizes(&licenses, Quality::Best)?;
+    ensure!(brotli_sizes(&licenses, Quality::Quick)? > sizes, "the quick quality must give larger sizes");
     ensure!(matches!(sizes[..], [2000..4000, 300..800]), "the licenses cannot have the Brotli sizes {sizes:?}");
-    let names_the_file = brotli_sizes(&["missing".into()]).is_err_and(|error| error.to_string().contains("missing"));
+    let names_the_file =
+        brotli_sizes(&["missing".into()], Quality::Best).is_err_and(|error| error.to_string().contains("missing"));
     ensure!(names_the_file, "measuring a missing file must give an error that names it");
     Ok(())
 }
