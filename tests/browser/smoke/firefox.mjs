@@ -1,8 +1,16 @@
 // Firefox for the smoke suite. Playwright needs a patched Firefox, so Puppeteer drives the stock one over WebDriver BiDi.
 import puppeteer from "puppeteer-core";
 
+const PREFERENCES = {
+  // Without a GPU, frames are much of the work.
+  "layout.frame_rate": 10,
+  // No process or page is prepared for a tab that may never open.
+  "dom.ipc.processPrelaunch.enabled": false,
+  "browser.newtab.preload": false,
+};
+
 export async function launch(executablePath, viewport) {
-  const browser = await puppeteer.launch({ browser: "firefox", executablePath, defaultViewport: viewport });
+  const browser = await puppeteer.launch({ browser: "firefox", executablePath, defaultViewport: viewport, extraPrefsFirefox: PREFERENCES });
   return {
     close: () => browser.close(),
     async newPage() {
