@@ -11,12 +11,16 @@ const [FIRST] = readdirSync(join(DIST, "assets"));
 const SECOND = "2".repeat(FIRST.length);
 const TYPES = { ".css": "text/css", ".html": "text/html", ".js": "text/javascript", ".svg": "image/svg+xml", ".wasm": "application/wasm" };
 const INSTALLED = { timeout: 120_000 };
+// In the service worker's list, the data of all lessons but the one that these tests open. loading.spec.mjs installs them too.
+const OTHER_LESSONS = /"(assets\/\w+\/posters(\/page)?|lessons\/prepared)\/(?!compaction)[\w-]+\.json[^"]*",|"(lessons|scenarios|practice)\/(?!compaction)[\w-]+\.toml[^"]*",/g;
 
-/** A file of the build with this hash, which differs from the real one in nothing else. */
+/** A file of the build with this hash, whose offline copy has one lesson. */
 function read(path, version) {
   const file = join(DIST, path.replace(version, FIRST));
   if (!existsSync(file) || (path.startsWith("assets/") && !path.includes(version))) return null;
-  return /\.(js|html|css)$/.test(path) ? readFileSync(file, "utf8").replaceAll(FIRST, version) : readFileSync(file);
+  if (!/\.(js|html|css)$/.test(path)) return readFileSync(file);
+  const text = readFileSync(file, "utf8").replaceAll(FIRST, version);
+  return path === "sw.js" ? text.replace(OTHER_LESSONS, "") : text;
 }
 
 const test = base.extend({
@@ -55,7 +59,7 @@ const build = (tab) => tab.locator("script[type=module][src]").first().getAttrib
 
 async function install(tab, site) {
   await tab.goto(site.base);
-  await tab.waitForFunction(() => navigator.serviceWorker.controller, null, INSTALLED);
+  await tab.waitForFunction(() => navigator.serviceWorker.controller, null, { ...INSTALLED, polling: 200 });
 }
 
 /** Otherwise the HTTP cache would answer in place of the service worker. */
