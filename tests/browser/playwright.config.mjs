@@ -1,5 +1,5 @@
 // Playwright's settings. `cargo xtask test browser` starts it and names the site and the browser in the environment.
-import { existsSync } from "node:fs";
+import { existsSync, statfsSync } from "node:fs";
 
 import { defineConfig } from "@playwright/test";
 
@@ -21,9 +21,20 @@ const V8_FLAGS = [
 // No request leaves the machine. Routing each one through Playwright to that end would double its cost.
 const NO_OTHER_HOSTS = ["--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"];
 
+// Every message between two processes costs system calls in both. This list of features replaces Playwright's.
+const FEWER_PROCESSES = [ONE_PROCESS, "--in-process-gpu", "--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface"];
+
+// Playwright puts shared memory into files on disk, because a container's /dev/shm can be too small.
+const SHARED_BYTES_MIN = 2 ** 31;
+const shared = existsSync("/dev/shm") && statfsSync("/dev/shm");
+const hasSharedMemory = shared && shared.bavail * shared.bsize >= SHARED_BYTES_MIN;
+
+// The workers inherit this, and collect garbage less often.
+process.env.NODE_OPTIONS ??= "--max-semi-space-size=64";
+
 export default defineConfig({
   testDir: ".",
-  testMatch: ["specs/**/*.spec.{mjs,ts}", "suites/*.mjs"],
+  testMatch: ["specs/**/*.spec.mjs", "suites/*.mjs"],
   // The development build is one module, without posters or a service worker.
   testIgnore: existsSync(`${setting("LOGARIUM_DIST")}/sw.js`) ? [] : ["specs/deploys.spec.mjs", "specs/downloads.spec.mjs", "specs/early_drop.spec.mjs", "specs/late_terminal.spec.mjs", "specs/loading.spec.mjs", "specs/posters.spec.mjs"],
   outputDir: "artifacts/results",
@@ -40,6 +51,10 @@ export default defineConfig({
   use: {
     viewport: { width: 1280, height: 900 },
     screenshot: "only-on-failure",
-    launchOptions: { executablePath: setting("LOGARIUM_CHROMIUM"), args: [...FLAGS, ...NO_OTHER_HOSTS, ONE_PROCESS, `--js-flags=${V8_FLAGS.join(" ")}`] },
+    launchOptions: {
+      executablePath: setting("LOGARIUM_CHROMIUM"),
+      args: [...FLAGS, ...NO_OTHER_HOSTS, ...FEWER_PROCESSES, `--js-flags=${V8_FLAGS.join(" ")}`],
+      ignoreDefaultArgs: hasSharedMemory ? ["--disable-dev-shm-usage"] : [],
+    },
   },
 });

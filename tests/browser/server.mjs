@@ -1,7 +1,6 @@
 // Serves the site as a plain static host would, under a sub-path and the site's policy; and host pages elsewhere.
 // It rewrites nothing: what it sends is what lies in dist/.
 import { readFileSync } from "node:fs";
-import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { extname, join, normalize } from "node:path";
 
@@ -31,8 +30,8 @@ export async function serveSite(dist) {
     if (!path.startsWith(SUB_PATH) || file.startsWith("..")) {
       throw new Error("outside the site");
     }
-    const bytes = await readFile(join(dist, file));
-    const headers = { "content-type": TYPES[extname(file)] ?? "text/plain; charset=utf-8", ...everywhere };
+    const bytes = readFileSync(join(dist, file));
+    const headers = { "content-type": TYPES[extname(file)] ?? "text/plain; charset=utf-8", "content-length": bytes.length, ...everywhere };
     response.writeHead(200, headers).end(bytes);
   });
   return { ...server, base: server.origin + SUB_PATH };
