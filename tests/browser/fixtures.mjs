@@ -28,6 +28,9 @@ const AXE = dirname(createRequire(import.meta.url).resolve("axe-core"));
 // With LOGARIUM_SLOWDOWN=4, pages run at a quarter of their speed.
 const SLOWDOWN = Number(process.env.LOGARIUM_SLOWDOWN ?? 1);
 
+// Playwright takes a stack trace at every step, and would look for a source map of each frame. No test is compiled.
+Error.prepareStackTrace = undefined;
+
 export const test = base.extend({
   // The site's server, and a second origin for pages that embed it.
   servers: [
@@ -47,6 +50,9 @@ export const test = base.extend({
   // Whether a test gets a new browser profile; see profiles.mjs. With LOGARIUM_OWN_PROFILES=1, every test does.
   ownProfile: [Boolean(process.env.LOGARIUM_OWN_PROFILES), { option: true }],
 
+  // Whether pages download their wasm modules, instead of borrowing them; see modules.mjs. A tag sets it for one test.
+  downloads: [({}, use, info) => use(info.tags.includes("@downloads")), { option: true }],
+
   // "sparse" or "fast", as in frames.mjs, or "real".
   frames: ["sparse", { option: true }],
 
@@ -55,16 +61,16 @@ export const test = base.extend({
     use({ ownProfile, ...contextOptions, viewport, colorScheme, reducedMotion, forcedColors, contrast, permissions, hasTouch, isMobile, deviceScaleFactor, javaScriptEnabled }),
 
   // Opens and watches any number of pages; see stage.mjs.
-  stage: async ({ profiles, pageOptions, frames, servers }, use, info) => {
+  stage: async ({ profiles, pageOptions, downloads, frames, servers }, use, info) => {
     const suite = basename(info.file).split(".")[0];
-    const newPage = (options) => profiles.open({ ...pageOptions, ...options });
+    const newPage = (options) => profiles.open({ ...pageOptions, downloads, ...options });
     const prepare = (page) => frames === "real" || Promise.all([page.addInitScript(paceFrames, frames), page.addInitScript(batchDrawing)]);
-    const stage = new Stage({ suite, newPage, prepare, ...servers, dist: DIST, artifacts: ARTIFACTS, axe: AXE, slowdown: SLOWDOWN });
+    const stage = new Stage({ suite, newPage, prepare, downloads, ...servers, dist: DIST, artifacts: ARTIFACTS, axe: AXE, slowdown: SLOWDOWN });
     await use(stage);
     await stage.finish(info.errors.length > 0);
   },
 
-  // The record of `page`: `requests`, `requestsFor(suffix)`, and `hear(...patterns)` for messages that a test expects.
+  // The record of `page`: `hear(...patterns)` for expected messages, and with `downloads`, `requests` and `requestsFor(suffix)`.
   log: async ({ stage }, use) => use(await stage.blank()),
 
   page: ({ log }, use) => use(log.page),

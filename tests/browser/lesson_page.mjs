@@ -6,6 +6,8 @@ export const LAPTOP = { width: 1366, height: 680 };
 export const PHONE = { width: 375, height: 700 };
 
 export const step = (page) => page.getByRole("region", { name: "Lesson step" });
+// The same, for loops: a search by role computes the role of every element in the picture.
+const STEP = '[aria-label="Lesson step"]';
 export const nextButton = (page) => page.locator(".step-next");
 
 /** Waits for two frames: one to apply what was asked for, and one to paint it. */
@@ -24,9 +26,9 @@ export async function speedUp(page) {
 
 /** Waits until the step has played to its end, and returns the page's state: `resting`, `question` or `end`. */
 export async function settled(page) {
-  await expect(step(page)).not.toHaveAttribute("data-state", "running");
+  await page.locator(`${STEP}:not([data-state="running"])`).waitFor();
   await painted(page);
-  return step(page).getAttribute("data-state");
+  return page.locator(STEP).getAttribute("data-state");
 }
 
 /** Presses the step's button, and waits until the next step or question is there. */
@@ -38,7 +40,7 @@ export async function pressNext(page) {
 
 /** Presses the step's button until the page is in this state. */
 export async function advanceTo(page, state) {
-  for (let current; (current = await step(page).getAttribute("data-state")) !== state; ) {
+  for (let current; (current = await page.locator(STEP).getAttribute("data-state")) !== state; ) {
     expect(current, `the lesson ended before any ${state}`).not.toBe("end");
     await pressNext(page);
   }
@@ -54,8 +56,9 @@ export async function expectNoFlaws(page, { message, textMayScroll } = {}) {
 }
 
 /** What does not fit on the page, as sentences. */
-export function layoutFlaws(page, { textMayScroll = false } = {}) {
-  return page.evaluate((textMayScroll) => {
+export function layoutFlaws(page, { size = page.viewportSize(), textMayScroll = false } = {}) {
+  return page.evaluate(({ size, textMayScroll }) => {
+    if (innerWidth !== size.width || innerHeight !== size.height) return [`the window is ${innerWidth} x ${innerHeight}`];
     const flaws = [];
     const root = document.documentElement;
     if (root.scrollHeight > innerHeight || root.scrollWidth > innerWidth) flaws.push("the page scrolls");
@@ -80,7 +83,7 @@ export function layoutFlaws(page, { textMayScroll = false } = {}) {
       }
     }
     return flaws;
-  }, textMayScroll);
+  }, { size, textMayScroll });
 }
 
 /** What is wrong with the rendered picture and with the words that name things in it, as sentences. */

@@ -10,7 +10,7 @@ export const status = (page) => page.locator(".play-status [role=status]");
 /** Opens the playground and waits for its first picture. */
 export async function openPlayground(page, address = "#/play") {
   await page.goto(address);
-  await expect(page.locator(".play [role=treeitem]").first()).toBeAttached();
+  await page.locator(".play [role=treeitem]").first().waitFor({ state: "attached" });
 }
 
 /** Pauses, and waits until the SVG shows where things are. An action plays on. */

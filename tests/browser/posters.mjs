@@ -23,7 +23,7 @@ export const measure = (root, pieces) =>
 export async function openThroughPoster(page, slug) {
   const release = await hold(page, new RegExp(`/lessons/prepared/${slug}\\.`));
   await page.goto(`#/learn/${slug}`);
-  await expect(picture(page)).toBeVisible();
+  await picture(page).waitFor();
   await page.evaluate(() => document.fonts.ready.then(() => null));
   const before = await measure(poster(page), LESSON_PIECES);
   release();

@@ -1,18 +1,15 @@
 // Gives each test a new page, in a browser profile that its worker keeps.
 //
 // A new profile starts a process, which compiles the wasm again. In the kept profile, all pages share one process, where
-// an idle page holds on to the compiled modules, and V8 reuses their code for the same bytes. A test's page still
-// downloads every file and starts an instance of its own, so nothing of the app survives a test.
-import { readFileSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+// an idle page holds on to the compiled modules. A test's page borrows them, or downloads them and V8 reuses their code
+// for the same bytes. Either way it starts an instance of its own, so nothing of the app survives a test.
+import { borrowModules, holdModules } from "./modules.mjs";
 
 /** Makes the pages of a profile share a process. */
 export const ONE_PROCESS = "--renderer-process-limit=1";
 
 // Bounds what closed pages can leave in the memory of that process.
-const TESTS_PER_PROFILE = 50;
-
-const STREAMS = readFileSync(new URL("../../web/loading/streams.js", import.meta.url), "utf8");
+const TESTS_PER_PROFILE = 120;
 
 // These change a context for good, so a test that calls one is the last to use the profile.
 const LASTING_METHODS = ["addCookies", "addInitScript", "close", "exposeBinding", "exposeFunction", "routeWebSocket", "setExtraHTTPHeaders", "setGeolocation", "setOffline"];
@@ -34,9 +31,10 @@ export class Profiles {
   /**
    * Returns a blank page with empty storage, and a function that closes it. `options` are Playwright's for a context.
    * The profile is new with `ownProfile`, with an option that only a context can have, and while the kept one is in use.
+   * In the kept profile, the page borrows its wasm modules unless `downloads` is set.
    */
-  async open({ ownProfile, ...options }) {
-    const { viewport, permissions, colorScheme, reducedMotion, forcedColors, contrast, javaScriptEnabled, ...others } = options;
+  async open({ ownProfile, downloads, ...options }) {
+    const { viewport, permissions, colorScheme, reducedMotion, forcedColors, contrast, hasTouch, javaScriptEnabled, ...others } = options;
     if (ownProfile || this.#isLent || !javaScriptEnabled || Object.values(others).some(Boolean)) {
       const context = await this.#browser.newContext(options);
       return { page: await context.newPage(), close: () => context.close() };
@@ -44,8 +42,11 @@ export class Profiles {
     this.#isLent = true;
     this.#kept ??= await this.#start();
     const { context, keeper } = this.#kept;
-    const page = await context.newPage();
+    const { site, hosts } = this.#servers;
+    const page = await (downloads ? context.newPage() : openFrom(keeper));
     await Promise.all([
+      !downloads && page.addInitScript(borrowModules, { site: site.origin, hosts: hosts.origin }),
+      hasTouch && context.newCDPSession(page).then((session) => session.send("Emulation.setTouchEmulationEnabled", { enabled: true })),
       page.setViewportSize(viewport),
       page.emulateMedia({ colorScheme, reducedMotion, forcedColors, contrast }),
       permissions && context.grantPermissions(permissions),
@@ -59,12 +60,9 @@ export class Profiles {
     // Playwright fills in what is left out here from the options of the running test.
     const context = await this.#browser.newContext({ baseURL: site.base, permissions: undefined, hasTouch: false, isMobile: false });
     const keeper = await context.newPage();
-    // The frame gives access to the storage of the site's origin.
-    await keeper.goto(hosts.show(`<!doctype html><link rel="icon" href="data:,"><iframe hidden src="${site.base}package.json"></iframe>
-      <script type="module">${STREAMS}; globalThis.rejoin = rejoin</script>`));
-    const [version] = readdirSync(join(this.#dist, "assets"));
-    const modules = readdirSync(join(this.#dist, "assets", version)).filter((name) => name.endsWith(".wasm"));
-    await keeper.evaluate(holdModules, modules.map((name) => `${site.base}assets/${version}/${name}`));
+    // The frame gives access to the storage of the site's origin, and lends modules to its pages.
+    await keeper.goto(hosts.show(`<!doctype html><link rel="icon" href="data:,"><iframe hidden src="${site.base}package.json"></iframe>`));
+    for (const frame of keeper.frames()) await holdModules(frame, site.base, this.#dist);
 
     const kept = { context, keeper, testsLeft: TESTS_PER_PROFILE };
     onCall(context, LASTING_METHODS, () => (kept.testsLeft = 0));
@@ -86,12 +84,10 @@ export class Profiles {
   }
 }
 
-/** Runs in the idle page. */
-async function holdModules(urls) {
-  globalThis.modules = await Promise.all(urls.map(async (url) => {
-    const bytes = await (await fetch(url)).arrayBuffer();
-    return WebAssembly.compile(url.endsWith("/main.wasm") ? bytes : globalThis.rejoin(bytes));
-  }));
+/** A new page that can reach `opener`. */
+async function openFrom(opener) {
+  const [page] = await Promise.all([opener.waitForEvent("popup"), opener.evaluate(() => void open())]);
+  return page;
 }
 
 function onCall(object, methods, notify) {

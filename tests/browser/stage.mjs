@@ -18,6 +18,7 @@ export class Stage {
   #suite;
   #newPage;
   #prepare;
+  #downloads;
   #hosts;
   #artifacts;
   #axe;
@@ -25,10 +26,11 @@ export class Stage {
   #open = [];
   #closers = [];
 
-  constructor({ suite, newPage, prepare, site, hosts, dist, artifacts, axe, slowdown }) {
+  constructor({ suite, newPage, prepare, downloads, site, hosts, dist, artifacts, axe, slowdown }) {
     this.#suite = suite;
     this.#newPage = newPage;
     this.#prepare = prepare;
+    this.#downloads = downloads;
     this.#hosts = hosts;
     this.#artifacts = artifacts;
     this.#axe = axe;
@@ -68,7 +70,7 @@ export class Stage {
   async watch(page, allowed = []) {
     const context = page.context();
     context.setDefaultTimeout(WAIT);
-    const opened = new Opened(context, page);
+    const opened = new Opened(context, page, this.#downloads);
     this.#open.push(opened);
     await opened.record([...this.origins, ...allowed]);
     await this.#prepare(page);
@@ -134,13 +136,20 @@ export class Stage {
 
 // A page and all that it said and asked for.
 class Opened {
-  // URLs in the order in which they were asked for.
-  requests = [];
+  #requests = [];
   #lines = [];
+  #downloads;
 
-  constructor(context, page) {
+  constructor(context, page, downloads) {
     this.context = context;
     this.page = page;
+    this.#downloads = downloads;
+  }
+
+  // URLs in the order in which they were asked for.
+  get requests() {
+    if (!this.#downloads) throw new Error("Borrowed modules are not requested. Tag this test @downloads.");
+    return this.#requests;
   }
 
   // Starts recording; a request that starts with none of `allowed` fails the case.
@@ -149,7 +158,7 @@ class Opened {
     const note = (request) => {
       const url = request.url();
       if (url.startsWith("data:") || url.startsWith("blob:")) return;
-      this.requests.push(url);
+      this.#requests.push(url);
       if (!allowed.some((start) => url.startsWith(start))) this.#lines.push(`outside request: ${url}`);
     };
     this.context.on("request", note);

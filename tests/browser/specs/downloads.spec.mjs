@@ -5,6 +5,8 @@ import { hold, LESSONS, pathOf, saveData, siteFile, VISITS } from "../downloads.
 import { DIST, expect, test } from "../fixtures.mjs";
 import { serveSite } from "../server.mjs";
 
+test.use({ downloads: true });
+
 const ROUNDS_MAX = 4;
 // The budgets count these, although a page may do without them.
 const OPTIONAL = /\.woff2$|^icons\//;
@@ -15,7 +17,7 @@ const TABS = [["Transactions", "transaction"], ["Rebalances", "group"]];
 // A frame links some stylesheets that its widget also reads. Only the tests, which have no cache, download them twice.
 const isRepeatedStyle = (path, index, paths) => path.endsWith(".css") && paths.indexOf(path) < index;
 const needed = (paths) => paths.filter((path, index) => !OPTIONAL.test(path) && !isRepeatedStyle(path, index, paths)).sort();
-const shows = (page, selector) => expect(page.locator(selector).first()).toBeAttached();
+const shows = (page, selector) => page.locator(selector).first().waitFor({ state: "attached" });
 const requested = (log, site) => log.requests.filter((url) => url.startsWith(site)).map((url) => pathOf(url, site));
 
 /** Answers only the requests for the paths in the returned set, which can grow. */
@@ -143,7 +145,10 @@ for (const [title] of TABS) {
   });
 }
 
-test("background downloads have a low priority, and stop while a tab waits for its files", async ({ page, log }) => {
+// A clock would end the kept profile, and with it the compiled code.
+const clockTest = test.extend({ ownProfile: true });
+
+clockTest("background downloads have a low priority, and stop while a tab waits for its files", async ({ page, log }) => {
   await page.clock.install();
   await page.addInitScript(() => {
     const plain = fetch;
@@ -168,7 +173,7 @@ test("background downloads have a low priority, and stop while a tab waits for i
   expect(log.requestsFor("/simulator.wasm")).toHaveLength(1);
 });
 
-test("with saveData, the home page loads nothing until the user scrolls or opens something", async ({ page, baseURL, log }) => {
+clockTest("with saveData, the home page loads nothing until the user scrolls or opens something", async ({ page, baseURL, log }) => {
   await page.clock.install();
   await saveData(page);
   await page.goto("");

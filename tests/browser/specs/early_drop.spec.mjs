@@ -2,6 +2,8 @@
 import { hold } from "../downloads.mjs";
 import { expect, test } from "../fixtures.mjs";
 
+test.use({ downloads: true });
+
 test("a scenario that is dropped early opens in the playground, and is stored", async ({ page }) => {
   const release = await hold(page, /\/tools\.wasm$/);
   await page.goto("./#/");

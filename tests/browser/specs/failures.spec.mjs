@@ -92,7 +92,7 @@ test("harm that follows a bug in Kafka is named as such", async ({ page }) => {
   await expect(page.locator(".play .figure")).toHaveAttribute("data-view", "pipeline");
 });
 
-test("on a phone, the search loads when it is used, and the keyboard cancels and closes it", { tag: "@failures" }, async ({ page, log }) => {
+test("on a phone, the search loads when it is used, and the keyboard cancels and closes it", { tag: ["@failures", "@downloads"] }, async ({ page, log }) => {
   await page.setViewportSize({ width: 375, height: 700 });
   await openPlayground(page);
   await rest(page);

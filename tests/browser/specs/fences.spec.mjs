@@ -45,7 +45,7 @@ test("a figure waits for hydration, and then follows its block", async ({ page, 
   await expect(page.getByText("a = 1")).toBeVisible();
 });
 
-test("the example article draws its twelve figures on a phone", async ({ page, log, axe }) => {
+test("the example article draws its twelve figures on a phone", { tag: "@downloads" }, async ({ page, log, axe }) => {
   await page.setViewportSize({ width: 360, height: 800 });
   await page.goto("course-example/");
   const widgets = page.locator("logarium-widget");

@@ -3,7 +3,7 @@ import { expect, test } from "../fixtures.mjs";
 
 const BLANK = '<!doctype html><html lang="en"><link rel="icon" href="data:,"><title>Host</title><main><h1>Host</h1></main>';
 
-test("the site is served under a sub-path with its content security policy", async ({ page, log, baseURL }) => {
+test("the site is served under a sub-path with its content security policy", { tag: "@downloads" }, async ({ page, log, baseURL }) => {
   const response = await page.goto("#/glossary");
   expect(new URL(page.url()).pathname).toBe("/sub/path/");
   expect(await response.text()).toMatch(/<meta http-equiv="Content-Security-Policy" content="default-src 'none'/);
@@ -59,4 +59,16 @@ test("a profile whose clock was set is not used again", async ({ profiles, pageO
   const second = await profiles.open(pageOptions);
   expect(await second.page.evaluate(() => Date.now())).toBeGreaterThan(0);
   await second.close();
+});
+
+test("a page borrows its modules, on the site and on a host, and so cannot count its requests", async ({ stage, host, baseURL }) => {
+  const opened = await stage.blank({ ownProfile: false });
+  const urls = [];
+  opened.page.on("request", (request) => urls.push(request.url()));
+  for (const address of ["#/", host(`${BLANK}<script type="module" src="${baseURL}logarium.js"></script><logarium-widget view="keys"></logarium-widget>`)]) {
+    await opened.page.goto(address);
+    await expect(opened.page.locator(".picture-svg text").first()).toBeVisible();
+  }
+  expect(urls.filter((url) => url.endsWith(".wasm"))).toEqual([]);
+  expect(() => opened.requests).toThrow("@downloads");
 });

@@ -7,7 +7,7 @@ import { LAPTOP, nextButton, openLesson, settled, step } from "../lesson_page.mj
 const TERMINAL = /\/(console|tools)\.wasm$/;
 const waiting = (page) => page.getByRole("status").filter({ hasText: "Loading the terminal" });
 
-test.use({ viewport: LAPTOP });
+test.use({ downloads: true, viewport: LAPTOP });
 
 test("a lesson is live without the terminal, and its command runs when that arrives", async ({ page, axe }) => {
   const release = await hold(page, TERMINAL);

@@ -96,19 +96,27 @@ async function hidePicture(page) {
   return () => page.evaluate(() => void document.adoptedStyleSheets.pop());
 }
 
+/** Returns a function that changes the size for which the page is laid out. That costs less than resizing its window. */
+async function resizerOf(page) {
+  const session = await page.context().newCDPSession(page);
+  return (size) => session.send("Emulation.setDeviceMetricsOverride", { ...size, deviceScaleFactor: 1, mobile: false, dontSetVisibleSize: true });
+}
+
 /** Checks the layout of every page from here to the closing one. Returns the ids of the steps on the way. */
-async function expectPathToFit(page, slug) {
+async function expectPathToFit(page, slug, resize) {
   const ids = [];
+  const sizes = [LAPTOP, PHONE];
+  await resize(LAPTOP);
   let card = await step(page).evaluate(({ dataset }) => ({ ...dataset }));
   for (;;) {
     ids.push(card.step);
     // Resizing costs a third of what taking the step again in a second visit would.
-    for (const isSecond of [false, true]) {
-      if (isSecond) await page.setViewportSize(page.viewportSize().width === PHONE.width ? LAPTOP : PHONE);
-      const { width } = page.viewportSize();
-      const flaws = () => layoutFlaws(page, { textMayScroll: card.state === "end" && width === PHONE.width });
-      await expect.poll(flaws, `${slug}, act ${card.act}, step ${card.step} (${card.state}), ${width} px`).toEqual([]);
+    for (const size of sizes) {
+      if (size === sizes[1]) await resize(size);
+      const flaws = () => layoutFlaws(page, { size, textMayScroll: card.state === "end" && size === PHONE });
+      await expect.poll(flaws, `${slug}, act ${card.act}, step ${card.step} (${card.state}), ${size.width} px`).toEqual([]);
     }
+    sizes.reverse();
     if (card.state === "end") return ids.filter(Boolean);
     const isQuestion = card.state === "question";
     if (isQuestion) {
@@ -122,23 +130,28 @@ async function expectPathToFit(page, slug) {
 
 // A chapter shares a page. In the development build, where one edited lesson is tested, each has a test of its own.
 const WALKS = GROUPS.flatMap(({ lessons }) => (IS_PUBLISHED ? [lessons] : lessons.map((lesson) => [lesson])));
+// The quick test walks this lesson after an edit to the layout. It has goals, questions and a long list of deeper acts.
+const FULLEST = "share-the-work";
+const walkTest = test.extend({ downloads: IS_PUBLISHED });
 
 for (const lessons of WALKS) {
-  test(`every step, goal, question, answer and closing page fits a laptop and a phone: ${lessons.map(({ slug }) => slug).join(", ")}`, async ({ page, axe }) => {
+  const tag = lessons.some(({ slug }) => slug === FULLEST) ? "@fit" : [];
+  walkTest(`every step, goal, question, answer and closing page fits a laptop and a phone: ${lessons.map(({ slug }) => slug).join(", ")}`, { tag }, async ({ page, axe }) => {
     test.slow();
+    const resize = await resizerOf(page);
     for (const { slug, title } of lessons) {
-      await page.setViewportSize(LAPTOP);
+      await resize(LAPTOP);
       await (IS_PUBLISHED ? openThroughPoster(page, slug) : page.goto(`#/learn/${slug}`));
       await expect(page.locator("#app").getByRole("heading", { level: 1 })).toHaveText(title);
       await expect(page.locator(".lesson .picture-svg g").first()).toBeAttached();
       if (slug === lessons.at(-1).slug) await axe();
 
       const showPicture = await hidePicture(page);
-      const ids = await expectPathToFit(page, slug);
+      const ids = await expectPathToFit(page, slug, resize);
       const deeperActs = await page.locator(".closing .acts li").count();
       for (let act = 1; act <= deeperActs; act += 1) {
         await skipWith(page, `.acts li:nth-child(${act}) button`);
-        ids.push(...(await expectPathToFit(page, slug)));
+        ids.push(...(await expectPathToFit(page, slug, resize)));
       }
       expect(new Set(ids).size, `steps of ${slug}`).toBe(read(`${slug}.toml`).match(/^\[\[act\.step\]\]/gm).length);
       await showPicture();
@@ -165,7 +178,7 @@ test.describe("a step shows its command and the output", () => {
     await expect.poll(async () => (await root.locator(".figure").boundingBox())?.height).toBeGreaterThanOrEqual(280);
   }
 
-  test("on the lesson page", async ({ page, axe }) => {
+  test("on the lesson page", { tag: "@fit" }, async ({ page, axe }) => {
     for (const [slug, id, command, output] of CASES) {
       await openLesson(page, `${slug}?step=${id}`);
       for (const viewport of [PHONE, LAPTOP]) {

@@ -3,6 +3,8 @@ import { hold, pathOf, siteFile, VERSION, VISITS } from "../downloads.mjs";
 import { DIST, expect, test } from "../fixtures.mjs";
 import { serveSite } from "../server.mjs";
 
+test.use({ downloads: true });
+
 const SIMULATOR = /\/simulator\.wasm$/;
 const LESSON = '<logarium-widget lesson="zombie-fencing"><p>Fallback</p></logarium-widget>';
 
@@ -100,7 +102,7 @@ test("after one visit the site works offline, unvisited lessons included; a widg
   await page.evaluate(() => document.querySelector("logarium-widget").ready.then(() => null));
   expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0);
   await page.goto(site.base);
-  await page.waitForFunction(() => navigator.serviceWorker.controller, null, { timeout: 120_000 });
+  await page.waitForFunction(() => navigator.serviceWorker.controller, null, { timeout: 120_000, polling: 200 });
   await site.close();
   const offline = await context.newPage();
   await offline.goto(`${site.base}#/learn/compaction`);

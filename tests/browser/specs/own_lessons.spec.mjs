@@ -39,7 +39,7 @@ test.describe("own lessons", () => {
     await log.hear(/an HTML page/);
   });
 
-  test("a failed download of the lesson parser offers a retry", async ({ page, course, log }) => {
+  test("a failed download of the lesson parser offers a retry", { tag: "@downloads" }, async ({ page, course, log }) => {
     test.skip(!IS_PUBLISHED, "Only the published module has parts.");
     await page.route("**/mine.toml", (route) => route.fulfill({ body: LESSON }));
     const widget = await course('<logarium-widget view="keys"></logarium-widget>');

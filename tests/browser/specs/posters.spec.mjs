@@ -4,6 +4,8 @@ import { expect, test } from "../fixtures.mjs";
 import { LAPTOP, PHONE, step } from "../lesson_page.mjs";
 import { LESSON_PIECES, measure, openThroughPoster, picture, poster } from "../posters.mjs";
 
+test.use({ downloads: true });
+
 const SIMULATOR = /\/simulator\.wasm$/;
 const TAB_PIECES = [".poster-figure, .figure"];
 

@@ -15,7 +15,7 @@ const stateOf = (widget) => widget.evaluate((element) => element.snapshot());
 async function openTab(page, name, press = (target) => target.click()) {
   await page.goto("#/");
   await press(tab(page, name));
-  await expect(button(page, "Reset")).toBeVisible();
+  await button(page, "Reset").waitFor();
   await expect(page.locator(".site-poster")).toHaveCount(0);
 }
 
@@ -61,8 +61,8 @@ for (const [input, options, activate] of [
 
     test("a transaction commits, times out and aborts, and Reset brings it back", { tag: input === "keyboard" ? ["@transaction-views", "@engine", "@moves"] : [] }, async ({ page }) => {
       const received = async (committed, uncommitted) => {
-        await expect(row(page, `read_committed: ${committed} record`)).toBeAttached();
-        await expect(row(page, `read_uncommitted: ${uncommitted} record`)).toBeAttached();
+        await row(page, `read_committed: ${committed} record`).waitFor({ state: "attached" });
+        await row(page, `read_uncommitted: ${uncommitted} record`).waitFor({ state: "attached" });
       };
       await openTab(page, "Transactions", activate);
       await says(page, OPEN);

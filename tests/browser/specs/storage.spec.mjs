@@ -3,8 +3,6 @@ import { expect, test } from "../fixtures.mjs";
 import { LAPTOP, advanceTo, openLesson, settled, speedUp } from "../lesson_page.mjs";
 import { card, clickItem, fromScenarios, node, openPlayground, rest, status, tool, useTool } from "../playground_page.mjs";
 
-test.use({ ownProfile: true });
-
 const stored = (page, name) => page.evaluate((name) => JSON.parse(localStorage.getItem(`logarium.${name}`)), name);
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const heading = (page) => page.getByRole("form", { name: "New step" }).getByLabel("Heading");

@@ -29,7 +29,7 @@ test.describe("widget", () => {
     });
   }
 
-  test("the height is reserved before anything loads", async ({ page, log, course }) => {
+  test("the height is reserved before anything loads", { tag: "@downloads" }, async ({ page, log, course }) => {
     const cases = [['lesson="zombie-fencing"', 680], ['lesson="zombie-fencing" steps="none"', 452], ['view="keys"', 402], ['scenario="grow-the-topic" height="360"', 360], ['lesson="zombie-fencing" height="fill"', 600]];
     const widgets = cases.map(([attributes]) => `<div style="height: ${attributes.includes("fill") ? "600px" : "auto"}">${tag(attributes)}</div>`);
     await course(`<div style="height: 4000px"></div>${widgets.join("")}`, { waits: false });
@@ -45,7 +45,7 @@ test.describe("widget", () => {
     await expect(page.locator("logarium-widget[steps=none] [part=steps]")).toHaveCount(0);
   });
 
-  test("view=keys works by itself, and has no simulation", async ({ log, course }) => {
+  test("view=keys works by itself, and has no simulation", { tag: "@downloads" }, async ({ log, course }) => {
     const widget = await course(tag('view="keys" keys="alice,bob,carol" topic="orders" client="java" partitions="3"'));
     await expect(widget.locator('[data-id^="key:"]')).toHaveCount(3);
     await widget.evaluate((element) => (element.partitions = 5));

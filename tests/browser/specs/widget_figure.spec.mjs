@@ -1,6 +1,8 @@
 // Figure text in a widget. Each test has a new page, so on the published build it also proves that its parts load in time.
 import { expect, heard, test, timeOf } from "../course_page.mjs";
 
+test.use({ downloads: true });
+
 const tag = (text, attributes = "") => `<logarium-widget figure='${text}' ${attributes}></logarium-widget>`;
 const KEYS = "keys cust-1..6\ntopic orders partitions=6 | 8";
 const JOIN = 'timeline from=5s\ntopic orders partitions=2 | 6\ngroup A,B\n8s B join\ncaption "B <b>joins</b>"';

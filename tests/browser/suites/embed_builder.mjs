@@ -18,7 +18,7 @@ test.describe("embed builder", () => {
     return opened;
   }
 
-  test("what is picked is in the preview and in the text", async () => {
+  test("what is picked is in the preview and in the text", { tag: "@downloads" }, async () => {
     const opened = await open("#/embed?lesson=grow-the-topic");
     const { page } = opened;
     const element = page.locator(".snippet pre").first();

@@ -27,7 +27,7 @@ test.describe("first page", () => {
     });
   }
 
-  test("loads one module, and every file from below its own folder", async () => {
+  test("loads one module, and every file from below its own folder", { tag: "@downloads" }, async () => {
     const opened = await t.open("");
     await t.ready(opened.page);
     assert.equal(opened.requestsFor("/main.wasm").length, 1);

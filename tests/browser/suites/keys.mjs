@@ -195,7 +195,7 @@ test.describe("key lab", () => {
   });
 
   test("what is exported is what the table shows, and formulas are guarded", async () => {
-    const { page } = await open({ acceptDownloads: true });
+    const { page } = await open();
     await type(page, "user-3\n=1+1\n");
     await answer(page).waitFor();
     const download = page.waitForEvent("download");

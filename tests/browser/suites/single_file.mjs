@@ -9,7 +9,7 @@ test.describe("single file", () => {
   let t;
   test.beforeEach(({ stage }) => (t = stage));
 
-  test("opens from a file and asks for nothing else", async () => {
+  test("opens from a file and asks for nothing else", { tag: "@downloads" }, async () => {
     const url = pathToFileURL(join(t.dist, "logarium.html")).href;
     const opened = await t.open(url);
     await t.ready(opened.page);
@@ -25,7 +25,7 @@ test.describe("single file", () => {
   });
 
   for (const page of ["logarium.html", "embed.html"]) {
-    test(`${page} runs in a sandboxed frame of another site`, async () => {
+    test(`${page} runs in a sandboxed frame of another site`, { tag: "@downloads" }, async () => {
       const host = t.host(`<!doctype html><html lang="en"><title>Course</title><iframe title="Logarium" sandbox="allow-scripts"
         width="640" height="600" src="${new URL(page, t.base)}"></iframe></html>`);
       const opened = await t.open(host);

@@ -34,7 +34,7 @@ test.describe("widget", () => {
     await page.evaluate(() => document.querySelector("logarium-widget").ready.then(() => null));
   }
 
-  test("three widgets of the course example share one module and one style sheet", async () => {
+  test("three widgets of the course example share one module and one style sheet", { tag: "@downloads" }, async () => {
     const opened = await open("course-example/lessons.html");
     for (const place of [0, 1, 2]) {
       await opened.page.locator("logarium-widget").nth(place).scrollIntoViewIfNeeded();
@@ -66,7 +66,7 @@ test.describe("widget", () => {
     assert.equal(await opened.page.getByText("Java’s client hashes them with murmur2").isVisible(), true);
   });
 
-  test("only the poster is loaded before a widget comes near", async () => {
+  test("only the poster is loaded before a widget comes near", { tag: "@downloads" }, async () => {
     const opened = await t.open(page(t, `<div style="height: 6000px"></div>${WIDGET}`));
     await opened.page.waitForFunction(() => customElements.get("logarium-widget"));
     await drawn(opened.page);
