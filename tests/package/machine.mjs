@@ -25,6 +25,7 @@ export class Machine {
     this.env = {
       PATH: bin,
       HOME: this.folder,
+      NODE_OPTIONS: `--require ${JSON.stringify(join(ROOT, "tests/package/short_lived.cjs"))}`,
       npm_config_audit: "false",
       npm_config_fund: "false",
       npm_config_offline: "true",
@@ -32,13 +33,15 @@ export class Machine {
       npm_config_update_notifier: "false",
     };
 
-    // The stand-in for cargo logs its arguments and "builds" by copying the site under test.
+    // The stand-in for cargo logs its arguments and "builds" by copying the site under test, but for `LEFT_OUT`.
     const cargo = this.write(
       "rust/cargo",
       `#!/usr/bin/env node
        const fs = require("node:fs");
        fs.appendFileSync(${JSON.stringify(this.write("builds.log", ""))}, process.argv.slice(2).join(" ") + "\\n");
-       fs.cpSync(${JSON.stringify(site)}, "dist", { recursive: true });
+       const leftOut = process.env.LEFT_OUT?.split(" ") ?? [];
+       const filter = (_, target) => !leftOut.includes(require("node:path").relative("dist", target));
+       fs.cpSync(${JSON.stringify(site)}, "dist", { recursive: true, filter });
        console.log("the site is in dist");`,
       0o755,
     );

@@ -6,6 +6,9 @@ import { pathToFileURL } from "node:url";
 
 export const name = "install";
 
+// Compressing these is most of the work of packing. The other cases use a tarball of the whole site.
+const LEFT_OUT = "bundler embed.html logarium.html logarium_wasm_bg.wasm";
+
 const USES_BOTH_IMPORTS = `
   import init, { partition, Simulation } from "logarium";
   import initPartitioner, * as small from "logarium/partitioner";
@@ -62,7 +65,7 @@ export async function run({ machine, project, read, test }) {
     // The real build needs this machine's own environment, and longer than any command limit.
     const isReal = process.env.LOGARIUM_PACKAGE_BUILD === "real";
     const source = isReal ? machine.checkout("complete", { tools: true }) : checkout;
-    const options = isReal ? { env: process.env, timeout: 0 } : { env: machine.envWithCargo };
+    const options = isReal ? { env: process.env, timeout: 0 } : { env: { ...machine.envWithCargo, LEFT_OUT } };
     const folder = machine.project("from-git");
     const [documented] = readFileSync(join(source, "docs/reference/command-line.md"), "utf8").match(/npm install [^`]*(?= git\+file:)/);
     machine.succeed(folder, [...documented.split(" "), `git+${pathToFileURL(source)}`], options);
