@@ -23,7 +23,11 @@ test.describe("embed builder", () => {
     const { page } = opened;
     const element = page.locator(".snippet pre").first();
     await reads(element, /<logarium-widget lesson="grow-the-topic" lesson-act="how-many">/);
-    await page.getByRole("combobox", { name: "Lesson" }).selectOption("one-key-two-libraries");
+    const lessons = page.getByRole("combobox", { name: "Lesson" });
+    await lessons.focus();
+    await lessons.selectOption("one-key-two-libraries");
+    await reads(element, /lesson="one-key-two-libraries"/);
+    assert.ok(await lessons.evaluate((select) => select === document.activeElement), "the form keeps the focus while a lesson loads");
     await page.getByRole("group", { name: "Locked" }).getByLabel("cluster").check();
     const controls = page.getByRole("group", { name: "Controls" });
     await t.eventually(async () => assert.ok(await controls.getByLabel("play").isChecked(), "what the widget shows by itself is ticked"));

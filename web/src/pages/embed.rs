@@ -142,7 +142,8 @@ fn Builder() -> Html {
                     }
                 </section>
             </div>
-            { for snippets(&current, title).into_iter().filter(|_| knows_act).map(|(title, text)| html! { <Snippet key={title} {title} {text} clipboard={clipboard()} /> }) }
+            // Yew matches siblings from the end. Without the fragment, it would recreate the form when these come or go.
+            <>{ for snippets(&current, title).into_iter().filter(|_| knows_act).map(|(title, text)| html! { <Snippet key={title} {title} {text} clipboard={clipboard()} /> }) }</>
             <p class="embed-docs">
                 { "Read the " }<a href="#/docs/hosts">{ "guide for your course host" }</a>
                 { ", look up " }<a href="#/docs/widget">{ "the widget's attributes and events" }</a>
