@@ -72,3 +72,12 @@ test("a page borrows its modules, on the site and on a host, and so cannot count
   expect(urls.filter((url) => url.endsWith(".wasm"))).toEqual([]);
   expect(() => opened.requests).toThrow("@downloads");
 });
+
+test("a page in the kept profile has a touch screen only if it asks for one", async ({ profiles, pageOptions, host }) => {
+  for (const hasTouch of [true, false]) {
+    const { page, close } = await profiles.open({ ...pageOptions, ownProfile: false, hasTouch });
+    await page.goto(host(BLANK));
+    expect(await page.evaluate(() => [matchMedia("(pointer: coarse)").matches, navigator.maxTouchPoints > 0])).toEqual([hasTouch, hasTouch]);
+    await close();
+  }
+});
