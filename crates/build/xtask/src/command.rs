@@ -6,6 +6,7 @@ use std::ffi::OsStr;
 use std::io::{BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Stdio};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{OnceLock, mpsc};
 use std::time::Duration;
 
@@ -21,6 +22,13 @@ pub fn put_first_on_path(folder: PathBuf) {
     FIRST_ON_PATH.get_or_init(|| folder);
 }
 
+static SKIPS_INCREMENTAL_CACHE: AtomicBool = AtomicBool::new(false);
+
+/// Compiles without the incremental cache from now on. Filling it would cost the full test about three minutes.
+pub fn skip_incremental_cache() {
+    SKIPS_INCREMENTAL_CACHE.store(true, Ordering::Relaxed);
+}
+
 /// A command that starts at the workspace's root.
 pub fn new(program: impl AsRef<OsStr>) -> Command {
     // By itself, `Command` finds only `.exe` files on Windows, and npm is `npm.cmd` there.
@@ -30,6 +38,9 @@ pub fn new(program: impl AsRef<OsStr>) -> Command {
     if cfg!(windows) && std::env::var_os("RUSTC_WRAPPER").is_none() {
         // The wrapper of `.cargo/config.toml` is a shell script.
         command.env("RUSTC_WRAPPER", "");
+    }
+    if SKIPS_INCREMENTAL_CACHE.load(Ordering::Relaxed) {
+        command.env("LOGARIUM_SKIP_INCREMENTAL", "1");
     }
     if let (Some(_), Ok(path)) = (FIRST_ON_PATH.get(), path_with(&[])) {
         command.env("PATH", path);

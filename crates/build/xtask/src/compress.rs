@@ -47,7 +47,8 @@ pub fn brotli_sizes(files: &[PathBuf], quality: Quality) -> Result<Vec<usize>> {
 pub fn check_brotli_sizes() -> Result<()> {
     let licenses = ["LICENSE-APACHE", "LICENSE-MIT"].map(|name| crate::workspace::root().join(name));
     let sizes = brotli_sizes(&licenses, Quality::Best)?;
-    ensure!(brotli_sizes(&licenses, Quality::Quick)? > sizes, "the quick quality must give larger sizes");
+    let is_quick_larger = brotli_sizes(&licenses, Quality::Quick)?.iter().zip(&sizes).all(|(quick, best)| quick > best);
+    ensure!(is_quick_larger, "the quick quality must give larger sizes");
     ensure!(matches!(sizes[..], [2000..4000, 300..800]), "the licenses cannot have the Brotli sizes {sizes:?}");
     let names_the_file =
         brotli_sizes(&["missing".into()], Quality::Best).is_err_and(|error| error.to_string().contains("missing"));

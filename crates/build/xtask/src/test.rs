@@ -27,7 +27,7 @@ use anyhow::Result;
 
 use crate::snapshot::Snapshot;
 use crate::wasm_target::Toolchain;
-use crate::{cpu_time, node, progress, reference};
+use crate::{command, cpu_time, node, progress, reference};
 use options::Options;
 use report::Count;
 use stages::TestStage;
@@ -60,6 +60,10 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
     let options = Options::parse(arguments, &stages::ALL.map(|stage| stage.name))?;
     // Taken before the tests run, so that an edit made meanwhile still counts as untested.
     let snapshot = (options.stages.is_empty() && !options.dev).then(Snapshot::take).transpose()?;
+    let is_full_test = snapshot.is_some() && !options.quick;
+    if is_full_test {
+        command::skip_incremental_cache();
+    }
     let jobs = match &snapshot {
         Some(snapshot) if options.quick => quick::jobs(&snapshot.untested_files())?,
         _ => chosen_jobs(&options),

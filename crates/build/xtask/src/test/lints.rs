@@ -20,7 +20,9 @@ pub fn format(_: &Options) -> Result<Count> {
 pub fn clippy(_: &Options) -> Result<Count> {
     let is_enforced = reference::is(Toolchain::Own)?;
     let mut cargo = command::cargo();
-    judge(cargo.arg("clippy").args(command::PACKAGES).args(["--all-targets", "--", level(is_enforced)]), is_enforced)
+    // `--all-targets` would also check each library without tests a second time, as a benchmark.
+    cargo.arg("clippy").args(command::PACKAGES).args(["--lib", "--bins", "--tests", "--examples"]);
+    judge(cargo.args(["--", level(is_enforced)]), is_enforced)
 }
 
 pub fn docs(_: &Options) -> Result<Count> {

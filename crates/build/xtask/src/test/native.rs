@@ -50,14 +50,14 @@ pub fn run(options: &Options) -> Result<Count> {
 
 fn run_all(options: &Options) -> Result<Count> {
     let mut cargo = command::cargo_test();
-    cargo.env("SEEDS", std::env::var_os("SEEDS").unwrap_or_else(|| "all".into()));
     let is_full_test = options.stages.is_empty();
     if is_full_test {
         for name in NARROWING {
             cargo.env_remove(name);
         }
-        cargo.env("SEEDS", "all");
     }
+    let chosen_seeds = std::env::var_os("SEEDS").filter(|_| !is_full_test);
+    cargo.env("SEEDS", chosen_seeds.unwrap_or_else(|| "all".into()));
     let runner = serde_json::json!([workspace::program("xtask")?, timings::RUNNER]);
     cargo.args(["--config", &format!("target.'cfg(all())'.runner = {runner}")]);
     let total = count(cargo.args(["--no-fail-fast", "--"]).args(options.runner_arguments()))?;
