@@ -1,6 +1,6 @@
 // A reload keeps the user's commands and pasted records, or the page warns first.
 import { expect, test } from "../fixtures.mjs";
-import { LAPTOP } from "../lesson_page.mjs";
+import { LAPTOP, openLesson, settled, speedUp, step } from "../lesson_page.mjs";
 import { seal } from "../links.mjs";
 import { card, clickItem, fromScenarios, node, openPlayground, openTerminal, tool } from "../playground_page.mjs";
 
@@ -35,6 +35,27 @@ test("commands survive a reload of an example and of a link", { tag: "@workbench
   await kill(page, 2);
   await page.reload();
   for (const id of [1, 2]) await expect(broker(page, id)).toHaveAttribute("aria-label", /Down/);
+});
+
+test("moves toward a lesson's goal survive a reload, and typing in its terminal causes a warning", async ({ page }) => {
+  const button = (name) => page.getByRole("button", { name }).first();
+  await openLesson(page, "commit-in-two-phases?step=deliver");
+  await speedUp(page);
+  await button(/^Send payout/).click();
+  await expect(step(page)).toContainText("nothing is decided yet");
+  await page.reload();
+  await expect(step(page)).toContainText("nothing is decided yet");
+  await speedUp(page);
+  await button(/^Commit/).click();
+  await settled(page);
+  await expect(step(page)).toContainText("Goal met");
+  expect(await warnsBeforeUnload(page)).toBe(false);
+
+  await button("Terminal").click();
+  await page.getByLabel("Command line").fill("echo hunter2");
+  await page.getByLabel("Command line").press("Enter");
+  await expect.poll(() => warnsBeforeUnload(page)).toBe(true);
+  expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toContain("hunter2");
 });
 
 test("a stored run survives when its opening is cancelled", async ({ page }) => {

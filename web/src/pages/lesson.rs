@@ -5,6 +5,7 @@ mod closing;
 mod load;
 pub(crate) mod page;
 pub mod panels;
+mod reload;
 mod sharing;
 pub(crate) mod sidebar;
 

@@ -67,11 +67,17 @@ pub struct Terminal {
     tabs: Vec<Tab>,
     active: usize,
     follower: Follower,
+    has_typed_input: bool,
 }
 
 impl Default for Terminal {
     fn default() -> Terminal {
-        Terminal { tabs: vec![Tab { number: 1, ..Tab::default() }], active: 0, follower: Follower::default() }
+        Terminal {
+            tabs: vec![Tab { number: 1, ..Tab::default() }],
+            active: 0,
+            follower: Follower::default(),
+            has_typed_input: false,
+        }
     }
 }
 
@@ -163,6 +169,11 @@ impl Terminal {
     /// Whether there are files, or any tab has a history.
     pub fn holds_input(&self) -> bool {
         self.shell().files().names().next().is_some() || self.tabs.iter().any(|tab| tab.shell.recall(1).is_some())
+    }
+
+    /// Whether the user has entered anything. A lesson's own command lines are in the history too, but do not count.
+    pub fn has_typed_input(&self) -> bool {
+        self.has_typed_input
     }
 
     /// Whether every tab is at its prompt.

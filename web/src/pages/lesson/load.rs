@@ -11,7 +11,7 @@ use ui::lesson::progress;
 use ui::loading::opening::{self, Opened};
 use views::View;
 
-use super::{LessonProps, index};
+use super::{LessonProps, index, reload};
 
 /// A lesson that is ready to show.
 #[derive(Clone, Debug, PartialEq)]
@@ -22,12 +22,24 @@ pub struct Loaded {
     pub notices: Vec<String>,
 }
 
-/// Opens the lesson with the progress that the browser has stored.
+/// Opens the lesson with the progress and the moves that the browser has stored.
 ///
 /// # Errors
 /// A file is missing, or the address names a lesson, act, step or view that does not exist.
 pub async fn load(props: &LessonProps) -> Result<Loaded, InputError> {
-    let opened = match &props.link {
+    let Some(stored) = reload::stored_link() else { return open(props, props.link.as_deref()).await };
+    match open(props, Some(&stored)).await {
+        Err(error) if error.code != "file.unreachable" => {
+            let mut loaded = open(props, props.link.as_deref()).await?;
+            loaded.notices.push(format!("Your moves could not be restored. {error}"));
+            Ok(loaded)
+        }
+        result => result,
+    }
+}
+
+async fn open(props: &LessonProps, link: Option<&str>) -> Result<Loaded, InputError> {
+    let opened = match link {
         Some(link) => opening::shared(link).await?,
         None => opening::lesson(&props.slug).await?,
     };
@@ -38,7 +50,7 @@ pub async fn load(props: &LessonProps) -> Result<Loaded, InputError> {
     }
     let mut start = Opening::new(lesson, scenarios);
     progress::restore(&mut start);
-    let notices = if props.link.is_some() {
+    let notices = if link.is_some() {
         resume(&mut start, opened)
     } else {
         let place = &props.place;

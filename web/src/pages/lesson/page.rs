@@ -24,7 +24,7 @@ use yew::{
 use super::closing::{Closing, act_counter, onward};
 use super::load::Loaded;
 use super::sidebar::{Expansion, Sidebar};
-use super::{address, sharing};
+use super::{address, reload, sharing};
 
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct LessonViewProps {
@@ -84,8 +84,8 @@ pub fn LessonView(props: &LessonViewProps) -> Html {
     }
 }
 
-/// Sets the window's title, stores progress, keeps the address and the crash card's link current, and closes the
-/// lesson on unmount.
+/// Sets the window's title, stores progress and moves, keeps the address and the crash card's link current, and closes
+/// the lesson on unmount.
 #[hook]
 fn use_page_effects(lesson: &LessonHandle) {
     use_effect_with(lesson.clone(), |lesson| {
@@ -104,9 +104,11 @@ fn use_page_effects(lesson: &LessonHandle) {
             }
         });
         lesson.watch(&watcher);
+        let listeners = reload::keep_on_unload(lesson);
         let (lesson, subscription) = (lesson.clone(), sharing::keep_for_crash(lesson));
         move || {
-            drop((subscription, watcher));
+            drop((subscription, watcher, listeners));
+            reload::forget();
             lesson.close();
         }
     });

@@ -15,7 +15,7 @@ use ui::share;
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_mut_ref, use_state};
 
 /// The link to what is on screen now.
-fn link(lesson: &LessonHandle, writer: &mut LinkWriter) -> String {
+pub fn link(lesson: &LessonHandle, writer: &mut LinkWriter) -> String {
     lesson.read(|runner, player| {
         let head = Shared {
             lesson: Some(runner.lesson().slug.clone()),

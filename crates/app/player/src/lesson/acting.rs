@@ -89,6 +89,11 @@ impl LessonRunner {
         mismatches
     }
 
+    /// Whether opening this step again would undo something that the learner did.
+    pub fn has_own_moves(&self, player: &Player) -> bool {
+        self.stage.detour.is_active(player) || self.goal.as_ref().is_some_and(|goal| goal.page().has_acted)
+    }
+
     pub(super) fn has_open_goal(&self) -> bool {
         self.goal.as_ref().is_some_and(|goal| !goal.page().is_over())
     }

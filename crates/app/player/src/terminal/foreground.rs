@@ -41,6 +41,7 @@ impl AttachedTerminal<'_> {
     /// Enter in the active tab: a command, or lines for the running producer. A busy tab reads them when it is done.
     /// False if they are refused, because a consumer runs there or too much was typed ahead.
     pub fn enter(&mut self, text: &str) -> bool {
+        self.terminal.has_typed_input |= !text.trim().is_empty();
         self.type_ahead(Some(text.to_string()))
     }
 

@@ -1,0 +1,55 @@
+//! Carries the learner's moves over a reload, as a share link in session storage.
+
+use course::LinkWriter;
+use gloo_events::{EventListener, EventListenerOptions};
+use ui::lesson::handle::LessonHandle;
+use ui::router::{AddressBar, Location};
+use ui::store;
+
+use super::sharing;
+
+/// Holds the lesson's address and the link, on two lines.
+const LESSON_RUN: &str = "lesson-run";
+
+/// The link that this tab stored when it last left the current address.
+pub fn stored_link() -> Option<String> {
+    let stored = store::get_in_tab(LESSON_RUN)?;
+    let (address, link) = stored.rsplit_once('\n')?;
+    (address == Location::current().to_string()).then(|| link.to_owned())
+}
+
+pub fn forget() {
+    // Storage that refuses this holds nothing.
+    store::set_in_tab(LESSON_RUN, None).ok();
+}
+
+/// Stores the moves when the page unloads, until the listeners are dropped. If something would still be lost, the
+/// browser asks first.
+pub fn keep_on_unload(lesson: &LessonHandle) -> Option<[EventListener; 2]> {
+    let window = web_sys::window()?;
+    // Safari on iOS sends only `pagehide`.
+    Some(["beforeunload", "pagehide"].map(|name| {
+        let lesson = lesson.clone();
+        EventListener::new_with_options(&window, name, EventListenerOptions::enable_prevent_default(), move |event| {
+            let is_stored = store_moves(&lesson);
+            // The terminal's history and files may contain secrets, so they are never stored.
+            if !is_stored || lesson.read(|_, player| player.terminal.has_typed_input()) {
+                event.prevent_default();
+            }
+        })
+    }))
+}
+
+/// Returns false if there are moves that could not be stored.
+fn store_moves(lesson: &LessonHandle) -> bool {
+    forget();
+    if !lesson.read(|runner, player| runner.has_own_moves(player)) {
+        return true;
+    }
+    if lesson.read(|runner, _| runner.lesson().is_own) {
+        // A link cannot name a teacher's file.
+        return false;
+    }
+    let link = sharing::link(lesson, &mut LinkWriter::default());
+    store::set_in_tab(LESSON_RUN, Some(&format!("{}\n{link}", Location::current()))).is_ok()
+}
