@@ -17,7 +17,7 @@ pub(crate) mod resolve;
 mod resolve_group;
 mod responses;
 mod shares;
-mod workloads;
+pub(crate) mod workloads;
 
 use std::rc::Rc;
 
@@ -196,7 +196,7 @@ impl Simulation {
         self.runtime.queue.peek().map(|entry| NextEntry {
             time: entry.time,
             message: match &entry.body {
-                Body::Message(view, _) => Some(Rc::clone(view)),
+                Body::Message(view, ..) => Some(Rc::clone(view)),
                 Body::Timer(_) => None,
             },
         })
@@ -304,7 +304,7 @@ impl Simulation {
         match &entry.body {
             Body::Timer(Timer::Scripted { index }) => self.act_scripted(*index, trace),
             Body::Timer(timer) => self.wake(entry.target, *timer, trace),
-            Body::Message(view, payload) => {
+            Body::Message(view, payload, _) => {
                 if matches!(**payload, Payload::ProduceResponse { .. })
                     && self.drops_response(entry.target, view, trace)
                 {
@@ -362,7 +362,7 @@ impl Simulation {
     }
 
     fn deliver(&mut self, entry: &Entry, trace: &mut Vec<Event>) {
-        let Body::Message(view, payload) = &entry.body else { return };
+        let Body::Message(view, payload, connection) = &entry.body else { return };
         self.runtime.cause = entry.cause;
         let mut outbox = self.runtime.open(self.moment, trace);
         match (entry.target, &**payload) {
@@ -376,7 +376,7 @@ impl Simulation {
                 }
             }
             (Target::Broker(number), payload_of_broker) => {
-                self.brokers[number as usize].handle(view, payload, &mut outbox);
+                self.brokers[number as usize].handle(view, payload, *connection, &mut outbox);
                 if matches!(payload_of_broker, Payload::BrokerRegistrationResponse { .. }) {
                     self.registered(number, trace);
                 }

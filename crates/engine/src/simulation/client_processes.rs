@@ -112,7 +112,7 @@ impl Simulation {
                 None
             }
             ClientProcess::Crashed => {
-                if let Body::Message(view, _) = &entry.body
+                if let Body::Message(view, ..) = &entry.body
                     && view.is_notable
                 {
                     let mut outbox = self.runtime.open(self.moment, outbox_of);
@@ -138,6 +138,7 @@ impl Simulation {
             Target::Share(number) => self.shares[number as usize].set_process(process, &mut outbox),
             Target::Producer(number) if fault == ProcessFault::Crash => {
                 self.producers[number as usize].crash(&mut outbox);
+                outbox.hang_up(target, None);
             }
             Target::Producer(number) => self.producers[number as usize].process = process,
             other => unreachable!("{other:?} is no client"),

@@ -68,7 +68,7 @@ impl Simulation {
             return Some(entry);
         }
         let batches = match &entry.body {
-            Body::Message(_, payload) => match &**payload {
+            Body::Message(_, payload, _) => match &**payload {
                 Payload::Produce(produce) => produce.batches.len() as u32,
                 _ => return Some(entry),
             },

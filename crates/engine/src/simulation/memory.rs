@@ -25,7 +25,7 @@ impl Simulation {
     /// The same, without what it shares with an earlier clone.
     pub(crate) fn bytes_beyond(&self, earlier: Option<&Simulation>) -> u64 {
         let entries = self.runtime.queue.entries().chain(&self.frozen).map(|entry| match &entry.body {
-            Body::Message(_, payload) => size_of::<Entry>() as u64 + payload.own_bytes(),
+            Body::Message(_, payload, _) => size_of::<Entry>() as u64 + payload.own_bytes(),
             Body::Timer(_) => size_of::<Entry>() as u64,
         });
         let pipelines: usize = self.pipelines.iter().map(Pipeline::own_bytes).sum();

@@ -79,7 +79,7 @@ impl Simulation {
     /// Holds or drops an entry that its target cannot handle now, and returns any other.
     #[inline(always)]
     pub(super) fn intercept(&mut self, entry: Entry, trace: &mut Vec<Event>) -> Option<Entry> {
-        if let Body::Message(view, _) = &entry.body
+        if let Body::Message(view, ..) = &entry.body
             && self.runtime.links.is_cut(&view.from, &view.to)
         {
             self.lose(&entry, trace);
@@ -118,7 +118,7 @@ impl Simulation {
 
     /// Drops an entry. A node that awaits a response from a dead process sees a disconnect, unless the link is cut.
     fn lose(&mut self, entry: &Entry, trace: &mut Vec<Event>) {
-        let Body::Message(view, payload) = &entry.body else { return };
+        let Body::Message(view, payload, _) = &entry.body else { return };
         let is_cut = self.runtime.links.is_cut(&view.from, &view.to);
         let mut outbox = self.runtime.open(self.moment, trace);
         if view.is_notable {
@@ -146,7 +146,8 @@ impl Simulation {
     pub(super) fn start_process(&mut self, number: u32, trace: &mut Vec<Event>) {
         let now = self.moment.time;
         let process = &mut self.processes[number as usize];
-        let is_clean = process.is_clean;
+        // The marker of a clean shutdown is a file on the disk.
+        let is_clean = process.is_clean && !self.brokers[number as usize].is_ephemeral();
         *process =
             Process { started: now, reaches_controller: false, is_registered: false, is_clean, ..Process::default() };
         let broker = &mut self.brokers[number as usize];
@@ -186,7 +187,7 @@ impl Simulation {
         process.state = BrokerState::Stopped;
         process.is_clean = is_clean;
         let kept = process.kept.drain(..).filter_map(|entry| match entry.body {
-            Body::Message(view, _) => Some(view),
+            Body::Message(view, ..) => Some(view),
             Body::Timer(_) => None,
         });
         let waiting = self.brokers[number as usize].waiting_produces().cloned();
@@ -438,7 +439,7 @@ fn is_own(body: &Body) -> bool {
 
 /// Whether this is a request from a client or another broker.
 fn is_of_client(body: &Body) -> bool {
-    matches!(body, Body::Message(view, _) if !view.is_response && view.from != NodeId::Controller)
+    matches!(body, Body::Message(view, ..) if !view.is_response && view.from != NodeId::Controller)
 }
 
 /// The node that awaits the response to a request.

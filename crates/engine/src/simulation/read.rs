@@ -28,7 +28,7 @@ impl Simulation {
     /// The fields of a message. They are only available while it is in flight.
     pub fn message_details(&self, id: u64) -> Option<MessageDetails> {
         self.runtime.queue.entries().find_map(|entry| match &entry.body {
-            Body::Message(view, payload) if view.id == id => Some(MessageDetails::of(payload)),
+            Body::Message(view, payload, _) if view.id == id => Some(MessageDetails::of(payload)),
             _ => None,
         })
     }

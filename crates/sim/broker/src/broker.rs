@@ -26,13 +26,16 @@ use crate::group_coordinator::GroupCoordinator;
 use crate::produce_queue::ProduceQueue;
 use crate::share_coordinator::ShareCoordinator;
 use crate::share_partition_manager::SharePartitionManager;
+use crate::socket_server::SocketServer;
 use crate::transaction_coordinator::TransactionCoordinator;
 
 #[derive(Clone, Debug)]
 pub struct Broker {
     context: Context,
+    is_ephemeral: bool,
     replicas: ReplicaManager,
     fetchers: ReplicaFetcherManager,
+    sockets: SocketServer,
     produces: ProduceQueue,
     verifications: AddPartitionsToTxnManager,
     transactions: TransactionCoordinator,
@@ -69,8 +72,10 @@ impl Broker {
         let image = Rc::<ClusterImage>::default();
         let config = Rc::new(BrokerConfig::new(&ConfigView { fixed: &plan.fixed, image: &image, broker: broker.id }));
         Broker {
+            is_ephemeral: broker.is_ephemeral,
             replicas: ReplicaManager::new(LogManager::new(plan, preloads), broker.bandwidth, &config),
             fetchers: ReplicaFetcherManager::new(&config),
+            sockets: SocketServer::default(),
             produces: ProduceQueue::new(broker.produce_time),
             verifications: AddPartitionsToTxnManager::default(),
             transactions: TransactionCoordinator::default(),
@@ -100,6 +105,11 @@ impl Broker {
         self.context.rack.as_ref()
     }
 
+    /// Whether every start is on an empty disk.
+    pub fn is_ephemeral(&self) -> bool {
+        self.is_ephemeral
+    }
+
     /// Its name in events and messages.
     pub fn node(&self) -> NodeId {
         self.context.node()
@@ -118,14 +128,14 @@ impl Broker {
         self.produces.set_time(time);
     }
 
-    /// How many Produce requests wait for its disk.
+    /// How many Produce requests wait for its disk, or behind another request on their connection.
     pub fn queued_produces(&self) -> u32 {
-        self.produces.size()
+        self.waiting_produces().count() as u32
     }
 
     /// The Produce requests that it has received and not looked at yet.
     pub fn waiting_produces(&self) -> impl Iterator<Item = &Rc<MessageView>> {
-        self.produces.waiting()
+        self.produces.waiting().chain(self.sockets.unread_produces())
     }
 
     /// Whether the user has stopped its automatic fetching.
@@ -139,10 +149,16 @@ impl Broker {
     }
 
     /// The process starts. `is_clean` says whether the previous one shut down cleanly.
+    ///
+    /// Simplified: ephemeral storage is lost at every restart, and the cluster's metadata never is. In Kubernetes it
+    /// survives a restart of the container within its pod, and controllers can lose theirs too.
     pub fn started(&mut self, is_clean: bool, now: Time) {
         self.context.started = now;
         self.reconfigure(now);
         self.replicas.start(is_clean, &self.context.config, now);
+        if self.is_ephemeral {
+            self.replicas.erase_logs(now, &self.context);
+        }
     }
 
     /// Drops the in-memory state and keeps the logs. After a crash, the next process recovers its high watermarks from
@@ -152,6 +168,7 @@ impl Broker {
     pub fn stopped(&mut self, is_clean: bool, now: Time) {
         self.replicas.stop(is_clean, now);
         self.fetchers.stop();
+        self.sockets = SocketServer::default();
         self.produces = ProduceQueue::new(self.produces.time());
         self.verifications = AddPartitionsToTxnManager::default();
         self.transactions = TransactionCoordinator::default();
@@ -177,7 +194,7 @@ impl Broker {
             self.replicas.bytes_beyond(earlier.map(|earlier| &earlier.replicas)) + self.fetchers.own_bytes();
         let requests = self.produces.own_bytes() + self.verifications.own_bytes() + self.shares.own_bytes();
         let coordinators = self.transactions.own_bytes() + groups + self.share_coordinator.own_bytes();
-        replication + requests + coordinators
+        replication + self.sockets.own_bytes() + requests + coordinators
     }
 
     /// Closes the active segment of a replica.

@@ -1,5 +1,4 @@
 //! Produce requests that wait before their append: for a slow disk, or for the verification of their transaction.
-//! Also the connections that a failed request with `acks=0` has closed.
 //!
 //! Follows `ReplicaManager.handleProduceAppend` of Kafka 4.3.1.
 
@@ -7,8 +6,8 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
-use protocol::event::{EventKind, MessageView};
-use protocol::ids::{NodeId, Target, TopicPartition};
+use protocol::event::MessageView;
+use protocol::ids::TopicPartition;
 use protocol::message::{Payload, Produce, ProducerIdentity};
 use protocol::time::{Duration, Time};
 use replication::context::Context;
@@ -27,7 +26,7 @@ const KNOWS_ABORTABLE: u16 = 11;
 /// A Produce request and its message.
 pub(crate) type QueuedProduce = (Rc<MessageView>, Rc<Payload>);
 
-/// The Produce requests that a broker has received but not appended yet.
+/// The Produce requests that a broker has read but not appended yet.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ProduceQueue {
     /// The time that the broker needs for each request.
@@ -36,10 +35,6 @@ pub(crate) struct ProduceQueue {
     queue: VecDeque<QueuedProduce>,
     /// Requests whose transaction is being verified, by id.
     held: BTreeMap<u64, HeldProduce>,
-    /// Requests that came later on the connections of held requests.
-    behind: BTreeMap<NodeId, VecDeque<QueuedProduce>>,
-    /// When each producer, by number, learns that its last connection was closed.
-    closed: BTreeMap<u32, Time>,
 }
 
 /// A request whose transaction is being verified.
@@ -53,8 +48,6 @@ pub(crate) struct HeldProduce {
 
 /// What happens next to a request that has passed the disk queue.
 pub(crate) enum Admission {
-    /// It waits for an earlier request on its connection.
-    Blocked,
     /// It can be appended.
     Ready,
     /// It is held until its transaction is verified.
@@ -76,38 +69,14 @@ impl ProduceQueue {
         self.time = time;
     }
 
-    /// How many requests wait for the disk.
-    pub fn size(&self) -> u32 {
-        self.queue.len() as u32
-    }
-
-    /// The requests that wait for the disk or behind a verification.
+    /// The requests that wait for the disk.
     pub fn waiting(&self) -> impl Iterator<Item = &Rc<MessageView>> {
-        self.queue.iter().chain(self.behind.values().flatten()).map(|(message, _)| message)
+        self.queue.iter().map(|(message, _)| message)
     }
 
     /// Rough size in bytes of what a checkpoint copies.
     pub fn own_bytes(&self) -> u64 {
-        (self.queue.len() * 16 + self.held.len() * 160 + self.closed.len() * 16) as u64
-    }
-
-    /// Closes the connection of a failed request with `acks=0`, which has no response that could report the error. The
-    /// Admin client's single requests have no connection to keep.
-    pub fn close_connection(&mut self, message: &MessageView, sender: Target, cx: &Context, outbox: &mut Outbox) {
-        if let Target::Producer(number) = sender {
-            self.closed.insert(number, outbox.close_connection(cx.id, message, sender));
-        }
-    }
-
-    /// Drops a request that its producer sent before it learned that its connection was closed. Returns false for any
-    /// other message.
-    pub fn drop_if_closed(&self, message: &Rc<MessageView>, payload: &Payload, outbox: &mut Outbox) -> bool {
-        let Some(Target::Producer(number)) = payload.sender() else { return false };
-        let is_closed = self.closed.get(&number).is_some_and(|noticed| message.sent.time <= *noticed);
-        if is_closed {
-            outbox.emit(EventKind::MessageLost { message: Rc::clone(message) });
-        }
-        is_closed
+        (self.queue.len() * 16 + self.held.len() * 160) as u64
     }
 
     /// Queues a request if the disk is slow. Returns false if it need not wait.
@@ -133,30 +102,20 @@ impl ProduceQueue {
         self.queue.pop_front()
     }
 
-    /// Starts to work on the first queued request whose connection is still open, if there is one.
-    pub fn start_next(&mut self, cx: &Context, outbox: &mut Outbox) {
-        while self.queue.front().is_some_and(|(message, payload)| self.drop_if_closed(message, payload, outbox)) {
-            self.queue.pop_front();
-        }
+    /// Starts to work on the first queued request, if there is one.
+    pub fn start_next(&self, cx: &Context, outbox: &mut Outbox) {
         if !self.queue.is_empty() {
             outbox.wake(cx.target(), outbox.now() + self.time, Timer::Produced);
         }
     }
 
-    /// Decides whether a request can be appended. A connection has one request handled at a time.
+    /// Decides whether a request can be appended.
     pub fn admit(&mut self, message: &Rc<MessageView>, payload: &Rc<Payload>, cx: &Context, now: Time) -> Admission {
-        if let Some(behind) = self.behind.get_mut(&message.from) {
-            behind.push_back((Rc::clone(message), Rc::clone(payload)));
-            return Admission::Blocked;
-        }
         let produce = as_produce(payload);
         // Without `transaction.partition.verification.enable`, the coordinator is needed only to add partitions.
         let needs_coordinator = cx.config.verifies_partitions || produce.version >= ADDS_PARTITIONS;
         if produce.transactional_id.is_none() || !needs_coordinator {
             return Admission::Ready;
-        }
-        if matches!(message.from, NodeId::Producer { .. }) {
-            self.behind.insert(message.from.clone(), VecDeque::new());
         }
         let (message, payload) = (Rc::clone(message), Rc::clone(payload));
         self.held.insert(message.id, HeldProduce { message, payload, since: now, verdict: Verdict::default() });
@@ -227,11 +186,9 @@ impl ProduceQueue {
         true
     }
 
-    /// Takes a held request, with the requests that were blocked behind it.
-    pub fn release(&mut self, request: u64) -> Option<(HeldProduce, VecDeque<QueuedProduce>)> {
-        let held = self.held.remove(&request)?;
-        let behind = self.behind.remove(&held.message.from).unwrap_or_default();
-        Some((held, behind))
+    /// Takes a held request.
+    pub fn release(&mut self, request: u64) -> Option<HeldProduce> {
+        self.held.remove(&request)
     }
 }
 

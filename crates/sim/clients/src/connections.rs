@@ -2,8 +2,9 @@
 //!
 //! Follows `ClusterConnectionStates` and `NetworkClient.leastLoadedNode` of Kafka 4.3.1. Bytes and sockets
 //! are not modelled.
-//! Simplified: a client keeps using the broker that last responded, and moves to the next broker id on failure. Kafka's
-//! client starts at a random broker and prefers the one with the fewest requests in flight.
+//! Simplified: a client keeps using the broker that last responded, and moves to the next broker id on failure; only a
+//! producer's Metadata request avoids a busy connection. Kafka's client always prefers the broker with the fewest
+//! requests in flight, and breaks ties at random.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -114,6 +115,16 @@ impl Connections {
         Some(chosen)
     }
 
+    /// As [`Connections::choose`], unless that broker has requests in flight, which a new one would wait for. Then an
+    /// open connection with the fewest is best, and a new connection is better than one that has `load_max`.
+    pub fn least_loaded(&mut self, load: &dyn Fn(u32) -> u32, load_max: u32, now: Time) -> Option<u32> {
+        if load(self.choose(now)?) > 0 {
+            let usable = self.bootstrap.iter().copied().filter(|broker| self.may_send(*broker, now));
+            self.current = usable.min_by_key(|id| (load(*id) >= load_max, !self.is_open(*id), load(*id), *id))?;
+        }
+        Some(self.current)
+    }
+
     /// When the next reconnection attempt is due.
     pub fn next_attempt(&self, now: Time) -> Option<Time> {
         let mut next = Earliest::after(now);
@@ -174,6 +185,18 @@ mod tests {
         }
         assert_eq!(chosen, [Some(1), Some(2), Some(3), None]);
         assert_eq!(connections.choose(Time::from_millis(60)), Some(3), "the one asked last comes first");
+    }
+
+    #[test]
+    fn a_busy_connection_is_avoided() {
+        let choice = |open: &[u32], loads: [u32; 3]| {
+            let mut connections = connections();
+            open.iter().for_each(|broker| connections.sent(*broker));
+            connections.least_loaded(&|broker| loads[broker as usize - 1], 5, Time::ZERO)
+        };
+        assert_eq!(choice(&[1, 3], [2, 0, 1]), Some(3));
+        assert_eq!(choice(&[1], [4, 0, 0]), Some(1));
+        assert_eq!(choice(&[1], [5, 0, 0]), Some(2));
     }
 
     #[test]

@@ -88,7 +88,7 @@ impl<C: Client> Harness<C> {
             self.moment.time = entry.time.max(self.moment.time);
             match entry.body {
                 Body::Timer(timer) => self.act(|client, outbox| client.wake(timer, outbox)),
-                Body::Message(view, payload) => {
+                Body::Message(view, payload, _) => {
                     let broker = match view.to {
                         NodeId::Broker { id } => id,
                         _ => 0,

@@ -17,7 +17,7 @@
 //! * `Accumulator`: the queued batches. It owns the `BufferPool`.
 //! * `Sender`: sends, retries and expires batches. It owns the `NetworkClient` with the metadata, the
 //!   `TransactionManager`, the `Drainer` and the `InFlightRequests`.
-//! * `Reporter`: completes futures, and keeps the counters and metrics.
+//! * `Reporter`: completes futures, and keeps the counters and metrics. It owns a framework's `Resends`.
 //!
 //! `Producer` routes timers and responses (this file) and the application's calls (`application.rs`) to them.
 
@@ -40,6 +40,7 @@ pub mod plan;
 pub(crate) mod pool;
 pub(crate) mod queues;
 mod reporter;
+mod resends;
 pub(crate) mod sender;
 pub mod serializing;
 pub(crate) mod settings;
@@ -149,6 +150,7 @@ impl Producer {
             self.accumulator.abandon().chain(self.sender.in_flight.take_batches()).flat_map(|batch| batch.records);
         let mut commands: Vec<u64> = waiting.chain(batches).filter_map(|record| record.command).collect();
         commands.extend(self.calls.abandon());
+        commands.extend(self.reporter.stop_resends());
         commands.extend(self.with_librdkafka(Librdkafka::abandon).unwrap_or_default());
         let text = "The process died before the call had come to an end.";
         for command in commands {
@@ -191,6 +193,7 @@ impl Producer {
         appender.expire(&sender.client.metadata, accumulator, &mut sender.manager, reporter, outbox);
         sender.expire(accumulator, reporter, outbox);
         appender.resume(&mut sender.client.metadata, accumulator, &mut sender.manager, reporter, outbox);
+        self.resend(outbox);
         self.make_calls(None, outbox);
         loop {
             let Producer { appender, accumulator, sender, reporter, .. } = self;
@@ -201,7 +204,7 @@ impl Producer {
                 let compressed_percent = self.workload.running.as_ref().and_then(|it| it.plan().compressed_percent);
                 sender.send_ready_batches(is_flushing, compressed_percent, accumulator, reporter, outbox);
             }
-            sender.client.refresh_metadata(outbox);
+            sender.client.refresh_metadata(&sender.in_flight, outbox);
             // If a call returns here, the next call may have something to send.
             if !self.calls.is_busy() || !self.make_calls(None, outbox) {
                 break;
@@ -216,6 +219,7 @@ impl Producer {
         let due = [
             self.appender.send_waits().and_then(|(_, deadline)| deadline),
             self.calls.deadline(),
+            self.reporter.resend_due(),
             self.sender.next_due(&self.accumulator, now),
             self.sender.manager.transactions.as_ref().and_then(|it| it.next_due(client, now)),
         ];
@@ -261,6 +265,7 @@ impl Producer {
 
     /// The network reports which brokers it cannot reach.
     pub fn set_unreachable(&mut self, brokers: BTreeSet<u32>) {
+        self.with_librdkafka(|own| own.set_unreachable(&brokers));
         self.sender.client.connections.set_unreachable(brokers);
     }
 

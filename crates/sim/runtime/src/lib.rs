@@ -9,5 +9,6 @@ mod processed;
 pub mod queue;
 pub mod rng;
 pub mod small_map;
+pub mod sockets;
 pub mod transport;
 mod warnings;

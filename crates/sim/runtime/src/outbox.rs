@@ -4,6 +4,7 @@
 //! A message's arrival time is fixed when it is sent, so a view can draw it in flight. Each queue entry carries the
 //! event that led to it, so `Event::cause` leads back across messages and timers.
 
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use protocol::command::{Outcome, PartitionOutcome, RecordMetadata, Status, Surface};
@@ -20,6 +21,7 @@ use crate::digest::Digest;
 use crate::links::Links;
 use crate::processed::Processed;
 use crate::queue::{Body, Queue, Timer};
+use crate::sockets::{Channel, ConnectionId, Sockets};
 use crate::transport::{CONNECTION_TIMEOUT, Transport};
 use crate::warnings::Warnings;
 use protocol::ids::TopicPartition;
@@ -45,6 +47,9 @@ pub struct Runtime {
     pub delay: Duration,
     pub links: Links,
     pub transport: Transport,
+    pub sockets: Sockets,
+    /// The producers' requests that a broker has just responded to, until it unmutes their connections.
+    pub responded: VecDeque<u64>,
     /// Broker ids in the order of the plan.
     pub brokers: Vec<u32>,
     /// The next producer id.
@@ -78,7 +83,9 @@ pub struct OutgoingMessage {
     pub target: Target,
     pub payload: Rc<Payload>,
     pub batches: Vec<BatchView>,
-    pub is_response: bool,
+    /// The id of the request, if this is a response.
+    pub responds_to: Option<u64>,
+    pub channel: Channel,
     pub is_notable: bool,
     pub error: Option<KafkaError>,
     /// The message is not sent before this time.
@@ -114,7 +121,8 @@ impl OutgoingMessage {
             target,
             payload: Rc::new(payload),
             batches: Vec::new(),
-            is_response: false,
+            responds_to: None,
+            channel: Channel::Main,
             is_notable,
             error: None,
             held_until: Time::ZERO,
@@ -125,7 +133,7 @@ impl OutgoingMessage {
     pub fn response(request: &MessageView, target: Target, payload: Payload, is_notable: bool) -> OutgoingMessage {
         let (from, to) = (request.to.clone(), request.from.clone());
         let mut response = OutgoingMessage::request(request.api, from, to, target, payload, is_notable);
-        response.is_response = true;
+        response.responds_to = Some(request.id);
         response
     }
 }
@@ -191,11 +199,15 @@ impl Outbox<'_> {
         let id = self.runtime.messages;
         self.runtime.messages += 1;
         let (arrives, chain) = self.arrival(&outgoing);
+        let connection = self.connection_for(&outgoing);
+        if let (Some(request), Target::Producer(_)) = (outgoing.responds_to, outgoing.target) {
+            self.runtime.responded.push_back(request);
+        }
         let view = Rc::new(MessageView {
             id,
             api: outgoing.api,
             version: outgoing.version,
-            is_response: outgoing.is_response,
+            is_response: outgoing.responds_to.is_some(),
             from: outgoing.from,
             to: outgoing.to,
             sent: self.moment,
@@ -207,9 +219,37 @@ impl Outbox<'_> {
             markers: outgoing.payload.markers(),
         });
         let sent = view.is_notable.then(|| self.emit_with(|| EventKind::MessageSent { message: Rc::clone(&view) }));
-        let body = Body::Message(view, outgoing.payload);
+        let body = Body::Message(view, outgoing.payload, connection);
         self.runtime.queue.push_chained(arrives, outgoing.target, body, sent.or(self.cause), chain);
         id
+    }
+
+    /// The connection that carries a producer's request.
+    #[inline]
+    fn connection_for(&mut self, outgoing: &OutgoingMessage) -> Option<ConnectionId> {
+        let (NodeId::Producer { .. }, NodeId::Broker { id }) = (&outgoing.from, &outgoing.to) else { return None };
+        let Target::Producer(producer) = outgoing.payload.sender()? else { return None };
+        Some(self.runtime.sockets.connect(producer, *id, outgoing.channel))
+    }
+
+    /// A producer closes its connections to one broker, or to all. Its next request opens a new one.
+    pub fn hang_up(&mut self, client: Target, broker: Option<u32>) {
+        if let Target::Producer(producer) = client {
+            self.runtime.sockets.close(producer, broker);
+        }
+    }
+
+    /// Whether TCP resets a connection when the broker responds to `request`, because the producer has hung up.
+    pub fn is_reset(&self, request: &MessageView, producer: u32, connection: ConnectionId) -> bool {
+        let NodeId::Broker { id } = request.to else { return false };
+        !self.runtime.sockets.is_open(producer, id, connection)
+            && !self.runtime.links.is_cut(&request.to, &request.from)
+    }
+
+    /// Takes the id of a producer's request to which this broker has just responded.
+    #[inline]
+    pub fn next_responded(&mut self) -> Option<u64> {
+        self.runtime.responded.pop_front()
     }
 
     /// When a message arrives, and its place in a chain.

@@ -10,6 +10,8 @@ use protocol::message::Payload;
 use protocol::sorting::Order;
 use protocol::time::Time;
 
+use crate::sockets::ConnectionId;
+
 const AGE_BITS: u32 = 62;
 
 /// A timer that fires at one node.
@@ -109,8 +111,8 @@ pub enum Timer {
     },
     /// A deadline is due at a share partition's leader: a lock, a fetch or a request to a share coordinator.
     Shares,
-    /// A share consumer has stopped polling, so its pending fetch ends when its wait expires.
-    SharePollEnded {
+    /// A share consumer would not repeat its pending fetch, whose `fetch.max.wait.ms` is over.
+    ShareFetchExpired {
         /// The id of the ShareFetch request.
         request: u64,
     },
@@ -137,8 +139,8 @@ pub enum Timer {
 
 #[derive(Clone, Debug)]
 pub enum Body {
-    /// A message arrives.
-    Message(Rc<MessageView>, Rc<Payload>),
+    /// A message arrives. A producer's request also has its connection.
+    Message(Rc<MessageView>, Rc<Payload>, Option<ConnectionId>),
     /// A timer fires.
     Timer(Timer),
 }
@@ -344,7 +346,7 @@ impl Queue {
         let mut messages: Vec<_> = self
             .entries()
             .filter_map(|entry| match &entry.body {
-                Body::Message(view, _) => Some(Rc::clone(view)),
+                Body::Message(view, ..) => Some(Rc::clone(view)),
                 Body::Timer(_) => None,
             })
             .collect();
@@ -383,7 +385,7 @@ mod tests {
             end: None,
             markers: Vec::new(),
         };
-        Body::Message(Rc::new(view), Rc::new(Payload::ControlledShutdownResponse))
+        Body::Message(Rc::new(view), Rc::new(Payload::ControlledShutdownResponse), None)
     }
 
     #[test]

@@ -1,8 +1,8 @@
 //! TCP between the nodes: jitter, retransmissions and slow links delay messages, but never reorder them.
 //!
-//! Simplified: two nodes share one connection, a message is one packet, and a lost packet is repeated after a timeout
-//! until it arrives. Kafka opens several connections to a broker, and TCP also has fast retransmits and congestion
-//! control, and gives up after about 15 minutes.
+//! Simplified: all messages between two nodes stay in order, a message is one packet, and a lost packet is repeated
+//! after a timeout until it arrives. TCP keeps the order only within one connection, also has fast retransmits and
+//! congestion control, and gives up after about 15 minutes.
 
 use std::collections::BTreeMap;
 

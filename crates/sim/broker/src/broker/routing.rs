@@ -14,6 +14,7 @@ use protocol::topic_names::{CONSUMER_OFFSETS, SHARE_GROUP_STATE};
 use replication::replica_manager::Verdict;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
+use runtime::sockets::ConnectionId;
 
 use super::{Broker, Listeners};
 use crate::add_partitions_manager::{Verification, VerificationResult};
@@ -23,18 +24,26 @@ use crate::produce_queue::{Admission, as_produce};
 
 impl Broker {
     /// Handles a message.
-    pub fn handle(&mut self, message: &Rc<MessageView>, payload: &Rc<Payload>, outbox: &mut Outbox) {
-        if self.produces.drop_if_closed(message, payload, outbox) {
+    pub fn handle(
+        &mut self,
+        message: &Rc<MessageView>,
+        payload: &Rc<Payload>,
+        connection: Option<ConnectionId>,
+        outbox: &mut Outbox,
+    ) {
+        if connection.is_some_and(|connection| !self.sockets.receive(connection, message, payload, outbox)) {
             return;
         }
         self.route_request(message, payload, outbox);
         self.complete_appends(outbox);
+        self.read_sockets(outbox);
     }
 
     /// Handles a timer.
     pub fn wake(&mut self, timer: Timer, outbox: &mut Outbox) {
         self.route_timer(timer, outbox);
         self.complete_appends(outbox);
+        self.read_sockets(outbox);
     }
 
     /// The connection to another broker broke: its coordinators will not respond to what is in flight.
@@ -42,6 +51,16 @@ impl Broker {
         self.fail_verifications(broker, outbox);
         self.shares.persister().connection_lost(broker, outbox);
         self.shares.arm_timer(&self.context, outbox);
+        self.read_sockets(outbox);
+    }
+
+    /// Handles the requests that waited behind those that have just ended.
+    fn read_sockets(&mut self, outbox: &mut Outbox) {
+        while let Some(request) = self.sockets.poll(outbox) {
+            outbox.cause = request.cause;
+            self.route_request(&request.message, &request.payload, outbox);
+            self.complete_appends(outbox);
+        }
     }
 
     fn route_request(&mut self, message: &Rc<MessageView>, payload: &Rc<Payload>, outbox: &mut Outbox) {
@@ -142,6 +161,7 @@ impl Broker {
             groups,
             share_coordinator,
             shares,
+            ..
         } = self;
         match timer {
             Timer::Produced => {
@@ -168,7 +188,9 @@ impl Broker {
             Timer::Groups => groups.handle_timer(replicas, shares.persister(), cx, outbox),
             Timer::ShareLoad { partition, epoch } => share_coordinator.load(partition, epoch, replicas, cx, outbox),
             Timer::Shares => shares.handle_timer(&mut replicas.log_reader(), cx, outbox),
-            Timer::SharePollEnded { request } => shares.poll_ended(request, &mut replicas.log_reader(), cx, outbox),
+            Timer::ShareFetchExpired { request } => {
+                shares.expire_fetch(request, &mut replicas.log_reader(), cx, outbox);
+            }
             Timer::ShareClientLost { consumer } => shares.client_lost(Target::Share(consumer), cx, outbox),
             other => replicas.handle_timer(other, cx, outbox),
         }
@@ -222,19 +244,22 @@ impl Broker {
     /// Appends a Produce request, at once or after its transaction is verified.
     fn produce(&mut self, message: &Rc<MessageView>, payload: &Rc<Payload>, outbox: &mut Outbox) {
         match self.produces.admit(message, payload, &self.context, outbox.now()) {
-            Admission::Blocked => {}
             Admission::Ready => self.append_request(message, payload, &Verdict::default(), outbox),
             Admission::Held => self.verify_produce(message.id, outbox),
         }
     }
 
     fn append_request(&mut self, message: &Rc<MessageView>, payload: &Payload, verdict: &Verdict, outbox: &mut Outbox) {
-        let Broker { context: cx, replicas, produces, groups, shares, .. } = self;
+        let Broker { context: cx, replicas, sockets, groups, shares, .. } = self;
         let (produce, listeners) = (as_produce(payload), &mut Listeners { groups, shares });
         let is_accepted = replicas.append_produced(message, produce, verdict, listeners, cx, outbox);
-        if !is_accepted && produce.acks == Acks::None {
+        if produce.acks != Acks::None {
+            return;
+        }
+        sockets.finish(message);
+        if !is_accepted {
             outbox.note(Note::Discarded(Rc::clone(message)));
-            produces.close_connection(message, produce.sender, cx, outbox);
+            sockets.close_connection(message, produce.sender, cx, outbox);
         }
     }
 
@@ -246,12 +271,8 @@ impl Broker {
     }
 
     fn resume_produce(&mut self, request: u64, outbox: &mut Outbox) {
-        let Some((held, behind)) = self.produces.release(request) else { return };
+        let Some(held) = self.produces.release(request) else { return };
         self.append_request(&held.message, &held.payload, &held.verdict, outbox);
-        // The first of them that needs verification blocks the rest again.
-        for (message, payload) in behind {
-            self.produce(&message, &payload, outbox);
-        }
     }
 
     fn request_verification(&mut self, verification: Verification, outbox: &mut Outbox) {

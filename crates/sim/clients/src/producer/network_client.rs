@@ -12,6 +12,7 @@ use protocol::time::Time;
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::rng::Stream;
 
+use super::in_flight::InFlightRequests;
 use super::plan::ProducerPlan;
 use crate::Bootstrap;
 use crate::connections::Connections;
@@ -84,6 +85,7 @@ impl NetworkClient {
     /// Marks every message sent so far as lost.
     pub fn drop_sent_messages(&mut self, outbox: &mut Outbox) {
         self.connected_since = outbox.next_message_id();
+        outbox.hang_up(self.target(), None);
     }
 
     pub fn has_lost(&self, message: &MessageView) -> bool {
@@ -91,9 +93,10 @@ impl NetworkClient {
     }
 
     /// Sends a Metadata request if a refresh is due and a broker is available.
-    pub fn refresh_metadata(&mut self, outbox: &mut Outbox) {
+    pub fn refresh_metadata(&mut self, in_flight: &InFlightRequests, outbox: &mut Outbox) {
         let Some((_, reason)) = self.metadata.due().filter(|(at, _)| *at <= outbox.now()) else { return };
-        let Some(broker) = self.connections.choose(outbox.now()) else { return };
+        let (load, load_max) = (|broker| in_flight.sent_to(broker).count() as u32, self.plan.settings.in_flight_max);
+        let Some(broker) = self.connections.least_loaded(&load, load_max, outbox.now()) else { return };
         let creates = self.metadata.to_request(outbox.now());
         let payload = Payload::Metadata { creates, sender: self.target() };
         let id = self.send(broker, Api::Metadata, payload, Vec::new(), outbox);

@@ -249,6 +249,7 @@ impl Sender {
         if let Some(own) = &mut self.manager.transactions {
             own.close_by_force(outbox);
         }
+        outbox.hang_up(self.client.target(), None);
         let reason = KafkaError::new("", "KafkaException", "Producer is closed forcefully.");
         self.abort_sent_batches(&reason, reporter, outbox);
         self.forget_sent(accumulator);

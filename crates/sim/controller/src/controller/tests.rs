@@ -115,7 +115,7 @@ impl Harness {
         let mut timers = Vec::new();
         while let Some(entry) = self.runtime.queue.pop() {
             match entry.body {
-                Body::Message(_, payload) => response += &response_text(&payload),
+                Body::Message(_, payload, _) => response += &response_text(&payload),
                 Body::Timer(timer) => timers.push((entry.time, entry.target, timer)),
             }
         }

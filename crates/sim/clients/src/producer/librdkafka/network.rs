@@ -7,6 +7,7 @@ use protocol::ids::{Name, NodeId, Target};
 use protocol::message::{Payload, Produce};
 use protocol::time::{Duration, Time};
 use runtime::outbox::{Outbox, OutgoingMessage};
+use runtime::sockets::Channel;
 
 use super::brokers::Brokers;
 
@@ -51,8 +52,8 @@ impl Network {
         let (to, target) = (NodeId::Broker { id: broker }, outbox.broker_target(broker));
         let outgoing = OutgoingMessage::request(api, self.node(), to, target, payload, true);
         let version = version.or(outgoing.version);
-        self.brokers.sent(broker);
-        outbox.send(OutgoingMessage { version, ..outgoing })
+        self.brokers.sent(broker, outbox.now());
+        outbox.send(OutgoingMessage { version, channel: channel(&outgoing.payload), ..outgoing })
     }
 
     /// Sends a Produce request for one batch and returns its id.
@@ -60,7 +61,7 @@ impl Network {
         let (to, target) = (NodeId::Broker { id: broker }, outbox.broker_target(broker));
         let outgoing = OutgoingMessage::request(Api::Produce, self.node(), to, target, Payload::Produce(produce), true);
         let id = outbox.send(OutgoingMessage { batches: vec![batch], ..outgoing });
-        self.brokers.sent(broker);
+        self.brokers.sent(broker, outbox.now());
         if std::mem::take(&mut self.breaks_next) {
             self.brokers.cut(broker, id + 1);
         }
@@ -69,5 +70,14 @@ impl Network {
 
     pub fn break_after_next_produce(&mut self) {
         self.breaks_next = true;
+    }
+}
+
+/// The transaction coordinator is a logical broker with its own connection, so its requests never wait for a Produce.
+fn channel(request: &Payload) -> Channel {
+    match request {
+        Payload::InitProducerId(init) if init.transactional_id.is_some() => Channel::Coordinator,
+        Payload::AddPartitionsToTxn(_) | Payload::AddOffsetsToTxn(_) | Payload::EndTxn(_) => Channel::Coordinator,
+        _ => Channel::Main,
     }
 }

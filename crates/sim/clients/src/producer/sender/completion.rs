@@ -166,6 +166,7 @@ impl Sender {
         reporter: &mut Reporter,
         outbox: &mut Outbox,
     ) {
+        outbox.hang_up(self.client.target(), Some(broker));
         self.client.connections.broke(broker, outbox.now());
         self.client.metadata.lost(broker, outbox.now());
         self.manager.disconnected(broker);
