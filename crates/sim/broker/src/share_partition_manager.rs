@@ -4,7 +4,7 @@
 //! records, counts deliveries and takes acknowledgements. An acknowledgement takes effect once the share coordinator
 //! has written it, together with the start offset from before it. Members and assignments belong to the group
 //! coordinator.
-//! Simplified: a ShareFetch that finds no records waits until some arrive, as long as the member keeps polling. Kafka
+//! Simplified: a ShareFetch that finds no records stays at the leader for as long as the member would repeat it. Kafka
 //! responds after `fetch.max.wait.ms` and the member fetches again.
 
 mod acknowledging;
@@ -20,6 +20,7 @@ use coordinator::requester::Requester;
 use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::ids::{Name, Target, TopicPartition};
+use protocol::message::ShareFetch;
 use protocol::record::internal::ShareKey;
 use protocol::share::ShareEvent;
 use protocol::time::Duration;
@@ -57,11 +58,13 @@ enum Hosted {
 }
 
 /// A member's share session.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 struct Session {
     epoch: i32,
     /// The client whose connection owns the session.
     owner: Target,
+    /// The latest fetch, which names the session's partitions.
+    fetch: Option<Rc<ShareFetch>>,
 }
 
 impl SharePartitionManager {
@@ -123,7 +126,7 @@ impl SharePartitionManager {
             if !may_open {
                 return Err(KafkaError::protocol("INVALID_SHARE_SESSION_EPOCH"));
             }
-            self.sessions.insert(key, Session { epoch: 1, owner: requester.sender });
+            self.sessions.insert(key, Session { epoch: 1, owner: requester.sender, fetch: None });
             return Ok(());
         }
         let session = self.sessions.get_mut(&key);
@@ -138,7 +141,7 @@ impl SharePartitionManager {
         Ok(())
     }
 
-    /// Ends a session and releases its member's records. Returns the resulting writes.
+    /// Ends a session and releases its member's records in the session's partitions. Returns the resulting writes.
     fn end_share_session(
         &mut self,
         group: &Name,
@@ -147,10 +150,10 @@ impl SharePartitionManager {
         outbox: &mut Outbox,
     ) -> BTreeSet<(ShareKey, u64)> {
         let mut writes = BTreeSet::new();
-        self.sessions.remove(&(Rc::clone(group), Rc::clone(member)));
+        let fetch = self.sessions.remove(&(Rc::clone(group), Rc::clone(member))).and_then(|session| session.fetch);
         let rules = share_rules(group, cx);
-        let keys: Vec<ShareKey> = self.partitions.keys().filter(|key| key.group == *group).cloned().collect();
-        for key in keys {
+        for partition in fetch.iter().flat_map(|fetch| &fetch.partitions) {
+            let key = ShareKey { group: Rc::clone(group), partition: partition.clone() };
             let Some(open) = self.open_mut(&key) else { continue };
             let effects = open.release(member, &rules);
             writes.extend(effects.write.as_ref().map(|write| (key.clone(), write.id)));
@@ -241,10 +244,14 @@ impl SharePartitionManager {
         let due = self.partitions.iter().filter(|(_, hosted)| is_due(hosted)).map(|(key, _)| key.clone());
         for key in due.collect::<Vec<_>>() {
             let rules = share_rules(&key.group, cx);
-            let Some(open) = self.open_mut(&key) else { continue };
-            let effects = open.expire(&rules, now);
-            self.apply_effects(&key, effects, cx, outbox);
-            self.complete_fetches(std::slice::from_ref(&key.partition), logs, cx, outbox);
+            while self.partitions.get(&key).is_some_and(is_due) {
+                // Kafka's timers fire one by one, and the first that frees a record completes a waiting fetch.
+                let is_awaited = self.requests.values().any(|serving| serving.waits_for(&key));
+                let Some(open) = self.open_mut(&key) else { break };
+                let effects = if is_awaited { open.expire_first(&rules, now) } else { open.expire(&rules, now) };
+                self.apply_effects(&key, effects, cx, outbox);
+                self.complete_fetches(std::slice::from_ref(&key.partition), logs, cx, outbox);
+            }
         }
     }
 
@@ -255,7 +262,7 @@ impl SharePartitionManager {
             Hosted::Opening => None,
         };
         let locks = self.partitions.values().filter_map(lock);
-        let fetches = self.requests.values().filter_map(|serving| serving.deadline);
+        let fetches = self.requests.values().filter_map(Serving::due);
         let due = locks.chain(fetches).min();
         self.persister.arm_timer(due, cx, outbox);
     }

@@ -4,11 +4,12 @@
 //! application's thread is in `thread.rs`. The membership (`membership.rs`) is that of the consumer protocol without
 //! callbacks. The member has a share session with each leader, for fetches and acknowledgements (`sessions.rs`).
 //!
-//! The leader decides which records a member gets. A fetch that finds none waits there without a timer for as long as
-//! the member polls.
+//! The leader decides which records a member gets. After a `poll` that finds none, the member fetches until it has
+//! some, even if that `poll` has long returned. Such a fetch waits at the leader without a timer.
 //!
 //! Simplified: the share consumer's background thread takes no time.
 
+mod acknowledgements;
 mod application;
 mod membership;
 pub mod plan;
@@ -83,8 +84,9 @@ pub struct ShareConsumer {
     sessions: BTreeMap<u32, Session>,
     /// The end of each partition's fetch backoff, and its number of failures.
     not_before: BTreeMap<TopicPartition, (Time, u32)>,
-    /// Fetched and not polled yet, each with the broker that it came from.
-    buffer: VecDeque<(u32, DeliveredRecord)>,
+    /// `fetchMoreRecords`: set by `poll`, and cleared by the first response with records.
+    wants_records: bool,
+    buffer: VecDeque<Buffered>,
     /// The records that `poll` returned and whose acknowledgement has not completed, in order.
     held: Vec<Held>,
     /// Errors that the next `poll` throws.
@@ -94,7 +96,7 @@ pub struct ShareConsumer {
     /// The call that has not returned.
     frame: Option<Frame>,
     application: Application,
-    /// When `poll` was called last.
+    /// When the application was last in `poll`.
     polled: Time,
     has_started: bool,
     is_paused: bool,
@@ -103,6 +105,15 @@ pub struct ShareConsumer {
     read_count: u64,
     acknowledged_counts: [u64; 3],
     recent: VecDeque<ReadRecord>,
+}
+
+/// A record that has been fetched and not polled yet.
+#[derive(Clone, Debug)]
+struct Buffered {
+    broker: u32,
+    record: DeliveredRecord,
+    /// It is the last one fetched from its batch in the log.
+    ends_batch: bool,
 }
 
 /// A record that the application holds.
@@ -145,6 +156,7 @@ impl ShareConsumer {
             assigned: BTreeSet::new(),
             sessions: BTreeMap::new(),
             not_before: BTreeMap::new(),
+            wants_records: false,
             buffer: VecDeque::new(),
             held: Vec::new(),
             failures: VecDeque::new(),
@@ -211,6 +223,11 @@ impl ShareConsumer {
             self.advance(outbox);
             self.run_membership(outbox);
             self.send_requests(outbox);
+            // Acknowledgements that cannot be sent fail at once, which may end the call that waits for them.
+            while self.is_call_complete() {
+                self.advance(outbox);
+                self.send_requests(outbox);
+            }
             self.refresh_metadata(outbox);
         }
         self.set_alarm(outbox);
@@ -221,7 +238,7 @@ impl ShareConsumer {
             return;
         }
         let now = outbox.now();
-        let requests = self.sessions.values().filter_map(Session::due);
+        let requests = self.sessions.values().filter_map(Session::next_wake);
         let partitions = self.not_before.values().map(|(at, _)| *at);
         let due = [
             self.metadata.due().map(|(at, _)| at),
@@ -341,8 +358,7 @@ impl ShareConsumer {
     pub fn stop_poll(&mut self, outbox: &mut Outbox) {
         self.is_paused = true;
         if matches!(&self.frame, Some(Frame::Poll { command: None, .. })) {
-            self.frame = None;
-            self.poll_returned(outbox);
+            self.end_poll(outbox.now());
         }
         self.run(outbox);
     }
@@ -358,7 +374,7 @@ impl ShareConsumer {
         self.process = process;
         match process {
             ClientProcess::Running => {}
-            ClientProcess::Frozen => self.poll_returned(outbox),
+            ClientProcess::Frozen => self.abandon_fetches(outbox),
             ClientProcess::Crashed => {
                 // The brokers see the connections break.
                 for broker in self.connections.open() {

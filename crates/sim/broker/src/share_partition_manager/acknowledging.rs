@@ -3,7 +3,6 @@
 //! Follows `SharePartitionManager.acknowledge` and `releaseSession` of Kafka 4.3.1. `partition.rs` applies them to
 //! records.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use coordinator::requester::Requester;
@@ -35,23 +34,10 @@ impl SharePartitionManager {
             let payload = Payload::ShareAcknowledgeResponse { request: message.id, result: Err(error.clone()) };
             return send_response(&requester, payload, Some(error), outbox);
         }
-        let serving = Serving {
-            requester,
-            fetch: None,
-            acknowledged: Vec::new(),
-            waiting: BTreeSet::new(),
-            ending: (*epoch == FINAL_EPOCH).then(|| (Rc::clone(group), Rc::clone(member))),
-            releasing: BTreeSet::new(),
-            records: None,
-            since: outbox.now(),
-            deadline: None,
-        };
+        let mut serving = Serving::new(requester, outbox.now());
+        serving.ending = (*epoch == FINAL_EPOCH).then(|| (Rc::clone(group), Rc::clone(member)));
         self.requests.insert(message.id, serving);
-        self.take_acknowledgements(message.id, (group, member), &request.acknowledgements, logs, cx, outbox);
-        if *epoch == FINAL_EPOCH {
-            // A pending fetch would acquire records for a member that has left.
-            self.requests.retain(|_, other| other.fetch.is_none() || other.requester.sender != request.sender);
-        }
+        self.take_acknowledgements(message.id, (group, member), &request.acknowledgements, cx, outbox);
         self.try_respond(message.id, logs, cx, outbox);
     }
 
@@ -61,19 +47,16 @@ impl SharePartitionManager {
         request: u64,
         (group, member): (&Name, &Name),
         all: &[(TopicPartition, Acknowledgements)],
-        logs: &LogReader,
         cx: &Context,
         outbox: &mut Outbox,
     ) {
         let rules = share_rules(group, cx);
         for (partition, acknowledgements) in all {
             let key = ShareKey { group: Rc::clone(group), partition: partition.clone() };
-            let leads = logs.replicas.get(partition).is_some_and(|replica| replica.leadership().is_some());
             let now = outbox.now();
             let taken = match self.open_mut(&key) {
                 Some(open) => open.acknowledge(member, acknowledgements, &rules, now),
-                None if leads => Err(KafkaError::protocol("INVALID_RECORD_STATE")),
-                None => Err(KafkaError::protocol("NOT_LEADER_OR_FOLLOWER")),
+                None => Err(KafkaError::protocol("UNKNOWN_TOPIC_OR_PARTITION")),
             };
             let Some(serving) = self.requests.get_mut(&request) else { return };
             match taken {
@@ -100,14 +83,20 @@ impl SharePartitionManager {
         outbox: &mut Outbox,
     ) {
         let Some(open) = self.open_mut(key) else { return };
+        let start_offset = open.start_offset();
         let events = open.written(write, error.is_none());
+        let (has_moved, has_available) = (open.start_offset() != start_offset, open.first_available().is_some());
         emit_all(events, outbox);
         self.share_acknowledged(key, write, error.cloned().map_or(Ok(()), Err), logs, cx, outbox);
         if let Some(error) = error {
             return self.drop_share_partition(key, error, logs, cx, outbox);
         }
         self.forget_unused(&key.group);
-        self.complete_fetches(std::slice::from_ref(&key.partition), logs, cx, outbox);
+        if has_moved {
+            self.complete_fetches(std::slice::from_ref(&key.partition), logs, cx, outbox);
+        } else if has_available {
+            self.retry_fetches_later(key, cx, outbox);
+        }
     }
 
     /// Resumes the requests that waited for a write.

@@ -5,6 +5,7 @@
 //! for records is in `fetching.rs`.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::rc::Rc;
 
 use protocol::ids::Name;
@@ -13,7 +14,7 @@ use protocol::record::internal::RecordState;
 use protocol::share::{ArchiveReason, ShareEvent};
 use protocol::time::Time;
 
-use super::partition::{InFlight, SharePartition, ShareRules, runs};
+use super::partition::{InFlight, SharePartition, ShareRules, Tracking, runs};
 
 /// `MINIMUM_THROTTLE_RECORDS_DELIVERY_LIMIT`: records with a lower delivery count are never throttled.
 const SUSPICIOUS_COUNT: u16 = 2;
@@ -40,17 +41,44 @@ pub(crate) struct Readable {
 
 impl Readable {
     /// The end of the batch that holds an offset.
-    fn batch_end(&self, offset: u64) -> u64 {
+    pub(super) fn batch_end(&self, offset: u64) -> u64 {
         let place = self.batch_ends.partition_point(|end| *end < offset);
         self.batch_ends.get(place).copied().unwrap_or(offset)
     }
 }
 
+/// The records chosen so far for one fetch.
+struct Selection<'a> {
+    readable: &'a Readable,
+    is_limited: bool,
+    /// How many more offsets it may take.
+    room: u64,
+    taken: Vec<u64>,
+    /// Offsets without a record to deliver.
+    gone: Vec<u64>,
+}
+
+impl Selection<'_> {
+    fn take(&mut self, offset: u64) {
+        let list = if self.readable.records.contains_key(&offset) { &mut self.taken } else { &mut self.gone };
+        list.push(offset);
+        // A fetch that found only markers would be repeated at once.
+        if !self.taken.is_empty() {
+            self.room = self.room.saturating_sub(1);
+        }
+    }
+}
+
 impl SharePartition {
+    /// The first record in flight that can be acquired.
+    pub fn first_available(&self) -> Option<u64> {
+        self.records.iter().position(InFlight::is_free).map(|place| self.start_offset + place as u64)
+    }
+
     /// Whether any record below `end_offset` can be acquired.
     pub fn has_something(&self, end_offset: u64, rules: &ShareRules) -> bool {
         let is_new = self.end_offset() < end_offset && self.records.len() < rules.locks_max as usize;
-        is_new || self.records.iter().any(InFlight::is_free)
+        is_new || self.first_available().is_some()
     }
 
     /// Locks records for a member: their offsets, in order, with delivery counts.
@@ -62,12 +90,11 @@ impl SharePartition {
         now: Time,
     ) -> (Vec<(u64, u16)>, Vec<ShareEvent>) {
         let before = self.start_offset;
-        let mut events = Vec::new();
-        let mut taken = self.select_redeliveries(wanted, readable, rules, &mut events);
-        if !taken.1 {
-            self.select_new(wanted, readable, rules, &mut taken.0, &mut events);
+        let Selection { taken, gone, .. } = self.select(wanted, readable, rules);
+        for offset in &gone {
+            self.record_mut(*offset).state = RecordState::Archived;
         }
-        let taken = taken.0;
+        let mut events = self.archived(gone, ArchiveReason::NotForReaders);
         let locked_until = now + rules.lock_duration;
         for offset in &taken {
             let record = self.record_mut(*offset);
@@ -75,7 +102,7 @@ impl SharePartition {
             record.delivery_count += 1;
             record.lock = Some((Rc::clone(wanted.member), locked_until));
         }
-        let counted = |offset: u64| (offset, self.records[(offset - self.start_offset) as usize].delivery_count);
+        let counted = |offset: u64| (offset, self.record(offset).delivery_count);
         let acquired: Vec<(u64, u16)> = taken.into_iter().map(counted).collect();
         for ((first, last), delivery_count) in runs(acquired.iter().copied()) {
             let (range, member) = (self.range(first, last), Rc::clone(wanted.member));
@@ -86,82 +113,82 @@ impl SharePartition {
         (acquired, events)
     }
 
-    /// Selects records for redelivery. Also returns whether they must be delivered alone.
-    fn select_redeliveries(
-        &mut self,
-        wanted: Wanted<'_>,
-        readable: &Readable,
-        rules: &ShareRules,
-        events: &mut Vec<ShareEvent>,
-    ) -> (Vec<u64>, bool) {
-        let mut taken: Vec<u64> = Vec::new();
-        let mut gone = Vec::new();
-        let mut portion: Option<(u64, u64)> = None;
-        let mut last_batch = None;
-        for (offset, record) in (self.start_offset..).zip(&self.records) {
-            if !record.is_free() || offset >= readable.end_offset {
-                continue;
+    /// Goes through the batches in flight, and then takes new records up to the lock limit.
+    fn select<'a>(&mut self, wanted: Wanted<'_>, readable: &'a Readable, rules: &ShareRules) -> Selection<'a> {
+        let free_locks = u64::from(rules.locks_max).saturating_sub(self.records.len() as u64);
+        // Records in flight are delivered again even if no lock is free.
+        let room = u64::from(wanted.records_max).min(if free_locks == 0 { u64::MAX } else { free_locks });
+        let mut selection =
+            Selection { readable, is_limited: wanted.is_limited, room, taken: Vec::new(), gone: Vec::new() };
+        let mut offset = self.first_available().unwrap_or(self.end_offset());
+        while selection.room > 0 && offset < self.end_offset().min(readable.end_offset) {
+            let batch = self.batch_of(offset);
+            let record = self.record(offset);
+            if record.tracking == Tracking::Gap && record.is_free() {
+                offset = self.select_new(offset..batch.end, &mut selection);
+                (offset..batch.end).for_each(|rest| self.record_mut(rest).batch = offset);
+            } else {
+                self.select_from_batch(&batch, rules, &mut selection);
+                offset = batch.end;
             }
-            if !readable.records.contains_key(&offset) {
-                gone.push(offset);
-                continue;
-            }
-            let is_full = taken.len() >= wanted.records_max as usize;
-            if is_full && (wanted.is_limited || last_batch != Some(record.batch)) {
-                break;
-            }
-            let is_suspicious = record.delivery_count >= threshold(rules);
-            if let Some((batch, size)) = portion {
-                let goes_with_it = record.batch == batch && is_suspicious && (taken.len() as u64) < size;
-                if !goes_with_it {
-                    break;
-                }
-            } else if is_suspicious {
-                if !taken.is_empty() {
-                    break;
-                }
-                let last = self.records.iter().rposition(|other| other.batch == record.batch).unwrap_or(0) as u64;
-                let batch = self.start_offset + last + 1 - record.batch;
-                portion = Some((record.batch, portion_size(batch, record.delivery_count, rules)));
-            }
-            taken.push(offset);
-            last_batch = Some(record.batch);
         }
-        for offset in &gone {
-            self.record_mut(*offset).state = RecordState::Archived;
+        if selection.room > 0 && free_locks > 0 && self.end_offset() < readable.end_offset {
+            self.select_new(self.end_offset()..readable.end_offset, &mut selection);
         }
-        events.extend(self.archived(gone, ArchiveReason::NotForReaders));
-        (taken, portion.is_some())
+        selection
     }
 
-    /// Selects new records up to the lock limit, which the last batch may exceed.
-    fn select_new(
-        &mut self,
-        wanted: Wanted<'_>,
-        readable: &Readable,
-        rules: &ShareRules,
-        taken: &mut Vec<u64>,
-        events: &mut Vec<ShareEvent>,
-    ) {
-        let room = (rules.locks_max as usize).saturating_sub(self.records.len()) as u64;
-        let count = u64::from(wanted.records_max).saturating_sub(taken.len() as u64).min(room);
-        let first = self.end_offset();
-        if count == 0 || first >= readable.end_offset {
+    /// `acquireSubsetBatchRecords`. A throttled batch is delivered apart from all others.
+    fn select_from_batch(&mut self, batch: &Range<u64>, rules: &ShareRules, selection: &mut Selection<'_>) {
+        let offsets = batch.start.max(self.start_offset)..batch.end.min(selection.readable.end_offset);
+        let free: Vec<u64> = offsets.filter(|offset| self.record(*offset).is_free()).collect();
+        let is_throttled = free.iter().any(|offset| self.record(*offset).delivery_count >= threshold(rules));
+        if is_throttled && !selection.taken.is_empty() {
+            selection.room = 0;
             return;
         }
-        let last = first + count - 1;
-        let last = if wanted.is_limited { last } else { readable.batch_end(last) };
-        let mut gone = Vec::new();
-        for offset in first..=last.min(readable.end_offset - 1) {
-            self.records.push_back(InFlight::archived(first));
-            if readable.records.contains_key(&offset) {
-                self.record_mut(offset).state = RecordState::Available;
-                taken.push(offset);
-            } else {
-                gone.push(offset);
+        if is_throttled || (selection.is_limited && free.len() as u64 > selection.room) {
+            self.split(batch);
+        }
+        let mut portion = None;
+        let before = selection.taken.len();
+        for offset in free {
+            let delivery_count = self.record(offset).delivery_count;
+            let is_final = rules.delivery_limit > SUSPICIOUS_COUNT && delivery_count + 1 == rules.delivery_limit;
+            if is_final && selection.taken.len() > before {
+                break;
+            }
+            portion = portion.or_else(|| portion_size(batch, delivery_count, rules));
+            selection.take(offset);
+            let count = (selection.taken.len() - before) as u64;
+            if (is_final && count > 0) || portion == Some(count) || (selection.is_limited && selection.room == 0) {
+                break;
             }
         }
-        events.extend(self.archived(gone, ArchiveReason::NotForReaders));
+        if is_throttled && !selection.taken.is_empty() {
+            selection.room = 0;
+        }
+    }
+
+    /// `acquireNewBatchRecords`: starts a batch in flight and returns its end. It ends with a batch of the log, even if
+    /// a strict limit leaves some of its records available.
+    fn select_new(&mut self, offsets: Range<u64>, selection: &mut Selection<'_>) -> u64 {
+        let Range { start, end } = offsets;
+        let readable = selection.readable;
+        let end = (readable.batch_end(start + selection.room - 1) + 1).min(end).min(readable.end_offset);
+        let is_cut = selection.is_limited && end - start > selection.room;
+        let record = InFlight::new(start, if is_cut { Tracking::PerOffset } else { Tracking::PerBatch });
+        for offset in start..end {
+            if offset < self.end_offset() {
+                *self.record_mut(offset) = record.clone();
+            } else {
+                self.records.push_back(record.clone());
+            }
+            if !is_cut || selection.room > 0 {
+                selection.take(offset);
+            }
+        }
+        end
     }
 }
 
@@ -170,11 +197,8 @@ fn threshold(rules: &ShareRules) -> u16 {
     rules.delivery_limit.div_ceil(2).max(SUSPICIOUS_COUNT)
 }
 
-/// Half a batch, then a quarter, and so on. The final delivery has a single record.
-fn portion_size(batch: u64, delivery_count: u16, rules: &ShareRules) -> u64 {
-    if delivery_count + 1 >= rules.delivery_limit {
-        return 1;
-    }
-    let halvings = u32::from(delivery_count - threshold(rules)) + 1;
-    batch.checked_shr(halvings).unwrap_or(0).max(1)
+/// Half a batch, then a quarter, and so on. `None` if a record with this delivery count is not throttled.
+fn portion_size(batch: &Range<u64>, delivery_count: u16, rules: &ShareRules) -> Option<u64> {
+    let halvings = u32::from(delivery_count.checked_sub(threshold(rules))?) + 1;
+    Some((batch.end - batch.start).checked_shr(halvings).unwrap_or(0).max(1))
 }

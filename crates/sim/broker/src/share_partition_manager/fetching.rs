@@ -1,7 +1,7 @@
 //! ShareFetch: applies its acknowledgements, then acquires records or waits for some.
 //!
 //! Follows `KafkaApis.handleShareFetchRequest` and `DelayedShareFetch` of Kafka 4.3.1. Waiting requests are served in
-//! arrival order.
+//! the order in which their members would last have repeated them.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -13,7 +13,8 @@ use protocol::ids::{Name, TopicPartition};
 use protocol::message::{PartitionResults, Payload, ShareFetch, ShareFetched};
 use protocol::record::internal::ShareKey;
 use protocol::share::DeliveredRecord;
-use protocol::time::{Duration, Time};
+use protocol::sorting::Order;
+use protocol::time::Time;
 use replication::context::Context;
 use replication::log_reader::LogReader;
 use replication::responses::send_response;
@@ -40,9 +41,48 @@ pub(super) struct Serving {
     pub releasing: BTreeSet<(ShareKey, u64)>,
     /// The records for the response, once acquired.
     pub records: Option<Records>,
+    /// See [`ShareFetched::ends_batch`].
+    pub ends_batch: Vec<bool>,
     /// When it started waiting for records.
     pub since: Time,
     pub deadline: Option<Time>,
+    /// When it looks for records that became available without waking it.
+    pub next_try: Option<Time>,
+}
+
+impl Serving {
+    pub fn new(requester: Requester, now: Time) -> Serving {
+        Serving {
+            requester,
+            fetch: None,
+            acknowledged: Vec::new(),
+            waiting: BTreeSet::new(),
+            ending: None,
+            releasing: BTreeSet::new(),
+            records: None,
+            ends_batch: Vec::new(),
+            since: now,
+            deadline: None,
+            next_try: None,
+        }
+    }
+
+    /// Whether it is a fetch that waits for records of this share partition.
+    pub fn waits_for(&self, key: &ShareKey) -> bool {
+        self.waiting_fetch().is_some_and(|fetch| fetch.group == key.group && fetch.partitions.contains(&key.partition))
+    }
+
+    pub fn due(&self) -> Option<Time> {
+        self.deadline.or(self.next_try)
+    }
+
+    fn waiting_fetch(&self) -> Option<&Rc<ShareFetch>> {
+        self.fetch.as_ref().filter(|_| self.records.is_none())
+    }
+
+    fn wait_end(&self, now: Time) -> Option<Time> {
+        self.waiting_fetch().map(|fetch| ShareFetch::wait_end(self.since, fetch.wait_max, now))
+    }
 }
 
 impl SharePartitionManager {
@@ -61,25 +101,21 @@ impl SharePartitionManager {
         }
         // A member's new fetch replaces its pending one.
         self.requests.retain(|_, serving| serving.fetch.is_none() || serving.requester.sender != request.sender);
-        let has_acknowledgements = !request.acknowledgements.is_empty();
-        let deadline = has_acknowledgements.then(|| outbox.now() + request.wait_max);
-        let serving = Serving {
-            requester,
-            fetch: Some(Rc::new(request.clone())),
-            acknowledged: Vec::new(),
-            waiting: BTreeSet::new(),
-            ending: None,
-            releasing: BTreeSet::new(),
-            records: None,
-            since: outbox.now(),
-            deadline,
-        };
+        let mut serving = Serving::new(requester, outbox.now());
+        serving.fetch = Some(Rc::new(request.clone()));
+        if request.records_max == 0 || request.partitions.is_empty() {
+            serving.records = Some(Vec::new());
+        } else if !request.acknowledgements.is_empty() {
+            serving.deadline = Some(outbox.now() + request.wait_max);
+        }
+        if let Some(session) = self.sessions.get_mut(&(Rc::clone(&request.group), Rc::clone(&request.member))) {
+            session.fetch.clone_from(&serving.fetch);
+        }
         self.requests.insert(message.id, serving);
         self.take_acknowledgements(
             message.id,
             (&request.group, &request.member),
             &request.acknowledgements,
-            logs,
             cx,
             outbox,
         );
@@ -98,25 +134,31 @@ impl SharePartitionManager {
         if self.requests.is_empty() {
             return;
         }
-        let waits = |serving: &Serving| {
-            serving.records.is_none()
-                && serving
-                    .fetch
-                    .as_ref()
-                    .is_some_and(|fetch| fetch.partitions.iter().any(|own| partitions.contains(own)))
+        let place = |(id, serving): (&u64, &Serving)| {
+            serving.waiting_fetch()?.partitions.iter().find(|own| partitions.contains(own))?;
+            Some((serving.wait_end(outbox.now())?.0, *id))
         };
-        let ids: Vec<u64> = self.requests.iter().filter(|(_, it)| waits(it)).map(|(id, _)| *id).collect();
-        ids.into_iter().for_each(|id| self.try_complete_fetch(id, logs, cx, outbox));
+        let mut queue: Vec<(u64, u64)> = self.requests.iter().filter_map(place).collect();
+        queue.order();
+        queue.into_iter().for_each(|(_, id)| self.try_complete_fetch(id, logs, cx, outbox));
+        self.arm_timer(cx, outbox);
+    }
+
+    /// Released records wake no fetch. A waiting one finds them when its wait ends, unless a new one comes first.
+    pub(super) fn retry_fetches_later(&mut self, key: &ShareKey, cx: &Context, outbox: &mut Outbox) {
+        for serving in self.requests.values_mut().filter(|serving| serving.waits_for(key)) {
+            serving.next_try = serving.wait_end(outbox.now());
+        }
         self.arm_timer(cx, outbox);
     }
 
     /// Tries to acquire records, and responds if there are any.
     fn try_complete_fetch(&mut self, id: u64, logs: &mut LogReader, cx: &Context, outbox: &mut Outbox) {
-        let Some(fetch) = self.requests.get(&id).filter(|it| it.records.is_none()).and_then(|it| it.fetch.clone())
-        else {
-            return;
+        let Some(fetch) = self.requests.get(&id).and_then(Serving::waiting_fetch).cloned() else {
+            return self.try_respond(id, logs, cx, outbox);
         };
         let mut records: Records = Vec::new();
+        let mut ends_batch = Vec::new();
         let mut left = fetch.records_max;
         for partition in rotated(&fetch) {
             let key = ShareKey { group: Rc::clone(&fetch.group), partition: partition.clone() };
@@ -124,7 +166,8 @@ impl SharePartitionManager {
                 records.push((partition, Err(error)));
                 continue;
             }
-            let found = self.acquire(&key, &fetch, left, logs, cx, outbox);
+            let (found, ends) = self.acquire(&key, &fetch, left, logs, cx, outbox).unwrap_or_default();
+            ends_batch.extend(ends);
             if !found.is_empty() {
                 left = left.saturating_sub(found.len() as u32);
                 records.push((partition, Ok(found)));
@@ -137,11 +180,12 @@ impl SharePartitionManager {
             && let Some(serving) = self.requests.get_mut(&id)
         {
             serving.records = Some(records);
+            serving.ends_batch = ends_batch;
         }
         self.try_respond(id, logs, cx, outbox);
     }
 
-    /// Locks records of one partition for the member that fetches.
+    /// Locks records of one partition for the member that fetches. Also returns which of them end a batch.
     fn acquire(
         &mut self,
         key: &ShareKey,
@@ -150,20 +194,20 @@ impl SharePartitionManager {
         logs: &LogReader,
         cx: &Context,
         outbox: &mut Outbox,
-    ) -> Vec<DeliveredRecord> {
+    ) -> Option<(Vec<DeliveredRecord>, Vec<bool>)> {
         let rules = share_rules(&key.group, cx);
-        let Some(end) = share_end(key, logs, cx) else { return Vec::new() };
+        let end = share_end(key, logs, cx)?;
         let log_start = logs.replicas.get(&key.partition).map_or(0, |replica| replica.log.log_start_offset);
-        let Some(open) = self.open_mut(key) else { return Vec::new() };
+        let open = self.open_mut(key)?;
         let moved = open.log_moved(log_start);
         let has_something = open.has_something(end, &rules);
         let (from, until) = (open.start_offset(), open.end_offset() + u64::from(records_max.min(rules.locks_max)));
         emit_all(moved, outbox);
         if !has_something {
-            return Vec::new();
+            return None;
         }
-        let Some(readable) = readable(key, from, until, logs, cx) else { return Vec::new() };
-        let Some(open) = self.open_mut(key) else { return Vec::new() };
+        let readable = readable(key, from, until, logs, cx)?;
+        let open = self.open_mut(key)?;
         let wanted = Wanted { member: &fetch.member, records_max, is_limited: fetch.is_limited };
         let (acquired, events) = open.acquire(wanted, &readable, &rules, outbox.now());
         emit_all(events, outbox);
@@ -173,7 +217,9 @@ impl SharePartitionManager {
             delivery_count,
             record: readable.records.get(&offset).cloned().flatten(),
         };
-        acquired.into_iter().map(delivered).collect()
+        let batch = |place: usize| acquired.get(place).map(|(offset, _)| readable.batch_end(*offset));
+        let ends_batch = (0..acquired.len()).map(|place| batch(place) != batch(place + 1)).collect();
+        Some((acquired.into_iter().map(delivered).collect(), ends_batch))
     }
 
     /// Fails the pending fetches for a share partition.
@@ -185,45 +231,35 @@ impl SharePartitionManager {
         cx: &Context,
         outbox: &mut Outbox,
     ) {
-        let is_meant = |serving: &&mut Serving| {
-            serving.records.is_none()
-                && serving
-                    .fetch
-                    .as_ref()
-                    .is_some_and(|fetch| fetch.group == key.group && fetch.partitions.contains(&key.partition))
-        };
         let mut failed = Vec::new();
-        for (id, serving) in self.requests.iter_mut().filter(|(_, serving)| is_meant(serving)) {
+        for (id, serving) in self.requests.iter_mut().filter(|(_, serving)| serving.waits_for(key)) {
             serving.records = Some(vec![(key.partition.clone(), Err(error.clone()))]);
             failed.push(*id);
         }
         failed.into_iter().for_each(|id| self.try_respond(id, logs, cx, outbox));
     }
 
-    /// Sends empty responses to expired fetches.
+    /// Serves the fetches whose wait has ended.
     pub(super) fn expire_share_fetches(&mut self, logs: &mut LogReader, cx: &Context, outbox: &mut Outbox) {
         let now = outbox.now();
-        let is_late = |serving: &Serving| serving.deadline.is_some_and(|deadline| deadline <= now);
-        let late: Vec<u64> = self.requests.iter().filter(|(_, it)| is_late(it)).map(|(id, _)| *id).collect();
-        for id in late {
-            if let Some(serving) = self.requests.get_mut(&id) {
-                serving.deadline = None;
-                serving.records.get_or_insert_with(Vec::new);
+        let is_due = |serving: &Serving| serving.due().is_some_and(|due| due <= now);
+        while let Some((&id, serving)) = self.requests.iter_mut().find(|(_, serving)| is_due(serving)) {
+            serving.next_try = None;
+            match serving.deadline.take() {
+                Some(_) => self.expire_fetch(id, logs, cx, outbox),
+                None => self.try_complete_fetch(id, logs, cx, outbox),
             }
-            self.try_respond(id, logs, cx, outbox);
         }
     }
 
-    /// The member has stopped polling, so its fetch expires at the end of the current `fetch.max.wait.ms` period.
-    pub fn poll_ended(&mut self, request: u64, logs: &mut LogReader, cx: &Context, outbox: &mut Outbox) {
-        let now = outbox.now();
-        let Some(serving) = self.requests.get_mut(&request) else { return };
-        let Some(fetch) = &serving.fetch else { return };
-        let wait = fetch.wait_max.0.max(1);
-        let passed = now.since(serving.since).0.div_ceil(wait).max(1);
-        serving.deadline.get_or_insert(serving.since + Duration(passed * wait));
+    /// Completes a fetch with the records that are available, or with none.
+    pub fn expire_fetch(&mut self, id: u64, logs: &mut LogReader, cx: &Context, outbox: &mut Outbox) {
+        self.try_complete_fetch(id, logs, cx, outbox);
+        if let Some(serving) = self.requests.get_mut(&id) {
+            serving.records.get_or_insert_with(Vec::new);
+        }
+        self.try_respond(id, logs, cx, outbox);
         self.arm_timer(cx, outbox);
-        self.expire_share_fetches(logs, cx, outbox);
     }
 
     /// Responds if the request has nothing left to wait for.
@@ -241,7 +277,7 @@ impl SharePartitionManager {
                 && (serving.fetch.is_none() || serving.records.is_some())
         };
         let Some(serving) = self.requests.get(&id).filter(|serving| is_ready(serving)) else { return };
-        let Serving { requester, fetch, acknowledged, records, .. } = serving.clone();
+        let Serving { requester, fetch, acknowledged, records, ends_batch, .. } = serving.clone();
         self.requests.remove(&id);
         let error = acknowledged.iter().find_map(|(_, result)| result.as_ref().err().cloned());
         if fetch.is_none() {
@@ -253,7 +289,8 @@ impl SharePartitionManager {
         let error = error.or_else(|| records.iter().find_map(|(_, result)| result.as_ref().err().cloned()));
         let bytes = views.iter().map(|view| u64::from(view.size_bytes)).sum();
         let is_notable = !views.is_empty() || !acknowledged.is_empty() || error.is_some();
-        let payload = Payload::ShareFetchResponse { request: id, result: Ok(ShareFetched { acknowledged, records }) };
+        let result = Ok(ShareFetched { acknowledged, records, ends_batch });
+        let payload = Payload::ShareFetchResponse { request: id, result };
         let mut outgoing = OutgoingMessage::response(&requester.message, requester.sender, payload, is_notable);
         outgoing.batches = views;
         outgoing.error = error;

@@ -3,9 +3,9 @@
 //! Follows `SharePartition` of Kafka 4.3.1, as a pure state machine without logs or messages. An acknowledgement or
 //! release takes effect once it is written. Until then the record cannot be acquired, and a failed write rolls it back.
 //! The start offset only advances after a write, so the persisted one lags by one write.
-//! Simplified: a share partition tracks the state of each record. Kafka tracks whole batches for as long as it can.
 
 use std::collections::VecDeque;
+use std::ops::Range;
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
@@ -14,6 +14,10 @@ use protocol::record::internal::{RecordState, ShareKey, ShareState, StateBatch};
 use protocol::share::{AcknowledgeType, ArchiveReason, RecordRange, ShareEvent};
 use protocol::snapshot::InFlightRecord;
 use protocol::time::{Duration, Time};
+
+/// The longest run of equal acknowledgements that a client lists one by one among others
+/// (`MAX_RECORDS_WITH_SAME_ACKNOWLEDGE_TYPE`).
+const LISTED_RUN_MAX: usize = 10;
 
 /// Configs of the share group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,7 +40,7 @@ pub(crate) struct SharePartition {
     pub leader_epoch: u32,
     /// The share partition start offset (SPSO).
     pub(super) start_offset: u64,
-    /// The record states from the start offset through the highest offset ever acquired.
+    /// The record states from the start offset through the last batch ever acquired from.
     pub(super) records: VecDeque<InFlight>,
     next_write: u64,
 }
@@ -50,8 +54,20 @@ pub(super) struct InFlight {
     pub lock: Option<(Name, Time)>,
     /// The first offset of the range in which it was first acquired.
     pub batch: u64,
+    pub tracking: Tracking,
     /// The write that its state waits for.
     pub pending: Option<Pending>,
+}
+
+/// How Kafka keeps the state of a record's batch.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Tracking {
+    /// Not at all. An earlier leader acquired the batch but never persisted it.
+    Gap,
+    /// With one state and one lock timer.
+    PerBatch,
+    /// With a state and a lock timer for each record.
+    PerOffset,
 }
 
 /// The data needed to roll back a change that is being written.
@@ -94,9 +110,17 @@ impl InFlight {
         matches!(self.state, RecordState::Acknowledged | RecordState::Archived)
     }
 
-    /// A record that is never delivered.
-    pub(super) fn archived(batch: u64) -> InFlight {
-        InFlight { state: RecordState::Archived, delivery_count: 0, lock: None, batch, pending: None }
+    fn is_held_by(&self, member: &Name) -> bool {
+        self.lock.as_ref().is_some_and(|(owner, _)| owner == member)
+    }
+
+    fn has_expired(&self, now: Time) -> bool {
+        self.lock.as_ref().is_some_and(|(_, until)| *until <= now)
+    }
+
+    /// A record that has not been delivered.
+    pub(super) fn new(batch: u64, tracking: Tracking) -> InFlight {
+        InFlight { state: RecordState::Available, delivery_count: 0, lock: None, batch, tracking, pending: None }
     }
 }
 
@@ -112,15 +136,14 @@ impl SharePartition {
         let start_offset = state.start_offset.unwrap_or(start_offset);
         let mut records = VecDeque::new();
         for batch in &state.batches {
-            for offset in start_offset.max(batch.first_offset)..=batch.last_offset {
-                let known =
-                    |state, delivery_count, batch| InFlight { state, delivery_count, lock: None, batch, pending: None };
-                // Gaps between batches were acquired but never persisted.
-                while start_offset + (records.len() as u64) < offset {
-                    let first = start_offset + records.len() as u64;
-                    records.push_back(known(RecordState::Available, 0, first));
-                }
-                records.push_back(known(batch.state, batch.delivery_count, batch.first_offset));
+            let gap = start_offset + records.len() as u64;
+            for offset in gap..=batch.last_offset {
+                records.push_back(if offset < batch.first_offset {
+                    InFlight::new(gap, Tracking::Gap)
+                } else {
+                    let new = InFlight::new(batch.first_offset, Tracking::PerBatch);
+                    InFlight { state: batch.state, delivery_count: batch.delivery_count, ..new }
+                });
             }
         }
         let mut partition = SharePartition {
@@ -141,7 +164,7 @@ impl SharePartition {
         self.start_offset
     }
 
-    /// The offset after the last one that was ever acquired (SPEO).
+    /// The offset after the last batch that was ever acquired from (SPEO).
     pub fn end_offset(&self) -> u64 {
         self.start_offset + self.records.len() as u64
     }
@@ -179,25 +202,15 @@ impl SharePartition {
         now: Time,
     ) -> Result<ShareEffects, KafkaError> {
         let start_offset = self.start_offset;
-        let acks = acks.iter().filter(|(offset, _)| *offset >= start_offset);
-        let holds = |offset: &u64| {
-            let record = self.records.get((offset - start_offset) as usize);
-            record.is_some_and(|record| {
-                record.state == RecordState::Acquired
-                    && record.pending.is_none()
-                    && record.lock.as_ref().is_some_and(|(owner, _)| owner == member)
-            })
-        };
-        if !acks.clone().all(|(offset, ack)| holds(offset) && (rules.may_renew || *ack != AcknowledgeType::Renew)) {
-            return Err(KafkaError::protocol("INVALID_RECORD_STATE"));
+        for run in acks.chunk_by(|one, next| one.0 + 1 == next.0) {
+            self.check_and_renew(member, run, rules, now)?;
         }
+        let acks = acks.iter().filter(|(offset, _)| *offset >= start_offset);
         let mut effects = ShareEffects::default();
         let mut changed = Vec::new();
         let mut renewed = Vec::new();
         for (offset, ack) in acks {
             if *ack == AcknowledgeType::Renew {
-                let lock = &mut self.record_mut(*offset).lock;
-                lock.iter_mut().for_each(|(_, until)| *until = now + rules.lock_duration);
                 renewed.push(*offset);
             } else {
                 self.change(*offset, ChangeReason::Acknowledged(*ack), rules);
@@ -213,22 +226,81 @@ impl SharePartition {
         Ok(effects)
     }
 
+    /// Checks the acknowledgements of consecutive offsets. The locks that it renews and the batches that it splits stay
+    /// that way even if a later record fails.
+    fn check_and_renew(
+        &mut self,
+        member: &Name,
+        run: &[(u64, AcknowledgeType)],
+        rules: &ShareRules,
+        now: Time,
+    ) -> Result<(), KafkaError> {
+        let invalid = || Err(KafkaError::protocol("INVALID_RECORD_STATE"));
+        for equal in run.chunk_by(|one, next| one.1 == next.1) {
+            let (first, ack) = equal[0];
+            let end = first + equal.len() as u64;
+            let is_listed = equal.len() < run.len() && equal.len() <= LISTED_RUN_MAX;
+            let mut batch = 0..0;
+            for offset in first.max(self.start_offset)..end {
+                if offset >= self.end_offset() || !self.record(offset).is_held_by(member) {
+                    return invalid();
+                }
+                if self.record(offset).tracking == Tracking::PerBatch && !batch.contains(&offset) {
+                    batch = self.batch_of(offset);
+                    if is_listed || batch.start < first || batch.end > end {
+                        self.split(&batch);
+                    }
+                }
+                match ack {
+                    AcknowledgeType::Renew if !rules.may_renew => return invalid(),
+                    AcknowledgeType::Renew => {
+                        self.record_mut(offset).lock = Some((Rc::clone(member), now + rules.lock_duration));
+                    }
+                    _ => {}
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// The offsets of a record's batch, which may begin below the start offset.
+    pub(super) fn batch_of(&self, offset: u64) -> Range<u64> {
+        let first = self.record(offset).batch;
+        first..self.start_offset + self.records.partition_point(|record| record.batch <= first) as u64
+    }
+
+    /// `maybeInitializeOffsetStateUpdate`.
+    pub(super) fn split(&mut self, batch: &Range<u64>) {
+        for offset in batch.start.max(self.start_offset)..batch.end {
+            self.record_mut(offset).tracking = Tracking::PerOffset;
+        }
+    }
+
     /// Releases the records of a member whose session has ended.
     pub fn release(&mut self, member: &Name, rules: &ShareRules) -> ShareEffects {
-        let is_held = |record: &InFlight| {
-            record.pending.is_none() && record.lock.as_ref().is_some_and(|(owner, _)| owner == member)
-        };
-        let held = self.places(is_held);
+        let held = self.places(|record| record.is_held_by(member));
         held.iter().for_each(|offset| self.change(*offset, ChangeReason::SessionEnded, rules));
         ShareEffects { events: Vec::new(), write: self.write(&held) }
     }
 
     /// Expires locks. This takes effect without waiting for the write.
     pub fn expire(&mut self, rules: &ShareRules, now: Time) -> ShareEffects {
-        let is_late = |record: &InFlight| {
-            record.pending.is_none() && record.lock.as_ref().is_some_and(|(_, until)| *until <= now)
+        self.expire_below(self.end_offset(), rules, now)
+    }
+
+    /// Expires locks up to the first timer that makes a record available.
+    pub fn expire_first(&mut self, rules: &ShareRules, now: Time) -> ShareEffects {
+        let is_freed = |record: &InFlight| record.has_expired(now) && record.delivery_count < rules.delivery_limit;
+        let end = match self.records.iter().position(is_freed).map(|place| self.start_offset + place as u64) {
+            Some(offset) if self.record(offset).tracking == Tracking::PerOffset => offset + 1,
+            Some(offset) => self.batch_of(offset).end,
+            None => self.end_offset(),
         };
-        let late = self.places(is_late);
+        self.expire_below(end, rules, now)
+    }
+
+    fn expire_below(&mut self, end: u64, rules: &ShareRules, now: Time) -> ShareEffects {
+        let late: Vec<u64> = (self.start_offset..end).filter(|offset| self.record(*offset).has_expired(now)).collect();
         late.iter().for_each(|offset| self.change(*offset, ChangeReason::LockExpired, rules));
         let write = self.write(&late);
         let events = write.as_ref().map_or_else(Vec::new, |write| self.settle(write.id, true));
@@ -260,6 +332,10 @@ impl SharePartition {
         }
         events.extend(self.moved_from(before));
         events
+    }
+
+    pub(super) fn record(&self, offset: u64) -> &InFlight {
+        &self.records[(offset - self.start_offset) as usize]
     }
 
     pub(super) fn record_mut(&mut self, offset: u64) -> &mut InFlight {
@@ -298,7 +374,7 @@ impl SharePartition {
         let id = self.next_write;
         self.next_write += 1;
         let states = offsets.iter().map(|offset| {
-            let record = &self.records[(offset - self.start_offset) as usize];
+            let record = self.record(*offset);
             (*offset, (record.state, record.delivery_count))
         });
         let batch = |((first_offset, last_offset), (state, delivery_count))| StateBatch {

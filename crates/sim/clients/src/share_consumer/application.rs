@@ -13,6 +13,7 @@ use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 
 use super::ShareConsumer;
+use super::acknowledgements::Carrier;
 use crate::share_consumer::plan::ShareConsumerPlan;
 
 #[derive(Clone, Debug)]
@@ -175,7 +176,7 @@ impl ShareConsumer {
     /// Sends the renewal immediately with any other acknowledgements, and schedules the next one.
     fn queue_renewal(&mut self, work: &Work, is_acknowledged: bool) {
         if is_acknowledged {
-            self.queue_acknowledgements();
+            self.queue_acknowledgements(Carrier::Acknowledge);
         }
         let after = self.application.rules.renew_after;
         if let Some(own) = &mut self.application.work {

@@ -1,7 +1,9 @@
 //! Share sessions: the fetches and acknowledgements for each leader.
 //!
 //! Follows `ShareConsumeRequestManager` and `ShareSessionHandler` of Kafka 4.3.1. Each broker has one request in flight
-//! at a time, and acknowledgements are piggybacked on the next fetch if there is one.
+//! at a time, so a commit waits for a pending fetch.
+//! Simplified: with `share.acquire.mode=record_limit`, a share consumer fetches from all leaders at once. Kafka's client
+//! asks one leader at a time.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -10,17 +12,20 @@ use protocol::error::KafkaError;
 use protocol::event::{Api, RefreshReason};
 use protocol::ids::TopicPartition;
 use protocol::message::{Acknowledgements, PartitionResults, Payload, ShareAcknowledge, ShareFetch, ShareFetched};
-use protocol::share::{AcknowledgeType, AcknowledgementResult, ShareEvent};
-use protocol::sorting;
-use protocol::time::Time;
+use protocol::share::AcknowledgeType;
+use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 
-use super::{RETRY, ShareConsumer};
+use super::acknowledgements::{Queued, disconnected, not_leader};
+use super::{Buffered, RETRY, ShareConsumer};
 use crate::connections::REQUEST_TIMEOUT;
 
 /// The epoch that ends a session.
 const FINAL_EPOCH: i32 = -1;
+
+/// The shortest pause before a fetch is expired again, in case it had not reached the leader the first time.
+const EXPIRY_RETRY_MIN: Duration = Duration::from_millis(100);
 
 /// The session with one broker.
 #[derive(Clone, Debug, Default)]
@@ -29,8 +34,14 @@ pub(super) struct Session {
     epoch: i32,
     /// The request in flight.
     sent: Option<Sent>,
-    /// The acknowledgements that have not been sent.
-    waiting: BTreeMap<TopicPartition, BTreeMap<u64, AcknowledgeType>>,
+    /// The partitions of the latest fetch. A commit can only acknowledge these.
+    partitions: Vec<TopicPartition>,
+    /// The partitions committed since then, which the next fetch includes even if they have been revoked.
+    committed: Vec<TopicPartition>,
+    /// The acknowledgements that wait for the next ShareFetch.
+    pub for_fetch: Queued,
+    /// The acknowledgements that wait for a ShareAcknowledge.
+    pub for_acknowledge: Queued,
 }
 
 #[derive(Clone, Debug)]
@@ -43,6 +54,29 @@ struct Sent {
     deadline: Option<Time>,
     /// The network may have dropped the request or its response, so the deadline stays.
     may_be_lost: bool,
+    since: Time,
+    /// When a fetch that the member would not repeat stops waiting.
+    expires: Option<Time>,
+}
+
+impl Sent {
+    fn new(request: u64, acknowledgements: Vec<(TopicPartition, Acknowledgements)>, now: Time) -> Sent {
+        Sent {
+            request,
+            is_fetch: false,
+            is_final: false,
+            acknowledgements,
+            deadline: Some(now + REQUEST_TIMEOUT),
+            may_be_lost: false,
+            since: now,
+            expires: None,
+        }
+    }
+
+    /// Whether the leader keeps it until there are records. A fetch with acknowledgements expires by itself.
+    fn is_repeated(&self) -> bool {
+        self.is_fetch && self.acknowledgements.is_empty()
+    }
 }
 
 impl Session {
@@ -72,130 +106,144 @@ impl Session {
         }
     }
 
-    fn take_waiting(&mut self) -> Vec<(TopicPartition, Acknowledgements)> {
-        let waiting = std::mem::take(&mut self.waiting);
-        waiting.into_iter().map(|(partition, ack)| (partition, ack.into_iter().collect())).collect()
+    pub fn next_wake(&self) -> Option<Time> {
+        let sent = self.sent.as_ref()?;
+        sent.expires.into_iter().chain(sent.deadline).min()
+    }
+
+    fn is_committing(&self) -> bool {
+        !self.for_acknowledge.is_empty() || self.sent.as_ref().is_some_and(|sent| !sent.is_fetch)
+    }
+
+    /// Ends a waiting fetch with its current wait, unless the member would send the same one again.
+    fn review_fetch(&mut self, broker: u32, wanted: &[TopicPartition], wait_max: Duration, outbox: &mut Outbox) {
+        let Some(sent) = self.sent.as_mut().filter(|sent| sent.is_repeated()) else { return };
+        let now = outbox.now();
+        if self.partitions == wanted && self.for_fetch.is_empty() {
+            sent.expires = None;
+            return;
+        }
+        let expires = sent.expires.get_or_insert(ShareFetch::wait_end(sent.since, wait_max, now));
+        if *expires <= now {
+            outbox.wake(outbox.broker_target(broker), now, Timer::ShareFetchExpired { request: sent.request });
+            *expires = now + wait_max.max(EXPIRY_RETRY_MIN);
+        }
     }
 }
 
 impl ShareConsumer {
-    /// Queues the application's acknowledgements for the next requests.
-    pub(super) fn queue_acknowledgements(&mut self) -> Vec<(TopicPartition, u64)> {
-        let mut handed = Vec::new();
-        for held in self.held.iter_mut().filter(|held| !held.is_sent) {
-            let Some(ack) = held.ack else { continue };
-            held.is_sent = true;
-            let session = self.sessions.entry(held.broker).or_default();
-            let partition = &held.record.partition;
-            session.waiting.entry(partition.clone()).or_default().insert(held.record.offset, ack);
-            handed.push((partition.clone(), held.record.offset));
-        }
-        handed
-    }
-
-    /// Sends acknowledgements, and fetches if the application is polling and the buffer is empty.
+    /// Sends commits first, and fetches once they have all returned.
     pub(super) fn send_requests(&mut self, outbox: &mut Outbox) {
         if self.is_closed {
             return;
         }
-        let now = outbox.now();
-        let mut wanted: BTreeMap<u32, Vec<TopicPartition>> = BTreeMap::new();
-        if self.is_polling() && self.buffer.is_empty() {
-            let mut is_leaderless = false;
-            for partition in &self.assigned {
-                match self.metadata.leader(&partition.topic, partition.partition) {
-                    Some(leader) if self.not_before.get(partition).is_none_or(|(at, _)| *at <= now) => {
-                        wanted.entry(leader).or_default().push(partition.clone());
-                    }
-                    Some(_) => {}
-                    None => is_leaderless = true,
-                }
-            }
-            if is_leaderless {
-                self.metadata.request(RefreshReason::Error);
-            }
+        let is_final = self.is_ending_sessions();
+        let has_request = |(_, session): &(&u32, &Session)| is_final || !session.for_acknowledge.is_empty();
+        for broker in self.sessions.iter().filter(has_request).map(|(broker, _)| *broker).collect::<Vec<_>>() {
+            self.send_acknowledgements(broker, is_final, outbox);
         }
-        let saying = self.sessions.iter().filter(|(_, session)| !session.waiting.is_empty()).map(|(broker, _)| *broker);
-        let brokers = sorting::set(wanted.keys().copied().chain(saying));
-        for broker in brokers {
-            let session = self.sessions.entry(broker).or_default();
-            if session.sent.is_some() || !self.connections.may_send(broker, now) {
-                continue;
-            }
-            // Records cannot be acknowledged without an open session.
-            if session.epoch == 0 && !session.waiting.is_empty() {
-                let lost = session.take_waiting();
-                self.settle_all(lost, &KafkaError::protocol("SHARE_SESSION_NOT_FOUND"), outbox);
-            }
-            match wanted.remove(&broker) {
-                Some(partitions) => self.send_fetch(broker, partitions, outbox),
-                None => self.send_acknowledgements(broker, false, outbox),
-            }
+        let fetches = self.wants_records && !self.sessions.values().any(Session::is_committing);
+        let wanted = if fetches { self.partitions_by_leader(outbox.now()) } else { BTreeMap::new() };
+        for (broker, partitions) in &wanted {
+            self.send_fetch(*broker, partitions, outbox);
+        }
+        let wait_max = self.plan.member.settings.limits.wait_max;
+        for (broker, session) in &mut self.sessions {
+            session.review_fetch(*broker, wanted.get(broker).map_or(&[], Vec::as_slice), wait_max, outbox);
         }
     }
 
-    fn send_fetch(&mut self, broker: u32, partitions: Vec<TopicPartition>, outbox: &mut Outbox) {
-        let settings = &self.plan.member.settings;
+    /// The partitions to fetch from each broker. A broker that only gets acknowledgements has none.
+    fn partitions_by_leader(&mut self, now: Time) -> BTreeMap<u32, Vec<TopicPartition>> {
+        let mut wanted: BTreeMap<u32, Vec<TopicPartition>> = BTreeMap::new();
+        for partition in &self.assigned {
+            match self.metadata.leader(&partition.topic, partition.partition) {
+                Some(leader) if self.not_before.get(partition).is_none_or(|(at, _)| *at <= now) => {
+                    wanted.entry(leader).or_default().push(partition.clone());
+                }
+                Some(_) => {}
+                None => self.metadata.request(RefreshReason::Error),
+            }
+        }
+        for (broker, _) in self.sessions.iter().filter(|(_, session)| !session.for_fetch.is_empty()) {
+            wanted.entry(*broker).or_default();
+        }
+        wanted
+    }
+
+    fn send_fetch(&mut self, broker: u32, wanted: &[TopicPartition], outbox: &mut Outbox) {
         let session = self.sessions.entry(broker).or_default();
-        let acknowledgements = session.take_waiting();
+        if session.sent.is_some() || !self.connections.may_send(broker, outbox.now()) {
+            return;
+        }
+        let (epoch, queued) = (session.epoch, session.for_fetch.take());
+        let acknowledgements = self.keep_sendable(broker, queued, &|_| epoch > 0, outbox);
+        if wanted.is_empty() && acknowledgements.is_empty() {
+            return;
+        }
+        let session = self.sessions.entry(broker).or_default();
+        session.partitions = wanted.to_vec();
+        session.partitions.extend(session.committed.drain(..).filter(|partition| !wanted.contains(partition)));
+        let renews = acknowledgements.iter().flat_map(|(_, acks)| acks).any(|(_, ack)| *ack == AcknowledgeType::Renew);
+        let settings = &self.plan.member.settings;
         let requested = ShareFetch {
             group: settings.member.group.clone().unwrap_or_default(),
             member: Rc::clone(self.member.id()),
-            epoch: session.epoch,
-            partitions,
+            epoch,
+            partitions: session.partitions.clone(),
             acknowledgements: acknowledgements.clone(),
-            records_max: settings.records_max,
+            records_max: if renews { 0 } else { settings.records_max },
             is_limited: self.plan.is_limited,
             wait_max: settings.limits.wait_max,
             sender: self.target(),
         };
         let request = self.send(Api::ShareFetch, broker, Payload::ShareFetch(requested), outbox);
-        let deadline = self.silent.contains(&broker).then(|| outbox.now() + REQUEST_TIMEOUT);
-        let sent = Sent { request, is_fetch: true, is_final: false, acknowledgements, deadline, may_be_lost: false };
-        self.sessions.entry(broker).or_default().sent = Some(sent);
+        let sent = Sent::new(request, acknowledgements, outbox.now());
+        let deadline = sent.deadline.filter(|_| self.silent.contains(&broker));
+        self.sessions.entry(broker).or_default().sent = Some(Sent { is_fetch: true, deadline, ..sent });
     }
 
+    /// Sends a ShareAcknowledge if the session is free. A final one ends the session, which releases its records.
     fn send_acknowledgements(&mut self, broker: u32, is_final: bool, outbox: &mut Outbox) {
-        let session = self.sessions.entry(broker).or_default();
-        if session.waiting.is_empty() && !is_final {
+        let Some(session) = self.sessions.get_mut(&broker).filter(|session| session.sent.is_none()) else { return };
+        if is_final {
+            session.for_acknowledge.append(&mut session.for_fetch);
+        }
+        let (epoch, partitions, queued) = (session.epoch, session.partitions.clone(), session.for_acknowledge.take());
+        let is_in_session = |partition: &TopicPartition| epoch > 0 && (is_final || partitions.contains(partition));
+        let acknowledgements = self.keep_sendable(broker, queued, &is_in_session, outbox);
+        if is_final && epoch == 0 {
+            self.sessions.remove(&broker);
             return;
         }
-        let acknowledgements = session.take_waiting();
+        if acknowledgements.is_empty() && !is_final {
+            return;
+        }
         let requested = ShareAcknowledge {
             group: self.plan.member.settings.member.group.clone().unwrap_or_default(),
             member: Rc::clone(self.member.id()),
-            epoch: if is_final { FINAL_EPOCH } else { session.epoch },
+            epoch: if is_final { FINAL_EPOCH } else { epoch },
             acknowledgements: acknowledgements.clone(),
             sender: self.target(),
         };
         let request = self.send(Api::ShareAcknowledge, broker, Payload::ShareAcknowledge(requested), outbox);
-        let deadline = Some(outbox.now() + REQUEST_TIMEOUT);
-        let sent = Sent { request, is_fetch: false, is_final, acknowledgements, deadline, may_be_lost: false };
-        self.sessions.entry(broker).or_default().sent = Some(sent);
-    }
-
-    /// Closes all sessions, which releases their records. Does not wait for a pending fetch.
-    pub(super) fn end_sessions(&mut self, outbox: &mut Outbox) {
-        let open = self.sessions.iter().filter(|(_, session)| session.epoch > 0 || session.sent.is_some());
-        let open: Vec<u32> = open.map(|(broker, _)| *broker).collect();
-        self.sessions.retain(|broker, _| open.contains(broker));
-        for broker in open {
-            let is_reachable = self.connections.may_send(broker, outbox.now());
-            let before = self.sessions.get_mut(&broker).and_then(|session| session.sent.take());
-            if let Some(before) = before.filter(|before| !before.acknowledgements.is_empty()) {
-                // Their response will be ignored.
-                self.settle_all(before.acknowledgements, &disconnected(), outbox);
-            }
-            if is_reachable {
-                self.send_acknowledgements(broker, true, outbox);
+        let session = self.sessions.entry(broker).or_default();
+        for (partition, _) in &acknowledgements {
+            if !session.committed.contains(partition) {
+                session.committed.push(partition.clone());
             }
         }
-        self.buffer.clear();
+        session.sent = Some(Sent { is_final, ..Sent::new(request, acknowledgements, outbox.now()) });
     }
 
-    /// Whether all sessions have ended.
-    pub(super) fn have_sessions_ended(&self) -> bool {
-        self.sessions.values().all(|session| session.sent.is_none())
+    /// Lets the pending fetches expire, because a frozen process does not repeat them.
+    pub(super) fn abandon_fetches(&self, outbox: &mut Outbox) {
+        for (broker, session) in &self.sessions {
+            if let Some(sent) = session.sent.as_ref().filter(|sent| sent.is_repeated()) {
+                let end = ShareFetch::wait_end(sent.since, self.plan.member.settings.limits.wait_max, outbox.now());
+                outbox.wake(outbox.broker_target(*broker), end, Timer::ShareFetchExpired { request: sent.request });
+            }
+        }
     }
 
     /// Completes a request and returns it with its broker.
@@ -220,11 +268,15 @@ impl ShareConsumer {
         };
         self.count_epoch(broker);
         self.settle(sent.acknowledgements, &fetched.acknowledged, outbox);
+        let mut ends_batch = fetched.ends_batch.iter();
         for (partition, records) in &fetched.records {
             match records {
                 Ok(records) => {
                     self.not_before.remove(partition);
-                    self.buffer.extend(records.iter().map(|record| (broker, record.clone())));
+                    self.wants_records &= records.is_empty();
+                    for (record, &ends_batch) in records.iter().zip(&mut ends_batch) {
+                        self.buffer.push_back(Buffered { broker, record: record.clone(), ends_batch });
+                    }
                 }
                 Err(_) => {
                     let failures = self.not_before.get(partition).map_or(0, |(_, failures)| *failures);
@@ -244,7 +296,8 @@ impl ShareConsumer {
     ) {
         let Some((broker, sent)) = self.responded(request) else { return };
         match result {
-            Err(error) => self.session_failed(broker, sent.acknowledgements, error, outbox),
+            // Kafka's client retries, and then finds that it has no session.
+            Err(_) => self.session_failed(broker, sent.acknowledgements, &not_leader(), outbox),
             Ok(results) => {
                 if sent.is_final {
                     self.sessions.remove(&broker);
@@ -279,71 +332,9 @@ impl ShareConsumer {
     /// applied.
     pub(super) fn lose_session(&mut self, broker: u32, outbox: &mut Outbox) {
         let Some(mut session) = self.sessions.remove(&broker) else { return };
-        let mut lost = session.take_waiting();
-        lost.extend(session.sent.into_iter().flat_map(|sent| sent.acknowledgements));
+        session.for_acknowledge.append(&mut session.for_fetch);
+        self.settle_all(session.for_acknowledge.take(), &not_leader(), outbox);
+        let lost = session.sent.map(|sent| sent.acknowledgements).unwrap_or_default();
         self.settle_all(lost, &disconnected(), outbox);
     }
-
-    fn settle_all(&mut self, ack: Vec<(TopicPartition, Acknowledgements)>, error: &KafkaError, outbox: &mut Outbox) {
-        let results: PartitionResults =
-            ack.iter().map(|(partition, _)| (partition.clone(), Err(error.clone()))).collect();
-        self.settle(ack, &results, outbox);
-    }
-
-    /// Applies the results of acknowledgements.
-    fn settle(
-        &mut self,
-        ack: Vec<(TopicPartition, Acknowledgements)>,
-        results: &PartitionResults,
-        outbox: &mut Outbox,
-    ) {
-        let mut reported = Vec::new();
-        for (partition, ack) in ack {
-            let result = results.iter().find(|(other, _)| *other == partition).map(|(_, result)| result.clone());
-            let error = result.unwrap_or_else(|| Err(disconnected())).err();
-            for (offset, ack) in &ack {
-                self.settle_one(&partition, *offset, *ack, error.is_none());
-            }
-            let offsets: Vec<u64> = ack.into_iter().map(|(offset, _)| offset).collect();
-            self.note_result(&partition, &offsets, error.as_ref());
-            reported.push(AcknowledgementResult { partition, offsets, error });
-        }
-        if !reported.is_empty() {
-            let consumer = Rc::clone(self.name());
-            self.emit(ShareEvent::AcknowledgementsReturned { consumer, results: reported }, outbox);
-        }
-    }
-
-    fn settle_one(&mut self, partition: &TopicPartition, offset: u64, ack: AcknowledgeType, is_taken: bool) {
-        let place = self.held.iter().position(|held| held.is_sent && held.is_at(partition, offset));
-        let Some(place) = place else { return };
-        if ack == AcknowledgeType::Renew && is_taken {
-            let held = &mut self.held[place];
-            (held.ack, held.is_sent, held.is_renewed) = (None, false, true);
-            return;
-        }
-        self.held.remove(place);
-        let kind = match ack {
-            AcknowledgeType::Accept => 0,
-            AcknowledgeType::Release => 1,
-            AcknowledgeType::Reject => 2,
-            AcknowledgeType::Renew => return,
-        };
-        self.acknowledged_counts[kind] += u64::from(is_taken);
-    }
-
-    /// Lets pending fetches time out at the broker, because the application is no longer in `poll`.
-    pub(super) fn poll_returned(&mut self, outbox: &mut Outbox) {
-        for (broker, session) in &self.sessions {
-            if let Some(sent) = session.sent.as_ref().filter(|sent| sent.is_fetch) {
-                let target = outbox.broker_target(*broker);
-                outbox.wake(target, outbox.now(), Timer::SharePollEnded { request: sent.request });
-            }
-        }
-    }
-}
-
-/// The error for a response that never arrives.
-fn disconnected() -> KafkaError {
-    KafkaError::new("NETWORK_EXCEPTION", "DisconnectException", "")
 }

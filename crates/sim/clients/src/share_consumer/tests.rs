@@ -93,9 +93,10 @@ impl Brokers {
                 }
                 let record =
                     |offset| DeliveredRecord { partition: partition(), offset, delivery_count: 1, record: None };
-                let records = self.fetches.remove(0).into_iter().map(record).collect();
+                let records: Vec<_> = self.fetches.remove(0).into_iter().map(record).collect();
+                let ends_batch = vec![true; records.len()];
                 let acknowledged = taken(&fetch.acknowledgements);
-                let result = Ok(ShareFetched { acknowledged, records: vec![(partition(), Ok(records))] });
+                let result = Ok(ShareFetched { acknowledged, records: vec![(partition(), Ok(records))], ends_batch });
                 Payload::ShareFetchResponse { request, result }
             }
             Payload::ShareAcknowledge(received) => {
@@ -197,7 +198,7 @@ fn a_session_that_the_broker_does_not_know_is_opened_anew() {
         EventKind::Share(ShareEvent::AcknowledgementsReturned { results, .. }) => results[0].error.clone(),
         _ => None,
     });
-    assert_eq!(results.map(|error| error.error).collect::<Vec<_>>(), ["SHARE_SESSION_NOT_FOUND"]);
+    assert_eq!(results.map(|error| error.error).collect::<Vec<_>>(), ["NOT_LEADER_OR_FOLLOWER"]);
     call(&mut harness, &mut brokers, poll(), 4, 4_500);
     assert_eq!(brokers.received.last().map(String::as_str), Some("fetch 0"));
 }

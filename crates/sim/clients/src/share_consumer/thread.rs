@@ -16,7 +16,8 @@ use protocol::sorting;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 
-use super::{Held, ShareCall, ShareConsumer};
+use super::acknowledgements::Carrier;
+use super::{Buffered, Held, ShareCall, ShareConsumer};
 use crate::consumer_call::Membership;
 
 /// `KafkaShareConsumer.close()` waits that long at most (`DEFAULT_CLOSE_TIMEOUT_MS`).
@@ -31,6 +32,8 @@ pub(super) enum Frame {
     Poll {
         deadline: Option<Time>,
         command: Option<u64>,
+        /// It waits for a renewal, whose result the user thread only reads when the call has timed out.
+        is_blocked: bool,
     },
     Commit {
         left: BTreeSet<(TopicPartition, u64)>,
@@ -67,6 +70,18 @@ impl ShareConsumer {
         matches!(self.frame, Some(Frame::Poll { .. })) && self.process == ClientProcess::Running
     }
 
+    /// Whether `commitSync` has all its results, or `close` has ended all sessions.
+    pub(super) fn is_call_complete(&self) -> bool {
+        match &self.frame {
+            Some(Frame::Commit { left, .. }) => left.is_empty(),
+            _ => self.is_ending_sessions() && self.sessions.is_empty(),
+        }
+    }
+
+    pub(super) fn is_ending_sessions(&self) -> bool {
+        matches!(self.frame, Some(Frame::Leave { is_leaving: false, .. }))
+    }
+
     /// Runs the user thread until it waits for something.
     pub(super) fn advance(&mut self, outbox: &mut Outbox) {
         while let Progress::Continues = self.turn(outbox) {}
@@ -74,7 +89,9 @@ impl ShareConsumer {
 
     fn turn(&mut self, outbox: &mut Outbox) -> Progress {
         match self.frame.clone() {
-            Some(Frame::Poll { deadline, command }) => self.resume_poll_call(deadline, command, outbox),
+            Some(Frame::Poll { deadline, command, is_blocked }) => {
+                self.resume_poll_call(deadline, command, is_blocked, outbox)
+            }
             Some(Frame::Commit { left, results, deadline, command }) => {
                 if !left.is_empty() && deadline > outbox.now() {
                     return Progress::Waits;
@@ -137,7 +154,7 @@ impl ShareConsumer {
             ShareCall::CommitSync => self.commit(Some(command), outbox),
             ShareCall::CommitAsync => {
                 self.accept_implicitly(outbox);
-                self.queue_acknowledgements();
+                self.queue_acknowledgements(Carrier::Acknowledge);
                 outbox.finish(command, Ok(None));
             }
             ShareCall::Close => self.leave(true, Some(command), outbox),
@@ -173,29 +190,42 @@ impl ShareConsumer {
         if self.plan.is_explicit && self.held.iter().any(is_open) {
             return Err(illegal_state("All records must be acknowledged in explicit acknowledgement mode."));
         }
-        self.queue_acknowledgements();
-        self.frame = Some(Frame::Poll { deadline, command });
+        let is_renewing = self.held.iter().any(|held| held.ack == Some(AcknowledgeType::Renew));
+        let has_renewed = self.held.iter().any(|held| held.is_renewed);
+        let fetches = is_renewing || (!has_renewed && self.buffer.is_empty());
+        self.wants_records |= fetches;
+        self.queue_acknowledgements(if fetches { Carrier::Fetch } else { Carrier::Acknowledge });
+        let is_blocked = is_renewing && !has_renewed && deadline.is_some();
+        self.frame = Some(Frame::Poll { deadline, command, is_blocked });
         self.poll_membership(outbox);
         Ok(())
     }
 
-    fn resume_poll_call(&mut self, deadline: Option<Time>, command: Option<u64>, outbox: &mut Outbox) -> Progress {
+    pub(super) fn end_poll(&mut self, now: Time) {
+        self.frame = None;
+        self.polled = now;
+    }
+
+    fn resume_poll_call(
+        &mut self,
+        deadline: Option<Time>,
+        command: Option<u64>,
+        is_blocked: bool,
+        outbox: &mut Outbox,
+    ) -> Progress {
         if let Some(error) = self.failures.pop_front() {
-            self.frame = None;
-            self.poll_returned(outbox);
+            self.end_poll(outbox.now());
             self.throw_from_poll(error, command, outbox);
             return Progress::Continues;
         }
-        let renewed: Vec<DeliveredRecord> = self.take_renewed();
-        let records = if renewed.is_empty() { self.take_fetched(outbox) } else { renewed };
+        let records = if is_blocked { Vec::new() } else { self.collect(outbox) };
         let is_over = deadline.is_some_and(|deadline| deadline <= outbox.now());
         // A command can interrupt the application's own poll loop.
         let is_interrupted = command.is_none() && !self.calls.is_empty();
         if records.is_empty() && !is_over && !is_interrupted {
             return Progress::Waits;
         }
-        self.frame = None;
-        self.poll_returned(outbox);
+        self.end_poll(outbox.now());
         if !records.is_empty() {
             self.application.take_in(&records);
             let (consumer, records) = (Rc::clone(self.name()), records.clone());
@@ -223,6 +253,11 @@ impl ShareConsumer {
     }
 
     /// Records whose locks were renewed are returned again, and nothing else with them (KIP-1222).
+    fn collect(&mut self, outbox: &Outbox) -> Vec<DeliveredRecord> {
+        let renewed = self.take_renewed();
+        if renewed.is_empty() { self.take_fetched(outbox) } else { renewed }
+    }
+
     fn take_renewed(&mut self) -> Vec<DeliveredRecord> {
         let renewed = self.held.iter_mut().filter(|held| held.is_renewed && !held.is_sent && held.ack.is_none());
         let take = |held: &mut Held| {
@@ -233,17 +268,12 @@ impl ShareConsumer {
     }
 
     /// Takes `max.poll.records` buffered records, plus the remainder of the last batch.
-    /// Simplified: a share consumer treats consecutive records of a partition as one batch. Kafka's client uses the
-    /// batch boundaries in the log.
     fn take_fetched(&mut self, outbox: &Outbox) -> Vec<DeliveredRecord> {
-        let is_border = |place: &usize| {
-            let (last, next) = (&self.buffer[place - 1].1, &self.buffer[*place].1);
-            last.partition != next.partition || last.offset + 1 != next.offset
-        };
         let mut beyond = self.plan.member.settings.records_max as usize..self.buffer.len();
-        let count = beyond.find(is_border).unwrap_or(self.buffer.len());
-        let mut records = Vec::with_capacity(count);
-        for (broker, record) in self.buffer.drain(..count) {
+        let count = beyond.find(|place| self.buffer[place - 1].ends_batch).unwrap_or(self.buffer.len());
+        let mut records: Vec<DeliveredRecord> = Vec::with_capacity(count);
+        let held_before = self.held.len();
+        for Buffered { broker, record, .. } in self.buffer.drain(..count) {
             if let Some(content) = &record.record {
                 self.recent.push_back(ReadRecord {
                     topic: Rc::clone(&record.partition.topic),
@@ -253,8 +283,15 @@ impl ShareConsumer {
                     record: Rc::clone(content),
                 });
             }
-            records.push(record.clone());
-            self.held.push(Held { broker, record, ack: None, is_sent: false, is_renewed: false });
+            // The records of several responses are merged by offset, and the later of two deliveries counts.
+            let place = place_among(&records, &record);
+            if self.held.get(held_before + place).is_some_and(|held| held.is_at(&record.partition, record.offset)) {
+                records.remove(place);
+                self.held.remove(held_before + place);
+            }
+            records.insert(place, record.clone());
+            self.held
+                .insert(held_before + place, Held { broker, record, ack: None, is_sent: false, is_renewed: false });
         }
         self.read_count += records.len() as u64;
         let surplus = self.recent.len().saturating_sub(RECENT_MAX);
@@ -316,7 +353,7 @@ impl ShareConsumer {
     /// `commitSync` waits for the results of all acknowledgements.
     pub(super) fn commit(&mut self, command: Option<u64>, outbox: &mut Outbox) {
         self.accept_implicitly(outbox);
-        let left = sorting::set(self.queue_acknowledgements());
+        let left = sorting::set(self.queue_acknowledgements(Carrier::Acknowledge));
         let deadline = outbox.now() + self.plan.member.settings.member.api_timeout;
         self.frame = Some(Frame::Commit { left, results: Vec::new(), deadline, command });
     }
@@ -357,8 +394,8 @@ impl ShareConsumer {
 
     /// `close` or `unsubscribe`: sends the acknowledgements, closes the sessions and leaves the group.
     pub(super) fn leave(&mut self, is_close: bool, command: Option<u64>, outbox: &mut Outbox) {
-        self.queue_acknowledgements();
-        self.end_sessions(outbox);
+        self.queue_acknowledgements(Carrier::Acknowledge);
+        self.wants_records = false;
         self.application.stop();
         let deadline = outbox.now() + CLOSE_TIMEOUT;
         self.frame = Some(Frame::Leave { is_close, is_leaving: false, deadline, command });
@@ -374,7 +411,7 @@ impl ShareConsumer {
     ) -> Progress {
         let is_late = deadline <= outbox.now();
         if !is_leaving {
-            if !self.have_sessions_ended() && !is_late {
+            if !self.sessions.is_empty() && !is_late {
                 return Progress::Waits;
             }
             self.frame = Some(Frame::Leave { is_close, is_leaving: true, deadline, command });
@@ -390,6 +427,8 @@ impl ShareConsumer {
             return Progress::Waits;
         }
         self.frame = None;
+        self.sessions.clear();
+        self.buffer.clear();
         self.held.clear();
         self.topics.clear();
         if is_close {
@@ -402,6 +441,12 @@ impl ShareConsumer {
         }
         Progress::Continues
     }
+}
+
+/// Where a record goes so that the offsets of its partition stay in order.
+fn place_among(records: &[DeliveredRecord], new: &DeliveredRecord) -> usize {
+    let same = records.iter().enumerate().rev().filter(|(_, other)| other.partition == new.partition);
+    same.take_while(|(_, other)| other.offset >= new.offset).last().map_or(records.len(), |(place, _)| place)
 }
 
 fn illegal_state(text: &str) -> KafkaError {

@@ -11,7 +11,7 @@ use crate::error::KafkaError;
 use crate::ids::{Name, Target, TopicPartition};
 use crate::record::internal::{ShareKey, ShareState};
 use crate::share::{AcknowledgeType, DeliveredRecord};
-use crate::time::Duration;
+use crate::time::{Duration, Time};
 
 /// ShareGroupHeartbeat. Fields that are unchanged since the last request are `None`.
 #[derive(Clone, Debug)]
@@ -37,7 +37,7 @@ pub struct ShareFetch {
     pub epoch: i32,
     pub partitions: Vec<TopicPartition>,
     pub acknowledgements: Vec<(TopicPartition, Acknowledgements)>,
-    /// `max.poll.records`. The broker may exceed it to return whole batches.
+    /// `max.poll.records`. The broker may exceed it to return whole batches. With 0, the request only acknowledges.
     pub records_max: u32,
     /// `share.acquire.mode=RECORD_LIMIT`: `records_max` is a strict limit.
     pub is_limited: bool,
@@ -46,11 +46,21 @@ pub struct ShareFetch {
     pub sender: Target,
 }
 
+impl ShareFetch {
+    /// When the wait that is running at `now` ends, for a fetch that has been repeated every `wait_max` from `since`.
+    pub fn wait_end(since: Time, wait_max: Duration, now: Time) -> Time {
+        let wait = wait_max.max(Duration::from_millis(1)).0;
+        since + Duration(now.since(since).0.div_ceil(wait).max(1) * wait)
+    }
+}
+
 /// The body of a ShareFetch response: the acquired records and the results of the acknowledgements.
 #[derive(Clone, Debug, Default)]
 pub struct ShareFetched {
     pub acknowledged: PartitionResults,
     pub records: Vec<(TopicPartition, Result<Vec<DeliveredRecord>, KafkaError>)>,
+    /// For each of those records in turn, whether it is the last one from its batch in the log.
+    pub ends_batch: Vec<bool>,
 }
 
 #[derive(Clone, Debug)]
