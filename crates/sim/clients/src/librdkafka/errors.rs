@@ -20,6 +20,7 @@ const ERRORS: &[(i32, &str, &str, &str)] = &[
     (-172, "_STATE", "Local: Erroneous state", ""),
     (-170, "_NOT_IMPLEMENTED", "Local: Not implemented", ""),
     (-168, "_NO_OFFSET", "Local: No offset stored", ""),
+    (-153, "_RETRY", "Local: Retry operation", ""),
     (-152, "_PURGE_QUEUE", "Local: Purged in queue", ""),
     (-151, "_PURGE_INFLIGHT", "Local: Purged in flight", ""),
     (-150, "_FATAL", "Local: Fatal error", ""),
@@ -30,6 +31,7 @@ const ERRORS: &[(i32, &str, &str, &str)] = &[
     (-140, "_AUTO_OFFSET_RESET", "Local: No offset to automatically reset to", ""),
     (-139, "_LOG_TRUNCATION", "Local: Partition log truncation detected", ""),
     (-138, "_INVALID_DIFFERENT_RECORD", "Local: an invalid record in the same batch caused the failure of this message too", ""),
+    (-137, "_DESTROY_BROKER", "Local: Broker handle destroyed without termination", ""),
     (-144, "_FENCED", "Local: This instance has been fenced by a newer instance", ""),
     (-1, "UNKNOWN", "Unknown broker error", "UNKNOWN_SERVER_ERROR"),
     (1, "OFFSET_OUT_OF_RANGE", "Broker: Offset out of range", ""),
@@ -80,7 +82,7 @@ const ERRORS: &[(i32, &str, &str, &str)] = &[
     (111, "UNRELEASED_INSTANCE_ID", "Broker: The instance ID is still used by another member in the consumer group", ""),
     (112, "UNSUPPORTED_ASSIGNOR", "Broker: The assignor or its version range is not supported by the consumer group", ""),
     (113, "STALE_MEMBER_EPOCH", "Broker: The member epoch is stale", ""),
-    (120, "TRANSACTION_ABORTABLE", "Broker: The server encountered an error with the transaction. The client can abort the transaction to continue using this transactional ID", ""),
+    (120, "TRANSACTION_ABORTABLE", "Broker: The server encountered an error with the transaction", ""),
 ];
 
 /// librdkafka's code for an error name. Local errors are negative.

@@ -138,7 +138,6 @@ impl Librdkafka {
             number: 0,
             enqueued: outbox.now(),
             expires: self.settings.message_timeout.map(|timeout| outbox.now() + timeout),
-            was_sent: false,
             retries: 0,
             not_before: Time::ZERO,
             batch_end: None,
@@ -237,9 +236,12 @@ impl Librdkafka {
             self.expire_requests(outbox);
             self.topics.expire(&mut self.eos, &mut self.reports, outbox);
         }
-        if std::mem::take(&mut self.eos.errors.purge_wanted) {
-            self.topics.purge_for_abort(&mut self.reports, outbox);
+        let (sender, mut context) = self.sender_with_context();
+        if std::mem::take(&mut context.eos.errors.purge_wanted) {
+            sender.purge_unsent(&mut context, outbox);
+            context.topics.purge_for_abort(context.reports, outbox);
         }
+        sender.serve_output_queues(&mut context, outbox);
         self.eos.send_requests(self.sender.requests().is_empty(), &self.settings, &mut self.network, outbox);
         let is_flushing = self.is_flushing();
         let (sender, mut context) = self.sender_with_context();
@@ -254,7 +256,25 @@ impl Librdkafka {
         }
         self.finish_flush_and_close(outbox);
         self.topics.update_backlogs(self.settings.linger, outbox.now());
+        self.reconnect(outbox);
         self.set_next_wake(outbox);
+    }
+
+    /// Reconnects to the leaders that have messages waiting. Until that succeeds, each scan refreshes the metadata
+    /// (`rd_kafka_toppar_needs_query`).
+    fn reconnect(&mut self, outbox: &mut Outbox) {
+        let brokers = &mut self.network.brokers;
+        let scheduled = self.query.due_by_scan.take().filter(|at| *at > outbox.now());
+        if self.state == ProducerState::Closed || brokers.are_all_up() {
+            return;
+        }
+        for leader in self.topics.iter().flat_map(|(_, topic)| &topic.backlog.leaders) {
+            brokers.connect(*leader);
+        }
+        if brokers.reconnecting().any(|broker| self.topics.has_leader(broker)) {
+            self.query.due_by_scan = scheduled.or(Some(self.scan_timer.next_topic_scan(outbox.now())));
+        }
+        self.query.probe(&mut self.network, outbox);
     }
 
     fn sender_with_context(&mut self) -> (&mut Sender, Context<'_>) {
@@ -321,6 +341,7 @@ impl Librdkafka {
     /// log, and an open transaction stays open.
     fn destroy(&mut self, outbox: &mut Outbox) {
         self.eos.cancel_call(outbox);
+        outbox.hang_up(self.network.target(), None);
         for command in self.forget_messages() {
             outbox.fail_future(command, errors::plain("_DESTROY"));
         }

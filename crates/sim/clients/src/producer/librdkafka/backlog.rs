@@ -30,8 +30,8 @@ impl Backlog {
         self.leaders.clear();
         self.partitions.retain(|number| {
             let Some(Partition { queue, leader, .. }) = partitions.get(number as usize) else { return false };
-            let Some(&Message { retries, not_before, enqueued, expires, .. }) = queue.front() else { return false };
-            ready.add(Some(if retries > 0 { not_before } else { enqueued + linger }));
+            let Some(&Message { not_before, enqueued, expires, .. }) = queue.front() else { return false };
+            ready.add(Some(if not_before > now { not_before } else { enqueued + linger }));
             expiry = expiry.min(expires.unwrap_or(Time::MAX));
             self.leaders.extend(leader.filter(|leader| !self.leaders.contains(leader)));
             true

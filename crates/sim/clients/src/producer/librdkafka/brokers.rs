@@ -1,31 +1,33 @@
 //! The state of each broker connection, and which messages were lost when one closed.
 //!
-//! Simplified: librdkafka's connections are established from the start. After a disconnect it sends a Metadata request
-//! and waits for the response; the real library sends ApiVersions first.
+//! Connections are sparse: librdkafka connects only to the brokers that it has something to send to.
+//! Simplified: librdkafka's first connection to a reachable broker takes no time, and its transaction coordinator has no
+//! connection state of its own. To reconnect, it exchanges an empty Metadata request in place of ApiVersions.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use protocol::event::MessageView;
 use protocol::ids::NodeId;
-use protocol::time::Time;
+use protocol::time::{Duration, Time};
 use runtime::rng::Stream;
 
 use crate::backoff::Backoff;
 
-/// Simplified: a paused broker that resumes reads two requests from a connection that librdkafka has closed, as in the
-/// recordings. In Kafka the number depends on when the network thread notices the close.
-const READ_FROM_CLOSED: usize = 2;
-
 /// The connection to one broker.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(super) enum Link {
+enum Link {
+    /// Not connected yet. A request connects at once.
     #[default]
+    Unused,
     Up,
-    /// Disconnected, and backing off until this time.
-    Down(Time),
-    /// Reconnecting, with the request that has this id.
-    Probing(u64),
+    /// Disconnected, and not needed since.
+    Idle,
+    /// Needed, and waiting for the end of the reconnect backoff.
+    Wanted,
+    /// Reconnecting.
+    Probing,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -33,9 +35,11 @@ struct Broker {
     link: Link,
     /// Messages with a smaller id were sent on an earlier connection.
     since: u64,
-    /// The number of consecutive disconnects.
-    failures: u32,
-    is_used: bool,
+    /// How often the reconnect backoff has doubled.
+    doublings: u32,
+    reconnect_at: Time,
+    last_request: Time,
+    last_response: Time,
 }
 
 /// All connections of one client.
@@ -43,88 +47,159 @@ struct Broker {
 pub(super) struct Brokers {
     bootstrap: Rc<[u32]>,
     known: BTreeMap<u32, Broker>,
-    /// Requests that a broker still reads although their connection has closed.
+    /// Requests that a broker may still read although their connection has closed.
     readable: BTreeSet<u64>,
     backoff: Backoff,
     jitter: Stream,
-    current: u32,
 }
 
 impl Brokers {
     pub fn new(bootstrap: Rc<[u32]>, backoff: Backoff, jitter: Stream) -> Brokers {
-        Brokers { bootstrap, known: BTreeMap::new(), readable: BTreeSet::new(), backoff, jitter, current: 0 }
+        Brokers { bootstrap, known: BTreeMap::new(), readable: BTreeSet::new(), backoff, jitter }
+    }
+
+    fn link(&self, broker: u32) -> Link {
+        self.known.get(&broker).map_or(Link::Unused, |known| known.link)
+    }
+
+    fn entry(&mut self, broker: u32) -> &mut Broker {
+        self.known.entry(broker).or_default()
     }
 
     /// Whether requests can be sent to the broker.
     pub fn is_up(&self, broker: u32) -> bool {
-        self.known.get(&broker).is_none_or(|known| known.link == Link::Up)
+        matches!(self.link(broker), Link::Unused | Link::Up)
     }
 
-    /// A broker that is up: the last one chosen, or else the next id.
-    pub fn choose(&mut self) -> Option<u32> {
-        let up = self.bootstrap.iter().copied().filter(|broker| self.is_up(*broker));
-        let chosen = up.min_by_key(|broker| (*broker < self.current, *broker))?;
-        self.current = chosen;
-        Some(chosen)
+    pub fn is_connected(&self, broker: u32) -> bool {
+        self.link(broker) == Link::Up
     }
 
-    /// The brokers that are due for a reconnection attempt.
-    pub fn to_probe(&self, now: Time) -> Vec<u32> {
-        let is_due = |known: &Broker| matches!(known.link, Link::Down(at) if at <= now);
-        self.known.iter().filter(|(_, known)| is_due(known)).map(|(broker, _)| *broker).collect()
+    pub fn has_connection(&self) -> bool {
+        self.known.values().any(|known| known.link == Link::Up)
+    }
+
+    /// Whether no broker has to be reconnected before it can be used.
+    pub fn are_all_up(&self) -> bool {
+        self.known.values().all(|known| matches!(known.link, Link::Unused | Link::Up))
+    }
+
+    pub fn reconnecting(&self) -> impl Iterator<Item = u32> {
+        self.known.iter().filter(|(_, it)| matches!(it.link, Link::Wanted | Link::Probing)).map(|(broker, _)| *broker)
+    }
+
+    /// Starts to reconnect if that is necessary. Returns whether requests can be sent to the broker.
+    pub fn connect(&mut self, broker: u32) -> bool {
+        if self.link(broker) == Link::Idle {
+            self.entry(broker).link = Link::Wanted;
+        }
+        self.is_up(broker)
+    }
+
+    /// `rd_kafka_broker_any_usable`: the connection that has been idle for the fewest whole seconds, or else a new one.
+    /// Simplified: among equal brokers librdkafka chooses the one that responded last, or the lowest id. The real
+    /// library draws one.
+    pub fn choose(&mut self, now: Time) -> Option<u32> {
+        let rank = |known: &Broker| (now.since(known.last_request).millis() / 1_000, Reverse(known.last_response));
+        let connected = self.known.iter().filter(|(_, known)| known.link == Link::Up);
+        connected.min_by_key(|(_, known)| rank(known)).map(|(broker, _)| *broker).or_else(|| self.connect_any(now))
+    }
+
+    /// `rd_kafka_connect_any` prefers a broker that it has never tried. Returns the broker if it is usable at once.
+    pub fn connect_any(&mut self, now: Time) -> Option<u32> {
+        let unused = self.bootstrap.iter().copied().filter(|broker| self.link(*broker) == Link::Unused).min();
+        match unused {
+            Some(broker) => self.sent(broker, now),
+            None => self.known.values_mut().filter(|it| it.link == Link::Idle).for_each(|it| it.link = Link::Wanted),
+        }
+        unused
+    }
+
+    /// Starts the next reconnection attempt that is due, and returns its broker.
+    pub fn start_probe(&mut self, now: Time) -> Option<u32> {
+        let (&broker, known) =
+            self.known.iter_mut().find(|(_, it)| it.link == Link::Wanted && it.reconnect_at <= now)?;
+        known.link = Link::Probing;
+        self.back_off(broker, now);
+        Some(broker)
+    }
+
+    /// `rd_kafka_broker_update_reconnect_backoff`, which runs when an attempt starts and again when it fails.
+    fn back_off(&mut self, broker: u32, now: Time) {
+        let (backoff, percent) = (self.backoff, 75 + self.jitter.below(76));
+        let known = self.entry(broker);
+        if known.reconnect_at + backoff.longest() < now {
+            known.doublings = 0;
+        }
+        known.reconnect_at = now + Duration(backoff.doubled(known.doublings).0 * percent / 100).min(backoff.longest());
+        known.doublings += 1;
     }
 
     /// When the next reconnection attempt is due.
     pub fn next_probe(&self) -> Option<Time> {
-        let due = self.known.values().filter_map(|known| match known.link {
-            Link::Down(at) => Some(at),
-            Link::Up | Link::Probing(_) => None,
-        });
-        due.min()
+        self.known.values().filter(|known| known.link == Link::Wanted).map(|known| known.reconnect_at).min()
     }
 
     /// Whether a request has been sent since the last disconnect.
     pub fn is_used(&self, broker: u32) -> bool {
-        self.known.get(&broker).is_some_and(|known| known.is_used)
+        matches!(self.link(broker), Link::Up | Link::Probing)
     }
 
     /// The brokers with an open connection.
     pub fn used(&self) -> Vec<u32> {
-        self.known.iter().filter(|(_, known)| known.is_used).map(|(broker, _)| *broker).collect()
+        self.known.keys().copied().filter(|broker| self.is_used(*broker)).collect()
     }
 
-    pub fn sent(&mut self, broker: u32) {
-        self.known.entry(broker).or_default().is_used = true;
+    pub fn sent(&mut self, broker: u32, now: Time) {
+        let known = self.entry(broker);
+        known.last_request = now;
+        if known.link == Link::Unused {
+            known.link = Link::Up;
+        }
     }
 
-    /// Records the request that tests whether the broker is back.
-    pub fn probed(&mut self, broker: u32, request: u64) {
-        let known = self.known.entry(broker).or_default();
-        known.link = Link::Probing(request);
-        known.is_used = true;
-    }
-
-    pub fn responded(&mut self, broker: u32) {
-        let known = self.known.entry(broker).or_default();
+    pub fn responded(&mut self, broker: u32, now: Time) {
+        let known = self.entry(broker);
         known.link = Link::Up;
-        known.failures = 0;
+        known.last_response = now;
+    }
+
+    /// Makes the first connection to a broker wait for a response, because it may fail.
+    pub fn require_probe(&mut self, broker: u32) {
+        if self.link(broker) == Link::Unused {
+            self.entry(broker).link = Link::Idle;
+        }
+    }
+
+    /// The first Metadata response closes the bootstrap connection. So a producer that starts with a message is
+    /// connected only to its leaders, while any other has had to connect to some broker for its metadata.
+    pub fn close_bootstrap(&mut self, started: Time) {
+        for known in self.known.values_mut().filter(|known| known.link == Link::Up && known.last_request == started) {
+            known.link = Link::Unused;
+        }
+    }
+
+    /// Stops reconnecting to a broker, and resets its backoff.
+    pub fn forget(&mut self, broker: u32) {
+        let known = self.entry(broker);
+        *known = Broker { link: Link::Idle, since: known.since, ..Broker::default() };
     }
 
     /// Records a disconnect. `unread` are the requests that may still be in the broker's socket buffer, oldest first.
     /// `next` is the next message id.
     pub fn broke(&mut self, broker: u32, unread: &[u64], next: u64, now: Time) {
-        let pause = self.backoff.pause(self.known.get(&broker).map_or(0, |known| known.failures), &mut self.jitter);
-        let known = self.known.entry(broker).or_default();
-        known.failures += 1;
-        known.link = Link::Down(now + pause);
+        if self.link(broker) == Link::Probing {
+            self.back_off(broker, now);
+        }
+        let known = self.entry(broker);
+        known.link = Link::Idle;
         known.since = next;
-        known.is_used = false;
-        self.readable.extend(unread.iter().take(READ_FROM_CLOSED));
+        self.readable.extend(unread);
     }
 
     /// Injects a disconnect that the client has not noticed yet. Messages with an id below `next` are lost.
     pub fn cut(&mut self, broker: u32, next: u64) {
-        self.known.entry(broker).or_default().since = next;
+        self.entry(broker).since = next;
     }
 
     /// Whether a message was sent on a connection that has since closed.

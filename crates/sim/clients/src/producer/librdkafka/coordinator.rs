@@ -6,13 +6,15 @@ use std::rc::Rc;
 use protocol::event::Api;
 use protocol::ids::Name;
 use protocol::message::{CoordinatorKind, FindCoordinator, Payload};
-use protocol::time::Time;
+use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 
 use super::network::Network;
 
 /// librdkafka's version of AddPartitionsToTxn and AddOffsetsToTxn.
 pub(super) const ADD_VERSION: u16 = 0;
+/// The backoff before a coordinator is looked up again (`rd_kafka_txn_coord_query`).
+pub(super) const LOOK_UP_AGAIN: Duration = Duration::from_millis(500);
 
 /// A request in flight.
 #[derive(Clone, Copy, Debug)]
@@ -41,11 +43,19 @@ pub(super) struct Coordinator {
     requested: BTreeMap<u64, PendingRequest>,
     /// The end of the retry backoff.
     pub not_before: Time,
+    /// When to check whether a disconnected coordinator has moved.
+    pub check_at: Option<Time>,
 }
 
 impl Coordinator {
     pub fn new(transactional_id: Name) -> Coordinator {
-        Coordinator { transactional_id, broker: None, requested: BTreeMap::new(), not_before: Time::ZERO }
+        Coordinator {
+            transactional_id,
+            broker: None,
+            requested: BTreeMap::new(),
+            not_before: Time::ZERO,
+            check_at: None,
+        }
     }
 
     /// The coordinator, if it is known and up. Starts a lookup if it is unknown.
@@ -53,9 +63,22 @@ impl Coordinator {
         if let Some(known) = self.broker {
             return Some(known).filter(|known| network.brokers.is_up(*known));
         }
+        self.look_up_own(network, outbox);
+        None
+    }
+
+    /// Keeps a connection to the coordinator, and looks it up again after each failure (`rd_kafka_txn_coord_monitor_cb`).
+    pub fn monitor(&mut self, network: &mut Network, outbox: &mut Outbox) {
+        if self.broker.is_none_or(|broker| network.brokers.connect(broker)) {
+            self.check_at = None;
+        } else if self.check_at.take_if(|at| *at <= outbox.now()).is_some() {
+            self.look_up_own(network, outbox);
+        }
+    }
+
+    fn look_up_own(&mut self, network: &mut Network, outbox: &mut Outbox) {
         let key = Rc::clone(&self.transactional_id);
         self.look_up(RequestKind::TransactionCoordinator, CoordinatorKind::Transaction, key, network, outbox);
-        None
     }
 
     pub fn look_up(
@@ -69,7 +92,7 @@ impl Coordinator {
         if self.is_requested(what) || self.not_before > outbox.now() {
             return;
         }
-        let Some(broker) = network.brokers.choose() else { return };
+        let Some(broker) = network.brokers.choose(outbox.now()) else { return };
         let payload = Payload::FindCoordinator(FindCoordinator { kind, key, sender: network.target() });
         self.send(what, broker, payload, network, outbox);
     }
@@ -101,7 +124,7 @@ impl Coordinator {
     pub fn responded(&mut self, request: u64, network: &mut Network, now: Time) -> Option<RequestKind> {
         let requested = self.requested.remove(&request)?;
         self.not_before = self.not_before.min(now);
-        network.brokers.responded(requested.broker);
+        network.brokers.responded(requested.broker, now);
         Some(requested.what)
     }
 
@@ -110,9 +133,11 @@ impl Coordinator {
         self.requested.values().map(|requested| (requested.broker, requested.deadline))
     }
 
-    /// Drops the requests in flight to a disconnected broker, and forgets it as the coordinator.
-    pub fn connection_lost(&mut self, broker: u32) {
+    /// Drops the requests in flight to a disconnected broker.
+    pub fn connection_lost(&mut self, broker: u32, now: Time) {
         self.requested.retain(|_, requested| requested.broker != broker);
-        self.broker.take_if(|known| *known == broker);
+        if self.broker == Some(broker) {
+            self.check_at.get_or_insert(now + LOOK_UP_AGAIN);
+        }
     }
 }

@@ -1,5 +1,6 @@
 //! Routes the application's calls, the brokers' responses and disconnects to the producer's parts.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use protocol::event::{EventKind, MessageView, RefreshReason};
@@ -53,12 +54,14 @@ impl Librdkafka {
             // Reject a call after `close()`. The abort that closing makes has no command, so it is allowed.
             return self.eos.errors.end_command(command, Some(errors::plain("_STATE")), outbox);
         }
-        self.eos.call(Invocation { call, command, timeout_ms, offsets }, &mut self.topics, &mut self.reports, outbox);
+        self.eos.call(Invocation { call, command, timeout_ms, offsets }, &self.reports, outbox);
         self.wake_soon(outbox);
     }
 
     /// `purge()` fails the queued messages, and optionally those in flight.
     pub fn call_purge(&mut self, in_flight: bool, outbox: &mut Outbox) {
+        let (sender, mut context) = self.sender_with_context();
+        sender.purge_unsent(&mut context, outbox);
         self.topics.purge(&mut self.reports, outbox);
         // An idempotent producer waits for the responses.
         if in_flight && self.eos.identity.is_none() {
@@ -105,8 +108,18 @@ impl Librdkafka {
 
     /// Returns false if the response is stale.
     fn metadata_response(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) -> bool {
-        let Some(reason) = self.query.responded(request, &mut self.network, outbox.now()) else { return false };
-        self.topics.update(image, self.settings.propagation_max, &mut self.reports, outbox);
+        let (was_awaited, is_first) = (self.query.awaits(request), self.query.refreshed.is_none());
+        let Some(reason) = self.query.responded(request, &mut self.network, outbox.now()) else { return was_awaited };
+        if is_first && self.eos.txn.is_none() {
+            self.network.brokers.close_bootstrap(self.scan_timer.started);
+        }
+        // The library ignores leaders with an older epoch than it knows.
+        if image.version >= self.topics.version {
+            self.topics.update(image, self.settings.propagation_max, &mut self.reports, outbox);
+            for (broker, _) in image.brokers.iter().filter(|(_, broker)| broker.is_fenced) {
+                self.decommission(*broker, outbox);
+            }
+        }
         if !self.topics.are_settled() {
             self.query.want(RefreshReason::FirstUse);
         }
@@ -116,8 +129,26 @@ impl Librdkafka {
         true
     }
 
+    /// `rd_kafka_broker_decommission`: drops a broker that the metadata no longer lists, with its requests.
+    fn decommission(&mut self, broker: u32, outbox: &mut Outbox) {
+        if self.network.brokers.is_used(broker) {
+            let (sender, mut context) = self.sender_with_context();
+            sender.lose_connection(broker, "_DESTROY_BROKER", true, &mut context, outbox);
+        }
+        self.network.brokers.forget(broker);
+        if let Some(txn) = &mut self.eos.txn {
+            txn.coordinator.broker.take_if(|coordinator| *coordinator == broker);
+        }
+    }
+
+    /// The network reports which brokers it cannot reach.
+    pub fn set_unreachable(&mut self, brokers: &BTreeSet<u32>) {
+        brokers.iter().for_each(|broker| self.network.brokers.require_probe(*broker));
+    }
+
     /// Handles a closed connection or a failed connection attempt.
     pub fn broker_disconnected(&mut self, broker: u32, outbox: &mut Outbox) {
+        self.network.brokers.require_probe(broker);
         if self.network.brokers.is_used(broker) {
             self.lose_connection(broker, outbox);
             self.run(outbox);

@@ -15,7 +15,6 @@ use super::message::Key;
 use super::network::Network;
 use super::reports::Reports;
 use super::settings::Settings;
-use super::topics::Topics;
 use super::transactions::{CallContext, Invocation, Transactions};
 use crate::librdkafka::errors;
 use crate::producer::plan::ProducerPlan;
@@ -56,10 +55,13 @@ impl Eos {
         if self.errors.fatal().is_some() {
             return;
         }
+        if let Some(txn) = &mut self.txn {
+            txn.coordinator.monitor(network, outbox);
+        }
         if identity.is_request_due(outbox.now()) {
             let broker = match &mut self.txn {
                 Some(txn) => txn.coordinator.find(network, outbox),
-                None => network.brokers.choose(),
+                None => network.brokers.choose(outbox.now()),
             };
             if let Some(broker) = broker {
                 identity.request(broker, settings, network, outbox);
@@ -82,7 +84,7 @@ impl Eos {
     ) -> bool {
         let Some(identity) = &mut self.identity else { return false };
         let Some(broker) = identity.responded(request, outbox.now()) else { return false };
-        network.brokers.responded(broker);
+        network.brokers.responded(broker, outbox.now());
         match (result, &mut self.txn) {
             (Ok(assigned), _) => identity.adopt(*assigned, outbox),
             (Err(error), Some(txn)) => txn.id_refused(broker, error, &mut self.errors),
@@ -104,13 +106,13 @@ impl Eos {
     }
 
     /// The application makes a transactional call.
-    pub fn call(&mut self, invocation: Invocation, topics: &mut Topics, reports: &mut Reports, outbox: &mut Outbox) {
+    pub fn call(&mut self, invocation: Invocation, reports: &Reports, outbox: &mut Outbox) {
         let Some((txn, mut context)) = self.transactional() else {
             let text = "The Transactional API requires transactional.id to be configured";
             let error = errors::with_message("_NOT_CONFIGURED", text);
             return self.errors.end_command(invocation.command, Some(error), outbox);
         };
-        txn.call(invocation, topics, reports, &mut context, outbox);
+        txn.call(invocation, reports, &mut context, outbox);
     }
 
     /// Advances the transactional call as far as possible. Returns whether it made progress.
@@ -136,7 +138,7 @@ impl Eos {
 
     /// `rd_kafka_txn_toppar_may_send_msg`.
     pub fn may_send(&self, key: &Key) -> bool {
-        self.txn.as_ref().is_none_or(|txn| txn.has_added(key))
+        self.txn.as_ref().is_none_or(|txn| txn.may_send(key))
     }
 
     /// Starts a drain and an epoch bump, because a failed message has left a gap in its partition's sequences.
@@ -156,12 +158,13 @@ impl Eos {
         }
     }
 
-    pub fn connection_lost(&mut self, broker: u32, now: Time) {
-        if let Some(identity) = &mut self.identity {
-            identity.connection_lost(broker, now);
-        }
+    pub fn connection_lost(&mut self, broker: u32, error: &KafkaError, now: Time) {
+        let was_requested = self.identity.as_mut().is_some_and(|identity| identity.connection_lost(broker, now));
         if let Some(txn) = &mut self.txn {
-            txn.connection_lost(broker);
+            txn.connection_lost(broker, now);
+            if was_requested {
+                txn.id_refused(broker, error, &mut self.errors);
+            }
         }
     }
 
@@ -176,6 +179,7 @@ impl Eos {
         let identity = self.identity.as_ref().and_then(Identity::due);
         let call = self.txn.as_ref().and_then(|txn| txn.blocked_call()?.deadline);
         let backoff = self.txn.as_ref().map(|txn| txn.coordinator.not_before);
-        identity.into_iter().chain(call).chain(backoff)
+        let check = self.txn.as_ref().and_then(|txn| txn.coordinator.check_at);
+        [identity, call, backoff, check].into_iter().flatten()
     }
 }

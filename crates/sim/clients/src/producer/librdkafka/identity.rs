@@ -57,8 +57,10 @@ pub(super) struct Numbering {
     pub identity: ProducerIdentity,
     /// The number of the message with sequence 0.
     pub base: u64,
-    /// The number of the message that the broker should acknowledge next.
-    pub next_ack: u64,
+    /// The sequence that the broker should acknowledge next.
+    pub next_ack: i32,
+    /// The sequence after the last failed batch. It follows `next_ack` for as long as the two are equal.
+    pub next_error: i32,
 }
 
 impl Identity {
@@ -74,6 +76,13 @@ impl Identity {
     /// Makes InitProducerId due at once.
     pub fn request_now(&mut self, now: Time) {
         self.state = IdState::RequestAt(now);
+    }
+
+    /// Makes InitProducerId due at once if it is waiting to be retried.
+    pub fn skip_backoff(&mut self, now: Time) {
+        if matches!(self.state, IdState::RequestAt(_)) {
+            self.request_now(now);
+        }
     }
 
     /// Schedules InitProducerId in the background.
@@ -146,11 +155,13 @@ impl Identity {
         outbox.emit(EventKind::Transaction(TransactionEvent::ProducerIdAssigned { producer, producer_id, epoch }));
     }
 
-    /// Repeats the request if it was in flight to the disconnected broker.
-    pub fn connection_lost(&mut self, broker: u32, now: Time) {
-        if self.request_deadline().is_some_and(|(requested, _)| requested == broker) {
-            self.request_now(now);
+    /// Repeats the request if it was in flight to the disconnected broker, and returns whether it was.
+    pub fn connection_lost(&mut self, broker: u32, now: Time) -> bool {
+        let was_requested = self.request_deadline().is_some_and(|(requested, _)| requested == broker);
+        if was_requested {
+            self.request_soon(now);
         }
+        was_requested
     }
 
     /// Pauses sending until the epoch is bumped. Returns false if sending was already paused.
@@ -185,7 +196,7 @@ impl Numbering {
     /// The stamp of a batch that starts with message `first`. Sequences wrap to 0.
     pub fn stamp(&self, first: u64) -> ProducerStamp {
         let ProducerIdentity { producer_id, epoch } = self.identity;
-        let base_sequence = ((first - self.base) % (1 << 31)) as i32;
+        let base_sequence = (first.wrapping_sub(self.base) % (1 << 31)) as i32;
         ProducerStamp { producer_id, epoch, base_sequence }
     }
 }

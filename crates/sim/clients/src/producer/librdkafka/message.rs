@@ -25,13 +25,11 @@ pub(super) struct Message {
     pub enqueued: Time,
     /// `message.timeout.ms` after it was enqueued.
     pub expires: Option<Time>,
-    /// Whether it has been in a request.
-    pub was_sent: bool,
-    /// The number of retries so far.
+    /// The retries so far that count toward `retries`.
     pub retries: u32,
     /// The end of the retry backoff.
     pub not_before: Time,
-    /// The number of the last message in its original batch. An idempotent producer must retry the identical batch.
+    /// On the first message of a failed batch, the number of the last. An idempotent producer retries the same batch.
     pub batch_end: Option<u64>,
     /// Its encoded size in the pending batch.
     pub stored_bytes: u32,
@@ -112,16 +110,6 @@ impl MessageQueue {
         rest.iter().for_each(|message| self.count(message, true));
         self.list = rest.into();
         late
-    }
-
-    /// Clears the batch boundaries, so that the messages can be batched differently.
-    pub fn forget_batches(&mut self) {
-        self.list.iter_mut().for_each(|message| message.batch_end = None);
-    }
-
-    /// The messages at the end of the queue that have not been in a request.
-    pub fn unsent_count(&self) -> u64 {
-        self.list.iter().rev().take_while(|message| !message.was_sent).count() as u64
     }
 
     pub fn front(&self) -> Option<&Message> {

@@ -1,8 +1,7 @@
 //! Metadata requests: the refreshes, and the probes that reconnect to a broker.
 
-use std::collections::BTreeMap;
-
 use protocol::event::{Api, RefreshReason};
+use protocol::ids::Name;
 use protocol::message::Payload;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
@@ -12,18 +11,22 @@ use super::settings::Settings;
 use super::topics::Topics;
 use crate::producer::plan::ProducerPlan;
 
+/// The default of `api.version.request.timeout.ms`.
+const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
+
 /// Schedules Metadata requests.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Query {
-    requested: Option<PendingRequest>,
+    /// At most one for each broker.
+    requested: Vec<PendingRequest>,
     wanted: Option<RefreshReason>,
     tries: u32,
     not_before: Time,
     pub refreshed: Option<Time>,
     pub due_by_age: Option<Time>,
     age_at_start: Duration,
-    /// The reconnection probes in flight, by request id: the broker and the deadline.
-    probes: BTreeMap<u64, (u32, Time)>,
+    /// The next scan, if it is going to find a partition whose leader cannot be reached.
+    pub due_by_scan: Option<Time>,
     interval: Option<Duration>,
     first_backoff: Duration,
     longest_backoff: Duration,
@@ -33,7 +36,8 @@ pub(super) struct Query {
 struct PendingRequest {
     request: u64,
     broker: u32,
-    reason: RefreshReason,
+    /// `None` for a probe.
+    reason: Option<RefreshReason>,
     deadline: Time,
 }
 
@@ -55,45 +59,49 @@ impl Query {
 
     /// When the next request is due.
     pub fn due(&self) -> Option<(Time, RefreshReason)> {
-        if self.requested.is_some() {
-            return None;
-        }
-        let by_age = self.due_by_age.map(|at| (at, RefreshReason::Age));
-        self.wanted.map(|reason| (self.not_before, reason)).or(by_age)
+        let by_scan = self.due_by_scan.map(|at| (at, RefreshReason::Error));
+        let is_refreshing = self.requested.iter().any(|requested| requested.reason.is_some());
+        let by_age = self.due_by_age.filter(|_| !is_refreshing).map(|at| (at, RefreshReason::Age));
+        self.wanted.map(|reason| (self.not_before, reason)).or(by_scan).or(by_age)
     }
 
     /// The broker and deadline of each request in flight.
     pub fn request_deadlines(&self) -> impl Iterator<Item = (u32, Time)> {
-        let refresh = self.requested.map(|requested| (requested.broker, requested.deadline));
-        self.probes.values().copied().chain(refresh)
+        self.requested.iter().map(|requested| (requested.broker, requested.deadline))
     }
 
-    /// Drops the requests in flight to a disconnected broker, and requests a refresh.
+    /// Drops the request in flight to a disconnected broker. A refresh is repeated.
     pub fn lost(&mut self, broker: u32) {
-        if let Some(requested) = self.requested.take_if(|requested| requested.broker == broker) {
-            self.want(requested.reason);
+        if let Some(place) = self.requested.iter().position(|requested| requested.broker == broker)
+            && let Some(reason) = self.requested.remove(place).reason
+        {
+            self.want(reason);
         }
-        self.want(RefreshReason::Error);
-        self.probes.retain(|_, (other, _)| *other != broker);
     }
 
-    /// Probes disconnected brokers, and sends a Metadata request if one is due.
+    /// Makes the reconnection attempts that are due.
+    pub fn probe(&mut self, network: &mut Network, outbox: &mut Outbox) {
+        let now = outbox.now();
+        while let Some(broker) = network.brokers.start_probe(now) {
+            let request = send_metadata(broker, Vec::new(), network, outbox);
+            let deadline = network.deadline(now).min(now + PROBE_TIMEOUT);
+            self.requested.push(PendingRequest { request, broker, reason: None, deadline });
+        }
+    }
+
+    /// Sends a Metadata request if one is due.
     pub fn refresh(&mut self, topics: &Topics, network: &mut Network, outbox: &mut Outbox) {
         let now = outbox.now();
-        for broker in network.brokers.to_probe(now) {
-            let request = send_metadata(broker, topics, network, outbox);
-            network.brokers.probed(broker, request);
-            self.probes.insert(request, (broker, network.deadline(now)));
-        }
-        if topics.is_empty() {
+        let Some((_, reason)) = self.due().filter(|(at, _)| *at <= now && !topics.is_empty()) else { return };
+        let Some(broker) = network.brokers.choose(now) else { return };
+        if self.requested.iter().any(|requested| requested.broker == broker) {
             return;
         }
-        let Some((_, reason)) = self.due().filter(|(at, _)| *at <= now) else { return };
-        let Some(broker) = network.brokers.choose() else { return };
-        let request = send_metadata(broker, topics, network, outbox);
-        let deadline = network.deadline(now);
-        self.requested = Some(PendingRequest { request, broker, reason, deadline });
-        self.wanted = None;
+        let request = send_metadata(broker, topics.iter().map(|(name, _)| name).cloned().collect(), network, outbox);
+        self.requested.push(PendingRequest { request, broker, reason: Some(reason), deadline: network.deadline(now) });
+        if self.wanted.take().is_none() {
+            return;
+        }
         // The backoff doubles while the metadata stays incomplete, and resets after an idle second.
         if now >= self.not_before + Duration::from_secs(1) {
             self.tries = 0;
@@ -103,13 +111,16 @@ impl Query {
         self.tries += 1;
     }
 
-    /// Completes a request and returns its reason, or `None` if the response is stale.
+    pub fn awaits(&self, request: u64) -> bool {
+        self.requested.iter().any(|requested| requested.request == request)
+    }
+
+    /// Completes a request, and returns its reason if it was a refresh. A new connection refreshes no cached topic.
     pub fn responded(&mut self, request: u64, network: &mut Network, now: Time) -> Option<RefreshReason> {
-        let (broker, reason) = match self.requested.take_if(|requested| requested.request == request) {
-            Some(requested) => (requested.broker, requested.reason),
-            None => self.probes.remove(&request).map(|(broker, _)| (broker, RefreshReason::Error))?,
-        };
-        network.brokers.responded(broker);
+        let place = self.requested.iter().position(|requested| requested.request == request)?;
+        let requested = self.requested.remove(place);
+        network.brokers.responded(requested.broker, now);
+        let reason = requested.reason?;
         self.refreshed = Some(now);
         let age = std::mem::take(&mut self.age_at_start);
         self.due_by_age = self.interval.map(|interval| now + Duration(interval.0.saturating_sub(age.0)));
@@ -117,7 +128,6 @@ impl Query {
     }
 }
 
-fn send_metadata(broker: u32, topics: &Topics, network: &mut Network, outbox: &mut Outbox) -> u64 {
-    let creates = topics.iter().map(|(name, _)| name).cloned().collect();
+fn send_metadata(broker: u32, creates: Vec<Name>, network: &mut Network, outbox: &mut Outbox) -> u64 {
     network.request(Api::Metadata, broker, None, Payload::Metadata { creates, sender: network.target() }, outbox)
 }

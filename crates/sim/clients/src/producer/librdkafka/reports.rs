@@ -87,9 +87,11 @@ impl Reports {
             batch: request.view.clone(),
             base_offset,
         });
-        let offset = |message: &Message| message.number - request.first;
         self.queue.push_back(Report {
-            commands: request.messages.iter().filter_map(|it| Some((it.record.command?, offset(it)))).collect(),
+            commands: (0..)
+                .zip(&request.messages)
+                .filter_map(|(delta, it)| Some((it.record.command?, delta)))
+                .collect(),
             count,
             bytes: request.messages.iter().map(Message::queue_bytes).sum(),
             topic: request.key.0,

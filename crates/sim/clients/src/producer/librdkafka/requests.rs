@@ -11,6 +11,9 @@ use super::sending::InFlight;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Requests {
     list: BTreeMap<u64, InFlight>,
+    /// The output queues: for each broker at its in-flight limit, the request that is sent next.
+    /// Simplified: librdkafka's `queue.buffering.backpressure.threshold` is always 1, its default.
+    pub unsent: Vec<InFlight>,
     counts: BTreeMap<u32, u32>,
     deadlines: BTreeSet<(Time, u64)>,
 }
@@ -45,14 +48,20 @@ impl Requests {
         self.list.iter().filter(|(_, request)| request.broker == broker).map(|(id, _)| *id).collect()
     }
 
+    /// Removes the request from a broker's output queue.
+    pub fn take_unsent(&mut self, broker: u32) -> Option<InFlight> {
+        let place = self.unsent.iter().position(|request| request.broker == broker)?;
+        Some(self.unsent.remove(place))
+    }
+
     /// When the next request times out.
     pub fn next_deadline(&self) -> Option<Time> {
-        self.deadlines.first().map(|(at, _)| *at)
+        self.unsent.iter().map(|request| request.deadline).chain(self.deadlines.first().map(|(at, _)| *at)).min()
     }
 
     /// The requests, oldest first.
     pub fn values(&self) -> impl Iterator<Item = &InFlight> {
-        self.list.values()
+        self.list.values().chain(&self.unsent)
     }
 
     /// The requests, so that the caller can remove their messages.
@@ -62,14 +71,15 @@ impl Requests {
 
     /// Removes all requests, oldest first.
     pub fn take(&mut self) -> impl Iterator<Item = InFlight> + use<> {
-        std::mem::take(self).list.into_values()
+        let Requests { list, unsent, .. } = std::mem::take(self);
+        list.into_values().chain(unsent)
     }
 
     pub fn len(&self) -> usize {
-        self.list.len()
+        self.list.len() + self.unsent.len()
     }
 
     pub fn is_empty(&self) -> bool {
-        self.list.is_empty()
+        self.len() == 0
     }
 }

@@ -3,6 +3,7 @@
 //! Follows `rd_kafka_toppar_producer_serve` and `rd_kafka_msgset_writer` of librdkafka 2.16.0. Each request has one
 //! partition. A batch is sent when it is full or its first message has waited for `linger.ms`.
 
+mod actions;
 mod responses;
 
 use std::collections::BTreeMap;
@@ -12,7 +13,7 @@ use protocol::batch::{BATCH_OVERHEAD, ProducerStamp, stored_size};
 use protocol::event::BatchView;
 use protocol::ids::TopicPartition;
 use protocol::message::{Acks, Produce, ProduceBatch, ProducerIdentity};
-use protocol::time::Time;
+use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 use runtime::rng::Stream;
 
@@ -23,15 +24,17 @@ use super::metadata::Query;
 use super::network::Network;
 use super::reports::Reports;
 use super::requests::Requests;
-use super::settings::Settings;
+use super::settings::{IDEMPOTENT_IN_FLIGHT_MAX, Settings};
 use super::topics::Topics;
 use crate::librdkafka::errors;
 use crate::producer::plan::ProducerPlan;
 
 /// librdkafka's version of Produce.
 const PRODUCE_VERSION: u16 = 10;
+/// The timeout of a request whose first message has expired since the last scan.
+const LAST_CHANCE: Duration = Duration::from_millis(100);
 
-/// A Produce request in flight.
+/// A Produce request that has not completed.
 #[derive(Clone, Debug)]
 pub(super) struct InFlight {
     pub key: Key,
@@ -40,8 +43,8 @@ pub(super) struct InFlight {
     pub messages: Vec<Message>,
     pub view: BatchView,
     pub stamp: Option<ProducerStamp>,
-    /// The number of its first message.
-    pub first: u64,
+    /// False while it waits in the output queue.
+    pub is_sent: bool,
     pub deadline: Time,
 }
 
@@ -97,6 +100,30 @@ impl Sender {
         }
     }
 
+    /// Fails the requests in the output queues.
+    pub fn purge_unsent(&mut self, context: &mut Context, outbox: &mut Outbox) {
+        for request in std::mem::take(&mut self.requests.unsent) {
+            self.settle(request, Err(errors::plain("_PURGE_QUEUE").into()), context, outbox);
+        }
+    }
+
+    /// Sends the requests in the output queues as far as there is room. Without idempotence they overtake a batch that
+    /// has just failed, even with `max.in.flight=1`. A leader change or a partition's drain takes them back.
+    pub fn serve_output_queues(&mut self, context: &mut Context, outbox: &mut Outbox) {
+        for request in std::mem::take(&mut self.requests.unsent) {
+            let has_id = context.eos.identity.as_ref().is_some_and(|identity| identity.usable().is_some());
+            let heeds_drain = has_id && context.eos.may_send(&request.key);
+            let is_outdated = context.topics.partition(&request.key).is_none_or(|partition| {
+                partition.leader != Some(request.broker) || (heeds_drain && partition.sending_to.is_none())
+            });
+            if is_outdated {
+                self.settle(request, Err(errors::plain("_RETRY").into()), context, outbox);
+            } else {
+                self.transmit(request, context, outbox);
+            }
+        }
+    }
+
     /// Removes all messages in flight, without delivery reports.
     pub fn take_messages(&mut self) -> impl Iterator<Item = Message> {
         self.requests.take().flat_map(|request| request.messages)
@@ -115,24 +142,24 @@ impl Sender {
             None => None,
         };
         let pass = Pass { now: outbox.now(), identity, is_flushing };
-        let mut in_flight: BTreeMap<u32, u32> = BTreeMap::new();
-        for (leader, key) in self.waiting_keys(pass, context) {
-            if !context.eos.may_send(&key) || !renumber(context.topics, &key, identity) {
-                continue;
-            }
-            let count = in_flight.entry(leader).or_insert_with(|| self.requests.at(leader));
-            let before = *count;
-            while self.is_ready(context.topics, &key, pass) {
-                if *count >= self.settings.in_flight_max {
-                    if *count == before {
-                        self.turns.entry(leader).or_insert(key);
-                    }
-                    break;
-                }
-                self.send_batch(leader, &key, context, outbox);
-                *count += 1;
-            }
+        let mut waiting = self.waiting_keys(pass, context);
+        waiting.retain(|(_, key)| context.eos.may_send(key) && renumber(context.topics, key, identity));
+        while !waiting.is_empty() {
+            waiting.retain(|(leader, key)| self.take_turn(*leader, key, pass, context, outbox));
         }
+    }
+
+    /// Builds a partition's next request if it can, and returns whether it did.
+    fn take_turn(&mut self, leader: u32, key: &Key, pass: Pass, context: &mut Context, outbox: &mut Outbox) -> bool {
+        if !self.is_ready(context.topics, key, pass) {
+            return false;
+        }
+        if self.requests.unsent.iter().any(|request| request.broker == leader) {
+            self.turns.entry(leader).or_insert_with(|| key.clone());
+            return false;
+        }
+        self.send_batch(leader, key, context, outbox);
+        true
     }
 
     /// The partitions that have queued messages and a leader that is up, with that leader. A broker's partitions are
@@ -177,7 +204,9 @@ impl Sender {
         let Some(partition) = topics.partition(key) else {
             return false;
         };
-        partition.queue.front().is_some_and(|first| self.has_batch(&partition.queue, first, pass))
+        // The library compares its limit of five requests with the number of messages in flight.
+        let has_room = pass.identity.is_none() || partition.in_flight < IDEMPOTENT_IN_FLIGHT_MAX;
+        has_room && partition.queue.front().is_some_and(|first| self.has_batch(&partition.queue, first, pass))
     }
 
     #[inline(always)]
@@ -186,22 +215,19 @@ impl Sender {
             return false;
         }
         let settings = &self.settings;
-        first.retries > 0
-            || first.batch_end.is_some()
-            || pass.is_flushing
+        pass.is_flushing
             || first.enqueued + settings.linger <= pass.now
             || queue.len() >= u64::from(settings.batch_records_max)
             || queue.payload_bytes() >= u64::from(settings.batch_size)
     }
 
     fn send_batch(&mut self, broker: u32, key: &Key, context: &mut Context, outbox: &mut Outbox) {
-        let settings = &self.settings;
-        let is_idempotent = context.eos.identity.is_some();
+        let now = outbox.now();
         let Some(partition) = context.topics.partition_mut(key) else { return };
-        let (messages, size_bytes) = take_batch(&mut partition.queue, settings, key, is_idempotent);
+        let (messages, size_bytes) = take_batch(&mut partition.queue, &self.settings, key, now);
         let first = messages.first().map_or(0, |message| message.number);
         let stamp = partition.numbering.map(|numbering| numbering.stamp(first));
-        partition.in_flight += 1;
+        partition.in_flight += messages.len() as u32;
         partition.sending_to = Some(broker);
         let view = BatchView {
             partition: TopicPartition { topic: Rc::clone(&key.0), partition: key.1 },
@@ -209,21 +235,29 @@ impl Sender {
             size_bytes,
             codec: Default::default(),
         };
+        // `rd_kafka_ProduceRequest`: the request times out with its first message, or after `socket.timeout.ms`.
+        let expires = messages.first().and_then(|message| message.expires).unwrap_or(Time::MAX);
+        let deadline = context.network.deadline(now).min(if expires > now { expires } else { now + LAST_CHANCE });
+        let request = InFlight { key: key.clone(), broker, messages, view, stamp, is_sent: false, deadline };
+        self.transmit(request, context, outbox);
+    }
+
+    /// Sends a request, or leaves it in the output queue if its broker is at the in-flight limit.
+    fn transmit(&mut self, mut request: InFlight, context: &mut Context, outbox: &mut Outbox) {
+        if self.requests.at(request.broker) >= self.settings.in_flight_max {
+            return self.requests.unsent.push(request);
+        }
+        request.is_sent = true;
         let acks = self.plan.settings.acks;
         let produce = Produce {
             acks,
-            batches: vec![ProduceBatch { view: view.clone(), stamp }],
+            batches: vec![ProduceBatch { view: request.view.clone(), stamp: request.stamp }],
             sender: context.network.target(),
             timeout: self.plan.settings.request_timeout,
-            transactional_id: settings.transactional_id.clone(),
+            transactional_id: self.settings.transactional_id.clone(),
             version: PRODUCE_VERSION,
         };
-        let id = context.network.produce(broker, produce, view.clone(), outbox);
-        // `rd_kafka_ProduceRequest`: the request times out with its first message, or after `socket.timeout.ms`.
-        let expires = messages.first().and_then(|message| message.expires);
-        let socket_deadline = context.network.deadline(outbox.now());
-        let deadline = expires.map_or(socket_deadline, |at| at.min(socket_deadline));
-        let request = InFlight { key: key.clone(), broker, messages, view, stamp, first, deadline };
+        let id = context.network.produce(request.broker, produce, request.view.clone(), outbox);
         if acks == Acks::None {
             self.settle(request, Ok(None), context, outbox);
         } else {
@@ -244,14 +278,13 @@ fn renumber(topics: &mut Topics, key: &Key, identity: Option<ProducerIdentity>) 
         return false;
     }
     let Some(first) = partition.queue.front().map(|message| message.number) else { return false };
-    partition.numbering = Some(Numbering { identity, base: first, next_ack: first });
-    partition.queue.forget_batches();
+    partition.numbering = Some(Numbering { identity, base: first, next_ack: 0, next_error: 0 });
     true
 }
 
 /// Takes as many messages as fit in a batch, at least one, and returns them with the batch's size. The limit applies to
 /// the request's size plus an upper bound on the next record.
-fn take_batch(queue: &mut MessageQueue, settings: &Settings, key: &Key, is_idempotent: bool) -> (Vec<Message>, u32) {
+fn take_batch(queue: &mut MessageQueue, settings: &Settings, key: &Key, now: Time) -> (Vec<Message>, u32) {
     let limit = u64::from(settings.batch_size.min(settings.record_size_max));
     let overhead = settings.request_overhead + key.0.len() as u32;
     let mut batch: Vec<Message> = Vec::new();
@@ -260,16 +293,12 @@ fn take_batch(queue: &mut MessageQueue, settings: &Settings, key: &Key, is_idemp
     while let Some(next) = queue.front() {
         let used = u64::from(overhead + size - BATCH_OVERHEAD);
         let is_full = batch.len() as u32 >= settings.batch_records_max || used + wire_size_max(&next.record) > limit;
-        let is_other = end.is_some_and(|end| next.number > end) || (end.is_none() && next.batch_end.is_some());
-        if !batch.is_empty() && (is_other || (end.is_none() && is_full)) {
+        if !batch.is_empty() && end.map_or(is_full || next.not_before > now, |end| next.number > end) {
             break;
         }
         let base = batch.first().map_or(next.record.create_time, |first| first.record.create_time);
         size += stored_size(&next.record, batch.len() as u32, next.record.create_time - base);
-        batch.extend(queue.pop_front().map(|message| Message { was_sent: true, ..message }));
-    }
-    if let Some(last) = batch.last().map(|message| message.number).filter(|_| is_idempotent) {
-        batch.iter_mut().for_each(|message| message.batch_end = Some(last));
+        batch.extend(queue.pop_front());
     }
     (batch, size)
 }

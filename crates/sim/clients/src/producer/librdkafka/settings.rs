@@ -8,7 +8,7 @@ use protocol::time::Duration;
 use crate::producer::settings::Settings as Shared;
 
 /// `RD_KAFKA_IDEMP_MAX_INFLIGHT`: the number of batches that a broker keeps for deduplication.
-const IDEMPOTENT_IN_FLIGHT_MAX: u32 = 5;
+pub(super) const IDEMPOTENT_IN_FLIGHT_MAX: u32 = 5;
 /// The fixed overhead of a Produce request and its batch header. It counts toward `batch.size`, as do the client id,
 /// the topic name and the transactional id.
 const REQUEST_OVERHEAD: u32 = 94;

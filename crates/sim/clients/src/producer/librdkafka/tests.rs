@@ -2,6 +2,8 @@
 //!
 //! Whole clusters are tested with recordings.
 
+mod produce_errors;
+
 use std::rc::Rc;
 
 use protocol::batch::ProducerStamp;
@@ -207,7 +209,7 @@ fn messages_that_wait_for_metadata_keep_their_order_when_one_times_out() {
 }
 
 #[test]
-fn any_failed_batch_leads_to_the_next_epoch() {
+fn a_permanent_error_leads_to_the_next_epoch() {
     let mut harness = producer(&[("enable.idempotence", "true"), ("linger.ms", "0")]);
     let mut stamps = Vec::new();
     for command in 0..3 {

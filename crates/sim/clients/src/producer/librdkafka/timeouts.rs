@@ -13,7 +13,7 @@ const HEAD_START: Duration = Duration::from_millis(100);
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct ScanTimer {
-    started: Time,
+    pub started: Time,
     /// The time of the last scan.
     scanned: Option<Time>,
 }
@@ -27,6 +27,12 @@ impl ScanTimer {
     pub fn scan_at(&self, time: Time) -> Time {
         let passed = (time + HEAD_START).since(self.started).0.div_ceil(SCAN.0);
         Time((self.started.0 + passed * SCAN.0).saturating_sub(HEAD_START.0))
+    }
+
+    /// When the main thread next looks for unreachable leaders: at a full second of the producer's life. The broker
+    /// threads start after it, so it misses a disconnect by that second's scan for timeouts.
+    pub fn next_topic_scan(&self, now: Time) -> Time {
+        self.scan_at(now + Duration(1)) + HEAD_START
     }
 
     /// Returns whether a scan is due, and if so counts it as done.

@@ -56,7 +56,7 @@ pub(super) struct Partition {
     pub last_number: u64,
     /// Sequences of an idempotent producer.
     pub numbering: Option<Numbering>,
-    /// Requests in flight.
+    /// Messages in requests that have not completed.
     pub in_flight: u32,
     /// The broker that got the last request, unless a request has to be retried since.
     pub sending_to: Option<u32>,
@@ -168,6 +168,8 @@ impl Topic {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Topics {
     list: Named<Topic>,
+    /// The version of the newest metadata.
+    pub version: u64,
 }
 
 impl Topics {
@@ -208,7 +210,7 @@ impl Topics {
         self.list.get_mut(topic)?.partition_mut(*number)
     }
 
-    /// A partition's requests in flight and its sequences. They do not affect the backlog.
+    /// A partition's messages in flight and its sequences. They do not affect the backlog.
     pub fn progress_mut(&mut self, key: &Key) -> Option<(&mut u32, &mut Option<Numbering>)> {
         let partition = self.list.get_mut(&key.0)?.partitions.get_mut(key.1 as usize)?;
         Some((&mut partition.in_flight, &mut partition.numbering))
@@ -222,9 +224,15 @@ impl Topics {
         reports: &mut Reports,
         outbox: &mut Outbox,
     ) {
+        self.version = image.version;
         for (name, topic) in self.list.iter_mut() {
             topic.update(name, image, propagation_max, reports, outbox);
         }
+    }
+
+    /// Whether a broker leads any partition.
+    pub fn has_leader(&self, broker: u32) -> bool {
+        self.list.values().any(|topic| topic.partitions.iter().any(|partition| partition.leader == Some(broker)))
     }
 
     /// Whether no topic is waiting for metadata or for a leader.
@@ -244,7 +252,8 @@ impl Topics {
         unassigned.chain(self.list.values().filter_map(|topic| topic.backlog.first_expiry)).min()
     }
 
-    /// Fails the queued messages that have timed out. In a partition, that leaves a gap in the sequences.
+    /// Fails the queued messages that have timed out. In a partition, that leaves a gap in the sequences. Only a
+    /// leader's thread reacts to it, so without a leader the gap stays until a broker rejects the next batch.
     pub fn expire(&mut self, eos: &mut Eos, reports: &mut Reports, outbox: &mut Outbox) {
         let now = outbox.now();
         for (name, topic) in self.list.iter_mut() {
@@ -255,7 +264,9 @@ impl Topics {
             for (number, partition) in (0..).zip(topic.partitions_mut()) {
                 let late = partition.queue.take_expired(now);
                 if !late.is_empty() {
-                    eos.drain("_TIMED_OUT", format!("{} message(s) timed out on {name} [{number}]", late.len()));
+                    if partition.leader.is_some() {
+                        eos.drain("_TIMED_OUT", format!("{} message(s) timed out on {name} [{number}]", late.len()));
+                    }
                     reports.failed(late, Some(&(Rc::clone(name), number)), &errors::plain("_MSG_TIMED_OUT"), outbox);
                 }
             }
@@ -273,11 +284,13 @@ impl Topics {
         }
     }
 
-    /// Purges the queues after a fatal error or for an abort. Messages that were never sent return their numbers, so
-    /// that the next transaction leaves no gap in the sequences (`RD_KAFKA_PURGE_F_ABORT_TXN`).
+    /// Purges the queues after an error or for an abort. The next transaction reuses the messages' sequences
+    /// (`RD_KAFKA_PURGE_F_ABORT_TXN`), even those of a batch that awaited a retry and may be in the log.
     pub fn purge_for_abort(&mut self, reports: &mut Reports, outbox: &mut Outbox) {
         for partition in self.list.values_mut().flat_map(|topic| topic.partitions_mut()) {
-            partition.last_number -= partition.queue.unsent_count();
+            if let Some(numbering) = &mut partition.numbering {
+                numbering.base += partition.queue.len();
+            }
         }
         self.purge(reports, outbox);
     }

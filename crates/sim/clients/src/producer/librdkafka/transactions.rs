@@ -21,7 +21,6 @@ use super::error_state::ErrorState;
 use super::identity::Identity;
 use super::message::Key;
 use super::reports::Reports;
-use super::topics::Topics;
 use crate::librdkafka::errors;
 use crate::producer::plan::ProducerPlan;
 
@@ -96,6 +95,8 @@ pub(super) struct Transactions {
     phase: ClientPhase,
     /// The first error of this transaction, or the fatal one.
     error: Option<KafkaError>,
+    /// The last error of InitProducerId, which `init_transactions` returns if it times out.
+    init_error: Option<KafkaError>,
     /// The abort must bump the epoch.
     needs_epoch: bool,
     running: Option<Running>,
@@ -120,6 +121,7 @@ impl Transactions {
             plan,
             phase: ClientPhase::Init,
             error: None,
+            init_error: None,
             needs_epoch: false,
             running: None,
             coordinator: Coordinator::new(id),
@@ -169,9 +171,10 @@ impl Transactions {
         self.phase == ClientPhase::InTransaction && !self.is_ending()
     }
 
-    /// Whether the coordinator has added the partition to the transaction.
-    pub fn has_added(&self, key: &Key) -> bool {
-        self.added.contains(key)
+    /// Whether a partition's messages may be sent. Not even a retry is sent after an error or during an abort.
+    pub fn may_send(&self, key: &Key) -> bool {
+        let is_aborting = self.running.as_ref().is_some_and(|running| running.call == Call::AbortTransaction);
+        self.phase == ClientPhase::InTransaction && !is_aborting && self.added.contains(key)
     }
 
     /// Schedules a message's partition to be added to the transaction.
@@ -219,14 +222,7 @@ impl Transactions {
     }
 
     /// Starts a call, or resumes it after a timeout.
-    pub fn call(
-        &mut self,
-        invocation: Invocation,
-        topics: &mut Topics,
-        reports: &mut Reports,
-        context: &mut CallContext,
-        outbox: &mut Outbox,
-    ) {
+    pub fn call(&mut self, invocation: Invocation, reports: &Reports, context: &mut CallContext, outbox: &mut Outbox) {
         let Invocation { call, command, timeout_ms, offsets } = invocation;
         if let Err(error) = self.admit(call, context.errors) {
             return context.errors.end_command(command, Some(error), outbox);
@@ -238,6 +234,7 @@ impl Transactions {
             running.is_awaited = true;
             running.deadline = deadline;
             running.begun = now;
+            self.resume(call, context, outbox);
         } else {
             let step = match call {
                 Call::InitTransactions => Step::Renewing,
@@ -246,7 +243,7 @@ impl Transactions {
             };
             self.offsets = offsets.or(self.offsets.take());
             self.running = Some(Running { call, command, is_awaited: true, begun: now, deadline, step });
-            self.begin(call, topics, reports, context, outbox);
+            self.begin(call, reports, context, outbox);
         }
     }
 
@@ -278,14 +275,7 @@ impl Transactions {
         }
     }
 
-    fn begin(
-        &mut self,
-        call: Call,
-        topics: &mut Topics,
-        reports: &mut Reports,
-        context: &mut CallContext,
-        outbox: &mut Outbox,
-    ) {
+    fn begin(&mut self, call: Call, reports: &Reports, context: &mut CallContext, outbox: &mut Outbox) {
         match call {
             Call::InitTransactions => context.identity.request_now(outbox.now()),
             Call::BeginTransaction => {
@@ -296,7 +286,7 @@ impl Transactions {
             }
             Call::AbortTransaction => {
                 self.pending.clear();
-                topics.purge_for_abort(reports, outbox);
+                context.errors.purge_wanted = true;
             }
             _ => {}
         }
@@ -307,6 +297,21 @@ impl Transactions {
             };
             let producer = Rc::clone(&self.plan.name);
             outbox.emit(EventKind::Transaction(TransactionEvent::CallBlocked { producer, call, reason, deadline }));
+        }
+    }
+
+    /// A call that is repeated after a timeout takes its first step again.
+    fn resume(&mut self, call: Call, context: &mut CallContext, outbox: &mut Outbox) {
+        match call {
+            Call::InitTransactions => {
+                self.init_error = None;
+                context.identity.skip_backoff(outbox.now());
+            }
+            Call::CommitTransaction if self.phase == ClientPhase::AbortableError => {
+                self.end_call(self.error.clone(), context.errors, outbox);
+            }
+            Call::AbortTransaction => context.errors.purge_wanted = true,
+            _ => {}
         }
     }
 
@@ -439,9 +444,15 @@ impl Transactions {
             }
             _ => "Timed out waiting for operation to finish, retry call to resume".to_string(),
         };
+        let error = match self.init_error.as_ref().filter(|_| running.call == Call::InitTransactions) {
+            Some(last) => {
+                errors::with_message(&last.error, format!("Failed to initialize Producer ID: {}", last.message))
+            }
+            None => errors::with_message("_TIMED_OUT", text),
+        };
         running.is_awaited = false;
         let command = running.command.take();
-        state.end_command(command, Some(retriable(errors::with_message("_TIMED_OUT", text))), outbox);
+        state.end_command(command, Some(retriable(error)), outbox);
     }
 
     /// Raises an abortable error and purges the queues. Only the first error is kept.

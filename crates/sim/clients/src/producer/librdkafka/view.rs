@@ -53,7 +53,7 @@ impl Librdkafka {
             partition: request.key.1,
             record_count: request.messages.len() as u32,
             size_bytes: request.view.size_bytes,
-            is_in_flight: true,
+            is_in_flight: request.is_sent,
         });
         let queued = self.topics.iter().flat_map(|(name, topic)| {
             let waiting = (0..).zip(topic.partitions()).filter(|(_, partition)| !partition.queue.is_empty());

@@ -11,19 +11,17 @@ use protocol::message::{
     AddOffsetsToTxn, AddPartitionsToTxn, CoordinatorKind, EndTxn, PartitionResults, Payload, ProducerIdentity,
     TxnOffsetCommit,
 };
-use protocol::time::Duration;
+use protocol::time::{Duration, Time};
 use protocol::transaction::{Call, MarkerKind};
 use runtime::outbox::Outbox;
 
 use super::{CallContext, ClientPhase, Offsets, Step, Transactions};
 use crate::librdkafka::errors;
-use crate::producer::librdkafka::coordinator::{ADD_VERSION, RequestKind};
+use crate::producer::librdkafka::coordinator::{ADD_VERSION, LOOK_UP_AGAIN, RequestKind};
 use crate::producer::librdkafka::error_state::ErrorState;
 use crate::producer::librdkafka::message::Key;
 use crate::producer::librdkafka::network::Network;
 
-/// The backoff before a coordinator is looked up again (`rd_kafka_txn_coord_query`).
-const LOOK_UP_AGAIN: Duration = Duration::from_millis(500);
 /// The backoff after CONCURRENT_TRANSACTIONS.
 const CONCURRENT: Duration = Duration::from_millis(20);
 const END_VERSION: u16 = 1;
@@ -86,7 +84,7 @@ impl Transactions {
                 self.coordinator.send(RequestKind::AddOffsets, broker, payload, network, outbox);
             }
             Step::CommittingOffsets if !self.coordinator.is_requested(RequestKind::CommitOffsets) => {
-                let Some(broker) = coordinator.filter(|broker| network.brokers.is_up(*broker)) else {
+                let Some(broker) = coordinator.filter(|broker| network.brokers.connect(*broker)) else {
                     self.coordinator.look_up(
                         RequestKind::GroupCoordinator,
                         CoordinatorKind::Group,
@@ -105,9 +103,9 @@ impl Transactions {
         }
     }
 
-    /// Drops the requests in flight to a disconnected broker, and forgets it as a coordinator.
-    pub fn connection_lost(&mut self, broker: u32) {
-        self.coordinator.connection_lost(broker);
+    /// Drops the requests in flight to a disconnected broker, and forgets it as the group coordinator.
+    pub fn connection_lost(&mut self, broker: u32, now: Time) {
+        self.coordinator.connection_lost(broker, now);
         if let Some(offsets) = self.offsets.as_mut().filter(|offsets| offsets.coordinator == Some(broker)) {
             offsets.coordinator = None;
         }
@@ -168,7 +166,10 @@ impl Transactions {
                     self.coordinator.not_before = outbox.now() + LOOK_UP_AGAIN;
                 }
             }
-            (_, Err(_)) => self.coordinator.not_before = outbox.now() + LOOK_UP_AGAIN,
+            (_, Err(_)) => {
+                self.coordinator.broker.take_if(|_| what == RequestKind::TransactionCoordinator);
+                self.coordinator.not_before = outbox.now() + LOOK_UP_AGAIN;
+            }
         }
     }
 
@@ -284,26 +285,20 @@ impl Transactions {
     /// Handles an InitProducerId error (`rd_kafka_idemp_check_error`).
     pub fn id_refused(&mut self, broker: u32, error: &KafkaError, state: &mut ErrorState) {
         let reported = errors::of_broker(error);
+        let text =
+            format!("Failed to acquire transactional PID from broker TxnCoordinator/{broker}: {}", reported.message);
         match error.error.as_str() {
             "NOT_COORDINATOR" | "COORDINATOR_NOT_AVAILABLE" => self.coordinator.broker = None,
             "PRODUCER_FENCED" | "INVALID_PRODUCER_EPOCH" => {
-                let text = format!(
-                    "Failed to acquire transactional PID from broker TxnCoordinator/{broker}: {}",
-                    errors::text("_FENCED")
-                );
+                let text = format!("Producer fenced by newer instance: {text}");
                 self.raise_fatal(errors::with_message("_FENCED", text), state);
             }
             "INVALID_TRANSACTION_TIMEOUT"
             | "TRANSACTIONAL_ID_AUTHORIZATION_FAILED"
             | "CLUSTER_AUTHORIZATION_FAILED"
-            | "UNSUPPORTED_VERSION" => {
-                let text = format!(
-                    "Failed to acquire transactional PID from broker TxnCoordinator/{broker}: {}",
-                    reported.message
-                );
-                self.raise_fatal(errors::with_message(&reported.error, text), state);
-            }
+            | "UNSUPPORTED_VERSION" => self.raise_fatal(errors::with_message(&reported.error, text), state),
             _ => {}
         }
+        self.init_error = Some(reported).filter(|error| error.error != "_TIMED_OUT");
     }
 }
