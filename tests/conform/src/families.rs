@@ -71,6 +71,7 @@ const SCENARIOS: &[Family] = &[
     Family { name: "txn-coordinator", kinds: &["txn-coordinator"], run: Run::Drawn(super::cluster::run), rule: counts },
     Family { name: "idempotence", kinds: &["idempotence"], run: Run::Drawn(super::cluster::run), rule: counts },
     Family { name: "producer", kinds: &["producer"], run: Run::Drawn(super::cluster::run), rule: counts },
+    Family { name: "producer-faults", kinds: &["producer-faults"], run: Run::Drawn(super::cluster::run), rule: counts },
     Family { name: "topics", kinds: &["topics"], run: Run::Drawn(super::cluster::run), rule: counts },
     Family { name: "differential", kinds: &["differential"], run: Run::Drawn(super::cluster::run), rule: counts },
     Family { name: "storage", kinds: &["storage"], run: Run::Drawn(super::cluster::run), rule: counts },
@@ -94,6 +95,7 @@ const SCENARIOS: &[Family] = &[
         run: Run::Drawn(super::groups::run),
         rule: counts,
     },
+    Family { name: "libraries", kinds: &["libraries"], run: Run::Once(super::libraries::run), rule: counts },
     Family { name: "share", kinds: &["share"], run: Run::Drawn(super::share::run), rule: counts },
 ];
 

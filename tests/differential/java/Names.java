@@ -24,7 +24,7 @@ final class Names {
     }
 
     String text(String text) {
-        for (int broker = 1; broker <= Cluster.BROKERS; broker++) {
+        for (int broker : cluster.ids()) {
             text = text.replace(cluster.address(broker), "broker:1909" + broker);
             text = text.replace(cluster.logDir(broker), "/<log.dirs>" + broker);
         }

@@ -6,12 +6,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -23,24 +24,40 @@ final class Observer {
     /** Longer values are filler from `value_bytes`, which the simulator shows by its size. */
     private static final int TEXT_MAX = 50;
 
+    private final Run run;
     private final Cluster cluster;
     private final Names names;
 
-    Observer(Cluster cluster, Names names) {
-        this.cluster = cluster;
-        this.names = names;
+    Observer(Run run) {
+        this.run = run;
+        cluster = run.cluster;
+        names = run.names;
     }
 
-    static TopicPartition partition(String name) {
-        int dash = name.lastIndexOf('-');
-        return new TopicPartition(name.substring(0, dash), Integer.parseInt(name.substring(dash + 1)));
+    ObjectNode describePartition(TopicPartition partition) {
+        var state = cluster.state(partition);
+        return Recorder.JSON.createObjectNode().put("leader", state.hasLeader() ? (Integer) state.leader : null)
+            .putPOJO("replicas", state.replicas).putPOJO("isr", Arrays.stream(state.isr).sorted().toArray())
+            .putPOJO("elr", state.elr).putPOJO("last_known_elr", state.lastKnownElr);
+    }
+
+    ObjectNode logOnEachReplica(TopicPartition partition) {
+        ObjectNode saw = Recorder.JSON.createObjectNode();
+        cluster.logs(partition).forEach((broker, log) -> addRecords(log, saw.putArray("broker_" + broker)));
+        return saw;
+    }
+
+    ObjectNode logEnds(TopicPartition partition) {
+        ObjectNode saw = Recorder.JSON.createObjectNode();
+        cluster.logs(partition).forEach((broker, log) -> saw.put(broker.toString(), log.logEndOffset()));
+        return saw;
     }
 
     ObjectNode observe(JsonNode partitions) throws Exception {
         ObjectNode saw = Recorder.JSON.createObjectNode();
         for (JsonNode name : partitions) {
-            TopicPartition partition = partition(name.asText());
-            var state = cluster.partitions().get(partition);
+            TopicPartition partition = run.partition(name.asText());
+            var state = cluster.state(partition);
             if (state == null || !state.hasLeader()) {
                 continue;
             }
@@ -55,7 +72,7 @@ final class Observer {
 
     private List<String> consume(TopicPartition partition, String isolation, long end) throws Exception {
         Map<String, Object> configs =
-            Map.of("bootstrap.servers", cluster.address(1), "isolation.level", isolation, "fetch.max.wait.ms", 10);
+            Map.of("bootstrap.servers", cluster.bootstrap(), "isolation.level", isolation, "fetch.max.wait.ms", 10);
         List<String> values = new ArrayList<>();
         try (var consumer = new KafkaConsumer<>(configs, new StringDeserializer(), new StringDeserializer())) {
             consumer.assign(List.of(partition));
@@ -82,11 +99,11 @@ final class Observer {
     }
 
     /** The leader's log, offsets and producers of every partition that has been written to. */
-    ObjectNode finalState() {
+    ObjectNode finalState(Predicate<String> topics) {
         ObjectNode state = Recorder.JSON.createObjectNode();
-        cluster.partitions().forEach((partition, registration) -> {
+        cluster.partitions(topics).forEach((partition, registration) -> {
             UnifiedLog log = registration.hasLeader() ? cluster.log(registration.leader, partition) : null;
-            if (log == null || Topic.isInternal(partition.topic()) || log.logEndOffset() == 0) {
+            if (log == null || log.logEndOffset() == 0) {
                 return;
             }
             String name = partition.toString();

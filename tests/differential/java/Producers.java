@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -20,13 +22,16 @@ final class Producers implements AutoCloseable {
     /** The I/O thread completes a failed call first and changes the producer's state just afterwards. */
     private static final long AFTER_FAILURE_MS = 60;
 
+    private final Run run;
     private final Cluster cluster;
     private final Names names;
     private final Map<String, KafkaProducer<String, String>> producers = new HashMap<>();
+    private final Map<Future<RecordMetadata>, ObjectNode> pending = new LinkedHashMap<>();
 
-    Producers(Cluster cluster, Names names) {
-        this.cluster = cluster;
-        this.names = names;
+    Producers(Run run) {
+        this.run = run;
+        cluster = run.cluster;
+        names = run.names;
     }
 
     ObjectNode call(JsonNode step) throws Exception {
@@ -36,7 +41,8 @@ final class Producers implements AutoCloseable {
         try {
             switch (verb) {
                 case "producer" -> create(step);
-                case "send" -> send(producer, step, saw);
+                case "send" -> addResult(send(producer, step), saw);
+                case "send_async" -> pending.put(send(producer, step), saw);
                 case "init_transactions" -> producer.initTransactions();
                 case "begin_transaction" -> producer.beginTransaction();
                 case "commit_transaction" -> producer.commitTransaction();
@@ -46,25 +52,23 @@ final class Producers implements AutoCloseable {
                 case "close" -> producer.close();
                 default -> throw new AssertionError("The recorder does not know the verb " + verb);
             }
-        } catch (ExecutionException failed) {
-            saw.put("ok", false).set("future_failed", names.exception(failed.getCause()));
         } catch (RuntimeException thrown) {
             saw.put("ok", false).set("thrown", names.exception(thrown));
         }
-        if (producer != null && !verb.equals("close")) {
+        if (producer != null && !verb.equals("close") && !verb.equals("send_async")) {
             addView(producer, saw);
         }
         return saw;
     }
 
     private void create(JsonNode step) throws Exception {
-        Map<String, Object> configs = new HashMap<>(Map.of("bootstrap.servers", cluster.address(1), "linger.ms", "0"));
+        Map<String, Object> configs = new HashMap<>(Map.of("bootstrap.servers", cluster.bootstrap(), "linger.ms", "0"));
         if (cluster.network != null) {
-            configs.put("client.id", step.get("p").asText());
+            configs.put("client.id", step.get("p").asText() + run.suffix);
         }
         configs.putAll(Recorder.strings(step.path("producer_configs")));
         if (step.has("transactional.id")) {
-            configs.put("transactional.id", step.get("transactional.id").asText());
+            configs.put("transactional.id", step.get("transactional.id").asText() + run.suffix);
         }
         var producer = new KafkaProducer<>(configs, new StringSerializer(), new StringSerializer());
         producers.put(step.get("p").asText(), producer);
@@ -74,20 +78,39 @@ final class Producers implements AutoCloseable {
         }
     }
 
-    private static void send(KafkaProducer<String, String> producer, JsonNode step, ObjectNode saw) throws Exception {
+    private Future<RecordMetadata> send(KafkaProducer<String, String> producer, JsonNode step) {
         Integer partition = step.has("partition") ? step.get("partition").asInt() : null;
         String value = step.has("value_bytes") ? "x".repeat(step.get("value_bytes").asInt()) : step.path("value").textValue();
-        var record = new ProducerRecord<>(step.get("topic").asText(), partition, step.path("key").textValue(), value);
-        RecordMetadata sent = producer.send(record).get();
-        saw.put("partition", sent.partition()).put("offset", sent.offset());
+        var record = new ProducerRecord<>(run.topic(step.get("topic").asText()), partition, step.path("key").textValue(), value);
+        return producer.send(record);
+    }
+
+    private void addResult(Future<RecordMetadata> future, ObjectNode saw) throws InterruptedException {
+        try {
+            RecordMetadata sent = future.get();
+            saw.put("partition", sent.partition()).put("offset", sent.offset());
+        } catch (ExecutionException failed) {
+            saw.put("ok", false).set("future_failed", names.exception(failed.getCause()));
+        }
+    }
+
+    long completedSends() {
+        return pending.keySet().stream().filter(Future::isDone).count();
+    }
+
+    /** Fills in what each `send_async` saw. */
+    void awaitSends() throws InterruptedException {
+        for (var send : pending.entrySet()) {
+            addResult(send.getKey(), send.getValue());
+        }
     }
 
     @SuppressWarnings("removal")
-    private static void sendOffsets(KafkaProducer<String, String> producer, JsonNode step) {
+    private void sendOffsets(KafkaProducer<String, String> producer, JsonNode step) {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         step.get("offsets").properties().forEach(entry ->
-            offsets.put(Observer.partition(entry.getKey()), new OffsetAndMetadata(entry.getValue().asLong())));
-        producer.sendOffsetsToTransaction(offsets, new ConsumerGroupMetadata(step.get("group").asText()));
+            offsets.put(run.partition(entry.getKey()), new OffsetAndMetadata(entry.getValue().asLong())));
+        producer.sendOffsetsToTransaction(offsets, new ConsumerGroupMetadata(step.get("group").asText() + run.suffix));
     }
 
     private void addView(KafkaProducer<String, String> producer, ObjectNode saw) throws Exception {

@@ -1,4 +1,4 @@
-// Runs steps against Kafka and adds what happened: one JSON document per line, on standard input and output.
+// Runs cases against Kafka and adds what happened. Each line of input and output is a JSON list of cases that run at once.
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,32 +9,42 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.utils.Exit;
 
 public final class Recorder {
     static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The arguments are a JSON object of broker configs, and whether steps may have network faults. */
+    /** A case that takes longer is stuck. */
+    private static final long CASE_MINUTES_MAX = 10;
+
+    private static int caseCount;
+
+    /** The argument is a JSON object with brokers, configs, has_relays, is_shared, and either class or command. */
     public static void main(String[] args) throws Exception {
         PrintStream responses = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         Path folder = Files.createTempDirectory("logarium-kafka-");
         // The brokers live in this process, so they stop with it. The hook also runs after Ctrl-C.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> Cluster.deleteFiles(folder)));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+            Cluster.deleteFiles(folder);
+        }));
         // A broker that misses its files would halt the process in the middle of that hook.
         Exit.setHaltProcedure((status, message) -> System.exit(status));
         BlockingQueue<String> requests = readUntilParentExits();
         try {
-            Network network = Boolean.parseBoolean(args[1]) ? new Network() : null;
-            Cluster cluster = new Cluster(folder, strings(JSON.readTree(args[0])), network);
-            Tools tools = new Tools(cluster, folder);
+            JsonNode setup = JSON.readTree(args[0]);
+            Cluster cluster = new Cluster(
+                folder, setup.get("brokers").asInt(), strings(setup.get("configs")), setup.get("has_relays").asBoolean());
             while (true) {
-                ObjectNode recording = (ObjectNode) JSON.readTree(requests.take());
-                record(cluster, tools, recording);
-                responses.println(recording);
-                cluster.reset();
+                responses.println(recordAll(setup, cluster, JSON.readTree(requests.take())));
+                cluster.reset(setup.get("is_shared").asBoolean());
             }
         } catch (Throwable failure) {
             failure.printStackTrace();
@@ -52,47 +62,35 @@ public final class Recorder {
         return lines;
     }
 
-    private static void record(Cluster cluster, Tools tools, ObjectNode recording) throws Exception {
-        Names names = new Names(cluster);
-        Observer observer = new Observer(cluster, names);
-        try (Producers producers = new Producers(cluster, names)) {
-            for (JsonNode step : recording.get("steps")) {
-                Object saw = switch (step.get("do").asText()) {
-                    case "cli" -> tools.run(step, names);
-                    // Every step is followed by a wait until the cluster has settled. Only faults need real sleeps.
-                    case "await_reassignment_done" -> Map.of();
-                    case "sleep_ms" -> {
-                        Thread.sleep(cluster.network == null ? 0 : step.get("ms").asLong());
-                        yield Map.of();
-                    }
-                    case "cut_from_controller" -> {
-                        cluster.network.cutOff.add(step.get("broker").asText());
-                        yield Map.of();
-                    }
-                    case "reconnect_to_controller" -> {
-                        cluster.network.cutOff.remove(step.get("broker").asText());
-                        yield Map.of();
-                    }
-                    case "drop_response" -> {
-                        cluster.network.losingResponse.add(step.get("p").asText());
-                        yield Map.of();
-                    }
-                    case "start_broker" -> {
-                        cluster.start(step.get("broker").asInt());
-                        yield Map.of();
-                    }
-                    case "stop_broker" -> {
-                        cluster.stop(step.get("broker").asInt());
-                        yield Map.of();
-                    }
-                    case "observe" -> observer.observe(step.get("partitions"));
-                    case "describe_transaction" -> observer.describeTransaction(step.get("transactional.id").asText());
-                    default -> producers.call(step);
-                };
-                ((ObjectNode) step).set("saw", JSON.valueToTree(saw));
-                cluster.settle();
-            }
-            recording.set("final", observer.finalState());
+    private static JsonNode recordAll(JsonNode setup, Cluster cluster, JsonNode cases) throws Exception {
+        Lockstep lockstep = new Lockstep(cases.size());
+        List<FutureTask<JsonNode>> tasks = new ArrayList<>();
+        for (JsonNode recording : cases) {
+            Run run = new Run(cluster, setup.get("is_shared").asBoolean() ? "Q%05dQ".formatted(++caseCount) : "", lockstep);
+            var task = new FutureTask<>(() -> record(setup, run, (ObjectNode) recording));
+            tasks.add(task);
+            new Thread(task).start();
+        }
+        var recordings = JSON.createArrayNode();
+        for (var task : tasks) {
+            recordings.add(task.get(CASE_MINUTES_MAX, TimeUnit.MINUTES));
+        }
+        return recordings;
+    }
+
+    /** The recording, or a text that says why there is none. */
+    private static JsonNode record(JsonNode setup, Run run, ObjectNode recording) {
+        try {
+            Family family = setup.has("class")
+                ? (Family) Class.forName(setup.get("class").asText()).getDeclaredConstructor().newInstance()
+                : new External(setup.get("command").valueStream().map(JsonNode::asText).toList());
+            family.record(run, recording);
+            return run.withoutSuffix(recording);
+        } catch (Exception | AssertionError failure) {
+            failure.printStackTrace();
+            return JSON.valueToTree(failure.toString());
+        } finally {
+            run.lockstep.arriveAndDeregister();
         }
     }
 

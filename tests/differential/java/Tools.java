@@ -38,9 +38,9 @@ final class Tools {
     private final ByteArrayOutputStream stderr = new ByteArrayOutputStream();
     private Exited exited;
 
-    Tools(Cluster cluster, Path folder) throws Exception {
+    Tools(Cluster cluster) throws Exception {
         this.cluster = cluster;
-        files = Files.createDirectory(folder.resolve("files"));
+        files = Files.createDirectories(cluster.folder.resolve("files"));
         Thread toolThread = Thread.currentThread();
         Exit.setExitProcedure((status, message) -> {
             if (Thread.currentThread() != toolThread) {

@@ -1,4 +1,4 @@
-//! Expands the grammar in `grammar/` into the steps of one random sequence.
+//! Expands a grammar in `grammar/` into the steps of one random sequence.
 //!
 //! A rule is a name followed by indented alternatives; `3x ` in front makes one three times as likely. In an
 //! alternative, `<a|b>` is a choice, `$name` expands a rule, and `@name` expands it once per sequence.
@@ -12,28 +12,20 @@ use anyhow::{Context, Result};
 use engine::rng::Stream;
 use serde_json::{Value, json};
 
-const FILES: [&str; 5] = [
-    include_str!("../grammar/sequences.txt"),
-    include_str!("../grammar/topics.txt"),
-    include_str!("../grammar/partitions.txt"),
-    include_str!("../grammar/clients.txt"),
-    include_str!("../grammar/outages.txt"),
-];
-
 type Rules = BTreeMap<&'static str, Vec<&'static str>>;
 
 /// The steps of the sequence with this seed, without what Kafka did.
-pub fn sequence(seed: u64) -> Result<Vec<Value>> {
+pub fn expand(files: &[&'static str], seed: u64) -> Result<Vec<Value>> {
     let mut expander =
-        Expander { rules: rules(), random: Stream::new(seed, "differential", ""), fixed: BTreeMap::new() };
+        Expander { rules: rules(files), random: Stream::new(seed, "differential", ""), fixed: BTreeMap::new() };
     let text = expander.expand("$sequence")?;
     text.split(';').map(str::trim).filter(|text| !text.is_empty()).map(step).collect()
 }
 
-fn rules() -> Rules {
+fn rules(files: &[&'static str]) -> Rules {
     let mut rules = Rules::new();
     let mut name = "";
-    for line in FILES.iter().flat_map(|file| file.lines()).filter(|line| !line.is_empty() && !line.starts_with('#')) {
+    for line in files.iter().flat_map(|file| file.lines()).filter(|line| !line.is_empty() && !line.starts_with('#')) {
         let Some(alternative) = line.strip_prefix("  ") else {
             name = line;
             continue;
@@ -129,16 +121,6 @@ fn step(text: &str) -> Result<Value> {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_seed_decides_the_sequence_and_all_tools_occur() {
-        let sequences: Vec<Vec<Value>> = (0..200).map(|seed| sequence(seed).unwrap()).collect();
-        assert_eq!(sequences[7], sequence(7).unwrap());
-        assert_ne!(sequences[7], sequences[8]);
-        let tools: std::collections::BTreeSet<_> =
-            sequences.iter().flatten().filter_map(|step| step["tool"].as_str()).collect();
-        assert_eq!(tools.len(), 10, "{tools:?}");
-    }
 
     #[test]
     fn choices_nest() {

@@ -100,7 +100,8 @@ impl Replay {
         let moved = self.partition(name)?;
         if moved.leader != moved.replicas.first().copied() {
             let partitions = Some(vec![PartitionName { topic: topic.to_owned(), partition }]);
-            self.done(Command::ElectLeaders { election: ElectionKind::Preferred, partitions })?;
+            // A refused election shows in the leader.
+            self.act(Command::ElectLeaders { election: ElectionKind::Preferred, partitions })?;
         }
         Ok(json!({ "leader": self.partition(name)?.leader }))
     }

@@ -119,6 +119,22 @@ impl Replay {
         })
     }
 
+    /// Waits until the followers that run and are not held are in the ISR, and have all of their leader's records.
+    pub fn await_replicated(&mut self) -> Result<(), String> {
+        self.settle_instant();
+        self.run_until("the followers have caught up", |replay| {
+            let topics = replay.snapshot().topics;
+            let mut partitions = topics.iter().filter(|topic| !topic.is_internal).flat_map(|topic| &topic.partitions);
+            partitions.all(|partition| replay.is_replicated(partition))
+        })
+    }
+
+    fn is_replicated(&self, partition: &PartitionSnapshot) -> bool {
+        let end = |broker: u32| partition.logs.iter().find(|log| log.broker == broker).map(|log| log.log_end_offset);
+        let mut active = partition.replicas.iter().filter(|id| self.is_running(**id) && !self.held.contains(id));
+        partition.leader.is_none_or(|leader| active.all(|id| partition.isr.contains(id) && end(*id) == end(leader)))
+    }
+
     /// Cleaner and retention have done their work when the leader's segment files stay as they are.
     pub fn wait_until_unchanged(&mut self, step: &Value) -> Result<(), String> {
         let name = text(step, "partition")?;

@@ -44,7 +44,7 @@ impl Replay {
                 self.settles_in = RESUME_SETTLES;
                 Ok(())
             }
-            "start_broker" => self.act(Command::StartBroker { broker }).map(drop),
+            "start_broker" => self.start_broker(broker),
             _ if is_kill => self.act(Command::KillBroker { broker }).map(drop),
             _ => {
                 self.act(Command::StopBroker { broker })?;
@@ -65,6 +65,46 @@ impl Replay {
             _ => engine::drop_response(text(step, "p")?),
         };
         self.act(command).map(drop)
+    }
+
+    pub fn hold_fetches(&mut self, verb: &str, step: &Value) -> Result<(), String> {
+        let broker = number(step, "broker")?;
+        let command = if verb == "hold_fetches" {
+            self.held.insert(broker);
+            Command::HoldFetches { broker }
+        } else {
+            self.held.remove(&broker);
+            Command::ReleaseFetches { broker }
+        };
+        if self.is_running(broker) { self.act(command).map(drop) } else { Ok(()) }
+    }
+
+    /// The recorder holds fetches in the network, so a hold outlasts a restart.
+    fn start_broker(&mut self, broker: u32) -> Result<(), String> {
+        self.timeline.submit(Command::StartBroker { broker }).map_err(|error| error.to_string())?;
+        let is_held = self.held.contains(&broker);
+        // This is refused if nothing has changed while the broker was down.
+        _ = self.act(if is_held { Command::HoldFetches { broker } } else { Command::ReleaseFetches { broker } });
+        Ok(())
+    }
+
+    pub fn is_running(&self, broker: u32) -> bool {
+        self.snapshot().brokers.iter().any(|found| found.id == broker && found.state == BrokerState::Running)
+    }
+
+    /// Cuts or heals a client's link to one broker, or to all.
+    pub fn cut_client(&mut self, verb: &str, step: &Value) -> Result<(), String> {
+        for broker in self.snapshot().brokers {
+            if step["broker"].is_null() || step["broker"] == broker.id {
+                let (from, to) = (text(step, "p")?.to_owned(), format!("broker-{}", broker.id));
+                self.act(if verb == "cut_link" {
+                    Command::CutLink { from, to }
+                } else {
+                    Command::HealLink { from, to }
+                })?;
+            }
+        }
+        Ok(())
     }
 
     /// Whether a broker is a follower for a topic that an application writes to.
@@ -92,7 +132,7 @@ impl Replay {
             for broker in std::mem::take(&mut self.lagging) {
                 self.act(Command::ReleaseFetches { broker })?;
             }
-        } else if self.lagging.is_empty() && self.races.happens(Race::FollowersLag) {
+        } else if self.lagging.is_empty() && self.held.is_empty() && self.races.happens(Race::FollowersLag) {
             for broker in self.snapshot().brokers.iter().filter(|broker| broker.state == BrokerState::Running) {
                 self.act(Command::HoldFetches { broker: broker.id })?;
                 self.lagging.push(broker.id);

@@ -53,6 +53,8 @@ pub(super) struct Replay {
     pub races: Rc<Races>,
     /// Brokers whose fetches are held, so that they lag.
     pub lagging: Vec<u32>,
+    /// Brokers whose fetches a step holds.
+    pub held: BTreeSet<u32>,
 }
 
 impl Replay {
@@ -77,6 +79,7 @@ impl Replay {
             unrecorded,
             races,
             lagging: Vec::new(),
+            held: BTreeSet::new(),
         };
         for command in replay.unrecorded.before_the_first_step() {
             replay.act(command)?;
@@ -85,6 +88,7 @@ impl Replay {
     }
 
     pub fn step(&mut self, number: usize, verb: &str, step: &Value) -> Result<(), String> {
+        self.wait_for_start(step);
         if let Some(topic) = self.unrecorded.deleted_before(number)
             && self.topic_exists(topic)
         {
@@ -98,6 +102,14 @@ impl Replay {
         self.run_verb(number, verb, step)?;
         self.remember_writer(step);
         Ok(())
+    }
+
+    /// A step with `at_ms` begins no earlier than it did on Kafka.
+    pub fn wait_for_start(&mut self, step: &Value) {
+        let start = step["at_ms"].as_u64().map(|millis| setup::FIRST_STEP + Duration::from_millis(millis));
+        if let Some(start) = start.filter(|start| *start > self.timeline.now()) {
+            self.timeline.advance_to(start);
+        }
     }
 
     fn remember_writer(&mut self, step: &Value) {
@@ -153,6 +165,9 @@ impl Replay {
             }
             "pause_broker" | "resume_broker" | "kill_broker" | "stop_broker" | "start_broker" => self.fault(verb, step),
             "cut_from_controller" | "reconnect_to_controller" | "drop_response" => self.network_fault(verb, step),
+            "hold_fetches" | "release_fetches" => self.hold_fetches(verb, step),
+            "cut_link" | "heal_link" => self.cut_client(verb, step),
+            "await_replicated" => self.await_replicated(),
             "sleep_ms" => self.sleep(step),
             "await" | "await_isr" => self.await_condition(verb, step),
             "await_brokers" => self.await_brokers(step),

@@ -4,7 +4,8 @@
 
 use std::collections::BTreeMap;
 
-use engine::scenario::ConsumerSpec;
+use engine::disk::{EPHEMERAL, STORAGE};
+use engine::scenario::{BrokerSpec, Brokers, ConsumerSpec};
 use engine::{Scenario, Time, Timeline};
 use serde_json::Value;
 
@@ -26,7 +27,7 @@ const CLUSTER: [(&str, &str); 10] = [
 /// Simplified: tuned to the recordings. Their base is an hour before the recorder started, so it is somewhat more than
 /// an hour before a case. `compact-open-transaction` needs at least 94 s more and `retention-ms-old-timestamps` at most
 /// 96 s. The half second lets the cleaner run before retention, as it does three times out of four.
-const FIRST_STEP: Time = Time::from_millis(3_694_500);
+pub(super) const FIRST_STEP: Time = Time::from_millis(3_694_500);
 
 /// The cluster at the moment of the first step.
 pub(super) fn timeline(case: &Value) -> Result<Timeline, String> {
@@ -42,6 +43,8 @@ pub(super) fn timeline(case: &Value) -> Result<Timeline, String> {
             None => drop(scenario.cluster.configs.insert(name, value)),
         }
     }
+    let specs = (1..=brokers.unwrap_or_default()).map(|id| broker(id, case));
+    scenario.cluster.brokers = Brokers::List(specs.collect::<Result<_, _>>()?);
     scenario.cluster.coordinators = super::notes::coordinators(case);
     scenario.consumers = readers(case);
     let timeline = Timeline::new(scenario, ()).map_err(|error| format!("the cluster does not start: {error}"))?;
@@ -49,6 +52,21 @@ pub(super) fn timeline(case: &Value) -> Result<Timeline, String> {
     stop_readers(&mut timeline)?;
     timeline.advance_to(FIRST_STEP);
     Ok(timeline)
+}
+
+/// A broker has ephemeral storage if the steps start it with an `empty_disk`.
+fn broker(id: u32, case: &Value) -> Result<BrokerSpec, String> {
+    let steps = case["steps"].as_array().into_iter().flatten();
+    let starts = steps.filter(|step| step["do"] == "start_broker" && step["broker"] == id);
+    let is_empty: Vec<bool> = starts.map(|step| step["empty_disk"] == true).collect();
+    let mut spec = BrokerSpec { id, ..BrokerSpec::default() };
+    if is_empty.contains(&true) {
+        if is_empty.contains(&false) {
+            return Err(format!("broker {id} must have an empty disk at every start or at none"));
+        }
+        spec.configs.insert(STORAGE.to_owned(), EPHEMERAL.to_owned());
+    }
+    Ok(spec)
 }
 
 /// A scenario declares its consumers up front, so each `fetch` step gets an idle one.
