@@ -13,7 +13,7 @@ pub mod timeline;
 
 pub use config::internal_topics::{brokers_needed, replication_config};
 pub use config::network::{drop_response, response_dropped_by};
-pub use config::{application, pipeline};
+pub use config::{application, disk, pipeline};
 pub use controller::placement;
 pub use protocol::command::{self, Command, Outcome, RecordMetadata, Status};
 pub use protocol::error::{self, InputError, KafkaError};
@@ -31,12 +31,14 @@ pub use runtime::rng;
 pub use event::{Event, EventKind, Moment, NodeId};
 pub use scenario::Scenario;
 pub use simulation::Simulation;
+pub use simulation::workloads::{resume_sending, resumes_sending};
 pub use timeline::{Observer, Timeline};
 
 /// The configs and error codes of the client libraries.
 pub mod client {
     pub use clients::librdkafka;
     pub use config::definitions as configs;
+    pub use config::definitions::libraries;
 }
 
 /// Configs as DescribeConfigs lists them.

@@ -38,6 +38,7 @@ const SCALA: Client = Client {
 
 pub(super) const CLIENTS: &[Client] = &[
     JAVA,
+    Client { id: "java-3", name: "Java 3.3 to 3.9", versions: "3.3 to 3.9", ..JAVA },
     Client {
         id: "java-2.4",
         name: "Java 2.4 to 3.2",

@@ -5,6 +5,7 @@
 //! Heartbeat timing is in `heartbeat.rs`. Share consumers use the same state machine, without callbacks.
 
 mod heartbeat;
+mod librdkafka;
 mod reconcile;
 #[cfg(test)]
 mod tests;
@@ -98,6 +99,8 @@ pub(crate) struct MemberSettings {
     pub assignor: Option<Name>,
     /// `max.poll.interval.ms`, which is sent as the rebalance timeout.
     pub poll_interval: Duration,
+    /// Whether a late poll makes it leave the group.
+    pub has_poll_timeout: bool,
     pub library: Library,
     /// Whether it commits before revoking partitions.
     pub commits: bool,
@@ -125,6 +128,8 @@ pub(crate) struct Member {
     is_subscription_new: bool,
     /// Callbacks that have not returned.
     called: VecDeque<Purpose>,
+    /// Why a librdkafka member has to lose its partitions and join again.
+    dropping_out: Option<Purpose>,
     /// Whether `close` or `unsubscribe` is waiting for the member to leave.
     is_leaving: bool,
     operation: Membership,
@@ -150,6 +155,7 @@ impl Member {
             reconciling: None,
             is_subscription_new: false,
             called: VecDeque::new(),
+            dropping_out: None,
             is_leaving: false,
             operation: Membership::Default,
             sent: Sent::default(),
@@ -238,7 +244,9 @@ impl Member {
 
     /// Starts the poll timer, because the application has left `poll` or entered a callback.
     pub fn poll_ended(&mut self, now: Time) {
-        self.timing.poll_ended(now, self.settings.poll_interval);
+        if self.settings.has_poll_timeout {
+            self.timing.poll_ended(now, self.settings.poll_interval);
+        }
     }
 
     fn join(&mut self) {
@@ -286,6 +294,9 @@ impl Member {
             return self.leave_now();
         }
         self.clear_assignment();
+        if let Some(reason) = self.dropping_out.take() {
+            return self.dropped_out(reason);
+        }
         match (purpose, self.state) {
             (Purpose::LostByFencing, ClientMemberState::Fenced) => self.join(),
             // The application polls again.
@@ -329,7 +340,9 @@ impl Member {
     /// Leaves the group after `close` has committed and run its callbacks. Ends with [`Step::Left`].
     pub fn close(&mut self, operation: Membership) {
         self.operation = operation;
-        if self.is_outside() {
+        if self.dropping_out.take().is_some() {
+            self.timing.has_left_late = false;
+        } else if self.is_outside() {
             return self.leave_outside();
         }
         if !self.is_leaving {
@@ -398,6 +411,7 @@ impl Member {
                 self.end_leave();
             }
             ClientMemberState::Unsubscribed => {}
+            _ if self.settings.library == Library::Librdkafka => self.drop_out(Purpose::LostByFencing),
             _ => {
                 self.enter(ClientMemberState::Fenced);
                 self.set_epoch(0);
@@ -415,8 +429,11 @@ impl Member {
         let has_left = before == ClientMemberState::Unsubscribed && self.is_leaving;
         if was_leaving || has_left {
             self.end_leave();
-        } else {
+        } else if self.settings.library == Library::Java {
             self.lose(Purpose::LostByError);
+        } else if self.called.is_empty() {
+            // librdkafka queues no callback after a fatal error.
+            self.clear_assignment();
         }
         self.steps.push(Step::Throw(error));
     }

@@ -45,6 +45,7 @@ mod effective;
 mod group;
 mod java;
 mod java_connection;
+pub mod libraries;
 mod librdkafka;
 mod librdkafka_more;
 mod members;
@@ -472,7 +473,7 @@ pub fn printed(definition: &Definition, value: &str) -> String {
 
 /// Parses a broker config, with the error messages that a broker prints at startup.
 pub fn validate_broker(name: &str, value: &str) -> Result<Value, ConfigRefusal> {
-    match broker::BROKER.iter().find(|definition| definition.name == name) {
+    match broker::BROKER.iter().chain(crate::disk::DEFINITIONS).find(|definition| definition.name == name) {
         Some(found) => parse::java(found, value),
         None => Err(suggest::unknown_broker_config(name)),
     }

@@ -1,12 +1,14 @@
 //! A validated consumer.
 
 mod commit;
+mod library;
 pub mod pipeline;
 
 use assignor::client::Library;
-pub use commit::CommitOrder;
-use config::definitions::{ConfigLibrary, ConfigRefusal, ConsumerValues, Effective};
-use config::input::{check_label, refused, unknown_client};
+pub(crate) use commit::{CommitOrder, CommitPlan, Committable, HandOver};
+use config::definitions::libraries::Feature;
+use config::definitions::{ConfigRefusal, ConsumerValues, Effective};
+use config::input::{check_label, refused};
 pub use pipeline::PipelinePlan;
 use protocol::error::{InputError, KafkaError};
 use protocol::ids::{Name, NodeId, TopicPartition};
@@ -41,8 +43,7 @@ pub struct ConsumerPlan {
     pub copy_to: Option<(Name, Name)>,
     /// Its consume-transform-produce application.
     pub pipeline: Option<PipelinePlan>,
-    /// When its application commits each poll.
-    pub commit: Option<CommitOrder>,
+    pub(crate) commit: CommitPlan,
     /// When it starts.
     pub start: Duration,
     pub listener: Listener,
@@ -105,6 +106,7 @@ impl ConsumerPlan {
             rack: self.settings.rack.clone(),
             assignor: config.remote_assignor.clone(),
             poll_interval: config.poll_interval_max,
+            has_poll_timeout: config.has_poll_timeout,
             library: config.library,
             // librdkafka commits after its callback.
             commits: config.auto_commit.is_some() && !self.is_librdkafka(),
@@ -130,9 +132,10 @@ impl ConsumerPlan {
     /// Validates a consumer that starts now. Also returns the exception that its `subscribe` throws, if any.
     pub fn started(spec: &ConsumerSpec, path: &str, seed: u64) -> Result<(ConsumerPlan, Option<KafkaError>), Refusal> {
         check_label(&spec.name, &format!("{path}.name"))?;
-        let is_librdkafka = is_librdkafka(spec, path)?;
+        let row = library::find(spec, path)?;
+        let is_librdkafka = row.is_librdkafka();
         let read = if is_librdkafka { ConsumerConfig::librdkafka } else { ConsumerConfig::new };
-        let library = if is_librdkafka { ConfigLibrary::Librdkafka } else { ConfigLibrary::Java };
+        let library = row.consumer_names();
         let rejected = |refusal: ConfigRefusal| {
             let error = refused(&refusal, format!("{path}.configs.\"{}\"", refusal.name));
             if refusal.is_by_kafka() {
@@ -141,7 +144,9 @@ impl ConsumerPlan {
             Refusal::Input(error)
         };
         let Effective { configs, ignored } = Effective::consumer(library, &library_configs(spec)).map_err(rejected)?;
-        let settings = read(&configs).map_err(rejected)?;
+        let mut settings = read(&row.with_consumer_defaults(&configs)).map_err(rejected)?;
+        settings.member.has_poll_timeout = row.has(Feature::PollTimeout);
+        library::check_features(row, spec, &settings, path)?;
         let unknown = ignored.into_iter().map(|warning| warning.text);
         if is_librdkafka {
             check_librdkafka(spec, path)?;
@@ -152,12 +157,13 @@ impl ConsumerPlan {
         let writes = spec.copy_to.is_some() || pipeline.is_some();
         let thrown = topics.as_ref().and_then(|topics| settings.member.check_subscription(topics).err());
         let name = Name::from(spec.name.as_str());
+        let style = row.commit;
         let plan = ConsumerPlan {
             assign: spec.assign.iter().map(|text| assigned(text)).collect(),
             subscription: topics.filter(|_| thrown.is_none()),
             behind: spec.behind.unwrap_or(0),
             client_id: settings.client_id.clone().unwrap_or_else(|| Name::clone(&name)),
-            commit: CommitOrder::new(spec, &settings.member, path)?,
+            commit: CommitPlan::new(spec, style, &mut settings.member, path)?,
             settings,
             warnings: unknown.chain(ConsumerValues::ignored(library, &configs)).collect(),
             member_id: spec.member_id.as_deref().map(Name::from),
@@ -191,21 +197,6 @@ impl ConsumerPlan {
 /// instant.
 fn processing_min(writes: bool) -> Duration {
     if writes { Duration::from_millis(1) } else { Duration::ZERO }
-}
-
-/// Whether it is a consumer of librdkafka, and not of the Java client.
-fn is_librdkafka(spec: &ConsumerSpec, path: &str) -> Result<bool, InputError> {
-    match spec.client.as_deref() {
-        None | Some("java") => Ok(false),
-        Some("librdkafka") => Ok(true),
-        Some(other) if partitioner::client(other).is_some() => {
-            let text =
-                format!("\"{other}\" is simulated only as a producer. A consumer is \"java\" or \"librdkafka\".");
-            let hint = "Use the one that this client is built on, if any.";
-            Err(InputError::new("scenario.unknown_client", text).at(format!("{path}.client")).hint(hint))
-        }
-        Some(other) => Err(unknown_client(other).at(format!("{path}.client"))),
-    }
 }
 
 /// Rejects the kinds of subscription that librdkafka does not support.
@@ -327,7 +318,7 @@ mod tests {
         check(refused(|spec| spec.behind = Some(1)), "without a group");
         check(refused(|spec| spec.member_id = Some("m".into())), "Set group.protocol");
         check(refused(|spec| spec.client = Some("jaba".into())), "no client \"jaba\"");
-        check(refused(|spec| spec.client = Some("confluent-kafka-python".into())), "only as a producer");
+        check(refused(|spec| spec.client = Some("pykafka".into())), "only as a producer");
         let by_pattern = |spec: &mut ConsumerSpec| {
             spec.client = Some("librdkafka".into());
             spec.subscribe.clear();

@@ -159,9 +159,14 @@ impl ApplicationThread {
         self.plan.pipeline.as_ref().is_some_and(|pipeline| pipeline.is_transactional())
     }
 
+    /// Whether `work` runs on another thread, so that this one keeps polling (`poll_ahead.rs`).
+    pub fn polls_ahead(&self) -> bool {
+        self.plan.commit.poll_ahead > 0
+    }
+
     /// Whether the application is in `poll`, and not in a callback.
     pub fn is_in_poll(&self, now: Time) -> bool {
-        let has_records = self.work.is_some() || self.uncommitted.is_some();
+        let has_records = (self.work.is_some() && !self.polls_ahead()) || self.uncommitted.is_some();
         let is_busy = has_records || self.paused_until > now || self.is_idle || self.is_paused;
         self.frames.is_empty() && (self.is_polling || !(is_busy || self.is_producing))
     }
@@ -175,6 +180,10 @@ impl ApplicationThread {
 
     /// Queues a callback. `called_back` runs when it has returned.
     pub fn call_back(&mut self, callback: Callback, partitions: Vec<TopicPartition>) {
+        if self.plan.is_librdkafka() {
+            self.library.errors_ahead.push_back(self.failures.len());
+            self.library.is_lost |= callback == Callback::Lost;
+        }
         self.callbacks.push_back((callback, partitions));
     }
 
@@ -263,7 +272,8 @@ impl ApplicationThread {
     /// When `max.poll.interval.ms` expires; `None` while the application is in `poll`.
     pub fn poll_deadline(&self, now: Time) -> Option<Time> {
         let is_away = self.was_frozen || !self.is_in_poll(now);
-        is_away.then(|| self.polled + self.plan.settings.member.poll_interval_max)
+        let member = &self.plan.settings.member;
+        (is_away && member.has_poll_timeout).then(|| self.polled + member.poll_interval_max)
     }
 
     pub fn is_poll_late(&self, now: Time) -> bool {

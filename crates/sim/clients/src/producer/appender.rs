@@ -30,8 +30,8 @@ use crate::metadata::{KnownTopic, Metadata, invalid_topics};
 /// A record whose `send` has not returned: it waits for metadata or for memory.
 #[derive(Clone, Debug)]
 pub(super) struct Waiting {
-    record: Rc<Record>,
-    topic: Name,
+    pub record: Rc<Record>,
+    pub topic: Name,
     partition: Option<u32>,
     /// Java classes of key and value.
     classes: [Option<&'static str>; 2],
@@ -236,9 +236,10 @@ impl Appender {
         }
     }
 
-    /// Only the Java client's `send` blocks.
+    /// Only the Java client's `send` blocks, and one in a transaction, which must not end before it.
     pub(super) fn send_blocks(&self) -> Option<Wait> {
-        let (reason, deadline) = self.send_waits().filter(|_| self.plan.dialect == Dialect::Java)?;
+        let blocks = self.plan.dialect == Dialect::Java || self.plan.settings.transactional_id.is_some();
+        let (reason, deadline) = self.send_waits().filter(|_| blocks)?;
         Some(Wait { reason, deadline })
     }
 

@@ -164,8 +164,7 @@ impl Drainer {
     /// With at most one request in flight per connection, a partition also waits while its last batch is in flight to a
     /// previous leader (`guaranteeMessageOrder`).
     fn is_muted(&self, key: &Key, in_flight: &InFlightRequests) -> bool {
-        let is_ordered = self.plan.settings.in_flight_max == 1;
-        is_ordered && in_flight.batches().any(|(other, ..)| other == key)
+        self.plan.settings.mutes_partitions && in_flight.batches().any(|(other, ..)| other == key)
     }
 
     /// `batchReady`.

@@ -5,8 +5,9 @@ mod workload;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use config::application::{self, DISABLED_TRANSACTIONAL_ID};
-use config::definitions::{ConfigRefusal, Dialect, Effective, Warning, check_together};
+use config::application::{self, DISABLED_TRANSACTIONAL_ID, RESEND};
+use config::definitions::libraries::Library;
+use config::definitions::{ConfigRefusal, Dialect, Effective, Warning};
 use config::input::{check_label, refused, unknown_client};
 use config::view::shared_configs;
 use partitioner::Client;
@@ -21,6 +22,8 @@ use super::settings::Settings;
 pub(crate) use self::workload::remainder;
 pub use workload::WorkloadPlan;
 pub use workload::{KeySource, Pace, check_total_rate, encode_key, shown};
+
+const METADATA_AGE: &str = "metadata.max.age.ms";
 
 /// A validated producer.
 #[derive(Clone, Debug)]
@@ -39,6 +42,8 @@ pub struct ProducerPlan {
     pub(crate) random_start: Option<u32>,
     /// Its application has transactions switched off.
     skips_transactions: bool,
+    /// A framework sends failed records again.
+    pub(crate) resends: bool,
 }
 
 impl ProducerPlan {
@@ -47,16 +52,22 @@ impl ProducerPlan {
         check_label(&spec.name, &format!("{path}.name"))?;
         let client = partitioner::client(&spec.client)
             .ok_or_else(|| unknown_client(&spec.client).at(format!("{path}.client")))?;
-        let dialect = Dialect::of(client);
+        let library = Library::of(client.id);
+        let dialect = library.dialect;
         let rejected = |refusal: ConfigRefusal| refused(&refusal, format!("{path}.configs.\"{}\"", refusal.name));
         let Effective { mut configs, ignored: mut warnings } =
-            Effective::producer(dialect.configs(), &application::enabled(&spec.configs)).map_err(rejected)?;
+            library.effective_producer(&library_configs(spec)).map_err(rejected)?;
         let used = shared_configs(&configs);
-        let adjusted = check_together(dialect.configs(), &configs).map_err(rejected)?;
+        let adjusted = library.check_producer(&configs).map_err(rejected)?;
         configs.extend(adjusted.iter().map(|warning| (warning.name.to_string(), warning.value.clone())));
         warnings.extend(adjusted);
         let settings = Settings::new(client, dialect, &configs);
-        let metadata_age = spec.metadata_age.unwrap_or_default();
+        let mut metadata_age = spec.metadata_age.unwrap_or_default();
+        // Switching to a library that refreshes more often must not make a scenario invalid.
+        let is_of_library = library.producer_defaults.iter().any(|own| own.0 == METADATA_AGE);
+        if is_of_library && !configs.contains_key(METADATA_AGE) {
+            metadata_age = metadata_age.min(settings.metadata_age_max);
+        }
         if metadata_age > settings.metadata_age_max {
             let text = format!(
                 "The metadata cannot be older than {}, the interval at which the client refreshes it.",
@@ -69,6 +80,8 @@ impl ProducerPlan {
             client,
             rules: client.with_configs(|name| configs.get(name).map(String::as_str)),
             dialect,
+            // A failed record dooms its transaction, so there is nothing to gain from another attempt.
+            resends: resends(spec, dialect, path)? && settings.transactional_id.is_none(),
             skips_transactions: settings.transactional_id.is_none()
                 && spec.configs.contains_key(DISABLED_TRANSACTIONAL_ID),
             settings,
@@ -103,4 +116,20 @@ impl ProducerPlan {
                 InitTransactions | BeginTransaction | CommitTransaction | AbortTransaction | SendOffsets(_)
             )
     }
+}
+
+fn library_configs(spec: &ProducerSpec) -> BTreeMap<String, String> {
+    let mut configs = application::enabled(&spec.configs);
+    configs.remove(RESEND);
+    configs
+}
+
+fn resends(spec: &ProducerSpec, dialect: Dialect, path: &str) -> Result<bool, InputError> {
+    let text = match spec.configs.get(RESEND).map(|value| value.trim().to_ascii_lowercase()).as_deref() {
+        None | Some("false") => return Ok(false),
+        Some("true") if dialect == Dialect::Java => return Ok(true),
+        Some("true") => "app.resend is simulated only for the Java client.",
+        Some(_) => "app.resend must be \"true\" or \"false\".",
+    };
+    Err(InputError::new("scenario.config", text).at(format!("{path}.configs.\"{RESEND}\"")))
 }

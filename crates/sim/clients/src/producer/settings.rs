@@ -5,16 +5,14 @@
 use std::collections::BTreeMap;
 
 use config::definitions::Dialect;
-use partitioner::{Client, KeylessRule, KeylessSettings};
+use config::definitions::libraries::{Delivery, Library};
+use partitioner::{Client, KeylessSettings};
 use protocol::event::Codec;
 use protocol::ids::Name;
 use protocol::message::Acks;
 use protocol::time::Duration;
 
 use crate::backoff::Backoff;
-
-/// The catalog's Java clients up to 2.5.
-const OLD_POOL: [&str; 3] = ["java-2.4", "java-2.4-round-robin", "java-2.4-uniform-sticky"];
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Settings {
@@ -45,6 +43,8 @@ pub struct Settings {
     reconnect_backoff_max: Duration,
     pub request_size_max: u32,
     pub in_flight_max: u32,
+    /// Whether a partition has at most one batch in flight.
+    pub(crate) mutes_partitions: bool,
     pub acks: Acks,
     pub is_idempotent: bool,
     pub transactional_id: Option<Name>,
@@ -58,7 +58,12 @@ pub struct Settings {
 impl Settings {
     /// Applies validated configs to the library's defaults.
     pub fn new(client: &Client, dialect: Dialect, configs: &BTreeMap<String, String>) -> Settings {
-        let mut settings = Settings::defaults(client, dialect);
+        let library = Library::of(client.id);
+        let mut settings = Settings::defaults(library, library.delivery(configs));
+        settings.has_old_pool = client.id.starts_with("java-2.4");
+        for (name, value) in library.producer_defaults {
+            settings.set(name, value);
+        }
         for (name, value) in configs {
             settings.set(name, value);
         }
@@ -66,10 +71,6 @@ impl Settings {
             // `InFlightRequests.hasExpiredRequest` requires more than the timeout, so a response at the deadline still
             // counts.
             settings.answer_timeout = Duration(settings.request_timeout.0 + 1_000);
-        }
-        if dialect == Dialect::Java && !configs.contains_key("enable.idempotence") {
-            // ProducerConfig turns it off when acks or retries rule it out.
-            settings.is_idempotent &= settings.acks == Acks::All && settings.retries > 0;
         }
         if dialect == Dialect::Java && !configs.contains_key("delivery.timeout.ms") {
             // KafkaProducer.configureDeliveryTimeout raises the default instead of failing.
@@ -79,39 +80,40 @@ impl Settings {
         settings
     }
 
-    fn defaults(client: &Client, dialect: Dialect) -> Settings {
-        let is_old_java = dialect == Dialect::Java && client.id != "java" && client.keyless != KeylessRule::StickyBytes;
+    /// The defaults of a dialect, around the values that the table of libraries has resolved.
+    fn defaults(library: &Library, delivery: Delivery) -> Settings {
         let java = Settings {
             batch_size: 16_384,
             batch_records_max: u32::MAX,
-            linger: Duration::from_millis(if is_old_java { 0 } else { 5 }),
+            linger: Duration::from_millis(5),
             sticky_linger: None,
             metadata_age_max: Duration::from_secs(300),
             metadata_idle_max: Duration::from_secs(300),
             block_max: Duration::from_secs(60),
             buffer_memory: 33_554_432,
             codec: Codec::None,
-            has_old_pool: is_old_java && OLD_POOL.contains(&client.id),
+            has_old_pool: false,
             availability: None,
             delivery_timeout: Duration::from_secs(120),
             request_timeout: Duration::from_secs(30),
             answer_timeout: Duration::from_secs(30),
-            retries: i32::MAX as u32,
+            retries: delivery.retries,
             backoff: Duration::from_millis(100),
             backoff_max: Duration::from_secs(1),
             reconnect_backoff: Duration::from_millis(50),
             reconnect_backoff_max: Duration::from_secs(1),
             request_size_max: 1_048_576,
-            in_flight_max: 5,
-            is_idempotent: !is_old_java,
+            in_flight_max: delivery.in_flight,
+            mutes_partitions: library.mutes_partitions || delivery.in_flight == 1,
+            is_idempotent: delivery.is_idempotent,
             transactional_id: None,
             transaction_timeout: Duration::from_secs(60),
             is_two_phase: false,
-            acks: if is_old_java { Acks::Leader } else { Acks::All },
+            acks: delivery.acks,
             ignore_keys: false,
             adaptive: true,
         };
-        match dialect {
+        match library.dialect {
             Dialect::Java => java,
             Dialect::Librdkafka => Settings {
                 batch_size: 1_000_000,
@@ -120,11 +122,9 @@ impl Settings {
                 answer_timeout: Duration::from_secs(60),
                 reconnect_backoff: Duration::from_millis(100),
                 reconnect_backoff_max: Duration::from_secs(10),
-                in_flight_max: 1_000_000,
-                is_idempotent: false,
                 ..java
             },
-            Dialect::Other => Settings { linger: Duration::ZERO, acks: Acks::Leader, is_idempotent: false, ..java },
+            Dialect::Other => Settings { linger: Duration::ZERO, ..java },
         }
     }
 
@@ -151,18 +151,14 @@ impl Settings {
             "delivery.timeout.ms" | "message.timeout.ms" => assign(&mut self.delivery_timeout, millis()),
             "request.timeout.ms" => assign(&mut self.request_timeout, millis()),
             "socket.timeout.ms" => assign(&mut self.answer_timeout, millis()),
-            "retries" | "message.send.max.retries" => assign(&mut self.retries, capped()),
             "retry.backoff.ms" => assign(&mut self.backoff, millis()),
             "retry.backoff.max.ms" => assign(&mut self.backoff_max, millis()),
             "reconnect.backoff.ms" => assign(&mut self.reconnect_backoff, millis()),
             "reconnect.backoff.max.ms" => assign(&mut self.reconnect_backoff_max, millis()),
             "max.request.size" | "message.max.bytes" => assign(&mut self.request_size_max, capped()),
-            "max.in.flight.requests.per.connection" | "max.in.flight" => assign(&mut self.in_flight_max, capped()),
-            "acks" | "request.required.acks" => self.acks = acks(value),
             "transactional.id" => self.transactional_id = Some(value.into()),
             "transaction.timeout.ms" => assign(&mut self.transaction_timeout, millis()),
             "transaction.two.phase.commit.enable" => self.is_two_phase = flag(),
-            "enable.idempotence" => self.is_idempotent = flag(),
             "partitioner.ignore.keys" => self.ignore_keys = flag(),
             "partitioner.adaptive.partitioning.enable" => self.adaptive = flag(),
             _ => {}
@@ -204,12 +200,4 @@ fn decimal_millis(text: &str) -> Option<Duration> {
     let whole: u64 = whole.parse().ok()?;
     let micros: u64 = format!("{decimals:0<3.3}").parse().ok()?;
     Some(Duration(whole.saturating_mul(1_000).saturating_add(micros)))
-}
-
-fn acks(value: &str) -> Acks {
-    match value.trim() {
-        "0" => Acks::None,
-        "1" => Acks::Leader,
-        _ => Acks::All,
-    }
 }

@@ -3,6 +3,7 @@
 use partitioner::Client;
 
 use super::ConfigLibrary;
+use super::libraries::Library;
 
 /// How a client library behaves between `send` and the wire.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -12,43 +13,15 @@ pub enum Dialect {
     /// librdkafka and its bindings: nothing blocks, one request for each partition.
     Librdkafka,
     /// Every other library.
-    /// Simplified: libraries other than the Java client and librdkafka batch like the Java client, but send at once.
+    /// Simplified: libraries other than the Java client and librdkafka batch like the Java client, but have no buffer
+    /// limit. Their `send` does not wait for the acknowledgement, as a synchronous producer's would.
     Other,
 }
-
-/// Families of the catalogue that send through the Java client.
-const ON_JAVA: [&str; 7] =
-    ["java", "kafka-streams", "kafka-connect", "mirrormaker-2", "logstash", "flink", "spring-cloud-stream"];
-
-/// Families of the catalogue that send through librdkafka.
-const ON_LIBRDKAFKA: [&str; 15] = [
-    "librdkafka",
-    "confluent-kafka-python",
-    "confluent-kafka-go",
-    "confluent-kafka-dotnet",
-    "confluent-kafka-javascript",
-    "node-rdkafka",
-    "rust-rdkafka",
-    "php-rdkafka",
-    "hw-kafka-client",
-    "swift-kafka-client",
-    "kcat",
-    "fluent-bit",
-    "vector",
-    "quix-streams",
-    "karafka",
-];
 
 impl Dialect {
     /// The dialect of a catalogue entry.
     pub fn of(client: &Client) -> Dialect {
-        if ON_LIBRDKAFKA.contains(&client.family) {
-            Dialect::Librdkafka
-        } else if ON_JAVA.contains(&client.family) {
-            Dialect::Java
-        } else {
-            Dialect::Other
-        }
+        Library::of(client.id).dialect
     }
 
     /// The library whose configuration names apply.

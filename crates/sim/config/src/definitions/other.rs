@@ -1,15 +1,15 @@
 //! The configs offered for libraries that are neither the Java client nor librdkafka.
 //!
 //! Simplified: libraries other than the Java client and librdkafka share a short list of configs with the Java client's
-//! names and defaults. The real ones have their own, such as `metadataMaxAge` in kafkajs and
+//! names. The real ones have their own, such as `metadataMaxAge` in kafkajs and
 //! `Metadata.RefreshFrequency` in sarama.
 
 use super::{ConfigRefusal, Definition, Kind, Valid};
 
 definitions! {
-    /// Configs of any other producer, in name order.
+    /// Configs of any other producer, in name order. The table of libraries overrides the defaults.
     OTHER_PRODUCER
-    "acks" String "all" one_of("all", "-1", "0", "1") modelled "Acknowledgements needed before a send counts as successful.";
+    "acks" String "1" one_of("all", "-1", "0", "1") modelled "Acknowledgements needed before a send counts as successful.";
     "batch.size" Int "16384" min(0) modelled "Upper size in bytes of one batch per partition.";
     "client.id" String "" any modelled "Name sent with requests; shown in logs, metrics and quotas.";
     "delivery.timeout.ms" Int "120000" min(0) modelled "Total time from send() until success or failure.";
@@ -23,6 +23,8 @@ definitions! {
     "retries" Int "2147483647" range(0, 2147483647) modelled "How often a transient send failure is retried.";
     "retry.backoff.max.ms" Long "1000" min(0) modelled "Longest wait between two retries.";
     "retry.backoff.ms" Long "100" min(0) modelled "First wait before a retry; grows exponentially.";
+    "transaction.timeout.ms" Int "60000" any modelled "Coordinator aborts an open transaction after this time.";
+    "transactional.id" String "" non_empty modelled "Stable identity that enables transactions and fencing.";
 }
 
 /// Builds an error that describes the valid values, for a library whose own messages are unknown.

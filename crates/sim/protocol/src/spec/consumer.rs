@@ -16,7 +16,7 @@ use crate::time::Duration;
 pub struct ConsumerSpec {
     /// The consumer's name, which is also its `client.id`. It must be unique.
     pub name: String,
-    /// The client library: `java` (the default) or `librdkafka`.
+    /// The client library, such as `java` (the default), `librdkafka`, `kafkajs` or `sarama`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub client: Option<String>,
     /// The topics (`events`) or partitions (`events-2`) to read without subscribing.

@@ -32,6 +32,8 @@ pub struct MemberConfig {
     pub heartbeat_interval: Duration,
     /// `max.poll.interval.ms`.
     pub poll_interval_max: Duration,
+    /// Whether a late poll makes it leave the group.
+    pub has_poll_timeout: bool,
     /// `auto.commit.interval.ms`, if `enable.auto.commit`.
     pub auto_commit: Option<Duration>,
     /// librdkafka's `enable.auto.offset.store`: polling a record marks its offset for the next commit.
@@ -64,6 +66,7 @@ impl MemberConfig {
             session_timeout: values.millis("session.timeout.ms"),
             heartbeat_interval: values.millis("heartbeat.interval.ms").max(SHORTEST_PAUSE),
             poll_interval_max: values.millis("max.poll.interval.ms"),
+            has_poll_timeout: true,
             auto_commit: commits.then(|| values.millis("auto.commit.interval.ms").max(SHORTEST_PAUSE)),
             stores_offsets: true,
             api_timeout: values.millis("default.api.timeout.ms"),
@@ -92,6 +95,7 @@ impl MemberConfig {
             session_timeout: values.millis("session.timeout.ms"),
             heartbeat_interval: values.millis("heartbeat.interval.ms").max(SHORTEST_PAUSE),
             poll_interval_max: values.millis("max.poll.interval.ms"),
+            has_poll_timeout: true,
             // In librdkafka, an interval of 0 turns the periodic commit off.
             auto_commit: values.boolean("enable.auto.commit").then(|| match values.millis("auto.commit.interval.ms") {
                 Duration::ZERO => Duration::from_millis(u64::MAX),

@@ -1,0 +1,320 @@
+//! The rows of the table.
+//!
+//! Simplified: KafkaJS, kafka-python, aiokafka, Sarama, franz-go, kafka-go and older Java clients run on the model of
+//! Java 4.3.1 with their own defaults. The real ones have their own batch sizes, compression, fetch timing, error
+//! handling, assignor tie-breaks and transaction protocol version.
+//! Simplified: every binding of librdkafka runs on the model of 2.16.0, whichever version it bundles.
+
+use super::Assignor::{CooperativeSticky, Range, RoundRobin, Sticky};
+use super::Feature::{
+    Assignor, ConsumerProtocol, Idempotence, InFlightLimit, ManualAssignment, PollTimeout, ReadCommitted, RetryLimit,
+    StaticMembership, Transactions,
+};
+use super::{Acks, CommitStyle, Dialect, Library, UNLIMITED};
+
+/// Every library whose delivery is modelled.
+pub static LIBRARIES: &[Library] = &[
+    JAVA,
+    JAVA_3,
+    JAVA_2,
+    LIBRDKAFKA,
+    binding("confluent-kafka-python", "2.16.2", "librdkafka's src/rdkafka_conf.c"),
+    binding("confluent-kafka-go", "2.14.1", "kafka/producer.go, kafka/consumer.go and librdkafka"),
+    binding("confluent-kafka-dotnet", "2.x", "assumed from librdkafka 2.16.0; the binding was not read or run"),
+    CONFLUENT_JAVASCRIPT,
+    Library {
+        id: "confluent-kafka-javascript-rdkafka",
+        name: "confluent-kafka-javascript (rdkafka API)",
+        version: CONFLUENT_JAVASCRIPT.version,
+        ..NODE_RDKAFKA
+    },
+    NODE_RDKAFKA,
+    KAFKAJS,
+    KAFKA_PYTHON,
+    AIOKAFKA,
+    SARAMA,
+    FRANZ_GO,
+    KAFKA_GO,
+];
+
+/// [`UNLIMITED`] as a config value.
+const NO_LIMIT: &str = "2147483647";
+
+const JAVA: Library = Library {
+    id: "java",
+    name: "Java",
+    version: "4.3.1",
+    source: "ProducerConfig.java and ConsumerConfig.java",
+    dialect: Dialect::Java,
+    client_id_mark: None,
+    acks: Acks::All,
+    is_idempotent: true,
+    retries: UNLIMITED,
+    in_flight: 5,
+    idempotent_in_flight: 5,
+    mutes_partitions: false,
+    producer_defaults: &[],
+    commit: CommitStyle::InPoll,
+    starts_at_earliest: false,
+    reads_committed: false,
+    assignors: &[Range, CooperativeSticky],
+    consumer_defaults: &[],
+    lacks: &[],
+};
+
+const JAVA_3: Library = Library { id: "java-3", version: "3.9.2", producer_defaults: &[("linger.ms", "0")], ..JAVA };
+
+/// Simplified: `java-2.4` has the defaults of 2.8.2, although its partitioner lasted until 3.2.
+const JAVA_2: Library = Library {
+    id: "java-2.4",
+    version: "2.8.2",
+    acks: Acks::Leader,
+    is_idempotent: false,
+    producer_defaults: &[("linger.ms", "0"), ("retry.backoff.max.ms", "100")],
+    assignors: &[Range],
+    consumer_defaults: &[("session.timeout.ms", "10000")],
+    lacks: &[ConsumerProtocol],
+    ..JAVA
+};
+
+const LIBRDKAFKA: Library = Library {
+    id: "librdkafka",
+    name: "librdkafka",
+    version: "2.16.0",
+    source: "src/rdkafka_conf.c",
+    dialect: Dialect::Librdkafka,
+    client_id_mark: Some("rdkafka"),
+    is_idempotent: false,
+    in_flight: 1_000_000,
+    commit: CommitStyle::TimerAfterHandOver,
+    reads_committed: true,
+    assignors: &[Range, RoundRobin],
+    lacks: &[Assignor(Sticky)],
+    ..JAVA
+};
+
+const fn binding(id: &'static str, version: &'static str, source: &'static str) -> Library {
+    Library { id, name: id, version, source, client_id_mark: None, ..LIBRDKAFKA }
+}
+
+/// Simplified: confluent-kafka-javascript runs with `eachMessage` and a `kafkaJS` config block. Without that block, the
+/// real one keeps librdkafka's retries, assignors and partitioner. It also doubles a given `max.poll.interval.ms`.
+const CONFLUENT_JAVASCRIPT: Library = Library {
+    retries: 5,
+    producer_defaults: &[
+        ("reconnect.backoff.max.ms", "30000"),
+        ("reconnect.backoff.ms", "300"),
+        ("retry.backoff.max.ms", "30000"),
+        ("retry.backoff.ms", "300"),
+        ("socket.timeout.ms", "30000"),
+    ],
+    commit: CommitStyle::TimerAfterRecord,
+    assignors: &[RoundRobin],
+    consumer_defaults: &[
+        ("allow.auto.create.topics", "true"),
+        ("max.poll.interval.ms", "600000"),
+        ("session.timeout.ms", "30000"),
+    ],
+    ..binding("confluent-kafka-javascript", "1.11.1", "lib/kafkajs")
+};
+
+/// Simplified: node-rdkafka and Confluent's rdkafka API run in flowing mode, as after `consume()`. With
+/// `consume(count)`, the real ones commit only what the application has asked for.
+const NODE_RDKAFKA: Library = Library {
+    commit: CommitStyle::TimerAfterFetch,
+    ..binding("node-rdkafka", "3.6.1", "lib/client.js, src/workers.cc and librdkafka")
+};
+
+/// Simplified: KafkaJS runs with `eachMessage`, and sends heartbeats in the background. The real one sends them between
+/// records, so a record that takes longer than the session timeout removes it from the group.
+const KAFKAJS: Library = Library {
+    id: "kafkajs",
+    name: "KafkaJS",
+    version: "2.2.4",
+    source: "src/producer, src/consumer and src/retry/defaults.js",
+    dialect: Dialect::Other,
+    client_id_mark: Some("kafkajs"),
+    is_idempotent: false,
+    retries: 5,
+    in_flight: UNLIMITED,
+    idempotent_in_flight: 1,
+    producer_defaults: &[("retry.backoff.max.ms", "30000"), ("retry.backoff.ms", "300")],
+    commit: CommitStyle::AfterBatch,
+    reads_committed: true,
+    assignors: &[RoundRobin],
+    consumer_defaults: &[
+        ("max.poll.interval.ms", "60000"),
+        ("max.poll.records", NO_LIMIT),
+        ("session.timeout.ms", "30000"),
+    ],
+    lacks: &[
+        ConsumerProtocol,
+        StaticMembership,
+        ManualAssignment,
+        PollTimeout,
+        Assignor(Range),
+        Assignor(Sticky),
+        Assignor(CooperativeSticky),
+    ],
+    ..JAVA
+};
+
+const KAFKA_PYTHON: Library = Library {
+    id: "kafka-python",
+    name: "kafka-python",
+    version: "3.0.13",
+    source: "kafka/producer/kafka.py and kafka/consumer/group.py",
+    dialect: Dialect::Other,
+    client_id_mark: Some("kafka-python-"),
+    producer_defaults: &[("retry.backoff.max.ms", "100")],
+    assignors: &[Range, RoundRobin],
+    lacks: &[ConsumerProtocol],
+    ..JAVA
+};
+
+/// Simplified: aiokafka runs with `async for`, and with processing that does not block the event loop. Its batches
+/// expire after 40 s, which in the real one is the request timeout and does not apply with idempotence.
+const AIOKAFKA: Library = Library {
+    id: "aiokafka",
+    name: "aiokafka",
+    version: "0.15.0",
+    source: "producer/producer.py, producer/sender.py and consumer/consumer.py",
+    client_id_mark: Some("aiokafka-"),
+    in_flight: 1,
+    idempotent_in_flight: 1,
+    producer_defaults: &[
+        ("delivery.timeout.ms", "40000"),
+        ("request.timeout.ms", "40000"),
+        ("retry.backoff.max.ms", "100"),
+    ],
+    commit: CommitStyle::TimerAfterHandOver,
+    assignors: &[RoundRobin],
+    consumer_defaults: &[("session.timeout.ms", "10000")],
+    lacks: &[RetryLimit, InFlightLimit, ConsumerProtocol, Assignor(CooperativeSticky)],
+    ..GENERIC
+};
+
+/// Simplified: Sarama's application calls `MarkMessage` after it has processed a record. Idempotence and transactions
+/// imply `acks=all` and one request in flight; the real one does not start until you set both.
+const SARAMA: Library = Library {
+    id: "sarama",
+    name: "Sarama",
+    version: "1.62.0",
+    source: "config.go and async_producer.go",
+    client_id_mark: Some("sarama"),
+    retries: 3,
+    idempotent_in_flight: 1,
+    mutes_partitions: true,
+    producer_defaults: &[
+        ("metadata.max.age.ms", "600000"),
+        ("request.timeout.ms", "10000"),
+        ("retry.backoff.max.ms", "100"),
+    ],
+    commit: CommitStyle::TimerAfterRecord,
+    assignors: &[Range],
+    consumer_defaults: &[
+        ("auto.commit.interval.ms", "1000"),
+        ("max.poll.interval.ms", "60000"),
+        ("metadata.max.age.ms", "600000"),
+        ("session.timeout.ms", "10000"),
+    ],
+    lacks: &[ConsumerProtocol, PollTimeout],
+    ..GENERIC
+};
+
+/// Simplified: in franz-go, `acks=1` turns idempotence off; the real one also needs `DisableIdempotentWrite`. An offset
+/// that is out of range resets to the earliest one, where the real one rewinds by a minute.
+const FRANZ_GO: Library = Library {
+    id: "franz-go",
+    name: "franz-go",
+    version: "1.22.5",
+    source: "pkg/kgo/config.go and pkg/kgo/sink.go",
+    dialect: Dialect::Other,
+    client_id_mark: Some("kgo"),
+    in_flight: 1,
+    producer_defaults: &[
+        ("delivery.timeout.ms", NO_LIMIT),
+        ("linger.ms", "10"),
+        ("request.timeout.ms", "10000"),
+        ("retry.backoff.max.ms", "5000"),
+        ("retry.backoff.ms", "250"),
+        ("transaction.timeout.ms", "40000"),
+    ],
+    commit: CommitStyle::TimerAfterBatch,
+    starts_at_earliest: true,
+    assignors: &[CooperativeSticky],
+    consumer_defaults: &[("max.poll.interval.ms", "60000"), ("max.poll.records", NO_LIMIT)],
+    lacks: &[PollTimeout],
+    ..JAVA
+};
+
+/// Simplified: kafka-go runs as a `Writer` literal and with `ReadMessage`; `NewWriter` would default to `acks=all`. It
+/// has one request in flight per broker, where the real one has one per partition.
+const KAFKA_GO: Library = Library {
+    id: "kafka-go",
+    name: "kafka-go",
+    version: "0.4.51",
+    source: "writer.go, transport.go, reader.go and consumergroup.go",
+    client_id_mark: Some("segmentio/kafka-go"),
+    acks: Acks::None,
+    retries: 9,
+    in_flight: 1,
+    producer_defaults: &[("linger.ms", "1000"), ("metadata.max.age.ms", "6000"), ("request.timeout.ms", "10000")],
+    commit: CommitStyle::BeforeRecord,
+    starts_at_earliest: true,
+    assignors: &[Range, RoundRobin],
+    consumer_defaults: &[("max.poll.interval.ms", "30000"), ("session.timeout.ms", "30000")],
+    lacks: &[
+        Idempotence,
+        Transactions,
+        InFlightLimit,
+        ConsumerProtocol,
+        StaticMembership,
+        ReadCommitted,
+        PollTimeout,
+        Assignor(Sticky),
+        Assignor(CooperativeSticky),
+    ],
+    ..GENERIC
+};
+
+/// Stands in for a library that has no row and is not built on Java or librdkafka.
+pub(super) const GENERIC: Library = Library {
+    id: "",
+    name: "a generic producer (acks=1, no idempotence)",
+    version: "",
+    source: "",
+    dialect: Dialect::Other,
+    acks: Acks::Leader,
+    is_idempotent: false,
+    lacks: &[Transactions],
+    ..JAVA
+};
+
+/// Prefixes of the catalogue's ids for releases that are much older than their library's row.
+const OLD_RELEASES: [&str; 4] = ["java-0.", "librdkafka-0.", "kafkajs-1", "kafka-go-0."];
+
+fn find(id: &str) -> Option<&'static Library> {
+    LIBRARIES.iter().find(|library| library.id == id)
+}
+
+/// The row of a catalogue entry, which may be a library with another partitioner.
+pub(super) fn own(client: &str) -> Option<&'static Library> {
+    if OLD_RELEASES.iter().any(|prefix| client.starts_with(prefix)) {
+        return None;
+    }
+    let id = if client.starts_with(JAVA_2.id) { JAVA_2.id } else { client };
+    find(id).or_else(|| find(partitioner::client(client)?.family))
+}
+
+/// The closest row for a client without one. An id outside the catalogue, which never runs, counts as Java.
+pub(super) fn stand_in(client: &str) -> &'static Library {
+    let Some(entry) = partitioner::client(client) else { return &JAVA };
+    match entry.family {
+        "java" => &JAVA_2,
+        "kafka-streams" | "kafka-connect" | "mirrormaker-2" | "logstash" | "flink" | "spring-cloud-stream" => &JAVA,
+        "rust-rdkafka" | "php-rdkafka" | "hw-kafka-client" | "swift-kafka-client" | "kcat" | "fluent-bit"
+        | "vector" | "quix-streams" | "karafka" => &LIBRDKAFKA,
+        family => find(family).unwrap_or(&GENERIC),
+    }
+}
