@@ -73,6 +73,11 @@ impl Simulation {
         let is_follower = |id: &&u32| partition.leader != Some(**id) && partition.replicas.contains(id);
         for id in leadership.isr.iter().filter(is_follower) {
             let Some(other) = replica(*id).filter(|other| other.topic_number == leader.topic_number) else { continue };
+            // The leader still counts a replica that has lost its disk, until it hears from the controller.
+            let is_dropped = other.is_idle() || !partition.isr.contains(id);
+            if is_dropped && self.broker_with_id(*id).is_some_and(Broker::is_ephemeral) {
+                continue;
+            }
             let end = other.log.log_end_offset;
             assert!(end >= high_watermark, "{key}: in-sync replica {id} ends at {end}, below {high_watermark}");
             // Compare the last batch below both high watermarks. Earlier checks covered the preceding ones.

@@ -29,6 +29,11 @@ impl<'a> Evidence<'a> {
         (replica.topic_number == topic.number).then_some(replica)
     }
 
+    /// Whether a broker loses its logs when it restarts.
+    pub fn is_ephemeral(self, broker: u32) -> bool {
+        self.0.brokers.iter().any(|other| other.id() == broker && other.is_ephemeral())
+    }
+
     /// Whether a client has a link to a running broker.
     pub fn reaches_a_broker(self, client: &NodeId) -> bool {
         let mut brokers = self.0.brokers.iter().zip(&self.0.processes);

@@ -2,6 +2,7 @@
 //!
 //! Times and offsets match the lessons. Individual rules have unit tests.
 
+mod connections;
 mod disks;
 mod elections;
 mod epochs;

@@ -27,6 +27,8 @@ pub struct Partition {
     pub leader_epoch: u32,
     /// That broker's replica while a successor is about to take over, in case the broker drops it first.
     pub outgoing: Option<KeptReplica>,
+    /// That broker has lost its disk, so only `outgoing` has its log.
+    pub is_erased: bool,
     /// Its topic has grown, so a key may be in several partitions.
     pub has_moved_keys: bool,
     /// Some of its offsets have held other records, which a consumer may still have in its buffer.
@@ -88,7 +90,11 @@ impl Partitions {
     /// The replica whose log counts.
     pub fn replica(&self, index: usize, evidence: Evidence) -> Option<Rc<Replica>> {
         let kept = || self[index].outgoing.as_ref().map(|kept| &kept.0);
-        evidence.replica(self[index].leader?, self.name(index)).or_else(kept).cloned()
+        evidence
+            .replica(self[index].leader?, self.name(index))
+            .filter(|_| !self[index].is_erased)
+            .or_else(kept)
+            .cloned()
     }
 
     /// Creates a topic, or grows it to `count` partitions.

@@ -38,7 +38,9 @@ fn is_defined(name: &str) -> bool {
         configs::dynamic_only_definitions(),
         configs::group_definitions(),
         application::DEFINITIONS,
+        application::PRODUCER_DEFINITIONS,
         pipeline::DEFINITIONS,
+        engine::disk::DEFINITIONS,
     ];
     tables.into_iter().flatten().any(|definition| definition.name == name)
 }

@@ -2,7 +2,9 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 pub mod application;
+pub mod commit_style;
 pub mod definitions;
+pub mod disk;
 pub mod input;
 pub mod internal_topics;
 pub mod network;

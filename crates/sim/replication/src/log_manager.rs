@@ -60,6 +60,11 @@ impl LogManager {
         self.timers = Timers::default();
     }
 
+    /// Later logs start empty, even at time 0.
+    pub fn forget_preloads(&mut self) {
+        self.preloads = Rc::default();
+    }
+
     /// Reschedules the tasks after a change to a log, its configs or its role.
     pub fn log_changed(
         &mut self,

@@ -121,6 +121,19 @@ impl ReplicaManager {
         self.sessions.reconfigure(new, now);
     }
 
+    /// Replaces every log with an empty one.
+    ///
+    /// Simplified: with tiered storage, a leader that has lost its disk also forgets its remote segments. In Kafka they
+    /// stay in the object store.
+    pub fn erase_logs(&mut self, now: Time, cx: &Context) {
+        self.log_manager.forget_preloads();
+        for partition in self.replicas.keys() {
+            let config = Rc::clone(&self.topics.get(&partition.topic).expect("a replica has configs").log);
+            let replica = Rc::make_mut(self.replicas.get_mut(&partition).expect("it was just listed"));
+            replica.log = self.log_manager.new_log(&partition, config, now, cx);
+        }
+    }
+
     /// Opens the logs when the process starts.
     pub fn start(&mut self, is_clean: bool, config: &BrokerConfig, now: Time) {
         for replica in self.replicas.values_mut() {

@@ -20,6 +20,16 @@ pub struct Trace<'a> {
     pub subject: &'a Subject,
 }
 
+impl Trace<'_> {
+    /// The key moment of a broker's start.
+    pub fn broker_started(&self, broker: u32) -> (String, Tone) {
+        if engine::disk::is_ephemeral(&self.scenario.cluster, broker) {
+            return (format!("Broker {broker} came back with an empty disk"), Tone::Warn);
+        }
+        (format!("Broker {broker} started"), Tone::Good)
+    }
+}
+
 /// A change worth seeing. Its picture shows the state after the queue entry that produced the event.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Beat {

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use engine::client::configs::{self, ConfigLibrary};
+use engine::client::configs;
+use engine::client::libraries::Library;
 use engine::scenario::{ConsumerSpec, Plan, ProducerSpec, ShareConsumerSpec};
 use engine::snapshot::ClientProcess;
 use engine::{Command, InputError, Observer, Timeline};
 use moves::actions;
 use secrets::Dropped;
 
-use super::owner::library;
 use super::rows::definitions;
 use super::values::brokers_only;
 use super::{Configs, Owner, When};
@@ -67,7 +67,8 @@ fn now<O: Observer>(timeline: &Timeline<O>, owner: &Owner, edits: &[Edit]) -> Re
     let set = BTreeMap::from_iter(sets.iter().map(|edit| (edit.name.clone(), edit.value.trim().to_string())));
     let delete = resets.iter().map(|edit| edit.name.clone()).collect();
     let is_read_only = |name: &&String| {
-        !configs::is_dynamic(name) && configs::broker_definitions().iter().any(|known| known.name == *name)
+        !configs::is_dynamic(name)
+            && configs::broker_definitions().iter().chain(engine::disk::DEFINITIONS).any(|known| known.name == *name)
     };
     if let (Owner::Brokers | Owner::Broker(_), Some(name)) = (owner, set.keys().find(is_read_only)) {
         let text = format!("Cannot update these configs dynamically: [{name}].");
@@ -94,7 +95,7 @@ fn now<O: Observer>(timeline: &Timeline<O>, owner: &Owner, edits: &[Edit]) -> Re
 }
 
 /// An edit also removes librdkafka's other names for its config, which would otherwise compete with it.
-fn apply(edits: &[Edit], owner: &Owner, library: ConfigLibrary, configs: &mut Configs) {
+fn apply(edits: &[Edit], owner: &Owner, library: &'static Library, configs: &mut Configs) {
     let definitions = definitions(owner, library, When::Now);
     let canonical = |name: &str| {
         definitions.iter().find(|known| known.name == name).and_then(|known| known.alias_of).unwrap_or(name).to_string()
@@ -111,16 +112,16 @@ fn apply(edits: &[Edit], owner: &Owner, library: ConfigLibrary, configs: &mut Co
 pub(super) fn running<O: Observer>(
     timeline: &Timeline<O>,
     owner: &Owner,
-) -> Result<(Configs, ConfigLibrary), InputError> {
+) -> Result<(Configs, &'static Library), InputError> {
     let found = match owner {
         Owner::Producer(name) => {
-            starts(timeline).producer(name, timeline.moment()).map(|it| (it.configs, library(Some(&it.client))))
+            starts(timeline).producer(name, timeline.moment()).map(|it| (it.configs, Library::of(&it.client)))
         }
-        Owner::Consumer(name) => {
-            starts(timeline).consumer(name, timeline.moment()).map(|it| (it.configs, library(it.client.as_deref())))
-        }
+        Owner::Consumer(name) => starts(timeline)
+            .consumer(name, timeline.moment())
+            .map(|it| (it.configs, Library::of_consumer(it.client.as_deref()))),
         Owner::ShareConsumer(name) => {
-            starts(timeline).share_consumer(name, timeline.moment()).map(|it| (it.configs, ConfigLibrary::Java))
+            starts(timeline).share_consumer(name, timeline.moment()).map(|it| (it.configs, Library::of("java")))
         }
         _ => None,
     };

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use engine::client::configs::{self, ConfigLibrary, Definition, Kind, Valid, Warning};
+use engine::client::configs::{self, Definition, Kind, Valid, Warning};
+use engine::client::libraries::Library;
 use engine::pipeline::{self, PRODUCER_PREFIX};
 use engine::{InputError, Observer, Timeline, application};
 
@@ -54,7 +55,7 @@ impl Row {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sheet {
     owner: Owner,
-    library: ConfigLibrary,
+    library: &'static Library,
     /// Those that are set come first, then those that are inherited, each in name order.
     pub rows: Vec<Row>,
 }
@@ -104,13 +105,13 @@ impl Sheet {
             _ if name.starts_with(application::DISABLED_PREFIX) => {
                 Some("A switch has disabled this config. Switching back restores it.".to_owned())
             }
-            Owner::Producer(_) => configs::check_together(self.library, &given).map_or_else(of_name, first),
+            Owner::Producer(_) => self.library.check_producer(&given).map_or_else(of_name, first),
             Owner::Consumer(_) if name.starts_with(PRODUCER_PREFIX) => {
                 self.of_producer().unlisted(&name[PRODUCER_PREFIX.len()..]).warning
             }
             Owner::Consumer(_) | Owner::ShareConsumer(_) => {
-                let unknown = first(configs::unknown_consumer_configs(self.library, &given));
-                unknown.or_else(|| configs::validate(self.library, name, "").err().and_then(of_name))
+                let unknown = first(configs::unknown_consumer_configs(self.library.consumer_names(), &given));
+                unknown.or_else(|| configs::validate(self.library.consumer_names(), name, "").err().and_then(of_name))
             }
         };
         Row { name: name.to_string(), warning, ..Row::default() }
@@ -125,7 +126,7 @@ impl Sheet {
     fn filled(&self, when: When, own: &Configs, inherited: &Inherited) -> Vec<Row> {
         let definitions = definitions(&self.owner, self.library, when);
         let adjusted = match self.owner {
-            Owner::Producer(_) => configs::check_together(self.library, own).unwrap_or_default(),
+            Owner::Producer(_) => self.library.check_producer(own).unwrap_or_default(),
             Owner::Consumer(_) if own.contains_key(pipeline::OUTPUT_TOPIC) && !own.contains_key(AUTO_COMMIT) => {
                 let text = "The application commits its offsets itself.".to_string();
                 vec![Warning { name: AUTO_COMMIT.to_string(), value: "false".to_string(), text }]
@@ -134,16 +135,35 @@ impl Sheet {
         };
         let row = |definition: &&'static Definition| {
             let mut row = self.listed(definition, when);
+            row.fallback = self.default_of(definition, own);
             fill(&mut row, definition, own, inherited, &definitions, &adjusted);
             row
         };
         definitions.iter().map(row).collect()
     }
 
+    /// A client's defaults come from its library, and idempotence or transactions change some of them.
+    fn default_of(&self, definition: &Definition, own: &Configs) -> String {
+        let of_library = match self.owner {
+            Owner::Producer(_) => {
+                let mut others = own.clone();
+                others.retain(|name, _| name == "transactional.id" && name != definition.name);
+                let is_idempotent = self.library.delivery(own).is_idempotent;
+                if definition.name != "enable.idempotence" {
+                    others.insert("enable.idempotence".to_owned(), is_idempotent.to_string());
+                }
+                self.library.producer_value(&others, definition.name)
+            }
+            Owner::Consumer(_) => self.library.consumer_default(definition.name),
+            _ => None,
+        };
+        of_library.unwrap_or_else(|| definition.default.to_owned())
+    }
+
     /// What the definition alone says.
     fn listed(&self, definition: &'static Definition, when: When) -> Row {
         let name = definition.name;
-        let is_librdkafka = self.library == ConfigLibrary::Librdkafka;
+        let is_librdkafka = self.library.is_librdkafka();
         // The definitions of librdkafka's consumer have no descriptions; most have a namesake in Java.
         let described = match self.owner {
             Owner::Consumer(_) if definition.summary.is_empty() => configs::consumer_definition(name),
@@ -181,7 +201,7 @@ impl Sheet {
     }
 }
 
-/// Adds the values to a row.
+/// Adds the values to a row whose `fallback` is its default.
 fn fill(
     row: &mut Row,
     definition: &Definition,
@@ -198,27 +218,35 @@ fn fill(
         .next()
         .or_else(|| adjustment.map(|warning| ("Chosen by the client".to_string(), &warning.value)))
         .or_else(|| inherited.iter().find_map(|(source, set)| Some((source.to_string(), set.get(&row.name)?))));
-    let default = if definition.default.is_empty() { "none" } else { definition.default };
+    let default = if row.fallback.is_empty() { "none" } else { row.fallback.as_str() };
     row.own = own.get(&row.name).cloned();
     row.origin = match &fallback {
         _ if row.own.is_some() => format!("Set here. Default: {default}"),
         Some((source, value)) => format!("{source}: {value}. Default: {default}"),
         None => format!("Default: {default}"),
     };
-    row.fallback = fallback.map_or(definition.default, |(_, value)| value).to_string();
+    if let Some((_, value)) = fallback {
+        row.fallback.clone_from(value);
+    }
     row.warning = adjustment.map(|warning| warning.text.clone());
 }
 
-pub(super) fn definitions(owner: &Owner, library: ConfigLibrary, when: When) -> Vec<&'static Definition> {
+pub(super) fn definitions(owner: &Owner, library: &'static Library, when: When) -> Vec<&'static Definition> {
     match owner {
         Owner::Brokers | Owner::Broker(_) => {
             let dynamic = configs::dynamic_only_definitions().iter().filter(|_| when == When::Now);
-            configs::broker_definitions().iter().chain(dynamic).collect()
+            configs::broker_definitions().iter().chain(engine::disk::DEFINITIONS).chain(dynamic).collect()
         }
         Owner::Topic(_) => configs::topic_definitions().iter().collect(),
         Owner::Group(_) => configs::group_definitions().iter().collect(),
-        Owner::Producer(_) => configs::definitions(library).iter().collect(),
-        Owner::Consumer(_) if library == ConfigLibrary::Librdkafka => configs::librdkafka_consumer_definitions()
+        Owner::Producer(_) if library == ConfigLibrary::Java => {
+            configs::definitions(library).iter().chain(application::PRODUCER_DEFINITIONS).collect()
+        }
+        Owner::Producer(_) => configs::definitions(library.dialect.configs())
+            .iter()
+            .filter(|it| library.why_lacking(it.name).is_none())
+            .collect(),
+        Owner::Consumer(_) if library.is_librdkafka() => configs::librdkafka_consumer_definitions()
             .chain(application::DEFINITIONS)
             .chain(pipeline::DEFINITIONS)
             .collect(),

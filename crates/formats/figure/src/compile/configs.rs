@@ -64,7 +64,11 @@ fn names(role: Role) -> Vec<&'static str> {
             .chain(configs::group_definitions())
             .collect(),
         Role::Topic => configs::topic_definitions().iter().collect(),
-        _ => configs::broker_definitions().iter().chain(configs::dynamic_only_definitions()).collect(),
+        _ => configs::broker_definitions()
+            .iter()
+            .chain(engine::disk::DEFINITIONS)
+            .chain(configs::dynamic_only_definitions())
+            .collect(),
     };
     definitions.into_iter().map(|definition| definition.name).collect()
 }
@@ -85,11 +89,16 @@ fn check(role: Role, config: &Setting, client: Option<&str>) -> Result<(), Diagn
     let library = client.and_then(partitioner::client).map_or(ConfigLibrary::Java, ConfigLibrary::of);
     let checked = match role {
         Role::Producer if configs::definition(library, name).is_some() => configs::validate(library, name, value),
-        Role::Consumer if library == ConfigLibrary::Java && configs::consumer_definition(name).is_some() => {
+        Role::Consumer if library != ConfigLibrary::Librdkafka && configs::consumer_definition(name).is_some() => {
             configs::validate_consumer(name, value)
         }
         Role::Topic => configs::validate_topic(name, value),
-        Role::Cluster if configs::broker_definitions().iter().any(|known| known.name == name) => {
+        Role::Cluster
+            if configs::broker_definitions()
+                .iter()
+                .chain(engine::disk::DEFINITIONS)
+                .any(|known| known.name == name) =>
+        {
             configs::validate_broker(name, value)
         }
         // The engine checks the others when their owner starts.

@@ -1,7 +1,8 @@
-//! The brokers of a Strimzi cluster, with their ids and racks.
+//! The brokers of a Strimzi cluster, with their ids, racks and storage.
 
 use std::collections::BTreeSet;
 
+use engine::disk::{EPHEMERAL, STORAGE};
 use engine::limits::BROKERS_MAX;
 
 use super::Resource;
@@ -28,18 +29,19 @@ pub(super) fn add(kafkas: &[&Resource], mut pools: Vec<&Resource>, draft: &mut D
         if texts(pool.at(&["spec", "roles"])) == ["controller"] {
             draft.leave_out(format!("{} has only controllers, and the simulation has its own.", pool.label()));
         } else {
-            groups.push((pool.at(&["spec"]), ids));
+            groups.push((pool.at(&["spec"]), pool.at(&["spec", "storage"]), ids));
         }
     }
     if let Some(kafka) = kafkas.first().filter(|_| groups.is_empty()) {
         let ids = assign_ids(kafka, field(&["spec", "kafka", "replicas"]), &mut taken, draft);
-        groups.push((kafka.at(&["spec", "kafka"]), ids));
+        let storage = kafkas.iter().rev().find_map(|kafka| kafka.at(&["spec", "kafka", "storage"]));
+        groups.push((kafka.at(&["spec", "kafka"]), storage, ids));
     }
-    let brokers = groups.iter().flat_map(|(spec, ids)| ids.iter().map(move |id| (*spec, *id)));
-    for (index, (spec, id)) in brokers.take(NODES_MAX).enumerate() {
+    let brokers = groups.iter().flat_map(|(spec, storage, ids)| ids.iter().map(move |id| (*spec, *storage, *id)));
+    for (index, (spec, storage, id)) in brokers.take(NODES_MAX).enumerate() {
         draft.broker(id).rack = topology.as_ref().map(|key| rack(spec, key, index, draft));
-        if spec.and_then(|spec| spec.get("storage")).is_some_and(is_ephemeral) {
-            draft.report.note("Ephemeral storage is lost with its pod, but a simulated broker keeps its disk.");
+        if let Some(storage) = storage {
+            set_storage(id, storage, draft);
         }
     }
 }
@@ -92,6 +94,17 @@ fn pinned_zones(node: &Node, key: &str) -> Vec<String> {
     node.entries().iter().flat_map(|entry| pinned_zones(&entry.value, key)).collect()
 }
 
-fn is_ephemeral(storage: &Node) -> bool {
-    has(storage, "type", "ephemeral") || storage.entries().iter().any(|entry| is_ephemeral(&entry.value))
+fn set_storage(broker: u32, storage: &Node, draft: &mut Draft) {
+    if !has_volume(storage, "ephemeral") {
+        return;
+    }
+    draft.broker(broker).configs.insert(STORAGE.to_owned(), EPHEMERAL.to_owned());
+    draft.report.note("Ephemeral storage is lost with its pod, so those brokers come back empty after every stop.");
+    if has_volume(storage, "persistent-claim") {
+        draft.report.note("A simulated broker has one disk, so a mix of volumes is assumed to be all ephemeral.");
+    }
+}
+
+fn has_volume(storage: &Node, kind: &str) -> bool {
+    has(storage, "type", kind) || storage.entries().iter().any(|entry| has_volume(&entry.value, kind))
 }

@@ -87,6 +87,10 @@ impl Audit {
                 self.related.producer_ended(producer);
                 self.update_connections(evidence);
             }
+            EventKind::BrokerStopped { broker, .. } if evidence.is_ephemeral(*broker) => {
+                self.disk_lost(*broker, evidence);
+                self.update_connections(evidence);
+            }
             EventKind::BrokerStarted { .. }
             | EventKind::BrokerStopped { .. }
             | EventKind::BrokerPaused { .. }

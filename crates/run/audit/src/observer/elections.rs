@@ -32,6 +32,16 @@ impl Audit {
         }
     }
 
+    /// Keeps the logs that a broker with ephemeral storage led, to compare them with those of the next leaders.
+    pub(super) fn disk_lost(&mut self, broker: u32, evidence: Evidence) {
+        for index in 0..self.partitions.count() {
+            if self.partitions[index].leader == Some(broker) {
+                self.partitions[index].outgoing = self.partitions.replica(index, evidence).map(KeptReplica);
+                self.partitions[index].is_erased = true;
+            }
+        }
+    }
+
     /// Keeps up with a leader that still appends after its successor was elected.
     pub(super) fn keep_outgoing(&mut self, index: usize, replica: &Rc<Replica>) {
         if self.partitions[index].outgoing.is_some() {
@@ -48,10 +58,11 @@ impl Audit {
         if before.is_some() && new.leader_epoch <= self.partitions[index].leader_epoch {
             return;
         }
-        let old = self.partitions.replica(index, evidence).filter(|_| before != Some(broker));
+        let old = self.partitions.replica(index, evidence);
         let state = &mut self.partitions[index];
+        let is_another_log = std::mem::take(&mut state.is_erased) || before != Some(broker);
         (state.leader, state.leader_epoch, state.outgoing) = (Some(broker), new.leader_epoch, None);
-        if let Some(old) = old {
+        if let Some(old) = old.filter(|_| is_another_log) {
             self.replace_log(index, &old.log, &new.log);
         }
     }

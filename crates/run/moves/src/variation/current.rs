@@ -2,10 +2,12 @@
 
 use engine::Scenario;
 use engine::client::configs::{broker_definitions, topic_definitions};
+use engine::disk;
 use engine::scenario::{Brokers, ProducerSpec, TopicSpec};
 
 use crate::variation::clients::{consumers, members, producers};
 use crate::variation::configs::{self, INSTANCE_ID, SELECTOR};
+use crate::variation::consumer_library::is_named;
 use crate::variation::{Protocol, assignor};
 
 /// The value in force, which for an unset config is its default. `None` if the variation does not apply.
@@ -14,7 +16,10 @@ use crate::variation::{Protocol, assignor};
 pub fn current(scenario: &Scenario, name: &str) -> Option<String> {
     let member = || members(scenario).next();
     let word = match name.split_once('.').unwrap_or((name, "")) {
-        ("client", own) => &producers(scenario).find(|spec| own.is_empty() || spec.name == own)?.client,
+        ("client", own) => match producers(scenario).find(|spec| own.is_empty() || spec.name == own) {
+            Some(producer) => producer.client.as_str(),
+            None => consumers(scenario).find(|spec| is_named(spec, own))?.client.as_deref().unwrap_or("java"),
+        },
         ("partitions", own) => return Some(partition_count(topic(scenario, own)?).to_string()),
         ("replication_factor", "") => {
             let topic = topic(scenario, "")?;
@@ -41,10 +46,13 @@ pub fn current(scenario: &Scenario, name: &str) -> Option<String> {
                 matches!(config, "acks" | "enable.idempotence") && spec.configs.contains_key(configs::TRANSACTIONAL_ID)
             };
             let free = producers(scenario).filter(|spec| !is_fixed(spec));
-            free.chain(producers(scenario)).find_map(|spec| configs::of_producer(spec, config))?
+            return free.chain(producers(scenario)).find_map(|spec| configs::of_producer(spec, config));
         }
-        ("consumer", config) => configs::of_consumer(consumers(scenario).next()?, config)?,
+        ("consumer", config) => return configs::of_consumer(consumers(scenario).next()?, config),
         ("topic", config) => return topic_config(scenario, config),
+        ("cluster", disk::STORAGE) => {
+            configs::given_or_default(&scenario.cluster.configs, disk::DEFINITIONS, disk::STORAGE)?
+        }
         ("cluster", config) => configs::given_or_default(&scenario.cluster.configs, broker_definitions(), config)?,
         ("choice", choice) => scenario.choices.get(choice)?,
         _ => return workload_setting(scenario, name),

@@ -113,8 +113,13 @@ pub fn check_dynamic(
     is_one_broker: bool,
     before: impl Fn(&str) -> i64,
 ) -> Result<(), KafkaError> {
-    let definition =
-        |name: &str| broker_definitions().iter().chain(DYNAMIC_ONLY).find(|definition| definition.name == name);
+    let definition = |name: &str| {
+        broker_definitions()
+            .iter()
+            .chain(DYNAMIC_ONLY)
+            .chain(crate::disk::DEFINITIONS)
+            .find(|definition| definition.name == name)
+    };
     // Unknown names are accepted, because they may belong to a plugin.
     refuse_names(after, "Cannot update these configs dynamically", |name| {
         definition(name).is_some() && !is_dynamic(name)

@@ -19,6 +19,7 @@ pub struct BrokerPlan {
     pub produce_time: Duration,
     /// Outbound bytes per second. `None` means unlimited.
     pub bandwidth: Option<u64>,
+    pub is_ephemeral: bool,
 }
 
 /// Feature levels of the cluster.
@@ -81,6 +82,7 @@ pub fn brokers(cluster: &Cluster) -> Result<Vec<BrokerPlan>, InputError> {
         rack: spec.rack,
         produce_time: spec.produce_time.unwrap_or_default(),
         bandwidth: spec.bandwidth.map(|bandwidth| bandwidth.0),
+        is_ephemeral: crate::disk::is_ephemeral(cluster, spec.id),
     };
     Ok(specs.into_iter().map(plan).collect())
 }

@@ -7,7 +7,7 @@ use engine::topic_names::INTERNAL_TOPICS;
 use engine::transaction::TransactionEvent;
 use engine::{Command, Event, EventKind};
 use picture::Tone;
-use viewkit::{Beat, Subject, Trace};
+use viewkit::{Beat, Trace};
 
 use super::model::focused_topic;
 
@@ -113,7 +113,7 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
         }
     }
     let beat = |(motion, events): (Motion, Vec<&Event>)| Beat {
-        key_moment: key_moment(&events, trace.subject),
+        key_moment: key_moment(&events, trace),
         ..Beat::at(events[events.len() - 1], motion.millis())
     };
     groups.into_iter().map(beat).collect()
@@ -139,8 +139,8 @@ impl Motion {
 }
 
 /// The most important of the events that move together, and how many more are like it.
-fn key_moment(events: &[&Event], subject: &Subject) -> Option<(String, Tone)> {
-    let all: Vec<_> = events.iter().filter_map(|event| sentence(event, subject)).collect();
+fn key_moment(events: &[&Event], trace: &Trace<'_>) -> Option<(String, Tone)> {
+    let all: Vec<_> = events.iter().filter_map(|event| sentence(event, trace)).collect();
     let (rank, sentence, tone) = all.iter().min_by_key(|(rank, ..)| *rank)?;
     Some(match all.iter().filter(|(other, ..)| other == rank).count() - 1 {
         0 => (sentence.clone(), *tone),
@@ -149,13 +149,14 @@ fn key_moment(events: &[&Event], subject: &Subject) -> Option<(String, Tone)> {
 }
 
 /// With its rank; 0 is the most important.
-fn sentence(event: &Event, subject: &Subject) -> Option<(u8, String, Tone)> {
+fn sentence(event: &Event, trace: &Trace<'_>) -> Option<(u8, String, Tone)> {
     use EventKind as Kind;
     Some(match &event.kind {
         Kind::BrokerStopped { broker, is_clean: true } => (0, format!("Broker {broker} shut down"), Tone::Warn),
         Kind::BrokerStopped { broker, .. } => (0, format!("Broker {broker} crashed"), Tone::Bad),
         Kind::BrokerStarted { broker } if event.moment.time.0 > 0 => {
-            (0, format!("Broker {broker} started"), Tone::Good)
+            let (sentence, tone) = trace.broker_started(*broker);
+            (0, sentence, tone)
         }
         Kind::BrokerPaused { broker } => (0, format!("Broker {broker} froze"), Tone::Warn),
         Kind::BrokerResumed { broker } => (0, format!("Broker {broker} resumed"), Tone::Good),
@@ -185,10 +186,10 @@ fn sentence(event: &Event, subject: &Subject) -> Option<(u8, String, Tone)> {
             (7, format!("{topic} grew to {after} partitions"), Tone::Accent)
         }
         Kind::TopicDeleted { topic } => (7, format!("{topic} was deleted"), Tone::Bad),
-        Kind::ConsumerFailed { consumer, .. } => (8, format!("{} failed", subject.label(consumer)), Tone::Bad),
+        Kind::ConsumerFailed { consumer, .. } => (8, format!("{} failed", trace.subject.label(consumer)), Tone::Bad),
         Kind::CommandApplied { command, .. } => match &**command {
-            Command::Crash { client } => (8, format!("{} crashed", subject.label(client)), Tone::Bad),
-            Command::Freeze { client } => (8, format!("{} froze", subject.label(client)), Tone::Warn),
+            Command::Crash { client } => (8, format!("{} crashed", trace.subject.label(client)), Tone::Bad),
+            Command::Freeze { client } => (8, format!("{} froze", trace.subject.label(client)), Tone::Warn),
             _ => return None,
         },
         _ => return None,

@@ -150,7 +150,7 @@ fn key_moment(event: &Event, trace: &Trace<'_>) -> Option<(String, Tone)> {
     Some(match &event.kind {
         EventKind::BrokerStopped { broker, is_clean: true } => (format!("Broker {broker} shut down"), Tone::Warn),
         EventKind::BrokerStopped { broker, .. } => (format!("Broker {broker} crashed"), Tone::Bad),
-        EventKind::BrokerStarted { broker } => (format!("Broker {broker} started"), Tone::Good),
+        EventKind::BrokerStarted { broker } => trace.broker_started(*broker),
         EventKind::BrokerPaused { broker } => (format!("Broker {broker} froze"), Tone::Warn),
         EventKind::CommandApplied { command, .. } => match **command {
             Command::HoldFetches { broker } => (format!("Broker {broker} stopped fetching"), Tone::Warn),

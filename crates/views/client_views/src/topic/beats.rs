@@ -217,7 +217,7 @@ fn key_moment(event: &Event, trace: &Trace<'_>) -> Moment {
         EventKind::TopicDeleted { topic } => (format!("{topic} was deleted"), Tone::Bad),
         EventKind::BrokerStopped { broker, is_clean: true } => (format!("Broker {broker} shut down"), Tone::Warn),
         EventKind::BrokerStopped { broker, .. } => (format!("Broker {broker} crashed"), Tone::Bad),
-        EventKind::BrokerStarted { broker } => (format!("Broker {broker} started"), Tone::Good),
+        EventKind::BrokerStarted { broker } => trace.broker_started(*broker),
         EventKind::ConsumerFailed { consumer, .. } => (format!("{} failed", trace.subject.label(consumer)), Tone::Bad),
         _ => {
             let incident = incidents::of(event, trace.archive).filter(|incident| incident.tone == Tone::Bad)?;
