@@ -127,7 +127,9 @@ impl Setup {
             Command::ShareConsumer(spec) if self.accepts(&|it| it.share_consumers.push(spec.clone())) => {
                 self.add_member(Member::Share(spec.into()));
             }
-            Command::SetWorkload { producer, workload: Some(workload) } => self.add_write(producer, workload),
+            Command::SetWorkload { producer, workload: Some(workload) } if !engine::resumes_sending(&workload) => {
+                self.add_write(producer, workload)
+            }
             Command::Send { producer, topic, key, .. } => {
                 self.add_write(producer, Workload { topic, keys: Vec::from_iter(key), ..Workload::default() });
             }

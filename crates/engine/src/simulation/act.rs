@@ -96,6 +96,7 @@ impl Simulation {
             Act::SetWorkload(producer, workload) => {
                 self.producers[producer as usize].set_workload(workload, &mut outbox);
             }
+            Act::ResumeWorkload(producer, plan) => self.producers[producer as usize].resume_workload(plan, &mut outbox),
             Act::Disconnect(producer) => self.producers[producer as usize].disconnect(&mut outbox),
             Act::DropResponse(producer) => self.losing_response.push(producer),
             Act::Purge(producer, in_flight) => self.producers[producer as usize].purge(in_flight, &mut outbox),
@@ -187,6 +188,8 @@ impl Simulation {
         if let Some(before) = before {
             let keys = self.producers[before as usize].remembered_keys();
             self.producers[new as usize].remember_keys(keys);
+            let (earlier, added) = self.producers.split_at_mut(new as usize);
+            added[0].inherit_workload(&earlier[before as usize]);
             match self.producers[before as usize].process {
                 ClientProcess::Running => {}
                 ClientProcess::Crashed => return,

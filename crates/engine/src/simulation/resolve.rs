@@ -33,6 +33,7 @@ pub(super) enum Act {
     Start(Rc<ProducerPlan>),
     Call(u32, Calling),
     SetWorkload(u32, Option<Rc<WorkloadPlan>>),
+    ResumeWorkload(u32, Rc<WorkloadPlan>),
     Disconnect(u32),
     DropResponse(u32),
     Client(Target, ProcessFault),
@@ -188,12 +189,7 @@ impl Simulation {
             Command::SendOffsetsToTransaction { producer, .. } => {
                 Act::Call(self.alive(producer)?, Calling::SendOffsets(offsets_to_send(command)?))
             }
-            Command::SetWorkload { producer, workload } => {
-                let plan = workload.as_ref().map(|workload| WorkloadPlan::new(workload, "workload")).transpose()?;
-                let number = self.awake(producer)?;
-                let owner = &self.producers[number as usize].plan;
-                Act::SetWorkload(number, plan.map(|plan| owner.admit(plan, "workload")).transpose()?)
-            }
+            Command::SetWorkload { producer, workload } => self.resolve_workload(producer, workload.as_ref())?,
             Command::Purge { producer, in_flight } => Act::Purge(self.polled(producer)?, in_flight.unwrap_or(true)),
             Command::Poll { producer } => Act::Poll(self.polled(producer)?),
             Command::Disconnect { producer } => Act::Disconnect(self.awake(producer)?),
@@ -295,7 +291,7 @@ impl Simulation {
     }
 
     /// Resolves a running producer that is not frozen.
-    fn awake(&self, name: &str) -> Result<u32, InputError> {
+    pub(super) fn awake(&self, name: &str) -> Result<u32, InputError> {
         let number = self.running(name)?;
         if self.producers[number as usize].process == ClientProcess::Frozen {
             let text = format!("The producer \"{name}\" is frozen.");

@@ -1,17 +1,48 @@
-//! Enforces the limit on the combined rate of all workloads when a command starts one.
+//! Commands that set or resume a workload, and the limit on the combined rate of all workloads.
 
-use clients::producer::plan::check_total_rate;
+use clients::producer::plan::{WorkloadPlan, check_total_rate};
+use protocol::command::Command;
 use protocol::error::InputError;
+use protocol::spec::Workload;
 
 use super::Simulation;
 use super::resolve::Act;
 
+/// The command that resumes a producer's stopped workload at its next record, so that `count` stays its total.
+pub fn resume_sending(producer: &str) -> Command {
+    Command::SetWorkload { producer: producer.to_owned(), workload: Some(Workload::default()) }
+}
+
+/// Whether this is the empty workload of [`resume_sending`], which describes no records itself.
+pub fn resumes_sending(workload: &Workload) -> bool {
+    *workload == Workload::default()
+}
+
 impl Simulation {
+    /// How many records a producer's running or stopped workload has yet to send, if that has a `count`.
+    pub fn records_left(&self, producer: &str) -> Option<u64> {
+        self.producers[self.find_producer(producer)? as usize].records_left()
+    }
+
+    pub(super) fn resolve_workload(&self, producer: &str, workload: Option<&Workload>) -> Result<Act, InputError> {
+        let number = self.awake(producer)?;
+        let owner = &self.producers[number as usize];
+        let Some(workload) = workload else { return Ok(Act::SetWorkload(number, None)) };
+        if resumes_sending(workload)
+            && let Some(plan) = owner.resumable_workload()
+        {
+            return Ok(Act::ResumeWorkload(number, owner.plan.admit(plan, "workload")?));
+        }
+        let plan = WorkloadPlan::new(workload, "workload")?;
+        Ok(Act::SetWorkload(number, Some(owner.plan.admit(plan, "workload")?)))
+    }
+
     /// Rejects a workload that would take the combined rate above the limit.
     pub(super) fn unless_too_fast(&self, act: Act) -> Result<Act, InputError> {
         let (replaced, workload, path) = match &act {
-            Act::Start(plan) => (self.find_producer(&plan.name), &plan.workload, "producer.workload"),
-            Act::SetWorkload(producer, workload) => (Some(*producer), workload, "workload"),
+            Act::Start(plan) => (self.find_producer(&plan.name), plan.workload.as_ref(), "producer.workload"),
+            Act::SetWorkload(producer, workload) => (Some(*producer), workload.as_ref(), "workload"),
+            Act::ResumeWorkload(producer, workload) => (Some(*producer), Some(workload), "workload"),
             _ => return Ok(act),
         };
         if let Some(workload) = workload {

@@ -189,7 +189,8 @@ pub enum Command {
     SetWorkload {
         /// The producer's name.
         producer: String,
-        /// The new workload, whose `start` is measured from now. Omit it to stop sending.
+        /// The new workload, whose `start` is measured from now. Omit it to stop sending. An empty workload
+        /// resumes the stopped one at its next record.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         workload: Option<Workload>,
     },

@@ -218,7 +218,8 @@ impl Rehearsal<'_> {
             }
             for command in commands {
                 if let Command::SetWorkload { workload: Some(workload), .. } = &command {
-                    length = sending::length(workload).unwrap_or(0);
+                    length =
+                        sending::length(workload).or_else(|| self.stage.time_left(name, &self.simulation)).unwrap_or(0);
                 }
                 self.give(command, act.place)?;
             }

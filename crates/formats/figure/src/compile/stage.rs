@@ -104,11 +104,18 @@ impl Stage<'_> {
             (_, Does::Offer(Verb::ResumeSending | Verb::ResumePolling)) if is_frozen(&simulation.snapshot(0), name) => {
                 vec![Command::Thaw { client }]
             }
+            (_, Does::Offer(Verb::ResumeSending)) if simulation.records_left(name) == Some(0) => Vec::new(),
             (_, Does::Offer(Verb::Isolate)) => links(|from, to| Command::CutLink { from, to }),
             (_, Does::Offer(Verb::Reconnect)) => links(|from, to| Command::HealLink { from, to }),
             (Role::Producer, _) => self.on_producer(act, name)?,
             _ => vec![self.on_consumer(act, name)?],
         })
+    }
+
+    /// The time that the remainder of a producer's stream takes; `None` if it has no end.
+    pub fn time_left(&self, name: &str, simulation: &Simulation) -> Option<u64> {
+        let stream = self.clients.get(name)?.stream.as_ref().filter(|it| sending::length(it).is_some())?;
+        sending::length(&Workload { count: simulation.records_left(name), ..stream.clone() })
     }
 
     pub fn on_producer(&mut self, act: &Act, name: &str) -> Result<Vec<Command>, Diagnostic> {
@@ -144,10 +151,13 @@ impl Stage<'_> {
                 Command::SetWorkload { producer, workload: own.stream.clone() }
             }
             Does::Offer(Verb::StopSending | Verb::ResumeSending) if own.stream.is_none() => return Ok(Vec::new()),
-            Does::Offer(verb @ (Verb::StopSending | Verb::ResumeSending)) => {
-                let workload = own.stream.clone().filter(|_| verb == Verb::ResumeSending);
-                own.is_streaming = workload.as_ref().is_some_and(|it| sending::length(it).is_none());
-                Command::SetWorkload { producer, workload }
+            Does::Offer(Verb::StopSending) => {
+                own.is_streaming = false;
+                Command::SetWorkload { producer, workload: None }
+            }
+            Does::Offer(Verb::ResumeSending) => {
+                own.is_streaming = own.stream.as_ref().is_some_and(|it| sending::length(it).is_none());
+                engine::resume_sending(name)
             }
             Does::Offer(Verb::Restart) => {
                 (own.is_initialized, own.is_in_transaction, own.is_gone) = (is_transactional, false, false);

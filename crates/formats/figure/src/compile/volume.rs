@@ -9,11 +9,17 @@ use super::sending::ENDLESS;
 use crate::limits;
 use crate::story::Story;
 
-/// A producer starts a workload, or stops sending.
+/// A producer starts or resumes a workload, or stops sending.
 struct Change<'a> {
     at: u64,
     producer: &'a str,
     workload: Option<&'a Workload>,
+}
+
+impl Change<'_> {
+    fn new_workload(&self) -> Option<&Workload> {
+        self.workload.filter(|workload| !engine::resumes_sending(workload))
+    }
 }
 
 /// Checks the number of records that the workloads send before `until`.
@@ -21,10 +27,9 @@ pub fn check(scenario: &Scenario, until: u64, story: &Story) -> Result<(), Diagn
     let changes = changes(scenario);
     let mut total = 0;
     for (index, change) in changes.iter().enumerate() {
-        let Some(workload) = change.workload else { continue };
-        let next = changes[index + 1..].iter().find(|next| next.producer == change.producer);
-        let end = next.map_or(until, |next| next.at.min(until));
-        total += records_in(end.saturating_sub(change.at), workload);
+        if let Some(workload) = change.new_workload() {
+            total += records_in(running_time(change, &changes[index + 1..], until), workload);
+        }
     }
     if total <= limits::RECORDS {
         return Ok(());
@@ -32,6 +37,19 @@ pub fn check(scenario: &Scenario, until: u64, story: &Story) -> Result<(), Diagn
     let place = story.acts.iter().find(|act| act.is_stream()).map_or(story.place, |act| act.place);
     let message = format!("The figure sends too many records. The limit is {}.", units::grouped(limits::RECORDS));
     Err(place.problem(message, "Lower the rate, add count=, or end earlier with until=."))
+}
+
+/// How long a workload runs before `until`, without its pauses.
+fn running_time(start: &Change<'_>, later: &[Change<'_>], until: u64) -> u64 {
+    let (mut time, mut since) = (0, Some(start.at));
+    for change in later.iter().filter(|change| change.producer == start.producer) {
+        time += since.map_or(0, |since| change.at.min(until).saturating_sub(since));
+        if change.new_workload().is_some() {
+            return time;
+        }
+        since = change.workload.map(|_| change.at);
+    }
+    time + since.map_or(0, |since| until.saturating_sub(since))
 }
 
 fn changes(scenario: &Scenario) -> Vec<Change<'_>> {

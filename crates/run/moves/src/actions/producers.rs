@@ -127,16 +127,15 @@ pub fn producer(state: State<'_>, name: &str, send: Option<Command>) -> Vec<Offe
         offers.extend(faults(name, producer.process));
     }
     if obstacle.is_none() {
-        let set = |verb: Verb, workload| Offer::one(verb, Command::SetWorkload { producer: name.to_owned(), workload });
-        let has_no_acks = ["acks", "request.required.acks"]
-            .iter()
-            .any(|acks| producer.configs.get(*acks).is_some_and(|value| &**value == "0"));
+        let has_no_acks = crate::variation::acks_of(producer) == "0";
         let reason = has_no_acks.then_some("With acks=0 the broker sends no response.");
         offers.push(Offer::one(Verb::DropResponse, engine::drop_response(name)).unless(reason));
         offers.push(Offer::one(Verb::Close, Command::Close { producer: name.to_owned(), timeout_ms: None }));
         offers.extend(match spec.as_ref().and_then(|spec| spec.workload.as_ref()) {
-            Some(_) => Some(set(Verb::StopSending, None)),
-            None => workload.map(|workload| set(Verb::ResumeSending, Some(workload))),
+            Some(_) => {
+                Some(Offer::one(Verb::StopSending, Command::SetWorkload { producer: name.to_owned(), workload: None }))
+            }
+            None => workload.map(|_| Offer::one(Verb::ResumeSending, engine::resume_sending(name))),
         });
     }
     offers.extend(spec.clone().and_then(|spec| own_id(state, spec)));

@@ -54,13 +54,13 @@ impl Starts {
     pub fn producer(&self, name: &str, now: Moment) -> Option<ProducerSpec> {
         let spec =
             self.of(name, now).find_map(|it| if let Command::Producer(spec) = it { Some(spec) } else { None })?;
-        let workload = self.workloads(name, now).next().flatten();
+        let workload = self.workloads(name, now).next().flatten().and_then(|_| self.last_workload(name, now));
         Some(ProducerSpec { workload, metadata_age: None, only: Vec::new(), ..spec.clone() })
     }
 
     /// The last workload that a producer had, even if it has been stopped since.
     pub fn last_workload(&self, name: &str, now: Moment) -> Option<Workload> {
-        self.workloads(name, now).flatten().next()
+        self.workloads(name, now).flatten().find(|workload| !engine::resumes_sending(workload))
     }
 
     fn workloads(&self, name: &str, now: Moment) -> impl Iterator<Item = Option<Workload>> {

@@ -75,7 +75,7 @@ impl Program {
         }
         let is_open = matches!(self.phase, Phase::Open | Phase::Added(_));
         let applies = match (&mut command, &self.phase) {
-            (Command::SetWorkload { workload: Some(workload), .. }, phase) => {
+            (Command::SetWorkload { workload: Some(workload), .. }, phase) if !engine::resumes_sending(workload) => {
                 let size = workload.records_per_transaction.or(workload.burst).unwrap_or(1);
                 workload.records_per_transaction = (*phase != Phase::Plain).then_some(size);
                 true

@@ -186,6 +186,19 @@ impl Producer {
     fn send(&mut self, outgoing: Outgoing, outbox: &mut Outbox) {
         let (metadata, manager) = (&mut self.sender.client.metadata, &mut self.sender.manager);
         if let Some(record) = self.appender.accept(outgoing, self.state, metadata, &mut self.reporter, outbox) {
+            if let Some(resends) = &mut self.reporter.resends {
+                resends.track(&record);
+            }
+            self.appender.append(record, metadata, &mut self.accumulator, manager, &mut self.reporter, outbox);
+        }
+    }
+
+    /// A framework sends the failed records whose pause is over.
+    pub(super) fn resend(&mut self, outbox: &mut Outbox) {
+        let (metadata, manager) = (&mut self.sender.client.metadata, &mut self.sender.manager);
+        while let Some(record) = self.reporter.resends.as_mut().and_then(|resends| resends.take_due(outbox.now())) {
+            self.reporter.sent_count += 1;
+            metadata.want(&record.topic, outbox.now());
             self.appender.append(record, metadata, &mut self.accumulator, manager, &mut self.reporter, outbox);
         }
     }
@@ -198,6 +211,9 @@ impl Producer {
         }
         let deadline = self.calls.close_deadline;
         if deadline.is_some_and(|deadline| deadline <= outbox.now()) {
+            for command in self.reporter.stop_resends() {
+                outbox.fail_future(command, KafkaError::new("", "KafkaException", "Producer is closed forcefully."));
+            }
             self.sender.force_close(&self.appender.take_waiting(), &mut self.accumulator, &mut self.reporter, outbox);
         } else {
             if !self.is_idle() {
@@ -214,11 +230,45 @@ impl Producer {
 
     /// Whether every record has been acknowledged or has failed.
     fn is_idle(&self) -> bool {
-        self.appender.waiting_count() == 0 && !self.sender.has_incomplete_batches(&self.accumulator)
+        self.appender.waiting_count() == 0
+            && !self.sender.has_incomplete_batches(&self.accumulator)
+            && self.reporter.resend_due().is_none()
     }
 
     pub fn set_workload(&mut self, plan: Option<Rc<WorkloadPlan>>, outbox: &mut Outbox) {
         self.workload.set(plan, self.number, &self.plan.name, outbox);
+    }
+
+    /// The workload that it runs or ran last, without its initial delay.
+    pub fn resumable_workload(&self) -> Option<WorkloadPlan> {
+        let last = self.workload.running.as_ref().or(self.workload.stopped.as_ref());
+        let plan = last.map(|last| last.plan()).or(self.plan.workload.as_ref())?;
+        Some(WorkloadPlan { start: protocol::time::Duration::ZERO, ..WorkloadPlan::clone(plan) })
+    }
+
+    /// Runs [`Producer::resumable_workload`] from its next record, unless it is running.
+    pub fn resume_workload(&mut self, plan: Rc<WorkloadPlan>, outbox: &mut Outbox) {
+        if self.workload.running.is_some() {
+            return;
+        }
+        let stopped = self.workload.stopped.take();
+        self.set_workload(Some(plan), outbox);
+        if let Some(stopped) = stopped {
+            let is_in_transaction = self.sender.manager.transactions.as_ref().is_some_and(|own| own.is_open());
+            self.workload.continue_from(*stopped, is_in_transaction);
+        }
+    }
+
+    /// Lets a new instance without a workload resume that of the previous instance.
+    pub fn inherit_workload(&mut self, previous: &Producer) {
+        if self.plan.workload.is_none() {
+            self.workload.stopped = previous.workload.running.as_ref().or(previous.workload.stopped.as_ref()).cloned();
+        }
+    }
+
+    /// How many records its running or stopped workload has yet to send, if that has a `count`.
+    pub fn records_left(&self) -> Option<u64> {
+        self.workload.running.as_ref().or(self.workload.stopped.as_ref())?.records_left()
     }
 
     pub fn end_workload(&mut self) {

@@ -27,12 +27,15 @@ pub(super) struct Workload {
     /// Incremented whenever the workload is set or ended, which invalidates its timers.
     pub generation: u32,
     pub running: Option<Box<RunningWorkload>>,
+    /// The workload that ran last, if none runs now.
+    pub stopped: Option<Box<RunningWorkload>>,
 }
 
 impl Workload {
     /// Replaces the workload. Its start time is relative to now.
     pub fn set(&mut self, plan: Option<Rc<WorkloadPlan>>, number: u32, producer: &Name, outbox: &mut Outbox) {
-        self.generation += 1;
+        self.end();
+        self.stopped.take_if(|_| plan.is_some());
         let start = plan.as_ref().map(|plan| outbox.now() + plan.start);
         let owner = format!("{producer}/{}", self.generation);
         let draws = Stream::new(u64::from(number), "workload", &owner);
@@ -55,8 +58,19 @@ impl Workload {
         }
     }
 
+    /// Continues where `stopped` left off. Its transaction goes on if that is still open.
+    pub fn continue_from(&mut self, stopped: RunningWorkload, is_in_transaction: bool) {
+        let Some(running) = &mut self.running else { return };
+        (running.sent, running.draws) = (stopped.sent, stopped.draws);
+        if running.plan.records_per_transaction.is_none() {
+            running.kept = stopped.kept;
+        } else if is_in_transaction {
+            running.transactions = stopped.transactions;
+        }
+    }
+
     pub fn end(&mut self) {
-        self.running = None;
+        self.stopped = self.running.take().or(self.stopped.take());
         self.generation += 1;
     }
 
@@ -115,6 +129,11 @@ pub(crate) struct RunningWorkload {
 impl RunningWorkload {
     pub fn plan(&self) -> &Rc<WorkloadPlan> {
         &self.plan
+    }
+
+    /// How many records it has yet to send; `None` if it has no end.
+    pub fn records_left(&self) -> Option<u64> {
+        Some(self.plan.count?.saturating_sub(self.sent))
     }
 
     /// Whether every record was sent.
