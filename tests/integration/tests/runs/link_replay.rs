@@ -62,10 +62,14 @@ fn as_saved(position: course::link::Position) -> Moment {
 }
 
 #[test]
-fn released_links_replay_at_their_saved_sequence_numbers_without_a_notice() {
+fn released_links_replay_at_their_saved_sequence_numbers() {
     for shared in released() {
         let replay = place(&shared);
-        assert_eq!(replay.notices, [""; 0], "{:?}", shared.scenario);
+        assert!(
+            replay.notices.iter().all(|it| it.contains("version 1 of")),
+            "{:?}",
+            (&shared.scenario, &replay.notices)
+        );
         let saved: Vec<Moment> = shared.commands.iter().map(|saved| as_saved(saved.moment)).collect();
         assert_eq!(replay.commands.iter().map(|timed| timed.moment).collect::<Vec<_>>(), saved);
         assert_eq!(run(&replay).moment(), as_saved(shared.moment));
@@ -151,7 +155,7 @@ fn version_1_falls_back_to_the_time_when_its_sequence_number_is_outside_the_inst
                 position.within = Within::Sequence(shift(as_saved(*position).sequence));
             }
             let replay = place(&shifted);
-            assert!(replay.notices[0].contains("placed by time"), "{:?}", replay.notices);
+            assert!(replay.notices.iter().any(|it| it.contains("placed by time")), "{:?}", replay.notices);
             let by_time = Replay { commands: engine::timeline::by_time(&replay.commands), ..replay.clone() };
             let (placed, expected) = (run(&replay), run(&by_time));
             assert_eq!((placed.now(), placed.trace_hash()), (shared.moment.time, expected.trace_hash()));
@@ -160,18 +164,27 @@ fn version_1_falls_back_to_the_time_when_its_sequence_number_is_outside_the_inst
 }
 
 #[test]
-fn a_link_of_engine_version_1_has_a_notice_only_if_its_consumers_were_corrected_since() {
-    for (client, config, count) in
-        [("java", "", 0), ("librdkafka", "", 1), ("java", r#""unclean.leader.election.enable" = "true""#, 1)]
-    {
-        let toml = format!(
-            "name = \"old\"\n[[topic]]\nname = \"t\"\npartitions = 1\nconfigs = {{ {config} }}\n\
-             [[consumer]]\nname = \"c\"\nclient = \"{client}\"\nsubscribe = [\"t\"]\nconfigs = {{ \"group.id\" = \"g\" }}"
-        );
+fn a_link_of_an_earlier_engine_has_a_notice_only_if_a_correction_can_reach_it() {
+    let consumer = |client: &str| {
+        format!(
+            r#"{BUSY}consumer = [{{ name = "c", client = "{client}", subscribe = ["events"], configs = {{ "group.id" = "g" }} }}]"#
+        )
+    };
+    let cases = [
+        (consumer("java"), 0),
+        (consumer("librdkafka"), 1),
+        (BUSY.replace(r#""app","#, r#""app", client = "kafkajs","#), 1),
+        (format!(r#"{BUSY}network = {{ delay = "5 ms" }}"#), 1),
+        (format!(r#"{BUSY}script = [{{ at = "1 s", do = "kill_broker", broker = 2 }}]"#), 1),
+    ];
+    for (toml, count) in cases {
         let scenario = course::scenario_from_text(&toml).expect("a valid scenario");
-        let shared = Shared { engine: 1, ..Shared::new(LinkScenario::Full(Box::new(scenario))) };
-        assert_eq!(place(&shared).notices.len(), count, "{client} {config}");
+        let shared = Shared::new(LinkScenario::Full(Box::new(scenario)));
+        let counts = [1, 2, ENGINE_VERSION].map(|engine| place(&Shared { engine, ..shared.clone() }).notices.len());
+        assert_eq!(counts, [count, count, 0], "{toml}");
     }
+    let (head, timeline) = killed_mid_instant();
+    assert_eq!(place(&Shared { engine: 2, ..save(&head, &timeline) }).notices.len(), 1);
 }
 
 #[test]
@@ -185,7 +198,7 @@ fn a_link_that_cannot_replay_exactly_says_why() {
         assert!(replay.notices.len() == 1 && replay.notices[0].contains(part), "{:?}", replay.notices);
         assert_eq!(run(&replay).now(), timeline.now());
     };
-    check(|shared| shared.engine += 1, "version 3 of the simulation engine");
+    check(|shared| shared.engine += 1, "version 4 of the simulation engine");
     check(|shared| shared.settings.value_size = Some(9), "\"busy\" has changed");
     check(|shared| shared.commands[0].moment.within = Within::Entries(u64::MAX), "placed by time");
     check(|shared| shared.moment.within = Within::Entries(9_999), "no longer exists");
@@ -274,7 +287,7 @@ fn the_engine_version_changes_whenever_saved_runs_do() {
             entries.update(&timeline.now().0.to_le_bytes());
         }
     }
-    assert_eq!((ENGINE_VERSION, scenarios.finalize(), entries.finalize()), (2, 3_919_048_367, 2_126_137_827));
+    assert_eq!((ENGINE_VERSION, scenarios.finalize(), entries.finalize()), (3, 3_919_048_367, 2_126_137_827));
 }
 
 #[test]

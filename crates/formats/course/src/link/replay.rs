@@ -4,9 +4,10 @@ use std::rc::Rc;
 
 use engine::limits::{PLAYER_BYTES_MAX, TIME_MAX};
 use engine::timeline::TimedCommand;
-use engine::{Command, InputError, Moment, Scenario, Simulation, Time};
+use engine::{InputError, Moment, Scenario, Simulation, Time};
 use secrets::Dropped;
 
+use super::corrections::engine_may_differ;
 use super::cursor::Cursor;
 use super::{ENGINE_VERSION, Position, Shared, Within, has_hash};
 use crate::Settings;
@@ -206,26 +207,6 @@ fn origin_notices(shared: &Shared, scenario: &Scenario) -> Vec<String> {
     shared.dropped.iter().for_each(|name| dropped.add(name));
     notices.extend(dropped.notice());
     notices
-}
-
-/// Apart from rare corrections, version 2 differs from version 1 only for consumers: those of librdkafka, and all after
-/// an unclean election.
-fn engine_may_differ(shared: &Shared, scenario: &Scenario) -> bool {
-    if shared.engine != 1 {
-        return shared.engine != ENGINE_VERSION;
-    }
-    let added = shared.commands.iter().filter_map(|saved| match &*saved.command {
-        Command::Consumer(consumer) => Some(consumer),
-        _ => None,
-    });
-    // It is named by configs, by commands that alter them, and by the command for an election.
-    let is_unclean = || {
-        let texts = [serde_json::to_string(scenario), serde_json::to_string(&shared.commands)];
-        texts.iter().flatten().any(|json| json.to_ascii_lowercase().contains("unclean"))
-    };
-    let clients: Vec<&str> =
-        scenario.consumers.iter().chain(added).map(|consumer| consumer.client.as_deref().unwrap_or("java")).collect();
-    clients.iter().any(|client| *client != "java") || (!clients.is_empty() && is_unclean())
 }
 
 fn moved_notice(times: &[Time]) -> Option<String> {
