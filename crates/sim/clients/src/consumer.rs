@@ -19,6 +19,7 @@
 //! Like Java's consumer, it creates a missing topic that it names, even one that was just deleted, unless
 //! `allow.auto.create.topics` is off. Where Kafka iterates over a hash map, this code uses the same order.
 
+mod auto_commit;
 mod background;
 mod calls;
 mod classic;
@@ -32,6 +33,7 @@ mod network_client;
 mod notes;
 pub(crate) mod output;
 pub mod plan;
+mod poll_ahead;
 mod poll_loop;
 mod responses;
 pub(crate) mod settings;
@@ -77,7 +79,7 @@ pub struct Consumer {
 impl Consumer {
     /// An estimate of the heap bytes that it does not share with an earlier clone.
     pub fn bytes_beyond(&self, earlier: Option<&Consumer>) -> u64 {
-        let states = self.subscriptions.partitions.own_bytes();
+        let states = self.subscriptions.partitions.own_bytes() + self.queue_bytes();
         let recent = self.fetcher.recent.len() * size_of::<protocol::snapshot::ReadRecord>();
         let metadata = self.client.metadata.bytes_beyond(earlier.map(|earlier| &earlier.client.metadata));
         (3_072 + recent + self.client.metadata.racks.len() * 256) as u64 + states + self.fetched_bytes() + metadata
@@ -182,6 +184,7 @@ impl Consumer {
         self.expire_coordinator(outbox);
         self.watch_poll(outbox);
         self.wake_membership(outbox);
+        self.commit_on_timer(outbox);
         self.advance(outbox);
         self.membership.emit_state(&self.subscriptions, outbox);
         if !self.thread.is_closed {
@@ -193,12 +196,25 @@ impl Consumer {
     fn process_changed(&mut self, outbox: &mut Outbox) {
         let now = outbox.now();
         match self.process {
+            ClientProcess::Running if self.thread.was_frozen && self.plan.is_librdkafka() => {
+                self.fetch_after_thaw(outbox)
+            }
             ClientProcess::Running => {}
             ClientProcess::Frozen => {
                 self.thread.leave_poll(now);
                 self.thread.was_frozen = true;
             }
             ClientProcess::Crashed => self.thread.finish_work(now, outbox),
+        }
+    }
+
+    /// A Fetch request from before a freeze has expired, so records that were written since take a new one.
+    /// Simplified: the seed decides whether a thawed librdkafka consumer fetches before its first heartbeat. In
+    /// librdkafka, two threads race.
+    fn fetch_after_thaw(&mut self, outbox: &mut Outbox) {
+        self.fetcher.cancel_requests();
+        if self.client.jitter.below(2) == 0 {
+            self.fetcher.fetch(&mut self.client, &mut self.subscriptions, outbox);
         }
     }
 

@@ -172,7 +172,13 @@ impl Producer {
                     return;
                 }
             }
-            Timer::Wake => self.alarm.fired(outbox.now()),
+            Timer::Wake => {
+                self.alarm.fired(outbox.now());
+                // An outdated timer must not make the sender look for timed-out requests.
+                if self.sender.in_flight.count() > 0 && self.alarm.snooze(self.sender.client.target(), outbox) {
+                    return;
+                }
+            }
             Timer::ConnectionClosed { broker } => {
                 // The connection was established, so the reconnect backoff starts again from its minimum.
                 self.sender.client.connections.responded(broker);
@@ -267,6 +273,11 @@ impl Producer {
     pub fn set_unreachable(&mut self, brokers: BTreeSet<u32>) {
         self.with_librdkafka(|own| own.set_unreachable(&brokers));
         self.sender.client.connections.set_unreachable(brokers);
+    }
+
+    /// The network reports which brokers refuse connections.
+    pub fn set_refusing(&mut self, brokers: BTreeSet<u32>) {
+        self.sender.client.connections.set_refusing(brokers);
     }
 
     /// Handles a closed connection or a failed connection attempt.

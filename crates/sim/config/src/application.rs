@@ -8,18 +8,58 @@ use crate::definitions::{Definition, Kind, Valid};
 
 /// Makes a consumer's application call `commitSync` `before` or `after` it processes the records of each poll.
 pub const COMMIT: &str = "app.commit";
+/// With `after`, the application stores each offset once it has processed the record, and auto-commit commits only
+/// stored offsets.
+pub const OFFSET_STORE: &str = "app.offset.store";
+/// Makes a framework poll on its own thread, until this many records wait for the application.
+pub const POLL_AHEAD: &str = "app.poll.ahead";
+/// The largest value of [`POLL_AHEAD`].
+pub const POLL_AHEAD_MAX: usize = 10_000;
+/// With `true`, a framework sends a record again after the producer has reported that it failed.
+pub const RESEND: &str = "app.resend";
 /// Comments a config out, as in `app.disabled.session.timeout.ms`, so that it can be restored later.
 pub const DISABLED_PREFIX: &str = "app.disabled.";
 /// An application whose `transactional.id` is disabled also skips its transactional calls.
 pub const DISABLED_TRANSACTIONAL_ID: &str = "app.disabled.transactional.id";
 
 /// The configs of any consumer's application.
-pub const DEFINITIONS: &[Definition] = &[Definition {
-    name: COMMIT,
-    kind: Kind::String,
-    default: "",
-    valid: Valid::OneOf(&["before", "after"]),
-    summary: "Not a Kafka config: the application commits offsets before or after it processes each poll.",
+pub const DEFINITIONS: &[Definition] = &[
+    Definition {
+        name: COMMIT,
+        kind: Kind::String,
+        default: "",
+        valid: Valid::OneOf(&["before", "after"]),
+        summary: "Not a Kafka config: the application commits offsets before or after it processes each poll.",
+        is_modelled: true,
+        alias_of: None,
+    },
+    Definition {
+        name: OFFSET_STORE,
+        kind: Kind::String,
+        default: "",
+        valid: Valid::OneOf(&["after"]),
+        summary: "Not a Kafka config: the application stores each offset for auto-commit after it processes the record.",
+        is_modelled: true,
+        alias_of: None,
+    },
+    Definition {
+        name: POLL_AHEAD,
+        kind: Kind::Int,
+        default: "0",
+        valid: Valid::Range { min: 0, max: Some(POLL_AHEAD_MAX as i64) },
+        summary: "Not a Kafka config: a framework keeps polling until this many records wait for the application.",
+        is_modelled: true,
+        alias_of: None,
+    },
+];
+
+/// The configs of a producer's application.
+pub const PRODUCER_DEFINITIONS: &[Definition] = &[Definition {
+    name: RESEND,
+    kind: Kind::Boolean,
+    default: "false",
+    valid: Valid::Any,
+    summary: "Not a Kafka config: a framework sends a failed record again, as often as retries allows.",
     is_modelled: true,
     alias_of: None,
 }];

@@ -239,8 +239,8 @@ pub(super) fn definitions(owner: &Owner, library: &'static Library, when: When) 
         }
         Owner::Topic(_) => configs::topic_definitions().iter().collect(),
         Owner::Group(_) => configs::group_definitions().iter().collect(),
-        Owner::Producer(_) if library == ConfigLibrary::Java => {
-            configs::definitions(library).iter().chain(application::PRODUCER_DEFINITIONS).collect()
+        Owner::Producer(_) if library.dialect == configs::Dialect::Java => {
+            configs::definitions(library.dialect.configs()).iter().chain(application::PRODUCER_DEFINITIONS).collect()
         }
         Owner::Producer(_) => configs::definitions(library.dialect.configs())
             .iter()

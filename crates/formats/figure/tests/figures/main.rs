@@ -1,6 +1,7 @@
 //! Figure text, from parsing to the results of its runs.
 
 mod actions;
+mod commits;
 mod examples;
 mod fuzz;
 mod problems;

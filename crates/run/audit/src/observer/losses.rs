@@ -19,7 +19,10 @@ impl Audit {
             self.producers.add(record);
             self.update_connections(evidence);
         }
-        if record.command.is_some() {
+        // A framework may send a failed record again.
+        let is_resent = record.timestamp < self.now
+            && self.producers.get_mut(record.id.producer).is_some_and(|it| it.void.take(record.id.number));
+        if record.command.is_some() && !is_resent {
             self.related.sent(record, &partition.topic);
         }
         let Some(index) = self.partitions.index_of(partition) else { return };

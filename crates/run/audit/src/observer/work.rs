@@ -82,6 +82,11 @@ impl Work {
 }
 
 impl Audit {
+    /// Whether a consumer has records that it has not finished processing.
+    pub fn is_processing(&self, consumer: &Name) -> bool {
+        self.work_of(consumer).is_some()
+    }
+
     fn work_of(&self, consumer: &Name) -> Option<usize> {
         self.works.iter().position(|work| work.consumer.as_ref() == Some(consumer))
     }

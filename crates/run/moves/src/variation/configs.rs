@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use engine::application::{COMMIT, DISABLED_PREFIX, DISABLED_TRANSACTIONAL_ID};
+use engine::application::{COMMIT, DISABLED_PREFIX, DISABLED_TRANSACTIONAL_ID, RESEND};
 use engine::client::configs::{self, ConfigLibrary, Definition, canonical_name};
+use engine::client::libraries::{Acks, Feature, Library};
 use engine::pipeline::OUTPUT_TOPIC;
 use engine::scenario::{ConsumerSpec, ProducerSpec};
+use engine::snapshot::ProducerSnapshot;
 
 pub type Configs = BTreeMap<String, String>;
 
@@ -20,26 +22,32 @@ pub fn given_or_default<'a>(given: &'a Configs, table: &'static [Definition], na
 }
 
 pub fn library(client: &str) -> ConfigLibrary {
-    partitioner::client(client).map_or(ConfigLibrary::Java, ConfigLibrary::of)
+    Library::of(client).dialect.configs()
 }
 
+pub fn consumer_library(spec: &ConsumerSpec) -> &'static Library {
+    Library::of_consumer(spec.client.as_deref())
+}
+
+/// Whether it takes the Java consumer's config names.
 pub fn is_java(spec: &ConsumerSpec) -> bool {
-    spec.client.as_deref().is_none_or(|client| client == "java")
+    !consumer_library(spec).is_librdkafka()
 }
 
 /// The value that a producer runs with, under any alias. `acks=-1` reads as `all`.
-pub fn of_producer<'a>(spec: &'a ProducerSpec, name: &str) -> Option<&'a str> {
-    let library = library(&spec.client);
-    let given = spec.configs.iter().find(|(own, _)| canonical_name(library, own) == canonical_name(library, name));
-    let value = match given {
-        Some((_, value)) => value,
-        None if name == IDEMPOTENCE && spec.configs.contains_key(TRANSACTIONAL_ID) => "true",
-        None if name == IDEMPOTENCE && spec.configs.iter().any(|(name, value)| prevents_idempotence(name, value)) => {
-            "false"
-        }
-        None => configs::definition(library, name)?.default,
-    };
-    Some(if name.ends_with("acks") && value == "-1" { "all" } else { value })
+pub fn of_producer(spec: &ProducerSpec, name: &str) -> Option<String> {
+    Library::of(&spec.client).producer_value(&spec.configs, name)
+}
+
+/// The `acks` of a running producer: `0`, `1` or `all`.
+pub fn acks_of(producer: &ProducerSnapshot) -> &'static str {
+    let mut given = Configs::new();
+    producer.configs.iter().for_each(|(name, value)| set(&mut given, name, value));
+    match Library::of(&producer.client).delivery(&given).acks {
+        Acks::None => "0",
+        Acks::Leader => "1",
+        Acks::All => "all",
+    }
 }
 
 fn prevents_idempotence(name: &str, value: &str) -> bool {
@@ -51,13 +59,19 @@ fn prevents_idempotence(name: &str, value: &str) -> bool {
     }
 }
 
-pub fn of_consumer<'a>(spec: &'a ConsumerSpec, name: &str) -> Option<&'a str> {
+/// The value that a consumer runs with.
+pub fn of_consumer(spec: &ConsumerSpec, name: &str) -> Option<String> {
     match spec.configs.get(name) {
-        Some(value) => Some(value),
-        None if name == AUTO_COMMIT && commit_order(spec) != "auto" => Some("false"),
-        None if is_java(spec) => Some(configs::consumer_definition(name)?.default),
-        None => Some(configs::librdkafka_consumer_definitions().find(|known| known.name == name)?.default),
+        Some(value) => Some(value.clone()),
+        None if name == AUTO_COMMIT && commit_order(spec) != "auto" => Some("false".to_owned()),
+        None => consumer_library(spec).consumer_default(name),
     }
+}
+
+/// How long a member may go without polling, in milliseconds; `None` if its library sets no limit.
+pub fn poll_timeout_ms(spec: &ConsumerSpec) -> Option<u64> {
+    let applies = consumer_library(spec).has(Feature::PollTimeout);
+    of_consumer(spec, "max.poll.interval.ms").filter(|_| applies)?.trim().parse().ok()
 }
 
 /// `auto`, `before` or `after`, or `manual` for an application that commits only on command.
@@ -112,10 +126,7 @@ pub fn enable_or(configs: &mut Configs, name: &str, fallback: &str) {
 
 /// Whether the producer of a client library has this config.
 pub fn has_producer_config(client: &str, name: &str) -> bool {
-    match library(client) {
-        ConfigLibrary::Librdkafka => configs::is_librdkafka_config(name),
-        library => configs::definition(library, name).is_some(),
-    }
+    Library::of(client).has_producer_config(name)
 }
 
 /// Sets a config, in place of its aliases.
@@ -127,15 +138,21 @@ pub fn set_of_producer(spec: &mut ProducerSpec, name: &str, value: &str) {
 
 /// Changes a producer's library. Configs that the new one lacks are disabled until a library has them again.
 pub fn set_library(spec: &mut ProducerSpec, client: &str) {
-    let (old, new) = (library(&spec.client), library(client));
+    let (old, new) = (Library::of(&spec.client), Library::of(client));
     client.clone_into(&mut spec.client);
-    if old == new {
+    if old.id == new.id {
         return;
     }
-    let accepts = |library, name: &str, value: &str| configs::validate(library, name, value).is_ok();
+    let accepts = |library: &Library, name: &str, value: &str| {
+        if name == RESEND {
+            return library.dialect.configs() == ConfigLibrary::Java;
+        }
+        library.why_lacking(name).is_none() && configs::validate(library.dialect.configs(), name, value).is_ok()
+    };
+    let old_names = old.dialect.configs();
     for (name, value) in spec.configs.clone().into_iter().filter(|(name, _)| !has_producer_config(client, name)) {
-        let is_alias = |other: &&Definition| canonical_name(old, other.name) == canonical_name(old, &name);
-        if let Some(alias) = configs::definitions(new).iter().find(is_alias) {
+        let is_alias = |other: &&Definition| canonical_name(old_names, other.name) == canonical_name(old_names, &name);
+        if let Some(alias) = configs::definitions(new.dialect.configs()).iter().find(is_alias) {
             spec.configs.remove(&name);
             set(&mut spec.configs, alias.name, &value);
         }
@@ -143,7 +160,7 @@ pub fn set_library(spec: &mut ProducerSpec, client: &str) {
     enable_if(&mut spec.configs, &|name, value| !accepts(old, name, value) && accepts(new, name, value));
     // Only librdkafka refuses a name that no library knows.
     disable_if(&mut spec.configs, &|name, value| {
-        !accepts(new, name, value) && (accepts(old, name, value) || new == ConfigLibrary::Librdkafka)
+        !accepts(new, name, value) && (accepts(old, name, value) || (new.is_librdkafka() && !old.is_librdkafka()))
     });
 }
 

@@ -1,7 +1,7 @@
 //! Changes consumers: how each one behaves, and how many a group has.
 
 use engine::Scenario;
-use engine::application::COMMIT;
+use engine::application::{COMMIT, POLL_AHEAD};
 use engine::pipeline::{OUTPUT_TOPIC, TRANSACTIONAL_ID_PREFIX};
 use engine::scenario::ConsumerSpec;
 
@@ -32,6 +32,10 @@ fn set_commit(spec: &mut ConsumerSpec, order: &str) {
     own.retain(|name, _| ![COMMIT, AUTO_COMMIT].contains(&configs::enabled_name(name)));
     // A transaction commits its offsets after processing.
     configs::disable(own, TRANSACTIONAL_ID_PREFIX);
+    match order {
+        "before" => configs::disable(own, POLL_AHEAD),
+        _ => configs::enable_if(own, &|name, _| name == POLL_AHEAD),
+    }
     match (order, own.contains_key(OUTPUT_TOPIC)) {
         ("auto", false) | ("after", true) => {}
         ("auto", true) => configs::set(own, AUTO_COMMIT, "true"),

@@ -13,6 +13,8 @@ use crate::consumer_call::Membership as Operation;
 
 /// `ConsumerUtils.DEFAULT_CLOSE_TIMEOUT_MS`.
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(30);
+/// How long librdkafka waits for a LeaveGroup response.
+const LEAVE_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// An `unsubscribe` or `close` in progress.
 #[derive(Clone, Debug)]
@@ -64,12 +66,27 @@ impl Consumer {
         let deadline = outbox.now() + CLOSE_TIMEOUT;
         self.membership.begin_close(&mut self.thread);
         let leaving = Leaving { is_close: true, operation, command, deadline, step: LeaveStep::Commit };
+        if self.thread.library.has_failed {
+            // After a fatal error, librdkafka runs no callback, commits nothing and does not leave the group.
+            self.thread.callbacks.clear();
+            self.finish_leaving(&leaving, outbox);
+            return;
+        }
         self.thread.frames.push(Frame::Leave(leaving));
+        if self.plan.is_librdkafka() {
+            // Its main thread starts to leave before the queued callbacks run.
+            self.prepare_leave(true, outbox);
+        }
     }
 
     /// Returns whether it made progress.
     pub(super) fn step_leaving(&mut self, mut leaving: Leaving, outbox: &mut Outbox) -> bool {
         let is_late = leaving.deadline <= outbox.now();
+        if self.delays_leaving(&mut leaving) {
+            self.thread.frames.push(Frame::Leave(leaving));
+            return false;
+        }
+        let is_library_close = leaving.is_close && self.plan.is_librdkafka();
         let next = match leaving.step {
             LeaveStep::Commit => LeaveStep::Async,
             LeaveStep::Async if self.coordinator.commits.has_async() && !is_late => LeaveStep::Async,
@@ -81,6 +98,9 @@ impl Consumer {
         };
         let (step, is_new) = (leaving.step, next != leaving.step);
         leaving.step = next;
+        if is_library_close && step == LeaveStep::Leave && !self.plan.settings.member.is_consumer_protocol() {
+            leaving.deadline = outbox.now() + LEAVE_TIMEOUT;
+        }
         let (deadline, is_close, operation) = (leaving.deadline, leaving.is_close, leaving.operation);
         self.thread.frames.push(Frame::Leave(leaving));
         match step {
@@ -91,6 +111,9 @@ impl Consumer {
                     self.thread.commit_sync_until(offsets, CommitKind::Auto, None, deadline);
                 }
             }
+            LeaveStep::Commit if self.plan.is_librdkafka() && self.subscriptions.is_manual => {
+                self.commit_revoked(&self.subscriptions.owned(), outbox);
+            }
             LeaveStep::Async => {
                 self.coordinator.find_for_async_commits(&mut self.client, &mut self.membership, outbox);
                 self.coordinator.send_waiting_commits(
@@ -100,17 +123,27 @@ impl Consumer {
                     outbox,
                 );
             }
-            LeaveStep::Callbacks => self.prepare_leave(is_close, outbox),
+            LeaveStep::Callbacks if !is_library_close => self.prepare_leave(is_close, outbox),
             LeaveStep::Leave => self.leave(operation, is_close, outbox),
             _ => {}
         }
         is_new
     }
 
+    /// A framework lets its worker finish the current record first, and librdkafka waits for its last commit.
+    fn delays_leaving(&self, leaving: &mut Leaving) -> bool {
+        if let Some(work) = self.thread.work.as_ref().filter(|_| self.thread.polls_ahead()) {
+            leaving.deadline = leaving.deadline.max(work.until + CLOSE_TIMEOUT);
+            return true;
+        }
+        leaving.step == LeaveStep::Leave && self.plan.is_librdkafka() && self.coordinator.commits.has_auto()
+    }
+
     fn finish_leaving(&mut self, leaving: &Leaving, outbox: &mut Outbox) -> bool {
         self.coordinator.return_commits(&mut self.client, &self.subscriptions, &mut self.membership, outbox);
         self.subscriptions.unsubscribe();
         self.thread.is_idle = true;
+        self.thread.library.checks_from = None;
         if leaving.is_close {
             self.end(outbox);
         }

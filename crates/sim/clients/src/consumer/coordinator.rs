@@ -70,9 +70,9 @@ impl ConsumerCoordinator {
         self.discovery.broker
     }
 
-    /// When a request times out or is due. Automatic commits only happen inside `poll`.
+    /// When a request times out or is due. Without a timer, automatic commits only happen inside `poll`.
     pub fn deadlines(&self, is_in_poll: bool) -> [Option<Time>; 3] {
-        let commits = self.commits.due(self.plan.settings.member.auto_commit.is_some() && is_in_poll);
+        let commits = self.commits.due(is_in_poll || self.plan.commit.has_timer);
         [self.discovery.due(), commits, self.lookup.as_ref().map(Lookup::due)]
     }
 
@@ -164,7 +164,7 @@ impl ConsumerCoordinator {
 
     fn fail_requests(&mut self, broker: u32, membership: &mut dyn GroupMember, outbox: &mut Outbox) {
         self.lookup.take_if(|lookup| lookup.request.is_some() && lookup.broker == broker);
-        self.commits_lost(broker);
+        self.commits_lost(broker, outbox.now());
         membership.coordinator_lost(broker, outbox.now());
     }
 }

@@ -12,7 +12,7 @@ use super::thread::Parts;
 impl Consumer {
     /// `poll` has returned records.
     pub(super) fn receive_poll(&mut self, parts: Parts, outbox: &mut Outbox) {
-        if self.plan.commit != Some(CommitOrder::Before) {
+        if self.plan.commit.order != Some(CommitOrder::Before) {
             return self.thread.start_work(parts, outbox);
         }
         self.commit_parts(&parts, outbox);
@@ -32,9 +32,9 @@ impl Consumer {
 
     /// Ends the work on a poll. Returns whether that started a commit.
     pub(super) fn finish_poll(&mut self, outbox: &mut Outbox) -> bool {
-        let work = self.thread.work.as_ref().filter(|_| self.plan.commit == Some(CommitOrder::After));
+        let work = self.thread.work.as_ref().filter(|_| self.plan.commit.order == Some(CommitOrder::After));
         let parts = work.map(|work| work.parts.clone());
-        self.thread.finish_work(outbox.now(), outbox);
+        self.complete_work(outbox);
         let Some(parts) = parts else { return false };
         self.commit_parts(&parts, outbox);
         true

@@ -75,7 +75,7 @@ impl Consumer {
 
     /// `commitSync` of a poll's offsets, unless commits are automatic or came before the processing.
     pub(crate) fn commit_poll(&mut self, poll: &Poll, outbox: &mut Outbox) {
-        if self.plan.settings.member.auto_commit.is_none() && self.plan.commit != Some(CommitOrder::Before) {
+        if self.plan.settings.member.auto_commit.is_none() && self.plan.commit.order != Some(CommitOrder::Before) {
             self.thread.commit_sync(poll.offsets(), CommitKind::Sync, None, outbox);
         }
     }
@@ -99,7 +99,7 @@ impl Consumer {
     /// The loop hands the application's thread back.
     pub(crate) fn poll_again(&mut self, outbox: &mut Outbox) {
         self.thread.is_producing = false;
-        self.thread.finish_work(outbox.now(), outbox);
+        self.complete_work(outbox);
         self.run(outbox);
     }
 

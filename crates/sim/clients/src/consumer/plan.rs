@@ -6,7 +6,6 @@ pub mod pipeline;
 
 use assignor::client::Library;
 pub(crate) use commit::{CommitOrder, CommitPlan, Committable, HandOver};
-use config::definitions::libraries::Feature;
 use config::definitions::{ConfigRefusal, ConsumerValues, Effective};
 use config::input::{check_label, refused};
 pub use pipeline::PipelinePlan;
@@ -145,7 +144,7 @@ impl ConsumerPlan {
         };
         let Effective { configs, ignored } = Effective::consumer(library, &library_configs(spec)).map_err(rejected)?;
         let mut settings = read(&row.with_consumer_defaults(&configs)).map_err(rejected)?;
-        settings.member.has_poll_timeout = row.has(Feature::PollTimeout);
+        library::set_timeouts(row, &mut settings.member);
         library::check_features(row, spec, &settings, path)?;
         let unknown = ignored.into_iter().map(|warning| warning.text);
         if is_librdkafka {
@@ -301,6 +300,24 @@ mod tests {
         });
         let plan = ConsumerPlan::new(&named, "consumer[0]", 1).unwrap();
         assert_eq!((&*plan.client_id, plan.member_id.as_deref()), ("other", Some("m")));
+    }
+
+    #[test]
+    fn application_configs_are_validated() {
+        let cases: [(&[(&str, &str)], &str); 5] = [
+            (&[("app.offset.store", "before")], "must be \"after\""),
+            (&[("app.offset.store", "after"), ("enable.auto.offset.store", "true")], "must be false"),
+            (&[("app.poll.ahead", "-1")], "from 0 to 10000"),
+            (&[("app.poll.ahead", "10001")], "from 0 to 10000"),
+            (&[("app.poll.ahead", "5"), ("app.commit", "before")], "not simulated"),
+        ];
+        for (configs, part) in cases {
+            let text = refused(|spec| {
+                spec.client = Some("librdkafka".into());
+                spec.configs.extend(configs.iter().map(|(name, value)| (name.to_string(), value.to_string())));
+            });
+            assert!(text.contains(part), "{text}");
+        }
     }
 
     #[test]

@@ -10,7 +10,6 @@ use protocol::time::Time;
 use runtime::outbox::Outbox;
 
 use super::Consumer;
-use super::coordinator::commits::Offsets;
 use super::membership::Membership;
 use super::thread::{Frame, Running, emit};
 
@@ -21,7 +20,7 @@ impl Consumer {
         self.library_polled(outbox);
         if self.subscriptions.subscription.is_none() && !self.subscriptions.is_manual {
             if self.plan.is_librdkafka() {
-                return Ok(Vec::new());
+                return self.thread.next_error().map_or(Ok(Vec::new()), Err);
             }
             let text = "Consumer is not subscribed to any topics or assigned any partitions";
             return Err(KafkaError::new("", "IllegalStateException", text));
@@ -31,7 +30,7 @@ impl Consumer {
             return Err(self.fenced());
         }
         if self.plan.is_librdkafka()
-            && let Some(error) = self.thread.failures.pop_front()
+            && let Some(error) = self.thread.next_error()
         {
             return Err(error);
         }
@@ -40,7 +39,7 @@ impl Consumer {
             return Ok(Vec::new());
         }
         if is_ready {
-            self.coordinator.commit_automatically(&mut self.client, &self.subscriptions, &mut self.membership, outbox);
+            self.commit_in_poll(outbox);
             self.coordinator.find_positions(
                 &mut self.client,
                 &mut self.subscriptions,
@@ -78,7 +77,8 @@ impl Consumer {
             if self.is_network_polled(outbox.now()) {
                 self.take_inbox(outbox);
             }
-            let has_progressed = self.step(outbox);
+            let mut has_progressed = self.step(outbox);
+            has_progressed |= self.thread.polls_ahead() && self.step_worker(outbox);
             let is_called_back = matches!(self.thread.frames.last(), Some(Frame::Callback(_) | Frame::Commit(_)));
             if !is_called_back && self.thread.callbacks.is_empty() {
                 self.subscriptions.emit_assignment(outbox);
@@ -93,7 +93,8 @@ impl Consumer {
     fn step(&mut self, outbox: &mut Outbox) -> bool {
         // Callbacks run in `poll`, `unsubscribe` and `close`, one after the other.
         let is_leaving = matches!(self.thread.frames.last(), Some(Frame::Leave(_)));
-        let may_call = is_leaving || (self.thread.is_polling && self.thread.frames.is_empty());
+        let may_call =
+            is_leaving || (self.thread.is_polling && self.thread.frames.is_empty() && !self.thread.is_error_next());
         if may_call
             && self.plan.is_librdkafka()
             && matches!(self.thread.callbacks.front(), Some((Callback::Assigned, _)))
@@ -105,6 +106,7 @@ impl Consumer {
             self.coordinator.return_commits(&mut self.client, &self.subscriptions, &mut self.membership, outbox);
         }
         if may_call && let Some((callback, partitions)) = self.thread.callbacks.pop_front() {
+            self.thread.library.errors_ahead.pop_front();
             self.start_callback(callback, partitions, outbox);
             return true;
         }
@@ -167,7 +169,7 @@ impl Consumer {
         self.follow_callback(&running, outbox);
         let (consumer, callback, is_librdkafka) = (self.plan.name.clone(), running.callback, self.plan.is_librdkafka());
         emit(GroupEvent::CallbackReturned { consumer, callback, is_librdkafka }, outbox);
-        self.called_back(outbox);
+        self.called_back(callback, outbox);
         true
     }
 
@@ -177,10 +179,11 @@ impl Consumer {
             self.process_committed(parts, outbox);
         }
         if !self.thread.is_polling {
-            if self.thread.is_producing || self.thread.work.as_ref().is_some_and(|work| work.until > now) {
+            let work = self.thread.work.as_ref().filter(|_| !self.thread.polls_ahead());
+            if self.thread.is_producing || work.is_some_and(|work| work.until > now) {
                 return false;
             }
-            if self.finish_poll(outbox) {
+            if work.is_some() && self.finish_poll(outbox) {
                 return true;
             }
             if let Some((call, command)) = self.thread.calls.pop_front() {
@@ -231,43 +234,40 @@ impl Consumer {
     }
 
     /// After a callback, the binding calls `assign()` or `unassign()`. With auto-commit, revoked partitions are
-    /// committed first.
+    /// committed first, unless they are lost. Once the consumer is closing or has failed, either call unassigns all.
     fn follow_callback(&mut self, running: &Running, outbox: &mut Outbox) {
         if !self.plan.is_librdkafka() {
             return;
         }
-        let named = &running.partitions;
-        let mut owned: Vec<TopicPartition> = match running.callback {
-            Callback::Assigned => self.subscriptions.owned().into_iter().chain(named.iter().cloned()).collect(),
-            Callback::Revoked | Callback::Lost => {
-                self.subscriptions.owned().into_iter().filter(|partition| !named.contains(partition)).collect()
-            }
-        };
-        if running.callback == Callback::Revoked && self.plan.settings.member.stores_offsets {
-            let offset = |partition: &TopicPartition| {
-                Some((partition.clone(), self.subscriptions.partitions.get(partition)?.stored?))
-            };
-            let offsets: Offsets = named.iter().filter_map(offset).collect();
-            self.coordinator.auto_commit_of(
-                offsets,
-                &mut self.client,
-                &self.subscriptions,
-                &mut self.membership,
-                outbox,
-            );
+        // Queuing the callback paused all partitions, which discards their prefetched records.
+        self.subscriptions.buffer.clear();
+        let is_ending = self.thread.is_closing() || self.thread.library.has_failed;
+        let is_eager = matches!(&self.membership, Membership::Classic(classic) if classic.is_eager());
+        let is_assigned = running.callback == Callback::Assigned && !is_ending;
+        let is_removed = |partition: &TopicPartition| is_ending || is_eager || running.partitions.contains(partition);
+        let (removed, mut owned): (Vec<_>, Vec<_>) = self.subscriptions.owned().into_iter().partition(is_removed);
+        let library = &mut self.thread.library;
+        let may_commit = !library.is_lost && !library.has_failed;
+        library.is_lost = self.thread.callbacks.iter().any(|(callback, _)| *callback == Callback::Lost);
+        if is_assigned {
+            owned.extend(running.partitions.iter().cloned());
+            library.checks_from = Some(outbox.now());
+        }
+        if may_commit {
+            self.commit_revoked(&removed, outbox);
         }
         owned.order();
         self.subscriptions.set_assignment(&owned);
         self.subscriptions.emit_assignment(outbox);
     }
 
-    /// librdkafka's poll interval check. A classic member leaves immediately; a member of the consumer protocol stays
-    /// until its next poll.
+    /// librdkafka's poll interval check.
     pub(super) fn watch_poll(&mut self, outbox: &mut Outbox) {
-        if let Some(text) = self.thread.check_poll_interval(outbox.now(), &self.subscriptions)
-            && let (Membership::Classic(classic), mut context) = self.membership_with_context()
-        {
-            classic.leave_late(&text, &mut context, outbox);
+        let Some(text) = self.thread.check_poll_interval(outbox.now(), &self.subscriptions) else { return };
+        match self.membership_with_context() {
+            (Membership::Classic(classic), mut context) => classic.poll_timed_out(&text, &mut context, outbox),
+            (Membership::Consumer(background), mut context) => background.poll_timed_out(&mut context, outbox),
+            (Membership::None, _) => {}
         }
     }
 

@@ -109,7 +109,7 @@ impl Consumer {
             self.update_topics(image, outbox);
         }
         let before = self.client.metadata.topics.clone();
-        let Some((broker, reason)) = self.client.metadata.update(request, image, outbox.now()) else { return };
+        let Some((broker, reason)) = self.client.update_metadata(request, image, outbox.now()) else { return };
         self.client.connections.responded(broker);
         let counts =
             self.client.metadata.topics.iter().map(|(name, topic)| (Rc::clone(name), topic.leaders.len() as u32));
@@ -194,7 +194,7 @@ impl Consumer {
         let Some(sent) = self.coordinator.take_commit(request, results, &mut self.client) else { return };
         let error = results.iter().find_map(|(_, result)| result.as_ref().err());
         let result = error.map_or(Ok(()), |error| Err(self.commit_failed(error, &sent.identity, outbox)));
-        self.coordinator.commit_ended(request, sent, result);
+        self.coordinator.commit_ended(request, sent, result, outbox.now());
     }
 
     /// A Fetch response arrived.

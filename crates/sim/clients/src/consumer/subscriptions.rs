@@ -21,10 +21,10 @@ use runtime::outbox::Outbox;
 use runtime::rng::Stream;
 
 use self::assignment::Assignment;
-use super::fetcher::collector::CompletedFetch;
+use super::fetcher::collector::{CompletedFetch, Polled};
 use super::librdkafka::is_pattern;
 use super::network_client::NetworkClient;
-use super::plan::{Assigned, ConsumerPlan};
+use super::plan::{Assigned, Committable, ConsumerPlan};
 use super::thread::{ApplicationThread, emit};
 use crate::connections::RETRY;
 use crate::consumer_call::Topics;
@@ -44,6 +44,8 @@ pub(crate) struct SubscriptionState {
     pub partitions: Assignment,
     /// Records that were fetched and not polled yet, in order of arrival. They are dropped with their partition.
     pub buffer: VecDeque<CompletedFetch>,
+    /// Single records that a framework has polled ahead of the application. They are dropped with their partition.
+    pub queue: VecDeque<(TopicPartition, Polled)>,
     /// librdkafka: subscribed topics that were reported to the application as missing.
     pub unavailable: BTreeSet<Name>,
     /// librdkafka: paused partitions, whether they are assigned or not.
@@ -59,6 +61,8 @@ pub(crate) struct PartitionState {
     pub position: Option<u64>,
     /// The offset after the last record or marker that was polled since the partition was assigned.
     pub stored: Option<u64>,
+    /// The offset after the last record that was processed, if only those are committed.
+    pub processed: Option<u64>,
     /// Leader epoch of the batch that was read last, or of the committed offset.
     pub epoch: Option<u32>,
     /// Set while the position needs a ListOffsets request.
@@ -105,6 +109,15 @@ impl PartitionState {
         Some(EpochOffset { epoch: self.epoch?, offset: self.position? })
     }
 
+    /// The offset that is stored for the next commit.
+    pub fn committable(&self, committable: Committable) -> Option<u64> {
+        match committable {
+            Committable::Polled => self.stored,
+            Committable::Processed => self.processed,
+            Committable::Nothing => None,
+        }
+    }
+
     /// The broker to fetch from.
     pub fn host(&self, partition: &TopicPartition, client: &NetworkClient) -> Option<u32> {
         let leader = || client.metadata.leader(&partition.topic, partition.partition);
@@ -128,6 +141,7 @@ impl SubscriptionState {
             manual: plan.assign.clone(),
             partitions: Assignment::default(),
             buffer: VecDeque::new(),
+            queue: VecDeque::new(),
             unavailable: BTreeSet::new(),
             paused: BTreeSet::new(),
             is_assignment_new: false,
@@ -168,6 +182,7 @@ impl SubscriptionState {
             }
         }
         self.buffer.retain(|completed| owned.contains(&completed.partition));
+        self.queue.retain(|(partition, _)| owned.contains(partition));
         self.is_assignment_new = true;
     }
 
@@ -245,6 +260,7 @@ impl SubscriptionState {
             is_paused: state.is_paused,
             ..PartitionState::default()
         };
+        self.queue.retain(|(other, _)| other != partition);
         self.plan.note_position(partition, offset, true, outbox);
         outbox.emit(EventKind::PositionReset {
             consumer: Rc::clone(&self.plan.name),

@@ -55,7 +55,8 @@ impl Consumer {
             held: held.map(|(partition, _)| partition.clone()).collect(),
             topics,
             callback,
-            buffered_count: self.subscriptions.buffer.iter().map(CompletedFetch::count).sum(),
+            buffered_count: self.subscriptions.buffer.iter().map(CompletedFetch::count).sum::<u64>()
+                + self.subscriptions.queue.len() as u64,
             busy_until: self.thread.work.as_ref().map(|work| work.until),
             heartbeat_due,
             committed: self

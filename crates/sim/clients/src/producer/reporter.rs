@@ -7,12 +7,14 @@ use protocol::error::KafkaError;
 use protocol::event::{BatchView, EventKind};
 use protocol::message::AppendError;
 use protocol::record::Record;
+use protocol::time::Time;
 use runtime::outbox::Outbox;
 
 use super::accumulator::Batch;
 use super::failures;
 use super::metrics::Metrics;
 use super::plan::ProducerPlan;
+use super::resends::Resends;
 
 #[derive(Clone, Debug)]
 pub struct Reporter {
@@ -23,6 +25,8 @@ pub struct Reporter {
     pub(super) metrics: Metrics,
     /// Set when a failure, a new or full batch, or a transactional call gives the sender work (`Sender.wakeup`).
     pub(super) wakes_sender: bool,
+    /// Present if a framework resends failed records. Their futures then complete with the last attempt.
+    pub(super) resends: Option<Box<Resends>>,
 }
 
 impl Reporter {
@@ -34,6 +38,7 @@ impl Reporter {
             failed_count: 0,
             metrics: Metrics::default(),
             wakes_sender: false,
+            resends: plan.resends.then(Box::default),
         }
     }
 
@@ -45,6 +50,9 @@ impl Reporter {
             batch: view.clone(),
             base_offset,
         });
+        if let Some(resends) = &mut self.resends {
+            view.records.iter().for_each(|record| resends.forget(record));
+        }
         for (index, record) in view.records.iter().enumerate() {
             if let Some(command) = record.command {
                 let metadata = RecordMetadata {
@@ -67,14 +75,31 @@ impl Reporter {
             records: records.into(),
             error: error.clone().into(),
         });
-        for command in records.iter().filter_map(|record| record.command) {
-            outbox.fail_future(command, error.clone());
+        for record in records {
+            let (settings, now) = (&self.plan.settings, outbox.now());
+            let is_resent = self.resends.as_mut().is_some_and(|resends| resends.failed(record, &error, settings, now));
+            if let Some(command) = record.command.filter(|_| !is_resent) {
+                outbox.fail_future(command, error.clone());
+            }
         }
+    }
+
+    /// When the next failed record is sent again.
+    pub(super) fn resend_due(&self) -> Option<Time> {
+        self.resends.as_ref()?.next_due()
+    }
+
+    /// Ends all resending. Returns the commands of the records that waited for another attempt.
+    pub(super) fn stop_resends(&mut self) -> Vec<u64> {
+        self.resends.take().unwrap_or_default().paused().filter_map(|record| record.command).collect()
     }
 
     /// Makes `send` throw instead of returning a future.
     pub fn throw(&mut self, record: Rc<Record>, error: KafkaError, outbox: &mut Outbox) {
         self.failed_count += 1;
+        if let Some(resends) = &mut self.resends {
+            resends.forget(&record);
+        }
         let command = record.command;
         let (producer, records) = (Rc::clone(&self.plan.name), [record].into());
         outbox.emit(EventKind::SendFailed { producer, records, error: error.clone().into() });

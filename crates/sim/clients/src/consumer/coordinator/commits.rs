@@ -18,6 +18,7 @@ use runtime::outbox::Outbox;
 use super::{ConsumerCoordinator, GroupMember};
 use crate::consumer::membership::Identity;
 use crate::consumer::network_client::NetworkClient;
+use crate::consumer::plan::Committable;
 use crate::consumer::subscriptions::{PartitionState, SubscriptionState};
 use crate::consumer::thread::emit;
 
@@ -35,6 +36,8 @@ pub(crate) struct Commits {
     returned: VecDeque<Returned>,
     /// `commitAsync` calls that wait for the coordinator.
     waiting: VecDeque<(Offsets, Option<u64>)>,
+    /// librdkafka's automatic commits that wait for the coordinator, each with the time at which it gives up.
+    deferred: VecDeque<(Offsets, Time)>,
     /// When the next automatic commit is due.
     next_auto: Option<Time>,
     /// An asynchronous commit was fenced, so every later `poll` throws (`asyncCommitFenced`).
@@ -69,6 +72,8 @@ enum Origin {
     Waited,
     Async(Option<u64>),
     Auto,
+    /// An automatic commit that has waited for the coordinator once, and does not wait again.
+    Deferred,
 }
 
 #[derive(Clone, Debug)]
@@ -90,7 +95,8 @@ impl Commits {
     /// When the next request timeout or auto-commit is due.
     pub fn due(&self, commits_automatically: bool) -> Option<Time> {
         let auto = self.next_auto.filter(|_| commits_automatically);
-        self.oldest().map(|sent| sent.deadline).into_iter().chain(auto).min()
+        let deferred = self.deferred.front().map(|(_, deadline)| *deadline);
+        self.oldest().map(|sent| sent.deadline).into_iter().chain(auto).chain(deferred).min()
     }
 
     /// The broker whose response is overdue.
@@ -103,9 +109,10 @@ impl Commits {
         self.sent.values().next()
     }
 
-    /// Whether automatic commits are in flight.
+    /// Whether automatic commits are in flight or wait for the coordinator.
     pub fn has_auto(&self) -> bool {
-        self.sent.values().any(|sent| sent.origin == Origin::Auto)
+        let is_auto = |sent: &Sent| matches!(sent.origin, Origin::Auto | Origin::Deferred);
+        !self.deferred.is_empty() || self.sent.values().any(is_auto)
     }
 
     /// Whether `commitAsync` calls are in flight.
@@ -150,14 +157,12 @@ impl ConsumerCoordinator {
         }
     }
 
-    /// The offsets for librdkafka's `commit()`: the stored offsets that are not committed yet.
+    /// The stored offsets that are not committed yet.
     fn stored(&self, subscriptions: &SubscriptionState) -> Offsets {
-        if !self.plan.settings.member.stores_offsets {
-            return Offsets::new();
-        }
         let known = &self.commits.known;
         let offset = |(partition, state): (&TopicPartition, &PartitionState)| {
-            let stored = state.stored.filter(|stored| known.get(partition).is_none_or(|known| known < stored))?;
+            let stored = state.committable(self.plan.commit.committable);
+            let stored = stored.filter(|stored| known.get(partition).is_none_or(|known| known < stored))?;
             Some((partition.clone(), stored))
         };
         subscriptions.partitions.iter().filter_map(offset).collect()
@@ -172,10 +177,10 @@ impl ConsumerCoordinator {
         subscriptions.owned().into_iter().map(|partition| (partition.clone(), position(&partition))).collect()
     }
 
-    /// `SubscriptionState.allConsumed`: the positions of all assigned partitions. For librdkafka, the stored offsets
+    /// `SubscriptionState.allConsumed`: the positions of all assigned partitions. With an offset store, its offsets
     /// that are not committed yet.
     pub fn consumed(&self, subscriptions: &SubscriptionState) -> Offsets {
-        if self.plan.is_librdkafka() {
+        if self.plan.is_librdkafka() || self.plan.commit.committable != Committable::Polled {
             return self.stored(subscriptions);
         }
         let positions = subscriptions.partitions.iter();
@@ -261,8 +266,8 @@ impl ConsumerCoordinator {
                         outbox.finish(command, error.map_or(Ok(None), Err));
                     }
                 }
-                Origin::Auto => {
-                    if error.as_ref().is_some_and(|failure| failure.is_retriable) {
+                Origin::Auto | Origin::Deferred => {
+                    if !self.plan.commit.has_timer && error.as_ref().is_some_and(|failure| failure.is_retriable) {
                         let next = outbox.now() + self.plan.settings.member.retry_backoff.first();
                         self.commits.next_auto = Some(next);
                     }
@@ -273,23 +278,34 @@ impl ConsumerCoordinator {
         }
     }
 
-    /// `maybeAutoCommitOffsetsAsync`.
-    pub fn commit_automatically(
+    /// Whether the auto-commit interval has passed, in which case the next one starts. The first call starts the first.
+    pub fn take_auto_commit_tick(&mut self, now: Time) -> bool {
+        let Some(interval) = self.plan.settings.member.auto_commit else { return false };
+        let is_due = self.commits.next_auto.take_if(|next| *next <= now).is_some();
+        self.commits.next_auto.get_or_insert(now + interval);
+        is_due
+    }
+
+    /// `rd_kafka_cgrp_defer_offset_commit`: waits for the coordinator for up to `session.timeout.ms`.
+    /// Simplified: after `STALE_MEMBER_EPOCH`, librdkafka's offsets wait for the next automatic commit. The real
+    /// library retries the commit.
+    fn defer(&mut self, offsets: Offsets, now: Time) {
+        self.commits.deferred.push_back((offsets, now + self.plan.settings.member.session_timeout));
+    }
+
+    /// Sends the deferred commits if the coordinator is known, and fails those that have waited too long.
+    pub fn send_deferred(
         &mut self,
         client: &mut NetworkClient,
         subscriptions: &SubscriptionState,
         membership: &mut dyn GroupMember,
         outbox: &mut Outbox,
     ) {
-        let Some(interval) = self.plan.settings.member.auto_commit else { return };
-        let now = outbox.now();
-        match self.commits.next_auto {
-            None => self.commits.next_auto = Some(now + interval),
-            Some(next) if next <= now => {
-                self.commits.next_auto = Some(now + interval);
-                self.auto_commit_async(client, subscriptions, membership, outbox);
+        while let Some((offsets, deadline)) = self.commits.deferred.pop_front() {
+            if deadline > outbox.now() && self.ensure_ready(client, membership, outbox).is_none() {
+                return self.commits.deferred.push_front((offsets, deadline));
             }
-            Some(_) => {}
+            self.commit_in_background(offsets, Origin::Deferred, client, subscriptions, membership, outbox);
         }
     }
 
@@ -314,11 +330,13 @@ impl ConsumerCoordinator {
         membership: &mut dyn GroupMember,
         outbox: &mut Outbox,
     ) {
-        if self.plan.settings.member.auto_commit.is_some()
-            && !offsets.is_empty()
-            && self.ensure_ready(client, membership, outbox).is_some()
-        {
+        if self.plan.settings.member.auto_commit.is_none() || offsets.is_empty() {
+            return;
+        }
+        if self.ensure_ready(client, membership, outbox).is_some() {
             self.commit_in_background(offsets, Origin::Auto, client, subscriptions, membership, outbox);
+        } else if self.plan.is_librdkafka() {
+            self.defer(offsets, outbox.now());
         }
     }
 
@@ -391,7 +409,11 @@ impl ConsumerCoordinator {
         Ok(request)
     }
 
-    pub fn commit_ended(&mut self, request: u64, sent: Sent, result: Result<(), Failure>) {
+    pub fn commit_ended(&mut self, request: u64, sent: Sent, result: Result<(), Failure>, now: Time) {
+        let is_retriable = result.as_ref().is_err_and(|failure| failure.is_retriable);
+        if is_retriable && sent.origin == Origin::Auto && self.plan.is_librdkafka() {
+            return self.defer(sent.offsets, now);
+        }
         let commits = &mut self.commits;
         match sent.origin {
             Origin::Waited => drop(commits.results.insert(request, result)),
@@ -404,11 +426,11 @@ impl ConsumerCoordinator {
     }
 
     /// Commits in flight to a broker whose connection broke have failed.
-    pub(super) fn commits_lost(&mut self, broker: u32) {
+    pub(super) fn commits_lost(&mut self, broker: u32, now: Time) {
         let commits = &mut self.commits;
         let lost: Vec<(u64, Sent)> = commits.sent.extract_if(.., |_, sent| sent.broker == broker).collect();
         for (request, sent) in lost {
-            self.commit_ended(request, sent, Err(Failure::disconnected()));
+            self.commit_ended(request, sent, Err(Failure::disconnected()), now);
         }
     }
 

@@ -18,6 +18,7 @@ use runtime::small_map::SmallMap;
 use super::Fetcher;
 use super::fetching::Piece;
 use crate::consumer::network_client::NetworkClient;
+use crate::consumer::plan::HandOver;
 use crate::consumer::subscriptions::SubscriptionState;
 use crate::consumer::thread::{ApplicationThread, emit};
 
@@ -33,8 +34,8 @@ pub(crate) struct CompletedFetch {
 }
 
 /// The records that one `poll` returns for a partition.
-#[derive(Debug, Default)]
-struct Polled {
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Polled {
     records: Vec<(u64, Rc<Record>)>,
     first: u64,
     end: u64,
@@ -146,9 +147,32 @@ impl Fetcher {
         if subscriptions.buffer.is_empty() {
             return Vec::new();
         }
-        // A librdkafka poll returns one message, which only matters if processing takes time.
-        let is_single = self.plan.is_librdkafka() && thread.processing > Duration::ZERO;
-        let mut room = if is_single { 1 } else { u64::from(self.plan.settings.records_max) };
+        // How records are handed over only matters if processing takes time.
+        let takes_time = thread.processing > Duration::ZERO;
+        if thread.polls_ahead() && (takes_time || thread.work.is_some() || !subscriptions.queue.is_empty()) {
+            self.fill_queue(subscriptions);
+            return Vec::new();
+        }
+        let hand_over = if takes_time { self.plan.commit.hand_over } else { HandOver::Poll };
+        let polled = self.take_buffered(hand_over, subscriptions);
+        self.return_records(polled, thread, outbox)
+    }
+
+    /// Polls records for a framework's queue, until that is full.
+    fn fill_queue(&self, subscriptions: &mut SubscriptionState) {
+        while subscriptions.queue.len() < self.plan.commit.poll_ahead
+            && let Some(record) = self.take_buffered(HandOver::Record, subscriptions).pop()
+        {
+            subscriptions.queue.push_back(record);
+        }
+    }
+
+    fn take_buffered(
+        &self,
+        hand_over: HandOver,
+        subscriptions: &mut SubscriptionState,
+    ) -> Vec<(TopicPartition, Polled)> {
+        let mut room = if hand_over == HandOver::Record { 1 } else { u64::from(self.plan.settings.records_max) };
         let mut polled: Vec<(TopicPartition, Polled)> = Vec::with_capacity(subscriptions.buffer.len());
         for _ in 0..subscriptions.buffer.len() {
             let Some(mut completed) = subscriptions.buffer.pop_front() else { break };
@@ -167,17 +191,20 @@ impl Fetcher {
                 state.position = Some(completed.from);
                 // Markers and aborted records count as consumed, even though the application gets no record.
                 state.stored = state.position;
+                if hand_over == HandOver::Partition && polled[place].1.count > 0 {
+                    room = 0;
+                }
             }
             if !completed.pieces.is_empty() {
                 subscriptions.buffer.push_back(completed);
             }
         }
         polled.retain(|(_, part)| part.count > 0);
-        self.return_records(polled, thread, outbox)
+        polled
     }
 
     /// Emits the records that `poll` returns, partition by partition.
-    fn return_records(
+    pub fn return_records(
         &mut self,
         mut polled: Vec<(TopicPartition, Polled)>,
         thread: &mut ApplicationThread,

@@ -51,6 +51,7 @@ impl Fetcher {
                 };
             }
         }
+        subscriptions.queue.retain(|(partition, _)| !partitions.contains(partition));
         self.listing.retain(|_, listing| !listing.partitions.iter().any(|partition| partitions.contains(partition)));
         Ok(true)
     }

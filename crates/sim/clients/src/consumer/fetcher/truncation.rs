@@ -42,7 +42,7 @@ impl Fetcher {
         }
         state.position = Some(end.offset);
         state.epoch = Some(end.epoch);
-        state.stored = None;
+        (state.stored, state.processed) = (None, None);
         self.plan.note_position(partition, end.offset, false, outbox);
 
         outbox.emit(EventKind::PositionReset {

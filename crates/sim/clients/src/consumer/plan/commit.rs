@@ -1,12 +1,113 @@
-//! Validates `app.commit`.
+//! How a consumer commits: its library's style, and what `app.commit`, `app.offset.store` and `app.poll.ahead` change.
 
-use config::application::COMMIT;
-use config::pipeline::TRANSACTIONAL_ID_PREFIX;
+use assignor::client::Library;
+use config::application::{COMMIT, OFFSET_STORE, POLL_AHEAD, POLL_AHEAD_MAX};
+use config::commit_style::CommitStyle;
+use config::pipeline::{OUTPUT_TOPIC, TRANSACTIONAL_ID_PREFIX};
 use protocol::error::InputError;
 use protocol::spec::ConsumerSpec;
 
 use super::pipeline::invalid;
 use crate::consumer::settings::MemberConfig;
+
+/// When offsets may be committed, and what commits them.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct CommitPlan {
+    /// Set if each poll is committed, by the application or by its library.
+    pub order: Option<CommitOrder>,
+    pub committable: Committable,
+    /// Auto-commit runs in the background, and not in `poll`.
+    pub has_timer: bool,
+    pub hand_over: HandOver,
+    /// How many polled records may wait for the application; 0 if the application's own thread polls.
+    pub poll_ahead: usize,
+}
+
+/// The records that a commit without explicit offsets covers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Committable {
+    Polled,
+    Processed,
+    /// `enable.auto.offset.store=false`, and the application stores no offsets either.
+    Nothing,
+}
+
+/// How much the application gets at once.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum HandOver {
+    Record,
+    /// The records of one partition.
+    Partition,
+    /// Up to `max.poll.records`.
+    Poll,
+}
+
+impl CommitPlan {
+    /// Also turns off the periodic commit in `member` if the library commits each poll instead.
+    /// Simplified: libraries other than the Java client and librdkafka keep their own rule for when they commit, but
+    /// handle commit errors, rebalances and closing as the Java client does. They process one partition at a time.
+    pub(super) fn new(
+        spec: &ConsumerSpec,
+        style: CommitStyle,
+        member: &mut MemberConfig,
+        path: &str,
+    ) -> Result<CommitPlan, InputError> {
+        use CommitStyle::{AfterBatch, BeforeRecord, InPoll, TimerAfterBatch, TimerAfterHandOver, TimerAfterRecord};
+        let stores_after = stores_after(spec, member, path)?;
+        let mut order = CommitOrder::new(spec, member, path)?;
+        if matches!(style, AfterBatch | BeforeRecord) && !stores_after && member.auto_commit.take().is_some() {
+            order = Some(if style == AfterBatch { CommitOrder::After } else { CommitOrder::Before });
+        }
+        let committable = match style {
+            TimerAfterRecord | TimerAfterBatch => Committable::Processed,
+            _ if stores_after => Committable::Processed,
+            _ if member.stores_offsets => Committable::Polled,
+            _ => Committable::Nothing,
+        };
+        let hand_over = match style {
+            TimerAfterHandOver | TimerAfterRecord | BeforeRecord => HandOver::Record,
+            _ if stores_after && style != InPoll || member.library == Library::Librdkafka => HandOver::Record,
+            AfterBatch => HandOver::Partition,
+            _ => HandOver::Poll,
+        };
+        let has_timer = style != InPoll && member.auto_commit.is_some();
+        Ok(CommitPlan { order, committable, has_timer, hand_over, poll_ahead: poll_ahead(spec, style, order, path)? })
+    }
+}
+
+fn stores_after(spec: &ConsumerSpec, member: &MemberConfig, path: &str) -> Result<bool, InputError> {
+    let is_automatic = member.stores_offsets && spec.configs.contains_key("enable.auto.offset.store");
+    let text = match spec.configs.get(OFFSET_STORE).map(|when| when.trim()) {
+        None => return Ok(false),
+        _ if member.group.is_none() => "The application stores offsets, so its consumer needs a group.id.",
+        _ if is_automatic && member.library == Library::Librdkafka => {
+            "The application stores offsets, so enable.auto.offset.store must be false."
+        }
+        Some("after") => return Ok(true),
+        Some(_) => "app.offset.store must be \"after\".",
+    };
+    Err(invalid(path, OFFSET_STORE, text))
+}
+
+/// Simplified: a library that queues every fetched record for the application stops at 10,000 records.
+fn poll_ahead(
+    spec: &ConsumerSpec,
+    style: CommitStyle,
+    order: Option<CommitOrder>,
+    path: &str,
+) -> Result<usize, InputError> {
+    let needs_thread = order == Some(CommitOrder::Before) || spec.configs.contains_key(OUTPUT_TOPIC);
+    let text = match spec.configs.get(POLL_AHEAD).map(|count| count.trim().parse()) {
+        None if style == CommitStyle::TimerAfterFetch && !needs_thread => return Ok(POLL_AHEAD_MAX),
+        None | Some(Ok(0)) => return Ok(0),
+        _ if needs_thread => {
+            format!("Polling ahead is not simulated with {OUTPUT_TOPIC}, or with commits before processing.")
+        }
+        Some(Ok(count @ ..=POLL_AHEAD_MAX)) => return Ok(count),
+        Some(_) => format!("{POLL_AHEAD} must be a number of records from 0 to {POLL_AHEAD_MAX}."),
+    };
+    Err(invalid(path, POLL_AHEAD, text))
+}
 
 /// When an application commits the offsets of a poll, relative to processing its records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,7 +117,7 @@ pub enum CommitOrder {
 }
 
 impl CommitOrder {
-    pub(super) fn new(spec: &ConsumerSpec, member: &MemberConfig, path: &str) -> Result<Option<Self>, InputError> {
+    fn new(spec: &ConsumerSpec, member: &MemberConfig, path: &str) -> Result<Option<Self>, InputError> {
         let text = match spec.configs.get(COMMIT).map(|order| order.trim()) {
             None => return Ok(None),
             _ if member.group.is_none() => "The application commits offsets, so its consumer needs a group.id.",

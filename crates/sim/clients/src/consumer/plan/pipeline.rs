@@ -30,7 +30,7 @@ pub struct PipelinePlan {
 /// The configs for the client library. An application that commits disables auto-commit by default.
 pub(super) fn library_configs(spec: &ConsumerSpec) -> BTreeMap<String, String> {
     let mut configs = application::enabled(&spec.configs);
-    configs.retain(|name, _| !is_config(name) && name != COMMIT);
+    configs.retain(|name, _| !is_config(name) && application::DEFINITIONS.iter().all(|own| own.name != name.as_str()));
     if spec.configs.contains_key(OUTPUT_TOPIC) || spec.configs.contains_key(COMMIT) {
         configs.entry(AUTO_COMMIT.to_string()).or_insert_with(|| "false".to_string());
     }

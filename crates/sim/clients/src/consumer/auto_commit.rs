@@ -1,0 +1,65 @@
+//! What triggers an automatic commit: `poll`, a timer in the background, or librdkafka giving up partitions.
+//!
+//! The timer follows `rd_kafka_cgrp_offset_commit_tmr_cb` of librdkafka 2.16.0. It does not wait for the application,
+//! so it commits the record that is being processed, unless offsets are stored only after the work.
+
+use protocol::group::ClientMemberState;
+use protocol::ids::TopicPartition;
+use runtime::outbox::Outbox;
+
+use super::Consumer;
+use super::plan::Committable;
+
+impl Consumer {
+    /// `maybeAutoCommitOffsetsAsync`.
+    pub(super) fn commit_in_poll(&mut self, outbox: &mut Outbox) {
+        if !self.plan.commit.has_timer && self.coordinator.take_auto_commit_tick(outbox.now()) {
+            self.coordinator.auto_commit_async(&mut self.client, &self.subscriptions, &mut self.membership, outbox);
+        }
+    }
+
+    /// Runs the background timer. A tick during a rebalance is skipped.
+    pub(super) fn commit_on_timer(&mut self, outbox: &mut Outbox) {
+        if !self.plan.commit.has_timer || !self.thread.has_started {
+            return;
+        }
+        self.coordinator.send_deferred(&mut self.client, &self.subscriptions, &mut self.membership, outbox);
+        if self.coordinator.take_auto_commit_tick(outbox.now()) && self.is_steady() {
+            self.coordinator.auto_commit_async(&mut self.client, &self.subscriptions, &mut self.membership, outbox);
+        }
+    }
+
+    fn is_steady(&self) -> bool {
+        let (thread, state) = (&self.thread, self.membership.state(&self.subscriptions));
+        let is_assigned = matches!(state, ClientMemberState::Stable | ClientMemberState::Acknowledging);
+        let is_changing = thread.is_called_back() || thread.is_leaving() || thread.library.is_late;
+        (is_assigned || self.subscriptions.is_manual) && !is_changing && !thread.library.has_failed
+    }
+
+    /// librdkafka commits the stored offsets of the partitions that it gives up, even if they are committed already.
+    pub(super) fn commit_revoked(&mut self, partitions: &[TopicPartition], outbox: &mut Outbox) {
+        let offset = |partition: &TopicPartition| {
+            let state = self.subscriptions.partitions.get(partition)?;
+            Some((partition.clone(), state.committable(self.plan.commit.committable)?))
+        };
+        let offsets = partitions.iter().filter_map(offset).collect();
+        self.coordinator.auto_commit_of(offsets, &mut self.client, &self.subscriptions, &mut self.membership, outbox);
+    }
+
+    /// Ends the work on some records, and stores their offsets if commits wait for that.
+    pub(super) fn complete_work(&mut self, outbox: &mut Outbox) {
+        if self.plan.commit.committable == Committable::Processed
+            && let Some(work) = &self.thread.work
+        {
+            for (partition, _, end, _) in &work.parts {
+                // The partition may have been revoked or rewound meanwhile.
+                if let Some(state) = self.subscriptions.partitions.get_mut(partition)
+                    && state.position >= Some(*end)
+                {
+                    state.processed = Some(*end);
+                }
+            }
+        }
+        self.thread.finish_work(outbox.now(), outbox);
+    }
+}

@@ -1,0 +1,43 @@
+//! A framework that polls on one thread, and queues the records for a worker thread that processes them in turn.
+//!
+//! Follows `KafkaRecordStreamSubscription` of SmallRye Reactive Messaging 4.28. Positions, and so auto-commits, run
+//! ahead of the worker. A rebalance does not wait for it, and drops the queued records of revoked partitions.
+//! Simplified: a framework that polls ahead refills its queue after each record. SmallRye pauses its partitions when
+//! the queue is full, and resumes them when `max.poll.records` are left.
+
+use protocol::heap;
+use protocol::ids::TopicPartition;
+use protocol::record::Record;
+use runtime::outbox::Outbox;
+
+use super::Consumer;
+use super::fetcher::collector::Polled;
+use super::plan::CommitOrder;
+
+impl Consumer {
+    /// Finishes a record or starts the next one. Returns whether it made progress.
+    pub(super) fn step_worker(&mut self, outbox: &mut Outbox) -> bool {
+        match &self.thread.work {
+            Some(work) if work.until > outbox.now() => return false,
+            Some(work) if self.plan.commit.order == Some(CommitOrder::After) => {
+                let offsets = work.parts.iter().map(|(partition, _, end, _)| (partition.clone(), *end)).collect();
+                self.complete_work(outbox);
+                let Consumer { coordinator, client, subscriptions, membership, .. } = self;
+                coordinator.commit_async(offsets, None, client, subscriptions, membership, outbox);
+            }
+            Some(_) => self.complete_work(outbox),
+            None if self.thread.is_leaving() => return false,
+            None => {
+                let Some(record) = self.subscriptions.queue.pop_front() else { return false };
+                let parts = self.fetcher.return_records(vec![record], &mut self.thread, outbox);
+                self.thread.start_work(parts, outbox);
+            }
+        }
+        true
+    }
+
+    /// The heap bytes of a clone of the queue.
+    pub(super) fn queue_bytes(&self) -> u64 {
+        heap::list::<(TopicPartition, Polled, Record)>(self.subscriptions.queue.len())
+    }
+}
