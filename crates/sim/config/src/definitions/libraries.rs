@@ -54,6 +54,8 @@ pub struct Library {
     pub assignors: &'static [Assignor],
     /// Other defaults that differ from those of its dialect.
     pub consumer_defaults: &'static [(&'static str, &'static str)],
+    /// The config whose value it sends as the rebalance timeout.
+    pub rebalance_timeout_config: &'static str,
     pub lacks: &'static [Feature],
 }
 

@@ -52,8 +52,7 @@ impl Classic {
     }
 
     /// `joinGroupIfNeeded`, without waiting.
-    pub fn join_if_needed(&mut self, context: &mut MemberContext, outbox: &mut Outbox) -> Result<bool, KafkaError> {
-        self.join_interval.run(outbox.now());
+    fn join_if_needed(&mut self, context: &mut MemberContext, outbox: &mut Outbox) -> Result<bool, KafkaError> {
         loop {
             if self.completing.is_some() {
                 if !self.complete_join(context.subscriptions, context.coordinator, context.thread, outbox) {
@@ -82,9 +81,7 @@ impl Classic {
             }
             match &self.join {
                 Join::None => {
-                    if self.may_not_join(context.subscriptions, context.coordinator, context.thread)
-                        || context.coordinator.ensure_ready(context.client, self, outbox).is_none()
-                    {
+                    if context.coordinator.ensure_ready(context.client, self, outbox).is_none() {
                         return Ok(false);
                     }
                     self.send_join(context.client, context.subscriptions, context.coordinator, outbox);
@@ -98,7 +95,7 @@ impl Classic {
                 }
                 Join::Ready(assigned) => {
                     let assigned = assigned.clone();
-                    self.begin_completing(assigned, context.client, context.subscriptions, context.thread);
+                    self.begin_completing(assigned, context.subscriptions, context.thread);
                 }
                 Join::Failed(failure) => {
                     let failure = failure.clone();
@@ -113,16 +110,9 @@ impl Classic {
         self.check_metadata(client, subscriptions);
         if self.has_metadata_changed() {
             self.request_rejoin_if_necessary("cached metadata has changed");
-            if self.plan.is_librdkafka() {
-                // librdkafka handles each change once. Java compares every time, so it notices a change during a join
-                // afterwards.
-                self.assignment_snapshot = None;
-            }
         }
         let topics = &subscriptions.topics;
-        // librdkafka checks after the join, and rejoins if the subscription changed meanwhile.
-        let looks = !self.plan.is_librdkafka() || matches!(self.join, Join::None);
-        if looks && self.joined_subscription.as_ref().is_some_and(|joined| joined != topics) {
+        if self.joined_subscription.as_ref().is_some_and(|joined| joined != topics) {
             self.request_rejoin_if_necessary("subscription has changed");
         }
         self.rejoin_needed || !matches!(self.join, Join::None)
@@ -133,7 +123,7 @@ impl Classic {
     /// Simplified: a group leader that loses its metadata always triggers a rebalance. Kafka compares the metadata only
     /// after finding the coordinator, and by then a refresh may have hidden the change.
     pub fn rebootstrapped(&mut self) {
-        if self.assignment_snapshot.is_some() {
+        if self.assignment_snapshot.is_some() && !self.plan.is_librdkafka() {
             self.request_rejoin_if_necessary("cached metadata has changed");
         }
     }
@@ -170,7 +160,7 @@ impl Classic {
         subscriptions: &SubscriptionState,
         thread: &ApplicationThread,
     ) -> bool {
-        let is_first = self.joined_subscription.is_none() && !self.plan.is_librdkafka();
+        let is_first = self.joined_subscription.is_none();
         let is_pending = client.metadata_version == 0 || !thread.failures.is_empty();
         is_first && is_pending && subscriptions.named_topics().any(|name| check_name(name).is_err())
     }
@@ -183,7 +173,7 @@ impl Classic {
                     let since = outbox.now();
                     let committing = Preparing::Committing { since, request: None, not_before: since };
                     self.preparing = Some(committing);
-                    let holds = self.plan.settings.member.auto_commit.is_some() && !self.plan.is_librdkafka();
+                    let holds = self.plan.settings.member.auto_commit.is_some();
                     if holds && !self.is_cooperative {
                         // Stop fetching the partitions that are about to be revoked.
                         context.subscriptions.partitions.values_mut().for_each(|state| state.is_held = true);
@@ -231,12 +221,7 @@ impl Classic {
         outbox: &mut Outbox,
     ) -> bool {
         let retry = outbox.now() + self.plan.settings.member.retry_backoff.first();
-        // librdkafka commits once the callback has returned.
-        let sent = if self.plan.is_librdkafka() {
-            None
-        } else {
-            coordinator.auto_commit_waited(client, subscriptions, self, outbox)
-        };
+        let sent = coordinator.auto_commit_waited(client, subscriptions, self, outbox);
         let Some(Preparing::Committing { request, not_before, .. }) = &mut self.preparing else {
             return true;
         };
@@ -292,9 +277,7 @@ impl Classic {
         } else if self.is_cooperative {
             let topics = &subscriptions.topics;
             let (kept, given): (_, Vec<_>) = owned.into_iter().partition(|partition| topics.contains(&partition.topic));
-            // librdkafka reports a deleted topic's partitions as lost.
-            let is_gone = given.iter().any(|partition| subscriptions.unavailable.contains(&partition.topic));
-            (if is_gone { Callback::Lost } else { Callback::Revoked }, given, kept)
+            (Callback::Revoked, given, kept)
         } else {
             (Callback::Revoked, owned, Vec::new())
         };
@@ -307,7 +290,7 @@ impl Classic {
     }
 
     /// `sendJoinGroupRequest`.
-    fn send_join(
+    pub(super) fn send_join(
         &mut self,
         client: &mut NetworkClient,
         subscriptions: &SubscriptionState,
@@ -324,7 +307,7 @@ impl Classic {
             protocol_type: "consumer".into(),
             protocols: self.protocols(subscriptions),
             session_timeout: member.session_timeout,
-            rebalance_timeout: member.poll_interval_max,
+            rebalance_timeout: member.rebalance_timeout,
             can_skip_assignment: !self.plan.is_librdkafka(),
             reason: Rc::clone(&self.rejoin_reason),
             sender: Target::Consumer(client.number),
@@ -379,10 +362,6 @@ impl Classic {
         if error != "MEMBER_ID_REQUIRED" {
             self.request_rejoin(&format!("rebalance failed due to {exception}"));
         }
-        if error == "REBALANCE_IN_PROGRESS" && self.plan.is_librdkafka() {
-            self.not_before = self.join_interval.after_failed_sync(outbox.now());
-            return Ok(());
-        }
         let is_at_once = matches!(
             error,
             "UNKNOWN_MEMBER_ID" | "ILLEGAL_GENERATION" | "REBALANCE_IN_PROGRESS" | "MEMBER_ID_REQUIRED"
@@ -393,10 +372,6 @@ impl Classic {
                 self.not_before = outbox.now() + self.plan.settings.member.retry_backoff.first().max(RETRY.first());
             }
             return Ok(());
-        }
-        if !failure.is_retriable && self.plan.is_librdkafka() {
-            self.not_before = self.join_interval.after_refusal(outbox.now());
-            return Err(failure.error);
         }
         if !failure.is_retriable {
             return Err(failure.error);
@@ -419,7 +394,6 @@ impl Classic {
     fn begin_completing(
         &mut self,
         assigned: Vec<TopicPartition>,
-        client: &NetworkClient,
         subscriptions: &SubscriptionState,
         thread: &mut ApplicationThread,
     ) {
@@ -436,11 +410,7 @@ impl Classic {
             self.assignment_snapshot = None;
         }
         let is_cooperative = self.is_cooperative;
-        if self.plan.is_librdkafka() {
-            let snapshot = self.watched_topics(client, subscriptions);
-            self.metadata_snapshot = snapshot.clone();
-            self.assignment_snapshot = Some(snapshot);
-        } else if !subscriptions.matches_subscription(&assigned) {
+        if !subscriptions.matches_subscription(&assigned) {
             self.request_rejoin("received assignment does not match the current subscription");
             self.end_join();
             return;
@@ -476,10 +446,8 @@ impl Classic {
                     self.request_rejoin("need to revoke partitions and re-join");
                 }
                 self.remember_assignment(&assigned);
-                if !self.plan.is_librdkafka() {
-                    coordinator.reschedule_auto_commit(outbox.now());
-                    subscriptions.set_assignment(&assigned);
-                }
+                coordinator.reschedule_auto_commit(outbox.now());
+                subscriptions.set_assignment(&assigned);
                 self.completing = Some(Completing::Assigning);
                 thread.call_back(Callback::Assigned, added);
                 false
@@ -492,7 +460,7 @@ impl Classic {
     }
 
     /// `ConsumerPartitionAssignor.onAssignment` of the assignor that was chosen.
-    fn remember_assignment(&mut self, assigned: &[TopicPartition]) {
+    pub(super) fn remember_assignment(&mut self, assigned: &[TopicPartition]) {
         let generation = self.reported.0;
         match self.protocol.as_deref().and_then(Assignor::from_name) {
             Some(Assignor::Sticky) => self.sticky = Some((assigned.to_vec(), generation)),

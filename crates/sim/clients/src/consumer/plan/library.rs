@@ -6,7 +6,7 @@ use config::pipeline::TRANSACTIONAL_ID_PREFIX;
 use protocol::error::InputError;
 use protocol::spec::ConsumerSpec;
 
-use crate::consumer::settings::ConsumerConfig;
+use crate::consumer::settings::{ConsumerConfig, MemberConfig};
 
 pub(super) fn find(spec: &ConsumerSpec, path: &str) -> Result<&'static Library, InputError> {
     let error = match spec.client.as_deref() {
@@ -19,6 +19,14 @@ pub(super) fn find(spec: &ConsumerSpec, path: &str) -> Result<&'static Library, 
         client => return Ok(Library::of_consumer(client)),
     };
     Err(error.at(format!("{path}.client")))
+}
+
+/// In Java, `max.poll.interval.ms` is both the poll timeout and the rebalance timeout. Other libraries differ.
+pub(super) fn set_timeouts(library: &Library, member: &mut MemberConfig) {
+    member.has_poll_timeout = library.has(Feature::PollTimeout);
+    if library.rebalance_timeout_config == "session.timeout.ms" {
+        member.rebalance_timeout = member.session_timeout;
+    }
 }
 
 pub(super) fn check_features(
@@ -70,6 +78,7 @@ mod tests {
             assert_eq!(settings.member.assignors, library.assignors);
             assert_eq!(settings.member.session_timeout, millis("session.timeout.ms"));
             assert_eq!(settings.member.poll_interval_max, millis("max.poll.interval.ms"));
+            assert_eq!(settings.member.rebalance_timeout, millis(library.rebalance_timeout_config));
             assert!(warnings.is_empty(), "{}: {warnings:?}", client.id);
         }
     }

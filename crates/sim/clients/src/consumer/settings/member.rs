@@ -34,6 +34,8 @@ pub struct MemberConfig {
     pub poll_interval_max: Duration,
     /// Whether a late poll makes it leave the group.
     pub has_poll_timeout: bool,
+    /// How long a classic group waits for it to rejoin.
+    pub rebalance_timeout: Duration,
     /// `auto.commit.interval.ms`, if `enable.auto.commit`.
     pub auto_commit: Option<Duration>,
     /// librdkafka's `enable.auto.offset.store`: polling a record marks its offset for the next commit.
@@ -67,6 +69,7 @@ impl MemberConfig {
             heartbeat_interval: values.millis("heartbeat.interval.ms").max(SHORTEST_PAUSE),
             poll_interval_max: values.millis("max.poll.interval.ms"),
             has_poll_timeout: true,
+            rebalance_timeout: values.millis("max.poll.interval.ms"),
             auto_commit: commits.then(|| values.millis("auto.commit.interval.ms").max(SHORTEST_PAUSE)),
             stores_offsets: true,
             api_timeout: values.millis("default.api.timeout.ms"),
@@ -96,6 +99,7 @@ impl MemberConfig {
             heartbeat_interval: values.millis("heartbeat.interval.ms").max(SHORTEST_PAUSE),
             poll_interval_max: values.millis("max.poll.interval.ms"),
             has_poll_timeout: true,
+            rebalance_timeout: values.millis("max.poll.interval.ms"),
             // In librdkafka, an interval of 0 turns the periodic commit off.
             auto_commit: values.boolean("enable.auto.commit").then(|| match values.millis("auto.commit.interval.ms") {
                 Duration::ZERO => Duration::from_millis(u64::MAX),

@@ -3,7 +3,9 @@
 //! Simplified: KafkaJS, kafka-python, aiokafka, Sarama, franz-go, kafka-go and older Java clients run on the model of
 //! Java 4.3.1 with their own defaults. The real ones have their own batch sizes, compression, fetch timing, error
 //! handling, assignor tie-breaks and transaction protocol version.
-//! Simplified: every binding of librdkafka runs on the model of 2.16.0, whichever version it bundles.
+//! Simplified: KafkaJS, Sarama and kafka-go wait up to 2 minutes for a leader, and count only the requests that they
+//! send as retries. The real ones also count failed connections, so a failover can make them give up within seconds.
+//! Simplified: A binding of librdkafka runs on the model of 2.16.0, whichever version it bundles.
 
 use super::Assignor::{CooperativeSticky, Range, RoundRobin, Sticky};
 use super::Feature::{
@@ -59,6 +61,7 @@ const JAVA: Library = Library {
     reads_committed: false,
     assignors: &[Range, CooperativeSticky],
     consumer_defaults: &[],
+    rebalance_timeout_config: "max.poll.interval.ms",
     lacks: &[],
 };
 
@@ -126,7 +129,8 @@ const NODE_RDKAFKA: Library = Library {
 };
 
 /// Simplified: KafkaJS runs with `eachMessage`, and sends heartbeats in the background. The real one sends them between
-/// records, so a record that takes longer than the session timeout removes it from the group.
+/// records, so a record that takes longer than the session timeout removes it from the group. Its assignor has its
+/// own name, so the real one cannot share a group with other libraries.
 const KAFKAJS: Library = Library {
     id: "kafkajs",
     name: "KafkaJS",
@@ -190,6 +194,7 @@ const AIOKAFKA: Library = Library {
     commit: CommitStyle::TimerAfterHandOver,
     assignors: &[RoundRobin],
     consumer_defaults: &[("session.timeout.ms", "10000")],
+    rebalance_timeout_config: "session.timeout.ms",
     lacks: &[RetryLimit, InFlightLimit, ConsumerProtocol, Assignor(CooperativeSticky)],
     ..GENERIC
 };
@@ -222,7 +227,7 @@ const SARAMA: Library = Library {
     ..GENERIC
 };
 
-/// Simplified: in franz-go, `acks=1` turns idempotence off; the real one also needs `DisableIdempotentWrite`. An offset
+/// Simplified: franz-go turns idempotence off for `acks=1`; the real one also needs `DisableIdempotentWrite`. An offset
 /// that is out of range resets to the earliest one, where the real one rewinds by a minute.
 const FRANZ_GO: Library = Library {
     id: "franz-go",
