@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use engine::application::{COMMIT, OFFSET_STORE};
 use engine::client::configs::{ConfigLibrary, consumer_definitions, definitions};
 use engine::limits::{CONSUMERS_MAX, PRODUCERS_MAX};
 use engine::scenario::{ConsumerSpec, ProducerSpec, Workload};
@@ -11,7 +12,7 @@ use crate::draft::{Draft, check_topic_name};
 use crate::names::{self, Config, Role, is_in};
 
 pub(crate) const JAVA_SOURCE: &str = "A Java client config";
-const AUTO_COMMIT: &str = "enable.auto.commit";
+pub(crate) const AUTO_COMMIT: &str = "enable.auto.commit";
 pub(crate) const SUBSCRIPTION_IS_GUESSED: &str = "A config does not say what a consumer reads, so it subscribes to";
 /// The auto-commit interval that stands in for a commit after each poll. A shorter one would fill the run with commits
 /// of an idle consumer.
@@ -83,6 +84,8 @@ pub(crate) struct Application {
     pub concurrency: Option<u32>,
     /// How the framework commits unless `enable.auto.commit` is true.
     pub commits: Option<Commits>,
+    /// Configs that simulate what the framework does around the client of `role`. They override the given ones.
+    pub behavior: Vec<(String, String)>,
 }
 
 /// Commits by a framework, as the auto-commit that comes closest.
@@ -107,11 +110,13 @@ pub(crate) fn add(configs: Vec<Config>, application: Application, draft: &mut Dr
     topics.retain(|name| check_topic_name(name).map_err(&mut refuse).is_ok());
     let used = usable(configs, &roles, &mut draft.report);
     if roles.contains(&Role::Producer) {
-        let configs = values(&used, Role::Producer, &mut draft.report);
+        let mut configs = values(&used, Role::Producer, &mut draft.report);
+        configs.extend(application.behavior.clone());
         add_producer(client.to_string(), configs, channel.unwrap_or("producer"), topics.first(), draft);
     }
     if roles.contains(&Role::Consumer) {
         let mut configs = values(&used, Role::Consumer, &mut draft.report);
+        configs.extend(application.behavior);
         set_commits(&mut configs, application.commits, &mut draft.report);
         let client = Some(client.to_string());
         if channel.is_none() {
@@ -125,7 +130,16 @@ pub(crate) fn add(configs: Vec<Config>, application: Application, draft: &mut Dr
 
 fn set_commits(configs: &mut BTreeMap<String, String>, commits: Option<Commits>, report: &mut Report) {
     let is_automatic = configs.get(AUTO_COMMIT).map(|value| value.eq_ignore_ascii_case("true"));
+    let stores_none = configs.get("enable.auto.offset.store").is_some_and(|value| value.eq_ignore_ascii_case("false"));
     match (is_automatic, commits) {
+        _ if configs.contains_key(COMMIT) => {}
+        (Some(true) | None, None) if stores_none => {
+            configs.insert(OFFSET_STORE.to_string(), "after".to_string());
+            report.note(
+                "With enable.auto.offset.store=false the application stores offsets. It is assumed to store each one \
+                 after processing its record.",
+            );
+        }
         (Some(true), _) | (None, None) => {}
         (_, Some(Commits { interval_ms, note })) => {
             configs.insert(AUTO_COMMIT.to_string(), "true".to_string());

@@ -2,15 +2,27 @@
 
 use std::collections::BTreeMap;
 
-use crate::clients::{self, AFTER_POLL_MS, Application, Commits};
+use engine::application::{COMMIT, OFFSET_STORE, POLL_AHEAD, POLL_AHEAD_MAX, RESEND};
+use engine::client::libraries::UNLIMITED;
+
+use crate::Report;
+use crate::clients::{self, AUTO_COMMIT, Application};
 use crate::draft::Draft;
 use crate::names::{self, Config, Role};
 
 /// The connector's own attributes that change what is built.
-const OF_CONNECTOR: [&str; 8] =
-    ["commit-strategy", "concurrency", "connector", "enabled", "partitions", "pattern", "topic", "topics"];
-/// The default of `auto.commit.interval.ms`, which the `throttled` strategy uses too.
-const THROTTLED_MS: u64 = 5_000;
+const OF_CONNECTOR: [&str; 10] = [
+    "commit-strategy",
+    "concurrency",
+    "connector",
+    "enabled",
+    "max-queue-size-factor",
+    "partitions",
+    "pattern",
+    "pause-if-no-requests",
+    "topic",
+    "topics",
+];
 
 pub(super) fn is_used(attribute: &str) -> bool {
     OF_CONNECTOR.contains(&attribute) || names::is_java(attribute)
@@ -66,16 +78,20 @@ impl Channel {
             concurrency: self.get("concurrency").or(self.get("partitions")).and_then(|count| count.parse().ok()),
             channel: Some(name),
             role: Some(self.role),
-            commits: None,
+            ..Application::default()
         };
         match self.role {
-            Role::Producer => self.set_producer_defaults(draft),
+            Role::Producer => {
+                self.set_producer_defaults(draft);
+                application.behavior.extend(self.resends(&mut draft.report).then(|| pair(RESEND, "true")));
+            }
             Role::Consumer => {
                 if application_name.is_some_and(|name| self.set_default("group.id", name)) {
                     draft.report.note("A channel without a group.id uses quarkus.application.name.");
                 }
-                self.set_default("enable.auto.commit", "false");
-                application.commits = self.commits();
+                self.set_default(AUTO_COMMIT, "false");
+                application.behavior = self.commits(&mut draft.report);
+                application.behavior.push(pair(POLL_AHEAD, &self.queue_size(&mut draft.report).to_string()));
             }
         }
         let configs = self.attributes.into_values().filter(|config| !OF_CONNECTOR.contains(&config.name.as_str()));
@@ -103,15 +119,62 @@ impl Channel {
         }
     }
 
-    /// The auto-commit that comes closest to the commit strategy; `None` if the connector does not commit.
-    fn commits(&self) -> Option<Commits> {
-        let interval = self.get("auto.commit.interval.ms").and_then(|ms| ms.parse().ok()).unwrap_or(THROTTLED_MS);
-        let strategy = self.get("commit-strategy").unwrap_or("throttled").to_lowercase();
-        let (interval_ms, when) = match strategy.as_str() {
-            "throttled" => (interval, "the processed records periodically"),
-            "latest" => (AFTER_POLL_MS, "after each record"),
-            _ => return None,
-        };
-        Some(Commits { interval_ms, note: format!("SmallRye's {strategy} strategy commits {when}.") })
+    fn number(&self, name: &str) -> Option<u32> {
+        self.get(name)?.trim().parse().ok()
     }
+
+    /// `retries` goes to the producer, and also limits how often `KafkaSink` sends a failed record again.
+    fn resends(&self, report: &mut Report) -> bool {
+        let retries = self.number("retries").unwrap_or(UNLIMITED);
+        let resends = retries > 0 && self.get("transactional.id").is_none();
+        if resends && retries < UNLIMITED {
+            report.note(format!(
+                "With retries={retries}, SmallRye also resends a record that the producer has given up on. That can \
+                 duplicate or reorder it, even with idempotence."
+            ));
+        }
+        resends
+    }
+
+    /// How many polled records may wait for the application.
+    fn queue_size(&self, report: &mut Report) -> usize {
+        let factor = if self.is("pause-if-no-requests", "false") {
+            Some(u32::MAX)
+        } else {
+            self.number("max-queue-size-factor")
+        };
+        let size = self.number("max.poll.records").unwrap_or(500).saturating_mul(factor.unwrap_or(2)) as usize;
+        if size > POLL_AHEAD_MAX {
+            report.note(format!("A simulated consumer polls at most {POLL_AHEAD_MAX} records ahead."));
+        }
+        size.clamp(1, POLL_AHEAD_MAX)
+    }
+
+    /// The configs that simulate the commit strategy.
+    /// Simplified: SmallRye's `throttled` strategy runs as an auto-commit of processed records, and a channel in batch
+    /// mode processes its records one by one.
+    fn commits(&self, report: &mut Report) -> Vec<(String, String)> {
+        let strategy = self.get("commit-strategy").unwrap_or("throttled").to_lowercase();
+        let (configs, note) = match strategy.as_str() {
+            _ if self.is(AUTO_COMMIT, "true") => (
+                Vec::new(),
+                "SmallRye polls ahead, so enable.auto.commit=true commits records that are not processed yet. A crash \
+                 or a rebalance skips them.",
+            ),
+            "throttled" => (
+                vec![pair(AUTO_COMMIT, "true"), pair(OFFSET_STORE, "after")],
+                "SmallRye's throttled strategy commits the processed records periodically. Auto-commit with \
+                 app.offset.store=after stands in for that.",
+            ),
+            "latest" => (vec![pair(COMMIT, "after")], "SmallRye's latest strategy commits after each record."),
+            "ignore" => (Vec::new(), "SmallRye's ignore strategy commits nothing."),
+            _ => (Vec::new(), "Of SmallRye's commit strategies, only throttled, latest and ignore are simulated."),
+        };
+        report.note(note);
+        configs
+    }
+}
+
+fn pair(name: &str, value: &str) -> (String, String) {
+    (name.to_string(), value.to_string())
 }

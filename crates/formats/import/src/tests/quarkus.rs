@@ -8,9 +8,12 @@ fn channels_become_clients_with_smallryes_defaults() {
     let ([producer], [consumer, _]) = (&built.scenario.producers[..], &built.scenario.consumers[..]) else {
         panic!("{:?}", built.scenario)
     };
-    assert_eq!(pairs(&producer.configs), "acks=1 linger.ms=20 reconnect.backoff.max.ms=10000");
+    assert_eq!(pairs(&producer.configs), "acks=1 app.resend=true linger.ms=20 reconnect.backoff.max.ms=10000");
     assert_eq!(producer.workload.as_ref().unwrap().topic, "prod.routes");
-    assert_eq!(pairs(&consumer.configs), "auto.commit.interval.ms=5000 enable.auto.commit=true group.id=sorter");
+    assert_eq!(
+        pairs(&consumer.configs),
+        "app.offset.store=after app.poll.ahead=1000 enable.auto.commit=true group.id=sorter"
+    );
     assert_eq!(consumer.subscribe, ["parcel_scans"]);
     assert_eq!(built.skipped(), [9]);
     ["SmallRye's default", "smallrye-amqp", "not used: dev,test"].into_iter().for_each(|it| built.assert_note(it));
@@ -42,9 +45,18 @@ fn a_consumer_follows_its_attributes() {
     let consumer = |attributes: &str| {
         build(&format!("mp.messaging.incoming:\n  a: {{{attributes}}}")).scenario.consumers.remove(0)
     };
-    assert_eq!(consumer("commit-strategy: latest").configs["auto.commit.interval.ms"], "200");
+    assert_eq!(consumer("commit-strategy: latest").configs["app.commit"], "after");
+    let ahead = consumer("enable.auto.commit: true, max.poll.records: 10, max-queue-size-factor: 3");
+    assert_eq!(pairs(&ahead.configs), "app.poll.ahead=30 enable.auto.commit=true group.id=group max.poll.records=10");
+    assert_eq!(consumer("pause-if-no-requests: false").configs["app.poll.ahead"], "10000");
     assert_eq!(consumer("commit-strategy: ignore").configs["enable.auto.commit"], "false");
     assert_eq!(consumer("topic: '${UNSET}'").subscribe, ["events"]);
     assert_eq!(consumer("topics: [b, c]").subscribe, ["b", "c"]);
     assert_eq!(consumer("topic: 'b.*', pattern: true").pattern.as_deref(), Some("b.*"));
+}
+
+#[test]
+fn a_limit_on_retries_warns_of_resends() {
+    build("mp.messaging.outgoing.a.retries=3").assert_note("even with idempotence");
+    assert!(!build("mp.messaging.outgoing.a.retries=0").scenario.producers[0].configs.contains_key("app.resend"));
 }
