@@ -1162,7 +1162,7 @@ export type Command =
       assign?: string[];
       /** Keeps a consumer without a group this many records behind the high watermark. The default is 0. */
       behind?: number;
-      /** The client library: `java` (the default) or `librdkafka`. */
+      /** The client library, such as `java` (the default), `librdkafka`, `kafkajs` or `sarama`. */
       client?: string;
       /** Consumer configs, such as `group.id` or `auto.offset.reset`. */
       configs?: {
@@ -3857,7 +3857,7 @@ export interface Consumer {
   assign?: string[];
   /** Keeps a consumer without a group this many records behind the high watermark. The default is 0. */
   behind?: number;
-  /** The client library: `java` (the default) or `librdkafka`. */
+  /** The client library, such as `java` (the default), `librdkafka`, `kafkajs` or `sarama`. */
   client?: string;
   /** Consumer configs, such as `group.id` or `auto.offset.reset`. */
   configs?: {

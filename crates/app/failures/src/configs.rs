@@ -1,45 +1,61 @@
 //! The configs that matter most for what a setup survives, with the values in effect.
 
-use engine::application::COMMIT;
+use engine::application::{COMMIT, OFFSET_STORE, POLL_AHEAD, RESEND};
+use engine::client::libraries::{DELIVERY_CONFIGS, Library, UNLIMITED, caveat};
 use engine::config_view::ConfigsOf;
 use engine::pipeline::{OUTPUT_TOPIC, PRODUCER_PREFIX, TRANSACTIONAL_ID_PREFIX};
 use engine::scenario::{ConsumerSpec, ProducerSpec};
 use engine::{Scenario, Simulation};
-use moves::variation;
 
+use crate::commit_timer;
 use crate::setup::Configs;
 
-/// Names and values. A name repeats if topics or clients differ in it.
+pub const AUTO_STORE: &str = "enable.auto.offset.store";
+
 #[derive(Default)]
-pub struct InEffect(Vec<(String, String)>);
+pub struct InEffect {
+    /// Names and values. A name repeats if topics or clients differ in it.
+    entries: Vec<(String, String)>,
+    /// The client ids of the producers.
+    producers: Vec<String>,
+}
 
 impl InEffect {
     pub fn values<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
-        self.0.iter().filter(move |(own, _)| own == name).map(|(_, value)| value.as_str())
+        self.entries.iter().filter(move |(own, _)| own == name).map(|(_, value)| value.as_str())
+    }
+
+    pub fn producer_libraries(&self) -> impl Iterator<Item = &'static Library> {
+        self.producers.iter().map(|client| Library::of(client))
+    }
+
+    /// What to say about the producers whose delivery is not modelled.
+    pub fn caveats(&self) -> Vec<String> {
+        self.producers.iter().filter_map(|client| caveat(client)).collect()
     }
 
     /// Each as `NAME=VALUE`.
     pub fn lines(&self) -> Vec<String> {
-        self.0.iter().map(|(name, value)| format!("{name}={value}")).collect()
+        self.entries.iter().map(|(name, value)| format!("{name}={value}")).collect()
     }
 
     /// Adds those of a scenario.
     pub fn add(&mut self, scenario: &Scenario, simulation: &Simulation) {
         let mut add = |name: &str, value: Option<&str>| {
             let entry = value.map(|value| (name.to_owned(), value.to_lowercase()));
-            self.0.extend(entry.filter(|entry| !self.0.contains(entry)));
+            self.entries.extend(entry.filter(|entry| !self.entries.contains(entry)));
         };
         for spec in scenario.producers.iter().cloned().chain(scenario.consumers.iter().filter_map(pipeline_producer)) {
-            for name in ["acks", "enable.idempotence"] {
-                add(name, variation::of_producer(&spec, name));
+            if !self.producers.contains(&spec.client) {
+                self.producers.push(spec.client.clone());
             }
-            let plain = ProducerSpec { configs: Configs::new(), ..spec.clone() };
-            for name in ["retries", "max.in.flight.requests.per.connection"] {
-                add(
-                    name,
-                    variation::of_producer(&spec, name).filter(|it| Some(*it) != variation::of_producer(&plain, name)),
-                );
+            let library = Library::of(&spec.client);
+            let [own, plain] = [&spec.configs, &Configs::new()].map(|configs| library.delivery(configs).values());
+            for ((name, value), default) in DELIVERY_CONFIGS.into_iter().zip(own).zip(plain) {
+                let is_left_out = value == default && is_usual_limit(name, &value);
+                add(name, (!is_left_out).then_some(value.as_str()));
             }
+            add(RESEND, spec.configs.get(RESEND).map(String::as_str));
         }
         for topic in simulation.snapshot(0).topics.iter().filter(|topic| !topic.is_internal) {
             add("replication.factor", Some(&topic.replication_factor.to_string()));
@@ -49,14 +65,24 @@ impl InEffect {
                 }
             }
         }
-        for ConsumerSpec { configs, .. } in &scenario.consumers {
+        for spec @ ConsumerSpec { configs, .. } in &scenario.consumers {
             let given = |name: &str| configs.get(name).map(String::as_str);
             let default = if given(COMMIT).or(given(OUTPUT_TOPIC)).is_some() { "false" } else { "true" };
             add("enable.auto.commit", given("enable.auto.commit").or(Some(default)));
-            add(COMMIT, given(COMMIT));
+            add(AUTO_STORE, has_offset_store(spec).then(|| given(OFFSET_STORE).map_or("true", |_| "false")));
+            for name in [COMMIT, OFFSET_STORE, POLL_AHEAD] {
+                add(name, given(name));
+            }
             add("transactions", given(OUTPUT_TOPIC).map(|_| given(TRANSACTIONAL_ID_PREFIX).map_or("off", |_| "on")));
         }
     }
+}
+
+/// Whether a number of retries or of requests in flight is unlimited, or the default of Java or librdkafka.
+fn is_usual_limit(name: &str, value: &str) -> bool {
+    let Ok(count) = value.parse::<u32>() else { return false };
+    let is_in_flight = |client: &str| name.contains("in.flight") && count == Library::of(client).in_flight;
+    count == UNLIMITED || is_in_flight("java") || is_in_flight("librdkafka")
 }
 
 /// The producer that a pipeline creates.
@@ -78,4 +104,10 @@ pub fn pipeline_producer(consumer: &ConsumerSpec) -> Option<ProducerSpec> {
         random_start: None,
         only: Vec::new(),
     })
+}
+
+/// Whether `enable.auto.offset.store` decides what its automatic commits cover.
+pub fn has_offset_store(spec: &ConsumerSpec) -> bool {
+    let library = Library::of_consumer(spec.client.as_deref());
+    library.is_librdkafka() && library.commit.can_skip() && commit_timer::runs_during_work(spec)
 }

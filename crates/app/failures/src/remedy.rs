@@ -1,13 +1,14 @@
 //! The config changes that are worth another search, how to make them, and what they cost.
 
-use engine::application::COMMIT;
+use engine::application::{COMMIT, OFFSET_STORE, POLL_AHEAD, RESEND};
 use engine::pipeline::PRODUCER_PREFIX;
 use engine::scenario::{ConsumerSpec, Plan, ProducerSpec};
 use engine::{Command, InputError, Scenario};
 use moves::variation;
 use units::{count, duration, grouped};
 
-use crate::configs::{InEffect, pipeline_producer};
+use crate::commit_timer;
+use crate::configs::{AUTO_STORE, InEffect, has_offset_store, pipeline_producer};
 use crate::explorer::Results;
 use crate::report::{Change, Kind, Remedy};
 use crate::run::Traffic;
@@ -24,13 +25,18 @@ const CLEAN: Edit = ("topic.unclean.leader.election.enable", "false");
 const TRANSACTIONS: Edit = ("transactions", "on");
 const COMMIT_AFTER: Edit = ("commit", "after");
 const COMMIT_BEFORE: Edit = ("commit", "before");
+const NO_AUTO_STORE: Edit = ("consumer.enable.auto.offset.store", "false");
+const STORE_AFTER: Edit = ("consumer.app.offset.store", "after");
 const EARLIEST: Edit = ("consumer.auto.offset.reset", "earliest");
 const SMALL_POLLS: Edit = ("consumer.max.poll.records", "1");
-const IDEMPOTENT: [Edit; 4] = [ACKS, RETRIES, IN_FLIGHT, ("producer.enable.idempotence", "true")];
+const IDEMPOTENCE: Edit = ("producer.enable.idempotence", "true");
 
 /// The sets of changes to try for a kind, the smallest first.
 pub fn candidates(kind: Kind, configs: &InEffect) -> Vec<Vec<Change>> {
-    let idempotent = |more: &[Edit]| [&IDEMPOTENT, more].concat();
+    // Some libraries are idempotent only with one request in flight.
+    let needs_one = configs.producer_libraries().any(|it| it.idempotent_in_flight == 1 && it.in_flight > 1);
+    let in_flight = if needs_one { ONE_IN_FLIGHT } else { IN_FLIGHT };
+    let idempotent = |more: &[Edit]| [&[ACKS, RETRIES, in_flight, IDEMPOTENCE], more].concat();
     let sets = match kind {
         Kind::Lost => vec![vec![ACKS], vec![CLEAN], vec![ACKS, CLEAN], vec![ACKS, CLEAN, MIN_ISR]],
         Kind::Duplicated => {
@@ -40,7 +46,13 @@ pub fn candidates(kind: Kind, configs: &InEffect) -> Vec<Vec<Change>> {
             vec![idempotent(&[]), vec![ONE_IN_FLIGHT], vec![COMMIT_AFTER], idempotent(&[COMMIT_AFTER, CLEAN])]
         }
         Kind::Skipped => {
-            vec![vec![COMMIT_AFTER], vec![EARLIEST], vec![CLEAN], vec![COMMIT_AFTER, EARLIEST, ACKS, CLEAN]]
+            vec![
+                vec![NO_AUTO_STORE, STORE_AFTER],
+                vec![COMMIT_AFTER],
+                vec![EARLIEST],
+                vec![CLEAN],
+                vec![COMMIT_AFTER, EARLIEST, ACKS, CLEAN],
+            ]
         }
         Kind::Reprocessed => vec![vec![TRANSACTIONS], vec![COMMIT_BEFORE], vec![COMMIT_BEFORE, SMALL_POLLS, CLEAN]],
         // Three faults can take down three replicas, so writes go on only if acknowledged records are given up.
@@ -56,12 +68,18 @@ pub fn candidates(kind: Kind, configs: &InEffect) -> Vec<Vec<Change>> {
     candidates
 }
 
-/// `None` if the setup does not need it.
+/// `None` if the setup does not need it, or its libraries lack it.
 fn change(edit @ (name, value): Edit, configs: &InEffect) -> Option<Change> {
     let config = name.split_once('.').map_or(name, |(_, config)| config);
+    if name.starts_with("producer.") && !configs.producer_libraries().any(|it| it.has_producer_config(config)) {
+        return None;
+    }
     let mut values = configs.values(config);
     let has = |name, value| configs.values(name).any(|own| own == value);
+    let polls_ahead = configs.values(POLL_AHEAD).next().is_some();
     let is_needed = match edit {
+        RETRIES if has(RESEND, "true") => values.any(|own| own != value),
+        STORE_AFTER => has(AUTO_STORE, "true") || polls_ahead && has("enable.auto.commit", "true"),
         RETRIES => values.any(|own| own == "0"),
         IN_FLIGHT => values.any(|own| own.parse().is_ok_and(|count: u32| count > 5)),
         MIN_ISR => values.any(|own| own == "1"),
@@ -71,6 +89,8 @@ fn change(edit @ (name, value): Edit, configs: &InEffect) -> Option<Change> {
         _ => values.any(|own| own != value),
     };
     let text = match name {
+        _ if edit == STORE_AFTER && has(AUTO_STORE, "true") => "storing each offset after processing".to_owned(),
+        _ if edit == STORE_AFTER => "commits of processed records only (SmallRye: enable.auto.commit=false)".to_owned(),
         "commit" => format!("commitSync() {value} processing"),
         "transactions" => name.to_owned(),
         _ => format!("{config}={value}"),
@@ -148,6 +168,8 @@ fn change_consumer(spec: &mut ConsumerSpec, change: &Change) {
             spec.configs
                 .extend(producer.configs.into_iter().map(|(name, value)| (format!("{PRODUCER_PREFIX}{name}"), value)));
         }
+        _ if change.name.ends_with(OFFSET_STORE) && !commit_timer::runs_during_work(spec) => {}
+        _ if change.name.ends_with(AUTO_STORE) && !has_offset_store(spec) => {}
         // A transaction commits its own offsets.
         Some(producer) if change.name == "commit" && producer.configs.contains_key("transactional.id") => {}
         _ if variation::apply(&mut alone, &change.name, &change.value).is_ok() => {

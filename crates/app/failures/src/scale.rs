@@ -1,11 +1,13 @@
 //! Makes a small scenario of each flow, and says what it assumes.
 
-use engine::application::COMMIT;
+use engine::application::{COMMIT, OFFSET_STORE};
+use engine::client::libraries::{Library, caveat};
 use engine::pipeline::OUTPUT_TOPIC;
 use engine::scenario::{BrokerSpec, Brokers, ConsumerSpec, ProducerSpec, ShareConsumerSpec, TopicSpec, Workload};
 use engine::topic_names::{CONSUMER_OFFSETS, INTERNAL_TOPICS};
 use engine::{Duration, Scenario, Time};
 
+use crate::commit_timer::{self, PERIOD_MS};
 use crate::flows::{Flow, flows, spread};
 use crate::setup::{Configs, Member, Setup};
 use crate::timing::{SEND_INTERVAL, Timing};
@@ -113,10 +115,28 @@ impl Scaler<'_> {
                 }
             }
         }
+        self.name_libraries(&scenario);
         self.reduce_brokers(&mut scenario);
         self.reduce_internal_topics(&mut scenario);
         scenario.producers[0].workload = Some(workload(flow, &scenario));
+        commit_timer::align(&mut scenario);
         scenario
+    }
+
+    /// Defaults change between versions, so the report names the ones that ran.
+    fn name_libraries(&mut self, scenario: &Scenario) {
+        for spec in scenario.producers.iter().filter(|it| it.client != "java" && caveat(&it.client).is_none()) {
+            self.assume(format!(
+                "The producer {} has the defaults of {}.",
+                spec.name,
+                Library::of(&spec.client).title()
+            ));
+        }
+        let libraries = scenario.consumers.iter().map(|spec| Library::of_consumer(spec.client.as_deref()));
+        for library in libraries.filter(|library| library.id != "java") {
+            let (title, style) = (library.title(), library.commit.summary());
+            self.assume(format!("A consumer has the defaults of {title}, whose auto-commit commits {style}."));
+        }
     }
 
     fn topic(&mut self, name: &str, brokers: u32) -> TopicSpec {
@@ -172,7 +192,12 @@ impl Scaler<'_> {
         spec.configs.remove("client.id");
         spec.processing = Some(self.processing(given.processing));
         let is = |name: &str, value: &str| given.configs.get(name).is_some_and(|it| it.eq_ignore_ascii_case(value));
-        let is_manual = is("enable.auto.commit", "false") || is("enable.auto.offset.store", "false");
+        let is_manual = is("enable.auto.commit", "false");
+        let stores_none = is("enable.auto.offset.store", "false") && !given.configs.contains_key(OFFSET_STORE);
+        if stores_none && commit_timer::runs_during_work(given) {
+            self.assume("A consumer that stores its own offsets stores each one after it has processed the record.");
+            spec.configs.insert(OFFSET_STORE.to_owned(), "after".to_owned());
+        }
         if is_manual && has_group && !given.configs.contains_key(COMMIT) && !given.configs.contains_key(OUTPUT_TOPIC) {
             self.assume("A consumer that manages its own offsets commits after it has processed each poll.");
             spec.configs.remove("enable.auto.offset.store");
@@ -181,10 +206,17 @@ impl Scaler<'_> {
         }
         if let Some(interval) = spec.configs.get_mut("auto.commit.interval.ms")
             && interval.trim().parse().is_ok_and(|millis: u64| millis < COMMIT_INTERVAL_MIN_MS)
-            && given.client.as_deref().is_none_or(|client| client == "java")
+            && !Library::of_consumer(given.client.as_deref()).commit.has_timer()
         {
             *interval = COMMIT_INTERVAL_MIN_MS.to_string();
             self.assume(format!("Commits slow down with the workload: auto.commit.interval.ms={interval}."));
+        }
+        if commit_timer::runs_during_work(&spec)
+            && let Some(interval) = spec.configs.get_mut("auto.commit.interval.ms")
+            && interval.trim().parse().is_ok_and(|millis: u64| millis > 0 && !PERIOD_MS.is_multiple_of(millis))
+        {
+            *interval = PERIOD_MS.to_string();
+            self.assume(format!("Commits keep in step with the workload: auto.commit.interval.ms={interval}."));
         }
         if is("auto.offset.reset", "none") || is("auto.offset.reset", "error") {
             self.assume("A consumer without a reset policy uses auto.offset.reset=earliest, because its group is new.");

@@ -113,7 +113,7 @@ impl Search {
             assumptions: results.assumptions.clone(),
             configs: results.configs.lines(),
             fault_kinds,
-            caveat,
+            caveat: [results.configs.caveats(), vec![caveat]].concat().join(" "),
             findings: results.findings.iter().flatten().cloned().collect(),
             kafka_bugs: results.only_by_kafka_bugs().cloned().collect(),
         }

@@ -4,14 +4,21 @@ mod cluster;
 mod consumers;
 mod producers;
 
-use engine::Snapshot;
-use moves::actions::{Offer, Starts, State, Verb};
+use engine::{Command, Snapshot};
+use moves::actions::{Offer, Starts, State, Verb, library_switch};
 use picture::{ItemId, MoveId, Segment};
 use player::Player;
 use views::offer_entry;
 
 use crate::Entity;
-pub use producers::{LIBRARY, Sender, switch_library};
+pub use producers::Sender;
+
+/// The label of the row of libraries.
+pub const LIBRARY: &str = "Library";
+/// The same on the card of a group's member.
+pub const GROUP_LIBRARY: &str = "Group's library";
+/// The libraries that have a button. They place keys, and commit offsets, in three different ways.
+const LIBRARIES: [(&str, &str); 3] = [("java", "Java"), ("librdkafka", "librdkafka"), ("sarama", "Sarama")];
 
 /// What opens next to the selected thing.
 #[derive(Clone, Debug, PartialEq)]
@@ -19,6 +26,8 @@ pub struct Card {
     pub title: String,
     /// Its state in a few words.
     pub detail: String,
+    /// What is not modelled of its client library.
+    pub caveat: Option<String>,
     /// What the config editor and the list of commands open on.
     pub entity: Entity,
     /// A field for a key, if it can send records.
@@ -45,7 +54,7 @@ pub fn is_fault(button: &Segment) -> bool {
 
 impl Card {
     fn new(entity: Entity, title: impl Into<String>, detail: impl Into<String>) -> Card {
-        Card { title: title.into(), detail: detail.into(), entity, sender: None, rows: Vec::new() }
+        Card { title: title.into(), detail: detail.into(), caveat: None, entity, sender: None, rows: Vec::new() }
     }
 
     fn with(mut self, label: &'static str, buttons: Vec<Segment>) -> Card {
@@ -92,6 +101,22 @@ pub fn card(player: &Player, snapshot: &Snapshot, id: &str, menu: &[Segment]) ->
     }?;
     let more = menu.iter().filter(|entry| !card.covers(entry)).cloned().collect();
     Some(card.with("", more))
+}
+
+/// The commands that restart a producer, or a whole group, with another library of the catalogue.
+pub fn switch_library(player: &Player, entity: &Entity, library: &str) -> Vec<Command> {
+    let snapshot = &player.timeline(0).snapshot(0);
+    let state = State { snapshot, last: snapshot, starts: &starts(player) };
+    let commands = match entity {
+        Entity::Producer(name) => {
+            state.starts.producer(name, snapshot.moment).map(|spec| producers::with_library(&spec, library))
+        }
+        Entity::Consumer(name) => (state.starts.consumer(name, snapshot.moment))
+            .and_then(|spec| Some(library_switch(state, spec.configs.get("group.id")?, library))),
+        Entity::Group(name) => Some(library_switch(state, name, library)),
+        _ => None,
+    };
+    commands.unwrap_or_default()
 }
 
 fn starts(player: &Player) -> Starts {

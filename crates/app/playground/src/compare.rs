@@ -2,9 +2,11 @@
 
 use course::Side;
 use engine::Scenario;
-use moves::variation::{SWITCHES, current, value_label};
+use engine::client::libraries::LIBRARIES;
+use engine::scenario::Plan;
+use moves::variation::{SWITCHES, current, switch, value_label};
 
-/// Producers and topics that are offered.
+/// Producers, groups and topics that are offered.
 const LISTED_MAX: usize = 4;
 /// The partition counts that are offered reach at least this far, and to twice the present count.
 const PARTITIONS_LISTED: u32 = 32;
@@ -40,6 +42,18 @@ pub fn differences(scenario: &Scenario) -> Vec<Difference> {
     for name in chosen.producers.iter().take(LISTED_MAX).map(|producer| &producer.name) {
         let mut clients = partitioner::clients().iter().map(|client| client.id.to_owned());
         add(&format!("Library of {name}"), &format!("client.{name}"), &mut clients);
+    }
+    let mut groups: Vec<&String> = Vec::new();
+    for group in chosen.consumers.iter().filter_map(|consumer| consumer.configs.get("group.id")) {
+        if groups.len() < LISTED_MAX && !groups.contains(&group) && chosen.producers.iter().all(|it| it.name != *group)
+        {
+            groups.push(group);
+            let name = format!("client.{group}");
+            // A library may lack the group's protocol or assignor.
+            let runs = |id: &&str| switch(&chosen, &name, id).is_ok_and(|varied| Plan::new(&varied).is_ok());
+            let mut clients = LIBRARIES.iter().map(|library| library.id).filter(runs).map(str::to_owned);
+            add(&format!("Library of group {group}"), &name, &mut clients);
+        }
     }
     for topic in chosen.topics.iter().filter(|topic| !topic.name.starts_with("__")).take(LISTED_MAX) {
         let name = format!("partitions.{}", topic.name);

@@ -23,7 +23,8 @@ pub fn label(setting: &str, value: &str) -> String {
 /// Whether a setting applies to the scenario, which must have the producer or consumer that it names.
 pub fn applies_to(name: &str, scenario: &Scenario) -> bool {
     match name.split_once('.') {
-        Some(("client" | "metadata_age", of)) => scenario.producers.iter().any(|producer| producer.name == of),
+        Some(("client", _)) => variation::current(scenario, name).is_some(),
+        Some(("metadata_age", of)) => scenario.producers.iter().any(|producer| producer.name == of),
         Some(("behind", of)) => scenario.consumers.iter().any(|consumer| consumer.name == of),
         Some(("choice", of)) => scenario.choices.contains_key(of),
         Some(("producer", _)) => !scenario.producers.is_empty(),

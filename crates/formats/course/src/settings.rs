@@ -215,8 +215,18 @@ impl Settings {
             name.is_empty() || variation::current(scenario, &format!("{setting}.{name}")).is_none()
         };
         if let Some(name) = self.clients.keys().find(|name| is_missing("client", name)) {
-            let names: Vec<String> = scenario.producers.iter().map(|producer| producer.name.clone()).collect();
-            return Err(unknown("client", "producer", name, &names));
+            let mut names: Vec<String> = scenario.producers.iter().map(|producer| producer.name.clone()).collect();
+            for group in scenario.consumers.iter().filter_map(|consumer| consumer.configs.get("group.id")) {
+                if !names.contains(group) {
+                    names.push(group.clone());
+                }
+            }
+            return Err(unknown(
+                "client",
+                if names.len() > scenario.producers.len() { "producer or group" } else { "producer" },
+                name,
+                &names,
+            ));
         }
         let mut topics = self.variations.keys().filter_map(|name| name.strip_prefix("partitions."));
         if let Some(name) = topics.find(|name| is_missing("partitions", name)) {

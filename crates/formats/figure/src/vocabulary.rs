@@ -173,7 +173,7 @@ pub const CONSUMER: Table = &[
     ("membership", Choice(&["dynamic", "static"])),
     ("commit", Choice(&["auto", "before", "after", "manual"])),
     ("fetch_from", Choice(&["leader", "rack follower"])),
-    ("client library", Choice(&["java", "librdkafka"])),
+    CLIENT,
     TRANSACTIONS,
     PROCESSING,
     ("reload", Time),

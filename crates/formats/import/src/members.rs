@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use engine::client::libraries::{Assignor, Feature, Library};
 use engine::limits::{CONSUMERS_MAX, PARTITIONS_MAX, PRELOAD_RECORDS_MAX};
 use engine::scenario::{ConsumerSpec, Scripted};
 use engine::{Command, Duration};
@@ -90,7 +91,12 @@ fn add_members(name: &str, group: &Group, lag: u64, draft: &mut Draft) {
         if draft.consumers.len() >= CONSUMERS_MAX as usize {
             return draft.report.note(format!("Only the first {CONSUMERS_MAX} consumers are built."));
         }
-        let is_librdkafka = member.client_id.as_deref().is_some_and(|id| id.starts_with("rdkafka"));
+        let library = library(member, group, is_consumer_protocol);
+        if library.id != "java" {
+            draft
+                .report
+                .note(format!("Judging by its client ids, {name} runs with the defaults of {}.", library.title()));
+        }
         let label = draft.client_name(member.client_id.as_deref().unwrap_or(name));
         let mut configs = BTreeMap::new();
         let mut set = |config: &str, value: Option<&str>| {
@@ -100,13 +106,14 @@ fn add_members(name: &str, group: &Group, lag: u64, draft: &mut Draft) {
         set("group.instance.id", member.instance_id.as_deref());
         set("client.id", member.client_id.as_deref().filter(|id| *id != label));
         set("group.protocol", is_consumer_protocol.then_some("consumer"));
-        match group.assignor.as_deref().map(|assignor| (assignor, java_class(assignor))) {
+        match group.assignor.as_deref().map(|assignor| (assignor, known_assignor(assignor))) {
             None => {}
             Some((assignor @ ("range" | "uniform"), _)) if is_consumer_protocol => {
                 set("group.remote.assignor", Some(assignor));
             }
-            Some((assignor, Some(class))) if !is_consumer_protocol => {
-                set("partition.assignment.strategy", Some(if is_librdkafka { assignor } else { &class }));
+            Some((_, Some(known))) if !is_consumer_protocol => {
+                let package = if library.is_librdkafka() { "" } else { "org.apache.kafka.clients.consumer." };
+                set("partition.assignment.strategy", Some(&format!("{package}{}", library.assignor_name(known))));
             }
             Some((assignor, _)) => {
                 draft.report.note(format!("The assignor {assignor} is not simulated, so {name} uses the default."));
@@ -114,7 +121,7 @@ fn add_members(name: &str, group: &Group, lag: u64, draft: &mut Draft) {
         }
         draft.consumers.push(ConsumerSpec {
             name: label,
-            client: is_librdkafka.then(|| "librdkafka".to_string()),
+            client: (library.id != "java").then(|| library.id.to_string()),
             subscribe: topics.clone(),
             configs,
             member_id: Some(member.id.clone()).filter(|id| is_consumer_protocol && !id.is_empty()),
@@ -134,13 +141,18 @@ fn has_consumer_protocol(member: &Member) -> bool {
     member.has_epoch || !has_prefix && (is_base64 || is_hex)
 }
 
-fn java_class(assignor: &str) -> Option<String> {
-    let class = match assignor {
-        "range" => "Range",
-        "roundrobin" => "RoundRobin",
-        "sticky" => "Sticky",
-        "cooperative-sticky" => "CooperativeSticky",
-        _ => return None,
-    };
-    Some(format!("org.apache.kafka.clients.consumer.{class}Assignor"))
+/// The library that a member's client id suggests, if that one can be in this group; otherwise Java.
+fn library(member: &Member, group: &Group, is_consumer_protocol: bool) -> &'static Library {
+    let needs = [
+        is_consumer_protocol.then_some(Feature::ConsumerProtocol),
+        member.instance_id.is_some().then_some(Feature::StaticMembership),
+        group.assignor.as_deref().and_then(known_assignor).map(Feature::Assignor),
+    ];
+    let suggested = member.client_id.as_deref().and_then(Library::of_client_id);
+    suggested.filter(|it| needs.iter().flatten().all(|need| it.has(*need))).unwrap_or_else(|| Library::of("java"))
+}
+
+fn known_assignor(name: &str) -> Option<Assignor> {
+    // KafkaJS has its own name for it.
+    if name == "RoundRobinAssigner" { Some(Assignor::RoundRobin) } else { Assignor::from_name(name) }
 }

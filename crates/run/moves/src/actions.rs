@@ -15,7 +15,7 @@ pub use cluster::{broker, is_cut_off, partition, rack, throttle, topic};
 pub use consumers::{add_consumer, consumer, has_ended, new_group, stop_consumer};
 pub use links::{link, link_fault};
 pub use producers::{add_producer, begin, producer, record, restart_producer, write};
-pub use protocols::{ProtocolSwitch, protocol_switch};
+pub use protocols::{ProtocolSwitch, library_switch, member_libraries, protocol_switch};
 pub use starts::Starts;
 pub use verb::Verb;
 

@@ -20,7 +20,12 @@ fn confluent(facts: &Facts) -> Program {
     let mut program = Program::default();
     program.lines("const { Kafka } = require(\"@confluentinc/kafka-javascript\").KafkaJS;\n");
     program.lines("const producer = new Kafka().producer({");
-    for (name, value) in facts.rdkafka_configs() {
+    // This block, in place of `bootstrap.servers`, selects the partitioner and retries of KafkaJS.
+    let has_block = facts.id() == "confluent-kafka-javascript";
+    if has_block {
+        program.lines("  kafkaJS: { brokers: [\"localhost:9092\"] },");
+    }
+    for (name, value) in facts.rdkafka_configs().into_iter().skip(has_block.into()) {
         program.lines(&format!("  {}: {},", quoted(&name), quoted(&value)));
     }
     program.lines("});");

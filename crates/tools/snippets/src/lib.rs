@@ -2,6 +2,7 @@
 //!
 //! The programs are only displayed. They follow each library's documentation.
 
+mod consumer;
 mod go;
 mod java;
 mod javascript;
@@ -13,13 +14,14 @@ mod rust;
 mod transactions;
 
 use engine::Scenario;
-use engine::client::configs::ConfigLibrary;
+use engine::client::libraries::{DELIVERY_CONFIGS, Library, caveat};
 use engine::snapshot::ProducerSnapshot;
 use engine::transaction::Call;
 
+pub use consumer::{consumer_code, consumer_languages};
 pub use language::Language;
 pub use program::CodeLine;
-use program::{Facts, running};
+use program::{Facts, Program, running};
 use transactions::Calls;
 
 /// A method's name in a client library: librdkafka's name for its bindings, otherwise Java's.
@@ -30,8 +32,7 @@ use transactions::Calls;
 /// assert_eq!(snippets::method("librdkafka", Call::CommitTransaction), "commit_transaction");
 /// ```
 pub fn method(client: &str, call: Call) -> &'static str {
-    let known = partitioner::client(client);
-    if known.is_none_or(|client| ConfigLibrary::of(client) != ConfigLibrary::Librdkafka) {
+    if !Library::of(client).is_librdkafka() {
         return call.method();
     }
     match call {
@@ -73,7 +74,7 @@ pub fn languages(client: &str) -> Vec<Language> {
 /// The program of a producer. A language that its client has no library for is replaced by the usual one.
 pub fn code(language: Option<Language>, producer: &ProducerSnapshot, scenario: &Scenario) -> Vec<CodeLine> {
     let facts = Facts::of(producer, Some(scenario));
-    let mut program = match chosen(language, producer) {
+    let mut program = match chosen(language, &producer.client) {
         Some(Language::Java) => java::program(&facts),
         Some(Language::Python) => python::program(&facts),
         Some(Language::Go) => go::program(&facts),
@@ -84,17 +85,37 @@ pub fn code(language: Option<Language>, producer: &ProducerSnapshot, scenario: &
     if let Some(calls) = calls(language, producer, &facts) {
         program.transact(calls);
     }
+    add_delivery(&mut program, comment_sign(chosen(language, &producer.client)), &facts);
     program.highlighted(running(producer))
+}
+
+fn comment_sign(language: Option<Language>) -> &'static str {
+    if matches!(language, None | Some(Language::Python)) { "#" } else { "//" }
+}
+
+/// Lists the values that decide delivery, which a program that relies on defaults does not show.
+fn add_delivery(program: &mut Program, sign: &str, facts: &Facts) {
+    let library = Library::of(facts.id());
+    let heading = match caveat(facts.id()) {
+        Some(_) => format!("Only this library's partitioner is modelled.\n{sign} The simulation assumes:"),
+        None => format!("In effect with {}:", library.title()),
+    };
+    program.lines(&format!("\n{sign} {heading}"));
+    let mut given = std::collections::BTreeMap::new();
+    given.extend(facts.configs.iter().cloned());
+    for (name, value) in DELIVERY_CONFIGS.into_iter().zip(library.delivery(&given).values()) {
+        program.lines(&format!("{sign}   {name}={value}"));
+    }
 }
 
 /// The calls of a transaction, for a producer with a `transactional.id`.
 fn calls(language: Option<Language>, producer: &ProducerSnapshot, facts: &Facts) -> Option<&'static Calls> {
     producer.transactional_id.as_ref()?;
-    Calls::of(chosen(language, producer)?, facts.family())
+    Calls::of(chosen(language, &producer.client)?, facts.family())
 }
 
-fn chosen(language: Option<Language>, producer: &ProducerSnapshot) -> Option<Language> {
-    let possible = languages(&producer.client);
+fn chosen(language: Option<Language>, client: &str) -> Option<Language> {
+    let possible = languages(client);
     language.filter(|language| possible.contains(language)).or_else(|| possible.first().copied())
 }
 
@@ -186,6 +207,39 @@ mod tests {
         check("librdkafka", Language::Rust, ".set(\"linger.ms\", \"20\")");
         check("librdkafka", Language::Go, "\"linger.ms\": \"20\",");
         check("kafka-python", Language::Python, "linger_ms=20,");
+    }
+
+    #[test]
+    fn a_program_ends_with_the_values_in_effect() {
+        check("kafkajs", Language::JavaScript, "//   acks=all");
+        check("kafka-go", Language::Go, "//   acks=0");
+        check("pykafka", Language::Python, "# Only this library's partitioner is modelled.");
+    }
+
+    #[test]
+    fn every_consumer_polls_and_commits_where_its_application_does() {
+        let text = r#"
+            name = "test"
+            topic = [{ name = "events" }]
+            consumer = [{ name = "A", subscribe = ["events"], configs = { "group.id" = "billing" } }]
+        "#;
+        let mut run = Timeline::new(inputs::scenario_from_toml(text).unwrap(), ()).unwrap();
+        run.advance_to(Time::from_millis(1));
+        let (mut spec, state) = (run.scenario().consumers[0].clone(), run.snapshot(0).consumers.remove(0));
+        for library in engine::client::libraries::LIBRARIES {
+            for order in ["before", "after"] {
+                spec.client = Some(library.id.into());
+                spec.configs.insert(engine::application::COMMIT.into(), order.into());
+                let lines = consumer_code(None, &spec, &state);
+                assert_eq!(lines.iter().filter(|line| line.is_running).count(), 1, "{lines:#?}");
+                let text: String = lines.iter().map(|line| line.text.to_lowercase()).collect();
+                assert!(text.contains("billing") && text.contains("events") && !text.contains(['$', '|']), "{text}");
+                if !consumer_languages(&spec).is_empty() {
+                    let work = text.find("process").or(text.find("handle(")).unwrap();
+                    assert_eq!(text[work..].contains(".commit"), order == "after", "{text}");
+                }
+            }
+        }
     }
 
     #[test]

@@ -38,6 +38,10 @@ pub(super) enum Step {
     Abort,
     /// Flushes the last batches.
     Close,
+    /// A consumer waits for records.
+    Poll,
+    /// A consumer's application works on records.
+    Process,
 }
 
 /// Lines of code, some tagged with a step.

@@ -66,6 +66,30 @@ const RUST: Calls = Calls {
     indent: "    ",
 };
 
+const AIOKAFKA: Calls = Calls {
+    init: "# start() has initialized transactions",
+    begin: "await producer.begin_transaction()",
+    commit: "await producer.commit_transaction()",
+    abort: "await producer.abort_transaction()",
+    ..PYTHON
+};
+
+const SARAMA: Calls = Calls {
+    init: "// NewSyncProducer has initialized transactions",
+    begin: "err = producer.BeginTxn()",
+    commit: "err = producer.CommitTxn()",
+    abort: "producer.AbortTxn()",
+    ..GO
+};
+
+const FRANZ_GO: Calls = Calls {
+    init: "// the first transaction gets the producer id",
+    begin: "err = client.BeginTransaction()",
+    commit: "client.Flush(ctx); err = client.EndTransaction(ctx, kgo.TryCommit)",
+    abort: "client.EndTransaction(ctx, kgo.TryAbort)",
+    ..GO
+};
+
 impl Calls {
     /// The calls of a library; none for one whose transactions are not shown.
     pub(super) fn of(language: Language, family: &str) -> Option<&'static Calls> {
@@ -75,6 +99,9 @@ impl Calls {
             (Language::Go, "librdkafka" | "confluent-kafka-go") => Some(&GO),
             (Language::JavaScript, "librdkafka" | "confluent-kafka-javascript" | "kafkajs") => Some(&JAVASCRIPT),
             (Language::Rust, "librdkafka" | "rust-rdkafka") => Some(&RUST),
+            (_, "aiokafka") => Some(&AIOKAFKA),
+            (_, "sarama") => Some(&SARAMA),
+            (_, "franz-go") => Some(&FRANZ_GO),
             _ => None,
         }
     }

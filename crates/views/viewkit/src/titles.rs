@@ -35,7 +35,8 @@ fn derived(runs: &[Run<'_>], group: &str) -> Vec<Title> {
         differ.then_some(titles)
     };
     let scenarios: Vec<&Scenario> = runs.iter().map(|run| run.scenario).collect();
-    (by(&|run| protocol(run, group)))
+    (by(&|run| library(run, group)).filter(|_| runs.len() > 1))
+        .or_else(|| by(&|run| protocol(run, group)))
         .or_else(|| by(&|run| membership(run, group)))
         .or_else(|| by(&|run| title(assignor(run, group), "")))
         .or_else(|| Some(variation::titles(&scenarios)?.into_iter().map(|name| title(name, "")).collect()))
@@ -44,6 +45,11 @@ fn derived(runs: &[Run<'_>], group: &str) -> Vec<Title> {
 
 fn specs<'a>(run: &Run<'a>, group: &str) -> impl Iterator<Item = &'a ConsumerSpec> {
     run.scenario.consumers.iter().filter(move |spec| spec.configs.get("group.id").is_some_and(|own| own == group))
+}
+
+fn library(run: &Run<'_>, group: &str) -> Title {
+    let client = specs(run, group).next().and_then(|spec| spec.client.as_deref());
+    title(variation::value_label("client", client.unwrap_or("java")), "")
 }
 
 fn assignor(run: &Run<'_>, group: &str) -> String {
@@ -56,12 +62,12 @@ fn protocol(run: &Run<'_>, group: &str) -> Title {
     let members = || run.last.consumers.iter().filter_map(|consumer| consumer.membership.as_ref());
     let protocols = || members().filter(|member| &*member.group == group).map(|member| member.protocol);
     let configured =
-        |name: &'static str| specs(run, group).map(move |spec| spec.configs.get(name).map_or("", String::as_str));
+        |name: &'static str| specs(run, group).map(move |spec| variation::of_consumer(spec, name).unwrap_or_default());
     let asked = configured("group.protocol").map(|protocol| protocol.eq_ignore_ascii_case("consumer"));
     let modern: Vec<bool> = asked.chain(protocols().map(|protocol| protocol == GroupType::Consumer)).collect();
     // A member is only cooperative if every assignor on its list is.
     let is_cooperative = |list: &str| list.split(',').all(|name| name.to_lowercase().contains("cooperative"));
-    let mut lists: Vec<bool> = configured("partition.assignment.strategy").map(is_cooperative).collect();
+    let mut lists: Vec<bool> = configured("partition.assignment.strategy").map(|list| is_cooperative(&list)).collect();
     if lists.is_empty() {
         lists.push(is_cooperative(&assignor(run, group)));
     }

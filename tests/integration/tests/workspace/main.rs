@@ -7,6 +7,7 @@ mod docs;
 mod engine_rules;
 mod formatters;
 mod layers;
+mod libraries;
 mod ratchet;
 mod simplified;
 mod sources;

@@ -87,6 +87,7 @@ fn ActionCard(props: &ActionCardProps) -> Html {
     html! {
         <div class="placed action-card" role="dialog" aria-label={card.title.clone()} ref={node} {onkeydown}>
             <div class="action-card-head"><h2>{ &card.title }</h2><p>{ &card.detail }</p></div>
+            if let Some(caveat) = &card.caveat { <p role="note">{ caveat }</p> }
             { for card.rows.iter().map(|row| clicks.row(row)) }
             if let Some(sender) = &card.sender {
                 <form class="action-row" onsubmit={clicks.on_send(&field)}>
@@ -135,7 +136,7 @@ impl Clicks {
             <div key={label} class="action-row" role="group" aria-label={label}>
                 if !row.label.is_empty() { <span aria-hidden="true">{ row.label }</span> }
                 { for row.buttons.iter().map(button) }
-                if row.label == cards::LIBRARY { { self.more_libraries() } }
+                if [cards::LIBRARY, cards::GROUP_LIBRARY].contains(&row.label) { { self.more_libraries() } }
             </div>
         }
     }
@@ -144,7 +145,7 @@ impl Clicks {
         let clicks = self.clone();
         let onpick = Callback::from(move |library: &'static str| {
             let Some((_, card)) = selected(&clicks.playground) else { return };
-            let commands = clicks.playground.read(|_, player| cards::switch_library(player, &card.title, library));
+            let commands = clicks.playground.read(|_, player| cards::switch_library(player, &card.entity, library));
             if clicks.give(commands, None) {
                 clicks.playground.session().clear_selection();
             }

@@ -1,8 +1,12 @@
-//! A producer's code in each language, with the current line highlighted. The code comes from `snippets`.
+//! A client's code in each language, with the current line highlighted. The code comes from `snippets`.
 
 use std::rc::Rc;
 
-use snippets::{CodeLine, Language, code, languages};
+use engine::Snapshot;
+use engine::scenario::ConsumerSpec;
+use engine::snapshot::{ConsumerSnapshot, ProducerSnapshot};
+use moves::actions::Starts;
+use snippets::{CodeLine, Language, code, consumer_code, consumer_languages, languages};
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_state};
 
 use crate::controls::{Choice, Segments, Select};
@@ -19,20 +23,57 @@ pub struct CodeProps {
     pub preferred: Rc<[Language]>,
 }
 
+enum Client<'a> {
+    Producer(&'a ProducerSnapshot),
+    Consumer(Box<ConsumerSpec>, &'a ConsumerSnapshot),
+}
+
+impl Client<'_> {
+    fn id(&self) -> String {
+        match self {
+            Client::Producer(producer) => format!("Producer {}", producer.name),
+            Client::Consumer(spec, _) => format!("Consumer {}", spec.name),
+        }
+    }
+}
+
+/// The latest instance of each producer and consumer.
+fn clients<'a>(snapshot: &'a Snapshot, starts: &Starts) -> Vec<Client<'a>> {
+    let consumers = (snapshot.consumers.iter())
+        .filter_map(|state| Some(Client::Consumer(Box::new(starts.consumer(&state.name, snapshot.moment)?), state)));
+    let mut clients: Vec<Client<'a>> = Vec::new();
+    for client in snapshot.producers.iter().map(Client::Producer).chain(consumers) {
+        match clients.iter().position(|earlier| earlier.id() == client.id()) {
+            Some(index) => clients[index] = client,
+            None => clients.push(client),
+        }
+    }
+    clients
+}
+
 #[component]
 pub fn Code(props: &CodeProps) -> Html {
     let CodeProps { session, side, preferred } = props;
     use_session(session, Rate::Table);
     let snapshot = session.snapshot(*side);
-    let chosen = use_state(|| 0_usize);
+    let chosen = use_state(String::new);
     let wanted = use_state(|| None::<Language>);
-    let Some(producer) = snapshot.producers.get(*chosen).or_else(|| snapshot.producers.first()) else {
-        return html! { <div class="panel code"><h2>{ "Code" }</h2><p class="empty">{ "This tab shows a producer's code, and no producer has started." }</p></div> };
+    let starts =
+        session.read(|player| Starts::new(player.timeline(*side).scenario(), player.timeline(*side).commands()));
+    let clients = clients(&snapshot, &starts);
+    let Some(client) = clients.iter().rfind(|client| client.id() == *chosen).or_else(|| clients.first()) else {
+        return html! { <div class="panel code"><h2>{ "Code" }</h2><p class="empty">{ "This tab shows the code of a producer or consumer, and none has started." }</p></div> };
     };
-    let known = languages(&producer.client);
+    let known = match client {
+        Client::Producer(producer) => languages(&producer.client),
+        Client::Consumer(spec, _) => consumer_languages(spec),
+    };
     let first = preferred.iter().copied().find(|language| known.contains(language)).or_else(|| known.first().copied());
     let language = wanted.filter(|language| known.contains(language)).or(first);
-    let lines = code(language, producer, &session.scenario(*side));
+    let lines = match client {
+        Client::Producer(producer) => code(language, producer, &session.scenario(*side)),
+        Client::Consumer(spec, state) => consumer_code(language, spec, state),
+    };
     let tabs: Rc<[Choice]> = known.iter().map(|language| Choice::new(language.name(), language.name())).collect();
     let onlanguage = {
         let wanted = wanted.clone();
@@ -40,22 +81,17 @@ pub fn Code(props: &CodeProps) -> Html {
             wanted.set(Language::ALL.into_iter().find(|language| language.name() == name))
         })
     };
-    let producers: Rc<[Choice]> = snapshot
-        .producers
-        .iter()
-        .enumerate()
-        .map(|(index, producer)| Choice::new(index.to_string(), producer.name.to_string()))
-        .collect();
-    let onproducer = {
+    let choices: Rc<[Choice]> = clients.iter().map(|client| Choice::new(client.id(), client.id())).collect();
+    let onselect = {
         let chosen = chosen.clone();
-        Callback::from(move |value: AttrValue| chosen.set(value.parse().unwrap_or(0)))
+        Callback::from(move |value: AttrValue| chosen.set(value.to_string()))
     };
     html! {
         <div class="panel code" role="group" aria-label="Code">
             <div class="panel-head">
                 <h2>{ "Code" }</h2>
-                if producers.len() > 1 {
-                    <Select legend="Producer" quiet=true choices={producers} selected={chosen.to_string()} onselect={onproducer} />
+                if choices.len() > 1 {
+                    <Select legend="Client" quiet=true {choices} selected={client.id()} {onselect} />
                 }
                 if tabs.len() > 1 {
                     <Segments legend="Language" quiet=true choices={tabs} selected={language.map_or("", Language::name)} onselect={onlanguage} />

@@ -1,5 +1,7 @@
 //! The failure search, on the setups in `tests/data/failures` and variations of them.
 
+mod applications;
+mod libraries;
 mod recordings;
 mod remedies;
 mod replay;

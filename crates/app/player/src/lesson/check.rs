@@ -4,8 +4,9 @@ mod text;
 
 use course::own::{MISSPELLED_TOPIC, missing_coordinators};
 use course::{Diagnostic, OwnLesson, Report, Severity, Step};
+use engine::client::libraries::caveat;
 use engine::sorting::Order;
-use engine::{Event, EventKind, InputError, KafkaError, Time};
+use engine::{Command, Event, EventKind, InputError, KafkaError, Time};
 
 use super::figure_text::read_own;
 use super::goal::prove_goal;
@@ -55,6 +56,9 @@ pub fn check_opened(own: &OwnLesson, opening: &Opening) -> Report {
         let is_error = error.cause.code == MISSPELLED_TOPIC && report.title.is_some();
         report.add(if is_error { Severity::Error } else { Severity::Warning }, error);
     }
+    for error in unmodelled_producers(own) {
+        report.add(Severity::Warning, own.locate_in_scenario(error));
+    }
     let acts = opening.lesson.acts.iter().enumerate();
     let mut missing = Vec::new();
     for (number, act) in acts.filter(|(number, act)| *number == 0 || act.later.is_none()) {
@@ -84,6 +88,24 @@ pub fn check_opened(own: &OwnLesson, opening: &Opening) -> Report {
         }
     }
     report
+}
+
+/// A warning for each producer whose delivery is not modelled, unless the file only shows where keys go.
+fn unmodelled_producers(own: &OwnLesson) -> Vec<InputError> {
+    let is_about_keys = own.lesson.acts.iter().all(|act| act.view.as_deref() == Some("keys"));
+    let Some(scenario) = own.scenario.as_ref().filter(|_| !is_about_keys) else { return Vec::new() };
+    let declared = scenario.producers.iter().enumerate().map(|(index, spec)| (format!("producer[{index}]"), spec));
+    let started = scenario.script.iter().enumerate().filter_map(|(index, entry)| match &entry.command {
+        Command::Producer(spec) => Some((format!("script[{index}].command"), spec)),
+        _ => None,
+    });
+    let warnings = declared.chain(started).filter_map(|(path, spec)| {
+        // Figure text has its own warning.
+        let text = caveat(&spec.client).filter(|text| own.warnings.iter().all(|it| it.cause.message != *text))?;
+        let error = InputError::new("lesson.unmodelled_client", text).at(format!("{path}.client"));
+        Some(error.hint("Do not rely on this run for its delivery guarantees."))
+    });
+    warnings.collect()
 }
 
 /// Presses the buttons of one act and skips its questions. Returns the findings of each step, and adds the

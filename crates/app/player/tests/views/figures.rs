@@ -48,6 +48,47 @@ fn both_sides_are_drawn_at_any_width() {
 }
 
 #[test]
+fn three_libraries_are_compared_in_every_view() {
+    const SIDES: &str = "client=java vs kafkajs vs sarama";
+    let mut problems = Vec::new();
+    for view in views::View::ALL.iter().map(|view| view.id()).filter(|id| *id != "keys") {
+        for (producer, group) in [(SIDES, ""), ("", SIDES)] {
+            let story = match view {
+                "transaction" => format!("group A {group}\np begin; send t a,b; commit"),
+                "pipeline" => format!("pipeline A from=t to=out transactions=on {group}\np send t a,b"),
+                _ => format!("group A {group}\np send t a,b"),
+            };
+            let text = format!("{view} until=8s\ntopic t\nproducer p {producer}\n{story}");
+            let run = run(&text, &[]);
+            assert_eq!(run.compiled.warnings, [], "{text}");
+            let mut player = at_once(run.open());
+            assert_eq!([0, 1, 2].map(|side| player.snapshot(side, 0).consumers[0].read_count), [2; 3], "{text}");
+            let width = if group.is_empty() { 638.0 } else { 341.0 };
+            let picture = player.picture(Size::new(width, run.height(&player, width))).unwrap();
+            let (drawn, flaws) = (format!("{:?}", picture.items), check::flaws(&picture, &[]));
+            if !flaws.is_empty() || !["Java", "KafkaJS", "Sarama"].iter().all(|title| drawn.contains(title)) {
+                problems.push(format!("{text}: a title is missing, or {flaws:?}"));
+            }
+        }
+    }
+    assert!(problems.is_empty(), "{problems:#?}");
+}
+
+#[test]
+fn a_library_without_a_row_is_flagged_where_delivery_matters() {
+    let is_flagged = |problems: &[course::Diagnostic]| {
+        problems.iter().any(|it| it.to_string().contains("Only the partitioner of pykafka"))
+    };
+    for (view, fault, expected) in [("topic", "", false), ("topic", "broker-1 crash", true), ("replication", "", true)]
+    {
+        let text = format!("{view} until=3s\nproducer p client=pykafka\np send t a\n{fault}");
+        assert_eq!(is_flagged(&run(&text, &[]).compiled.warnings), expected, "{text}");
+    }
+    let scenario = b"name = 'a'\nproducer = [{ name = 'p', client = 'pykafka' }]";
+    assert!(is_flagged(&player::check_lesson("a.toml", scenario, &|_| unreachable!()).problems));
+}
+
+#[test]
 fn a_chosen_producer_id_is_drawn() {
     let text = "transaction\nproducer p id=4001\np begin; send t a; commit";
     let picture = Still::new(text, None, None).unwrap().picture(800.0, None);

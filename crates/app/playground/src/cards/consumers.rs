@@ -4,9 +4,9 @@ use engine::snapshot::ClientProcess;
 use moves::actions;
 use moves::actions::State;
 use picture::Segment;
-use views::offer_entry;
+use views::{Press, click, offer_entry};
 
-use super::Card;
+use super::{Card, GROUP_LIBRARY, LIBRARIES, LIBRARY};
 use crate::Entity;
 
 pub fn consumer(state: State<'_>, name: &str) -> Option<Card> {
@@ -24,14 +24,29 @@ pub fn consumer(state: State<'_>, name: &str) -> Option<Card> {
     let card =
         Card::new(Entity::Consumer(name.to_owned()), name, detail).with_actions("", actions::consumer(state, name));
     let protocols = membership.map(|membership| protocols(state, &membership.group));
-    Some(card.with("Group's protocol", protocols.unwrap_or_default()))
+    let libraries = membership.map(|membership| libraries(state, &membership.group));
+    Some(
+        card.with("Group's protocol", protocols.unwrap_or_default()).with(GROUP_LIBRARY, libraries.unwrap_or_default()),
+    )
 }
 
 pub fn group(state: State<'_>, name: &str) -> Option<Card> {
     let group = state.snapshot.groups.iter().find(|group| &*group.group == name)?;
     let detail = format!("{}, {}", group.state.name(), units::count(group.members.len(), "member"));
     let card = Card::new(Entity::Group(name.to_owned()), format!("Group {name}"), detail);
-    Some(card.with("Rebalance protocol", protocols(state, name)))
+    Some(card.with("Rebalance protocol", protocols(state, name)).with(LIBRARY, libraries(state, name)))
+}
+
+/// The usual libraries, and the group's own.
+fn libraries(state: State<'_>, group: &str) -> Vec<Segment> {
+    let used = actions::member_libraries(state, group);
+    let Some(first) = used.first().and_then(|id| partitioner::client(id)) else { return Vec::new() };
+    let own = LIBRARIES.iter().all(|(id, _)| *id != first.id).then_some((first.id, first.name));
+    let button = |(id, label): (&str, &str)| {
+        let action = click::run(&actions::library_switch(state, group, id));
+        Segment::new(label, action).named(Press::USE_LIBRARY.with(id, id)).chosen(used.iter().all(|it| it == id))
+    };
+    LIBRARIES.into_iter().chain(own).map(button).collect()
 }
 
 fn protocols(state: State<'_>, group: &str) -> Vec<Segment> {

@@ -8,16 +8,11 @@ use moves::actions;
 use moves::actions::{State, Verb};
 use moves::variation;
 use picture::Segment;
-use player::Player;
 use views::{Press, click};
 
-use super::Card;
+use super::{Card, LIBRARIES, LIBRARY};
 use crate::Entity;
 
-/// The label of the row of libraries.
-pub const LIBRARY: &str = "Library";
-/// The libraries that have a button. Their default partitioners place keys in three different ways.
-const LIBRARIES: [(&str, &str); 3] = [("java", "Java"), ("librdkafka", "librdkafka"), ("sarama", "Sarama")];
 /// What the key field proposes for a producer without keys of its own.
 const SAMPLE_KEY: &str = "alice";
 
@@ -62,13 +57,7 @@ impl Sender {
     }
 }
 
-/// The commands that restart a producer with another library of the catalogue.
-pub fn switch_library(player: &Player, name: &str, library: &str) -> Vec<Command> {
-    let spec = super::starts(player).producer(name, player.timeline(0).moment());
-    spec.map_or_else(Vec::new, |spec| with_library(&spec, library))
-}
-
-fn with_library(spec: &ProducerSpec, library: &str) -> Vec<Command> {
+pub(super) fn with_library(spec: &ProducerSpec, library: &str) -> Vec<Command> {
     let mut spec = spec.clone();
     variation::set_library(&mut spec, library);
     actions::restart_producer(spec)
@@ -77,6 +66,7 @@ fn with_library(spec: &ProducerSpec, library: &str) -> Vec<Command> {
 pub fn card(state: State<'_>, name: &str) -> Option<Card> {
     let producer = state.snapshot.producers.iter().rfind(|producer| &*producer.name == name)?;
     let mut card = Card::new(Entity::Producer(name.to_owned()), name, detail(producer));
+    card.caveat = engine::client::libraries::caveat(&producer.client);
     let is_call = |offer: &actions::Offer| matches!(offer.verb, Verb::Begin | Verb::Commit | Verb::Abort);
     let offers = actions::producer(state, name, None).into_iter().filter(|offer| offer.verb != Verb::Send);
     let (calls, process): (Vec<_>, Vec<_>) = offers.partition(is_call);

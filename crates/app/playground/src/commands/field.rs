@@ -41,6 +41,8 @@ pub enum Names {
     Nodes,
     /// The client catalogue.
     Libraries,
+    /// Those whose consumers are modelled.
+    ConsumerLibraries,
 }
 
 /// How a field is entered and parsed.

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use engine::client::configs::ConfigLibrary;
+use engine::client::libraries::LIBRARIES;
 use engine::snapshot::{BrokerSnapshot, BrokerState, ClientProcess};
 use engine::{Snapshot, pipeline};
 
@@ -65,7 +66,9 @@ impl Prefill {
             _ => return Vec::new(),
         };
         let label = |value: &str| match partitioner::client(value) {
-            Some(client) if field.kind == Kind::Pick(Names::Libraries) => client.name.to_string(),
+            Some(client) if matches!(field.kind, Kind::Pick(Names::Libraries | Names::ConsumerLibraries)) => {
+                client.name.to_string()
+            }
             _ => value.to_string(),
         };
         let none = if matches!(field.kind, Kind::Pick(_)) { "None" } else { "Default" };
@@ -113,6 +116,7 @@ impl Prefill {
                 let brokers = self.brokers.iter().map(|id| format!("broker-{id}"));
                 brokers.chain(["controller".to_string()]).chain(self.names(Names::Clients)).collect()
             }
+            Names::ConsumerLibraries => LIBRARIES.iter().map(|library| library.id.to_string()).collect(),
             Names::Libraries => partitioner::clients().iter().map(|client| client.id.to_string()).collect(),
         }
     }

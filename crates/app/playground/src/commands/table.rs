@@ -163,7 +163,7 @@ entries! { CONSUMERS
     "consumer" "Start a consumer in a group" "new KafkaConsumer()" "Subscribes to topics, which rebalances the group." [
         required("configs.group.id", "Group", Text, "{joined_group}"), required("name", "Name", Text, "{new_consumer}"),
         required("subscribe", "Topics", List, "{topic}"),
-        required("client", "Client library", OneOf(&["java", "librdkafka"]), "java"),
+        required("client", "Client library", Pick(Names::ConsumerLibraries), "java"),
         optional("configs.group.protocol", "Rebalance protocol", OneOf(&["classic", "consumer"]), ""),
         PROCESSING, optional("configs", "Configs", Pairs, "auto.offset.reset=earliest")];
     "consumer" "Start a consumer without a group" "consumer.assign()" "Reads manually assigned topics or partitions." [

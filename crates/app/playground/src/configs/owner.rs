@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use engine::client::configs::ConfigLibrary;
+use engine::client::libraries::Library;
 use engine::scenario::{BrokerSpec, Brokers, Scripted};
 use engine::{Command, Duration, InputError, Scenario, Snapshot, pipeline};
 
@@ -79,9 +79,9 @@ impl Owner {
     }
 
     /// Its configs in the initial state, and the library whose names they have.
-    pub(super) fn initial(&self, scenario: &Scenario) -> Result<(Configs, ConfigLibrary), InputError> {
+    pub(super) fn initial(&self, scenario: &Scenario) -> Result<(Configs, &'static Library), InputError> {
         let scenario = scenario.chosen();
-        let java = |configs: &Configs| (configs.clone(), ConfigLibrary::Java);
+        let java = |configs: &Configs| (configs.clone(), Library::of("java"));
         let found = match self {
             Owner::Brokers => Some(java(&scenario.cluster.configs)),
             Owner::Broker(id) => {
@@ -97,11 +97,11 @@ impl Owner {
             }
             Owner::Producer(name) => {
                 let spec = scenario.producers.iter().find(|spec| spec.name == *name);
-                spec.map(|spec| (spec.configs.clone(), library(Some(&spec.client))))
+                spec.map(|spec| (spec.configs.clone(), Library::of(&spec.client)))
             }
             Owner::Consumer(name) => {
                 let spec = scenario.consumers.iter().find(|spec| spec.name == *name);
-                spec.map(|spec| (spec.configs.clone(), library(spec.client.as_deref())))
+                spec.map(|spec| (spec.configs.clone(), Library::of_consumer(spec.client.as_deref())))
             }
             Owner::ShareConsumer(name) => {
                 scenario.share_consumers.iter().find(|spec| spec.name == *name).map(|spec| java(&spec.configs))
@@ -166,11 +166,6 @@ impl fmt::Display for Owner {
             Owner::ShareConsumer(name) => write!(out, "Share consumer {name}"),
         }
     }
-}
-
-/// Whose config names a client of the catalogue uses.
-pub(super) fn library(client: Option<&str>) -> ConfigLibrary {
-    client.and_then(partitioner::client).map_or(ConfigLibrary::Java, ConfigLibrary::of)
 }
 
 fn broker_list(scenario: &Scenario) -> Vec<BrokerSpec> {

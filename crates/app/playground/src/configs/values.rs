@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use engine::client::configs::{self, ConfigLibrary};
+use engine::client::configs;
+use engine::client::libraries::Library;
 use engine::config_view::{ConfigEntry, ConfigSource, ConfigsOf};
 use engine::scenario::TopicSpec;
 use engine::{InputError, Observer, Scenario, Simulation, Time, Timeline};
@@ -17,7 +18,7 @@ pub(super) type Inherited = Vec<(&'static str, Configs)>;
 pub(super) fn current<O: Observer>(
     timeline: &Timeline<O>,
     owner: &Owner,
-) -> Result<(Configs, ConfigLibrary, Inherited), InputError> {
+) -> Result<(Configs, &'static Library, Inherited), InputError> {
     let scenario = timeline.scenario();
     let owned = |configs: &std::collections::BTreeMap<engine::event::Name, engine::event::Name>| {
         BTreeMap::from_iter(configs.iter().map(|(name, value)| (name.to_string(), value.to_string())))
@@ -41,7 +42,7 @@ pub(super) fn current<O: Observer>(
             return running(timeline, owner).map(|(own, library)| (own, library, Vec::new()));
         }
     };
-    Ok((own, ConfigLibrary::Java, inherited))
+    Ok((own, Library::of("java"), inherited))
 }
 
 /// What the owner inherits in the initial state.

@@ -6,6 +6,7 @@ mod embed;
 mod examples;
 mod goals;
 mod history;
+mod libraries;
 mod pipeline;
 mod recording;
 mod steps;

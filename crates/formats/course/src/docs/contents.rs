@@ -46,6 +46,7 @@ const REFERENCE: &[Page] = &[
     page("figures", "Figures", "Every keyword, option and verb of figure text."),
     page("lessons", "Lesson files", "Steps, text, goals, questions and acts."),
     page("scenarios", "Scenario files", "Brokers, topics, clients and scripted commands."),
+    page("libraries", "Client libraries", "Each library's defaults for delivery, commits and groups."),
     page("clients", "Clients and network faults", "Invalid offsets, pipelines, jitter and packet loss."),
     page("widget", "Widget", "Attributes, methods, events and frames."),
     page("hosts", "Hosts", "MkDocs, mdBook, reveal.js, Docusaurus, React, Jupyter, Moodle and Canvas."),

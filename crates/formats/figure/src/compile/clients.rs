@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use course::Diagnostic;
 use engine::application::{DISABLED_PREFIX, DISABLED_TRANSACTIONAL_ID};
+use engine::client::libraries::{Feature, Library, caveat};
 use engine::pipeline::{OUTPUT_TOPIC, PRODUCER_PREFIX};
 use engine::scenario::{Acknowledging, ConsumerSpec, ProducerSpec, ShareConsumerSpec};
 use engine::{Command, Duration, Scenario};
@@ -30,6 +31,16 @@ fn refresh_often(story: &Story, client: &str, configs: &mut BTreeMap<String, Str
     if let Some(name) = name.filter(|_| story.acts.iter().any(Act::grows) && !configs.contains_key(names[1])) {
         default(configs, name, "1000");
     }
+}
+
+/// Whether a figure shows more than where records go.
+fn shows_delivery(story: &Story) -> bool {
+    let is_fault = |act: &Act| match act.role {
+        Role::Producer => [Verb::Crash, Verb::Freeze, Verb::Isolate, Verb::DropResponse].iter().any(|it| act.is(*it)),
+        Role::Consumer => false,
+        _ => !act.grows(),
+    };
+    !matches!(story.view_id(), "keys" | "producer" | "topic") || story.acts.iter().any(is_fault)
 }
 
 pub fn producer(
@@ -80,11 +91,16 @@ pub fn producer(
             && [name.to_owned(), format!("{DISABLED_PREFIX}{name}")].iter().any(|it| spec.configs.contains_key(it))
     };
     if let Some(setting) = library.filter(|_| is_lacking(TRANSACTIONAL_ID)) {
-        return Err(setting
-            .value_place
-            .problem(format!("Transactions are not simulated for {client}."), "Use java or librdkafka."));
+        let checked = Library::of(client).require(Feature::Transactions);
+        checked.map_err(|text| setting.value_place.problem(text, "Use another client, such as java or librdkafka."))?;
     }
-    for config in options.configs().filter(|it| is_lacking(&it.name) && library.is_none_or(|it| !it.is_varied)) {
+    if let Some((setting, text)) = library.zip(caveat(client)).filter(|_| shows_delivery(story)) {
+        report.warn(setting.value_place.problem(text, "Do not rely on this figure for its delivery guarantees."));
+    }
+    // In a comparison, a config may be meant for another side, but a missing feature changes the result.
+    let is_notable =
+        |name: &str| library.is_none_or(|it| !it.is_varied) || Library::of(client).why_lacking(name).is_some();
+    for config in options.configs().filter(|it| is_lacking(&it.name) && is_notable(&it.name)) {
         report.warn(config.place.problem(
             format!("{} has no effect on a {client} producer.", config.name),
             "Remove it, or choose another client.",

@@ -108,3 +108,11 @@ fn a_group_runs_on_a_small_or_unhealthy_cluster_of_the_same_paste() {
         assert_eq!(owned(&built.at(10_000)), [2]);
     }
 }
+
+#[test]
+fn a_default_client_id_selects_the_library() {
+    for (id, assignor) in [("kafkajs", "roundrobin"), ("kgo", "cooperative-sticky"), ("billing", "range")] {
+        let built = build(&format!("{HEADER}g t 0 2 5 3 {id}-1 /h {id}"));
+        assert_eq!(&*built.at(10_000).groups[0].assignor, assignor, "{id}");
+    }
+}

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use engine::client::libraries::{Assignor, Feature, Library};
 use engine::group::GroupType;
 use engine::scenario::{ConsumerSpec, ShareConsumerSpec};
 use engine::snapshot::{ClientProcess, ConsumerSnapshot};
@@ -106,11 +107,14 @@ fn migrations(spec: &ConsumerSpec) -> Vec<Offer> {
     let offers = ways.into_iter().filter_map(|(verb, protocol, assignors)| {
         let mut changed = spec.clone();
         protocol.ask_for(&mut changed);
-        if !assignors.is_empty() {
+        let has_range = Library::of_consumer(spec.client.as_deref()).has(Feature::Assignor(Assignor::Range));
+        if !assignors.is_empty() && has_range {
             variation::ask_for_assignors(&mut changed, assignors);
         }
-        let is_refused = verb == Verb::RestartBoth && spec.client.as_deref() == Some("librdkafka");
+        let is_refused = verb == Verb::RestartBoth && Library::of_consumer(spec.client.as_deref()).is_librdkafka();
         let reason = is_refused.then_some("librdkafka cannot mix eager and cooperative assignors.");
+        let needed = if verb == Verb::RestartBoth { Protocol::Cooperative } else { protocol };
+        let reason = reason.or(needed.obstacle(spec));
         (changed != *spec).then(|| Offer::one(verb, Command::Consumer(changed)).unless(reason))
     });
     offers.collect()

@@ -1,11 +1,11 @@
-//! Switching a running group to another rebalance protocol.
+//! Switching a running group to another rebalance protocol or client library.
 
 use engine::Command;
 use engine::scenario::ConsumerSpec;
 use engine::snapshot::ConsumerSnapshot;
 
 use crate::actions::{Offer, State, Verb, has_ended, stop_consumer};
-use crate::variation::Protocol;
+use crate::variation::{Protocol, set_consumer_library};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ProtocolSwitch {
@@ -18,6 +18,34 @@ pub struct ProtocolSwitch {
 /// Restarts all members with another protocol. They stop together, because eager and cooperative members that have no
 /// assignor in common cannot be in one group.
 pub fn protocol_switch(state: State<'_>, group: &str) -> ProtocolSwitch {
+    let (stops, specs) = members(state, group);
+    let Some(first) = specs.first().map(Protocol::of_member) else { return ProtocolSwitch::default() };
+    let offer = |protocol: Protocol| {
+        let starts = specs.iter().map(|spec| start_with(spec.clone(), protocol));
+        Offer::new(verb(protocol), stops.iter().cloned().chain(starts).collect())
+            .unless(specs.iter().find_map(|spec| protocol.obstacle(spec)))
+    };
+    let is_shared = specs.iter().all(|spec| Protocol::of_member(spec) == first);
+    ProtocolSwitch { offers: Protocol::ALL.map(offer).into(), current: is_shared.then(|| verb(first)) }
+}
+
+/// The commands that restart every member of a group with another client library.
+pub fn library_switch(state: State<'_>, group: &str, client: &str) -> Vec<Command> {
+    let (mut commands, specs) = members(state, group);
+    for mut spec in specs {
+        set_consumer_library(&mut spec, client);
+        commands.push(Command::Consumer(spec));
+    }
+    commands
+}
+
+/// The client library of each running member.
+pub fn member_libraries(state: State<'_>, group: &str) -> Vec<String> {
+    members(state, group).1.into_iter().map(|spec| spec.client.unwrap_or_else(|| "java".to_owned())).collect()
+}
+
+/// The commands that stop a group's running members, and how each was started.
+fn members(state: State<'_>, group: &str) -> (Vec<Command>, Vec<ConsumerSpec>) {
     let mut stops = Vec::new();
     let mut specs = Vec::new();
     for member in state.snapshot.consumers.iter().filter(|consumer| is_member(consumer, group)) {
@@ -26,13 +54,7 @@ pub fn protocol_switch(state: State<'_>, group: &str) -> ProtocolSwitch {
             specs.push(spec);
         }
     }
-    let Some(first) = specs.first().map(Protocol::of_member) else { return ProtocolSwitch::default() };
-    let offer = |protocol: Protocol| {
-        let starts = specs.iter().map(|spec| start_with(spec.clone(), protocol));
-        Offer::new(verb(protocol), stops.iter().cloned().chain(starts).collect())
-    };
-    let is_shared = specs.iter().all(|spec| Protocol::of_member(spec) == first);
-    ProtocolSwitch { offers: Protocol::ALL.map(offer).into(), current: is_shared.then(|| verb(first)) }
+    (stops, specs)
 }
 
 fn is_member(consumer: &ConsumerSnapshot, group: &str) -> bool {

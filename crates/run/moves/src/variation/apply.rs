@@ -1,11 +1,13 @@
 //! Changes a scenario, including the clients that its script starts.
 
+use engine::client::libraries::{Assignor, Feature};
 use engine::limits::{BROKERS_MAX, CONSUMERS_MAX, PARTITIONS_MAX};
 use engine::scenario::{ProducerSpec, TopicSpec};
 use engine::{InputError, Scenario};
 
 use crate::variation::clients::{self, consumers_mut, producers, producers_mut};
 use crate::variation::configs::{self, SELECTOR, TRANSACTIONAL_ID};
+use crate::variation::consumer_library::{is_named, set_consumer_library};
 use crate::variation::current::{partition_count, racks, topic};
 use crate::variation::{Switch, current, members, transactions};
 
@@ -108,9 +110,14 @@ fn edit_topic(
     Ok(())
 }
 
+/// `name` is that of a producer, or else of a consumer or a group.
 /// A script that redeploys the producer with another library keeps that library.
 fn set_client(scenario: &mut Scenario, name: &str, client: &str) -> Option<()> {
-    let first = producers(scenario).find(|spec| name.is_empty() || spec.name == name)?.clone();
+    let Some(first) = producers(scenario).find(|spec| name.is_empty() || spec.name == name).cloned() else {
+        clients::consumers(scenario).find(|spec| is_named(spec, name))?;
+        consumers_mut(scenario).filter(|spec| is_named(spec, name)).for_each(|spec| set_consumer_library(spec, client));
+        return Some(());
+    };
     for spec in producers_mut(scenario).filter(|spec| spec.name == first.name && spec.client == first.client) {
         configs::set_library(spec, client);
     }
@@ -159,15 +166,19 @@ fn set_switch(scenario: &mut Scenario, name: &str, value: &str) -> Result<(), In
         return Err(nothing(
             name,
             match name {
-                "transactions" => "no Java or librdkafka producer",
+                "transactions" => "no producer that supports transactions",
                 "fetch_from" => "no racks",
                 _ => "no consumer group",
             },
         ));
     }
     match (name, value) {
-        ("assignor", "sticky") if !clients::members(scenario).all(configs::is_java) => {
-            return Err(refused(name, "librdkafka has no eager sticky assignor.").hint("Use cooperative-sticky."));
+        ("assignor", _) => {
+            if let Some(feature) = Assignor::from_name(value).map(Feature::Assignor) {
+                let checked =
+                    clients::members(scenario).try_for_each(|it| configs::consumer_library(it).require(feature));
+                checked.map_err(|text| refused(name, text).hint("Choose another assignor or client library."))?;
+            }
         }
         ("transactions", _) => transactions::set_of_producers(scenario, value == "on"),
         ("fetch_from", "rack") => configs::set(&mut scenario.cluster.configs, SELECTOR, RACK_AWARE),

@@ -8,8 +8,8 @@ use crate::variation::{Protocol, configs};
 /// The assignor that a member prefers.
 pub fn of_member(member: &ConsumerSpec) -> &'static str {
     let is_remote = Protocol::of_member(member) == Protocol::Consumer;
-    let list = member.configs.get(if is_remote { REMOTE } else { STRATEGY });
-    let first = list.and_then(|list| list.split(',').next()).unwrap_or_default().to_ascii_lowercase();
+    let list = configs::of_consumer(member, if is_remote { REMOTE } else { STRATEGY }).unwrap_or_default();
+    let first = list.split(',').next().unwrap_or_default().to_ascii_lowercase();
     match () {
         () if first.contains("cooperative") => "cooperative-sticky",
         () if first.contains("sticky") => "sticky",

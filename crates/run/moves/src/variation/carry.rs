@@ -14,7 +14,7 @@ use crate::variation::calls::{Program, producer_of};
 use crate::variation::clients::{consumer_mut, consumers, has_client, is_member, producers, script};
 use crate::variation::configs::{self, Configs, INSTANCE_ID, TRANSACTIONAL_ID};
 use crate::variation::current::{partition_count, racks, topic};
-use crate::variation::{SWITCHES, current, members, transactions};
+use crate::variation::{SWITCHES, current, members, set_consumer_library, transactions};
 
 /// The commands of a run of `from`, for a run of `to`. Each keeps its time, and comes after everything else at it.
 pub fn carry(from: &Scenario, to: &Scenario, commands: &[TimedCommand]) -> Vec<TimedCommand> {
@@ -36,9 +36,10 @@ pub fn is_written_for(scenario: &Scenario, command: &Command) -> bool {
     match command {
         Command::Producer(spec) => producer_model(scenario, spec)
             .is_some_and(|model| model.client == spec.client && are_alike(&spec.configs, &model.configs)),
-        Command::Consumer(spec) => {
-            consumer_model(scenario, spec).is_some_and(|model| are_alike(&spec.configs, &model.configs))
-        }
+        Command::Consumer(spec) => consumer_model(scenario, spec).is_some_and(|model| {
+            configs::consumer_library(model).id == configs::consumer_library(spec).id
+                && are_alike(&spec.configs, &model.configs)
+        }),
         _ => false,
     }
 }
@@ -163,6 +164,17 @@ impl<'a> Carrier<'a> {
 
     fn consumer(&mut self, spec: &mut ConsumerSpec) {
         let before = spec.configs.clone();
+        let model = consumer_model(self.from, spec);
+        let varied = model.and_then(|old| consumers(self.to).find(|new| new.name == old.name));
+        // The default assignor of another library is not a switch.
+        let library = |spec: &ConsumerSpec| configs::consumer_library(spec).id;
+        if let Some((old, new)) = model.zip(varied).filter(|(old, new)| library(old) != library(new)) {
+            if library(spec) == library(old) {
+                set_consumer_library(spec, library(new));
+                merge(&mut spec.configs, &old.configs, &new.configs);
+            }
+            return;
+        }
         for (name, value) in &self.switched {
             members::set(spec, name, value, racks(self.to).first().copied());
         }

@@ -1,6 +1,7 @@
 //! The three rebalance protocols, and the consumer configs that choose each.
 
 use engine::Scenario;
+use engine::client::libraries::{Assignor, Feature};
 use engine::scenario::ConsumerSpec;
 
 use crate::variation::{Switch, configs};
@@ -47,12 +48,23 @@ impl Protocol {
     /// The protocol that a consumer's configs select.
     pub fn of_member(member: &ConsumerSpec) -> Protocol {
         let config = |name: &str| member.configs.get(name).map_or(String::new(), |value| value.to_lowercase());
-        let strategy = config("partition.assignment.strategy");
+        let strategy = configs::of_consumer(member, STRATEGY).unwrap_or_default().to_lowercase();
         match () {
             () if config("group.protocol") == "consumer" => Protocol::Consumer,
             () if strategy.contains("cooperative") && !strategy.contains(',') => Protocol::Cooperative,
             () => Protocol::Eager,
         }
+    }
+
+    /// Why a consumer cannot use it.
+    pub fn obstacle(self, member: &ConsumerSpec) -> Option<&'static str> {
+        let feature = match self {
+            Protocol::Eager => return None,
+            Protocol::Cooperative => Feature::Assignor(Assignor::CooperativeSticky),
+            Protocol::Consumer => Feature::ConsumerProtocol,
+        };
+        (!configs::consumer_library(member).has(feature))
+            .then_some("The client library does not support this protocol.")
     }
 
     /// Makes a consumer use this protocol, with the assignor and timeouts that it last had there.
@@ -70,8 +82,13 @@ impl Protocol {
         }
         match self {
             Protocol::Eager => {
-                let range = if configs::is_java(member) { "RangeAssignor" } else { "range" };
-                configs::enable_or(&mut member.configs, STRATEGY, range);
+                let library = configs::consumer_library(member);
+                let own = library.assignors.iter().copied().find(|it| *it != Assignor::CooperativeSticky);
+                configs::enable_or(
+                    &mut member.configs,
+                    STRATEGY,
+                    library.assignor_name(own.unwrap_or(Assignor::Range)),
+                );
             }
             Protocol::Cooperative => ask_for_assignors(member, &["cooperative-sticky"]),
             Protocol::Consumer => {
@@ -85,16 +102,8 @@ impl Protocol {
 
 /// Sets a classic member's list of assignors, spelled as its library expects.
 pub fn ask_for_assignors(member: &mut ConsumerSpec, assignors: &[&str]) {
-    let list: Vec<&str> = assignors
-        .iter()
-        .map(|assignor| match *assignor {
-            name if !configs::is_java(member) => name,
-            "range" => "RangeAssignor",
-            "roundrobin" => "RoundRobinAssignor",
-            "sticky" => "StickyAssignor",
-            "cooperative-sticky" => "CooperativeStickyAssignor",
-            class => class,
-        })
-        .collect();
+    let library = configs::consumer_library(member);
+    let list: Vec<&str> =
+        assignors.iter().map(|name| Assignor::from_name(name).map_or(*name, |it| library.assignor_name(it))).collect();
     configs::set(&mut member.configs, STRATEGY, &list.join(","));
 }

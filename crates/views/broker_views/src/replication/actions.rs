@@ -7,10 +7,11 @@ use engine::{Command, Event, EventKind};
 use moves::actions;
 use moves::actions::Verb;
 use moves::variation;
+use moves::variation::acks_of;
 use picture::{Action, Control, ControlKind, Icon, Segment};
 use viewkit::{Menu, Offers, Press, click, switches};
 
-use super::clients::{acks_of, producer_names};
+use super::clients::producer_names;
 use super::model::{Model, Replica};
 use crate::buttons::{self, Choice};
 

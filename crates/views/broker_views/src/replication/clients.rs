@@ -2,6 +2,7 @@
 
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, PositionSnapshot, ProducerSnapshot, ProducerState};
 use engine::{EventKind, KafkaError, Snapshot, Time};
+use moves::variation::acks_of;
 use picture::{ItemId, Tone};
 use units::grouped;
 use viewkit::{Menu, Offers};
@@ -214,12 +215,6 @@ fn writes<'a>(model: &Model<'a>, name: &str) -> Writes<'a> {
         }
     }
     writes
-}
-
-/// The value of `acks`, with `all` for -1.
-pub fn acks_of(producer: &ProducerSnapshot) -> &str {
-    let given = producer.configs.get("acks").or(producer.configs.get("request.required.acks"));
-    given.map(|acks| &**acks).filter(|acks| *acks != "-1").unwrap_or("all")
 }
 
 fn producer(model: &Model<'_>, name: &str, more: usize) -> Card {

@@ -110,7 +110,11 @@ fn header(picture: &mut Picture, model: &Model<'_>, layout: &Layout, room: Area)
     let short = format!("{} of {}", units::grouped(model.used()), units::grouped(model.capacity()));
     let has_size = !model.is_queue() && picture.controls.iter().all(|control| control.id != "memory");
     let sized = if has_size { format!("{}, {}", model.size(), usage(model)) } else { usage(model) };
-    let mut wordings = if model.capacity() > 0 { vec![sized, usage(model), short, String::new()] } else { Vec::new() };
+    let mut wordings = if model.capacity() > 0 {
+        vec![sized, usage(model), short, String::new()]
+    } else {
+        vec![if model.is_queue() { "no limit" } else { "not simulated" }.to_owned(), String::new()]
+    };
     if let Some(codec) = model.producer.configs.get("compression.type").filter(|codec| &***codec != "none") {
         wordings = wordings
             .iter()
@@ -121,7 +125,10 @@ fn header(picture: &mut Picture, model: &Model<'_>, layout: &Layout, room: Area)
     let detail = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, room.width - name.width() - 4.0);
     let detail = text(name.at.offset(name.width() + 4.0, 0.5), detail).size(font_size::SMALL).dim();
     picture.add(Item::new(model.id("header")).with(name).with(detail));
-    let percent = format!("{}%", (model.level.used * 100.0).min(99.0).round());
+    let percent = match model.capacity() {
+        0 => "n/a".to_owned(),
+        _ => format!("{}%", (model.level.used * 100.0).min(99.0).round()),
+    };
     let (word, tone) = if model.is_full() { ("Full", Tone::Warn) } else { (percent.as_str(), Tone::Dim) };
     let pill = marks::pill(Area::around(badge.center(), badge.width, 18.0), word, 12.0, tone, model.is_full());
     picture.add(Item::new(model.id("gauge")).with_all(pill));

@@ -10,7 +10,7 @@ use super::model::{Model, State};
 use super::{pool, thread};
 
 fn library<'a>(model: &Model<'a>) -> &'a str {
-    if &*model.producer.client == "java" { "Java" } else { &model.producer.client }
+    moves::variation::value_label("client", &model.producer.client)
 }
 
 /// What sets a run apart from the others, or the producer's name if there are none.

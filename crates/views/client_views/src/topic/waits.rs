@@ -4,7 +4,7 @@ use engine::event::WarningReason;
 use engine::group::{GroupEvent, GroupType};
 use engine::snapshot::{BrokerSnapshot, BrokerState, ClientProcess, ConsumerSnapshot, ProducerSnapshot};
 use engine::{Command, Event, EventKind, NodeId, Time};
-use moves::actions;
+use moves::{actions, variation};
 use picture::{ItemId, Tone};
 use viewkit::logs::Topic;
 use viewkit::{Countdown, Input};
@@ -13,8 +13,6 @@ use super::card::Status;
 use super::model::Model;
 use super::{locks, producers};
 
-/// The default of `metadata.max.age.ms`, of its librdkafka counterpart, and of `max.poll.interval.ms`.
-const FIVE_MINUTES_MS: u64 = 300_000;
 /// A timeout is near within this many microseconds.
 const NEAR: u64 = 60_000_000;
 
@@ -99,7 +97,7 @@ pub fn command(event: &Event) -> Option<&Command> {
 /// A consumer's config in microseconds; `None` if it is turned off.
 fn interval(model: &Model<'_>, name: &str, config: &str) -> Option<u64> {
     let spec = model.run.starts.consumer(name, model.run.snapshot.moment)?;
-    let millis = spec.configs.get(config).map_or(Some(FIVE_MINUTES_MS), |value| value.trim().parse().ok())?;
+    let millis: u64 = variation::of_consumer(&spec, config)?.trim().parse().ok()?;
     (millis > 0).then(|| millis.saturating_mul(1_000))
 }
 
@@ -132,7 +130,7 @@ fn poll(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Wait> {
     let (run, name) = (model.run, &*consumer.name);
     let membership = consumer.membership.as_ref().filter(|membership| !membership.topics.is_empty())?;
     let back = if consumer.is_paused { u64::MAX } else { membership.busy_until?.0 };
-    let limit = interval(model, name, "max.poll.interval.ms")?;
+    let limit = variation::poll_timeout_ms(&run.starts.consumer(name, run.snapshot.moment)?)?.saturating_mul(1_000);
     let latest = back.min(model.input.now.0.saturating_add(limit));
     let timeout = run.future.iter().take_while(|event| event.moment.time.0 <= latest).find(|event| {
         matches!(&event.kind, EventKind::Warned { client: NodeId::Consumer { name }, .. } if *name == consumer.name)

@@ -40,9 +40,9 @@ fn supported(model: &Model<'_>, member: &Member<'_>) -> Vec<String> {
     if spec.configs.get("group.protocol").is_some_and(|protocol| protocol.eq_ignore_ascii_case("consumer")) {
         return vec![KIP_848.to_owned()];
     }
-    let default = if member.client.is_librdkafka { "range,roundrobin" } else { "range,cooperative-sticky" };
+    let strategy = moves::variation::of_consumer(&spec, "partition.assignment.strategy").unwrap_or_default();
     let mut names: Vec<String> = Vec::new();
-    for entry in spec.configs.get("partition.assignment.strategy").map_or(default, String::as_str).split(',') {
+    for entry in strategy.split(',') {
         let class = entry.trim().rsplit('.').next().unwrap_or(entry);
         let name = CLASSIC_ASSIGNORS.iter().find(|(_, own)| *own == class).map_or(class, |(name, _)| name);
         if names.iter().all(|known| known != name) {

@@ -12,8 +12,6 @@ use super::member::Member;
 use super::model::Model;
 use crate::ownership::Kind;
 
-/// The default of `max.poll.interval.ms` in both clients.
-const POLL_INTERVAL_MILLIS: u64 = 300_000;
 /// A ring stands for at least this long, so that its time is written in seconds.
 const RING_MIN: u64 = 2_000_000;
 /// A shorter wait is over before anyone could skip it.
@@ -73,8 +71,7 @@ fn poll_timeout(model: &Model<'_>, member: &Member<'_>) -> Option<Wait> {
     let since =
         batch.filter(|(_, end)| paused.is_none_or(|paused| paused < *end)).map(|(start, _)| start).or(paused)?;
     let spec = run.starts.consumer(name, run.snapshot.moment)?;
-    let millis = spec.configs.get("max.poll.interval.ms").and_then(|millis| millis.parse().ok());
-    let until = since + Duration::from_millis(millis.unwrap_or(POLL_INTERVAL_MILLIS));
+    let until = since + Duration::from_millis(moves::variation::poll_timeout_ms(&spec)?);
     // With KIP-848, Java notices the timeout at its next heartbeat, and librdkafka only when it polls again.
     let (what, until) = match client.is_classic {
         false if client.is_librdkafka => return None,

@@ -79,7 +79,7 @@ fn describe(diagram: &Diagram<'_>, lane: &Lane) -> (String, String, Tone, Vec<St
             let spec =
                 run.starts.producer(name, run.last.moment).filter(|it| !it.configs.contains_key("transactional.id"));
             let is_idempotent =
-                spec.is_some_and(|it| variation::of_producer(&it, "enable.idempotence") == Some("true"));
+                spec.is_some_and(|it| variation::of_producer(&it, "enable.idempotence").as_deref() == Some("true"));
             let detail = if is_idempotent { "Idempotent" } else { detail };
             (own.clone(), if detail == own { "" } else { detail }.to_owned(), Tone::Accent, client("producer", name))
         }

@@ -1,0 +1,80 @@
+//! Generates the comparison of client libraries from their table.
+//!
+//! `UPDATE=1` writes the page; without it a difference is a failure.
+
+use std::collections::BTreeMap;
+
+use engine::client::libraries::{LIBRARIES, Library, UNLIMITED};
+
+use crate::simplified::comments;
+use crate::sources::{read, root};
+
+const PAGE: &str = "docs/reference/libraries.md";
+const ROWS: &str = "crates/sim/config/src/definitions/libraries/rows.rs";
+/// The page is generated from this heading on.
+const START: &str = "## Producers\n";
+
+#[test]
+fn the_page_of_libraries_matches_the_table() {
+    let written = read(PAGE);
+    let (introduction, _) = written.split_once(START).expect("the page has the heading");
+    let expected = format!("{introduction}{}\n", blocks().join("\n\n"));
+    if written != expected {
+        assert!(std::env::var_os("UPDATE").is_some(), "{PAGE} differs from the table: UPDATE=1 writes it");
+        std::fs::write(root().join(PAGE), expected).expect("docs can be written");
+    }
+}
+
+fn blocks() -> Vec<String> {
+    let yes = |is_so: bool| if is_so { "yes" } else { "no" }.to_owned();
+    let default = |library: &Library, name: &str| library.consumer_default(name).expect("it has the config");
+    let assignors = |library: &Library| Vec::from_iter(library.assignors.iter().map(|it| it.name())).join(", ");
+    let mut blocks = vec![
+        START.trim_end().to_owned(),
+        "A binding of librdkafka has a row in these tables only where it differs from librdkafka.".to_owned(),
+        table("acks | Idempotent", &|it| [it.delivery(&BTreeMap::new()).values()[0].clone(), yes(it.is_idempotent)]),
+        table("Retries | Requests in flight", &|it| [limit(it.retries), in_flight(it)]),
+        "## Consumers".to_owned(),
+        table("Commits | A crash can skip a record", &|it| [it.commit.summary().to_owned(), yes(it.commit.can_skip())]),
+        table("Offset reset | Isolation level", &|it| {
+            [default(it, "auto.offset.reset"), default(it, "isolation.level").replace('_', " ")]
+        }),
+        table("Assignors | Session timeout (ms)", &|it| [assignors(it), default(it, "session.timeout.ms")]),
+        "## Versions and sources".to_owned(),
+    ];
+    blocks.extend(LIBRARIES.iter().map(details));
+    blocks.push("## What is simplified".to_owned());
+    blocks.push(Vec::from_iter(comments(&read(ROWS)).iter().map(|text| format!("- {text}"))).join("\n"));
+    blocks
+}
+
+fn limit(count: u32) -> String {
+    if count == UNLIMITED { "no limit".to_owned() } else { count.to_string() }
+}
+
+fn in_flight(library: &Library) -> String {
+    let count = limit(library.delivery(&BTreeMap::new()).in_flight);
+    if library.mutes_partitions { format!("{count}, one per partition") } else { count }
+}
+
+/// Three columns fit a phone.
+fn table(headings: &str, cells: &dyn Fn(&Library) -> [String; 2]) -> String {
+    let base = Library::of("librdkafka");
+    let listed = LIBRARIES.iter().filter(|it| *it == base || !it.is_librdkafka() || cells(it) != cells(base));
+    let rows = Vec::from_iter(listed.map(|it| format!("| {} | {} |", it.title(), cells(it).join(" | "))));
+    format!("| Library | {headings} |\n|---|---|---|\n{}", rows.join("\n"))
+}
+
+fn details(library: &Library) -> String {
+    let configs = |pairs: &[(&str, &str)]| Vec::from_iter(pairs.iter().map(|it| format!("`{}={}`", it.0, it.1)));
+    let lists = [
+        ("Client id", vec![format!("`{}`", library.id)]),
+        ("Source", vec![library.source.to_owned()]),
+        ("Producer", configs(library.producer_defaults)),
+        ("Consumer", configs(library.consumer_defaults)),
+        ("Lacks", library.lacks.iter().map(|feature| feature.name().to_owned()).collect()),
+    ];
+    let lines =
+        lists.iter().filter(|it| !it.1.is_empty()).map(|(what, items)| format!("- {what}: {}", items.join(", ")));
+    format!("### {}\n\n{}", library.title(), Vec::from_iter(lines).join("\n"))
+}
