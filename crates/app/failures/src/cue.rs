@@ -19,6 +19,8 @@ pub enum Cue {
     Processed,
     /// A request that commits offsets or a transaction has left.
     Committing,
+    /// The same, from a consumer that is processing a record.
+    CommittingDuringWork,
     /// The response to one has left.
     Committed,
     /// A leader or an ISR has changed.
@@ -64,6 +66,9 @@ pub fn sight(run: &Run, seen: &mut Vec<Sighting>) {
                     _ => continue,
                 };
                 if let Some((client, _)) = ends(message) {
+                    if cue == Cue::Committing && message.api == Api::OffsetCommit && run.audit.is_processing(client) {
+                        add(Cue::CommittingDuringWork, Some(client), None, Some(message));
+                    }
                     add(cue, Some(client), message.batches.first().map(|it| &it.partition), Some(message));
                 }
             }

@@ -183,6 +183,7 @@ fn phrase(cue: Cue) -> &'static str {
         Cue::Polled => " before it has processed the records of a poll",
         Cue::Processed => " just after processing a record",
         Cue::Committing | Cue::Committed => " during a commit",
+        Cue::CommittingDuringWork => " after sending a commit, with a record still unprocessed",
         Cue::Failover => "",
     }
 }

@@ -15,10 +15,11 @@ const MEMBERS_MAX: usize = 3;
 /// Groups in a chain of pipelines.
 const STAGES_MAX: usize = 2;
 /// Two topics or clients are alike if they agree on the configs whose names contain these.
-const DECISIVE: [&str; 14] = [
+const DECISIVE: [&str; 15] = [
     "acks",
     "idempotence",
     "retries",
+    "resend",
     "in.flight",
     "insync",
     "unclean",

@@ -4,6 +4,7 @@
 //! `plans` on those as `trial`s, which aim each `fault` at what the run does. The audit is the only judge.
 
 mod aim;
+mod commit_timer;
 mod configs;
 mod cue;
 mod describe;

@@ -1,5 +1,6 @@
 //! Which faults to try: first a list that covers each weak point once, then random combinations.
 
+use engine::application::RESEND;
 use engine::event::Name;
 use engine::rng::Stream;
 use engine::scenario::Brokers;
@@ -11,6 +12,7 @@ use crate::aim::Action::{
 };
 use crate::aim::Aim;
 use crate::aim::Role::{Coordinator, Follower, Leader};
+use crate::commit_timer;
 use crate::cue::Cue::{self, Acknowledged, Appended, Committed, Committing, Failover, Polled, Processed, Sent};
 use crate::timing::{SEND_INTERVAL, Timing, has_transactions};
 
@@ -50,6 +52,8 @@ impl Plans {
         for aims in weak_points(timing).into_iter().rev() {
             listed.extend(topics.iter().map(|topic| Plan { topic: topic.clone(), aims: aims.clone() }));
         }
+        listed
+            .extend(of_applications(scenario, timing).into_iter().map(|aims| Plan { topic: topics[0].clone(), aims }));
         Plans { listed, random, timing, topics, cues, has_racks }
     }
 
@@ -88,6 +92,20 @@ impl Plans {
 
 fn pick<T: Clone>(random: &mut Stream, choices: &[T]) -> T {
     choices[random.below(choices.len() as u64) as usize].clone()
+}
+
+/// The weak points that only some applications have.
+fn of_applications(scenario: &Scenario, timing: Timing) -> Vec<Vec<Aim>> {
+    let on = |cue, action: Action, lasts| Aim { wait: NONE, cue: Some(cue), action, lasts };
+    let mut plans = Vec::new();
+    if scenario.producers.iter().any(|it| it.configs.contains_key(RESEND) && it.configs.contains_key("retries")) {
+        // The record is written, and expires before the producer can retry it.
+        plans.push(vec![on(Sent, DropResponse, NONE), on(Appended, Freeze, timing.delivery)]);
+    }
+    if scenario.consumers.iter().any(commit_timer::runs_during_work) {
+        plans.push(vec![on(Cue::CommittingDuringWork, Crash, BRIEF)]);
+    }
+    plans
 }
 
 /// The shortest and plainest first, because the first finding of a length is kept.
