@@ -22,7 +22,7 @@ use super::membership::{Identity, MemberContext};
 use super::network_client::NetworkClient;
 use super::plan::ConsumerPlan;
 use super::subscriptions::SubscriptionState;
-use super::thread::emit;
+use super::thread::{ApplicationThread, emit};
 use crate::connections::RETRY;
 use crate::consumer_call::{Membership as Operation, Topics};
 use crate::consumer_protocol::{Member, Step};
@@ -80,9 +80,12 @@ impl BackgroundThread {
         self.sent.filter(|(.., deadline)| *deadline <= now).map(|(_, broker, _)| broker)
     }
 
-    /// Drops the queued callbacks.
-    pub fn forget_callbacks(&mut self) {
+    /// Java's `close` drops the queued callbacks. librdkafka's runs them, but nothing follows from them.
+    pub fn begin_close(&mut self, thread: &mut ApplicationThread) {
         self.requested.clear();
+        if !self.plan.is_librdkafka() {
+            thread.callbacks.clear();
+        }
     }
 
     /// When the thread must run next.
@@ -97,7 +100,7 @@ impl BackgroundThread {
     pub fn wake(&mut self, context: &mut MemberContext, outbox: &mut Outbox) {
         let now = outbox.now();
 
-        // librdkafka keeps sending heartbeats even if the application does not poll.
+        // librdkafka has its own check of the poll interval.
         if !context.thread.is_in_poll(now) && !self.plan.is_librdkafka() {
             let polled = context.thread.polled;
             self.member.poll_ended(polled);
@@ -109,9 +112,15 @@ impl BackgroundThread {
         self.take_steps(context, outbox);
     }
 
+    /// librdkafka finds `max.poll.interval.ms` exceeded.
+    pub fn poll_timed_out(&mut self, context: &mut MemberContext, outbox: &mut Outbox) {
+        self.member.poll_timed_out();
+        self.take_steps(context, outbox);
+    }
+
     /// Handles a librdkafka poll that comes after `max.poll.interval.ms`.
     pub fn polled_late(&mut self, context: &mut MemberContext, outbox: &mut Outbox) {
-        self.member.polled_late(outbox.now());
+        self.member.polled_late();
         self.take_steps(context, outbox);
     }
 
@@ -334,9 +343,16 @@ impl BackgroundThread {
             self.member.unsubscribe();
             return self.take_steps(context, outbox);
         }
+        if self.plan.is_librdkafka() {
+            let granted = context.thread.granted(context.subscriptions);
+            if context.subscriptions.is_auto_assigned() && !granted.is_empty() && !self.member.has_poll_timed_out() {
+                context.thread.call_back(Callback::Revoked, granted);
+            }
+            return;
+        }
         // An assignment that still waited for `poll` never reached the application, so it is not revoked.
         if context.subscriptions.subscription.is_some() && !context.subscriptions.partitions.is_empty() {
-            let is_member = self.member.generation() > 0 && !context.thread.library.is_late;
+            let is_member = self.member.generation() > 0;
             self.requested.push_back(Requested::Close);
             context
                 .thread

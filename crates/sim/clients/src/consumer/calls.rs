@@ -117,6 +117,9 @@ impl Consumer {
         if self.plan.settings.member.group.is_none() {
             return Err(no_group_id());
         }
+        if offsets.is_none() && self.thread.library.is_lost && !self.subscriptions.partitions.is_empty() {
+            return Err(librdkafka::assignment_lost());
+        }
         let offsets = offsets.unwrap_or_else(|| self.coordinator.consumed(&self.subscriptions));
         if self.thread.library.has_failed {
             return Err(librdkafka::failed());

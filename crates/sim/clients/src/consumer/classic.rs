@@ -2,7 +2,7 @@
 //!
 //! Follows `AbstractCoordinator` and `ConsumerCoordinator` of Kafka 4.3.1. `joining.rs` is what `poll` does,
 //! `responses.rs` handles the coordinator's responses, `assigning.rs` is the leader's part, and `heartbeat.rs` is the
-//! heartbeat thread.
+//! heartbeat thread. librdkafka makes the same requests from `main_thread.rs`.
 //!
 //! A group can seem to ignore the deletion of a topic. Its leader is then retrying the automatic commit that comes
 //! before a join, for up to `max.poll.interval.ms`.
@@ -11,6 +11,7 @@ mod assigning;
 mod heartbeat;
 mod join_interval;
 mod joining;
+mod main_thread;
 mod responses;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -28,6 +29,7 @@ use runtime::outbox::Outbox;
 
 use self::heartbeat::Heartbeats;
 use self::join_interval::JoinInterval;
+use self::main_thread::Rebalance;
 use super::coordinator::commits::Failure;
 use super::coordinator::{ConsumerCoordinator, GroupMember};
 use super::membership::Identity;
@@ -66,6 +68,7 @@ pub(crate) struct Classic {
     /// The end of the backoff after a failed join.
     not_before: Time,
     join_interval: JoinInterval,
+    rebalance: Rebalance,
     /// The time of the last failed join, and the number of failures in quick succession.
     failed_joins: (Time, u32),
     heartbeats: Heartbeats,
@@ -170,6 +173,7 @@ impl Classic {
             completing: None,
             not_before: Time::ZERO,
             join_interval: JoinInterval::new(plan, is_cooperative),
+            rebalance: Rebalance::default(),
             heartbeats: Heartbeats::default(),
             is_leader: false,
             group_topics: BTreeSet::new(),
@@ -218,6 +222,7 @@ impl Classic {
             State::Unjoined => self.lost.unwrap_or(ClientMemberState::Joining),
             State::Preparing => ClientMemberState::Joining,
             State::Completing => ClientMemberState::CompletingRebalance,
+            State::Stable if self.rebalance.is_preparing() => ClientMemberState::PreparingRebalance,
             State::Stable => ClientMemberState::Stable,
         }
     }
@@ -288,19 +293,11 @@ impl Classic {
     /// `onLeavePrepare`: queues the callback that revokes all partitions.
     pub fn prepare_leave(&mut self, subscriptions: &SubscriptionState, thread: &mut ApplicationThread) {
         let owned = subscriptions.owned();
-        let is_idle = owned.is_empty() && self.plan.is_librdkafka() && self.state == State::Stable;
-        if is_idle && self.is_cooperative && thread.is_closing() {
-            // librdkafka leaves after it revokes its partitions. With none, it sends nothing and its session expires.
-            self.state = State::Unjoined;
-            return;
-        }
-        // An eager librdkafka member gets the callback even for an empty assignment.
-        let is_called = !owned.is_empty() || (is_idle && !self.is_cooperative);
-        if !subscriptions.is_auto_assigned() || !is_called {
+        if !subscriptions.is_auto_assigned() || owned.is_empty() {
             return;
         }
         let is_rebalancing = matches!(self.state, State::Preparing | State::Completing);
-        let is_lost = self.has_lost_all() || (is_rebalancing && self.library == Library::Java);
+        let is_lost = self.has_lost_all() || is_rebalancing;
         let callback = if is_lost { Callback::Lost } else { Callback::Revoked };
         thread.call_back(callback, owned);
     }
@@ -387,9 +384,11 @@ impl GroupMember for Classic {
         self.waits_for_join() && self.library == Library::Librdkafka
     }
 
-    /// The session timeout starts again (`Heartbeat.resetSessionTimeout`).
+    /// Java's session timeout starts again (`Heartbeat.resetSessionTimeout`).
     fn coordinator_found(&mut self, now: Time) {
-        self.heartbeat_received(now);
+        if self.library == Library::Java {
+            self.heartbeat_received(now);
+        }
     }
 
     fn coordinator_lost(&mut self, broker: u32, now: Time) {

@@ -1,22 +1,25 @@
 //! Where librdkafka's consumer differs from Java's.
 //!
-//! Follows librdkafka 2.16.0 with its Python binding. It uses the same state machines and requests, but its main thread
-//! drives them instead of `poll`: that thread joins, syncs and sends heartbeats, and only callbacks wait for a `poll`.
-//! The binding calls `assign` or `unassign` once a callback has returned. Errors are messages that `poll` returns.
+//! Follows librdkafka 2.16.0 with its Python binding. It makes the same requests, but its main thread
+//! sends them instead of `poll`: that thread joins, syncs and sends heartbeats, and only callbacks wait for a `poll`.
+//! The binding calls `assign` or `unassign` once a callback has returned. Errors are messages that `poll` returns,
+//! and they share one queue with the callbacks.
+
+use std::collections::VecDeque;
 
 use protocol::error::KafkaError;
-use protocol::group::GroupEvent;
-use protocol::ids::Name;
+use protocol::group::{Callback, GroupEvent};
+use protocol::ids::{Name, TopicPartition};
 use protocol::message::JoinGroupResponse;
+use protocol::sorting;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 
 use super::classic::Classic;
 use super::coordinator::commits::Failure;
 use super::coordinator::{ConsumerCoordinator, GroupMember};
-use super::membership::MemberContext;
 use super::subscriptions::SubscriptionState;
-use super::thread::{ApplicationThread, emit};
+use super::thread::{ApplicationThread, Frame, emit};
 use crate::librdkafka::errors;
 
 /// How often the main thread checks the poll interval.
@@ -30,8 +33,12 @@ pub(super) const OF_CONSUMER: &str = "ConsumerGroupHeartbeat fatal error";
 /// The state of librdkafka's main thread.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct MainThread {
-    /// When the poll interval checks started.
-    checks_from: Option<Time>,
+    /// For each queued callback, how many errors are ahead of it.
+    pub errors_ahead: VecDeque<usize>,
+    /// Its partitions are lost, and the callback for them has not returned yet.
+    pub is_lost: bool,
+    /// When the poll interval checks started. Each `assign` restarts them, and a poll timeout stops them.
+    pub checks_from: Option<Time>,
     /// `max.poll.interval.ms` is exceeded, and the application has not polled since.
     pub is_late: bool,
     /// It has had a fatal error.
@@ -60,6 +67,11 @@ pub(super) fn failed() -> KafkaError {
     errors::plain("_FATAL")
 }
 
+/// What `commit()` without offsets raises until lost partitions are unassigned.
+pub(super) fn assignment_lost() -> KafkaError {
+    errors::plain("_ASSIGNMENT_LOST")
+}
+
 /// A call took too long.
 pub(super) fn timed_out() -> KafkaError {
     errors::plain("_TIMED_OUT")
@@ -84,7 +96,40 @@ impl ConsumerCoordinator {
 }
 
 impl ApplicationThread {
-    fn join_refused(&mut self, error: &KafkaError) {
+    /// Whether `poll` has to return an error before it runs another callback.
+    pub fn is_error_next(&self) -> bool {
+        self.library.errors_ahead.front().is_some_and(|errors| *errors > 0)
+    }
+
+    /// Takes the next error, unless a callback is ahead of it.
+    pub fn next_error(&mut self) -> Option<KafkaError> {
+        if self.has_callbacks() && !self.is_error_next() {
+            return None;
+        }
+        self.library.errors_ahead.iter_mut().for_each(|errors| *errors -= 1);
+        self.failures.pop_front()
+    }
+
+    /// What the member will own once its running and queued callbacks have returned.
+    pub fn granted(&self, subscriptions: &SubscriptionState) -> Vec<TopicPartition> {
+        let mut granted = sorting::set(subscriptions.owned());
+        let running = self.frames.iter().filter_map(|frame| match frame {
+            Frame::Callback(running) => Some((running.callback, &running.partitions)),
+            _ => None,
+        });
+        for (callback, partitions) in running.chain(self.callbacks.iter().map(|queued| (queued.0, &queued.1))) {
+            for partition in partitions {
+                match callback {
+                    Callback::Assigned => granted.insert(partition.clone()),
+                    Callback::Revoked | Callback::Lost => granted.remove(partition),
+                };
+            }
+        }
+        granted.into_iter().collect()
+    }
+
+    /// Reports a join that failed for good.
+    pub fn join_refused(&mut self, error: &KafkaError) {
         if error.error == "FENCED_INSTANCE_ID" {
             return self.library_failed(error, OF_CLASSIC);
         }
@@ -97,16 +142,18 @@ impl ApplicationThread {
     pub fn library_failed(&mut self, error: &KafkaError, reason: &str) {
         let text = errors::of_broker(error).message;
         let error = errors::with_message("_FATAL", format!("Fatal error: {text}: {reason}: {text}"));
-        self.library.has_failed = true;
-        self.failures.push_back(error);
+        if !std::mem::replace(&mut self.library.has_failed, true) {
+            self.failures.push_back(error);
+        }
     }
 
     /// The time of the first check that finds `max.poll.interval.ms` exceeded.
     pub fn poll_limit_due(&self, now: Time, subscriptions: &SubscriptionState) -> Option<Time> {
-        let own = &self.library;
-        let is_watched = subscriptions.is_auto_assigned() && !own.is_late && !own.has_failed && !self.is_leaving();
-        let is_polling = self.is_in_poll(now) || self.is_called_back();
-        let from = own.checks_from.filter(|_| is_watched && !is_polling)?;
+        let from = self.library.checks_from?;
+        // Callbacks run inside `poll`, so only one that is still queued counts against the interval.
+        if self.is_polling || self.is_in_poll(now) || self.is_leaving() || !subscriptions.is_auto_assigned() {
+            return None;
+        }
         let checks = self.poll_limit().0.saturating_sub(from.0) / CHECKS.0 + 1;
         Some(from + Duration(checks * CHECKS.0))
     }
@@ -118,45 +165,17 @@ impl ApplicationThread {
 
     /// The main thread checks whether the application polls. If it does not, the error is queued and its text returned.
     pub fn check_poll_interval(&mut self, now: Time, subscriptions: &SubscriptionState) -> Option<String> {
-        if !self.plan.is_librdkafka() || !subscriptions.is_auto_assigned() {
-            return None;
-        }
-        self.library.checks_from.get_or_insert(now);
         self.poll_limit_due(now, subscriptions).filter(|due| *due <= now)?;
         let limit = self.plan.settings.member.poll_interval_max.millis();
         let exceeded = now.since(self.poll_limit()).millis();
         let text = format!("Application maximum poll interval ({limit}ms) exceeded by {exceeded}ms");
-        self.library.is_late = true;
+        (self.library.is_late, self.library.checks_from) = (true, None);
         self.failures.push_back(errors::with_message("_MAX_POLL_EXCEEDED", text.as_str()));
         Some(text)
     }
 }
 
 impl Classic {
-    /// One iteration of the main thread. The member joins as soon as it needs to and no callback is pending.
-    pub fn run_main_thread(&mut self, context: &mut MemberContext, outbox: &mut Outbox) {
-        let is_away =
-            context.thread.library.has_failed || context.thread.is_leaving() || context.thread.is_called_back();
-        if !self.plan.is_librdkafka() || !context.subscriptions.is_auto_assigned() || is_away {
-            return;
-        }
-        if let Err(error) = self.join_if_needed(context, outbox) {
-            context.thread.join_refused(&error);
-        }
-    }
-
-    /// Whether JoinGroup must wait: for the commit of revoked partitions, for the application to poll, or for a topic
-    /// to exist.
-    pub fn may_not_join(
-        &self,
-        subscriptions: &SubscriptionState,
-        coordinator: &ConsumerCoordinator,
-        thread: &ApplicationThread,
-    ) -> bool {
-        let waits = thread.library.is_late || coordinator.commits.has_auto() || subscriptions.topics.is_empty();
-        self.plan.is_librdkafka() && waits
-    }
-
     /// Emits an event for a JoinGroup response.
     pub fn emit_join(&self, response: &JoinGroupResponse, outbox: &mut Outbox) {
         if !self.plan.is_librdkafka() {

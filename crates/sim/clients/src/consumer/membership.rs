@@ -10,7 +10,7 @@
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
-use protocol::group::{ClientMemberState, GroupType};
+use protocol::group::{Callback, ClientMemberState, GroupType};
 use protocol::ids::Name;
 use protocol::message::Payload;
 use protocol::time::Time;
@@ -89,14 +89,11 @@ impl Membership {
         }
     }
 
-    /// `close` begins. It stops the heartbeat thread, or drops the callbacks that the next `poll` would have run.
+    /// `close` begins. It stops the heartbeat thread, or ends the reconciliation.
     pub fn begin_close(&mut self, thread: &mut ApplicationThread) {
         match self {
             Membership::Classic(classic) => classic.stop_heartbeats(),
-            Membership::Consumer(background) => {
-                background.forget_callbacks();
-                thread.callbacks.clear();
-            }
+            Membership::Consumer(background) => background.begin_close(thread),
             Membership::None => {}
         }
     }
@@ -224,7 +221,7 @@ impl Consumer {
     }
 
     /// Continues after a rebalance callback has returned.
-    pub(super) fn called_back(&mut self, outbox: &mut Outbox) {
+    pub(super) fn called_back(&mut self, callback: Callback, outbox: &mut Outbox) {
         let is_librdkafka = self.plan.is_librdkafka();
         // The classic protocol resumes in `poll` once all callbacks have returned.
         let (membership, mut context) = self.membership_with_context();
@@ -235,7 +232,10 @@ impl Consumer {
                     self.wake_membership(outbox);
                 }
             }
-            Membership::Classic(classic) if is_librdkafka => classic.run_main_thread(&mut context, outbox),
+            Membership::Classic(classic) if is_librdkafka => {
+                classic.callback_returned(callback);
+                classic.run_main_thread(&mut context, outbox);
+            }
             _ => {}
         }
     }
@@ -254,6 +254,9 @@ impl Consumer {
     pub(super) fn prepare_leave(&mut self, is_close: bool, outbox: &mut Outbox) {
         let (membership, mut context) = self.membership_with_context();
         match membership {
+            Membership::Classic(classic) if classic.plan.is_librdkafka() => {
+                classic.revoke_before_leave(&mut context, outbox)
+            }
             Membership::Classic(classic) => classic.prepare_leave(context.subscriptions, context.thread),
             Membership::Consumer(background) => background.prepare_leave(is_close, &mut context, outbox),
             Membership::None => {}
@@ -267,6 +270,9 @@ impl Consumer {
             Membership::Classic(classic) => {
                 let reason =
                     if is_close { "the consumer is being closed" } else { "the consumer unsubscribed from all topics" };
+                if classic.plan.is_librdkafka() {
+                    return classic.leave_group(reason, &mut context, outbox);
+                }
                 classic.leave(operation, reason, context.client, context.coordinator, context.thread, outbox);
             }
             Membership::Consumer(background) => {
@@ -283,6 +289,11 @@ impl Consumer {
     pub(super) fn commit_failed(&mut self, error: &KafkaError, identity: &Identity, outbox: &mut Outbox) -> Failure {
         match &mut self.membership {
             _ if self.plan.is_librdkafka() => {
+                if error.error == "FENCED_INSTANCE_ID" {
+                    self.thread.library_failed(error, "OffsetCommit failed");
+                } else if let (Membership::Classic(classic), mut context) = self.membership_with_context() {
+                    classic.commit_refused(error, &mut context, outbox);
+                }
                 self.coordinator.library_commit_failed(error, &mut self.membership, outbox)
             }
             Membership::Classic(classic) => {

@@ -31,6 +31,8 @@ pub(crate) struct NetworkClient {
     pub image: Rc<ClusterImage>,
     /// The number of Metadata responses so far.
     pub metadata_version: u64,
+    /// How many of them were librdkafka's periodic refreshes.
+    pub periodic_refreshes: u64,
     /// The random source for backoffs.
     pub jitter: Stream,
     /// Responses that wait until a thread polls the network.
@@ -49,6 +51,7 @@ impl NetworkClient {
             metadata,
             image: Rc::default(),
             metadata_version: 0,
+            periodic_refreshes: 0,
             jitter: Stream::new(plan.seed, "backoff", &plan.name),
             inbox: VecDeque::new(),
         }
@@ -98,7 +101,32 @@ impl NetworkClient {
     pub fn refresh_metadata(&mut self, creates: impl FnOnce() -> Vec<Name>, outbox: &mut Outbox) {
         let Some((_, reason)) = self.metadata.due().filter(|(at, _)| *at <= outbox.now()) else { return };
         let Some(broker) = self.connections.choose(outbox.now()) else { return };
-        let payload = Payload::Metadata { creates: creates(), sender: Target::Consumer(self.number) };
+        self.send_metadata(broker, reason, creates(), outbox);
+    }
+
+    /// Requests metadata from this broker without a backoff, unless a request is in flight.
+    pub fn request_metadata_from(&mut self, broker: Option<u32>, outbox: &mut Outbox) {
+        match broker {
+            _ if self.metadata.pending().is_some() => {}
+            Some(broker) => self.send_metadata(broker, RefreshReason::FirstUse, Vec::new(), outbox),
+            None => self.metadata.request(RefreshReason::FirstUse),
+        }
+    }
+
+    /// Applies a Metadata response. librdkafka's periodic refresh has a timer that other requests do not restart.
+    pub fn update_metadata(&mut self, request: u64, image: &ClusterImage, now: Time) -> Option<(u32, RefreshReason)> {
+        let timer = self.metadata.due_by_age.filter(|_| self.plan.is_librdkafka());
+        let updated = self.metadata.update(request, image, now)?;
+        match timer {
+            Some(due) if due > now => self.metadata.due_by_age = timer,
+            Some(_) => self.periodic_refreshes += 1,
+            None => {}
+        }
+        Some(updated)
+    }
+
+    fn send_metadata(&mut self, broker: u32, reason: RefreshReason, creates: Vec<Name>, outbox: &mut Outbox) {
+        let payload = Payload::Metadata { creates, sender: Target::Consumer(self.number) };
         let id = self.send(Api::Metadata, broker, payload, true, outbox);
         self.metadata.sent(id, reason, broker, outbox.now(), REQUEST_TIMEOUT);
     }

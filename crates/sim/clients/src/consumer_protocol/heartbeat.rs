@@ -137,25 +137,16 @@ impl Member {
         }
     }
 
-    /// Handles a librdkafka poll after `max.poll.interval.ms`. Only now does the member leave, lose its partitions and
-    /// rejoin.
-    pub fn polled_late(&mut self, now: Time) {
-        if self.is_outside() || self.is_leaving {
-            return;
-        }
-        self.send_leave(true);
-        self.timing.has_left_late = false;
+    /// Sends a heartbeat whose response is ignored. The next one includes every field.
+    pub(super) fn send_unawaited_heartbeat(&mut self) {
         let heartbeat = self.heartbeat();
         self.steps.push(Step::Heartbeat(Box::new(heartbeat)));
         self.timing.reset();
-        self.timing.due = now;
         self.sent = Sent::default();
-        self.enter(ClientMemberState::Stale);
-        self.lose(Purpose::LostByDelay);
     }
 
     fn is_silent(&self) -> bool {
-        self.is_outside()
+        self.is_outside() || self.dropping_out.is_some()
     }
 
     /// When [`Member::background`] must run next.

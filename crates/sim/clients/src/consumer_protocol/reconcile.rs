@@ -131,5 +131,6 @@ impl Member {
         self.reconciling = None;
         self.steps.push(Step::RestartAutoCommit);
         self.enter(ClientMemberState::Acknowledging);
+        self.lose_after_callbacks();
     }
 }

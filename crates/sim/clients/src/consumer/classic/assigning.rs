@@ -32,6 +32,12 @@ impl Classic {
         let Join::Leading(joined) = &self.join else { return true };
         let joined = Rc::clone(joined);
         let topics = sorting::set(joined.members.iter().flat_map(|member| member.subscription.topics.iter().cloned()));
+        if self.plan.is_librdkafka() && self.awaited_version.is_none() {
+            // librdkafka's leader always asks the coordinator for fresh metadata.
+            self.awaited_version = Some(client.metadata_version);
+            topics.iter().for_each(|topic| client.metadata.want_known(topic, outbox.now()));
+            client.request_metadata_from(coordinator.broker(), outbox);
+        }
         if !self.knows_topics(&topics, client, subscriptions, outbox) {
             return false;
         }
@@ -39,11 +45,13 @@ impl Classic {
         self.is_leader = true;
         self.awaited_version = None;
         self.group_topics = topics;
-        if is_fresh {
+        if is_fresh && !self.plan.is_librdkafka() {
             // Include the topics that only other members subscribe to.
             self.metadata_snapshot = self.watched_topics(client, subscriptions);
         }
-        self.check_metadata(client, subscriptions);
+        if !self.plan.is_librdkafka() {
+            self.check_metadata(client, subscriptions);
+        }
         let assigned = if joined.skip_assignment { Ok(Vec::new()) } else { self.assign(&joined, client) };
         match assigned {
             Ok(assignments) => {
@@ -76,7 +84,7 @@ impl Classic {
         let is_new = strange.iter().any(|topic| !subscriptions.topics.contains(*topic));
         if is_new && self.awaited_version.is_none() {
             self.awaited_version = Some(version);
-            self.awaits_stale_metadata = metadata.pending().is_some() && !self.plan.is_librdkafka();
+            self.awaits_stale_metadata = metadata.pending().is_some();
         }
         if is_new && self.awaits_stale_metadata && !has_response {
             return false;
@@ -144,7 +152,11 @@ impl Classic {
     pub(super) fn watched_topics(&self, client: &NetworkClient, subscriptions: &SubscriptionState) -> Snapshot {
         let has_rack = self.plan.settings.rack.is_some();
         let racks = |topic: &Name| -> Vec<BTreeSet<Name>> {
-            let count = client.partition_count(topic).unwrap_or(0);
+            // librdkafka finds its topics in the last response, even one that it has only just subscribed to.
+            let count = match self.plan.is_librdkafka() {
+                false => client.partition_count(topic).unwrap_or(0),
+                true => client.image.topics.get(topic).map_or(0, |topic| topic.partitions.len() as u32),
+            };
             (0..count)
                 .map(|partition| match has_rack {
                     true => sorting::set(client.replica_racks(topic, partition)),

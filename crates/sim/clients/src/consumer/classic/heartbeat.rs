@@ -16,7 +16,6 @@ use runtime::outbox::Outbox;
 
 use super::{Classic, Join, Preparing, Sent, State};
 use crate::consumer::coordinator::ConsumerCoordinator;
-use crate::consumer::librdkafka;
 use crate::consumer::membership::MemberContext;
 use crate::consumer::network_client::NetworkClient;
 use crate::consumer::subscriptions::SubscriptionState;
@@ -41,7 +40,7 @@ pub(super) struct Heartbeats {
     /// When the next heartbeat is due.
     pub next: Time,
     /// When the session ends at the client.
-    session_ends: Time,
+    pub session_ends: Time,
     /// Heartbeats in flight, by request.
     pub sent: BTreeMap<u64, Sent>,
 }
@@ -49,7 +48,9 @@ pub(super) struct Heartbeats {
 impl Classic {
     /// One pass through the thread's loop.
     pub fn wake(&mut self, context: &mut MemberContext, outbox: &mut Outbox) {
-        self.run_main_thread(context, outbox);
+        if self.plan.is_librdkafka() {
+            return self.run_main_thread(context, outbox);
+        }
         let now = outbox.now();
         if !self.heartbeats.is_alive || !self.heartbeats.is_enabled {
             return;
@@ -60,24 +61,22 @@ impl Classic {
         }
         if context.coordinator.broker().is_none() {
             context.coordinator.ensure_ready(context.client, self, outbox);
-        } else if self.heartbeats.session_ends <= now && self.plan.is_librdkafka() {
-            self.reset_on_timeout(context, outbox);
         } else if self.heartbeats.session_ends <= now {
             // The session timed out, so the coordinator may have moved. The thread sleeps during the lookup, so the
             // application's commit reaches the coordinator first.
             self.heartbeat_failed(now);
             context.coordinator.mark_unknown(self, outbox);
             context.coordinator.ensure_ready(context.client, self, outbox);
-        } else if !self.plan.is_librdkafka() && context.thread.is_poll_late(now) {
-            self.leave_late(POLL_TIMEOUT, context, outbox);
+        } else if context.thread.is_poll_late(now) {
+            self.leave_late(context, outbox);
         } else if self.heartbeats.next <= now {
             self.send_heartbeat(context.client, context.coordinator, outbox);
         }
     }
 
     /// Leaves the group after a poll timeout.
-    pub fn leave_late(&mut self, text: &str, context: &mut MemberContext, outbox: &mut Outbox) {
-        outbox.warn(self.plan.node(), WarningReason::PollTimeout, text);
+    fn leave_late(&mut self, context: &mut MemberContext, outbox: &mut Outbox) {
+        outbox.warn(self.plan.node(), WarningReason::PollTimeout, POLL_TIMEOUT);
         self.lost = Some(ClientMemberState::Stale);
         self.leave(
             Operation::Default,
@@ -88,15 +87,6 @@ impl Classic {
             outbox,
         );
         self.emit_state(context.subscriptions, outbox);
-    }
-
-    /// librdkafka considers its membership lost after a session timeout without a heartbeat response.
-    fn reset_on_timeout(&mut self, context: &mut MemberContext, outbox: &mut Outbox) {
-        self.reset("session timed out", true);
-        self.lost = Some(ClientMemberState::Fenced);
-        context.coordinator.mark_unknown(self, outbox);
-        self.emit_state(context.subscriptions, outbox);
-        self.run_main_thread(context, outbox);
     }
 
     /// When the thread must run next.
@@ -124,10 +114,16 @@ impl Classic {
             }
             _ => None,
         };
-        beats.chain(sent).chain(join).chain(preparing).chain([self.not_before]).filter(|at| *at > now).min()
+        let session = if self.is_steady() { heartbeats.session_ends } else { Time::ZERO };
+        beats.chain(sent).chain(join).chain(preparing).chain([self.not_before, session]).filter(|at| *at > now).min()
     }
 
-    fn send_heartbeat(&mut self, client: &mut NetworkClient, coordinator: &ConsumerCoordinator, outbox: &mut Outbox) {
+    pub(super) fn send_heartbeat(
+        &mut self,
+        client: &mut NetworkClient,
+        coordinator: &ConsumerCoordinator,
+        outbox: &mut Outbox,
+    ) {
         let Some(broker) = coordinator.broker() else { return };
         let (generation, member) = (self.generation, Rc::clone(&self.member));
         let payload = Payload::Heartbeat(Heartbeat {
@@ -152,7 +148,6 @@ impl Classic {
         result: &Result<(), KafkaError>,
         subscriptions: &SubscriptionState,
         coordinator: &mut ConsumerCoordinator,
-        thread: &mut ApplicationThread,
         outbox: &mut Outbox,
     ) {
         let now = outbox.now();
@@ -174,9 +169,7 @@ impl Classic {
                     return self.heartbeat_received(now);
                 }
                 self.reset_on_error("HEARTBEAT", error, subscriptions, outbox);
-                if name == "FENCED_INSTANCE_ID" && self.plan.is_librdkafka() {
-                    thread.library_failed(error, librdkafka::OF_CLASSIC);
-                } else if name == "FENCED_INSTANCE_ID" {
+                if name == "FENCED_INSTANCE_ID" {
                     let heartbeats = &mut self.heartbeats;
                     heartbeats.failed = Some(error.clone());
                 } else {

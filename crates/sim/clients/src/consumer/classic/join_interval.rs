@@ -1,4 +1,4 @@
-//! When librdkafka joins again after a failed JoinGroup or SyncGroup request.
+//! When librdkafka joins again after its last JoinGroup request.
 //!
 //! Follows `rkcg_join_intvl` of librdkafka 2.16.0. JoinGroup requests are at least a second apart, and a refusal adds
 //! another second. The idle main thread only checks that on its one-second timer.
@@ -55,9 +55,14 @@ impl JoinInterval {
         self.next_check(self.last_join + JOIN_INTERVAL + REFUSAL_BACKOFF, now)
     }
 
-    /// When to join after a SyncGroup request found the group rebalancing again.
-    pub fn after_failed_sync(&self, now: Time) -> Time {
-        self.next_check(self.last_join + JOIN_INTERVAL, now)
+    /// When to join after any other failure, such as a SyncGroup request that found the group rebalancing again.
+    pub fn after_failure(&self, now: Time) -> Time {
+        self.next_check(self.earliest(), now)
+    }
+
+    /// The end of the interval since the last JoinGroup request.
+    pub fn earliest(&self) -> Time {
+        self.last_join + JOIN_INTERVAL
     }
 
     fn next_check(&self, allowed: Time, now: Time) -> Time {

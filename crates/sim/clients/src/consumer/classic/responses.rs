@@ -32,14 +32,10 @@ impl Classic {
             Payload::HeartbeatResponse { request, result } => {
                 if let Some(sent) = self.heartbeats.sent.remove(request) {
                     context.client.connections.responded(sent.broker);
-                    self.heartbeat_response(
-                        &sent,
-                        result,
-                        context.subscriptions,
-                        context.coordinator,
-                        context.thread,
-                        outbox,
-                    );
+                    match result {
+                        Err(error) if self.plan.is_librdkafka() => self.heartbeat_refused(error, context, outbox),
+                        _ => self.heartbeat_response(&sent, result, context.subscriptions, context.coordinator, outbox),
+                    }
                 }
             }
             Payload::LeaveGroupResponse { request, .. } => {
@@ -50,11 +46,16 @@ impl Classic {
         self.emit_state(context.subscriptions, outbox);
     }
 
-    fn sent_join(&self, request: u64, client: &mut NetworkClient) -> Option<Sent> {
+    /// The request that a JoinGroup or SyncGroup response answers, unless the member has given up that join.
+    fn sent_join(&mut self, request: u64, client: &mut NetworkClient) -> Option<Sent> {
         match &self.join {
             Join::Sent(sent) if sent.request == request => {
                 let sent = sent.clone();
                 client.connections.responded(sent.broker);
+                if self.plan.is_librdkafka() && !self.rebalance.is_joining() {
+                    self.join = Join::None;
+                    return None;
+                }
                 Some(sent)
             }
             _ => None,
@@ -65,7 +66,7 @@ impl Classic {
     fn join_response(&mut self, response: &JoinGroupResponse, context: &mut MemberContext, outbox: &mut Outbox) {
         if self.leaving.take_if(|(request, _)| *request == response.request).is_some() {
             let leave = self.leave_behind_join.take();
-            return self.send_leave(leave, context.client, context.coordinator, outbox);
+            self.send_leave(leave, context.client, context.coordinator, outbox);
         }
         let Some(sent) = self.sent_join(response.request, context.client) else { return };
         self.emit_join(response, outbox);
@@ -204,6 +205,10 @@ impl Classic {
         subscriptions: &SubscriptionState,
         outbox: &mut Outbox,
     ) {
+        if self.plan.is_librdkafka() {
+            // Its main thread decides what to reset.
+            return;
+        }
         let keeps_member = error.error == "ILLEGAL_GENERATION";
         let reason = format!("encountered {} from {api} response", error.error);
         self.reset(&reason, !keeps_member);

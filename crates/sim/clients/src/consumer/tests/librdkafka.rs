@@ -66,6 +66,7 @@ fn the_next_poll_reports_a_poll_timeout() {
         coordinator.respond(&received)
     });
     assert_eq!((requests, reported(&harness).len()), ((1, 0), 1), "it leaves, and joins again when it is polled");
+    assert_eq!(refused(&mut harness, 5), "_ASSIGNMENT_LOST: Local: Group partition assignment lost");
     harness.act(|member, outbox| member.0.resume_poll(outbox));
     harness.run(401_000, |received| coordinator.respond(&received));
     let exceeded = "poll _MAX_POLL_EXCEEDED: Application maximum poll interval (300000ms) exceeded by 500ms";
