@@ -7,6 +7,7 @@ mod discover;
 mod draw;
 mod families;
 mod groups;
+mod libraries;
 mod outcome;
 mod partitioners;
 mod pins;

@@ -1,0 +1,86 @@
+//! Recordings of client libraries with their defaults. The replay gets only the library's id, and the audit judges it.
+
+mod play;
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+
+use audit::{Audit, Harm};
+use engine::client::libraries::{DELIVERY_CONFIGS, LIBRARIES, Library};
+use serde::Deserialize;
+use serde_json::Value;
+
+use crate::relaxed::Mode;
+use crate::strict;
+use play::{Play, Step};
+
+const FIELDS: [&str; 11] =
+    ["id", "title", "family", "kafka", "library", "version", "brokers", "configs", "steps", "defaults", "final"];
+
+#[derive(Deserialize)]
+struct Recording {
+    library: String,
+    brokers: u32,
+    configs: BTreeMap<String, String>,
+    steps: Vec<Step>,
+    /// What the library's requests and its first record showed of its configs.
+    defaults: BTreeMap<String, String>,
+    /// The values of the records that are in the `log`, were `processed`, and suffered each harm.
+    #[serde(rename = "final")]
+    outcome: BTreeMap<String, Vec<String>>,
+}
+
+impl Recording {
+    fn values(&self, list: &str) -> Result<&Vec<String>, String> {
+        self.outcome.get(list).ok_or_else(|| format!("final.{list} is missing"))
+    }
+}
+
+/// The error is the first difference.
+pub(super) fn run(case: &Value, _: Option<&Mode>) -> Result<(), String> {
+    strict::only(case, &FIELDS, "")?;
+    let recording = Recording::deserialize(case).map_err(|error| error.to_string())?;
+    let library = LIBRARIES.iter().find(|library| library.id == recording.library);
+    let library = library.ok_or_else(|| format!("the table has no library {:?}", recording.library))?;
+    let mut play = Play::new(&recording)?;
+    for (number, step) in recording.steps.iter().enumerate() {
+        let verb = strict::text(&case["steps"][number], "do")?;
+        play.perform(step).map_err(|difference| format!("step {number} {verb}: {difference}"))?;
+    }
+    for harm in [Harm::Lost, Harm::Duplicated, Harm::Reprocessed, Harm::Skipped] {
+        compare(&format!("final.{}", harm.name()), recording.values(harm.name())?, &harmed_values(play.audit(), harm))?;
+    }
+    if let Some(first) = recording.values("processed")?.first() {
+        let start = recording.values("log")?.iter().take_while(|value| *value != first).count() as u64;
+        compare("the group's first offset", &start, &play.audit().before_start(play::NAME))?;
+    }
+    for (name, recorded) in &recording.defaults {
+        // KafkaJS has its own name for the round-robin assignor.
+        let recorded = recorded.replace("RoundRobinAssigner", "roundrobin");
+        compare(&format!("defaults.{name}"), &recorded, &default_of(library, name).unwrap_or_default())?;
+    }
+    Ok(())
+}
+
+fn harmed_values(audit: &Audit, harm: Harm) -> Vec<String> {
+    let values = audit.findings(harm).into_iter().map(|finding| finding.record?.value.clone());
+    values.map(|value| value.as_deref().unwrap_or("an unknown record").to_owned()).collect()
+}
+
+fn default_of(library: &Library, name: &str) -> Option<String> {
+    match name {
+        _ if DELIVERY_CONFIGS.contains(&name) => library.producer_value(&BTreeMap::new(), name),
+        "partition.assignment.strategy" => {
+            Some(library.assignors.iter().map(|assignor| assignor.name()).collect::<Vec<_>>().join(","))
+        }
+        // The simulator differs here, as aiokafka's row says.
+        "rebalance.timeout.ms" if library.id == "aiokafka" => library.consumer_default("session.timeout.ms"),
+        "rebalance.timeout.ms" => library.consumer_default("max.poll.interval.ms"),
+        _ => library.consumer_default(name),
+    }
+}
+
+fn compare<T: PartialEq + std::fmt::Debug>(place: &str, recorded: &T, simulated: &T) -> Result<(), String> {
+    if recorded == simulated { Ok(()) } else { Err(format!("{place} expected {recorded:?}, got {simulated:?}")) }
+}
