@@ -128,12 +128,39 @@ fn careless(seed: u64) -> Recording {
     recording
 }
 
+/// A random cluster, with transactions or a group in some runs, whose brokers come back empty.
+fn ephemeral(seed: u64) -> Recording {
+    let kinds = [careless, fuzz::record, fuzz::transactions::record, fuzz::groups::record];
+    let mut recording = kinds[seed as usize % kinds.len()](seed);
+    recording.scenario.cluster.configs.insert(engine::disk::STORAGE.into(), engine::disk::EPHEMERAL.into());
+    recording
+}
+
 /// A random group whose first members do not commit on their own, and start at the end.
 fn forgetful(seed: u64) -> Recording {
     let mut recording = fuzz::groups::record(seed);
     for consumer in &mut recording.scenario.consumers {
         let configs = [("enable.auto.commit", "false"), ("auto.offset.reset", "latest")];
         consumer.configs.extend(configs.map(|(name, value)| (name.to_string(), value.to_string())));
+    }
+    recording
+}
+
+/// A random group whose first members poll ahead of slow applications.
+fn polling_ahead(seed: u64) -> Recording {
+    let mut recording = fuzz::groups::record(seed);
+    for consumer in &mut recording.scenario.consumers {
+        consumer.configs.insert("app.poll.ahead".to_string(), "5".to_string());
+        consumer.processing = Some(Duration::from_millis(700));
+    }
+    recording
+}
+
+/// Careless producers that soon give up on a record, which a framework then sends again.
+fn resending(seed: u64) -> Recording {
+    let mut recording = careless(seed);
+    for producer in recording.scenario.producers.iter_mut().filter(|it| it.client == "java") {
+        producer.configs.extend([("app.resend".into(), "true".into()), ("retries".into(), "1".into())]);
     }
     recording
 }
@@ -167,6 +194,11 @@ fn careless_producers_match_the_recount() {
 }
 
 #[test]
+fn lost_disks_match_the_recount() {
+    compare(12, ephemeral, &[Harm::Lost]);
+}
+
+#[test]
 fn transactions_match_the_recount() {
     compare(8, fuzz::transactions::record, &[]);
 }
@@ -175,6 +207,16 @@ fn transactions_match_the_recount() {
 fn groups_match_the_recount() {
     compare(12, fuzz::groups::record, &[Harm::Reprocessed]);
     compare(5, forgetful, &[Harm::Skipped]);
+}
+
+#[test]
+fn groups_that_poll_ahead_match_the_recount() {
+    compare(5, polling_ahead, &[Harm::Skipped]);
+}
+
+#[test]
+fn resends_match_the_recount() {
+    compare(8, resending, &[Harm::Duplicated]);
 }
 
 #[test]
