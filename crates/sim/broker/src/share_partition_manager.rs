@@ -38,10 +38,15 @@ mod tests;
 /// The epoch that ends a share session (`ShareRequestMetadata.FINAL_EPOCH`).
 const FINAL_EPOCH: i32 = -1;
 
+/// The id of a write by a fenced share partition, whose result nothing waits for.
+const FENCED_WRITE: u64 = u64::MAX;
+
 /// A broker's share partitions.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SharePartitionManager {
     partitions: BTreeMap<ShareKey, Hosted>,
+    /// Share partitions that this broker has stopped leading, for as long as their lock timers run.
+    fenced: Vec<Rc<SharePartition>>,
     /// Share sessions, by group and member.
     sessions: BTreeMap<(Name, Name), Session>,
     /// Pending requests by id.
@@ -71,6 +76,7 @@ impl SharePartitionManager {
     /// The process ends.
     pub fn stop(&mut self) {
         self.partitions.clear();
+        self.fenced.clear();
         self.sessions.clear();
         self.requests.clear();
         self.persister.stop();
@@ -204,6 +210,9 @@ impl SharePartitionManager {
         }
         let keys = self.partitions.keys().filter(|key| key.partition == *partition).cloned();
         for key in keys.collect::<Vec<_>>() {
+            if let Some(Hosted::Open(open)) = self.partitions.get(&key) {
+                self.fenced.extend(open.next_due().map(|_| Rc::clone(open)));
+            }
             self.drop_share_partition(&key, &KafkaError::protocol("NOT_LEADER_OR_FOLLOWER"), logs, cx, outbox);
         }
     }
@@ -232,6 +241,7 @@ impl SharePartitionManager {
             return;
         }
         self.expire_locks(logs, cx, outbox);
+        self.expire_fenced_locks(cx, outbox);
         self.expire_share_fetches(logs, cx, outbox);
         self.persister.expire_share_calls(cx, outbox);
         self.arm_timer(cx, outbox);
@@ -255,6 +265,18 @@ impl SharePartitionManager {
         }
     }
 
+    /// A former leader still writes its expired locks. They count as deliveries unless a new leader has read the state.
+    fn expire_fenced_locks(&mut self, cx: &Context, outbox: &mut Outbox) {
+        let now = outbox.now();
+        for fenced in self.fenced.iter_mut().filter(|fenced| fenced.next_due().is_some_and(|due| due <= now)) {
+            let key = fenced.key.clone();
+            if let Some(write) = Rc::make_mut(fenced).expire(&share_rules(&key.group, cx), now).write {
+                self.persister.start_call(key, CallFor::Write { id: FENCED_WRITE, state: write.state }, cx, outbox);
+            }
+        }
+        self.fenced.retain(|fenced| fenced.next_due().is_some());
+    }
+
     /// Sets the timer for the earliest deadline.
     pub fn arm_timer(&mut self, cx: &Context, outbox: &mut Outbox) {
         let lock = |hosted: &Hosted| match hosted {
@@ -263,7 +285,8 @@ impl SharePartitionManager {
         };
         let locks = self.partitions.values().filter_map(lock);
         let fetches = self.requests.values().filter_map(Serving::due);
-        let due = locks.chain(fetches).min();
+        let fenced = self.fenced.iter().filter_map(|fenced| fenced.next_due());
+        let due = locks.chain(fenced).chain(fetches).min();
         self.persister.arm_timer(due, cx, outbox);
     }
 }

@@ -11,6 +11,7 @@
 
 mod acknowledgements;
 mod application;
+mod buffer;
 mod membership;
 pub mod plan;
 mod sessions;
@@ -46,6 +47,7 @@ use crate::connections::{NEVER_IDLE, RECONNECT, REQUEST_TIMEOUT, RETRY};
 use crate::consumer_protocol::Member;
 use crate::share_consumer::plan::ShareConsumerPlan;
 use application::Application;
+use buffer::Buffer;
 use sessions::Session;
 use thread::Frame;
 
@@ -86,7 +88,7 @@ pub struct ShareConsumer {
     not_before: BTreeMap<TopicPartition, (Time, u32)>,
     /// `fetchMoreRecords`: set by `poll`, and cleared by the first response with records.
     wants_records: bool,
-    buffer: VecDeque<Buffered>,
+    buffer: Buffer,
     /// The records that `poll` returned and whose acknowledgement has not completed, in order.
     held: Vec<Held>,
     /// Errors that the next `poll` throws.
@@ -105,15 +107,6 @@ pub struct ShareConsumer {
     read_count: u64,
     acknowledged_counts: [u64; 3],
     recent: VecDeque<ReadRecord>,
-}
-
-/// A record that has been fetched and not polled yet.
-#[derive(Clone, Debug)]
-struct Buffered {
-    broker: u32,
-    record: DeliveredRecord,
-    /// It is the last one fetched from its batch in the log.
-    ends_batch: bool,
 }
 
 /// A record that the application holds.
@@ -157,7 +150,7 @@ impl ShareConsumer {
             sessions: BTreeMap::new(),
             not_before: BTreeMap::new(),
             wants_records: false,
-            buffer: VecDeque::new(),
+            buffer: Buffer::default(),
             held: Vec::new(),
             failures: VecDeque::new(),
             calls: VecDeque::new(),
@@ -226,6 +219,7 @@ impl ShareConsumer {
             // Acknowledgements that cannot be sent fail at once, which may end the call that waits for them.
             while self.is_call_complete() {
                 self.advance(outbox);
+                self.run_membership(outbox);
                 self.send_requests(outbox);
             }
             self.refresh_metadata(outbox);

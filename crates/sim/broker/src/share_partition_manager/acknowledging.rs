@@ -17,7 +17,7 @@ use replication::responses::send_response;
 use runtime::outbox::Outbox;
 
 use super::fetching::Serving;
-use super::{FINAL_EPOCH, SharePartitionManager, emit_all, share_rules};
+use super::{FENCED_WRITE, FINAL_EPOCH, SharePartitionManager, emit_all, share_rules};
 
 impl SharePartitionManager {
     pub fn share_acknowledge(
@@ -82,7 +82,7 @@ impl SharePartitionManager {
         cx: &Context,
         outbox: &mut Outbox,
     ) {
-        let Some(open) = self.open_mut(key) else { return };
+        let Some(open) = self.open_mut(key).filter(|_| write != FENCED_WRITE) else { return };
         let start_offset = open.start_offset();
         let events = open.written(write, error.is_none());
         let (has_moved, has_available) = (open.start_offset() != start_offset, open.first_available().is_some());

@@ -62,10 +62,7 @@ impl Selection<'_> {
     fn take(&mut self, offset: u64) {
         let list = if self.readable.records.contains_key(&offset) { &mut self.taken } else { &mut self.gone };
         list.push(offset);
-        // A fetch that found only markers would be repeated at once.
-        if !self.taken.is_empty() {
-            self.room = self.room.saturating_sub(1);
-        }
+        self.room = self.room.saturating_sub(1);
     }
 }
 

@@ -166,9 +166,10 @@ impl SharePartitionManager {
                 records.push((partition, Err(error)));
                 continue;
             }
-            let (found, ends) = self.acquire(&key, &fetch, left, logs, cx, outbox).unwrap_or_default();
-            ends_batch.extend(ends);
-            if !found.is_empty() {
+            // Kafka's client fetches again at once if it got only markers and aborted records.
+            let mut tries = std::iter::from_fn(|| self.acquire(&key, &fetch, left, logs, cx, outbox));
+            if let Some((found, ends)) = tries.find(|(found, _)| !found.is_empty()) {
+                ends_batch.extend(ends);
                 left = left.saturating_sub(found.len() as u32);
                 records.push((partition, Ok(found)));
             }
@@ -186,6 +187,7 @@ impl SharePartitionManager {
     }
 
     /// Locks records of one partition for the member that fetches. Also returns which of them end a batch.
+    /// `None` if nothing changed.
     fn acquire(
         &mut self,
         key: &ShareKey,
@@ -210,6 +212,9 @@ impl SharePartitionManager {
         let open = self.open_mut(key)?;
         let wanted = Wanted { member: &fetch.member, records_max, is_limited: fetch.is_limited };
         let (acquired, events) = open.acquire(wanted, &readable, &rules, outbox.now());
+        if events.is_empty() {
+            return None;
+        }
         emit_all(events, outbox);
         let delivered = |(offset, delivery_count): (u64, u16)| DeliveredRecord {
             partition: key.partition.clone(),

@@ -43,7 +43,7 @@ impl Member {
 
     /// Begins to reconcile if there is anything to do. If that commits positions or, in the Java client, revokes
     /// partitions, it waits for a poll: by then the application has processed the records that it was given.
-    pub(super) fn reconcile(&mut self, is_polled: bool, knows: Knows<'_>) {
+    pub fn reconcile(&mut self, is_polled: bool, knows: Knows<'_>) {
         let is_due = self.state == ClientMemberState::Reconciling && self.current != self.target;
         if !is_due || self.reconciling.is_some() {
             return;

@@ -127,7 +127,7 @@ impl ShareConsumer {
     /// The next record to process. Skips records that a command has acknowledged meanwhile.
     fn next_record(&mut self) -> Option<(TopicPartition, u64)> {
         while let Some((partition, offset)) = self.application.ahead.pop_front() {
-            let held = self.held.iter().find(|held| held.is_at(&partition, offset));
+            let held = self.held.iter().find(|held| !held.is_sent && held.is_at(&partition, offset));
             let is_acknowledged = held.is_none_or(|held| held.ack.is_some());
             if !self.application.is_explicit || !is_acknowledged {
                 return Some((partition, offset));
@@ -140,7 +140,8 @@ impl ShareConsumer {
     pub(super) fn resume_work(&mut self, outbox: &mut Outbox) -> bool {
         let now = outbox.now();
         let Some(work) = self.application.work.clone() else { return false };
-        let is_in_flight = self.held.iter().any(|held| held.is_sent && held.is_at(&work.partition, work.offset));
+        let mut renewing = self.held.iter().filter(|held| held.is_sent && held.ack == Some(AcknowledgeType::Renew));
+        let is_in_flight = renewing.any(|held| held.is_at(&work.partition, work.offset));
         if work.until <= now && !is_in_flight {
             self.application.work = None;
             self.note_processed(&work.partition, work.offset, outbox);

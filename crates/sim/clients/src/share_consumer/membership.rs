@@ -32,6 +32,8 @@ impl ShareConsumer {
         }
         let has_coordinator = self.find_coordinator(outbox);
         let known = sorting::set(self.metadata.topics.iter().map(|(name, _)| Rc::clone(name)));
+        // Unlike a consumer, a share consumer gives up partitions without waiting for a `poll`.
+        self.member.reconcile(true, &|topic| known.contains(topic));
         self.member.background(now, has_coordinator, &|topic| known.contains(topic));
         self.take_steps(outbox);
     }

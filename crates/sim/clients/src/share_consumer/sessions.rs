@@ -18,7 +18,8 @@ use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 
 use super::acknowledgements::{Queued, disconnected, not_leader};
-use super::{Buffered, RETRY, ShareConsumer};
+use super::buffer::Buffered;
+use super::{RETRY, ShareConsumer};
 use crate::connections::REQUEST_TIMEOUT;
 
 /// The epoch that ends a session.
@@ -182,10 +183,13 @@ impl ShareConsumer {
             return;
         }
         let session = self.sessions.entry(broker).or_default();
+        let settings = &self.plan.member.settings;
+        for added in wanted.iter().filter(|partition| epoch == 0 || !session.partitions.contains(partition)) {
+            self.buffer.expect_empty(broker, added, outbox.now() + settings.limits.wait_max);
+        }
         session.partitions = wanted.to_vec();
         session.partitions.extend(session.committed.drain(..).filter(|partition| !wanted.contains(partition)));
         let renews = acknowledgements.iter().flat_map(|(_, acks)| acks).any(|(_, ack)| *ack == AcknowledgeType::Renew);
-        let settings = &self.plan.member.settings;
         let requested = ShareFetch {
             group: settings.member.group.clone().unwrap_or_default(),
             member: Rc::clone(self.member.id()),
@@ -262,12 +266,18 @@ impl ShareConsumer {
         outbox: &mut Outbox,
     ) {
         let Some((broker, sent)) = self.responded(request) else { return };
+        self.buffer.fetch_ended(broker, outbox.now());
         let fetched = match result {
             Ok(fetched) => fetched,
             Err(error) => return self.session_failed(broker, sent.acknowledgements, error, outbox),
         };
         self.count_epoch(broker);
         self.settle(sent.acknowledgements, &fetched.acknowledged, outbox);
+        for (partition, _) in &fetched.acknowledged {
+            if fetched.records.iter().all(|(other, _)| other != partition) {
+                self.buffer.expect_empty(broker, partition, outbox.now());
+            }
+        }
         let mut ends_batch = fetched.ends_batch.iter();
         for (partition, records) in &fetched.records {
             match records {
@@ -275,7 +285,7 @@ impl ShareConsumer {
                     self.not_before.remove(partition);
                     self.wants_records &= records.is_empty();
                     for (record, &ends_batch) in records.iter().zip(&mut ends_batch) {
-                        self.buffer.push_back(Buffered { broker, record: record.clone(), ends_batch });
+                        self.buffer.push(Buffered { broker, record: record.clone(), ends_batch });
                     }
                 }
                 Err(_) => {
@@ -332,6 +342,7 @@ impl ShareConsumer {
     /// applied.
     pub(super) fn lose_session(&mut self, broker: u32, outbox: &mut Outbox) {
         let Some(mut session) = self.sessions.remove(&broker) else { return };
+        self.buffer.fetch_ended(broker, outbox.now());
         session.for_acknowledge.append(&mut session.for_fetch);
         self.settle_all(session.for_acknowledge.take(), &not_leader(), outbox);
         let lost = session.sent.map(|sent| sent.acknowledgements).unwrap_or_default();

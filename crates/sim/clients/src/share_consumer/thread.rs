@@ -17,7 +17,8 @@ use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 
 use super::acknowledgements::Carrier;
-use super::{Buffered, Held, ShareCall, ShareConsumer};
+use super::buffer::{Buffer, Buffered};
+use super::{Held, ShareCall, ShareConsumer};
 use crate::consumer_call::Membership;
 
 /// `KafkaShareConsumer.close()` waits that long at most (`DEFAULT_CLOSE_TIMEOUT_MS`).
@@ -267,13 +268,10 @@ impl ShareConsumer {
         renewed.map(take).collect()
     }
 
-    /// Takes `max.poll.records` buffered records, plus the remainder of the last batch.
     fn take_fetched(&mut self, outbox: &Outbox) -> Vec<DeliveredRecord> {
-        let mut beyond = self.plan.member.settings.records_max as usize..self.buffer.len();
-        let count = beyond.find(|place| self.buffer[place - 1].ends_batch).unwrap_or(self.buffer.len());
-        let mut records: Vec<DeliveredRecord> = Vec::with_capacity(count);
-        let held_before = self.held.len();
-        for Buffered { broker, record, .. } in self.buffer.drain(..count) {
+        let taken = self.buffer.take(self.plan.member.settings.records_max as usize, outbox.now());
+        let mut records = Vec::with_capacity(taken.len());
+        for Buffered { broker, record, .. } in taken {
             if let Some(content) = &record.record {
                 self.recent.push_back(ReadRecord {
                     topic: Rc::clone(&record.partition.topic),
@@ -283,15 +281,8 @@ impl ShareConsumer {
                     record: Rc::clone(content),
                 });
             }
-            // The records of several responses are merged by offset, and the later of two deliveries counts.
-            let place = place_among(&records, &record);
-            if self.held.get(held_before + place).is_some_and(|held| held.is_at(&record.partition, record.offset)) {
-                records.remove(place);
-                self.held.remove(held_before + place);
-            }
-            records.insert(place, record.clone());
-            self.held
-                .insert(held_before + place, Held { broker, record, ack: None, is_sent: false, is_renewed: false });
+            records.push(record.clone());
+            self.held.push(Held { broker, record, ack: None, is_sent: false, is_renewed: false });
         }
         self.read_count += records.len() as u64;
         let surplus = self.recent.len().saturating_sub(RECENT_MAX);
@@ -428,7 +419,7 @@ impl ShareConsumer {
         }
         self.frame = None;
         self.sessions.clear();
-        self.buffer.clear();
+        self.buffer = Buffer::default();
         self.held.clear();
         self.topics.clear();
         if is_close {
@@ -441,12 +432,6 @@ impl ShareConsumer {
         }
         Progress::Continues
     }
-}
-
-/// Where a record goes so that the offsets of its partition stay in order.
-fn place_among(records: &[DeliveredRecord], new: &DeliveredRecord) -> usize {
-    let same = records.iter().enumerate().rev().filter(|(_, other)| other.partition == new.partition);
-    same.take_while(|(_, other)| other.offset >= new.offset).last().map_or(records.len(), |(place, _)| place)
 }
 
 fn illegal_state(text: &str) -> KafkaError {

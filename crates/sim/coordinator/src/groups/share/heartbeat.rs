@@ -107,7 +107,7 @@ impl ShareGroup {
             self.write_epoch(effects);
         }
         self.request_initialization(context, effects);
-        self.update_target(is_new.then_some(id), context, effects)?;
+        self.update_target(context, effects)?;
         self.reconcile(id, context, effects);
         let session = context.now + context.settings.share_session_timeout;
         self.member_mut(id).session = Some(session);

@@ -84,11 +84,9 @@ impl ShareGroup {
         }
     }
 
-    /// Recomputes the target if it is behind the group epoch and the assignment interval has passed. `newcomer` is a
-    /// member that has just joined.
+    /// Recomputes the target if it is behind the group epoch and the assignment interval has passed.
     pub(super) fn update_target(
         &mut self,
-        newcomer: Option<&Name>,
         context: &GroupContext<'_>,
         effects: &mut Effects,
     ) -> Result<(), KafkaError> {
@@ -97,7 +95,7 @@ impl ShareGroup {
         if self.epoch <= self.assignment_epoch || !is_due {
             return Ok(());
         }
-        for (id, target) in self.compute(newcomer, context.image)? {
+        for (id, target) in self.compute(context.image)? {
             let member = self.member_mut(&id);
             let is_known = member.current.epoch != 0 || !member.target.is_empty();
             if is_known && member.target == target {
@@ -123,7 +121,7 @@ impl ShareGroup {
         Ok(())
     }
 
-    fn compute(&self, newcomer: Option<&Name>, image: &ClusterImage) -> Result<Targets, KafkaError> {
+    fn compute(&self, image: &ClusterImage) -> Result<Targets, KafkaError> {
         let topics = self.topics(image);
         let mut usable: BTreeMap<&Name, Vec<u32>> = BTreeMap::new();
         for partition in &self.initialized {
@@ -132,9 +130,8 @@ impl ShareGroup {
         let of = |name: &Name| usable.get(name).map_or(&[][..], Vec::as_slice);
         let described: Vec<server::Topic<'_>> =
             topics.names.iter().map(|name| topics.describe(name, Some(of(name)))).collect();
-        // A new member is inserted last into the assignor's map.
-        let known = self.order.iter().filter(|id| Some(*id) != newcomer);
-        let ids: Vec<&Name> = known.chain(newcomer).collect();
+        // Unlike a consumer group, a share group already holds a new member at this point.
+        let ids: Vec<&Name> = self.order.iter().collect();
         let texts: Vec<&str> = ids.iter().map(|id| &***id).collect();
         let order: Vec<&Name> = hash_map_order(&texts).into_iter().map(|place| ids[place as usize]).collect();
         let subscribed = |id: &&Name| -> Vec<u32> {
