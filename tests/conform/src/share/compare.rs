@@ -1,6 +1,6 @@
 //! Compares records, call results, group state, and output without member ids.
 //!
-//! Timing is not compared, nor is how a delivery is split across polls.
+//! Timing is not compared. How a delivery is split across polls is compared if the recording has measured times.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -43,6 +43,15 @@ fn by_partition(records: &[Recorded]) -> BTreeMap<&str, Vec<(u64, u64)>> {
         by_partition.entry(partition).or_default().push((*offset, *count));
     }
     by_partition
+}
+
+/// One poll that returned exactly the recorded records.
+pub(super) fn polled(outcome: &Outcome, wanted: &[Recorded]) -> Result<(), String> {
+    if let Some(error) = &outcome.error {
+        return Err(format!("poll failed with {}", shown(error)));
+    }
+    let delivered: Vec<Recorded> = outcome.delivered.iter().map(found).collect();
+    same("records", &json!(by_partition(wanted)), &json!(by_partition(&delivered)))
 }
 
 /// Whether so many records of each partition were delivered.

@@ -1,9 +1,11 @@
 //! Share group recordings: deliveries, acknowledgements and tool output.
 //!
-//! Steps have no times. Each starts when the previous one has returned.
+//! Each step starts when the previous one has returned. If `times` is `measured`, it also waits for its `at_ms`, and a
+//! `poll` step is exactly one call.
 
 mod compare;
 mod play;
+mod search;
 mod steps;
 
 #[cfg(test)]
@@ -17,33 +19,52 @@ use super::strict::{self, Step, only};
 use play::Play;
 
 /// Fields of a recording.
-const FIELDS: [&str; 12] =
-    ["id", "title", "family", "kafka", "times", "group", "note", "brokers", "configs", "topics", "steps", "final"];
+const FIELDS: [&str; 13] = [
+    "id",
+    "title",
+    "family",
+    "kafka",
+    "times",
+    "group",
+    "note",
+    "brokers",
+    "configs",
+    "topics",
+    "topic_ids",
+    "steps",
+    "final",
+];
 
 /// Parts of `configs`.
 const CONFIGS: [&str; 3] = ["broker", "group", "member_defaults"];
 
 /// Verbs, and the fields that each may have: arguments and results.
-const VERBS: [(&str, &[&str]); 9] = [
+const VERBS: [(&str, &[&str]); 15] = [
     ("join", &["member", "configs", "member_id"]),
     ("produce", &["partition", "count"]),
     ("wait", &["ms"]),
     ("poll", &["member", "timeout_ms", "records", "error", "message"]),
     ("acknowledge", &["member", "type", "partition", "offset", "result", "error", "message"]),
     ("commit_sync", &["member", "result", "error", "message"]),
+    ("acknowledge_each", &["member", "types", "records"]),
+    ("commit_async", &["member"]),
+    ("kill", &["member"]),
+    ("freeze", &["member"]),
+    ("thaw", &["member"]),
+    ("move_leadership", &["partition", "replicas"]),
     ("close", &["member", "result", "error", "message"]),
     ("describe", &["state", "group_epoch", "target_epoch", "members", "start_offsets"]),
     ("cli", &["command", "text"]),
 ];
-
-/// How many seeds the search tries. The hash order of the random member ids decides the assignment.
-const SEEDS: u64 = 64;
 
 #[derive(Debug)]
 struct Recording {
     group: String,
     configs: Value,
     topics: Vec<(String, u32)>,
+    topic_ids: Value,
+    brokers: u32,
+    is_measured: bool,
     steps: Vec<Step>,
 }
 
@@ -59,28 +80,38 @@ impl Recording {
             group: strict::text(case, "group")?.to_owned(),
             configs: case["configs"].clone(),
             topics: topics.collect::<Result<_, String>>()?,
+            topic_ids: case["topic_ids"].clone(),
+            brokers: case["brokers"].as_u64().map_or(Ok(1), u32::try_from).map_err(|_| "brokers is too large")?,
+            is_measured: case["times"] == "measured",
             steps: strict::steps(case, &VERBS)?,
         })
     }
 }
 
-/// Replays a recording with one draw, or else searches for a seed. The error is the first difference.
+/// Replays a recording with one draw, or else searches for one. The error is the first difference.
 pub(super) fn run(case: &Value, mode: Option<&Mode>, draw: Option<&Draw>) -> Result<Match, String> {
     let recording = Recording::read(case)?;
-    let replay = |seed: u64| run_once(&recording, seed, mode == Some(&Mode::Shape));
-    if let Some(draw) = draw {
-        return replay(draw.seed).map(|()| Match { draw: draw.clone(), replays: 1 });
-    }
-    let found = |seed: u64| Match { draw: Draw { seed, ..Draw::default() }, replays: seed as usize + 1 };
-    let Err(difference) = replay(0) else { return Ok(found(0)) };
-    let has_several_joins = recording.steps.iter().filter(|step| step.verb == "join").count() > 1;
-    (1..SEEDS).find(|seed| has_several_joins && replay(*seed).is_ok()).map(found).ok_or(difference)
+    let replay = |draw: &Draw| run_once(&recording, draw, mode == Some(&Mode::Shape));
+    let result = match draw {
+        Some(draw) => replay(draw).map(|()| Match { draw: draw.clone(), replays: 1 }),
+        None => search::search(&recording, &replay),
+    };
+    result.map_err(|difference| difference.text)
 }
 
-fn run_once(recording: &Recording, seed: u64, is_shape: bool) -> Result<(), String> {
-    let mut play = Play::new(recording, seed)?;
+/// The first difference of a replay.
+struct Difference {
+    /// How many steps matched.
+    step: usize,
+    text: String,
+}
+
+fn run_once(recording: &Recording, draw: &Draw, is_shape: bool) -> Result<(), Difference> {
+    let mut play = Play::new(recording, draw.seed).map_err(|text| Difference { step: 0, text })?;
     for (number, step) in recording.steps.iter().enumerate() {
-        play.perform(step, is_shape).map_err(|difference| format!("step {number} {}: {difference}", step.verb))?;
+        play.await_start(step, draw.delay(number));
+        let placed = |text| Difference { step: number, text: format!("step {number} {}: {text}", step.verb) };
+        play.perform(step, is_shape).map_err(placed)?;
     }
-    compare::nothing_left(&play.surplus)
+    compare::nothing_left(&play.surplus).map_err(|text| Difference { step: recording.steps.len(), text })
 }

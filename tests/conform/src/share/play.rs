@@ -9,9 +9,9 @@ use engine::share::DeliveredRecord;
 use engine::{Command, Duration, Outcome, Scenario, Time, Timeline};
 
 use super::Recording;
-use crate::strict::settings;
+use crate::strict::{Step, settings};
 
-/// The configs of the single recorded broker.
+/// The internal topics of a recording have one replica.
 const BROKER: [(&str, &str); 3] = [
     ("offsets.topic.replication.factor", "1"),
     ("share.coordinator.state.topic.min.isr", "1"),
@@ -32,13 +32,13 @@ pub(super) struct Play<'a> {
 
 impl<'a> Play<'a> {
     pub fn new(recording: &'a Recording, seed: u64) -> Result<Play<'a>, String> {
-        let mut scenario = Scenario { seed, ..Scenario::empty(1) };
+        let mut scenario = Scenario { seed, ..Scenario::empty(recording.brokers) };
         scenario.cluster.configs = BROKER.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
         scenario.cluster.configs.extend(settings(&recording.configs["broker"]));
         let topic = |(name, partitions): &(String, u32)| TopicSpec {
             name: name.clone(),
-            partitions: Some(*partitions),
-            replication_factor: Some(1),
+            assignment: Some(vec![(1..=recording.brokers).collect(); *partitions as usize]),
+            topic_id: recording.topic_ids[name].as_str().map(str::to_owned),
             ..TopicSpec::default()
         };
         scenario.topics = recording.topics.iter().map(topic).collect();
@@ -55,6 +55,20 @@ impl<'a> Play<'a> {
             }
         }
         Ok(play)
+    }
+
+    /// Advances to the start of a step.
+    pub fn await_start(&mut self, step: &Step, delay_ms: u64) {
+        let planned = if self.recording.is_measured { Time::from_millis(step.at_ms) } else { self.timeline.now() };
+        let start = planned + Duration::from_millis(delay_ms);
+        if start > self.timeline.now() {
+            self.timeline.advance_to(start);
+        }
+    }
+
+    /// Runs a command that must succeed.
+    pub fn done(&mut self, command: Command) -> Result<(), String> {
+        self.act(command)?.error.map_or(Ok(()), |error| Err(error.to_string()))
     }
 
     /// Submits a command and advances time until it completes.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use engine::command::{ElectionKind, PartitionName, Reassignment};
 use engine::event::TopicPartition;
 use engine::scenario::{ProducerSpec, ShareConsumerSpec};
 use engine::share::AcknowledgeType;
@@ -11,7 +12,7 @@ use serde_json::{Map, Value, json};
 use super::compare;
 use super::play::Play;
 use crate::groups::{errors, text as tool_text};
-use crate::strict::{Step, number, settings, text};
+use crate::strict::{Step, list, number, settings, text};
 
 /// The producer of `produce` steps.
 const PRODUCER: &str = "recorder";
@@ -34,6 +35,17 @@ impl Play<'_> {
             "poll" => self.poll(arguments),
             "acknowledge" => self.acknowledge(arguments),
             "commit_sync" => self.commit(arguments),
+            "acknowledge_each" => list(arguments, "records")?.iter().try_for_each(|record| {
+                let (member, partition, offset, kind) = (&arguments["member"], &record[0], &record[1], &record[2]);
+                self.acknowledge(
+                    &json!({ "member": member, "partition": partition, "offset": offset, "type": kind, "result": "ok" }),
+                )
+            }),
+            "commit_async" => self.done(Command::CommitAsync { consumer: member(arguments)?, offsets: None }),
+            "kill" => self.done(Command::Crash { client: member(arguments)? }),
+            "freeze" => self.done(Command::Freeze { client: member(arguments)? }),
+            "thaw" => self.done(Command::Thaw { client: member(arguments)? }),
+            "move_leadership" => self.move_leadership(arguments),
             "close" => {
                 let outcome = self.act(Command::CloseConsumer { consumer: member(arguments)?, operation: None })?;
                 compare::call(arguments, &outcome, json!("ok"))
@@ -57,15 +69,14 @@ impl Play<'_> {
         let mut configs = settings(&self.recording.configs["member_defaults"]);
         configs.extend(settings(&arguments["configs"]));
         configs.insert("group.id".to_owned(), self.recording.group.clone());
-        let outcome = self.act(Command::ShareConsumer(ShareConsumerSpec {
+        self.done(Command::ShareConsumer(ShareConsumerSpec {
             name: member(arguments)?,
             subscribe: self.recording.topics.iter().map(|(name, _)| name.clone()).collect(),
             configs,
             member_id: arguments["member_id"].as_str().map(str::to_owned),
             is_manual: true,
             ..ShareConsumerSpec::default()
-        }))?;
-        outcome.error.map_or(Ok(()), |error| Err(error.to_string()))
+        }))
     }
 
     fn produce(&mut self, arguments: &Value) -> Result<(), String> {
@@ -97,8 +108,18 @@ impl Play<'_> {
             };
             self.timeline.submit(sent).map_err(|error| error.to_string())?;
         }
-        let outcome = self.act(Command::Flush { producer: PRODUCER.to_owned(), timeout_ms: None })?;
-        outcome.error.map_or(Ok(()), |error| Err(error.to_string()))
+        self.done(Command::Flush { producer: PRODUCER.to_owned(), timeout_ms: None })
+    }
+
+    /// Reorders a partition's replicas and elects the first.
+    fn move_leadership(&mut self, arguments: &Value) -> Result<(), String> {
+        let TopicPartition { topic, partition } = partition(arguments)?;
+        let replicas =
+            serde_json::from_value(arguments["replicas"].clone()).map_err(|_| "replicas must be broker ids")?;
+        let partitions = vec![Reassignment { topic: topic.to_string(), partition, replicas }];
+        self.done(Command::Reassign { partitions, allow_replication_factor_change: None })?;
+        let partitions = Some(vec![PartitionName { topic: topic.to_string(), partition }]);
+        self.act(Command::ElectLeaders { election: ElectionKind::Preferred, partitions }).map(drop)
     }
 
     /// Polls until all recorded records have arrived, or for the whole timeout if there were none.
@@ -111,6 +132,9 @@ impl Play<'_> {
             return compare::failure(arguments, &outcome);
         }
         let wanted = compare::recorded(arguments)?;
+        if self.recording.is_measured {
+            return compare::polled(&self.act(Command::SharePoll { consumer, timeout_ms })?, &wanted);
+        }
         let until = self.timeline.now() + POLLED_MAX;
         loop {
             let surplus = self.surplus.entry(consumer.clone()).or_default();

@@ -53,3 +53,16 @@ fn a_result_that_differs_is_reported() {
         &format!("step 1 acknowledge: result expected \"ok\", got \"{error}: {message}\""),
     );
 }
+
+#[test]
+fn with_measured_times_a_poll_is_one_call() {
+    let steps = json!([
+        join(),
+        { "at_ms": 0, "do": "poll", "member": "A", "timeout_ms": 1000, "records": [] },
+        { "at_ms": 9000, "do": "produce", "partition": "jobs-0", "count": 2 },
+        { "at_ms": 9500, "do": "poll", "member": "A", "timeout_ms": 1000, "records": [["jobs-0", 0, 1]] },
+    ]);
+    let case = json!({ "group": "g", "times": "measured", "topics": { "jobs": 1 }, "steps": steps });
+    let difference = r#"step 3 poll: records expected {"jobs-0":[[0,1]]}, got {"jobs-0":[[0,1],[1,1]]}"#;
+    assert_eq!(super::run(&case, None, None).unwrap_err(), difference);
+}
