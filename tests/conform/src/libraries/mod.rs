@@ -74,9 +74,7 @@ fn default_of(library: &Library, name: &str) -> Option<String> {
         "partition.assignment.strategy" => {
             Some(library.assignors.iter().map(|assignor| assignor.name()).collect::<Vec<_>>().join(","))
         }
-        // The simulator differs here, as aiokafka's row says.
-        "rebalance.timeout.ms" if library.id == "aiokafka" => library.consumer_default("session.timeout.ms"),
-        "rebalance.timeout.ms" => library.consumer_default("max.poll.interval.ms"),
+        "rebalance.timeout.ms" => library.consumer_default(library.rebalance_timeout_config),
         _ => library.consumer_default(name),
     }
 }
