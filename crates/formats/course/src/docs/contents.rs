@@ -68,6 +68,7 @@ const CONTRIBUTING: &[Page] = &[
     page("extending", "Adding a view, request or client", "The steps, the interfaces and the rules."),
     page("course-and-practice", "Course and practice", "Rules for the lessons and practice items that ship."),
     page("recordings", "Recordings and differential tests", "Comparing the simulator with a real Kafka."),
+    page("recording-libraries", "Recording client libraries", "How the real libraries are run and compared."),
 ];
 
 const fn page(name: &'static str, title: &'static str, summary: &'static str) -> Page {
