@@ -196,7 +196,7 @@ impl Consumer {
     fn process_changed(&mut self, outbox: &mut Outbox) {
         let now = outbox.now();
         match self.process {
-            ClientProcess::Running if self.thread.was_frozen && self.plan.is_librdkafka() => {
+            ClientProcess::Running if self.thread.was_frozen && self.plan.is_librdkafka() && !self.thread.is_closed => {
                 self.fetch_after_thaw(outbox)
             }
             ClientProcess::Running => {}
@@ -212,6 +212,8 @@ impl Consumer {
     /// Simplified: the seed decides whether a thawed librdkafka consumer fetches before its first heartbeat. In
     /// librdkafka, two threads race.
     fn fetch_after_thaw(&mut self, outbox: &mut Outbox) {
+        // Overdue timers fire before any response has been read.
+        self.client.refresh_metadata(|| self.subscriptions.topics_to_create(), outbox);
         self.fetcher.cancel_requests();
         if self.client.jitter.below(2) == 0 {
             self.fetcher.fetch(&mut self.client, &mut self.subscriptions, outbox);

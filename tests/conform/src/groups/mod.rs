@@ -142,6 +142,7 @@ fn heartbeat(recording: &Recording) -> u64 {
     let number = |text: Option<&String>| text.and_then(|text| text.parse().ok());
     let defaults = recording.configs("member_defaults");
     let of_group = number(recording.configs("group").get("consumer.heartbeat.interval.ms"));
+    let of_group = of_group.or(number(recording.configs("broker").get("group.consumer.heartbeat.interval.ms")));
     let of_members = number(defaults.get("heartbeat.interval.ms"));
     let joins = recording.steps.iter().filter(|step| step.verb == "join");
     let mut protocols = joins.map(|step| step.arguments["configs"]["group.protocol"].as_str());

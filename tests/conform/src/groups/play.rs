@@ -112,7 +112,9 @@ impl<'a> Play<'a> {
         play.sample();
         play.plan(FIRST_SAMPLE, Plan::Sample);
         for (number, step) in recording.steps.iter().enumerate() {
-            play.plan(Time::from_millis(step.at_ms + draw.delay(number)), Plan::Step(number));
+            // A simulated member needs no time to start, so it joins when the real one had reached its coordinator.
+            let at_ms = step.arguments["connected_ms"].as_u64().unwrap_or(step.at_ms);
+            play.plan(Time::from_millis(at_ms + draw.delay(number)), Plan::Step(number));
         }
         if let Some(at) = draw.other_topic {
             play.plan(Time::from_millis(at), Plan::OtherTopic);

@@ -36,6 +36,7 @@ const VERBS: [(&str, &[&str]); 31] = [
             "client",
             "on_commit",
             "no_on_lost",
+            "connected_ms",
         ],
     ),
     ("leave", &["member", "option"]),
@@ -131,6 +132,8 @@ pub(super) struct Topic {
 pub(super) struct Recording {
     /// Members use librdkafka unless a step says otherwise.
     pub is_library: bool,
+    /// The size of the recorded cluster.
+    pub brokers: u32,
     pub group: String,
     pub configs: Value,
     pub topics: Vec<Topic>,
@@ -154,6 +157,7 @@ impl Recording {
         let saw = list(case, "saw")?.iter().enumerate().map(|(number, seen)| read_seen(number, seen));
         Ok(Recording {
             is_library: !case["library"].is_null(),
+            brokers: if case["library"].is_null() || case["brokers"] == 1 { 1 } else { 3 },
             group: text(case, "group")?.to_owned(),
             configs: case["configs"].clone(),
             topics: topics(&case["topics"])?,
@@ -161,11 +165,6 @@ impl Recording {
             saw: saw.collect::<Result<_, String>>()?,
             last: case["final"].clone(),
         })
-    }
-
-    /// The size of the recorded cluster.
-    pub fn brokers(&self) -> u32 {
-        if self.is_library { 3 } else { 1 }
     }
 
     /// When the last thing was done or seen.

@@ -50,7 +50,7 @@ impl Observer for Log {
 
 /// The cluster before the first step.
 pub(super) fn timeline(recording: &Recording, draw: &Draw) -> Result<Timeline<Log>, String> {
-    let mut scenario = Scenario { seed: draw.seed, ..Scenario::empty(recording.brokers()) };
+    let mut scenario = Scenario { seed: draw.seed, ..Scenario::empty(recording.brokers) };
     scenario.network.delay = Duration::from_millis(draw.latency);
     scenario.cluster.configs = BROKER.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
     scenario.cluster.configs.extend(recording.configs("broker"));
@@ -80,7 +80,7 @@ pub(super) fn timeline(recording: &Recording, draw: &Draw) -> Result<Timeline<Lo
 pub(super) fn slow_links(recording: &Recording, node: &str, millis: u64) -> Vec<Command> {
     let delay = Duration::from_millis(millis);
     let link = |broker| Command::SlowLink { from: node.to_owned(), to: format!("broker-{broker}"), delay };
-    (1..=recording.brokers()).map(link).collect()
+    (1..=recording.brokers).map(link).collect()
 }
 
 /// A recording's topic list includes topics that a later step creates.

@@ -35,7 +35,8 @@ impl Consumer {
             return Err(error);
         }
         let is_ready = self.poll_membership(outbox)?;
-        if self.thread.has_callbacks() {
+        let is_unassigning = matches!(&self.membership, Membership::Classic(classic) if classic.is_unassigning());
+        if self.thread.has_callbacks() || is_unassigning {
             return Ok(Vec::new());
         }
         if is_ready {

@@ -84,7 +84,7 @@ impl Classic {
                     if context.coordinator.ensure_ready(context.client, self, outbox).is_none() {
                         return Ok(false);
                     }
-                    self.send_join(context.client, context.subscriptions, context.coordinator, outbox);
+                    self.send_join(context, outbox);
                     return Ok(false);
                 }
                 Join::Sent(_) => return Ok(false),
@@ -290,13 +290,8 @@ impl Classic {
     }
 
     /// `sendJoinGroupRequest`.
-    pub(super) fn send_join(
-        &mut self,
-        client: &mut NetworkClient,
-        subscriptions: &SubscriptionState,
-        coordinator: &ConsumerCoordinator,
-        outbox: &mut Outbox,
-    ) {
+    pub(super) fn send_join(&mut self, context: &mut MemberContext, outbox: &mut Outbox) {
+        let MemberContext { client, subscriptions, coordinator, thread } = context;
         let Some(broker) = coordinator.broker() else { return };
         let member = &self.plan.settings.member;
         let payload = Payload::JoinGroup(JoinGroup {
@@ -305,7 +300,7 @@ impl Classic {
             instance: member.instance.clone(),
             client_id: Rc::clone(&self.plan.client_id),
             protocol_type: "consumer".into(),
-            protocols: self.protocols(subscriptions),
+            protocols: self.protocols(subscriptions, &thread.granted(subscriptions)),
             session_timeout: member.session_timeout,
             rebalance_timeout: member.rebalance_timeout,
             can_skip_assignment: !self.plan.is_librdkafka(),
@@ -335,7 +330,7 @@ impl Classic {
     }
 
     /// The subscription that the member sends to the leader, for each of its assignors.
-    fn protocols(&self, subscriptions: &SubscriptionState) -> Vec<(Name, Rc<Subscription>)> {
+    fn protocols(&self, subscriptions: &SubscriptionState, owned: &[TopicPartition]) -> Vec<(Name, Rc<Subscription>)> {
         let subscription = |assignor: &Assignor| {
             let user_data = match assignor {
                 Assignor::Sticky => self.sticky.clone().map(|(partitions, generation)| (partitions, Some(generation))),
@@ -344,8 +339,9 @@ impl Classic {
             };
             let subscription = Subscription {
                 topics: subscriptions.topics.iter().cloned().collect(),
-                owned: subscriptions.owned(),
-                generation: self.generation,
+                owned: owned.to_vec(),
+                // librdkafka's eager assignors send no generation, so a follower can rejoin without a rebalance.
+                generation: if self.plan.is_librdkafka() { self.cooperative_generation } else { self.generation },
                 rack: self.plan.settings.rack.clone(),
                 user_data,
             };

@@ -75,7 +75,7 @@ impl Classic {
         self.join_interval.run(now);
         let has_coordinator = context.coordinator.ensure_ready(context.client, self, outbox).is_some();
         self.continue_join(context, outbox);
-        if self.rebalance.phase == Phase::Unassigning && !context.coordinator.commits.has_auto() {
+        if self.is_unassigning() && !context.coordinator.commits.has_auto() {
             self.unassigned(context.thread);
         }
         if self.is_steady() && self.heartbeats.session_ends <= now {
@@ -95,6 +95,11 @@ impl Classic {
     /// Whether a librdkafka member is neither joining nor waiting for a callback.
     pub fn is_steady(&self) -> bool {
         self.rebalance.phase == Phase::Steady
+    }
+
+    /// Whether a librdkafka member waits for the commit of revoked partitions. It fetches nothing meanwhile.
+    pub fn is_unassigning(&self) -> bool {
+        self.rebalance.phase == Phase::Unassigning
     }
 
     /// Whether each callback replaces the whole assignment.
@@ -118,7 +123,7 @@ impl Classic {
             return;
         }
         (self.rebalance.phase, self.rebalance.is_silent) = (Phase::Joining, false);
-        self.send_join(context.client, context.subscriptions, context.coordinator, outbox);
+        self.send_join(context, outbox);
     }
 
     fn rejoin(&mut self, not_before: Time) {
@@ -229,6 +234,9 @@ impl Classic {
 
     /// Rejoins if the subscription has changed, or a periodic refresh shows other partition counts. Every member does
     /// so, even if the leader has assigned the new partitions already.
+    ///
+    /// A refresh does not wait for a queued callback. If a cooperative member has rejoined by the time it revokes, it
+    /// counts as rebalancing for good and ignores its group, as the real client does.
     fn watch_topics(&mut self, context: &mut MemberContext) {
         let Some(joined) = &self.joined_subscription else { return };
         let topics = &context.subscriptions.topics;

@@ -10,7 +10,7 @@ use protocol::ids::Target;
 use protocol::message::LeaveGroup;
 use runtime::outbox::Outbox;
 
-use super::{Phase, Rebalance};
+use super::Rebalance;
 use crate::consumer::classic::{Classic, Join, NO_GENERATION, State};
 use crate::consumer::librdkafka::OF_CLASSIC;
 use crate::consumer::membership::MemberContext;
@@ -88,7 +88,7 @@ impl Classic {
         if context.thread.library.is_lost || context.thread.library.has_failed {
             return;
         }
-        let is_busy = self.rebalance.awaits_callback() || self.rebalance.phase == Phase::Unassigning;
+        let is_busy = self.rebalance.awaits_callback() || self.is_unassigning();
         self.revoke_all(Callback::Revoked, context);
         if self.rebalance.awaits_callback() || !context.thread.is_closing() {
             return;
