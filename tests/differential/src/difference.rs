@@ -27,7 +27,9 @@ impl Difference {
 
     /// The text before the values, such as `cli: saw.exit`.
     pub fn place(&self) -> &str {
-        self.text.split_once(" expected").map_or(&self.text, |(place, _)| place)
+        let place = self.text.split_once(" expected").map_or(&*self.text, |(place, _)| place);
+        // The time of a member's event is never the same twice.
+        place.split_once(" at ").map_or(place, |(event, _)| event)
     }
 
     /// Whether two differences are the same but for their numbers, which change when steps are removed.
