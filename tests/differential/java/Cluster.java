@@ -282,6 +282,10 @@ final class Cluster {
             () -> hasMetadata() && hasNoEndingTransaction() && isReplicated(topic -> true) && hasMetadata());
     }
 
+    boolean hasRunningLeaders(Predicate<String> topics) {
+        return partitions(topics).values().stream().allMatch(state -> brokers.containsKey(state.leader));
+    }
+
     void awaitReplicated(Predicate<String> topics) throws Exception {
         awaitMetadata();
         try {
@@ -354,7 +358,9 @@ final class Cluster {
             // Without relays, a follower starts to fetch too soon for a step to notice.
             boolean hasFetched = network == null || id == state.leader
                 || online.get().getReplica(id).exists(replica -> replica.stateSnapshot().logEndOffset() == log.logEndOffset());
-            return hasFetched && log.logEndOffset() == leader.logEndOffset() && log.highWatermark() == committed
+            // A follower that has truncated its log may not learn the high watermark until it changes again.
+            boolean mayBeStale = network != null && id != state.leader && state.leaderEpoch > 0;
+            return hasFetched && log.logEndOffset() == leader.logEndOffset() && (mayBeStale || log.highWatermark() == committed)
                 && log.logStartOffset() == leader.logStartOffset();
         });
     }

@@ -14,6 +14,8 @@ final class FaultRecorder implements Family {
 
     @Override
     public void record(Run run, ObjectNode recording) throws Exception {
+        // Otherwise a producer may reach a new leader before that broker knows of its election.
+        run.cluster.network.beforeProduce = run.cluster::awaitMetadata;
         long start = System.nanoTime();
         try (Producers producers = new Producers(run)) {
             for (JsonNode step : recording.get("steps")) {
@@ -36,6 +38,9 @@ final class FaultRecorder implements Family {
         List<Object> before = List.of();
         for (int quiet = 0; quiet < samples; quiet++) {
             Thread.sleep(SAMPLE_MS);
+            if (quiet == samples / 2 && run.cluster.hasRunningLeaders(run::owns)) {
+                run.cluster.awaitReplicated(run::owns);
+            }
             List<Object> now = new ArrayList<>(List.of(producers.completedSends()));
             run.cluster.partitions(run::owns).forEach((partition, state) -> {
                 now.add(state);

@@ -32,6 +32,8 @@ final class Network {
     final Set<String> losingResponse = ConcurrentHashMap.newKeySet();
     /** Each gets the requests of one client id. */
     final Map<String, Consumer<byte[]>> taps = new ConcurrentHashMap<>();
+    /** Runs before a Produce request is passed on. */
+    volatile Lockstep.Action beforeProduce = () -> { };
     final HeldFetches heldFetches;
     private final Set<Link> cut = ConcurrentHashMap.newKeySet();
     private final Map<Integer, ServerSocket> listeners = new ConcurrentHashMap<>();
@@ -102,7 +104,7 @@ final class Network {
             responses = new Direction(server, client);
         }
 
-        Void relay() throws IOException {
+        Void relay() throws Exception {
             connections.add(this);
             spawn(responses::copy);
             return requests.copy();
@@ -123,7 +125,7 @@ final class Network {
             Utils.closeQuietly(requests.to, "the node's socket");
         }
 
-        private byte[] request(byte[] frame) {
+        private byte[] request(byte[] frame) throws Exception {
             RequestHeader header = RequestHeader.parse(ByteBuffer.wrap(frame));
             if (!clientId.equals(header.clientId())) {
                 clientId = header.clientId();
@@ -131,6 +133,9 @@ final class Network {
                 fromBroker = broker.matches() ? Integer.parseInt(broker.group(1)) : NO_BROKER;
             }
             taps.getOrDefault(clientId, ignored -> { }).accept(frame);
+            if (header.apiKey() == ApiKeys.PRODUCE) {
+                beforeProduce.run();
+            }
             inFlight.put(header.correlationId(), header);
             return isReplicaFetch(header) ? heldFetches.request(fromBroker, frame) : frame;
         }
@@ -158,7 +163,7 @@ final class Network {
                 this.to = to;
             }
 
-            Void copy() throws IOException {
+            Void copy() throws Exception {
                 try {
                     to.setTcpNoDelay(true);
                     DataInputStream input = new DataInputStream(new BufferedInputStream(from.getInputStream()));

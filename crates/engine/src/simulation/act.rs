@@ -69,8 +69,7 @@ impl Simulation {
                 if producer.call_librdkafka(&calling, Some(number), command.timeout_ms(), &mut outbox) {
                     return;
                 }
-                producer.call(calling, Some(number), &mut outbox);
-                producer.run(&mut outbox);
+                producer.call_and_run(calling, number, &mut outbox);
             }
             Act::StartConsumer(plan, thrown) => {
                 self.add_consumer(plan);
@@ -220,13 +219,14 @@ impl Simulation {
         }
     }
 
-    /// Lets each producer know which brokers would not respond to an attempt to connect.
+    /// Lets each producer know which brokers would ignore or refuse an attempt to connect.
     pub(super) fn report_cut_links(&mut self) {
         for producer in &mut self.producers {
             let node = producer.node();
             let is_cut = |id: &u32| self.runtime.links.is_cut(&node, &NodeId::Broker { id: *id });
             producer.set_unreachable(sorting::set(self.runtime.brokers.iter().copied().filter(is_cut)));
         }
+        self.report_refusing_brokers();
     }
 
     /// Cuts, restores or slows a link.

@@ -198,6 +198,7 @@ impl Simulation {
         broker.stopped(is_clean, now);
         self.runtime.open(self.moment, trace).emit_cause(EventKind::BrokerStopped { broker: id, is_clean });
         self.break_connections(number, trace);
+        self.report_refusing_brokers();
         self.update_controller_contact(number, trace);
         self.leave_controller(id, trace);
     }
@@ -236,6 +237,14 @@ impl Simulation {
             self.begin_failover(trace);
         }
         self.update_controller_contact(number, trace);
+    }
+
+    /// Lets each producer know which brokers are not listening.
+    pub(super) fn report_refusing_brokers(&mut self) {
+        let brokers = self.brokers.iter().zip(&self.processes);
+        let down = brokers.filter(|(_, process)| process.state == BrokerState::Stopped || !process.is_registered);
+        let refusing = protocol::sorting::set(down.map(|(broker, _)| broker.id()));
+        self.producers.iter_mut().for_each(|producer| producer.set_refusing(refusing.clone()));
     }
 
     /// Disconnects clients and other brokers from a process that has ended.
@@ -374,6 +383,7 @@ impl Simulation {
     /// metadata.
     pub(super) fn registered(&mut self, number: u32, trace: &mut Vec<Event>) {
         self.processes[number as usize].is_registered = true;
+        self.report_refusing_brokers();
         self.reach(number, trace);
     }
 

@@ -10,16 +10,28 @@ use runtime::queue::Timer;
 pub(crate) struct Alarm {
     /// The earliest is last.
     ahead: Vec<Time>,
+    /// The time that was set last.
+    wanted: Time,
 }
 
 impl Alarm {
     /// Wakes the client at `time`, unless an earlier wake-up is pending and can reschedule.
     pub fn set(&mut self, target: Target, time: Time, outbox: &mut Outbox) {
         let time = time.max(outbox.now());
+        self.wanted = time;
         if self.ahead.last().is_none_or(|first| time < *first) {
             self.ahead.push(time);
             outbox.wake(target, time, Timer::Wake);
         }
+    }
+
+    /// Goes back to sleep if the time that was set last is still ahead. Returns whether it is.
+    pub fn snooze(&mut self, target: Target, outbox: &mut Outbox) -> bool {
+        let is_early = self.wanted > outbox.now();
+        if is_early {
+            self.set(target, self.wanted, outbox);
+        }
+        is_early
     }
 
     /// Removes the wake-ups that are due. After a freeze, several are due at once.

@@ -32,10 +32,14 @@ pub(crate) struct Connections {
     bootstrap: Rc<[u32]>,
     /// Brokers whose link drops every packet, so that an attempt to connect gets no response.
     unreachable: BTreeSet<u32>,
+    /// Brokers that refuse connections, because their process is not listening.
+    refusing: BTreeSet<u32>,
     /// The broker that was chosen last.
     current: u32,
     /// The brokers with an open connection.
     open: SmallMap<u32, ()>,
+    /// A broker that was only used as a bootstrap server. Java does not reuse that connection once it has metadata.
+    pub bootstrap_only: Option<u32>,
     broken: SmallMap<u32, Broken>,
     /// The brokers that do not respond to connection attempts: the time of the next attempt, and the number so far.
     silent: SmallMap<u32, (Time, u32)>,
@@ -47,7 +51,10 @@ pub(crate) struct Connections {
 const FIRST_RETRANSMISSION: Duration = Duration::from_secs(1);
 const RETRANSMISSIONS_DOUBLED: u32 = 3;
 
-/// A broker whose connection broke.
+/// The least time that connecting and ApiVersions take.
+const HANDSHAKE: Duration = Duration::from_millis(1);
+
+/// A broker whose connection broke, or is not ready yet.
 #[derive(Clone, Copy, Debug)]
 struct Broken {
     /// The number of disconnects since the last response.
@@ -61,7 +68,9 @@ impl Connections {
         Connections {
             bootstrap: Rc::clone(&bootstrap.brokers),
             unreachable: BTreeSet::new(),
+            refusing: BTreeSet::new(),
             current: 0,
+            bootstrap_only: None,
             open: SmallMap::default(),
             broken: SmallMap::default(),
             silent: SmallMap::default(),
@@ -84,6 +93,16 @@ impl Connections {
     /// The network reports which brokers it cannot reach.
     pub fn set_unreachable(&mut self, brokers: BTreeSet<u32>) {
         self.unreachable = brokers;
+    }
+
+    /// The network reports which brokers refuse connections.
+    pub fn set_refusing(&mut self, brokers: BTreeSet<u32>) {
+        self.refusing = brokers;
+    }
+
+    /// Whether the client has to connect to a broker first, and is refused.
+    pub fn is_refused(&self, broker: u32) -> bool {
+        self.refusing.contains(&broker) && (!self.is_open(broker) || self.broken.contains_key(&broker))
     }
 
     /// Tries to connect to each broker.
@@ -115,12 +134,13 @@ impl Connections {
         Some(chosen)
     }
 
-    /// As [`Connections::choose`], unless that broker has requests in flight, which a new one would wait for. Then an
-    /// open connection with the fewest is best, and a new connection is better than one that has `load_max`.
+    /// As [`Connections::choose`], unless a request might have to wait behind others. Then an open connection with the
+    /// fewest in flight is best, and a new connection is better only than one that has `load_max`.
     pub fn least_loaded(&mut self, load: &dyn Fn(u32) -> u32, load_max: u32, now: Time) -> Option<u32> {
-        if load(self.choose(now)?) > 0 {
+        let chosen = self.choose(now)?;
+        if load(chosen) > 0 || (!self.is_connected(chosen) && self.open.keys().any(|id| load(*id) > 0)) {
             let usable = self.bootstrap.iter().copied().filter(|broker| self.may_send(*broker, now));
-            self.current = usable.min_by_key(|id| (load(*id) >= load_max, !self.is_open(*id), load(*id), *id))?;
+            self.current = usable.min_by_key(|id| (load(*id) >= load_max, !self.is_connected(*id), load(*id), *id))?;
         }
         Some(self.current)
     }
@@ -136,6 +156,17 @@ impl Connections {
     /// Whether a request has been sent since the last disconnect.
     pub fn is_open(&self, broker: u32) -> bool {
         self.open.contains_key(&broker)
+    }
+
+    fn is_connected(&self, broker: u32) -> bool {
+        self.is_open(broker) && self.bootstrap_only != Some(broker)
+    }
+
+    /// Connects to a broker that a response has just named. The responses behind that one arrive meanwhile.
+    pub fn begin_handshake(&mut self, broker: u32, now: Time) {
+        if !self.is_connected(broker) && !self.broken.contains_key(&broker) {
+            self.broken.insert(broker, Broken { failures: 0, not_before: now + HANDSHAKE });
+        }
     }
 
     /// The brokers with an open connection.

@@ -236,6 +236,22 @@ impl Metadata {
         Some((pending.broker, pending.reason))
     }
 
+    /// `updatePartitionLeadership`: takes a leader from an error response, if its epoch is newer.
+    pub fn update_leader(&mut self, topic: &Name, partition: u32, leader: u32, epoch: u32) {
+        let index = partition as usize;
+        let Some(known) = self.topics.get_mut(topic) else { return };
+        if known.epochs.get(index).is_none_or(|current| *current >= epoch) {
+            return;
+        }
+        let known = Rc::make_mut(known);
+        (known.leaders[index], known.epochs[index]) = (Some(leader), epoch);
+        if let Err(place) = known.available.binary_search(&partition) {
+            known.available.insert(place, partition);
+        }
+        self.leaders_version += 1;
+        self.led = led(&self.topics);
+    }
+
     /// The heap bytes of the topics, unless it shares them with an earlier clone.
     pub fn bytes_beyond(&self, earlier: Option<&Metadata>) -> u64 {
         let is_shared =

@@ -7,7 +7,7 @@ use config::view::{ConfigView, StaticConfigs};
 use protocol::error::KafkaError;
 use protocol::event::Api;
 use protocol::ids::{Name, NodeId, Target, TopicPartition};
-use protocol::message::{AdminRequest, ClusterImage, Payload};
+use protocol::message::{AdminRequest, AppendError, ClusterImage, Payload};
 use protocol::time::{Duration, Time};
 use runtime::outbox::{Outbox, OutgoingMessage};
 
@@ -68,6 +68,17 @@ impl Context {
             return not_leader();
         }
         KafkaError::protocol("UNKNOWN_TOPIC_OR_PARTITION")
+    }
+
+    /// Names the partition's leader in `NOT_LEADER_OR_FOLLOWER`.
+    pub fn with_current_leader(&self, mut failed: AppendError, partition: &TopicPartition) -> AppendError {
+        if failed.error.error == "NOT_LEADER_OR_FOLLOWER"
+            && let Some(topic) = self.image.topics.get(&partition.topic)
+            && let Some(state) = topic.partitions.get(partition.partition as usize)
+        {
+            failed.current_leader = state.leader.map(|leader| (leader, state.leader_epoch));
+        }
+        failed
     }
 
     /// Requests the creation of an internal topic.

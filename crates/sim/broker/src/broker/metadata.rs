@@ -157,7 +157,7 @@ impl Broker {
             SHARE_GROUP_STATE => share_coordinator.on_resignation(partition.partition),
             _ => {}
         }
-        replicas.fail_produces(leadership, outbox);
+        replicas.fail_produces(partition, leadership, cx, outbox);
     }
 
     fn recheck_fetches(&mut self, partition: &TopicPartition, outbox: &mut Outbox) {

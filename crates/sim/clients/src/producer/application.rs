@@ -32,6 +32,20 @@ impl Producer {
         }
     }
 
+    /// Makes a command's call and runs the sender. A sender that waits for a response sleeps through a `send` that
+    /// neither opens nor fills a batch.
+    pub fn call_and_run(&mut self, calling: Calling, command: u64, outbox: &mut Outbox) {
+        let may_sleep = matches!(calling, Calling::Send(_)) && self.is_free() && self.sender.in_flight.count() > 0;
+        self.reporter.wakes_sender = false;
+        self.call(calling, Some(command), outbox);
+        let has_batch = self.reporter.wakes_sender && !self.accumulator.is_empty();
+        if may_sleep && !has_batch && self.appender.waiting_count() == 0 && self.reporter.resend_due().is_none() {
+            self.sender.manager.is_in_command = false;
+        } else {
+            self.run(outbox);
+        }
+    }
+
     /// The fast path for a `send` without a command, which nearly always returns immediately.
     #[inline]
     pub fn call_send(&mut self, outgoing: Outgoing, outbox: &mut Outbox) {

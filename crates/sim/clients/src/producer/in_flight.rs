@@ -74,8 +74,10 @@ impl InFlightRequests {
         if self.by_id.iter().all(|(_, request)| request.oldest + timeout > now) {
             return expired;
         }
-        for (key, batch, _) in self.batches_mut() {
-            if !batch.records.is_empty() && batch.created + timeout <= now {
+        let is_late = |sent: &SentBatch| self.expiry(sent, timeout).is_some_and(|expiry| expiry <= now);
+        let late: Vec<bool> = self.batches().map(is_late).collect();
+        for ((key, batch, _), is_late) in self.batches_mut().zip(late) {
+            if is_late {
                 let mut failed = batch.clone();
                 failed.memory = 0;
                 expired.push((key.clone(), failed));
@@ -85,13 +87,22 @@ impl InFlightRequests {
         expired
     }
 
-    /// When each request times out, and when each batch becomes older than `timeout`.
-    pub(crate) fn add_deadlines(&self, timeout: Duration, next: &mut Earliest) {
+    /// When a batch expires, unless it has. A partition's batches are checked in the order in which they were sent, so
+    /// a retry waits for the younger batches that have overtaken it.
+    fn expiry(&self, sent: &SentBatch, timeout: Duration) -> Option<Time> {
+        let (key, batch, _) = sent;
+        let ahead = self.batches().take_while(|other| batch.is_in_retry() && !std::ptr::eq(*other, sent));
+        let ahead = ahead.filter(|(other, ..)| other == key);
+        let youngest = ahead.fold(batch.created, |youngest, (_, other, _)| youngest.max(other.created));
+        (!batch.records.is_empty()).then(|| youngest + timeout)
+    }
+
+    /// When each request times out, or else `poll_end`, and when each batch becomes older than `timeout`.
+    pub(crate) fn add_deadlines(&self, timeout: Duration, poll_end: Option<Time>, next: &mut Earliest) {
         for (_, request) in self.by_id.iter() {
-            next.add(Some(request.deadline));
+            next.add(poll_end.or(Some(request.deadline)));
             if next.get().is_none_or(|first| request.oldest + timeout < first) {
-                let open = request.batches.iter().filter(|(_, batch, _)| !batch.records.is_empty());
-                open.for_each(|(_, batch, _)| next.add(Some(batch.created + timeout)));
+                request.batches.iter().for_each(|sent| next.add(self.expiry(sent, timeout)));
             }
         }
     }

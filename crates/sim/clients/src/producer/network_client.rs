@@ -5,7 +5,7 @@
 use std::rc::Rc;
 
 use config::definitions::Dialect;
-use protocol::event::{Api, BatchView, EventKind, MessageView};
+use protocol::event::{Api, BatchView, EventKind, MessageView, RefreshReason};
 use protocol::ids::{NodeId, Target};
 use protocol::message::{ClusterImage, Payload};
 use protocol::time::Time;
@@ -54,6 +54,26 @@ impl NetworkClient {
         Target::Producer(self.number)
     }
 
+    /// `NetworkClient.ready`. The Java client drains batches only for a broker that it is connected to, so a refused
+    /// connection costs no retry and loses no record with `acks=0`.
+    pub fn ready(&mut self, broker: u32, now: Time) -> bool {
+        if !self.connections.may_send(broker, now) {
+            return false;
+        }
+        let is_refused = self.plan.dialect == Dialect::Java && self.connections.is_refused(broker);
+        if is_refused && !self.connections.is_open(broker) {
+            self.connections.broke(broker, now);
+            self.metadata.request(RefreshReason::Error);
+        }
+        !is_refused
+    }
+
+    /// When the Java sender's `poll` ends if nothing wakes it. It looks for timed-out requests only after a `poll`, so
+    /// it can notice one up to `request.timeout.ms` late.
+    pub fn poll_end(&self, now: Time) -> Option<Time> {
+        (self.plan.dialect == Dialect::Java).then(|| self.request_deadline(now))
+    }
+
     /// Sends a request and returns its id. Only a Produce request has `batches`.
     pub fn send(
         &mut self,
@@ -67,6 +87,13 @@ impl NetworkClient {
         let request = OutgoingMessage::request(api, self.node(), to, target, payload, true);
         let id = outbox.send(OutgoingMessage { batches, ..request });
         self.connections.sent(broker);
+        if self.metadata.refreshed.is_none() && matches!(api, Api::Metadata | Api::InitProducerId) {
+            // A transactional producer has connected to its coordinator by now.
+            let is_first = self.plan.dialect == Dialect::Java && self.plan.settings.transactional_id.is_none();
+            self.connections.bootstrap_only = is_first.then_some(broker);
+        } else {
+            self.connections.bootstrap_only.take_if(|only| *only == broker);
+        }
         if api == Api::Produce && std::mem::take(&mut self.breaks_next) {
             self.connected_since = id + 1;
         }

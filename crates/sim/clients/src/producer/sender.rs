@@ -72,8 +72,9 @@ impl Sender {
     pub fn ensure_producer_id(&mut self, accumulator: &mut Accumulator, outbox: &mut Outbox) {
         let Some(idempotence) = &mut self.manager.idempotence else { return };
         let is_transactional = self.manager.transactions.is_some();
-        // With batches queued, Kafka's sender starts its next iteration immediately.
-        if is_transactional || !accumulator.is_empty() {
+        // With batches queued, Kafka's sender starts its next iteration immediately. Otherwise it waits for its
+        // requests in flight.
+        if (is_transactional && self.in_flight.count() == 0) || !accumulator.is_empty() {
             idempotence.resolve_sequences(&mut self.in_flight, accumulator, outbox);
         }
         if !is_transactional {
@@ -90,7 +91,7 @@ impl Sender {
         reporter: &mut Reporter,
         outbox: &mut Outbox,
     ) -> bool {
-        self.manager.check_unresolved(outbox);
+        self.manager.check_unresolved(!accumulator.is_empty(), outbox);
         while let Some(transactions) = &self.manager.transactions {
             if let Some(reason) = transactions.abort_reason() {
                 let is_fatal = transactions.is_fatal();
@@ -127,15 +128,14 @@ impl Sender {
         let is_flushing = is_flushing || self.manager.transactions.as_ref().is_some_and(|it| it.is_completing());
         check_leaders(accumulator, &mut self.client.metadata, now);
         loop {
-            let (metadata, in_flight) = (&self.client.metadata, &self.in_flight);
+            let in_flight = &self.in_flight;
             let mut drained = Vec::new();
-            for broker in self.drainer.ready_brokers(is_flushing, metadata, accumulator, in_flight, now) {
+            for broker in self.drainer.ready_brokers(is_flushing, &self.client.metadata, accumulator, in_flight, now) {
                 let count = in_flight.sent_to(broker).count() as u32;
-                let can_drain =
-                    count < self.plan.settings.in_flight_max && self.client.connections.may_send(broker, now);
+                let can_drain = count < self.plan.settings.in_flight_max && self.client.ready(broker, now);
                 self.drainer.update_latency_stats(broker, can_drain, now);
                 if can_drain {
-                    let options = DrainOptions { metadata, in_flight, compressed_percent };
+                    let options = DrainOptions { metadata: &self.client.metadata, in_flight, compressed_percent };
                     let (idempotence, metrics) = (&mut self.manager.idempotence, &mut reporter.metrics);
                     let batches = self.drainer.drain(broker, options, accumulator, idempotence, metrics, now);
                     if !batches.is_empty() {
@@ -205,7 +205,7 @@ impl Sender {
         let timeout = self.plan.settings.delivery_timeout;
         let mut next = Earliest::after(now);
         next.add(accumulator.next_timer(self.plan.settings.linger, timeout, now));
-        self.in_flight.add_deadlines(timeout, &mut next);
+        self.in_flight.add_deadlines(timeout, self.client.poll_end(now), &mut next);
         next.add(self.client.metadata.due().map(|(at, _)| at));
         next.add(self.client.metadata.pending().map(|(_, deadline)| deadline));
         next.add(self.manager.idempotence.as_ref().and_then(|own| own.deadline()));

@@ -191,11 +191,11 @@ impl TransactionManager {
     }
 
     /// Fails the transaction if a partition's sequences cannot be resolved.
-    pub fn check_unresolved(&mut self, outbox: &mut Outbox) {
+    pub fn check_unresolved(&mut self, has_queued: bool, outbox: &mut Outbox) {
         if let (Some(transactions), Some(idempotence)) = (&mut self.transactions, &mut self.idempotence)
             && !self.is_in_command
         {
-            transactions.check_unresolved(idempotence, outbox);
+            transactions.check_unresolved(has_queued, idempotence, outbox);
         }
     }
 

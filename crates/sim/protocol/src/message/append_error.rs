@@ -11,6 +11,8 @@ pub struct AppendError {
     pub error: KafkaError,
     /// The invalid records, in order. Empty if the batch failed for another reason.
     pub records: Vec<RecordError>,
+    /// With `NOT_LEADER_OR_FOLLOWER`, the leader and its epoch as far as the broker knows them (KIP-951).
+    pub current_leader: Option<(u32, u32)>,
 }
 
 /// An invalid record.
@@ -23,7 +25,7 @@ pub struct RecordError {
 
 impl From<KafkaError> for AppendError {
     fn from(error: KafkaError) -> AppendError {
-        AppendError { error, records: Vec::new() }
+        AppendError { error, records: Vec::new(), current_leader: None }
     }
 }
 
@@ -37,7 +39,7 @@ impl AppendError {
         } else {
             invalid_record(message)
         };
-        AppendError { error, records }
+        AppendError { error, records, current_leader: None }
     }
 
     /// The error of the record at `index`, or `None` if that record is valid. The response has only one error code, so

@@ -72,7 +72,10 @@ impl ReplicaManager {
                     waiting.push((index, partition.clone()));
                 }
             }
-            results.push(appended.map(|(base_offset, _)| Some(base_offset)));
+            results.push(match appended {
+                Ok((base_offset, _)) => Ok(Some(base_offset)),
+                Err(failed) => Err(cx.with_current_leader(failed, partition)),
+            });
         }
         if self.appended_count > appended_before {
             self.sessions.serve_followers(&self.replicas, &mut self.uplink, cx, outbox);

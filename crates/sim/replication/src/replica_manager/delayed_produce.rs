@@ -85,15 +85,15 @@ impl ReplicaManager {
     /// Completes the batches that the high watermark has passed.
     pub(super) fn complete_produces(&mut self, reached: &[(u64, u64, u32)], is_enough: bool, outbox: &mut Outbox) {
         for (_, request, index) in reached {
-            let error = (!is_enough).then(|| KafkaError::protocol("NOT_ENOUGH_REPLICAS_AFTER_APPEND"));
+            let error = (!is_enough).then(|| KafkaError::protocol("NOT_ENOUGH_REPLICAS_AFTER_APPEND").into());
             self.complete_batch(*request, *index, error, outbox);
         }
     }
 
     /// Completes one batch, and responds if it was the last pending batch of its request.
-    fn complete_batch(&mut self, request: u64, index: u32, error: Option<KafkaError>, outbox: &mut Outbox) {
+    fn complete_batch(&mut self, request: u64, index: u32, error: Option<AppendError>, outbox: &mut Outbox) {
         if is_ticket(request) {
-            self.internal.complete(request, error);
+            self.internal.complete(request, error.map(|failed| failed.error));
             return;
         }
         let Some(delayed) = self.delayed.get_mut(&request) else { return };
@@ -101,7 +101,7 @@ impl ReplicaManager {
             delayed.waiting.remove(place);
         }
         if let Some(error) = error {
-            delayed.results[index as usize] = Err(error.into());
+            delayed.results[index as usize] = Err(error);
         }
         if delayed.waiting.is_empty() {
             let done = self.delayed.remove(&request).expect("it was just there");
@@ -110,9 +110,9 @@ impl ReplicaManager {
     }
 
     /// Fails the delayed appends of a partition that this broker no longer leads.
-    pub fn fail_produces(&mut self, before: Leadership, outbox: &mut Outbox) {
+    pub fn fail_produces(&mut self, partition: &TopicPartition, before: Leadership, cx: &Context, outbox: &mut Outbox) {
         for (_, request, index) in before.waiting {
-            self.complete_batch(request, index, Some(not_leader()), outbox);
+            self.complete_batch(request, index, Some(cx.with_current_leader(not_leader().into(), partition)), outbox);
         }
     }
 

@@ -6,6 +6,7 @@
 
 use std::rc::Rc;
 
+use config::definitions::Dialect;
 use protocol::error::KafkaError;
 use protocol::event::{BatchView, EventKind, RefreshReason};
 use protocol::message::{AppendError, ProduceResult};
@@ -47,7 +48,7 @@ impl Sender {
         reporter: &mut Reporter,
         outbox: &mut Outbox,
     ) {
-        let AppendError { error, records } = match result {
+        let AppendError { error, records, current_leader } = match result {
             Ok(base_offset) => return self.succeed((&key, &batch), &view, base_offset, accumulator, reporter, outbox),
             // The batch is in the log, but the broker no longer knows its offset.
             Err(failed) if failed.error.error == "DUPLICATE_SEQUENCE_NUMBER" => {
@@ -57,6 +58,12 @@ impl Sender {
         };
         if failures::is_stale_metadata(&error) {
             self.client.metadata.request(RefreshReason::Error);
+        }
+        // Simplified: every Java producer takes the new leader from a Produce response. Those before 3.7 wait for
+        // metadata.
+        if let Some((leader, epoch)) = current_leader.filter(|_| self.plan.dialect == Dialect::Java) {
+            self.client.metadata.update_leader(&key.0, key.1, leader, epoch);
+            self.client.connections.begin_handshake(leader, outbox.now());
         }
         let is_too_large = error.error == "MESSAGE_TOO_LARGE" && batch.records.len() > 1;
         if is_too_large && batch.is_part && batch.clone().split(self.plan.settings.batch_size).len() == 1 {
@@ -70,7 +77,8 @@ impl Sender {
         } else {
             // If the retries are exhausted, the broker may or may not have accepted the sequence.
             let is_gap = batch.attempts < self.plan.settings.retries;
-            self.fail_batch((&key, &batch), &AppendError { error, records }, is_gap, accumulator, reporter, outbox);
+            let failed = AppendError { error, records, current_leader };
+            self.fail_batch((&key, &batch), &failed, is_gap, accumulator, reporter, outbox);
         }
     }
 
@@ -175,9 +183,13 @@ impl Sender {
             Some(_) => KafkaError::new("REQUEST_TIMED_OUT", "TimeoutException", text),
             None => KafkaError::new("NETWORK_EXCEPTION", "NetworkException", text),
         };
-        let lost: Vec<u64> = self.in_flight.sent_to(broker).collect();
-        // Newest first, because each batch is re-enqueued at the front.
-        for id in lost.into_iter().rev() {
+        // Each batch is re-enqueued at the front. The Java client begins with the oldest, so without idempotence it
+        // sends them again in reverse order.
+        let mut lost: Vec<u64> = self.in_flight.sent_to(broker).collect();
+        if self.plan.dialect != Dialect::Java {
+            lost.reverse();
+        }
+        for id in lost {
             let request = self.in_flight.remove(id).expect("it was just listed");
             for sent in request.batches {
                 self.complete(sent, Err(error.clone().into()), accumulator, reporter, outbox);
@@ -200,14 +212,14 @@ impl Sender {
         }
     }
 
-    /// Expires batches and requests.
+    /// Expires requests, as the end of a `poll` does, and then batches.
     pub fn expire(&mut self, accumulator: &mut Accumulator, reporter: &mut Reporter, outbox: &mut Outbox) {
         let now = outbox.now();
+        self.expire_requests(accumulator, reporter, outbox);
+        self.expire_queued(accumulator, reporter, outbox);
         for (key, batch) in self.in_flight.take_expired(self.plan.settings.delivery_timeout, now) {
             self.expire_batch(&key, &batch, now, accumulator, reporter, outbox);
         }
-        self.expire_queued(accumulator, reporter, outbox);
-        self.expire_requests(accumulator, reporter, outbox);
     }
 
     /// A request timeout closes the connection, which fails every request in flight to that broker.

@@ -70,8 +70,9 @@ impl Transactions {
 
     /// Fails the transaction if a partition's sequences cannot be resolved. After a batch fails, the sender only checks
     /// this in its next iteration.
-    pub(crate) fn check_unresolved(&mut self, idempotence: &mut Idempotence, outbox: &mut Outbox) {
-        if self.failed_at != Some(outbox.now()) && idempotence.take_unresolvable() {
+    pub(crate) fn check_unresolved(&mut self, has_queued: bool, idempotence: &mut Idempotence, outbox: &mut Outbox) {
+        // Queued batches are aborted in the next iteration too, so they get this error.
+        if (has_queued || self.failed_at != Some(outbox.now())) && idempotence.take_unresolvable() {
             self.fail_unresolved(outbox);
         }
     }
