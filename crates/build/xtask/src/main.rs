@@ -70,9 +70,10 @@ Usage: cargo xtask COMMAND
   conform PATH...     Replay recordings of real brokers and clients and count the matches.
                       --pin rewrites the pinned draws of group recordings. --json prints JSON.
   mutants [--all]     Check that deliberately broken engines fail the group recordings.
-  differential [--sequences N] [--seed N] [--no-shrink] [--record FILE]
+  differential [--client java|librdkafka|share] [--sequences N] [--seed N] [--no-shrink] [--record FILE...]
                       Compare the simulator with a real Kafka on random sequences. Needs Maven and a JDK.
                       It runs 100 by default. Seeds count up from --seed, or from the clock.
+                      --libraries records the client libraries again. Also: --kind, --reruns, --at-once, --folder.
   types               Regenerate web/logarium.d.ts and the JSON Schemas from the Rust types.
   licenses            Regenerate static/licenses.txt after a bundled dependency or font has changed.
   setup               Install every tool now, so that later commands need no network.

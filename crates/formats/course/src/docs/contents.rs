@@ -67,7 +67,8 @@ const CONTRIBUTING: &[Page] = &[
     page("loading", "Loading", "How the module is built, split and downloaded."),
     page("extending", "Adding a view, request or client", "The steps, the interfaces and the rules."),
     page("course-and-practice", "Course and practice", "Rules for the lessons and practice items that ship."),
-    page("recordings", "Recordings and differential tests", "Comparing the simulator with a real Kafka."),
+    page("recordings", "Recordings", "Comparing the simulator with a real Kafka."),
+    page("differential", "Differential testing", "Finding differences with random sequences."),
     page("recording-libraries", "Recording client libraries", "How the real libraries are run and compared."),
 ];
 
