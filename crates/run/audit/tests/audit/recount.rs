@@ -89,14 +89,16 @@ impl History<'_> {
 
     fn lost(&self) -> usize {
         let mut kept: BTreeSet<RecordId> = self.stored().iter().map(|(_, entry)| entry.record.id).collect();
-        let mut acknowledged = BTreeSet::new();
+        let (mut acknowledged, mut failed) = (BTreeSet::new(), BTreeSet::new());
         for event in self.events {
             match &event.kind {
                 EventKind::BatchAcknowledged { batch, .. } => acknowledged.extend(batch.records.iter().map(|it| it.id)),
-                EventKind::SendFailed { records, .. } => kept.extend(records.iter().map(|it| it.id)),
+                EventKind::SendFailed { records, .. } => failed.extend(records.iter().map(|it| it.id)),
+                EventKind::RecordPartitioned { record, .. } => _ = failed.remove(&record.id),
                 _ => {}
             }
         }
+        kept.extend(failed);
         acknowledged.difference(&kept).count()
     }
 
