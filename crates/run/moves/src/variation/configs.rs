@@ -126,7 +126,7 @@ pub fn enable_or(configs: &mut Configs, name: &str, fallback: &str) {
 
 /// Whether the producer of a client library has this config.
 pub fn has_producer_config(client: &str, name: &str) -> bool {
-    Library::of(client).has_producer_config(name)
+    Library::of(client).has_producer_config(name) || (name == RESEND && library(client) == ConfigLibrary::Java)
 }
 
 /// Sets a config, in place of its aliases.
