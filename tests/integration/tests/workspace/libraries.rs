@@ -35,7 +35,7 @@ fn blocks() -> Vec<String> {
         table("acks | Idempotent", &|it| [it.delivery(&BTreeMap::new()).values()[0].clone(), yes(it.is_idempotent)]),
         table("Retries | Requests in flight", &|it| [limit(it.retries), in_flight(it)]),
         "## Consumers".to_owned(),
-        table("Commits | A crash can skip a record", &|it| [it.commit.summary().to_owned(), yes(it.commit.can_skip())]),
+        table("Commits | Ahead of processing", &|it| [it.commit.summary().to_owned(), yes(it.commit.can_skip())]),
         table("Offset reset | Isolation level", &|it| {
             [default(it, "auto.offset.reset"), default(it, "isolation.level").replace('_', " ")]
         }),

@@ -34,7 +34,9 @@ fn the_protocol_switches_between_any_two() {
         let group = &page.state().groups[0];
         assert_eq!((group.state, &*group.assignor, group.members.len()), (GroupState::Stable, assignor, 3));
         assert_eq!(group.group_type == GroupType::Consumer, label == "KIP-848");
-        assert!(page.card("consumer:B").buttons().all(|button| button.is_on == (button.label == label)));
+        assert!(
+            page.card("consumer:B").buttons().all(|button| button.is_on == [label, "Java"].contains(&&*button.label))
+        );
     }
 }
 

@@ -83,9 +83,28 @@ pub fn producer(
         alone = switched.map_err(|error| refused(config.place, error))?;
     }
     let mut spec = alone.producers.remove(0);
-    let library = options.of_client().library;
-    let client = library.map_or("java", |library| library.value);
+    let client = options.of_client().library.map_or("java", |library| library.value);
     variation::set_library(&mut spec, client);
+    check_library(story, &spec, options, report)?;
+    refresh_often(story, client, &mut spec.configs);
+    if story.has_drain() && variation::has_producer_config(client, "batch.num.messages") {
+        // With unlimited requests in flight, librdkafka would never fill the batches that `drain` counts.
+        default(&mut spec.configs, "batch.size", "16384");
+        if !spec.configs.contains_key("max.in.flight") {
+            default(&mut spec.configs, "max.in.flight.requests.per.connection", "5");
+        }
+    }
+    Ok(spec)
+}
+
+/// Reports what a producer's library lacks, and what is not modelled of it.
+fn check_library(
+    story: &Story,
+    spec: &ProducerSpec,
+    options: &Options,
+    report: &mut Reporter,
+) -> Result<(), Diagnostic> {
+    let (library, client) = (options.of_client().library, spec.client.as_str());
     let is_lacking = |name: &str| {
         !variation::has_producer_config(client, name)
             && [name.to_owned(), format!("{DISABLED_PREFIX}{name}")].iter().any(|it| spec.configs.contains_key(it))
@@ -106,15 +125,7 @@ pub fn producer(
             "Remove it, or choose another client.",
         ));
     }
-    refresh_often(story, client, &mut spec.configs);
-    if story.has_drain() && variation::has_producer_config(client, "batch.num.messages") {
-        // With unlimited requests in flight, librdkafka would never fill the batches that `drain` counts.
-        default(&mut spec.configs, "batch.size", "16384");
-        if !spec.configs.contains_key("max.in.flight") {
-            default(&mut spec.configs, "max.in.flight.requests.per.connection", "5");
-        }
-    }
-    Ok(spec)
+    Ok(())
 }
 
 /// By default every topic. A pipeline skips the outputs, and beside one a consumer reads only those.
@@ -157,7 +168,7 @@ pub fn consumer(story: &Story, name: &str, options: &Options, report: &mut Repor
     spec.listener.reload = own.reload.map(Duration);
     default(&mut spec.configs, "auto.offset.reset", "earliest");
     refresh_often(story, library.unwrap_or("java"), &mut spec.configs);
-    if own.output.is_some() {
+    if own.output.is_some() && Library::of_consumer(library).has(Feature::StaticMembership) {
         default(&mut spec.configs, "group.instance.id", name);
     }
     if let Some(setting) = own.fetches_from_rack {
