@@ -3,6 +3,7 @@
 use engine::Command;
 use serde_json::{Value, json};
 
+use super::field::Names;
 use super::{Entry, Kind, SECTIONS};
 
 /// What the picker calls a command. Of the entries with its `do`, that is the first whose fields fit best.
@@ -18,7 +19,9 @@ fn misfit(entry: &Entry, command: &Value) -> (bool, i32) {
     let is_absent = |value: &Value| value.is_null() || value.as_array().is_some_and(Vec::is_empty);
     let is_other = entry.fields.iter().any(|field| field.kind == Kind::Fixed && value(field.path) != field.default);
     // A choice from a list has a default, so it says nothing.
-    let required = entry.fields.iter().filter(|field| !field.is_optional && !matches!(field.kind, Kind::OneOf(_)));
+    let required = entry.fields.iter().filter(|field| {
+        !field.is_optional && !matches!(field.kind, Kind::OneOf(_) | Kind::Pick(Names::ConsumerLibraries))
+    });
     let absent = required.map(|field| if is_absent(value(field.path)) { 1 } else { -1 }).sum();
     (is_other || (entry.api == "AlterClientQuotas") != names_quota(command), absent)
 }
