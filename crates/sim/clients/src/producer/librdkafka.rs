@@ -236,12 +236,17 @@ impl Librdkafka {
             self.expire_requests(outbox);
             self.topics.expire(&mut self.eos, &mut self.reports, outbox);
         }
+        let scans = self.scan_timer;
         let (sender, mut context) = self.sender_with_context();
         if std::mem::take(&mut context.eos.errors.purge_wanted) {
+            // The purge of a fatal error goes through the main thread, so a request that has room is ahead of it.
+            if context.eos.errors.fatal().is_some() {
+                sender.serve_output_queues(&scans, &mut context, outbox);
+            }
             sender.purge_unsent(&mut context, outbox);
             context.topics.purge_for_abort(context.reports, outbox);
         }
-        sender.serve_output_queues(&mut context, outbox);
+        sender.serve_output_queues(&scans, &mut context, outbox);
         self.eos.send_requests(self.sender.requests().is_empty(), &self.settings, &mut self.network, outbox);
         let is_flushing = self.is_flushing();
         let (sender, mut context) = self.sender_with_context();

@@ -107,7 +107,8 @@ impl Library {
 
 /// Masks the numbers that vary between runs.
 fn hidden(text: &str) -> String {
-    let mut text = text.to_owned();
+    // A fatal sequence error ends with the library's internal state and its age, which the simulator omits.
+    let mut text = text.split_once(" (PID{").map_or(text, |(reason, _)| reason).to_owned();
     for (before, after) in [
         ("(broker ", " PID"),
         ("TxnCoordinator/", ":"),
@@ -143,6 +144,7 @@ mod tests {
             "failed (broker N PID{Id:N,Epoch:0}, base seq 1): fenced",
         );
         check("from broker TxnCoordinator/3: Broker: no", "from broker TxnCoordinator/N: Broker: no");
+        check("with broker 2 (PID{Id:7,Epoch:0}, base seq 1, idemp state change 9ms ago)", "with broker 2");
         check("1 message(s) timed out on t [0]", "1 message(s) timed out on t [0]");
     }
 }

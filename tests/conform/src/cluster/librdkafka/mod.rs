@@ -48,6 +48,7 @@ fn replay(case: &Value, races: Rc<Races>) -> Result<(), String> {
 /// A case that is being replayed.
 struct Library {
     replay: Replay,
+    id: String,
     family: String,
     /// What the recording has of each log, to see which messages shared a batch.
     logs: Value,
@@ -79,6 +80,7 @@ impl Library {
         }
         Ok(Library {
             replay: Replay::new(&case, races)?,
+            id: case["id"].as_str().unwrap_or_default().to_owned(),
             family: case["family"].as_str().unwrap_or_default().to_owned(),
             logs: case["final"]["logs"].clone(),
             topic: None,
@@ -93,6 +95,7 @@ impl Library {
     }
 
     fn step(&mut self, number: usize, verb: &str, step: &Value, next: &Value) -> Result<(), String> {
+        self.replay.wait_for_start(step);
         let follows_purge = std::mem::replace(&mut self.follows_purge, verb == "purge");
         match verb {
             "producer" => self.producer(step),

@@ -61,12 +61,11 @@ impl Librdkafka {
     /// `purge()` fails the queued messages, and optionally those in flight.
     pub fn call_purge(&mut self, in_flight: bool, outbox: &mut Outbox) {
         let (sender, mut context) = self.sender_with_context();
+        if in_flight {
+            sender.purge_in_flight(&mut context, outbox);
+        }
         sender.purge_unsent(&mut context, outbox);
         self.topics.purge(&mut self.reports, outbox);
-        // An idempotent producer waits for the responses.
-        if in_flight && self.eos.identity.is_none() {
-            self.sender.purge(&mut self.reports, outbox);
-        }
         self.wake_soon(outbox);
     }
 

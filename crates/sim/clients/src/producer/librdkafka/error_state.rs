@@ -18,13 +18,14 @@ impl ErrorState {
         self.fatal.as_ref()
     }
 
-    /// Keeps the first fatal error and returns it with its flag. Returns `None` for any later one.
-    pub fn set_fatal(&mut self, error: KafkaError) -> Option<&KafkaError> {
-        if self.fatal.is_some() {
-            return None;
+    /// Returns the error with its flag. Only the first one is kept, and purges the queues.
+    pub fn set_fatal(&mut self, error: KafkaError) -> KafkaError {
+        let error = error.flagged(ErrorFlags { is_fatal: true, ..ErrorFlags::default() });
+        if self.fatal.is_none() {
+            self.purge_wanted = true;
+            self.fatal = Some(error.clone());
         }
-        self.purge_wanted = true;
-        Some(self.fatal.insert(error.flagged(ErrorFlags { is_fatal: true, ..ErrorFlags::default() })))
+        error
     }
 
     /// Returns the result of a transactional call to the application.

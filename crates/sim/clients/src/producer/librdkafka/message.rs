@@ -112,6 +112,13 @@ impl MessageQueue {
         late
     }
 
+    /// Extends the first message's backoff.
+    pub fn hold_until(&mut self, time: Time) {
+        if let Some(first) = self.list.front_mut() {
+            first.not_before = first.not_before.max(time);
+        }
+    }
+
     pub fn front(&self) -> Option<&Message> {
         self.list.front()
     }

@@ -75,7 +75,7 @@ impl Reports {
         }
     }
 
-    /// Reports a successful batch. Messages that have already failed are not reported again.
+    /// Reports a successful batch.
     pub fn written(&mut self, request: InFlight, base_offset: Option<u64>, outbox: &mut Outbox) {
         let count = request.messages.len() as u64;
         if count == 0 {

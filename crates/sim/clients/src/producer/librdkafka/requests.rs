@@ -64,9 +64,10 @@ impl Requests {
         self.list.values().chain(&self.unsent)
     }
 
-    /// The requests, so that the caller can remove their messages.
-    pub fn messages_mut(&mut self) -> impl Iterator<Item = &mut InFlight> {
-        self.list.values_mut()
+    /// Removes the oldest request that has been sent.
+    pub fn take_oldest(&mut self) -> Option<InFlight> {
+        let id = *self.list.keys().next()?;
+        self.remove(id)
     }
 
     /// Removes all requests, oldest first.

@@ -25,6 +25,7 @@ use super::network::Network;
 use super::reports::Reports;
 use super::requests::Requests;
 use super::settings::{IDEMPOTENT_IN_FLIGHT_MAX, Settings};
+use super::timeouts::ScanTimer;
 use super::topics::Topics;
 use crate::librdkafka::errors;
 use crate::producer::plan::ProducerPlan;
@@ -39,7 +40,6 @@ const LAST_CHANCE: Duration = Duration::from_millis(100);
 pub(super) struct InFlight {
     pub key: Key,
     pub broker: u32,
-    /// Empty if the messages have already failed.
     pub messages: Vec<Message>,
     pub view: BatchView,
     pub stamp: Option<ProducerStamp>,
@@ -93,10 +93,9 @@ impl Sender {
     }
 
     /// Fails the messages in flight, which may still reach the log.
-    pub fn purge(&mut self, reports: &mut Reports, outbox: &mut Outbox) {
-        let error = errors::plain("_PURGE_INFLIGHT");
-        for request in self.requests.messages_mut() {
-            reports.failed(std::mem::take(&mut request.messages), Some(&request.key), &error, outbox);
+    pub fn purge_in_flight(&mut self, context: &mut Context, outbox: &mut Outbox) {
+        while let Some(request) = self.requests.take_oldest() {
+            self.settle(request, Err(errors::plain("_PURGE_INFLIGHT").into()), context, outbox);
         }
     }
 
@@ -109,7 +108,7 @@ impl Sender {
 
     /// Sends the requests in the output queues as far as there is room. Without idempotence they overtake a batch that
     /// has just failed, even with `max.in.flight=1`. A leader change or a partition's drain takes them back.
-    pub fn serve_output_queues(&mut self, context: &mut Context, outbox: &mut Outbox) {
+    pub fn serve_output_queues(&mut self, scans: &ScanTimer, context: &mut Context, outbox: &mut Outbox) {
         for request in std::mem::take(&mut self.requests.unsent) {
             let has_id = context.eos.identity.as_ref().is_some_and(|identity| identity.usable().is_some());
             let heeds_drain = has_id && context.eos.may_send(&request.key);
@@ -117,10 +116,22 @@ impl Sender {
                 partition.leader != Some(request.broker) || (heeds_drain && partition.sending_to.is_none())
             });
             if is_outdated {
-                self.settle(request, Err(errors::plain("_RETRY").into()), context, outbox);
+                self.take_back(request, scans, context, outbox);
             } else {
                 self.transmit(request, context, outbox);
             }
+        }
+    }
+
+    /// A broker's thread sets no timer in the pass that takes a request back. Unless a response wakes it, it sleeps
+    /// until its next scan.
+    fn take_back(&mut self, request: InFlight, scans: &ScanTimer, context: &mut Context, outbox: &mut Outbox) {
+        let (key, broker) = (request.key.clone(), request.broker);
+        self.settle(request, Err(errors::plain("_RETRY").into()), context, outbox);
+        if self.requests.at(broker) == 0
+            && let Some(partition) = context.topics.partition_mut(&key).filter(|it| it.leader == Some(broker))
+        {
+            partition.queue.hold_until(scans.scan_at(outbox.now() + Duration(1)));
         }
     }
 

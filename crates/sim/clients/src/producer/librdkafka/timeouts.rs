@@ -11,7 +11,7 @@ const SCAN: Duration = Duration::from_secs(1);
 /// to the recordings. In the real library the phase depends on when its threads started.
 const HEAD_START: Duration = Duration::from_millis(100);
 
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default)]
 pub(super) struct ScanTimer {
     pub started: Time,
     /// The time of the last scan.

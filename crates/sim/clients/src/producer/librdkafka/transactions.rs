@@ -93,7 +93,7 @@ pub(super) struct Transactions {
     id: Name,
     plan: Rc<ProducerPlan>,
     phase: ClientPhase,
-    /// The first error of this transaction, or the fatal one.
+    /// The first error of this transaction, or the last fatal one.
     error: Option<KafkaError>,
     /// The last error of InitProducerId, which `init_transactions` returns if it times out.
     init_error: Option<KafkaError>,
@@ -224,7 +224,7 @@ impl Transactions {
     /// Starts a call, or resumes it after a timeout.
     pub fn call(&mut self, invocation: Invocation, reports: &Reports, context: &mut CallContext, outbox: &mut Outbox) {
         let Invocation { call, command, timeout_ms, offsets } = invocation;
-        if let Err(error) = self.admit(call, context.errors) {
+        if let Err(error) = self.admit(call) {
             return context.errors.end_command(command, Some(error), outbox);
         }
         let now = outbox.now();
@@ -248,8 +248,8 @@ impl Transactions {
     }
 
     /// Checks that the call is allowed (`rd_kafka_txn_curr_api_begin`). A call that timed out may be repeated.
-    fn admit(&self, call: Call, state: &ErrorState) -> Result<(), KafkaError> {
-        if let Some(error) = state.fatal() {
+    fn admit(&self, call: Call) -> Result<(), KafkaError> {
+        if let (ClientPhase::FatalError, Some(error)) = (self.phase, &self.error) {
             return Err(error.clone());
         }
         if let Some(running) = &self.running {
@@ -466,12 +466,10 @@ impl Transactions {
         state.purge_wanted = true;
     }
 
-    /// Raises a fatal error. Only the first one is kept.
+    /// Raises a fatal error. A blocked call returns the first one, and later calls return the last.
     pub fn raise_fatal(&mut self, error: KafkaError, state: &mut ErrorState) {
-        if let Some(fatal) = state.set_fatal(error) {
-            self.phase = ClientPhase::FatalError;
-            self.error = Some(fatal.clone());
-        }
+        self.phase = ClientPhase::FatalError;
+        self.error = Some(state.set_fatal(error));
     }
 
     fn emit_state(&mut self, outbox: &mut Outbox) {

@@ -47,8 +47,7 @@ impl Librdkafka {
     }
 
     fn shown_batches(&self) -> Vec<BatchSnapshot> {
-        let open = self.sender.requests().values().filter(|request| !request.messages.is_empty());
-        let in_flight = open.map(|request| BatchSnapshot {
+        let in_flight = self.sender.requests().values().map(|request| BatchSnapshot {
             topic: Rc::clone(&request.key.0),
             partition: request.key.1,
             record_count: request.messages.len() as u32,

@@ -65,7 +65,7 @@ impl Failure<'_> {
             "UNKNOWN_PRODUCER_ID" => self.unknown_producer(numbering, eos),
             other => Action::of(other),
         };
-        if matches!(action, Action::Fail) && eos.errors.fatal().is_none() {
+        if matches!(action, Action::Fail) {
             self.leave_gap(is_gapless, eos);
         }
         action
@@ -114,6 +114,7 @@ impl Failure<'_> {
             Some(txn) => {
                 txn.raise_abortable(error(name, "current transaction must be aborted"), false, &mut eos.errors)
             }
+            None if eos.errors.fatal().is_some() => {}
             None if is_gapless => eos.raise_fatal(error("_GAPLESS_GUARANTEE", "unable to satisfy gap-less guarantee")),
             None => eos.drain(name, "message sequence gap".to_string()),
         }
