@@ -122,7 +122,8 @@ final class ClusterSteps {
         var reassignment = Optional.of(new NewPartitionReassignment(replicas));
         cluster.admin.alterPartitionReassignments(Map.of(partition, reassignment)).all().get();
         Cluster.await(partition + " is reassigned",
-            () -> Arrays.stream(cluster.state(partition).replicas).boxed().toList().equals(replicas));
+            () -> Arrays.stream(cluster.state(partition).replicas).boxed().toList().equals(replicas)
+                && cluster.state(partition).addingReplicas.length == 0);
         // A refused election shows in the leader.
         cluster.admin.electLeaders(ElectionType.PREFERRED, Set.of(partition)).partitions().get();
         cluster.awaitMetadata();

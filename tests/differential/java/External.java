@@ -33,7 +33,8 @@ record External(List<String> command) implements Family {
 
     private static JsonNode respond(Run run, JsonNode step) {
         try {
-            return Recorder.JSON.createObjectNode().set("saw", run.clusterStep(step));
+            ObjectNode response = Recorder.JSON.createObjectNode().set("saw", run.clusterStep(step));
+            return response.put("lockstep_age_ms", (System.nanoTime() - run.lockstep.begun) / 1_000_000);
         } catch (Exception failure) {
             failure.printStackTrace();
             return Recorder.JSON.createObjectNode().put("failure", failure.toString());

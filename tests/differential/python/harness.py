@@ -18,6 +18,8 @@ class Run:
         self.case = start["case"]
         self.bootstrap = start["bootstrap"]
         self.suffix = start["suffix"]
+        # After a step that affects a whole broker: how long ago it began, without the wait for other cases.
+        self.lockstep_age_ms = 0
         self.cluster_verbs = set(start["cluster_verbs"])
 
     def cluster(self, step):
@@ -27,6 +29,7 @@ class Run:
             response = json.loads(sys.stdin.readline())
         if "failure" in response:
             raise RuntimeError(f"{step['do']} failed: {response['failure']}")
+        self.lockstep_age_ms = response.get("lockstep_age_ms", 0)
         return response["saw"]
 
     def finish(self, recording):
