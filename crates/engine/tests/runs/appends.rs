@@ -61,13 +61,14 @@ fn alter(run: &mut Run, topic: &str, name: &str, value: &str) {
 }
 
 #[test]
-fn with_acks_0_a_change_of_leader_loses_one_record() {
-    for client in ["java", "librdkafka"] {
+fn with_acks_0_a_change_of_leader_loses_records_until_the_next_refresh() {
+    // librdkafka skips the refresh when it loses its only connection.
+    for (client, expected) in [("java", "a c d"), ("librdkafka", "a d")] {
         let mut run = cluster("", client, ACKS_0);
         send_all(&mut run, "p", "a", 1_000);
         act(&mut run, r#""do": "reassign", "partitions": [{ "topic": "p", "partition": 0, "replicas": [2, 3] }]"#);
         send_all(&mut run, "p", "b c d", 1_000);
-        assert_eq!(values(&run, "p"), "a c d", "{client}");
+        assert_eq!(values(&run, "p"), expected, "{client}");
     }
 }
 
