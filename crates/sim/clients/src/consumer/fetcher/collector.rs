@@ -160,7 +160,7 @@ impl Fetcher {
 
     /// Polls records for a framework's queue, until that is full.
     fn fill_queue(&self, subscriptions: &mut SubscriptionState) {
-        while subscriptions.queue.len() < self.plan.commit.poll_ahead
+        while subscriptions.queue.len() < self.plan.commit.poll_ahead as usize
             && let Some(record) = self.take_buffered(HandOver::Record, subscriptions).pop()
         {
             subscriptions.queue.push_back(record);

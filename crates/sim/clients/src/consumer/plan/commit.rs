@@ -20,7 +20,7 @@ pub(crate) struct CommitPlan {
     pub has_timer: bool,
     pub hand_over: HandOver,
     /// How many polled records may wait for the application; 0 if the application's own thread polls.
-    pub poll_ahead: usize,
+    pub poll_ahead: u32,
 }
 
 /// The records that a commit without explicit offsets covers.
@@ -71,7 +71,8 @@ impl CommitPlan {
             _ => HandOver::Poll,
         };
         let has_timer = style != InPoll && member.auto_commit.is_some();
-        Ok(CommitPlan { order, committable, has_timer, hand_over, poll_ahead: poll_ahead(spec, style, order, path)? })
+        let poll_ahead = poll_ahead(spec, style, order, path)? as u32;
+        Ok(CommitPlan { order, committable, has_timer, hand_over, poll_ahead })
     }
 }
 
