@@ -93,7 +93,7 @@ fn below_min_isr_acks_all_is_refused_and_acks_1_is_stored_but_not_visible() {
     // Requests in flight when the ISR became too small time out, and later ones are rejected.
     assert_eq!(refusals(&mut run, "The request timed out.")[0], 32_010);
     let text = "Messages are rejected since there are fewer in-sync replicas than required.";
-    assert!(refusals(&mut run, text)[0] > 32_010);
+    assert_eq!(refusals(&mut run, text)[0], 32_010, "the next request has waited on the connection");
     let partition = run.partition("p", 0);
     assert_eq!((partition.high_watermark, partition.log_end_offset > visible), (visible, true));
     run.broker("start_broker", 2);
