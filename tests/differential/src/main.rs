@@ -6,6 +6,7 @@ mod grammar;
 mod install;
 mod kafka;
 mod kinds;
+mod libraries;
 mod options;
 mod round;
 mod shrink;
@@ -33,7 +34,7 @@ fn main() -> Result<ExitCode> {
     }
     let agrees = match options.record.as_slice() {
         [] => match &options.libraries {
-            Some(filter) => kinds::libraries::record(&options, filter)?,
+            Some(filter) => libraries::record(&options, filter)?,
             None => run_sequences(&options)?,
         },
         [only] if only == Path::new("-") => record_from_input(&options)?,
