@@ -41,7 +41,11 @@ final class ShareRecorder implements Family {
         configs = recording.get("configs");
         group = recording.get("group").asText() + run.suffix;
         timers = new ShareTimers(run.cluster, group, groupMs("share.heartbeat.interval.ms", 5_000));
-        prepare(recording);
+        // One at a time, so that a slow cluster gets new cases more slowly.
+        synchronized (ShareRecorder.class) {
+            prepare(recording);
+            Thread.sleep(STAGGER_MS);
+        }
         recording.put("times", "measured");
         long start = ShareTimers.now();
         try {
@@ -67,11 +71,8 @@ final class ShareRecorder implements Family {
 
     /** Every partition starts on broker 1 and has a replica on each of the others. */
     private void prepare(ObjectNode recording) throws Exception {
-        synchronized (ShareRecorder.class) {
-            createTopic("__consumer_offsets", 1, 1);
-            createTopic("__share_group_state", 1, 1);
-            Thread.sleep(STAGGER_MS);
-        }
+        createTopic("__consumer_offsets", 1, 1);
+        createTopic("__share_group_state", 1, 1);
         // Only a flush sends, so the records of a step are one batch.
         Map<String, Object> batching = clientConfigs("recorder");
         batching.put("linger.ms", 60_000);
