@@ -2,6 +2,7 @@
 
 use audit::{Audit, Harm};
 use engine::event::TopicPartition;
+use engine::simulation::evidence::Evidence;
 use engine::transaction::TransactionEvent;
 use engine::{Command, Event, EventKind, InputError, Observer, Scenario, Simulation, Time};
 
@@ -29,6 +30,10 @@ pub struct Run {
     /// Entries and events so far, as a measure of CPU time.
     pub work: u64,
     commands: u64,
+    has_crash: bool,
+    /// A broker has appended a request that a crashed producer left in its socket. Idempotence keeps the order only
+    /// within one instance, so reordering that begins after this is not a finding.
+    has_orphaned_append: bool,
 }
 
 impl Run {
@@ -44,6 +49,8 @@ impl Run {
             traffic,
             work: 0,
             commands: 0,
+            has_crash: false,
+            has_orphaned_append: false,
         })
     }
 
@@ -67,16 +74,25 @@ impl Run {
         self.events.clear();
         self.simulation.act(self.commands, command, &mut self.events)?;
         self.commands += 1;
+        self.has_crash |= matches!(command, Command::Crash { .. });
         self.observe();
         Ok(())
+    }
+
+    fn is_orphaned_append(&self, event: &Event) -> bool {
+        let EventKind::BatchAppended { batch, .. } = &event.kind else { return false };
+        !engine::topic_names::INTERNAL_TOPICS.contains(&&*batch.partition.topic)
+            && batch.records.first().is_some_and(|it| !Evidence(&self.simulation).is_producer_running(it.id.producer))
     }
 
     fn observe(&mut self) {
         let now = self.now();
         self.work += 1 + self.events.len() as u64;
         self.audit.inspect(&self.simulation, &self.events);
+        self.has_orphaned_append |= self.has_crash && self.events.iter().any(|event| self.is_orphaned_append(event));
         for (since, harm) in self.harmed_since.iter_mut().zip(Harm::ALL) {
-            *since = if self.audit.count(harm) > 0 { since.or(Some(now)) } else { None };
+            let may_begin = !(harm == Harm::Reordered && self.has_orphaned_append);
+            *since = if self.audit.count(harm) > 0 { since.or(may_begin.then_some(now)) } else { None };
         }
         for event in &self.events {
             match &event.kind {

@@ -104,8 +104,9 @@ impl Search {
         let fault_kinds: Vec<String> = tried.map(|(kind, _)| kind.to_owned()).collect();
         let kinds = if fault_kinds.is_empty() { String::new() } else { format!(": {}", units::list(&fault_kinds)) };
         let caveat = format!(
-            "Each run had up to {FAULTS_MAX} faults{kinds}. Disks survive a crash, and your code never throws, so its \
-             error handling is not tested. Writes that stop in a run with a cut link are not reported. \
+            "Each run had up to {FAULTS_MAX} faults{kinds}. Disks survive a crash unless they are ephemeral, and \
+             your code never throws, so its error handling is not tested. Writes that stop in a run with a cut link \
+             are not reported, nor is a crashed producer's last request arriving out of order. \
              “Not found” is not a proof that it cannot happen."
         );
         Report {

@@ -122,7 +122,7 @@ impl Trial {
 
     pub fn shows(&self, kind: Kind) -> bool {
         match kind.harm() {
-            Some(harm) => self.run.audit.count(harm) > 0,
+            Some(harm) => self.run.harmed_since[harm as usize].is_some(),
             None => {
                 !self.injections.iter().any(|injection| injection.fault.stalls_requests())
                     && !self.run.audit.unavailable(self.run.now()).is_empty()

@@ -52,6 +52,7 @@ mod members;
 mod other;
 mod parse;
 mod remote;
+pub(crate) mod storage;
 mod suggest;
 mod synonyms;
 mod together;
@@ -473,7 +474,7 @@ pub fn printed(definition: &Definition, value: &str) -> String {
 
 /// Parses a broker config, with the error messages that a broker prints at startup.
 pub fn validate_broker(name: &str, value: &str) -> Result<Value, ConfigRefusal> {
-    match broker::BROKER.iter().chain(crate::disk::DEFINITIONS).find(|definition| definition.name == name) {
+    match broker::BROKER.iter().chain(storage::DEFINITIONS).find(|definition| definition.name == name) {
         Some(found) => parse::java(found, value),
         None => Err(suggest::unknown_broker_config(name)),
     }

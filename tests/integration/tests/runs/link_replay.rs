@@ -65,6 +65,12 @@ fn as_saved(position: course::link::Position) -> Moment {
 fn released_links_replay_at_their_saved_sequence_numbers() {
     for shared in released() {
         let replay = place(&shared);
+        // Here requests wait behind one that cannot be replicated, so later entries have other numbers.
+        if shared.scenario == LinkScenario::Name("min-isr".into()) {
+            assert!(replay.notices[0].contains("version 1 of"), "{:?}", replay.notices);
+            assert_eq!((replay.commands.len(), run(&replay).now()), (shared.commands.len(), shared.moment.time));
+            continue;
+        }
         assert!(
             replay.notices.iter().all(|it| it.contains("version 1 of")),
             "{:?}",
@@ -175,7 +181,7 @@ fn a_link_of_an_earlier_engine_has_a_notice_only_if_a_correction_can_reach_it() 
         (consumer("librdkafka"), 1),
         (BUSY.replace(r#""app","#, r#""app", client = "kafkajs","#), 1),
         (format!(r#"{BUSY}network = {{ delay = "5 ms" }}"#), 1),
-        (format!(r#"{BUSY}script = [{{ at = "1 s", do = "kill_broker", broker = 2 }}]"#), 1),
+        (format!(r#"{BUSY}script = [{{ at = "1 s", command = {{ do = "kill_broker", broker = 2 }} }}]"#), 1),
     ];
     for (toml, count) in cases {
         let scenario = course::scenario_from_text(&toml).expect("a valid scenario");

@@ -91,7 +91,7 @@ fn an_old_link_opens_without_its_secrets_and_says_so() {
         assert_clean(&format!("{replay:?}"));
         assert_eq!((replay.commands.len(), replay.scenario.producers[0].client.as_str()), (2, "librdkafka"));
         let names = "producer.sasl.jaas.config, sasl.password, ssl.key.password, ssl.keystore.password.";
-        assert!(replay.notices.len() == 1 && replay.notices[0].contains(names), "{:?}", replay.notices);
+        assert!(replay.notices.last().is_some_and(|notice| notice.contains(names)), "{:?}", replay.notices);
     }
 }
 

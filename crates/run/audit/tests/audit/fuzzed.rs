@@ -128,9 +128,10 @@ fn careless(seed: u64) -> Recording {
     recording
 }
 
-/// A random cluster, with transactions or a group in some runs, whose brokers come back empty.
+/// A random cluster, with a group in some runs, whose brokers come back empty. It has no transactions, because the
+/// recount cannot tell whether a record that is gone had been aborted.
 fn ephemeral(seed: u64) -> Recording {
-    let kinds = [careless, fuzz::record, fuzz::transactions::record, fuzz::groups::record];
+    let kinds = [careless, fuzz::record, fuzz::record, fuzz::groups::record];
     let mut recording = kinds[seed as usize % kinds.len()](seed);
     recording.scenario.cluster.configs.insert(engine::disk::STORAGE.into(), engine::disk::EPHEMERAL.into());
     recording

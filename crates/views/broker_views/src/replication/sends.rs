@@ -18,6 +18,10 @@ use super::wording::{fitting, record_name};
 
 /// How many of the latest records are searched when an event concerns one.
 const SEARCHED_MAX: usize = 256;
+/// The room for the number of records that do not fit into the row.
+const MORE_WIDTH: f32 = 80.0;
+/// From this far down, that number fits between the header's controls and the row.
+const MORE_ABOVE_Y_MIN: f32 = 14.0;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Fate {
@@ -133,7 +137,13 @@ fn draw_chips(picture: &mut Picture, model: &Model<'_>, layout: &Layout, row: Ar
         }
     }
     if hidden > 0 {
-        let words = text(row.at(1.0, 0.0).offset(-6.0, -7.0), format!("+{} more", grouped(hidden)));
+        let mut at = row.at(1.0, 0.0).offset(-6.0, -7.0);
+        // In a low picture the header is right above the row, so the count takes the place of the last records.
+        if row.y < MORE_ABOVE_Y_MIN {
+            hidden += placed.extract_if(.., |(_, area)| area.right() > row.right() - MORE_WIDTH).count();
+            at = row.at(1.0, 0.5).offset(-6.0, 0.0);
+        }
+        let words = text(at, format!("+{} more", grouped(hidden)));
         picture.add(Item::new("sent-more").with(words.size(font_size::SMALL).end().dim()));
     }
     if let Some((sent, area)) = placed.iter().find(|(sent, _)| sent.fate == Fate::Lost) {
