@@ -44,7 +44,7 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
     if is_wanted("--engine") {
         let programs = programs::build(toolchain)?;
         is_met &= targets::measure(&programs)?;
-        is_met &= report(&mut programs.seek_command(), "seek")?;
+        is_met &= report(&mut programs.comparison_command(), "reference")?;
     }
     if only.is_none() {
         is_met &= functions::measure(toolchain)?;

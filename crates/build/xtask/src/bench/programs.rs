@@ -26,10 +26,10 @@ pub struct Programs {
 }
 
 impl Programs {
-    /// The command that compares seeks with the reference's.
-    pub fn seek_command(&self) -> Command {
+    /// The command that compares times with the reference's.
+    pub fn comparison_command(&self) -> Command {
         let mut node = command::new("node");
-        node.arg("tests/bench/seek.mjs").args(&self.own).args(&self.reference);
+        node.arg("tests/bench/engine.mjs").args(&self.own).args(&self.reference);
         node
     }
 

@@ -1,6 +1,6 @@
 //! Measures the engine's cases, and judges the medians of their rounds against the targets.
 //!
-//! No absolute time has a target. `tests/bench/seek.mjs` compares seeks with those of the reference release.
+//! No absolute time has a target. `tests/bench/engine.mjs` compares times with those of the reference release.
 
 use std::collections::BTreeMap;
 
