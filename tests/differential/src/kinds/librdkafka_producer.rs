@@ -35,9 +35,8 @@ fn generate(seed: u64) -> Result<Value> {
         "transaction.state.log.min.isr": "1",
         "transaction.state.log.num.partitions": "1",
     });
-    Ok(
-        json!({ "family": "librdkafka-producer", "brokers": 3, "new_cluster": true, "configs": configs, "steps": steps }),
-    )
+    let family = KIND.families[0];
+    Ok(json!({ "family": family, "brokers": 3, "new_cluster": true, "configs": configs, "steps": steps }))
 }
 
 /// The setup and the ends of faults stay. So does one wait after each action, or the next action would race with it.

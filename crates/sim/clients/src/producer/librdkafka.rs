@@ -239,7 +239,8 @@ impl Librdkafka {
         let scans = self.scan_timer;
         let (sender, mut context) = self.sender_with_context();
         if std::mem::take(&mut context.eos.errors.purge_wanted) {
-            // The purge of a fatal error goes through the main thread, so a request that has room is ahead of it.
+            // Simplified: after a fatal error, librdkafka always sends the request in its output queue before the
+            // purge. In the real library two threads race.
             if context.eos.errors.fatal().is_some() {
                 sender.serve_output_queues(&scans, &mut context, outbox);
             }

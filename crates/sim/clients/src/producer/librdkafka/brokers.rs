@@ -1,8 +1,8 @@
 //! The state of each broker connection, and which messages were lost when one closed.
 //!
 //! Connections are sparse: librdkafka connects only to the brokers that it has something to send to.
-//! Simplified: librdkafka's first connection to a reachable broker takes no time, and its transaction coordinator has no
-//! connection state of its own. To reconnect, it exchanges an empty Metadata request in place of ApiVersions.
+//! Simplified: librdkafka's first connection to a reachable broker takes no time, and its transaction coordinator has
+//! no connection state of its own. To reconnect, it exchanges an empty Metadata request in place of ApiVersions.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};

@@ -67,7 +67,7 @@ impl Coordinator {
         None
     }
 
-    /// Keeps a connection to the coordinator, and looks it up again after each failure (`rd_kafka_txn_coord_monitor_cb`).
+    /// Stays connected to the coordinator, and looks it up after each failure (`rd_kafka_txn_coord_monitor_cb`).
     pub fn monitor(&mut self, network: &mut Network, outbox: &mut Outbox) {
         if self.broker.is_none_or(|broker| network.brokers.connect(broker)) {
             self.check_at = None;

@@ -254,6 +254,8 @@ impl Sender {
     }
 
     /// Sends a request, or leaves it in the output queue if its broker is at the in-flight limit.
+    /// Simplified: only Produce requests count toward librdkafka's `max.in.flight`. In the real library Metadata
+    /// requests count too, and can fill the output queue.
     fn transmit(&mut self, mut request: InFlight, context: &mut Context, outbox: &mut Outbox) {
         if self.requests.at(request.broker) >= self.settings.in_flight_max {
             return self.requests.unsent.push(request);
