@@ -76,7 +76,7 @@ impl Context {
             && let Some(topic) = self.image.topics.get(&partition.topic)
             && let Some(state) = topic.partitions.get(partition.partition as usize)
         {
-            failed.current_leader = state.leader.map(|leader| (leader, state.leader_epoch));
+            failed.current_leader = state.leader.map(|leader| Box::new((leader, state.leader_epoch)));
         }
         failed
     }

@@ -205,9 +205,10 @@ impl Sender {
         let timeout = self.plan.settings.delivery_timeout;
         let mut next = Earliest::after(now);
         next.add(accumulator.next_timer(self.plan.settings.linger, timeout, now));
-        self.in_flight.add_deadlines(timeout, self.client.poll_end(now), &mut next);
+        let poll_end = self.client.poll_end(now).filter(|_| self.in_flight.count() > 0);
+        self.in_flight.add_deadlines(timeout, poll_end, &mut next);
         next.add(self.client.metadata.due().map(|(at, _)| at));
-        next.add(self.client.metadata.pending().map(|(_, deadline)| deadline));
+        next.add(self.client.metadata.pending().map(|(_, deadline)| poll_end.unwrap_or(deadline)));
         next.add(self.manager.idempotence.as_ref().and_then(|own| own.deadline()));
         let needs_id = self.manager.idempotence.as_ref().is_some_and(|own| own.identity.is_none());
         let wants_broker = needs_id || !accumulator.is_empty() || self.client.metadata.due().is_some();

@@ -12,7 +12,7 @@ pub struct AppendError {
     /// The invalid records, in order. Empty if the batch failed for another reason.
     pub records: Vec<RecordError>,
     /// With `NOT_LEADER_OR_FOLLOWER`, the leader and its epoch as far as the broker knows them (KIP-951).
-    pub current_leader: Option<(u32, u32)>,
+    pub current_leader: Option<Box<(u32, u32)>>,
 }
 
 /// An invalid record.

@@ -61,7 +61,7 @@ impl Sender {
         }
         // Simplified: every Java producer takes the new leader from a Produce response. Those before 3.7 wait for
         // metadata.
-        if let Some((leader, epoch)) = current_leader.filter(|_| self.plan.dialect == Dialect::Java) {
+        if let Some(&(leader, epoch)) = current_leader.as_deref().filter(|_| self.plan.dialect == Dialect::Java) {
             self.client.metadata.update_leader(&key.0, key.1, leader, epoch);
             self.client.connections.begin_handshake(leader, outbox.now());
         }
