@@ -197,7 +197,7 @@ impl Consumer {
         let now = outbox.now();
         match self.process {
             ClientProcess::Running if self.thread.was_frozen && self.plan.is_librdkafka() && !self.thread.is_closed => {
-                self.fetch_after_thaw(outbox)
+                self.continue_after_thaw(outbox)
             }
             ClientProcess::Running => {}
             ClientProcess::Frozen => {
@@ -211,13 +211,14 @@ impl Consumer {
     /// A Fetch request from before a freeze has expired, so records that were written since take a new one.
     /// Simplified: the seed decides whether a thawed librdkafka consumer fetches before its first heartbeat. In
     /// librdkafka, two threads race.
-    fn fetch_after_thaw(&mut self, outbox: &mut Outbox) {
+    fn continue_after_thaw(&mut self, outbox: &mut Outbox) {
         // Overdue timers fire before any response has been read.
         self.client.refresh_metadata(|| self.subscriptions.topics_to_create(), outbox);
         self.fetcher.cancel_requests();
         if self.client.jitter.below(2) == 0 {
             self.fetcher.fetch(&mut self.client, &mut self.subscriptions, outbox);
         }
+        self.run(outbox);
     }
 
     /// Handles timeouts, positions, metadata and fetches, then sets the next timer. A frozen or crashed process does

@@ -393,7 +393,9 @@ impl GroupMember for Classic {
 
     fn coordinator_lost(&mut self, broker: u32, now: Time) {
         self.heartbeats_lost(broker, now);
-        self.leaving.take_if(|(_, other)| *other == broker);
+        // librdkafka has already written a LeaveGroup request that waits behind its join, so it is still read.
+        let is_written = self.plan.is_librdkafka() && self.leave_behind_join.is_some();
+        self.leaving.take_if(|(_, other)| *other == broker && !is_written);
         if matches!(&self.join, Join::Sent(sent) if sent.broker == broker) {
             self.fail_join(&KafkaError::new("", "DisconnectException", ""));
         }

@@ -8,13 +8,12 @@ use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 
 use super::Consumer;
+use super::librdkafka::LEAVE_TIMEOUT;
 use super::thread::{Frame, emit};
 use crate::consumer_call::Membership as Operation;
 
 /// `ConsumerUtils.DEFAULT_CLOSE_TIMEOUT_MS`.
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(30);
-/// How long librdkafka waits for a LeaveGroup response.
-const LEAVE_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// An `unsubscribe` or `close` in progress.
 #[derive(Clone, Debug)]

@@ -24,6 +24,8 @@ use crate::librdkafka::errors;
 
 /// How often the main thread checks the poll interval.
 const CHECKS: Duration = Duration::from_millis(500);
+/// How long librdkafka waits for a LeaveGroup response.
+pub(super) const LEAVE_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The prefix of a fatal error's message in the classic protocol.
 pub(super) const OF_CLASSIC: &str = "Fatal consumer error";
@@ -34,7 +36,7 @@ pub(super) const OF_CONSUMER: &str = "ConsumerGroupHeartbeat fatal error";
 #[derive(Clone, Debug, Default)]
 pub(crate) struct MainThread {
     /// For each queued callback, how many errors are ahead of it.
-    pub errors_ahead: VecDeque<usize>,
+    pub errors_ahead: VecDeque<u32>,
     /// Its partitions are lost, and the callback for them has not returned yet.
     pub is_lost: bool,
     /// When the poll interval checks started. Each `assign` restarts them, and a poll timeout stops them.

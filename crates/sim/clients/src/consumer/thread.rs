@@ -181,7 +181,7 @@ impl ApplicationThread {
     /// Queues a callback. `called_back` runs when it has returned.
     pub fn call_back(&mut self, callback: Callback, partitions: Vec<TopicPartition>) {
         if self.plan.is_librdkafka() {
-            self.library.errors_ahead.push_back(self.failures.len());
+            self.library.errors_ahead.push_back(self.failures.len() as u32);
             self.library.is_lost |= callback == Callback::Lost;
         }
         self.callbacks.push_back((callback, partitions));

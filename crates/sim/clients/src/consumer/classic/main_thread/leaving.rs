@@ -12,7 +12,7 @@ use runtime::outbox::Outbox;
 
 use super::Rebalance;
 use crate::consumer::classic::{Classic, Join, NO_GENERATION, State};
-use crate::consumer::librdkafka::OF_CLASSIC;
+use crate::consumer::librdkafka::{LEAVE_TIMEOUT, OF_CLASSIC};
 use crate::consumer::membership::MemberContext;
 
 impl Classic {
@@ -124,8 +124,12 @@ impl Classic {
             reason: reason.into(),
             sender: Target::Consumer(context.client.number),
         });
-        match &self.join {
-            Join::Sent(sent) if self.waits_for_join() => {
+        match &mut self.join {
+            Join::Sent(sent) if self.state == State::Preparing => {
+                if !context.thread.is_closing() {
+                    // When LeaveGroup times out, the client closes the connection and so gives up the join too.
+                    sent.deadline = sent.deadline.min(outbox.now() + LEAVE_TIMEOUT);
+                }
                 self.leaving = Some((sent.request, sent.broker));
                 self.leave_behind_join = leave;
             }
