@@ -18,6 +18,8 @@ from group_state import Describer
 
 SAMPLE_SECONDS = 0.25
 PATIENCE_SECONDS = 60
+# Times are compared to within a second, so a run in which one request takes longer says nothing.
+RESPONSE_SECONDS_MAX = 1
 # Cases that share a broker start within this range of seconds, so that their steps do not all come at once.
 START_SECONDS = (6, 14)
 # The recording ends once nothing has happened for longer than any timeout of the generated sequences.
@@ -100,6 +102,8 @@ class Recorder:
         is_consumer_protocol = run.case["configs"]["member_defaults"].get("group.protocol") == "consumer"
         self.describer = Describer(run.bootstrap, run.case["group"] + run.suffix, is_consumer_protocol)
         self.states = []
+        self.described = None
+        self.slowest_response = 0
 
     def prepare(self):
         """Creates the topics with their records, and waits for the coordinator."""
@@ -124,7 +128,9 @@ class Recorder:
     def sample(self):
         last = None
         while True:
+            sent = time.time()
             self.described = self.describer.describe()
+            self.slowest_response = max(self.slowest_response, time.time() - sent)
             if self.described and self.described[0] != last:
                 last = self.described[0]
                 self.states.append({"time": time.time(), "event": "state", **last})
@@ -168,6 +174,8 @@ class Recorder:
         threading.Thread(target=self.sample, daemon=True).start()
         for step in self.case["steps"]:
             time.sleep(max(0, start + step["at_ms"] / 1000 - time.time()))
+            if self.slowest_response > RESPONSE_SECONDS_MAX:
+                raise TimeoutError(f"a response took {self.slowest_response:.1f} s; lower --at-once or free the CPU")
             self.perform(step)
         end = time.time()
         while time.time() < min(max(end, self.events()[-1]["time"]) + QUIET_SECONDS, end + PATIENCE_SECONDS):
@@ -184,4 +192,9 @@ class Recorder:
 
 if __name__ == "__main__":
     this_run = harness.Run()
-    this_run.finish(Recorder(this_run).record())
+    try:
+        this_run.finish(Recorder(this_run).record())
+    finally:
+        # Python would wait forever for a frozen member to exit.
+        for child in multiprocessing.active_children():
+            child.kill()
