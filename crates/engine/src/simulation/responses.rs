@@ -28,6 +28,9 @@ impl Simulation {
             return false;
         }
         self.losing_response.retain(|other| *other != number);
+        if let Some(broker) = self.brokers.iter_mut().find(|broker| broker.id() == *id) {
+            broker.break_connection_at(number, message);
+        }
         let mut outbox = self.runtime.open(self.moment, trace);
         outbox.emit_cause(EventKind::MessageLost { message: Rc::clone(message) });
         outbox.keep_cause();

@@ -138,6 +138,11 @@ impl Broker {
         self.produces.waiting().chain(self.sockets.unread_produces())
     }
 
+    /// Notes that a producer's connection broke as this Produce response arrived.
+    pub fn break_connection_at(&mut self, producer: u32, response: &MessageView) {
+        self.sockets.break_at(producer, response);
+    }
+
     /// Whether the user has stopped its automatic fetching.
     pub fn fetches_held(&self) -> bool {
         self.fetchers.is_held()

@@ -46,6 +46,18 @@ struct Muted {
     producer: u32,
     request: Rc<MessageView>,
     unread: VecDeque<Unread>,
+    /// When it last carried a Produce response, and whether another response followed at once.
+    last_produce_response: Option<(Time, bool)>,
+}
+
+impl Muted {
+    fn note_response(&mut self, now: Time) {
+        match &mut self.last_produce_response {
+            Some((at, is_followed)) if *at == now => *is_followed = true,
+            last if self.request.api == Api::Produce => *last = Some((now, false)),
+            _ => {}
+        }
+    }
 }
 
 /// A request that waits in a socket.
@@ -76,7 +88,8 @@ impl SocketServer {
             muted.unread.push_back(Unread { message, payload: Rc::clone(payload), cause: outbox.cause });
             return false;
         }
-        self.muted.push(Muted { connection, producer, request: message, unread: VecDeque::new() });
+        let unread = VecDeque::new();
+        self.muted.push(Muted { connection, producer, request: message, unread, last_produce_response: None });
         true
     }
 
@@ -101,12 +114,20 @@ impl SocketServer {
             let request = responded.or_else(|| self.finished.pop())?;
             let Some(index) = self.muted.iter().position(|muted| muted.request.id == request) else { continue };
             if responded.is_some() {
+                self.muted[index].note_response(outbox.now());
                 self.count_reset(index, outbox);
             }
             if let Some(next) = self.read_next(index, outbox) {
                 return Some(next);
             }
         }
+    }
+
+    /// A connection has broken at a Produce response. If another was right behind it, that one gets the TCP reset.
+    pub fn break_at(&mut self, producer: u32, response: &MessageView) {
+        let followed = Some((response.sent.time, true));
+        let broken = self.muted.iter().filter(|it| it.producer == producer && it.last_produce_response == followed);
+        self.resets.extend(broken.map(|muted| (muted.connection, response.arrives)));
     }
 
     /// Notes a response on a connection that its producer has closed.
