@@ -89,7 +89,11 @@ impl Librdkafka {
                 sender.produce_response(*request, results, &mut context, outbox)
             }
             Payload::InitProducerIdResponse { request, result } => {
-                self.eos.producer_id_response(*request, result, &mut self.network, outbox)
+                let was_awaited = self.eos.producer_id_response(*request, result, &mut self.network, outbox);
+                if was_awaited && result.is_ok() {
+                    self.scan_timer.wake_threads(outbox.now());
+                }
+                was_awaited
             }
             Payload::FindCoordinatorResponse { request, .. }
             | Payload::AddPartitionsToTxnResponse { request, .. }

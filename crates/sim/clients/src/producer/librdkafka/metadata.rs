@@ -13,6 +13,8 @@ use crate::producer::plan::ProducerPlan;
 
 /// The default of `api.version.request.timeout.ms`.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
+/// How often the backoff between refreshes doubles.
+const DOUBLINGS_MAX: u32 = 10;
 
 /// Schedules Metadata requests.
 #[derive(Clone, Debug, Default)]
@@ -20,6 +22,8 @@ pub(super) struct Query {
     /// At most one for each broker.
     requested: Vec<PendingRequest>,
     wanted: Option<RefreshReason>,
+    /// When a Produce error started the fast leader query, which runs until a response arrives.
+    leader_query_since: Option<Time>,
     tries: u32,
     not_before: Time,
     pub refreshed: Option<Time>,
@@ -39,6 +43,8 @@ struct PendingRequest {
     /// `None` for a probe.
     reason: Option<RefreshReason>,
     deadline: Time,
+    /// How many scans have chosen this broker again since.
+    repeats: u32,
 }
 
 impl Query {
@@ -55,6 +61,35 @@ impl Query {
     /// Requests a refresh as soon as the backoff allows.
     pub fn want(&mut self, reason: RefreshReason) {
         self.wanted.get_or_insert(reason);
+    }
+
+    /// `rd_kafka_toppar_leader_unavailable`.
+    pub fn want_leader(&mut self, now: Time) {
+        self.leader_query_since.get_or_insert(now);
+        self.want(RefreshReason::Error);
+    }
+
+    /// How many Metadata requests to a broker await a response. Scans and the fast leader query do not wait for one,
+    /// so their requests pile up behind a slow Produce request.
+    /// Simplified: librdkafka's repeats of an unanswered Metadata request count toward `max.in.flight`, but are not
+    /// sent.
+    pub fn outstanding(&self, broker: u32, now: Time) -> u32 {
+        let Some(requested) = self.requested.iter().find(|requested| requested.broker == broker) else { return 0 };
+        1 + requested.repeats + self.leader_query_since.map_or(0, |since| self.backoffs_within(now.since(since)))
+    }
+
+    /// How many successive backoffs end within `time`, counting only while they can double.
+    fn backoffs_within(&self, time: Duration) -> u32 {
+        let mut end = 0;
+        let has_ended = |tries: &u32| {
+            end += self.backoff(*tries).0;
+            end < time.0
+        };
+        (0..DOUBLINGS_MAX).take_while(has_ended).count() as u32
+    }
+
+    fn backoff(&self, tries: u32) -> Duration {
+        Duration(self.first_backoff.0 << tries.min(DOUBLINGS_MAX)).min(self.longest_backoff)
     }
 
     /// When the next request is due.
@@ -85,7 +120,7 @@ impl Query {
         while let Some(broker) = network.brokers.start_probe(now) {
             let request = send_metadata(broker, Vec::new(), network, outbox);
             let deadline = network.deadline(now).min(now + PROBE_TIMEOUT);
-            self.requested.push(PendingRequest { request, broker, reason: None, deadline });
+            self.requested.push(PendingRequest { request, broker, reason: None, deadline, repeats: 0 });
         }
     }
 
@@ -94,11 +129,13 @@ impl Query {
         let now = outbox.now();
         let Some((_, reason)) = self.due().filter(|(at, _)| *at <= now && !topics.is_empty()) else { return };
         let Some(broker) = network.brokers.choose(now) else { return };
-        if self.requested.iter().any(|requested| requested.broker == broker) {
+        if let Some(requested) = self.requested.iter_mut().find(|requested| requested.broker == broker) {
+            requested.repeats += u32::from(self.due_by_scan.is_some_and(|at| at <= now));
             return;
         }
         let request = send_metadata(broker, topics.iter().map(|(name, _)| name).cloned().collect(), network, outbox);
-        self.requested.push(PendingRequest { request, broker, reason: Some(reason), deadline: network.deadline(now) });
+        let deadline = network.deadline(now);
+        self.requested.push(PendingRequest { request, broker, reason: Some(reason), deadline, repeats: 0 });
         if self.wanted.take().is_none() {
             return;
         }
@@ -106,8 +143,7 @@ impl Query {
         if now >= self.not_before + Duration::from_secs(1) {
             self.tries = 0;
         }
-        let pause = self.first_backoff.0 << self.tries.min(10);
-        self.not_before = now + Duration(pause.min(self.longest_backoff.0));
+        self.not_before = now + self.backoff(self.tries);
         self.tries += 1;
     }
 
@@ -122,6 +158,7 @@ impl Query {
         network.brokers.responded(requested.broker, now);
         let reason = requested.reason?;
         self.refreshed = Some(now);
+        self.leader_query_since = None;
         let age = std::mem::take(&mut self.age_at_start);
         self.due_by_age = self.interval.map(|interval| now + Duration(interval.0.saturating_sub(age.0)));
         Some(reason)

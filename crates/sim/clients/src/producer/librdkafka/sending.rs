@@ -165,12 +165,21 @@ impl Sender {
         if !self.is_ready(context.topics, key, pass) {
             return false;
         }
-        if self.requests.unsent.iter().any(|request| request.broker == leader) {
+        // A Produce or Metadata request in the output queue keeps new batches from forming.
+        if self.requests.unsent.iter().any(|request| request.broker == leader)
+            || self.outstanding(leader, context.query, pass.now) > self.settings.in_flight_max
+        {
             self.turns.entry(leader).or_insert_with(|| key.clone());
             return false;
         }
         self.send_batch(leader, key, context, outbox);
         true
+    }
+
+    /// The requests to a broker that are ahead of its next Produce request.
+    /// Simplified: only Produce and Metadata requests count toward librdkafka's `max.in.flight`.
+    fn outstanding(&self, broker: u32, query: &Query, now: Time) -> u32 {
+        self.requests.at(broker) + query.outstanding(broker, now)
     }
 
     /// The partitions that have queued messages and a leader that is up, with that leader. A broker's partitions are
@@ -254,10 +263,8 @@ impl Sender {
     }
 
     /// Sends a request, or leaves it in the output queue if its broker is at the in-flight limit.
-    /// Simplified: only Produce requests count toward librdkafka's `max.in.flight`. In the real library Metadata
-    /// requests count too, and can fill the output queue.
     fn transmit(&mut self, mut request: InFlight, context: &mut Context, outbox: &mut Outbox) {
-        if self.requests.at(request.broker) >= self.settings.in_flight_max {
+        if self.outstanding(request.broker, context.query, outbox.now()) >= self.settings.in_flight_max {
             return self.requests.unsent.push(request);
         }
         request.is_sent = true;

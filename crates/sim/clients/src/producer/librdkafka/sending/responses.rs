@@ -108,7 +108,7 @@ impl Sender {
         if refreshes {
             // Simplified: librdkafka learns a new leader from a Metadata response. The real library also reads it from
             // the Produce response (KIP-951).
-            context.query.want(RefreshReason::Error);
+            context.query.want_leader(outbox.now());
         }
         let cost = u32::from(counts && request.is_sent);
         self.retry(request, cost, error, context, outbox);
