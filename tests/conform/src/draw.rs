@@ -79,6 +79,12 @@ pub enum Race {
     ScanIsLate,
     /// The script goes on before a resumed broker has been unfenced.
     ResumeIsQuick,
+    /// The seed of librdkafka's backoffs, which decide the order of retries.
+    Jitter,
+    /// The phase of librdkafka's one-second timers, in fifths. It depends on how long the producer took to connect.
+    TimerPhase,
+    /// The id of the leader that a released follower reaches last. It has a fetcher thread for each.
+    LastLeader,
 }
 
 /// A draw under which a replay matched its recording.

@@ -12,7 +12,13 @@ use crate::draw::{Draw, Match};
 
 impl Race {
     fn outcome_count(self) -> usize {
-        if self == Race::SenderWakes { 3 } else { 2 }
+        match self {
+            Race::Jitter => 6,
+            Race::TimerPhase => 5,
+            Race::LastLeader => 4,
+            Race::SenderWakes => 3,
+            _ => 2,
+        }
     }
 }
 

@@ -59,8 +59,12 @@ pub(super) struct Replay {
 
 impl Replay {
     pub fn new(case: &Value, races: Rc<Races>) -> Result<Replay, String> {
+        Replay::with_seed(case, races, 0)
+    }
+
+    pub fn with_seed(case: &Value, races: Rc<Races>, seed: u64) -> Result<Replay, String> {
         let unrecorded = Unrecorded::of(case);
-        let timeline = setup::timeline(case)?;
+        let timeline = setup::timeline(case, seed)?;
         let mut replay = Replay {
             timeline,
             names: Names::default(),

@@ -30,9 +30,10 @@ const CLUSTER: [(&str, &str); 10] = [
 pub(super) const FIRST_STEP: Time = Time::from_millis(3_694_500);
 
 /// The cluster at the moment of the first step.
-pub(super) fn timeline(case: &Value) -> Result<Timeline, String> {
+pub(super) fn timeline(case: &Value, seed: u64) -> Result<Timeline, String> {
     let brokers = case["brokers"].as_u64().and_then(|count| u32::try_from(count).ok());
     let mut scenario = Scenario::empty(brokers.ok_or("brokers must be a number")?);
+    scenario.seed = seed;
     scenario.cluster.configs = CLUSTER.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
     for (name, value) in texts(&case["configs"]) {
         match name.strip_prefix("feature ") {

@@ -14,6 +14,7 @@ mod queue;
 mod requests;
 mod sends;
 mod sizes;
+mod timing;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -66,6 +67,8 @@ struct Library {
     members: BTreeMap<String, (i32, String)>,
     /// Whether the step before was `purge`.
     follows_purge: bool,
+    /// Whether a producer has awaited a report, and so has connected.
+    has_connected: bool,
 }
 
 impl Library {
@@ -78,8 +81,9 @@ impl Library {
         if case["configs"]["group.initial.rebalance.delay.ms"].is_null() {
             case["configs"]["group.initial.rebalance.delay.ms"] = json!("3000");
         }
+        let seed = timing::seed(&case, &races);
         Ok(Library {
-            replay: Replay::new(&case, races)?,
+            replay: Replay::with_seed(&case, races, seed)?,
             id: case["id"].as_str().unwrap_or_default().to_owned(),
             family: case["family"].as_str().unwrap_or_default().to_owned(),
             logs: case["final"]["logs"].clone(),
@@ -91,11 +95,13 @@ impl Library {
             bursts: 0,
             members: BTreeMap::new(),
             follows_purge: false,
+            has_connected: false,
         })
     }
 
     fn step(&mut self, number: usize, verb: &str, step: &Value, next: &Value) -> Result<(), String> {
-        self.replay.wait_for_start(step);
+        self.wait_for_start(step);
+        self.has_connected |= verb == "send";
         let follows_purge = std::mem::replace(&mut self.follows_purge, verb == "purge");
         match verb {
             "producer" => self.producer(step),
@@ -133,6 +139,7 @@ impl Library {
                 renamed["saw"] = json!({ "active": step["saw"]["producers"] });
                 self.replay.step(number, verb, &renamed)
             }
+            "release_fetches" => self.release_fetches(number, step),
             "resume_broker" => self.resume_broker(number, step),
             _ => {
                 if let Some(topic) = step["topic"].as_str().filter(|_| verb == "create_topic") {
