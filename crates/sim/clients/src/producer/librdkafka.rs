@@ -234,7 +234,7 @@ impl Librdkafka {
         }
         if self.scan_timer.take_due(outbox.now()) {
             self.expire_requests(outbox);
-            self.topics.expire(&mut self.eos, &mut self.reports, outbox);
+            self.topics.expire(self.sender.requests().is_empty(), &mut self.eos, &mut self.reports, outbox);
         }
         let scans = self.scan_timer;
         let (sender, mut context) = self.sender_with_context();

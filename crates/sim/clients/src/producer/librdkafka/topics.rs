@@ -254,7 +254,8 @@ impl Topics {
 
     /// Fails the queued messages that have timed out. In a partition, that leaves a gap in the sequences. Only a
     /// leader's thread reacts to it, so without a leader the gap stays until a broker rejects the next batch.
-    pub fn expire(&mut self, eos: &mut Eos, reports: &mut Reports, outbox: &mut Outbox) {
+    /// With no request in flight, each partition's drain ends at once, so each bumps the epoch.
+    pub fn expire(&mut self, is_idle: bool, eos: &mut Eos, reports: &mut Reports, outbox: &mut Outbox) {
         let now = outbox.now();
         for (name, topic) in self.list.iter_mut() {
             let late = topic.unassigned.take_expired(now);
@@ -268,6 +269,9 @@ impl Topics {
                         eos.drain("_TIMED_OUT", format!("{} message(s) timed out on {name} [{number}]", late.len()));
                     }
                     reports.failed(late, Some(&(Rc::clone(name), number)), &errors::plain("_MSG_TIMED_OUT"), outbox);
+                    if is_idle && let Some(identity) = &mut eos.identity {
+                        identity.end_drain(eos.txn.is_some(), outbox);
+                    }
                 }
             }
         }
