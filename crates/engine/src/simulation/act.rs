@@ -127,7 +127,7 @@ impl Simulation {
             }
             Act::StopShare(share) => self.shares[share as usize].stop_poll(&mut outbox),
             Act::ResumeShare(share) => self.shares[share as usize].resume_poll(&mut outbox),
-            Act::StopPoll(consumer) => self.consumers[consumer as usize].stop_poll(self.moment.time),
+            Act::StopPoll(consumer) => self.consumers[consumer as usize].stop_poll(&mut outbox),
             Act::ResumePoll(consumer) => self.consumers[consumer as usize].resume_poll(&mut outbox),
             Act::RollSegment(partition) => self.on_replicas(&partition, trace, |broker, partition, outbox| {
                 broker.roll_segment(partition, outbox);

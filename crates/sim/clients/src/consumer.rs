@@ -48,7 +48,6 @@ use std::rc::Rc;
 use protocol::event::WarningReason;
 use protocol::ids::{NodeId, Target, TopicPartition};
 use protocol::snapshot::ClientProcess;
-use protocol::time::Time;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 
@@ -140,11 +139,15 @@ impl Consumer {
     }
 
     /// The application stops calling `poll`. What arrives meanwhile is fetched again later.
-    pub fn stop_poll(&mut self, now: Time) {
+    pub fn stop_poll(&mut self, outbox: &mut Outbox) {
         if self.thread.has_poll_loop {
-            self.thread.leave_poll(now);
+            self.thread.leave_poll(outbox.now());
         }
         self.thread.is_paused = true;
+        if self.thread.library.has_failed && self.process == ClientProcess::Running {
+            // librdkafka still checks the poll interval, but has no heartbeat that would wake it.
+            self.set_alarm(outbox);
+        }
     }
 
     /// The application calls `poll` again.
@@ -212,6 +215,7 @@ impl Consumer {
     /// Simplified: the seed decides whether a thawed librdkafka consumer fetches before its first heartbeat. In
     /// librdkafka, two threads race.
     fn continue_after_thaw(&mut self, outbox: &mut Outbox) {
+        self.client.queue_overdue_refresh(outbox.now());
         // Overdue timers fire before any response has been read.
         self.client.refresh_metadata(|| self.subscriptions.topics_to_create(), outbox);
         self.fetcher.cancel_requests();

@@ -78,6 +78,7 @@ pub(super) fn assign(
         let assignment = general::assign(&input, claims)?;
         let moving = match protocol {
             Protocol::Eager => Vec::new(),
+            Protocol::Cooperative if library == Library::Librdkafka => moving_in_librdkafka(&input, &assignment),
             Protocol::Cooperative => moving(&input, &assignment),
         };
         (assignment, moving)
@@ -110,6 +111,25 @@ fn moving(input: &Input<'_>, assignment: &Assignment) -> Vec<(TopicPartition, u3
     let all = assignment.iter().flatten().copied();
     let moves = all.filter(|own| revoked.get(layout, *own)).map(|own| (own, receivers.get(layout, own)));
     moves.filter(|(_, receiver)| *receiver != NO_OWNER).collect()
+}
+
+/// The same for librdkafka. If several members claim a partition, it takes the last for the owner, whatever their
+/// generations are.
+fn moving_in_librdkafka(input: &Input<'_>, assignment: &Assignment) -> Vec<(TopicPartition, u32)> {
+    let mut owners = PerPartition::new(NO_OWNER);
+    for (number, member) in (0..).zip(input.group.members) {
+        member.owned.iter().for_each(|own| owners.set(&input.layout, *own, number));
+    }
+    let mut moving = Vec::new();
+    for (receiver, assigned) in (0..).zip(assignment) {
+        for own in assigned {
+            let owner = owners.get(&input.layout, *own);
+            if owner != NO_OWNER && owner != receiver {
+                moving.push((*own, receiver));
+            }
+        }
+    }
+    moving
 }
 
 /// Removes each moving partition from the list of the member that gets it.

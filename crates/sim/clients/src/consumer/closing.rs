@@ -68,6 +68,7 @@ impl Consumer {
         if self.thread.library.has_failed {
             // After a fatal error, librdkafka runs no callback, commits nothing and does not leave the group.
             self.thread.callbacks.clear();
+            self.thread.library.errors_ahead.clear();
             self.finish_leaving(&leaving, outbox);
             return;
         }

@@ -43,6 +43,8 @@ pub(crate) struct MainThread {
     pub checks_from: Option<Time>,
     /// `max.poll.interval.ms` is exceeded, and the application has not polled since.
     pub is_late: bool,
+    /// `close` has dropped the assignment without waiting for a queued callback, which then has nothing to commit.
+    pub has_unassigned_early: bool,
     /// It has had a fatal error.
     pub has_failed: bool,
 }

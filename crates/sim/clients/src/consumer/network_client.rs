@@ -19,6 +19,9 @@ use crate::alarm::Earliest;
 use crate::connections::{Connections, NEVER_IDLE, RECONNECT, REQUEST_TIMEOUT, RETRY};
 use crate::metadata::Metadata;
 
+/// In one of this many thaws, librdkafka sends a Fetch request ahead of its overdue Metadata request.
+const THAWS_PER_LATE_REFRESH: u64 = 4;
+
 /// The consumer's connections and its view of the cluster.
 #[derive(Clone, Debug)]
 pub(crate) struct NetworkClient {
@@ -102,6 +105,15 @@ impl NetworkClient {
         let Some((_, reason)) = self.metadata.due().filter(|(at, _)| *at <= outbox.now()) else { return };
         let Some(broker) = self.connections.choose(outbox.now()) else { return };
         self.send_metadata(broker, reason, creates(), outbox);
+    }
+
+    /// Simplified: the seed decides whether a thawed librdkafka consumer's overdue Metadata request waits behind a
+    /// new Fetch request. In librdkafka, two threads race.
+    pub fn queue_overdue_refresh(&mut self, now: Time) {
+        let Some(due) = self.metadata.due_by_age.as_mut().filter(|due| **due <= now) else { return };
+        if Stream::new(self.plan.seed, "refresh after a thaw", &self.plan.name).below(THAWS_PER_LATE_REFRESH) == 0 {
+            *due = now + self.plan.settings.limits.wait_max;
+        }
     }
 
     /// Requests metadata from this broker without a backoff, unless a request is in flight.

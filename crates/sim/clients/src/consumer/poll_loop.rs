@@ -153,7 +153,11 @@ impl Consumer {
         let frames = &mut self.thread.frames;
         frames.push(Frame::Callback(Running { callback, partitions, until: None }));
         if let Some(how) = commit {
-            let offsets = self.coordinator.committed_in_callback(&self.subscriptions);
+            let offsets = if self.thread.library.has_unassigned_early {
+                Vec::new()
+            } else {
+                self.coordinator.committed_in_callback(&self.subscriptions)
+            };
             self.thread.commit_sync(offsets, how, None, outbox);
         }
     }

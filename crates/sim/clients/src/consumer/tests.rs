@@ -208,7 +208,7 @@ fn an_application_that_does_not_poll_leaves_the_group() {
     let mut harness = member("");
     let mut coordinator = Coordinator::new(&[&[0, 1], &[1]]);
     harness.run(1_000, |received| coordinator.respond(&received));
-    harness.act(|member, outbox| member.0.stop_poll(outbox.now()));
+    harness.act(|member, outbox| member.0.stop_poll(outbox));
     let mut left = 0;
     harness.run(400_000, |received| {
         left += u32::from(matches!(received.payload, Payload::LeaveGroup(_)));

@@ -28,6 +28,7 @@ const ERRORS: &[(i32, &str, &str, &str)] = &[
     (-148, "_GAPLESS_GUARANTEE", "Local: Gap-less ordering would not be guaranteed if proceeding", ""),
     (-147, "_MAX_POLL_EXCEEDED", "Local: Maximum application poll interval (max.poll.interval.ms) exceeded", ""),
     (-145, "_NOT_CONFIGURED", "Local: Functionality not configured", ""),
+    (-142, "_ASSIGNMENT_LOST", "Local: Group partition assignment lost", ""),
     (-140, "_AUTO_OFFSET_RESET", "Local: No offset to automatically reset to", ""),
     (-139, "_LOG_TRUNCATION", "Local: Partition log truncation detected", ""),
     (-138, "_INVALID_DIFFERENT_RECORD", "Local: an invalid record in the same batch caused the failure of this message too", ""),

@@ -241,7 +241,7 @@ fn a_fetch_to_an_unresponsive_broker_times_out() {
 fn a_consumer_that_does_not_poll_reads_nothing() {
     let mut harness = consumer("");
     harness.run(10, |received| healthy(&received, |_, _| None));
-    harness.act(|consumer, _| consumer.stop_poll(Time::ZERO));
+    harness.act(|consumer, outbox| consumer.stop_poll(outbox));
     let request = harness.client.fetcher.fetching.get(&1).unwrap().request;
     let late = Payload::FetchResponse { request, partitions: vec![fetched(8, vec![batch(5, 3)])] };
     harness.act(|consumer, outbox| consumer.receive(&late, outbox));

@@ -39,7 +39,7 @@ fn a_fenced_member_reports_one_error_and_stops() {
 #[test]
 fn it_joins_without_a_poll_and_only_callbacks_wait() {
     let mut harness = member(LIBRARY);
-    harness.act(|member, outbox| member.0.stop_poll(outbox.now()));
+    harness.act(|member, outbox| member.0.stop_poll(outbox));
     let mut coordinator = Coordinator::new(&[&[0, 1]]);
     let mut joined = 0;
     harness.run(1_000, |received| {
@@ -58,7 +58,7 @@ fn the_next_poll_reports_a_poll_timeout() {
     let mut harness = member(LIBRARY);
     let mut coordinator = Coordinator::new(&[&[0, 1], &[1]]);
     harness.run(1_000, |received| coordinator.respond(&received));
-    harness.act(|member, outbox| member.0.stop_poll(outbox.now()));
+    harness.act(|member, outbox| member.0.stop_poll(outbox));
     let mut requests = (0, 0);
     harness.run(400_000, |received| {
         requests.0 += u32::from(matches!(received.payload, Payload::LeaveGroup(_)));

@@ -95,6 +95,7 @@ impl Classic {
         }
         if self.is_eager() {
             // It does not wait for a queued callback, so the commit after that callback comes too late.
+            context.thread.library.has_unassigned_early = true;
             self.leave_group("the consumer is being closed", context, outbox);
         } else if !is_busy {
             // It leaves after it revokes its partitions. With none, it sends nothing and its session expires.
