@@ -964,7 +964,7 @@ export type Command =
       do: "set_workload";
       /** The producer's name. */
       producer: string;
-      /** The new workload, whose `start` is measured from now. Omit it to stop sending. */
+      /** The new workload, whose `start` is measured from now. Omit it to stop sending. An empty workload resumes the stopped one at its next record. */
       workload?: Workload;
     }
   | {
