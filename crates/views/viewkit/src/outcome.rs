@@ -3,6 +3,7 @@
 pub mod harm;
 
 use audit::Harm;
+use engine::client::libraries::caveat;
 pub use picture::Severity;
 use picture::{Area, Face, Item, font, text};
 
@@ -69,7 +70,20 @@ impl Outcome {
                 self = if found.severity > self.severity { found.and(self) } else { self.and(found) };
             }
         }
-        self
+        self.with_library_caveat(run)
+    }
+
+    /// Says that a loss or a duplicate is uncertain if a producer runs with another library's defaults.
+    fn with_library_caveat(self, run: &Run<'_>) -> Outcome {
+        if !self.harms.iter().any(|harm| matches!(harm, Harm::Lost | Harm::Duplicated)) {
+            return self;
+        }
+        let mut producers = run.snapshot.producers.iter();
+        let Some(producer) = producers.find(|producer| caveat(&producer.client).is_some()) else { return self };
+        let warning = format!("Uncertain: only the partitioner of {} is modelled.", producer.client);
+        let mut details: Vec<String> = self.detail.iter().map(|detail| format!("{detail} {warning}")).collect();
+        details.extend([warning, "Uncertain for this library.".to_owned()]);
+        Outcome { detail: details, ..self }
     }
 
     /// Mentions a less important outcome in the detail.

@@ -89,6 +89,20 @@ fn a_library_without_a_row_is_flagged_where_delivery_matters() {
 }
 
 #[test]
+fn a_picture_says_that_a_loss_is_uncertain_for_a_library_without_a_row() {
+    for (client, is_uncertain) in [("ruby-kafka", true), ("sarama", false)] {
+        let text = format!(
+            "replication\nproducer p client={client}\n2s broker-2,broker-3 pause-fetching\n3s p send orders a\n\
+             4s broker-1 crash\n5s broker-2,broker-3 resume-fetching"
+        );
+        let picture = Still::new(&text, None, None).unwrap().picture(341.0, None);
+        assert_eq!(picture.facts["outcome.headline"], "1 acknowledged record was lost");
+        assert_eq!(picture::svg(&picture, Theme::Light).contains("Uncertain"), is_uncertain, "{client}");
+        assert_eq!(check::flaws(&picture, &[]), []);
+    }
+}
+
+#[test]
 fn a_chosen_producer_id_is_drawn() {
     let text = "transaction\nproducer p id=4001\np begin; send t a; commit";
     let picture = Still::new(text, None, None).unwrap().picture(800.0, None);
