@@ -3,8 +3,8 @@
 //! Simplified: KafkaJS, kafka-python, aiokafka, Sarama, franz-go, kafka-go and older Java clients run on the model of
 //! Java 4.3.1 with their own defaults. The real ones have their own batch sizes, compression, fetch timing, error
 //! handling, assignor tie-breaks and transaction protocol version.
-//! Simplified: KafkaJS, Sarama and kafka-go wait up to 2 minutes for a leader, and count only the requests that they
-//! send as retries. The real ones also count failed connections, so a failover can make them give up within seconds.
+//! Simplified: KafkaJS, Sarama and kafka-go use up a retry on each failed connection, so a failover can make them give
+//! up within seconds. Just when the real ones give up is not recorded: the recordings have a failover of 3 s.
 //! Simplified: A binding of librdkafka runs on the model of 2.16.0, whichever version it bundles.
 
 use super::Assignor::{CooperativeSticky, Range, RoundRobin, Sticky};
