@@ -24,7 +24,7 @@ pub fn put_first_on_path(folder: PathBuf) {
 
 static SKIPS_INCREMENTAL_CACHE: AtomicBool = AtomicBool::new(false);
 
-/// Compiles without the incremental cache from now on. Filling it would cost the full test about three minutes.
+/// Compiles without the incremental cache from now on. Filling it adds about a tenth to the compile time.
 pub fn skip_incremental_cache() {
     SKIPS_INCREMENTAL_CACHE.store(true, Ordering::Relaxed);
 }
