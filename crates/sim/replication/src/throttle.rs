@@ -1,8 +1,7 @@
 //! Byte rates: replication throttles and the bandwidth of a broker.
 //!
 //! Kafka's quota managers measure rates over sampled windows and delay the excess. Simplified: throttled traffic flows
-//! at exactly the configured rate, so a reassignment takes its size divided by that rate. Where a broker's bandwidth
-//! is limited, the transfer time is added to that.
+//! at exactly the configured rate, so a reassignment takes its size divided by that rate.
 
 use protocol::time::{Duration, Time};
 
@@ -36,13 +35,14 @@ impl Throttle {
 
     /// When all queued bytes will have been transferred.
     pub fn free_at(&self) -> Time {
-        match self.rate {
-            Some(rate) => {
-                let micros = u128::from(self.bytes) * 1_000_000 / u128::from(rate.max(1));
-                self.start + Duration(micros.min(u128::from(u64::MAX)) as u64)
-            }
-            None => self.start,
-        }
+        self.start + self.time_for(self.bytes)
+    }
+
+    /// How long a transfer takes if nothing else is queued.
+    pub fn time_for(&self, bytes: u64) -> Duration {
+        let Some(rate) = self.rate else { return Duration(0) };
+        let micros = u128::from(bytes) * 1_000_000 / u128::from(rate.max(1));
+        Duration(micros.min(u128::from(u64::MAX)) as u64)
     }
 
     /// Queues a transfer that starts no earlier than `since`, and returns its completion time.

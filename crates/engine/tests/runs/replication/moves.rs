@@ -54,7 +54,16 @@ fn completed(run: &mut Run) -> Vec<u64> {
 
 #[test]
 fn half_a_terabyte_takes_10_000_s_at_50_mb_a_second() {
-    let mut run = large("brokers = 3");
+    assert_move_takes_10_000_s("brokers = 3");
+}
+
+#[test]
+fn a_link_that_is_faster_than_the_throttle_adds_no_time() {
+    assert_move_takes_10_000_s("brokers = [{ id = 1, bandwidth = \"100 MB\" }, { id = 2 }]");
+}
+
+fn assert_move_takes_10_000_s(cluster: &str) {
+    let mut run = large(cluster);
     for broker in [1, 2] {
         run.act(&format!(
             r#"{{ "do": "alter_configs", "broker": {broker}, "set": {{

@@ -8,6 +8,7 @@ use protocol::batch::Batch;
 use protocol::event::{BatchView, MessageView};
 use protocol::ids::{NodeId, TopicPartition};
 use protocol::message::{Payload, ReplicaFetched, ReplicaResponse};
+use protocol::time::Time;
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 
@@ -21,6 +22,14 @@ struct Budget {
     bytes: u64,
     /// The bytes that the throttle has granted. Without a grant, throttled bytes are only added to `held_back`.
     granted: Option<u64>,
+    held_back: u64,
+}
+
+/// What a response leaves for later.
+struct Remainder {
+    /// Some partitions have new offsets but no records.
+    has_quiet: bool,
+    /// Bytes that have to wait for the throttle.
     held_back: u64,
 }
 
@@ -47,7 +56,11 @@ impl FetchSessions {
             },
         };
         let sends_all = is_due || is_once || !partitions.is_empty();
-        let has_quiet = self.collect_response(follower, sends_all, &mut partitions, replicas, cx, outbox);
+        let Remainder { has_quiet, held_back } =
+            self.collect_response(follower, sends_all, &mut partitions, replicas, cx, outbox.now());
+        if held_back > 0 {
+            self.wait_for_throttle(follower, held_back, uplink, cx, outbox);
+        }
         if !partitions.is_empty() || is_once {
             respond(&parked.message, partitions, is_once, uplink, outbox);
             return;
@@ -61,7 +74,7 @@ impl FetchSessions {
     }
 
     /// Collects the partitions of a response. Offsets without records are included if the request named the partition,
-    /// or along with other data. Returns true if some are left for later.
+    /// or along with other data.
     fn collect_response(
         &mut self,
         follower: u32,
@@ -69,9 +82,8 @@ impl FetchSessions {
         partitions: &mut Vec<ReplicaFetched>,
         replicas: &Replicas,
         cx: &Context,
-        outbox: &mut Outbox,
-    ) -> bool {
-        let now = outbox.now();
+        now: Time,
+    ) -> Remainder {
         let session = self.sessions.get_mut(&follower).expect("the caller has it");
         let granted = session.granted.filter(|(ready, _)| *ready <= now).map(|(_, bytes)| bytes);
         let mut budget = Budget { bytes: u64::from(cx.config.response_bytes), granted, held_back: 0 };
@@ -117,12 +129,20 @@ impl FetchSessions {
         if granted.is_some() {
             session.granted = None;
         }
-        if budget.held_back > 0 && session.granted.is_none() {
-            let ready = self.leader_throttle.take(now, now, budget.held_back);
-            session.granted = Some((ready, budget.held_back));
-            outbox.wake(cx.target(), ready, Timer::ThrottleFree { follower });
+        Remainder { has_quiet, held_back: budget.held_back }
+    }
+
+    /// Sets a timer for when the throttle lets `bytes` pass, unless the follower is waiting already.
+    fn wait_for_throttle(&mut self, follower: u32, bytes: u64, uplink: &Throttle, cx: &Context, outbox: &mut Outbox) {
+        let session = self.sessions.get_mut(&follower).expect("the caller has it");
+        if session.granted.is_some() {
+            return;
         }
-        has_quiet
+        // A quota limits bytes per elapsed time, so the time on the wire counts toward the wait.
+        let since = outbox.now() - uplink.time_for(bytes);
+        let ready = self.leader_throttle.take(outbox.now(), since, bytes);
+        session.granted = Some((ready, bytes));
+        outbox.wake(cx.target(), ready, Timer::ThrottleFree { follower });
     }
 }
 
