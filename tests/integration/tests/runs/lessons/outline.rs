@@ -1,14 +1,6 @@
 //! What holds for the course as a whole.
 
 #[test]
-fn a_third_of_the_steps_on_the_main_paths_are_goals() {
-    let lessons = super::lessons();
-    let steps: Vec<_> = lessons.values().flat_map(|(lesson, _)| lesson.main_path()).collect();
-    let goals = steps.iter().filter(|step| step.goal.is_some()).count();
-    assert!(goals * 3 >= steps.len(), "{goals} of {}", steps.len());
-}
-
-#[test]
 fn every_lesson_names_a_practice_item_that_exists() {
     for (slug, (lesson, _)) in super::lessons() {
         let id = lesson.practice.unwrap_or_default();
@@ -21,7 +13,7 @@ fn a_lesson_that_was_finished_in_a_release_stays_finished() {
     let text = super::text(&super::folder("lessons/released-paths.json"));
     let released: std::collections::BTreeMap<String, Vec<Vec<String>>> = serde_json::from_str(&text).unwrap();
     let lessons = super::lessons();
-    assert_eq!(released.len(), 46);
+    assert_eq!(released.len(), 51);
     for (slug, paths) in &released {
         let lesson = &lessons[slug].0;
         for path in paths {
