@@ -13,8 +13,10 @@ use crate::setup::{Member, Setup, consumer_number};
 use crate::timing::TIMEOUT_MAX;
 use crate::trial::Trial;
 
-const OF_WRITES: [Kind; 5] = [Kind::Lost, Kind::Duplicated, Kind::Reordered, Kind::Unavailable, Kind::Undelivered];
-const OF_READS: [Kind; 3] = [Kind::Skipped, Kind::Reprocessed, Kind::Rebalancing];
+/// The harms that a producer can decide.
+pub const OF_WRITES: [Kind; 5] = [Kind::Lost, Kind::Duplicated, Kind::Reordered, Kind::Unavailable, Kind::Undelivered];
+/// The harms that a consumer can decide.
+pub const OF_READS: [Kind; 3] = [Kind::Skipped, Kind::Reprocessed, Kind::Rebalancing];
 
 /// Those that are known before any run.
 pub fn of_setup(scenario: &Scenario) -> Vec<BlindSpot> {

@@ -14,7 +14,7 @@ mod explorer;
 mod fault;
 mod flows;
 mod incidents;
-mod names;
+pub mod names;
 mod options;
 mod placement;
 mod plans;
@@ -33,6 +33,7 @@ mod tasks;
 mod timing;
 mod trial;
 
+pub use blind_spots::{OF_READS, OF_WRITES};
 pub use options::{Options, RUNS_MAX};
 pub use report::{BlindSpot, Change, Fault, Finding, Kind, Remedy, Replay, Report};
 pub use runner::Runner;

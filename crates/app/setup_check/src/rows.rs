@@ -2,6 +2,7 @@
 
 use engine::application::{POLL_AHEAD, RESEND};
 use failures::Kind::{self, Duplicated, Lost, Rebalancing, Reordered, Reprocessed, Skipped, Unavailable, Undelivered};
+use failures::{OF_READS, OF_WRITES};
 use import::origins::{Owner, Side};
 
 use crate::names::*;
@@ -36,20 +37,18 @@ impl Row {
     }
 }
 
-const WRITING: &[Kind] = &[Lost, Duplicated, Reordered, Unavailable, Undelivered];
 const RETRYING: &[Kind] = &[Duplicated, Reordered, Undelivered];
 const STORING: &[Kind] = &[Lost, Duplicated, Skipped, Reordered, Reprocessed, Unavailable, Undelivered];
 const REPLICATING: &[Kind] = &[Lost, Unavailable, Undelivered];
-const CONSUMING: &[Kind] = &[Skipped, Reprocessed, Rebalancing];
 const COMMITTING: &[Kind] = &[Skipped, Reprocessed];
 const POLLING: &[Kind] = &[Reprocessed, Rebalancing];
 
 static PRODUCER: &[Row] = &[
-    row(LIBRARY, WRITING).such_as(&["java", "librdkafka"]),
-    row(LIBRARY_VERSION, WRITING),
+    row(LIBRARY, &OF_WRITES).such_as(&["java", "librdkafka"]),
+    row(LIBRARY_VERSION, &OF_WRITES),
     row(TOPIC, &[]),
-    row(ACKS, WRITING).one_of(&["all", "1", "0"]),
-    row(IDEMPOTENCE, WRITING).one_of(&["true", "false"]),
+    row(ACKS, &OF_WRITES).one_of(&["all", "1", "0"]),
+    row(IDEMPOTENCE, &OF_WRITES).one_of(&["true", "false"]),
     row(RETRIES, RETRYING).such_as(&["2147483647", "1", "0"]),
     row(IN_FLIGHT, &[Duplicated, Reordered]).such_as(&["1", "5"]),
     row("delivery.timeout.ms", RETRYING),
@@ -92,7 +91,7 @@ static CLUSTER: &[Row] = &[
 ];
 
 static CONSUMER: &[Row] = &[
-    row(LIBRARY, CONSUMING).such_as(&["java", "librdkafka"]),
+    row(LIBRARY, &OF_READS).such_as(&["java", "librdkafka"]),
     row(LIBRARY_VERSION, &[]),
     row(TOPIC, &[]),
     row(COMMIT_STYLE, &[]),
@@ -110,7 +109,7 @@ static CONSUMER: &[Row] = &[
     optional("group.protocol", &[]),
     optional("partition.assignment.strategy", &[]),
     optional("isolation.level", &[Reprocessed]),
-    optional(POLL_AHEAD, CONSUMING),
+    optional(POLL_AHEAD, &OF_READS),
 ];
 
 pub fn of(owner: &Owner) -> &'static [Row] {
@@ -129,8 +128,8 @@ pub fn find(owner: &Owner, name: &str) -> Option<&'static Row> {
 /// The harms that anything on a side can decide.
 pub fn decided_by(side: Side) -> &'static [Kind] {
     match side {
-        Side::Producer => WRITING,
+        Side::Producer => &OF_WRITES,
         Side::Cluster => STORING,
-        Side::Consumer => CONSUMING,
+        Side::Consumer => &OF_READS,
     }
 }

@@ -3,10 +3,9 @@
 pub(crate) mod spelling;
 
 use engine::application::{COMMIT, OFFSET_STORE};
+use engine::disk::STORAGE;
 
 use crate::origins::{Origin, Origins, Owner, Place, REPLICATION_FACTOR, Spelling, Syntax};
-
-const STORAGE: &str = "simulator.storage";
 
 /// A line of a diff.
 #[derive(Clone, Debug, PartialEq, Eq)]
