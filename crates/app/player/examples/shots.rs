@@ -26,11 +26,12 @@ cargo xtask shots [LESSON...] [OPTIONS]    writes target/shots/LESSON.html; with
   --moving          also three frames on the way to each step's end
   --no-text         without any text, to see what the shapes say by themselves
   --png             also a PNG of the sheet, by way of Chromium
+  --choices         instead, print how many single moves win each goal
   --previews        instead, update the lessons' durations and thumbnails in static/lessons/previews.json
   --scenario NAME   a shipped scenario or a file instead of a lesson, with --view ID, --at SECONDS, --focus NAME
                     and --layers NAMES (or none)
   --figure FILE     figure text, or the logarium fences of a Markdown file, as high as they need to be; with --at";
-const FLAGS: [&str; 5] = ["names", "moving", "no-text", "png", "previews"];
+const FLAGS: [&str; 6] = ["choices", "names", "moving", "no-text", "png", "previews"];
 const OPTIONS: [&str; 10] = ["figure", "act", "layers", "step", "size", "theme", "scenario", "view", "at", "focus"];
 const GAP: f32 = 12.0;
 const CAPTION_HEIGHT: f32 = 60.0;
@@ -171,11 +172,17 @@ impl Arguments {
         let all = index.built().map(|(_, entry)| entry.slug.clone()).collect();
         let names = if self.lessons.is_empty() { &all } else { &self.lessons };
         if self.get("previews").is_some() {
-            return update_previews(names);
+            // The tests of `practice` draw those of the incidents.
+            let is_lesson = |slug: &&String| index.entry(slug).is_none_or(|entry| entry.incident.is_none());
+            return update_previews(&Vec::from_iter(names.iter().filter(is_lesson).cloned()));
         }
         for name in names {
             let lesson = Lesson::from_toml(&read("lessons", name)?)?;
-            self.write(&lesson.slug.clone(), &self.lesson_rows(lesson)?)?;
+            if self.get("choices").is_some() {
+                player::census(&opening(lesson)?)?.iter().for_each(|goal| println!("{name}/{goal}"));
+            } else {
+                self.write(&lesson.slug.clone(), &self.lesson_rows(lesson)?)?;
+            }
         }
         Ok(())
     }
