@@ -29,7 +29,7 @@ pub fn Closing(props: &ClosingProps) -> Html {
     use_lesson(lesson);
     lesson.read(|runner, _| {
         let content = runner.lesson();
-        let deeper: Vec<&Act> = content.acts.iter().filter(|act| act.deeper && act.later.is_none()).collect();
+        let deeper: Vec<&Act> = content.acts.iter().filter(|act| act.deeper && act.is_listed()).collect();
         html! {
             <div class="closing">
                 { takeaway(content, false) }
@@ -87,10 +87,10 @@ pub fn act_item(lesson: &LessonHandle, runner: &LessonRunner, act: &Act, onopen:
     }
 }
 
-/// For a lesson whose acts are checks: how many of them have passed.
+/// For a lesson whose acts are checks: how many of those on the main path have passed.
 pub fn act_counter(lesson: &LessonHandle) -> Html {
     lesson.read(|runner, _| {
-        let acts = &runner.lesson().acts;
+        let acts = Vec::from_iter(runner.lesson().acts.iter().filter(|act| !act.deeper));
         let passed = acts.iter().filter(|act| is_finished(runner, act)).count();
         html! {
             if runner.lesson().counts_acts {

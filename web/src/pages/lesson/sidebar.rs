@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use course::{Control, Lesson};
-use player::LessonRunner;
+use player::{LessonRunner, Player};
 use presentation::settings::{applies_to, comparison};
 use ui::figure::export::open_embed_page;
 use ui::icons::Icon;
@@ -67,7 +67,7 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
         let expansion = expansion.dispatcher();
         Callback::from(move |_| expansion.dispatch(Some(true)))
     };
-    let (visible, rest) = lesson.read(|runner, _| controls(runner));
+    let (visible, rest) = lesson.read(controls);
     html! {
         <section class="lesson-settings" aria-label="Settings and tools" onkeydown={move |event| _ = onkeydown.emit(event)}>
             <SettingFields lesson={lesson.clone()} controls={visible} />
@@ -90,9 +90,9 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
 }
 
 /// The controls that are always visible, and the others.
-pub(crate) fn controls(runner: &LessonRunner) -> (Rc<[Control]>, Rc<[Control]>) {
+pub(crate) fn controls(runner: &LessonRunner, player: &Player) -> (Rc<[Control]>, Rc<[Control]>) {
     let mut visible: Vec<Control> = runner
-        .controls()
+        .panel_controls(player)
         .into_iter()
         .filter(|control| applies_to(&control.setting, runner.scenario()))
         .cloned()
@@ -129,7 +129,7 @@ fn tools(lesson: &LessonHandle, onclose: &Callback<()>) -> Html {
 /// The acts, the progress in them and the results of the predictions made so far.
 fn outline(lesson: &LessonHandle, runner: &LessonRunner, onclose: &Callback<()>) -> Html {
     let Lesson { slug, acts, predictions, .. } = &**runner.lesson();
-    let acts = || acts.iter().filter(|act| act.later.is_none());
+    let acts = || acts.iter().filter(|act| act.is_listed());
     let steps = || acts().flat_map(|act| &act.steps);
     let completed = steps().filter(|step| runner.progress().has_done(slug, step)).count();
     let (goals, stored) = (steps().filter(|step| step.goal.is_some()).count(), progress::goals());
