@@ -62,6 +62,8 @@ pub struct Motion {
     pub is_cause: bool,
     /// Numbers in its text, such as "1.6 s" or "31 s", count from one picture to the next.
     pub counts: bool,
+    /// So do whole numbers, as in "120 of 1,000".
+    pub tallies: bool,
     /// The id of an item that must land first, if it arrives in the same motion. Scrolling sideways is no arrival.
     pub awaits: Option<String>,
 }
@@ -203,6 +205,13 @@ impl Item {
     #[must_use]
     pub fn counting(mut self) -> Item {
         self.motion.counts = true;
+        self
+    }
+
+    /// See [`Motion::tallies`].
+    #[must_use]
+    pub fn tallying(mut self) -> Item {
+        self.motion.tallies = true;
         self
     }
 

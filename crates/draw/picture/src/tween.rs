@@ -112,6 +112,7 @@ impl Tween {
             size: to.size,
             items,
             controls: to.controls.clone(),
+            drops: to.drops.clone(),
             legend: to.legend.clone(),
             summary: words.summary.clone(),
             facts: words.facts.clone(),
@@ -175,8 +176,15 @@ fn travel(old: &Rc<Item>, new: &Rc<Item>, share: f32) -> Rc<Item> {
         let (here, there) = if is_new { (end, start) } else { (start, end) };
         for (part, target) in item.parts.iter_mut().zip(&other.parts) {
             morph(part, target, point(here.x - there.x, here.y - there.y), weight);
-            if let (true, Shape::Text(text), Shape::Text(goal)) = (new.motion.counts, &mut part.shape, &target.shape) {
-                text.spans.iter_mut().zip(&goal.spans).for_each(|(span, goal)| count(span, goal, weight));
+            let (Shape::Text(text), Shape::Text(goal)) = (&mut part.shape, &target.shape) else { continue };
+            for (span, goal) in text.spans.iter_mut().zip(&goal.spans) {
+                if new.motion.counts {
+                    count(span, goal, weight);
+                } else if new.motion.tallies
+                    && let Some(counted) = crate::tally::toward(&span.content, &goal.content, weight)
+                {
+                    span.content = counted;
+                }
             }
         }
     }

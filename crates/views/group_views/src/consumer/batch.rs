@@ -43,8 +43,10 @@ fn tray(picture: &mut Picture, member: &Member<'_>, stage: Stage, area: Area) ->
         Stage::Done => ["Done"; 2],
     };
     let is_single = stage == Stage::Active && count == 1;
-    let number = if count == 0 || is_single { String::new() } else { format!(": {}", units::grouped(count)) };
-    let wordings = [format!("{}{number}", titles[0]), format!("{}{number}", titles[1]), units::grouped(count)];
+    let has_number = !is_single && (count > 0 || (stage != Stage::Active && member.batch_size() > TRAVELLING_MAX));
+    let number = if has_number { format!(": {}", units::grouped(count)) } else { String::new() };
+    let brief = if stage == Stage::Active && !has_number { "Now".to_owned() } else { units::grouped(count) };
+    let wordings = [format!("{}{number}", titles[0]), format!("{}{number}", titles[1]), brief];
     let inner = area.inset(3.0, if area.height >= 80.0 { 8.0 } else { 2.0 });
     let mut heading = records::bold_note(inner, &wordings, if count > 0 { Tone::Ink } else { Tone::Dim });
     let is_tall = area.height >= HEADING_ABOVE_FROM;
@@ -59,7 +61,7 @@ fn tray(picture: &mut Picture, member: &Member<'_>, stage: Stage, area: Area) ->
         inner.split_left(heading.width(), 0.0).1
     };
     let item = Item::new(format!("tray:{}:{}", member.name, stage as u8)).with(marks::lane(area));
-    let item = item.with_all((is_tall || !is_single).then_some(heading)).named("batch", Tone::Ink);
+    let item = item.with_all((is_tall || !is_single).then_some(heading)).named("batch", Tone::Ink).tallying();
     picture.add(item.label(format!("{}: {count}", titles[0])).inside(ItemId::consumer(member.name)));
     let shown = count.min((room.width / CHIP_MIN) as u64) as usize;
     let row = Area::around(room.center(), room.width.min(shown as f32 * CHIP_MAX), room.height.min(66.0));
@@ -93,6 +95,7 @@ fn fill(model: &Model<'_>, member: &Member<'_>, stage: Stage, slots: &[Area], la
         chip.motion.from = lane.map(|lane| lane.center_of(offset));
         if member.batch_size() > TRAVELLING_MAX {
             chip.id = format!("held:{}:{}:{}", member.name, stage as u8, chips.len());
+            chip.motion.tallies = model.key(partition, offset).is_none();
         }
         chips.push(chip.inside(ItemId::consumer(member.name)));
     }

@@ -98,7 +98,7 @@ impl<'a> Lane<'a> {
             words.at = area.center();
             let earlier = bars.iter().filter(|(other, _)| *other == fate).count();
             let item = Item::new(format!("records:{}:{}:{earlier}", self.log.partition, fate as u8));
-            bars.push((fate, item.with(records::body(area, fate)).with(words).label(label).inside(parent)));
+            bars.push((fate, item.with(records::body(area, fate)).with(words).label(label).inside(parent).tallying()));
         }
         // A few harmed records are wider than their share, and must stay on top.
         let (harmed, others): (Vec<_>, Vec<_>) = bars.into_iter().partition(|(fate, _)| fate.is_harm());

@@ -17,7 +17,7 @@ const TOTAL_HEIGHT: f32 = 22.0;
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let area = layout.ledger;
     let share = format!("{} of {}", units::grouped(model.processed_count()), units::grouped(model.record_count()));
-    let frame = Item::new(ID).named(ID, Tone::Ink).label(format!("Records processed: {share}"));
+    let frame = Item::new(ID).named(ID, Tone::Ink).tallying().label(format!("Records processed: {share}"));
     if picture.size.is_narrow() {
         let (left, right) = area.inset(8.0, 0.0).split_left(area.width * 0.42, 0.0);
         let words = records::bold_note(left, &[format!("Processed {share}"), share], Tone::Ink);
@@ -50,7 +50,7 @@ fn totals(picture: &mut Picture, model: &Model<'_>, areas: [Area; 2]) {
         let tone = if count > 0 { Tone::Bad } else { Tone::Dim };
         let number = text(area.at(1.0, 0.5), units::grouped(count)).bold().end().tone(tone).fit(area.width * 0.6);
         let words = records::note(area.split_right(number.width(), 0.0).1, &wordings, tone);
-        let item = Item::new(format!("total:{index}")).with(words).with(number).inside(ID);
+        let item = Item::new(format!("total:{index}")).with(words).with(number).inside(ID).tallying();
         picture.add(records::named(item, fates[0]).label(format!("{}: {count}", wordings[0])));
     }
 }
@@ -106,6 +106,7 @@ fn row(item: Item, model: &Model<'_>, log: &Log, stretch: Stretch, area: Area) -
     };
     let (left, right) = area.split_left((area.width * 0.47).max(82.0), 0.0);
     let (mark, right) = right.split_left(12.0, gap::SMALL);
+    let item = if stretch.count() > 1 { item.tallying() } else { item };
     let plate = records::body(area.inset(-5.0, 1.5), fate);
     let item = item
         .with(plate.opacity(if matches!(tone, Tone::Warn | Tone::Bad) { 1.0 } else { 0.0 }))

@@ -1,0 +1,58 @@
+//! Whole numbers in a text that count from one picture to the next.
+
+/// The text with each number `weight` of the way to that of `goal`. `None` if they differ in anything else.
+pub fn toward(mut text: &str, mut goal: &str, weight: f32) -> Option<String> {
+    let mut counted = String::new();
+    while let (Some(ours), Some(theirs)) = (Split::of(text), Split::of(goal)) {
+        // The digits of "P0" and "orders-0" belong to a name.
+        let is_name = ours.before.ends_with(|sign: char| sign.is_ascii_alphabetic() || sign == '-');
+        if ours.before != theirs.before || (is_name && ours.digits != theirs.digits) {
+            return None;
+        }
+        let value = ours.value() + (theirs.value() - ours.value()) * f64::from(weight);
+        let mut digits = (value.round() as u64).to_string();
+        if ours.digits.contains(',') || theirs.digits.contains(',') {
+            (1..digits.len()).rev().skip(2).step_by(3).for_each(|place| digits.insert(place, ','));
+        }
+        counted.push_str(ours.before);
+        counted.push_str(if is_name { ours.digits } else { &digits });
+        (text, goal) = (ours.after, theirs.after);
+    }
+    (text == goal).then(|| counted + text)
+}
+
+/// A text around its first number.
+struct Split<'a> {
+    before: &'a str,
+    digits: &'a str,
+    after: &'a str,
+}
+
+impl Split<'_> {
+    fn of(text: &str) -> Option<Split<'_>> {
+        let (before, rest) = text.split_at(text.bytes().position(|byte| byte.is_ascii_digit())?);
+        let length = rest.bytes().take_while(|byte| byte.is_ascii_digit() || *byte == b',').count();
+        let (digits, after) = rest.split_at(rest[..length].trim_end_matches(',').len());
+        Some(Split { before, digits, after })
+    }
+
+    fn value(&self) -> f64 {
+        self.digits.bytes().filter(u8::is_ascii_digit).fold(0.0, |value, digit| value * 10.0 + f64::from(digit - b'0'))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn numbers_count_and_names_do_not() {
+        for (text, goal, halfway) in [
+            ("Done: 0", "Done: 500", Some("Done: 250")),
+            ("900 of 2,000", "1,500 of 2,000", Some("1,200 of 2,000")),
+            ("P0 0–1000, once", "P0 0–2000, once", Some("P0 0–1500, once")),
+            ("P0 4", "P2 8", None),
+            ("4 records", "8 offsets", None),
+        ] {
+            assert_eq!(super::toward(text, goal, 0.5).as_deref(), halfway);
+        }
+    }
+}
