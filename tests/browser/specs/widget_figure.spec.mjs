@@ -30,6 +30,13 @@ test("a figure opens on its result, and replays with the reader's choice", { tag
   expect(requested(log, "tools", "console", "parsers", "lesson")).toEqual([]);
 });
 
+test("a switch says that it recreates the topic, and replays up to the end of a clip", async ({ course }) => {
+  const widget = await course(tag(JOIN, 't="6" until="9" speed="0.1"'));
+  await widget.getByRole("group", { name: "Partitions (recreates topic)" }).getByRole("radio", { name: "6" }).check();
+  await widget.getByRole("button", { name: "Skip the replay" }).click();
+  await expect.poll(async () => [await timeOf(widget), await partitionsOf(widget)]).toEqual([9000, 6]);
+});
+
 test("a keys figure works without the simulator, from a script or a file", async ({ page, course, log }) => {
   await course(`<logarium-widget><script type="text/logarium">\n${KEYS}</script></logarium-widget>
     <logarium-widget src="data:,${encodeURIComponent(KEYS)}" height="500"></logarium-widget>`);

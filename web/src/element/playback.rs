@@ -61,6 +61,11 @@ impl Clip {
         if self.session.read(Player::now) < self.end { self.resume() } else { self.restart() }
     }
 
+    /// Lets the replay that is under way count as one pass.
+    pub fn follow_replay(&self) {
+        self.was_playing.set(true);
+    }
+
     fn resume(&self) {
         self.was_playing.set(true);
         self.session.apply(|player| player.play_until(self.end));

@@ -9,5 +9,5 @@ mod still;
 
 pub use keys::{key_map, key_map_height};
 pub use report::{FigureError, text_of};
-pub use run::FigureRun;
+pub use run::{FigureRun, Timing};
 pub use still::{Still, check};

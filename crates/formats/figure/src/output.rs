@@ -12,6 +12,8 @@ pub struct Switch {
     pub label: String,
     /// As the author wrote them.
     pub values: Vec<String>,
+    /// Its values create a topic with other partitions or replicas.
+    pub recreates_topic: bool,
 }
 
 /// One side of a `vs`, or the only run.

@@ -4,6 +4,7 @@ use crate::names::is_one_of;
 use crate::output::Switch;
 use crate::problem::Reporter;
 use crate::syntax::{Statement, Term, Value};
+use crate::vocabulary::{PARTITIONS, REPLICAS};
 use crate::{limits, verbs};
 use moves::variation;
 
@@ -39,8 +40,10 @@ impl Variants {
         for statement in statements.iter_mut().filter(|statement| !statement.is_expectation()) {
             let owner = statement.terms.iter().rfind(|term| term.name.is_empty() && term.values.len() == 1);
             let owner = owner.map(|term| term.values[0].text.clone()).unwrap_or_default();
+            let declares_topic = is_one_of(&statement.terms[0].values[0].text, "topic topics partition partitions");
             for term in statement.terms.iter_mut().filter(|term| term.values.len() > 1) {
-                found.add(term, report);
+                let shapes_topic = [PARTITIONS, REPLICAS].iter().any(|(names, _)| is_one_of(&term.name, names));
+                found.add(term, declares_topic && shapes_topic, report);
                 owners.resize(found.switches.len(), owner.clone());
             }
         }
@@ -63,7 +66,7 @@ impl Variants {
         found
     }
 
-    fn add(&mut self, term: &mut Term, report: &mut Reporter) {
+    fn add(&mut self, term: &mut Term, recreates_topic: bool, report: &mut Reporter) {
         let (message, hint) = match (term.is_versus, term.values.len()) {
             (true, _) if self.versus.is_some() => {
                 ("A figure can have only one vs.".to_owned(), "Use | to make this a switch.")
@@ -84,7 +87,7 @@ impl Variants {
             _ => {
                 term.switch = Some(self.switches.len());
                 let values = term.values.iter().map(|value| value.text.clone()).collect();
-                return self.switches.push(Switch { label: label(term), values });
+                return self.switches.push(Switch { label: label(term), values, recreates_topic });
             }
         };
         report.error(term.place.problem(message, hint));

@@ -92,6 +92,7 @@ pub const OFFSET: Kind = Number(0, 1_000_000_000);
 pub const PARTITIONS: (&str, Kind) = ("partitions", Number(1, PARTITIONS_MAX as u64));
 pub const PROCESSING: (&str, Kind) = ("processing processing-time", Time);
 pub const DRAIN: (&str, Kind) = ("drain", Rate);
+pub const REPLICAS: (&str, Kind) = ("replicas replication-factor replication.factor replication rf", BROKER_IDS);
 pub const MIN_ISR: (&str, Kind) = ("min.insync.replicas min-isr", Config);
 const CLIENT: (&str, Kind) = ("client library", Client);
 const ENCODING: (&str, Kind) = ("encoding key-encoding", Text);
@@ -118,7 +119,7 @@ pub const PANELS: &str = "describe log code strip hash-steps sign-rules key-byte
 
 pub const TOPIC: Table = &[
     PARTITIONS,
-    ("replicas replication-factor replication.factor replication rf", BROKER_IDS),
+    REPLICAS,
     ("compact compacted", Flag),
     ("offset records", OFFSET),
     MIN_ISR,

@@ -7,7 +7,7 @@ use course::{LinkScenario, LinkWriter, Settings, Shared};
 use embedding::options::Options;
 use picture::Action;
 use player::Player;
-use player::figures::{FigureError, FigureRun};
+use player::figures::{FigureError, FigureRun, Timing};
 use slices::Slices;
 use ui::figure::{Figure, TimeBar};
 use ui::frame_loop;
@@ -48,27 +48,33 @@ impl RunStage {
         self.clip.borrow().clone()
     }
 
-    /// Whether the page's attributes decide what plays after a switch.
-    fn is_timed(&self) -> bool {
+    fn timing(&self, run: &FigureRun) -> Timing {
         let options = self.state.options.borrow();
-        options.time.is_some() || options.until.is_some() || options.loops
+        let until = options.until.or(options.loops.then(|| run.end()));
+        Timing { time: options.time, until: until.filter(|_| run.compiled.has_actions) }
     }
 
     /// Applies the time attributes to a run that has just opened.
     fn start(&self) {
-        let (options, run) = (self.state.options.borrow().clone(), self.run());
+        let time = self.state.options.borrow().time;
         self.session.apply(|player| {
-            options.speed.into_iter().for_each(|speed| player.transport.set_speed(speed));
-            options.time.into_iter().for_each(|time| player.seek(time));
+            player.skip_replay();
+            time.into_iter().for_each(|time| player.seek(time));
         });
+        self.play_as_asked();
+    }
+
+    /// Applies `speed`, `until`, `loop` and `autoplay`. A replay that is under way comes first.
+    fn play_as_asked(&self) {
+        let (options, run) = (self.state.options.borrow().clone(), self.run());
+        self.session.apply(|player| options.speed.into_iter().for_each(|speed| player.transport.set_speed(speed)));
         self.reports.replace(Some(reports::follow_events(&self.state.host, &self.session)));
         let time = options.time.or(Some(run.start()).filter(|start| start.0 > 0));
-        let until = options.until.or(options.loops.then(|| run.end()));
-        let options = Options { time, until, ..options };
+        let options = Options { time, until: self.timing(&run).until, ..options };
         self.clip.replace(Clip::new(&self.session, &options).filter(|_| run.compiled.has_actions));
         match self.clip() {
+            clip if self.session.read(Player::is_replaying) => clip.iter().for_each(|clip| clip.follow_replay()),
             Some(clip) => clip.restart(),
-            None if self.session.read(Player::is_replaying) => {}
             None if options.autoplay && run.compiled.has_actions => self.play(),
             None => {}
         }
@@ -85,18 +91,22 @@ impl Stage for RunStage {
     fn choose(self: Rc<Self>, choices: Option<&[usize]>) -> Result<(), FigureError> {
         let run = Rc::new(FigureRun::new(&self.state.figure, choices.unwrap_or(&[]))?);
         let (stage, is_switch) = (Rc::downgrade(&self), choices.is_some());
-        let is_timed = self.is_timed();
+        let timing = self.timing(&run);
         self.session.apply_in_slices(|mut player| {
             Slices::new(async move {
-                if is_switch && !is_timed {
-                    run.replay(&mut player).await;
+                if is_switch {
+                    run.replay(&mut player, timing).await;
                 } else {
-                    run.show(&mut player, is_switch).await;
+                    run.show(&mut player, false).await;
                 }
                 let then = move || {
                     let Some(stage) = stage.upgrade() else { return };
                     stage.run.replace(run);
-                    stage.start();
+                    if is_switch {
+                        stage.play_as_asked()
+                    } else {
+                        stage.start()
+                    }
                     stage.state.refit();
                 };
                 Some((player, Box::new(then) as Box<dyn FnOnce()>))

@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use picture::Size;
+use picture::{Control, Size};
 use ui::controls::{Choice, Segments};
 use ui::figure::export::ExportMenu;
 use ui::figure::observe::use_resize;
@@ -104,5 +104,13 @@ fn switch(props: &FigureWidgetProps, index: usize) -> Html {
         state.refusal.replace(Rc::clone(&stage).choose(Some(&choices)).err().map(|error| error.message));
         state.notify();
     });
-    html! { <Segments legend={switch.label.clone()} {choices} {selected} {onselect} /> }
+    // The key map stores no records.
+    let recreates = switch.recreates_topic && props.state.figure.view() != "keys";
+    let legend = format!("{}{}", switch.label, if recreates { Control::RECREATES } else { "" });
+    let segments = html! { <Segments {legend} {choices} {selected} {onselect} /> };
+    if recreates {
+        html! { <div class="recreating-switch">{ segments }</div> }
+    } else {
+        segments
+    }
 }

@@ -18,6 +18,15 @@ use crate::simulated::Simulated;
 const SCENE_GAP: Duration = Duration::from_secs(2);
 const SCENES_MAX: usize = 6;
 
+/// The times that a page's attributes set for a figure.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Timing {
+    /// Where it opens.
+    pub time: Option<Time>,
+    /// The end of a clip, which plays from `time`.
+    pub until: Option<Time>,
+}
+
 /// A compiled figure. It drives a player, as a [`crate::LessonRunner`] does.
 #[derive(Clone, Debug)]
 pub struct FigureRun {
@@ -69,9 +78,16 @@ impl FigureRun {
     }
 
     /// [`FigureRun::show`] for the reader's switch: it replays, unless nothing happens in the figure.
-    pub async fn replay(&self, player: &mut Player) {
-        let earlier = EarlierRuns { earliest: self.start(), ..player.before_setting() };
+    ///
+    /// It stays within a clip, and returns to the opening time unless the reader has played past that.
+    pub async fn replay(&self, player: &mut Player, Timing { time, until }: Timing) {
+        let clip_start = time.filter(|time| Some(*time) < until);
+        let earlier = EarlierRuns { earliest: clip_start.unwrap_or(self.start()), ..player.before_setting() };
+        let end = until.or(time.filter(|time| earlier.timelines[0].now() <= *time));
         self.show(player, true).await;
+        if let Some(end) = end {
+            player.runs.go_in_slices(Position::after(end), None).await;
+        }
         if self.compiled.has_actions {
             player.replay_against(&earlier);
         }

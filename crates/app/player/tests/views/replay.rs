@@ -2,7 +2,7 @@
 
 use engine::{InputError, Time};
 use picture::{Action, Tone};
-use player::figures::FigureRun;
+use player::figures::{FigureRun, Timing};
 use player::{GoalState, LessonRunner, Player, Sandbox};
 use slices::at_once;
 
@@ -39,8 +39,8 @@ fn watch(player: &mut Player, end: Time, mut on_frame: impl FnMut(&mut Player)) 
 fn a_goal_is_judged_when_its_replay_ends() {
     for (lesson, step, setting) in [
         ("leader-epochs", "harmless", "producer.acks=all"),
-        ("idempotent-producer", "once", "producer.enable.idempotence=true"),
-        ("exactly-once", "billed-once", "transactions=on"),
+        ("id-names-a-shard", "name-the-work", "choice.naming=region"),
+        ("replication-factor", "enough-replicas", "choice.replicas=3"),
     ] {
         let mut open = at_step(lesson, step);
         let (end, before) = (open.1.now(), open.1.picture(LAPTOP).unwrap());
@@ -116,7 +116,7 @@ fn a_figure_rewinds_to_where_its_runs_differ_unless_nothing_happens() {
         let figure = figure::parse(text).unwrap();
         let mut player = at_once(FigureRun::new(&figure, &[0]).unwrap().open());
         let run = FigureRun::new(&figure, &[1]).unwrap();
-        at_once(run.replay(&mut player));
+        at_once(run.replay(&mut player, Timing::default()));
         (player, run.end())
     };
     let (mut player, end) = switched("group\ntopic t partitions=4\ngroup A,B,C\n10s C join\n30s A leave | crash");
@@ -126,8 +126,32 @@ fn a_figure_rewinds_to_where_its_runs_differ_unless_nothing_happens() {
 }
 
 #[test]
+fn a_figure_replays_within_the_times_that_its_page_sets() {
+    let figure = figure::parse("group\ntopic t partitions=2 | 4\ngroup A,B\n10s C join\n30s A leave").unwrap();
+    assert!(figure.switches()[0].recreates_topic);
+    let [before, after] = [0, 1].map(|value| FigureRun::new(&figure, &[value]).unwrap());
+    let [opening, later, beyond] = [12_000, 20_000, 90_000].map(Time::from_millis);
+    for (until, playhead, end) in [
+        (None, opening, opening),
+        (None, later, after.end()),
+        (Some(later), later, later),
+        (Some(beyond), beyond, beyond),
+    ] {
+        let mut player = at_once(before.open());
+        player.seek(playhead);
+        at_once(after.replay(&mut player, Timing { time: Some(opening), until }));
+        assert!(player.previous_result().is_some());
+        assert!(until.is_none() || player.now().millis() >= 10_000, "the key moment before the clip");
+        watch(&mut player, end, |_| {});
+    }
+}
+
+#[test]
 fn configs_that_kafka_refuses_together_show_its_error() {
     let mut open = at_step("idempotent-producer", "once");
+    for setting in ["producer.retries=2147483647", "producer.acks=all"] {
+        choose(&mut open, setting).unwrap();
+    }
     for (setting, error) in [("producer.acks=1", "Must set acks to all"), ("producer.retries=0", "Must set retries")] {
         choose(&mut open, setting).unwrap();
         let before = open.0.settings().clone();
