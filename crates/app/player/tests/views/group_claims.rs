@@ -52,6 +52,17 @@ fn a_bar_ends_when_its_member_is_removed() {
 }
 
 #[test]
+fn a_chart_of_many_partitions_tells_reservations_from_removals() {
+    let is_red = |picture: &Picture| {
+        item(picture, "bars1:counts").parts.iter().any(|it| it.fill == Some(picture::Tone::Bad.into()))
+    };
+    let group = "timeline from=9s at=30s / topic t partitions=70 / group A max.poll.interval.ms=10000";
+    let [crashed, removed] = ["crash", "stop-polling"].map(|verb| figure(&format!("{group} / 10s A {verb}")));
+    assert!(crashed.item("bars1:reserved").is_some());
+    assert_eq!([&crashed, &removed].map(is_red), [false, true]);
+}
+
+#[test]
 fn a_crash_does_not_bring_revoked_partitions_back() {
     let picture =
         figure("group at=20s / topic t partitions=4 / group A,B,C / 9s B stop-polling / 10s C join / 18s A crash");

@@ -174,7 +174,14 @@ impl<'a> Model<'a> {
         };
         let Some(index) = current.map(|offset| first + offset) else { return Ownership::default() };
         let span = &row.spans[index];
-        if span.owner.is_some() {
+        if let Some(owner) = span.owner {
+            let removal = row.owned_until(span);
+            if removal < span.to && removal <= now && members[owner].record.is_none() {
+                // The wait began when the member stopped reading.
+                let stall = row.stalls.iter().find(|stall| stall.to == removal);
+                let (since, unowned_since) = (span.from, Some(stall.map_or(removal, |stall| stall.from)));
+                return Ownership { since, unowned_since, origin: span.owner, ..Ownership::default() };
+            }
             return Ownership { owners: span.owners().collect(), since: span.from, ..Ownership::default() };
         }
         let before = index.checked_sub(1).map(|before| &row.spans[before]);

@@ -71,7 +71,7 @@ fn present(model: &Model<'_>) -> Outcome {
         _ if total == 0 => {
             return Outcome::warning("There is nothing to read").because("The group's topics do not exist.");
         }
-        0 => return shortfall(model).unwrap_or_else(|| reading(model)),
+        0 => return shortfall(model).or_else(|| imbalance(model)).unwrap_or_else(|| reading(model)),
         all if all == total => Outcome::warning("No partition is being read"),
         some => Outcome::warning(format!("{} {} not being read", count(some, "partition"), agree(some, "is", "are")))
             .or(format!("{} not read", count(some, "partition"))),
@@ -110,6 +110,23 @@ fn shortfall(model: &Model<'_>) -> Option<Outcome> {
             .or(format!("{name} misses records"))
             .because("It shares its group.id with another application.")
             .because("It shares its group.id.")
+    })
+}
+
+/// Where the picture is about the assignor, counts that differ by more than one are its result.
+fn imbalance(model: &Model<'_>) -> Option<Outcome> {
+    if !super::is_named(model.input.subject, super::TURNS) || model.state() != GroupState::Stable {
+        return None;
+    }
+    let members = || model.members.iter().filter(|member| member.record.is_some());
+    let (most, fewest) = (members().max_by_key(|it| it.held.len())?, members().min_by_key(|it| it.held.len())?);
+    let share = |member: &Member<'_>| format!("{} has {}", model.roster.label(member.place), member.held.len());
+    (most.held.len() > fewest.held.len() + 1).then(|| {
+        Outcome::warning("The assignment is uneven").because(format!(
+            "{} partitions, and {}.",
+            share(most),
+            share(fewest)
+        ))
     })
 }
 
@@ -160,6 +177,7 @@ fn reading(model: &Model<'_>) -> Outcome {
 fn fault(model: &Model<'_>, member: &Member<'_>) -> Option<[String; 2]> {
     let client = &member.client;
     let holds = !member.held.is_empty() || model.partitions.iter().any(|place| place.keeper == Some(member.place));
+    let has_lost_some = model.partitions.iter().any(|place| place.origin == Some(member.place));
     let wordings = match client.process {
         _ if member.old_record.is_some_and(|old| !old.assigned.is_empty() || model.is_at_barrier()) => [
             "restarted as a new member. The group waits for its old session to expire.",
@@ -167,6 +185,9 @@ fn fault(model: &Model<'_>, member: &Member<'_>) -> Option<[String; 2]> {
         ],
         ClientProcess::Running if client.state == ClientMemberState::Stale && !client.has_ended() => {
             ["exceeded max.poll.interval.ms.", "polled too late."]
+        }
+        ClientProcess::Frozen if member.record.is_none() && has_lost_some => {
+            ["is frozen, and the coordinator has removed it.", "is frozen and was removed."]
         }
         _ if !holds => return None,
         ClientProcess::Crashed => [
@@ -195,7 +216,10 @@ fn handover(model: &Model<'_>, rows: &[usize]) -> [String; 2] {
         () if model.members.iter().all(|member| !member.has_started || member.client.has_ended()) => {
             ["No consumer is running."; 2]
         }
-        () if model.group.is_none_or(|group| group.members.is_empty()) => ["No consumer has joined the group yet."; 2],
+        () if model.group.is_none_or(|group| group.members.is_empty()) => {
+            let had_members = places().any(|place| place.origin.is_some());
+            [if had_members { "The group has no members." } else { "No consumer has joined the group yet." }; 2]
+        }
         () if !awaited.is_empty() => {
             let list = model.roster.list(&awaited);
             return [format!("The rebalance is waiting for {list} to rejoin."), format!("Waiting for {list}.")];
