@@ -16,6 +16,10 @@ const RANGE_PITCH_MIN: f32 = 50.0;
 /// Bounds on the number of items, whatever the size.
 const ROWS_MAX: u32 = 32;
 const COLUMNS_MAX: usize = 48;
+const WRAPPED_MAX: usize = 120;
+/// The height of a line of wrapped keys, and the room between them.
+const LINE: f32 = 28.0;
+const WRAPPED_GAP: f32 = 6.0;
 /// The width of a column that shows a key by its sign alone.
 const SLIM: f32 = 20.0;
 /// The width of the bars that count the keys without a column.
@@ -45,6 +49,8 @@ pub struct Column {
     /// An index into the outcome's keys.
     pub key: usize,
     pub x: f32,
+    /// How far the chip is below the middle of its row, where keys wrap.
+    pub drop: f32,
     pub chip_width: f32,
     /// Whether the chip is wide enough for text.
     pub is_named: bool,
@@ -79,7 +85,10 @@ impl Grid {
 
     /// The middle of a key's chip in a partition.
     pub fn center(&self, column: &Column, partition: Option<u32>) -> Point {
-        point(column.x, self.rows[self.row_of(partition)].area.center().y - if self.span > 1 { 8.0 } else { 0.0 })
+        point(
+            column.x,
+            self.rows[self.row_of(partition)].area.center().y + column.drop - if self.span > 1 { 8.0 } else { 0.0 },
+        )
     }
 
     fn place_columns(&mut self, outcome: &Outcome<'_>, room: Area, is_narrow: bool) {
@@ -103,6 +112,14 @@ impl Grid {
             if needed <= room.width {
                 self.font_size = size;
                 return self.spread(&widths, room, gap);
+            }
+        }
+        // The arrow of a key that has moved needs a column to itself.
+        if outcome.map.may_wrap && outcome.moved == 0 && self.span == 1 && total <= WRAPPED_MAX {
+            let widest = (0..total).map(|key| width(key, 12.0, false)).fold(0.0, f32::max);
+            if let Some(columns) = self.wrapped(outcome, room, widest + WRAPPED_GAP) {
+                (self.columns, self.chip_height) = (columns, LINE - WRAPPED_GAP);
+                return;
             }
         }
         // Not every key can be named. The others keep a slim column if that leaves room for enough names.
@@ -131,6 +148,24 @@ impl Grid {
         self.spread(&widths, room, gap);
     }
 
+    /// The keys of each row side by side, on as many lines as they need. `None` if a row is too low for that.
+    fn wrapped(&self, outcome: &Outcome<'_>, room: Area, pitch: f32) -> Option<Vec<Column>> {
+        let across = ((room.width / pitch) as usize).max(1);
+        let rows: Vec<usize> = outcome.keys.iter().map(|placed| self.row_of(placed.now)).collect();
+        let mut columns = Vec::new();
+        for (key, row) in rows.iter().enumerate() {
+            let in_row = |keys: &[usize]| keys.iter().filter(|other| *other == row).count();
+            let (place, lines) = (in_row(&rows[..key]), in_row(&rows).div_ceil(across) as f32);
+            if lines * LINE > self.rows[*row].area.height {
+                return None;
+            }
+            let x = room.x + ((place % across) as f32 + 0.5) * pitch;
+            let drop = ((place / across) as f32 - (lines - 1.0) / 2.0) * LINE;
+            columns.push(Column { key, x, drop, chip_width: pitch - WRAPPED_GAP, is_named: true });
+        }
+        Some(columns)
+    }
+
     /// Gives the named columns the room that is left, so that they are equally wide if they can be.
     fn spread(&mut self, widths: &[(usize, f32)], room: Area, gap: f32) {
         let named = || widths.iter().map(|(_, width)| *width).filter(|width| *width > SLIM);
@@ -144,7 +179,7 @@ impl Grid {
                 true if widest * count <= shared => (shared / count, (shared / count).min(widest + 18.0) - gap),
                 true => (width + spare, width + spare - gap),
             };
-            self.columns.push(Column { key, x: x + pitch / 2.0, chip_width: chip, is_named: width > SLIM });
+            self.columns.push(Column { key, x: x + pitch / 2.0, drop: 0.0, chip_width: chip, is_named: width > SLIM });
             x += pitch;
         }
     }
@@ -176,7 +211,8 @@ fn rows(outcome: &Outcome<'_>, area: Area) -> (Vec<Row>, u32) {
     let ranges = (0..count).step_by(span as usize).map(|first| first..count.min(first + span));
     let ranges: Vec<Range<u32>> = ranges.chain((extra > 0).then_some(0..0)).collect();
     let total = ranges.len();
-    let area = area.split_top(area.height.min(PITCH_MAX * total as f32), 0.0).0;
+    let pitch_max = if map.may_wrap { PITCH_MAX.max(LINE * outcome.keys.len() as f32 / 2.0) } else { PITCH_MAX };
+    let area = area.split_top(area.height.min(pitch_max * total as f32), 0.0).0;
     let gap = (area.height / total as f32 / 9.0).clamp(2.0, 8.0);
     let row = |(index, partitions)| Row { partitions, area: area.row(index, total, gap) };
     (ranges.into_iter().enumerate().map(row).collect(), span)

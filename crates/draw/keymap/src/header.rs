@@ -64,8 +64,9 @@ fn add_headline(picture: &mut Picture, headline: &Headline, at: Point, size: f32
 }
 
 fn add_subline(picture: &mut Picture, outcome: &Outcome<'_>, wordings: &[String], at: Point, size: f32, room: f32) {
+    let Some(longest) = wordings.first() else { return };
     let words = text(at, font::first_that_fits(wordings, size, Face::Sans, room)).size(size).dim();
-    let mut item = Item::new("subline").with(words).label(&wordings[0]).cause();
+    let mut item = Item::new("subline").with(words).label(longest).cause();
     if let Some(Baseline::Beside(_, Some(other))) = &outcome.map.baseline {
         item = item.named(ItemId::producer(&other.name), Tone::Dim);
     }
@@ -102,7 +103,8 @@ pub fn add_context(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, mu
         let is_hidden = |index: &usize| grid.columns.iter().all(|column| column.key != *index);
         let hidden =
             (0..outcome.keys.len()).filter(is_hidden).take(HIDDEN_NAMES_MAX).map(|index| outcome.keys[index].key);
-        let note = Item::new("omitted").with(words).label(whole).cause();
+        let unnamed = outcome.keys.len() - grid.columns.iter().filter(|column| column.is_named).count();
+        let note = Item::new("omitted").with(words).label(whole).cause().omitting(unnamed as u64, "key");
         picture.add(hidden.fold(note, |note, key| note.named(key.id(), key.style.tone)));
     }
     let (size, is_roomy) = if area.width >= 440.0 { (13.0, true) } else { (12.0, false) };

@@ -33,6 +33,8 @@ pub struct KeyMap {
     pub reserved_partitions: u32,
     /// Whether the partitions that room is kept for are drawn as outlines.
     pub shows_reserved: bool,
+    /// Whether keys that are too many for a column each may stand side by side in their partitions, on several lines.
+    pub may_wrap: bool,
 }
 
 /// One key.
@@ -117,6 +119,7 @@ impl Default for KeyMap {
             producer: None,
             reserved_partitions: 0,
             shows_reserved: false,
+            may_wrap: false,
         }
     }
 }

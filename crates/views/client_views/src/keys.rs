@@ -110,9 +110,10 @@ struct RunOverlay<'a> {
 impl Overlay for RunOverlay<'_> {
     fn revise(&self, picture: &mut Picture, headline: Headline) -> Headline {
         let own = Outcome { headline: headline.result, detail: headline.detail, ..Outcome::new(headline.severity, "") };
-        let outcome = own.audited(self.input.run());
+        let outcome = header::shown_outcome(self.input, own);
         header::add_facts(picture, &outcome);
-        let label = if outcome.harms.is_empty() { headline.label } else { outcome.sentence() };
+        let is_own = outcome.harms.is_empty() && self.input.subject.symptom.is_none();
+        let label = if is_own { headline.label } else { outcome.sentence() };
         Headline { severity: outcome.severity, result: outcome.headline, detail: outcome.detail, label }
     }
 
@@ -160,6 +161,7 @@ fn draw(input: &Input<'_>) -> Picture {
         producer: Some(producer),
         reserved_partitions,
         shows_reserved: input.shows_future,
+        may_wrap: input.subject.is_figure(),
     };
     let mut picture = map.draw_with(input.size, &RunOverlay { input, source });
     picture.fact("has_grown", if source.grown.is_some() { "yes" } else { "no" });

@@ -4,7 +4,7 @@ use figure::Figure;
 use keymap::{Baseline, Controls, KeyMap};
 use picture::Size;
 
-use super::height::{self, HEIGHTS};
+use super::height::{self, HEIGHTS, TALL_HEIGHTS};
 use super::report::FigureError;
 
 /// The key map for these choices. Without a `vs`, it shows which keys have moved since the map `before`.
@@ -14,6 +14,7 @@ use super::report::FigureError;
 pub fn key_map(figure: &Figure, choices: &[usize], before: Option<&KeyMap>) -> Result<KeyMap, FigureError> {
     let mut map = figure.key_map(choices)?;
     map.controls = Controls { client: false, partitions: false, keys: false };
+    map.may_wrap = true;
     if let Some(before) = before.filter(|before| map.baseline.is_none() && before.mapping != map.mapping) {
         map.baseline = Some(Baseline::Earlier(before.mapping));
     }
@@ -22,5 +23,5 @@ pub fn key_map(figure: &Figure, choices: &[usize], before: Option<&KeyMap>) -> R
 
 /// The height that a key map needs at a width.
 pub fn key_map_height(map: &KeyMap, width: f32) -> f32 {
-    height::lowest(&HEIGHTS, &[], &|height| map.draw(Size::new(width, height)))
+    height::lowest(&HEIGHTS, &TALL_HEIGHTS, &|height| map.draw(Size::new(width, height)))
 }

@@ -8,6 +8,7 @@ use slices::at_once;
 use views::View;
 
 use super::height::omissions;
+use super::keys::{key_map, key_map_height};
 use super::run::FigureRun;
 
 /// The column of an article.
@@ -16,7 +17,17 @@ const NAMES_MAX: usize = 4;
 
 /// For the picture that the figure opens on.
 pub fn warnings(figure: &Figure) -> Vec<Diagnostic> {
-    let Some(Ok(run)) = (!figure.is_key_map()).then(|| FigureRun::new(figure, &[])) else { return Vec::new() };
+    if figure.is_key_map() { Vec::from_iter(of_key_map(figure)) } else { of_run(figure) }
+}
+
+fn of_key_map(figure: &Figure) -> Option<Diagnostic> {
+    let map = key_map(figure, &[], None).ok()?;
+    let omitted = omissions(&map.draw(Size::new(WIDTH, key_map_height(&map, WIDTH))));
+    no_room(omitted.into_iter().map(|Omission { count, noun }| units::count(count, noun)).collect())
+}
+
+fn of_run(figure: &Figure) -> Vec<Diagnostic> {
+    let Ok(run) = FigureRun::new(figure, &[]) else { return Vec::new() };
     let player = at_once(run.open());
     let picture = player.sketch(player.runs.position(), Size::new(WIDTH, run.height(&player, WIDTH)));
     let scenario = player.timeline(0).scenario();
@@ -24,7 +35,8 @@ pub fn warnings(figure: &Figure) -> Vec<Diagnostic> {
     let commands: Vec<&Command> = past.map(|scripted| &scripted.command).collect();
     let has_stream = scenario.producers.iter().any(|producer| producer.workload.is_some())
         || commands.iter().any(|command| matches!(command, Command::SetWorkload { .. }));
-    let has_focus = run.compiled.focus.is_some();
+    // Long logs get the focus `TOPIC:whole` without the author asking for it.
+    let has_focus = run.compiled.focus.as_ref().is_some_and(|focus| !focus.ends_with(":whole"));
     // The text does not name the records of a stream or those that a topic starts with, and a focus is a choice.
     let named = |Omission { count, noun }| match noun {
         "offset" => listed("key", missing_keys(&picture, &commands)),
@@ -32,17 +44,17 @@ pub fn warnings(figure: &Figure) -> Vec<Diagnostic> {
         "topic" | "group" if has_focus => None,
         _ => Some(units::count(count, noun)),
     };
-    let crowded: Vec<String> = omissions(&picture).into_iter().filter_map(named).collect();
-    let mut warnings = Vec::new();
-    if !crowded.is_empty() {
-        let message = format!("At a width of {WIDTH} px, the picture has no room for {}.", units::list(&crowded));
-        warnings.push(warning(message, "Use fewer of them, or split the figure."));
-    }
+    let mut warnings = Vec::from_iter(no_room(omissions(&picture).into_iter().filter_map(named).collect()));
     for names in passed_over(&picture, player.view(), scenario).into_iter().filter(|_| !has_focus) {
         let message = format!("The {} view does not draw {names}.", figure.view());
         warnings.push(warning(message, "It shows one at a time. Choose it with focus=, or use the topic view."));
     }
     warnings
+}
+
+fn no_room(things: Vec<String>) -> Option<Diagnostic> {
+    let message = format!("At a width of {WIDTH} px, the picture has no room for {}.", units::list(&things));
+    (!things.is_empty()).then(|| warning(message, "Use fewer of them, or split the figure."))
 }
 
 fn warning(message: String, hint: &str) -> Diagnostic {

@@ -44,6 +44,20 @@ fn a_long_sequence_keeps_its_start() {
 }
 
 #[test]
+fn clusters_key_maps_and_lanes_grow_too() {
+    for text in [
+        "cluster\ntopic t partitions=30\ngroup C1..12",
+        "keys user-1..40\ntopic t partitions=3",
+        "pipeline\ntopic in partitions=1\npipeline b from=in to=out\np send in k1..16",
+        "pipeline\ntopic in partitions=10\npipeline b from=in to=out\np send in a",
+        "transaction layers=none\ntopic t records=4\np begin; send t a,b,c,d; commit",
+    ] {
+        whole(text);
+        assert_eq!(warnings(text), "", "{text}");
+    }
+}
+
+#[test]
 fn check_names_what_is_still_left_out() {
     for (text, words) in [
         ("producer\np send t-0 k1..50", "no room for the keys k1, k2, k3, k4 and"),
@@ -51,6 +65,9 @@ fn check_names_what_is_still_left_out() {
             "replication\np send t key-1..10\n5s p send t key-11..20\n10s p send t key-21..30",
             "no room for the keys key-",
         ),
+        ("topic\np send t k1..90", "no room for the keys k1, k2, k3, k4 and 86 more"),
+        ("keys user-1..40\ntopic t partitions=3 vs 4", " keys."),
+        ("cluster\ntopic t partitions=300", "no room for 300 partitions"),
         ("topic\ntopic t partitions=40", " partitions."),
         ("replication\np send orders a\np send refunds b", "does not draw the topic "),
     ] {

@@ -70,7 +70,7 @@ fn a_key_map_runs_from_the_first_side_to_the_second() {
 fn the_reference_page_has_a_true_example_of_every_view() {
     assert_hold(documented());
     let views = documented().into_iter().map(|text| figure::parse(text).unwrap().view());
-    assert_eq!(std::collections::BTreeSet::from_iter(views).len(), 13);
+    assert_eq!(std::collections::BTreeSet::from_iter(views).len(), 14);
 }
 
 #[test]

@@ -178,6 +178,7 @@ fn several(model: &Model<'_>, indexes: &[usize], rack: &str, area: Area) -> Item
     let mut item =
         Item::new(format!("clients:{rack}")).with_all(pill(area, &title, &[noun.to_owned()], Tone::Dim, false));
     item.names = clients().map(|client| (client.id.clone(), Tone::Ink)).collect();
+    let item = item.omitting(indexes.len() as u64, "client");
     item.on_click(picture::Action::Select(model.clients[*next].id.clone())).label(format!("{title} {noun}"))
 }
 

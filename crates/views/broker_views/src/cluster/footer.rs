@@ -10,6 +10,7 @@ use super::model::{Client, Model, Role};
 use super::traffic::Traffic;
 use super::{tiles, wires};
 
+const OMITTED: &str = "omitted";
 const GAP: f32 = 10.0;
 const SWATCH: f32 = 20.0;
 /// Room for "+250 topics".
@@ -20,7 +21,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: 
     let has_two_lines = second.height > 1.0;
     countdown(picture, model, layout, if has_two_lines { &mut second } else { &mut first });
     let rates = if model.shows("rates") { cross_rack(traffic) } else { Vec::new() };
-    let notes = [("cross-rack", rates, wires::CROSS_RACK), ("omitted", omitted(model, layout), Tone::Dim)];
+    let notes = [("cross-rack", rates, wires::CROSS_RACK), (OMITTED, omitted(model, layout), Tone::Dim)];
     if !has_two_lines && notes.iter().any(|note| !note.1.is_empty()) {
         (second, first) = first.split_right(first.width / 2.0, 0.0);
     }
@@ -35,8 +36,17 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: 
             .size(font_size::SMALL)
             .tone(*tone);
         second = second.split_left((line.width() + GAP).min(second.width), 0.0).1;
-        picture.add(Item::new(*id).with(line).label(&wordings[0]));
+        let note = Item::new(*id).with(line).label(&wordings[0]);
+        picture.add(if *id == OMITTED { with_omissions(note, model, layout) } else { note });
     }
+}
+
+/// Counts the racks and the partitions that are not drawn under their names.
+fn with_omissions(note: Item, model: &Model<'_>, layout: &Layout) -> Item {
+    let racks = if layout.grid.frames.is_empty() { model.rack_count() } else { 0 };
+    let has_names = layout.tiles.is_some_and(|grid| tiles::is_named(model, grid.tile));
+    let partitions = if has_names { 0 } else { model.partitions().count() };
+    note.omitting(racks as u64, "rack").omitting(partitions as u64, "partition")
 }
 
 /// Takes the right end of a line for the first session to expire, unless the cards show the countdowns.
@@ -86,7 +96,7 @@ fn topics(picture: &mut Picture, model: &Model<'_>, row: Area) -> f32 {
                 Item::new("topics").with(text(at, &more).size(font_size::SMALL).dim().fit(room.width)).label(more);
             item.names =
                 topics[nth..].iter().map(|(_, topic)| (ItemId::topic(&topic.name).to_string(), Tone::Ink)).collect();
-            picture.add(item);
+            picture.add(item.omitting((topics.len() - nth) as u64, "topic"));
             return row.width;
         }
         let id = ItemId::topic(&topic.name).to_string();

@@ -74,7 +74,11 @@ fn available(model: &Model<'_>, traffic: &Traffic, total: usize) -> Outcome {
             explained(model, outcome, &short, "replicas that are out of sync")
         };
     }
-    let all = if total == 1 { "The partition".to_owned() } else { format!("All {}", count(total, "partition")) };
+    let all = match total {
+        1 => "The partition".to_owned(),
+        2 => "Both partitions".to_owned(),
+        _ => format!("All {}", count(total, "partition")),
+    };
     let still = if short.is_empty() { "" } else { "still " };
     let outcome = Outcome::good(format!("{all} can {still}be read and written"))
         .or(format!("{all} {} available", agree(total, "is", "are")))

@@ -9,6 +9,8 @@ use super::model::Model;
 
 /// The width that stands for the offsets that are left out.
 pub const BREAK: f32 = 16.0;
+/// The narrowest record that shows its key in place of its offset.
+const KEYED_MIN: f32 = 44.0;
 
 pub struct Axis {
     left: f32,
@@ -38,10 +40,14 @@ impl Axis {
         if model.survey.is_bulk {
             return Axis { left, first: start, last, pitch: room / (last - start).max(1) as f32, skipped: 0..0 };
         }
-        // Records get as narrow as on a phone if the whole log then fits.
+        // Records get as narrow as on a phone if the whole log then fits. A figure shows as many as it can.
         let (whole, narrowest) = (room / (last - start).max(1) as f32, digits(12.0).max(14.0) + 10.0);
-        let is_squeezed = model.shows("offsets") && (narrowest..pitch_min).contains(&whole);
-        let pitch_min = if is_squeezed { narrowest } else { pitch_min };
+        let is_crowded_figure = model.input.subject.is_figure() && whole < pitch_min;
+        let pitch_min = match model.shows("offsets") {
+            true if is_crowded_figure || (narrowest..pitch_min).contains(&whole) => narrowest,
+            false if is_crowded_figure => whole.floor().max(KEYED_MIN),
+            _ => pitch_min,
+        };
         let fitting = ((room / pitch_min) as u64).max(1);
         let count = if model.shows("offsets") { (last - start).clamp(1, fitting) } else { fitting };
         let pitch = |room: f32| (room / count as f32).min(pitch_max.max(pitch_min));

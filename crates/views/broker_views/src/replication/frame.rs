@@ -74,7 +74,7 @@ fn draw_isr(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let listed = if isr.is_empty() { members.clone() } else { wording::brokers(&isr) };
     let titles = match rows[0].0.is_in_sync {
         true => ["In-sync replicas (ISR)", "In sync (ISR)", "ISR"].map(str::to_owned),
-        false => [format!("In sync (ISR): {listed}"), format!("ISR: {listed}"), format!("ISR: {members}")],
+        false => [format!("In sync (ISR): {listed}"), format!("ISR: {listed}"), format!("ISR: [{members}]")],
     };
     let title = fitting(layout.title.at(0.0, 0.5), &titles, font_size::BODY, Face::Bold, layout.title.width).tone(tone);
     let title =
@@ -103,7 +103,8 @@ fn draw_name(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
             picture.controls.push(Control { area: Area { width: stepper.natural_width(), ..area }, ..stepper })
         }
         None if hidden == 0 && !model.shows("isr") => {
-            let name = text(area.at(0.0, 0.6), "Partition ").dim().then(&names[0]).bold().tone(Tone::Ink);
+            let titled = |title| text(area.at(0.0, 0.6), title).dim().then(&names[0]).bold().tone(Tone::Ink);
+            let name = titled(if titled("Partition ").width() <= area.width { "Partition " } else { "" });
             picture.add(Item::new("partition").with(name.fit(area.width)));
         }
         None => {
@@ -115,7 +116,7 @@ fn draw_name(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
                 Face::Sans,
                 area.width - 6.0,
             );
-            picture.add(Item::new("partition").with(name.dim()));
+            picture.add(Item::new("partition").with(name.dim()).omitting(hidden as u64, "replica"));
         }
     }
 }

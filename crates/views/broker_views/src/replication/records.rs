@@ -180,6 +180,7 @@ fn draw_bars(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica:
         let size = if area.height >= 36.0 { font_size::LARGE } else { font_size::SMALL };
         let words = fitting(area.center(), &wordings, size, Face::Bold, (area.width - 12.0).max(0.0));
         let bar = Item::new(format!("{name}:{}", replica.id)).with_all(parts).with(words.middle().tone(tone));
+        let bar = bar.omitting(if replica.is_leader { to - from } else { 0 }, "offset");
         picture.add(if durability == Durability::Divergent && from < to { bar.named(name, tone) } else { bar });
     }
 }

@@ -27,7 +27,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         let log = &lane.log;
         let bar = lane.frame(log.start.min(log.end)..log.end);
         let body = Part::rect(bar, 4.0).fill(Tone::Dim.shade(Shade::Soft));
-        picture.add(Item::new(format!("bar:{}", log.name)).with(body));
+        picture.add(
+            Item::new(format!("bar:{}", log.name)).with(body).omitting(log.end.saturating_sub(log.start), "offset"),
+        );
         let (keys, progress) = (keys(model, lane, bar), progress(model, lane).filter(|_| layout.is_single));
         has_keys |= keys.is_some();
         keys.into_iter().flatten().chain(progress.into_iter().flatten()).for_each(|part| picture.add(part));

@@ -11,9 +11,12 @@ use super::model::Model;
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, lanes: &Lanes) {
     let tone = if model.application.is_transactional { Tone::Good } else { Tone::Accent };
     for lane in &lanes.inputs {
+        let reaches_flag = lanes.inputs.len() == 1 && !lane.wraps();
+        let progress = model.progress[lane.index];
         notes(picture, model, lane);
-        if let Some(x) = model.progress[lane.index].committed.and_then(|offset| lane.edge(offset)) {
-            let bottom = if lanes.inputs.len() == 1 { layout.flag.center().y } else { lane.cells.bottom() + 3.0 };
+        let lane = lane.line(progress.committed.unwrap_or(0));
+        if let Some(x) = progress.committed.and_then(|offset| lane.edge(offset)) {
+            let bottom = if reaches_flag { layout.flag.center().y } else { lane.cells.bottom() + 3.0 };
             let line = Part::line([point(x, lane.cells.y - 3.0), point(x, bottom)], tone, 2.5);
             let id = format!("committed:{}", model.inputs[lane.index].name);
             picture.add(Item::new(id).with(line).named("committed", tone));
@@ -28,7 +31,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, lanes: &L
 /// Marks the inputs that a crash would repeat, and where the application last resumed.
 fn notes(picture: &mut Picture, model: &Model<'_>, lane: &Lane) {
     let (progress, name) = (model.progress[lane.index], &model.inputs[lane.index].name);
-    let (from, to) = (lane.x(progress.pending), lane.x(progress.written));
+    let from = lane.x(progress.pending);
     // Words start at their mark. Where they would cross the next one, they are left out.
     let note = |x: f32, limit: f32, words: &str| {
         let words = text(point(x + 5.0, lane.notes?.center().y), words).size(font_size::SMALL);
@@ -36,16 +39,21 @@ fn notes(picture: &mut Picture, model: &Model<'_>, lane: &Lane) {
     };
     let resumed = progress.resumed.and_then(|offset| Some((offset, lane.edge(offset)?)));
     if let Some((offset, x)) = resumed {
-        let line = Part::line([point(x, lane.cells.y - 3.0), point(x, lane.cells.bottom() + 3.0)], Tone::Dim, 1.5);
+        let row = lane.line(offset).cells;
+        let line = Part::line([point(x, row.y - 3.0), point(x, row.bottom() + 3.0)], Tone::Dim, 1.5);
         let words = note(x, if x < from { from } else { lane.cells.right() }, "resumed here").map(|it| it.dim());
         let item = Item::new(format!("resumed:{name}")).with(line.dash(Dash::Dashed)).with_all(words);
         picture.add(item.named("resumed", Tone::Dim).label(format!("Resumed {name} at offset {offset}")));
     }
-    if from < to {
-        let y = lane.cells.bottom() + 3.0;
+    let underline = |line: Lane| {
+        let (from, to, y) = (line.x(progress.pending), line.x(progress.written), line.cells.bottom() + 3.0);
+        (from < to).then(|| Part::line([point(from + 5.0, y), point(to - 5.0, y)], Tone::Warn, 2.0))
+    };
+    let underlines: Vec<Part> = lane.lines().filter_map(underline).collect();
+    if !underlines.is_empty() {
         let limit = resumed.map(|(_, x)| x).filter(|x| *x >= from).unwrap_or(lane.cells.right());
         let item = Item::new(format!("uncommitted:{name}"))
-            .with(Part::line([point(from + 5.0, y), point(to - 5.0, y)], Tone::Warn, 2.0))
+            .with_all(underlines)
             .with_all(note(from, limit, "not committed").map(|it| it.tone(Tone::Warn)));
         picture.add(item.named("uncommitted", Tone::Warn));
     }

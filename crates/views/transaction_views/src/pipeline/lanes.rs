@@ -8,23 +8,29 @@ use picture::{Area, Face, Item, ItemId, Part, Picture, Tone, font, marks, point,
 use viewkit::logs::Log;
 use viewkit::{font_size, gap};
 
-use super::layout::{HEADING, Layout};
+use super::layout::{HEADING, Layout, wrapped_length};
 use super::model::Model;
 
 const HEIGHT_MIN: f32 = 30.0;
 const GAP: f32 = gap::SMALL;
+const LANES_MAX: usize = 8;
+const FIGURE_LANES_MAX: usize = 24;
+/// The room between the lines of a wrapped log.
+const LINE_GAP: f32 = 10.0;
 
 pub struct Lane {
     /// Its place among the model's inputs or outputs.
     pub index: usize,
     area: Area,
-    /// The row of its records.
+    /// The row of its records, or the first of them if it wraps.
     pub cells: Area,
     /// The line below them, if there is room for one.
     pub notes: Option<Area>,
     pub pitch: f32,
     /// The offsets that have a place.
     pub offsets: Range<u64>,
+    /// The places in one line.
+    columns: u64,
 }
 
 pub struct Lanes {
@@ -40,7 +46,34 @@ impl Lane {
         let cells = Area { y: cells.y + ((inner.height - 92.0) / 2.0).max(0.0), ..cells };
         let notes = has_notes.then(|| Area { y: cells.bottom() + 5.0, height: 15.0, ..cells });
         let count = (cells.width / pitch_min).floor().max(1.0);
-        Lane { index, area, cells, notes, pitch: cells.width / count, offsets: 0..count as u64 }
+        Lane { index, area, cells, notes, pitch: cells.width / count, offsets: 0..count as u64, columns: count as u64 }
+    }
+
+    /// With as many lines as `length` offsets need, if it is high enough for them.
+    fn wrapped(self, length: u64) -> Lane {
+        let lines = length.div_ceil(self.columns).max(1);
+        let height = (self.area.height / lines as f32 - LINE_GAP).min(self.cells.height);
+        if lines == 1 || height + LINE_GAP < HEIGHT_MIN {
+            return self;
+        }
+        let cells = Area { y: self.area.y + LINE_GAP / 2.0, height, ..self.cells };
+        Lane { cells, notes: None, offsets: 0..lines * self.columns, ..self }
+    }
+
+    pub fn wraps(&self) -> bool {
+        self.offsets.end - self.offsets.start > self.columns
+    }
+
+    pub fn lines(&self) -> impl Iterator<Item = Lane> {
+        self.offsets.clone().step_by(self.columns as usize).map(|first| self.line(first))
+    }
+
+    /// The line with an offset, or the nearest one, as a lane of its own.
+    pub fn line(&self, offset: u64) -> Lane {
+        let number = offset.min(self.offsets.end - 1).saturating_sub(self.offsets.start) / self.columns;
+        let first = self.offsets.start + number * self.columns;
+        let cells = Area { y: self.cells.y + number as f32 * (self.cells.height + LINE_GAP), ..self.cells };
+        Lane { cells, offsets: first..first + self.columns, ..*self }
     }
 
     /// Scrolls no further than to `keep`, unless the offsets before `reach` would not be seen.
@@ -52,7 +85,8 @@ impl Lane {
 
     /// The left edge of an offset's place, or the nearer end of the lane.
     pub fn x(&self, offset: u64) -> f32 {
-        self.cells.x + (offset.clamp(self.offsets.start, self.offsets.end) - self.offsets.start) as f32 * self.pitch
+        let Range { start, end } = self.line(offset).offsets;
+        self.cells.x + (offset.clamp(start, end) - start) as f32 * self.pitch
     }
 
     /// That edge, if it is in sight.
@@ -61,7 +95,8 @@ impl Lane {
     }
 
     pub fn cell(&self, offset: u64) -> Area {
-        Area { x: self.x(offset.min(self.offsets.end - 1)), width: self.pitch, ..self.cells }.inset(3.5, 0.0)
+        Area { x: self.x(offset.min(self.offsets.end - 1)), width: self.pitch, ..self.line(offset).cells }
+            .inset(3.5, 0.0)
     }
 }
 
@@ -113,7 +148,8 @@ fn place(model: &Model<'_>, logs: &[Log<'_>], area: Area, noun: &str) -> Vec<Lan
         let is_harmed = duplicates.iter().any(|finding| log.is(&finding.partition));
         (model.input.subject.focus.as_ref() != Some(&log.name), !is_harmed, log.final_end == 0)
     });
-    shown.truncate((((area.height + GAP) / (HEIGHT_MIN + GAP)) as usize).clamp(1, 8));
+    let most = if model.input.subject.is_figure() { FIGURE_LANES_MAX } else { LANES_MAX };
+    shown.truncate((((area.height + GAP) / (HEIGHT_MIN + GAP)) as usize).clamp(1, most));
     shown.order();
     let width = |words: &str| font::width(words, font_size::SMALL, Face::Sans);
     let gutter = shown.iter().map(|index| width(&label(logs, &logs[*index])) + 3.0).fold(0.0, f32::max);
@@ -121,7 +157,10 @@ fn place(model: &Model<'_>, logs: &[Log<'_>], area: Area, noun: &str) -> Vec<Lan
     let entries = inputs.flat_map(|topic| topic.partitions.iter().flat_map(|partition| &partition.records).take(64));
     let key = entries.filter_map(|entry| entry.record.key_text.as_deref()).map(width).fold(0.0, f32::max);
     let pitch = (key + 16.0).max(width(noun) + 10.0).clamp(if area.width >= 390.0 { 55.0 } else { 43.0 }, 88.0);
-    let lane = |(row, index): (usize, &usize)| Lane::new(*index, area.row(row, shown.len(), GAP), gutter, pitch);
+    let lane = |(row, index): (usize, &usize)| {
+        let lane = Lane::new(*index, area.row(row, shown.len(), GAP), gutter, pitch);
+        lane.wrapped(wrapped_length(model, &logs[*index]).unwrap_or(0))
+    };
     shown.iter().enumerate().map(lane).collect()
 }
 

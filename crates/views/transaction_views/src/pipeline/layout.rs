@@ -1,6 +1,7 @@
 //! Where the input, the application and the output go: left to right where there is room, and otherwise downward.
 
 use picture::{Area, Size};
+use viewkit::logs::Log;
 
 use super::model::Model;
 
@@ -10,6 +11,22 @@ pub const HEADING: f32 = 22.0;
 pub const ACROSS_MIN: Size = Size::new(600.0, 130.0);
 const DOWNWARD_HEIGHT_MIN: f32 = 250.0;
 const WIDE: f32 = 860.0;
+/// The longest log that a figure continues on further lines.
+const WRAPPED_MAX: u64 = 32;
+/// About as many wrapped records fit the height of one lane.
+const RECORDS_PER_LANE: u64 = 8;
+
+/// How many offsets of a log get a place if it wraps. `None` if it may only scroll.
+pub fn wrapped_length(model: &Model<'_>, log: &Log<'_>) -> Option<u64> {
+    let length = log.final_end.max(log.end).saturating_sub(log.start);
+    (model.input.subject.is_figure() && length <= WRAPPED_MAX).then_some(length)
+}
+
+/// The height that these logs can use, in lanes.
+fn depth(model: &Model<'_>, logs: &[Log<'_>]) -> usize {
+    let longest = logs.iter().filter_map(|log| wrapped_length(model, log)).fold(1, u64::max);
+    logs.len() * longest.div_ceil(RECORDS_PER_LANE) as usize
+}
 
 pub struct Layout {
     pub is_across: bool,
@@ -25,7 +42,7 @@ pub struct Layout {
 
 impl Layout {
     pub fn new(size: Size, model: &Model<'_>) -> Layout {
-        let lanes = model.inputs.len().max(model.outputs.len());
+        let lanes = depth(model, &model.inputs).max(depth(model, &model.outputs));
         if size.width >= WIDE || (size.width >= ACROSS_MIN.width && size.height < DOWNWARD_HEIGHT_MIN) {
             Layout::across(size.area().inset(20.0, 4.0), lanes, model.application.instances.len())
         } else {
@@ -50,7 +67,9 @@ impl Layout {
         let gap = ((all.height - 300.0) / 12.0).clamp(2.0, 10.0);
         // The arrow of the commit runs up the right margin.
         let all = Area { width: all.width - 10.0, ..all };
-        let (ins, outs) = (model.inputs.len().clamp(1, 3) as f32, model.outputs.len().min(3) as f32);
+        let most = if model.input.subject.is_figure() { usize::MAX } else { 3 };
+        let (ins, outs) =
+            (depth(model, &model.inputs).clamp(1, most) as f32, depth(model, &model.outputs).min(most) as f32);
         let card = if all.height >= 330.0 { 86.0 } else { 62.0 };
         let room = (all.height - card - 2.0 * HEADING - 44.0 - 4.0 * gap).min((ins + outs) * 100.0);
         let height = room * (ins / (ins + outs)).clamp(0.38, 0.62);

@@ -9,6 +9,7 @@ use viewkit::gap;
 
 use super::flow;
 use super::model::Model;
+use super::rates::STRIP_HEIGHT;
 
 /// Wider pictures are centered.
 const WIDTH_MAX: f32 = 1400.0;
@@ -18,6 +19,7 @@ const PITCH: (f32, f32) = (41.0, 140.0);
 const FLOW_PITCH_MAX: f32 = 190.0;
 /// Lanes that are drawn in full, at most.
 const LANES_MAX: usize = 8;
+const FIGURE_LANES_MAX: usize = 24;
 /// The height of the row that stands for the other partitions.
 const OVERFLOW: f32 = 26.0;
 /// The height of the row that says that there are no transactions.
@@ -78,7 +80,13 @@ impl Layout {
         let area = Area::around(area.center(), area.width.min(WIDTH_MAX), area.height.min(height_max));
         let gauge = area.split_top(if area.height >= 420.0 { 42.0 } else { 30.0 }, area.height * 0.025);
         let (gauge, area) = match model.timeout.is_some() || model.rates.is_some() {
+            true if model.timeout.is_none() && area.height >= 300.0 + STRIP_HEIGHT => {
+                let (_, rest) = gauge.1.split_top(STRIP_HEIGHT, 0.0);
+                (Some(Area { height: gauge.0.height + STRIP_HEIGHT, ..gauge.0 }), rest)
+            }
             true if area.height >= 300.0 => (Some(gauge.0), gauge.1),
+            // The rates are what such a picture is about.
+            true if model.timeout.is_none() && area.height >= 240.0 => (Some(gauge.0), gauge.1),
             _ => (None, area),
         };
         let empty = Area::default();
@@ -219,10 +227,11 @@ impl Layout {
         let (gutter, mut rest) = area.split_right(gutter_width, 0.0);
         self.gutter = gutter;
         let mut count = total;
-        if total > LANES_MAX || (total > 1 && total as f32 * PITCH.0 > rest.height) {
+        let most = if model.input.subject.is_figure() { FIGURE_LANES_MAX } else { LANES_MAX };
+        if total > most || (total > 1 && total as f32 * PITCH.0 > rest.height) {
             let (overflow, above) = rest.split_bottom(OVERFLOW, gap::TIGHT);
             (self.overflow, rest) = (Some(overflow), above);
-            count = ((rest.height / PITCH.0) as usize).clamp(1, LANES_MAX.min(total - 1));
+            count = ((rest.height / PITCH.0) as usize).clamp(1, most.min(total - 1));
         }
         let pitch = (rest.height / count.max(1) as f32).min(if model.is_flow() { FLOW_PITCH_MAX } else { PITCH.1 });
         let rows = Area::around(rest.center(), rest.width, pitch * count as f32);

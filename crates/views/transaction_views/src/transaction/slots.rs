@@ -7,6 +7,7 @@ use picture::{Area, Face, font};
 use viewkit::font_size;
 
 use super::chips::{key_of, value_of};
+use super::layers::PRODUCER_IDS;
 use super::layout::Lane;
 use super::model::Model;
 use super::partition::Partition;
@@ -23,6 +24,8 @@ const TAIL: f32 = 64.0;
 const DENSE: f32 = 24.0;
 /// Room in a low record for the badge of a harm.
 const BADGE: f32 = 26.0;
+/// Room under a record for its producer id and sequence number.
+const PRODUCER_ID_LABEL: f32 = 110.0;
 
 /// The slots of one lane.
 pub struct Slots {
@@ -44,8 +47,23 @@ struct Widths {
 }
 
 impl Slots {
-    /// Lays out one partition.
+    /// Lays out one partition. A figure makes its records narrower before it leaves any out.
     pub fn new(model: &Model<'_>, partition: &Partition<'_>, lane: &Lane) -> Slots {
+        let usual = Slots::usual(model, partition, lane);
+        let is_cut_figure = model.input.subject.is_figure() && usual.earlier(partition) > 0;
+        is_cut_figure.then(|| Slots::whole(partition, lane.cells)).flatten().unwrap_or(usual)
+    }
+
+    /// Equal slots for the whole log and one more offset, if they are wide enough.
+    fn whole(partition: &Partition<'_>, row: Area) -> Option<Slots> {
+        let (first, gap) = (partition.state?.log_start_offset, 3.0);
+        let count = partition.final_offset.saturating_sub(first) + 1;
+        let pitch = Some((row.width + gap) / count as f32).filter(|pitch| pitch - gap >= DENSE)?;
+        let slot = |place: u64| Area { x: row.x + place as f32 * pitch, width: pitch - gap, ..row };
+        Some(Slots { first, areas: (0..count).map(slot).collect(), fold: None, gap, row })
+    }
+
+    fn usual(model: &Model<'_>, partition: &Partition<'_>, lane: &Lane) -> Slots {
         let row = lane.cells;
         let (least, most) = widths(model, lane);
         let has_markers = !model.participants.ids.is_empty();
@@ -154,6 +172,7 @@ fn steady_widths(model: &Model<'_>, partition: &Partition<'_>, row: Area) -> Wid
         let value = if has_value { font::width(&value_of(record), font_size::SMALL, Face::Sans) } else { 0.0 };
         (font::width(key_of(record), font_size::SMALL, Face::Bold) + badge).max(value) + 9.0
     });
+    let needed = needed.chain(model.input.subject.names_layer(PRODUCER_IDS).then_some(PRODUCER_ID_LABEL));
     Widths {
         record: needed.fold((row.width / 5.5).min(row.height * 2.2), f32::max).clamp(36.0, 116.0),
         marker: (row.width / 9.4).min(row.height * 1.4).clamp(20.0, 64.0),
@@ -202,6 +221,8 @@ fn widths(model: &Model<'_>, lane: &Lane) -> (Widths, Widths) {
     } else {
         (key * 13.0 + 34.0).max(value.min(9.0) * 12.0 + 20.0)
     };
+    let badge = if model.is_fleet() && model.uneven.latest_harm().is_some() { BADGE } else { 0.0 };
+    let least = Widths { record: least.record + badge, ..least };
     let most = Widths {
         record: record.clamp(least.record, 180.0).max(footer),
         marker: (height * 1.6).max(footer).max(least.marker),
