@@ -14,6 +14,7 @@
 //! of the runs with the lowest and the highest total, and `changeM.least` and `changeM.most` the same for one change.
 //! `moved` counts changes of owner, so it can exceed the number of partitions. `runN.unread` is the time unread, as
 //! "2 partitions × 3.0 s" or, if their times differ, "5.6 s in total over 6 partitions". `runN.unread.total` is its sum.
+//! `runN.last.longest` is the longest time that one partition has gone unread since the latest change.
 
 mod callout;
 mod heartbeats;
@@ -163,6 +164,7 @@ fn draw_runs(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
     let until = if input.shows_future { axis.to } else { input.now };
     let ledgers: Vec<_> = sides.iter().map(|side| side.ledger).collect();
     ownership::explain(&mut picture, &roster, &side::owners(&sides, axis, until), &ledgers, until);
+    ownership::topics::add_key(&mut picture, &ledgers[0].topic_names());
     describe(&mut picture, input, group, &sides);
     let costs: Vec<_> = sides.iter().map(|side| (side.title.name.as_str(), side.total.cost)).collect();
     let names: Vec<&str> = costs.iter().map(|(name, _)| *name).collect();
@@ -235,6 +237,10 @@ fn describe(picture: &mut Picture, input: &Input<'_>, group: &str, sides: &[Side
         }
     }
     sides.iter().for_each(|side| picture.fact(format!("run{}.title", side.number), &side.title.name));
+    for side in sides {
+        let latest = side.periods.last().map_or(side.total, |period| period.tally);
+        picture.fact(format!("run{}.last.longest", side.number), units::duration(latest.cost.longest));
+    }
     let total = |side: &Side<'_>| format!("{} {}", side.title.name, side.total.unowned.phrases()[0]);
     picture.summary = format!(
         "Time without an owner in group {group} up to {}: {}.",

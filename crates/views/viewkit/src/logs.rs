@@ -174,5 +174,6 @@ pub fn no_topic(input: &Input<'_>) -> Picture {
         .may_adjust("commands")
         .then(|| Press::CREATE_TOPIC.entry("Create a topic", click::run(&[create])));
     let detail = "Producers write records to a topic, and consumers read them.";
-    marks::notice(input.size, "There is no topic yet", detail, offer)
+    let title = if input.run().scenario.topics.is_empty() { "There is no topic yet" } else { "There is no topic" };
+    marks::notice(input.size, title, detail, offer)
 }

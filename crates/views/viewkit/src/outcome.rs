@@ -102,7 +102,12 @@ impl Outcome {
     #[must_use]
     pub fn audited(mut self, run: &Run<'_>) -> Outcome {
         if self.severity.is_fine() {
-            self = self.clients.iter().find_map(|(name, label)| client_down(run, name, label)).unwrap_or(self);
+            self = self
+                .clients
+                .iter()
+                .find_map(|(name, label)| client_down(run, name, label))
+                .or_else(|| lagging_leader(run))
+                .unwrap_or(self);
         }
         if let Some(error) = run.refusal {
             self.detail =
@@ -163,6 +168,18 @@ impl Outcome {
         let headline = text(at.offset(Severity::INDENT, 0.0), headline).size(size).bold().tone(tone);
         Item::new(id).with_all(icon).with(headline).with_all(detail).named("outcome", tone).label(self.sentence())
     }
+}
+
+/// The warning about an elected broker that lacks records. The audit counts a loss only once that broker takes over.
+fn lagging_leader(run: &Run<'_>) -> Option<Outcome> {
+    let topics = run.snapshot.topics.iter().filter(|topic| !topic.is_internal);
+    let elected =
+        topics.flat_map(|topic| &topic.partitions).filter(|state| state.leader_epoch > 0).find_map(|state| {
+            let own = state.logs.iter().find(|log| Some(log.broker) == state.leader && !log.is_leader)?;
+            state.logs.iter().any(|other| other.log_end_offset > own.log_end_offset).then_some(own.broker)
+        })?;
+    let outcome = Outcome::warning(format!("Broker {elected} is taking over as a leader")).or("A leader is changing");
+    Some(outcome.because("It lacks records that another replica has.").because("It lacks some records."))
 }
 
 /// The warning about a client that has crashed, is frozen or has failed.

@@ -1,6 +1,6 @@
 //! The row above each picture of the storage view: the replica's name and the controls.
 
-use picture::{Action, Area, Control, ControlKind, Item, Picture, Tone, text};
+use picture::{Action, Area, Control, ControlKind, Face, Item, Picture, Tone, font, text};
 use units::count;
 use viewkit::{Press, font_size, gap, logs};
 
@@ -18,7 +18,15 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>) -> Area {
     let (height, gap) = if size.height < 360.0 { (25.0, 3.0) } else { (28.0, 6.0) };
     let area = size.area().inset(if size.is_narrow() { 8.0 } else { 20.0 }, gap - 2.0);
     let (mut heading, mut body) = area.split_top(height, gap);
-    logs::place_right(picture, &mut heading, 40.0, pictures(model));
+    let name_width = font::width(&model.name, font_size::HEADING, Face::Bold) + gap::LARGE;
+    if model.input.subject.is_figure() && name_width + pictures(model).natural_width() > heading.width {
+        // A figure can grow, so it need not shorten the name.
+        let mut row;
+        (row, body) = body.split_top(height, gap);
+        logs::place_right(picture, &mut row, 0.0, pictures(model));
+    } else {
+        logs::place_right(picture, &mut heading, 40.0, pictures(model));
+    }
     let tools = tools(model);
     let needed: f32 = tools.iter().map(|tool| tool.natural_width() + 8.0).sum();
     if size.width >= ONE_ROW_MIN || needed + 100.0 <= heading.width || tools.is_empty() {

@@ -105,9 +105,13 @@ fn draw_wait(picture: &mut Picture, model: &Model<'_>, room: &mut Area) {
     let linger = model.batch.filter(|_| model.phase == SendPhase::Sent).and_then(|batch| {
         Some(Countdown { id: "linger", what: &["linger.ms ends", "Sent"], since: batch.opened, until: batch.due? })
     });
-    let width = (room.width * 0.6).clamp(110.0, 270.0);
+    // Shortened, the topic's name could be taken for that of another.
+    let has_others = model.source.producer.metadata.len() > 1;
+    let name = font::width(model.topic.name, font_size::BODY, Face::Bold) + gap::LARGE;
+    let keep = if has_others { name.min(120.0) } else { 40.0 };
+    let width = (room.width * 0.6).min(room.width - keep).floor().clamp(110.0, 270.0);
     if let Some(countdown) =
-        refresh.as_ref().map(|wait| wait.countdown()).or(linger).filter(|_| room.width >= width + 40.0)
+        refresh.as_ref().map(|wait| wait.countdown()).or(linger).filter(|_| room.width >= width + keep)
     {
         let (area, rest) = room.split_right(width, gap::SMALL);
         countdown.draw(picture, &model.input, area);

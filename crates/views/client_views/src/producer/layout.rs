@@ -108,6 +108,7 @@ impl<'a> Layout<'a> {
         // The last lane is lent to the record's partition if that has none.
         if let (SendState::Placed { partition, .. }, false) = (model.state, numbers.is_empty())
             && !numbers.contains(&partition)
+            && (partition as usize) < topic.lane_count()
         {
             numbers.pop();
             numbers.push(partition);

@@ -49,6 +49,12 @@ pub fn without_topic(input: &Input<'_>) -> Picture {
     if !input.run().snapshot.brokers.is_empty() {
         draw(&mut picture, input, &[], input.size.area().inset(8.0, 12.0).split_bottom(40.0, 0.0).0);
     }
+    let consumers = input.run().snapshot.consumers.len();
+    if consumers > 0 {
+        let words = format!("+{} with nothing to read", units::count(consumers, "consumer"));
+        let note = text(input.size.area().at(0.5, 1.0).offset(0.0, -62.0), &words).size(font_size::SMALL);
+        picture.add(Item::new("more-consumers").with(note.dim().middle()).label(words));
+    }
     picture
 }
 

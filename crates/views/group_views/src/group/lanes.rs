@@ -56,6 +56,8 @@ fn draw_lanes<'a>(input: &Input<'a>, lanes: &[(usize, &'a str, String)]) -> (Pic
     let models: Vec<_> = inputs.iter().zip(&rosters).map(|(input, roster)| Model::new(input, roster)).collect();
     // Compared runs get tiles of one size.
     let shared = models.iter().filter(|_| input.runs.len() > 1).map(Model::capacity).max();
+    // The groups of one topic each get every record. Other lanes are about where the tiles are.
+    let shows_records = input.runs.len() == 1 && input.subject.focus.is_some();
 
     let size = input.size;
     let all = size.area().inset(if size.width < 700.0 { 12.0 } else { 20.0 }, 3.0);
@@ -64,7 +66,7 @@ fn draw_lanes<'a>(input: &Input<'a>, lanes: &[(usize, &'a str, String)]) -> (Pic
     for (index, (model, (.., name))) in models.iter().zip(lanes).enumerate() {
         let (line, zone) =
             all.row(index, lanes.len(), gap::SMALL).split_top(if size.height < 400.0 { 22.0 } else { 27.0 }, 0.0);
-        let layout = Layout::lane(zone, model, shared.unwrap_or_else(|| model.capacity()), lanes.len());
+        let layout = Layout::lane(zone, model, shared.unwrap_or_else(|| model.capacity()), lanes.len(), shows_records);
         let line = Area { y: layout.cards.first().map_or(zone.y, |card| card.y) - line.height, ..line };
         let mut lane = Picture::new(size);
         let read = model.ledger.topic_names();
@@ -155,7 +157,7 @@ fn moved(model: &Model<'_>) -> usize {
 fn outcome(model: &Model<'_>) -> [String; 2] {
     let partitions = |count: usize| units::count(count, "partition");
     match (moved(model), model.owned_count(), model.unowned().len()) {
-        (0, 0, _) => ["Nothing is assigned".to_owned(), "Unassigned".to_owned()],
+        (0, 0, all) => [units::count(all, "unassigned partition"), format!("{all} unassigned")],
         (0, _, 0) if (2..=LISTED_MAX).contains(&model.members.len()) && model.members[1].record.is_some() => {
             [format!("{} partitions", split(model)), split(model)]
         }

@@ -195,7 +195,8 @@ fn in_order(last: &Snapshot, touched: &BTreeSet<&TopicPartition>, focus: Option<
     let mut partitions: Vec<_> = if touched.is_empty() {
         all.take(IDLE_PARTITIONS).collect()
     } else {
-        all.filter(|at| touched.contains(at)).collect()
+        let deleted = touched.iter().filter(|at| find(last, at).is_none()).map(|at| (*at).clone());
+        all.filter(|at| touched.contains(at)).chain(deleted).collect()
     };
     let is_focus = |at: &TopicPartition| {
         focus
