@@ -3,13 +3,18 @@
 //! `SEEDS=N` runs more seeds, `FROM=N` starts at a later one, `SEED=N` runs one, and `VIEW=id` one view.
 //! `CASES=FILE` checks a file in the form of `truth/cases.txt`.
 
+mod blocking;
 mod claims;
 mod faults;
 mod generate;
+mod goals;
 mod marks;
 mod names;
 mod outcome;
+mod ownership;
 mod play;
+mod polling;
+mod repeats;
 mod screen;
 mod state;
 mod subject;
@@ -51,7 +56,10 @@ fn random_figures_and_moves_are_drawn_truthfully() {
                 // One small case for each view and rule is enough.
                 if seeds.is_empty() {
                     let example = |case: &str| faults::of(case)?.remove(rule);
-                    let small = faults::shrink(&case, |case| case.starts_with(view) && example(case).is_some());
+                    // Without its clients, a figure would fail for another reason.
+                    let clients = |case: &str| ["\ngroup", "\nshare-group", "begin"].iter().any(|it| case.contains(it));
+                    let is_alike = |small: &str| small.starts_with(view) && clients(small) == clients(&case);
+                    let small = faults::shrink(&case, |case| is_alike(case) && example(case).is_some());
                     println!("# {rule} (VIEW={view} SEED={seed}) {}\n{small}\n", example(&small).unwrap_or_default());
                 }
                 seeds.push(seed);

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use audit::Harm;
+use engine::EventKind;
 use engine::snapshot::{ClientProcess, Fate, PartitionSnapshot};
 use engine::transaction::TransactionState;
 use regex_lite::{Captures, Regex};
@@ -33,7 +34,8 @@ const BROKERS: &[Claim] = &[
     (r"^# (?:of \d+ )?partitions? cannot be read or written", |it| it.is_part_of(it.offline())),
     ("^The partition cannot be read or written", |it| it.offline() == 1),
     (r"^(\S+-\d+) (?:cannot be read or written|is offline)", |it| {
-        it.partition().is_none_or(|own| it.state.is_offline(own))
+        it.partition()
+            .is_none_or(|own| it.state.is_offline(own) || own.leader.is_some_and(|id| it.state.is_not_leading(id)))
     }),
     (r"^# (?:of \d+ )?partitions? (?:cannot be written|cannot take acks=all|(?:is|are) unavailable)", |it| {
         it.is_part_of(it.unwritable())
@@ -45,7 +47,10 @@ const BROKERS: &[Claim] = &[
     ("^No partition is under-replicated", |it| {
         it.state.count_partitions(|own| own.isr.len() + own.adding.len() < own.replicas.len()) == 0
     }),
-    ("^Broker # (?:is down|does not respond)", |it| !it.state.is_up(it.number(1) as u32)),
+    ("^Broker # is down", |it| !it.state.is_up(it.number(1) as u32)),
+    ("^Broker # does not respond", |it| {
+        !it.state.is_up(it.number(1) as u32) || it.state.is_not_leading(it.number(1) as u32)
+    }),
     ("^The topic (?:was deleted|does not exist)", |it| {
         it.state.topics().all(|own| Some(&*own.name) != it.screen.fact("topic"))
     }),
@@ -175,11 +180,10 @@ impl Said<'_> {
     }
 
     fn is_routed(&self) -> bool {
-        let latest = self.state.snapshot.producers.iter().filter_map(|it| it.last.as_ref());
-        let stored =
-            self.state.partitions().flat_map(|(_, log)| log.records.iter().map(|it| (&it.record, log.partition)));
-        let mut routes = latest.map(|it| (&it.record, it.partition)).chain(stored);
-        routes.any(|(record, to)| record.key_text.as_deref() == Some(self.name(1)) && u64::from(to) == self.number(2))
+        self.state.events.iter().any(|event| {
+            let EventKind::RecordPartitioned { record, partition, .. } = &event.kind else { return false };
+            record.key_text.as_deref() == Some(self.name(1)) && u64::from(partition.partition) == self.number(2)
+        })
     }
 
     fn has_transaction(&self, state: TransactionState) -> bool {

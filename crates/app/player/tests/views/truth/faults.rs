@@ -6,7 +6,12 @@ use std::panic::catch_unwind;
 use super::names::Names;
 use super::play::{self, Stop};
 use super::screen::{Breach, Screen};
-use super::{marks, outcome, subject};
+use super::{blocking, marks, outcome, ownership, polling, repeats, subject};
+
+type Check = fn(&Screen<'_>) -> Vec<Breach>;
+
+const CHECKS: [Check; 7] =
+    [outcome::check, subject::check, marks::check, polling::check, ownership::check, repeats::check, blocking::check];
 
 /// The first example for each rule that is broken.
 pub type Faults = BTreeMap<&'static str, String>;
@@ -19,9 +24,8 @@ pub fn of(case: &str) -> Option<Faults> {
     for stop in &stops {
         for picture in &stop.pictures {
             let screens = Screen::all(stop, picture);
-            let breaches = screens
-                .iter()
-                .flat_map(|it| [outcome::check(it), names.check(it), subject::check(it), marks::check(it)]);
+            let breaches =
+                screens.iter().flat_map(|it| CHECKS.map(|check| check(it)).into_iter().chain([names.check(it)]));
             for (rule, example) in breaches.flatten().chain(changed_fact(stop, &picture.facts)) {
                 faults.entry(rule).or_insert_with(|| format!("at {}, {} px: {example}", stop.time, picture.size.width));
             }

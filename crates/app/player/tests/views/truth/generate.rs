@@ -47,8 +47,10 @@ pub fn figure(view: &str, dice: &mut Stream) -> String {
     } else {
         author.story(view);
     }
+    let has_other_ids = author.one_in(4);
+    author.vary_timing(view);
     let text = author.lines.join("\n");
-    if author.one_in(4) { with_other_broker_ids(&text) } else { text }
+    if has_other_ids { with_other_broker_ids(&text) } else { text }
 }
 
 /// Calls the brokers of a cluster of three 0, 7 and 101.
@@ -80,6 +82,17 @@ impl Author<'_> {
 
     fn write(&mut self, words: &[&str]) {
         self.lines.push(words.join(" ").trim_end().to_owned());
+    }
+
+    /// A time bar may begin during an outage, and an application may send on a schedule that it falls behind.
+    fn vary_timing(&mut self, view: &str) {
+        if matches!(view, "group" | "timeline") && self.one_in(3) {
+            let from = self.pick(&[10, 20, 40]);
+            self.lines[0] += &format!(" from={from}s at=45s until=70s");
+        } else if view == "buffer" && self.one_in(2) {
+            self.lines.iter_mut().for_each(|line| *line = line.replace("rate=100/s", "every=10ms"));
+            self.write(&["1s cluster stall; wait 5s; resume"]);
+        }
     }
 
     fn key_map(&mut self) {

@@ -21,8 +21,8 @@ const SIZES: [Size; 3] = [FORMATS[0].size, FORMATS[1].size, FORMATS[2].size];
 pub struct Stop {
     pub view: &'static str,
     pub time: Time,
-    /// Otherwise it has the controls of a lesson.
-    pub is_figure: bool,
+    /// What the picture was asked to show.
+    pub subject: Subject,
     /// One for each compared run.
     pub states: Vec<State>,
     /// One for each size.
@@ -103,13 +103,7 @@ fn stops_until(end: Time, player: &mut Player, sizes: [Size; 3]) -> Vec<Stop> {
 fn stop(player: &mut Player, sizes: [Size; 3]) -> Stop {
     let pictures = sizes.map(|size| at_rest(player, size)).into();
     let states = (0..player.sides()).map(|side| State::of(player.timeline(side), player.view())).collect();
-    Stop {
-        view: player.view().id(),
-        time: player.now(),
-        is_figure: player.subject().adjustable.is_some(),
-        states,
-        pictures,
-    }
+    Stop { view: player.view().id(), time: player.now(), subject: player.subject().clone(), states, pictures }
 }
 
 fn at_rest(player: &mut Player, size: Size) -> Rc<Picture> {

@@ -1,6 +1,7 @@
 //! Reads a picture as a person does: by what is visible.
 
-use picture::{Action, Control, Item, Picture, Shape, Text};
+use picture::{Action, Area, Control, Item, Picture, Shape, Text};
+use views::Subject;
 
 use super::play::Stop;
 use super::state::State;
@@ -24,7 +25,7 @@ pub struct Screen<'a> {
     pub picture: &'a Picture,
     pub items: Vec<&'a Item>,
     pub states: &'a [State],
-    is_figure: bool,
+    pub subject: &'a Subject,
 }
 
 impl<'a> Screen<'a> {
@@ -35,7 +36,7 @@ impl<'a> Screen<'a> {
         let is_split = visible().any(|item| side_of(item).is_some() && item.id.ends_with("/outcome"));
         let screen = |(side, states)| {
             let items = visible().filter(|item| !is_split || side_of(item).unwrap_or(0) == side).collect();
-            Screen { view: stop.view, picture, items, states, is_figure: stop.is_figure }
+            Screen { view: stop.view, picture, items, states, subject: &stop.subject }
         };
         stop.states.chunks(if is_split { 1 } else { stop.states.len() }).enumerate().map(screen).collect()
     }
@@ -47,7 +48,17 @@ impl<'a> Screen<'a> {
     /// Whether a control leads to a thing. That is not enough for a figure, which is saved without its controls.
     pub fn has_switch_to(&self, name: &str) -> bool {
         let mut actions = self.picture.controls.iter().flat_map(Control::actions);
-        !self.is_figure && actions.any(|action| matches!(action, Action::Focus(own) if own == name))
+        !self.subject.is_figure() && actions.any(|action| matches!(action, Action::Focus(own) if own == name))
+    }
+
+    pub fn item(&self, id: &str) -> Option<&'a Item> {
+        self.items.iter().copied().find(|item| own_id(item) == id)
+    }
+
+    /// The items whose middle lies on this one.
+    pub fn items_on(&self, below: &Item) -> Vec<&'a Item> {
+        let (area, middle) = (below.bounds(), |item: &Item| Area::around(item.bounds().center(), 0.0, 0.0));
+        self.items.iter().copied().filter(|item| area.holds(middle(item))).collect()
     }
 
     pub fn lines(&self) -> impl Iterator<Item = String> {

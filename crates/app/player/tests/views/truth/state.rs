@@ -1,12 +1,16 @@
-//! What is true of a run at one moment. It comes from the snapshot and the audit, and uses no code of a view.
+//! What is true of a run at one moment. It comes from the engine and the audit, and uses no code of a view.
 
 use std::collections::BTreeMap;
 
 use audit::{Audit, Harm};
+use engine::group::GroupEvent;
+use engine::simulation::evidence::PollLoop;
 use engine::snapshot::{
     BrokerState, ClientProcess, ConsumerSnapshot, Fate, PartitionSnapshot, ReadRecord, TopicSnapshot,
 };
-use engine::{Duration, Snapshot, Timeline};
+use engine::standstill::DowntimeTracker;
+use engine::transaction::TransactionEvent;
+use engine::{Duration, Event, EventKind, Scenario, Snapshot, Time, Timeline};
 use player::RunStats;
 use views::View;
 
@@ -16,7 +20,14 @@ const RECORDS_MAX: usize = 1_000;
 const TAKEOVER: Duration = Duration::from_millis(100);
 
 pub struct State {
+    pub now: Time,
+    pub scenario: Scenario,
     pub snapshot: Snapshot,
+    /// The events that the view has to account for, oldest first.
+    pub events: Vec<Event>,
+    pub ownership: DowntimeTracker,
+    /// By consumer.
+    pub polls: BTreeMap<String, PollLoop>,
     pub audit: Audit,
     /// An election has taken place that loses acknowledged records, although its winner has yet to hear of it.
     pub is_loss_decided: bool,
@@ -27,7 +38,17 @@ impl State {
         let (snapshot, audit) = (timeline.snapshot(RECORDS_MAX), timeline.observer().audit().clone());
         // This view also counts the records that were finished since the last queue entry.
         let audit = if view == View::Consumer { audit.caught_up(timeline.evidence()) } else { audit };
-        let mut state = State { snapshot, audit, is_loss_decided: false };
+        let poll = |it: &ConsumerSnapshot| Some((it.name.to_string(), timeline.evidence().poll_loop(&it.name)?));
+        let mut state = State {
+            now: timeline.now(),
+            scenario: timeline.scenario().clone(),
+            events: events(timeline, view),
+            ownership: timeline.observer().downtime().clone(),
+            polls: snapshot.consumers.iter().filter_map(poll).collect(),
+            snapshot,
+            audit,
+            is_loss_decided: false,
+        };
         let is_changing = |it: &PartitionSnapshot| {
             it.leader_epoch > 0 && it.logs.iter().any(|log| Some(log.broker) == it.leader && !log.is_leader)
         };
@@ -60,6 +81,12 @@ impl State {
 
     pub fn is_offline(&self, partition: &PartitionSnapshot) -> bool {
         !partition.leader.is_some_and(|leader| self.is_up(leader))
+    }
+
+    /// The controller counts this broker as a leader, but it has restarted or has yet to hear of its election.
+    pub fn is_not_leading(&self, broker: u32) -> bool {
+        let led = self.partitions().filter(|(_, partition)| partition.leader == Some(broker));
+        led.flat_map(|(_, partition)| &partition.logs).any(|log| log.broker == broker && !log.is_leader)
     }
 
     pub fn is_unwritable(&self, partition: &PartitionSnapshot) -> bool {
@@ -118,7 +145,17 @@ impl State {
     }
 }
 
-fn is_alive(consumer: &ConsumerSnapshot) -> bool {
+fn events(timeline: &Timeline<RunStats>, view: View) -> Vec<Event> {
+    let is_wanted: fn(&EventKind) -> bool = match view {
+        View::Producer => |it| matches!(it, EventKind::RecordPartitioned { .. }),
+        View::Buffer => |it| matches!(it, EventKind::Transaction(TransactionEvent::CallReturned { .. })),
+        View::Consumer => |it| matches!(it, EventKind::Group(GroupEvent::CallbackStarted { .. })),
+        _ => return Vec::new(),
+    };
+    timeline.clone().recent(RECORDS_MAX, &|event| is_wanted(&event.kind))
+}
+
+pub fn is_alive(consumer: &ConsumerSnapshot) -> bool {
     let is_closed = consumer.membership.as_ref().is_some_and(|member| member.is_closed);
     consumer.process == ClientProcess::Running && consumer.error.is_none() && !is_closed
 }

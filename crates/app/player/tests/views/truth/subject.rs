@@ -140,13 +140,16 @@ struct Note {
 impl Note {
     fn all(screen: &Screen<'_>) -> Vec<Note> {
         let form = pattern!(concat!(
-            r"(?:\+ ?(\d[\d,]*)(?: more)?|(\d[\d,]*) (?:more|earlier|later|older|other|empty))",
+            r"(?:\+ ?(\d[\d,]*)(?: more)?|(\d[\d,]*) (?:more|earlier|later|older|other|empty|unassigned))",
             r"(?: (broker|partition|producer|consumer|group|key|record|topic))?"
         ));
         let mut notes = Vec::new();
         for item in &screen.items {
             let line = texts(item).map(picture::Text::content).collect::<Vec<_>>().join(" ");
-            if !["+", "more", "earlier", "later", "older", "other", "empty"].iter().any(|sign| line.contains(sign)) {
+            if !["+", "more", "earlier", "later", "older", "other", "empty", "unassigned"]
+                .iter()
+                .any(|sign| line.contains(sign))
+            {
                 continue;
             }
             notes.extend(form.captures_iter(&line).filter_map(|found| {

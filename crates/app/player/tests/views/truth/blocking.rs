@@ -1,0 +1,46 @@
+//! The buffer's chart has every long wait in `send()`, and the records that a blocked application could not send.
+
+use engine::transaction::{Call, TransactionEvent};
+use engine::{Duration, Event, EventKind};
+
+use super::screen::{Breach, Screen, number, own_id};
+use super::state::State;
+
+/// The chart is drawn from samples, so it may miss a call that takes less than this fraction of its time axis.
+const RESOLUTION: u64 = 20;
+
+pub fn check(screen: &Screen<'_>) -> Vec<Breach> {
+    let ("buffer", [state], Some(chart)) = (screen.view, screen.states, screen.item("chart")) else {
+        return Vec::new();
+    };
+    let Some(picture::Action::SeekAlong(from, to)) = chart.click else { panic!("the chart has no time axis") };
+    let waits = state.events.iter().filter_map(wait).filter(|waited| waited.0 * RESOLUTION >= to - from).count();
+    let bars = screen.items.iter().filter(|item| own_id(item).starts_with("wait:")).count();
+    let mut breaches = Vec::new();
+    if bars < waits {
+        breaches.push(("blocked call not drawn", format!("{bars} of {waits}")));
+    }
+    let shown = screen.fact("backlog").and_then(number).unwrap_or(0);
+    // A record may be due at this very instant, and another is in the blocked call.
+    let missed = overdue(state).filter(|overdue| overdue.abs_diff(shown) > 2);
+    breaches.extend(missed.map(|overdue| ("backlog not drawn", format!("{shown} of {overdue}"))));
+    breaches
+}
+
+fn wait(event: &Event) -> Option<Duration> {
+    match &event.kind {
+        EventKind::Transaction(TransactionEvent::CallReturned { call: Call::Send, waited, .. }) => Some(*waited),
+        _ => None,
+    }
+}
+
+/// How far an application that waits for memory is behind the schedule that it started with.
+fn overdue(state: &State) -> Option<u64> {
+    let ([spec], [producer]) = (&state.scenario.producers[..], &state.snapshot.producers[..]) else { return None };
+    let is_replaced = state.scenario.script.iter().any(|it| matches!(it.command, engine::Command::SetWorkload { .. }));
+    let is_blocked =
+        !producer.calls.is_empty() && producer.buffer.available_bytes < producer.buffer.buffer_bytes.into();
+    let workload = spec.workload.as_ref().filter(|_| is_blocked && !is_replaced)?;
+    let due = state.now.0.saturating_sub(workload.start.unwrap_or_default().0) / workload.every?.0;
+    Some(due.min(workload.count.unwrap_or(due)).saturating_sub(producer.sent_count))
+}

@@ -1,0 +1,71 @@
+//! Tiles and bars agree with the coordinator, and a rebalance's cost consists of whole stops.
+
+use engine::Time;
+use engine::group::GroupState;
+use engine::snapshot::{ClientProcess, GroupMemberSnapshot, GroupSnapshot};
+use picture::{Color, Item, Shape, Tone};
+
+use super::screen::{Breach, Screen, own_id};
+use super::state::State;
+
+/// A stop that is over may be widened to this many pixels, and then reach the end of its bar.
+const SHORT_STOP: f32 = 4.5;
+
+pub fn check(screen: &Screen<'_>) -> Vec<Breach> {
+    let ("group" | "timeline", Some(name)) = (screen.view, screen.fact("group")) else { return Vec::new() };
+    let mut breaches = Vec::new();
+    for (number, state) in (1..).zip(screen.states) {
+        let total = screen.fact(&format!("run{number}.total")).filter(|_| screen.view == "timeline");
+        let total = total.or(screen.fact("total").filter(|_| screen.states.len() == 1));
+        let is_cut = |total: &&str| state.snapshot.share_consumers.is_empty() && !is_sum_of_stops(total, state, name);
+        breaches.extend(total.filter(is_cut).map(|total| ("cost depends on the visible range", total.to_owned())));
+        let Some(group) = state.snapshot.groups.iter().find(|it| *it.group == *name) else { continue };
+        let bars = reserved(state, group).filter_map(|partition| screen.item(&format!("bars{number}:{partition}")));
+        breaches
+            .extend(bars.filter(|bar| ends_red(bar)).map(|bar| ("reserved, but painted as unowned", bar.id.clone())));
+        if screen.states.len() == 1 && state.snapshot.share_consumers.is_empty() {
+            let tiles = screen.items.iter().filter(|item| is_on_removed_member(item, state, group));
+            breaches.extend(tiles.map(|tile| ("tile on a removed member", tile.id.clone())));
+        }
+    }
+    breaches
+}
+
+/// Whether this is the time without an owner of all stops from some stop on.
+fn is_sum_of_stops(total: &str, state: &State, group: &str) -> bool {
+    let stops = || state.ownership.spans(group).filter(|span| span.owner.is_none());
+    let sum = |start: Time| {
+        stops().filter(|it| it.from >= start).map(|it| it.to.unwrap_or(state.now).since(it.from).0).sum::<u64>()
+    };
+    stops().map(|stop| stop.from).chain([Time::MAX]).any(|start| units::duration(sum(start)) == total)
+}
+
+/// The partitions that a stable group keeps for a member whose process has ended.
+fn reserved(state: &State, group: &GroupSnapshot) -> impl Iterator<Item = String> {
+    let has_ended = |member: &&GroupMemberSnapshot| {
+        state.snapshot.consumers.iter().filter(|it| it.name == member.client).any(|it| {
+            let is_closed = it.membership.as_ref().is_some_and(|own| own.is_closed);
+            it.process == ClientProcess::Crashed || (is_closed && member.instance.is_some())
+        })
+    };
+    let keepers = group.members.iter().filter(|_| group.state == GroupState::Stable).filter(has_ended);
+    keepers.flat_map(|member| &member.assigned).map(ToString::to_string)
+}
+
+fn ends_red(bar: &Item) -> bool {
+    let rectangles = bar.parts.iter().filter(|it| matches!(it.shape, Shape::Rect(..)) && it.fill.is_some());
+    let painted = rectangles.filter(|it| it.bounds().width > 0.0);
+    // Of parts that end together, the last one is on top.
+    let last = painted.max_by_key(|it| (it.bounds().right() * 10.0).round() as i32);
+    last.is_some_and(|it| it.fill == Some(Color::from(Tone::Bad)) && it.bounds().width > SHORT_STOP)
+}
+
+fn is_on_removed_member(item: &Item, state: &State, group: &GroupSnapshot) -> bool {
+    let Some(holder) = item.parent.as_deref().and_then(|id| id.strip_prefix("consumer:")) else { return false };
+    let mut own = state.snapshot.consumers.iter().filter(|it| *it.name == *holder).flat_map(|it| &it.membership);
+    own_id(item).starts_with("partition:")
+        && own.any(|it| {
+            it.group == group.group
+                && group.members.iter().all(|member| member.member != it.member && *member.client != *holder)
+        })
+}
