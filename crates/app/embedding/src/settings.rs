@@ -68,7 +68,7 @@ pub fn rows(runner: &LessonRunner, player: &Player, options: &Options) -> (Rc<[C
         let is_declared = |it: &Control| lesson.is_custom() && (it.setting != "keys" || lesson.limits_choices(it));
         shown.retain(|control| has_row || is_declared(control) || options.locks(&control.setting));
     }
-    shown.retain(|control| !LessonRunner::has_switch(player, &control.setting));
+    shown.retain(|control| !runner.is_in_card(&control.setting) && !LessonRunner::has_switch(player, &control.setting));
     if options.controls.is_none() && !lesson.is_custom() {
         shown.truncate(ROW_MAX);
     }

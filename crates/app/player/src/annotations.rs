@@ -1,11 +1,14 @@
 //! What a lesson changes in any view's picture: it hides buttons, points at a control, and adds a callout.
 
+mod goal_line;
+
 use std::rc::Rc;
 
 use course::Callout;
 use picture::{Action, Area, Item, Part, Picture, Shape, Tone, point, text};
 
 use crate::offered::{self, keep_buttons};
+pub use goal_line::GoalLine;
 
 /// How the ids begin of the items that are only controls.
 const DRAWN_BUTTON: &str = "bolt:";
@@ -17,6 +20,8 @@ const CALLOUT_HEIGHT: f32 = 28.0;
 const GRID: f32 = 8.0;
 /// Farther from its item, a callout would seem to belong to another.
 const REACH: f32 = 56.0;
+/// Beside a picture up to this wide, a goal's card always shows its settings for phones.
+const PHONE_WIDTH_MAX: f32 = 480.0;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Annotations {
@@ -29,6 +34,11 @@ pub struct Annotations {
     pub callout: Option<Callout>,
     /// The learner's moves have not met the goal, so the outcome line must not look like success.
     pub is_goal_unmet: bool,
+    pub goal_line: Option<GoalLine>,
+    /// The settings that a goal's card has, so that the picture has no switch for them.
+    pub in_card: Vec<String>,
+    /// Those that it has only on a phone.
+    pub in_phone_card: Vec<String>,
 }
 
 impl Annotations {
@@ -42,6 +52,13 @@ impl Annotations {
         }
         if self.is_goal_unmet {
             views::withhold_approval(picture);
+        }
+        offered::remove_switches(picture, &self.in_card);
+        if picture.size.width <= PHONE_WIDTH_MAX {
+            offered::remove_switches(picture, &self.in_phone_card);
+        }
+        if let Some(line) = &self.goal_line {
+            line.apply(picture);
         }
         if let Some(area) = self.hinted.as_ref().and_then(|action| offered::place_of(picture, action)) {
             picture.add(ring("hint", area, picture, Tone::Accent));

@@ -32,6 +32,7 @@ mod sampling;
 mod share_members;
 mod simulated;
 mod terminal;
+mod tile_drag;
 mod transport;
 mod viewport;
 
@@ -45,9 +46,10 @@ pub use drag::Drag;
 pub use film::Film;
 pub use focus_names::focus_names;
 pub use lesson::{
-    Bindings, CheckResult, FORMATS, Format, GoalButton, GoalButtons, GoalPage, GoalState, LessonEvent, LessonRunner,
-    Opening, Page, Poster, Preview, Prose, ReviewedStep, Sandbox, Shipped, Verdict, Verdicts, check_lesson,
-    check_opened, course_flaws, figure_scenario, read_own, review, shown_names,
+    Bindings, Census, CheckResult, FORMATS, Format, GoalButton, GoalButtons, GoalPage, GoalState, Journal, LessonEvent,
+    LessonRunner, Odds, Opening, Page, Poster, Preview, Prose, ReviewedStep, Sandbox, Shipped, SliderPage, Try,
+    Verdict, Verdicts, census, check_lesson, check_opened, course_flaws, figure_scenario, read_own, review,
+    shown_names,
 };
 pub use offered::{Offered, find_move, keep_buttons, offered};
 pub use pacing::PaceMode;
@@ -58,4 +60,5 @@ pub use run_stats::RunStats;
 pub use runs::{Runs, memory_error, seek_start};
 pub use simulated::Simulated;
 pub use terminal::{AttachedTerminal, ConsoleEntry, Interpreter, Terminal, TerminalScreen, TerminalTab};
+pub use tile_drag::TileDrag;
 pub use transport::{SPEED_MAX, SPEED_MIN, Transport};

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use course::suggest;
-use picture::{Action, Area, Control, ControlKind, Item, MoveId, MoveName, Picture, Segment};
+use picture::{Action, Area, Control, ControlKind, DropZone, Item, MoveId, MoveName, Picture, Segment};
 use views::Press;
 
 /// The value in the id of a stepper's minus button. The plus button has the stepper's own id.
@@ -53,6 +53,9 @@ pub fn offered(picture: &Picture) -> Vec<Offered> {
         }
     }
     for item in &picture.items {
+        for DropZone { entry, .. } in picture.drops.iter().filter(|zone| zone.item == item.id) {
+            add(entry.name.clone(), &entry.label, &entry.action, item.bounds());
+        }
         for entry in &item.menu {
             add(name_on_item(entry, &item.id), &entry.label, &entry.action, item.bounds());
         }
@@ -143,6 +146,8 @@ pub fn keep_buttons(picture: &mut Picture, kept: &[String]) {
         !matches!(action, Action::Run(_) | Action::Insert(_) | Action::Refuse(_)) || name.is_some_and(is_kept)
     };
     picture.controls.retain_mut(|control| match &mut control.kind {
+        // It gives no command, but cannot be told from one while it is disabled.
+        ControlKind::Button(..) if control.name == Some(Press::CHECK.into()) => true,
         ControlKind::Button(action, _) => stays(control.name.clone(), action),
         ControlKind::Menu(entries, _) => {
             entries.retain(|entry| stays(name_in_control(entry, control.name.as_ref()), &entry.action));
@@ -156,9 +161,27 @@ pub fn keep_buttons(picture: &mut Picture, kept: &[String]) {
     }
 }
 
+/// Removes the switches and the menu entries for these settings.
+pub(crate) fn remove_switches(picture: &mut Picture, settings: &[String]) {
+    let sets = |action: &Action| matches!(action, Action::Set(name, _) if settings.contains(name));
+    let Picture { controls, items, .. } = picture;
+    controls.retain_mut(|control| {
+        let actions = control.actions();
+        let stays = actions.is_empty() || !actions.into_iter().all(sets);
+        if !stays {
+            items.retain(|item| item.id.strip_prefix("caption:") != Some(&control.id));
+        } else if let ControlKind::Menu(entries, _) = &mut control.kind {
+            entries.retain(|entry| !sets(&entry.action));
+        }
+        stays
+    });
+}
+
 /// The control that changes a setting.
 pub(crate) fn switch_for<'a>(picture: &'a Picture, name: &str) -> Option<&'a Control> {
-    picture.controls.iter().find(|control| match &control.kind {
+    // The storage view's tabs also set its query, but only its field takes any value.
+    let may_set = |control: &&Control| name != views::QUERY || matches!(control.kind, ControlKind::Field { .. });
+    picture.controls.iter().filter(may_set).find(|control| match &control.kind {
         ControlKind::Field { setting, .. } | ControlKind::Libraries { setting } => setting == name,
         _ => control.actions().iter().any(|action| matches!(action, Action::Set(setting, _) if setting == name)),
     })

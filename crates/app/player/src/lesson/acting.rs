@@ -5,7 +5,9 @@ use engine::InputError;
 use picture::Action;
 use slices::at_once;
 
+use super::board;
 use super::by_hand;
+use super::detour::Transition;
 use super::goal::{GoalState, Turn};
 use super::runner::LessonRunner;
 use crate::player::Player;
@@ -62,8 +64,8 @@ impl LessonRunner {
         !self.has_open_goal() && !self.questions.is_asking && by_hand::has_typed_next_step(&self.stage, player)
     }
 
-    /// Goes to the end of the step in the lesson's own run. Returns whether that undid something.
-    pub(super) async fn return_to_lesson(&mut self, player: &mut Player) -> bool {
+    /// Goes to the end of the step in the run that the next step builds on: the learner's solution or the lesson's.
+    pub(super) async fn return_to_lesson(&mut self, player: &mut Player) -> Transition {
         let is_replayed = self.stage.taken.attempt.as_ref().is_none_or(|attempt| attempt.is_solved);
         if is_replayed && !self.stage.detour.is_active(player) {
             if self.step().is_some() || !player.runs.has_reached(self.stage.taken.stop) {
@@ -71,7 +73,7 @@ impl LessonRunner {
                 player.runs.go_in_slices(self.stage.taken.stop, None).await;
                 self.sync(player);
             }
-            return false;
+            return Transition::Unchanged;
         }
         let run_of = |player: &Player| {
             let commands = player.timeline(0).commands().iter().map(|timed| timed.command.clone());
@@ -83,9 +85,21 @@ impl LessonRunner {
             solved.set(name, value).ok();
         }
         self.stage.detour.yield_to(&solved);
-        let before = run_of(player);
-        self.replay_to(player, self.stage.place, self.stage.detour.kept.clone()).await.is_ok()
-            && run_of(player) != before
+        let (before, settings, own) = (run_of(player), self.stage.settings.clone(), self.own_solution(player));
+        if let Some(own) = &own {
+            self.stage.opening.journal.solutions.retain(|earlier| earlier.step != own.step);
+        }
+        if self.replay_to(player, self.stage.place, self.stage.detour.kept.clone()).await.is_err() {
+            return Transition::Unchanged;
+        }
+        let is_adopted = match &own {
+            Some(own) => Box::pin(self.adopt(player, own, &settings)).await,
+            None => false,
+        };
+        if is_adopted || run_of(player) == before {
+            return Transition::Unchanged;
+        }
+        Transition::Undone(own.and_then(|own| self.name_difference(&own)))
     }
 
     /// Why the step's text is not true of what is on screen. Empty if it is.
@@ -105,7 +119,8 @@ impl LessonRunner {
 
     /// Whether opening this step again would undo something that the learner did.
     pub fn has_own_moves(&self, player: &Player) -> bool {
-        self.stage.detour.is_active(player) || self.goal.as_ref().is_some_and(|goal| goal.page().has_acted)
+        let has_tried = self.goal.as_ref().is_some_and(|goal| goal.page().has_acted || !goal.page().tries.is_empty());
+        self.stage.detour.is_active(player) || has_tried || self.is_on_own_run()
     }
 
     pub(super) fn has_open_goal(&self) -> bool {
@@ -122,7 +137,8 @@ impl LessonRunner {
     pub(super) async fn continue_goal(&mut self, player: &mut Player) {
         let Some(goal) = &mut self.goal else { return };
         goal.advance(&mut self.stage, player).await;
-        if goal.page().is_over() {
+        if goal.page().is_over() && !self.stage.detour.is_forked(player) {
+            board::reveal(player);
             self.bind_text(player, player.view()).await;
         }
     }
@@ -141,6 +157,11 @@ impl LessonRunner {
             goal.start_showing();
         }
         self.settle_in_slices(player).await;
+    }
+
+    /// How many placements on the goal's board meet it, and how many there are. It tries them all.
+    pub fn count_placements(&self, player: &Player) -> Option<(u64, u64)> {
+        board::count_placements(self.stage.written_goal()?, player)
     }
 
     /// Returns to where the goal was set.

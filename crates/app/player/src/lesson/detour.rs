@@ -12,24 +12,31 @@ pub(super) struct Detour {
     pub own: Settings,
     /// The part of that which the embedding page has set. It is no detour, and stays for the next step.
     pub kept: Settings,
-    /// Going on to this step or question undid changes of the user.
-    pub has_undone: bool,
+    /// What going on to this step or question did with the user's changes.
+    pub transition: Transition,
     /// The commands after the steps so far; `None` if the run is not the lesson's, whatever its commands are.
     scripted: Option<Signature>,
     /// The number of the terminal's last entry when the step began.
     seen_entry: Option<u64>,
 }
 
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Transition {
+    Unchanged,
+    /// They were undone. If they had met a goal, a sentence names the difference to the lesson's solution.
+    Undone(Option<String>),
+}
+
 impl Detour {
     pub fn new(own: Settings, kept: Settings) -> Detour {
-        Detour { own, kept, has_undone: false, scripted: None, seen_entry: None }
+        Detour { own, kept, transition: Transition::Unchanged, scripted: None, seen_entry: None }
     }
 
     /// Measures later changes from the run and the terminal as they are now.
     pub fn begin_step(&mut self, player: &Player) {
         self.accept_run(player);
         self.accept_typed_line(player);
-        self.has_undone = false;
+        self.transition = Transition::Unchanged;
     }
 
     /// Counts the run's commands as the lesson's.

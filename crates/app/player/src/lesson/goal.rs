@@ -2,30 +2,45 @@
 
 mod attempt;
 mod buttons;
+mod card_settings;
+mod census;
 mod judging;
+mod made;
 mod proof;
+mod slider;
+mod tries;
 
-use course::{Control, Goal, Move};
+use course::{Control, Move};
 use engine::InputError;
 use moves::variation;
 use picture::Action;
 use slices::at_once;
 
 use super::binding::{Bindings, Prose};
-use super::detour::{Signature, last_entry};
+use super::detour::{Signature, Transition, last_entry};
 use super::formats::FORMATS;
 use super::stage::Stage;
+use crate::annotations::GoalLine;
 use crate::offered::{hidden_switches, switch_for};
 use crate::player::Player;
 use crate::position::Position;
 pub(super) use attempt::{Attempt, Turn};
 pub use buttons::{GoalButton, GoalButtons};
+use card_settings::{SETTINGS_MAX, drop_spare_settings, gather_switches};
+pub use census::{Census, Odds, census};
 pub use judging::CheckResult;
-use judging::judge;
+pub(super) use judging::is_met;
+use judging::{general_reply, judge};
+pub(super) use made::{MadeMove, MoveKind, difference, in_force};
 pub(super) use proof::{WAIT_MAX, prove_goal};
+pub use slider::SliderPage;
+pub(super) use tries::Tries;
+pub use tries::Try;
 
-/// Settings in a goal's card, unless its solution needs more.
-const SETTINGS_MAX: usize = 2;
+/// Moves of one attempt that are remembered.
+const MOVES_MAX: usize = 200;
+/// From this many lines of checks and controls, a card has room for only one text.
+const CROWDED_FROM: usize = 5;
 /// After this many moves more than the solution has, the card suggests starting over.
 const SPARE_MOVES: usize = 2;
 
@@ -55,15 +70,24 @@ pub struct GoalPage {
     pub hinted: Option<String>,
     /// Why the last move did not work.
     pub reply: Option<Prose>,
+    /// In plain text, for a move that has no `reply`.
+    pub general_reply: Option<String>,
     pub checks: Vec<CheckResult>,
+    /// Oldest first. They stay over Try again and "Show me".
+    pub tries: Vec<Try>,
+    /// What the moves cost in simulated time. Empty if the goal is about settings.
+    pub clock: String,
+    /// A later move has changed what the terminal's last output describes.
+    pub is_output_stale: bool,
     /// The moves that "Show me" has made, in plain text.
     pub shown: Vec<String>,
-    /// The settings to choose from for which the picture has no switch.
+    /// The settings to choose from. The picture has no switch for them.
     pub settings: Vec<Control>,
     /// Those that a narrow picture hides in a menu, where a learner would not look.
     pub hidden_settings: Vec<Control>,
     /// The moves to choose from on a phone.
     pub buttons: GoalButtons,
+    pub slider: Option<SliderPage>,
     /// A command line to edit.
     pub command: Option<String>,
     /// The run has changed since the goal was set.
@@ -88,6 +112,8 @@ pub(super) struct OpenGoal {
     /// The turns in which the learner gave commands. Unlike a switch, those cannot be taken back.
     lasting_moves: usize,
     judged: Option<Fingerprint>,
+    /// The last judgment of the learner's moves.
+    line: Option<GoalLine>,
 }
 
 /// Changes when a run has to be judged again.
@@ -109,9 +135,32 @@ impl Fingerprint {
 }
 
 impl GoalPage {
+    /// Shows the attempt and the tries as they are now.
+    fn follow(&mut self, stage: &Stage) {
+        let (Some(goal), Some(attempt)) = (stage.written_goal(), &stage.taken.attempt) else { return };
+        let has_commands = goal.moves().any(|made| match made {
+            Move::Press(_) => !is_click(made) && goal.board.is_none(),
+            Move::Type(_) | Move::Wait => goal.within.is_some(),
+            Move::Set(..) => false,
+        });
+        let has_pressed = attempt.moves.iter().any(|made| made.kind == MoveKind::Command);
+        self.clock =
+            if (has_commands || has_pressed) && goal.slider.is_none() { attempt.clock() } else { String::new() };
+        self.is_output_stale =
+            attempt.moves.iter().rfind(|made| made.changes_run()).is_some_and(|made| made.kind != MoveKind::Typed);
+        self.tries.clone_from(&stage.opening.journal.tries.all);
+        self.slider.iter_mut().for_each(|slider| slider.follow(stage));
+    }
+
     /// Whether the hint is shown and points at this setting or button.
     pub fn hints_at(&self, name: &str) -> bool {
         self.hint.is_some() && self.hinted.as_deref() == Some(name)
+    }
+
+    /// Whether a reply has to take the place of the text on a phone. The checklist then shows the target.
+    pub fn is_crowded(&self) -> bool {
+        let rows = self.settings.len() + self.hidden_settings.len() + usize::from(!self.buttons.row.is_empty());
+        self.slider.is_some() || (!self.checks.is_empty() && self.checks.len() + 2 * rows >= CROWDED_FROM)
     }
 
     /// Whether the explanation is shown.
@@ -126,13 +175,17 @@ impl OpenGoal {
         let (goal, attempt) = (stage.written_goal()?, stage.taken.attempt.as_ref()?);
         let mut observed = stage.observe(player, stage.taken.stop).await;
         let (sources, mut unbound) = (observed.sources(&stage.settings), Vec::new());
-        let has_checks = !goal.checks.is_empty() && !attempt.is_solved;
+        let has_checks = goal.slider.is_some() || (!goal.checks.is_empty() && !attempt.is_solved);
         let lacks_switch = |control: &&Control| {
             player.subject().may_adjust(&control.setting)
                 && sources.picture.is_none_or(|picture| switch_for(picture, &control.setting).is_none())
         };
         let mut page = GoalPage {
-            state: if attempt.is_solved { GoalState::Shown } else { GoalState::Open },
+            state: match stage.script().own_solution(stage.place.step?) {
+                _ if !attempt.is_solved => GoalState::Open,
+                Some(_) => GoalState::Met,
+                None => GoalState::Shown,
+            },
             task: goal.task.clone(),
             text: sources.prose(&goal.text, &mut unbound),
             checks: if has_checks { judge(stage, goal, &observed.player).await.checks } else { Vec::new() },
@@ -140,13 +193,19 @@ impl OpenGoal {
             command: goal.command.clone(),
             ..GoalPage::default()
         };
+        if let Some(picture) = sources.picture {
+            gather_switches(&mut page.settings, stage, goal, picture);
+        }
+        page.follow(stage);
         drop_spare_settings(&mut page.settings, SETTINGS_MAX, goal);
+        page.slider = SliderPage::enter(stage, &page.checks);
         let hint = sources.prose(&goal.hint, &mut unbound);
         let judged = Fingerprint { position: stage.taken.stop, ..Fingerprint::of(player) };
         if !attempt.is_solved && goal.switches().next().is_some() {
             let [.., narrow] = FORMATS;
             observed.player.prepare().await;
             page.hidden_settings = hidden_switches(&observed.player.picture(narrow.size).unwrap_or_default());
+            page.hidden_settings.retain(|hidden| page.settings.iter().all(|shown| shown.setting != hidden.setting));
             drop_spare_settings(&mut page.hidden_settings, SETTINGS_MAX.saturating_sub(page.settings.len()), goal);
         }
         if !attempt.is_solved {
@@ -160,6 +219,7 @@ impl OpenGoal {
             commands: judged.commands.count,
             lasting_moves: 0,
             judged: Some(judged),
+            line: None,
         })
     }
 
@@ -170,6 +230,25 @@ impl OpenGoal {
     /// The action whose control is highlighted.
     pub fn hinted(&self) -> Option<&Action> {
         self.hinted.as_ref()
+    }
+
+    /// The judgment of the learner's moves, while the run rests where it was made.
+    pub fn line(&self, player: &Player) -> Option<GoalLine> {
+        self.line.clone().filter(|_| !player.is_playing() && self.judged == Some(Fingerprint::of(player)))
+    }
+
+    /// Takes up the moves from before a reload. The run has those that changed it, and the others are made again.
+    pub async fn resume(&mut self, stage: &mut Stage, player: &mut Player, moves: Vec<MadeMove>) {
+        let Some(mut attempt) = stage.taken.attempt.clone().filter(|_| !moves.is_empty()) else { return };
+        for made in moves.iter().filter(|made| made.kind == MoveKind::Choice && !self.page.is_over()) {
+            if let Ok((turn, _)) = stage.script().resolve(stage.place.step, player, Move::read(&made.written)).await {
+                // The lesson may have changed since. The learner then sees what is left of the attempt.
+                attempt.make(&stage.script(), player, &turn).ok();
+            }
+        }
+        (attempt.moves, attempt.end) = (moves, player.runs.position());
+        stage.taken.attempt = Some(attempt);
+        (self.judged, self.page.has_acted) = (None, true);
     }
 
     /// Starts "Show me". The run must be where the goal was set.
@@ -190,11 +269,27 @@ impl OpenGoal {
 
     /// Makes a move of the learner. It interrupts "Show me".
     pub fn take_turn(&mut self, stage: &mut Stage, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
+        let is_from_outside = Signature::of(player).count > self.commands && matches!(turn, Turn::Wait);
+        let selects = stage.written_goal().is_some_and(|goal| goal.moves().any(is_click));
+        let made = match turn {
+            _ if is_from_outside => Some(MadeMove::typed()),
+            Turn::Act(Action::Focus(_) | Action::Show(..)) => None,
+            Turn::Act(Action::Select(_)) if !selects => None,
+            _ => Some(MadeMove::of(&stage.script(), stage.place.step, player, turn)),
+        };
         self.make_move(stage, player, turn)?;
+        if let (Some(made), Some(attempt)) = (made, &mut stage.taken.attempt) {
+            if attempt.moves.len() >= MOVES_MAX {
+                attempt.moves.remove(0);
+            }
+            attempt.moves.push(made);
+            stage.opening.journal.tries.begin(attempt, turn);
+            self.page.follow(stage);
+        }
         let only_looks = matches!(turn, Turn::Act(Action::Select(_) | Action::Focus(_) | Action::Show(..)));
         if !only_looks {
             self.page.has_acted = true;
-            self.page.reply = None;
+            (self.page.reply, self.page.general_reply) = (None, None);
             self.page.hint = None;
             self.hinted = None;
             if self.page.state == GoalState::Showing {
@@ -213,7 +308,7 @@ impl OpenGoal {
             stage.detour.fork();
         }
         stage.taken.attempt = Some(attempt);
-        stage.detour.has_undone = false;
+        stage.detour.transition = Transition::Unchanged;
         self.lasting_moves += usize::from(matches!(turn, Turn::Act(Action::Run(_)) | Turn::Type(_)));
         self.commands = Signature::of(player).count;
         self.judged = None;
@@ -244,7 +339,7 @@ impl OpenGoal {
             GoalState::Open if Signature::of(player).count > self.commands => true,
             GoalState::Open => was_dragged || (is_at_rest && self.judged != Some(Fingerprint::of(player))),
             GoalState::Showing => is_at_rest,
-            GoalState::Met | GoalState::Shown => false,
+            GoalState::Met | GoalState::Shown => is_at_rest && self.judged.is_none(),
         };
         is_due && !player.terminal.is_busy()
     }
@@ -255,7 +350,18 @@ impl OpenGoal {
         if self.page.state == GoalState::Showing {
             return match written.moves().nth(self.page.shown.len()) {
                 Some(next) => self.show_move(stage, player, next).await,
-                None => self.end(stage, player, GoalState::Shown),
+                None => {
+                    let judgment = judge(stage, &written, player).await;
+                    // The solution gets a point in a slider's chart too.
+                    if let Some(attempt) = stage.taken.attempt.as_ref().filter(|_| written.slider.is_some()) {
+                        stage.opening.journal.tries.begin(attempt, &Turn::Wait);
+                        stage.opening.journal.tries.judge(stage.taken.attempt.as_ref(), &judgment);
+                        self.page.follow(stage);
+                    }
+                    self.page.checks = judgment.checks;
+                    self.page.buttons.update(stage, player).await;
+                    self.end(stage, player, GoalState::Shown);
+                }
             };
         }
         if Signature::of(player).count > self.commands {
@@ -267,14 +373,19 @@ impl OpenGoal {
         self.judged = Some(Fingerprint::of(player));
         self.commands = Signature::of(player).count;
         self.page.has_acted |= has_selected || has_waited;
+        stage.opening.journal.tries.judge(stage.taken.attempt.as_ref(), &judgment);
+        self.page.follow(stage);
+        // A board has its own headline, and is not judged until the learner asks.
+        let is_answered = self.page.has_acted && written.board.is_none();
+        self.line = is_answered.then(|| judgment.line());
+        self.page.general_reply = general_reply(&self.page.checks, &judgment.checks).filter(|_| is_answered);
         self.page.checks = judgment.checks;
         self.page.is_late = judgment.is_late;
         self.page.is_astray = self.lasting_moves > written.solution.len() + SPARE_MOVES;
         self.page.reply = judgment.reply.filter(|_| self.page.has_acted);
-        if judgment.unmet.is_empty() {
+        self.page.buttons.update(stage, player).await;
+        if judgment.unmet.is_empty() && self.page.state != GoalState::Shown {
             self.end(stage, player, GoalState::Met);
-        } else {
-            self.page.buttons.update(stage, player).await;
         }
     }
 
@@ -288,7 +399,11 @@ impl OpenGoal {
         match made {
             Ok((turn, words)) => {
                 earlier.iter().for_each(|earlier| player.replay_against(earlier));
-                self.page.shown.push(words);
+                self.page.shown.push(words.label.clone());
+                if let Some(attempt) = &mut stage.taken.attempt {
+                    attempt.moves.push(words);
+                }
+                self.page.follow(stage);
                 self.hinted = if let Turn::Act(action) = turn { Some(action) } else { None };
             }
             Err(error) => {
@@ -300,7 +415,10 @@ impl OpenGoal {
 
     /// Makes the run on screen the step's result.
     fn end(&mut self, stage: &mut Stage, player: &Player, state: GoalState) {
-        let Some(attempt) = &stage.taken.attempt else { return };
+        let Some(attempt) = &mut stage.taken.attempt else { return };
+        // A solution that was replayed has given way to this one.
+        attempt.is_solved = false;
+        self.judged = Some(Fingerprint::of(player));
         self.page.state = state;
         self.page.hint = None;
         self.hinted = None;
@@ -327,10 +445,6 @@ impl OpenGoal {
     }
 }
 
-/// Shortens a list toward `most` from its end. The settings that the solution changes always stay.
-fn drop_spare_settings(controls: &mut Vec<Control>, most: usize, goal: &Goal) {
-    let is_spare = |control: &Control| goal.switches().all(|(name, _)| name != control.setting);
-    while let Some(place) = controls.iter().rposition(is_spare).filter(|_| controls.len() > most) {
-        controls.remove(place);
-    }
+fn is_click(made: Move<'_>) -> bool {
+    matches!(made, Move::Press(name) if views::Press::CLICK.begins(name))
 }

@@ -8,6 +8,7 @@ use engine::timeline::TimedCommand;
 use engine::{InputError, Moment, Scenario};
 use views::View;
 
+use super::journal::Journal;
 use super::path::Place;
 use super::sandbox::Sandbox;
 use super::script::Script;
@@ -38,6 +39,8 @@ pub struct Opening {
     pub sandbox: Option<&'static Sandbox>,
     /// Whether the picture has a Reset button.
     pub has_reset: bool,
+    /// Overrides the outcome line of every view.
+    pub symptom: Option<views::Symptom>,
     /// Overrides the lesson's settings. With `saved`, they are all the settings of that run.
     pub settings: Settings,
     /// The lesson ends with the act that it opens in.
@@ -50,6 +53,8 @@ pub struct Opening {
     pub locked: Vec<String>,
     /// The commands and the moment of a share link.
     pub saved: Option<(Vec<TimedCommand>, Moment)>,
+    /// Set by [`Opening::resume`].
+    pub journal: Journal,
     /// What the user has completed and answered before.
     pub progress: Progress,
     /// The correct answers to those predictions.
@@ -76,12 +81,14 @@ impl Opening {
             layers: None,
             sandbox: None,
             has_reset: false,
+            symptom: None,
             settings: Settings::default(),
             only_act: false,
             plays_past_steps: false,
             adjustable: None,
             locked: Vec::new(),
             saved: None,
+            journal: Journal::default(),
             progress: Progress::default(),
             verdicts: Verdicts::default(),
             simulated: Simulated::default(),
@@ -95,7 +102,8 @@ impl Opening {
         let missing = || InputError::new("scenario.unknown", format!("There is no scenario \"{}\".", act.scenario));
         let scenario = self.scenarios.get(&act.scenario).ok_or_else(missing)?;
         let (progress, simulated, has_console) = (&self.progress, &self.simulated, (self.has_console)());
-        Ok(Script { lesson: &self.lesson, act, scenario, own, progress, simulated, has_console })
+        let solutions = &self.journal.solutions;
+        Ok(Script { lesson: &self.lesson, act, scenario, own, solutions, progress, simulated, has_console })
     }
 
     /// Where an act opens: on its first step if that needs neither a button nor a prediction.

@@ -8,8 +8,10 @@ use picture::Tone;
 
 use super::asking::is_settled;
 use super::binding::Prose;
+use super::detour::Transition;
 use super::goal::{GoalPage, GoalState};
 use super::runner::LessonRunner;
+use super::shown_config::shown_config;
 use super::stage::Stage;
 use crate::player::Player;
 
@@ -46,6 +48,8 @@ pub struct Page {
     pub question: Option<String>,
     /// Going on has returned to the lesson's run, which undid changes of the user.
     pub has_undone: bool,
+    /// How that run differs from the one in which the learner met the last goal.
+    pub difference: Option<String>,
     /// The id of the prediction that this step has settled.
     pub verdict: Option<String>,
     /// The ids of replaced predictions that the user had answered.
@@ -88,7 +92,6 @@ impl LessonRunner {
             earlier_verdicts: earlier.filter(|id| has_ended && is_settled(&self.stage, id)).cloned().collect(),
             is_running: player.transport.is_playing_to(end) || player.is_replaying(),
             question: self.questions.next(&self.stage).filter(|_| self.questions.is_asking),
-            has_undone: self.stage.detour.has_undone && !self.stage.detour.is_active(player),
             verdict: self
                 .step()
                 .and_then(|step| step.ask.clone())
@@ -105,6 +108,10 @@ impl LessonRunner {
                 .or_else(|| self.text.unbound_name(&self.stage)),
             ..Page::default()
         };
+        if let (Transition::Undone(named), false) = (&self.stage.detour.transition, self.stage.detour.is_active(player))
+        {
+            (page.has_undone, page.difference) = (true, named.clone());
+        }
         if page.step.is_some() {
             let Prose { text, template, tones } = self.text.bound.caption.clone();
             (page.heading, page.text, page.template, page.tones) =
@@ -115,6 +122,12 @@ impl LessonRunner {
             (page.text, page.template) = (text.clone(), Template::fixed(text));
         }
         page
+    }
+
+    /// The headings and captions that the learner has read on the way here, the latest first.
+    pub fn earlier_texts(&self) -> Vec<(&str, &Prose)> {
+        let (here, path) = (self.stage.place, self.stage.path().places());
+        self.text.earlier(&|place| path.contains(&place) && (place < here || place == here && self.questions.is_asking))
     }
 
     /// Whether the step is on its way to a result that its text would give away.
@@ -138,7 +151,7 @@ fn configs(stage: &Stage, player: &Player) -> Vec<String> {
     let shown = |setting: &String| {
         let value =
             variation::current(player.timeline(0).scenario(), setting).or_else(|| stage.settings.get(setting))?;
-        Some(format!("{}={value}", setting.split_once('.').map_or(setting.as_str(), |(_, config)| config)))
+        Some(shown_config(player.timeline(0).scenario(), setting, &value))
     };
     stage.listed_configs().iter().filter_map(shown).collect()
 }

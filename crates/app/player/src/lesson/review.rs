@@ -105,6 +105,7 @@ fn watch(
     flaws.extend(other_sizes.last().into_iter().flat_map(|size| mismatches_at(*size, runner, player)));
     flaws.extend(rules::page_flaws(runner, &page, has_played));
     if let Some((last, _)) = frames.last() {
+        flaws.extend(rules::repeated_controls(runner, player, last));
         if runner.text.bound.callout.is_some() && last.item("callout").is_none() {
             flaws.push("its callout points at nothing".to_owned());
         }

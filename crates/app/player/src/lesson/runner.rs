@@ -11,8 +11,9 @@ use views::View;
 
 use super::asking::Questions;
 use super::binding;
-use super::detour::Detour;
+use super::detour::{Detour, Transition};
 use super::goal::OpenGoal;
+use super::journal::Journal;
 use super::needs::Deferred;
 use super::opening::Opening;
 use super::path::Place;
@@ -57,6 +58,7 @@ pub struct LessonRunner {
     pub(super) is_rehearsal_short: bool,
     /// The step has reached its result.
     pub(super) is_reported: bool,
+    pub(super) has_card: bool,
     events: Vec<LessonEvent>,
 }
 
@@ -92,6 +94,7 @@ impl LessonRunner {
             deferred: None,
             is_rehearsal_short: false,
             is_reported: false,
+            has_card: true,
             events: Vec::new(),
         };
         // A link records the view that was on screen. If that is the lesson's own, later steps keep theirs.
@@ -101,6 +104,10 @@ impl LessonRunner {
         set_the_scene(&runner.stage.opening, &mut player).await;
         if let Some((commands, moment)) = saved {
             runner.restore(&mut player, &given, &commands, moment)?;
+        }
+        let moves = std::mem::take(&mut runner.stage.opening.journal.moves);
+        if let Some(goal) = &mut runner.goal {
+            goal.resume(&mut runner.stage, &mut player, moves).await;
         }
         runner.settle_in_slices(&mut player).await;
         Ok((runner, player))
@@ -158,11 +165,14 @@ impl LessonRunner {
         }
         let Some(next) = self.stage.path().next() else { return };
         let (was_asking, was_goal) = (self.questions.is_asking, self.goal.is_some());
-        let has_undone = self.return_to_lesson(player).await;
+        if !was_asking {
+            self.text.remember(self.stage.place);
+        }
+        let transition = self.return_to_lesson(player).await;
         match self.questions.next(&self.stage) {
             Some(_) if !was_asking => {
                 self.questions.is_asking = true;
-                self.stage.detour.has_undone = has_undone;
+                self.stage.detour.transition = transition;
                 return;
             }
             Some(id) => self.answer_in_slices(player, &id, None).await,
@@ -177,11 +187,11 @@ impl LessonRunner {
             }
             _ => self.enter_act(player, next, false).await,
         }
-        self.stage.detour.has_undone = has_undone;
+        self.stage.detour.transition = transition;
     }
 
     /// Starts the next step of the act.
-    async fn take_step(&mut self, player: &mut Player, index: usize, follows_goal: bool) {
+    pub(super) async fn take_step(&mut self, player: &mut Player, index: usize, follows_goal: bool) {
         let next = Place { step: Some(index), ..self.stage.place };
         let action = self.act().steps[index].action.clone().unwrap_or_default();
         if let Some(written) = &action.settings {
@@ -350,7 +360,7 @@ impl LessonRunner {
         if self.has_typed_next_step(player) {
             self.stage.detour.accept_typed_line(player);
             self.take_by_hand(player);
-            self.stage.detour.has_undone = false;
+            self.stage.detour.transition = Transition::Unchanged;
         }
         while self.goal.as_ref().is_some_and(|goal| goal.is_due(&self.stage, player)) {
             self.continue_goal(player).await;
@@ -378,6 +388,7 @@ impl LessonRunner {
         if self.stage.opening.lacks_part(place) {
             return self.deferred = Some(Deferred::Enter(place, is_solved));
         }
+        self.stage.opening.journal = Journal::default();
         for settings in [self.stage.opening.settings.clone(), Settings::default()] {
             self.stage.detour.kept = settings.clone();
             match self.replay(player, place, settings, is_solved).await {
@@ -405,6 +416,9 @@ impl LessonRunner {
         own: Settings,
         is_solved: bool,
     ) -> Result<(), InputError> {
+        let Opening { lesson, journal, .. } = &mut self.stage.opening;
+        let solved = if is_solved { place.steps_taken() } else { place.step.unwrap_or(0) };
+        journal.keep_solutions(&lesson.acts[place.act].steps[..solved]);
         let (fresh, taken) = self.stage.opening.script(place.act, &own)?.replay(place.step, is_solved).await?;
         let baseline = fresh.viewport().baseline();
         player.replace_with_replay(fresh);
@@ -437,7 +451,14 @@ impl LessonRunner {
         self.questions = Questions::new(&self.stage);
         player.set_subject(self.stage.subject(player.subject()));
         player.set_hides_future(self.questions.has_any_ahead(&self.stage));
-        player.set_view(self.stage.opening.view.unwrap_or(self.stage.written_view(player)));
+        let written = self.stage.written_view(player);
+        player.set_view(self.stage.opening.view.filter(|_| written != View::Board).unwrap_or(written));
+        let step = self.step().map(|step| step.id.clone()).unwrap_or_default();
+        self.stage.opening.journal.tries.enter(&step);
+        // The next goal looks for the switches that the last one has taken out of the picture.
+        if self.goal.take().is_some() {
+            self.annotate(player);
+        }
         self.goal = OpenGoal::enter(&self.stage, player).await;
         self.bind_text(player, player.view()).await;
         self.sync(player);

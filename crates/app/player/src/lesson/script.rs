@@ -12,6 +12,7 @@ use slices::{pause, pause_at_entry};
 use views::View;
 
 use super::goal::Attempt;
+use super::journal::OwnSolution;
 use crate::animation::Rehearsal;
 use crate::player::Player;
 use crate::position::Position;
@@ -31,6 +32,7 @@ pub struct Script<'a> {
     pub act: &'a Act,
     pub scenario: &'a Scenario,
     pub own: &'a Settings,
+    pub solutions: &'a [OwnSolution],
     pub progress: &'a Progress,
     pub simulated: &'a Simulated,
     /// Whether command lines can run.
@@ -120,7 +122,7 @@ impl Script<'_> {
             if let Some(over) = step.action.as_ref().and_then(|action| action.settings.as_ref()) {
                 settings = self.act.settings.with(over);
             }
-            for (name, value) in step.goal.iter().filter(|_| index < goals).flat_map(Goal::switches) {
+            for (name, value) in self.solved_switches(index).into_iter().filter(|_| index < goals) {
                 // A setting that is refused is reported when the solution is played.
                 settings = settings.switched(&Settings::default(), self.scenario, name, value).unwrap_or(settings);
             }
@@ -201,8 +203,8 @@ impl Script<'_> {
             (None, Some(done)) => self.holds(done, (index, &settings), taken, player, events),
             (None, None) => false,
         };
-        match (&action.step_to, action.run_to) {
-            (None, Some(until)) if Time(until.0) >= here.time => return Position::after(Time(until.0)),
+        match (&action.step_to, action.run_to.map(|until| self.shifted(index, Time(until.0)))) {
+            (None, Some(until)) if until >= here.time => return Position::after(until),
             (None, None) if action.run && done.is_none() => return Position::after(horizon),
             (None, None) if action.run && !is_over(player, &events) => {}
             (None, _) => return here,

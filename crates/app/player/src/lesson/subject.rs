@@ -2,24 +2,40 @@
 
 use std::collections::BTreeMap;
 
-use course::{Act, Choice, Control, Move, Step};
-use picture::Action;
-use views::{DETAILS, KeyStyles, Subject, View};
+use course::{Act, Choice, Control, Move, Slider, Step};
+use picture::{Action, ControlKind, Picture};
+use views::{BoardState, DETAILS, KeyStyles, Subject, View};
 
+use super::board;
+use super::formats::FORMATS;
+use super::goal::{GoalPage, OpenGoal};
 use super::runner::LessonRunner;
 use super::script::Script;
 use super::stage::Stage;
-use crate::annotations::Annotations;
+use crate::annotations::{Annotations, GoalLine};
+use crate::offered::switch_for;
 use crate::player::Player;
+
+/// The option of a view that lists the values to offer for a move, one on each line.
+pub(super) fn values_option(verb: &str) -> String {
+    format!("values:{verb}")
+}
 
 impl<'a> Script<'a> {
     fn step(&self, index: Option<usize>) -> Option<&'a Step> {
         self.act.steps.get(index?)
     }
 
+    pub fn slider(&self, index: Option<usize>) -> Option<&'a Slider> {
+        self.step(index)?.goal.as_ref()?.slider.as_ref()
+    }
+
     /// The view that the lesson names.
     pub fn view(&self, index: Option<usize>) -> Option<View> {
-        View::from_id(self.step(index).and_then(|step| step.view.as_deref()).or(self.act.view.as_deref())?)
+        match self.step(index) {
+            Some(step) => board::view_of(self.act, step),
+            None => View::from_id(self.act.view.as_deref()?),
+        }
     }
 
     /// The controls of a step, the most useful first. Those that mean nothing to the scenario are left out.
@@ -31,10 +47,12 @@ impl<'a> Script<'a> {
             };
             control.choices.is_empty() || control.choices.iter().any(with)
         };
-        match self.listed_settings(index) {
+        let mut controls: Vec<&Control> = match self.listed_settings(index) {
             Some(settings) => settings.iter().filter_map(|setting| self.lesson.control(setting)).collect(),
             None => self.lesson.controls.iter().filter(fits).collect(),
-        }
+        };
+        controls.retain(|control| self.slider(index).is_none_or(|slider| !slider.controls(&control.setting)));
+        controls
     }
 
     /// The commands that a step keeps, if it does not keep all.
@@ -62,11 +80,20 @@ impl<'a> Script<'a> {
             let inputs = course::Settings::NAMES.iter().filter(|name| name.starts_with("sizing."));
             adjustable.extend(inputs.map(|name| (*name).to_owned()));
         }
-        let mut moves = act.steps.iter().flat_map(|step| &step.goal).flat_map(|goal| goal.moves());
+        let mut moves = act
+            .steps
+            .iter()
+            .flat_map(|step| &step.goal)
+            .filter(|goal| goal.board.is_none())
+            .flat_map(|goal| goal.moves());
         if act.hands_on || moves.any(|made| matches!(made, Move::Press(_))) {
             adjustable.push("commands".to_owned());
         }
         let mut options = BTreeMap::new();
+        if let Some(slider) = self.slider(index) {
+            adjustable.retain(|name| !slider.controls(name));
+            options.extend(slider.verb.iter().map(|verb| (values_option(verb), String::new())));
+        }
         if let Some(headline) = step.and_then(|step| step.headline).or(act.headline) {
             options.insert("headline".to_owned(), headline.id().to_owned());
         }
@@ -82,6 +109,7 @@ impl<'a> Script<'a> {
             selection: step.and_then(|step| step.select.clone()),
             pointed: step.map(|step| step.point_at.clone()).unwrap_or_default(),
             labels: act.labels.clone(),
+            board: step.and_then(|step| step.goal.as_ref()?.board.clone()).map(BoardState::new),
             adjustable: (!act.steps.is_empty()).then_some(adjustable),
             layers: step.and_then(|step| step.layers.as_ref()).or(act.layers.as_ref()).cloned(),
             options,
@@ -107,6 +135,12 @@ impl Stage {
             selection: self.taken.attempt.as_ref().map_or(written.selection, |attempt| attempt.selection.clone()),
             adjustable: written.adjustable.or_else(|| self.opening.adjustable.clone()),
             has_reset: self.opening.has_reset,
+            board: self
+                .taken
+                .attempt
+                .as_ref()
+                .and_then(|it| Some(BoardState { is_solved: it.is_solved, ..it.board.clone()? })),
+            symptom: self.opening.symptom.clone(),
             layers: self.opening.layers.clone().or(written.layers),
             earlier_keys: self.keys_of_earlier_acts(),
             ..written
@@ -168,13 +202,24 @@ impl LessonRunner {
         views
     }
 
+    /// Whether the cluster view has the hash strip below it. The course's own acts in that view are not about keys.
+    pub fn has_hash_strip(&self) -> bool {
+        self.lesson().is_own || self.step().is_none() || self.act().view.as_deref() != Some(View::Cluster.id())
+    }
+
     /// What the picture should have now.
     pub(super) fn annotations(&self, player: &Player) -> Annotations {
         let is_true = self.has_ended(player) && self.mismatches(player).is_empty();
+        let names = |controls: &[Control]| controls.iter().map(|control| control.setting.clone()).collect();
+        let goal_line = self.goal.as_ref().and_then(|goal| goal.line(player));
         Annotations {
             buttons: self.step().and_then(|step| step.buttons.as_ref()).or(self.act().buttons.as_ref()).cloned(),
             is_read_only: false,
-            is_goal_unmet: self.goal.as_ref().is_some_and(|goal| goal.page().has_acted && !goal.page().is_over()),
+            is_goal_unmet: self.goal.as_ref().is_some_and(|goal| goal.page().has_acted && !goal.page().is_over())
+                || matches!(goal_line, Some(GoalLine::Unmet(_))),
+            goal_line,
+            in_card: self.card().map(|card| names(&card.settings)).unwrap_or_default(),
+            in_phone_card: self.card().map(|card| names(&card.hidden_settings)).unwrap_or_default(),
             hinted: self.goal.as_ref().and_then(|goal| goal.hinted().cloned()),
             callout: self.text.bound.callout.clone().filter(|_| is_true),
         }
@@ -188,6 +233,38 @@ impl LessonRunner {
         }
     }
 
+    /// Says whether the page shows the steps. Without a goal's card, the picture keeps all of its switches.
+    pub fn set_has_card(&mut self, player: &mut Player, has_card: bool) {
+        self.has_card = has_card;
+        self.annotate(player);
+    }
+
+    pub fn has_card(&self) -> bool {
+        self.has_card
+    }
+
+    fn card(&self) -> Option<&GoalPage> {
+        self.goal.as_ref().map(OpenGoal::page).filter(|_| self.has_card)
+    }
+
+    /// Whether a goal's card has this setting, at least on a phone.
+    pub fn is_in_card(&self, setting: &str) -> bool {
+        self.card()
+            .is_some_and(|card| card.settings.iter().chain(&card.hidden_settings).any(|it| it.setting == setting))
+    }
+
+    /// The controls of the step that neither the goal's card nor the picture has, on a laptop and on a phone.
+    pub fn panel_controls(&self, player: &Player) -> Vec<&Control> {
+        let mut controls = self.controls();
+        controls.retain(|control| !self.is_in_card(&control.setting));
+        if !controls.is_empty() {
+            let [laptop, .., narrow] = FORMATS;
+            let pictures = [laptop, narrow].map(|format| player.sketch(player.runs.position(), format.size));
+            controls.retain(|control| pictures.iter().any(|picture| !can_set(picture, &control.setting)));
+        }
+        controls
+    }
+
     /// Whether the picture has a switch for this setting, in its header or in a menu.
     pub fn has_switch(player: &Player, setting: &str) -> bool {
         if !player.subject().may_adjust(setting) {
@@ -197,4 +274,10 @@ impl LessonRunner {
         let sets = |action: &Action| matches!(action, Action::Set(name, _) if name == setting);
         picture.controls.iter().any(|control| control.actions().into_iter().any(sets))
     }
+}
+
+/// A field with a prefix only adds to a setting's value, so it does not replace the setting's own control.
+fn can_set(picture: &Picture, setting: &str) -> bool {
+    let only_adds = |kind: &ControlKind| matches!(kind, ControlKind::Field { prefix, .. } if !prefix.is_empty());
+    switch_for(picture, setting).is_some_and(|switch| !only_adds(&switch.kind))
 }

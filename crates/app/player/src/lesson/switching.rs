@@ -23,7 +23,7 @@ impl LessonRunner {
             let can_change = |other: &str| {
                 let is_locked = self.stage.opening.locked.iter().any(|locked| locked == other);
                 let has_control = self.controls().iter().any(|control| control.setting == other);
-                (has_control && !is_locked) || LessonRunner::has_switch(player, other)
+                (has_control && !is_locked) || self.is_in_card(other) || LessonRunner::has_switch(player, other)
             };
             refuse_conflict(player.timeline(0).scenario(), name, value, &can_change)?;
         }

@@ -3,8 +3,9 @@
 use course::Settings;
 use views::View;
 
-use super::binding::{self, Bindings, BoundText};
+use super::binding::{self, Bindings, BoundText, Prose};
 use super::goal::{GoalPage, GoalState};
+use super::path::Place;
 use super::stage::Stage;
 use crate::player::Player;
 use crate::position::Position;
@@ -16,9 +17,25 @@ pub(super) struct StepText {
     pub missing_view: Option<View>,
     /// The step's text for the lesson's own run, which stays during a detour.
     lesson_text: Option<BoundText>,
+    /// The heading and the caption of the steps that the learner has gone on from, as they were on screen.
+    earlier: Vec<(Place, String, Prose)>,
 }
 
 impl StepText {
+    /// Keeps the text on screen for the steps after this place.
+    pub fn remember(&mut self, place: Place) {
+        self.earlier.retain(|(earlier, ..)| *earlier < place);
+        if !self.bound.caption.text.is_empty() {
+            self.earlier.push((place, self.bound.heading.clone(), self.bound.caption.clone()));
+        }
+    }
+
+    /// The headings and captions of the places that `is_wanted` accepts, the latest first.
+    pub fn earlier(&self, is_wanted: &dyn Fn(Place) -> bool) -> Vec<(&str, &Prose)> {
+        let wanted = self.earlier.iter().rev().filter(|(place, ..)| is_wanted(*place));
+        wanted.map(|(_, heading, caption)| (heading.as_str(), caption)).collect()
+    }
+
     /// Forgets the text that was kept for detours.
     pub fn leave_step(&mut self) {
         self.lesson_text = None;

@@ -31,7 +31,9 @@ fn rest(runner: &mut LessonRunner, player: &mut Player) {
 }
 
 fn state((runner, player): &Open) -> impl PartialEq + use<> {
-    (Page { has_undone: false, ..runner.page(player) }, runner.settings().clone(), player.snapshot(0, 4))
+    let mut page = Page { has_undone: false, difference: None, ..runner.page(player) };
+    page.goal.iter_mut().for_each(|goal| goal.tries.clear());
+    (page, runner.settings().clone(), player.snapshot(0, 4))
 }
 
 /// What the picture and the visible settings offer that changes the run.
@@ -120,7 +122,11 @@ pub fn check(opening: &Opening) {
                     straight.0.reset(&mut straight.1);
                 }
             }
-            if state(&detour) != state(&straight) {
+            if detour.0.is_on_own_run() {
+                // The changes have met the goal, so the same step follows with other numbers.
+                assert_eq!(detour.0.step(), straight.0.step(), "{route}");
+                flaws.extend(detour.0.mismatches(&detour.1).iter().map(|why| format!("{route}: {why}")));
+            } else if state(&detour) != state(&straight) {
                 let pages = [&detour, &straight].map(|(runner, player)| (player.now(), runner.page(player).text));
                 flaws.push(format!("{route}: going on leads elsewhere: {pages:?}"));
             }

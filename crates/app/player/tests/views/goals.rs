@@ -50,10 +50,11 @@ fn a_mistake_gets_its_reply_and_another_way_than_the_solution_counts() {
 
 #[test]
 fn a_long_attempt_is_noticed_and_can_still_succeed() {
-    let mut open = at_step("two-sends-one-crash", "whole-trip");
-    let moves = ["Send fare", "Commit", "Send payout", "Commit", "Send fare", "Send payout"];
+    let mut open = at_step("two-sends-one-crash", "split-anyway");
+    let moves = ["Send fare", "Abort", "Send fare", "Send payout", "Commit", "Send fare"];
     assert_eq!(moves.map(|name| press(&mut open, name).is_astray), [false, false, false, false, false, true]);
-    assert_eq!(press(&mut open, "Commit").state, GoalState::Met);
+    press(&mut open, "Commit");
+    assert_eq!(press(&mut open, "Crash").state, GoalState::Met);
 }
 
 #[test]
@@ -84,10 +85,13 @@ fn a_result_after_the_deadline_does_not_count() {
 
 #[test]
 fn the_explanation_has_the_numbers_of_the_learners_run() {
-    let mut open = at_step("share-the-work", "put-to-work");
-    open.0.set(&mut open.1, "partitions", "7").unwrap();
+    let mut open = at_step("share-the-work", "too-many");
+    for _ in 0..3 {
+        press(&mut open, "Add a consumer");
+    }
+    open.0.set(&mut open.1, "partitions", "10").unwrap();
     assert_eq!(rest(&mut open).state, GoalState::Met);
-    assert!(open.0.page(&open.1).text.contains("7 partitions"));
+    assert!(open.0.page(&open.1).text.contains("10 partitions"));
 }
 
 #[test]
@@ -103,7 +107,9 @@ fn a_link_resumes_an_attempt() {
     let mut open = open(FILE);
     let goal = press(&mut open, "Kill: broker:2");
     let saved = Some((open.1.timeline(0).commands().to_vec(), open.1.timeline(0).moment()));
-    assert_eq!(rest(&mut LessonRunner::open(Opening { saved, ..opening(FILE) }).unwrap()), goal);
+    let resumed = rest(&mut LessonRunner::open(Opening { saved, ..opening(FILE) }).unwrap());
+    // A link has the run, and not the moves that led to it.
+    assert_eq!(resumed, GoalPage { tries: Vec::new(), is_output_stale: false, ..goal });
 }
 
 #[test]

@@ -1,11 +1,14 @@
 //! The views as a user gets them: through a player, on shipped lessons and on random scenarios.
 
 mod audited;
+mod boards;
 mod broker_figures;
 mod broker_goals;
 mod brokers;
 mod buffer;
+mod census;
 mod cluster;
+mod code;
 mod consumer;
 mod detours;
 mod faults;
@@ -26,6 +29,7 @@ mod metrics;
 mod migration;
 mod move_ids;
 mod own;
+mod own_runs;
 mod pipeline;
 mod predictions;
 mod presses;
@@ -41,6 +45,7 @@ mod sandbox;
 mod sequence;
 mod sizing;
 mod slices;
+mod sliders;
 mod storage;
 mod support;
 mod terminal;

@@ -6,8 +6,8 @@ use player::{FORMATS, GoalState, LessonRunner, Player, find_move, offered};
 
 use crate::support::{LAPTOP, at_step, opening};
 
-/// Buttons of 60 px that fit in one row on a phone.
-const ROW_MAX: usize = 5;
+/// Used buttons keep their places, so a phone has up to two rows of four.
+const ROW_MAX: usize = 8;
 
 fn rest(runner: &mut LessonRunner, player: &mut Player) {
     runner.settle(player);

@@ -8,8 +8,9 @@ use engine::{Duration, InputError, Time};
 use moves::variation;
 use picture::Action;
 use slices::pause;
-use views::Subject;
+use views::{BoardState, Subject};
 
+use super::made::MadeMove;
 use crate::animation::Rehearsal;
 use crate::lesson::formats::FORMATS;
 use crate::lesson::script::{Script, Taken, new_player};
@@ -29,8 +30,10 @@ pub struct Attempt {
     pub end: Position,
     pub deadline: Option<Time>,
     pub selection: Option<String>,
+    pub board: Option<BoardState>,
     /// The whole solution has been replayed.
     pub is_solved: bool,
+    pub moves: Vec<MadeMove>,
     turn: Duration,
 }
 
@@ -53,6 +56,7 @@ impl Attempt {
             Turn::Wait => {}
         }
         self.selection.clone_from(&player.subject().selection);
+        self.board.clone_from(&player.subject().board);
         let here = player.runs.position();
         match turn {
             Turn::Act(Action::Insert(_) | Action::Seek(..)) => self.end = here,
@@ -76,7 +80,9 @@ impl Attempt {
         let run = player.timeline(0);
         let commands = variation::carry(run.scenario(), &settings.apply(script.scenario)?, run.commands());
         let mut carried = new_player(script.scenario, &settings, &commands)?;
-        let (before, until) = (player.as_baseline(), player.now().max(self.end.time));
+        // The key map's outlines are the goal's target, so they stay from try to try.
+        let target = if player.view() == views::View::Keys { player.viewport().baseline() } else { None };
+        let (before, until) = (target.unwrap_or_else(|| player.as_baseline()), player.now().max(self.end.time));
         self.start =
             if self.start.time == Time::ZERO { carried.runs.position() } else { Position::after(self.start.time) };
         if until > Time::ZERO || !commands.is_empty() {
@@ -88,6 +94,23 @@ impl Attempt {
         let rehearsal = self.rehearsal(script, player, self.end);
         player.viewport().set_rehearsal(Some(rehearsal));
         Ok(())
+    }
+
+    /// The simulated time from when the goal was set to the end of this turn, if there is any.
+    pub fn time_used(&self) -> Option<String> {
+        (self.end.time > self.opened).then(|| units::short_duration(self.end.time.0 - self.opened.0))
+    }
+
+    /// What a command costs, and what the moves so far have cost. Empty if they take no time.
+    pub fn clock(&self) -> String {
+        let Some(cost) = (self.turn.0 > 0).then(|| units::short_duration(self.turn.0)) else { return String::new() };
+        let limit = self.deadline.map(|deadline| units::short_duration(deadline.0 - self.opened.0));
+        match (self.time_used(), limit) {
+            (Some(used), Some(limit)) => format!("Each action takes {cost}. Used: {used} of {limit}."),
+            (Some(used), None) => format!("Each action takes {cost}. Used: {used}."),
+            (None, Some(limit)) => format!("Each action takes {cost}. You have {limit}."),
+            (None, None) => format!("Each action takes {cost}."),
+        }
     }
 
     /// A turn stops at the deadline, so that a move made in time is judged in time.
@@ -115,12 +138,14 @@ impl Script<'_> {
         let step = &self.act.steps[index];
         taken.attempt = step.goal.as_ref().map(|goal| Attempt {
             settings: self.scene_settings(index),
-            start: self.bar(Some(index), taken)[0],
+            start: if goal.board.is_some() { taken.stop } else { self.bar(Some(index), taken)[0] },
             opened: taken.stop.time,
             end: taken.stop,
             deadline: goal.within.map(|within| taken.stop.time + within),
             selection: step.select.clone(),
+            board: goal.board.clone().map(BoardState::new),
             is_solved: false,
+            moves: Vec::new(),
             turn: goal.turn(),
         });
     }
@@ -131,10 +156,18 @@ impl Script<'_> {
         player.set_subject(self.subject(Some(index)));
         let rehearsal = attempt.rehearsal(self, player, taken.stop);
         player.viewport().set_rehearsal(Some(rehearsal));
-        for written in goal.moves().filter(|made| !matches!(made, Move::Set(name, _) if self.own.get(name).is_some())) {
+        let own = self.own_solution(index);
+        if let Some(own) = own
+            && let Err(error) = self.restore_solution(index, own, attempt, player).await
+        {
+            taken.refused.get_or_insert(error);
+        }
+        let is_overridden = |made: &Move<'_>| matches!(made, Move::Set(name, _) if self.own.get(name).is_some());
+        for written in goal.moves().filter(|made| own.is_none() && !is_overridden(made)) {
             let turn = self.resolve(Some(index), player, written).await;
-            if let Err(error) = turn.and_then(|(turn, _)| attempt.make(self, player, &turn)) {
-                taken.refused.get_or_insert(error);
+            match turn.and_then(|(turn, made)| attempt.make(self, player, &turn).map(|()| made)) {
+                Ok(made) => attempt.moves.push(made),
+                Err(error) => _ = taken.refused.get_or_insert(error),
             }
             player.pause();
             player.runs.go_in_slices(attempt.end, None).await;
@@ -145,13 +178,17 @@ impl Script<'_> {
 
     /// What the step's own picture offers on a laptop. Moves are looked up there, so they work on any screen.
     pub async fn offers(&self, index: Option<usize>, player: &Player) -> Vec<Offered> {
-        offered::offered(&self.as_written(index, player).await.picture(FORMATS[0].size).unwrap_or_default())
+        let mut copy = self.as_written(index, player).await;
+        let mut offers = offered::offered(&copy.picture(FORMATS[0].size).unwrap_or_default());
+        offers.extend(self.slider_offers(index, copy));
+        offers
     }
 
     /// A copy of a player that draws the step's own picture.
     pub async fn as_written(&self, index: Option<usize>, player: &Player) -> Player {
         let mut copy = player.copy_in_view(self.view(index).unwrap_or(player.view()));
-        copy.set_subject(Subject { selection: player.subject().selection.clone(), ..self.subject(index) });
+        let Subject { selection, board, .. } = player.subject().clone();
+        copy.set_subject(Subject { selection, board, ..self.subject(index) });
         copy.picture_at(copy.runs.position()).await;
         pause().await;
         copy
@@ -163,16 +200,12 @@ impl Script<'_> {
         index: Option<usize>,
         player: &Player,
         written: Move<'_>,
-    ) -> Result<(Turn, String), InputError> {
+    ) -> Result<(Turn, MadeMove), InputError> {
+        let named = |turn: Turn| (turn.clone(), MadeMove::of(self, index, player, &turn));
         Ok(match written {
-            Move::Wait => (Turn::Wait, "Wait".to_owned()),
-            Move::Type(line) => (Turn::Type(line.to_owned()), "Run the command".to_owned()),
-            Move::Set(name, value) => {
-                let control = self.lesson.control(name);
-                let choice = control.and_then(|control| control.choices.iter().find(|choice| choice.value == value));
-                let (label, chosen) = (control.map_or(name, |it| &it.label), choice.map_or(value, |it| it.label()));
-                (Turn::Act(Action::Set(name.to_owned(), value.to_owned())), format!("{label}: {chosen}"))
-            }
+            Move::Wait => named(Turn::Wait),
+            Move::Type(line) => named(Turn::Type(line.to_owned())),
+            Move::Set(name, value) => named(Turn::Act(Action::Set(name.to_owned(), value.to_owned()))),
             Move::Press(name) => {
                 let offers = self.offers(index, player).await;
                 let offer = offered::find_move(&offers, name).ok_or_else(|| {
@@ -182,7 +215,7 @@ impl Script<'_> {
                     )
                     .hint(offered::hint(&offers, name))
                 })?;
-                (Turn::Act(offer.action.clone()), offer.label.clone())
+                (Turn::Act(offer.action.clone()), MadeMove::pressed(offer, &offers, player.subject()))
             }
         })
     }

@@ -11,6 +11,8 @@ use crate::player::Player;
 
 /// Other moves fill the row up to this many, so that it does not give the solution away.
 const ROW: usize = 4;
+/// Two full rows. Only beyond these does a new move take the place of one that is no longer possible.
+const PLACES_MAX: usize = 2 * ROW;
 
 /// The buttons in a goal's card.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -28,13 +30,15 @@ pub struct GoalButton {
     pub label: String,
     /// Such as "Consumer A"; empty if the label says enough.
     pub target: String,
+    /// A move that is not possible now keeps its place.
+    pub is_possible: bool,
 }
 
 impl GoalButtons {
     /// Offers the moves that can be made now.
     pub(super) async fn update(&mut self, stage: &Stage, player: &Player) {
         let Some(goal) = stage.written_goal() else { return };
-        if presses(&goal.solution).next().is_none() {
+        if goal.board.is_some() || presses(&goal.solution).next().is_none() {
             return;
         }
         let script = stage.script();
@@ -48,22 +52,35 @@ impl GoalButtons {
         // The time bar moves the playhead.
         let find = |name| find_move(&offers, name).filter(|offer| !matches!(offer.action, Action::Seek(..)));
         let needed: Vec<&Offered> = presses(&goal.solution).filter_map(find).collect();
-        let before = std::mem::take(&mut self.row);
-        let staying = before.iter().filter_map(|button| find_move(&offers, &button.id));
-        let tempting: Vec<&Offered> =
-            staying.chain(goal.mistakes.iter().flat_map(|it| presses(&it.moves)).filter_map(find)).collect();
+        let tempting: Vec<&Offered> = goal.mistakes.iter().flat_map(|it| presses(&it.moves)).filter_map(find).collect();
         self.is_essential |= needed.iter().any(|offer| is_command(offer) && !has_button(&phone, &offer.action));
         let chosen = choose(&offers, &needed, &tempting);
-        self.row = chosen.into_iter().map(|offer| button(offer, &offers, copy.subject())).collect();
-        self.keep_places(&before);
+        let is_needed = |offer: &Offered| needed.iter().any(|it| it.action == offer.action);
+        let new = self.renew(&offers, chosen);
+        let needed_count = self.row.len() + new.iter().filter(|offer| is_needed(offer)).count();
+        let mut spare = needed_count.next_multiple_of(ROW).clamp(ROW, PLACES_MAX).saturating_sub(needed_count);
+        for offer in new {
+            if is_needed(offer) || spare > 0 {
+                spare -= usize::from(!is_needed(offer));
+                self.add(button(offer, &offers, copy.subject()));
+            }
+        }
     }
 
-    /// A button that stays must not move away from under the thumb.
-    fn keep_places(&mut self, before: &[GoalButton]) {
-        for (place, earlier) in before.iter().enumerate().take(self.row.len()) {
-            if let Some(found) = self.row.iter().position(|button| button.id == earlier.id) {
-                self.row.swap(place, found);
-            }
+    /// Marks the buttons that can be pressed now, and returns the chosen moves that have none.
+    fn renew<'a>(&mut self, offers: &[Offered], mut chosen: Vec<&'a Offered>) -> Vec<&'a Offered> {
+        for button in &mut self.row {
+            let offer = find_move(offers, &button.id);
+            button.is_possible = offer.is_some();
+            chosen.retain(|other| offer.is_none_or(|offer| offer.action != other.action));
+        }
+        chosen
+    }
+
+    fn add(&mut self, button: GoalButton) {
+        match self.row.iter().position(|old| !old.is_possible).filter(|_| self.row.len() >= PLACES_MAX) {
+            Some(place) => self.row[place] = button,
+            None => self.row.push(button),
         }
     }
 }
@@ -102,7 +119,7 @@ fn choose<'a>(offers: &'a [Offered], needed: &[&'a Offered], tempting: &[&'a Off
     places.map(|place| &offers[place]).collect()
 }
 
-fn button(offer: &Offered, offers: &[Offered], subject: &Subject) -> GoalButton {
+pub(super) fn button(offer: &Offered, offers: &[Offered], subject: &Subject) -> GoalButton {
     let has_rival = offers.iter().any(|other| other.label == offer.label && other.action != offer.action);
     // A button may say "Send fare: shop" where the menu only says "Send".
     let titled = offers.iter().filter(|other| other.action == offer.action).filter_map(|it| it.label.split_once(": "));
@@ -116,5 +133,5 @@ fn button(offer: &Offered, offers: &[Offered], subject: &Subject) -> GoalButton 
         (None, Some((kind, name))) if has_rival || kind == "broker" => (&*offer.label, format!("{kind} {name}")),
         (None, _) => (&*offer.label, String::new()),
     };
-    GoalButton { id: offer.id.to_string(), label: label.to_owned(), target }
+    GoalButton { id: offer.id.to_string(), label: label.to_owned(), target, is_possible: true }
 }

@@ -4,20 +4,31 @@ use std::collections::BTreeMap;
 
 use course::condition::EVENTS_SEEN_MAX;
 use course::{Condition, Goal, GoalCheck};
+use serde::{Deserialize, Serialize};
 
+use crate::annotations::GoalLine;
 use crate::lesson::binding::{Bindings, Prose};
+use crate::lesson::board;
 use crate::lesson::script::Taken;
 use crate::lesson::stage::{Observed, Stage};
 use crate::player::Player;
 
 /// One line of a checklist.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CheckResult {
     /// The requirement, in plain text.
     pub text: String,
     /// What the run has. It may be empty.
     pub found: String,
     pub is_met: bool,
+}
+
+impl CheckResult {
+    /// Says that the requirement is not met, and what the run has.
+    pub(super) fn shortfall(&self) -> String {
+        let found = if self.found.is_empty() { String::new() } else { format!(" ({})", self.found) };
+        format!("Still to do: {}{found}", self.text)
+    }
 }
 
 pub(super) struct Judgment {
@@ -27,6 +38,19 @@ pub(super) struct Judgment {
     /// The reply to the first mistake that the run shows.
     pub reply: Option<Prose>,
     pub is_late: bool,
+}
+
+impl Judgment {
+    pub fn line(&self) -> GoalLine {
+        match self.checks.iter().find(|check| !check.is_met) {
+            _ if self.unmet.is_empty() => GoalLine::Met,
+            Some(check) => {
+                let brief = CheckResult { found: String::new(), ..check.clone() };
+                GoalLine::Unmet(vec![check.shortfall(), brief.shortfall()])
+            }
+            None => GoalLine::Unmet(Vec::new()),
+        }
+    }
 }
 
 pub(super) async fn judge(stage: &Stage, goal: &Goal, player: &Player) -> Judgment {
@@ -47,9 +71,27 @@ pub(super) async fn judge(stage: &Stage, goal: &Goal, player: &Player) -> Judgme
     if deadline.is_some_and(|deadline| player.now() > deadline) {
         unmet.push("its time is up".to_owned());
     }
-    let reply = observed.sources(&stage.settings).reply(goal).filter(|_| !unmet.is_empty());
+    let is_unchecked = board::is_unchecked(player);
+    unmet.extend(is_unchecked.then(|| "the move \"check\" is missing".to_owned()));
+    let reply = observed.sources(&stage.settings).reply(goal).filter(|_| !unmet.is_empty() && !is_unchecked);
     let is_late = !unmet.is_empty() && deadline.is_some_and(|deadline| player.now() >= deadline);
     Judgment { unmet, checks, reply, is_late }
+}
+
+/// Whether the run meets the step's goal; `None` if the step has none.
+pub(in crate::lesson) async fn is_met(stage: &Stage, player: &Player) -> Option<bool> {
+    Some(judge(stage, stage.written_goal()?, player).await.unmet.is_empty())
+}
+
+/// The reply to a move for which the lesson has none: what it has fixed or broken, and what is missing.
+pub(super) fn general_reply(before: &[CheckResult], after: &[CheckResult]) -> Option<String> {
+    let missing = after.iter().find(|check| !check.is_met)?.shortfall();
+    let changed = |is_met| before.iter().zip(after).find(|(old, new)| old.is_met != is_met && new.is_met == is_met);
+    Some(match (changed(false), changed(true)) {
+        (Some((_, broken)), _) => format!("A check that passed now fails. {}.", broken.shortfall()),
+        (None, Some(_)) => format!("One more check passes. {missing}."),
+        (None, None) => format!("{missing}."),
+    })
 }
 
 /// The run after a check's commands and its wait; `None` if it has neither.

@@ -1,6 +1,6 @@
 //! Tries a goal as a learner would: by waiting, by its solution, and by its mistakes.
 
-use course::{Goal, Move};
+use course::{Goal, Move, Settings, Slider};
 use engine::{Duration, InputError};
 use picture::{Action, ControlKind, Picture};
 use slices::at_once;
@@ -8,9 +8,11 @@ use slices::at_once;
 use super::Turn;
 use super::judging::judge;
 use crate::lesson::binding::Bindings;
+use crate::lesson::board;
 use crate::lesson::formats::{FORMATS, PHONE_WITH_LONG_TEXT};
 use crate::lesson::runner::LessonRunner;
-use crate::offered::{offered, switch_for};
+use crate::lesson::script::new_player;
+use crate::offered::{find_move, offered, switch_for};
 use crate::player::Player;
 
 /// Waits that outlast the default session, transaction, delivery, poll and metadata timeouts.
@@ -29,8 +31,12 @@ fn flaw(field: &str, message: String, hint: &str) -> InputError {
 /// What is wrong with a goal that has just been set. The paths are relative to its step.
 pub(in crate::lesson) fn prove_goal(runner: &LessonRunner, player: &Player, look: Look<'_>) -> Vec<InputError> {
     let (Some(goal), Some(open)) = (runner.stage.written_goal(), &runner.goal) else { return Vec::new() };
+    if let Some(flaw) = board::flaw(player) {
+        return vec![flaw];
+    }
     let unbound = |name| flaw("goal", format!("The binding \"{{{name}}}\" has no value when the goal is set."), "");
     let mut flaws: Vec<InputError> = open.unbound.iter().map(unbound).collect();
+    flaws.extend(goal.slider.iter().find_map(|slider| refused_stop(runner, slider, player)));
     flaws.extend(wait_out(runner.clone(), goal, &mut player.clone()));
     match after_moves(runner, &goal.solution, player, look) {
         Ok((runner, player)) if runner.has_open_goal() => {
@@ -56,6 +62,21 @@ pub(in crate::lesson) fn prove_goal(runner: &LessonRunner, player: &Player, look
         }
     }
     flaws
+}
+
+/// An error for the first stop of a slider that cannot be tried. No stop is simulated for this.
+fn refused_stop(runner: &LessonRunner, slider: &Slider, player: &Player) -> Option<InputError> {
+    let (stage, field) = (&runner.stage, "goal.slider.stops");
+    let Some(setting) = &slider.setting else {
+        let offers = at_once(stage.script().offers(stage.place.step, player));
+        let missing = slider.moves().find(|written| find_move(&offers, written).is_none())?;
+        let message = format!("The picture cannot make the move \"{missing}\".");
+        return Some(flaw(field, message, "Correct the stop or the move. A throttle is a whole number of MB/s."));
+    };
+    slider.stops.iter().find_map(|stop| {
+        let settings = stage.settings.switched(&Settings::default(), stage.scenario(), setting, &stop.value);
+        settings.and_then(|it| new_player(stage.scenario(), &it, &[])).err().map(|error| error.at(field))
+    })
 }
 
 /// An error if the goal is met without a move.
@@ -87,7 +108,7 @@ fn wait_out(mut runner: LessonRunner, goal: &Goal, player: &mut Player) -> Optio
     None
 }
 
-fn play_out(runner: &mut LessonRunner, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
+pub(super) fn play_out(runner: &mut LessonRunner, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
     runner.take_turn(player, turn)?;
     player.pause();
     runner.stage.taken.attempt.iter().for_each(|attempt| player.runs.go(attempt.end));
@@ -108,7 +129,9 @@ fn after_moves(
             return Err(flaw("", format!("The goal is met before the move \"{written}\"."), "Remove that move."));
         }
         let (turn, _) = at_once(runner.stage.script().resolve(runner.stage.place.step, &player, Move::read(written)))?;
-        for format in FORMATS.into_iter().chain([PHONE_WITH_LONG_TEXT]) {
+        let is_stop =
+            runner.stage.script().slider(runner.stage.place.step).is_some_and(|it| it.stop_of(written).is_some());
+        for format in FORMATS.into_iter().chain([PHONE_WITH_LONG_TEXT]).filter(|_| !is_stop) {
             let picture = player.picture(format.size).unwrap_or_default();
             let may_page = format == PHONE_WITH_LONG_TEXT;
             if !(has_control(&runner, &picture, &turn)
@@ -146,7 +169,8 @@ fn has_control(runner: &LessonRunner, picture: &Picture, turn: &Turn) -> bool {
             Some(ControlKind::Stepper { .. } | ControlKind::Libraries { .. }) => true,
             Some(_) => name.starts_with("client"),
             None => {
-                let mut in_card = runner.goal.iter().flat_map(|goal| &goal.page.settings);
+                let mut in_card =
+                    runner.goal.iter().flat_map(|goal| goal.page.settings.iter().chain(&goal.page.hidden_settings));
                 in_card.any(|control| {
                     let has_value = control.choices.iter().any(|choice| choice.value == *value);
                     control.setting == *name && (control.choices.is_empty() || has_value)

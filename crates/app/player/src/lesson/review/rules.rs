@@ -1,10 +1,13 @@
 //! The rules of the shipped course. A teacher's own lesson need not follow them.
 
 use course::{Goal, Lesson, Question, Step};
+use picture::Picture;
 use views::View;
 
 use crate::lesson::page::Page;
 use crate::lesson::runner::LessonRunner;
+use crate::offered::switch_for;
+use crate::player::Player;
 
 const STEPS_MAX: usize = 8;
 /// The first goal is one of this many steps.
@@ -83,6 +86,21 @@ pub(super) fn page_flaws(runner: &LessonRunner, page: &Page, has_played: bool) -
     }
     if page.configs.len() < runner.stage.listed_configs().len() {
         flaws.push(format!("of its configs, only {:?} have a value", page.configs));
+    }
+    flaws
+}
+
+/// Each setting has one control: in the goal's card, in the settings panel or in the picture.
+pub(super) fn repeated_controls(runner: &LessonRunner, player: &Player, picture: &Picture) -> Vec<String> {
+    let in_card = runner.goal.iter().flat_map(|goal| &goal.page().settings);
+    let beside: Vec<_> = in_card.chain(runner.panel_controls(player)).collect();
+    let mut flaws = Vec::new();
+    for (place, control) in beside.iter().enumerate() {
+        let is_drawn = switch_for(picture, &control.setting).is_some();
+        let has_twin = beside[..place].iter().any(|it| it.setting == control.setting || it.label == control.label);
+        if has_twin || (is_drawn && runner.is_in_card(&control.setting)) {
+            flaws.push(format!("the setting \"{}\" has more than one control", control.label));
+        }
     }
     flaws
 }

@@ -1,0 +1,60 @@
+//! Makes a picture's outcome line say how the run stands against a goal.
+
+use std::rc::Rc;
+
+use picture::{Align, Face, Picture, Shape, Text, Tone, font};
+
+const OUTCOME: &str = "outcome";
+/// Between the line and whatever is to its right.
+const GAP: f32 = 10.0;
+
+/// The judgment of the run on screen.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum GoalLine {
+    Met,
+    /// With the wordings of the first unmet check, longest first.
+    Unmet(Vec<String>),
+}
+
+impl GoalLine {
+    /// The view's own headline stays, after the judgment or below it. The facts do not change.
+    pub(super) fn apply(&self, picture: &mut Picture) {
+        let Some(place) = picture.items.iter().position(|item| item.id == OUTCOME) else { return };
+        let mut line = picture::Item::clone(&picture.items[place]);
+        let is_red = line.tone_as(OUTCOME) == Some(Tone::Bad);
+        let mut texts = line
+            .parts
+            .iter_mut()
+            .filter_map(|part| if let Shape::Text(text) = &mut part.shape { Some(text) } else { None });
+        let (Some(headline), detail) = (texts.next(), texts.next()) else { return };
+        if headline.align != Align::Start || detail.as_ref().is_some_and(|detail| detail.at.y <= headline.at.y) {
+            return;
+        }
+        let own = headline.content();
+        // Harm stays in the first line.
+        if let (GoalLine::Unmet(wordings), Some(detail), false) = (self, detail, is_red) {
+            let wordings = [&wordings[..], &["The goal is not met yet".to_owned()]].concat();
+            let below = [format!("{own}. {}", detail.content()), format!("{own}.")];
+            if !(reword(headline, &wordings, Face::Bold, picture) && reword(detail, &below, Face::Sans, picture)) {
+                return;
+            }
+        } else {
+            let judgment = if *self == GoalLine::Met { "Solved" } else { "Not solved" };
+            reword(headline, &[format!("{judgment}: {own}")], Face::Bold, picture);
+        }
+        picture.items[place] = Rc::new(line);
+    }
+}
+
+/// Gives a text the first wording that fits. Returns false, and leaves the text, if none does.
+fn reword(text: &mut Text, wordings: &[String], face: Face, picture: &Picture) -> bool {
+    let (at, size) = (text.at, text.spans[0].size);
+    let items = picture.items.iter().filter(|item| item.id != OUTCOME).map(|item| item.bounds());
+    let others = items.chain(picture.controls.iter().map(|control| control.area));
+    let beside = others.filter(|area| area.x > at.x && area.y < at.y + size * 0.6 && area.bottom() > at.y - size);
+    let room = beside.fold(picture.size.width, |right, area| right.min(area.x)) - GAP - at.x;
+    let Some(words) = wordings.iter().find(|words| font::width(words, size, face) <= room) else { return false };
+    text.spans.truncate(1);
+    text.spans[0].content = words.replace(char::is_control, " ");
+    true
+}

@@ -1,0 +1,196 @@
+//! A move that was made toward a goal, and the words for it.
+
+use course::Move;
+use moves::variation;
+use picture::Action;
+use serde::{Deserialize, Serialize};
+use views::Subject;
+
+use super::attempt::Turn;
+use super::buttons::button;
+use crate::lesson::formats::FORMATS;
+use crate::lesson::script::Script;
+use crate::offered::{Offered, offered};
+use crate::player::Player;
+
+/// The past tense and the participle of the verbs that take their target as an object.
+const VERBS: [(&str, &str, &str); 13] = [
+    ("kill", "killed", "killed"),
+    ("stop", "stopped", "stopped"),
+    ("start", "started", "started"),
+    ("isolate", "isolated", "isolated"),
+    ("reconnect", "reconnected", "reconnected"),
+    ("crash", "crashed", "crashed"),
+    ("restart", "restarted", "restarted"),
+    ("freeze", "froze", "frozen"),
+    ("unfreeze", "resumed", "resumed"),
+    ("close", "closed", "closed"),
+    ("leave", "shut down", "shut down"),
+    ("slow-down", "slowed down", "slowed down"),
+    ("rewind", "rewound", "rewound"),
+];
+/// Moves that a sentence or a label names.
+const NAMED_MAX: usize = 2;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum MoveKind {
+    Setting,
+    Command,
+    /// A command from outside the picture. Its text is not kept, because it may contain a secret.
+    Typed,
+    /// Waiting, skipping ahead or moving the playhead.
+    Time,
+    /// It changes the picture and not the run, as selecting an item does.
+    Choice,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MadeMove {
+    pub kind: MoveKind,
+    /// As in a solution. A command line is only `$`.
+    pub written: String,
+    /// Such as "Crash A".
+    pub label: String,
+    /// What follows "You", such as "crashed A".
+    deed: String,
+    /// Such as "A is crashed".
+    state: String,
+}
+
+impl MadeMove {
+    /// Names a turn that is about to be made.
+    pub fn of(script: &Script<'_>, index: Option<usize>, player: &Player, turn: &Turn) -> MadeMove {
+        let action = match turn {
+            Turn::Wait => return MadeMove::quoted(MoveKind::Time, "wait", "Wait"),
+            Turn::Type(_) => return MadeMove::typed(),
+            Turn::Act(Action::Set(name, value)) => return MadeMove::setting(script, index, name, value),
+            Turn::Act(action) => action,
+        };
+        let mut offers = offered(&player.sketch(player.runs.position(), FORMATS[0].size));
+        if offers.iter().all(|offer| offer.action != *action) {
+            // The card's moves are not all in the picture on screen.
+            offers = slices::at_once(script.offers(index, player));
+        }
+        match (offers.iter().rfind(|offer| offer.action == *action), kind_of(action)) {
+            (Some(offer), _) => MadeMove::pressed(offer, &offers, player.subject()),
+            (None, MoveKind::Command) => MadeMove::typed(),
+            (None, MoveKind::Time) => MadeMove::quoted(MoveKind::Time, "wait", "Wait"),
+            (None, kind) => MadeMove::quoted(kind, "", "Select"),
+        }
+    }
+
+    pub fn typed() -> MadeMove {
+        MadeMove {
+            deed: "ran your own command".to_owned(),
+            state: "the lesson's command applies".to_owned(),
+            ..MadeMove::quoted(MoveKind::Typed, "$", "Command")
+        }
+    }
+
+    pub fn pressed(offer: &Offered, offers: &[Offered], subject: &Subject) -> MadeMove {
+        // A button and a menu entry may have different ids for one move.
+        let offer = offers.iter().rfind(|other| other.action == offer.action).unwrap_or(offer);
+        let button = button(offer, offers, subject);
+        let label = format!("{} {}", button.label, button.target);
+        let quoted = MadeMove::quoted(kind_of(&offer.action), &button.id, label.trim_end());
+        let object = offer.id.target.as_deref().and_then(|target| target.split_once(':')).map(|target| match target {
+            ("consumer" | "producer", name) => subject.label(name).to_owned(),
+            (kind, name) => format!("{kind} {name}"),
+        });
+        match VERBS.iter().find(|(verb, ..)| *verb == offer.id.verb).zip(object) {
+            Some(((_, past, participle), object)) => {
+                MadeMove { deed: format!("{past} {object}"), state: format!("{object} is {participle}"), ..quoted }
+            }
+            None => quoted,
+        }
+    }
+
+    fn setting(script: &Script<'_>, index: Option<usize>, name: &str, value: &str) -> MadeMove {
+        let kind = if name == views::QUERY { MoveKind::Choice } else { MoveKind::Setting };
+        let written = format!("{name}={value}");
+        let slider = script.slider(index).filter(|slider| slider.controls(name));
+        let stop = slider.and_then(|it| Some((it.label(), it.stops[it.index_of(value)?].label.as_str())));
+        let choice = script.lesson.control(name).map(|control| {
+            let choice = control.choices.iter().find(|choice| choice.value == value);
+            (control.label.as_str(), choice.map_or(value, |choice| choice.label()))
+        });
+        let Some((label, chosen)) = stop.or(choice) else {
+            return MadeMove::quoted(kind, &written, &variation::title(name, value));
+        };
+        let (deed, state) = (format!("set “{label}” to {chosen}"), format!("“{label}” is {chosen}"));
+        MadeMove { kind, written, label: format!("{label}: {chosen}"), deed, state }
+    }
+
+    fn quoted(kind: MoveKind, written: &str, label: &str) -> MadeMove {
+        let (deed, state) = (format!("chose “{label}”"), format!("“{label}” applies"));
+        MadeMove { kind, written: written.to_owned(), label: label.to_owned(), deed, state }
+    }
+
+    /// The setting that it changes, and the value.
+    pub fn switch(&self) -> Option<(&str, &str)> {
+        match Move::read(&self.written) {
+            Move::Set(name, value) if self.kind == MoveKind::Setting => Some((name, value)),
+            _ => None,
+        }
+    }
+
+    pub fn changes_run(&self) -> bool {
+        !matches!(self.kind, MoveKind::Time | MoveKind::Choice)
+    }
+
+    /// Whether both are the same move, apart from the number that a setting gets.
+    pub fn is_like(&self, other: &MadeMove) -> bool {
+        let is_number = |value: &str| value.parse::<u64>().is_ok();
+        let numbers = self.switch().zip(other.switch()).filter(|(one, two)| is_number(one.1) && is_number(two.1));
+        self.written == other.written || numbers.is_some_and(|(one, two)| one.0 == two.0)
+    }
+}
+
+fn kind_of(action: &Action) -> MoveKind {
+    match action {
+        Action::Run(_) | Action::Insert(_) => MoveKind::Command,
+        Action::Skip(_) | Action::Seek(..) => MoveKind::Time,
+        Action::Set(name, _) if name != views::QUERY => MoveKind::Setting,
+        _ => MoveKind::Choice,
+    }
+}
+
+/// The moves without the settings that a later move has set again.
+pub fn in_force(moves: &[MadeMove]) -> Vec<&MadeMove> {
+    let name = |place: usize| moves[place].switch().map(|(name, _)| name);
+    let stays = |place: &usize| name(*place).is_none() || (place + 1..moves.len()).all(|it| name(it) != name(*place));
+    (0..moves.len()).filter(stays).map(|place| &moves[place]).collect()
+}
+
+/// The last moves in a few words, such as "Send × 3, Kill broker 1".
+pub fn summary(moves: &[&MadeMove]) -> String {
+    let counted = |same: &[&MadeMove]| match same.len() {
+        1 => same[0].label.clone(),
+        count => format!("{} × {count}", same[0].label),
+    };
+    let labels: Vec<String> = moves.chunk_by(|one, next| one.label == next.label).map(counted).collect();
+    let skipped = labels.len().saturating_sub(NAMED_MAX);
+    format!("{}{}", if skipped > 0 { "… " } else { "" }, labels[skipped..].join(", "))
+}
+
+/// Says how the lesson's moves differ from the learner's. `lead` begins the sentence about the lesson's.
+pub fn difference(own: &[MadeMove], written: &[MadeMove], lead: &str) -> String {
+    let only = |moves: &[MadeMove], others: &[MadeMove], words: fn(&MadeMove) -> &String| {
+        let (others, mut found) = (in_force(others), Vec::new());
+        for made in in_force(moves).into_iter().filter(|made| made.changes_run()) {
+            let is_shared = made.kind != MoveKind::Typed && others.iter().any(|it| it.written == made.written);
+            if !is_shared && !found.contains(&words(made)) {
+                found.push(words(made));
+            }
+        }
+        (!found.is_empty()).then(|| units::list_at_most(found, NAMED_MAX))
+    };
+    match (only(own, written, |made| &made.deed), only(written, own, |made| &made.state)) {
+        (Some(deeds), Some(states)) => format!("You {deeds}. {lead}, {states} instead."),
+        (Some(deeds), None) => format!("You also {deeds}. {lead}, that is left out."),
+        (None, Some(states)) => format!("You needed fewer moves. {lead}, {states} as well."),
+        (None, None) => {
+            format!("Your moves differed in order or number. {lead}, they are: {}.", summary(&in_force(written)))
+        }
+    }
+}

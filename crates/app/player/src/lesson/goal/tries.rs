@@ -1,0 +1,83 @@
+//! What the learner has tried on a goal, and what came of it.
+
+use picture::{Action, BoardMove};
+use serde::{Deserialize, Serialize};
+
+use super::attempt::{Attempt, Turn};
+use super::judging::{CheckResult, Judgment};
+use super::made::{MoveKind, in_force, summary};
+
+/// Older tries are forgotten.
+const TRIES_MAX: usize = 40;
+
+/// One row of "Your tries".
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Try {
+    /// The moves since the goal was set, as in a solution. A setting has only its latest value.
+    pub moves: Vec<String>,
+    /// The last of them in words.
+    pub label: String,
+    /// The simulated time that they took. Empty if they took none.
+    pub cost: String,
+    pub result: String,
+    pub checks: Vec<CheckResult>,
+    pub is_met: bool,
+    /// False while it plays.
+    pub is_judged: bool,
+}
+
+/// The tries on one goal, oldest first.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Tries {
+    /// The id of the goal's step.
+    step: String,
+    pub all: Vec<Try>,
+}
+
+impl Tries {
+    /// Keeps the finished tries if they are of this step.
+    pub fn enter(&mut self, step: &str) {
+        let is_same = self.step == step;
+        self.all.retain(|tried| is_same && tried.is_judged);
+        step.clone_into(&mut self.step);
+    }
+
+    /// Notes the attempt after a turn. A command extends the last try, and any other move begins a new one.
+    pub fn begin(&mut self, attempt: &Attempt, turn: &Turn) {
+        if matches!(turn, Turn::Act(Action::Board(made)) if *made != BoardMove::Check) {
+            return;
+        }
+        let made = in_force(&attempt.moves);
+        let Some(last) = made.last() else { return };
+        let moves: Vec<String> = made.iter().map(|made| made.written.clone()).collect();
+        let extends = matches!(last.kind, MoveKind::Command | MoveKind::Time);
+        self.all.pop_if(|tried| !tried.is_judged || (extends && tried.moves == moves[..moves.len() - 1]));
+        self.all.retain(|tried| tried.moves != moves || last.kind == MoveKind::Typed);
+        if self.all.len() >= TRIES_MAX {
+            self.all.remove(0);
+        }
+        let placed: Vec<_> = made.iter().copied().filter(|made| views::Press::PLACE.begins(&made.written)).collect();
+        let label = match last.kind {
+            _ if !placed.is_empty() => summary(&placed),
+            MoveKind::Choice => last.label.clone(),
+            _ => summary(&made),
+        };
+        self.all.push(Try { moves, label, cost: attempt.time_used().unwrap_or_default(), ..Try::default() });
+    }
+
+    /// Gives the attempt's try its result. Dragging a command changes that without a new move.
+    pub(super) fn judge(&mut self, attempt: Option<&Attempt>, judgment: &Judgment) {
+        let made = attempt.map(|attempt| in_force(&attempt.moves)).unwrap_or_default();
+        let is_current = |tried: &&mut Try| tried.moves.iter().eq(made.iter().map(|made| &made.written));
+        let Some(tried) = self.all.last_mut().filter(is_current) else { return };
+        (tried.is_judged, tried.is_met) = (true, judgment.unmet.is_empty());
+        tried.checks.clone_from(&judgment.checks);
+        tried.result = match judgment.checks.iter().find(|check| !check.is_met) {
+            _ if tried.is_met => "Solved".to_owned(),
+            Some(check) if check.found.contains(' ') => check.found.clone(),
+            Some(check) => check.shortfall(),
+            None if judgment.is_late => "Out of time".to_owned(),
+            None => "Not solved".to_owned(),
+        };
+    }
+}

@@ -1,0 +1,167 @@
+//! Goes on from the learner's solution if the later steps are true of it, and keeps it over a reload.
+
+use std::ops::Range;
+
+use audit::Harm;
+use course::{Settings, Step};
+use engine::InputError;
+
+use super::binding::shown_names;
+use super::goal::{GoalState, MadeMove, MoveKind, difference, in_force, is_met};
+use super::journal::{Journal, OwnSolution};
+use super::opening::Opening;
+use super::runner::LessonRunner;
+use crate::player::Player;
+
+/// What a step's text may presume without binding it.
+#[derive(PartialEq)]
+struct Gist {
+    outcome_color: Option<String>,
+    harms: Vec<Harm>,
+    /// How many of the things that the text points at are not drawn.
+    missing_names: usize,
+    has_refusal: bool,
+}
+
+impl Opening {
+    /// Continues with what [`LessonRunner::journal`] has returned. Set `saved` to the run of that moment too.
+    ///
+    /// # Errors
+    /// If the text is no journal.
+    pub fn resume(&mut self, journal: &str) -> Result<(), InputError> {
+        self.journal = course::read::json(journal).map_err(|refused| refused.input_error("link.invalid"))?;
+        self.is_solved = self.journal.is_solved;
+        Ok(())
+    }
+}
+
+impl LessonRunner {
+    /// The learner's solutions, moves and tries, as one line of JSON. It has no command lines.
+    pub fn journal(&self) -> String {
+        let attempt = self.stage.taken.attempt.as_ref();
+        let is_shown = self.goal.as_ref().is_some_and(|goal| goal.page().state == GoalState::Shown);
+        let journal = Journal {
+            moves: attempt.map(|attempt| attempt.moves.clone()).unwrap_or_default(),
+            is_solved: is_shown || attempt.is_some_and(|attempt| attempt.is_solved),
+            ..self.stage.opening.journal.clone()
+        };
+        serde_json::to_string(&journal).unwrap_or_default()
+    }
+
+    /// Whether the run on screen goes on from a solution of the learner.
+    pub fn is_on_own_run(&self) -> bool {
+        !self.stage.opening.journal.solutions.is_empty()
+    }
+
+    /// The run on screen, if the learner has met the goal with it.
+    pub(super) fn own_solution(&self, player: &Player) -> Option<OwnSolution> {
+        self.goal
+            .as_ref()
+            .filter(|goal| goal.page().state == GoalState::Met && !self.stage.detour.is_forked(player))?;
+        let mut run = player.timeline(0).clone();
+        self.stage.taken.stop.place(0, &mut run);
+        Some(OwnSolution {
+            step: self.step()?.id.clone(),
+            moves: self.stage.taken.attempt.as_ref()?.moves.clone(),
+            commands: run.commands().to_vec(),
+            end: run.moment(),
+            written_end: run.now(),
+        })
+    }
+
+    /// Replaces the written solution, which is on screen, with the learner's. Returns false if that is not possible.
+    pub(super) async fn adopt(&mut self, player: &mut Player, own: &OwnSolution, settings: &Settings) -> bool {
+        let own = OwnSolution { written_end: player.now(), ..own.clone() };
+        let is_same = *settings == self.stage.settings && own.commands == player.timeline(0).commands();
+        if is_same || !self.may_adopt(player, &own) {
+            return false;
+        }
+        let (mut runner, mut copy) = (self.clone(), player.clone());
+        runner.stage.opening.journal.solutions.push(own.clone());
+        let is_restored = runner.replay_to(&mut copy, self.stage.place, Settings::default()).await.is_ok();
+        if !is_restored || runner.stage.settings != *settings || !runner.mismatches(&copy).is_empty() {
+            return false;
+        }
+        let (mut written, mut written_copy) = (self.clone(), player.clone());
+        for index in self.dependent_steps() {
+            let gist = runner.try_step(&mut copy, index).await;
+            if gist.is_none() || gist != written.try_step(&mut written_copy, index).await {
+                return false;
+            }
+        }
+        self.stage.opening.journal.solutions.push(own);
+        self.replay_to(player, self.stage.place, Settings::default()).await.is_ok()
+    }
+
+    /// What can be decided without simulating.
+    fn may_adopt(&self, player: &Player, own: &OwnSolution) -> bool {
+        let (steps, written) = (&self.act().steps[self.dependent_steps()], self.written_moves());
+        let covers = |some: &[MadeMove], others: &[MadeMove]| {
+            let others = in_force(others);
+            in_force(some).iter().all(|made| !made.changes_run() || others.iter().any(|other| other.is_like(made)))
+        };
+        // Nothing checks the words of a teacher's text, or those about a move that the learner has not made.
+        let is_alike = !self.lesson().is_own && covers(&own.moves, written) && covers(written, &own.moves);
+        // A scenario's own commands keep their times while the steps move.
+        let has_script_ahead = self.scenario().script.iter().any(|it| it.at.0 > own.end.time.min(own.written_end).0);
+        // The terminal's files and output are no part of a run.
+        let uses_terminal = own.moves.iter().chain(written).any(|made| made.kind == MoveKind::Typed);
+        // A question and its answer are worded for the written moves.
+        let fits_questions = steps.iter().all(|step| step.ask.is_none()) || changes(&own.moves) == changes(written);
+        !steps.is_empty()
+            && fits_questions
+            && !uses_terminal
+            && player.sides() == 1
+            && self.stage.detour.kept == Settings::default()
+            && (own.end.time == own.written_end || !has_script_ahead)
+            && (is_alike || steps.iter().all(|step| !step.requires.is_empty()))
+    }
+
+    /// The later steps of the act that build on this one.
+    fn dependent_steps(&self) -> Range<usize> {
+        let first = self.stage.place.steps_taken();
+        let builds_on = |step: &&Step| step.action.as_ref().is_none_or(|action| action.settings.is_none());
+        first..first + self.act().steps[first..].iter().take_while(builds_on).count()
+    }
+
+    fn written_moves(&self) -> &[MadeMove] {
+        self.stage.taken.attempt.as_ref().map_or(&[], |attempt| &attempt.moves)
+    }
+
+    /// Takes the next step to its result. `None` if its text is false, or its goal is free or not met by its solution.
+    async fn try_step(&mut self, player: &mut Player, index: usize) -> Option<Gist> {
+        let next = self.stage.path().next().filter(|next| !self.stage.opening.lacks_part(*next))?;
+        self.take_step(player, index, self.goal.is_some()).await;
+        player.pause();
+        player.runs.go_in_slices(self.stage.taken.stop, None).await;
+        if self.is_done(player) == Some(false) || is_met(&self.stage, player).await == Some(true) {
+            return None;
+        }
+        if self.goal.is_some() {
+            self.replay_to(player, next, Settings::default()).await.ok()?;
+        }
+        if is_met(&self.stage, player).await == Some(false) || !self.mismatches(player).is_empty() {
+            return None;
+        }
+        let observed = self.stage.observe(player, self.stage.taken.stop).await;
+        let sources = observed.sources(&self.stage.settings);
+        let (picture, names) = (sources.picture?, shown_names(&self.text.bound.caption.text));
+        Some(Gist {
+            outcome_color: picture.facts.get("outcome.color").cloned(),
+            harms: Harm::ALL.into_iter().filter(|harm| sources.audit.count(*harm) > 0).collect(),
+            missing_names: names.iter().filter(|name| picture.tone_of(name).is_none()).count(),
+            has_refusal: self.stage.taken.refused.is_some() || self.stage.taken.console_error.is_some(),
+        })
+    }
+
+    /// How the written solution, which is on screen, differs from the learner's. A share link has no moves to name.
+    pub(super) fn name_difference(&self, own: &OwnSolution) -> Option<String> {
+        let lead = if self.dependent_steps().is_empty() { "In the lesson's solution" } else { "From here on" };
+        (!own.moves.is_empty()).then(|| difference(&own.moves, self.written_moves(), lead))
+    }
+}
+
+/// The moves that have changed the run, as they are written.
+fn changes(moves: &[MadeMove]) -> Vec<&str> {
+    in_force(moves).into_iter().filter(|made| made.changes_run()).map(|made| made.written.as_str()).collect()
+}

@@ -1,0 +1,207 @@
+//! The learner's run counts: later steps go on from it or name the difference, and the card keeps its tries.
+
+use std::rc::Rc;
+
+use course::OwnLesson;
+use engine::Time;
+use picture::{Action, Shape, check};
+use player::{FORMATS, GoalPage, GoalState, LessonRunner, Opening, Page, Player, offered};
+
+use crate::support::{LAPTOP, scenario};
+
+const FILE: &str = r#"
+title = "Two replicas"
+view = "replication"
+layers = []
+control = [
+  { setting = "producer.linger.ms", label = "Linger", choices = [5, 10, 20] },
+  { setting = "producer.acks", label = "acks", choices = ["0", "1", "all"] },
+]
+
+[scenario]
+cluster.brokers = 3
+topic = [{ name = "orders", assignment = [[1, 2]] }]
+producer = [{ name = "shop", workload = { topic = "orders", keys = ["a"], every = "4 s" } }]
+
+[[step]]
+heading = "A follower takes over"
+caption = "Broker {partition/orders-0/leader} leads."
+action = { run_to = "3 s", instant = true }
+
+[step.goal]
+task = "Make broker 2 the leader"
+check = [{ text = "Broker 2 leads", found = "broker {partition/orders-0/leader}", needs = { "partition/orders-0/leader" = "2" } }]
+solution = ["kill@broker:1"]
+play = "15 s"
+
+[[step]]
+caption = "It still leads."
+action = { run_to = "20 s" }
+requires = { "partition/orders-0/leader" = "2" }
+"#;
+
+struct Learner {
+    opening: Opening,
+    runner: LessonRunner,
+    player: Player,
+}
+
+impl Learner {
+    /// Opens a file under the rules of the shipped course.
+    fn new(text: &str) -> Learner {
+        let file = OwnLesson::read("mine", text.as_bytes()).expect("the file is valid");
+        let mut opening = Opening::of_own(&file, &|name| Ok(scenario(name))).expect("the lesson is valid");
+        Rc::make_mut(&mut opening.lesson).is_own = false;
+        let (runner, player) = LessonRunner::open(opening.clone()).expect("the lesson opens");
+        Learner { opening, runner, player }
+    }
+
+    fn rest(&mut self) -> Page {
+        self.runner.settle(&mut self.player);
+        while self.player.is_animating() {
+            self.player.tick(1_000_000);
+            self.runner.settle(&mut self.player);
+        }
+        self.runner.page(&self.player)
+    }
+
+    fn make(&mut self, written: &str) -> GoalPage {
+        let Learner { runner, player, .. } = self;
+        match written.split_once('=') {
+            Some((name, value)) => runner.perform(player, &Action::Set(name.into(), value.into())).expect(written),
+            None if written == "wait" => runner.toggle_play(player),
+            None => runner.press(player, written).expect(written),
+        }
+        self.rest().goal.expect("the step is a goal")
+    }
+
+    fn go_on(&mut self) -> Page {
+        self.runner.advance(&mut self.player);
+        self.rest()
+    }
+
+    fn reload(&mut self) -> Page {
+        let run = self.player.timeline(0);
+        let mut opening = Opening {
+            step: self.runner.step().map(|step| step.id.clone()),
+            settings: self.runner.settings().clone(),
+            saved: Some((run.commands().to_vec(), run.moment())),
+            ..self.opening.clone()
+        };
+        opening.resume(&self.runner.journal()).expect("the journal is valid");
+        (self.runner, self.player) = LessonRunner::open(opening).expect("the lesson opens");
+        self.rest()
+    }
+
+    fn headline(&mut self) -> String {
+        let picture = self.player.picture(LAPTOP).expect("the view draws");
+        let mut parts = picture.item("outcome").expect("it has an outcome line").parts.iter();
+        let words =
+            parts.find_map(|part| if let Shape::Text(text) = &part.shape { Some(text.content()) } else { None });
+        words.unwrap_or_default()
+    }
+}
+
+#[test]
+fn the_next_step_goes_on_from_another_solution_for_as_long_as_it_was_written_to_play() {
+    let mut learner = Learner::new(FILE);
+    for written in ["wait", "producer.linger.ms=20", "stop@broker:1"] {
+        learner.make(written);
+    }
+    let commands = learner.player.timeline(0).commands().to_vec();
+    let page = learner.go_on();
+    assert!(!page.has_undone && !page.has_diverged, "{page:?}");
+    assert_eq!(learner.runner.earlier_texts()[0].0, "A follower takes over");
+    assert_eq!(learner.reload(), page);
+    assert_eq!(
+        (learner.player.timeline(0).commands(), learner.player.now()),
+        (&commands[..], Time::from_millis(35_000))
+    );
+    assert_eq!(learner.runner.settings().get("producer.linger.ms").as_deref(), Some("20"));
+
+    learner.runner.back(&mut learner.player);
+    assert_eq!(learner.rest().goal.unwrap().state, GoalState::Met);
+    learner.runner.try_again(&mut learner.player);
+    assert!(!learner.runner.is_on_own_run() && learner.player.timeline(0).commands().is_empty());
+}
+
+#[test]
+fn the_difference_is_named_if_a_later_step_may_be_false() {
+    let unpinned = FILE.replace("requires =", "# ");
+    let pinned = FILE.replace("requires = {", "requires = { 'setting.producer.linger.ms' = '!20',");
+    for (text, moves, note) in [
+        (&unpinned, &["stop@broker:1"][..], Some("You stopped broker 1. From here on, broker 1 is killed instead.")),
+        (&unpinned, &["wait", "kill@broker:1"], None),
+        (
+            &pinned,
+            &["producer.linger.ms=20", "kill@broker:1"],
+            Some("You also set “Linger” to 20. From here on, that is left out."),
+        ),
+    ] {
+        let mut learner = Learner::new(text);
+        for written in moves {
+            learner.make(written);
+        }
+        assert_eq!(learner.go_on().difference.as_deref(), note);
+        assert_eq!(learner.runner.is_on_own_run(), note.is_none());
+    }
+}
+
+#[test]
+fn tries_and_a_solved_run_outlast_a_reload() {
+    let mut learner = Learner::new(FILE);
+    assert_eq!(learner.rest().goal.unwrap().clock, "Each action takes 15 s.");
+    learner.make("wait");
+    assert_eq!(learner.make("wait").clock, "Each action takes 15 s. Used: 30 s.");
+    learner.runner.try_again(&mut learner.player);
+    learner.make("producer.linger.ms=10");
+    learner.make("kill@broker:1");
+    let goal = learner.reload().goal.unwrap();
+    let rows: Vec<_> = goal.tries.iter().map(|it| (&*it.cost, &*it.result, it.moves.len())).collect();
+    assert_eq!((goal.state, rows), (GoalState::Met, vec![("30 s", "broker 1", 2), ("15 s", "Solved", 2)]));
+    assert!(learner.make("producer.linger.ms=20").tries[2].is_met, "a try after the goal is met is judged");
+    assert!(learner.opening.resume("{").is_err());
+}
+
+#[test]
+fn a_shown_solution_keeps_the_controls_and_is_not_the_learners_after_a_reload() {
+    let mut learner = Learner::new(FILE);
+    let open = learner.make("wait");
+    let shown = learner.go_on().goal.unwrap();
+    assert_eq!((shown.state, shown.settings, shown.tries), (GoalState::Shown, open.settings, open.tries));
+    assert_eq!(learner.reload().goal.unwrap().state, GoalState::Shown);
+}
+
+#[test]
+fn the_reply_and_the_headline_follow_the_unmet_check() {
+    let mut learner = Learner::new(FILE);
+    let goal = learner.make("wait");
+    assert_eq!(goal.general_reply.as_deref(), Some("Still to do: Broker 2 leads (broker 1)."));
+    assert_eq!(learner.headline(), "Still to do: Broker 2 leads (broker 1)");
+    for format in FORMATS {
+        assert_eq!(check::flaws(&learner.player.picture(format.size).unwrap(), &[]), []);
+    }
+    assert!(learner.make("kill@broker:1").is_output_stale);
+    assert!(learner.headline().starts_with("Solved: "));
+}
+
+#[test]
+fn a_used_button_keeps_its_place() {
+    let mut learner = Learner::new(FILE);
+    let before = learner.rest().goal.unwrap().buttons.row;
+    let after = learner.make("kill@broker:2").buttons.row;
+    assert!(before.iter().zip(&after).all(|(old, new)| old.id == new.id));
+    assert!(after.iter().any(|button| button.id == "kill@broker:2" && !button.is_possible));
+}
+
+#[test]
+fn a_setting_in_the_card_has_no_other_control() {
+    let Learner { mut runner, mut player, .. } = Learner::new(FILE);
+    let has_switch = |player: &mut Player| {
+        offered(&player.picture(LAPTOP).unwrap()).iter().any(|offer| offer.alias.starts_with("producer.acks="))
+    };
+    assert!(runner.is_in_card("producer.acks") && !has_switch(&mut player));
+    assert!(runner.panel_controls(&player).is_empty());
+    runner.set_has_card(&mut player, false);
+    assert!(has_switch(&mut player));
+}
