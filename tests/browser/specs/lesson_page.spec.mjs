@@ -78,8 +78,12 @@ test.describe("text and picture", () => {
     await button(page, "More settings").click();
     const original = await caption(page).innerText();
     expect(original).toContain("Java");
-    await choose(page, "Partitions", "6");
-    await choose(page, "Client", "librdkafka");
+    await expect(settings(page).locator(".setting", { hasText: /^(Partitions|Client)/ }), "the picture has these").toHaveCount(0);
+    for (const count of ["4", "5", "6"]) {
+      await page.getByRole("button", { name: "Increase Partitions" }).click();
+      await expect(page.locator(".picture-stepper output")).toContainText(count);
+    }
+    await page.locator(".figure").getByRole("button", { name: "librdkafka" }).click();
     await expect(page.locator(".picture-svg")).toContainText("Partition 5");
     await expect(caption(page)).toContainText("librdkafka");
     await expect(caption(page)).not.toContainText(/\b(3|three) partitions/i);
@@ -169,7 +173,7 @@ test.describe("drawer", () => {
   test("the sizing lesson has its steppers in the picture, and the capstone counts its checks", { tag: "@broker-views" }, async ({ page }) => {
     await openLesson(page, "size-a-topic?step=rates");
     await expect(page.getByRole("group", { name: "Partitions (recreates topic)", exact: true }).getByRole("button").first()).toBeInViewport();
-    await openLesson(page, "settlement-capstone");
+    await openLesson(page, "settlement-capstone?guided=1");
     await expect(page.locator(".act-counter")).toHaveText(/^0 of \d+ checks passed$/);
     await speedUp(page);
     while ((await step(page).getAttribute("data-act")) === "crash") await pressNext(page);
@@ -284,7 +288,8 @@ test.describe("addresses and links", () => {
 });
 
 test("More beside a client setting finds a library that the lesson does not list", async ({ page }) => {
-  await page.goto("#/learn/no-key-sticky?act=busy");
+  // This view has no switch for the client, so the settings have it.
+  await page.goto("#/learn/no-key-sticky?act=busy&view=storage");
   await settings(page).getByRole("button", { name: "More client libraries" }).click();
   await page.getByRole("textbox", { name: "Language or library" }).fill("aiokafka");
   await page.keyboard.press("Enter");

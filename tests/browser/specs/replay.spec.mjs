@@ -46,8 +46,8 @@ test("a replay can be skipped, and on a phone the previous result is one line", 
 test("Kafka's error refuses a conflict, and with reduced motion the fix shows both results at once", { tag: "@steps" }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await openLesson(page, "idempotent-producer?step=once");
-  const idempotence = page.locator('.figure [data-control="producer.enable.idempotence"]').getByRole("button", { name: "On" });
-  await choice(page, "Retries", "Off").check();
+  const idempotence = choice(page, "Idempotence", "On");
+  await choice(page, "acks", "all").check();
   await idempotence.click();
   await expect(page.locator(".lesson")).toContainText("Must set retries to non-zero");
   await choice(page, "Retries", "On").check();

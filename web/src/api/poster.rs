@@ -80,11 +80,13 @@ fn of_page(runner: &LessonRunner, player: &Player, index: &Index) -> Value {
             "isRow": is_row, "isClient": is_client(&control.setting),
         })
     };
-    let settings: Vec<Value> = sidebar::controls(runner).0.iter().map(setting).collect();
+    let settings: Vec<Value> = sidebar::controls(runner, player).0.iter().map(setting).collect();
     let views: Vec<&str> = runner.views(player).into_iter().map(View::title).collect();
     let panel = runner.step().and_then(course::Step::panel);
     json!({
         "crumb": page::crumb(index, &runner.lesson().slug),
+        "isIncident": index.entry(&runner.lesson().slug).is_some_and(|entry| entry.incident.is_some()),
+        "actCount": runner.lesson().acts.iter().filter(|act| !act.deeper).count(),
         "countsActs": runner.lesson().counts_acts,
         "view": player.view().title(),
         "views": views,

@@ -25,7 +25,10 @@ use ui::panels::strip::HashStrip;
 use ui::session::Session;
 use ui::statistics;
 use views::View;
-use yew::{AttrValue, Callback, Html, Properties, component, html, use_callback, use_state_eq};
+use yew::{
+    AttrValue, Callback, Html, Properties, component, hook, html, use_callback, use_effect_with, use_force_update,
+    use_state_eq,
+};
 
 use super::model::{Model, use_model};
 use crate::element::tables;
@@ -54,6 +57,7 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
     let on_toggle_play = use_callback(model.clone(), |(), model| model.toggle_play());
     let (session, label) = (lesson.session(), label(&lesson));
     let has_steps = model.loaded().slug().is_some() && options.steps == Steps::Shown;
+    use_card(&lesson, has_steps);
     let (editable, locked) = lesson.read(|runner, player| settings::rows(runner, player, &options));
     // The steps in the cluster view refer to their panels.
     let has_drawer = has_steps && options.panels.is_none() && state.view == View::Cluster && !state.panels.is_empty();
@@ -76,7 +80,7 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
                         { buttons(model, &options) }
                     </div>
                     <Figure session={session.clone()} {on_action} highlight={(*highlight).clone()}
-                        strip={options.panels.is_none()} {label} />
+                        strip={options.panels.is_none() && lesson.read(|runner, _| runner.has_hash_strip())} {label} />
                     if options.controls.as_ref().is_none_or(|named| !named.is_empty()) {
                         <TimeBar session={session.clone()} parts={bar_parts(&options)} present={options.controls.is_none()} {on_toggle_play} />
                     }
@@ -97,6 +101,20 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
             <div class="widget-panels">{ panels }</div>
         </>
     }
+}
+
+/// Tells the runner whether a goal's card is shown, which decides where the goal's settings are.
+#[hook]
+fn use_card(lesson: &LessonHandle, has_steps: bool) {
+    let update = use_force_update();
+    let is_outdated =
+        lesson.read(|runner, _| runner.step().is_some_and(|it| it.goal.is_some()) && runner.has_card() != has_steps);
+    use_effect_with((lesson.clone(), has_steps, is_outdated), move |(lesson, ..)| {
+        if is_outdated {
+            lesson.apply(|runner, player| runner.set_has_card(player, has_steps));
+            update.force_update();
+        }
+    });
 }
 
 fn label(lesson: &LessonHandle) -> AttrValue {
@@ -120,7 +138,8 @@ pub fn bar_parts(options: &Options) -> BarParts {
 fn view_tabs(lesson: &LessonHandle, options: &Options) -> Html {
     let named: Vec<View> = options.named_panels().filter_map(|panel| View::from_id(panel.view()?)).collect();
     let own = lesson.read(|runner, player| runner.views(player));
-    let views: Rc<[View]> = View::ALL.into_iter().filter(|view| named.contains(view) || own.contains(view)).collect();
+    let views: Rc<[View]> =
+        View::ALL.into_iter().chain([View::Board]).filter(|view| named.contains(view) || own.contains(view)).collect();
     html! {
         if !named.is_empty() && views.len() > 1 {
             <ViewTabs session={lesson.session().clone()} compact={views.len() > TABS_MAX} offered={Offered::Only(views)} />

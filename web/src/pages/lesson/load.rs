@@ -27,10 +27,10 @@ pub struct Loaded {
 /// # Errors
 /// A file is missing, or the address names a lesson, act, step or view that does not exist.
 pub async fn load(props: &LessonProps) -> Result<Loaded, InputError> {
-    let Some(stored) = reload::stored_link() else { return open(props, props.link.as_deref()).await };
-    match open(props, Some(&stored)).await {
+    let Some(stored) = reload::stored_link() else { return open(props, props.link.as_deref(), None).await };
+    match open(props, Some(&stored), reload::stored_journal()).await {
         Err(error) if error.code != "file.unreachable" => {
-            let mut loaded = open(props, props.link.as_deref()).await?;
+            let mut loaded = open(props, props.link.as_deref(), None).await?;
             loaded.notices.push(format!("Your moves could not be restored. {error}"));
             Ok(loaded)
         }
@@ -38,7 +38,7 @@ pub async fn load(props: &LessonProps) -> Result<Loaded, InputError> {
     }
 }
 
-async fn open(props: &LessonProps, link: Option<&str>) -> Result<Loaded, InputError> {
+async fn open(props: &LessonProps, link: Option<&str>, journal: Option<String>) -> Result<Loaded, InputError> {
     let opened = match link {
         Some(link) => opening::shared(link).await?,
         None => opening::lesson(&props.slug).await?,
@@ -50,6 +50,9 @@ async fn open(props: &LessonProps, link: Option<&str>) -> Result<Loaded, InputEr
     }
     let mut start = Opening::new(lesson, scenarios);
     progress::restore(&mut start);
+    if let Some(journal) = journal {
+        start.resume(&journal)?;
+    }
     let notices = if link.is_some() {
         resume(&mut start, opened)
     } else {

@@ -10,6 +10,8 @@ use super::sharing;
 
 /// Holds the lesson's address and the link, on two lines.
 const LESSON_RUN: &str = "lesson-run";
+/// Holds the runner's journal, which belongs to that link.
+const LESSON_JOURNAL: &str = "lesson-journal";
 
 /// The link that this tab stored when it last left the current address.
 pub fn stored_link() -> Option<String> {
@@ -18,9 +20,14 @@ pub fn stored_link() -> Option<String> {
     (address == Location::current().to_string()).then(|| link.to_owned())
 }
 
+pub fn stored_journal() -> Option<String> {
+    store::get_in_tab(LESSON_JOURNAL)
+}
+
 pub fn forget() {
     // Storage that refuses this holds nothing.
     store::set_in_tab(LESSON_RUN, None).ok();
+    store::set_in_tab(LESSON_JOURNAL, None).ok();
 }
 
 /// Stores the moves when the page unloads, until the listeners are dropped. If something would still be lost, the
@@ -52,5 +59,7 @@ fn store_moves(lesson: &LessonHandle) -> bool {
     }
     let link = sharing::link(lesson, &mut LinkWriter::default());
     let stored = format!("{}\n{link}", Location::current());
-    playground::can_reopen(&link) && store::set_in_tab(LESSON_RUN, Some(&stored)).is_ok()
+    playground::can_reopen(&link)
+        && store::set_in_tab(LESSON_RUN, Some(&stored)).is_ok()
+        && store::set_in_tab(LESSON_JOURNAL, Some(&lesson.read(|runner, _| runner.journal()))).is_ok()
 }

@@ -35,8 +35,9 @@ pub fn StepCommand(StepCommandProps { lesson, is_covered }: &StepCommandProps) -
     }
     let is_shown =
         state.page.step.as_ref().is_some_and(|step| lesson.read(|runner, _| runner.act().shows_command(step)));
-    let goal = state.page.goal.as_ref().filter(|goal| goal.state == GoalState::Open);
-    let entry = entry.filter(|_| is_shown && goal.is_none_or(|goal| goal.has_acted));
+    let goal = state.page.goal.as_ref().filter(|goal| matches!(goal.state, GoalState::Open | GoalState::Met));
+    let is_stale = state.page.goal.as_ref().is_some_and(|goal| goal.is_output_stale);
+    let entry = entry.filter(|_| is_shown && !is_stale && goal.is_none_or(|goal| goal.has_acted));
     let (key, command) = match (goal.and_then(|goal| goal.command.clone()), &entry) {
         (Some(line), _) => (line, editor(lesson, typed)),
         (None, Some(entry)) => {

@@ -8,8 +8,17 @@ use yew::{AttrValue, Callback, Html, classes, html};
 use super::caption::caption;
 use super::goal_buttons::ButtonRow;
 use super::handle::LessonHandle;
+use super::history::tries;
 use super::settings::SettingFields;
 use crate::icons::Icon;
+use crate::loading::parts::{Part, lazy, tables};
+
+/// Draws the slider of a lesson's open goal.
+pub type SliderPanel = fn(&LessonHandle) -> Html;
+
+tables! {
+    slider_panel, SLIDER_PANEL: SliderPanel;
+}
 
 /// The task, with a ring that gets a tick once the goal is over.
 pub fn task(goal: &GoalPage) -> Html {
@@ -39,35 +48,63 @@ pub fn checklist(checks: &[CheckResult]) -> Html {
     html! { if !checks.is_empty() { <ul class="goal-checks">{ for checks.iter().map(line) }</ul> } }
 }
 
-/// A goal that is not over. It shows one text at a time, so that it fits a phone.
-pub fn card(lesson: &LessonHandle, goal: &GoalPage, onhighlight: &Callback<Option<AttrValue>>) -> Html {
-    let (kind, words) = match (&goal.reply, goal.hint.as_ref().filter(|hint| !hint.text.is_empty())) {
-        _ if goal.state == GoalState::Showing => ("shown", html! { <p>{ goal.shown.join(" → ") }</p> }),
-        (Some(reply), _) => ("reply", caption(reply, onhighlight)),
-        (None, Some(hint)) => ("hint", caption(hint, onhighlight)),
-        (None, None) if goal.is_astray && !goal.is_late => {
-            ("reply", html! { <p>{ "Not there yet. If an earlier move is in the way, press Try again." }</p> })
-        }
-        (None, None) => ("text", caption(&goal.text, onhighlight)),
-    };
+/// The card keeps its elements from the first move to the `explanation`, so that no control moves or loses the focus.
+pub fn card(
+    lesson: &LessonHandle,
+    goal: &GoalPage,
+    explanation: Html,
+    onhighlight: &Callback<Option<AttrValue>>,
+) -> Html {
+    let buttons = (!goal.buttons.row.is_empty())
+        .then(|| html! { <ButtonRow lesson={lesson.clone()} buttons={goal.buttons.clone()} /> });
+    // A slider shows its two costs and the tries by itself.
+    let costs = goal.slider.as_ref().map_or(0, |slider| slider.written.costs().len());
+    let slider = goal.slider.is_some().then(|| {
+        let lesson = lesson.clone();
+        lazy(Part::Slider, move || slider_panel()(&lesson))
+    });
     html! {
-        <div class="goal">
+        <div class={classes!("goal", goal.is_crowded().then_some("crowded"), goal.is_over().then_some("over"))}>
             { task(goal) }
-            <div class={format!("goal-{kind}")}>{ words }</div>
-            if goal.is_late { <p class="goal-reply">{ "Time is up. Try again." }</p> }
-            { checklist(&goal.checks) }
-            { settings(lesson, goal) }
-            if goal.state == GoalState::Open && !goal.buttons.row.is_empty() {
-                <ButtonRow lesson={lesson.clone()} buttons={goal.buttons.clone()} />
-            }
+            <div class="goal-words">{ if goal.is_over() { explanation } else { words(goal, onhighlight) } }</div>
+            <div class="goal-target">{ checklist(goal.checks.get(costs..).unwrap_or_default()) }</div>
+            <div class="goal-controls">{ slider.unwrap_or_default() }{ settings(lesson, goal) }{ buttons.unwrap_or_default() }</div>
+            <div class="goal-foot">
+                <span>{ &goal.clock }</span>
+                <details class={classes!(goal.tries.is_empty().then_some("unused"))} aria-live="off">
+                    <summary>{ "Tries" }</summary>{ tries(&goal.tries) }
+                </details>
+            </div>
         </div>
     }
 }
 
-/// The settings for which the picture has no visible switch.
-pub fn settings(lesson: &LessonHandle, goal: &GoalPage) -> Html {
+/// The situation, and what answers the learner's last move.
+fn words(goal: &GoalPage, onhighlight: &Callback<Option<AttrValue>>) -> Html {
+    let plain = |text: &str| html! { <p>{ text }</p> };
+    let answer = match (&goal.reply, goal.hint.as_ref().filter(|hint| !hint.text.is_empty())) {
+        _ if goal.state == GoalState::Showing => Some(("goal-shown", plain(&goal.shown.join(" → ")))),
+        (Some(reply), _) => Some(("goal-reply", caption(reply, onhighlight))),
+        (None, Some(hint)) => Some(("goal-hint", caption(hint, onhighlight))),
+        (None, None) if goal.is_late => None,
+        (None, None) if goal.is_astray => {
+            Some(("goal-reply", plain("Not there yet. If an earlier move is in the way, press Try again.")))
+        }
+        (None, None) => goal.general_reply.as_deref().map(|reply| ("goal-reply", plain(reply))),
+    };
     html! {
-        <div class="goal-settings">
+        <>
+            <div class="goal-text">{ caption(&goal.text, onhighlight) }</div>
+            if let Some((class, answer)) = answer { <div {class}>{ answer }</div> }
+            if goal.is_late { <p class="goal-reply">{ "Time is up. Try again." }</p> }
+        </>
+    }
+}
+
+/// The settings for which the picture has no visible switch.
+fn settings(lesson: &LessonHandle, goal: &GoalPage) -> Html {
+    html! {
+        <div class={classes!("goal-settings", (goal.settings.len() + goal.hidden_settings.len() > 2).then_some("many"))}>
             <SettingFields lesson={lesson.clone()} controls={Rc::from(goal.settings.clone())} />
             <div class="goal-narrow"><SettingFields lesson={lesson.clone()} controls={Rc::from(goal.hidden_settings.clone())} /></div>
         </div>

@@ -17,13 +17,14 @@ pub fn ButtonRow(props: &ButtonRowProps) -> Html {
     let error = use_state(|| None::<String>);
     let outdated = error.setter();
     use_effect_with(buttons.clone(), move |_| outdated.set(None));
-    let button = |GoalButton { id, label, target }: &GoalButton| {
+    let button = |GoalButton { id, label, target, is_possible }: &GoalButton| {
         let (lesson, id, error) = (lesson.clone(), id.clone(), error.setter());
         let onclick = move |_: MouseEvent| {
             let pressed = lesson.apply(|runner, player| runner.press(player, &id));
             error.set(pressed.err().map(|error| error.to_string()));
         };
-        html! { <button type="button" class="button" {onclick}>{ label }{ " " }<b>{ target }</b></button> }
+        let is_disabled = (!is_possible).then_some("true");
+        html! { <button type="button" class="button" aria-disabled={is_disabled} {onclick}>{ label }{ " " }<b>{ target }</b></button> }
     };
     html! {
         <div class={classes!("goal-buttons", buttons.is_essential.then_some("essential"))} role="group" aria-label="Moves">

@@ -11,6 +11,7 @@ use web_sys::{Element, HtmlElement};
 use yew::{AttrValue, Callback, Component, Context, Html, NodeRef, Properties, classes, html};
 
 use super::handle::{LessonHandle, Move, Wait};
+use super::history::history;
 use super::question::Question;
 use super::text::{return_note, text};
 use super::waiting::Waiting;
@@ -135,9 +136,13 @@ impl Component for StepCard {
         let (page, lesson) = (&self.page, &ctx.props().lesson);
         let goal = page.goal.as_ref().filter(|_| page.question.is_none() && !self.shows_closing);
         let is_open = goal.is_some_and(|goal| !goal.is_over());
+        let is_turn = goal.is_some_and(|goal| goal.state == GoalState::Open);
+        let is_primary = !is_open && self.guess().is_none_or(|guess| !guess.is_empty());
+        let has_history = !ctx.props().is_embedded && !self.shows_closing;
+        let history = has_history.then(|| history(lesson, goal.map_or(&[], |goal| &goal.tries)));
         let can_go_back = page.can_go_back || self.shows_closing;
         html! {
-            <section class={classes!("step", is_open.then_some("has-goal"))} part="steps" aria-label="Lesson step" ref={self.root.clone()}
+            <section class={classes!("step", is_open.then_some("has-goal"), is_turn.then_some("has-turn"))} part="steps" aria-label="Lesson step" ref={self.root.clone()}
                 data-act={page.act.clone()} data-step={page.step.clone()} data-state={self.state_name()}
                 role={ctx.props().is_embedded.then_some("group")}>
                 { meter(page, self.shows_closing) }
@@ -145,18 +150,19 @@ impl Component for StepCard {
                     { ctx.props().preface.clone() }
                     <div aria-live="polite">{ self.content(ctx) }</div>
                 </div>
+                { history.unwrap_or_default() }
                 <Waiting lesson={ctx.props().lesson.clone()} />
                 <div class="step-buttons">
                     <button type="button" class="button step-back" aria-label="Previous step"
                         aria-disabled={(!can_go_back).then_some("true")}
                         onclick={ctx.link().callback(|_| Message::Back)}>{ Icon::Back.html() }</button>
-                    if goal.is_some_and(|goal| goal.state == GoalState::Open) {
+                    if is_turn {
                         <button type="button" class="button step-hint" onclick={lesson.handler(LessonRunner::hint)}>{ "Hint" }</button>
                     }
                     if goal.is_some_and(|goal| goal.has_acted || goal.is_over()) {
                         <button type="button" class="button step-retry" onclick={lesson.handler(LessonRunner::try_again)}>{ "Try again" }</button>
                     }
-                    <button type="button" class={classes!("button", (!is_open).then_some("primary"), "step-next")}
+                    <button type="button" class={classes!("button", is_primary.then_some("primary"), "step-next")}
                         ref={self.button.clone()} aria-busy={self.is_waiting.then_some("true")}
                         onclick={ctx.link().callback(|_| Message::Next)}>
                         <span>{ self.label(ctx.props()) }</span>{ Icon::Forward.html() }

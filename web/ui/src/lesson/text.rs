@@ -10,12 +10,13 @@ use super::question::verdict;
 
 /// Says that going on has undone the learner's changes.
 pub fn return_note(page: &Page) -> Html {
-    html! { if page.has_undone { <p class="step-note step-returned">{ "Back on the lesson's run." }</p> } }
+    let note = page.difference.as_deref().unwrap_or("Back on the lesson's run.");
+    html! { if page.has_undone { <p class="step-note step-returned">{ note }</p> } }
 }
 
 pub fn text(lesson: &LessonHandle, page: &Page, onhighlight: &Callback<Option<AttrValue>>) -> Html {
-    let body = match (page.goal.as_ref().filter(|goal| !goal.is_over()), &page.watch) {
-        (Some(open), _) => goal::card(lesson, open, onhighlight),
+    let body = match (&page.goal, &page.watch) {
+        (Some(goal), _) => goal::card(lesson, goal, result(lesson, page, onhighlight), onhighlight),
         (None, Some(watch)) => html! { <div class="step-watch">{ caption(watch, onhighlight) }</div> },
         (None, None) => result(lesson, page, onhighlight),
     };
@@ -36,8 +37,6 @@ fn result(lesson: &LessonHandle, page: &Page, onhighlight: &Callback<Option<Attr
     let verdicts = page.verdict.iter().chain(&page.earlier_verdicts);
     html! {
         <div class={classes!("step-result", page.has_diverged.then_some("diverged"))}>
-            { for page.goal.iter().map(goal::task) }
-            { for page.goal.iter().filter(|_| is_met).map(|met| goal::settings(lesson, met)) }
             if page.has_diverged {
                 <p class="step-note step-detour">
                     { if is_met { "This text describes another run. " } else { "This text describes the lesson's run. " } }
