@@ -9,7 +9,8 @@
 //! Layers: `isr` (a frame around the in-sync replicas), `min-isr` (their count against the minimum), `watermark`,
 //! `offsets` (on each record, and the log ends), `epochs`, `fetches` (the followers' wires and states), and `clients`
 //! (a card with arrows for each client, in place of the row of sent records). `positions` (each consumer's position
-//! and committed offset) is drawn only where it is named, or with "Details".
+//! and committed offset) is drawn only where it is named, or with "Details". A lesson can also name `durability`, with
+//! which an acknowledged record on a single broker is red, and refusing to accept one is only amber.
 //!
 //! Names: `lost`, `isr`, `min-isr`, `high-watermark`, `replicated` and `unreplicated` (the leader's log on either side
 //! of the high watermark), `broker:N`, `log:N`, `log-end:N`, `status:N`, `watermark:N` (what a follower that fetches on
@@ -59,6 +60,7 @@ use positions::Positions;
 use survey::Survey;
 
 pub const LAYERS: &[&str] = &["isr", "min-isr", "watermark", "offsets", "epochs", "fetches", "clients", "positions"];
+pub const LESSON_LAYERS: &[&str] = &[model::DURABILITY];
 
 pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw };
 

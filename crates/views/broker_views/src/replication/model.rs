@@ -12,6 +12,8 @@ use super::loss::Loss;
 use super::survey::{Survey, state_of};
 use crate::timers::{self, Wait};
 
+pub const DURABILITY: &str = "durability";
+
 pub struct Model<'a> {
     pub input: &'a Input<'a>,
     pub survey: &'a Survey<'a>,
@@ -199,10 +201,19 @@ impl<'a> Model<'a> {
     /// A leader that accepts writes without any of its followers is a risk.
     pub fn isr_tone(&self) -> Tone {
         match self.in_sync_count() {
+            _ if self.exposed() > 0 => Tone::Bad,
+            1.. if !self.has_enough() && self.input.subject.names_layer(DURABILITY) => Tone::Warn,
             _ if !self.has_enough() => Tone::Bad,
             1 if self.state.is_some_and(|state| state.replicas.len() - state.adding.len() > 1) => Tone::Warn,
             _ => Tone::Good,
         }
+    }
+
+    /// With the layer `durability`, how many records below the high watermark only the leader has.
+    pub fn exposed(&self) -> u64 {
+        let is_judged = self.input.subject.names_layer(DURABILITY) && self.leader().is_some();
+        let copied = self.replicas.iter().filter(|replica| !replica.is_leader).map(|it| it.shared_end()).max();
+        copied.filter(|_| is_judged).map_or(0, |end| self.high_watermark.saturating_sub(end))
     }
 
     /// How many of the leader's records a replica lacks.
@@ -242,7 +253,7 @@ impl<'a> Model<'a> {
     }
 
     /// The rate that is configured for a replica as `leader` or as `follower`.
-    pub fn throttle_as(&self, side: &str, replica: &Replica<'_>) -> Option<u64> {
+    fn throttle_as(&self, side: &str, replica: &Replica<'_>) -> Option<u64> {
         let topic = self.snapshot.topics.iter().find(|topic| topic.name == self.survey.partition.topic)?;
         let own = format!("{}:{}", self.survey.partition.partition, replica.id);
         let listed = topic.configs.get(&*format!("{side}.replication.throttled.replicas"))?;

@@ -91,6 +91,7 @@ fn unavailable(model: &Model<'_>, cards: &[Card]) -> Option<Outcome> {
             .map(|error| Outcome::bad("A write failed").because(format!("The producer got {error}.")).because(error));
     }
     let outcome = match error {
+        Some(_) if model.isr_tone() == Tone::Warn => Outcome::warning("Unsafe writes are refused"),
         Some(_) => Outcome::bad("Writes with acks=all are refused").or("Writes are refused"),
         None => Outcome::bad("Too few replicas are in sync").or("Too few in sync"),
     };
@@ -101,6 +102,10 @@ fn unavailable(model: &Model<'_>, cards: &[Card]) -> Option<Outcome> {
 fn at_risk(model: &Model<'_>) -> Option<Outcome> {
     let awaited = model.awaited();
     let (leader, pending) = (model.leader()?.id, model.end - model.high_watermark);
+    if let exposed @ 1.. = model.exposed() {
+        let outcome = Outcome::bad(format!("Only broker {leader} has {}", count(exposed, "acknowledged record")));
+        return Some(outcome.or(format!("{} on one broker", records(exposed))).because("One more failure loses data."));
+    }
     if awaited.is_empty() {
         let alone = Outcome::warning(format!("Only broker {leader} is in sync"));
         return (model.isr_tone() == Tone::Warn)
@@ -160,7 +165,7 @@ fn safe(model: &Model<'_>) -> Outcome {
         let throttle = model.replicas.iter().find_map(|replica| model.throttle(replica));
         let left = model.state.map_or(0, |state| state.size_bytes) / 100 * (100 - percent);
         let pace = throttle.map_or("Replication is not throttled.".to_owned(), |rate| {
-            let rate = Bandwidth::of(model).map(|it| it.pace).filter(|pace| *pace > 0).unwrap_or(rate);
+            let rate = Bandwidth::of(model).map(|it| it.moving).filter(|moving| *moving > 0).unwrap_or(rate);
             let time = units::short_duration(left.div_ceil(rate.max(1)).saturating_mul(1_000_000));
             format!("At {}, the rest takes about {time}.", units::byte_rate(rate))
         });
