@@ -2,7 +2,10 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod badge;
+mod call;
+mod code;
 mod deadline;
+mod noun;
 pub mod pipeline;
 pub mod sequence;
 pub mod transaction;

@@ -4,7 +4,8 @@
 //! group that have `app.output.topic` or `copy_to`. The focus may name its group, an instance, a topic or a partition.
 //! Compared runs are stacked.
 //!
-//! Layer: `epochs`, the transactional id and producer epoch of each instance.
+//! Layer: `epochs`, the transactional id and producer epoch of each instance. A lesson can also name `code`,
+//! `delivered` and `effects`, which are names too.
 //!
 //! Names: `input`, `output`, `app`, `topic:T`, `partition:T-N`, `consumer:NAME`, `record:T-N@OFFSET`, `key:K`,
 //! `repeated` (an input that was processed again, and its outputs), `duplicate`, `aborted`, `marker:COMMIT`,
@@ -19,6 +20,7 @@ mod beats;
 mod cells;
 mod commit;
 mod comparison;
+mod effects;
 mod instances;
 mod lanes;
 mod layout;
@@ -34,6 +36,7 @@ use layout::Layout;
 use model::Model;
 
 pub const LAYERS: &[&str] = &["epochs"];
+pub const LESSON_LAYERS: &[&str] = &[crate::code::LAYER, effects::DELIVERED, effects::EFFECTS];
 
 pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw };
 
@@ -49,7 +52,7 @@ fn single(input: &Input<'_>) -> Picture {
     let transactions = switches::choice(input, "transactions", "Transactions", &values, application.transactions());
     let switches = transactions.filter(|_| !application.is_copier).into_iter().chain(chooser(&all, application));
     let layers = if application.is_copier { &[] } else { LAYERS };
-    header::above(input, switches.collect(), layers, &|input| body(input, &model))
+    header::above(input, switches.collect(), layers, &|input| crate::code::beside(input, &|input| body(input, &model)))
 }
 
 /// A menu of the applications, if there are several.
@@ -66,11 +69,13 @@ fn chooser(all: &[Application], shown: &Application) -> Option<Control> {
 
 fn body(input: &Input<'_>, model: &Model<'_>) -> (Picture, Outcome) {
     let mut picture = Picture::new(input.size);
-    let layout = Layout::new(input.size, model);
+    let (rows, size) = effects::place(input);
+    let layout = Layout::new(size, model);
     let lanes = lanes::draw(&mut picture, model, &layout);
     commit::draw(&mut picture, model, &layout, &lanes);
     let cards = instances::draw(&mut picture, model, &layout);
     cells::draw(&mut picture, model, &layout, &lanes, &cards);
+    rows.into_iter().for_each(|(layer, area)| effects::draw(&mut picture, model, layer, area));
     let outcome = summary::outcome(model);
     summary::describe(&mut picture, model, &outcome);
     (picture, outcome)

@@ -6,6 +6,7 @@
 //!
 //! Layers: `times` (of the rows), `waits` (the bars from a request to its response) and `sequence-numbers`.
 //! `followers` (their fetches, the high watermark and the ISR) is drawn only where it is named, or with "Details".
+//! A lesson can also name `code`.
 //!
 //! Names for captions: `producer:NAME` and `consumer:NAME` (with dashes for spaces), `broker:1`, `coordinator`,
 //! `partition:fares-2`, `request:EndTxn` and `response:EndTxn` (and the other APIs), `lost`, `record:fares-2@40`,
@@ -47,6 +48,7 @@ use placement::Placement;
 use scope::Scope;
 
 pub const LAYERS: &[&str] = &["times", "waits", "sequence-numbers", "followers"];
+pub const LESSON_LAYERS: &[&str] = &[crate::code::LAYER];
 
 pub const DEFINITION: Definition = Definition { keeps: scope::keeps, beats: scope::beats, has_clock: false, draw };
 
@@ -63,7 +65,9 @@ struct Diagram<'a> {
 fn draw(input: &Input<'_>) -> Picture {
     let scope = Scope::new(input.run().last, input.subject);
     let switches = controls::switches(input, &scope);
-    header::above(input, switches, LAYERS, &|input| (body(input, &scope), outcome::of(input, &scope)))
+    header::above(input, switches, LAYERS, &|input| {
+        crate::code::beside(input, &|input| (body(input, &scope), outcome::of(input, &scope)))
+    })
 }
 
 fn body(input: &Input<'_>, scope: &Scope) -> Picture {

@@ -8,6 +8,7 @@
 //! records), `brokers` (who leads and who coordinates), `timeout` (the gauge), `pending` (outlines of what is still
 //! to be written or received), `ids` (transactional ids on the cards) and `rates` (bars and facts named `throughput` and
 //! `delay`, for a workload with a `rate`). Without the first two, records flow from left to right.
+//! A lesson can also name `code`, `producer-ids` (under the records) and `state-topic` (the name of the coordinator's log).
 //!
 //! Names for captions: `producer:NAME` (with dashes for spaces), `epoch:NAME`, `call:NAME` (its latest call),
 //! `coordinator`, `state:PrepareCommit` (and the other states), `partition:fares-2`, `lso:fares-2`, `key:KEY`,
@@ -19,7 +20,8 @@
 //! `markers_due`, `markers_in_flight`, `markers_written` (around the playhead, in a long run), `rejected` (partitions
 //! whose latest write was rejected), `producers`, `fenced` (producers whose id has a newer owner),
 //! `read_committed` and `read_uncommitted` (records received), `held` (final records behind an open transaction),
-//! `commits`, `committed_partitions` (of the latest commit), `lso.fares-2` and `exception.NAME`.
+//! `commits`, `committed_partitions` (of the latest commit), `lso.fares-2`, `exception.NAME` and `aborted.NAME`
+//! (among the newest records).
 
 mod application;
 mod beats;
@@ -60,7 +62,7 @@ use lane::Track;
 use layout::Layout;
 use model::Model;
 
-pub use layers::LAYERS;
+pub use layers::{LAYERS, LESSON_LAYERS};
 
 pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw };
 
@@ -74,7 +76,7 @@ fn draw(input: &Input<'_>) -> Picture {
     let switch = offers::switch(input);
     let has_switch = switch.is_some();
     header::above(input, switch.into_iter().chain(offers::size_switch(input)).collect(), LAYERS, &|input| {
-        body(input, has_switch)
+        crate::code::beside(input, &|input| body(input, has_switch))
     })
 }
 

@@ -12,7 +12,8 @@ use viewkit::{Definition, Input, SIZE_MIN, side_by_side};
 
 use crate::{faults, no_coordinator, playground};
 
-static INSTALLED: [OnceLock<&Definition>; View::ALL.len()] = [const { OnceLock::new() }; View::ALL.len()];
+const COUNT: usize = View::Board as usize + 1;
+static INSTALLED: [OnceLock<&Definition>; COUNT] = [const { OnceLock::new() }; COUNT];
 
 /// A view, by the question that it answers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -46,6 +47,8 @@ pub enum View {
     Sizing,
     /// What has this consumer fetched, processed and committed?
     Consumer,
+    /// How would you assign or place these? Only a goal can show it, so it is not in [`View::ALL`].
+    Board,
 }
 
 impl View {
@@ -83,12 +86,18 @@ impl View {
             View::Pipeline => ("pipeline", "Pipeline"),
             View::Sizing => ("sizing", "Sizing"),
             View::Consumer => ("consumer", "Consumer"),
+            View::Board => ("board", "Board"),
         }
     }
 
     /// Its name in attributes, links, lessons and the API.
     pub fn id(self) -> &'static str {
         self.names().0
+    }
+
+    /// What a link records of it. A board comes with its step.
+    pub fn id_in_link(self) -> Option<String> {
+        (self != View::Board).then(|| self.id().to_owned())
     }
 
     /// Its name on a tab.
@@ -113,6 +122,7 @@ impl View {
             View::Pipeline => &pipeline::DEFINITION,
             View::Sizing => &sizing::DEFINITION,
             View::Consumer => &consumer::DEFINITION,
+            View::Board => &board_views::DEFINITION,
         }
     }
 
@@ -133,6 +143,18 @@ impl View {
             View::Pipeline => pipeline::LAYERS,
             View::Sizing => sizing::LAYERS,
             View::Consumer => consumer::LAYERS,
+            View::Board => &[],
+        }
+    }
+
+    /// Layers that are drawn only where a lesson names them. Neither "Details" nor `layers="all"` turns them on.
+    pub fn lesson_layers(self) -> &'static [&'static str] {
+        match self {
+            View::Transaction => transaction::LESSON_LAYERS,
+            View::Sequence => sequence::LESSON_LAYERS,
+            View::Pipeline => pipeline::LESSON_LAYERS,
+            View::Replication => replication::LESSON_LAYERS,
+            _ => &[],
         }
     }
 
@@ -177,6 +199,10 @@ impl View {
     }
 
     fn draw_with(self, draw: fn(&Input<'_>) -> Picture, input: &Input<'_>) -> Picture {
+        if self == View::Board {
+            // A summary in words could not be played, so a board shrinks as far as it can.
+            return draw(input);
+        }
         if input.size.width >= SIZE_MIN.width && input.size.height >= SIZE_MIN.height {
             let is_playground = input.subject.is_playground;
             let draws_all = is_playground || !input.subject.titles.is_empty();

@@ -7,7 +7,7 @@ use views::View;
 /// An error unless one of these views has the layer.
 fn check_layer(name: &str, views: &[View]) -> Result<(), InputError> {
     let mut known = Vec::new();
-    for layer in views.iter().flat_map(|view| view.layers()) {
+    for layer in views.iter().flat_map(|view| view.layers().iter().chain(view.lesson_layers())) {
         if !known.contains(layer) {
             known.push(*layer);
         }

@@ -6,10 +6,16 @@ use engine::{Event, EventKind, NodeId, pipeline};
 use picture::Tone;
 use viewkit::{Beat, Trace};
 
+use crate::code;
+
 /// The phase of a session timeout's beat, in which its countdown reaches zero.
 pub const RUNNING_OUT: u8 = 1;
 
 pub fn keeps(event: &Event) -> bool {
+    is_drawn(event) || code::keeps(event)
+}
+
+fn is_drawn(event: &Event) -> bool {
     match &event.kind {
         EventKind::BatchAppended { batch, .. } => !batch.partition.topic.starts_with("__"),
         EventKind::RecordsRead { .. }
@@ -36,9 +42,12 @@ pub fn keeps(event: &Event) -> bool {
 }
 
 pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
+    let has_code = trace.subject.names_layer(code::LAYER);
     let beat = |event: &Event| {
         let key = |millis: u32, words: &str, tone: Tone| Beat::at(event, millis).key_moment(words, tone);
         Some(match &event.kind {
+            EventKind::Transaction(TransactionEvent::CallBlocked { .. }) if has_code => Beat::at(event, 300),
+            _ if !is_drawn(event) => return has_code.then(|| Beat::at(event, 100)),
             EventKind::BatchAppended { batch, .. } => {
                 let is_output = batch.records.first().is_some_and(|record| pipeline::source(record).is_some());
                 Beat::at(event, if is_output { 800 } else { 300 })

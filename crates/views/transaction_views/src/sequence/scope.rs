@@ -31,7 +31,7 @@ pub fn keeps(event: &Event) -> bool {
             !followers::is_fetch(message) || message.batches.is_empty() || !message.batches.iter().all(is_internal)
         }
         EventKind::CommandApplied { number, .. } => *number < SCRIPT_FROM,
-        _ => notes::site(event).is_some(),
+        _ => notes::site(event).is_some() || crate::code::keeps(event),
     }
 }
 

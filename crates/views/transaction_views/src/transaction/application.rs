@@ -12,6 +12,7 @@ use viewkit::Run;
 use super::calls::producer_of;
 use super::model::Model;
 use super::participants::{Participants, id_of};
+use crate::noun::noun;
 
 /// Topics that get a Send button, at most.
 const OUTPUTS_MAX: usize = 2;
@@ -40,13 +41,6 @@ pub struct Cursor {
     pub has_timed_out: bool,
     /// The index of the event with which its process started.
     pub started: u64,
-}
-
-/// What a record of a topic is called: "payout" for `driver-payouts`.
-pub fn noun(topic: &str) -> String {
-    let word = topic.rsplit(['-', '.', '_']).next().unwrap_or(topic);
-    let is_irregular = ["ss", "us", "is", "ies", "sses", "ches", "xes"].iter().any(|ending| word.ends_with(ending));
-    word.strip_suffix('s').filter(|_| !is_irregular).map_or_else(|| format!("{topic} record"), str::to_owned)
 }
 
 /// The key of job 0 where the script gives no example: "order 1" for `orders`.

@@ -8,12 +8,13 @@ use engine::{Event, EventKind, NodeId, Time};
 use picture::Tone;
 use viewkit::{Beat, Subject, Trace};
 
-use super::calls::{self, call_into, call_of};
+use super::calls;
 use super::chips::{marker_tone, marker_word};
 use super::layers::Layers;
 use super::participants::Participants;
 use super::partition::rejection_in;
 use super::state_log::{is_decision, marker_of};
+use crate::call::{call_into, call_of};
 
 /// The phase of a rejection in which the record has hit the fence and not bounced back yet.
 pub const IMPACT: u8 = 0;

@@ -4,9 +4,10 @@ use engine::transaction::Call;
 use picture::{Area, Icon, Item, ItemId, Part, Picture, Shade, Tone, point, text};
 use viewkit::font_size;
 
-use super::calls::{Line, Progress};
+use super::calls::Line;
 use super::chips::first_fitting;
 use super::model::Model;
+use crate::call::Progress;
 
 /// The latest calls, the newest highlighted.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, place: usize, area: Area) {

@@ -1,10 +1,11 @@
 //! The calls that each producer's application has made, and what came of them.
 
 use engine::event::{Name, Record};
-use engine::transaction::{Call, ClientState, TransactionEvent};
-use engine::{Command, Event, EventKind, KafkaError, NodeId, Outcome};
+use engine::transaction::{Call, TransactionEvent};
+use engine::{Event, EventKind, NodeId, Outcome};
 
 use super::participants::Participants;
+use crate::call::{Progress, call_into, call_of};
 
 /// More than the tallest card shows.
 const LINES_MAX: usize = 12;
@@ -27,40 +28,6 @@ pub struct Line<'a> {
     /// Whether the process froze after it.
     pub then_froze: bool,
     command: Option<u64>,
-}
-
-/// How far a call is.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Progress<'a> {
-    Waiting,
-    Returned,
-    Failed(&'a KafkaError),
-}
-
-/// The producer, the call and the key of a command that a card shows.
-pub fn call_of(command: &Command) -> Option<(&str, Call, Option<&str>)> {
-    let (producer, call) = match command {
-        Command::Send { producer, key, .. } => return Some((producer, Call::Send, key.as_deref())),
-        Command::InitTransactions { producer, .. } => (producer, Call::InitTransactions),
-        Command::BeginTransaction { producer } => (producer, Call::BeginTransaction),
-        Command::SendOffsetsToTransaction { producer, .. } => (producer, Call::SendOffsetsToTransaction),
-        Command::CommitTransaction { producer, .. } => (producer, Call::CommitTransaction),
-        Command::AbortTransaction { producer, .. } => (producer, Call::AbortTransaction),
-        Command::Close { producer, .. } => (producer, Call::Close),
-        _ => return None,
-    };
-    Some((producer, call, None))
-}
-
-/// The call that takes a client into this state.
-pub fn call_into(state: ClientState) -> Option<Call> {
-    match state {
-        ClientState::Initializing => Some(Call::InitTransactions),
-        ClientState::InTransaction => Some(Call::BeginTransaction),
-        ClientState::CommittingTransaction => Some(Call::CommitTransaction),
-        ClientState::AbortingTransaction => Some(Call::AbortTransaction),
-        _ => None,
-    }
 }
 
 /// The latest lines of each participating producer, oldest first.

@@ -6,12 +6,13 @@ use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Tone, font, m
 use viewkit::{font_size, gap};
 
 use super::application::{self, Cursor, Output};
-use super::calls::Progress;
 use super::chips::{capitalized, first_fitting};
+use super::layers::PRODUCER_IDS;
 use super::model::Model;
 use super::offers::Buttons;
 use super::participants::id_of;
 use super::{call_list, fleet};
+use crate::call::Progress;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, place: usize, area: Area, shows_id: bool) {
     let name = &*model.participants.producers[place].name;
@@ -179,8 +180,10 @@ impl Card<'_> {
         let name = name.fit(rows.title.width * if is_inline { 0.55 } else { 1.0 });
         let line =
             if is_inline { rows.title.split_left(name.width(), gap::SMALL).1 } else { rows.body.inset(3.0, 0.0) };
-        let id = id_of(producer).filter(|_| model.layers.ids);
-        let id = id.map(|id| text(line.at(1.0, 0.5), format!("ID: {id}")).size(font_size::SMALL).end());
+        let number = producer.producer_id.filter(|_| model.input.subject.names_layer(PRODUCER_IDS));
+        let id = id_of(producer).filter(|_| model.layers.ids).map(|id| format!("ID: {id}"));
+        let id = id.or(number.map(|number| format!("PID {number}")));
+        let id = id.map(|id| text(line.at(1.0, 0.5), id).size(font_size::SMALL).end());
         let id = first_fitting(id, line.width - 50.0);
         let line = Area { width: line.width - id.as_ref().map_or(0.0, |id| id.width() + 2.0), ..line };
         parts.extend(id.map(Part::from));

@@ -12,6 +12,7 @@ use viewkit::{font_size, gap};
 use super::beats::is_for_coordinator;
 use super::chips::first_fitting;
 use super::entries::{places, state, tone_of};
+use super::layers::{LESSON_LAYERS, STATE_TOPIC};
 use super::layout::Layout;
 use super::model::Model;
 use super::state_log::{Entry, EntryStatus, is_decision, marker_of};
@@ -160,7 +161,8 @@ fn with_log<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) ->
 }
 
 fn without_transactions(picture: &mut Picture, model: &Model<'_>, area: Area) {
-    let offer = offers::add_producer(model.input).filter(|_| !(model.has_switch && model.is_flow()));
+    let is_lesson = LESSON_LAYERS.iter().any(|layer| model.input.subject.names_layer(layer));
+    let offer = offers::add_producer(model.input).filter(|_| !(is_lesson || (model.has_switch && model.is_flow())));
     let offer = offer.map(|entry| entry.into_button("offer"));
     let offer = offer.filter(|button| button.natural_width() <= area.width);
     let height = if offer.is_some() { (area.height - 4.0).min(54.0) } else { 18.0 };
@@ -239,8 +241,12 @@ fn titles(model: &Model<'_>, area: Area, size: f32) -> Vec<Text> {
         None if model.layers.brokers => whereabouts(model).each_ref().map(|word| note(word).dim()),
         None => [note(&String::new()), note(&String::new())],
     };
+    let wordings: &[&str] = match model.input.subject.names_layer(STATE_TOPIC) {
+        true => &["Coordinator's log: __transaction_state", "__transaction_state", "Coordinator"],
+        false => &["Transaction coordinator", "Coordinator"],
+    };
     let title = font::first_that_fits(
-        &["Transaction coordinator", "Coordinator"],
+        wordings,
         size,
         Face::Bold,
         (area.width - 30.0 - notes[1].width()).max(font::width("Coordinator", size, Face::Bold)),

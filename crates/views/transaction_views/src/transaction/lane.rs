@@ -5,14 +5,15 @@ use engine::transaction::MarkerKind;
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Shade, Shape, Text, Tone, marks, point, text};
 use viewkit::{font_size, gap, harm};
 
-use super::application::noun;
 use super::chips::{self, first_fitting, marker_tone, marker_word};
+use super::layers::PRODUCER_IDS;
 use super::layout::Lane;
 use super::model::Model;
 use super::partition::{Partition, fate, marker_in};
 use super::slots::Slots;
 use super::stable;
 use crate::badge::Badge;
+use crate::noun::noun;
 
 /// A partition with its place in the picture.
 pub struct Track<'a> {
@@ -272,8 +273,13 @@ impl<'a> Track<'a> {
             .filter(|(_, origin)| origin.is_transactional && self.model.shows_epochs())
         {
             let tone = origin.marker.map_or_else(|| self.model.participants.tone(&record.record.producer), marker_tone);
-            lines.push(number.clone().then(format!("\u{a0}Epoch {}", origin.epoch)).bold().tone(tone));
-            lines.push(text(at, format!("Epoch {}", origin.epoch)).size(font_size::SMALL).bold().middle().tone(tone));
+            if self.model.layers.offsets {
+                lines.push(number.clone().then(format!("\u{a0}Epoch {}", origin.epoch)).bold().tone(tone));
+            }
+            let epoch = |word| text(at, format!("{word} {}", origin.epoch)).size(font_size::SMALL).bold().middle();
+            lines.push(epoch("Epoch").tone(tone));
+            // A bare offset among epochs would read as one of them.
+            lines.extend((!self.model.layers.offsets).then(|| epoch("Ep.").tone(tone)));
         }
         lines.retain(|line| line.width() <= slot.width + 12.0);
         let placed = lines.into_iter().chain([number]).map(|line| {
@@ -293,6 +299,10 @@ impl<'a> Track<'a> {
             (Some(kind), _) => (marker_word(kind).to_owned(), marker_tone(kind)),
             (_, Some(Fate::Open)) => ("open".to_owned(), Tone::Warn),
             (_, Some(Fate::Aborted)) => ("aborted".to_owned(), Tone::Dim),
+            _ if self.model.input.subject.names_layer(PRODUCER_IDS) => {
+                let origin = record.origin?;
+                (format!("PID {}, seq {}", origin.producer_id, origin.sequence?), Tone::Ink)
+            }
             _ => (format!("no {}", noun(self.model.uneven.missing_topic(record)?)), Tone::Bad),
         };
         let line =

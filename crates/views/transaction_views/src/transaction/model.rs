@@ -1,6 +1,6 @@
 //! Everything that the picture shows, whatever its size, and the same in words.
 
-use engine::snapshot::ProducerSnapshot;
+use engine::snapshot::{Fate, ProducerSnapshot};
 use engine::transaction::{MarkerKind, TransactionEvent, TransactionState};
 use engine::{Event, EventKind};
 use picture::{Picture, Swatch, Tone};
@@ -270,9 +270,13 @@ impl<'a> Model<'a> {
         for partition in &self.partitions {
             picture.fact(format!("lso.{}", partition.name), partition.stable_offset());
         }
+        let logs = self.partitions.iter().flat_map(Partition::log);
+        let aborted: Vec<_> = logs.filter(|entry| partition::fate(entry) == Some(Fate::Aborted)).collect();
         for (producer, lines) in self.participants.producers.iter().zip(&self.calls) {
             let exception = lines.iter().rev().find_map(Line::exception);
             picture.fact(format!("exception.{}", producer.name), exception.unwrap_or("none"));
+            let count = aborted.iter().filter(|entry| entry.record.producer == producer.name).count();
+            picture.fact(format!("aborted.{}", producer.name), count);
         }
     }
 }

@@ -14,8 +14,9 @@ use picture::{
 };
 use viewkit::{Input, Menu, Offers, Press, click, gap, switches};
 
-use super::application::{Cursor, Output, first_key, noun};
+use super::application::{Cursor, Output, first_key};
 use super::model::Model;
+use crate::noun::noun;
 
 const NO_TRANSACTION: &str = "Without transactions, each record is final as soon as it is written.";
 const GAP: f32 = gap::SMALL;
@@ -126,7 +127,14 @@ impl Buttons {
             let variant = if verb == Verb::Crash { ButtonVariant::Plain } else { ButtonVariant::Primary };
             Some(button("crash", verb, all.action(verb)?, variant))
         });
-        let menu = all.menu();
+        let mut menu = all.menu();
+        // Each line of the code can be run, even where its button does not fit.
+        if model.layers.code && outputs.len() > 1 {
+            menu.extend(outputs.iter().enumerate().filter_map(|(index, Output { topic, .. })| {
+                let entry = Segment::new(format!("Send {}", noun(topic)), sending(index).action(Verb::Send)?);
+                Some(entry.named(Press::SEND_TO.with(topic, &noun(topic))))
+            }));
+        }
         let kind = ControlKind::Menu(menu.clone(), ButtonStyle::icon(Icon::More));
         let more = control("more", Press::ACTIONS_MENU.into(), "More actions", kind);
         let more = (!menu.is_empty()).then_some(more);

@@ -6,7 +6,6 @@ use engine::transaction::{ClientState, MarkerKind, TransactionEvent, Transaction
 use engine::{EventKind, Time};
 use viewkit::{Outcome, Severity, switches};
 
-use super::application::noun;
 use super::chips::{capitalized, marker_word};
 use super::consumer_set::Delivery;
 use super::model::Model;
@@ -14,6 +13,7 @@ use super::participants::id_of;
 use super::partition::{Partition, fate};
 use super::rates::Rates;
 use super::state_log::{is_decision, marker_of};
+use crate::noun::noun;
 
 /// A longer key does not fit in a headline.
 const KEY_MAX: usize = 16;

@@ -1,0 +1,38 @@
+//! The calls of a producer that commands and states stand for.
+
+use engine::transaction::{Call, ClientState};
+use engine::{Command, KafkaError};
+
+/// How far a call is.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Progress<'a> {
+    Waiting,
+    Returned,
+    Failed(&'a KafkaError),
+}
+
+/// The producer, the call and the key of a command that a card shows.
+pub fn call_of(command: &Command) -> Option<(&str, Call, Option<&str>)> {
+    let (producer, call) = match command {
+        Command::Send { producer, key, .. } => return Some((producer, Call::Send, key.as_deref())),
+        Command::InitTransactions { producer, .. } => (producer, Call::InitTransactions),
+        Command::BeginTransaction { producer } => (producer, Call::BeginTransaction),
+        Command::SendOffsetsToTransaction { producer, .. } => (producer, Call::SendOffsetsToTransaction),
+        Command::CommitTransaction { producer, .. } => (producer, Call::CommitTransaction),
+        Command::AbortTransaction { producer, .. } => (producer, Call::AbortTransaction),
+        Command::Close { producer, .. } => (producer, Call::Close),
+        _ => return None,
+    };
+    Some((producer, call, None))
+}
+
+/// The call that takes a client into this state.
+pub fn call_into(state: ClientState) -> Option<Call> {
+    match state {
+        ClientState::Initializing => Some(Call::InitTransactions),
+        ClientState::InTransaction => Some(Call::BeginTransaction),
+        ClientState::CommittingTransaction => Some(Call::CommitTransaction),
+        ClientState::AbortingTransaction => Some(Call::AbortTransaction),
+        _ => None,
+    }
+}

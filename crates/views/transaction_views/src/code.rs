@@ -1,0 +1,72 @@
+//! The layer `code`: the application's calls beside the picture, with the running line marked.
+//!
+//! Names: `code`, and `code:crash` (where a process crashed or froze). Facts for each producer that has a pane:
+//! `line.NAME` (the call that it is in or made last) and `crash_after.NAME`, both such as `send(fare)`, or `none`.
+
+mod cursor;
+mod listing;
+mod pane;
+mod program;
+mod strip;
+
+use std::rc::Rc;
+
+use engine::transaction::TransactionEvent;
+use engine::{Event, EventKind};
+use picture::{Picture, Size};
+use viewkit::{Input, Outcome, gap};
+
+use listing::Listing;
+
+pub const LAYER: &str = "code";
+
+const PANES_MAX: usize = 2;
+/// What a view needs beside the panes, and below the strip.
+const BODY_MIN: Size = Size::new(390.0, 252.0);
+const WIDE: f32 = 860.0;
+
+/// What a view must keep besides crashes and requests. A workload's records would crowd out its other events.
+pub fn keeps(event: &Event) -> bool {
+    match &event.kind {
+        EventKind::RecordPartitioned { record, .. } => {
+            record.command.is_some() || engine::pipeline::source(record).is_some()
+        }
+        EventKind::ProducerStarted { .. } | EventKind::Transaction(TransactionEvent::ClientStateChanged { .. }) => true,
+        EventKind::Transaction(
+            TransactionEvent::CallBlocked { call, .. } | TransactionEvent::CallReturned { call, .. },
+        ) => program::Statement::of(*call).is_some(),
+        _ => false,
+    }
+}
+
+/// Draws a view's body with the code on its left, or in a narrow picture as one line above it.
+pub fn beside(input: &Input<'_>, body: &dyn Fn(&Input<'_>) -> (Picture, Outcome)) -> (Picture, Outcome) {
+    let listings = if input.subject.names_layer(LAYER) { Listing::newest(input, PANES_MAX) } else { Vec::new() };
+    let Some(active) = listings.iter().max_by_key(|listing| listing.cursor.moved) else { return body(input) };
+    let whole = input.size.area();
+    let (margin, least) = if whole.width >= WIDE { (20.0, 228.0) } else { (8.0, 0.0) };
+    let width = margin + listings.iter().map(pane::width).fold(least, f32::max);
+    let has_panes = whole.width - width >= BODY_MIN.width;
+    let (own, rest) = match () {
+        () if has_panes => whole.split_left(width, 0.0),
+        () if whole.height - strip::HEIGHT >= BODY_MIN.height => whole.split_top(strip::HEIGHT, 0.0),
+        () => whole.split_top(0.0, 0.0),
+    };
+    let (mut picture, outcome) = body(&Input { size: Size::new(rest.width, rest.height), ..*input });
+    picture.size = input.size;
+    picture.items =
+        picture.items.into_iter().map(|it| Rc::new(Rc::unwrap_or_clone(it).moved(rest.x, rest.y))).collect();
+    picture.controls = picture.controls.into_iter().map(|control| control.moved(rest.x, rest.y)).collect();
+    let column = own.split_left(margin, 0.0).1.inset(0.0, 5.0);
+    if has_panes && column.height >= listings.len() as f32 * pane::HEIGHT_MIN {
+        for (place, listing) in listings.iter().enumerate() {
+            pane::draw(&mut picture, listing, column.row(place, listings.len(), gap::MEDIUM));
+        }
+    } else if has_panes {
+        pane::draw(&mut picture, active, column);
+    } else if own.height > 0.0 {
+        strip::draw(&mut picture, active, own.inset(8.0, 0.0), listings.len() > 1);
+    }
+    listings.iter().for_each(|listing| listing.add_facts(&mut picture));
+    (picture, outcome)
+}

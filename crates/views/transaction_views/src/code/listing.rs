@@ -1,0 +1,143 @@
+//! One application's code at the playhead, whatever the room for it.
+
+use engine::pipeline;
+use engine::snapshot::{ClientProcess, ProducerSnapshot};
+use picture::{Icon, Item, Picture, Tone};
+use viewkit::Input;
+use viewkit::sample::error_name;
+
+use super::cursor::Cursor;
+use super::program;
+use crate::call::Progress;
+
+pub struct Listing<'a> {
+    /// Of the process: a pipeline goes by its consumer.
+    pub name: &'a str,
+    pub title: &'a str,
+    pub cursor: Cursor<'a>,
+    /// `None` before it starts.
+    process: Option<ClientProcess>,
+}
+
+/// Where a process has stopped.
+pub struct Interruption {
+    /// How many lines are above it.
+    pub gap: usize,
+    pub words: &'static str,
+    pub icon: Icon,
+    pub tone: Tone,
+    /// A new process has started since.
+    pub is_over: bool,
+}
+
+impl<'a> Listing<'a> {
+    /// Those of the producers that start last. Pipelines and transactions leave out producers that only supply traffic.
+    pub fn newest(input: &Input<'a>, count: usize) -> Vec<Listing<'a>> {
+        let run = input.run();
+        let mut producers: Vec<&ProducerSnapshot> = Vec::new();
+        for producer in &run.last.producers {
+            if producers.iter().all(|known| known.name != producer.name) {
+                producers.push(producer);
+            }
+        }
+        let is_main = |one: &&ProducerSnapshot| one.transactional_id.is_some() || pipeline::consumer_of(one).is_some();
+        if producers.iter().any(is_main) {
+            producers.retain(is_main);
+        }
+        let listing = |producer: &&'a ProducerSnapshot| {
+            let name = pipeline::consumer_of(producer).unwrap_or(&producer.name);
+            let now = run.snapshot.producers.iter().rfind(|one| one.name == producer.name);
+            let cursor = Cursor::after(run.past, producer, program::lines(run, producer));
+            Listing { name, title: input.subject.label(name), cursor, process: now.map(|one| one.process) }
+        };
+        producers[producers.len().saturating_sub(count)..].iter().map(listing).collect()
+    }
+
+    /// How far the call of this line is, if the process is there.
+    fn progress(&self, line: usize) -> Option<Progress<'a>> {
+        Some(self.cursor.at.filter(|at| at.line == line && self.process.is_some())?.progress)
+    }
+
+    /// The marked line, and its color.
+    pub fn marked(&self) -> Option<(usize, Tone)> {
+        let line = self.cursor.at?.line;
+        Some(match (self.progress(line)?, self.process?) {
+            (Progress::Failed(_), _) => (line, Tone::Bad),
+            (_, ClientProcess::Running) => (line, Tone::Accent),
+            _ => (line, Tone::Ink),
+        })
+    }
+
+    pub fn tone(&self, line: usize) -> Tone {
+        match self.marked() {
+            Some((marked, tone)) if marked == line => tone,
+            _ if self.cursor.lines[line].is_off => Tone::Faint,
+            _ if self.cursor.has_run[line] => Tone::Ink,
+            _ => Tone::Dim,
+        }
+    }
+
+    pub fn icon(&self, line: usize) -> Option<Icon> {
+        match self.progress(line) {
+            Some(Progress::Waiting) => Some(Icon::Clock),
+            Some(Progress::Failed(_)) => Some(Icon::Cross),
+            _ => self.cursor.has_run[line].then_some(Icon::Check),
+        }
+    }
+
+    /// The exception of the latest call, if it has failed.
+    pub fn exception(&self) -> Option<&'a str> {
+        let Progress::Failed(error) = self.cursor.at?.progress else { return None };
+        Some(error_name(error))
+    }
+
+    pub fn interruption(&self) -> Option<Interruption> {
+        let is_in_call = self.cursor.at.is_some_and(|at| at.progress == Progress::Waiting);
+        let crash = |gap, words, is_over| Interruption { gap, words, icon: Icon::Bolt, tone: Tone::Bad, is_over };
+        let gap = self.cursor.gap();
+        Some(match self.process? {
+            ClientProcess::Crashed => crash(gap, if is_in_call { "Crash in this call" } else { "Crash" }, false),
+            ClientProcess::Frozen => {
+                Interruption { icon: Icon::Pause, tone: Tone::Warn, ..crash(gap, "Frozen", false) }
+            }
+            ClientProcess::Running => crash(self.cursor.crash?, "Earlier crash", true),
+        })
+    }
+
+    fn call_above(&self, gap: usize) -> Option<String> {
+        Some(self.cursor.lines[gap.checked_sub(1)?].call())
+    }
+
+    /// The item that holds the others, with the whole listing in words.
+    pub fn frame(&self) -> Item {
+        let calls = self.cursor.lines.iter().filter(|line| !line.is_off).map(|line| line.call());
+        let mut label = format!("The code of {}: {}", self.title, units::list(calls));
+        if let Some((line, _)) = self.marked() {
+            let state = match self.exception() {
+                Some(exception) => format!("failed with {exception}"),
+                None if self.cursor.has_run[line] => "returned last".to_owned(),
+                None => "has not returned".to_owned(),
+            };
+            label += &format!(". {} {state}", self.cursor.lines[line].call());
+        }
+        Item::new(format!("code:{}", self.name)).named("code", Tone::Accent).label(label).cause()
+    }
+
+    /// A part of the frame. The code changes before what it causes.
+    pub fn item(&self, part: &str) -> Item {
+        Item::new(format!("code:{}/{part}", self.name)).cause()
+    }
+
+    pub fn interruption_item(&self, stop: &Interruption) -> Item {
+        let place = self.call_above(stop.gap).map_or("before the first call".to_owned(), |it| format!("below {it}"));
+        let item = self.item(&format!("stop:{}", stop.gap)).named("code:crash", stop.tone);
+        item.label(format!("{}, {place}", stop.words)).inside(format!("code:{}", self.name))
+    }
+
+    pub fn add_facts(&self, picture: &mut Picture) {
+        for (fact, gap) in [("line", self.marked().map(|(line, _)| line + 1)), ("crash_after", self.cursor.crash)] {
+            let call = gap.and_then(|gap| self.call_above(gap));
+            picture.fact(format!("{fact}.{}", self.name), call.as_deref().unwrap_or("none"));
+        }
+    }
+}

@@ -1,0 +1,74 @@
+//! A listing as a card with one call on each row. The rows leave room between them for a crash.
+
+use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Tone, font, marks, point, text};
+use viewkit::font_size;
+
+use super::listing::{Interruption, Listing};
+use super::program::Statement;
+
+pub const HEIGHT_MIN: f32 = 165.0;
+/// The room for an icon before a call.
+const INDENT: f32 = 20.0;
+const PADDING: f32 = 4.0;
+/// The height of an interruption that has words.
+const LABEL: f32 = 15.0;
+const PITCH_MAX: f32 = 72.0;
+
+/// It is the same with transactions off and on, so that the picture holds still.
+pub fn width(listing: &Listing<'_>) -> f32 {
+    let is_pipeline = listing.cursor.lines[0].statement == Statement::Poll;
+    let longest = if is_pipeline { Statement::SendOffsets } else { Statement::Commit };
+    font::width(&format!("{}()", longest.words()[0]), font_size::SMALL, Face::Mono) + INDENT + 2.0 * PADDING + 1.0
+}
+
+pub fn draw(picture: &mut Picture, listing: &Listing<'_>, area: Area) {
+    let count = listing.cursor.lines.len();
+    let (header, body) = area.inset(PADDING, 2.0).split_top(if area.height >= 280.0 { 32.0 } else { 20.0 }, 0.0);
+    let pitch = ((body.height - LABEL) / count as f32).min(PITCH_MAX);
+    let gap = (pitch - 17.0).min(LABEL.max(pitch * 0.3));
+    let row = |line: usize| Area { y: body.y + gap + line as f32 * pitch, height: pitch - gap, ..body };
+    let title = text(header.at(0.0, 0.55).offset(5.0, 0.0), "Code\u{a0}\u{a0}").bold().then(listing.title).dim();
+    picture.add(listing.frame().with(marks::card(area)).with(title.fit(header.width - 8.0)));
+    if let Some((line, tone)) = listing.marked() {
+        picture.add(listing.item("mark").with(Part::rect(row(line), 6.0).fill(tone.shade(Shade::Tint))));
+    }
+    let size = if area.width >= width(listing) * 1.17 { 14.0 } else { font_size::SMALL };
+    (0..count).for_each(|line| picture.add(call(listing, line, row(line), size)));
+    let above = |line: usize| Area { y: row(line).y - gap, height: gap, ..body };
+    let stop = listing.interruption();
+    if let Some(stop) = &stop {
+        picture.add(interruption(listing, stop, above(stop.gap)));
+    }
+    let place = listing.cursor.gap();
+    if let Some(exception) = listing.exception().filter(|_| gap >= LABEL && stop.is_none_or(|it| it.gap != place)) {
+        let wordings = [exception, exception.trim_end_matches("Exception")];
+        let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, body.width - INDENT);
+        let words = text(above(place).at(0.0, 0.5).offset(INDENT, 0.0), words).size(font_size::SMALL);
+        picture.add(listing.item("exception").with(words.tone(Tone::Bad)));
+    }
+}
+
+/// With what it is for below it, where there is room.
+fn call(listing: &Listing<'_>, index: usize, row: Area, size: f32) -> Item {
+    let (line, tone, has_note) = (&listing.cursor.lines[index], listing.tone(index), row.height >= 36.0);
+    let at = row.at(0.0, 0.5).offset(INDENT, if has_note { -8.5 } else { 0.0 });
+    let code = text(at, line.call()).size(size).mono().tone(tone).fit(row.width - INDENT);
+    let strike = line.is_off.then(|| Part::line([at, at.offset(code.width() / 1.08, 0.0)], Tone::Faint, 1.0));
+    let note = match &line.topic {
+        _ if line.is_off => "Transactions are off".to_owned(),
+        Some(topic) => format!("Writes to {topic}"),
+        None => line.statement.words()[2].to_owned(),
+    };
+    let note = text(at.offset(0.0, 17.0), note).size(font_size::SMALL).dim().fit(row.width - INDENT);
+    let icon = listing.icon(index).map(|icon| Part::icon(icon, at.offset(-10.0, 0.0), 11.0, tone));
+    listing.item(&index.to_string()).with(code).with_all(has_note.then_some(note)).with_all(strike).with_all(icon)
+}
+
+fn interruption(listing: &Listing<'_>, stop: &Interruption, area: Area) -> Item {
+    let at = area.at(0.0, 0.5).offset(INDENT, 0.0);
+    let words = text(at, if area.height >= LABEL { stop.words } else { "" }).size(font_size::SMALL).tone(stop.tone);
+    let (words, dash, width) = if stop.is_over { (words, Dash::Dashed, 1.0) } else { (words.bold(), Dash::Solid, 2.5) };
+    let rule = Part::line([at.offset(words.width() + 3.0, 0.0), point(area.right() - 2.0, at.y)], stop.tone, width);
+    let icon = Part::icon(stop.icon, at.offset(-10.0, 0.0), 12.0, stop.tone);
+    listing.interruption_item(stop).with(icon).with(words).with(rule.dash(dash))
+}

@@ -1,0 +1,126 @@
+//! The lines of an application, inferred from its configs and from what it sends.
+
+use engine::Command;
+use engine::pipeline::{self, OUTPUT_TOPIC};
+use engine::scenario::ConsumerSpec;
+use engine::snapshot::ProducerSnapshot;
+use engine::transaction::Call;
+use viewkit::Run;
+
+use crate::noun::noun;
+
+/// With more topics than this, one line stands for all sends.
+const SENDS_MAX: usize = 2;
+const ARGUMENT_CHARS_MAX: usize = 12;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Statement {
+    Init,
+    Poll,
+    Begin,
+    Send,
+    Flush,
+    SendOffsets,
+    CommitOffsets,
+    Commit,
+    Abort,
+}
+
+impl Statement {
+    /// `None` for a send, whose line depends on its topic, and for calls that have no line.
+    pub fn of(call: Call) -> Option<Statement> {
+        match call {
+            Call::InitTransactions => Some(Statement::Init),
+            Call::BeginTransaction => Some(Statement::Begin),
+            Call::Flush => Some(Statement::Flush),
+            Call::SendOffsetsToTransaction => Some(Statement::SendOffsets),
+            Call::CommitTransaction => Some(Statement::Commit),
+            Call::AbortTransaction => Some(Statement::Abort),
+            _ => None,
+        }
+    }
+
+    /// The Java method, one word for it, and what it is for.
+    pub fn words(self) -> [&'static str; 3] {
+        match self {
+            Statement::Init => ["initTransactions", "init", "Once, at startup"],
+            Statement::Poll => ["poll", "poll", "Gets the next records"],
+            Statement::Begin => ["beginTransaction", "begin", "Sends no request"],
+            Statement::Send => ["send", "send", "Writes a record"],
+            Statement::Flush => ["flush", "flush", "Waits for the sends"],
+            Statement::SendOffsets => ["sendOffsetsToTransaction", "offsets", "Adds the input offset"],
+            Statement::CommitOffsets => ["commitSync", "commit", "Stores the input offset"],
+            Statement::Commit => ["commitTransaction", "commit", "Makes it all count"],
+            Statement::Abort => ["abortTransaction", "abort", "Cancels it all"],
+        }
+    }
+}
+
+pub struct Line {
+    pub statement: Statement,
+    /// Of a send that writes to only one topic.
+    pub topic: Option<String>,
+    /// The application leaves this call out.
+    pub is_off: bool,
+}
+
+impl Line {
+    fn new(statement: Statement) -> Line {
+        Line { statement, topic: None, is_off: false }
+    }
+
+    fn send(topic: Option<&str>) -> Line {
+        Line { topic: topic.map(str::to_owned), ..Line::new(Statement::Send) }
+    }
+
+    /// Such as `send(fare)`.
+    pub fn call(&self) -> String {
+        let name = self.topic.as_deref().map(noun).filter(|it| it.len() <= ARGUMENT_CHARS_MAX && !it.contains(' '));
+        let argument = if self.statement == Statement::Send { name.as_deref().unwrap_or("record") } else { "" };
+        format!("{}({argument})", self.statement.words()[0])
+    }
+}
+
+pub fn lines(run: &Run<'_>, producer: &ProducerSnapshot) -> Vec<Line> {
+    let is_transactional = producer.transactional_id.is_some();
+    if let Some(spec) = pipeline::consumer_of(producer).and_then(|name| run.starts.consumer(name, run.last.moment)) {
+        return of_pipeline(&spec, is_transactional);
+    }
+    let optional = |statement| Line { is_off: !is_transactional, ..Line::new(statement) };
+    let mut lines = vec![optional(Statement::Init), optional(Statement::Begin)];
+    lines.extend(sends(run, producer));
+    lines.push(optional(Statement::Commit));
+    lines
+}
+
+fn sends(run: &Run<'_>, producer: &ProducerSnapshot) -> Vec<Line> {
+    let scripted = run.scenario.script.iter().filter_map(|scripted| match &scripted.command {
+        Command::Send { producer: name, topic, .. } if **name == *producer.name => Some(topic.as_str()),
+        _ => None,
+    });
+    let mut topics = Vec::new();
+    for topic in scripted.chain(producer.last.as_ref().map(|last| &*last.topic)) {
+        if !topics.contains(&topic) {
+            topics.push(topic);
+        }
+    }
+    match topics.len() {
+        1..=SENDS_MAX => topics.into_iter().map(Some).map(Line::send).collect(),
+        _ => vec![Line::send(None)],
+    }
+}
+
+fn of_pipeline(spec: &ConsumerSpec, is_transactional: bool) -> Vec<Line> {
+    let config = |name: &str| spec.configs.get(name).map(|value| value.trim());
+    let (poll, send) = (Line::new(Statement::Poll), Line::send(config(OUTPUT_TOPIC)));
+    if is_transactional {
+        let [begin, offsets, commit] = [Statement::Begin, Statement::SendOffsets, Statement::Commit].map(Line::new);
+        return vec![poll, begin, send, offsets, commit];
+    }
+    let mut lines = vec![poll, send, Line::new(Statement::Flush)];
+    if config("enable.auto.commit") != Some("true") {
+        let place = if config("app.commit") == Some("before") { 1 } else { lines.len() };
+        lines.insert(place, Line::new(Statement::CommitOffsets));
+    }
+    lines
+}
