@@ -57,6 +57,9 @@ pub fn status(model: &Model<'_>, place: usize, producer: &ProducerSnapshot) -> (
         let names = exception.into_iter().flat_map(|name| [name, name.trim_end_matches("Exception")]);
         return (names.map(str::to_owned).chain([capitalized(word)]).collect(), tone, icon);
     }
+    if has_duplicate(model, producer) {
+        return (vec!["Wrote a duplicate".to_owned(), "Duplicate".to_owned()], Tone::Bad, Icon::Cross);
+    }
     match producer.acknowledged_count {
         0 if id_of(producer).is_some() && producer.producer_epoch.is_none() => {
             (vec!["Not initialized".to_owned(), "Idle".to_owned()], Tone::Dim, Icon::Clock)
@@ -64,6 +67,12 @@ pub fn status(model: &Model<'_>, place: usize, producer: &ProducerSnapshot) -> (
         0 => (vec!["Ready".to_owned()], Tone::Good, Icon::Check),
         count => (vec![format!("{count} written"), count.to_string()], Tone::Good, Icon::Check),
     }
+}
+
+/// Whether it wrote one of the copies of the latest job that was done twice.
+fn has_duplicate(model: &Model<'_>, producer: &ProducerSnapshot) -> bool {
+    let logs = model.partitions.iter().flat_map(|partition| partition.log());
+    model.uneven.repeats_any(logs.filter(|entry| entry.record.producer == producer.name))
 }
 
 /// The name and the epoch, the transactional id where there is room, and the status.
@@ -97,7 +106,15 @@ pub fn tile(
         epoch.map(|epoch| text(row(0).at(1.0, 0.5), format!("Epoch {epoch}")).size(font_size::SMALL).end().tone(tone));
     let epoch = first_fitting(epoch, inner.width - name.width() - 4.0);
     let id = id_of(producer).unwrap_or("no transactions");
-    let id = (rows == 3).then(|| text(row(1).at(0.0, 0.5), id).size(font_size::SMALL).mono().dim().fit(inner.width));
+    // Without the protocol, the ids are what the tiles are compared by.
+    let is_about_ids = model.layers.ids && !model.layers.has_protocol();
+    if is_about_ids && rows < 3 {
+        wordings = vec![font::fit(id, font_size::SMALL, Face::Bold, inner.width - 16.0)];
+    }
+    let id = text(row(1).at(0.0, 0.5), id).size(font_size::SMALL).mono();
+    let sizes = [17.0, 14.0, font_size::SMALL].into_iter().filter(|size| is_about_ids && size * 1.15 <= row(1).height);
+    let large = first_fitting(sizes.map(|size| id.clone().size(size).bold()), inner.width);
+    let id = (rows == 3).then(|| large.unwrap_or_else(|| id.dim().fit(inner.width)));
     let at = point(inner.x + 16.0, row(rows - 1).center().y);
     let lines = wordings.iter().map(|wording| text(at, wording).size(font_size::SMALL).bold().tone(tone));
     let shade = if tone == Tone::Dim { Shade::Trace } else { Shade::Wash };

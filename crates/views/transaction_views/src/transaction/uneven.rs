@@ -63,6 +63,11 @@ impl Uneven {
         self.0.iter().rfind(|write| write.is_abandoned || is_repeated(write))
     }
 
+    /// Whether one of these records belongs to the latest job that was written twice.
+    pub fn repeats_any<'a>(&self, mut records: impl Iterator<Item = &'a LogRecord>) -> bool {
+        self.0.iter().rfind(|write| is_repeated(write)).is_some_and(|write| records.any(|it| is_part_of(write, it)))
+    }
+
     /// The latest job whose other record may still follow.
     pub fn unfinished(&self) -> Option<&UnevenWrite> {
         self.0.iter().rfind(|write| !write.is_abandoned && !is_repeated(write))
