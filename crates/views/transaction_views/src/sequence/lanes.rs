@@ -155,6 +155,8 @@ pub fn grip(id: &str, at: Point, tone: Tone, handle: Handle) -> Item {
         .with(knob)
         .with(angle(-2.5))
         .with(angle(2.5))
+        // The target is larger than the knob.
+        .with(Part::rect(Area::around(at.offset(-3.0, 0.0), 32.0, 34.0), 0.0))
         .on_click(Action::Drag(handle))
         .floating()
 }

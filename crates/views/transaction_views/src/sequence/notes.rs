@@ -213,7 +213,9 @@ impl Note {
             TransactionEvent::LastStableOffsetAdvanced { last_stable_offset, .. } => {
                 plain(format!("LSO {last_stable_offset}"), Tone::Accent)
             }
-            TransactionEvent::TransactionTimedOut { .. } => plain("Timed out", Tone::Warn).named("timeout"),
+            TransactionEvent::TransactionTimedOut { .. } => {
+                plain("Periodic check: timed out", Tone::Warn).or("Check: timed out").or("Timed out").named("timeout")
+            }
             TransactionEvent::ProducerFenced { epoch, .. } => plain(format!("Rejects epoch {epoch}"), Tone::Bad),
             TransactionEvent::CoordinatorLoaded { .. } => takeover(),
             TransactionEvent::CallReturned { error: Some(error), .. } => failure(error),
