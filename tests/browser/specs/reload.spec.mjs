@@ -39,14 +39,16 @@ test("commands survive a reload of an example and of a link", { tag: "@workbench
 
 test("moves toward a lesson's goal survive a reload, and typing in its terminal causes a warning", async ({ page }) => {
   const button = (name) => page.getByRole("button", { name }).first();
-  await openLesson(page, "commit-in-two-phases?step=deliver");
+  await openLesson(page, "commit-in-two-phases?step=lone-abort");
   await speedUp(page);
   await button(/^Send payout/).click();
-  await expect(step(page)).toContainText("nothing is decided yet");
+  await settled(page);
+  await button(/^Crash/).click();
+  await expect(step(page)).toContainText("nothing tells the coordinator");
   await page.reload();
-  await expect(step(page)).toContainText("nothing is decided yet");
+  await expect(step(page)).toContainText("nothing tells the coordinator");
   await speedUp(page);
-  await button(/^Commit/).click();
+  await button(/^Restart: Producer/).click();
   await settled(page);
   await expect(step(page)).toContainText("Goal met");
   expect(await warnsBeforeUnload(page)).toBe(false);
