@@ -53,8 +53,9 @@ fn with_reason(event: &Event, reason: Option<WarningReason>) -> Option<Incident<
         EventKind::Group(GroupEvent::PollFailed { consumer, error, .. }) => {
             (consumer, [error_name(error), "Poll failed"], Tone::Bad)
         }
+        // With a reset policy, the client logs the broker's error and throws nothing.
         EventKind::PositionReset { consumer, error: Some(error), .. } => {
-            (consumer, [error_name(error), "Offset was reset"], Tone::Warn)
+            (consumer, [error.error.as_str(), "Offset was reset"], Tone::Warn)
         }
         EventKind::Warned { client: NodeId::Consumer { name }, .. } if reason == Some(WarningReason::PollTimeout) => {
             (name, ["max.poll.interval.ms exceeded", "Poll timeout"], Tone::Bad)

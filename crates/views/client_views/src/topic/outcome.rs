@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use audit::{Availability, Harm};
+use engine::EventKind;
 use engine::event::TopicPartition;
 use engine::group::GroupState;
 use engine::share::RecordState;
@@ -42,6 +43,7 @@ pub fn of<'a>(model: &Model<'a>, is_out_of_order: bool) -> Outcome {
         .or_else(|| deleted_unread(model, &logs))
         .or_else(|| unreplicated(model, &logs))
         .or_else(|| backlog(model, &logs))
+        .or_else(|| missed(model, &logs))
         .or_else(|| split_key(model, &logs))
         .unwrap_or_else(|| healthy(model, &logs));
     match switched_commit(&model.input) {
@@ -204,6 +206,28 @@ fn deleted_unread<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Outcome> {
                 .because(format!("{} is behind the start of the log.", model.reader_title(reader)))
                 .because("The log starts after its position.")
         })
+    })
+}
+
+/// A consumer has reset its position past records that were deleted before it read them.
+fn missed(model: &Model<'_>, logs: &[Log<'_>]) -> Option<Outcome> {
+    model.run.past.iter().enumerate().rev().find_map(|(place, event)| {
+        let EventKind::PositionReset { consumer, partition, position, error: Some(_), .. } = &event.kind else {
+            return None;
+        };
+        // The audit judges groups.
+        model.consumers.iter().find(|it| it.name == &**consumer && it.group.is_none())?;
+        let start = logs.iter().find(|log| log.is(partition))?.start;
+        let ends = model.run.past[..place].iter().filter_map(|earlier| match &earlier.kind {
+            EventKind::RecordsRead { consumer: reader, partition: from, first_offset, records } => {
+                (reader == consumer && from == partition).then(|| first_offset + records.len() as u64)
+            }
+            _ => None,
+        });
+        let number = start.min(*position).checked_sub(ends.max()?).filter(|number| *number > 0)?;
+        let (name, records) = (model.input.subject.label(consumer), count(number, "record"));
+        let outcome = Outcome::warning(format!("{name} missed {records}")).or(format!("{records} missed"));
+        Some(outcome.because("The start of the log passed its position."))
     })
 }
 
