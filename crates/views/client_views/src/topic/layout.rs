@@ -188,6 +188,12 @@ impl Rows {
     }
 }
 
+/// Whether one of three or more logs gets most of the records, which scrolling would hide.
+fn is_skewed(logs: &[logs::Log<'_>]) -> bool {
+    let total: u64 = logs.iter().map(|log| log.final_end).sum();
+    logs.len() >= 3 && logs.iter().any(|log| log.final_end > total / 2)
+}
+
 impl<'a> Layout<'a> {
     pub fn new(model: &Model<'a>) -> Layout<'a> {
         let plain = Layout::with_lines(model, 0);
@@ -357,7 +363,8 @@ impl<'a> Layout<'a> {
         };
         let cells = if model.colors_consumers { cells.uncolored() } else { cells };
         let pitch = rows.lane_height() + rows.gap;
-        let wrapped = cells.wrapped(first, needed, pitch).filter(|_| model.input.subject.is_figure());
+        let may_wrap = model.input.subject.is_figure() || (!model.input.subject.is_playground && is_skewed(&logs));
+        let wrapped = cells.wrapped(first, needed, pitch).filter(|_| may_wrap);
         self.wanted_lines = wrapped.map_or(0, |cells| cells.extra_lines(&logs));
         let cells = wrapped.filter(|_| self.wanted_lines <= extra).unwrap_or(cells);
         let (mut y, mut logs) = (self.logs.y, logs.into_iter());

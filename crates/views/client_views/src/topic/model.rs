@@ -257,8 +257,10 @@ impl<'a> Model<'a> {
     }
 
     fn choose_colors(&mut self) {
-        let are_compared =
-            self.readers_of(&self.topic().log(0)).count() > 1 || !self.run.last.share_consumers.is_empty();
+        // Without groups, the plainest form is about the records, and each position has its consumer's name on it.
+        let is_about_records = self.is_plain() && self.readers.iter().all(|reader| !reader.is_group);
+        let are_compared = (self.readers_of(&self.topic().log(0)).count() > 1 && !is_about_records)
+            || !self.run.last.share_consumers.is_empty();
         self.colors_consumers =
             (are_compared || (self.is_scaled && !self.readers.is_empty())) && self.followed.is_none();
         if !self.colors_consumers {
