@@ -18,7 +18,8 @@
 //! partitions), `in_flight`, `skipped`, `duplicates`, for each consumer `position.NAME`, `lag.NAME` and `read.NAME`,
 //! and for each producer `knows.NAME` (its partition count) and `sends_to.NAME`. About a selected key: `received`,
 //! `received.list` and `order` (`in order`, `out of order` or `duplicates`). `used` counts the partitions with
-//! records, and `lag` is the sum over all consumers.
+//! records, and `lag` is the sum over all consumers. `reversed` and `reversed.list` are about the longest series of the
+//! selected key's recent records that was read newest first. `running.NAME` says whether a producer can send.
 //!
 //! A topic T that a consume-transform-produce application writes to has a badge with the number of its duplicates.
 //! Its name is `duplicates:T`, and the number is the fact `duplicates.T`.

@@ -138,6 +138,24 @@ pub fn label(record: &Record, number: usize, size: f32, room: f32) -> String {
     font::first_that_fits(&wordings(record, number), size, Face::Bold, room - 4.0)
 }
 
+/// The numbers of the most records that were read newest first. Others may have been read between them.
+fn longest_reversal(arrivals: &[Arrival<'_>]) -> Vec<usize> {
+    let mut chains: Vec<Vec<usize>> = Vec::new();
+    for read in arrivals {
+        let newer = chains.iter().filter(|chain| chain.last() > Some(&read.number));
+        let mut chain = newer.max_by_key(|chain| chain.len()).cloned().unwrap_or_default();
+        chain.push(read.number);
+        chains.push(chain);
+    }
+    chains.into_iter().rev().max_by_key(Vec::len).unwrap_or_default()
+}
+
+/// The key that all of these records have.
+fn shared_key<'a>(arrivals: &[Arrival<'a>]) -> Option<&'a str> {
+    let key = logs::key_of(arrivals.first()?.record)?;
+    arrivals.iter().all(|read| logs::key_of(read.record) == Some(key)).then_some(key)
+}
+
 /// The row of the followed records in the order in which they were read, and whether that is the order of sending.
 pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
     let Some(followed) = &model.followed else { return };
@@ -160,6 +178,9 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
     picture.fact("order", fault.unwrap_or("In order").to_lowercase());
     picture.fact("received", arrivals.len());
     picture.fact("received.list", &numbers);
+    let reversed = longest_reversal(&arrivals[arrivals.len().saturating_sub(CHIPS_MAX)..]);
+    picture.fact("reversed", reversed.len());
+    picture.fact("reversed.list", units::list(reversed.iter().map(|number| format!("#{number}"))));
     let Some(area) = layout.arrivals else { return logs::keep_name(picture, "received", layout.logs, style.tone) };
     let (head, row) = area.inset(8.0, 4.0).split_top(16.0, gap::TIGHT);
     let (verdict, tone) = match (fault, seen.first()) {
@@ -170,6 +191,7 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
     };
     let outcome = text(head.at(1.0, 0.5), verdict).size(font_size::BODY).bold().tone(tone).end();
     let who = followed.key.or(sender).map_or("Keyless data", |_| key);
+    let who = sender.and(shared_key(&arrivals)).map_or_else(|| who.to_owned(), |key| format!("Key {key}"));
     let title =
         text(head.at(0.0, 0.5), who).size(font_size::BODY).bold().tone(style.tone).then(" was read in this order");
     let item = Item::new("received").with(marks::card(area)).with(title.size(font_size::SMALL).fit(head.width - 100.0));

@@ -8,6 +8,7 @@ use moves::actions;
 use moves::actions::Verb;
 use picture::marks::{Emphasis, KeyStyle};
 use picture::{Action, Area, Face, Item, ItemId, Part, Picture, Point, Shade, Tone, curve, font, point, text};
+use viewkit::buttons::is_listed;
 use viewkit::logs::{self, Bundle, Lane, RecordIds};
 use viewkit::sample::error_name;
 use viewkit::{Input, Offers, Outcome, font_size};
@@ -261,6 +262,7 @@ fn draw_card(
     let has_sent = details.is_none() && is_running(now) && recent_commands(&model.input).next().is_some_and(is_send);
     let state = has_sent.then(|| Status::new(format!("{} sent", now.sent_count), Tone::Accent)).or(state);
     let send = model.followed.as_ref().and_then(|followed| followed.next_record(model, now));
+    let only_closes = is_listed(model.input.subject, Verb::Close) && !is_listed(model.input.subject, Verb::Crash);
     let client = Client {
         id: ItemId::producer(producer.name).to_string(),
         name,
@@ -273,6 +275,7 @@ fn draw_card(
         offers: Offers::of(&model.input, |state| actions::producer(state, producer.name, send)),
         buttons: match area.width < 200.0 && !is_running(now) {
             true => &[&[Verb::Restart, Verb::Unfreeze]],
+            false if only_closes => &[&[Verb::Close, Verb::Restart], &[Verb::Send], &[Verb::Commit], PAUSE],
             false => &[&[Verb::Send], &[Verb::Crash, Verb::Restart], &[Verb::Commit], &[Verb::Unfreeze], PAUSE],
         },
     };

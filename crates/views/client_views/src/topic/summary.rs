@@ -3,7 +3,7 @@
 use picture::Picture;
 
 use super::model::{Model, assigned, is_share};
-use super::pipeline;
+use super::{pipeline, producers};
 
 /// Consumers that the summary names one by one.
 const NAMED_MAX: usize = 3;
@@ -21,6 +21,7 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
     picture.fact("log_end", logs.iter().map(|log| log.end).sum::<u64>());
     picture.fact("in_flight", in_flight);
     for producer in model.producers.iter().filter_map(|producer| producer.now) {
+        picture.fact(format!("running.{}", producer.name), if producers::is_running(producer) { "yes" } else { "no" });
         let last = producer.last.iter().filter(|last| &*last.topic == topic.name);
         last.for_each(|last| picture.fact(format!("sends_to.{}", producer.name), last.partition));
         let known = producer.metadata.get(topic.name).into_iter();
