@@ -20,10 +20,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let mut is_drawn = false;
     for lane in &layout.lanes {
         let keys = moved.iter().filter(|(old, ..)| *old == lane.log.number);
-        for ((_, key, now), slot) in keys.zip(lane.free_slots()) {
+        for ((_, key), slot) in keys.zip(lane.free_slots()) {
             let name = logs::key_label(Some(key));
             let label = font::first_that_fits(
-                &[&*format!("{name} to P{now}"), name],
+                &[&*format!("Before: {name}"), name],
                 font_size::SMALL,
                 Face::Sans,
                 slot.width - 4.0,
@@ -41,8 +41,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     }
 }
 
-/// The keys in the logs that the baseline's producer sent elsewhere, each between its old and its new partition.
-fn moved<'a>(model: &Model<'a>) -> Vec<(u32, &'a str, u32)> {
+/// The keys in the logs that the baseline's producer sent elsewhere, each with its old partition.
+fn moved<'a>(model: &Model<'a>) -> Vec<(u32, &'a str)> {
     let mut moved = Vec::new();
     let Some(rule) = old_rule(model).filter(|_| model.explicit().is_none()) else { return moved };
     let partitions = model.topic.now.iter().flat_map(|topic| &topic.partitions);
@@ -54,7 +54,7 @@ fn moved<'a>(model: &Model<'a>) -> Vec<(u32, &'a str, u32)> {
     for (partition, entry) in records.into_iter().take(RECORDS_MAX) {
         let Some(key) = logs::key_of(&entry.record).filter(|key| seen.insert(*key)) else { continue };
         if let Some(old) = rule(key).filter(|old| *old != partition) {
-            moved.push((old, key, partition));
+            moved.push((old, key));
         }
     }
     moved
@@ -71,7 +71,7 @@ fn old_rule(model: &Model<'_>) -> Option<impl Fn(&str) -> Option<u32>> {
     }
     let encoding = workload.key_encoding.as_deref().map_or(Some(Encoding::Utf8), Encoding::from_id)?;
     let producer = baseline.snapshot.producers.iter().find(|producer| producer.name == model.source.producer.name)?;
-    let client = partitioner::client(&producer.client)?;
+    let client = partitioner::client(&producer.client)?.with_configs(|name| producer.configs.get(name).map(|it| &**it));
     let count = baseline.snapshot.topics.iter().find(|topic| &*topic.name == model.topic.name)?.partitions.len() as u32;
     Some(move |key: &str| client.partition(Some(&encoding.encode(key).ok()?), count))
 }

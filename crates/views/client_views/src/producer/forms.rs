@@ -2,15 +2,17 @@
 
 use engine::snapshot::LogRecord;
 use partitioner::encoding::Encoding;
-use picture::{Face, Item, Picture, Tone, font, text};
-use viewkit::font_size;
+use picture::{Area, Face, Item, Part, Picture, Shade, Tone, font, text};
 use viewkit::logs::{self, Lane};
+use viewkit::{font_size, gap};
 
 use super::layout::Layout;
 use super::model::Model;
 
 /// Bytes that are written out.
 const BYTES_MAX: usize = 12;
+/// The narrowest and the widest cell of a byte.
+const CELL: (f32, f32) = (22.0, 46.0);
 
 /// The partitions of the stored records that have the present key as other bytes.
 pub fn others(model: &Model<'_>) -> Vec<u32> {
@@ -29,7 +31,7 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
     };
     let forms: Vec<_> = layout.lanes.iter().filter_map(|lane| Some((lane, bytes_in(lane)?))).collect();
     let differ = forms.iter().any(|(_, bytes)| Some(*bytes) != model.bytes());
-    for (lane, bytes) in forms.into_iter().filter(|_| differ) {
+    for (lane, bytes) in forms.iter().copied().filter(|_| differ) {
         let taken = lane.slot(lane.log.end - u64::from(!lane.has_next)).right();
         let mut hex: Vec<String> = bytes.iter().take(BYTES_MAX).map(|byte| format!("{byte:02x}")).collect();
         hex.extend((bytes.len() > BYTES_MAX).then(|| "…".to_owned()));
@@ -37,20 +39,40 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
         let name =
             Encoding::ALL.into_iter().chain(super::model::avro(bytes)).find(makes).map_or("bytes", Encoding::name);
         let wordings = [format!("{name}: {}", hex.join(" ")), hex.join(" "), name.to_owned(), String::new()];
-        let wording = font::first_that_fits(&wordings, font_size::SMALL, Face::Mono, lane.row.right() - taken - 8.0);
-        let line = text(
-            picture::point(taken + 8.0, lane.line(lane.line_of(lane.log.end.saturating_sub(1))).center().y),
-            wording,
-        )
-        .size(font_size::SMALL)
-        .mono();
+        let row = lane.line(lane.line_of(lane.log.end.saturating_sub(1)));
+        let room = Area { x: taken + gap::LARGE, width: lane.row.right() - taken - gap::LARGE, ..row };
+        let is_odd = |place: usize| forms.iter().any(|(_, other)| other.get(place) != bytes.get(place));
+        let parts = cells(room, &hex, name, model.tone, &is_odd).unwrap_or_else(|| {
+            let wording = font::first_that_fits(&wordings, font_size::SMALL, Face::Mono, room.width);
+            vec![text(room.at(0.0, 0.5), wording).size(font_size::SMALL).mono().into()]
+        });
+        let item = Item::new(format!("form:{}", lane.log.name)).with_all(parts).named("forms", Tone::Ink);
         let is_taken =
-            picture.items.iter().any(|it| it.id.starts_with("before:") && it.bounds().overlaps(line.bounds()));
+            picture.items.iter().any(|it| it.id.starts_with("before:") && it.bounds().overlaps(item.bounds()));
         // The arrow to the next slot crosses the free part of the lane.
         if !is_taken && !lane.has_next && lane.row.height >= 14.0 {
-            let item = Item::new(format!("form:{}", lane.log.name)).with(line).named("forms", Tone::Ink);
             picture.add(item.label(format!("Key as {}", wordings[0])).inside(lane.log.id()));
         }
     }
     logs::keep_name(picture, "forms", layout.title, Tone::Ink);
+}
+
+/// A cell for each byte, and then the encoding's name; `None` if they do not fit. The bytes that differ stand out.
+fn cells(room: Area, hex: &[String], name: &str, tone: Tone, is_odd: &dyn Fn(usize) -> bool) -> Option<Vec<Part>> {
+    let pitch = (room.width / hex.len().max(1) as f32).min(CELL.1).min(room.height * 1.4);
+    if pitch < CELL.0 {
+        return None;
+    }
+    let size = if pitch >= 36.0 { font_size::HEADLINE } else { font_size::SMALL };
+    let (all, rest) = room.split_left(pitch * hex.len() as f32, gap::SMALL);
+    let mut parts = Vec::new();
+    for (place, byte) in hex.iter().enumerate() {
+        let cell = all.column(place, hex.len(), 0.0).inset(1.5, 0.0);
+        let body = Part::rect(cell, 5.0).fill(tone.shade(Shade::Tint));
+        parts.push(if is_odd(place) { body.fill(Tone::Warn.shade(Shade::Tint)).stroke(Tone::Warn, 1.5) } else { body });
+        parts.push(text(cell.center(), byte).size(size).mono().middle().into());
+    }
+    let name = text(rest.at(0.0, 0.5), name).dim();
+    parts.extend((name.width() <= rest.width).then(|| Part::from(name)));
+    Some(parts)
 }

@@ -180,14 +180,19 @@ fn byte_cells(model: &Model<'_>, bytes: &[u8], area: Area) -> Vec<Part> {
     let rows = bytes.len().div_ceil(columns).min((area.height / 18.0) as usize).max(1);
     let columns = columns.min(bytes.len().div_ceil(rows));
     let shown = if bytes.len() > rows * columns { rows * columns - 2 } else { bytes.len() };
-    let pitch = (area.width / columns as f32).min(32.0);
-    let height = (area.height / rows as f32).min(if has_letters { 27.0 } else { 23.0 });
+    let pitch = (area.width / columns as f32).min(44.0);
+    let height =
+        (area.height / rows as f32).min(if has_letters { (area.height - 22.0).clamp(27.0, 36.0) } else { 28.0 });
     let center = area.center().offset(0.0, if has_letters { 10.0 } else { 0.0 });
     let mut grid = Area::around(center, pitch * columns as f32, height * rows as f32);
     grid.x = if area.height < 30.0 { area.x } else { grid.x };
     let cell =
         |index: usize| grid.row(index / columns, rows, 0.0).column(index % columns, columns, 0.0).inset(1.0, 1.0);
-    let size = if pitch >= 24.0 && height >= 24.0 { font_size::LARGE } else { font_size::SMALL };
+    let size = match pitch {
+        32.0.. if height >= 27.0 => font_size::HEADLINE,
+        24.0.. if height >= 24.0 => font_size::LARGE,
+        _ => font_size::SMALL,
+    };
     let mut parts = Vec::new();
     for (index, byte) in bytes[..shown].iter().enumerate() {
         let cell = cell(index);
