@@ -84,10 +84,13 @@ pub fn draw_slots(picture: &mut Picture, model: &Model<'_>, grid: Grid, slots: &
         if offset.is_multiple_of(stride) && grid.area.holds(number.bounds()) {
             picture.add(Item::new(format!("number:{offset}")).with(number));
         }
-        let item = chip(model, slot, area).named(format!("record:{offset}"), model.run.keys.of(slot.key()).tone);
+        // Once a key is completely removed, its gaps no longer name it.
+        let is_key_stored = slots[place..].iter().any(|other| !other.is_gap() && other.key() == slot.key());
+        let item = chip(model, slot, area, is_key_stored)
+            .named(format!("record:{offset}"), model.run.keys.of(slot.key()).tone);
         picture.add(item.inside(model.id()));
         let newer = slots[place + 1..].iter().find(|other| other.key().is_some() && other.key() == slot.key());
-        if let Some(newer) = newer.filter(|_| slot.is_gap()) {
+        if let Some(newer) = newer.filter(|_| slot.is_gap() && is_key_stored) {
             picture.add(arc(model, grid, slot, newer));
         }
     }
@@ -99,7 +102,7 @@ pub fn draw_slots(picture: &mut Picture, model: &Model<'_>, grid: Grid, slots: &
     }
 }
 
-fn chip(model: &Model<'_>, slot: &Slot, area: Area) -> Item {
+fn chip(model: &Model<'_>, slot: &Slot, area: Area, is_key_stored: bool) -> Item {
     let (offset, tone) = (slot.offset, model.run.keys.of(slot.key()).tone);
     let (size, body) = (
         if area.width >= 44.0 && area.height >= 50.0 { font_size::TITLE } else { font_size::SMALL },
@@ -118,9 +121,10 @@ fn chip(model: &Model<'_>, slot: &Slot, area: Area) -> Item {
     let item = Item::new(format!("record:{offset}"));
     let item = match &slot.content {
         Content::Gap(known) => {
+            let tone = if is_key_stored { tone } else { Tone::Dim };
             let outline = body.stroke(tone.shade(Shade::Soft), 1.25).dash(Dash::Dashed);
             let item = Item::new(format!("gap:{offset}")).with(outline).named("gap", Tone::Dim);
-            let item = item.with_all(known.as_ref().map(|_| key_line(0.5).tone(Tone::Faint)));
+            let item = item.with_all(known.as_ref().filter(|_| is_key_stored).map(|_| key_line(0.5).tone(Tone::Faint)));
             return item.label(format!("Offset {offset}: removed"));
         }
         Content::Opaque => item.with(body.fill(tone.shade(Shade::Tint))).label(format!("Offset {offset}: a record")),
