@@ -110,6 +110,35 @@ fn a_goal_about_followed_records_survives_another_selection() {
 }
 
 #[test]
+fn a_hot_partition_shows_all_of_its_records() {
+    assert_eq!(places(&picture_at("hot-keys", "skewed"), "key:US").len(), 16);
+}
+
+#[test]
+fn a_consumer_that_resets_its_offset_shows_no_exception() {
+    let picture = picture_at("log-not-queue", "outlasted");
+    let label = picture.item("consumer:search").and_then(|card| card.label.as_deref()).expect("it has a card");
+    assert!(label.ends_with("OFFSET_OUT_OF_RANGE"), "{label}");
+}
+
+#[test]
+fn records_that_expired_unread_stay_in_the_outcome() {
+    assert_eq!(picture_at("log-not-queue", "long-enough").facts["outcome.headline"], "search missed 3 records");
+}
+
+#[test]
+fn the_outlines_of_a_goal_stay_from_try_to_try() {
+    let (mut runner, mut player) = at_step("one-key-two-libraries", "bring-back");
+    for partitioner in ["fnv1a_random", "consistent"] {
+        let action = Action::Set("producer.partitioner".to_owned(), partitioner.to_owned());
+        runner.perform(&mut player, &action).expect("it is valid");
+        player.skip_replay();
+        runner.settle(&mut player);
+        assert_eq!(player.picture(LAPTOP).expect("the view draws").facts["before_client"], "Java");
+    }
+}
+
+#[test]
 fn brokers_stand_in_their_racks_at_every_size() {
     let (_, mut player) = at_step("placement-and-locality", "rows");
     player.set_view(View::Topic);
