@@ -90,7 +90,7 @@ test("the home page lists every lesson with its duration, thumbnail and progress
   const cards = course.getByRole("link");
   await expect(course.getByRole("heading", { level: 3 })).toHaveText(groups.map(({ title }) => title));
   await expect(cards.filter({ hasText: /\d min/ })).toHaveCount(groups.flatMap(({ lessons }) => lessons).length);
-  await expect(cards.filter({ hasText: "Adding partitions moves keys" })).toContainText("2 of 5 steps");
+  await expect(cards.filter({ hasText: "Adding partitions moves keys" })).toContainText("2 of 6 steps");
   await expect(course.locator("svg.thumbnail")).toHaveCount(await cards.count());
   await page.getByRole("link", { name: "Continue the course" }).click();
   await expect(page.getByRole("region", { name: "Lesson step" })).toHaveAttribute("data-step", "one-more");
