@@ -160,6 +160,14 @@ fn an_open_prediction_hides_what_comes() {
     assert!(red.all(|part| part.bounds().width == 0.0));
 }
 
+/// The engine counts these partitions as owned until their consumer finds out.
+fn held_by_removed_members(player: &Player, group: &str) -> usize {
+    let run = player.timeline(0);
+    let Some(state) = run.snapshot(0).groups.into_iter().find(|it| *it.group == *group) else { return 0 };
+    let owners = run.observer().downtime().spans(group).filter(|span| span.to.is_none()).flat_map(|span| &span.owner);
+    owners.filter(|owner| state.members.iter().all(|member| member.client != **owner)).count()
+}
+
 #[test]
 fn shipped_groups_are_legible_and_agree_with_the_engine() {
     let index: serde_json::Value = serde_json::from_str(&shipped("lessons/index.json")).expect("the index is JSON");
@@ -188,7 +196,7 @@ fn shipped_groups_are_legible_and_agree_with_the_engine() {
             assert_eq!(picture.facts["total"], units::duration(stood.partition_time.0), "{name} at {millis} ms");
             let tiles = picture.items.iter().filter(|item| item.id.starts_with("partition:"));
             let red = tiles.filter(|tile| is_striped_red(tile) || tile.tone_as("unowned").is_some()).count();
-            assert_eq!(red, stood.now as usize, "{name} at {millis} ms");
+            assert_eq!(red, stood.now as usize + held_by_removed_members(&player, group), "{name} at {millis} ms");
         }
     }
 }
