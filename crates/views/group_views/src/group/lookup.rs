@@ -1,11 +1,13 @@
 //! How a group's coordinator is found: its id hashes to a partition of `__consumer_offsets`, whose leader it is.
 //!
-//! Names: `id`, `hash`, `modulo`, `offsets` (the topic), `slot` (the group's partition), `broker:N` and `coordinator`.
+//! Names: `id`, `hash`, `modulo`, `offsets` (the topic), `slot` (the group's partition), `broker:N`, `coordinator`,
+//! and `consumer:NAME` or, for several, `consumers`.
 //!
-//! Facts: `group`, `hash`, `offsets.partitions`, `offsets.partition`, `coordinator` (a broker's id, or "none") and
-//! `neighbors` (other groups in the same partition, or "none").
+//! Facts: `group`, `hash`, `offsets.partitions`, `offsets.partition`, `coordinator` (a broker's id, or "none"),
+//! `neighbors` (other groups in the same partition, or "none"), `committed` (the sum of its offsets) and `brokers.down`.
 
 mod brokers;
+mod members;
 mod strip;
 
 use engine::group::GroupEvent;
@@ -185,8 +187,10 @@ fn add_header(picture: &mut Picture, lookup: &Lookup<'_>, line: Area) {
     let kind = ControlKind::Field { setting: GROUP_ID.to_owned(), prefix: String::new() };
     let field = Control::new(GROUP_ID, "Your group id", kind).at(Area { width: line.width.min(220.0), ..line });
     if lookup.input.subject.may_adjust(GROUP_ID) && field.natural_width() <= line.width {
+        line = line.split_left(field.area.width, gap::LARGE).1;
         picture.controls.push(field);
     }
+    members::draw(picture, lookup, line);
 }
 
 /// The id, its hash and the remainder, each value sliding out of the station before it. Returns the last station.
@@ -233,6 +237,10 @@ fn describe(picture: &mut Picture, lookup: &Lookup<'_>) {
     picture.fact("offsets.partition", number);
     picture.fact("coordinator", leader.map_or("none".to_owned(), |id| id.to_string()));
     picture.fact("neighbors", if neighbors.is_empty() { "none".to_owned() } else { units::list(&neighbors) });
+    let snapshot = lookup.input.run().snapshot;
+    let stored = snapshot.group_offsets.iter().filter(|it| &*it.group == group).flat_map(|it| &it.committed);
+    picture.fact("committed", stored.map(|(_, offset)| *offset).sum::<u64>());
+    picture.fact("brokers.down", snapshot.brokers.iter().filter(|broker| !lookup.is_up(broker.id)).count());
     let hashes = format!("Group {group} hashes to partition {number} of {OFFSETS}.");
     picture.summary = match leader {
         _ if lookup.phase == LookupPhase::Id => {

@@ -58,6 +58,21 @@ fn content_area(card: Area) -> Area {
     card.inset(padding, padding).split_top((card.height * 0.22).max(22.0), 0.0).1
 }
 
+/// A follower's chances in an election, which takes the first in-sync replica of the list. The longest wording is first.
+fn follower_role(lookup: &Lookup<'_>, id: u32) -> [String; 3] {
+    let may_lead = |other: u32| {
+        lookup.is_up(other) && lookup.partition().is_some_and(|it| it.isr.contains(&other) && it.leader != Some(other))
+    };
+    let next = lookup.partition().and_then(|it| it.replicas.iter().copied().find(|other| may_lead(*other)));
+    let (long, short) = match () {
+        () if next == Some(id) => ("next in line", "Next in line"),
+        () if may_lead(id) => ("in sync", "In sync"),
+        () if lookup.is_up(id) => ("out of sync", "Out of sync"),
+        () => ("offline", "Offline"),
+    };
+    [format!("Replica of P{}, {long}", lookup.number), short.to_owned(), "Replica".to_owned()]
+}
+
 fn broker(lookup: &Lookup<'_>, id: u32, card: Area, title_room: f32, is_follower: bool) -> Item {
     let (name, is_up, content_area) = (ItemId::Broker(id).to_string(), lookup.is_up(id), content_area(card));
     let (tone, icon) = if is_up { (tone(id), Icon::Server) } else { (Tone::Bad, Icon::Bolt) };
@@ -72,7 +87,7 @@ fn broker(lookup: &Lookup<'_>, id: u32, card: Area, title_room: f32, is_follower
     let titles = [format!("{long}{}", if is_up { "" } else { " is down" }), long, short];
     let title = font::first_that_fits(&titles, size, Face::Bold, title_room - 20.0);
     let title = text(at.offset(12.0, 0.0), title).size(size).bold().tone(tone);
-    let roles = [format!("Has a replica of P{}", lookup.number), "Replica".to_owned()];
+    let roles = follower_role(lookup, id);
     let role = text(
         content_area.center(),
         font::first_that_fits(&roles, font_size::BODY, Face::Sans, content_area.width - 4.0),

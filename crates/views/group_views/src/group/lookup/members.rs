@@ -1,0 +1,32 @@
+//! The group's consumers, above the id that they look up.
+
+use moves::actions::has_ended;
+use picture::{Area, Face, Item, Picture, font, marks, text};
+use viewkit::{font_size, gap};
+
+use super::{Lookup, LookupPhase};
+use crate::ownership::Roster;
+
+/// Names the only consumer or counts them all, and says where their group requests go.
+pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, line: Area) {
+    let run = lookup.input.run();
+    let roster = Roster::new(lookup.group, [(run.scenario, run.last)], lookup.input.subject);
+    let (id, titles) = match roster.names.len() {
+        0 => return,
+        1 => (roster.id(0), [roster.title(0), roster.label(0).to_owned()]),
+        count => ("consumers".to_owned(), [units::count(count, "consumer"), format!("{count} clients")]),
+    };
+    let width = |title: &str| marks::pill_width(title, font_size::BODY);
+    let Some(title) = titles.iter().find(|title| width(title) <= line.width) else { return };
+    let is_running = run.snapshot.consumers.iter().any(|it| roster.names.contains(&&*it.name) && !has_ended(it));
+    let (long, short) = match lookup.leader(lookup.number).filter(|_| lookup.phase == LookupPhase::Leader) {
+        _ if !is_running => ("Not running".to_owned(), String::new()),
+        Some(broker) => (format!("Heartbeats and commits go to broker {broker}"), format!("Uses broker {broker}")),
+        None => ("Looking for the coordinator with FindCoordinator".to_owned(), "Searching".to_owned()),
+    };
+    let (pill, rest) = line.inset(0.0, 2.0).split_left(width(title), gap::MEDIUM);
+    let status = font::first_that_fits(&[long.as_str(), short.as_str(), ""], font_size::BODY, Face::Sans, rest.width);
+    let item = Item::new(&id).with_all(marks::pill(pill, title, font_size::BODY, roster.tone(0), is_running));
+    let item = item.with(text(rest.at(0.0, 0.5), status)).named(id, roster.tone(0));
+    picture.add(item.label(format!("{}. {long}", titles[0])));
+}
