@@ -144,18 +144,24 @@ impl Layout {
     }
 
     /// Only cards, with `capacity` slots each, for one of `lanes` groups.
-    pub fn lane(zone: Area, model: &Model<'_>, capacity: usize, lanes: usize) -> Layout {
+    pub fn lane(zone: Area, model: &Model<'_>, capacity: usize, lanes: usize, shows_records: bool) -> Layout {
         let count = model.members.len().max(1);
         let tile_count = if model.ledger.is_shared { count * capacity } else { model.ledger.rows.len() };
-        let layout = Layout::only_cards(zone, count, capacity, (tile_count + count) * lanes);
+        let has_records = shows_records && (1..=INFLOWS_MAX / lanes).contains(&model.backlogs.len());
+        let layout = Layout { has_records, ..Layout::default() };
+        let layout = layout.with_cards(zone, count, capacity, (tile_count + count) * lanes);
         Layout { has_buttons: layout.style == Style::Full && model.input.subject.may_adjust("commands"), ..layout }
     }
 
     /// `count` cards with `capacity` slots each, in a picture that has `item_count` tiles and cards in all.
     pub fn only_cards(zone: Area, count: usize, capacity: usize, item_count: usize) -> Layout {
+        Layout::default().with_cards(zone, count, capacity, item_count)
+    }
+
+    fn with_cards(self, zone: Area, count: usize, capacity: usize, item_count: usize) -> Layout {
         let tile_max = Size::new(104.0, 76.0);
         let demand = Demand { zone, count, capacity, tile_max, is_narrow: false, has_buttons: false };
-        let mut layout = Layout { tile_max, is_lane: true, ..Layout::default() };
+        let mut layout = Layout { tile_max, is_lane: true, ..self };
         if let Some((cards, has_tiles)) = demand.arrange(item_count <= ITEMS_MAX) {
             layout.place(cards, has_tiles, &demand);
         }
