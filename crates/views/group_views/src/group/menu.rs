@@ -100,9 +100,12 @@ pub fn for_member(
     // A lesson that lists this button first gives it the whole room.
     let first_listed = model.input.subject.option("buttons").and_then(|listed| listed.lines().next());
     if first_listed.is_some_and(|written| Press::of(Verb::StopPolling).begins(written))
-        && let Some(pause) = offers.button(&item.id, &title, &[Verb::StopPolling, Verb::ResumePolling])
-        && pause.natural_width() <= room.width
+        && let Some(mut pause) = offers.button(&item.id, &title, &[Verb::StopPolling, Verb::ResumePolling])
     {
+        // Its opposite has a longer label, and must not give way to Crash under the pointer.
+        if let (true, ControlKind::Button(_, style)) = (pause.natural_width() > room.width, &mut pause.kind) {
+            style.text = Some(if member.client.is_paused { "Resume" } else { "Stall" }.to_owned());
+        }
         buttons = vec![pause];
     }
     let is_tight = buttons.iter().map(|button| button.natural_width() + 4.0).sum::<f32>() > room.width + 4.0;
