@@ -11,7 +11,8 @@
 //!
 //! Facts: `group`, `members`, `poll_timeouts`, `unread` (partitions without a polling owner), the record counts
 //! `records`, `processed`, `backlog`, `uncommitted`, `duplicates` and `skipped`, and for each consumer `position.NAME`
-//! (summed over its partitions), `read.NAME` and `batch.NAME`.
+//! (summed over its partitions), `read.NAME` and `batch.NAME`. If every batch is full, one takes `batch_time.NAME`, and
+//! 1,000 records take `polls_per_thousand.NAME` polls.
 
 mod batch;
 mod beats;

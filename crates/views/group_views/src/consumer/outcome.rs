@@ -171,5 +171,16 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, outcome: &Outcome) {
         picture.fact(format!("position.{}", member.name), member.poll.positions.iter().map(|it| it.1).sum::<u64>());
         picture.fact(format!("read.{}", member.name), member.client.map_or(0, |client| client.read_count));
         picture.fact(format!("batch.{}", member.name), member.batch_size());
+        describe_full_batch(picture, model, member);
     }
+}
+
+/// The two costs that `max.poll.records` trades against each other.
+fn describe_full_batch(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>) {
+    let limit = member.spec.as_ref().and_then(|spec| moves::variation::of_consumer(spec, "max.poll.records"));
+    let Some(size) = limit.and_then(|limit| limit.parse::<u64>().ok()).filter(|size| *size > 0) else { return };
+    let run = model.input.run();
+    let (_, per_record) = run.starts.processing(member.name, run.snapshot.moment);
+    picture.fact(format!("batch_time.{}", member.name), units::duration(per_record.0.saturating_mul(size)));
+    picture.fact(format!("polls_per_thousand.{}", member.name), 1_000_u64.div_ceil(size));
 }
