@@ -72,6 +72,13 @@ pub fn effective(name: &str, settings: &Settings, scenario: &Scenario) -> String
     found.unwrap_or_default()
 }
 
+/// The value that a control shows. Its empty choice clears the setting, and stands for a default that it does not list.
+pub fn selected(control: &Control, settings: &Settings, scenario: &Scenario) -> String {
+    let value = effective(&control.setting, settings, scenario);
+    let lists = |value: &str| control.choices.iter().any(|choice| choice.value == value);
+    if lists("") && !lists(&value) && settings.get(&control.setting).is_none() { String::new() } else { value }
+}
+
 /// A control that adds a second run for comparison, with another protocol, client or partition count.
 pub fn comparison(settings: &Settings, scenario: &Scenario) -> Control {
     const CLIENTS: [&str; 6] = ["java", "librdkafka", "librdkafka-murmur2_random", "sarama", "kafkajs", "kafka-python"];
@@ -124,6 +131,18 @@ mod tests {
         check("producer.acks", "all");
         // This scenario has no consumer.
         check("consumer.client.rack", "");
+    }
+
+    #[test]
+    fn a_cleared_config_selects_the_empty_choice() {
+        let scenario = course::scenario_from_text(SCENARIO).expect("the stage is valid");
+        let mut settings = Settings::default();
+        let choices = ["100", ""].map(|value| course::Choice { value: value.into(), label: None }).into();
+        let control = Control { setting: "producer.linger.ms".into(), choices, ..comparison(&settings, &scenario) };
+        for value in ["100", "7", ""] {
+            settings.set(&control.setting, value).expect("it is a setting");
+            assert_eq!(selected(&control, &settings, &scenario), value);
+        }
     }
 
     #[test]

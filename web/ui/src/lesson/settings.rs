@@ -5,7 +5,7 @@ use std::rc::Rc;
 use course::Control;
 use picture::Action;
 use picture::font::{self, Face};
-use presentation::settings::{effective, is_client, label};
+use presentation::settings::{is_client, label, selected};
 use yew::{AttrValue, Callback, Html, Properties, classes, component, html, use_effect_with, use_state};
 
 use super::handle::{LessonHandle, use_lesson};
@@ -34,7 +34,7 @@ pub fn SettingFields(props: &SettingFieldsProps) -> Html {
     let SettingFieldsProps { lesson, controls, locked } = props;
     let state = use_lesson(lesson);
     let row = |control: &Control| {
-        let value = lesson.read(|runner, _| effective(&control.setting, &state.settings, runner.scenario()));
+        let value = lesson.read(|runner, _| selected(control, &state.settings, runner.scenario()));
         let is_hinted = state.page.goal.as_ref().is_some_and(|goal| goal.hints_at(&control.setting));
         html! { <Row key={control.setting.clone()} lesson={lesson.clone()} control={control.clone()} {value} {is_hinted} locked={*locked} /> }
     };
