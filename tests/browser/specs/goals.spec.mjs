@@ -29,9 +29,13 @@ for (const [name, viewport, colorScheme] of [["laptop", LAPTOP, "light"], ["phon
     await expect(nextButton(page)).toBeFocused();
     await add(3);
     await add(4);
-    await expect(page.locator(".goal-reply")).toContainText("still has a partition");
+    await expect(page.locator(".goal-reply")).toContainText("down to one partition");
     await axe();
     await add(5);
+    await expect(page.locator(".goal-reply")).toContainText("no partition is left");
+    // A low picture has no room for its stepper, and leaves the count to the card.
+    const stepper = button(page, "Increase Partitions");
+    await ((await stepper.isVisible()) ? stepper.press("Enter") : step(page).getByRole("combobox", { name: "Partitions" }).selectOption({ label: "5" }));
     await expect(step(page)).toContainText(/Goal met.*5 consumers/);
     await axe();
     const stored = (key) => page.evaluate((key) => JSON.parse(localStorage.getItem(key)).lessons["share-the-work"], key);
@@ -91,7 +95,7 @@ test.describe("on a touch screen", () => {
   test.use({ viewport: PHONE, hasTouch: true });
 
   test("a goal's card has its moves as large buttons", async ({ page }) => {
-    await openLesson(page, "static-membership?step=stay-away");
+    await openLesson(page, "first-offset?step=rewind");
     const leave = page.getByRole("group", { name: "Moves" }).getByRole("button", { name: /^Leave.*B$/ });
     const { width, height } = await leave.boundingBox();
     expect(Math.min(width, height)).toBeGreaterThanOrEqual(44);
