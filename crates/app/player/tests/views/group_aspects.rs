@@ -139,3 +139,29 @@ fn tiles_of_different_topics_differ_in_shape() {
     let is_square = |id: &str| matches!(item(&picture, id).parts[0].shape, picture::Shape::Rect(_, ..0.1));
     assert_eq!(["partition:orders-0", "partition:payments-0"].map(is_square), [false, true]);
 }
+
+#[test]
+fn the_replica_that_is_drawn_as_next_in_line_takes_over() {
+    let before = look(&mut at_step("find-the-coordinator", "hashed").1, LAPTOP);
+    let after = look(&mut at_step("find-the-coordinator", "taken-over").1, LAPTOP);
+    let successor = &after.facts["coordinator"];
+    let card = before.items.iter().filter(|item| item.id == format!("broker:{successor}")).cloned().collect();
+    assert!(words(&Picture { items: card, ..Picture::default() }).concat().contains("next in line"));
+    assert!(words(&after).contains(&format!("Heartbeats and commits go to broker {successor}")));
+}
+
+#[test]
+fn each_group_of_a_topic_shows_its_records() {
+    let picture = look(&mut at_step("share-the-work", "own-group").1, LAPTOP);
+    for lane in ["run1", "run2"] {
+        assert!(picture.items.iter().any(|item| item.id.starts_with(&format!("{lane}/records:"))), "{lane}");
+    }
+}
+
+#[test]
+fn a_leftover_classic_config_gets_the_clients_error() {
+    let (mut runner, mut player) = at_step("change-the-protocol", "drop-configs");
+    runner.set(&mut player, "consumer.partition.assignment.strategy", "").unwrap();
+    let error = runner.set(&mut player, "consumer.group.protocol", "consumer").unwrap_err();
+    assert!(error.to_string().contains("session.timeout.ms cannot be set"), "{error}");
+}
