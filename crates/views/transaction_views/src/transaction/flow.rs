@@ -34,8 +34,12 @@ fn columns(layout: &mut Layout, model: &Model<'_>, area: Area) -> Area {
 }
 
 fn rows(layout: &mut Layout, model: &Model<'_>, area: Area) -> Area {
-    let is_sparse = model.partitions.len() <= 1 && layout.gauge.is_none();
-    let needed_for_two = if is_sparse { 300.0 } else { 330.0 };
+    let needed_for_two = match (model.partitions.len(), model.participants.producers.len()) {
+        // The lane gives way, down to its least height, before one of a pair loses its buttons.
+        (..=1, 2) if viewkit::buttons::has_any(model.input.subject) => 244.0,
+        (..=1, _) if layout.gauge.is_none() => 300.0,
+        _ => 330.0,
+    };
     let cards = model.foreground.len().min(if area.height >= needed_for_two { 2 } else { 1 });
     let more = if model.participants.producers.len() > cards { MORE_HEIGHT + 4.0 } else { 0.0 };
     let height = more + if cards > 1 { 130.0 } else { (area.height * 0.215).clamp(62.0, 88.0) };
@@ -53,6 +57,7 @@ fn rows(layout: &mut Layout, model: &Model<'_>, area: Area) -> Area {
     let height = match rest.height {
         245.0.. if model.partitions.len() <= 2 => (rest.height * 0.34).clamp(98.0, 150.0),
         165.0.. => 68.0,
+        ..96.0 if cards > 1 => 26.0,
         _ => 46.0,
     };
     let (bottom, lanes) = rest.split_bottom(height, gap::SMALL);

@@ -69,7 +69,12 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) -> Vec<Option<
 
 /// Cards with room for their buttons, one below the other, and then a row for any producers that are left.
 fn column(model: &Model<'_>, area: Area) -> Vec<Area> {
-    let least = if area.width >= 280.0 { 62.0 } else { 80.0 };
+    let least = match model.participants.producers.len() {
+        _ if area.width < 280.0 => 80.0,
+        // Without buttons, a pair fits the room of one card and the row that would count the other.
+        2 if !viewkit::buttons::has_any(model.input.subject) => 42.0,
+        _ => 62.0,
+    };
     let fitting = |area: Area| (((area.height + 4.0) / (least + 4.0)) as usize).min(model.foreground.len()).max(1);
     let (more, above) = area.split_bottom(MORE_HEIGHT, gap::SMALL);
     let more = (fitting(area) < model.participants.producers.len()).then_some(more);
