@@ -55,10 +55,20 @@ pub fn above(
     }
     picture.controls.extend(below.into_iter().map(|control| control.moved(0.0, height)));
 
-    let outcome = outcome.audited(input.run());
+    let outcome = shown_outcome(input, outcome);
     picture.items.insert(0, Rc::new(outcome.item("outcome", line, (detail.height > 0.0).then_some(detail))));
     add_facts(&mut picture, &outcome);
     picture
+}
+
+/// The subject's symptom, or else the view's own outcome, [audited](Outcome::audited).
+pub fn shown_outcome(input: &Input<'_>, own: Outcome) -> Outcome {
+    match &input.subject.symptom {
+        None => own.audited(input.run()),
+        Some(symptom) if input.now < symptom.end => Outcome::neutral(&symptom.title),
+        Some(symptom) if symptom.is_cured => Outcome::good(&symptom.result),
+        Some(symptom) => Outcome::bad(&symptom.result),
+    }
 }
 
 /// For a view that draws its [audited](Outcome::audited) outcome itself.

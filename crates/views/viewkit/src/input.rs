@@ -12,6 +12,7 @@ use moves::actions;
 use moves::actions::Starts;
 use picture::Size;
 
+use crate::board::BoardState;
 use crate::disks::Disks;
 use crate::key_styles::KeyStyles;
 use crate::sample::Sample;
@@ -131,6 +132,20 @@ pub struct Subject {
     pub options: BTreeMap<String, String>,
     /// Those of the finding that is being played, in time order.
     pub faults: Vec<Fault>,
+    /// The board of the step's goal.
+    pub board: Option<BoardState>,
+    pub symptom: Option<Symptom>,
+}
+
+/// Takes the place of the outcome line in an incident, where a view's own line would name the cause.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Symptom {
+    /// The headline until the run ends.
+    pub title: String,
+    pub end: Time,
+    /// The headline from then on.
+    pub result: String,
+    pub is_cured: bool,
 }
 
 /// A fault that every view marks.

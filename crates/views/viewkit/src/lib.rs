@@ -2,6 +2,7 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod beat;
+mod board;
 pub mod buttons;
 pub mod click;
 pub mod corner;
@@ -23,10 +24,11 @@ pub mod switches;
 pub mod titles;
 
 pub use beat::{Beat, Trace};
+pub use board::{BOARD_ERROR, BoardState};
 pub use countdown::Countdown;
 pub use definition::{Definition, SIZE_MIN};
 pub use disks::Disks;
-pub use input::{Archive, Baseline, Cue, DETAILS, Fault, Input, Run, STILL, Subject};
+pub use input::{Archive, Baseline, Cue, DETAILS, Fault, Input, Run, STILL, Subject, Symptom};
 pub use key_styles::KeyStyles;
 pub use offers::{Menu, Offers, offer_entry, verb_entry};
 pub use outcome::{Outcome, Severity, harm, withhold_approval};

@@ -16,6 +16,6 @@ pub use playground::has_card;
 pub use registry::View;
 pub use viewkit::side_by_side::SHOWN_RUN;
 pub use viewkit::{
-    Archive, Baseline, Beat, Cue, DETAILS, Definition, Disks, Fault, Input, KeyStyles, Press, Run, SIZE_MIN, Sample,
-    Subject, Trace, click, offer_entry, withhold_approval,
+    Archive, BOARD_ERROR, Baseline, Beat, BoardState, Cue, DETAILS, Definition, Disks, Fault, Input, KeyStyles, Press,
+    Run, SIZE_MIN, Sample, Subject, Symptom, Trace, click, offer_entry, withhold_approval,
 };

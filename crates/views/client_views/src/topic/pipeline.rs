@@ -36,6 +36,8 @@ pub fn counts<'a>(model: &Model<'a>) -> Vec<(&'a str, u64)> {
 pub fn badge(picture: &mut Picture, model: &Model<'_>, topic: &str, heading: &mut Area, title_min: f32) {
     let Some((_, count)) = counts(model).into_iter().find(|(name, _)| *name == topic) else { return };
     let (label, tone) = match count {
+        // The output repeats whatever its input has twice.
+        0 if model.run.audit.count(Harm::Duplicated) > 0 => return,
         0 => ("No duplicates".to_owned(), Tone::Good),
         _ => (units::count(count, "duplicate"), Tone::Bad),
     };
