@@ -1,5 +1,7 @@
 //! Working on a challenge: the learner's moves toward its goal, and what is on screen.
 
+mod investigation;
+mod saved;
 mod system;
 
 use std::rc::Rc;
@@ -12,6 +14,7 @@ use crate::field::refused;
 use crate::item::{Action, Challenge, Item};
 use crate::playback::{Excerpt, Playback, Start};
 use crate::template::Values;
+pub use saved::Saved;
 use system::{Readings, System};
 
 /// A challenge with the learner's changes so far.
@@ -57,9 +60,13 @@ impl Attempt {
             hints_given: 0,
             pressed: Vec::new(),
         };
-        let failing = (0..attempt.challenge().tests.len()).find(|test| !attempt.passes(*test));
-        attempt.scene = failing.map_or(Scene::System, |test| Scene::Test(test, Start::Finished));
+        attempt.scene = attempt.opening_scene();
         Ok(attempt)
+    }
+
+    fn opening_scene(&self) -> Scene {
+        let failing = (0..self.challenge().tests.len()).find(|test| !self.passes(*test));
+        failing.or(self.is_incident().then_some(0)).map_or(Scene::System, |test| Scene::Test(test, Start::Finished))
     }
 
     pub fn challenge(&self) -> &Rc<Challenge> {
@@ -113,13 +120,15 @@ impl Attempt {
         self.hints_given
     }
 
-    /// Shows the next paragraph of the goal's hint, and after the last one the first again. It highlights a control.
+    /// Shows the next paragraph of the goal's hint, and after the last one the first again.
+    /// It highlights a control, in an incident only with the last paragraph.
     pub fn hint(&mut self) {
         let hints: Vec<&str> = self.challenge().goal.hint.split("\n\n").collect();
         let index = self.hints_given % hints.len();
+        let points = !self.is_incident() || index + 1 == hints.len();
         let hint = format!("**Hint {} of {}.** {}", index + 1, hints.len(), hints[index]);
         (self.page.hint, self.hints_given) = (Some(self.readings.prose(&hint, &mut Vec::new())), index + 1);
-        self.page.hinted = self.next_control();
+        (self.page.hinted, self.page.reply) = (self.next_control().filter(|_| points), None);
     }
 
     /// The field or button for the first move of the solution that has not been made yet.
@@ -237,7 +246,7 @@ impl Attempt {
                 let until = worst.map_or(end, |worst| Duration(from.0 + worst.0));
                 let (view, focus) = (test.view.as_ref(), test.focus.as_ref());
                 let excerpt = Excerpt { from, until, view, focus, repeats: true };
-                return Playback::new(&system.item, system.tested(test)?, &excerpt, start);
+                return Ok(self.headed(Playback::new(&system.item, system.tested(test)?, &excerpt, start)?, index));
             }
         };
         let excerpt = Excerpt { from, until: system.now, view: None, focus: None, repeats: false };
@@ -255,7 +264,7 @@ impl Attempt {
         Ok(())
     }
 
-    /// Continues with a changed system, unless its tests cannot run.
+    /// Continues with a changed system, unless its tests cannot run. An incident is replayed against every change.
     fn judge(&mut self, system: System, scene: Scene) -> Result<(), InputError> {
         let (readings, page) = (system.measure()?, &mut self.page);
         (page.checks, page.has_acted, page.hinted) = (checks(&system, &readings), true, None);
@@ -268,6 +277,7 @@ impl Attempt {
         if page.is_over() {
             (page.reply, page.hint) = (None, None);
         }
+        let scene = if self.is_incident() { Scene::Test(0, Start::Playing) } else { scene };
         (self.system, self.readings, self.scene) = (system, readings, scene);
         self.unjudged = None;
         Ok(())

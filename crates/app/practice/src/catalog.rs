@@ -5,7 +5,7 @@ use engine::InputError;
 use serde::Deserialize;
 
 /// Progress is stored like that of a lesson with this slug, so the stored format stays as it was released.
-const SLUG: &str = "practice";
+const SLUG: &str = Progress::PRACTICE;
 
 /// All items, in the order in which they are offered.
 #[derive(Clone, Debug, PartialEq, Deserialize)]

@@ -27,6 +27,9 @@ pub struct Field {
     /// A value in another unit is converted.
     #[serde(default)]
     pub unit: String,
+    /// Another value gives a topic other partitions or replicas from the start, which its control has to say.
+    #[serde(default)]
+    pub recreates_topic: bool,
 }
 
 impl Field {

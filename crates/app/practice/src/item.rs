@@ -8,7 +8,11 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use crate::field::Field;
+use crate::incident::Incident;
 use crate::measure::Measure;
+
+/// The name by which a check or a mistake reads how many changes the learner has made.
+pub(crate) const CHANGES: &str = "changes";
 
 /// Questions, a challenge or a prompt. All prose is Markdown.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
@@ -32,6 +36,8 @@ pub struct Item {
     pub questions: Vec<Question>,
     /// A system to repair.
     pub challenge: Option<Challenge>,
+    /// Makes the challenge an incident.
+    pub incident: Option<Incident>,
     /// Something to explain aloud.
     pub prompt: Option<Prompt>,
 }
@@ -170,7 +176,8 @@ pub struct Test {
 impl Challenge {
     /// The index of the test whose measures a check needs.
     pub(crate) fn test_of(&self, check: &GoalCheck) -> Option<usize> {
-        self.tests.iter().position(|test| check.needs.keys().all(|name| test.measures.contains_key(name)))
+        let has = |test: &Test, name: &String| name == CHANGES || test.measures.contains_key(name);
+        self.tests.iter().position(|test| check.needs.keys().all(|name| has(test, name)))
     }
 
     /// Describes a move with its control's label.
@@ -219,6 +226,32 @@ impl Item {
             }
         }
         Ok(item)
+    }
+
+    /// Gives an incident the cause that a seed picks. Call it once. Other items stay as they are.
+    #[must_use]
+    pub fn seeded(mut self, seed: u64) -> Item {
+        let (Some(incident), Some(challenge), Some(stage)) = (&mut self.incident, &mut self.challenge, &mut self.stage)
+        else {
+            return self;
+        };
+        incident.seed = seed;
+        let (Some(cause), Some(test)) = (incident.cause().cloned(), challenge.tests.first_mut()) else { return self };
+        test.script.extend(cause.faults);
+        let script = stage["script"].as_array().cloned().unwrap_or_default();
+        stage["script"] = [script, cause.history].concat().into();
+        let scripts = challenge.tests.iter_mut().flat_map(|test| &mut test.script);
+        scripts.chain([stage]).for_each(|tree| incident.fill(tree));
+        challenge.goal.hint = format!("{}\n\n{}", challenge.goal.hint, cause.hint);
+        challenge.goal.solution = cause.solution;
+        challenge.goal.mistakes.extend(cause.mistakes);
+        challenge.explanation = format!("{}\n\n{}", cause.explanation, challenge.explanation);
+        self
+    }
+
+    /// The seed of an incident.
+    pub fn seed(&self) -> Option<u64> {
+        self.incident.as_ref().map(|incident| incident.seed)
     }
 
     /// The name of a scenario file that is not attached yet.

@@ -4,11 +4,12 @@
 //! Nothing here loads files or knows a browser.
 //!
 //! A challenge is a lesson's goal with several checks. They read tests, each of which runs a copy of the learner's
-//! system through a fault. So checks judge outcomes, not configs.
+//! system through a fault. So checks judge outcomes, not configs. An incident is a challenge whose cause a seed picks.
 
 mod attempt;
 mod catalog;
 mod field;
+mod incident;
 mod item;
 mod measure;
 mod playback;
@@ -16,9 +17,10 @@ mod quiz;
 mod run;
 mod template;
 
-pub use attempt::Attempt;
+pub use attempt::{Attempt, Saved};
 pub use catalog::{Catalog, Entry, Section, Status};
 pub use field::Field;
+pub use incident::{Cause, Incident, Tool};
 pub use item::{Action, Challenge, Guard, Item, Link, Prompt, Question, Test};
 pub use measure::{Calculation, Measure};
 pub use playback::Playback;

@@ -73,6 +73,12 @@ pub enum Measure {
     Received { consumer: String, key: String },
     /// Keys for which a consumer did not get exactly what a producer sent, in order.
     Garbled { producer: String, consumer: String },
+    /// Those of the keys whose values the consumers did not receive exactly as `expected`, in that order.
+    OutOfSequence { keys: Vec<String>, expected: Vec<String> },
+    /// Those of the keys that a consumer has received more than once.
+    Repeated { consumer: String, keys: Vec<String> },
+    /// Those of the keys that a consumer has never received.
+    Missed { consumer: String, keys: Vec<String> },
     /// The partition count that a producer last chose from.
     WritesTo { producer: String },
     /// Keys with records in several partitions of the topic that a producer last wrote to.
@@ -106,6 +112,7 @@ impl Measure {
             Some(number(run.snapshot)?.saturating_sub(number(&trial.at_start).unwrap_or(0)))
         };
         let last_sent = |producer: &str| records::last_sent(run, producer, run.now());
+        let copies = |consumer: &str, key: &str| records::received_values(run, Some(consumer), key).len();
         Some(match self {
             Measure::Calculate { of } => of.result().ok()?,
             Measure::Refused { .. } => false.into(),
@@ -141,7 +148,12 @@ impl Measure {
             }
             Measure::Lost { topic } => records::lost(run, topic)?.into(),
             Measure::Dropped { topic } => records::dropped(run, topic)?.into(),
-            Measure::Received { consumer, key } => records::received_values(run, Some(consumer), key).len().into(),
+            Measure::Received { consumer, key } => copies(consumer, key).into(),
+            Measure::OutOfSequence { keys, expected } => {
+                keys.iter().filter(|key| records::received_values(run, None, key) != *expected).count().into()
+            }
+            Measure::Repeated { consumer, keys } => keys.iter().filter(|key| copies(consumer, key) > 1).count().into(),
+            Measure::Missed { consumer, keys } => keys.iter().filter(|key| copies(consumer, key) == 0).count().into(),
             Measure::Garbled { producer, consumer } => records::garbled(run, producer, consumer).into(),
             Measure::WritesTo { producer } => last_sent(producer)?.partitions.into(),
             Measure::SplitKeys { producer } => logs::split_keys(run, &last_sent(producer)?.to.topic)?.into(),

@@ -7,6 +7,7 @@ use course::Lesson;
 use engine::{Duration, InputError, Scenario};
 use player::{LessonRunner, Opening, Player};
 use serde_json::json;
+use views::Symptom;
 
 use crate::item::Item;
 
@@ -54,6 +55,7 @@ impl Playback {
             "focus": excerpt.focus.or(item.focus.as_ref()),
             "layers": item.layers,
             "labels": item.labels,
+            "hands_on": item.incident.is_some(),
             "step": [
                 { "id": "from", "caption": "", "action": { "instant": true, "run_to": microseconds(excerpt.from) } },
                 { "id": "until", "caption": "", "action": { "run_to": microseconds(excerpt.until) } },
@@ -71,6 +73,12 @@ impl Playback {
         Ok(Playback { opening, start })
     }
 
+    /// For an incident: the picture offers its commands, and its headline is only the symptom.
+    pub(crate) fn with_symptom(mut self, symptom: Symptom) -> Playback {
+        (self.opening.symptom, self.opening.adjustable) = (Some(symptom), Some(vec!["commands".to_owned()]));
+        self
+    }
+
     /// Starts the playback on a runner that was opened with [`Playback::opening`].
     pub fn begin(&self, runner: &mut LessonRunner, player: &mut Player) {
         match self.start {
@@ -84,12 +92,16 @@ impl Playback {
         }
     }
 
-    /// Shows the playback in place of another. The terminal keeps its lines.
+    /// Shows the playback in place of another. The terminal keeps its lines, and an incident the learner's view.
     ///
     /// # Errors
     /// The scenario's own error. Nothing is changed then.
     pub fn replace(&self, runner: &mut LessonRunner, player: &mut Player) -> Result<(), InputError> {
-        let (next, fresh) = LessonRunner::open(self.opening.clone())?;
+        let mut opening = self.opening.clone();
+        if opening.symptom.is_some() {
+            (opening.view, opening.focus) = (Some(player.view()), player.subject().focus.clone());
+        }
+        let (next, fresh) = LessonRunner::open(opening)?;
         *runner = next;
         player.switch_to(fresh);
         self.begin(runner, player);

@@ -33,7 +33,7 @@ pub fn bind(text: &str, readings: &[Reading]) -> String {
 }
 
 /// `"#{name}"` becomes a number. A string with an empty placeholder is left out, which leaves a config unset.
-fn fill_tree(tree: &Value, values: &Values) -> Option<Value> {
+pub fn fill_tree(tree: &Value, values: &Values) -> Option<Value> {
     Some(match tree {
         Value::String(text) => {
             if values.iter().any(|(name, value)| value.is_empty() && text.contains(&format!("{{{name}}}"))) {

@@ -31,9 +31,19 @@ pub struct IndexEntry {
     /// The scenarios that its acts use, in order. Empty for a lesson that is not available yet.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub scenarios: Vec<String>,
+    /// The id of the practice item that its page opens. Such an entry has a lesson file only if it lists scenarios.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub incident: Option<String>,
     /// The lesson is not available yet and has no page.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub later: bool,
+}
+
+impl IndexEntry {
+    /// Whether it has steps, in `lessons/SLUG.toml`.
+    pub fn has_file(&self) -> bool {
+        self.incident.is_none() || !self.scenarios.is_empty()
+    }
 }
 
 impl Index {
@@ -42,8 +52,18 @@ impl Index {
         crate::scenario_file::json_text(text, "index.invalid")
     }
 
-    /// The available lessons, in order, each with its group.
+    /// The available lessons that have a file, in order, each with its group.
     pub fn built(&self) -> impl Iterator<Item = (&Group, &IndexEntry)> {
+        self.listed().filter(|(_, lesson)| lesson.has_file())
+    }
+
+    /// The available lesson or incident with this slug.
+    pub fn entry(&self, slug: &str) -> Option<&IndexEntry> {
+        self.listed().map(|(_, lesson)| lesson).find(|lesson| lesson.slug == slug)
+    }
+
+    /// The available lessons and incidents, in order, each with its group.
+    pub fn listed(&self) -> impl Iterator<Item = (&Group, &IndexEntry)> {
         self.groups
             .iter()
             .flat_map(|group| group.lessons.iter().map(move |lesson| (group, lesson)))
@@ -52,7 +72,7 @@ impl Index {
 
     /// The previous and the next available lesson.
     pub fn neighbors(&self, slug: &str) -> (Option<&IndexEntry>, Option<&IndexEntry>) {
-        let built: Vec<&IndexEntry> = self.built().map(|(_, lesson)| lesson).collect();
+        let built: Vec<&IndexEntry> = self.listed().map(|(_, lesson)| lesson).collect();
         let Some(place) = built.iter().position(|lesson| lesson.slug == slug) else {
             return (None, None);
         };

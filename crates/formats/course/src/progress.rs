@@ -27,6 +27,9 @@ pub struct LessonProgress {
 }
 
 impl Progress {
+    /// Practice items and incidents are stored as the steps of a lesson with this slug.
+    pub const PRACTICE: &str = "practice";
+
     /// Reads stored progress, without the entries that are damaged or unknown.
     pub fn from_json(text: &str) -> Progress {
         let mut progress = Progress::default();

@@ -11,7 +11,7 @@ use engine::{Command, Duration, InputError, Scenario, Simulation, Time};
 use player::{Bindings, Player};
 
 use crate::field::refused;
-use crate::item::{Action, Challenge, Item, Test};
+use crate::item::{Action, CHANGES, Challenge, Item, Test};
 use crate::run::{self, Trial};
 use crate::template::{self, Values};
 
@@ -25,10 +25,14 @@ pub struct System {
     pub values: Values,
     /// How long it has been running.
     pub now: Duration,
-    commands: Vec<Scripted>,
+    pub commands: Vec<Scripted>,
+    /// How many moves have given commands.
+    pub interventions: usize,
+    /// The label of the button that was the last move, if one was.
+    pub last_button: String,
 }
 
-/// What the tests have measured, and each field as `setting.ID`.
+/// What the tests have measured, each field as `setting.ID`, the number of `changes`, and the `last_button`.
 #[derive(Clone, Debug)]
 pub struct Readings(Values);
 
@@ -43,13 +47,22 @@ impl System {
         let challenge = Rc::new(item.challenge.clone().ok_or_else(|| refused("This item is not a challenge."))?);
         let mut values = Values::new();
         values.extend(challenge.fields.iter().map(|field| (field.id.clone(), field.value.clone())));
-        Ok(System { now: challenge.start, item, challenge, values, commands: Vec::new() })
+        Ok(System {
+            now: challenge.start,
+            item,
+            challenge,
+            values,
+            commands: Vec::new(),
+            interventions: 0,
+            last_button: String::new(),
+        })
     }
 
     pub fn with_value(&self, id: &str, typed: &str) -> Result<System, InputError> {
         let field = self.challenge.fields.iter().find(|field| field.id == id);
         let value = field.ok_or_else(|| refused("There is no such field."))?.accept(typed, &self.values)?;
         let mut next = self.clone();
+        next.last_button.clear();
         next.values.insert(id.to_owned(), value);
         Ok(next)
     }
@@ -74,7 +87,7 @@ impl System {
         });
         terminal.terminal.copy_transcript(&system.terminal);
         typed?;
-        self.with_commands(&system, self.now, action.wait)
+        Ok(System { last_button: action.label.clone(), ..self.with_commands(&system, self.now, action.wait)? })
     }
 
     /// Adds a player's commands to the script, the first of them at `at`.
@@ -85,6 +98,8 @@ impl System {
         }
         let first = given.first().map_or(0, |timed| timed.moment.time.0);
         let mut next = self.clone();
+        next.last_button.clear();
+        next.interventions += usize::from(!given.is_empty());
         next.commands.extend(given.iter().map(|timed| Scripted {
             at: Duration(at.0 + timed.moment.time.0 - first),
             command: Command::clone(&timed.command),
@@ -134,6 +149,9 @@ impl System {
     pub fn measure(&self) -> Result<Readings, InputError> {
         let mut readings = Values::new();
         readings.extend(self.values.iter().map(|(id, value)| (format!("setting.{id}"), value.clone())));
+        let changed = self.challenge.fields.iter().filter(|field| self.values.get(&field.id) != Some(&field.value));
+        readings.insert(CHANGES.to_owned(), (changed.count() + self.interventions).to_string());
+        readings.insert("last_button".to_owned(), self.last_button.clone());
         for test in &self.challenge.tests {
             let (from, until) = self.span(test);
             let trial = Trial::new(&self.tested(test)?, from, until)?;

@@ -3,21 +3,21 @@
 use course::Move;
 use engine::{InputError, Scenario, Time};
 use player::{FORMATS, GoalState, Player};
-use practice::{Attempt, Item};
+use practice::{Attempt, Item, Saved};
 
 use crate::{item, read, show};
 
-fn terminal() -> Player {
+pub fn terminal() -> Player {
     Player::new(vec![(Scenario::empty(1), Vec::new())]).expect("an empty scenario is valid")
 }
 
 /// `+` for each check that passes and `-` for each that fails.
-fn marks(attempt: &Attempt) -> String {
+pub fn marks(attempt: &Attempt) -> String {
     attempt.page().checks.iter().map(|check| if check.is_met { '+' } else { '-' }).collect()
 }
 
 /// Makes moves that are separated by `; `.
-fn after(start: &Attempt, moves: &str) -> Result<Attempt, InputError> {
+pub fn after(start: &Attempt, moves: &str) -> Result<Attempt, InputError> {
     let mut attempt = start.clone();
     moves.split("; ").try_for_each(|made| attempt.make(Move::read(made), &mut terminal())).map(|()| attempt)
 }
@@ -140,6 +140,10 @@ fn c8_each_fault_has_its_own_fix() {
         ("id=shard; partitioner=murmur2; block=1000; intake=slowed", "--+-+"),
         ("block=5000", "-----"),
         ("intake=slowed", "-----"),
+        (
+            "transactions=on; id=shard; isolation=read_uncommitted; partitioner=murmur2; serializer=json; block=1000; intake=slowed; Compact; Rebuild",
+            "-+-++",
+        ),
     ];
     check("C8", "-----", &cases);
 }
@@ -276,4 +280,19 @@ fn a_field_replays_its_test_and_is_judged_at_the_end() {
     player.tick(6_000_000);
     assert!(attempt.reveal(&player).is_some());
     assert_eq!(attempt.page().state, GoalState::Met);
+}
+
+#[test]
+fn saved_moves_come_back_and_a_shown_solution_stays_shown() {
+    let start = Attempt::new(item("C2")).unwrap();
+    let restored = |text: &str| {
+        let mut attempt = start.clone();
+        attempt.restore(Saved::from_json(text).unwrap()).map(|()| attempt.page().clone())
+    };
+    assert!(start.save().is_none() && Saved::from_json("{").is_none());
+    let mut attempt = after(&start, "a=x; b=y; c=z; Generate a plan").unwrap();
+    assert_eq!(restored(&attempt.save().unwrap()).as_ref(), Ok(attempt.page()));
+    assert!(restored(&attempt.save().unwrap().replace("\"a\":", "\"gone\":")).is_err());
+    attempt.show_solution(&mut terminal()).unwrap();
+    assert_eq!(restored(&attempt.save().unwrap()).unwrap().state, GoalState::Shown);
 }

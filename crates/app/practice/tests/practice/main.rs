@@ -2,6 +2,7 @@
 
 mod catalog;
 mod challenges;
+mod incidents;
 mod numbers;
 mod queries;
 mod questions;

@@ -1,0 +1,54 @@
+//! What an attempt does differently in an incident: its headline is a symptom, and looking is not a move.
+
+use engine::{Command, Time};
+use player::Player;
+use views::Symptom;
+
+use super::Attempt;
+use crate::playback::Playback;
+
+impl Attempt {
+    pub fn is_incident(&self) -> bool {
+        self.system.item.incident.is_some()
+    }
+
+    /// In an incident, a test's headline is what its first failing check has found, or else its first check.
+    pub(super) fn headed(&self, playback: Playback, test: usize) -> Playback {
+        let checks = self.checks_of(test);
+        let check = checks.iter().find(|check| !check.is_met).or(checks.first());
+        let Some(check) = check.filter(|_| self.is_incident()) else { return playback };
+        let fails_elsewhere = check.is_met && !self.is_solved();
+        playback.with_symptom(Symptom {
+            title: if test == 0 { "Replay of the incident" } else { "Another test of the system" }.to_owned(),
+            end: Time(self.system.span(&self.challenge().tests[test]).1.0),
+            result: if fails_elsewhere { "Passed, but another test fails" } else { &check.found }.to_owned(),
+            is_cured: self.is_solved(),
+        })
+    }
+
+    /// Whether a player was given commands to [adopt](Attempt::adopt). Reading a topic does not change an incident.
+    pub fn has_commands(&self, player: &Player) -> bool {
+        let given = player.timeline(0).commands();
+        let commands = Vec::from_iter(given.iter().map(|timed| &*timed.command));
+        commands.iter().any(|command| !self.is_incident() || !is_of_visitor(command, &commands))
+    }
+}
+
+/// Whether a command belongs to a consumer that was started and closed again, as the console consumer is.
+fn is_of_visitor(command: &Command, all: &[&Command]) -> bool {
+    let name = match command {
+        Command::Consumer(spec) => &spec.name,
+        Command::Assign { consumer, .. }
+        | Command::Seek { consumer, .. }
+        | Command::SeekToBeginning { consumer, .. }
+        | Command::SeekToEnd { consumer, .. }
+        | Command::StopPoll { consumer }
+        | Command::ResumePoll { consumer }
+        | Command::CommitSync { consumer, .. }
+        | Command::CloseConsumer { consumer, .. } => consumer,
+        _ => return false,
+    };
+    let mut rest = all.iter();
+    rest.any(|other| matches!(other, Command::Consumer(spec) if spec.name == *name))
+        && rest.any(|other| matches!(other, Command::CloseConsumer { consumer, .. } if consumer == name))
+}

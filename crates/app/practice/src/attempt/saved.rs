@@ -1,0 +1,64 @@
+//! The learner's moves in a challenge as text, so that they outlast a reload.
+
+use engine::scenario::Scripted;
+use engine::{Duration, InputError};
+use secrets::Dropped;
+use serde::{Deserialize, Serialize};
+
+use super::system::System;
+use super::{Attempt, Scene};
+use crate::template::Values;
+
+/// What the moves have changed. It holds no secrets, and none of the terminal's lines.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Saved {
+    /// The seed of an incident.
+    pub seed: Option<u64>,
+    values: Values,
+    commands: Vec<Scripted>,
+    interventions: usize,
+    now_micros: u64,
+    pressed: Vec<String>,
+    shown: Vec<String>,
+}
+
+impl Saved {
+    /// Reads what [`Attempt::save`] has written.
+    pub fn from_json(text: &str) -> Option<Saved> {
+        course::read::json(text).ok()
+    }
+}
+
+impl Attempt {
+    /// The moves as JSON, or `None` before the first one.
+    pub fn save(&self) -> Option<String> {
+        let System { item, mut values, mut commands, interventions, now, .. } = self.system.clone();
+        let mut dropped = Dropped::default();
+        values.values_mut().for_each(|value| dropped.scrub_text(value));
+        commands.iter_mut().for_each(|scripted| dropped.scrub_command(&mut scripted.command));
+        let (pressed, shown) = (self.pressed.clone(), self.page.shown.clone());
+        let saved = Saved { seed: item.seed(), values, commands, interventions, now_micros: now.0, pressed, shown };
+        serde_json::to_string(&saved).ok().filter(|_| self.page.has_acted)
+    }
+
+    /// Makes saved moves on the untouched system. Those for another seed are ignored.
+    ///
+    /// # Errors
+    /// The item has changed, and they no longer fit it. The attempt is unchanged then.
+    pub fn restore(&mut self, saved: Saved) -> Result<(), InputError> {
+        let Saved { seed, values, commands, interventions, now_micros, pressed, shown } = saved;
+        if seed != self.system.item.seed() {
+            return Ok(());
+        }
+        let mut system = System { commands, interventions, now: Duration(now_micros), ..self.system.clone() };
+        for (id, value) in &values {
+            system = system.with_value(id, value)?;
+        }
+        let mut restored = Attempt { pressed, ..self.clone() };
+        restored.page.shown = shown;
+        restored.judge(system, Scene::System)?;
+        restored.scene = restored.opening_scene();
+        *self = restored;
+        Ok(())
+    }
+}

@@ -1,0 +1,191 @@
+//! Every cause of every incident: nothing gives it away, evidence identifies it, and only a fitting fix cures it.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use course::Index;
+use player::{FORMATS, GoalState, Preview};
+use practice::{Attempt, Item};
+use views::View;
+
+use crate::challenges::{after, marks, terminal};
+use crate::{item, read, show};
+
+/// The estimate on an incident's card.
+const MINUTES: u64 = 8;
+
+/// The untouched incident under each of its causes.
+fn causes(id: &str) -> Vec<Attempt> {
+    let item = item(id);
+    let seeds = 0..item.incident.as_ref().expect(id).causes.len() as u64;
+    seeds.map(|seed| Attempt::new(Rc::new(Item::clone(&item).seeded(seed))).expect(id)).collect()
+}
+
+fn wins(start: &Attempt, moves: &str) -> bool {
+    after(start, moves).is_ok_and(|attempt| attempt.is_solved())
+}
+
+/// Every other value of every field, and every button.
+fn single_moves(start: &Attempt) -> Vec<String> {
+    let mut moves = Vec::from_iter(start.challenge().actions.iter().map(|action| action.label.clone()));
+    for field in &start.challenge().fields {
+        let others = field.choices.iter().filter(|choice| choice.0 != field.value);
+        moves.extend(others.map(|choice| format!("{}={}", field.id, choice.0)));
+    }
+    moves
+}
+
+/// All that the views with a tab draw and the tools print. Every headline has to be the symptom.
+fn evidence(id: &str, start: &Attempt) -> String {
+    let (incident, (_, mut player)) = (item(id).incident.clone().expect(id), show(&start.playback().expect(id)));
+    let mut found = String::new();
+    for view in View::suiting(player.timeline(0).scenario(), []) {
+        player.set_view(view);
+        let picture = player.picture(FORMATS[0].size).expect("the view draws");
+        assert_eq!(picture.facts["outcome.headline"], start.page().checks[0].found, "{id} in {view:?}");
+        if incident.views.iter().any(|tab| tab == view.id()) {
+            found += &picture::svg(&picture, picture::Theme::Light);
+        }
+    }
+    for tool in &incident.tools {
+        let printed = player.run_console(&tool.line);
+        assert_eq!(printed.exit, 0, "{id}: {}: {}", tool.label, printed.stderr);
+        assert!(!start.has_commands(&player), "{id}: {} counts as a change", tool.label);
+        found += &printed.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
+    }
+    found
+}
+
+fn prove_fix(name: &str, start: &Attempt) {
+    let (goal, mut solved) = (&start.challenge().goal, start.clone());
+    solved.show_solution(&mut terminal()).expect(name);
+    assert_eq!((solved.page().state, solved.watched()), (GoalState::Shown, Some(0)), "{name}: {:?}", solved.page());
+    assert!(!solved.explanation().expect(name).contains('{'), "{name}");
+    assert_eq!(marks(&after(start, "wait").expect(name)), marks(start), "{name}: the faults depend on the time");
+    for mistake in &goal.mistakes {
+        let page = after(start, &mistake.moves.join("; ")).expect(name).page().clone();
+        assert_eq!(page.reply.unwrap_or_default().text, mistake.reply, "{name}: {:?}", page.checks);
+    }
+    // A move that a client or a broker refuses changes nothing.
+    let mut moves = single_moves(start);
+    moves.dedup_by_key(|made| made.split('=').next().map(str::to_owned));
+    let all = moves.iter().chain(&goal.solution).fold(start.clone(), |so_far, it| after(&so_far, it).unwrap_or(so_far));
+    assert!(!all.is_solved(), "{name}: changing everything wins");
+}
+
+fn has_clue(evidence: &str, clue: &str) -> bool {
+    clue.split(" & ").all(|words| evidence.contains(words))
+}
+
+/// Each clue is in the evidence of its own cause, and of no other.
+fn check(id: &str, clues: &[&str]) {
+    let causes = causes(id);
+    assert!(causes.len() >= 3 && causes.len() == clues.len());
+    let opening = |start: &Attempt| (start.page().text.clone(), start.values().clone(), marks(start));
+    for (seed, start) in causes.iter().enumerate() {
+        let name = format!("{id} with seed {seed}");
+        assert_eq!(opening(start), opening(&causes[0]), "{name}");
+        assert!(marks(start).starts_with('-'), "{name} has no symptom");
+        let first_sight = show(&start.playback().expect(id)).1.svg(FORMATS[0].size, picture::Theme::Light);
+        assert!(!has_clue(&first_sight, clues[seed]), "{name} opens on its clue");
+        let evidence = evidence(id, start);
+        assert_eq!(Vec::from_iter(clues.iter().filter(|clue| has_clue(&evidence, clue))), [&clues[seed]], "{name}");
+        prove_fix(&name, start);
+        let solution = start.challenge().goal.solution.join("; ");
+        assert!(!causes.iter().all(|other| wins(other, &solution)), "{name}: its fix cures every cause");
+    }
+    let fixes = Vec::from_iter(causes.iter().flat_map(|start| start.challenge().goal.solution.clone()));
+    assert!(!causes.iter().all(|start| wins(start, &fixes.join("; "))), "{id}: all fixes together always win");
+}
+
+#[test]
+fn keys() {
+    check("I1", &["Hash with FNV-1a", "Serializer: 8 bytes", "Knows 3", "Hash with CRC32 & Serializer: 4 bytes"]);
+}
+
+#[test]
+fn groups() {
+    check("I2", &["B crashes", "2.8 s per record", "B stops polling", "Exceeded max.poll.interval.ms"]);
+}
+
+#[test]
+fn transactions() {
+    check(
+        "I3",
+        &[
+            "Shop: Sent 6 records & Topic orders: 1 partition, 9 records",
+            "Restarted after charge",
+            "Offsets 3 to 5: 3 processed twice",
+            "3 failed & Topic orders: 1 partition, 9 records",
+        ],
+    );
+}
+
+#[test]
+fn operations() {
+    check("I4", &["min.insync.replicas=3", "throttled.rate=1024", "Replicas: 3,1 Isr", "RecordTooLargeException"]);
+}
+
+#[test]
+#[ignore = "tries every pair of moves, which is all that the limit on changes allows"]
+fn few_moves_win_and_no_pair_wins_under_every_cause() {
+    for id in ["I1", "I2", "I3", "I4"] {
+        let causes = causes(id);
+        let moves = single_moves(&causes[0]);
+        for (seed, start) in causes.iter().enumerate() {
+            let winning = Vec::from_iter(moves.iter().filter(|made| wins(start, made)));
+            println!("{id} with seed {seed}: {winning:?} of {} moves", moves.len());
+            assert!(winning.len() * 4 < moves.len());
+        }
+        for (place, first) in moves.iter().enumerate() {
+            let moved = Vec::from_iter(causes.iter().filter_map(|start| after(start, first).ok()));
+            for second in moves[place..].iter().filter(|_| moved.len() == causes.len()) {
+                assert!(!moved.iter().all(|start| wins(start, second)), "{id}: {first}; {second}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_fix_is_replayed_in_the_learners_view_and_its_result_waits_for_the_end() {
+    let mut attempt = causes("I3").remove(0);
+    let (symptom, (mut runner, mut player)) =
+        (attempt.page().checks[0].found.clone(), show(&attempt.playback().unwrap()));
+    player.set_view(View::Pipeline);
+    attempt.replay_with("idempotence", "true", &mut runner, &mut player).unwrap();
+    assert_eq!((player.view(), &player.previous_result().unwrap().headline), (View::Pipeline, &symptom));
+    assert_eq!(player.picture(FORMATS[0].size).unwrap().facts["outcome.color"], "neutral");
+    player.skip_replay();
+    assert_eq!(player.picture(FORMATS[0].size).unwrap().facts["outcome.color"], "green");
+}
+
+#[test]
+fn a_fix_in_the_terminal_is_made_before_the_faults() {
+    let mut attempt = causes("I4").remove(0);
+    let (_, mut player) = show(&attempt.playback().unwrap());
+    player.run_console(
+        "kafka-configs.sh --bootstrap-server b:9092 --alter --topic payments --add-config min.insync.replicas=2",
+    );
+    assert!(attempt.has_commands(&player));
+    attempt.adopt(&player).unwrap();
+    assert_eq!((attempt.page().state, attempt.watched()), (GoalState::Met, Some(0)));
+}
+
+#[test]
+fn four_chapters_end_with_an_incident_and_all_have_previews() {
+    let index = Index::from_json(&read("lessons/index.json")).unwrap();
+    let mut previews: BTreeMap<String, Preview> = serde_json::from_str(&read("lessons/previews.json")).unwrap();
+    let last = index.groups.iter().filter_map(|group| group.lessons.last());
+    let incidents = Vec::from_iter(last.filter_map(|entry| Some((entry, entry.incident.as_ref()?))));
+    assert_eq!(incidents.len(), 4);
+    for (entry, id) in incidents {
+        assert_eq!(crate::catalog().find(id).unwrap().1.title, entry.title);
+        if std::env::var_os("UPDATE").is_some() {
+            let drawn = Preview::of(&causes(id)[0].playback().unwrap().opening, None).unwrap();
+            previews.insert(entry.slug.clone(), Preview { minutes: MINUTES, ..drawn });
+            let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../static/lessons/previews.json");
+            std::fs::write(file, serde_json::to_string_pretty(&previews).unwrap() + "\n").unwrap();
+        }
+        assert_eq!(previews.get(&entry.slug).map(|it| it.minutes), Some(MINUTES), "run this test with UPDATE=1");
+    }
+}
