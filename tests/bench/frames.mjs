@@ -11,7 +11,7 @@ const INDEX = JSON.parse(readFileSync(new URL("../../static/lessons/index.json",
 
 /** One lesson for each view that those leave out. With LOGARIUM_LESSONS=all, every other lesson. */
 export const MORE_LESSONS = process.env.LOGARIUM_LESSONS === "all"
-  ? INDEX.groups.flatMap(({ lessons }) => lessons.map(({ slug }) => slug)).filter((slug) => !LESSONS.includes(slug))
+  ? INDEX.groups.flatMap(({ lessons }) => lessons.filter(({ incident }) => !incident).map(({ slug }) => slug)).filter((slug) => !LESSONS.includes(slug))
   : ["crash-anywhere", "high-watermark", "segments-and-index", "fill-the-buffer"];
 
 /** Milliseconds of work and the number of frames, for `limit` ms or for as long as `selector` matches. */

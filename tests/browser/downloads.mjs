@@ -14,7 +14,7 @@ export const siteFile = (path) => readFileSync(join(DIST, path.replace(/^assets\
 export const VISITS = IS_PUBLISHED ? JSON.parse(siteFile("assets/visits.json")) : {};
 
 /** The slugs of all lessons. */
-export const LESSONS = JSON.parse(siteFile("lessons/index.json")).groups.flatMap(({ lessons }) => lessons.filter(({ later }) => !later).map(({ slug }) => slug));
+export const LESSONS = JSON.parse(siteFile("lessons/index.json")).groups.flatMap(({ lessons }) => lessons.filter(({ scenarios }) => scenarios).map(({ slug }) => slug));
 
 /** The path of a requested file, in the same notation. */
 export const pathOf = (url, site) => new URL(url).pathname.slice(new URL(site).pathname.length).replace(`/${VERSION}/`, "/") || "index.html";
@@ -30,3 +30,8 @@ export async function hold(page, pattern) {
 
 /** Makes the browser ask for as few downloads as possible. */
 export const saveData = (page) => page.addInitScript(() => Object.defineProperty(navigator.connection, "saveData", { value: true }));
+
+const INCIDENTS = JSON.parse(siteFile("lessons/index.json")).groups.flatMap(({ lessons }) => lessons.filter(({ incident }) => incident).map(({ slug }) => slug));
+
+/** What follows `#/learn/` in the address of a lesson's first step. An incident has its steps as guided examples. */
+export const firstStepOf = (slug) => (INCIDENTS.includes(slug) ? `${slug}?guided=1` : slug);

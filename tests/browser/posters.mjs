@@ -1,5 +1,5 @@
 // Measures a poster of the site, and the app that takes its place.
-import { hold } from "./downloads.mjs";
+import { firstStepOf, hold } from "./downloads.mjs";
 import { expect } from "./fixtures.mjs";
 
 export const LESSON_PIECES = ["h1", ".lesson-crumb", ".step-meter", ".step-text", ".caption", ".step-next", ".time", ".poster-figure, .figure"];
@@ -22,7 +22,7 @@ export const measure = (root, pieces) =>
 /** Opens a lesson that this page has not opened yet, and expects it to come alive exactly in the place of its poster. */
 export async function openThroughPoster(page, slug) {
   const release = await hold(page, new RegExp(`/lessons/prepared/${slug}\\.`));
-  await page.goto(`#/learn/${slug}`);
+  await page.goto(`#/learn/${firstStepOf(slug)}`);
   await picture(page).waitFor();
   await page.evaluate(() => document.fonts.ready.then(() => null));
   const before = await measure(poster(page), LESSON_PIECES);

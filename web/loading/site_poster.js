@@ -44,11 +44,13 @@ function showLesson(root) {
   posterFirst(loading);
   loading.then(([json]) => {
     if (signal.aborted) return;
-    const { acts, first, elsewhere, pictures } = JSON.parse(json);
+    const { acts, first, elsewhere, pictures, isIncident } = JSON.parse(json);
+    const isFirstFrame = !["act", "step", "view"].some((name) => options.get(name));
+    // The poster is that of the incident's guided examples.
+    if (isIncident && isFirstFrame && !options.get("guided")) return;
     preload(filesAt(acts, options.get("act"), options.get("step")));
     // The poster has its own progress bar.
     document.getElementById("loading")?.remove();
-    const isFirstFrame = !["act", "step", "view"].some((name) => options.get(name));
     cover(root, () => root.querySelector("main"), isFirstFrame ? first : elsewhere, isFirstFrame ? pictures : [], signal, hasProgress(slug));
   }, ignore);
 }

@@ -1,7 +1,7 @@
 // The published site's real requests: the files and rounds until each milestone, and what loads in the background.
 import { setTimeout as delay } from "node:timers/promises";
 
-import { hold, LESSONS, pathOf, saveData, siteFile, VISITS } from "../downloads.mjs";
+import { firstStepOf, hold, LESSONS, pathOf, saveData, siteFile, VISITS } from "../downloads.mjs";
 import { DIST, expect, test } from "../fixtures.mjs";
 import { serveSite } from "../server.mjs";
 
@@ -53,7 +53,7 @@ for (const [place, addressOf, posters] of PLACES) {
   };
   const files = LESSONS.map(filesOf);
   const switchTo = (page, slug) =>
-    place === "page" ? page.goto(addressOf(slug)) : page.locator("logarium-widget").evaluate((widget, slug) => widget.setAttribute("lesson", slug), slug);
+    place === "page" ? page.goto(addressOf(firstStepOf(slug))) : page.locator("logarium-widget").evaluate((widget, slug) => widget.setAttribute("lesson", slug), slug);
 
   for (const shared of new Set(files)) {
     const slugs = LESSONS.filter((_, index) => files[index] === shared);
@@ -63,7 +63,7 @@ for (const [place, addressOf, posters] of PLACES) {
       const live = new Set();
       for (const slug of slugs) {
         await allow(VISITS.poster[addressOf(slug)]);
-        await (slug === slugs[0] ? page.goto(addressOf(slug)) : switchTo(page, slug));
+        await (slug === slugs[0] && place === "frame" ? page.goto(addressOf(slug)) : switchTo(page, slug));
         VISITS.live[addressOf(slug)].forEach((path) => live.add(path));
         // The rest is requested at once, before any of it has arrived. By then, the last lesson's poster is gone.
         await expect.poll(() => needed(requested(log, baseURL)), slug).toEqual(needed([...live]));

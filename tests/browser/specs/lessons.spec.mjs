@@ -3,12 +3,13 @@ import { readFileSync } from "node:fs";
 
 import { LESSONS } from "../../bench/frames.mjs";
 import { expect, test } from "../course_page.mjs";
+import { firstStepOf } from "../downloads.mjs";
 import { IS_PUBLISHED } from "../fixtures.mjs";
 import { LAPTOP, PHONE, expectNoFlaws, layoutFlaws, nextButton, openLesson, painted, pictureFlaws, settled, speedUp, step } from "../lesson_page.mjs";
 import { openThroughPoster } from "../posters.mjs";
 
 const read = (file) => readFileSync(new URL(`../../../static/lessons/${file}`, import.meta.url), "utf8");
-const GROUPS = JSON.parse(read("index.json")).groups.map((group) => ({ ...group, lessons: group.lessons.filter((lesson) => !lesson.later) }));
+const GROUPS = JSON.parse(read("index.json")).groups.map((group) => ({ ...group, lessons: group.lessons.filter((lesson) => lesson.scenarios) }));
 // These are played to their end. The others skip the playback of their steps, to keep the suite short.
 const isPlayed = ({ slug }) => process.env.LOGARIUM_LESSONS === "all" || LESSONS.includes(slug);
 const PLAYED = GROUPS.flatMap((group) => group.lessons).filter(isPlayed);
@@ -52,7 +53,7 @@ for (const { slug, title } of PLAYED) {
     fastTest(`${slug} is finished by keyboard and fits a ${name} at every step`, { tag }, async ({ page, axe }) => {
       await page.setViewportSize(viewport);
       await page.emulateMedia({ colorScheme });
-      await openLesson(page, slug);
+      await openLesson(page, firstStepOf(slug));
       await expect(page.getByRole("heading", { level: 1 })).toHaveText(title);
       await speedUp(page);
       const button = await nextButton(page).elementHandle();
@@ -157,7 +158,7 @@ for (const lessons of WALKS) {
     const resize = await resizerOf(page);
     for (const { slug, title } of lessons) {
       await resize(LAPTOP);
-      await (IS_PUBLISHED ? openThroughPoster(page, slug) : page.goto(`#/learn/${slug}`));
+      await (IS_PUBLISHED ? openThroughPoster(page, slug) : page.goto(`#/learn/${firstStepOf(slug)}`));
       await expect(page.locator("#app").getByRole("heading", { level: 1 })).toHaveText(title);
       await expect(page.locator(".lesson .picture-svg g").first()).toBeAttached();
       if (slug === lessons.at(-1).slug) await axe();

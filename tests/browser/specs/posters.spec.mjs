@@ -120,6 +120,6 @@ test("a lesson opens although its poster cannot be loaded", async ({ page, log }
 test("a poster shows no count of passed checks to a user who has begun that lesson", async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem("logarium.progress", '{"lessons":{"settlement-capstone":{"steps":[]}}}'));
   await hold(page, /\.wasm$/);
-  await page.goto("#/learn/settlement-capstone");
+  await page.goto("#/learn/settlement-capstone?guided=1");
   await expect(poster(page).locator(".act-counter")).toHaveText(/^\s*$/);
 });

@@ -41,6 +41,27 @@ test.describe("practice", () => {
     await expect(page.locator(".terminal")).toContainText("Completed updating config");
   });
 
+  test("an incident is investigated and fixed on a phone, and a reload keeps the moves", async ({ page, axe }) => {
+    await page.setViewportSize({ width: 375, height: 700 });
+    await page.goto("#/learn/operations-drill?seed=0");
+    await expect(page.locator(".figure")).toContainText("payments accepted");
+    await page.getByRole("combobox", { name: "Run a tool" }).selectOption({ label: "Describe the topic" });
+    await expect(page.locator(".terminal")).toContainText("min.insync.replicas=3");
+    await page.getByRole("button", { name: "All controls" }).click();
+    for (const control of await page.locator(".practice-means :is(select, .button, .segments label)").all()) {
+      await expect(control).toBeInViewport({ ratio: 0.99 });
+      expect((await control.boundingBox()).height).toBeGreaterThanOrEqual(44);
+    }
+    await axe();
+    await page.getByRole("combobox", { name: "min.insync.replicas" }).selectOption("2");
+    await expect(page.getByRole("button", { name: "Try again" })).toBeVisible();
+    await page.reload();
+    await expect(page.locator(".step-meter")).toHaveText("Solved: 3 of 3 checks pass");
+    await page.getByRole("button", { name: "Another incident" }).click();
+    await expect(page).toHaveURL(/seed=1$/);
+    await expect(page.locator(".step-meter")).toHaveText("2 of 3 checks pass");
+  });
+
   test("a widget reports each change to a challenge, and then its completion", async ({ page, course, axe }) => {
     const widget = await course('<logarium-widget practice="C9"></logarium-widget>');
     expect((await widget.boundingBox()).height).toBe(680);

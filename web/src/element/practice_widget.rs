@@ -35,7 +35,8 @@ struct CompleteDetail<'a> {
 /// Loads the item that the attributes name and shows it.
 pub async fn open(mount: Mount) -> Mounted {
     let Some(id) = &mount.options.practice else { return Ok(None) };
-    let handle = PracticeHandle::load(id, reporter(mount.host.clone())).await?;
+    let handle =
+        PracticeHandle::load(id, mount.options.settings.seed.unwrap_or_default(), reporter(mount.host.clone())).await?;
     if !(mount.is_wanted)() {
         handle.close();
         return Ok(None);
@@ -43,11 +44,13 @@ pub async fn open(mount: Mount) -> Mounted {
     let app = Rendered::new(&mount, PracticeWidgetProps { handle: handle.clone() });
     let scenario = handle.lesson().map(|lesson| lesson.read(|runner, _| runner.scenario().name.clone()));
     mount.ready(None, scenario.as_deref());
-    Ok(Some(Rc::new(Shown { handle, _app: app })))
+    Ok(Some(Rc::new(Shown { handle, seed: mount.options.settings.seed, _app: app })))
 }
 
 struct Shown {
     handle: PracticeHandle,
+    /// The attribute, which "Another incident" leaves as it is.
+    seed: Option<u64>,
     _app: Rendered<PracticeWidget>,
 }
 
@@ -70,7 +73,12 @@ impl Content for Shown {
     }
 
     fn set_options(&self, options: &Options) -> Option<Result<(), InputError>> {
-        options.practice.as_ref().filter(|id| id.eq_ignore_ascii_case(&self.handle.entry().id)).map(|_| Ok(()))
+        let keeps_cause = self.handle.item().incident.is_none() || options.settings.seed == self.seed;
+        options
+            .practice
+            .as_ref()
+            .filter(|id| keeps_cause && id.eq_ignore_ascii_case(&self.handle.entry().id))
+            .map(|_| Ok(()))
     }
 
     fn simulation(&self) -> Option<Box<dyn Simulation>> {

@@ -1,7 +1,7 @@
 //! The lesson page. What it shares with the widget is in [`ui::lesson`].
 
 mod address;
-mod closing;
+pub(crate) mod closing;
 mod load;
 pub(crate) mod page;
 pub mod panels;
@@ -12,7 +12,7 @@ pub(crate) mod sidebar;
 use std::cell::Cell;
 use std::rc::Rc;
 
-use course::Index;
+use course::{Index, IndexEntry};
 use engine::InputError;
 use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_state};
 
@@ -20,6 +20,7 @@ pub use load::Loaded;
 use load::load;
 pub use page::LessonView;
 use ui::loading::data;
+use ui::loading::parts::{Part, lazy};
 use ui::router::{Location, Route};
 
 /// Where in a lesson an address points.
@@ -31,13 +32,15 @@ pub struct Place {
     pub step: Option<String>,
     /// The id of a view.
     pub view: Option<String>,
+    /// Asks for the steps of a lesson whose page is otherwise an incident.
+    pub is_guided: bool,
 }
 
 impl Place {
-    /// Reads `?act=&step=&view=`. An empty value counts as none.
+    /// Reads `?act=&step=&view=&guided=`. An empty value counts as none.
     pub fn of(location: &Location) -> Place {
         let option = |name| location.option(name).filter(|value| !value.is_empty()).map(str::to_owned);
-        Place { act: option("act"), step: option("step"), view: option("view") }
+        Place { act: option("act"), step: option("step"), view: option("view"), is_guided: option("guided").is_some() }
     }
 }
 
@@ -53,10 +56,26 @@ pub struct LessonProps {
     pub link: Option<AttrValue>,
 }
 
+/// What an entry of the course opens.
+enum Content {
+    Lesson(Loaded),
+    /// The id of its practice item.
+    Incident(AttrValue, Rc<Index>),
+}
+
+async fn content(props: &LessonProps) -> Result<Content, InputError> {
+    let (index, names_place) = (index().await?, props.link.is_some() || props.place != Place::default());
+    let opens_steps = |entry: &IndexEntry| names_place && entry.has_file();
+    match index.entry(&props.slug).filter(|entry| !opens_steps(entry)).and_then(|entry| entry.incident.clone()) {
+        Some(id) => Ok(Content::Incident(id.into(), Rc::new(index))),
+        None => load(props).await.map(Content::Lesson),
+    }
+}
+
 /// Loads a lesson, then shows it.
 #[component]
 pub fn LessonPage(props: &LessonProps) -> Html {
-    let loaded = use_state(|| None::<Result<Loaded, InputError>>);
+    let loaded = use_state(|| None::<Result<Content, InputError>>);
     let attempt = use_state(|| 0_u32);
     {
         let loaded = loaded.setter();
@@ -64,8 +83,8 @@ pub fn LessonPage(props: &LessonProps) -> Html {
             let (props, is_gone) = (props.clone(), Rc::new(Cell::new(false)));
             let has_left = Rc::clone(&is_gone);
             wasm_bindgen_futures::spawn_local(async move {
-                match load(&props).await {
-                    Ok(opened) if has_left.get() => opened.lesson.close(),
+                match content(&props).await {
+                    Ok(Content::Lesson(opened)) if has_left.get() => opened.lesson.close(),
                     result => loaded.set(Some(result)),
                 }
             });
@@ -74,7 +93,11 @@ pub fn LessonPage(props: &LessonProps) -> Html {
     }
     match &*loaded {
         None => html! { <p class="loading-line" role="status">{ "Loading the lesson …" }</p> },
-        Some(Ok(loaded)) => html! { <LessonView loaded={loaded.clone()} /> },
+        Some(Ok(Content::Incident(id, index))) => {
+            let (id, index) = (id.clone(), Rc::clone(index));
+            lazy(Part::Tools, move || (super::tables::tools().incident)(id.clone(), Rc::clone(&index)))
+        }
+        Some(Ok(Content::Lesson(loaded))) => html! { <LessonView loaded={loaded.clone()} /> },
         Some(Err(error)) => {
             let has_place = props.link.is_some() || props.place != Place::default();
             let start = Location::new(Route::Learn(props.slug.to_string())).to_string();

@@ -5,6 +5,7 @@
 mod card;
 mod challenge;
 pub mod handle;
+mod incident;
 mod prompt;
 mod quiz;
 pub mod view;

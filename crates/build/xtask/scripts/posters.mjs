@@ -98,7 +98,7 @@ for (const { slug } of api.lessons()) {
   const [widgetActs, pageActs] = [actsWith("widget", "lesson_widget"), actsWith("shell", "lesson_page")];
   const [text, question] = [poster.text, poster.question].map((html) => plainWords(html, poster.tones));
   write(slug, { ...poster, text, question, pictures, acts: widgetActs });
-  write(`page/${slug}`, { ...lessonPage({ ...poster, text, question }, { ...page, actCount: acts.length }), pictures: describe(slug, pageSizes(page)).pictures, acts: pageActs });
+  write(`page/${slug}`, { ...lessonPage({ ...poster, text, question }, page), isIncident: page.isIncident, pictures: describe(slug, pageSizes(page)).pictures, acts: pageActs });
   [needs.widget[slug], needs.page[slug]] = [widgetActs[0].files, pageActs[0].files];
 }
 

@@ -160,7 +160,7 @@ fn the_index_agrees_with_the_lesson_files() {
 #[test]
 fn neighbors_follow_the_order_of_the_index() {
     let index = index();
-    let built: Vec<&str> = index.built().map(|(_, entry)| entry.slug.as_str()).collect();
+    let built: Vec<&str> = index.listed().map(|(_, entry)| entry.slug.as_str()).collect();
     for (place, slug) in built.iter().enumerate() {
         let (previous, next) = index.neighbors(slug);
         assert_eq!(previous.map(|entry| entry.slug.as_str()), place.checked_sub(1).map(|place| built[place]));

@@ -44,11 +44,14 @@ fn the_entries_are_those_of_the_course() {
     let stored: Vec<Entry> = serde_json::from_str(&fs::read_to_string(FILE).unwrap_or_default()).unwrap_or_default();
     let cards: Value = serde_json::from_str(&shipped("lessons/cards.json")).unwrap();
     let mut entries = Vec::new();
-    for (_, listed) in Index::from_json(&shipped("lessons/index.json")).unwrap().built() {
+    for (_, listed) in Index::from_json(&shipped("lessons/index.json")).unwrap().listed() {
         if std::env::var("LESSON").is_ok_and(|only| only != listed.slug) {
             entries.extend(stored.iter().filter(|entry| entry.target.lesson() == Some(&listed.slug)).cloned());
-        } else {
+        } else if listed.has_file() {
             entries.extend(lesson_entries(&listed.slug, &cards[&listed.slug]));
+        } else {
+            let [summary, keywords] = ["summary", "keywords"].map(|field| cards[&listed.slug][field].as_str().unwrap());
+            entries.push(entry(Target::Lesson(listed.slug.clone()), &listed.title, summary, &[keywords]));
         }
     }
     let terms = Glossary::from_toml(&shipped("glossary.toml")).unwrap().terms;

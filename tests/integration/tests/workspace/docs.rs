@@ -141,7 +141,11 @@ fn the_lesson_list_matches_the_course() {
     for group in &index.groups {
         list += &format!("\n## {}\n\n", group.title);
         for lesson in group.lessons.iter().filter(|lesson| !lesson.later) {
-            list += &format!("- [{}](../../static/lessons/{1}.toml) (`{1}`)\n", lesson.title, lesson.slug);
+            let (title, slug) = (&lesson.title, &lesson.slug);
+            let name =
+                if lesson.has_file() { format!("[{title}](../../static/lessons/{slug}.toml)") } else { title.clone() };
+            let item = lesson.incident.as_ref().map(|id| format!(", practice item `{id}`")).unwrap_or_default();
+            list += &format!("- {name} (`{slug}`{item})\n");
         }
     }
     assert!(read("docs/reference/lesson-list.md").ends_with(&list), "end docs/reference/lesson-list.md with:\n{list}");

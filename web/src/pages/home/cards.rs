@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 pub use course::lesson::Completion;
-use course::{Index, IndexEntry, Lesson};
+use course::{Index, IndexEntry, Lesson, Progress};
 use player::Preview;
 use serde::Deserialize;
 
@@ -62,6 +62,10 @@ pub async fn completions(chapters: &[Chapter]) -> BTreeMap<String, Completion> {
         text.ok().and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default();
     let mut completions = BTreeMap::new();
     for (entry, _) in chapters.iter().flat_map(|chapter| &chapter.lessons) {
+        if entry.incident.as_ref().is_some_and(|id| progress.is_complete(Progress::PRACTICE, id)) {
+            completions.insert(entry.slug.clone(), Completion { done: 1, steps: 1, optional: 0, reached: None });
+            continue;
+        }
         if progress.lessons.get(&entry.slug).is_none_or(|done| done.steps.is_empty()) {
             continue;
         }

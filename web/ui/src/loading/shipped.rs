@@ -24,7 +24,10 @@ pub async fn lesson(slug: &str) -> Result<Lesson, InputError> {
     let index = Index::from_json(&text("lessons/index.json").await?)?;
     if !index.built().any(|(_, entry)| entry.slug == slug) {
         let slugs = index.built().map(|(_, entry)| entry.slug.as_str());
-        let hint = course::suggest::hint(slug, slugs);
+        let hint = match index.entry(slug).and_then(|entry| entry.incident.as_ref()) {
+            Some(id) => format!("It is an incident. Embed it with practice=\"{id}\"."),
+            None => course::suggest::hint(slug, slugs),
+        };
         return Err(InputError::new("widget.unknown_lesson", format!("There is no lesson \"{slug}\"."))
             .at("lesson")
             .hint(hint));

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use course::Move;
 use player::GoalState;
 use practice::{Action, Attempt, Field, Test};
-use yew::{AttrValue, Callback, Html, classes, component, html};
+use yew::{AttrValue, Callback, Html, classes, component, html, use_state};
 
 use super::card::{Card, button, links};
 use super::handle::{PracticeHandle, Task};
@@ -20,6 +20,10 @@ const SEGMENT_CHARACTERS_MAX: usize = 20;
 /// The task and the means to solve it.
 #[component]
 pub fn ChallengeCard(props: &PracticeViewProps) -> Html {
+    // On a phone the controls can cover the picture, until the next move.
+    let expanded_at = use_state(|| None::<u32>);
+    let (revision, is_expanded) = (props.revision, *expanded_at == Some(props.revision));
+    let toggle = move |_| expanded_at.set((!is_expanded).then_some(revision));
     let (handle, task) = (&props.handle, props.handle.task());
     let Task::Challenge(attempt) = &*task else { return Html::default() };
     let (challenge, page) = (attempt.challenge(), attempt.page());
@@ -28,30 +32,43 @@ pub fn ChallengeCard(props: &PracticeViewProps) -> Html {
     let can_retry = page.has_acted && !(page.is_over() && props.is_embedded());
     let second = can_retry.then(|| button("Try again", move || restarting.restart()));
     let hint = (!page.is_over()).then(|| button("Hint", move || hinting.hint()));
+    let (reseeding, problem) = (handle.clone(), handle.problem());
     let passing = page.checks.iter().filter(|check| check.is_met).count();
     let meter =
         format!("{}{passing} of {} checks pass", if page.is_over() { "Solved: " } else { "" }, page.checks.len());
     html! {
         <Card {meter} place={(attempt.hints_given(), page.is_over())} button={main} {second} {hint} is_embedded={props.is_embedded()}>
+            <button type="button" class="button practice-expand" aria-expanded={is_expanded.to_string()} onclick={toggle}>
+                { if is_expanded { "Back to the picture" } else { "All controls" } }
+            </button>
             <div class="practice-task" aria-live="polite">
                 { goal::task(page) }
                 if let Some(hint) = &page.hint { <div class="goal-hint">{ prose(&hint.text) }</div> }
                 { prose(attempt.explanation().as_ref().unwrap_or(&page.text.text)) }
+                if let Some(test) = attempt.watched().filter(|_| attempt.is_incident()) {
+                    <p class="incident-story"><b>{ "On screen: " }</b>{ &challenge.tests[test].story }</p>
+                }
                 if page.state == GoalState::Shown { <p class="goal-hint">{ page.shown.join(" → ") }</p> }
             </div>
             <div class="practice-means">
                 { for challenge.fields.iter().map(|one| field(handle, attempt, one)) }
                 <div class="practice-actions">{ for challenge.actions.iter().map(|one| action(handle, attempt, one)) }</div>
-                if let Some(problem) = handle.problem() { <p class="step-problem" role="alert">{ problem }</p> }
-                if let Some(reply) = &page.reply { <div class="goal-reply" role="status">{ prose(&reply.text) }</div> }
+                if attempt.is_incident() {
+                    <button type="button" class="text-link incident-another" onclick={move |_| reseeding.next_incident()}>{ "Another incident" }</button>
+                }
                 if page.is_over() || page.hint.is_some() { { links(&handle.item().links) } }
+            </div>
+            <div class="practice-feedback">
+                if let Some(problem) = problem { <p class="step-problem" role="alert">{ problem }</p> }
+                if let Some(reply) = &page.reply { <div class="goal-reply" role="status">{ prose(&reply.text) }</div> }
             </div>
         </Card>
     }
 }
 
 fn field(handle: &PracticeHandle, attempt: &Attempt, field: &Field) -> Html {
-    let (handle, id, label) = (handle.clone(), field.id.clone(), field.label.clone());
+    let suffix = if field.recreates_topic { picture::Control::RECREATES } else { "" };
+    let (handle, id, label) = (handle.clone(), field.id.clone(), format!("{}{suffix}", field.label));
     let value = AttrValue::from(attempt.values().get(&id).cloned().unwrap_or_default());
     let choices: Rc<[Choice]> =
         field.choices.iter().map(|(value, label)| Choice::new(value.clone(), label.clone())).collect();
@@ -66,7 +83,8 @@ fn field(handle: &PracticeHandle, attempt: &Attempt, field: &Field) -> Html {
             html! { <Select legend={label} {choices} selected={value} {onselect} /> }
         }
     };
-    html! { <div class={classes!("setting", attempt.page().hints_at(&field.id).then_some("hinted"))}>{ control }</div> }
+    let hinted = attempt.page().hints_at(&field.id).then_some("hinted");
+    html! { <div class={classes!("setting", field.recreates_topic.then_some("recreates"), hinted)}>{ control }</div> }
 }
 
 fn action(handle: &PracticeHandle, attempt: &Attempt, action: &Action) -> Html {

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use course::Move;
 use engine::InputError;
 use player::{GoalState, Player};
-use practice::{Attempt, Catalog, Entry, Item, Playback, Quiz, Status};
+use practice::{Attempt, Catalog, Entry, Item, Playback, Quiz, Saved, Status};
 use serde::Serialize;
 use yew::{Callback, hook, use_effect_with, use_force_update};
 
@@ -58,7 +58,9 @@ struct Inner {
     entry: Entry,
     section: String,
     next: Option<Entry>,
-    item: Rc<Item>,
+    /// As it was read, so an incident has no cause yet.
+    unseeded: Item,
+    item: RefCell<Rc<Item>>,
     task: RefCell<Task>,
     /// Absent while there is no picture.
     lesson: RefCell<Option<(LessonHandle, Subscription)>>,
@@ -93,24 +95,30 @@ fn untouched(item: &Rc<Item>) -> Result<Task, InputError> {
 }
 
 impl PracticeHandle {
-    /// Opens an item. `on_report` receives its id with each result. Call [`PracticeHandle::close`] when done.
+    /// Opens an item, an incident with the cause that `seed` picks. `on_report` receives its id with each result.
+    /// Call [`PracticeHandle::close`] when done.
     ///
     /// # Errors
     /// There is no such item, or a file is missing.
-    pub async fn load(id: &str, on_report: Callback<(String, Report)>) -> Result<PracticeHandle, InputError> {
+    pub async fn load(
+        id: &str,
+        seed: u64,
+        on_report: Callback<(String, Report)>,
+    ) -> Result<PracticeHandle, InputError> {
         let catalog = catalog().await?;
         let (section, entry) = catalog.find(id)?;
         let mut item = Item::from_toml(&file(&format!("practice/{}.toml", entry.id)).await?)?;
         while let Some(name) = item.missing_scenario() {
             item.attach(&name, &file(&format!("scenarios/{name}.toml")).await?)?;
         }
-        let item = Rc::new(item);
+        let (unseeded, item) = (item.clone(), Rc::new(item.seeded(seed)));
         let handle = PracticeHandle(Rc::new(Inner {
             entry: entry.clone(),
             section: section.title.clone(),
             next: catalog.after(&entry.id).cloned(),
             task: RefCell::new(untouched(&item)?),
-            item,
+            unseeded,
+            item: RefCell::new(item),
             lesson: RefCell::default(),
             problem: RefCell::default(),
             revision: Cell::new(0),
@@ -140,8 +148,8 @@ impl PracticeHandle {
         self.0.next.as_ref()
     }
 
-    pub fn item(&self) -> &Item {
-        &self.0.item
+    pub fn item(&self) -> Rc<Item> {
+        self.0.item.borrow().clone()
     }
 
     /// The learner's state.
@@ -252,10 +260,38 @@ impl PracticeHandle {
 
     /// Drops all answers and changes.
     pub fn restart(&self) {
-        self.settle(untouched(&self.0.item).and_then(|task| {
+        self.settle(untouched(&self.item()).and_then(|task| {
             self.0.task.replace(task);
             self.show()
         }));
+    }
+
+    /// Starts an incident again with the next seed, which has another cause.
+    pub fn next_incident(&self) {
+        let seed = self.item().seed().unwrap_or_default().wrapping_add(1);
+        self.0.item.replace(Rc::new(self.0.unseeded.clone().seeded(seed)));
+        // The terminal's lines are evidence of the old cause.
+        self.lesson().iter().for_each(|lesson| lesson.session().apply(|player| player.terminal.clear_screens()));
+        self.restart();
+    }
+
+    /// A challenge's moves as text, if there are any.
+    pub fn save(&self) -> Option<String> {
+        if let Task::Challenge(attempt) = &*self.task() { attempt.save() } else { None }
+    }
+
+    /// Makes a challenge's saved moves, or says why that fails.
+    pub fn restore(&self, saved: Saved) {
+        let restored = match &mut *self.0.task.borrow_mut() {
+            Task::Challenge(attempt) => attempt.restore(saved).map(|()| attempt.page().state),
+            _ => return,
+        };
+        // The page may have been left during the replay of the winning move.
+        if matches!(restored, Ok(GoalState::Met)) {
+            self.complete(true);
+        }
+        let explain = |error| InputError::new("practice.refused", format!("Your moves could not be restored. {error}"));
+        self.settle(restored.map_err(explain).and_then(|_| self.show()));
     }
 
     /// Stores and reports the item's result.
@@ -288,10 +324,13 @@ impl PracticeHandle {
     /// Makes commands from the picture, the terminal or a script part of a challenge's system.
     fn adopt_commands(&self) {
         // Adopting replaces the run, which would stop a command that is still running.
-        let has_commands = |lesson: LessonHandle| {
-            lesson.read(|_, player| player.terminal.is_idle() && !player.timeline(0).commands().is_empty())
+        let has_commands = |lesson: LessonHandle| match &*self.task() {
+            Task::Challenge(attempt) => {
+                lesson.read(|_, player| player.terminal.is_idle() && attempt.has_commands(player))
+            }
+            _ => false,
         };
-        if matches!(*self.task(), Task::Challenge(_)) && self.lesson().is_some_and(has_commands) {
+        if self.lesson().is_some_and(has_commands) {
             let adopted = self.change(|attempt, player| attempt.adopt(player));
             // Showing the playback again drops commands that could not be adopted.
             self.settle(adopted.or_else(|error| self.show().and(Err(error))));

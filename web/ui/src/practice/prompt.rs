@@ -17,7 +17,8 @@ enum Phase {
 #[component]
 pub fn PromptCard(props: &PracticeViewProps) -> Html {
     let phase = use_state_eq(|| Phase::Asking);
-    let Some(prompt) = &props.handle.item().prompt else { return Html::default() };
+    let item = props.handle.item();
+    let Some(prompt) = &item.prompt else { return Html::default() };
     let go = |label, next: Phase| {
         let (phase, handle) = (phase.setter(), props.handle.clone());
         button(label, move || {
@@ -47,7 +48,7 @@ pub fn PromptCard(props: &PracticeViewProps) -> Html {
                     { prose(&prompt.answer) }
                 }
             </div>
-            if *phase != Phase::Asking { { links(&props.handle.item().links) } }
+            if *phase != Phase::Asking { { links(&item.links) } }
         </Card>
     }
 }

@@ -4,13 +4,14 @@ use std::rc::Rc;
 
 use course::Panel;
 use picture::Action;
-use yew::{Callback, Html, Properties, classes, component, html};
+use yew::{Callback, Html, Properties, UseReducerHandle, classes, component, html, use_reducer};
 
 use super::challenge::{ChallengeCard, checks};
 use super::handle::{PracticeHandle, Task};
+use super::incident::evidence_bar;
 use super::prompt::PromptCard;
 use super::quiz::QuizCard;
-use crate::drawer::Tab;
+use crate::drawer::{DrawerState, Tab};
 use crate::figure::{BarParts, Figure, Legend, Offered, TimeBar, ViewTabs};
 use crate::lesson::drawer::Drawer;
 use crate::lesson::handle::LessonHandle;
@@ -45,16 +46,18 @@ impl PracticeViewProps {
 #[component]
 pub fn PracticeView(props: &PracticeViewProps) -> Html {
     let handle = &props.handle;
+    let drawer = use_reducer(DrawerState::default);
     let (card, strip) = match &*handle.task() {
         Task::Quiz(_) => (html! { <QuizCard ..props.clone() /> }, None),
         Task::Challenge(attempt) => (html! { <ChallengeCard ..props.clone() /> }, Some(checks(handle, attempt))),
         Task::Prompt => (html! { <PromptCard ..props.clone() /> }, None),
     };
-    html! { <>{ card }{ strip }{ handle.lesson().map(|lesson| figure_section(props, &lesson)) }</> }
+    html! { <>{ card }{ strip }{ handle.lesson().map(|lesson| figure_section(props, &lesson, &drawer)) }</> }
 }
 
 /// While a question is open there is no time bar and no other view, because they would give the answer away.
-fn figure_section(props: &PracticeViewProps, lesson: &LessonHandle) -> Html {
+fn figure_section(props: &PracticeViewProps, lesson: &LessonHandle, drawer: &UseReducerHandle<DrawerState>) -> Html {
+    let item = props.handle.item();
     let (handle, session, is_embedded) = (&props.handle, lesson.session(), props.is_embedded());
     let (is_asking, story) = match &*handle.task() {
         Task::Quiz(quiz) => (quiz.verdict().is_none(), None),
@@ -66,7 +69,7 @@ fn figure_section(props: &PracticeViewProps, lesson: &LessonHandle) -> Html {
     let (acting, playing, leaving) = (lesson.clone(), lesson.clone(), handle.clone());
     let on_action = Callback::from(move |action: Action| acting.perform(&action).map_err(|error| error.to_string()));
     let on_toggle_play = Callback::from(move |()| playing.toggle_play());
-    let panels = handle.item().challenge.as_ref().map(|challenge| challenge.panels.clone());
+    let panels = item.challenge.as_ref().map(|challenge| challenge.panels.clone());
     let tabs: Rc<[Tab]> = match panels {
         Some(panels) if is_embedded => panels.into_iter().map(Tab::Panel).collect(),
         Some(panels) => {
@@ -81,7 +84,9 @@ fn figure_section(props: &PracticeViewProps, lesson: &LessonHandle) -> Html {
     let place = if is_embedded { classes!("widget-stage") } else { classes!("lesson-stage", "figure-card") };
     html! {
         <section class={classes!(place, "practice-stage")} part="stage" aria-label="Simulation" role={is_embedded.then_some("group")}>
-            if let Some((passes, story)) = story {
+            if let Some(incident) = &item.incident {
+                { evidence_bar(incident, session, drawer) }
+            } else if let Some((passes, story)) = story {
                 <div class="practice-story">
                     <p role="status"><b>{ if passes { "Passing test: " } else { "Failing test: " } }</b>{ story }</p>
                     <button type="button" class="button" onclick={move |_| leaving.watch(None)}>{ "Close the test" }</button>
@@ -98,7 +103,7 @@ fn figure_section(props: &PracticeViewProps, lesson: &LessonHandle) -> Html {
             } else {
                 <TimeBar session={session.clone()} {parts} page_keys={!is_embedded} {on_toggle_play} />
             }
-            if !tabs.is_empty() { <Drawer lesson={lesson.clone()} {tabs} /> }
+            if !tabs.is_empty() { <Drawer lesson={lesson.clone()} {tabs} state={drawer.clone()} /> }
         </section>
     }
 }

@@ -1,0 +1,42 @@
+//! Carries a challenge over a reload: its moves in session storage, and an incident's seed in the address.
+
+use engine::InputError;
+use practice::Saved;
+use ui::practice::handle::PracticeHandle;
+use ui::router::{AddressBar, Location};
+use ui::store;
+use ui::unsaved::{self, Work};
+use yew::Callback;
+
+/// A random seed is below this, which keeps the address short.
+const SEEDS: f64 = 1_000.0;
+
+fn key(id: &str) -> String {
+    format!("challenge.{}", id.to_ascii_uppercase())
+}
+
+/// Opens an item with this tab's moves. The seed is that of the address, else that of the moves, else random.
+pub async fn open(id: &str) -> Result<PracticeHandle, InputError> {
+    let saved = store::get_in_tab(&key(id)).and_then(|text| Saved::from_json(&text));
+    let seed = match Location::current().option("seed") {
+        Some(text) => text.parse().map_err(|_| {
+            InputError::new("practice.invalid", format!("The seed must be a whole number, not \"{text}\"."))
+        })?,
+        None => saved.as_ref().and_then(|saved| saved.seed).unwrap_or_else(|| (js_sys::Math::random() * SEEDS) as u64),
+    };
+    let handle = PracticeHandle::load(id, seed, Callback::noop()).await?;
+    saved.into_iter().for_each(|saved| handle.restore(saved));
+    Ok(handle)
+}
+
+/// Stores the moves, and says so on the page if that fails.
+pub fn keep_moves(id: &str, moves: Option<&str>) {
+    let stored = store::set_in_tab(&key(id), moves);
+    if moves.is_some() && stored.is_err() {
+        unsaved::report(Work::Progress, stored);
+    }
+}
+
+pub fn keep_seed(seed: u64) {
+    Location::new(Location::current().route).with("seed", seed.to_string()).replace();
+}
