@@ -28,6 +28,9 @@ export function lessonSchema({ lesson, views }) {
   for (const { properties } of [root, Act, Step]) properties.view = { description: properties.view.description, ...ref("View") };
   Object.assign(Choice.properties.value, SCALAR);
   Control.properties.choices.items = { anyOf: [ref("Choice"), SCALAR] };
+  const { Cost, Slider } = root.definitions;
+  Slider.properties.stops.items = { anyOf: [ref("Choice"), SCALAR] };
+  for (const limit of ["at_most", "at_least"]) Object.assign(Cost.properties[limit], SCALAR);
   Object.assign(StepQuestion.properties.choices.items, SCALAR);
   Object.assign(StepQuestion.properties.answer, SCALAR);
   return root;

@@ -107,11 +107,16 @@ impl Claim {
     }
 }
 
+/// A number that may have a unit, in milliseconds, bytes or ones.
+pub fn amount(text: &str) -> Option<f64> {
+    Amount::read(text).map(|read| read.number * read.unit.unwrap_or(1.0))
+}
+
 /// Orders two numbers that may have units. One without a unit counts in milliseconds or bytes.
 pub(crate) fn compare(one: &str, other: &str) -> Option<std::cmp::Ordering> {
     // In millionths, so that "1.1 s" equals "1100 ms".
-    let amount = |text| Amount::read(text).map(|read| (read.number * read.unit.unwrap_or(1.0) * 1e6).round());
-    amount(one)?.partial_cmp(&amount(other)?)
+    let millionths = |text| amount(text).map(|number| (number * 1e6).round());
+    millionths(one)?.partial_cmp(&millionths(other)?)
 }
 
 /// A quantity in prose, where it may have a sign or be a word.

@@ -4,10 +4,12 @@ use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
 use engine::{Command, Duration};
+use moves::board::Board;
 use serde::Deserialize;
 
 use crate::claim;
 use crate::condition::Condition;
+use crate::slider::Slider;
 
 /// How long the run plays after a move, unless the goal says otherwise.
 const PLAY_DEFAULT: Duration = Duration::from_secs(10);
@@ -50,6 +52,12 @@ pub struct Goal {
     /// A command line for the learner to edit and run.
     #[serde(default)]
     pub command: Option<String>,
+    /// Tiles for the learner to place, in place of the step's view. No time passes on a board.
+    #[serde(default)]
+    pub board: Option<Board>,
+    /// A slider with a chart of two costs. Their limits are the first two lines of the checklist.
+    #[serde(default)]
+    pub slider: Option<Slider>,
 }
 
 /// One line of a goal's checklist.
@@ -133,12 +141,25 @@ impl Goal {
 
     /// How long the run plays after a move.
     pub fn turn(&self) -> Duration {
+        if self.board.is_some() {
+            return Duration(0);
+        }
         self.play.unwrap_or(PLAY_DEFAULT)
     }
 
     /// Its Markdown texts.
     pub fn prose(&self) -> impl Iterator<Item = &String> {
         [&self.text, &self.hint].into_iter().chain(self.mistakes.iter().map(|mistake| &mistake.reply))
+    }
+
+    /// Starts the checklist with the limits of the slider, so that the chart and the verdict cannot disagree.
+    pub(crate) fn check_costs(&mut self) {
+        for (line, cost) in self.slider.iter().flat_map(Slider::costs).enumerate() {
+            let found = format!("{{{}}}", cost.value);
+            let mut check = GoalCheck { text: cost.requirement(), found, ..GoalCheck::default() };
+            check.needs.insert(cost.value.clone(), cost.wanted());
+            self.checks.insert(line, check);
+        }
     }
 
     pub(crate) fn texts_mut(&mut self) -> Vec<&mut String> {

@@ -108,6 +108,9 @@ pub struct Act {
     /// Makes the act optional. It is offered under "Go deeper".
     #[serde(default)]
     pub deeper: bool,
+    /// `false` leaves an optional act out of "Go deeper". It still opens by its id.
+    #[serde(default)]
+    pub listed: Option<bool>,
     /// Lets the learner run commands in the view, such as killing a broker.
     #[serde(default)]
     pub hands_on: bool,
@@ -210,6 +213,11 @@ pub struct NamedCheck {
 }
 
 impl Act {
+    /// Whether the lesson's lists of acts offer it.
+    pub fn is_listed(&self) -> bool {
+        self.later.is_none() && !(self.deeper && self.listed == Some(false))
+    }
+
     /// Whether a step shows the latest command line and its output. It does if it runs one. In an act that has the
     /// terminal among its panels, the output also stays for the following steps that leave the run as it is.
     pub fn shows_command(&self, step: &str) -> bool {
@@ -253,6 +261,9 @@ impl Lesson {
         validate::lesson(&self)?;
         self.take_questions();
         self.take_claims();
+        for goal in self.acts.iter_mut().flat_map(|act| &mut act.steps).flat_map(|step| &mut step.goal) {
+            goal.check_costs();
+        }
         self.acts.iter_mut().for_each(panel_views::replace_by_views);
         Ok(self)
     }

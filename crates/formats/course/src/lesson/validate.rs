@@ -96,6 +96,10 @@ fn step(lesson: &Lesson, step: &Step, path: String) -> Result<(), InputError> {
         return Err(invalid(format!("{path}.ask"), format!("There is no prediction \"{ask}\"."), hint));
     }
     step.goal.iter().try_for_each(|written| goal(written, format!("{path}.goal")))?;
+    if step.goal.as_ref().is_some_and(|goal| goal.board.is_some()) && step.action.as_ref().is_some_and(|it| !it.instant)
+    {
+        return Err(invalid(format!("{path}.action"), "A board cannot show an action playing.", "Add instant = true."));
+    }
     let id = question_id(step).unwrap_or(&step.id);
     let steps = lesson.acts.iter().flat_map(|act| &act.steps);
     match &step.question {
@@ -119,13 +123,20 @@ fn question_id(step: &Step) -> Option<&String> {
 }
 
 fn goal(goal: &Goal, path: String) -> Result<(), InputError> {
+    goal.board.iter().try_for_each(|board| board.validate(&format!("{path}.board")))?;
     let has_empty_check = goal.checks.iter().any(|check| check.needs.is_empty() && check.done.is_none());
-    if has_empty_check || (goal.needs.is_empty() && goal.done.is_none() && goal.checks.is_empty()) {
+    if has_empty_check
+        || (goal.needs.is_empty() && goal.done.is_none() && goal.checks.is_empty() && goal.slider.is_none())
+    {
         let hint = "Add, for example, needs = { \"audit/lost\" = \">0\" }.";
         return Err(invalid(path, "The goal or one of its checks does not say when it is met.", hint));
     }
     if goal.solution.is_empty() {
         return Err(invalid(path + ".solution", "The solution is empty.", "List the moves that meet the goal."));
+    }
+    if let Some(slider) = &goal.slider {
+        let wrong = goal.mistakes.iter().flat_map(|mistake| &mistake.moves);
+        slider.validate(&Vec::from_iter(goal.solution.iter().chain(wrong)), &format!("{path}.slider"))?;
     }
     let lengths = goal.mistakes.iter().map(|mistake| mistake.moves.len());
     if lengths.chain([goal.solution.len(), goal.checks.len(), goal.mistakes.len()]).any(|length| length > MOVES_MAX) {

@@ -60,6 +60,10 @@ fn goal(fields: &mut Map<String, Value>) {
     fields.get_mut("after").into_iter().for_each(lenient::normalize);
     table(fields, "done").into_iter().for_each(condition);
     items(fields, "check").for_each(goal);
+    // `at_least = 150`.
+    for cost in entries(fields, "slider").filter_map(|(_, value)| value.as_object_mut()) {
+        cost.iter_mut().filter(|(name, _)| name.starts_with("at_")).for_each(|(_, limit)| as_text(limit));
+    }
 }
 
 fn condition(fields: &mut Map<String, Value>) {
