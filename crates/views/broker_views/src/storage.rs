@@ -6,7 +6,7 @@
 //! lookup such as `offset:52000` or `timestamp:1767224601000`, which `/1` or `/2` stops after that step. Without one, a
 //! compacted topic opens on compaction, a topic with retention configs of its own on retention, and any other on files.
 //!
-//! Layers: `indexes` (the index files beside each segment), `figures` (the numbers under the retention picture),
+//! Layers: `indexes` (each segment's offsets and index files), `figures` (the numbers under the retention picture),
 //! `zones` (the clean and dirty parts of a compacted log) and `table` (what a consumer has built from it).
 //!
 //! Every picture has the name `partition:T-N` and the facts `picture` (`files`, `lookup`, `retention` or `compaction`),
@@ -15,8 +15,8 @@
 //! | Picture | Names | Facts |
 //! |---|---|---|
 //! | Files | `segment:BASE`, `active`, `closed`, `index`, `timeindex`, `txnindex`, `size`, `age` | `active_base`, `age_ms` |
-//! | Lookup | `segment:BASE`, `chosen`, `search`, `entry`, `skipped`, `found` | `target`, `offset`, `segment`, `entries`, `entry_offset`, `entry_byte`, `skipped`, `byte` |
-//! | Retention | `segment:BASE`, `active`, `limit`, `newest`, `deleted`, `disk`, `remote`, `consumer:NAME` | `limit`, `oldest_ms`, `remote_segments` |
+//! | Lookup | `segment:BASE`, `chosen`, `search`, `entry`, `skipped`, `found` | `target`, `offset`, `segment`, `entries`, `entry_offset`, `entry_byte`, `skipped`, `longest_scan`, `byte` |
+//! | Retention | `segment:BASE`, `active`, `limit`, `newest`, `deleted`, `disk`, `remote`, `consumer:NAME` | `limit`, `oldest_ms`, `lifetime`, `remote_segments` |
 //! | Compaction | `record:OFFSET`, `key:KEY`, `tombstone`, `gap`, `active`, `closed`, `clean`, `dirty`, `lso`, `latest`, `table`, `countdown`, `rejected`, `consumer:NAME` | `gaps`, `tombstones`, `stale`, `records.KEY`, `values.KEY` |
 
 mod beats;

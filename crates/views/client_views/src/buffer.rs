@@ -15,13 +15,14 @@
 //! last second), `acknowledged`, `failed`, `dropped` (failed and not sent again), `error`, `down` (stopped brokers) and
 //! `order` (`out of order` once records were set aside, else `in order`). Once they apply: `full_at`, `left` (until the
 //! blocked call gives up) and `blocked` (the longest wait so far). `backlog` counts the records that wait in the
-//! application.
+//! application, `waited` is the total of the finished waits for memory, and `unused` the share that was never in use.
 //!
 //! Names and facts of the second and third run start with `run2.` and `run3.`.
 
 mod backlog;
 mod brokers;
 mod chart;
+mod contents;
 mod expiry;
 mod layout;
 mod model;

@@ -12,6 +12,7 @@
 //! `bytes` (their number), `rule` (`hash`, `explicit`, `keyless`, `failed` or `waiting`), `partition` and `offset`;
 //! and if it was hashed `function`, `hash`, `sign_bit`, `sign_rule` (`mask` for Java's, else `other`) and `dividend`.
 //! `other_forms` counts the partitions that hold its key as other bytes.
+//! `largest_batch` (in records) and `longest_wait` (from `send()` to the log) are about the logs' latest records.
 //! Without a key: `batched` (records in the newest batch) and `produced` (bytes that count toward the next switch).
 //!
 //! Layers: `code` (the `send()` call), `offsets` (of the records in the logs) and `empty-partitions` (a lane for each,
@@ -28,6 +29,7 @@ mod model;
 mod outcome;
 mod pipes;
 mod sending;
+mod sent_batches;
 mod stations;
 mod summary;
 mod switch;

@@ -40,6 +40,8 @@ pub struct Level {
     pub was_full: bool,
     /// Whether a batch is waiting for its response.
     pub is_in_flight: bool,
+    /// The records and the bytes of the fullest batch in any sample so far.
+    pub fullest_batch: (u32, u32),
     pub blocked: Option<CallSnapshot>,
     /// The last error that the application got.
     pub error: Option<Rc<KafkaError>>,
@@ -82,6 +84,7 @@ impl Level {
         // Metrics count in thousandths of their unit.
         let waited = producer.metrics.get("bufferpool-wait-time-ns-total").map_or(0, |total| *total as u64 / 1_000_000);
         let is_waiting = call.is_some_and(|call| call.reason == WaitReason::Buffer);
+        let batches = producer.batches.iter().map(|batch| (batch.record_count, batch.size_bytes));
         Level {
             name: Rc::clone(&producer.name),
             used,
@@ -93,6 +96,7 @@ impl Level {
             waited,
             was_full: waited > 0 || is_waiting || before.is_some_and(|before| before.was_full),
             is_in_flight: producer.batches.iter().any(|batch| batch.is_in_flight),
+            fullest_batch: batches.chain(before.map(|before| before.fullest_batch)).max().unwrap_or_default(),
             blocked: call.filter(|call| snapshot.moment.time.since(call.since).0 >= BLOCKED_AFTER).cloned(),
             error: before.and_then(|before| before.error.clone()),
         }

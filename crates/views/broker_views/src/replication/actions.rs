@@ -64,17 +64,22 @@ pub fn switches(model: &Model<'_>) -> Vec<Control> {
     let minimum = variation::current(run.scenario, MINIMUM)
         .filter(|_| may_switch_minimum(model) && values.len() > 1)
         .and_then(|current| switches::choice(input, MINIMUM, "min.insync.replicas", values, &current));
-    let throttle = (model.survey.has_reassignment && may_command(model)).then(|| throttle(model));
+    let throttle = (model.survey.has_reassignment && may_command(model)).then(|| throttle(model)).flatten();
     let acks = acks.map(|acks| if minimum.is_some() { buttons::compact(input, acks, "acks=") } else { acks });
     [throttle, acks, minimum].into_iter().flatten().collect()
 }
 
-/// Unlike the other switches, it acts on the running cluster.
-fn throttle(model: &Model<'_>) -> Control {
+/// Unlike the other switches, it acts on the running cluster. The option `values:throttle` lists other rates.
+fn throttle(model: &Model<'_>) -> Option<Control> {
+    let megabytes: Vec<u64> = match model.input.subject.option("values:throttle") {
+        Some("") => return None,
+        Some(listed) => listed.lines().filter_map(|value| value.parse().ok()).filter(|value| *value > 0).collect(),
+        None => THROTTLES.into(),
+    };
     let current = model.replicas.iter().filter_map(|replica| model.throttle(replica)).min();
     let is_narrow = model.input.size.is_narrow();
     let segment = |megabytes: u64| {
-        let rate = megabytes * 1_000_000;
+        let rate = megabytes.checked_mul(1_000_000)?;
         let action = Offers::of(model.input, |state| vec![actions::throttle(state, rate)]).action(Verb::Throttle)?;
         let value = megabytes.to_string();
         let entry = match is_narrow {
@@ -83,14 +88,14 @@ fn throttle(model: &Model<'_>) -> Control {
         };
         Some(entry.chosen(current == Some(rate)))
     };
-    let rates = THROTTLES.into_iter().filter_map(segment).collect();
-    match is_narrow {
+    let rates = megabytes.into_iter().filter_map(segment).collect();
+    Some(match is_narrow {
         true => Control::new("throttle", "Throttle", ControlKind::Menu(rates, picture::ButtonStyle::default()))
             .named(Press::THROTTLE_MENU),
         false => {
             Control::new("throttle", "Throttle in MB/s", ControlKind::Segments(rates)).named(Press::THROTTLE_CHOICES)
         }
-    }
+    })
 }
 
 /// Send writes to the shown partition. The records are called "order A", "order B" and so on.

@@ -1,7 +1,7 @@
 //! How a reassignment shares the leader's network with its clients.
 //!
-//! Name: `bandwidth`. Facts: `bandwidth.free` (bytes per second), and during a move `move.rate`, `move.left` and
-//! `move.left_ms`.
+//! Name: `bandwidth`. Facts: `bandwidth.free` (bytes per second), `bandwidth.clients` (the same with a unit), and during
+//! a move `move.rate`, `move.left` and `move.left_ms`.
 
 use engine::scenario::Brokers;
 use picture::{Area, Face, Item, Part, Picture, Shade, Size, Tone, font, text};
@@ -18,10 +18,7 @@ const BODY_MIN: f32 = 288.0;
 pub struct Bandwidth {
     total: u64,
     /// The most that new replicas may take.
-    moving: u64,
-    /// What they get. Simplified: a response waits for the leader's throttle and then for the link, whereas Kafka
-    /// counts the transfer time toward the throttle's window.
-    pub pace: u64,
+    pub moving: u64,
 }
 
 impl Bandwidth {
@@ -32,8 +29,7 @@ impl Bandwidth {
         let total = brokers.iter().find(|broker| broker.id == leader.id)?.bandwidth?.0.max(1);
         let new = model.replicas.iter().filter(|it| state.adding.contains(&it.id) && !it.is_down() && !it.is_held());
         let moving = new.map(|replica| model.throttle(replica).unwrap_or(total).min(total)).max().unwrap_or(0);
-        let served = model.throttle_as("leader", leader).map(|rate| 1.0 / (1.0 / rate as f64 + 1.0 / total as f64));
-        Some(Bandwidth { total, moving, pace: served.map_or(moving, |rate| moving.min(rate as u64)) })
+        Some(Bandwidth { total, moving })
     }
 
     /// The size that it leaves to the rest of the picture.
@@ -44,9 +40,10 @@ impl Bandwidth {
     pub fn draw(&self, picture: &mut Picture, model: &Model<'_>) {
         let (size, free) = (picture.size, self.total - self.moving);
         picture.fact("bandwidth.free", free);
-        if let Some((percent, state)) = model.copied_percent().zip(model.state).filter(|_| self.pace > 0) {
-            let seconds = (state.size_bytes / 100 * (100 - percent)).div_ceil(self.pace);
-            picture.fact("move.rate", byte_rate(self.pace));
+        picture.fact("bandwidth.clients", byte_rate(free));
+        if let Some((percent, state)) = model.copied_percent().zip(model.state).filter(|_| self.moving > 0) {
+            let seconds = (state.size_bytes / 100 * (100 - percent)).div_ceil(self.moving);
+            picture.fact("move.rate", byte_rate(self.moving));
             picture.fact("move.left", units::short_duration(seconds.saturating_mul(1_000_000)));
             picture.fact("move.left_ms", seconds.saturating_mul(1_000));
         }

@@ -156,6 +156,12 @@ fn describe(picture: &mut Picture, model: &Model<'_>, axis: &Axis, oldest_ms: Op
     let log = &model.log;
     picture.fact("limit", axis.local_limit.map_or(-1, |limit| limit.value));
     picture.fact("oldest_ms", oldest_ms.unwrap_or(0));
+    if let Some(limit) = axis.local_limit.filter(|_| !axis.is_size) {
+        // A segment's first record stays until its last one has expired.
+        let spans = axis.local.iter().filter(|span| span.last_offset.is_some());
+        let longest = spans.map(|span| (span.oldest - span.newest) as i64).max().unwrap_or(0);
+        picture.fact("lifetime", elapsed(limit.value.saturating_add(longest)));
+    }
     picture.fact("remote_segments", log.remote_segments.len());
     let remote =
         if axis.is_tiered { format!(" and {} in remote storage", log.remote_segments.len()) } else { String::new() };

@@ -116,6 +116,8 @@ fn draw_batches(picture: &mut Picture, model: &Model<'_>, segment: &SegmentView,
     let first = grouped(segment.base_offset);
     let wordings = match segment.last_offset {
         _ if has_blocks => vec![],
+        // The basic form has what a directory listing has: names and sizes.
+        Some(_) if !model.input.subject.shows("indexes") => vec![bytes(segment.size_bytes)],
         Some(last) => vec![contents(segment), format!("{first} to {}", grouped(last)), format!("from {first}")],
         None => vec!["empty".to_owned()],
     };

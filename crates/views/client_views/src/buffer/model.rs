@@ -170,6 +170,11 @@ impl<'a> Model<'a> {
         }
     }
 
+    /// Its `compression.type`, if it compresses.
+    pub fn codec(&self) -> Option<&str> {
+        self.producer.configs.get("compression.type").map(|codec| &**codec).filter(|codec| *codec != "none")
+    }
+
     /// Its limit in bytes, or in messages for a queue.
     pub fn limit(&self) -> u64 {
         if self.is_queue() { self.capacity() } else { self.producer.buffer.total_bytes }

@@ -1,12 +1,11 @@
 //! The pool: a tank of cells that fills from the bottom, in the colors of the partitions that hold them.
 
 use picture::{Area, Color, ControlKind, Face, Item, Part, Picture, Shade, Swatch, Tone, font, marks, point, text};
-use viewkit::sample::partitions;
 use viewkit::{font_size, gap, logs};
 
 use super::layout::Layout;
 use super::model::Model;
-use super::{expiry, pipes};
+use super::{contents, expiry, pipes};
 
 /// The most cells for batches and for messages, and the least area of one. Beyond that, a cell stands for several.
 const CELLS_MAX: (u64, u64) = (2_048, 250);
@@ -62,7 +61,9 @@ impl Grid {
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let tank = layout.tank;
-    let grid = Grid::new(model, if layout.is_wide { tank.inset(8.0, 8.0) } else { tank.inset(5.0, 5.0) });
+    let inner = if layout.is_wide { tank.inset(8.0, 8.0) } else { tank.inset(5.0, 5.0) };
+    let (line, cells) = contents::split(model, inner);
+    let grid = Grid::new(model, cells);
     let (id, walls) = (model.id("pool"), tank.inset(1.0, 1.0));
     let edge = if model.is_full() { Tone::Warn } else { Tone::Dim };
     let label = format!("{}: {} in use", noun(model), usage(model));
@@ -81,8 +82,12 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     bands(picture, model, &grid);
     picture.add(Item::new(model.id("cells")).with_all(grid.lines()));
     former_size(picture, model, grid.area);
-    let rest = expiry::draw(picture, model, grid.area);
-    plates(picture, model, rest);
+    let rest = expiry::draw(picture, model, inner);
+    if let Some(line) = line.filter(|line| rest.y <= line.y) {
+        contents::draw(picture, model, line);
+    } else if model.capacity() == 0 {
+        picture.add(not_simulated(model, rest));
+    }
     if model.side == 0 && model.capacity() > 0 && model.input.runs.len() == 1 {
         let cell = units::count(grid.scale, model.unit());
         picture.explain(Swatch::Filled, Tone::Series(0), format!("{cell}, colored by partition"));
@@ -115,7 +120,7 @@ fn header(picture: &mut Picture, model: &Model<'_>, layout: &Layout, room: Area)
     } else {
         vec![if model.is_queue() { "no limit" } else { "not simulated" }.to_owned(), String::new()]
     };
-    if let Some(codec) = model.producer.configs.get("compression.type").filter(|codec| &***codec != "none") {
+    if let Some(codec) = model.codec() {
         wordings = wordings
             .iter()
             .map(|it| if it.is_empty() { codec.to_string() } else { format!("{it}, {codec}") })
@@ -179,44 +184,8 @@ fn former_size(picture: &mut Picture, model: &Model<'_>, area: Area) {
     picture.add(item.label(words).inside(model.id("pool")));
 }
 
-/// Says how much the stuck partitions hold, and how much is left to the others.
-fn plates(picture: &mut Picture, model: &Model<'_>, area: Area) {
-    if model.capacity() == 0 {
-        let lines =
-            font::wrap("This client's memory is not simulated", font_size::SMALL, Face::Sans, area.width - 8.0, 1);
-        let lines = lines.iter().map(|line| text(area.center(), line).size(font_size::SMALL).dim().middle());
-        return picture.add(Item::new(model.id("unlimited")).with_all(lines));
-    }
-    let Some(stuck) = model.stuck_words().filter(|_| area.height >= 42.0 && model.level.stuck > 0.0) else { return };
-    let [held, rest] = [true, false].map(|is_stuck| partitions::held(&model.partitions, is_stuck));
-    let is_large = area.height >= 170.0;
-    let (size, height) = if is_large { (22.0, 62.0) } else { (font_size::LARGE, 40.0) };
-    let whose = font::first_that_fits(
-        &stuck.map(|words| format!("for {words}")),
-        font_size::SMALL,
-        Face::Sans,
-        area.width - 28.0,
-    );
-    let number = units::count(held, model.unit());
-    let widest = font::width(&units::count(model.capacity(), model.unit()), size, Face::Bold);
-    let width = (font::width(&whose, font_size::SMALL, Face::Sans).max(widest) + 20.0).min(area.width - 8.0);
-    // The plate floats above the level until there is room for it below.
-    let y = if model.level.stuck < 0.5 { area.y + area.height * 0.3 } else { area.y + area.height * 0.7 };
-    let plate =
-        Area::around(point(area.center().x, if area.height < 70.0 { area.center().y } else { y }), width, height);
-    let line = |y: f32, words: &str| text(plate.at(0.5, y), words).middle().tone(Tone::Panel);
-    let item = Item::new(model.id("plate"))
-        .with(Part::rect(plate, 10.0).fill(Tone::Bad.shade(Shade::Text)))
-        .with(line(0.33, &number).size(size).bold().fit(width - 8.0))
-        .with(line(0.74, &whose).size(font_size::SMALL))
-        .named(model.id("stuck"), Tone::Bad);
-    picture.add(item.label(format!("{number} {whose}")).inside(model.id("pool")));
-    if is_large && model.level.stuck >= 0.5 {
-        let words = format!("{} for the healthy partitions", units::count(rest, model.unit()));
-        let words = font::fit(&words, font_size::SMALL, Face::Bold, area.width - 28.0);
-        let plate = Area::around(plate.at(0.5, 0.0).offset(0.0, -20.0), marks::pill_width(&words, 12.0), 26.0);
-        let item = Item::new(model.id("rest")).with(Part::rect(plate, 10.0).fill(Tone::Panel).stroke(Tone::Wire, 1.0));
-        let item = item.with(text(plate.center(), &words).size(font_size::SMALL).bold().middle());
-        picture.add(item.named(model.id("healthy"), Tone::Good).label(words).inside(model.id("pool")));
-    }
+fn not_simulated(model: &Model<'_>, area: Area) -> Item {
+    let lines = font::wrap("This client's memory is not simulated", font_size::SMALL, Face::Sans, area.width - 8.0, 1);
+    let lines = lines.iter().map(|line| text(area.center(), line).size(font_size::SMALL).dim().middle());
+    Item::new(model.id("unlimited")).with_all(lines)
 }

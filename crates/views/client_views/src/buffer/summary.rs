@@ -72,6 +72,9 @@ pub fn describe(picture: &mut Picture, models: &[Model<'_>]) {
         let is_overtaken = model.when_full() == WhenFull::Spill && model.given_up() < model.level.failed;
         fact("order", if is_overtaken { "out of order" } else { "in order" }.to_owned());
         fact("size", model.size());
+        let peak = model.past().map(|(_, level)| level.used).fold(model.level.used, f32::max);
+        fact("unused", format!("{}%", ((1.0 - peak) * 100.0).round() as u32));
+        fact("waited", units::duration(model.level.waited));
         fact("error", model.level.error.as_deref().map_or("none", error_name).to_owned());
         let times = [
             ("full_at", model.full_at().map(|time| time.0)),

@@ -49,6 +49,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
         lane.draw(picture, &model.input, ids, has_key, |item, entry| {
             down_the_pipe(numbered(model, lane, item, entry), entry)
         });
+        if model.is_keyless() {
+            super::sent_batches::draw(picture, lane);
+        }
     }
     picture.explain(Swatch::Outline, tone, "Next offset");
 }

@@ -3,7 +3,7 @@
 use engine::snapshot::ClientProcess;
 use engine::transaction::{TransactionEvent, TransactionState};
 use engine::{Duration, Event, EventKind, Time};
-use picture::{Area, Item, Part, Picture, Shade, Tone, text};
+use picture::{Area, Color, Item, Part, Picture, Shade, Tone, text};
 use viewkit::{Outcome, Run, font_size};
 
 use super::chips::first_fitting;
@@ -13,6 +13,9 @@ use super::participants::Participants;
 const DELAY_FULL: Duration = Duration::from_secs(4);
 /// The share of its demand, in percent, below which a producer counts as held back.
 const KEEPING_UP: u64 = 75;
+/// What the strip of transactions adds to the height of the bars, and the most that it draws.
+pub const STRIP_HEIGHT: f32 = 42.0;
+const SPANS_MAX: usize = 100;
 
 pub struct Rates {
     /// Records per second that the workload tries to send.
@@ -23,6 +26,17 @@ pub struct Rates {
     delay: u64,
     /// The producer is running, and its latest transaction to end was committed.
     pub is_steady: bool,
+    /// The transactions so far. The last may not have ended.
+    spans: Vec<Span>,
+    /// The end of the look-ahead.
+    until: Time,
+}
+
+/// When a transaction opened, stopped taking records, and gave way to the next.
+struct Span {
+    opened: Time,
+    decided: Time,
+    replaced: Time,
 }
 
 impl Rates {
@@ -33,7 +47,8 @@ impl Rates {
         let workload = run.starts.last_workload(&producer.name, run.last.moment)?;
         let demand =
             u64::from(workload.records_per_transaction.and(workload.rate)?) * u64::from(workload.burst.unwrap_or(1));
-        let mut rates = Rates { demand, throughput: 0, delay: 0, is_steady: false };
+        let (now, until) = (run.snapshot.moment.time, run.last.moment.time);
+        let mut rates = Rates { demand, throughput: 0, delay: 0, is_steady: false, spans: Vec::new(), until };
         let (mut first, mut opened, mut open, mut committed) = (None::<Time>, None::<Time>, 0, 0);
         for Event { kind, moment, .. } in run.past {
             match kind {
@@ -44,6 +59,12 @@ impl Rates {
                     transactional_id, state, ..
                 }) if transactional_id == id => {
                     let since = |start: Option<Time>| start.map_or(0, |start| moment.time.0 - start.0);
+                    if *state == TransactionState::Ongoing && opened.is_none() {
+                        rates.spans.last_mut().into_iter().for_each(|span| span.replaced = moment.time);
+                        rates.spans.push(Span { opened: moment.time, decided: now, replaced: now });
+                    } else if let Some(span) = rates.spans.last_mut().filter(|_| *state != TransactionState::Ongoing) {
+                        span.decided = span.decided.min(moment.time);
+                    }
                     match state {
                         TransactionState::Ongoing => {
                             (first, opened) = (first.or(Some(moment.time)), opened.or(Some(moment.time)))
@@ -68,7 +89,7 @@ impl Rates {
 
     /// Replaces the state of the latest transaction, which changes too often to be read.
     pub fn outcome(&self) -> Outcome {
-        let (rate, delay) = (units::count(self.throughput, "record"), units::duration(self.delay));
+        let (rate, delay) = (units::count(self.throughput, "record"), units::short_duration(self.delay));
         if self.throughput * 100 < self.demand * KEEPING_UP {
             Outcome::warning(format!("Only {rate} a second"))
                 .or("Falling behind")
@@ -86,12 +107,36 @@ impl Rates {
 
     pub fn add_facts(&self, picture: &mut Picture) {
         picture.fact("throughput", self.throughput);
-        picture.fact("delay", units::duration(self.delay));
+        picture.fact("delay", units::short_duration(self.delay));
     }
 
-    /// Two bars side by side.
-    pub fn draw(&self, picture: &mut Picture, area: Area) {
-        let (rate, delay) = (format!("{} of {}", self.throughput, self.demand), units::duration(self.delay));
+    /// Each transaction as a block on a time axis. The log shows too few records to tell large sizes apart.
+    fn strip(&self, area: Area) -> Item {
+        let (line, track) = area.split_top(18.0, 0.0);
+        let spans = &self.spans[self.spans.len().saturating_sub(SPANS_MAX)..];
+        let start = spans.first().map_or(Time::ZERO, |span| span.opened);
+        let x =
+            |time: Time| track.width * (time.since(start).0 as f32 / self.until.since(start).0.max(1) as f32).min(1.0);
+        let block = |from: Time, to: Time, color: Color| {
+            Part::rect(Area { x: track.x + x(from), width: x(to) - x(from), ..track }, 0.0).fill(color)
+        };
+        let (sending, waiting) = (Tone::Accent.shade(Shade::Soft), Tone::Ink.shade(Shade::Text));
+        let blocks = |it: &Span| [block(it.opened, it.decided, sending), block(it.decided, it.replaced, waiting)];
+        let count = units::count(spans.len(), "transaction");
+        let wordings = [format!("{count} over time: sending (blue), then committing"), count];
+        let titles = wordings.iter().map(|words| text(line.at(0.0, 0.45), words).size(font_size::SMALL).dim());
+        let item = Item::new("transactions").with(Part::rect(track, 0.0).fill(Tone::Dim.shade(Shade::Wash)));
+        item.with_all(first_fitting(titles, line.width)).with_all(spans.iter().flat_map(blocks)).label(&wordings[1])
+    }
+
+    /// Two bars side by side, above the strip if there is room for it.
+    pub fn draw(&self, picture: &mut Picture, mut area: Area) {
+        if area.height > STRIP_HEIGHT + 20.0 {
+            let strip;
+            (strip, area) = area.split_bottom(STRIP_HEIGHT - 4.0, 4.0);
+            picture.add(self.strip(strip));
+        }
+        let (rate, delay) = (format!("{} of {}", self.throughput, self.demand), units::short_duration(self.delay));
         let rate = [format!("Throughput: {rate} records/s"), format!("{rate} records/s")];
         let delay = [format!("Delay for read_committed: {delay}"), format!("Delay: {delay}")];
         let bars = [

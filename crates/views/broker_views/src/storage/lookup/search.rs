@@ -69,6 +69,15 @@ impl<'a> Search<'a> {
         }
     }
 
+    /// The most bytes of the segment that lie between two entries of its offset index.
+    fn longest_scan(&self) -> u64 {
+        let (mut longest, mut start) = (0, 0);
+        for end in self.segment.offset_index.iter().map(|entry| u64::from(entry.1)).chain([self.segment.size_bytes]) {
+            (longest, start) = (end.saturating_sub(start).max(longest), end);
+        }
+        longest
+    }
+
     /// The offset in an index entry.
     pub fn entry_offset(&self, place: usize) -> u64 {
         let relative = match self.target {
@@ -130,6 +139,7 @@ impl<'a> Search<'a> {
         picture.fact("entry_offset", grouped(entry_offset));
         picture.fact("entry_byte", grouped(start));
         picture.fact("skipped", self.found - self.first);
+        picture.fact("longest_scan", units::bytes(self.longest_scan()));
         picture.fact("byte", grouped(byte));
         let noun = if let Target::Offset(_) = self.target { "offset" } else { "the first record from" };
         let skipped = count(self.found - self.first, "batch");

@@ -1,0 +1,67 @@
+//! A line below the pool's cells that says what they hold: stuck batches, or else the records of one batch.
+
+use picture::{Area, Face, Item, Part, Picture, Shade, Tone, font, marks, text};
+use viewkit::sample::partitions;
+use viewkit::{font_size, gap};
+
+use super::model::Model;
+
+const HEIGHT: f32 = 18.0;
+/// A lower tank needs all of its room for the cells.
+const TANK_MIN: f32 = 42.0;
+const BATCH_WIDTH: f32 = 72.0;
+/// More records in a batch are drawn as this many.
+const RECORDS_MAX: usize = 24;
+
+/// The line if there is room for it, and the area of the cells.
+pub fn split(model: &Model<'_>, tank: Area) -> (Option<Area>, Area) {
+    let is_stuck_some_time = model.level.stuck > 0.0 || model.history.iter().any(|(_, level)| level.stuck > 0.0);
+    let has_batches = !model.is_queue() && model.input.runs.len() == 1;
+    if tank.height < TANK_MIN || model.capacity() == 0 || !(has_batches || is_stuck_some_time) {
+        return (None, tank);
+    }
+    let (line, cells) = tank.split_bottom(HEIGHT, if tank.height > 100.0 { 6.0 } else { 2.0 });
+    (Some(line), cells)
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, line: Area) {
+    match model.stuck_words().filter(|_| model.level.stuck > 0.0) {
+        Some(whose) => stuck(picture, model, line, &whose),
+        None => batch(model, line).into_iter().for_each(|item| picture.add(item)),
+    }
+}
+
+/// How much the stuck partitions hold, and how much the others do.
+fn stuck(picture: &mut Picture, model: &Model<'_>, line: Area, [long, short]: &[String; 2]) {
+    let [held, rest] = [true, false].map(|is_stuck| partitions::held(&model.partitions, is_stuck));
+    let (number, others) = (units::count(held, model.unit()), format!("{} healthy", units::grouped(rest)));
+    let others = text(line.at(1.0, 0.5), others).size(font_size::SMALL).bold().end();
+    let wordings = [format!("{number} for {long}"), format!("{number} for {short}"), format!("{held} stuck")];
+    let room = line.width - others.width() - gap::MEDIUM;
+    let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Bold, room - 24.0);
+    let pill = Area { width: marks::pill_width(&words, font_size::SMALL), ..line };
+    let item = Item::new(model.id("plate")).with_all(marks::pill(pill, &words, font_size::SMALL, Tone::Bad, true));
+    picture.add(item.named(model.id("stuck"), Tone::Bad).label(&wordings[0]).inside(model.id("pool")));
+    let label = format!("{} for the healthy partitions", units::count(rest, model.unit()));
+    let item = Item::new(model.id("rest")).with(others).named(model.id("healthy"), Tone::Good);
+    picture.add(item.label(label).inside(model.id("pool")));
+}
+
+/// One cell enlarged, with the records of the fullest batch so far. Compression makes them thinner.
+fn batch(model: &Model<'_>, line: Area) -> Option<Item> {
+    let (count, bytes) = Some(model.level.fullest_batch).filter(|(count, _)| *count > 0 && !model.is_queue())?;
+    let (cell, rest) = line.split_left(BATCH_WIDTH.min(line.width / 3.0), gap::MEDIUM);
+    let (inner, drawn) = (cell.inset(3.0, 3.0), (count as usize).min(RECORDS_MAX));
+    let share = (bytes as f32 / model.producer.buffer.buffer_bytes.max(1) as f32).min(1.0);
+    let filled = Area { width: (inner.width * share).max(2.0), ..inner };
+    let space = (filled.width / drawn as f32 / 3.0).min(1.5);
+    let record = |index| Part::rect(filled.column(index, drawn, space), 0.0).fill(Tone::Dim.shade(Shade::Strong));
+    let records = units::count(count, if model.codec().is_some() { "compressed record" } else { "record" });
+    let wordings = [format!("A batch of {records}"), records, units::count(count, "record")];
+    let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, rest.width);
+    let item = Item::new(model.id("batch"))
+        .with(Part::rect(cell, 3.0).stroke(Tone::Dim, 1.0))
+        .with_all((0..drawn).map(record))
+        .with(text(rest.at(0.0, 0.5), words).size(font_size::SMALL).dim());
+    Some(item.label(&wordings[0]).inside(model.id("pool")))
+}
