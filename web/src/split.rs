@@ -56,6 +56,7 @@ async fn install(part: Part) -> Result<(), Failed> {
             keep(&FIGURE_COMPILER, element::figure_player().scenario);
         }
         Part::Parsers => keep_parsing(with_simulator(points::parsers().await?)),
+        Part::Slider => keep(&ui::lesson::goal::SLIDER_PANEL, with_simulator(points::slider().await?)),
         Part::Console => with_simulator(points::console().await?).install(),
         Part::View(view) => view.install(with_simulator(load_view(view).await?)),
         Part::Failures => {
@@ -110,5 +111,6 @@ async fn load_view(view: View) -> Result<(&'static Simulator, &'static Definitio
         View::Pipeline => points::pipeline().await,
         View::Sizing => points::sizing().await,
         View::Consumer => points::consumer().await,
+        View::Board => points::board().await,
     }
 }

@@ -57,7 +57,7 @@ fn check_page() -> yew::Html {
 }
 
 fn install() {
-    for view in View::ALL {
+    for view in View::ALL.into_iter().chain([View::Board]) {
         view.install(view.code());
     }
     Interpreter::CODE.install();
@@ -111,6 +111,7 @@ parts! {
     figure_player: WithSimulator<element::FigurePlayer> = (&SIMULATOR, element::FIGURE_PLAYER_CODE);
     parsers: WithSimulator<&'static Parsing> = (&SIMULATOR, &PARSING);
     console: WithSimulator<&'static Interpreter> = (&SIMULATOR, Interpreter::CODE);
+    slider: WithSimulator<ui::lesson::goal::SliderPanel> = (&SIMULATOR, ui::lesson::slider::panel);
     tools: WithSimulator<&'static Tools> = (&SIMULATOR, &TOOLS);
     failures: WithSimulator<Failures> = (&SIMULATOR, (&TOOLS, finder_panel, check_page, &FAILURES_API));
     keys: ViewCode = (&SIMULATOR, View::Keys.code());
@@ -127,4 +128,5 @@ parts! {
     pipeline: ViewCode = (&SIMULATOR, View::Pipeline.code());
     sizing: ViewCode = (&SIMULATOR, View::Sizing.code());
     consumer: ViewCode = (&SIMULATOR, View::Consumer.code());
+    board: ViewCode = (&SIMULATOR, View::Board.code());
 }

@@ -8,4 +8,5 @@ pub mod figure;
 pub mod key_lab;
 pub mod panels;
 pub mod settings;
+pub mod slider;
 pub mod storage;

@@ -41,6 +41,8 @@ pub enum Part {
     FigurePlayer,
     /// Reading TOML, Markdown and share links: a teacher's files, search, and the glossary's texts.
     Parsers,
+    /// A goal's slider and its chart.
+    Slider,
     /// One view.
     View(View),
     /// Kafka's command-line tools.

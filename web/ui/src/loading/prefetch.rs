@@ -20,10 +20,12 @@ pub async fn load_for(opening: &Opening) -> Result<(), InputError> {
     Ok(())
 }
 
-/// The parts that can load after the lesson has opened: the console, and the views of its other steps.
+/// The parts that can load after the lesson has opened: the console, the views of its other steps, and a slider.
 pub fn later_parts(opening: &Opening) -> Vec<Part> {
     let views = opening.later_views().into_iter().map(Part::View);
-    opening.uses_console().then_some(Part::Console).into_iter().chain(views).collect()
+    let mut goals = opening.lesson.main_path().flat_map(|step| &step.goal);
+    let slider = goals.any(|goal| goal.slider.is_some()).then_some(Part::Slider);
+    opening.uses_console().then_some(Part::Console).into_iter().chain(views).chain(slider).collect()
 }
 
 /// Loads parts one by one, each once the network is quiet.

@@ -1,0 +1,44 @@
+//! Tries one stop of a goal's slider.
+
+use course::Move;
+use engine::InputError;
+use picture::Action;
+
+use super::goal::GoalState;
+use super::runner::LessonRunner;
+use crate::player::Player;
+
+impl LessonRunner {
+    /// Tries the stop with this index. A setting replays the run, and a move is made where the goal was set.
+    ///
+    /// # Errors
+    /// If there is no such stop, or Kafka refuses its value.
+    pub fn slide(&mut self, player: &mut Player, stop: usize) -> Result<(), InputError> {
+        let slider = self.stage.written_goal().and_then(|goal| goal.slider.clone()).unwrap_or_default();
+        let missing = || InputError::new("lesson.step", "This step has no such slider value.");
+        let written = slider.moves().nth(stop).ok_or_else(missing)?;
+        self.finish_try(player);
+        if let Move::Set(name, value) = Move::read(&written) {
+            return self.perform(player, &Action::Set(name.to_owned(), value.to_owned()));
+        }
+        if self.has_open_goal() {
+            self.try_again(player);
+        } else if let Some(attempt) = &mut self.stage.taken.attempt {
+            // Going back would open the goal again, so the new value only replaces the old one.
+            attempt.moves.retain(|made| slider.value_in(&made.written).is_none());
+        }
+        self.press(player, &written)
+    }
+
+    /// Judges the try that is still playing, so that it gets its point in the chart.
+    fn finish_try(&mut self, player: &mut Player) {
+        let is_showing = self.goal.as_ref().is_some_and(|goal| goal.page().state == GoalState::Showing);
+        let Some(end) = self.stage.taken.attempt.as_ref().map(|it| it.end).filter(|_| !is_showing) else { return };
+        player.skip_replay();
+        player.pause();
+        if !player.runs.has_reached(end) {
+            player.runs.go(end);
+        }
+        self.settle(player);
+    }
+}

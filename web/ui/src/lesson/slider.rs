@@ -1,0 +1,142 @@
+//! A goal's slider with the chart of its tries. It loads with `Part::Slider`.
+
+use gloo_timers::callback::Timeout;
+use player::LessonRunner;
+use presentation::slider::chart::{Chart, Dot, REGION_LABEL};
+use presentation::slider::{Measured, Notch, SliderModel};
+use web_sys::HtmlInputElement;
+use yew::{
+    AttrValue, Callback, Event, Html, InputEvent, KeyboardEvent, PointerEvent, Properties, TargetCast, classes,
+    component, html, use_mut_ref, use_state_eq,
+};
+
+use super::goal::checklist;
+use super::handle::{LessonHandle, use_lesson};
+
+/// A value counts as a try once the keys have rested for this long, so that the stops on the way to it do not.
+const KEY_REST_MS: u32 = 600;
+
+/// The part's entry point.
+pub fn panel(lesson: &LessonHandle) -> Html {
+    html! { <Panel lesson={lesson.clone()} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct PanelProps {
+    lesson: LessonHandle,
+}
+
+#[component]
+fn Panel(props: &PanelProps) -> Html {
+    let state = use_lesson(&props.lesson);
+    let Some((goal, slider)) = state.page.goal.as_ref().and_then(|goal| Some((goal, goal.slider.as_ref()?))) else {
+        return Html::default();
+    };
+    let SliderModel { notches, position, points, chart, is_hinted } = SliderModel::new(goal, slider);
+    let lesson = props.lesson.clone();
+    let ontry = Callback::from(move |stop: Option<usize>| match stop {
+        Some(stop) => lesson.apply(|runner, player| runner.slide(player, stop)).err().map(|error| error.to_string()),
+        None => {
+            lesson.apply(LessonRunner::try_again);
+            None
+        }
+    });
+    let cost = |line: usize, arrow: &'static str| {
+        let check = checklist(goal.checks.get(line..=line).unwrap_or_default());
+        html! { <div class="slider-cost"><span aria-hidden="true">{ arrow }</span>{ check }</div> }
+    };
+    html! {
+        <div class="slider" key={state.page.step.clone().unwrap_or_default()}>
+            { cost(1, "↑") }
+            { drawn(&chart, &points) }
+            { cost(0, "→") }
+            <Field label={slider.written.label().to_owned()} {notches} {position} {is_hinted} {ontry} />
+            <ol class="hidden-visually" aria-label="Points in the chart">
+                { for points.iter().map(|point| html! { <li>{ &point.sentence }</li> }) }
+            </ol>
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct FieldProps {
+    label: AttrValue,
+    notches: Vec<Notch>,
+    position: usize,
+    is_hinted: bool,
+    /// Receives [`Notch::stop`], and returns why it was refused.
+    ontry: Callback<Option<usize>, Option<String>>,
+}
+
+#[component]
+fn Field(props: &FieldProps) -> Html {
+    let (held, error) = (use_state_eq(|| None::<usize>), use_state_eq(|| None::<String>));
+    let (delay_ms, pending) = (use_mut_ref(|| KEY_REST_MS), use_mut_ref(|| None::<Timeout>));
+    let thumb = |event: &Event| event.target_unchecked_into::<HtmlInputElement>().value().parse::<usize>().ok();
+    let oninput = {
+        let (held, pending, position) = (held.setter(), pending.clone(), props.position);
+        move |event: InputEvent| {
+            pending.take();
+            // A drag that ends where it began has no change event.
+            held.set(thumb(&event).filter(|thumb| *thumb != position));
+        }
+    };
+    let onchange = {
+        let (held, error, delay_ms) = (held.setter(), error.setter(), delay_ms.clone());
+        let (notches, ontry) = (props.notches.clone(), props.ontry.clone());
+        move |event: Event| {
+            let Some(stop) = thumb(&event).and_then(|thumb| notches.get(thumb)).map(|notch| notch.stop) else { return };
+            let (held, error, ontry) = (held.clone(), error.clone(), ontry.clone());
+            pending.replace(Some(Timeout::new(*delay_ms.borrow(), move || {
+                error.set(ontry.emit(stop));
+                held.set(None);
+            })));
+        }
+    };
+    let set_delay = Callback::from(move |millis: u32| *delay_ms.borrow_mut() = millis);
+    let shown = held.unwrap_or(props.position);
+    let value = props.notches.get(shown).map(|notch| notch.label.clone()).unwrap_or_default();
+    html! {
+        <div aria-live="off">
+            <label class={classes!("slider-field", props.is_hinted.then_some("hinted"))}>
+                <span>{ props.label.clone() }<b aria-hidden="true">{ value.clone() }</b></span>
+                <input type="range" max={(props.notches.len() - 1).to_string()} value={shown.to_string()}
+                    aria-valuetext={value.clone()} {oninput} {onchange}
+                    onpointerdown={set_delay.reform(|_: PointerEvent| 0)}
+                    onkeydown={set_delay.reform(|_: KeyboardEvent| KEY_REST_MS)} />
+            </label>
+            if let Some(error) = &*error { <p class="field-error" role="alert">{ error }</p> }
+        </div>
+    }
+}
+
+fn percent(share: f32) -> String {
+    format!("{}%", (share * 1_000.0).round() / 10.0)
+}
+
+/// Percentages place everything, so the chart takes any size while its text keeps one.
+fn drawn(chart: &Chart, points: &[Measured]) -> Html {
+    let Chart { region, limits, region_label, dots } = chart;
+    let dot = |(Dot { at, label }, point): (&Dot, &Measured)| {
+        html! {
+            <g class={classes!("slider-try", point.is_within_limits.then_some("met"), point.is_current.then_some("current"))}>
+                <title>{ &point.sentence }</title>
+                <circle cx={percent(at.x)} cy={percent(at.y)} r={if point.is_current { "5" } else { "3" }} />
+                if let Some(way) = label {
+                    <text x={percent(at.x)} y={percent(at.y)} dx={way.x.to_string()} dy={way.y.to_string()}>{ &point.label }</text>
+                }
+            </g>
+        }
+    };
+    html! {
+        <svg class="slider-chart" aria-hidden="true">
+            <g class="slider-region">
+                <rect x={percent(region.x)} y={percent(region.y)} width={percent(region.width)} height={percent(region.height)} />
+                <line x1={percent(limits.x)} x2={percent(limits.x)} y2="100%" />
+                <line y1={percent(limits.y)} y2={percent(limits.y)} x2="100%" />
+                if let Some(at) = region_label { <text x={percent(at.x)} y={percent(at.y)}>{ REGION_LABEL }</text> }
+            </g>
+            { for dots.iter().zip(points).map(dot) }
+        </svg>
+    }
+}
