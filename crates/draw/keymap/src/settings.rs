@@ -87,7 +87,7 @@ impl KeyMap {
             }
             Action::Focus(_) | Action::Run(_) | Action::SeekAlong(..) => {}
             Action::Show(..) | Action::Skip(_) | Action::Reset | Action::Refuse(_) => {}
-            Action::Seek(..) | Action::Insert(_) | Action::Drag(_) => {}
+            Action::Seek(..) | Action::Insert(_) | Action::Drag(_) | Action::Board(_) => {}
         }
         Ok(())
     }

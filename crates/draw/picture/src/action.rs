@@ -28,6 +28,19 @@ pub enum Action {
     Insert(String),
     /// The item is a handle. Dragging it up or down leads to the items that have an [`Action::Seek`].
     Drag(Handle),
+    /// Make a move on a goal's board. The run stays as it is.
+    Board(BoardMove),
+}
+
+/// A move on a board of tiles and bins.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum BoardMove {
+    /// Put the tile with this name into the bin with this id.
+    Place { tile: String, bin: String },
+    /// Have the placement judged.
+    Check,
+    /// Fail this rack, or restore it if it has failed.
+    Fail(String),
 }
 
 /// What dragging moves.

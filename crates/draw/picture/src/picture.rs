@@ -5,9 +5,10 @@ use std::rc::Rc;
 
 use crate::color::Tone;
 use crate::control::Control;
-use crate::geometry::{Point, Size};
+use crate::geometry::{Area, Point, Size};
 use crate::item::Item;
 use crate::part::{Dash, Part};
+use crate::segment::Segment;
 
 /// One frame of a view.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -18,6 +19,8 @@ pub struct Picture {
     pub items: Vec<Rc<Item>>,
     /// Laid over the items.
     pub controls: Vec<Control>,
+    /// Where items can be dragged.
+    pub drops: Vec<DropZone>,
     /// Shown beside the picture where there is room. The picture must be understood without it.
     pub legend: Vec<LegendEntry>,
     /// One or two plain sentences on what the picture shows. It names the picture for screen readers, and replaces a
@@ -25,6 +28,16 @@ pub struct Picture {
     pub summary: String,
     /// Names and numbers for captions to bind, such as `moved`. They do not depend on the size.
     pub facts: BTreeMap<String, String>,
+}
+
+/// A place on which an item can be dropped.
+#[derive(Clone, Debug, PartialEq)]
+pub struct DropZone {
+    /// The item's id.
+    pub item: String,
+    pub area: Area,
+    /// What dropping it there does.
+    pub entry: Segment,
 }
 
 /// One line of a legend.

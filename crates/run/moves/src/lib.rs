@@ -2,4 +2,5 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 pub mod actions;
+pub mod board;
 pub mod variation;

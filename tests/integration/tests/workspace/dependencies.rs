@@ -12,6 +12,7 @@ const THIRD_PARTY: &[(&str, &[&str])] = &[
     ("config", &["serde"]),
     ("coordinator", &["itoa"]),
     ("engine", &["schemars", "serde"]),
+    ("moves", &["schemars", "serde"]),
     ("allocator", &["talc"]),
     ("course_search", &["rust-stemmers", "serde", "serde_json", "toml"]),
     ("kafka_tools", &["base64", "regex-lite", "serde", "serde_json"]),

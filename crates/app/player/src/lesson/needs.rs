@@ -4,6 +4,7 @@ use course::{Act, Step};
 use engine::InputError;
 use views::View;
 
+use super::board::view_of;
 use super::opening::Opening;
 use super::path::Place;
 use super::runner::LessonRunner;
@@ -71,7 +72,7 @@ impl Opening {
     fn goal_views(&self, place: Place) -> impl Iterator<Item = View> {
         let act = &self.lesson.acts[place.act];
         let goals = act.steps[..place.steps_taken()].iter().filter(|step| step.goal.is_some());
-        goals.filter_map(|step| View::from_id(step.view.as_ref().or(act.view.as_ref())?))
+        goals.filter_map(|step| view_of(act, step))
     }
 
     /// Whether a place cannot be reached until the console or a view has loaded.
@@ -138,6 +139,7 @@ impl LessonRunner {
 fn named_views<'a>(act: &'a Act, steps: &'a [Step]) -> impl Iterator<Item = View> {
     let opened = steps.iter().filter_map(|step| step.action.as_ref()).flat_map(|action| &action.open);
     let of_panels = act.panels.iter().chain(opened).filter_map(|panel| View::from_id(panel.view()?));
-    let ids = act.view.iter().chain(steps.iter().filter_map(|step| step.view.as_ref()));
-    ids.filter_map(|id| View::from_id(id)).chain(of_panels)
+    let of_act = act.view.as_deref().and_then(View::from_id);
+    let of_steps = steps.iter().filter_map(|step| view_of(act, step)).filter(move |view| Some(*view) != of_act);
+    of_act.into_iter().chain(of_steps).chain(of_panels)
 }

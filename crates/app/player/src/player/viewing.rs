@@ -112,6 +112,11 @@ impl Player {
             }
             // A click that does not move the handle asks for nothing.
             Action::Drag(_) => {}
+            Action::Board(made) => {
+                let mut subject = Subject { selection: None, ..self.subject.clone() };
+                subject.board.iter_mut().for_each(|board| board.make(made));
+                self.set_subject(subject);
+            }
             Action::Set(name, query) if name == views::QUERY => {
                 self.set_subject(Subject { selection: Some(views::parse_query(query)?), ..self.subject.clone() });
             }
@@ -128,7 +133,10 @@ impl Player {
                 return Err(InputError::new("player.setting", format!("\"{name}\" cannot be changed here.")));
             }
         }
-        if matches!(action, Action::Select(_) | Action::Focus(_) | Action::Set(..) | Action::Show(..)) {
+        if matches!(
+            action,
+            Action::Select(_) | Action::Focus(_) | Action::Set(..) | Action::Show(..) | Action::Board(_)
+        ) {
             self.viewport().shorten_blend();
         }
         Ok(())

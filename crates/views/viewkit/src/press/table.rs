@@ -104,6 +104,8 @@ presses! {
 
     // Moves that give no command.
     CLICK = "click", "Click";
+    PLACE = "place", "Place {}";
+    CHECK = "check", "Check";
     SKIP = "skip", "Skip ahead";
     RESET = "reset", "Reset";
     DETAILS = "details", "Details";

@@ -1,0 +1,68 @@
+//! What the runner does for a goal with a board. The placements themselves are ordinary moves.
+
+use boardlab::Facts;
+use course::{Act, Goal, Step};
+use engine::InputError;
+use slices::at_once;
+use views::{BOARD_ERROR, View};
+
+use super::binding::Bindings;
+use crate::player::Player;
+
+/// The view that a step is written for. A board takes the place of the one that it names.
+pub(super) fn view_of(act: &Act, step: &Step) -> Option<View> {
+    match step.goal.as_ref().and_then(|goal| goal.board.as_ref()) {
+        Some(_) => Some(View::Board),
+        None => View::from_id(step.view.as_ref().or(act.view.as_ref())?),
+    }
+}
+
+/// Whether the learner is still placing tiles, so that nothing is judged yet.
+pub(super) fn is_unchecked(player: &Player) -> bool {
+    player.subject().board.as_ref().is_some_and(|board| !board.is_checked)
+}
+
+/// Shows Kafka's placements, once the goal is over.
+pub(super) fn reveal(player: &mut Player) {
+    let mut subject = player.subject().clone();
+    subject.board.iter_mut().for_each(|board| board.is_solved = true);
+    player.set_subject(subject);
+}
+
+/// Why the board on screen cannot be set up from its run.
+pub(super) fn flaw(player: &Player) -> Option<InputError> {
+    player.subject().board.as_ref()?;
+    let reason = at_once(player.picture_at(player.runs.position()))?.facts.get(BOARD_ERROR)?.clone();
+    let hint = "Check the board's \"of\", the scenario and the step's run_to.";
+    Some(InputError::new("lesson.step", reason).at("goal.board").hint(hint))
+}
+
+struct PlacementFacts(Facts);
+
+impl Bindings for PlacementFacts {
+    fn read(&self, name: &str) -> Option<String> {
+        self.0.get(name).cloned()
+    }
+}
+
+/// The number of placements that meet a goal's needs, and the number of all.
+pub(super) fn count_placements(goal: &Goal, player: &Player) -> Option<(u64, u64)> {
+    let puzzle = boardlab::set_up(goal.board.as_ref()?, player.timeline(0).scenario(), &player.snapshot(0, 0)).ok()?;
+    let needs = || goal.checks.iter().map(|check| &check.needs).chain([&goal.needs]);
+    let mut names: Vec<&str> = Vec::new();
+    for (name, wanted) in needs().flatten() {
+        let bound = wanted.split('{').skip(1).filter_map(|rest| rest.split('}').next());
+        names.extend(bound.chain([name.as_str()]));
+    }
+    // Kafka's facts are the same for every placement.
+    names.retain(|name| !name.starts_with("kafka.") && !puzzle.answers.iter().any(|it| name.starts_with(&it.id)));
+    let (mut winning, mut all) = (0, 0);
+    for (example, count) in boardlab::tally(&puzzle, &names) {
+        let facts = PlacementFacts(boardlab::facts(&puzzle, &example));
+        all += count;
+        if needs().all(|needs| facts.unmet(needs).is_empty()) {
+            winning += count;
+        }
+    }
+    Some((winning, all))
+}

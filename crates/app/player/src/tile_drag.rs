@@ -1,0 +1,58 @@
+//! Dragging a tile of a board. A press that hardly moves is a tap.
+
+use picture::{Action, DropZone, Picture, Point};
+use views::{BoardState, Subject};
+
+use crate::player::Player;
+
+/// How far the pointer may wander during a tap, in pixels.
+const SLOP: f32 = 8.0;
+
+#[derive(Clone, Debug)]
+pub struct TileDrag {
+    tile: String,
+    tap: Option<Action>,
+    zones: Vec<DropZone>,
+    origin: Point,
+    has_moved: bool,
+}
+
+impl TileDrag {
+    /// `None` unless there is something to drag at this point.
+    pub fn grab(picture: &Picture, origin: Point) -> Option<TileDrag> {
+        let item = picture.hit(origin)?;
+        let zones: Vec<DropZone> = picture.drops.iter().filter(|zone| zone.item == item.id).cloned().collect();
+        (!zones.is_empty()).then(|| TileDrag {
+            tile: item.id.clone(),
+            tap: item.click.clone(),
+            zones,
+            origin,
+            has_moved: false,
+        })
+    }
+
+    pub fn move_to(&mut self, player: &mut Player, at: Point) {
+        self.has_moved |= at.distance(self.origin) > SLOP;
+        if self.has_moved {
+            hold(player, Some(self.tile.clone()), Some(at));
+            player.viewport().cut();
+        }
+    }
+
+    /// Lets go at a point, or with `None` cancels the drag. The caller performs the action that this returns.
+    pub fn release(self, player: &mut Player, at: Option<Point>) -> Option<Action> {
+        if !self.has_moved && at?.distance(self.origin) <= SLOP {
+            return self.tap;
+        }
+        hold(player, None, None);
+        player.viewport().shorten_blend();
+        let at = at?;
+        self.zones.into_iter().find(|zone| zone.area.contains(at)).map(|zone| zone.entry.action)
+    }
+}
+
+fn hold(player: &mut Player, selection: Option<String>, at: Option<Point>) {
+    let (subject, pointer) = (player.subject().clone(), at.map(|at| (at.x as i32, at.y as i32)));
+    let board = subject.board.map(|board| BoardState { pointer, ..board });
+    player.set_subject(Subject { selection, board, ..subject });
+}

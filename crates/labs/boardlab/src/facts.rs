@@ -1,0 +1,72 @@
+//! The values that a goal can ask for, of one placement or of all.
+
+use std::collections::BTreeMap;
+
+use moves::board::{BoardKind, Score};
+
+use crate::puzzle::{Placement, Puzzle};
+use crate::scores::{counts, score};
+
+pub type Facts = BTreeMap<String, String>;
+
+/// Those of a placement, and with a prefix those of Kafka's answers. The first answer is also `kafka`.
+pub fn facts(puzzle: &Puzzle, placement: &Placement) -> Facts {
+    let (mut facts, first) = (Facts::new(), &puzzle.answers[0].placement);
+    add(&mut facts, "", puzzle, placement);
+    add(&mut facts, "kafka.", puzzle, first);
+    for answer in &puzzle.answers {
+        add(&mut facts, &format!("{}.", answer.id), puzzle, &answer.placement);
+    }
+    let differs = placement.iter().zip(first).filter(|(own, kafka)| own != kafka).count();
+    facts.insert("differs".to_owned(), differs.to_string());
+    facts
+}
+
+fn add(facts: &mut Facts, prefix: &str, puzzle: &Puzzle, placement: &Placement) {
+    let mut fact = |name: &str, value: String| facts.insert(format!("{prefix}{name}"), value);
+    let names = |bin| {
+        let list = units::list(puzzle.tiles_in(placement, bin).map(|tile| puzzle.partition_name(tile)));
+        if placement.contains(&bin) { list } else { "nothing".to_owned() }
+    };
+    for &which in puzzle.board.kind.scores() {
+        fact(which.id(), score(puzzle, placement, which).to_string());
+    }
+    fact("split", units::list(counts(puzzle, placement)));
+    fact("tray", names(None));
+    for (index, bin) in puzzle.bins.iter().enumerate() {
+        fact(&format!("count.{}", bin.name), puzzle.tiles_in(placement, Some(index)).count().to_string());
+        fact(&format!("owns.{}", bin.name), names(Some(index)));
+    }
+}
+
+/// Sorts all complete placements into classes that agree on the facts called `names`. Returns an example and the size
+/// of each class. It takes exponential time.
+pub fn tally(puzzle: &Puzzle, names: &[&str]) -> Vec<(Vec<Option<usize>>, u64)> {
+    let named = |name: &&str| puzzle.board.kind.scores().iter().copied().find(|score| score.id() == *name);
+    let scores: Option<Vec<Score>> = names.iter().map(named).collect();
+    let mut classes = BTreeMap::new();
+    complete(puzzle, &mut Vec::new(), &mut |placement| {
+        let class = match &scores {
+            Some(scores) => scores.iter().map(|which| score(puzzle, placement, *which)).collect(),
+            None => vec![classes.len()],
+        };
+        classes.entry(class).or_insert_with(|| (placement.to_vec(), 0)).1 += 1;
+    });
+    classes.into_values().collect()
+}
+
+/// Visits every placement that begins with `start`. The followers of a partition are interchangeable.
+fn complete(puzzle: &Puzzle, start: &mut Vec<Option<usize>>, visit: &mut dyn FnMut(&Placement)) {
+    let next = start.len();
+    let Some(tile) = puzzle.tiles.get(next) else { return visit(start) };
+    let follows_twin = puzzle.tiles[..next].last().is_some_and(|last| !last.is_leader && last.is_same_partition(tile));
+    let first = if follows_twin { start[next - 1].unwrap_or(0) } else { 0 };
+    let tray = (puzzle.board.kind == BoardKind::Revoke).then_some(None);
+    for place in (first..puzzle.bins.len()).map(Some).chain(tray) {
+        if place.is_none_or(|bin| puzzle.allows(start, next, bin)) {
+            start.push(place);
+            complete(puzzle, start, visit);
+            start.pop();
+        }
+    }
+}

@@ -1,0 +1,89 @@
+//! The learner's answer beside Kafka's: the scores after a check, and the placements once the goal is over.
+
+use boardlab::Placement;
+use moves::board::BoardKind;
+use picture::{Area, Face, Item, Part, Picture, Shade, Tone, font, text};
+use viewkit::font_size;
+
+use crate::model::Model;
+use crate::words;
+
+const GAP: f32 = 3.0;
+const TILE_WIDTH_MAX: f32 = 40.0;
+
+/// A wide board reserves the room from the start. A narrow one has the learner's score in its header.
+pub fn height(model: &Model<'_>) -> f32 {
+    let count = model.puzzle.answers.len() as f32;
+    match (model.is_narrow, model.state.is_solved) {
+        (false, _) => (count + 1.0) * 31.0,
+        (true, true) => count * 46.0,
+        (true, false) => 0.0,
+    }
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
+    if !model.state.is_checked {
+        let body = Part::rect(area, 8.0).fill(Tone::Ink.shade(Shade::Trace));
+        let words = text(area.center(), "Check your answer to see how Kafka scores.").dim().middle();
+        return picture.add(Item::new("answers").with(body).with(words));
+    }
+    let own = (!model.is_narrow).then_some(("This board", &model.placement));
+    let rows: Vec<_> = own.into_iter().chain(model.puzzle.answers.iter().map(|it| (it.title, &it.placement))).collect();
+    for (place, (title, placement)) in rows.iter().enumerate() {
+        let item = Item::new(format!("answer:{place}")).named("answers", Tone::Ink);
+        picture.add(row(item, model, (title, placement), area.row(place, rows.len(), GAP)));
+    }
+}
+
+fn row(item: Item, model: &Model<'_>, (title, placement): (&str, &Placement), area: Area) -> Item {
+    let (inner, scores) = (area.inset(8.0, 3.0), words::scores(model, placement));
+    let (line, rest) = if model.is_narrow {
+        inner.split_top(17.0, 1.0)
+    } else {
+        inner.split_left((inner.width * 0.4).max(308.0), 0.0)
+    };
+    let (name, result) = line.split_left(line.width * 0.41, 2.0);
+    let size = if line.width < 360.0 { font_size::SMALL } else { font_size::BODY };
+    let item = item
+        .with(Part::rect(area, 8.0).fill(Tone::Ink.shade(Shade::Trace)))
+        .with(text(name.at(0.0, 0.5), title).size(size).bold().fit(name.width))
+        .with(text(result.at(0.0, 0.5), &scores).size(size).fit(result.width));
+    if !model.state.is_solved {
+        return item.label(format!("{title}: {scores}."));
+    }
+    let places = (0..model.puzzle.bins.len()).map(Some).chain([None]);
+    let bins: Vec<_> = places.filter(|bin| placement.contains(bin)).collect();
+    let contents: Vec<_> = bins.iter().map(|bin| words::contents(model, placement, *bin)).collect();
+    item.with_all(map(model, placement, &bins, rest)).label(format!("{title}: {scores}. {}", contents.join(" ")))
+}
+
+/// Each bin's name, followed by its tiles. A dark edge marks a move.
+fn map(model: &Model<'_>, placement: &Placement, bins: &[Option<usize>], mut area: Area) -> Vec<Part> {
+    let size = font_size::SMALL;
+    let name_room = area.width / if model.kind == BoardKind::Revoke { 4.0 } else { 2.0 * bins.len() as f32 };
+    let name = |bin| font::fit(&model.titles(bin)[1], size, Face::Bold, name_room);
+    let padding = (area.width / 32.0).max(2.0 * GAP);
+    let name_width = |bin| font::width(&name(bin), size, Face::Bold) + padding;
+    let names: f32 = bins.iter().map(|bin| name_width(*bin)).sum();
+    let pitch = ((area.width - names) / placement.len() as f32).min(TILE_WIDTH_MAX);
+    let mut take = |width: f32| {
+        let (taken, rest) = area.split_left(width, 0.0);
+        area = rest;
+        taken
+    };
+    let mut parts = Vec::new();
+    for &bin in bins {
+        let at = take(name_width(bin)).at(1.0, 0.5).offset(-GAP, 0.0);
+        parts.push(text(at, name(bin)).size(size).bold().tone(model.bin_tone(bin)).end().into());
+        for tile in model.puzzle.tiles_in(placement, bin) {
+            let slot = take(pitch).inset(1.0, 0.0);
+            let body = Part::rect(slot, 5.0).fill(model.tile_tone(tile).shade(Shade::Soft));
+            let is_moved = model.minds_owners() && boardlab::is_moved(&model.puzzle, tile, bin);
+            parts.push(if is_moved { body.stroke(Tone::Ink, 1.5) } else { body });
+            let wordings = [words::abbreviation(model, tile), tile.partition.to_string()];
+            let words = font::first_that_fits(&wordings, size, Face::Sans, slot.width);
+            parts.push(text(slot.center(), words).size(size).middle().into());
+        }
+    }
+    parts
+}

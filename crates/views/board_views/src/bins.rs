@@ -1,0 +1,87 @@
+//! Draws the bins, the tray, and the button that fails each rack.
+
+use moves::actions::Verb;
+use moves::board::BoardKind;
+use picture::{
+    Action, Area, BoardMove, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Face, Item, Part, Picture, Shade,
+    Text, Tone, font, text,
+};
+use viewkit::{Press, font_size};
+
+use crate::layout::{Cell, Layout, TARGET, TWO_LINES};
+use crate::model::Model;
+use crate::words;
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+    layout.cells.iter().for_each(|cell| picture.add(bin(model, cell)));
+    picture.controls.extend(layout.racks.iter().map(|(rack, area)| rack_button(model, rack, *area)));
+}
+
+fn bin(model: &Model<'_>, cell: &Cell) -> Item {
+    let (id, tone, click) = (model.bin_id(cell.bin), model.bin_tone(cell.bin), model.put_held(cell.bin));
+    let is_open = matches!(click, Some(Action::Board(_)));
+    let body = Part::rect(cell.area, 10.0).fill(tone.shade(Shade::Wash));
+    let body = match model.pointer() {
+        Some(at) if is_open && cell.area.contains(at) => body.fill(tone.shade(Shade::Tint)).stroke(Tone::Accent, 3.0),
+        _ if is_open => body.stroke(Tone::Accent, 2.0).dash(Dash::Dashed),
+        _ if cell.bin.is_none() => body.fill(Tone::Panel).stroke(Tone::Faint, 1.0).dash(Dash::Dashed),
+        _ => body.stroke(tone.shade(Shade::Soft), 1.0),
+    };
+    let mut item = Item::new(id).with(body).with_all(label(model, cell)).named(id, tone).cause();
+    let mut spoken = vec![words::contents(model, &model.placement, cell.bin)];
+    if let Some(rack) = cell.bin.and_then(|bin| model.puzzle.bins[bin].rack.as_ref()) {
+        item = item.named(format!("rack:{rack}"), tone);
+    }
+    spoken.extend(details(model, cell.bin).first().map(|detail| format!("({detail})")));
+    spoken.extend(
+        model.held.filter(|_| is_open).map(|tile| format!("Enter: {}.", words::placing(model, tile, cell.bin))),
+    );
+    Item { click, ..item.label(spoken.join(" ")) }
+}
+
+fn label(model: &Model<'_>, cell: &Cell) -> Vec<Text> {
+    let (indent, size) = if model.is_narrow { (7.0, font_size::BODY) } else { (12.0, font_size::HEADING) };
+    let (at, room) = (cell.label.at(0.0, 0.5).offset(indent, 0.0), cell.label.width - indent);
+    let title = font::first_that_fits(&model.titles(cell.bin), size, Face::Bold, room);
+    let title = |at| text(at, &title).size(size).bold().tone(model.bin_tone(cell.bin));
+    let details = details(model, cell.bin);
+    if details.is_empty() || cell.label.height < TWO_LINES || room < TARGET {
+        return vec![title(at)];
+    }
+    let detail = font::first_that_fits(&details, font_size::SMALL, Face::Sans, room);
+    vec![title(at.offset(0.0, -size / 2.0)), text(at.offset(0.0, 10.0), detail).size(font_size::SMALL).dim()]
+}
+
+/// What matters most about a bin, the longest wording first.
+fn details(model: &Model<'_>, place: Option<usize>) -> Vec<String> {
+    let puzzle = &model.puzzle;
+    let Some(bin) = place.map(|bin| &puzzle.bins[bin]) else { return Vec::new() };
+    let tiles = puzzle.tiles_in(&model.placement, place);
+    if model.is_down(place) {
+        vec!["down".to_owned()]
+    } else if model.kind == BoardKind::Replicas {
+        bin.rack.iter().map(|rack| format!("rack {rack}")).collect()
+    } else if model.has_mixed_subscriptions() {
+        let topics = units::list(bin.topics.iter().map(|topic| &puzzle.topics[*topic]));
+        let brief =
+            if bin.topics.len() == puzzle.topics.len() { "all topics".into() } else { format!("{topics} only") };
+        vec![format!("subscribes to {topics}"), brief, topics]
+    } else if model.shows_load() {
+        let load = boardlab::load(puzzle, tiles);
+        vec![format!("{load}% of the records"), format!("{load}%")]
+    } else {
+        let count = tiles.count();
+        vec![units::count(count, "partition"), format!("has {count}")]
+    }
+}
+
+fn rack_button(model: &Model<'_>, rack: &str, area: Area) -> Control {
+    let is_down = model.state.failed_rack.as_deref() == Some(rack);
+    let wordings = [format!("Fail rack {rack}"), format!("Fail {rack}"), "Fail".to_owned()];
+    let words = font::first_that_fits(&wordings, font_size::BODY, Face::Bold, area.width - 24.0);
+    let style = ButtonStyle::text(words, ButtonVariant::Toggle(is_down));
+    let kind = ControlKind::Button(Action::Board(BoardMove::Fail(rack.to_owned())), style);
+    Control::new(format!("fail:{rack}"), &wordings[0], kind)
+        .named(Press::of(if is_down { Verb::RestoreRack } else { Verb::FailRack }).on(&format!("rack:{rack}")))
+        .at(Area::around(area.center(), area.width, area.height.min(TARGET)))
+}

@@ -1,0 +1,52 @@
+//! The board of a goal: the learner moves tiles between bins, and then compares the result with Kafka's.
+//!
+//! Names: `partition:TOPIC-N`, `topic:NAME`, `consumer:NAME`, `broker:ID`, `rack:NAME`, `tray`, `tile`, `answers` and
+//! `outcome`. The facts are those of [`boardlab::facts`].
+#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
+
+mod answers;
+mod bins;
+mod header;
+mod layout;
+mod model;
+mod tiles;
+mod words;
+
+use picture::{Picture, marks};
+use viewkit::{BOARD_ERROR, Definition, Input};
+
+use layout::Layout;
+use model::Model;
+
+pub const DEFINITION: Definition = Definition { keeps: |_| false, beats: |_| Vec::new(), has_clock: false, draw };
+
+fn draw(input: &Input<'_>) -> Picture {
+    let model = match Model::new(input) {
+        Ok(model) => model,
+        Err(reason) => {
+            let mut picture = marks::notice(input.size, "No board", &reason, None);
+            picture.fact(BOARD_ERROR, reason);
+            return picture;
+        }
+    };
+    let facts = boardlab::facts(&model.puzzle, &model.placement);
+    let (margin, gap) = if model.is_narrow { ((6.0, 3.0), 3.0) } else { ((16.0, 10.0), 10.0) };
+    let (top, body) = input.size.area().inset(margin.0, margin.1).split_top(layout::TARGET, gap);
+    let (bottom, above) = body.split_bottom(answers::height(&model), gap);
+    let shared = Layout::new(&model, above).filter(|layout| model.state.is_solved || layout.suits_fingers());
+    let has_answers = bottom.height > 0.0 && (shared.is_some() || model.state.is_solved);
+    let layout = if has_answers { shared } else { Layout::new(&model, body) };
+    if layout.is_none() && !has_answers {
+        return Picture { facts, ..marks::notice(input.size, "No room", "This board needs a larger window.", None) };
+    }
+    let mut picture = Picture { facts, ..Picture::new(input.size) };
+    header::draw(&mut picture, &model, top);
+    if let Some(layout) = &layout {
+        bins::draw(&mut picture, &model, layout);
+        tiles::draw(&mut picture, &model, layout);
+    }
+    if has_answers {
+        answers::draw(&mut picture, &model, bottom);
+    }
+    picture
+}

@@ -1,0 +1,127 @@
+//! The board as it stands, and what a move on it would do.
+
+use boardlab::{Puzzle, TRAY, Tile};
+use moves::board::{BoardKind, Score};
+use picture::{Action, BoardMove, Point, Tone, marks, point};
+use viewkit::{BoardState, Input, Subject};
+
+/// Hues that are easy to tell apart. Red is left to failures.
+const SERIES: [u8; 6] = [6, 3, 5, 1, 8, 2];
+
+pub struct Model<'a> {
+    pub puzzle: Puzzle,
+    pub kind: BoardKind,
+    pub state: &'a BoardState,
+    pub subject: &'a Subject,
+    pub start: Vec<Option<usize>>,
+    pub placement: Vec<Option<usize>>,
+    /// The tile that the learner has picked up.
+    pub held: Option<usize>,
+    pub is_narrow: bool,
+}
+
+pub fn tile_id(tile: &Tile) -> String {
+    format!("tile:{}", tile.name)
+}
+
+impl<'a> Model<'a> {
+    pub fn new(input: &Input<'a>) -> Result<Model<'a>, String> {
+        let (subject, run) = (input.subject, input.run());
+        let state = subject.board.as_ref().ok_or("This step has no board.")?;
+        let puzzle = boardlab::set_up(&state.written, run.scenario, run.snapshot)?;
+        Ok(Model {
+            kind: state.written.kind,
+            state,
+            subject,
+            start: puzzle.placement(&[]),
+            placement: puzzle.placement(&state.placed),
+            held: puzzle.tiles.iter().position(|tile| subject.selection == Some(tile_id(tile))),
+            is_narrow: input.size.is_narrow(),
+            puzzle,
+        })
+    }
+
+    pub fn pointer(&self) -> Option<Point> {
+        self.state.pointer.map(|(x, y)| point(x as f32, y as f32))
+    }
+
+    pub fn has_tray(&self) -> bool {
+        self.kind == BoardKind::Revoke || (self.start.contains(&None) && !self.state.is_solved)
+    }
+
+    pub fn has_mixed_subscriptions(&self) -> bool {
+        self.puzzle.bins.iter().any(|bin| bin.topics.len() < self.puzzle.topics.len())
+    }
+
+    pub fn shows_load(&self) -> bool {
+        self.puzzle.board.shown_scores().contains(&Score::HighestLoad)
+    }
+
+    /// The number of tiles that must leave the tray before the board can be checked.
+    pub fn unplaced(&self) -> usize {
+        if self.kind == BoardKind::Revoke { 0 } else { self.puzzle.tiles_in(&self.placement, None).count() }
+    }
+
+    pub fn is_down(&self, bin: Option<usize>) -> bool {
+        self.state.failed_rack.is_some() && bin.is_some_and(|bin| self.puzzle.bins[bin].rack == self.state.failed_rack)
+    }
+
+    pub fn bin_id(&self, bin: Option<usize>) -> &str {
+        bin.map_or(TRAY, |bin| &self.puzzle.bins[bin].id)
+    }
+
+    /// A bin's long and short title.
+    pub fn titles(&self, bin: Option<usize>) -> [String; 2] {
+        match (bin.map(|bin| self.puzzle.bins[bin].name.as_str()), self.kind) {
+            (None, BoardKind::Revoke) => ["Revoked", "Revoked"].map(str::to_owned),
+            (None, BoardKind::Assign) => ["No owner", "Free"].map(str::to_owned),
+            (None, BoardKind::Replicas) => ["To place", "Free"].map(str::to_owned),
+            (Some(id), BoardKind::Replicas) => self.subject.broker_titles(id.parse().unwrap_or_default()),
+            (Some(name), _) => match self.subject.labels.get(name) {
+                Some(label) => [label.clone(), name.to_owned()],
+                None => [format!("Consumer {name}"), name.to_owned()],
+            },
+        }
+    }
+
+    pub fn bin_tone(&self, bin: Option<usize>) -> Tone {
+        match bin {
+            _ if self.is_down(bin) => Tone::Bad,
+            Some(bin) if self.kind != BoardKind::Replicas => marks::member_tone(self.puzzle.bins[bin].seniority),
+            _ => Tone::Dim,
+        }
+    }
+
+    /// A tile keeps its color wherever it goes: that of its partition, its topic or its last owner.
+    pub fn tile_tone(&self, tile: &Tile) -> Tone {
+        match self.kind {
+            BoardKind::Replicas => Tone::Series(SERIES[tile.partition as usize % SERIES.len()]),
+            _ if self.puzzle.topics.len() > 1 => Tone::Series(SERIES[tile.topic % SERIES.len()]),
+            _ => self.bin_tone(tile.home.filter(|_| self.minds_owners())),
+        }
+    }
+
+    /// Whether it matters who had a tile. Otherwise the last owners would only give Kafka's answer away.
+    pub fn minds_owners(&self) -> bool {
+        self.start.iter().any(Option::is_some) || self.puzzle.board.shown_scores().contains(&Score::Moved)
+    }
+
+    /// Puts a tile into another bin, or says why it cannot go there.
+    pub fn put(&self, tile: usize, bin: Option<usize>) -> Action {
+        let (moved, [title, _]) = (&self.puzzle.tiles[tile], self.titles(bin));
+        if bin.is_none_or(|bin| self.puzzle.allows(&self.placement, tile, bin)) {
+            return Action::Board(BoardMove::Place { tile: moved.name.clone(), bin: self.bin_id(bin).to_owned() });
+        }
+        let name = self.puzzle.partition_name(moved);
+        Action::Refuse(match self.kind {
+            BoardKind::Assign => format!("{title} does not subscribe to {}.", self.puzzle.topics[moved.topic]),
+            BoardKind::Revoke => format!("Here you only revoke. {title} can get {name} afterwards, once it is free."),
+            BoardKind::Replicas => format!("{title} already has a replica of {name}."),
+        })
+    }
+
+    /// What a tap on a bin does while a tile from elsewhere is held.
+    pub fn put_held(&self, bin: Option<usize>) -> Option<Action> {
+        self.held.filter(|tile| self.placement[*tile] != bin).map(|tile| self.put(tile, bin))
+    }
+}

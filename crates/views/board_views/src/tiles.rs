@@ -1,0 +1,115 @@
+//! Draws the tiles and the slots that they have left, and lists where each can be dropped.
+
+use boardlab::Tile;
+use moves::board::BoardKind;
+use picture::{
+    Action, Area, Dash, DropZone, Face, Icon, Item, Part, Picture, Segment, Shade, Size, Tone, font, point, text,
+};
+use viewkit::{Press, font_size};
+
+use crate::layout::{Cell, Layout, TWO_LINES};
+use crate::model::{Model, tile_id};
+use crate::words;
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+    let mut held = None;
+    for cell in &layout.cells {
+        for &(index, slot) in &cell.slots {
+            if model.placement[index] != cell.bin {
+                cell.bin.iter().for_each(|_| picture.add(vacancy(model, &model.puzzle.tiles[index], slot)));
+                continue;
+            }
+            let others = layout.cells.iter().filter(|other| other.bin != cell.bin && !model.state.is_solved);
+            picture.drops.extend(others.map(|other| drop_zone(model, index, other)));
+            match dragged_to(model, slot, picture.size).filter(|_| model.held == Some(index)) {
+                Some(area) => held = Some(tile(model, index, area)),
+                None => picture.add(tile(model, index, slot)),
+            }
+        }
+    }
+    held.into_iter().for_each(|item| picture.add(item));
+}
+
+fn dragged_to(model: &Model<'_>, slot: Area, size: Size) -> Option<Area> {
+    let (at, room) = (model.pointer()?, size.area().inset(slot.width / 2.0, slot.height / 2.0));
+    let center = point(at.x.clamp(room.x, room.right()), at.y.clamp(room.y, room.bottom()));
+    Some(Area::around(center, slot.width, slot.height))
+}
+
+fn drop_zone(model: &Model<'_>, index: usize, cell: &Cell) -> DropZone {
+    let (tile, bin) = (&model.puzzle.tiles[index], model.bin_id(cell.bin));
+    let name = Press::PLACE.with(&tile.name, &tile.name).on(bin).titled(bin);
+    let entry = Segment::new(words::placing(model, index, cell.bin), model.put(index, cell.bin)).named(name);
+    DropZone { item: tile_id(tile), area: cell.area, entry }
+}
+
+fn vacancy(model: &Model<'_>, tile: &Tile, area: Area) -> Item {
+    let outline = Part::rect(area, 8.0).stroke(model.tile_tone(tile).shade(Shade::Strong), 1.0).dash(Dash::Dashed);
+    let name = text(area.center(), format!("P{}", tile.partition)).dim().middle();
+    Item::new(format!("vacancy:{}", tile.name)).with(outline).with(name).cause()
+}
+
+fn tile(model: &Model<'_>, index: usize, area: Area) -> Item {
+    let (tile, bin, is_held) = (&model.puzzle.tiles[index], model.placement[index], model.held == Some(index));
+    let (tone, topic) = (model.tile_tone(tile), &model.puzzle.topics[tile.topic]);
+    let body = Part::rect(area, 8.0).fill(tone.shade(Shade::Soft));
+    let body = match () {
+        () if is_held => body.stroke(Tone::Accent, 3.0),
+        () if model.is_down(bin) => body.fill(Tone::Panel).stroke(Tone::Bad, 1.5).dash(Dash::Dashed),
+        () if model.minds_owners() && boardlab::is_moved(&model.puzzle, tile, bin) => body.stroke(Tone::Ink, 2.0),
+        () => body.stroke(tone.shade(Shade::Strong), 1.0),
+    };
+    let mut spoken = vec![words::tile(model, tile), model.titles(bin)[0].clone()];
+    spoken.extend(note(model, index).into_iter().take(1).filter(|note| note != topic));
+    spoken.extend(is_held.then(|| "picked up".to_owned()));
+    let item = Item::new(tile_id(tile))
+        .with(body)
+        .with_all(face(model, index, area))
+        .named(format!("partition:{topic}-{}", tile.partition), tone)
+        .named(format!("topic:{topic}"), tone)
+        .label(spoken.join(", "))
+        .inside(model.bin_id(bin))
+        .tilted(if is_held { 6.0 } else { 0.0 })
+        .floating()
+        .cause();
+    if model.state.is_solved {
+        return item;
+    }
+    // Tiles may cover most of a bin, so a tap on one of them counts for the bin.
+    let put = model.put_held(bin).filter(|action| matches!(action, Action::Board(_)));
+    item.named("tile", Tone::Ink).on_click(put.unwrap_or_else(|| Action::Select(tile_id(tile))))
+}
+
+fn face(model: &Model<'_>, index: usize, area: Area) -> Vec<Part> {
+    let (tile, center) = (&model.puzzle.tiles[index], area.center());
+    if area.height < TWO_LINES {
+        return vec![text(center, words::abbreviation(model, tile)).bold().middle().into()];
+    }
+    let size = (area.height * 0.3).round().max(font_size::LARGE);
+    let name = |at| Part::from(text(at, format!("P{}", tile.partition)).size(size).bold().middle());
+    let (upper, lower, note) = (center.offset(0.0, -8.0), center.offset(0.0, size * 0.6 + 0.5), note(model, index));
+    if tile.is_leader {
+        vec![name(upper), Part::icon(Icon::Crown, lower, 14.0, Tone::Ink)]
+    } else if note.is_empty() {
+        vec![name(center)]
+    } else {
+        let note = font::first_that_fits(&note, font_size::SMALL, Face::Sans, area.width - 1.0);
+        vec![name(upper), text(lower, note).size(font_size::SMALL).middle().into()]
+    }
+}
+
+/// The wordings of a tile's second line, the longest first.
+fn note(model: &Model<'_>, index: usize) -> Vec<String> {
+    let (puzzle, tile) = (&model.puzzle, &model.puzzle.tiles[index]);
+    let is_away = tile.home.is_some() && tile.home != model.placement[index];
+    if model.shows_load() {
+        vec![format!("{}%", boardlab::load(puzzle, [tile]))]
+    } else if puzzle.topics.len() > 1 {
+        vec![puzzle.topics[tile.topic].clone()]
+    } else if is_away && model.minds_owners() && model.kind != BoardKind::Replicas {
+        let [_, owner] = model.titles(tile.home);
+        vec![format!("from {owner}"), owner]
+    } else {
+        Vec::new()
+    }
+}
