@@ -122,7 +122,7 @@ impl Model {
                 act: has_place.then(|| runner.act().id.clone()),
                 step: runner.step().filter(|_| has_place).map(|step| step.id.clone()),
                 lesson: slug,
-                view: Some(player.view().id().to_owned()),
+                view: player.view().id_in_link(),
                 focus: player.subject().focus.clone(),
                 settings: runner.settings().clone(),
                 ..Shared::new(scenario)

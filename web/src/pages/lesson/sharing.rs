@@ -21,7 +21,7 @@ pub fn link(lesson: &LessonHandle, writer: &mut LinkWriter) -> String {
             lesson: Some(runner.lesson().slug.clone()),
             act: Some(runner.act().id.clone()),
             step: lesson.page().step.clone(),
-            view: Some(player.view().id().to_owned()),
+            view: player.view().id_in_link(),
             focus: player.subject().focus.clone(),
             settings: runner.settings().clone(),
             ..Shared::new(LinkScenario::Name(runner.act().scenario.clone()))

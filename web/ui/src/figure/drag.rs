@@ -1,10 +1,13 @@
-//! Pointer events that drag a handle of a picture. Where the handle goes is up to the player.
+//! Pointer events that drag a handle or a tile of a picture. Where it goes is up to the player.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use picture::{Handle, Size};
-use player::Drag;
+use gloo_events::{EventListener, EventListenerOptions};
+use picture::{Action, Picture, Point};
+use player::{Drag, TileDrag};
+use web_sys::{Element, Node};
+use yew::TargetCast;
 
 use crate::session::Session;
 
@@ -14,10 +17,11 @@ pub struct Dragging(Rc<dyn Pointer>);
 
 /// What a picture reports about the pointer.
 pub trait Pointer {
-    /// The pointer went down, on a handle or elsewhere.
-    fn press(&self, handle: Option<Handle>, size: Size);
-    fn move_to(&self, y: f32);
-    fn release(&self);
+    /// The main button went down at a point, or with `None` another button. Returns whether that grabs something.
+    fn press(&self, picture: &Picture, at: Option<Point>) -> bool;
+    fn move_to(&self, at: Point);
+    /// The pointer went up at a point, or was cancelled. Returns what a tile that is dropped or tapped asks for.
+    fn release(&self, at: Option<Point>) -> Option<Action>;
     /// Whether a click only ends a drag.
     fn takes_click(&self) -> bool;
 }
@@ -50,42 +54,71 @@ struct SessionDrag {
 #[derive(Default)]
 struct State {
     drag: RefCell<Option<Drag>>,
+    tile: RefCell<Option<TileDrag>>,
     is_held: Cell<bool>,
-    /// Whether the last press was on a handle. The click that ends such a press is no click.
+    /// Whether the last press was on a handle or a tile. The click that ends such a press is no click.
     was_grabbed: Cell<bool>,
     /// The latest pointer position. There is at most one seek per frame.
-    wanted: Cell<Option<f32>>,
+    wanted: Cell<Option<Point>>,
+}
+
+impl SessionDrag {
+    fn release_tile(&self, at: Option<Point>) -> Option<Action> {
+        let tile = self.state.tile.take()?;
+        self.session.apply(|player| tile.release(player, at))
+    }
 }
 
 impl Pointer for SessionDrag {
-    fn press(&self, handle: Option<Handle>, size: Size) {
-        self.state.is_held.set(handle.is_some());
-        self.state.was_grabbed.set(handle.is_some());
-        if let Some(handle) = handle {
-            self.state.drag.replace(self.session.apply(|player| Drag::grab(player, handle, size)));
+    fn press(&self, picture: &Picture, at: Option<Point>) -> bool {
+        // A second finger must not leave the first one's tile in the air.
+        self.release_tile(None);
+        let tile = at.and_then(|at| TileDrag::grab(picture, at));
+        let mut is_grabbed = tile.is_some();
+        self.state.tile.replace(tile);
+        if let Some(Action::Drag(handle)) = at.and_then(|at| picture.hit(at)?.click.as_ref()) {
+            is_grabbed = true;
+            self.state.drag.replace(self.session.apply(|player| Drag::grab(player, *handle, picture.size)));
         }
+        self.state.is_held.set(is_grabbed);
+        self.state.was_grabbed.set(is_grabbed);
+        is_grabbed
     }
 
-    fn move_to(&self, y: f32) {
-        if !self.state.is_held.get() || self.state.wanted.replace(Some(y)).is_some() {
+    fn move_to(&self, at: Point) {
+        if !self.state.is_held.get() || self.state.wanted.replace(Some(at)).is_some() {
             return;
         }
         let state = Rc::clone(&self.state);
         self.session.queue(move |player| {
-            if let (Some(y), Some(drag)) = (state.wanted.take(), &mut *state.drag.borrow_mut()) {
-                drag.move_to(player, y);
+            let Some(at) = state.wanted.take() else { return };
+            if let Some(drag) = &mut *state.drag.borrow_mut() {
+                drag.move_to(player, at.y);
+            }
+            if let Some(tile) = &mut *state.tile.borrow_mut() {
+                tile.move_to(player, at);
             }
         });
     }
 
-    fn release(&self) {
+    fn release(&self, at: Option<Point>) -> Option<Action> {
         if self.state.is_held.take() {
             let state = Rc::clone(&self.state);
             self.session.queue(move |_| state.drag.take());
         }
+        self.release_tile(at)
     }
 
     fn takes_click(&self) -> bool {
         self.state.was_grabbed.take()
     }
+}
+
+/// Keeps a finger on a tile from scrolling the page. `touch-action` is not reliable on the shapes inside an SVG.
+pub fn hold_page_under_tiles(figure: &Node) -> EventListener {
+    EventListener::new_with_options(figure, "touchmove", EventListenerOptions::enable_prevent_default(), |event| {
+        if event.target_dyn_into::<Element>().is_some_and(|it| it.matches("[data-names~=tile] *") == Ok(true)) {
+            event.prevent_default();
+        }
+    })
 }

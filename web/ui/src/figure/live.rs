@@ -3,6 +3,7 @@
 use std::cell::Cell;
 
 use player::Player;
+use views::View;
 use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_state_eq};
 
 use crate::session::{Rate, Session};
@@ -23,6 +24,9 @@ pub fn Live(props: &LiveProps) -> Html {
         let (source, news) = (session.clone(), news.clone());
         let reported = Cell::new(passed(session).len());
         let subscription = session.listen(Rate::Speech, move |_| {
+            if source.read(Player::view) == View::Board {
+                return news.set(source.read(Player::summary).unwrap_or_default().into());
+            }
             let labels = passed(&source);
             let before = reported.replace(labels.len());
             if before != labels.len() {

@@ -1,6 +1,6 @@
 //! The box of a picture: the SVG that a surface paints, and the HTML that lies over it.
 
-use picture::{Action, Control, Point, Size, point};
+use picture::{Area, Control, Point, Size, point};
 use web_sys::{Element, HtmlElement};
 use yew::{
     AttrValue, Callback, Html, KeyboardEvent, MouseEvent, NodeRef, PointerEvent, Properties, component, html,
@@ -120,24 +120,23 @@ fn on_click(props: &PictureBoxProps, svg: &NodeRef) -> Callback<MouseEvent> {
 
 fn on_drag(props: &PictureBoxProps, svg: &NodeRef) -> Option<Callback<PointerEvent>> {
     let (dragging, surface, svg) = (props.dragging.clone()?, props.surface.clone(), svg.clone());
+    let on_action = props.on_action.clone();
     Some(Callback::from(move |event: PointerEvent| {
         let Some(svg) = svg.cast::<Element>() else { return };
         let picture = surface.picture();
         let at = pointer(&svg, picture.size, &event);
         match event.type_().as_str() {
             "pointerdown" => {
-                let handle = match picture.hit(at).and_then(|item| item.click.as_ref()) {
-                    Some(Action::Drag(handle)) if event.button() == 0 => Some(*handle),
-                    _ => None,
-                };
-                if handle.is_some() {
-                    // Without capture a drag ends at the edge of the picture, which is harmless.
-                    let _ = svg.set_pointer_capture(event.pointer_id());
-                }
-                dragging.press(handle, picture.size);
+                let is_grabbed = dragging.press(&picture, (event.button() == 0).then_some(at));
+                // Without capture a drag ends at the edge of the picture, which is harmless.
+                let _ = is_grabbed.then(|| svg.set_pointer_capture(event.pointer_id()));
             }
-            "pointermove" => dragging.move_to(at.y),
-            _ => dragging.release(),
+            "pointermove" => dragging.move_to(at),
+            end => {
+                if let Some(action) = dragging.release((end == "pointerup").then_some(at)) {
+                    surface.perform("drop", Area::around(at, 0.0, 0.0), action, &on_action);
+                }
+            }
         }
     }))
 }

@@ -5,7 +5,7 @@ use picture::Action;
 use views::View;
 use yew::{AttrValue, Html, Properties, component, html, use_callback, use_effect_with, use_memo, use_node_ref};
 
-use super::drag::Dragging;
+use super::drag::{Dragging, hold_page_under_tiles};
 use super::live::Live;
 use super::observe::use_seen;
 use super::picture_box::PictureBox;
@@ -43,6 +43,10 @@ pub fn Figure(props: &FigureProps) -> Html {
     let node = use_node_ref();
     use_seen(session, &node);
     use_effect_with(node.clone(), |node| node.get().iter().for_each(colors::adopt));
+    use_effect_with((node.clone(), view == View::Board), |(node, is_board)| {
+        let listener = node.get().filter(|_| *is_board).map(|node| hold_page_under_tiles(&node));
+        move || drop(listener)
+    });
     let panel = |is_wanted: bool, render: fn(&Session) -> Html| {
         let session = session.clone();
         (is_wanted && view == View::Cluster).then(|| lazy(Part::Tools, move || render(&session)))

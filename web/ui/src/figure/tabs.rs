@@ -44,8 +44,10 @@ pub fn ViewTabs(props: &ViewTabsProps) -> Html {
     more.retain(|view| !tabs.contains(view) && (*view == current || !matches!(props.offered, Offered::Only(_))));
     let (session, first) = (props.session.clone(), tabs.first().copied().unwrap_or(current));
     let on_view = Callback::from(move |view| session.show_view(view));
+    let listed = [tabs, &more[..]].concat();
     // The entry "More views" leads back to the tabs.
-    let onselect = on_view.reform(move |id: AttrValue| View::from_id(&id).unwrap_or(first));
+    let onselect = on_view
+        .reform(move |id: AttrValue| listed.iter().copied().find(|view| view.id() == id.as_str()).unwrap_or(first));
     let choice = |view: &View| Choice::new(view.id(), format!("{} view", view.title()));
     if props.compact {
         let choices: Rc<[Choice]> = tabs.iter().chain(&more).map(choice).collect();
@@ -97,6 +99,7 @@ fn glyph(view: View) -> &'static str {
         View::Cluster => "M2.5 2.5h11v4.5h-11zM2.5 9h11v4.5h-11z",
         View::Pipeline => "M1 8h4M11 8h4M5 4.5h6v7H5z",
         View::Sizing => "M2 4h8M2 8h12M2 12h5M10 2v12",
+        View::Board => "M2.5 8.5v5h11v-5M5.5 2.5h5v5h-5z",
         View::Consumer => "M13 9a5 5 0 1 1-1.2-4.2L13 6M13 2.5V6H9.5",
     }
 }
