@@ -307,3 +307,12 @@ fn a_cut_link_is_confirmed_for_a_moment_with_both_its_ends() {
         assert_eq!(outcome.contains("The link between broker 1 and broker 2 is cut."), is_confirmed, "{outcome}");
     }
 }
+
+#[test]
+fn no_key_moment_names_a_leader_in_the_rack_that_failed() {
+    let (mut runner, mut player) = crate::support::at_step("placement-and-locality", "weak-rack");
+    runner.press(&mut player, "fail-rack@rack:b").unwrap();
+    player.seek(engine::Time::from_millis(16_000));
+    let labels: Vec<String> = player.key_moments().into_iter().map(|moment| moment.label).collect();
+    assert!(labels.iter().filter(|label| label.contains(" leads ")).eq(["Broker 5 leads trips-1"]), "{labels:?}");
+}

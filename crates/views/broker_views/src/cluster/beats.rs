@@ -140,12 +140,23 @@ impl Motion {
 
 /// The most important of the events that move together, and how many more are like it.
 fn key_moment(events: &[&Event], trace: &Trace<'_>) -> Option<(String, Tone)> {
-    let all: Vec<_> = events.iter().filter_map(|event| sentence(event, trace)).collect();
+    let all: Vec<_> = events
+        .iter()
+        .filter(|event| !is_superseded(event, events))
+        .filter_map(|event| sentence(event, trace))
+        .collect();
     let (rank, sentence, tone) = all.iter().min_by_key(|(rank, ..)| *rank)?;
     Some(match all.iter().filter(|(other, ..)| other == rank).count() - 1 {
         0 => (sentence.clone(), *tone),
         more => (format!("{sentence} (+{more} more)"), *tone),
     })
+}
+
+/// Brokers that fail together are fenced one by one, so a dead one may be elected just before its own turn.
+fn is_superseded(event: &Event, together: &[&Event]) -> bool {
+    let EventKind::LeaderElected { partition: elected, .. } = &event.kind else { return false };
+    let mut later = together.iter().filter(|other| other.index > event.index);
+    later.any(|other| matches!(&other.kind, EventKind::LeaderElected { partition, .. } if partition == elected))
 }
 
 /// With its rank; 0 is the most important.
