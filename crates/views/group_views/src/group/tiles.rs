@@ -34,7 +34,7 @@ pub struct TileLabel<'a> {
     /// "P3"; with several topics "o-3" for `orders-3`.
     pub short: String,
     pub has_one_topic: bool,
-    /// The place of its topic among those of the group, which decides the shape of its corners.
+    /// The place of its topic among those of the group, which decides its corners and its shade.
     pub topic: usize,
     /// "28 unread", "from A". It is left out where it does not fit.
     pub note: Option<String>,
@@ -296,7 +296,12 @@ pub fn inscribed(inscription: &TileLabel<'_>, area: Area, look: Look) -> Item {
     let (tone, ink, parts) = match look {
         Look::Unowned => (Tone::Bad, Tone::Panel, [red, stripes, patch]),
         Look::Owned(tone) => {
-            (tone, Tone::Ink, [red.fill(tone.shade(Shade::Strong)), stripes.opacity(0.0), patch.opacity(0.0)])
+            let body = match inscription.topic % 3 {
+                0 => red.fill(tone.shade(Shade::Strong)),
+                1 => red.fill(Tone::Panel).stroke(tone, 1.5),
+                _ => red.fill(tone.shade(Shade::Tint)).stroke(tone.shade(Shade::Strong), 1.5),
+            };
+            (tone, Tone::Ink, [body, stripes.opacity(0.0), patch.opacity(0.0)])
         }
         Look::Reserved(tone) => {
             let [body, stripes] = reserved(area, radius(inscription, area), tone);
