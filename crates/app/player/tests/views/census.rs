@@ -41,8 +41,9 @@ fn counted(brokers: u32, goal: &str) -> Census {
         play = '15 s'
         {goal}"
     );
-    let lesson = OwnLesson::read("mine", lesson.as_bytes()).unwrap();
-    census(&Opening::of_own(&lesson, &|name| Ok(scenario(name))).unwrap()).unwrap().remove(0)
+    let lesson = OwnLesson::read("mine", lesson.as_bytes()).expect("the file is valid");
+    let opening = Opening::of_own(&lesson, &|name| Ok(scenario(name))).expect("the lesson is valid");
+    census(&opening).expect("the goal opens").remove(0)
 }
 
 #[test]
