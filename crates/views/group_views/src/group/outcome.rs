@@ -149,7 +149,11 @@ fn reading(model: &Model<'_>) -> Outcome {
         |member: &&Member<'_>| member.record.is_some() && member.client.is_running() && member.target.is_empty();
     let idle: Vec<usize> = model.members.iter().filter(is_idle).map(|member| member.place).collect();
     if !idle.is_empty() && !model.ledger.is_shared {
-        return outcome.because(format!("No partition is left for {}.", model.roster.list(&idle)));
+        return outcome.because(format!("No partition is left for {}.", model.roster.list(&idle))).because(format!(
+            "{} {} idle.",
+            count(idle.len(), "consumer"),
+            agree(idle.len(), "is", "are")
+        ));
     }
     let waiting: u64 = model.backlogs.iter().map(Backlog::unread).sum();
     // A warning here would hide the one about repeated records.

@@ -2,6 +2,7 @@
 
 use audit::{Harm, UnevenWrite};
 use engine::snapshot::{Fate, LogRecord};
+use engine::transaction::TransactionState;
 use viewkit::Run;
 
 use super::application;
@@ -37,6 +38,15 @@ fn has_counterpart(record: &LogRecord, home: &Partition<'_>, partitions: &[Parti
     together.any(|other| data(true).all(|entry| entry.record.key != other.record.key))
 }
 
+/// Whether one of the job's records is committed, and its marker is still on the way.
+fn awaits_commit_marker(write: &UnevenWrite, partitions: &[Partition<'_>], run: &Run<'_>) -> bool {
+    let own = partitions.iter().flat_map(Partition::log).filter(|it| it.record.key_text.as_ref() == Some(&write.key));
+    own.filter_map(|record| record.origin).filter(|origin| origin.fate == Some(Fate::Open)).any(|origin| {
+        let mut known = run.snapshot.transactions.iter();
+        known.any(|it| it.producer_id == origin.producer_id && it.state == TransactionState::PrepareCommit)
+    })
+}
+
 impl Uneven {
     pub fn new(participants: &Participants<'_>, partitions: &[Partition<'_>], run: &Run<'_>) -> Uneven {
         let main = participants.producers.iter().find(|one| id_of(one).is_some() || participants.ids.is_empty());
@@ -55,6 +65,7 @@ impl Uneven {
             };
             is_repeated(write) || !write.is_abandoned || !partitions.iter().any(is_matched)
         });
+        writes.retain(|write| is_repeated(write) || !awaits_commit_marker(write, partitions, run));
         Uneven(writes)
     }
 

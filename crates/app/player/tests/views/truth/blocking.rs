@@ -1,5 +1,6 @@
 //! The buffer's chart has every long wait in `send()`, and the records that a blocked application could not send.
 
+use engine::snapshot::ClientProcess;
 use engine::transaction::{Call, TransactionEvent};
 use engine::{Duration, Event, EventKind};
 
@@ -40,7 +41,8 @@ fn overdue(state: &State) -> Option<u64> {
     let is_replaced = state.scenario.script.iter().any(|it| matches!(it.command, engine::Command::SetWorkload { .. }));
     let is_blocked =
         !producer.calls.is_empty() && producer.buffer.available_bytes < producer.buffer.buffer_bytes.into();
-    let workload = spec.workload.as_ref().filter(|_| is_blocked && !is_replaced)?;
+    let workload =
+        spec.workload.as_ref().filter(|_| is_blocked && !is_replaced && producer.process == ClientProcess::Running)?;
     let due = state.now.0.saturating_sub(workload.start.unwrap_or_default().0) / workload.every?.0;
     Some(due.min(workload.count.unwrap_or(due)).saturating_sub(producer.sent_count))
 }

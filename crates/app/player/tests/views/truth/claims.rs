@@ -54,6 +54,7 @@ const BROKERS: &[Claim] = &[
     ("^The topic (?:was deleted|does not exist)", |it| {
         it.state.topics().all(|own| Some(&*own.name) != it.screen.fact("topic"))
     }),
+    ("^@ has a value here, and @ in partition #", |it| it.is_split()),
     ("^# records? stored", |it| {
         it.is_part_of(
             it.state.partitions().map(|(_, own)| own.record_count.min(own.log_end_offset - own.log_start_offset)).sum(),
@@ -184,6 +185,15 @@ impl Said<'_> {
             let EventKind::RecordPartitioned { record, partition, .. } = &event.kind else { return false };
             record.key_text.as_deref() == Some(self.name(1)) && u64::from(partition.partition) == self.number(2)
         })
+    }
+
+    /// The key is in several partitions, and has this latest value in the one that is named.
+    fn is_split(&self) -> bool {
+        let latest = Vec::from_iter(self.state.partitions().filter_map(|(_, log)| {
+            let entry = log.records.iter().rfind(|it| it.record.key_text.as_deref() == Some(self.name(1)))?;
+            Some((entry.record.value.as_deref()?, u64::from(log.partition)))
+        }));
+        latest.len() > 1 && latest.contains(&(self.name(2), self.number(3)))
     }
 
     fn has_transaction(&self, state: TransactionState) -> bool {

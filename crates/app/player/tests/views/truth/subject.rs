@@ -190,12 +190,14 @@ fn missing_records(screen: &Screen<'_>, notes: &[Note], name: &str, log: &Partit
     // For a consumer, a log ends at the high watermark.
     let offsets = offsets.into_iter().filter(|offset| screen.view != "consumer" || *offset < log.high_watermark);
     let (drawn, missing): (Vec<u64>, Vec<u64>) = offsets.partition(is_drawn);
+    // The copies of a record share an id, so a copy that seems drawn may be among the counted ones.
+    let copies = (log.records.len() - BTreeSet::from_iter(log.records.iter().map(|it| it.record.id)).len()) as u64;
     let mut counts = notes.iter().filter(|note| note.may_count("record")).map(|note| note.count);
     // A pipeline has one note for all inputs, and a compacted log's note includes its gaps.
     let is_counted = match missing.len() as u64 {
         0 => true,
         count if has_gaps || matches!(screen.view, "pipeline" | "consumer") => counts.sum::<u64>() >= count,
-        count => counts.clone().sum::<u64>() == count || counts.any(|own| own == count),
+        count => counts.clone().sum::<u64>() == count || counts.any(|own| (count..=count + copies).contains(&own)),
     };
     (!drawn.is_empty() && !is_counted).then(|| ("record left out", format!("{name} at {missing:?}")))
 }
