@@ -87,8 +87,11 @@ fn unavailable(model: &Model<'_>, cards: &[Card]) -> Option<Outcome> {
     }
     let error = cards.iter().find_map(|card| if let Link::Failed(error) = &card.link { Some(error) } else { None });
     if model.has_enough() {
-        return error
-            .map(|error| Outcome::bad("A write failed").because(format!("The producer got {error}.")).because(error));
+        let outcome = match model.input.run().audit.failed_sends().is_empty() {
+            true => Outcome::warning("A write is being retried"),
+            false => Outcome::bad("A write failed"),
+        };
+        return error.map(|error| outcome.because(format!("The producer got {error}.")).because(error));
     }
     let outcome = match error {
         Some(_) if model.isr_tone() == Tone::Warn => Outcome::warning("Unsafe writes are refused"),

@@ -51,12 +51,15 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
             draw_bars(picture, model, layout, replica, row);
             continue;
         }
+        let has_gaps = model
+            .state
+            .is_none_or(|it| it.leader.is_none() || it.log_start_offset + it.record_count < it.log_end_offset);
         let unlisted = replica.records.first().filter(|_| replica.records.len() >= RECORDS_LISTED_MIN);
         for offset in layout.axis.offsets().filter(|offset| (log.log_start_offset..replica.end()).contains(offset)) {
             let record = replica.records.iter().find(|entry| entry.offset == offset).map(|entry| &*entry.record);
             // Records that are preloaded without keys are never listed.
-            let is_preloaded =
-                offset >= log.clean_until && replica.records.first().is_none_or(|first| offset < first.offset);
+            let is_preloaded = (offset >= log.clean_until || !has_gaps)
+                && replica.records.first().is_none_or(|first| offset < first.offset);
             if record.is_none() && !is_preloaded && unlisted.is_none_or(|first| offset > first.offset) {
                 continue;
             }
