@@ -18,8 +18,6 @@ use super::pipeline;
 
 /// The events at the start of the past that are searched for first reads, and those at its end for repeated ones.
 const EVENTS_MAX: usize = 2_000;
-/// The default of `max.poll.records`.
-const UNCOUNTED_MAX: usize = 500;
 
 /// What happened to a stretch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -164,11 +162,7 @@ fn add<'a>(spans: &mut Vec<Span<'a>>, new: Span<'a>) {
 fn judged<'a>(model: &Model<'a>, span: Span<'a>) -> [Span<'a>; 2] {
     let harm = if span.kind.is_unread() { Harm::Skipped } else { Harm::Reprocessed };
     let is_harmed = |offset: u64| model.run.audit.harm_at(span.partition.0, span.partition.1, offset) == Some(harm);
-    let Range { start, mut end } = span.offsets;
-    if span.kind == Kind::Replayed && model.readers.len() == 1 {
-        // In a batch that also has sent records, the event does not count the preloaded ones.
-        end += (end..).take(UNCOUNTED_MAX).take_while(|offset| is_harmed(*offset)).count() as u64;
-    }
+    let Range { start, end } = span.offsets;
     let (mut low, mut high) = (start, if is_harmed(start) { end } else { start });
     while low < high {
         let middle = low.midpoint(high);

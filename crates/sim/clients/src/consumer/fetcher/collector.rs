@@ -258,12 +258,11 @@ impl Fetcher {
     /// Records that the group had processed before.
     fn emit_repeated(&mut self, partition: &TopicPartition, part: &Polled, outbox: &mut Outbox) {
         let Some(group) = self.plan.settings.member.group.clone() else { return };
+        let filler_end = part.first + part.count - part.records.len() as u64;
         for (first_offset, end) in outbox.already_processed(&group, partition, part.first, part.end) {
             let is_inside = |(offset, _): &&(u64, Rc<Record>)| *offset >= first_offset && *offset < end;
-            let count = match part.records.is_empty() {
-                true => end - first_offset,
-                false => part.records.iter().filter(is_inside).count() as u64,
-            };
+            let filler_count = end.min(filler_end).saturating_sub(first_offset);
+            let count = filler_count + part.records.iter().filter(is_inside).count() as u64;
             if count > 0 {
                 self.repeated_count += count;
                 let (consumer, partition) = (self.plan.name.clone(), partition.clone());
