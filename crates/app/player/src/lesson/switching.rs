@@ -20,12 +20,7 @@ impl LessonRunner {
         let action = Action::Set(name.to_owned(), value.to_owned());
         let is_next_step = !self.has_open_goal() && by_hand::is_next_step(&self.stage, player, &action);
         if !is_next_step {
-            let can_change = |other: &str| {
-                let is_locked = self.stage.opening.locked.iter().any(|locked| locked == other);
-                let has_control = self.controls().iter().any(|control| control.setting == other);
-                (has_control && !is_locked) || self.is_in_card(other) || LessonRunner::has_switch(player, other)
-            };
-            refuse_conflict(player.timeline(0).scenario(), name, value, &can_change)?;
+            self.check_choice(player, name, value)?;
         }
         let earlier = self.stage.before_setting(player, name, value);
         if is_next_step {
@@ -35,6 +30,16 @@ impl LessonRunner {
         }
         player.replay_against(&earlier);
         Ok(())
+    }
+
+    /// The client's error, if the value conflicts with another config that the learner can change.
+    pub(super) fn check_choice(&self, player: &Player, name: &str, value: &str) -> Result<(), InputError> {
+        let can_change = |other: &str| {
+            let is_locked = self.stage.opening.locked.iter().any(|locked| locked == other);
+            let has_control = self.controls().iter().any(|control| control.setting == other);
+            (has_control && !is_locked) || self.is_in_card(other) || LessonRunner::has_switch(player, other)
+        };
+        refuse_conflict(player.timeline(0).scenario(), name, value, &can_change)
     }
 
     /// Whether a control starts the run again with another topic, rather than altering the one on the brokers.

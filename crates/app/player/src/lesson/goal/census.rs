@@ -161,6 +161,11 @@ impl Trial {
 
     /// Makes a move, unless it is not offered or is refused.
     fn make(&mut self, written: &str) {
+        if let Move::Set(name, value) = Move::read(written)
+            && self.runner.check_choice(&self.player, name, value).is_err()
+        {
+            return;
+        }
         let stage = &self.runner.stage;
         let resolved = at_once(stage.script().resolve(stage.place.step, &self.player, Move::read(written)));
         if resolved.is_ok_and(|(turn, _)| play_out(&mut self.runner, &mut self.player, &turn).is_ok()) {
