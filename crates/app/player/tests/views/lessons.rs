@@ -86,7 +86,8 @@ fn chapter(number: usize) {
     let index = Index::from_json(&shipped("lessons/index.json")).expect("the index is valid");
     assert_eq!(index.groups.len(), 8, "every chapter has a test");
     let count = std::env::var("LESSONS_PER_CHAPTER").map_or(usize::MAX, |count| count.parse().expect("a number"));
-    for entry in index.groups[number - 1].lessons.iter().take(count).filter(|entry| !is_skipped(&entry.slug)) {
+    for entry in index.groups[number - 1].lessons.iter().take(count).filter(|it| it.has_file() && !is_skipped(&it.slug))
+    {
         let opening = opening(&entry.slug);
         let acts = opening.lesson.acts.iter();
         let mut views = acts.flat_map(|act| act.steps.iter().map(|step| step.view.as_ref().or(act.view.as_ref())));

@@ -30,6 +30,11 @@ fn has_switch(runner: &LessonRunner, player: &mut Player, name: &str) -> bool {
 
 /// `None` if a phone has no visible control for the move.
 fn make(runner: &mut LessonRunner, player: &mut Player, written: Move<'_>) -> Option<()> {
+    let slider = runner.step()?.goal.as_ref()?.slider.as_ref();
+    if let Some(stop) = slider.and_then(|slider| slider.moves().position(|stop| Move::read(&stop) == written)) {
+        runner.page(player).goal?.slider?;
+        return runner.slide(player, stop).ok();
+    }
     match written {
         Move::Wait => runner.toggle_play(player),
         Move::Type(line) => runner.run_line(player, line),
@@ -42,6 +47,11 @@ fn make(runner: &mut LessonRunner, player: &mut Player, written: Move<'_>) -> Op
             let action = &find_move(&offers, name)?.action;
             // The time bar has the buttons for this.
             if matches!(action, Action::Seek(..)) {
+                return runner.perform(player, action).ok();
+            }
+            // A board's tiles are its buttons, and `boards.rs` measures them.
+            if matches!(action, Action::Board(_)) {
+                find_move(&offered(&*player.picture(FORMATS[2].size)?), name)?;
                 return runner.perform(player, action).ok();
             }
             let row = runner.page(player).goal?.buttons.row;

@@ -81,7 +81,7 @@ impl Learner {
 #[test]
 fn random_moves_in_goals_get_truthful_headlines() {
     let index = Index::from_json(&shipped("lessons/index.json")).expect("the index is valid");
-    let lessons: Vec<&str> = index.groups.iter().flat_map(|it| &it.lessons).map(|it| it.slug.as_str()).collect();
+    let lessons: Vec<&str> = index.built().map(|(_, entry)| entry.slug.as_str()).collect();
     let mut failures = Vec::new();
     for seed in seeds::up_to(SEEDS) {
         let mut dice = Stream::new(seed, "truth", "goals");
