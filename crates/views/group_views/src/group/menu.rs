@@ -104,7 +104,7 @@ pub fn for_member(
     {
         // Its opposite has a longer label, and must not give way to Crash under the pointer.
         if let (true, ControlKind::Button(_, style)) = (pause.natural_width() > room.width, &mut pause.kind) {
-            style.text = Some(if member.client.is_paused { "Resume" } else { "Stall" }.to_owned());
+            style.text = Some(if member.client.is_paused { "Resume" } else { "Stop" }.to_owned());
         }
         buttons = vec![pause];
     }
