@@ -72,6 +72,8 @@ fn pack_name(users: &BTreeSet<&str>, bytes: u64) -> String {
         ([], [owner]) | ([owner, ..], []) => *owner,
         _ if uses("shell") && uses("widget") => "shell-widget",
         _ if uses("shell") => "shell",
+        // The site's lessons and tabs must not load the widget for the little that they share with it.
+        _ if uses("widget") && others.iter().any(|part| !part.ends_with("widget")) => "widget-shared",
         _ if uses("widget") => "widget",
         ([], ["lesson_page", "lesson_widget"]) => "lesson",
         ([], [one, other]) if bytes >= OWN_FILE_BYTES => return format!("{one}-{other}"),
@@ -117,6 +119,7 @@ mod tests {
         assert_eq!(name("cluster replication storage"), "views-shared");
         assert_eq!(name("shell simulator tools"), "shell");
         assert_eq!(name("shell widget simulator"), "shell-widget");
+        assert_eq!(["widget lesson_widget", "widget simulator"].map(name), ["widget", "widget-shared"]);
     }
 
     #[test]
