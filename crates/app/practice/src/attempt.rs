@@ -90,7 +90,8 @@ impl Attempt {
 
     /// Once it is solved: why the fix works, in Markdown, with the numbers of the learner's own system.
     pub fn explanation(&self) -> Option<String> {
-        self.page().is_over().then(|| self.readings.bind(&self.challenge().explanation, true, &mut Vec::new()))
+        let explain = || self.readings.bind(&self.challenge().explanation, true, &mut Vec::new()) + self.remark();
+        self.page().is_over().then(explain)
     }
 
     /// The results of the checks that read a test's measures.
@@ -166,6 +167,7 @@ impl Attempt {
             Move::Type(line) => Action { console: vec![line.to_owned()], ..Action::default() },
             Move::Wait => Action::default(),
         };
+        self.clear_evidence(terminal);
         self.judge(self.system.after(&action, terminal)?, Scene::Effect(self.system.now))?;
         self.pressed.push(action.label);
         Ok(())
@@ -192,6 +194,7 @@ impl Attempt {
         let earlier = player.before_setting();
         next.playback()?.replace(runner, player)?;
         player.replay_against(&earlier);
+        self.clear_evidence(player);
         next.unjudged = Some(GoalPage { reply: None, has_acted: true, ..self.page().clone() });
         *self = next;
         Ok(())
@@ -219,6 +222,7 @@ impl Attempt {
     /// The item is broken.
     pub fn show_solution(&mut self, terminal: &mut Player) -> Result<(), InputError> {
         let (mut shown, challenge) = (Attempt::new(Rc::clone(&self.system.item))?, Rc::clone(self.challenge()));
+        self.clear_evidence(terminal);
         for made in challenge.goal.moves() {
             shown.page.shown.push(challenge.describe(made));
             shown.make(made, terminal)?;
@@ -254,11 +258,16 @@ impl Attempt {
     }
 
     /// As in a lesson, a switch takes no simulated time. It shows a test whose result it has changed, if possible the open one.
+    /// An incident shows its first failing test, or else the incident itself.
     fn switch(&mut self, id: &str, value: &str) -> Result<(), InputError> {
         let before = self.clone();
         self.judge(self.system.with_value(id, value)?, Scene::System)?;
         let mut tests = before.watched().into_iter().chain(0..self.challenge().tests.len());
-        if let Some(test) = tests.find(|test| self.checks_of(*test) != before.checks_of(*test)).or(before.watched()) {
+        if self.is_incident() {
+            self.scene = self.opening_scene();
+        } else if let Some(test) =
+            tests.find(|test| self.checks_of(*test) != before.checks_of(*test)).or(before.watched())
+        {
             self.scene = Scene::Test(test, Start::Finished);
         }
         Ok(())

@@ -260,6 +260,10 @@ impl PracticeHandle {
 
     /// Drops all answers and changes.
     pub fn restart(&self) {
+        if self.item().incident.is_some() {
+            // The terminal's lines are evidence of another run.
+            self.lesson().iter().for_each(|lesson| lesson.session().apply(|player| player.terminal.clear_screens()));
+        }
         self.settle(untouched(&self.item()).and_then(|task| {
             self.0.task.replace(task);
             self.show()
@@ -270,8 +274,6 @@ impl PracticeHandle {
     pub fn next_incident(&self) {
         let seed = self.item().seed().unwrap_or_default().wrapping_add(1);
         self.0.item.replace(Rc::new(self.0.unseeded.clone().seeded(seed)));
-        // The terminal's lines are evidence of the old cause.
-        self.lesson().iter().for_each(|lesson| lesson.session().apply(|player| player.terminal.clear_screens()));
         self.restart();
     }
 

@@ -1,10 +1,11 @@
 //! What an attempt does differently in an incident: its headline is a symptom, and looking is not a move.
 
 use engine::{Command, Time};
-use player::Player;
+use player::{Bindings, Player};
 use views::Symptom;
 
 use super::Attempt;
+use crate::item::CHANGES;
 use crate::playback::Playback;
 
 impl Attempt {
@@ -24,6 +25,20 @@ impl Attempt {
             result: if fails_elsewhere { "Passed, but another test fails" } else { &check.found }.to_owned(),
             is_cured: self.is_solved(),
         })
+    }
+
+    /// Clears an incident's terminal, because what the tools printed is not true of a changed system.
+    pub(super) fn clear_evidence(&self, player: &mut Player) {
+        if self.is_incident() {
+            player.terminal.clear_screens();
+        }
+    }
+
+    /// Ends the explanation of an incident that was fixed with more changes than it needs.
+    pub(super) fn remark(&self) -> &'static str {
+        let needs_one = self.is_incident() && self.challenge().goal.solution.len() == 1;
+        let made_more = self.readings.read(CHANGES).is_some_and(|changes| changes != "1");
+        if needs_one && made_more { " **One change would have been enough.**" } else { "" }
     }
 
     /// Whether a player was given commands to [adopt](Attempt::adopt). Reading a topic does not change an incident.

@@ -160,6 +160,24 @@ fn a_fix_is_replayed_in_the_learners_view_and_its_result_waits_for_the_end() {
 }
 
 #[test]
+fn a_fix_returns_to_the_incident_and_clears_what_the_tools_printed() {
+    let mut attempt = after(&causes("I4")[0], "min=1").unwrap();
+    assert_eq!(attempt.watched(), Some(1));
+    let (mut runner, mut player) = show(&attempt.playback().unwrap());
+    player.run_console("kafka-topics.sh --bootstrap-server b:9092 --describe");
+    assert_eq!(player.terminal.transcript().len(), 1);
+    attempt.replay_with("min", "2", &mut runner, &mut player).unwrap();
+    assert_eq!((attempt.is_solved(), attempt.watched(), player.terminal.transcript().len()), (true, Some(0), 0));
+}
+
+#[test]
+fn a_needless_change_is_pointed_out() {
+    let start = causes("I3").remove(0);
+    let is_remarked = |moves| after(&start, moves).unwrap().explanation().unwrap().contains("One change");
+    assert_eq!(["idempotence=true", "retries=100; idempotence=true"].map(is_remarked), [false, true]);
+}
+
+#[test]
 fn a_fix_in_the_terminal_is_made_before_the_faults() {
     let mut attempt = causes("I4").remove(0);
     let (_, mut player) = show(&attempt.playback().unwrap());
