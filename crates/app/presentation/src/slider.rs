@@ -19,6 +19,8 @@ pub struct Notch {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Measured {
     pub label: String,
+    /// Beside its dot. The latest says that it is the slider's value, which is on neither axis.
+    pub caption: String,
     /// For screen readers and tooltips.
     pub sentence: String,
     pub is_within_limits: bool,
@@ -54,6 +56,7 @@ fn measure(goal: &GoalPage, slider: &SliderPage, moves: &[String], checks: &[Che
         is_within_limits,
         is_current: label == label_of(slider, slider.value.as_deref()) && goal.checks.starts_with(&checks[..2]),
         costs: [amount(&x.found)?, amount(&y.found)?],
+        caption: label.clone(),
         label,
     })
 }
@@ -71,7 +74,10 @@ impl SliderModel {
             points.retain(|earlier| earlier.sentence != point.sentence);
             points.push(point);
         }
-        let plotted: Vec<_> = points.iter().map(|point| (point.label.as_str(), point.costs)).collect();
+        if let Some(latest) = points.last_mut() {
+            latest.caption = format!("set to {}", latest.label);
+        }
+        let plotted: Vec<_> = points.iter().map(|point| (point.caption.as_str(), point.costs)).collect();
         let (chart, current) = (Chart::new(written.costs(), &plotted), stop_of(slider.value.as_deref()));
         SliderModel {
             position: notches.iter().position(|notch| notch.stop == current).unwrap_or(0),

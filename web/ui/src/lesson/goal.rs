@@ -64,7 +64,7 @@ pub fn card(
         lazy(Part::Slider, move || slider_panel()(&lesson))
     });
     html! {
-        <div class={classes!("goal", goal.is_crowded().then_some("crowded"), goal.is_over().then_some("over"))}>
+        <div class={classes!("goal", goal.is_crowded().then_some("crowded"), goal.is_over().then_some("over"), goal.is_pending.then_some("pending"))}>
             { task(goal) }
             <div class="goal-words">{ if goal.is_over() { explanation } else { words(goal, onhighlight) } }</div>
             <div class="goal-target">{ checklist(goal.checks.get(costs..).unwrap_or_default()) }</div>
@@ -103,8 +103,9 @@ fn words(goal: &GoalPage, onhighlight: &Callback<Option<AttrValue>>) -> Html {
 
 /// The settings for which the picture has no visible switch.
 fn settings(lesson: &LessonHandle, goal: &GoalPage) -> Html {
+    let rows = goal.settings.len() + goal.hidden_settings.len() + usize::from(!goal.buttons.row.is_empty());
     html! {
-        <div class={classes!("goal-settings", (goal.settings.len() + goal.hidden_settings.len() > 2).then_some("many"))}>
+        <div class={classes!("goal-settings", (rows > 2).then_some("many"))}>
             <SettingFields lesson={lesson.clone()} controls={Rc::from(goal.settings.clone())} />
             <div class="goal-narrow"><SettingFields lesson={lesson.clone()} controls={Rc::from(goal.hidden_settings.clone())} /></div>
         </div>

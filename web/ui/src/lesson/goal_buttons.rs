@@ -27,7 +27,7 @@ pub fn ButtonRow(props: &ButtonRowProps) -> Html {
         html! { <button type="button" class="button" aria-disabled={is_disabled} {onclick}>{ label }{ " " }<b>{ target }</b></button> }
     };
     html! {
-        <div class={classes!("goal-buttons", buttons.is_essential.then_some("essential"))} role="group" aria-label="Moves">
+        <div class={classes!("goal-buttons", buttons.is_essential.then_some("essential"), buttons.is_essential_on_laptop.then_some("on-laptop"))} role="group" aria-label="Moves">
             { for buttons.row.iter().map(button) }
             if let Some(error) = &*error { <p class="field-error" role="alert">{ error }</p> }
         </div>

@@ -9,9 +9,10 @@ use crate::markdown;
 /// The latest try comes first, because the list may be cut short.
 pub fn tries(tries: &[Try]) -> Html {
     let row = |tried: &Try| {
+        let cost = if tried.cost.is_empty() { String::new() } else { format!("(took {}) ", tried.cost) };
         html! {
             <li class={classes!(tried.is_met.then_some("met"), (!tried.is_judged).then_some("playing"))}>
-                <span>{ &tried.label }{ " " }<small>{ &tried.cost }{ " " }</small></span>
+                <span>{ &tried.label }{ " " }<small>{ cost }</small></span>
                 <b>{ if tried.is_judged { tried.result.as_str() } else { "Playing…" } }</b>
             </li>
         }

@@ -114,17 +114,21 @@ fn percent(share: f32) -> String {
     format!("{}%", (share * 1_000.0).round() / 10.0)
 }
 
+fn beside(dot: &Dot, words: &str) -> Html {
+    let Some(way) = dot.label else { return Html::default() };
+    html! { <text x={percent(dot.at.x)} y={percent(dot.at.y)} dx={way.x.to_string()} dy={way.y.to_string()}>{ words }</text> }
+}
+
 /// Percentages place everything, so the chart takes any size while its text keeps one.
 fn drawn(chart: &Chart, points: &[Measured]) -> Html {
-    let Chart { region, limits, region_label, dots } = chart;
-    let dot = |(Dot { at, label }, point): (&Dot, &Measured)| {
+    let Chart { region, limits, region_label, limit_labels, dots } = chart;
+    let dot = |(dot, point): (&Dot, &Measured)| {
+        let at = dot.at;
         html! {
             <g class={classes!("slider-try", point.is_within_limits.then_some("met"), point.is_current.then_some("current"))}>
                 <title>{ &point.sentence }</title>
                 <circle cx={percent(at.x)} cy={percent(at.y)} r={if point.is_current { "5" } else { "3" }} />
-                if let Some(way) = label {
-                    <text x={percent(at.x)} y={percent(at.y)} dx={way.x.to_string()} dy={way.y.to_string()}>{ &point.label }</text>
-                }
+                { beside(dot, &point.caption) }
             </g>
         }
     };
@@ -135,6 +139,7 @@ fn drawn(chart: &Chart, points: &[Measured]) -> Html {
                 <line x1={percent(limits.x)} x2={percent(limits.x)} y2="100%" />
                 <line y1={percent(limits.y)} y2={percent(limits.y)} x2="100%" />
                 if let Some(at) = region_label { <text x={percent(at.x)} y={percent(at.y)}>{ REGION_LABEL }</text> }
+                <g class="slider-limits">{ for limit_labels.iter().map(|(end, words)| beside(end, words)) }</g>
             </g>
             { for dots.iter().zip(points).map(dot) }
         </svg>

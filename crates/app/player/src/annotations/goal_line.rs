@@ -11,7 +11,8 @@ const GAP: f32 = 10.0;
 /// The judgment of the run on screen.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum GoalLine {
-    Met,
+    /// With the task.
+    Met(String),
     /// With the wordings of the first unmet check, longest first.
     Unmet(Vec<String>),
 }
@@ -31,16 +32,22 @@ impl GoalLine {
             return;
         }
         let own = headline.content();
-        // Harm stays in the first line.
-        if let (GoalLine::Unmet(wordings), Some(detail), false) = (self, detail, is_red) {
-            let wordings = [&wordings[..], &["The goal is not met yet".to_owned()]].concat();
-            let below = [format!("{own}. {}", detail.content()), format!("{own}.")];
-            if !(reword(headline, &wordings, Face::Bold, picture) && reword(detail, &below, Face::Sans, picture)) {
-                return;
+        let (judgment, wordings) = match self {
+            GoalLine::Met(task) => ("Solved", vec![format!("Solved: {task}"), "Solved".to_owned()]),
+            GoalLine::Unmet(wordings) => {
+                ("Not solved yet", [&wordings[..], &["The goal is not met yet".to_owned()]].concat())
             }
-        } else {
-            let judgment = if *self == GoalLine::Met { "Solved" } else { "Not solved" };
-            reword(headline, &[format!("{judgment}: {own}")], Face::Bold, picture);
+        };
+        // Harm stays in the first line.
+        let has_moved_down = detail.filter(|_| !is_red).is_some_and(|detail| {
+            let below = [format!("{own}. {}", detail.content()), format!("{own}.")];
+            // The explanation of a solved goal may refer to the detail.
+            let allowed = if matches!(self, GoalLine::Met(_)) { &below[..1] } else { &below[..] };
+            reword(detail, allowed, Face::Sans, picture)
+        });
+        let wordings = if has_moved_down { wordings } else { vec![format!("{judgment}. {own}")] };
+        if !reword(headline, &wordings, Face::Bold, picture) {
+            return;
         }
         picture.items[place] = Rc::new(line);
     }

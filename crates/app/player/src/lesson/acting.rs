@@ -46,6 +46,14 @@ impl LessonRunner {
     /// # Errors
     /// If the move is not possible at the playhead.
     pub fn press(&mut self, player: &mut Player, id: &str) -> Result<(), InputError> {
+        if Move::read(id) == Move::Wait {
+            if player.is_replaying() {
+                player.skip_replay();
+            }
+            self.take_turn(player, &Turn::Wait)?;
+            self.settle(player);
+            return Ok(());
+        }
         match at_once(self.stage.script().resolve(self.stage.place.step, player, Move::Press(id))) {
             Ok((Turn::Act(action), _)) => self.perform(player, &action),
             _ => Err(InputError::new("lesson.step", "That move is not possible right now.")),

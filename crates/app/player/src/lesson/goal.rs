@@ -73,6 +73,8 @@ pub struct GoalPage {
     /// In plain text, for a move that has no `reply`.
     pub general_reply: Option<String>,
     pub checks: Vec<CheckResult>,
+    /// A turn is under way, so `checks` describes another moment than the picture.
+    pub is_pending: bool,
     /// Oldest first. They stay over Try again and "Show me".
     pub tries: Vec<Try>,
     /// What the moves cost in simulated time. Empty if the goal is about settings.
@@ -227,6 +229,10 @@ impl OpenGoal {
         &self.page
     }
 
+    pub fn page_at(&self, player: &Player) -> GoalPage {
+        GoalPage { is_pending: self.judged.is_none() || player.is_playing(), ..self.page.clone() }
+    }
+
     /// The action whose control is highlighted.
     pub fn hinted(&self) -> Option<&Action> {
         self.hinted.as_ref()
@@ -377,7 +383,7 @@ impl OpenGoal {
         self.page.follow(stage);
         // A board has its own headline, and is not judged until the learner asks.
         let is_answered = self.page.has_acted && written.board.is_none();
-        self.line = is_answered.then(|| judgment.line());
+        self.line = is_answered.then(|| judgment.line(&written.task));
         self.page.general_reply = general_reply(&self.page.checks, &judgment.checks).filter(|_| is_answered);
         self.page.checks = judgment.checks;
         self.page.is_late = judgment.is_late;

@@ -156,9 +156,22 @@ impl LessonRunner {
 
     /// How the written solution, which is on screen, differs from the learner's. A share link has no moves to name.
     pub(super) fn name_difference(&self, own: &OwnSolution) -> Option<String> {
+        let goal = self.stage.written_goal()?;
+        if let Some(line) = goal.solution.iter().rfind(|written| written.starts_with('$')) {
+            return (!self.dependent_steps().is_empty())
+                .then(|| name_command(line, goal.command.as_deref().unwrap_or(line)));
+        }
         let lead = if self.dependent_steps().is_empty() { "In the lesson's solution" } else { "From here on" };
         (!own.moves.is_empty()).then(|| difference(&own.moves, self.written_moves(), lead))
     }
+}
+
+/// Names the solution's command line by the options that differ from the line that the learner was `given` to edit.
+fn name_command(line: &str, given: &str) -> String {
+    let is_new = |option: &&str| given.split(" --").all(|old| old != *option);
+    let options: Vec<&str> = line.split(" --").skip(1).filter(is_new).collect();
+    let lead = if options.is_empty() { "" } else { ", with --" };
+    format!("The lesson goes on from its own command{lead}{}.", options.join(" --"))
 }
 
 /// The moves that have changed the run, as they are written.

@@ -87,7 +87,7 @@ impl LessonRunner {
             step: self.step().map(|step| step.id.clone()),
             has_diverged: !self.mismatches(player).is_empty(),
             watch: is_watching.then(|| self.text.bound.watch.clone()),
-            goal: self.goal.as_ref().map(|goal| goal.page().clone()),
+            goal: self.goal.as_ref().map(|goal| goal.page_at(player)),
             configs: configs(&self.stage, player),
             earlier_verdicts: earlier.filter(|id| has_ended && is_settled(&self.stage, id)).cloned().collect(),
             is_running: player.transport.is_playing_to(end) || player.is_replaying(),
@@ -117,9 +117,13 @@ impl LessonRunner {
             (page.heading, page.text, page.template, page.tones) =
                 (self.text.bound.heading.clone(), text, template, tones);
         } else {
-            let text = if self.stage.place.act == 0 { &self.lesson().intro } else { &self.lesson().question };
+            let text = match (self.stage.place.act, page.number) {
+                (0, _) => self.lesson().intro.as_str(),
+                (_, 0) => self.lesson().question.as_str(),
+                _ => "This part starts a new run. The picture shows its setup.",
+            };
             page.heading = self.act().title.clone();
-            (page.text, page.template) = (text.clone(), Template::fixed(text));
+            (page.text, page.template) = (text.to_owned(), Template::fixed(text));
         }
         page
     }

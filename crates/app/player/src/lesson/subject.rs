@@ -215,8 +215,7 @@ impl LessonRunner {
         Annotations {
             buttons: self.step().and_then(|step| step.buttons.as_ref()).or(self.act().buttons.as_ref()).cloned(),
             is_read_only: false,
-            is_goal_unmet: self.goal.as_ref().is_some_and(|goal| goal.page().has_acted && !goal.page().is_over())
-                || matches!(goal_line, Some(GoalLine::Unmet(_))),
+            is_goal_unmet: self.has_open_goal() || matches!(goal_line, Some(GoalLine::Unmet(_))),
             goal_line,
             in_card: self.card().map(|card| names(&card.settings)).unwrap_or_default(),
             in_phone_card: self.card().map(|card| names(&card.hidden_settings)).unwrap_or_default(),

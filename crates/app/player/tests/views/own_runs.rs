@@ -176,13 +176,33 @@ fn a_shown_solution_keeps_the_controls_and_is_not_the_learners_after_a_reload() 
 fn the_reply_and_the_headline_follow_the_unmet_check() {
     let mut learner = Learner::new(FILE);
     let goal = learner.make("wait");
-    assert_eq!(goal.general_reply.as_deref(), Some("Still to do: Broker 2 leads (broker 1)."));
-    assert_eq!(learner.headline(), "Still to do: Broker 2 leads (broker 1)");
+    assert_eq!(goal.general_reply.as_deref(), Some("Aim for “Broker 2 leads”. Now: broker 1."));
+    assert_eq!(learner.headline(), "Aim for “Broker 2 leads”. Now: broker 1");
     for format in FORMATS {
         assert_eq!(check::flaws(&learner.player.picture(format.size).unwrap(), &[]), []);
     }
     assert!(learner.make("kill@broker:1").is_output_stale);
-    assert!(learner.headline().starts_with("Solved: "));
+    assert!(learner.headline().starts_with("Solved"));
+}
+
+#[test]
+fn a_solution_that_waits_has_a_button_and_checks_are_pending_during_its_turn() {
+    let mut learner = Learner::new(&FILE.replace("solution = [", "solution = ['wait', "));
+    let goal = learner.rest().goal.unwrap();
+    assert!(goal.buttons.is_essential_on_laptop && !goal.is_pending);
+    learner.runner.press(&mut learner.player, &goal.buttons.row[0].id).unwrap();
+    assert!(learner.runner.page(&learner.player).goal.unwrap().is_pending);
+    let goal = learner.rest().goal.unwrap();
+    assert!(goal.buttons.row[0].is_possible && !goal.is_pending);
+    assert_eq!(goal.tries[0].label, "Wait");
+}
+
+#[test]
+fn a_move_that_only_the_menu_of_an_item_has_gets_a_button_on_a_laptop() {
+    let (runner, mut player) = crate::support::at_step("revoked-or-lost", "clean");
+    let picture = player.picture(LAPTOP).unwrap();
+    let has_button = picture.controls.iter().any(|control| control.label.starts_with("Leave"));
+    assert!(has_button || runner.page(&player).goal.unwrap().buttons.is_essential_on_laptop);
 }
 
 #[test]

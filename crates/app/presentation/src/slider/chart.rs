@@ -20,6 +20,8 @@ pub struct Chart {
     pub limits: Point,
     /// Where the region's label has room.
     pub region_label: Option<Point>,
+    /// The value of each limit, at the far end of its line.
+    pub limit_labels: [(Dot, String); 2],
     pub dots: Vec<Dot>,
 }
 
@@ -84,13 +86,17 @@ impl Chart {
         let region = Area::around(limits.toward(far, 0.5), width, height);
         let mut dots: Vec<Dot> = tries.iter().map(|(_, values)| Dot { at: place(*values), label: None }).collect();
         let mut taken: Vec<Area> = dots.iter().map(|dot| Area::around(pixels(dot.at), DOT_SIZE, DOT_SIZE)).collect();
+        let limit_labels = [(costs[0], point(limits.x, MARGIN)), (costs[1], point(1.0, limits.y))].map(|(cost, at)| {
+            let words = format!("{} {}", if cost.at_most.is_some() { "max" } else { "min" }, cost.limit());
+            (Dot { at, label: place_label(pixels(at), &words, &mut taken) }, words)
+        });
         for (dot, (label, _)) in dots.iter_mut().zip(tries).rev() {
             dot.label = place_label(pixels(dot.at), label, &mut taken);
         }
         let middle = point(region.center().x, region.center().y.clamp(MARGIN, 1.0 - MARGIN));
         let words = label_box(pixels(middle), REGION_LABEL);
         let has_room = SMALLEST.area().holds(words) && !taken.iter().any(|other| other.overlaps(words));
-        Chart { region, limits, region_label: has_room.then_some(middle), dots }
+        Chart { region, limits, region_label: has_room.then_some(middle), limit_labels, dots }
     }
 }
 

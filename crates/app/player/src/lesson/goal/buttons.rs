@@ -20,6 +20,8 @@ pub struct GoalButtons {
     pub row: Vec<GoalButton>,
     /// A phone's picture has had no button for a command of the solution, so the row is needed even with a mouse.
     pub is_essential: bool,
+    /// The same is true of a laptop's picture, or the solution waits.
+    pub is_essential_on_laptop: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -38,6 +40,15 @@ impl GoalButtons {
     /// Offers the moves that can be made now.
     pub(super) async fn update(&mut self, stage: &Stage, player: &Player) {
         let Some(goal) = stage.written_goal() else { return };
+        if self.row.is_empty() && goal.moves().any(|made| made == Move::Wait) {
+            self.is_essential_on_laptop = true;
+            self.row.push(GoalButton {
+                id: "wait".to_owned(),
+                label: "Wait".to_owned(),
+                target: String::new(),
+                is_possible: true,
+            });
+        }
         if goal.board.is_some() || presses(&goal.solution).next().is_none() {
             return;
         }
@@ -48,12 +59,15 @@ impl GoalButtons {
             script.buttons(stage.place.step).into_iter().for_each(|kept| keep_buttons(&mut picture, kept));
             picture
         };
-        let (offers, phone) = (offered(&draw(FORMATS[0].size)), draw(PHONE_WITH_LONG_TEXT.size));
+        let (laptop, phone) = (draw(FORMATS[0].size), draw(PHONE_WITH_LONG_TEXT.size));
+        let offers = offered(&laptop);
         // The time bar moves the playhead.
         let find = |name| find_move(&offers, name).filter(|offer| !matches!(offer.action, Action::Seek(..)));
         let needed: Vec<&Offered> = presses(&goal.solution).filter_map(find).collect();
         let tempting: Vec<&Offered> = goal.mistakes.iter().flat_map(|it| presses(&it.moves)).filter_map(find).collect();
         self.is_essential |= needed.iter().any(|offer| is_command(offer) && !has_button(&phone, &offer.action));
+        self.is_essential_on_laptop |=
+            needed.iter().any(|offer| is_command(offer) && is_hidden(&laptop, &offer.action));
         let chosen = choose(&offers, &needed, &tempting);
         let is_needed = |offer: &Offered| needed.iter().any(|it| it.action == offer.action);
         let new = self.renew(&offers, chosen);
@@ -71,7 +85,7 @@ impl GoalButtons {
     fn renew<'a>(&mut self, offers: &[Offered], mut chosen: Vec<&'a Offered>) -> Vec<&'a Offered> {
         for button in &mut self.row {
             let offer = find_move(offers, &button.id);
-            button.is_possible = offer.is_some();
+            button.is_possible = offer.is_some() || Move::read(&button.id) == Move::Wait;
             chosen.retain(|other| offer.is_none_or(|offer| offer.action != other.action));
         }
         chosen
@@ -95,6 +109,12 @@ fn is_command(offer: &Offered) -> bool {
 
 fn has_button(picture: &Picture, action: &Action) -> bool {
     picture.controls.iter().any(|it| !matches!(it.kind, ControlKind::Menu(..)) && it.actions().contains(&action))
+}
+
+/// Whether only the menu of an item has the action. Nothing shows that there is such a menu.
+fn is_hidden(picture: &Picture, action: &Action) -> bool {
+    !picture.controls.iter().any(|control| control.actions().contains(&action))
+        && picture.items.iter().all(|item| item.click.as_ref() != Some(action))
 }
 
 /// The kind and the name in a target such as `consumer:A`.
@@ -130,6 +150,7 @@ pub(super) fn button(offer: &Offered, offers: &[Offered], subject: &Subject) -> 
         (None, Some((_, name))) if offer.label.ends_with(&format!(" {name}")) => (&*offer.label, String::new()),
         (None, Some(("consumer" | "producer", name))) => (&*offer.label, subject.label(name).to_owned()),
         (None, Some(("partition", name))) if has_rival => (&*offer.label, name.to_owned()),
+        (None, Some((kind, name))) if has_rival && offer.label.ends_with(kind) => (&*offer.label, name.to_owned()),
         (None, Some((kind, name))) if has_rival || kind == "broker" => (&*offer.label, format!("{kind} {name}")),
         (None, _) => (&*offer.label, String::new()),
     };

@@ -26,8 +26,8 @@ pub struct CheckResult {
 impl CheckResult {
     /// Says that the requirement is not met, and what the run has.
     pub(super) fn shortfall(&self) -> String {
-        let found = if self.found.is_empty() { String::new() } else { format!(" ({})", self.found) };
-        format!("Still to do: {}{found}", self.text)
+        let found = if self.found.is_empty() { String::new() } else { format!(". Now: {}", self.found) };
+        format!("Aim for “{}”{found}", self.text)
     }
 }
 
@@ -41,9 +41,9 @@ pub(super) struct Judgment {
 }
 
 impl Judgment {
-    pub fn line(&self) -> GoalLine {
+    pub fn line(&self, task: &str) -> GoalLine {
         match self.checks.iter().find(|check| !check.is_met) {
-            _ if self.unmet.is_empty() => GoalLine::Met,
+            _ if self.unmet.is_empty() => GoalLine::Met(task.to_owned()),
             Some(check) => {
                 let brief = CheckResult { found: String::new(), ..check.clone() };
                 GoalLine::Unmet(vec![check.shortfall(), brief.shortfall()])

@@ -51,7 +51,7 @@ pub struct MadeMove {
     pub written: String,
     /// Such as "Crash A".
     pub label: String,
-    /// What follows "You", such as "crashed A".
+    /// What follows "You", such as "crashed A". Like `state`, it is empty if the move has only a label.
     deed: String,
     /// Such as "A is crashed".
     state: String,
@@ -80,11 +80,7 @@ impl MadeMove {
     }
 
     pub fn typed() -> MadeMove {
-        MadeMove {
-            deed: "ran your own command".to_owned(),
-            state: "the lesson's command applies".to_owned(),
-            ..MadeMove::quoted(MoveKind::Typed, "$", "Command")
-        }
+        MadeMove::quoted(MoveKind::Typed, "$", "Command")
     }
 
     pub fn pressed(offer: &Offered, offers: &[Offered], subject: &Subject) -> MadeMove {
@@ -110,19 +106,20 @@ impl MadeMove {
         let written = format!("{name}={value}");
         let slider = script.slider(index).filter(|slider| slider.controls(name));
         let stop = slider.and_then(|it| Some((it.label(), it.stops[it.index_of(value)?].label.as_str())));
+        let amount = with_unit(name, value);
         let choice = script.lesson.control(name).map(|control| {
             let choice = control.choices.iter().find(|choice| choice.value == value);
-            (control.label.as_str(), choice.map_or(value, |choice| choice.label()))
+            (control.label.as_str(), choice.map_or(amount.as_str(), |choice| choice.label()))
         });
         let Some((label, chosen)) = stop.or(choice) else {
-            return MadeMove::quoted(kind, &written, &variation::title(name, value));
+            return MadeMove::quoted(kind, &written, &variation::title(name, &amount));
         };
         let (deed, state) = (format!("set “{label}” to {chosen}"), format!("“{label}” is {chosen}"));
         MadeMove { kind, written, label: format!("{label}: {chosen}"), deed, state }
     }
 
     fn quoted(kind: MoveKind, written: &str, label: &str) -> MadeMove {
-        let (deed, state) = (format!("chose “{label}”"), format!("“{label}” applies"));
+        let (deed, state) = (String::new(), String::new());
         MadeMove { kind, written: written.to_owned(), label: label.to_owned(), deed, state }
     }
 
@@ -146,6 +143,16 @@ impl MadeMove {
     }
 }
 
+/// A time or a size as a picture's stepper shows it. Other values stay as they are.
+fn with_unit(name: &str, value: &str) -> String {
+    let is_size = name.ends_with(".memory") || name.ends_with(".bytes") || name.ends_with("batch.size");
+    match value.trim_end_matches(" us").parse::<u64>() {
+        Ok(micros) if value.ends_with(" us") => units::short_duration(micros),
+        Ok(bytes) if is_size => units::bytes(bytes),
+        _ => value.to_owned(),
+    }
+}
+
 fn kind_of(action: &Action) -> MoveKind {
     match action {
         Action::Run(_) | Action::Insert(_) => MoveKind::Command,
@@ -164,12 +171,16 @@ pub fn in_force(moves: &[MadeMove]) -> Vec<&MadeMove> {
 
 /// The last moves in a few words, such as "Send × 3, Kill broker 1".
 pub fn summary(moves: &[&MadeMove]) -> String {
+    last_labels(moves, NAMED_MAX)
+}
+
+fn last_labels(moves: &[&MadeMove], most: usize) -> String {
     let counted = |same: &[&MadeMove]| match same.len() {
         1 => same[0].label.clone(),
         count => format!("{} × {count}", same[0].label),
     };
     let labels: Vec<String> = moves.chunk_by(|one, next| one.label == next.label).map(counted).collect();
-    let skipped = labels.len().saturating_sub(NAMED_MAX);
+    let skipped = labels.len().saturating_sub(most);
     format!("{}{}", if skipped > 0 { "… " } else { "" }, labels[skipped..].join(", "))
 }
 
@@ -178,19 +189,20 @@ pub fn difference(own: &[MadeMove], written: &[MadeMove], lead: &str) -> String 
     let only = |moves: &[MadeMove], others: &[MadeMove], words: fn(&MadeMove) -> &String| {
         let (others, mut found) = (in_force(others), Vec::new());
         for made in in_force(moves).into_iter().filter(|made| made.changes_run()) {
-            let is_shared = made.kind != MoveKind::Typed && others.iter().any(|it| it.written == made.written);
+            let is_shared = others.iter().any(|it| it.written == made.written);
             if !is_shared && !found.contains(&words(made)) {
                 found.push(words(made));
             }
         }
         (!found.is_empty()).then(|| units::list_at_most(found, NAMED_MAX))
     };
+    let has_words = own.iter().chain(written).all(|made| !made.changes_run() || !made.deed.is_empty());
     match (only(own, written, |made| &made.deed), only(written, own, |made| &made.state)) {
-        (Some(deeds), Some(states)) => format!("You {deeds}. {lead}, {states} instead."),
-        (Some(deeds), None) => format!("You also {deeds}. {lead}, that is left out."),
-        (None, Some(states)) => format!("You needed fewer moves. {lead}, {states} as well."),
-        (None, None) => {
-            format!("Your moves differed in order or number. {lead}, they are: {}.", summary(&in_force(written)))
+        (Some(deeds), Some(states)) if has_words => format!("You {deeds}. {lead}, {states} instead."),
+        (Some(deeds), None) if has_words => format!("You also {deeds}. {lead}, that is left out."),
+        (None, Some(states)) if has_words => format!("You needed fewer moves. {lead}, {states} as well."),
+        _ => {
+            format!("Your way works too. The lesson uses this one: {}.", last_labels(&in_force(written), 2 * NAMED_MAX))
         }
     }
 }
