@@ -4,7 +4,7 @@ use moves::actions;
 use picture::{Area, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks, text};
 use viewkit::{Offers, font_size, gap};
 
-use super::calls::Calls;
+use super::calls::{CALLBACKS, Calls};
 use super::lanes::Lane;
 use super::member::{Condition, Member};
 use super::model::Model;
@@ -66,7 +66,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area:
         picture.add(heart(model, member, beside).inside(&id));
     }
     timers::draw(picture, model, member, foot);
-    let has_work = !member.batch.is_empty() || !member.poll.positions.is_empty();
+    let is_about_calls = model.input.subject.names_layer(CALLBACKS);
+    let has_work = !member.batch.is_empty() || !(is_about_calls || member.poll.positions.is_empty());
     if let Some(calls) = Calls::of(model, member) {
         // How a consumer lost its partitions says more than its empty trays.
         if !has_work && member.condition != Condition::Crashed {
