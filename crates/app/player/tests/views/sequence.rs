@@ -159,7 +159,7 @@ fn a_dropped_response_duplicates_a_record_unless_the_producer_is_idempotent() {
     scenario.producers[0].configs.insert("enable.idempotence".to_owned(), "false".to_owned());
     let mut figure = Figure::at(scenario, View::Sequence, 2_500);
     figure.press("Drop");
-    labelled(&figure.wait(0), "Next response will be lost");
+    labelled(&figure.wait(0), "Next ack will be lost");
     let picture = figure.wait(1_000);
     assert_eq!(picture.facts["outcome.headline"], "1 record was duplicated");
     assert!(crate::group::words(&picture).iter().any(|word| word == "2×"));

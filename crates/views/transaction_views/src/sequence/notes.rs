@@ -180,7 +180,7 @@ impl Note {
                 note.within(partition, is_titled).named("isr")
             }
             EventKind::LeaderElected { partition, .. } => plain("Elected", Tone::Accent).within(partition, is_titled),
-            EventKind::CommandApplied { .. } => plain("Next response will be lost", Tone::Warn).or("Drop a response"),
+            EventKind::CommandApplied { .. } => plain("Next ack will be lost", Tone::Warn).or("Drop a response"),
             EventKind::DuplicateIgnored { .. } => {
                 plain("Duplicate ignored", Tone::Warn).or("Duplicate").named("duplicate")
             }
