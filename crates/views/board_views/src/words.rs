@@ -47,7 +47,7 @@ pub fn scores(model: &Model<'_>, placement: &Placement) -> String {
         match score {
             Score::Imbalance => {
                 let counts: Vec<_> = boardlab::counts(&model.puzzle, placement).iter().map(usize::to_string).collect();
-                format!("{}{}", if model.kind == BoardKind::Revoke { "then " } else { "" }, counts.join("+"))
+                format!("{}{}", if model.kind == BoardKind::Revoke { "ends as " } else { "" }, counts.join("+"))
             }
             Score::Moved if model.kind == BoardKind::Replicas => format!("{value} copied"),
             Score::Moved | Score::Separated | Score::Stopped => format!("{value} {}", score.id()),
