@@ -64,7 +64,8 @@ fn Row(props: &RowProps) -> Html {
     let accept = {
         let (lesson, name) = (lesson.clone(), control.setting.clone());
         Callback::from(move |value: AttrValue| {
-            lesson.perform(&Action::Set(name.clone(), value.to_string())).map_err(|error| error.to_string())
+            // The path points into the scenario, which a learner never sees.
+            lesson.perform(&Action::Set(name.clone(), value.to_string())).map_err(|error| error.at("").to_string())
         })
     };
     let onselect = {
