@@ -263,17 +263,21 @@ fn unread<'a>(model: &Model<'a>, log: &Log<'a>, reader: usize) -> (u64, Option<&
     )
 }
 
-/// The lag of the reader that is furthest behind.
+/// The records that some reader has yet to read, and why the reader that is furthest behind waits.
 fn backlog<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Outcome> {
     let mut lags = vec![(0, 0, None); model.readers.len()];
+    let mut waiting = 0;
     for log in logs {
+        let mut longest = 0;
         for reader in model.readers_of(log).filter(|it| model.members(*it).any(|now| !ignores(now, log.topic))) {
             let ((lag, owner), (sum, most, slowest)) = (unread(model, log, reader), &mut lags[reader]);
             *sum += lag;
+            longest = lag.max(longest);
             if lag > *most {
                 (*most, *slowest) = (lag, owner);
             }
         }
+        waiting += longest;
     }
     let started = model.consumers.iter().filter(|consumer| consumer.now.is_some()).map(|consumer| consumer.reader);
     let reader = started.max_by_key(|reader| lags[*reader].0).filter(|reader| lags[*reader].0 > 0)?;
@@ -297,8 +301,8 @@ fn backlog<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Outcome> {
         }
         None => format!("{title} has no consumer for {}.", agree(lag, "it", "them")),
     };
-    let records = count(lag, "record");
-    let outcome = Outcome::warning(format!("{records} {} waiting to be read", agree(lag, "is", "are")));
+    let records = count(waiting, "record");
+    let outcome = Outcome::warning(format!("{records} {} waiting to be read", agree(waiting, "is", "are")));
     Some(outcome.or(format!("{records} unread")).because(cause))
 }
 
