@@ -1,6 +1,7 @@
 //! The latest thing that happened, in one line beside the drawer's tabs.
 
 use engine::Time;
+use engine::event::{Decision, Event, EventKind};
 use player::Player;
 use presentation::panels::log::sentence;
 use yew::{Html, Properties, component, html};
@@ -30,8 +31,13 @@ fn key_moment(session: &Session) -> Option<(Time, String)> {
     Some((moment.time, moment.label))
 }
 
+/// How a key was hashed is left to the event log and to the views that are about keys.
+fn is_worth_showing(event: &Event) -> bool {
+    is_notable(event) && !matches!(event.kind, EventKind::RecordPartitioned { decision: Decision::Hashed { .. }, .. })
+}
+
 fn event(session: &Session) -> Option<(Time, String)> {
     let first = session.event_count(0).saturating_sub(SEARCHED_MAX);
-    let event = session.recent_from(0, first, 1, &is_notable).pop()?;
+    let event = session.recent_from(0, first, 1, &is_worth_showing).pop()?;
     Some((event.moment.time, sentence(&event, &session.snapshot(0))))
 }
