@@ -46,6 +46,10 @@ fn placed(model: &Model<'_>, decision: &Decision) -> Outcome {
         }
         Decision::Hashed { .. } => outcome.because(format!("That is the hash of its bytes, modulo {known}.")),
         Decision::Keyless { .. } if model.key.is_some() => outcome.because("This client does not hash the key."),
-        Decision::Keyless { .. } => outcome.because("Without a key, the client is free to choose."),
+        Decision::Keyless { .. } => match super::sent_batches::largest(model) {
+            0 | 1 => outcome.because("Without a key, the client is free to choose."),
+            largest => Outcome::neutral(format!("Up to {largest} records per batch"))
+                .because(format!("The newest {verb} to partition {partition}.")),
+        },
     }
 }

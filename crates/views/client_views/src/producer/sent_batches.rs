@@ -15,6 +15,15 @@ fn batches(log: &Log<'_>) -> impl Iterator<Item = Range<u64>> {
     together.map(|records| records[0].offset..records[records.len() - 1].offset + 1)
 }
 
+/// How many records the largest stored batch has.
+pub fn largest(model: &Model<'_>) -> u64 {
+    let mut largest = 0;
+    for number in 0..model.topic.partition_count() as u32 {
+        largest = batches(&model.topic.log(number)).map(|offsets| offsets.end - offsets.start).fold(largest, u64::max);
+    }
+    largest
+}
+
 /// Frames the records that arrived together.
 pub fn draw(picture: &mut Picture, lane: &Lane<'_>) {
     for offsets in batches(&lane.log).filter(|offsets| offsets.end > lane.first().max(offsets.start + 1)) {
@@ -32,14 +41,13 @@ pub fn draw(picture: &mut Picture, lane: &Lane<'_>) {
 }
 
 pub fn add_facts(picture: &mut Picture, model: &Model<'_>, logs: &[Log<'_>]) {
-    let (mut largest, mut wait) = (0, 0);
+    let mut wait = 0;
     for log in logs {
-        largest = batches(log).map(|offsets| offsets.end - offsets.start).fold(largest, u64::max);
         let landed = log.records.iter().map(|entry| entry.appended.time.since(entry.record.timestamp).0);
         wait = landed.fold(wait, u64::max);
     }
     let waiting = model.bundles.iter().flat_map(|bundle| &bundle.records);
     wait = waiting.map(|(record, _)| model.input.now.since(record.timestamp).0).fold(wait, u64::max);
-    picture.fact("largest_batch", largest);
+    picture.fact("largest_batch", largest(model));
     picture.fact("longest_wait", units::short_duration(wait));
 }
