@@ -4,7 +4,7 @@ use engine::limits::PARTITIONS_MAX;
 use moves::variation;
 use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Item, ItemId, Picture, Tone, text};
 use sizelab::{GROWTH_MAX, RATE_MAX};
-use viewkit::{Input, Press, click, font_size, gap, logs, switches};
+use viewkit::{Input, Press, buttons, click, font_size, gap, logs, switches};
 
 use super::model::Model;
 
@@ -98,7 +98,5 @@ fn partitions(input: &Input<'_>, model: &Model<'_>) -> Vec<Control> {
         let (topic, partitions) = (name.to_owned(), count as i32);
         click::run(&[engine::Command::CreatePartitions { topic, partitions, assignment: None }])
     };
-    Vec::from_iter(
-        input.subject.may_adjust("commands").then(|| stepper(None, more.map(grow)).named(Press::growing(name))),
-    )
+    Vec::from_iter(buttons::has_any(input.subject).then(|| stepper(None, more.map(grow)).named(Press::growing(name))))
 }
