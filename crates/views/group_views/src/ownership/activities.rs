@@ -189,6 +189,13 @@ pub fn activities<'a>(
     scenario: &Scenario,
 ) -> Vec<Activity<'a>> {
     let mut ids: BTreeMap<&str, Option<usize>> = BTreeMap::new();
+    // A static member that replaces another joins under the other's client id, and learns its member id only later.
+    let events: Vec<&Event> = events.collect();
+    for event in &events {
+        if let EventKind::Group(GroupEvent::MemberIdAssigned { consumer, member }) = &event.kind {
+            ids.entry(member).or_insert_with(|| roster.place(consumer));
+        }
+    }
     let mut is_gone = vec![false; roster.names.len()];
     let mut is_static = is_gone.clone();
     let planned = scenario.consumers.iter().filter(|spec| spec.configs.contains_key("group.instance.id"));
@@ -197,10 +204,9 @@ pub fn activities<'a>(
     for event in events {
         let mut partitions = &[][..];
         match &event.kind {
-            EventKind::Group(
-                GroupEvent::MemberIdAssigned { consumer: name, member }
-                | GroupEvent::MemberJoined { client: name, member, .. },
-            ) => drop(ids.entry(member).or_insert_with(|| roster.place(name))),
+            EventKind::Group(GroupEvent::MemberJoined { client, member, .. }) => {
+                ids.entry(member).or_insert_with(|| roster.place(client));
+            }
             EventKind::Group(GroupEvent::CallbackStarted { partitions: named, .. }) => partitions = named,
             _ => {}
         }

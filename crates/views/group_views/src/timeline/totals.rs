@@ -193,7 +193,10 @@ pub fn inline(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side<'_>], side: 
 /// What the red and the sums mean, for a picture without the panel.
 pub fn key(measure: Measure, line: Area) -> Item {
     let (swatch, room) = Area::new(line.x, line.y + 5.0, line.width, 12.0).split_left(20.0, gap::MEDIUM);
-    let wordings = [format!("{}: {}", measure.title(), explanation(measure)[1]), measure.title().to_owned()];
+    let wordings = match measure {
+        Measure::Moved => ["No owner. The total counts changes of owner".to_owned(), "No owner".to_owned()],
+        _ => [format!("{}: {}", measure.title(), explanation(measure)[1]), measure.title().to_owned()],
+    };
     let words = text(room.at(0.0, 0.5), font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, room.width))
         .size(font_size::SMALL)
         .dim();
