@@ -39,7 +39,7 @@ test("tiles move by mouse and by keyboard, and stay over a reload", { tag: "@gro
 });
 
 test.describe("on a phone", () => {
-  test.use({ viewport: PHONE, hasTouch: true });
+  test.use({ viewport: PHONE, hasTouch: true, isMobile: true });
 
   test("tiles move by two taps and by a finger's drag", { tag: "@group-views" }, async ({ page }) => {
     await openLesson(page, LESSON);

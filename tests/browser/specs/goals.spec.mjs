@@ -35,7 +35,8 @@ for (const [name, viewport, colorScheme] of [["laptop", LAPTOP, "light"], ["phon
     await expect(page.locator(".goal-reply")).toContainText("no partition is left");
     // A low picture has no room for its stepper, and leaves the count to the card.
     const stepper = button(page, "Increase Partitions");
-    await ((await stepper.isVisible()) ? stepper.press("Enter") : step(page).getByRole("combobox", { name: "Partitions" }).selectOption({ label: "5" }));
+    await ((await stepper.isVisible()) ? stepper.focus() : step(page).getByLabel("Partitions").fill("5"));
+    await page.keyboard.press("Enter");
     await expect(step(page)).toContainText(/Goal met.*5 consumers/);
     await axe();
     const stored = (key) => page.evaluate((key) => JSON.parse(localStorage.getItem(key)).lessons["share-the-work"], key);

@@ -65,7 +65,7 @@ test.describe("predictions", () => {
 
     await page.reload();
     await button(page, "More settings").click();
-    await expect(settings(page)).toContainText(`${steps.length} of 16 steps done`);
+    await expect(settings(page)).toContainText(`${steps.length} of 12 steps done`);
     await expect(settings(page).locator(".verdict")).toHaveCount(1);
     await button(page, "Start the lesson again").click();
     await expect.poll(async () => [(await stored("progress")).lessons, await stored("verdicts")]).toEqual([{ "key-bytes": { answers: {}, steps: ["as-integer"] } }, {}]);

@@ -4,7 +4,7 @@ import { LAPTOP, PHONE, openLesson, step } from "../lesson_page.mjs";
 
 const previous = (page) => page.getByRole("group", { name: "Previous result" });
 const skip = (page) => page.getByRole("button", { name: "Skip the replay" });
-const choice = (page, setting, value) => step(page).locator(".setting", { hasText: setting }).getByRole("radio", { name: value, exact: true });
+const choice = (page, setting, value) => step(page).getByRole("group", { name: setting }).getByRole("radio", { name: value, exact: true });
 const fix = (page) => page.locator('.figure [data-control="producer.acks"]').getByRole("button", { name: /all$/ });
 
 test.use({ viewport: LAPTOP, reducedMotion: "no-preference" });
