@@ -77,11 +77,12 @@ impl Card<'_> {
         };
         let note = if name != consumers.level() && self.model.participants.ids.is_empty() { &who } else { note };
         let title = text(header.at(0.0, 0.45), name).size(size).bold().tone(tone).fit(header.width);
-        let counts = [format!("{} received", consumers.received), consumers.received.to_string()];
+        let number = consumers.received;
+        let counts = [format!("{number} received"), format!("got {number}"), number.to_string()];
         let counts =
             counts.map(|count| text(header.at(1.0, 0.45), count).size(font_size::SMALL).bold().end().tone(tone));
         let count = first_fitting(counts, header.width - title.width() - 2.0)
-            .filter(|_| self.model.layers.pending || !consumers.is_complete);
+            .filter(|_| self.model.layers.pending || !consumers.is_complete || list.height < CHIP_MIN);
         let room = header.width - count.as_ref().map_or(0.0, |count| count.width() + 4.0);
         let title =
             first_fitting([title.clone().then(format!("\u{a0}\u{a0}{note}")).size(font_size::SMALL).dim()], room)

@@ -34,7 +34,7 @@ impl<'a> Track<'a> {
         let at = point(lane.header.x + 2.0, lane.header.bottom() - (lane.header.height / 2.0).min(size * 0.9));
         let slots = Slots::new(model, partition, &lane);
         let mut title = title(model, partition, at, size, lane.header.width);
-        if let (None, count @ 1..) = (slots.fold, slots.earlier(partition)) {
+        if let count @ 1.. = slots.earlier(partition) - slots.folded(partition) {
             title = title
                 .then(format!("\u{a0}· {count} earlier"))
                 .size(font_size::SMALL)
@@ -234,13 +234,13 @@ impl<'a> Track<'a> {
     /// The offsets that have scrolled out, hatched if an open transaction began among them.
     fn fold(&self, area: Area) -> Item {
         let partition = self.partition;
-        let count = self.slots.earlier(partition);
+        let count = self.slots.folded(partition);
         let is_open = partition.open_from().is_some_and(|start| start < self.slots.first);
         let line = |y: f32, word: &str| {
             text(area.center().offset(0.0, y), word).size(font_size::SMALL).middle().fit(area.width - 4.0)
         };
         let lines = if area.height >= 34.0 {
-            vec![line(-8.0, &count.to_string()), line(8.0, "earlier").dim()]
+            vec![line(-8.0, &count.to_string()), line(8.0, if is_open { "more" } else { "earlier" }).dim()]
         } else {
             vec![line(0.0, &format!("+{count}"))]
         };

@@ -142,6 +142,13 @@ impl Slots {
         self.first.saturating_sub(start.min(partition.first_offset))
     }
 
+    /// How many of those the fold stands for. The line of the last stable offset is drawn before a fold in which an
+    /// open transaction begins, so such a fold leaves out the stable offsets.
+    pub fn folded(&self, partition: &Partition<'_>) -> u64 {
+        let unstable = partition.open_from().filter(|start| *start < self.first).map(|start| self.first - start);
+        self.fold.map_or(0, |_| self.earlier(partition).min(unstable.unwrap_or(u64::MAX)))
+    }
+
     /// The offsets with their slots.
     pub fn iter(&self) -> impl Iterator<Item = (u64, Area)> {
         (self.first..).zip(self.areas.iter().copied())
