@@ -8,13 +8,20 @@ use viewkit::{Countdown, gap};
 use super::model::Model;
 
 const HEIGHT: f32 = 28.0;
+/// The least height that the cells keep below it.
+const CELLS_MIN: f32 = 20.0;
+
+/// The part of the cells' area that the countdown leaves free. A very low tank has no room for both.
+pub fn below(model: &Model<'_>, cells: Area) -> Area {
+    let has_row = cells.height >= HEIGHT + CELLS_MIN && countdown(model, "").is_some();
+    if has_row { cells.split_top(HEIGHT, gap::TIGHT).1 } else { cells }
+}
 
 /// Draws it at the top of the tank, and returns what is left of that.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, tank: Area) -> Area {
-    let is_shown = model.input.shows_future && model.is_held_up() && tank.height >= HEIGHT;
     let id = model.id("delivery");
-    let Some(countdown) = is_shown.then(|| countdown(model, &id)).flatten() else { return tank };
-    let (row, rest) = tank.inset(2.0, if tank.height > 100.0 { 6.0 } else { 0.0 }).split_top(HEIGHT, gap::TIGHT);
+    let Some(countdown) = countdown(model, &id).filter(|_| tank.height >= HEIGHT) else { return tank };
+    let (row, rest) = tank.inset(2.0, 0.0).split_top(HEIGHT, gap::TIGHT);
     let plate = Area::around(
         row.center(),
         row.width.min(if model.input.subject.may_adjust("commands") { 340.0 } else { 200.0 }),
@@ -27,6 +34,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, tank: Area) -> Area {
 
 /// Snapshots lack the age of a batch, so the deadline is an estimate until the look-ahead reaches the expiry.
 fn countdown<'a>(model: &Model<'_>, id: &'a str) -> Option<Countdown<'a>> {
+    if !model.input.shows_future || !model.is_held_up() {
+        return None;
+    }
     let (now, timeout) = (model.input.now, timeout(model)?);
     let has_expired = |level: &Level| level.error.as_deref().is_some_and(is_expiry);
     let ahead = model.history.iter().filter(|(time, _)| *time > now && time.0 <= now.0.saturating_add(timeout));

@@ -63,7 +63,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let tank = layout.tank;
     let inner = if layout.is_wide { tank.inset(8.0, 8.0) } else { tank.inset(5.0, 5.0) };
     let (line, cells) = contents::split(model, inner);
-    let grid = Grid::new(model, cells);
+    let grid = Grid { area: expiry::below(model, cells), ..Grid::new(model, cells) };
     let (id, walls) = (model.id("pool"), tank.inset(1.0, 1.0));
     let edge = if model.is_full() { Tone::Warn } else { Tone::Dim };
     let label = format!("{}: {} in use", noun(model), usage(model));

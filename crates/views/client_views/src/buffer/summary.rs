@@ -3,11 +3,18 @@
 use engine::scenario::WhenFull;
 use engine::snapshot::BrokerState;
 use picture::Picture;
-use viewkit::sample::error_name;
 use viewkit::sample::partitions;
+use viewkit::sample::{error_name, is_refusal};
 
 use super::model::{Model, State};
 use super::{backlog, pool, thread};
+
+/// In microseconds. Samples miss brief waits, but a call that found no memory has waited for all of `max.block.ms`.
+fn longest_call(model: &Model<'_>) -> Option<u64> {
+    let has_timed_out = !model.is_queue() && model.level.error.as_deref().is_some_and(is_refusal);
+    let limit = has_timed_out.then(|| model.millis("max.block.ms")).flatten().map(|ms| ms.saturating_mul(1_000));
+    model.longest_wait().map(|(start, end)| end.since(start).0).max(limit)
+}
 
 fn library<'a>(model: &Model<'a>) -> &'a str {
     moves::variation::value_label("client", &model.producer.client)
@@ -79,7 +86,7 @@ pub fn describe(picture: &mut Picture, models: &[Model<'_>]) {
         let times = [
             ("full_at", model.full_at().map(|time| time.0)),
             ("left", deadline.map(|deadline| deadline.0.saturating_sub(model.input.now.0))),
-            ("blocked", model.longest_wait().map(|(start, end)| end.since(start).0)),
+            ("blocked", longest_call(model)),
         ];
         for (name, micros) in times {
             micros.into_iter().for_each(|micros| fact(name, units::duration(micros)));

@@ -19,6 +19,7 @@ pub fn status(model: &Model<'_>) -> (String, String) {
         State::Absent => ("Not started".to_owned(), "The producer starts later"),
         State::Stopped(word) => (word.to_owned(), "It sends nothing"),
         State::Idle => ("Idle".to_owned(), "It has nothing to send"),
+        State::Flowing if model.longest_wait().is_some() => (format!("{call} returns again"), "It was blocked earlier"),
         State::Flowing if model.is_full() => (format!("{call} returns at once"), "Memory is freed just in time"),
         State::Flowing => (format!("{call} returns at once"), "There is room for the record"),
         State::Throttled(percent) => {
