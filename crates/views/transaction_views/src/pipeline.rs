@@ -13,7 +13,8 @@
 //!
 //! Facts: `transactions` (`off` or `on`), `committed` (summed over the input partitions), `uncommitted` (inputs whose
 //! output is written and whose offset is not committed) and `duplicates`. Those of the second and third run start with
-//! `run2.` and `run3.`.
+//! `run2.` and `run3.`. The layer `effects` adds `attempts`, the most outputs written for one input, and
+//! `attempts_committed`, the same among the inputs whose transaction has committed.
 
 mod application;
 mod beats;

@@ -7,6 +7,7 @@ use picture::Picture;
 use units::{agree, count, plural};
 use viewkit::Outcome;
 
+use super::effects::EFFECTS;
 use super::instances::has_lost_producer;
 use super::model::{Model, fate};
 
@@ -82,6 +83,9 @@ fn running(model: &Model<'_>) -> Outcome {
         return Outcome::neutral(format!("No {} yet", plural(0_u32, output)))
             .because(format!("The application writes one for each {input}."));
     }
+    if model.input.subject.names_layer(EFFECTS) && attempts(model, None) > 1 {
+        return Outcome::warning("A side effect was repeated").because(format!("No {output} is duplicated."));
+    }
     let outcome = Outcome::good(format!("No {output} is duplicated")).or("No duplicates");
     let aborted = model.derived.iter().filter(|(_, entry)| fate(entry) == Some(Fate::Aborted)).count();
     let skipped = count(aborted, &format!("aborted {output}"));
@@ -100,6 +104,13 @@ fn running(model: &Model<'_>) -> Outcome {
     }
 }
 
+/// The most outputs that were written for one input, including aborted ones. With `ending`, only inputs count that have
+/// an output of that fate.
+fn attempts(model: &Model<'_>, ending: Option<Fate>) -> usize {
+    let outputs = model.derived.iter().filter(|(_, entry)| ending.is_none() || fate(entry) == ending);
+    outputs.map(|(source, _)| model.derived.iter().filter(|(other, _)| other == source).count()).max().unwrap_or(0)
+}
+
 pub fn describe(picture: &mut Picture, model: &Model<'_>, outcome: &Outcome) {
     let application = model.application;
     picture.summary = format!(
@@ -111,6 +122,10 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, outcome: &Outcome) {
     );
     picture.fact("transactions", application.transactions());
     picture.fact("committed", model.progress.iter().filter_map(|progress| progress.committed).sum::<u64>());
+    if model.input.subject.names_layer(EFFECTS) {
+        picture.fact("attempts", attempts(model, None));
+        picture.fact("attempts_committed", attempts(model, Some(Fate::Committed)));
+    }
     picture.fact("uncommitted", model.uncommitted());
     picture.fact("duplicates", model.run.audit.count(Harm::Duplicated));
 }
