@@ -200,7 +200,7 @@ fn each_layer_is_legible_by_itself() {
 #[test]
 fn an_alert_of_the_drill_is_not_green() {
     for (step, headline) in
-        [("spread-leaders", "Broker 1 leads every partition"), ("expire-refunds", "retention.ms has no effect")]
+        [("busy-alert", "Broker 1 leads every partition"), ("disk-alert", "retention.ms has no effect")]
     {
         let picture = at_step("operations-drill", step).1.picture(LAPTOP).expect("it draws");
         assert_eq!([&picture.facts["outcome.headline"], &picture.facts["outcome.severity"]], [headline, "warning"]);

@@ -97,7 +97,7 @@ fn a_move_that_misses_the_goal_is_never_green() {
 
 #[test]
 fn giving_two_producers_the_same_library_makes_them_agree() {
-    let picture = Goal::open("settlement-capstone", "keep-together").set("client.reports", "java");
+    let picture = Goal::open("settlement-capstone", "reports-off").set("client.reports", "java");
     assert_eq!(line(&picture), ("All 8 keys agree", Tone::Good));
 }
 
