@@ -95,6 +95,16 @@ test("on a phone, a goal's card has the switch that the picture has no room for"
 test.describe("on a touch screen", () => {
   test.use({ viewport: PHONE, hasTouch: true });
 
+  test("a full card covers neither a goal's command line nor its output", async ({ page }) => {
+    await openLesson(page, "first-offset?step=rewind");
+    await button(page, "Hint").click();
+    await button(page, /^Run$/).click();
+    await page.locator(".step-command").getByText("can only be reset").click();
+    await settled(page);
+    await expectNoFlaws(page);
+    expect((await page.locator(".figure").boundingBox()).height).toBeGreaterThanOrEqual(280);
+  });
+
   test("a goal's card has its moves as large buttons", async ({ page }) => {
     await openLesson(page, "first-offset?step=rewind");
     const leave = page.getByRole("group", { name: "Moves" }).getByRole("button", { name: /^Leave.*B$/ });
