@@ -135,6 +135,8 @@ struct Note {
     count: u64,
     /// What it counts, unless its place says that.
     noun: Option<String>,
+    /// The name in its item's id, such as `orders-0`.
+    place: String,
 }
 
 impl Note {
@@ -158,7 +160,8 @@ impl Note {
                     .get(3)
                     .map(|noun| noun.as_str())
                     .or((found[0].ends_with("earlier") || own_id(item).starts_with("earlier")).then_some("record"));
-                Some(Note { count, noun: noun.map(str::to_owned) })
+                let place = own_id(item).split_once(':').map_or("", |(_, name)| name).to_owned();
+                Some(Note { count, noun: noun.map(str::to_owned), place })
             }));
         }
         notes
@@ -196,6 +199,8 @@ fn missing_records(screen: &Screen<'_>, notes: &[Note], name: &str, log: &Partit
     // A pipeline has one note for all inputs, and a compacted log's note includes its gaps.
     let is_counted = match missing.len() as u64 {
         0 => true,
+        // A log may count its stable and its unstable records apart.
+        count if notes.iter().filter(|note| note.place == name).map(|note| note.count).sum::<u64>() == count => true,
         count if has_gaps || matches!(screen.view, "pipeline" | "consumer") => counts.sum::<u64>() >= count,
         count => counts.clone().sum::<u64>() == count || counts.any(|own| (count..=count + copies).contains(&own)),
     };
