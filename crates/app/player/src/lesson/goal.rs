@@ -253,6 +253,11 @@ impl OpenGoal {
             }
         }
         (attempt.moves, attempt.end) = (moves, player.runs.position());
+        if !attempt.is_solved && attempt.moves.iter().any(MadeMove::changes_run) {
+            // Some facts count from the start of the time bar, which a link does not hold.
+            let rehearsal = attempt.rehearsal(&stage.script(), player, attempt.end);
+            player.viewport().set_rehearsal(Some(rehearsal));
+        }
         stage.taken.attempt = Some(attempt);
         (self.judged, self.page.has_acted) = (None, true);
     }

@@ -165,6 +165,17 @@ fn a_reload_keeps_the_placement() {
 }
 
 #[test]
+fn two_taps_are_recorded_as_a_placement() {
+    let mut open = at_step("sticky-moves-less", "only-its-share");
+    for id in ["tile:orders-4", "consumer:C", "tile:orders-2", "consumer:B", "tile:orders-0", "tile:orders-4"] {
+        let click = look(&mut open, LAPTOP).item(id).unwrap().click.clone().unwrap();
+        open.0.perform(&mut open.1, &click).unwrap();
+    }
+    let placed = ["place:orders-4@consumer:C", "place:orders-2@consumer:B", "place:orders-0@consumer:C", "check"];
+    assert_eq!(press(&mut open, "check").tries[0].moves, placed);
+}
+
+#[test]
 fn a_board_shows_whichever_view_the_page_asks_for() {
     let asked = Opening { view: Some(View::Topic), step: Some("chain".to_owned()), ..opening("sticky-moves-less") };
     assert_eq!(LessonRunner::open(asked).unwrap().1.view(), View::Board);

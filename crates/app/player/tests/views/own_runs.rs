@@ -7,7 +7,7 @@ use engine::Time;
 use picture::{Action, Shape, check};
 use player::{FORMATS, GoalPage, GoalState, LessonRunner, Opening, Page, Player, offered};
 
-use crate::support::{LAPTOP, scenario};
+use crate::support::{LAPTOP, at_step, opening, scenario};
 
 const FILE: &str = r#"
 title = "Two replicas"
@@ -161,6 +161,14 @@ fn tries_and_a_solved_run_outlast_a_reload() {
     assert_eq!((goal.state, rows), (GoalState::Met, vec![("30 s", "broker 1", 2), ("15 s", "Solved", 2)]));
     assert!(learner.make("producer.linger.ms=20").tries[2].is_met, "a try after the goal is met is judged");
     assert!(learner.opening.resume("{").is_err());
+}
+
+#[test]
+fn checks_that_count_from_the_start_of_the_time_bar_are_the_same_after_a_reload() {
+    let (runner, player) = at_step("protocol-race", "eager-loses");
+    let mut learner = Learner { opening: opening("protocol-race"), runner, player };
+    let before = learner.make("stop-polling@consumer:A");
+    assert_eq!(learner.reload().goal.unwrap().checks, before.checks);
 }
 
 #[test]

@@ -4,7 +4,7 @@ use course::Move;
 use moves::variation;
 use picture::Action;
 use serde::{Deserialize, Serialize};
-use views::Subject;
+use views::{Press, Subject};
 
 use super::attempt::Turn;
 use super::buttons::button;
@@ -85,7 +85,9 @@ impl MadeMove {
 
     pub fn pressed(offer: &Offered, offers: &[Offered], subject: &Subject) -> MadeMove {
         // A button and a menu entry may have different ids for one move.
-        let offer = offers.iter().rfind(|other| other.action == offer.action).unwrap_or(offer);
+        // A click on a board is no name for its move, because it depends on the tile that is held.
+        let is_second_tap = |it: &Offered| matches!(it.action, Action::Board(_)) && Press::CLICK.begins(it.id.verb);
+        let offer = offers.iter().rfind(|it| it.action == offer.action && !is_second_tap(it)).unwrap_or(offer);
         let button = button(offer, offers, subject);
         let label = format!("{} {}", button.label, button.target);
         let quoted = MadeMove::quoted(kind_of(&offer.action), &button.id, label.trim_end());
