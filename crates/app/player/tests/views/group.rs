@@ -303,3 +303,10 @@ fn a_control_switches_between_groups() {
         assert_eq!(after(&mut player, 0).facts["group"], "other");
     }
 }
+
+#[test]
+fn members_that_share_a_partition_do_not_each_get_its_records() {
+    let picture = at_step("share-the-work", "share").1.picture(LAPTOP).unwrap();
+    let drawn = picture.items.iter().filter(|item| item.id.starts_with("records:tasks-0"));
+    assert_eq!(Vec::from_iter(drawn.map(|item| item.id.as_str())), ["records:tasks-0@worker-1", "records:tasks-0"]);
+}

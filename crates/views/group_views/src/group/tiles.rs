@@ -172,9 +172,15 @@ fn inflow<'a>(model: &Model<'a>, member: usize, row: usize, tile: Area, area: Ar
     if place.owners.first().is_some_and(|&first| first != member) {
         id = format!("{id}@{}", model.roster.names[member]);
     }
+    let mut backlog = model.backlogs[row];
+    if place.owners.len() > 1 {
+        // A share group delivers a record to one member, so it must not fall into the lanes of all.
+        backlog.records = &[];
+        backlog.end = backlog.next;
+    }
     Inflow {
         id,
-        backlog: model.backlogs[row],
+        backlog,
         area,
         is_upright: area.y < tile.y,
         tone: if place.is_in_transit() { Tone::Bad } else { model.roster.tone(member) },
