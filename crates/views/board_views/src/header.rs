@@ -75,6 +75,11 @@ fn rack_failure(model: &Model<'_>) -> Option<Outcome> {
         let outcome = Outcome::good(format!("Without rack {rack}, every partition takes writes"));
         return Some(outcome.or("Every partition takes writes").because(format!("Each has at least {fewest} left.")));
     }
+    if left(weakest) == 0 {
+        let name = puzzle.partition_name(weakest);
+        let outcome = Outcome::bad(format!("Without rack {rack}, {name} is offline"));
+        return Some(outcome.or(format!("{name} is offline")).because("No replica of it is left.".to_owned()));
+    }
     let names = units::list(leaders.filter(|tile| left(tile) < needed).map(|tile| puzzle.partition_name(tile)));
     let cause = format!("P{} has {fewest} left", weakest.partition);
     let outcome = Outcome::bad(format!("Without rack {rack}, acks=all fails on {names}"))

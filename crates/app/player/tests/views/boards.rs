@@ -165,6 +165,16 @@ fn a_reload_keeps_the_placement() {
 }
 
 #[test]
+fn a_partition_whose_replicas_all_fail_is_offline() {
+    let mut open = at_step("placement-and-locality", "new-topic");
+    for number in 0..4 {
+        press(&mut open, &format!("place:trips-{number}.1@broker:1 place:trips-{number}.2@broker:2"));
+    }
+    press(&mut open, "fail-rack@rack:a");
+    assert!(label(&mut open, "outcome").contains("P0 is offline"));
+}
+
+#[test]
 fn two_taps_are_recorded_as_a_placement() {
     let mut open = at_step("sticky-moves-less", "only-its-share");
     for id in ["tile:orders-4", "consumer:C", "tile:orders-2", "consumer:B", "tile:orders-0", "tile:orders-4"] {
