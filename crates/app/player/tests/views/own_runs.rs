@@ -150,9 +150,9 @@ fn the_difference_is_named_if_a_later_step_may_be_false() {
 #[test]
 fn tries_and_a_solved_run_outlast_a_reload() {
     let mut learner = Learner::new(FILE);
-    assert_eq!(learner.rest().goal.unwrap().clock, "Each action takes 15 s.");
+    assert_eq!(learner.rest().goal.unwrap().clock, "Actions take up to 15 s.");
     learner.make("wait");
-    assert_eq!(learner.make("wait").clock, "Each action takes 15 s. Used: 30 s.");
+    assert_eq!(learner.make("wait").clock, "Actions take up to 15 s. Used: 30 s.");
     learner.runner.try_again(&mut learner.player);
     learner.make("producer.linger.ms=10");
     learner.make("kill@broker:1");
@@ -169,6 +169,17 @@ fn checks_that_count_from_the_start_of_the_time_bar_are_the_same_after_a_reload(
     let mut learner = Learner { opening: opening("protocol-race"), runner, player };
     let before = learner.make("stop-polling@consumer:A");
     assert_eq!(learner.reload().goal.unwrap().checks, before.checks);
+}
+
+#[test]
+fn the_previous_result_keeps_the_headline_that_its_detail_refers_to() {
+    let (runner, player) = at_step("key-to-partition", "separate");
+    let mut learner = Learner { opening: opening("key-to-partition"), runner, player };
+    learner.make("partitions=10");
+    learner.headline();
+    learner.make("partitions=7");
+    let detail = learner.player.previous_result().unwrap().detail.clone();
+    assert!(detail.starts_with("Key shop-55 went to partition 4"), "{detail}");
 }
 
 #[test]

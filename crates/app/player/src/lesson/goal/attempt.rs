@@ -106,10 +106,10 @@ impl Attempt {
         let Some(cost) = (self.turn.0 > 0).then(|| units::short_duration(self.turn.0)) else { return String::new() };
         let limit = self.deadline.map(|deadline| units::short_duration(deadline.0 - self.opened.0));
         match (self.time_used(), limit) {
-            (Some(used), Some(limit)) => format!("Each action takes {cost}. Used: {used} of {limit}."),
-            (Some(used), None) => format!("Each action takes {cost}. Used: {used}."),
-            (None, Some(limit)) => format!("Each action takes {cost}. You have {limit}."),
-            (None, None) => format!("Each action takes {cost}."),
+            (Some(used), Some(limit)) => format!("Actions take up to {cost}. Used: {used} of {limit}."),
+            (Some(used), None) => format!("Actions take up to {cost}. Used: {used}."),
+            (None, Some(limit)) => format!("Actions take up to {cost}. You have {limit}."),
+            (None, None) => format!("Actions take up to {cost}."),
         }
     }
 

@@ -204,7 +204,7 @@ pub fn difference(own: &[MadeMove], written: &[MadeMove], lead: &str) -> String 
         (Some(deeds), None) if has_words => format!("You also {deeds}. {lead}, that is left out."),
         (None, Some(states)) if has_words => format!("You needed fewer moves. {lead}, {states} as well."),
         _ => {
-            format!("Your way works too. The lesson uses this one: {}.", last_labels(&in_force(written), 2 * NAMED_MAX))
+            format!("Your moves differed. The lesson uses these: {}.", last_labels(&in_force(written), 2 * NAMED_MAX))
         }
     }
 }
