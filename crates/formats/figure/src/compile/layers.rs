@@ -37,7 +37,7 @@ fn implied(sides: &[Story]) -> Vec<&'static str> {
     let all = |test: fn(&Story) -> bool| sides.iter().all(test);
     let candidates = match sides[0].view_id() {
         "sequence" => vec![("followers", any(sets_acks))],
-        "topic" => vec![("replicas", any(mentions_brokers))],
+        "topic" => vec![("replicas", any(mentions_brokers)), ("flow", all(is_only_about_flow))],
         "producer" => vec![(BATCHES, any(is_about_batches) && all(has_few_queues))],
         "replication" => vec![("min-isr", any(sets_min_isr)), ("fetches", all(has_short_log))],
         _ => Vec::new(),
@@ -56,6 +56,18 @@ fn mentions_brokers(story: &Story) -> bool {
         || !story.brokers.is_empty()
         || story.acts.iter().any(|act| act.role == Role::Broker || act.is(actions::Verb::KillLeader))
         || settings.any(|setting| is_one_of(&setting.name, "brokers racks replicas leader"))
+}
+
+/// Whether records are only sent and read, and nothing in the text asks how far a consumer has got.
+fn is_only_about_flow(story: &Story) -> bool {
+    let options = story.options.of_figure();
+    let mut settings = story.consumers.iter().flat_map(|consumer| &consumer.options.0);
+    !story.acts.is_empty()
+        && !story.has_expectations
+        && options.at.or(options.until).is_none()
+        && listed(items(options.show), "offsets").is_empty()
+        && story.acts.iter().all(|act| act.is(actions::Verb::Send) || act.grows())
+        && settings.all(|it| is_one_of(&it.name, "name group members label topics assign assignor protocol to"))
 }
 
 /// Whether there is more to show than the hash of a key.
