@@ -16,6 +16,7 @@
 
 mod batch;
 mod beats;
+mod buffer;
 mod calls;
 mod card;
 mod controls;
@@ -29,6 +30,7 @@ mod member;
 mod model;
 mod outcome;
 mod records;
+mod steps;
 mod timers;
 
 use picture::{Item, ItemId, Picture, Tone, marks, text};

@@ -49,19 +49,21 @@ fn tray(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, stage: St
     let says = |fate: Fate| model.is_diagram && count > 0 && all_are(model, member, stage, fate);
     let titles = match stage {
         Stage::Waiting if says(Fate::Unprocessed) => ["Waiting, but committed", "Waiting"],
+        Stage::Done if says(Fate::Uncommitted) && model.count(&[Fate::Uncommitted]) > count => {
+            ["Done in this batch", "Done"]
+        }
         Stage::Done if says(Fate::Uncommitted) => ["Done, not committed", "Done"],
         Stage::Waiting => ["Waiting"; 2],
         Stage::Active => ["Being processed", "Processing"],
         Stage::Done => ["Done"; 2],
     };
     let is_single = stage == Stage::Active && count == 1;
-    // Earlier batches may be uncommitted too, so this tray's count would be too low.
-    let is_partial = stage == Stage::Done && says(Fate::Uncommitted);
-    let has_number =
-        !is_single && !is_partial && (count > 0 || (stage != Stage::Active && member.batch_size() > TRAVELLING_MAX));
+    let has_number = !is_single && (count > 0 || (stage != Stage::Active && member.batch_size() > TRAVELLING_MAX));
     let number = if has_number { format!(": {}", units::grouped(count)) } else { String::new() };
     let brief = if stage == Stage::Active && !has_number { "Now".to_owned() } else { units::grouped(count) };
-    let wordings = [format!("{}{number}", titles[0]), format!("{}{number}", titles[1]), brief];
+    let full = format!("{}{number}", titles[0]);
+    let bare = if stage != Stage::Active && titles[0] != titles[1] { titles[0].to_owned() } else { full.clone() };
+    let wordings = [full, bare, format!("{}{number}", titles[1]), brief];
     let inner = area.inset(3.0, if area.height >= 80.0 { 8.0 } else { 2.0 });
     let mut heading = records::bold_note(inner, &wordings, if count > 0 { Tone::Ink } else { Tone::Dim });
     let is_tall = area.height >= HEADING_ABOVE_FROM;

@@ -20,6 +20,7 @@ const LABELLED_POLLS_MAX: usize = 12;
 pub fn keeps(event: &Event) -> bool {
     match &event.kind {
         EventKind::RecordsRead { .. } | EventKind::CommandApplied { .. } | EventKind::Group(_) => true,
+        EventKind::PositionReset { .. } => true,
         other => incident(other).is_some(),
     }
 }

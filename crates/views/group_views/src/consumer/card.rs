@@ -8,7 +8,7 @@ use super::calls::{CALLBACKS, Calls};
 use super::lanes::Lane;
 use super::member::{Condition, Member};
 use super::model::Model;
-use super::{batch, controls, history, records, timers};
+use super::{batch, buffer, controls, history, records, timers};
 use crate::ownership::Roster;
 
 pub const HEARTBEATS: &str = "heartbeats";
@@ -82,7 +82,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area:
     }
     match history {
         Some(history) => picture.add(history),
-        None => batch::draw(picture, model, member, trays, lanes),
+        None => {
+            let rest = buffer::draw(picture, model, member, trays);
+            batch::draw(picture, model, member, rest, lanes);
+        }
     }
 }
 

@@ -42,6 +42,12 @@ fn flags(model: &Model<'_>, lane: &Lane<'_>) -> Vec<Flag> {
     if !flags.is_sorted_by_key(|flag| flag.offset) {
         flags.reverse();
     }
+    // Deleted records stay in the lane, to show what became of them.
+    let offset = lane.log.start_offset;
+    if model.is_diagram && is_wide && offset > lane.window.0 {
+        let start = Flag { name: "start".to_owned(), words: format!("Log start {offset}"), offset, tone: Tone::Dim };
+        flags.insert(flags.iter().filter(|flag| flag.offset < offset).count(), start);
+    }
     flags
 }
 
@@ -78,14 +84,16 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, lane: &Lane<'_>) {
             .with_all(is_in_sight.then(|| Part::line(pole, flag.tone, 2.0)));
         picture.add(item.named(&flag.name, flag.tone).label(format!("{partition}: {}", flag.words)));
     }
-    picture.items.extend(risk(lane, &taken).map(Into::into));
+    picture.items.extend(risk(model, lane, &taken).map(Into::into));
 }
 
 /// The caption of the records that a crash would repeat or skip, if the flags leave room above them.
-fn risk(lane: &Lane<'_>, taken: &[Area]) -> Option<Item> {
+fn risk(model: &Model<'_>, lane: &Lane<'_>, taken: &[Area]) -> Option<Item> {
     let stretch = lane.log.within(lane.window).find(|it| matches!(it.fate, Fate::Uncommitted | Fate::Unprocessed))?;
     let span = lane.area_of((stretch.first, stretch.end));
-    let area = Area { x: span.x, width: span.width, ..lane.heading }.inset(6.0, 0.0);
+    let x = if model.is_diagram { span.x.max(taken[0].right()) } else { span.x };
+    let area = Area { x, width: if x > span.x { (span.right() - x).max(0.0) } else { span.width }, ..lane.heading }
+        .inset(6.0, 0.0);
     let wordings = match stretch.fate {
         Fate::Uncommitted => ["Processed, not committed", "Not committed", ""],
         _ => ["Committed, not processed", "Not processed", ""],

@@ -48,10 +48,14 @@ fn totals(picture: &mut Picture, model: &Model<'_>, areas: [Area; 2]) {
         0 => ["Processed twice", "Twice"],
         _ => ["More than once", "Again"],
     };
-    let lines = [(repeated, Fate::REPEATED), (["Never processed", "Never"], &[Fate::Skipped][..])];
+    let missed = match model.is_diagram && model.count(&[Fate::Skipped]) == 0 && model.count(&[Fate::Passed]) > 0 {
+        true => (["Passed over", "Passed"], &[Fate::Passed][..]),
+        false => (["Never processed", "Never"], &[Fate::Skipped][..]),
+    };
+    let lines = [(repeated, Fate::REPEATED), missed];
     for (index, ((wordings, fates), area)) in lines.into_iter().zip(areas).enumerate() {
         let count = model.count(fates);
-        let tone = if count > 0 { Tone::Bad } else { Tone::Dim };
+        let tone = if count > 0 { records::tone(fates[0]) } else { Tone::Dim };
         let number = text(area.at(1.0, 0.5), units::grouped(count)).bold().end().tone(tone).fit(area.width * 0.6);
         let mut words = records::note(area.split_right(number.width(), 0.0).1, &wordings, tone);
         if model.is_diagram {

@@ -55,6 +55,7 @@ impl Stretch {
 
 pub struct Log {
     pub partition: TopicPartition,
+    pub start_offset: u64,
     pub committed: Option<u64>,
     /// In offset order.
     pub stretches: Vec<Stretch>,
@@ -111,7 +112,7 @@ impl Log {
         }
         let start = stretches.first().map_or(log_start, |stretch| stretch.first.min(log_start));
         let end = find(run.last, &partition).map_or(0, |last| last.high_watermark).max(log_end).max(start);
-        Log { partition, committed, stretches, extent: (start, end), exists: state.is_some() }
+        Log { partition, start_offset: log_start, committed, stretches, extent: (start, end), exists: state.is_some() }
     }
 
     pub fn fate_at(&self, offset: u64) -> Option<Fate> {

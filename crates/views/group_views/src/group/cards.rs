@@ -77,14 +77,14 @@ fn role(model: &Model<'_>, member: &Member<'_>) -> Option<String> {
     }
 }
 
-/// What sets a member apart, longest wording first: its own subscription, or beside the coordinator that it leads.
+/// What sets a member apart, longest wording first: that it leads, its subscription, or its settings.
 fn remarks(model: &Model<'_>, member: &Member<'_>) -> Vec<String> {
     let (Some(group), Some(record)) = (model.group, member.record) else { return Vec::new() };
     if model.shows(HEARTBEATS) && group.leader.as_ref() == Some(&record.member) {
         return ["Group leader: runs the assignor", "Group leader"].map(str::to_owned).to_vec();
     }
     if group.members.iter().all(|other| other.topics == record.topics) {
-        return Vec::new();
+        return settings(model, member, record.instance.is_some());
     }
     let topics = Vec::from_iter(record.topics.iter().map(|topic| &**topic)).join(", ");
     vec![
@@ -93,6 +93,21 @@ fn remarks(model: &Model<'_>, member: &Member<'_>) -> Vec<String> {
         topics,
         units::count(record.topics.len(), "topic"),
     ]
+}
+
+/// A member's protocol in a group that has both, or else its rack, or that it is static.
+fn settings(model: &Model<'_>, member: &Member<'_>, is_static: bool) -> Vec<String> {
+    let (name, is_classic) = (model.roster.names[member.place], member.client.is_classic);
+    let is_mixed = model.members.iter().any(|other| other.record.is_some() && other.client.is_classic != is_classic);
+    let client = model.input.run().snapshot.consumers.iter().find(|it| &*it.name == name);
+    let wordings = match client.and_then(|it| it.rack.as_ref()) {
+        _ if is_mixed && is_classic => ["Classic protocol", "Classic"],
+        _ if is_mixed => ["Consumer protocol", "KIP-848"],
+        Some(rack) => return vec![format!("In rack {rack}"), rack.to_string()],
+        None if is_static => ["Static member", "Static"],
+        None => return Vec::new(),
+    };
+    wordings.map(str::to_owned).to_vec()
 }
 
 fn describe(model: &Model<'_>, member: &Member<'_>, status: &Status) -> String {

@@ -1,0 +1,53 @@
+//! The tray of the records that a consumer has fetched, and that `poll()` has yet to return.
+
+use engine::EventKind;
+use engine::event::TopicPartition;
+use picture::{Area, Item, ItemId, Part, Picture, Tone, marks, text};
+use viewkit::{font_size, gap};
+
+use super::log::{Fate, Stretch};
+use super::member::Member;
+use super::model::Model;
+use super::{records, steps};
+
+const WIDTH: f32 = 134.0;
+const ARROW: f32 = 44.0;
+const SHOWN_MAX: u64 = 3;
+
+/// Draws it in a figure that limits polls or fetches, if there is room. Returns the rest of the area.
+pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area: Area) -> Area {
+    let count = member.membership().map_or(0, |it| it.buffered_count);
+    let mut configs = member.spec.iter().flat_map(|spec| spec.configs.keys());
+    let is_wanted = model.is_diagram && configs.any(|name| name == "max.poll.records" || name.contains("fetch."));
+    if !is_wanted || count == 0 || member.batch.is_empty() || area.width < 4.0 * WIDTH || area.height < 44.0 {
+        return area;
+    }
+    let (tray, rest) = area.split_left(WIDTH, ARROW);
+    let (top, room) = tray.inset(3.0, 2.0).split_top(16.0, gap::TIGHT);
+    let (title, edge) = (format!("Fetch buffer: {}", units::grouped(count)), tray.at(1.0, 0.5));
+    let item = Item::new(format!("buffer:{}", member.name))
+        .with(marks::lane(tray))
+        .with(text(top.center(), &title).size(font_size::SMALL).bold().middle().fit(top.width))
+        .with(Part::arrow([edge.offset(5.0, 0.0), edge.offset(ARROW - 5.0, 0.0)], Tone::Faint, 1.3))
+        .with(text(edge.offset(ARROW / 2.0, -14.0), "poll()").size(font_size::SMALL).middle());
+    picture.add(item.tallying().label(title).inside(ItemId::consumer(member.name)));
+    if let Some((partition, first)) = first_record(model, member, count) {
+        let (place, shown) = (format!("fetched:{}", member.name), count.min(SHOWN_MAX));
+        for index in 0..shown {
+            let slot = room.column(index as usize, shown as usize, gap::SMALL);
+            let chip = records::chip(model, &place, (partition, first + index), Fate::Unread, slot);
+            picture.add(chip.inside(ItemId::consumer(member.name)));
+        }
+    }
+    rest
+}
+
+/// A snapshot only counts the records. They are known in a single log without gaps, unless a seek has outdated them.
+fn first_record<'a>(model: &Model<'_>, member: &'a Member<'_>, count: u64) -> Option<(&'a TopicPartition, u64)> {
+    let [(partition, first)] = &member.poll.positions[..] else { return None };
+    let log = model.logs.iter().find(|log| log.partition == *partition)?;
+    let mut events = model.input.run().past.iter().map(|event| &event.kind);
+    let latest = events.rfind(|event| steps::holding(event).is_some_and(|it| it.0 == member.name))?;
+    let is_dense = log.within((*first, first + count)).map(Stretch::count).sum::<u64>() == count;
+    (is_dense && matches!(latest, EventKind::RecordsRead { .. })).then_some((partition, *first))
+}

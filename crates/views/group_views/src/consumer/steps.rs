@@ -1,0 +1,163 @@
+//! What a consumer has done, in order: its polls that returned records, its commits, and its incidents.
+
+use std::collections::BTreeMap;
+
+use engine::event::TopicPartition;
+use engine::group::{Callback, ClientMemberState, GroupEvent};
+use engine::transaction::TransactionEvent;
+use engine::{Command, EventKind, NodeId, Time};
+use picture::Tone;
+
+use super::member::Member;
+use super::model::Model;
+
+/// A commit that arrives within this many microseconds of a poll may have been sent before it.
+const IN_FLIGHT: u64 = 50_000;
+
+pub struct Step {
+    pub title: &'static str,
+    pub detail: String,
+    pub tone: Tone,
+    pub time: Time,
+    /// The first offset, if the records are consecutive ones of the only log, and their number.
+    polled: Option<(Option<u64>, u64)>,
+}
+
+impl Step {
+    fn poll(title: &'static str, time: Time, first: Option<u64>, count: u64) -> Step {
+        let detail = match first {
+            Some(first) if count <= 1 => format!("offset {first}"),
+            Some(first) => format!("{first} to {}", first + count - 1),
+            None => units::count(count, "record"),
+        };
+        Step { title, detail, tone: Tone::Dim, time, polled: Some((first, count)) }
+    }
+
+    /// Takes in the records of the next step, if both are polls.
+    pub fn absorb(&mut self, next: &Step, title: &'static str) -> bool {
+        let Some(((first, count), (start, more))) = self.polled.zip(next.polled) else { return false };
+        *self = Step::poll(title, self.time, first.filter(|first| Some(first + count) == start), count + more);
+        true
+    }
+}
+
+/// The consumer that an event happens to, and its step.
+fn incident<'a>(model: &Model<'_>, event: &'a EventKind, time: Time) -> Option<(&'a str, Step)> {
+    let step = |name: &'a str, title, detail: &str, tone| {
+        Some((name, Step { title, detail: detail.to_owned(), tone, time, polled: None }))
+    };
+    match event {
+        EventKind::CommandApplied { command, .. } => match &**command {
+            Command::Seek { consumer, offset, .. } => step(consumer, "seek()", &format!("to {offset}"), Tone::Warn),
+            Command::SeekToBeginning { consumer, .. } => step(consumer, "Seek", "to start", Tone::Warn),
+            Command::SeekToEnd { consumer, .. } => step(consumer, "Seek", "to end", Tone::Warn),
+            Command::CloseConsumer { consumer, .. } => step(consumer, "close()", "", Tone::Warn),
+            Command::StopPoll { consumer } if time > Time::ZERO => step(consumer, "Stop", "polling", Tone::Warn),
+            Command::Consumer(spec) => step(&spec.name, "Start", "", Tone::Good),
+            _ => None,
+        },
+        EventKind::PositionReset { consumer, position, error: Some(_), .. } => {
+            step(consumer, "Reset", &format!("to offset {position}"), Tone::Bad)
+        }
+        EventKind::Transaction(TransactionEvent::ClientCrashed { client: NodeId::Consumer { name } }) => {
+            step(name, "Crash", "", Tone::Bad)
+        }
+        EventKind::Transaction(TransactionEvent::ClientFrozen { client: NodeId::Consumer { name } }) => {
+            step(name, "Freeze", "", Tone::Warn)
+        }
+        EventKind::Group(event) => match event {
+            GroupEvent::CommitReturned { consumer, error: Some(_), .. } => step(consumer, "Commit", "fails", Tone::Bad),
+            GroupEvent::ClientMemberStateChanged { consumer, state: ClientMemberState::Stale, .. } => {
+                step(consumer, "Timeout", "no poll()", Tone::Bad)
+            }
+            GroupEvent::CallbackStarted { consumer, callback, partitions, .. } if model.members.len() > 1 => {
+                let detail = match &partitions[..] {
+                    [] => return None,
+                    [only] => only.to_string(),
+                    all => units::count(all.len(), "partition"),
+                };
+                match callback {
+                    Callback::Assigned => step(consumer, "Assigned", &detail, Tone::Good),
+                    Callback::Revoked => step(consumer, "Revoked", &detail, Tone::Warn),
+                    Callback::Lost => step(consumer, "Lost", &detail, Tone::Bad),
+                }
+            }
+            _ => None,
+        },
+        _ => None,
+    }
+}
+
+/// Adds a commit, before a poll that overtook it on its way to the coordinator.
+fn add_commit(steps: &mut Vec<Step>, offsets: &[(TopicPartition, u64)], time: Time) {
+    let (offset, detail) = match offsets {
+        [(_, offset)] => (Some(*offset), format!("offset {offset}")),
+        _ => (None, units::count(offsets.len(), "offset")),
+    };
+    let starts_there = |step: &Step| offset.is_some() && step.polled.is_some_and(|(first, _)| first == offset);
+    let mut recent = steps.iter().enumerate().rev().take_while(|(_, step)| time.since(step.time).0 < IN_FLIGHT);
+    let (index, time) = recent.find(|it| starts_there(it.1)).map_or((steps.len(), time), |it| (it.0, it.1.time));
+    steps.insert(index, Step { title: "Commit", detail, tone: Tone::Accent, time, polled: None });
+}
+
+/// Commits are those that move an offset at the coordinator: a client reports some late, and others never.
+pub fn of(model: &Model<'_>, member: &Member<'_>) -> Vec<Step> {
+    let (run, name, mut steps) = (model.input.run(), member.name, Vec::<Step>::new());
+    let limit = member.spec.as_ref().and_then(|spec| spec.configs.get("max.poll.records")?.parse().ok()).unwrap_or(500);
+    let (mut committed, mut busy_until) = (BTreeMap::new(), 0);
+    // The partitions of the latest poll, and those that this member was the last to get or read.
+    let (mut in_poll, mut own) = (Vec::new(), Vec::<&TopicPartition>::new());
+    for event in run.past {
+        let time = event.moment.time;
+        if let Some((holder, held)) = holding(&event.kind).filter(|it| model.members.iter().any(|one| one.name == it.0))
+        {
+            own.retain(|partition| !held.contains(partition));
+            own.extend(held.iter().filter(|_| holder == name));
+        }
+        match &event.kind {
+            EventKind::RecordsRead { consumer, partition, first_offset, records } if **consumer == *name => {
+                let size = records.len() as u64;
+                let step = Step::poll("poll()", time, (model.logs.len() == 1).then_some(*first_offset), size);
+                let same = steps.last_mut().filter(|last| last.time == time && !in_poll.contains(&partition));
+                let same = same.filter(|last| last.polled.is_some_and(|(_, count)| count + size <= limit));
+                if !same.is_some_and(|last| last.absorb(&step, step.title)) {
+                    in_poll.clear();
+                    steps.push(step);
+                    busy_until = time.0;
+                }
+                in_poll.push(partition);
+                let (_, each) = run.starts.processing(name, event.moment);
+                busy_until = each.0.saturating_mul(size).saturating_add(busy_until);
+            }
+            EventKind::Group(GroupEvent::OffsetsCommitted { group, offsets, .. }) if **group == *model.group => {
+                let moved = offsets.iter().filter(|it| committed.insert(it.0.clone(), it.1) != Some(it.1));
+                if moved.filter(|it| model.members.len() == 1 || own.contains(&&it.0)).count() > 0 {
+                    add_commit(&mut steps, offsets, time);
+                }
+            }
+            other => {
+                let Some((_, mut step)) = incident(model, other, time).filter(|it| it.0 == name) else { continue };
+                match step.title {
+                    "Crash" if time.0 < std::mem::take(&mut busy_until) => step.detail.push_str("mid-batch"),
+                    "Start" if !steps.is_empty() => step.title = "Restart",
+                    _ => {}
+                }
+                steps.push(step);
+            }
+        }
+    }
+    steps
+}
+
+/// A consumer, and partitions that an event shows it to have.
+pub fn holding(event: &EventKind) -> Option<(&str, &[TopicPartition])> {
+    match event {
+        EventKind::RecordsRead { consumer, partition, .. } | EventKind::PositionReset { consumer, partition, .. } => {
+            Some((consumer, std::slice::from_ref(partition)))
+        }
+        EventKind::Group(GroupEvent::CallbackStarted {
+            consumer, callback: Callback::Assigned, partitions, ..
+        }) => Some((consumer, partitions)),
+        _ => None,
+    }
+}
