@@ -40,6 +40,10 @@ fn implied(sides: &[Story]) -> Vec<&'static str> {
         "topic" => vec![("replicas", any(mentions_brokers)), ("flow", all(is_only_about_flow))],
         "producer" => vec![(BATCHES, any(is_about_batches) && all(has_few_queues))],
         "replication" => vec![("min-isr", any(sets_min_isr)), ("fetches", all(has_short_log))],
+        "storage" => vec![
+            ("compaction", any(is_compacted) && !all(is_compacted)),
+            ("retention", any(limits_retention) && !all(limits_retention)),
+        ],
         _ => Vec::new(),
     };
     candidates.into_iter().filter_map(|(layer, is_implied)| is_implied.then_some(layer)).collect()
@@ -82,10 +86,25 @@ fn has_few_queues(story: &Story) -> bool {
     story.producers.len() == 1 && story.topics.iter().map(|it| story.partition_count(it)).sum::<u32>() <= QUEUES_MAX
 }
 
-fn sets_min_isr(story: &Story) -> bool {
+/// The values that declarations and actions give a config of topics.
+fn values<'a>(story: &'a Story, config: &'a str) -> impl Iterator<Item = &'a str> {
     let declared = story.topics.iter().chain(&story.brokers).map(|thing| &thing.options);
-    let mut all = declared.chain(story.acts.iter().map(|act| &act.options)).chain([&story.cluster]);
-    all.any(|options| options.config_text("min.insync.replicas").is_some())
+    let all = declared.chain(story.acts.iter().map(|act| &act.options)).chain([&story.cluster]);
+    all.filter_map(move |options| options.config_text(config))
+}
+
+fn sets_min_isr(story: &Story) -> bool {
+    values(story, "min.insync.replicas").next().is_some()
+}
+
+fn is_compacted(story: &Story) -> bool {
+    story.topics.iter().any(|topic| topic.options.of_topic().compact == Some(true))
+        || values(story, "cleanup.policy").any(|policy| policy.contains("compact"))
+}
+
+fn limits_retention(story: &Story) -> bool {
+    let configs = ["retention.ms", "retention.bytes", "remote.storage.enable"];
+    configs.iter().any(|config| values(story, config).any(|value| value != "-1"))
 }
 
 fn has_short_log(story: &Story) -> bool {
