@@ -6,6 +6,7 @@ mod call;
 mod code;
 mod deadline;
 mod noun;
+mod owner;
 pub mod pipeline;
 pub mod sequence;
 pub mod transaction;

@@ -95,7 +95,7 @@ fn body(input: &Input<'_>, has_switch: bool) -> (Picture, Outcome) {
     }
     let layout = sheet.unwrap_or_else(|| Layout::new(&model, input.size));
     if let Some((timeout, area)) = model.timeout.as_ref().zip(layout.gauge) {
-        picture.add(timeout.draw(area));
+        picture.add(timeout.draw(area, model.is_sheet));
     } else if let Some((rates, area)) = model.rates.as_ref().zip(layout.gauge) {
         rates.draw(&mut picture, area);
     }

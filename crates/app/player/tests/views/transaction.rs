@@ -401,3 +401,12 @@ fn the_timeout_gauge_ends_at_one_of_the_coordinators_checks() {
     let last_check = parts.last().expect("it has parts").bounds().center().x;
     assert!((parts[2].bounds().right() - last_check).abs() < 2.0, "{parts:?}");
 }
+
+#[test]
+fn a_figure_fits_a_laptop_and_has_its_timeout_to_scale() {
+    let draw = |text: &str| player::figures::Still::new(text, None, None).expect("a figure").picture(1012.0, None);
+    assert!(draw("transaction\nconsumer C\np begin; send t a; send u b; commit").size.height <= 520.0);
+    let late = draw("transaction\nproducer p transaction.timeout.ms=2000\np begin; send t a; crash");
+    let [_, beyond, bar, ..] = &late.item("timeout").expect("a gauge").parts[..] else { panic!("no bar") };
+    assert!(((beyond.bounds().x - bar.bounds().x) / bar.bounds().width - 2.0 / 9.6).abs() < 0.02);
+}

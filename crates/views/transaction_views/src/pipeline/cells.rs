@@ -165,20 +165,22 @@ impl<'a> Cell<'a> {
             _ if is_waiting => (body.fill(Tone::Panel).stroke(tone.shade(Shade::Soft), 1.0), ", waiting"),
             _ => (filled.stroke(tone.shade(if is_repeated { Shade::Vivid } else { Shade::Soft }), 1.0), ""),
         };
-        let (noun, tag) = (if self.is_input { model.nouns.0 } else { model.nouns.1 }, model.tag(record, source));
+        let noun = if self.is_input { model.nouns.0 } else { model.nouns.1 };
+        let contents = record.and_then(|record| model.contents(record));
+        let (has_value, tag) = (contents.is_some(), contents.unwrap_or_else(|| model.tag(record, source)));
         // The badge of a repeated input is on its second output.
         let badge = harm.filter(|harm| *harm != Harm::Reprocessed);
         let badge = badge.map(|harm| Badge { harm, copies: source.map_or(0, |source| model.copies(source)) });
         let has_noun = area.height >= 44.0;
-        let is_low = area.height < 32.0;
-        let size = if !is_low && font::width(&tag, font_size::HEADLINE, Face::Bold) <= area.width - 4.0 {
+        let is_small = area.height < 32.0 || has_value;
+        let size = if !is_small && font::width(&tag, font_size::HEADLINE, Face::Bold) <= area.width - 4.0 {
             font_size::HEADLINE
         } else {
             font_size::SMALL
         };
         let drop = if has_noun { 10.0 } else { badge.map_or(0.0, |_| 3.0) };
         let words = text(area.center().offset(0.0, drop), &tag).size(size).bold().middle().tone(tone);
-        let title = if model.is_sheet && key.is_some() { &self.title(model, area.width) } else { noun };
+        let title = if model.is_sheet && (key.is_some() || has_value) { &self.title(model, area.width) } else { noun };
         let kind =
             text(area.center().offset(0.0, -9.0), title).size(font_size::SMALL).middle().tone(tone).fit(area.width);
         let strike = Part::line([area.at(0.1, 0.88), area.at(0.9, 0.12)], Tone::Bad, 1.5);

@@ -11,6 +11,7 @@ pub const DELIVERED: &str = "delivered";
 pub const EFFECTS: &str = "effects";
 /// What the rest of the picture needs.
 const REST_MIN: f32 = 230.0;
+const PILL_MAX: f32 = 100.0;
 const TITLE_WIDTH: f32 = 138.0;
 /// The room for the count of those that do not fit.
 const EARLIER_WIDTH: f32 = 30.0;
@@ -62,9 +63,13 @@ fn list(
     row: Area,
 ) {
     outputs.order_by_key(|(_, entry)| entry.appended);
-    let tags: Vec<String> =
-        outputs.iter().map(|(source, entry)| model.tag(Some(&entry.record), Some(*source))).collect();
-    let width = tags.iter().map(|tag| marks::pill_width(tag, font_size::SMALL)).fold(row.height, f32::max).min(100.0);
+    let room = ((row.width - EARLIER_WIDTH) / outputs.len().max(1) as f32 - gap::TIGHT).min(PILL_MAX);
+    let fits = |words: &String| marks::pill_width(words, font_size::SMALL) <= room;
+    let contents: Option<Vec<String>> = outputs.iter().map(|(_, it)| model.contents(&it.record).filter(fits)).collect();
+    let tags = contents
+        .unwrap_or_else(|| outputs.iter().map(|(source, it)| model.tag(Some(&it.record), Some(*source))).collect());
+    let width =
+        tags.iter().map(|tag| marks::pill_width(tag, font_size::SMALL)).fold(row.height, f32::max).min(PILL_MAX);
     let earlier = tags.len().saturating_sub(((row.width - EARLIER_WIDTH) / (width + gap::TIGHT)) as usize);
 
     let count = (earlier > 0).then(|| text(row.at(0.0, 0.5), format!("+{earlier}")).size(font_size::SMALL).dim());

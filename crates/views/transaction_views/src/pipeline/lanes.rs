@@ -172,12 +172,14 @@ fn measure(model: &Model<'_>, logs: &[Log<'_>], shown: &[usize], room: f32, noun
     let gutter = shown.iter().map(|index| width(&label(logs, &logs[*index])) + 3.0).fold(0.0, f32::max);
     let inputs = model.run.last.topics.iter().filter(|it| model.inputs.iter().any(|log| log.topic == &*it.name));
     let entries = inputs.flat_map(|topic| topic.partitions.iter().flat_map(|partition| &partition.records).take(64));
+    let contents = entries.clone().filter_map(|entry| model.contents(&entry.record));
+    let contents = contents.map(|it| font::width(&it, font_size::SMALL, Face::Bold) + 16.0).fold(0.0, f32::max);
     let key = entries.filter_map(|entry| entry.record.key_text.as_deref()).map(width).fold(0.0, f32::max);
     let noun = if model.is_sheet && room >= 390.0 { "offset 0" } else { noun };
     let pitch = (key + 16.0)
         .max(width(noun) + 10.0)
         .clamp(if room >= 390.0 { 55.0 } else { 43.0 }, if model.is_sheet { 140.0 } else { 88.0 });
-    (gutter, pitch)
+    (gutter, pitch.max(contents.min(room * 0.45)))
 }
 
 /// The height at which all of these logs show their records.

@@ -153,6 +153,14 @@ impl<'a> Model<'a> {
         self.run.snapshot.consumers.iter().rfind(|consumer| *consumer.name == *instance.name)
     }
 
+    /// The key and the value of a record, if a figure's author has given it a value.
+    pub fn contents(&self, record: &Record) -> Option<String> {
+        let is_default = |value: &str| value.strip_prefix('v').unwrap_or("-").parse::<u64>().is_ok();
+        let value = record.value.as_deref().filter(|it| !it.is_empty() && it.len() == record.value_size as usize)?;
+        (self.input.subject.is_figure() && !is_default(value))
+            .then(|| record.key_text.as_deref().map_or_else(|| value.to_owned(), |key| format!("{key}: {value}")))
+    }
+
     /// What identifies an input and its outputs: the key, or else the input's offset.
     pub fn tag(&self, record: Option<&Record>, source: Option<Source>) -> String {
         match (record.and_then(|record| record.key_text.as_deref()), source) {

@@ -15,10 +15,14 @@ const KEYS_MAX: usize = 4;
 pub fn of(input: &Input<'_>, digest: &Digest, view: &MessageView) -> Vec<String> {
     let details = input.run().archive.details(view);
     let fields = Fields { run: input.run(), view, details: &details };
+    let id = fields.get("transactional_id").or(fields.get("key"));
+    let has_generated_id = id.is_some_and(|id| crate::owner::of_id(input, id).is_some());
     let mut phrases = match view.api {
+        Api::Produce if details.error.as_deref() == Some("NOT_LEADER_OR_FOLLOWER") => vec![fields.leader_hint()],
         _ if details.error.is_some() => Vec::new(),
         _ if view.is_response => fields.response(),
         Api::Produce => fields.produce(digest.interests.idempotence && input.subject.shows("sequence-numbers")),
+        Api::FindCoordinator | Api::InitProducerId if has_generated_id => Vec::new(),
         _ => fields.request(),
     };
     if digest.interests.sends
@@ -176,6 +180,24 @@ impl Fields<'_> {
         let entries = self.get(name).unwrap_or_default().split(", ").filter(|it| !it.ends_with(": -1"));
         let known: Phrases = entries.map(|it| Some(self.shorten(it).replace(": ", " offset "))).collect();
         if known.is_empty() { vec![Some("no offsets yet".to_owned())] } else { known }
+    }
+
+    /// The leader that a refusal names (KIP-951). It shows in a retry that goes there before any metadata arrives.
+    fn leader_hint(&self) -> Option<String> {
+        let sent = || {
+            self.run
+                .events()
+                .filter_map(|it| if let EventKind::MessageSent { message } = &it.kind { Some(message) } else { None })
+        };
+        let request = sent().find(|it| Some(it.id) == self.details.request)?;
+        let [batch] = &request.batches[..] else { return None };
+        let mut later = sent().filter(|it| it.id > self.view.id && it.from == request.from);
+        let retry = later.find(|it| it.batches.iter().any(|other| other.partition == batch.partition))?;
+        let between = request.sent.time..=retry.sent.time;
+        let is_refreshed =
+            sent().any(|it| it.api == Api::Metadata && it.to == request.from && between.contains(&it.arrives));
+        let NodeId::Broker { id } = retry.to else { return None };
+        (retry.to != request.to && !is_refreshed).then(|| format!("try broker {id}"))
     }
 
     /// The fields have no leaders, but the request that a producer sends next shows whom it was told.

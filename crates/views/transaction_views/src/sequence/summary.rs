@@ -17,7 +17,9 @@ pub fn clock(time: Time) -> String {
 
 pub fn name(input: &Input<'_>, node: &NodeId) -> String {
     match node {
-        NodeId::Producer { name } | NodeId::Consumer { name } => input.subject.label(name).to_owned(),
+        NodeId::Producer { name } | NodeId::Consumer { name } => {
+            crate::owner::of(input, name).unwrap_or(input.subject.label(name)).to_owned()
+        }
         _ if *node == super::participants::ANY_BROKER => "Any broker".to_owned(),
         _ if *node == super::participants::TRANSACTION_LOG => "Transaction log".to_owned(),
         NodeId::Broker { id } => input.subject.broker_label(*id).map_or_else(|| format!("Broker {id}"), str::to_owned),

@@ -284,7 +284,9 @@ fn title(model: &Model<'_>, producer: &ProducerSnapshot, room: Area, size: f32, 
     let whole = match (condition, id_of(producer)) {
         (Some((word, tone, _)), _) => Some(after(label, word).bold().tone(tone)),
         _ if is_alone => (label != "Producer").then(|| after("Producer", label)),
-        (_, Some(id)) if model.is_sheet && id == label => Some(after(label, "producer")),
+        (_, Some(id)) if model.is_sheet && (id == label || crate::owner::of_id(model.input, id).is_some()) => {
+            Some(after(label, "producer"))
+        }
         (_, Some(id)) if model.is_sheet => Some(after(label, &format!("ID: {id}"))),
         (_, Some(id)) => (shows_id && id != label).then(|| after(label, id)),
         (_, None) => (!model.participants.ids.is_empty()).then(|| after(label, "no transactions")),

@@ -16,6 +16,8 @@ pub struct ConsumerSet<'a> {
     pub is_read_committed: bool,
     /// Their names, including those of consumers that start later.
     pub names: Vec<&'a str>,
+    /// For each lane, whether one of them reads it at some time.
+    pub reads: Vec<bool>,
     /// The newest records of the run, oldest first.
     pub receipts: Vec<Receipt<'a>>,
     /// How many records they have received.
@@ -84,6 +86,7 @@ pub fn consumer_sets<'a>(partitions: &[Partition<'a>], run: &Run<'a>) -> Vec<Con
         let known = receipts.iter().filter(|receipt| receipt.delivery == Delivery::Received).count() as u64;
         (!names.is_empty()).then(|| ConsumerSet {
             is_read_committed,
+            reads: partitions.iter().map(|lane| names.iter().any(|name| reads(run, name, lane))).collect(),
             names: names.into_iter().collect(),
             received: if is_complete { known } else { members.iter().map(|one| one.read_count).sum() },
             is_complete,
@@ -91,6 +94,21 @@ pub fn consumer_sets<'a>(partitions: &[Partition<'a>], run: &Run<'a>) -> Vec<Con
         })
     };
     [true, false].into_iter().filter_map(consumer_set).collect()
+}
+
+fn reads(run: &Run<'_>, consumer: &str, lane: &Partition<'_>) -> bool {
+    let is_lane = |topic: &str, partition: u32| *topic == *lane.at.topic && partition == lane.at.partition;
+    let is_named = |name: &String| **name == *lane.at.topic || *name == lane.name;
+    let mut states = run.last.consumers.iter().chain(&run.snapshot.consumers).filter(|it| *it.name == *consumer);
+    let has_read = states.any(|it| {
+        it.positions.iter().any(|at| is_lane(&at.topic, at.partition))
+            || it.recent.iter().any(|at| is_lane(&at.topic, at.partition))
+    });
+    has_read
+        || run
+            .starts
+            .consumer(consumer, run.last.moment)
+            .is_some_and(|it| it.subscribe.iter().chain(&it.assign).any(is_named))
 }
 
 fn receipts<'a>(

@@ -55,9 +55,16 @@ impl Cells {
     }
 }
 
-fn topics<'a>(model: &'a Model<'_>) -> Vec<&'a str> {
+/// A figure leaves out the lanes that these consumers never read.
+fn lists(model: &Model<'_>, consumers: &ConsumerSet<'_>, lane: usize) -> bool {
+    consumers.reads[lane] || !model.input.subject.is_figure()
+}
+
+/// The topics of one card, or of all.
+fn topics<'a>(model: &'a Model<'_>, consumers: Option<&ConsumerSet<'_>>) -> Vec<&'a str> {
+    let lanes = (0..model.partitions.len()).filter(|lane| consumers.is_none_or(|it| lists(model, it, *lane)));
     let mut topics = Vec::new();
-    for topic in model.partitions.iter().map(|one| &*one.at.topic).filter(|topic| !topic.starts_with("__")) {
+    for topic in lanes.map(|lane| &*model.partitions[lane].at.topic).filter(|topic| !topic.starts_with("__")) {
         topics.extend((!topics.contains(&topic)).then_some(topic));
     }
     topics
@@ -70,20 +77,25 @@ fn key_width(model: &Model<'_>) -> f32 {
 
 /// The room for the name of a topic before its records, in a sheet.
 fn label_width(model: &Model<'_>) -> f32 {
-    let widths = topics(model).into_iter().map(|topic| font::width(topic, font_size::SMALL, Face::Sans) + gap::LARGE);
+    let widths =
+        topics(model, None).into_iter().map(|topic| font::width(topic, font_size::SMALL, Face::Sans) + gap::LARGE);
     if widths.len() > 1 { widths.fold(0.0, f32::max).min(model.input.size.width * 0.3) } else { 0.0 }
 }
 
 /// The height of a card in a sheet that has room for the records of the whole run.
-pub fn sheet_height(model: &Model<'_>, width: f32) -> f32 {
-    let topics = topics(model);
+pub fn sheet_height(model: &Model<'_>, consumers: &ConsumerSet<'_>, width: f32) -> f32 {
+    30.0 + SHEET_ROW * sheet_rows(model, width).min(3.0) * topics(model, Some(consumers)).len() as f32
+}
+
+/// The rows that the longest topic needs in such a card.
+pub fn sheet_rows(model: &Model<'_>, width: f32) -> f32 {
+    let topics = topics(model, None);
     let count = |topic: &&str| {
         let lanes = model.partitions.iter().filter(|one| *one.at.topic == **topic);
         lanes.map(|one| (one.final_offset - one.first_offset).saturating_sub(one.markers.len() as u64)).sum::<u64>()
     };
     let length = topics.iter().map(count).fold(0, u64::max) as f32 * (key_width(model) + 30.0) + REASON_WIDTH;
-    let rows = (length / (width - 18.0 - label_width(model))).ceil().min(3.0);
-    30.0 + SHEET_ROW * rows * topics.len() as f32
+    (length / (width - 18.0 - label_width(model))).ceil()
 }
 
 impl Card<'_> {
@@ -132,10 +144,10 @@ impl Card<'_> {
         let received = units::count(consumers.received, "record");
         picture.add(card.label(format!("{} with {}: {received} received", capitalized(&who), consumers.level())));
 
-        let topics = topics(self.model);
+        let (needs_heading, topics) = (topics(self.model, None).len() > 1, topics(self.model, Some(consumers)));
         if topics.len() as f32 * (CHIP_MIN + 2.0) - 2.0 <= list.height {
             for (index, topic) in topics.iter().enumerate() {
-                self.section(picture, Some(topic), list.row(index, topics.len(), gap::TIGHT), topics.len() > 1);
+                self.section(picture, Some(topic), list.row(index, topics.len(), gap::TIGHT), needs_heading);
             }
         } else if list.height >= CHIP_MIN {
             self.section(picture, None, list, false);
@@ -145,7 +157,9 @@ impl Card<'_> {
     /// The records of one topic, or of all. The newest stay in sight.
     fn section(&self, picture: &mut Picture, topic: Option<&str>, mut area: Area, needs_heading: bool) {
         let (model, id) = (self.model, format!("{}:{}", self.consumers.level(), topic.unwrap_or_default()));
-        let is_own = |lane: usize| topic.is_none_or(|topic| *model.partitions[lane].at.topic == *topic);
+        let is_own = |lane: usize| {
+            lists(model, self.consumers, lane) && topic.is_none_or(|topic| *model.partitions[lane].at.topic == *topic)
+        };
         let expected = (0..model.partitions.len()).filter(|lane| is_own(*lane));
         let expected: usize = expected.map(|lane| model.partitions[lane].records.len()).sum();
         let key = key_width(model);
@@ -203,7 +217,8 @@ impl Card<'_> {
     /// How many of the records that a topic starts with they have read. Only a sheet counts them.
     fn initial(&self, topic: Option<&str>) -> u64 {
         let (model, consumers) = (self.model, self.consumers);
-        let lanes = model.partitions.iter().filter(|one| topic.is_none_or(|topic| *one.at.topic == *topic));
+        let lanes = model.partitions.iter().zip(&consumers.reads).filter_map(|(one, is_read)| is_read.then_some(one));
+        let lanes = lanes.filter(|one| topic.is_none_or(|topic| *one.at.topic == *topic));
         let kept: u64 = lanes.filter_map(|one| one.first_offset.checked_sub(one.state?.log_start_offset)).sum();
         let members = model.input.run().snapshot.consumers.iter().filter(|it| consumers.names.contains(&&*it.name));
         let read = members.map(|it| it.read_count).fold(0, u64::max).saturating_sub(consumers.received);

@@ -215,10 +215,24 @@ fn whereabouts(model: &Model<'_>) -> [String; 2] {
         (None, _) => if known.is_empty() { "no state yet" } else { "unavailable" }.to_owned(),
     };
     match known[..] {
-        _ if known.is_empty() || model.is_sheet => [host.clone(), host],
+        _ if known.is_empty() || model.is_sheet => [failover(model).unwrap_or_else(|| host.clone()), host],
         [one] if model.participants.ids.len() == 1 => [format!("__transaction_state-{} {host}", one.partition), host],
         _ => [format!("{} {host}", units::count(known.len(), "transactional ID")), host],
     }
+}
+
+/// Says so if a lone transactional id has changed its coordinator.
+fn failover(model: &Model<'_>) -> Option<String> {
+    let [known] = model.log.transactions[..] else { return None };
+    let now = known.coordinator?;
+    model.past.iter().rev().find_map(|event| match &event.kind {
+        EventKind::Transaction(TransactionEvent::TransactionStateLogged { transactional_id, broker, .. })
+            if *transactional_id == known.transactional_id && *broker != now =>
+        {
+            Some(format!("broker {broker}, then {now}"))
+        }
+        _ => None,
+    })
 }
 
 /// A timeout or a rejected request that is the coordinator's latest news: a long wording and a short one.

@@ -91,6 +91,9 @@ impl<'a> Model<'a> {
             && !model.is_fleet()
             && model.participants.producers.len() <= fleet::CARDS_MAX
             && model.partitions.len() <= SHEET_LANES_MAX;
+        if model.is_sheet {
+            model.partitions.iter_mut().for_each(Partition::skip_group_states);
+        }
         model
     }
 
@@ -129,7 +132,7 @@ impl<'a> Model<'a> {
 
     /// What to call a producer.
     pub fn title<'n>(&'n self, name: &'n str) -> &'n str {
-        match self.input.subject.label(name) {
+        match crate::owner::of(self.input, name).unwrap_or(self.input.subject.label(name)) {
             "producer" => "Producer",
             label => label,
         }

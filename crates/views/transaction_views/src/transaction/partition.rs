@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use engine::event::internal::InternalRecord;
 use engine::event::{Api, BatchView, MessageView, Record, TopicPartition};
 use engine::snapshot::{Fate, LogRecord, PartitionSnapshot};
 use engine::transaction::{MarkerKind, TransactionEvent};
@@ -197,6 +198,14 @@ impl<'a> Partition<'a> {
     /// The id of the item for an offset. A marker or record has it while it travels, too.
     pub fn item_id(&self, kind: &str, offset: u64) -> String {
         format!("{kind}:{}@{offset}", self.name)
+    }
+
+    /// Treats the records with which a group formed like those from before the run.
+    pub fn skip_group_states(&mut self) {
+        let is_state = |it: &LogRecord| matches!(it.record.internal.as_deref(), Some(InternalRecord::Group(_)));
+        while self.record(self.first_offset).is_some_and(is_state) {
+            self.first_offset += 1;
+        }
     }
 
     fn note_append(&mut self, base_offset: u64, batch: &'a BatchView) {

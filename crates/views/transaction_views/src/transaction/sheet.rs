@@ -1,6 +1,7 @@
 //! The layout of a figure: rows from the top, each as high as its content needs during the whole run.
 //!
 //! A lone producer has its coordinator beside it. Otherwise the coordinator comes last, and has no wires.
+//! A wide sheet with short logs has its consumers beside the lanes.
 
 use picture::Area;
 use viewkit::gap;
@@ -9,15 +10,19 @@ use super::call_list::LINE;
 use super::layout::{Lane, Layout, NO_COORDINATOR};
 use super::model::Model;
 use super::partition::{Partition, marker_in};
-use super::{calls, consumers, excerpt, guides, participants, producers, spans, state_list};
+use super::{calls, consumers, excerpt, guides, participants, producers, spans, state_list, timeout};
 
 const WIDTH_MAX: f32 = 880.0;
+const LANE_HEADER: f32 = 24.0;
 const CALLS_MAX: usize = 14;
 /// What a card needs besides its lines.
 const CARD_FRAME: f32 = 32.0;
 /// The room beside the lanes for wires, and for a rejected write.
 const GUTTER: f32 = 36.0;
 const SIDE: f32 = 180.0;
+/// The width of the consumers beside the lanes, and the longest log that leaves room for them.
+const CONSUMERS: f32 = 360.0;
+const SHORT_LOG: u64 = 4;
 /// Spare height goes below the lanes first, where an author's note can use it.
 const NOTE_ROOM: f32 = 34.0;
 
@@ -47,7 +52,7 @@ fn stack(model: &Model<'_>, spare: f32) -> (Layout, f32) {
     let is_below = count > 1 || model.has_rejections();
     let has_wires =
         !is_below && !size.is_narrow() && model.layers.coordinator_log && !model.participants.ids.is_empty();
-    let gauge = model.timeout.is_some().then(|| rows.take(30.0, 10.0));
+    let gauge = model.timeout.is_some().then(|| rows.take(30.0 + timeout::AXIS, 6.0));
     let mut layout = Layout { gauge, is_coordinator_below: is_below, has_wires, ..Layout::default() };
 
     let is_beside = !is_below && !size.is_narrow();
@@ -66,21 +71,33 @@ fn stack(model: &Model<'_>, spare: f32) -> (Layout, f32) {
         layout.producers = rows.take(cards, 0.0);
     }
     layout.bus = rows.take(if has_wires { 16.0 } else { gap::LARGE }, 0.0);
-    layout.gutter = rows.0.split_right(if has_wires { GUTTER } else { 0.0 }, 0.0).0;
-    let mut lanes = Rows(rows.0.split_left(if has_wires { guides::INLET } else { 0.0 }, 0.0).1);
+    let has_column = is_beside && width >= WIDTH_MAX && suits_column(model);
+    let (column, logs) = if has_column { rows.0.split_right(CONSUMERS, gap::LARGE) } else { (rows.0, rows.0) };
+    layout.gutter = logs.split_right(if has_wires { GUTTER } else { 0.0 }, 0.0).0;
+    let mut lanes = Rows(logs.split_left(if has_wires { guides::INLET } else { 0.0 }, 0.0).1);
     for partition in &model.partitions {
         layout.lanes.push(lane(model, partition, &mut lanes, layout.gutter.width, spare));
     }
-    rows.0.y = lanes.0.y;
-    layout.marker_key = ends_with_markers(model).then(|| rows.take(guides::KEY_HEIGHT, 0.0));
-    rows.take(gap::LARGE, 0.0);
-    for _ in &model.consumer_sets {
-        layout.consumers.push(rows.take(consumers::sheet_height(model, width), gap::LARGE));
+    rows.0 = if has_column { column } else { Area { y: lanes.0.y, ..column } };
+    let key = |rows: &mut Rows| ends_with_markers(model).then(|| rows.take(guides::KEY_HEIGHT, 0.0));
+    layout.marker_key = if has_column { None } else { key(&mut rows) };
+    rows.take(if has_column { LANE_HEADER } else { gap::LARGE }, 0.0);
+    for set in &model.consumer_sets {
+        layout.consumers.push(rows.take(consumers::sheet_height(model, set, column.width), gap::LARGE));
     }
-    if !is_beside {
+    if has_column {
+        layout.marker_key = key(&mut rows);
+    } else if !is_beside {
         layout.coordinator = rows.take(coordinator, gap::SMALL);
     }
-    (layout, rows.0.y)
+    (layout, rows.0.y.max(lanes.0.y + gap::SMALL))
+}
+
+fn suits_column(model: &Model<'_>) -> bool {
+    model.partitions.len() > 1
+        && model.partitions.iter().all(|it| it.final_offset <= SHORT_LOG)
+        && !model.consumer_sets.is_empty()
+        && consumers::sheet_rows(model, CONSUMERS) <= 2.0
 }
 
 fn ends_with_markers(model: &Model<'_>) -> bool {
@@ -104,7 +121,7 @@ fn lane(model: &Model<'_>, partition: &Partition<'_>, rows: &mut Rows, gutter: f
     let growth = (spare - NOTE_ROOM).clamp(0.0, 48.0) / 2.0;
     rows.take(growth, 0.0);
     let heights = [
-        if partition.ever_rejects && !has_side { 60.0 } else { 24.0 },
+        if partition.ever_rejects && !has_side { 60.0 } else { LANE_HEADER },
         gap::MEDIUM + spans::height(model),
         growth + if has_side { 52.0 } else { 42.0 },
         20.0,

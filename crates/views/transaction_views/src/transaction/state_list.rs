@@ -8,7 +8,7 @@ use super::call_list::LINE;
 use super::chips::first_fitting;
 use super::entries::{progress, tone_of};
 use super::model::Model;
-use super::state_log::{Entry, is_decision};
+use super::state_log::{Entry, EntryStatus, is_decision};
 
 const ENTRIES_MAX: usize = 12;
 /// The lines above an id's entries: the name of the log, and the id.
@@ -40,7 +40,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area, is_below: bool
         let room = if ids.len() == 1 { area.width - 8.0 } else { first.width };
         let title = text(first.at(0.0, 0.5), "Transaction log").size(font_size::SMALL).bold();
         let whole = title.clone().then(format!(" · __transaction_state-{}", known.partition)).dim();
-        let wordings = [format!("transactional.id={id}"), format!("ID: {id}")];
+        let wordings = match crate::owner::of_id(model.input, id) {
+            Some(owner) => [format!("For the transactional.id of {owner}"), format!("For {owner}")],
+            None => [format!("transactional.id={id}"), format!("ID: {id}")],
+        };
         let key = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, room);
         let head = Item::new(format!("state-key:{id}")).with_all(first_fitting([whole, title], room));
         picture.add(head.with(text(second.at(0.0, 0.5), key).size(font_size::SMALL).dim()));
@@ -56,10 +59,19 @@ fn line(model: &Model<'_>, entry: &Entry<'_>, area: Area) -> Item {
     let (name, tone, inner) = (entry.state.name(), tone_of(entry), area.inset(4.0, 0.0));
     let offset = text(inner.at(0.0, 0.5), entry.offset.to_string()).size(font_size::SMALL).mono().dim();
     let state = text(offset.at.offset(offset.width().max(16.0) + 4.0, 0.0), name).size(font_size::SMALL).bold();
+    let before =
+        model.log.written().rfind(|it| it.transactional_id == entry.transactional_id && it.offset < entry.offset);
     let wordings = match entry.state {
         _ if model.shows_epochs() => vec![format!("Epoch {}", entry.epoch)],
         TransactionState::Empty => vec![format!("Producer id {}, epoch {}", entry.producer_id, entry.epoch)],
-        TransactionState::Ongoing => vec![format!("Adds {}", added(model, entry))],
+        TransactionState::Ongoing => vec![format!("Adds {}", added(before, entry))],
+        state
+            if is_decision(state)
+                && entry.status == EntryStatus::Replicated
+                && before.is_some_and(|it| it.epoch < entry.epoch) =>
+        {
+            vec![format!("Final, raises the epoch to {}", entry.epoch), format!("Final, epoch {}", entry.epoch)]
+        }
         _ => Vec::new(),
     };
     let details = wordings.into_iter().chain(progress(entry));
@@ -76,9 +88,7 @@ fn line(model: &Model<'_>, entry: &Entry<'_>, area: Area) -> Item {
 }
 
 /// The partitions that an entry adds to its transaction.
-fn added(model: &Model<'_>, entry: &Entry<'_>) -> String {
-    let before =
-        model.log.written().rfind(|it| it.transactional_id == entry.transactional_id && it.offset < entry.offset);
+fn added(before: Option<&Entry<'_>>, entry: &Entry<'_>) -> String {
     let known = before.filter(|it| it.state == TransactionState::Ongoing).map_or(&[][..], |it| it.partitions);
     units::list(entry.partitions.iter().filter(|at| !known.contains(at)).map(ToString::to_string))
 }

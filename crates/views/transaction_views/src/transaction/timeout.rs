@@ -2,7 +2,7 @@
 
 use engine::transaction::{TransactionEvent, TransactionState};
 use engine::{Event, EventKind};
-use picture::{Area, Item, Part, Shade, Tone, point, text};
+use picture::{Area, Item, Part, Point, Shade, Text, Tone, point, text};
 use viewkit::{Countdown, Input, font_size};
 
 use super::chips::first_fitting;
@@ -13,6 +13,8 @@ use super::state_log::marker_of;
 
 /// Where the limit is on the gauge. The rest is for the time until the coordinator next checks.
 const LIMIT_AT: f32 = 0.8;
+/// The height of the line below a gauge that is to scale.
+pub const AXIS: f32 = 18.0;
 /// With more checks than this within the limit, they are not marked.
 const CHECKS_MAX: u64 = 12;
 
@@ -41,6 +43,8 @@ pub fn countdown(model: &Model<'_>) -> Option<Countdown<'static>> {
 /// How long the transaction of one id has been open, in microseconds.
 pub struct Timeout {
     limit: u64,
+    /// How long the first transaction that times out is open.
+    aborted_after: u64,
     /// `None` between transactions.
     open_for: Option<u64>,
     /// The coordinator has aborted it, and no other has begun.
@@ -63,7 +67,7 @@ impl Timeout {
     /// Follows the first id of the participants whose transaction times out, if there is one.
     pub fn new(participants: &Participants<'_>, input: &Input<'_>) -> Option<Timeout> {
         let run = input.run();
-        let (id, _, limit) =
+        let (id, aborted_after, limit) =
             excerpt::events(run).filter_map(timed_out).find(|(id, ..)| participants.ids.contains(id))?;
         let moves_on = |event: &Event| {
             matches!(&event.kind,
@@ -79,24 +83,44 @@ impl Timeout {
             let (check, every) = crate::deadline::of(input, known)?;
             Some((check.since(known.started?).0 % every, every)).filter(|_| limit / every <= CHECKS_MAX)
         });
-        Some(Timeout { limit, open_for, has_expired: expired.is_some(), checks })
+        Some(Timeout { limit, aborted_after, open_for, has_expired: expired.is_some(), checks })
     }
 
     /// A mark for each of the coordinator's checks.
-    fn ticks(&self, track: Area) -> impl Iterator<Item = Part> {
+    fn ticks(&self, track: Area, limit_at: f32) -> impl Iterator<Item = Part> {
         let times =
             self.checks.into_iter().flat_map(|(first, every)| (0..2 * CHECKS_MAX).map(move |nth| first + nth * every));
-        let shares = times.map(|time| time as f32 / self.limit.max(1) as f32 * LIMIT_AT).filter(|share| *share < 1.0);
+        let shares =
+            times.map(move |time| time as f32 / self.limit.max(1) as f32 * limit_at).filter(|share| *share < 1.0);
         shares.map(move |share| Part::line([track.at(share, 0.0), track.at(share, 1.0)], Tone::Dim, 1.5))
     }
 
-    /// A bar that grows toward the limit and turns red beyond it, under a line of text.
-    pub fn draw(&self, area: Area) -> Item {
+    /// The limit, ending at `at`, and how often it is checked. With an `axis`, the limit goes there.
+    fn notes(&self, at: Point, room: f32, size: f32, axis: Option<(Area, f32)>) -> [Option<Text>; 2] {
+        let limit = units::duration(self.limit);
+        let limits = [format!("transaction.timeout.ms: {limit}"), format!("Timeout: {limit}"), limit];
+        let checked = self.checks.map(|(_, every)| format!("Checked every {}", units::short_duration(every)));
+        let note = |wording: String| text(at, wording).size(size).end();
+        let Some((axis, x)) = axis else {
+            let both = checked.map(|checked| format!("{checked} · {}", limits[0]));
+            return [first_fitting(both.into_iter().chain(limits).map(note), room), None];
+        };
+        let label = text(at, &limits[0]).size(size).middle().fit(axis.width);
+        let x = x.max(axis.x + label.width() / 2.0).min(axis.right() - label.width() / 2.0);
+        [first_fitting(checked.map(note), room), Some(Text { at: point(x, axis.center().y + 2.0), ..label })]
+    }
+
+    /// A bar that grows toward the limit and turns red beyond it, under a line of text. To scale, it has room for
+    /// all the time until the abort.
+    pub fn draw(&self, area: Area, is_to_scale: bool) -> Item {
+        let (axis, area) = area.split_bottom(if is_to_scale { AXIS } else { 0.0 }, 0.0);
+        let longest = self.aborted_after.max(self.open_for.unwrap_or(1));
+        let limit_at = if is_to_scale { LIMIT_AT.min(0.97 * self.limit as f32 / longest as f32) } else { LIMIT_AT };
         let (line, track) = area.split_top(area.height * 0.58, 0.0);
         let size = if area.height >= 40.0 { font_size::HEADING } else { font_size::SMALL };
-        let share = self.open_for.unwrap_or(0) as f32 / self.limit.max(1) as f32 * LIMIT_AT;
-        let (allowed, late) = track.split_left(track.width * LIMIT_AT, 0.0);
-        let tone = if self.has_expired || share > LIMIT_AT { Tone::Bad } else { Tone::Warn };
+        let share = self.open_for.unwrap_or(0) as f32 / self.limit.max(1) as f32 * limit_at;
+        let late = track.split_left(track.width * limit_at, 0.0).1;
+        let tone = if self.has_expired || share > limit_at { Tone::Bad } else { Tone::Warn };
         let time = self.open_for.map(|open_for| format!("Open for {}", units::duration(open_for)));
         let time = time.unwrap_or_else(|| "No open transaction".to_owned());
         let verdict = if self.has_expired { ", aborted" } else { "" };
@@ -104,12 +128,12 @@ impl Timeout {
         let title = text(line.at(0.0, 0.45).offset(2.0, 0.0), &time).size(size).bold().tone(ink);
         let title = title.then(verdict).size(size).bold().tone(ink);
         let limit = units::duration(self.limit);
-        let at = point(late.x - 6.0, title.at.y);
-        let limits = [format!("transaction.timeout.ms: {limit}"), format!("Timeout: {limit}"), limit.clone()];
-        let checked =
-            self.checks.map(|(_, every)| format!("Checked every {} · {}", units::short_duration(every), limits[0]));
-        let limits = checked.into_iter().chain(limits).map(|wording| text(at, wording).size(size.min(13.0)).end());
-        let note = first_fitting(limits, at.x - title.bounds().right() - 6.0);
+        let (right, mark) = match is_to_scale {
+            true => (track.right(), [track.y, track.bottom() + 3.0]),
+            false => (late.x, [line.y + 2.0, track.bottom()]),
+        };
+        let (at, room) = (point(right - 6.0, title.at.y), right - title.bounds().right() - 12.0);
+        let notes = self.notes(at, room, size.min(13.0), is_to_scale.then_some((axis, late.x)));
         let radius = track.height * 0.3;
         Item::new("timeout")
             .with(Part::rect(track, radius).fill(Tone::Dim.shade(Shade::Wash)))
@@ -118,10 +142,10 @@ impl Timeout {
                 Part::rect(Area { width: track.width * share.min(1.0), ..track }, radius)
                     .fill(tone.shade(Shade::Vivid)),
             )
-            .with(Part::line([point(late.x, line.y + 2.0), allowed.at(1.0, 1.0)], Tone::Ink, 2.0))
+            .with(Part::line(mark.map(|y| point(late.x, y)), Tone::Ink, 2.0))
             .with(title)
-            .with_all(note)
-            .with_all(self.ticks(track))
+            .with_all(notes.into_iter().flatten())
+            .with_all(self.ticks(track, limit_at))
             .counting()
             .named("timeout", tone)
             .label(format!("{time}{verdict}. The transaction timeout is {limit}"))
