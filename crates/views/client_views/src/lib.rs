@@ -6,4 +6,5 @@ mod idle;
 pub mod keys;
 pub mod offsets;
 pub mod producer;
+mod role;
 pub mod topic;

@@ -28,6 +28,7 @@
 //!
 //! Layers: `offsets` (on records and tracks; a single log always has them), `replicas` (the followers on each broker),
 //! `states` (the group's state and its rebalance callbacks) and `empty-partitions` (a lane for each, however many).
+//! A figure whose text is only about where records go implies `flow`, which leaves out the tracks.
 
 mod backlog;
 mod beats;
@@ -48,6 +49,7 @@ mod outcome;
 mod pipeline;
 mod producers;
 mod racks;
+mod rails;
 mod scale;
 mod spans;
 mod summary;
@@ -123,7 +125,7 @@ fn body(input: &Input<'_>) -> (Picture, Outcome) {
     (picture, outcome::of(&whole, is_out_of_order))
 }
 
-/// Makes a figure grow until its diagram fits, and stack its sides if they would wrap or lack arrows.
+/// Makes a figure grow until its diagram fits, and stack its sides if they would wrap or need rails.
 fn ask_for_room(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, is_cramped: bool) {
     let item = |id: &str| Item::new(id).with(Part::rect(layout.headers[1], 0.0));
     if is_cramped {
@@ -131,8 +133,8 @@ fn ask_for_room(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, i
         picture.add(item("absent:diagram").omitting(1, "full-size diagram").omitting(1, "offset"));
     }
     let is_side = model.is_diagram && !model.input.subject.titles.is_empty();
-    let lacks_arrows = !layout.is_single && model.consumers.len() > 1;
-    if is_side && model.input.size.is_narrow() && (layout.wraps() || lacks_arrows) {
+    let needs_rails = !layout.is_single && model.consumers.len() > 1;
+    if is_side && model.input.size.is_narrow() && (layout.wraps() || needs_rails) {
         picture.add(item("absent:arrows").omitting(layout.lanes.len() as u64, "arrow"));
     }
 }

@@ -3,6 +3,7 @@
 use course::own::FigureScenario;
 use course::{Diagnostic, FileError, OwnLesson, Severity};
 use figure::Compiled;
+use views::View;
 
 /// Reads a teacher's file, whose scenario may be figure text.
 ///
@@ -23,7 +24,7 @@ pub fn figure_scenario(text: &str) -> Result<FigureScenario, Vec<Diagnostic>> {
         let hint = "Use this text as a figure, or write these lines as [[step]] tables.";
         return Err(vec![Diagnostic::new(Severity::Error, message.into(), hint.into())]);
     }
-    let Compiled { mut runs, focus, select, layers, headline, labels, mut warnings, .. } = figure.compile(&[])?;
+    let Compiled { mut runs, focus, select, mut layers, headline, labels, mut warnings, .. } = figure.compile(&[])?;
     let line_where = |holds: fn(&str) -> bool| text.to_ascii_lowercase().lines().position(holds).map(|index| index + 1);
     let Some(run) = runs.pop().filter(|_| runs.is_empty() && figure.switches().is_empty()) else {
         let message = "A lesson's scenario cannot have | or vs.";
@@ -42,6 +43,10 @@ pub fn figure_scenario(text: &str) -> Result<FigureScenario, Vec<Diagnostic>> {
         let warning = Diagnostic::new(Severity::Warning, message.into(), "Give a step a callout.".into());
         let line = line_where(|line| ["heading", "note"].iter().any(|word| line.trim_start().starts_with(word)));
         warnings.push(Diagnostic { line, ..warning });
+    }
+    // Some layers exist only in figures, and a lesson would refuse them.
+    if let (Some(layers), Some(view)) = (&mut layers, View::from_id(figure.view())) {
+        layers.retain(|name| view.layers().iter().chain(view.lesson_layers()).any(|known| *known == name.as_str()));
     }
     Ok(FigureScenario {
         scenario: run.scenario,

@@ -238,11 +238,17 @@ fn a_locked_record_names_its_holder() {
 #[test]
 fn a_figure_has_an_arrow_from_each_partition_to_its_consumer() {
     let still = player::figures::Still::new("topic\ntopic t partitions=2\ngroup A,B", None, None).unwrap();
-    let picture = still.picture(640.0, None);
-    let bounds = |id: String| picture.item(&id).unwrap().bounds();
-    for (partition, consumer) in [("t-0", "A"), ("t-1", "B")] {
+    for (width, partition, consumer) in [(640.0, "t-0", "A"), (640.0, "t-1", "B"), (341.0, "t-0", "A")] {
+        let picture = still.picture(width, None);
+        let bounds = |id: String| picture.item(&id).unwrap().bounds();
         let wire = bounds(format!("wire:{partition}:0:0")).inset(-4.0, -4.0);
         assert!(wire.overlaps(bounds(format!("partition:{partition}"))));
         assert!(wire.overlaps(bounds(format!("consumer:{consumer}"))));
     }
+}
+
+#[test]
+fn a_lesson_takes_no_layer_that_only_figures_have() {
+    let layers = player::figure_scenario("topic\np send t a").unwrap().layers.unwrap();
+    assert_eq!(layers, ["offsets", "states", "empty-partitions"]);
 }

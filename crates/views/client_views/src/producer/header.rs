@@ -12,7 +12,7 @@ use viewkit::{Countdown, Offers, Press, font_size, gap, logs};
 use super::layout::{Form, Layout};
 use super::model::{Model, SendPhase};
 use super::sending::{self, Sending};
-use crate::topic;
+use crate::{role, topic};
 use viewkit::buttons::is_listed;
 
 /// The longest value that a figure writes into the call.
@@ -46,8 +46,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         words
     });
     let size = if layout.form == Form::Rows { font_size::BODY } else { font_size::LARGE };
-    let fits = font::width(&format!("Producer {name}"), size, Face::Bold) <= room.width;
-    let title = text(room.at(0.0, 0.5), if fits { "Producer " } else { "" }).size(size).dim().then(name).bold();
+    let lead = role::before_producer(subject, producer);
+    let fits = font::width(&format!("{lead}{name}"), size, Face::Bold) <= room.width;
+    let title = text(room.at(0.0, 0.5), if fits { lead } else { "" }).size(size).dim().then(name).bold();
     let title = title.fit(room.width);
     let library = format!(" · {client}");
     let is_told = !has_client_control && title.width() + font::width(&library, size, Face::Sans) <= room.width;

@@ -16,7 +16,8 @@ use super::card::{self, Card, Client, Status};
 use super::layout::Layout;
 use super::model::{Consumer, Model, RECENT, assigned, is_share, recent_commands};
 use super::waits::Timer;
-use super::{backlog, links};
+use super::{backlog, links, rails};
+use crate::role;
 
 /// Copies in a card, and wires into all cards.
 const COPIES_MAX: usize = 4;
@@ -64,7 +65,7 @@ fn latest_call(model: &Model<'_>, name: &str) -> Option<String> {
     })
 }
 
-fn status(model: &Model<'_>, consumer: &ConsumerSnapshot, has_body: bool) -> Status {
+fn status(model: &Model<'_>, layout: &Layout<'_>, consumer: &ConsumerSnapshot, has_body: bool) -> Status {
     let (lag, read) = (Model::lag(consumer, &model.topics), consumer.read_count);
     let (usual, processing) = model.run.starts.processing(&consumer.name, model.run.snapshot.moment);
     // Beside a single log, the track shows what is left to read.
@@ -91,9 +92,12 @@ fn status(model: &Model<'_>, consumer: &ConsumerSnapshot, has_body: bool) -> Sta
         (.., Some(topic)) => {
             Status::new(format!("Reads {topic}"), Tone::Dim).or(format!("On {topic}")).or("Other topic").or("Busy")
         }
-        // A narrow picture has no arrow for each partition, so the card names them.
+        // Without rails, a narrow picture has no arrow for each partition, so the card names them.
         _ if model.is_diagram
-            && (!model.input.size.is_narrow() || model.topic().lane_count() == 1 || model.is_about_pace()) =>
+            && (layout.has_rails
+                || !model.input.size.is_narrow()
+                || model.topic().lane_count() == 1
+                || model.is_about_pace()) =>
         {
             progress(model, consumer, lag + backlog::unprocessed(model, consumer))
         }
@@ -112,6 +116,8 @@ fn status(model: &Model<'_>, consumer: &ConsumerSnapshot, has_body: bool) -> Sta
 /// In a diagram, how far a consumer has got, after the config that sets it apart.
 fn progress(model: &Model<'_>, consumer: &ConsumerSnapshot, behind: u64) -> Status {
     let count = if behind > 0 { backlog::words(model, behind) } else { format!("{} read", consumer.read_count) };
+    let is_unused = consumer.read_count + behind == 0 && model.run.last.consumers.iter().all(|it| it.read_count == 0);
+    let is_role_known = role::is_in_label(model.input.subject, &consumer.name, "consumer");
     let value = |name: &str, config: &str| {
         variation::of_consumer(&model.run.starts.consumer(name, model.run.snapshot.moment)?, config)
     };
@@ -122,9 +128,11 @@ fn progress(model: &Model<'_>, consumer: &ConsumerSnapshot, behind: u64) -> Stat
         Some((config, own)) => {
             Status::new(format!("{config}={own} · {count}"), Tone::Dim).or(format!("{own} · {count}")).or(own)
         }
-        None if consumer.read_count + behind == 0 && model.run.last.consumers.iter().all(|it| it.read_count == 0) => {
-            Status::new("Consumer", Tone::Dim)
+        None if is_unused && (is_role_known || model.topic().lane_count() > 1) => {
+            Status::new(units::count(assigned(consumer).count(), "partition"), Tone::Dim)
         }
+        None if is_unused => Status::new("Consumer", Tone::Dim),
+        None if is_role_known => Status::new(&count, Tone::Dim),
         None => Status::new(format!("Consumer · {count}"), Tone::Dim),
     }
     .or(count)
@@ -171,7 +179,7 @@ fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
             false => Item::new(id).with(wire),
         }
     };
-    if !layout.is_beside {
+    if !layout.has_columns() {
         for (place, card) in &layout.consumers.shown {
             let (consumer, top) = (&model.consumers[*place], card.at(0.5, 0.0));
             if consumer.now.is_some_and(|now| {
@@ -193,23 +201,34 @@ fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
             });
             for (index, (place, _)) in owners.enumerate().take(WIRES_MAX.saturating_sub(count)) {
                 let Some(card) = layout.consumers.of(place) else { continue };
-                let mut from = lane.area.at(1.0, 0.5);
-                // Wires reach a card in the order of their lanes, so they do not meet.
-                let share = (from.y - layout.logs.y) / layout.logs.height;
-                let (to, bend) = (card.at(0.0, 0.25 + share * 0.5).offset(-2.0, 0.0), (card.x - from.x) * 0.5);
-                let is_alone = layout.contents.is_some() && model.readers_of(&lane.log).count() == 1;
-                if is_alone && (to.y - from.y).abs() < lane.area.height * 0.35 {
-                    from.y = to.y;
-                }
-                let mut points =
-                    curve([from, from.offset(bend, 0.0), to.offset(-bend - 4.0, 0.0), to.offset(-7.0, 0.0)]);
-                points.push(to);
+                let points = wire(model, layout, lane, reader, card);
                 let id = format!("wire:{}:{reader}:{index}", lane.log.name);
                 picture.add(arrow(id, points, &model.consumers[place], Some(lane)));
                 count += 1;
             }
         }
     }
+}
+
+/// From a lane to the card of one of a reader's consumers.
+fn wire(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, reader: usize, card: Area) -> Vec<Point> {
+    let readers = model.readers_of(&lane.log).count();
+    if layout.has_rails {
+        let rank = model.readers_of(&lane.log).filter(|other| *other >= reader).count();
+        return rails::to_card(layout, lane.area.at(1.0, rank as f32 / (readers + 1) as f32), card);
+    }
+    let mut from = lane.area.at(1.0, 0.5);
+    // Wires reach a card in the order of their lanes, so they do not meet.
+    let share = (from.y - layout.logs.y) / layout.logs.height;
+    let (to, bend) = (card.at(0.0, 0.25 + share * 0.5).offset(-2.0, 0.0), (card.x - from.x) * 0.5);
+    // The arrows of applications end near the lane's corners.
+    let leeway = lane.area.height * if layout.has_applications() { 0.15 } else { 0.35 };
+    if layout.contents.is_some() && readers == 1 && (to.y - from.y).abs() < leeway {
+        from.y = to.y;
+    }
+    let mut points = curve([from, from.offset(bend, 0.0), to.offset(-bend - 4.0, 0.0), to.offset(-7.0, 0.0)]);
+    points.push(to);
+    points
 }
 
 fn draw_card(
@@ -231,7 +250,7 @@ fn draw_card(
         name,
         suffix: group.filter(|_| !is_brief && (!layout.is_single || room.is_none())),
         tone: if is_brief && assigned(now).next().is_none() { Tone::Dim } else { consumer.tone },
-        status: status(model, now, room.is_some()),
+        status: status(model, layout, now, room.is_some()),
         has_ended: actions::has_ended(now) && !is_concealed,
         notice: notice(model, now).filter(|notice| !is_brief || notice.tone != Tone::Ink),
         // A brief card has one line, on which the state says more than the timeout that it leads to.
@@ -293,11 +312,11 @@ fn assignment(
 /// Lists in a diagram's card all that its consumer has read.
 fn list_copies(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, now: &ConsumerSnapshot, area: Area) {
     let (Some(contents), columns @ 1..) = (layout.contents, layout.copy_columns) else { return };
-    let width = (area.width - 12.0).min((contents.label_width + 30.0) * columns as f32);
+    let width = (area.width - 12.0).min((contents.copy_width + 30.0) * columns as f32);
     for (index, read) in now.recent.iter().enumerate() {
         let y = area.y + card::BRIEF + card::COPY_PITCH * (index / columns) as f32;
         let slot = Area::new(area.x + 6.0, y, width, card::COPY_PITCH - 3.0).column(index % columns, columns, 3.0);
-        let (label, style) = (contents.label(model, &read.record), model.key_style(logs::key_of(&read.record)));
+        let (label, style) = (contents.copy_label(model, &read.record), model.key_style(logs::key_of(&read.record)));
         if let Some(lane) = layout.lane(&read.topic, read.partition).filter(|_| area.holds(slot)) {
             let chip = marks::key_chip(
                 slot,

@@ -27,8 +27,10 @@ pub struct Contents {
     pub has_values: bool,
     /// Harmed records need room for a badge above their key.
     pub has_badges: bool,
-    /// The width of a chip with only the label, and of one in a log.
-    pub label_width: f32,
+    /// All records have one key, so a consumer's copies show their values.
+    pub copies_values: bool,
+    /// The width of a consumer's copy, and of a chip in a log.
+    pub copy_width: f32,
     pub width: f32,
     /// The latter with the least padding and abbreviated states.
     pub tight_width: f32,
@@ -70,19 +72,25 @@ impl Contents {
         let width = |words: &str, face: Face| font::width(words, font_size::SMALL, face).min(WIDTH_MAX) + 6.0;
         let end = logs.iter().map(|log| log.final_end).fold(10, u64::max);
         contents.width = width(&end.to_string(), Face::Mono);
+        contents.copies_values =
+            has_values && records.len() > 1 && records.iter().all(|it| it.key == records[0].key && has_own_value(it));
         for record in records {
-            contents.label_width = width(&contents.label(model, record), Face::Bold).max(contents.label_width);
+            contents.copy_width = width(&contents.copy_label(model, record), Face::Bold).max(contents.copy_width);
+            contents.width = width(&contents.label(model, record), Face::Bold).max(contents.width);
             contents.width = width(if has_values { value(record) } else { "" }, Face::Sans).max(contents.width);
         }
         let harms = [Harm::Duplicated, Harm::Reordered, Harm::Reprocessed, Harm::Skipped];
         contents.has_badges =
             model.run.last.share_consumers.is_empty() && harms.into_iter().any(|harm| model.run.audit.count(harm) > 0);
-        contents.width = contents.width.max(contents.label_width);
         let states = state_lines(model);
         contents.tight_width = (contents.width - 1.5).max(if states > 0 { SHORT_STATE_WIDTH } else { 0.0 });
         contents.width = contents.width.max(if states > 0 { STATE_WIDTH } else { 0.0 });
         contents.foot = LINE * (states + usize::from(has_values)) as f32;
         contents
+    }
+
+    pub fn copy_label(&self, model: &Model<'_>, record: &Record) -> String {
+        if self.copies_values { value(record).to_owned() } else { self.label(model, record) }
     }
 
     /// The key, or the value where no record has a key. A followed record has its number too.

@@ -12,7 +12,7 @@ use super::contents::Contents;
 use super::layout::{self, LANES_MAX, Layout, TRACKS_MAX};
 use super::model::{Model, Producer, assigned};
 use super::racks::Racks;
-use super::{follow, scale};
+use super::{follow, rails, scale};
 use crate::idle;
 
 const HEADING: f32 = 26.0;
@@ -56,8 +56,8 @@ pub fn lay_out<'a>(model: &Model<'a>) -> Option<(Layout<'a>, f32)> {
         let contents = if is_tight { Contents { width: contents.tight_width, ..contents } } else { contents };
         Diagram { model, logs: &logs, contents, slack, is_tight, layout: Layout::default() }.arrange()
     };
-    let roomy = arrange(0.0, false)?;
-    let tight = if roomy.0.wraps() { arrange(0.0, true).filter(|(layout, _)| !layout.wraps()) } else { None };
+    let roomy = arrange(0.0, false);
+    let tight = if roomy.0.wraps() { Some(arrange(0.0, true)).filter(|(layout, _)| !layout.wraps()) } else { None };
     let is_tight = tight.is_some();
     let (layout, height) = tight.or(Some(roomy)).filter(|(_, height)| *height <= HEIGHT_MAX)?;
     // Lanes also move apart to keep level with a longer column of clients.
@@ -66,7 +66,7 @@ pub fn lay_out<'a>(model: &Model<'a>) -> Option<(Layout<'a>, f32)> {
         cards.map(|(_, card)| card.bottom() - layout.headers[2].bottom() - layout.logs.height).fold(0.0, f32::max);
     let spare = if room > CROPPED_MAX { (room - height).max(0.0) } else { 0.0 };
     let slack = (spare / (count + 1) as f32).min(16.0) + (overhang / (count - 1).max(1) as f32).min(72.0);
-    arrange(slack, is_tight).filter(|(_, height)| *height <= room).or(Some((layout, height)))
+    Some(arrange(slack, is_tight)).filter(|(_, height)| *height <= room).or(Some((layout, height)))
 }
 
 /// The least width, unless that would leave the slot of the next record alone on its line.
@@ -77,7 +77,7 @@ fn slot_width(row: Area, least: f32, needed: u64) -> f32 {
 }
 
 impl<'a> Diagram<'a, '_> {
-    fn arrange(mut self) -> Option<(Layout<'a>, f32)> {
+    fn arrange(mut self) -> (Layout<'a>, f32) {
         let (model, size) = (self.model, self.model.input.size);
         let column = Area::new(0.0, 4.0, size.width, HEADING).inset(if size.is_narrow() { 8.0 } else { 16.0 }, 0.0);
         let width = |name: &str| font::width(model.input.subject.label(name), font_size::BODY, Face::Bold) + 14.0;
@@ -95,8 +95,8 @@ impl<'a> Diagram<'a, '_> {
         let fits_rows = fits(producer, model.producers.len()) && fits(consumer, model.consumers.len());
         (self.layout.is_single, self.layout.contents) = (self.logs.len() == 1, Some(self.contents));
         let mut bottom = match () {
-            () if fits_rows && (self.layout.is_single || size.is_narrow()) => self.stacked(column),
-            () if size.is_narrow() => return None,
+            () if fits_rows && self.layout.is_single => self.stacked(column),
+            () if size.is_narrow() => self.listed(column),
             () => self.beside(column, producer.min(column.width * 0.25), consumer.min(column.width * 0.28)),
         };
         let mut next = |height: f32| {
@@ -108,7 +108,7 @@ impl<'a> Diagram<'a, '_> {
             .then(|| next(Racks::new(&model.input).map_or(38.0, |racks| racks.height())));
         self.layout.broker_key =
             (self.layout.brokers.is_some() && model.input.subject.shows("replicas")).then(|| next(8.0));
-        Some((self.layout, bottom + 6.0))
+        (self.layout, bottom + 6.0)
     }
 
     /// The place of the consumer that is one application with this producer: a pipeline, or two with one label.
@@ -134,14 +134,15 @@ impl<'a> Diagram<'a, '_> {
 
     /// A card lists the records that its consumer has read, if they are all known and fit.
     fn consumer_height(&mut self, width: f32) -> f32 {
-        let (model, chip) = (self.model, self.contents.label_width.max(20.0) + 3.0);
+        let (model, chip) = (self.model, self.contents.copy_width.max(20.0) + 3.0);
         let most = model.run.last.consumers.iter().map(|it| it.read_count).fold(0, u64::max) as f32;
         let columns = ((width - 9.0) / chip).floor().min(most).max(1.0);
         let rows = (most / columns).ceil();
         let are_known = model.run.last.consumers.iter().all(|it| it.recent.len() as u64 == it.read_count);
         let height = BRIEF + rows * COPY_PITCH + 2.0;
+        let stretch = if self.layout.tracks.0 == 0 { 2.2 } else { 1.5 };
         let is_overhanging =
-            self.layout.is_beside && height * model.consumers.len() as f32 > self.layout.logs.height * 1.5;
+            self.layout.is_beside && height * model.consumers.len() as f32 > self.layout.logs.height * stretch;
         let fits = rows <= COPY_ROWS_MAX && chip <= width - 9.0 && !is_overhanging;
         let is_about_counts = model.is_scaled || (model.is_about_pace() && model.topics.len() == 1);
         if !are_known || !fits || is_about_counts || model.followed.is_some() {
@@ -174,6 +175,36 @@ impl<'a> Diagram<'a, '_> {
         bottom
     }
 
+    /// One column of producers, logs and consumers, between their rails.
+    fn listed(&mut self, column: Area) -> f32 {
+        let model = self.model;
+        let column = column.split_left(rails::width(model.producers.len()), 0.0).1;
+        let column = column.split_right(rails::width(model.consumers.len()), 0.0).1;
+        let row = |place: usize| Area { y: column.y + (BRIEF + SPACING) * place as f32, height: BRIEF, ..column };
+        self.layout.producers.shown = (0..model.producers.len()).map(|place| (place, row(place))).collect();
+        let heading = Area { height: HEADING, ..row(model.producers.len()) };
+        (self.layout.has_rails, self.layout.headers[1]) = (true, heading);
+        let mut bottom = self.place_lanes(Area { y: heading.bottom(), ..column });
+        let height = self.consumer_height(column.width - 2.0 * SPACING);
+        for reader in 0..model.readers.len() {
+            let first = Area { y: bottom + 2.0 * SPACING, height, ..column.inset(SPACING, 0.0) };
+            bottom = self.place_members(reader, first, height + SPACING);
+        }
+        bottom
+    }
+
+    /// Places a reader's cards from `first` down, in the order of their partitions, and returns where they end.
+    fn place_members(&mut self, reader: usize, first: Area, pitch: f32) -> f32 {
+        let (model, mut members) = (self.model, self.members(reader));
+        let top = first.y + if self.is_framed(reader) { HEADING } else { 0.0 };
+        members.order_by_key(|place: &usize| {
+            let last = model.run.last.consumers.iter().find(|it| *it.name == *model.consumers[*place].name);
+            last.into_iter().flat_map(assigned).map(|(_, number, _)| number).fold(u32::MAX, u32::min)
+        });
+        let card = |(index, place): (usize, usize)| (place, Area { y: top + pitch * index as f32, ..first });
+        self.place_reader(reader, members.into_iter().enumerate().map(card).collect())
+    }
+
     /// Adds the cards of a reader and their frame, and returns where they end.
     fn place_reader(&mut self, reader: usize, cards: Vec<(usize, Area)>) -> f32 {
         let mut whole = cards.iter().map(|(_, area)| *area).reduce(Area::union).unwrap_or_default();
@@ -181,7 +212,7 @@ impl<'a> Diagram<'a, '_> {
         if self.is_framed(reader) {
             whole = Area { height: whole.height + HEADING, ..whole.inset(-SPACING, 0.0) };
             whole.height += SPACING;
-            whole.y -= if self.layout.is_beside { HEADING } else { SPACING };
+            whole.y -= if self.layout.has_columns() { HEADING } else { SPACING };
             self.layout.frames.push((reader, whole));
         }
         whole.bottom()
@@ -248,16 +279,7 @@ impl<'a> Diagram<'a, '_> {
         };
         let mut bottom = 0.0;
         for (reader, block) in self.spread((0..model.readers.len()).map(block).collect()) {
-            let (mut members, top) =
-                (self.members(reader), block.y + if self.is_framed(reader) { HEADING } else { 0.0 });
-            let first_partition = |place: &usize| {
-                let last = model.run.last.consumers.iter().find(|it| *it.name == *model.consumers[*place].name);
-                last.into_iter().flat_map(assigned).map(|(_, number, _)| number).fold(u32::MAX, u32::min)
-            };
-            members.order_by_key(first_partition);
-            let card =
-                |(index, place): (usize, usize)| (place, Area { y: top + pitch * index as f32, height, ..column });
-            bottom = self.place_reader(reader, members.into_iter().enumerate().map(card).collect());
+            bottom = self.place_members(reader, Area { y: block.y, height, ..column }, pitch);
         }
         bottom
     }
@@ -308,7 +330,8 @@ impl<'a> Diagram<'a, '_> {
         let has_ruler = has_offsets && !contents.is_filler && !model.is_scaled;
         // A followed key has its own row, and the bar of a log that is drawn to scale shows its only reader's lag.
         let is_told = model.followed.is_some() || (model.is_scaled && model.readers.len() == 1);
-        let has_tracks = has_offsets && !(is_told && layout.is_beside);
+        let is_flow = model.input.subject.names_layer("flow");
+        let has_tracks = has_offsets && !is_flow && !(is_told && layout.has_columns());
         let tracks = |log: &Log<'a>| {
             if has_tracks && !model.stays_empty(log) { model.readers_of(log).count().min(TRACKS_MAX) } else { 0 }
         };

@@ -153,10 +153,11 @@ fn frame(model: &Model<'_>, layout: &Layout<'_>, reader: usize, area: Area) -> I
             wordings = vec![kind.to_owned(), "Group".to_owned()];
         }
     }
-    let at = if layout.is_beside { area.at(0.5, 0.0).offset(0.0, 13.0) } else { area.at(0.5, 1.0).offset(0.0, -13.0) };
+    let at =
+        if layout.has_columns() { area.at(0.5, 0.0).offset(0.0, 13.0) } else { area.at(0.5, 1.0).offset(0.0, -13.0) };
     // The frames of one column are all worded as the longest name allows.
     let width = |name: &str| font::width(name, font_size::SMALL, Face::Bold);
-    let column = layout.frames.iter().filter(|_| layout.is_beside);
+    let column = layout.frames.iter().filter(|_| layout.has_columns());
     let excess = column.map(|(other, _)| width(model.readers[*other].name) - width(name)).fold(0.0, f32::max);
     let room = (area.width - 4.0 - excess).max(width(name)).min(area.width - 4.0);
     let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Bold, room);
@@ -239,7 +240,8 @@ fn consumers_heading(model: &Model<'_>, layout: &Layout<'_>, area: Area) -> Item
     let only =
         model.readers.first().filter(|reader| reader.is_group && model.readers.len() == 1 && layout.contents.is_none());
     let group = only.and_then(|only| model.run.snapshot.groups.iter().find(|group| &*group.group == only.name));
-    let Some(group) = group else { return Item::new("consumers").with(heading("", "Consumers", area.width)) };
+    let kind = if layout.contents.is_some() && layout.has_applications() { "Applications" } else { "Consumers" };
+    let Some(group) = group else { return Item::new("consumers").with(heading("", kind, area.width)) };
     let (state, tone) = match group.state {
         GroupState::Stable => ("Stable", Tone::Good),
         GroupState::Empty | GroupState::Dead => (group.state.name(), Tone::Dim),

@@ -33,6 +33,8 @@ const CARDS_MAX: usize = 16;
 #[derive(Default)]
 pub struct Layout<'a> {
     pub is_beside: bool,
+    /// The clients are listed above and below the logs, and their arrows run down the sides.
+    pub has_rails: bool,
     /// There is one log, which gets the whole width and needs no tile.
     pub is_single: bool,
     /// The headings of the producers, the first topic and the consumers. Those of clients need `is_beside`.
@@ -400,6 +402,20 @@ impl<'a> Layout<'a> {
     /// Whether a log continues on a further line.
     pub fn wraps(&self) -> bool {
         self.lanes.iter().any(|lane| lane.cells.lines(&lane.log) > 1)
+    }
+
+    /// Whether the cards form columns, with a wire for each of their partitions.
+    pub fn has_columns(&self) -> bool {
+        self.is_beside || self.has_rails
+    }
+
+    /// Whether a diagram has one card for an application that reads and writes.
+    pub fn has_applications(&self) -> bool {
+        self.producers.shown.iter().any(|(_, card)| self.is_of_consumer(*card))
+    }
+
+    pub fn is_of_consumer(&self, card: Area) -> bool {
+        self.consumers.shown.iter().any(|(_, other)| *other == card)
     }
 
     /// The lane of a partition.

@@ -289,7 +289,8 @@ impl<'a> Model<'a> {
     fn choose_colors(&mut self) {
         // Without groups, the plainest form is about the records, and each position has its consumer's name on it.
         let is_about_records = self.is_plain() && self.readers.iter().all(|reader| !reader.is_group);
-        let are_compared = (self.readers_of(&self.topic().log(0)).count() > 1 && !is_about_records)
+        let mut deciding = self.topics.iter().take(if self.is_diagram { usize::MAX } else { 1 });
+        let are_compared = (deciding.any(|topic| self.readers_of(&topic.log(0)).count() > 1) && !is_about_records)
             || (self.is_diagram
                 && self.producers.is_empty()
                 && !self.consumers.is_empty()

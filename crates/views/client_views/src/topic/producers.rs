@@ -16,7 +16,8 @@ use viewkit::{Input, Offers, Outcome, font_size};
 use super::card::{self, Card, Client, Status};
 use super::layout::Layout;
 use super::model::{Model, Producer, recent_commands};
-use super::{links, pipeline, waits};
+use super::{links, pipeline, rails, waits};
+use crate::role;
 
 /// The width of a chip that waits on a wire or in a card.
 const CHIP: f32 = 66.0;
@@ -25,21 +26,18 @@ const PAUSE: &[Verb] = &[Verb::StopSending, Verb::ResumeSending];
 /// Where records leave a card.
 pub fn outlet(layout: &Layout<'_>, card: Area) -> Point {
     match () {
+        () if layout.has_rails => card.at(0.0, 0.5),
         () if !layout.is_beside => card.at(0.5, 1.0),
-        () if is_of_consumer(layout, card) => card.at(0.0, 0.85),
+        () if layout.is_of_consumer(card) => card.at(0.0, 0.85),
         () => card.at(if card.x > layout.logs.x { 0.0 } else { 1.0 }, 0.5),
     }
-}
-
-/// In a diagram, an application that reads and writes has one card.
-fn is_of_consumer(layout: &Layout<'_>, card: Area) -> bool {
-    layout.consumers.shown.iter().any(|(_, other)| *other == card)
 }
 
 /// The points that a record passes between its producer, or the place where it waited, and its slot.
 pub fn route(layout: &Layout<'_>, lane: &Lane<'_>, card: Area, offset: u64) -> Vec<Point> {
     match () {
         () if layout.is_beside => vec![waiting_place(layout, card, lane.slot(offset)).center()],
+        () if layout.has_rails => rails::to_lane(layout, card, lane.area)[1..3].to_vec(),
         () if layout.is_single => elbow(layout, card, lane.slot(offset))[1..3].to_vec(),
         () => Vec::new(),
     }
@@ -77,7 +75,11 @@ fn wire(layout: &Layout<'_>, card: Area, row: Area) -> Vec<Point> {
 
 /// A diagram's arrow to a log. From the right, it reaches the slot of the next record.
 fn arrow(layout: &Layout<'_>, card: Area, lane: &Lane<'_>) -> Vec<Point> {
-    let (from, next) = (outlet(layout, card), lane.slot(lane.log.end));
+    if layout.has_rails {
+        return rails::to_lane(layout, card, lane.area);
+    }
+    let goes_back = layout.is_of_consumer(card) && lane.area.center().y < card.y;
+    let (from, next) = (if goes_back { card.at(0.0, 0.15) } else { outlet(layout, card) }, lane.slot(lane.log.end));
     let (edge, tip) = match card.x > layout.logs.x {
         // A log that is drawn to scale has its length there.
         true if layout.consumers.shown.is_empty() && lane.row.right() + 8.0 > lane.area.right() => {
@@ -85,7 +87,8 @@ fn arrow(layout: &Layout<'_>, card: Area, lane: &Lane<'_>) -> Vec<Point> {
         }
         true => {
             // Consumers' arrows leave from the middle.
-            let tip = layout.inlet(card, next).offset(0.0, if is_of_consumer(layout, card) { -12.0 } else { 0.0 });
+            let corner = lane.area.at(1.0, if goes_back { 0.85 } else { 0.15 });
+            let tip = if layout.is_of_consumer(card) { corner } else { layout.inlet(card, next) };
             (tip.offset(8.0, 0.0), tip)
         }
         false => (layout.inlet(card, lane.slot(0)).offset(-8.0, 0.0), layout.inlet(card, lane.slot(0))),
@@ -123,7 +126,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
                     draw_wires(picture, model, layout, producer, *area);
                 }
                 route_of_key(model, layout, now, *area).into_iter().for_each(|route| picture.add(route));
-                if !is_of_consumer(layout, *area) {
+                if !layout.is_of_consumer(*area) {
                     draw_card(picture, model, layout, producer, now, *area);
                 }
             }
@@ -167,9 +170,9 @@ fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, pro
             && (producer.topics.is_empty() || producer.topics.contains(&lane.log.topic))
     };
     let mut lanes = layout.lanes.iter().filter(is_written);
-    let wires: Vec<(Option<&Lane<'_>>, Part)> = if layout.is_beside && layout.contents.is_some() {
+    let wires: Vec<(Option<&Lane<'_>>, Part)> = if layout.has_columns() && layout.contents.is_some() {
         let written = lanes.filter(|lane| has_written(model, producer, lane));
-        let tone = if is_of_consumer(layout, card) { Tone::Accent } else { Tone::Faint };
+        let tone = if layout.is_of_consumer(card) { Tone::Accent } else { Tone::Faint };
         written.map(|lane| (Some(lane), Part::arrow(arrow(layout, card, lane), tone, 1.5))).collect()
     } else if layout.is_beside {
         let rest = layout.overflow.as_ref().map(|overflow| (None, overflow.area));
@@ -291,6 +294,37 @@ fn tray(model: &Model<'_>, card: Area) -> Area {
     }
 }
 
+/// What kind of producer it is, and how much it has sent.
+fn usual_status(model: &Model<'_>, now: &ProducerSnapshot) -> Status {
+    let library = partitioner::client(&now.client).map_or(&*now.client, |client| client.name);
+    let (kind, brief) = match now.transactional_id {
+        Some(_) => (format!("Transactional {library}"), "Transactional"),
+        None => (format!("{library} producer"), library),
+    };
+    let sent = format!("{} sent", now.sent_count);
+    if model.conceals(ItemId::producer(&now.name)) {
+        Status::new("Select to examine", Tone::Dim).or(sent).or(now.sent_count.to_string())
+    } else if model.is_diagram
+        && model.producers.iter().filter_map(|it| it.now).all(|it| &*it.client == "java")
+        && now.transactional_id.is_none()
+    {
+        let words = match now.sent_count {
+            _ if role::is_in_label(model.input.subject, &now.name, "producer") => sent.clone(),
+            0 => "Producer".to_owned(),
+            _ => format!("Producer · {sent}"),
+        };
+        Status::new(words, Tone::Dim).or(sent).or(now.sent_count.to_string())
+    } else if now.sent_count == 0 {
+        Status::new(kind, Tone::Dim).or(brief).or("Idle")
+    } else {
+        Status::new(format!("{kind} · {sent}"), Tone::Dim)
+            .or(format!("{brief} · {sent}"))
+            .or(if model.is_diagram { brief } else { &sent })
+            .or(sent)
+            .or(now.sent_count.to_string())
+    }
+}
+
 fn draw_card(
     picture: &mut Picture,
     model: &Model<'_>,
@@ -303,28 +337,7 @@ fn draw_card(
     if !layout.is_beside && area.holds(tray(model, area)) {
         card.reserve(tray(model, area).inset(-4.0, 0.0));
     }
-    let library = partitioner::client(&now.client).map_or(&*now.client, |client| client.name);
-    let (kind, brief) = match now.transactional_id {
-        Some(_) => (format!("Transactional {library}"), "Transactional"),
-        None => (format!("{library} producer"), library),
-    };
-    let sent = format!("{} sent", now.sent_count);
-    let usual = if model.conceals(ItemId::producer(producer.name)) {
-        Status::new("Select to examine", Tone::Dim).or(sent).or(now.sent_count.to_string())
-    } else if model.is_diagram
-        && model.producers.iter().filter_map(|it| it.now).all(|it| &*it.client == "java")
-        && now.transactional_id.is_none()
-    {
-        let role = if now.sent_count == 0 { "Producer".to_owned() } else { format!("Producer · {sent}") };
-        Status::new(role, Tone::Dim).or(sent).or(now.sent_count.to_string())
-    } else if now.sent_count == 0 {
-        Status::new(kind, Tone::Dim).or(brief).or("Idle")
-    } else {
-        Status::new(format!("{kind} · {sent}"), Tone::Dim)
-            .or(format!("{brief} · {sent}"))
-            .or(sent)
-            .or(now.sent_count.to_string())
-    };
+    let usual = usual_status(model, now);
     let elsewhere =
         model.writes_elsewhere(now).map(|topic| Status::new(format!("Writes to {topic}"), Tone::Dim).or("Other topic"));
     let state = status(&model.input, now).or(elsewhere).or_else(|| knowledge(model, now));
