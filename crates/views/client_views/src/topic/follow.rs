@@ -274,6 +274,7 @@ fn draw_row<'a>(
     let who = sender.and(shared_key(&arrivals)).map_or(who, |key| format!("Key {key}"));
     let (who, rest) = match reader_name(model, group) {
         Some(reader) => (reader, " read in this order"),
+        None if model.is_diagram && model.input.size.is_narrow() => (who, ", as read"),
         None => (who, " was read in this order"),
     };
     let is_first = model.consumers.first().is_none_or(|first| belongs(first, group));
