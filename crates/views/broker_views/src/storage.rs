@@ -8,7 +8,8 @@
 //! compacted topic opens on compaction, a topic with retention configs of its own on retention, and any other on files.
 //!
 //! Layers: `indexes` (each segment's offsets and index files), `figures` (the numbers under the retention picture),
-//! `zones` (the clean and dirty parts of a compacted log) and `table` (what a consumer has built from it).
+//! `zones` (the clean and dirty parts of a compacted log) and `table` (what a consumer has built from it). A figure
+//! whose sides would open on different pictures names `compaction` or `retention` as a layer, and all draw that one.
 //!
 //! Every picture has the name `partition:T-N` and the facts `picture` (`files`, `lookup`, `retention` or `compaction`),
 //! `segments` and `records`. Figures add the names `log-start`, `local-log-start` and `offset:N`.
@@ -48,12 +49,20 @@ pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beat
 
 fn draw(input: &Input<'_>) -> Picture {
     let Some(model) = Model::new(input) else { return logs::no_topic(input) };
-    let layers: &[&str] = match model.query {
+    let shared = model.in_shared_picture();
+    let layers: &[&str] = match shared.as_ref().unwrap_or(&model).query {
         Query::Files | Query::Lookup(..) => &["indexes"],
         Query::Retention => &["figures"],
         Query::Compaction => &["zones"],
     };
-    header::above(input, commands::switches(&model), layers, &|input| body(&model, input.size))
+    header::above(input, commands::switches(&model), layers, &|input| {
+        let (own, outcome) = body(&model, input.size);
+        let Some(shared) = &shared else { return (own, outcome) };
+        // The facts and the outcome of a run do not depend on what it is compared with.
+        let mut picture = body(shared, input.size).0;
+        picture.facts = own.facts;
+        (picture, outcome)
+    })
 }
 
 fn body(model: &Model<'_>, size: Size) -> (Picture, Outcome) {

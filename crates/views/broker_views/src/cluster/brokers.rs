@@ -126,6 +126,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     for (index, broker) in model.brokers.iter().enumerate() {
         let (item, rack) = (card(picture, model, layout, index, broker), rack_id(broker.rack));
         picture.add(if layout.grid.frames.is_empty() { item.named(rack, Tone::Ink) } else { item.inside(rack) });
+        if let Some(tag) = fault_tag(layout, index, faults(model, broker.state).first().copied()) {
+            picture.add(Item::new(format!("fault:{}", broker.state.id)).with_all(tag));
+        }
     }
 }
 
@@ -134,8 +137,9 @@ fn card(picture: &mut Picture, model: &Model<'_>, layout: &Layout, index: usize,
     let (faults, replicas) = (faults(model, broker.state), model.replicas(broker));
     let fault = faults.first().copied();
     let (mut top, mut room) = split_card(area);
+    let has_tag = fault_tag(layout, index, fault).is_some();
     if let Some(diagram) = &layout.diagram {
-        let has_long_word = fault.is_some_and(|fault| fault.icon != Icon::Bolt);
+        let has_long_word = !has_tag && fault.is_some_and(|fault| fault.icon != Icon::Bolt);
         let height = if area.width >= 150.0 && !has_long_word { HEADING } else { HEADING - 2.0 };
         let left = diagram.margin - 4.0;
         top = Area::new(area.x + left, area.y, area.width - left - left.min(7.0), height);
@@ -155,7 +159,8 @@ fn card(picture: &mut Picture, model: &Model<'_>, layout: &Layout, index: usize,
     let has_offers = model.brokers.len() <= MENUS_MAX || model.is_marked(&id);
     let offers = Offers::of(model.input, |state| if has_offers { actions::broker(state, number) } else { Vec::new() });
     let top = place_button(picture, &offers, (&id, &format!("Broker {number}")), (&KILL, 52.0), top);
-    let mut item = offers.attach(Item::new(&id)).with(body).with_all(heading(model, top, number, fault)).selectable();
+    let title = heading(model, top, number, fault.map(|it| if has_tag { Fault { word: "", ..it } } else { it }));
+    let mut item = offers.attach(Item::new(&id)).with(body).with_all(title).selectable();
     for (nth, other) in faults.iter().enumerate().skip(1).filter(|_| area.width >= 72.0) {
         let at = area.at(0.0, 0.0).offset(nth as f32 * 13.0, 2.0);
         item = item.with(Part::circle(at, 5.0).fill(other.tone)).with(Part::icon(other.icon, at, 7.0, Tone::Panel));
@@ -174,6 +179,16 @@ fn card(picture: &mut Picture, model: &Model<'_>, layout: &Layout, index: usize,
     let led = replicas.iter().filter(|replica| replica.role == Role::Leader).count();
     let label = format!("Broker {number}{rack}: {state}, {}, leader of {led}", units::count(replicas.len(), "replica"));
     item.named(id, fault.map_or(Tone::Ink, |fault| fault.tone)).label(label)
+}
+
+/// A fault on the top edge of a card, which leaves the heading to the name. The tiles of a dead broker say enough.
+fn fault_tag(layout: &Layout, index: usize, fault: Option<Fault>) -> Option<[Part; 2]> {
+    let (card, margin, fault) = (layout.grid.cards[index], layout.diagram.as_ref()?.margin, fault?);
+    let width = font::width(fault.word, font_size::SMALL, Face::Bold) + 12.0;
+    let area = Area::new(card.right() - width - 6.0, card.y - 5.0, width, 16.0);
+    let word = text(area.center(), fault.word).size(font_size::SMALL).bold().middle().tone(Tone::Panel);
+    (fault.icon != Icon::Bolt && area.x >= card.x + margin)
+        .then(|| [Part::rect(area, 8.0).fill(fault.tone), word.into()])
 }
 
 /// The icon, the name and the fault, as far as they fit.

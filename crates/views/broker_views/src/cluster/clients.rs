@@ -4,6 +4,7 @@ use engine::group::ClientMemberState;
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, ProducerSnapshot, ProducerState};
 use engine::transaction::ClientState as TransactionState;
 use moves::actions;
+use moves::variation::acks_of;
 use picture::{Area, Dash, Face, Item, Part, Picture, Point, Shade, Tone, font, text};
 use viewkit::{Menu, Offers, font_size};
 
@@ -86,6 +87,7 @@ fn consumer_status(model: &Model<'_>, state: &ConsumerSnapshot) -> Status {
 /// What a client has done so far, the longest wording first.
 fn activity(model: &Model<'_>, client: &Client<'_>, flows: &[Flow]) -> Vec<String> {
     let read = match client.state {
+        _ if flows.iter().any(|flow| flow.is_refused(model, client)) => return vec!["acks=all".to_owned()],
         ClientState::Producer(state) => {
             let (sent, failed) = (units::grouped(state.sent_count), units::grouped(state.failed_count));
             return match state.failed_count {
@@ -111,8 +113,31 @@ fn activity(model: &Model<'_>, client: &Client<'_>, flows: &[Flow]) -> Vec<Strin
     sources.iter().map(|source| format!("{read} · {source}")).chain([read.clone()]).collect()
 }
 
+/// The line under a working client's name. A still leaves out a kind that the name says, and has `acks` if that is set.
+fn introduction(model: &Model<'_>, client: &Client<'_>, kind: &str, mut activity: Vec<String>) -> Vec<String> {
+    let name = model.input.subject.label(client.name).to_ascii_lowercase();
+    let is_named = model.is_still && name.contains(&kind.to_ascii_lowercase());
+    let ClientState::Producer(state) = client.state else {
+        if model.is_still && !is_named && client.group().is_none() && !model.shows("offsets") {
+            return vec![format!("{kind} · {}", activity[0].replacen("Reads", "reads", 1)), kind.to_owned()];
+        }
+        return activity;
+    };
+    if model.is_still && state.failed_count == 0 && state.configs.contains_key("acks") {
+        activity = vec![format!("acks={}", acks_of(state))];
+    } else if model.is_placeholder(client) {
+        return Vec::from_iter((!is_named).then(|| kind.to_owned()));
+    }
+    if !is_named {
+        activity.insert(0, format!("{kind} · {}", activity[activity.len() - 1]));
+    }
+    activity
+}
+
 fn one(model: &Model<'_>, client: &Client<'_>, flows: &[Flow], area: Area) -> Item {
+    let is_refused = !flows.is_empty() && flows.iter().all(|flow| flow.is_refused(model, client));
     let (kind, status) = match client.state {
+        ClientState::Producer(_) if is_refused => ("Producer", Some(("Cannot write", Tone::Bad))),
         ClientState::Producer(state) => ("Producer", producer_status(state)),
         ClientState::Consumer(state) => ("Consumer", consumer_status(model, state)),
     };
@@ -126,15 +151,8 @@ fn one(model: &Model<'_>, client: &Client<'_>, flows: &[Flow], area: Area) -> It
     if let rate @ 1.. = traffic::total(flows, Some(true)) {
         label += &format!(", {} across racks", units::byte_rate(rate));
     }
-    if client.is_producer() && status.is_none() {
-        wordings.insert(0, format!("{kind} · {}", wordings[wordings.len() - 1]));
-    }
-    if model.is_still && status.is_none() {
-        if !client.is_producer() && client.group().is_none() && !model.shows("offsets") {
-            wordings = vec![format!("{kind} · {}", wordings[0].replacen("Reads", "reads", 1)), kind.to_owned()];
-        } else if client.is_producer() && model.is_placeholder(client) {
-            wordings = vec![kind.to_owned()];
-        }
+    if status.is_none() {
+        wordings = introduction(model, client, kind, wordings);
     }
     let parts = pill(area, name, &wordings, status.map_or(Tone::Dim, |(_, tone)| tone), has_ended(client));
     let mut item = Item::new(&client.id).with_all(parts).named(&client.id, Tone::Ink).selectable().label(label);
@@ -201,7 +219,8 @@ fn pill(area: Area, name: &str, wordings: &[String], tone: Tone, has_ended: bool
     };
     let (room, size) =
         (area.width - 6.0, if area.height >= 40.0 && area.width >= 120.0 { font_size::BODY } else { font_size::SMALL });
-    let name = text(area.center().offset(0.0, -7.5), name).size(size).bold().middle().fit(room);
+    let rise = if wordings.is_empty() { 0.0 } else { 7.5 };
+    let name = text(area.center().offset(0.0, -rise), name).size(size).bold().middle().fit(room);
     let detail =
         text(area.center().offset(0.0, 7.5), font::first_that_fits(wordings, font_size::SMALL, Face::Sans, room));
     [

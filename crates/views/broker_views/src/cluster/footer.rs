@@ -70,13 +70,14 @@ fn countdown(picture: &mut Picture, model: &Model<'_>, layout: &Layout, line: &m
     wait.countdown(&id, &[&what, "Fenced"]).draw(picture, model.input, Area { height: 22.0, ..area });
 }
 
-fn describe(topic: &TopicSnapshot) -> [String; 3] {
+fn describe(model: &Model<'_>, topic: &TopicSnapshot) -> Vec<String> {
     let partitions = units::count(topic.partitions.len(), "partition");
-    [
-        format!(" · {partitions} · replication factor {}", topic.replication_factor),
-        format!(" · {partitions}"),
-        String::new(),
-    ]
+    let factor = format!(" · replication factor {}", topic.replication_factor);
+    let minimum = topic.configs.get("min.insync.replicas").filter(|_| model.is_still);
+    let minimum = minimum.map(|count| format!(" · min.insync.replicas={count}"));
+    let mut wordings = minimum.map_or(Vec::new(), |minimum| vec![format!(" · {partitions}{factor}{minimum}"), minimum]);
+    wordings.extend([format!(" · {partitions}{factor}"), format!(" · {partitions}"), String::new()]);
+    wordings
 }
 
 /// Names the topics that fit, and returns the width that they take.
@@ -94,7 +95,7 @@ fn topics(picture: &mut Picture, model: &Model<'_>, row: Area) -> f32 {
     let share = (row.width - 250.0) / topics.len() as f32;
     let mut room = row;
     for (nth, (index, topic)) in topics.iter().enumerate() {
-        let (at, sign, details) = (room.at(0.0, 0.5), model.sign(*index), describe(topic));
+        let (at, sign, details) = (room.at(0.0, 0.5), model.sign(*index), describe(model, topic));
         let tone = if sign.is_some() { model.tone((*index, 0)) } else { Tone::Ink };
         let start = if sign.is_some() { text(at.offset(13.0, 0.0), "") } else { text(at, "Topic ") };
         let name = start.size(font_size::SMALL).dim().then(&topic.name).bold().tone(tone).fit(share.max(170.0));

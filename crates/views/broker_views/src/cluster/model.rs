@@ -86,6 +86,10 @@ pub fn focused_topic<'a>(last: &'a Snapshot, subject: &Subject) -> Option<&'a st
     Some(logs::focused_topic(last, subject.focus.as_deref()?)?.0)
 }
 
+pub fn is_under_min_isr(partition: &PartitionSnapshot) -> bool {
+    partition.isr.len() < partition.replicas.len().min(partition.min_isr as usize)
+}
+
 impl<'a> Model<'a> {
     pub fn new(input: &'a Input<'a>) -> Model<'a> {
         let run = input.run();
@@ -190,6 +194,14 @@ impl<'a> Model<'a> {
         });
         let mut leaders = self.first_replicas(replica.key).iter().take(1).chain(elected);
         replica.role == Role::Leader && replica.partition.leader_epoch > 0 && leaders.any(|id| *id != replica.broker)
+    }
+
+    /// Whether a broker goes on as a partition's leader, because it has not heard that the controller has fenced it.
+    pub fn is_stale_leader(&self, partition: &PartitionSnapshot, id: u32) -> bool {
+        let mut brokers = self.run.snapshot.brokers.iter();
+        partition.leader != Some(id)
+            && partition.logs.iter().any(|log| log.broker == id && log.is_leader)
+            && brokers.any(|it| it.id == id && it.is_fenced && it.state == BrokerState::Running)
     }
 
     /// Whether a producer is only there to stand for an application, and never sends.

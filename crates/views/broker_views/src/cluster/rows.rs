@@ -6,7 +6,7 @@ use picture::{Area, Dash, Face, Item, Part, Picture, Point, Shade, Tone, font, p
 use viewkit::font_size;
 
 use super::layout::Layout;
-use super::model::{Model, PartitionKey};
+use super::model::{Model, PartitionKey, is_under_min_isr};
 
 /// How far below its row an arrow passes other replicas.
 const DETOUR: f32 = 12.0;
@@ -83,7 +83,7 @@ fn health(model: &Model<'_>, (key, state): Partition<'_>, area: Area) -> Item {
     let verdict = match () {
         () if state.leader.is_none() => Some(("Offline", Tone::Bad)),
         () if leader == Some(BrokerState::Stopped) => Some(("Leader is down", Tone::Bad)),
-        () if in_sync < state.replicas.len().min(state.min_isr as usize) => Some(("Under min ISR", Tone::Bad)),
+        () if is_under_min_isr(state) => Some(("Under min ISR", Tone::Bad)),
         () if !state.adding.is_empty() => Some(("Reassigning", Tone::Ink)),
         () if in_sync < state.replicas.len() => Some(("Under-replicated", Tone::Warn)),
         () => None,

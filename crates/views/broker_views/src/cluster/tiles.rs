@@ -147,10 +147,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 }
 
 /// What is unusual about a replica, the longest wording first.
-fn status(replica: Replica<'_>) -> &'static [&'static str] {
+fn status(model: &Model<'_>, replica: Replica<'_>) -> &'static [&'static str] {
     let partition = replica.partition;
     match replica.role {
         Role::Offline => &["replica offline", "offline", "off"],
+        _ if model.is_still && model.is_stale_leader(partition, replica.broker) => &["stale leader", "stale"],
         _ if partition.leader.is_none() => &["no leader"],
         _ if partition.removing.contains(&replica.broker) => &["being removed", "removing", "leaving", "old"],
         _ if partition.adding.contains(&replica.broker) => &["being added", "adding", "new"],
@@ -178,7 +179,7 @@ fn role_words(model: &Model<'_>, replica: Replica<'_>) -> &'static [&'static str
 
 fn tile(model: &Model<'_>, replica: Replica<'_>, area: Area, form: &Form) -> Item {
     let Replica { key: (topic, number), partition, broker, role } = replica;
-    let (tone, name, status) = (model.tone(replica.key), model.name(replica.key), status(replica));
+    let (tone, name, status) = (model.tone(replica.key), model.name(replica.key), status(model, replica));
     let (body, ink) = body(area, role, tone);
     let title =
         font::first_that_fits(&[format!("P{number}"), number.to_string()], form.name_size, Face::Bold, form.name.width);
@@ -225,7 +226,7 @@ fn details(model: &Model<'_>, replica: Replica<'_>, end: u64, form: &Form, room:
     let topic = topic.filter(|short| !is_ambiguous(model, short));
     let topic = topic.filter(|_| !form.is_worded || model.topics.iter().all(|it| shortened(it.name) == it.name));
     let roles = if form.is_worded && topic.is_none() { role_words(model, replica) } else { &[] };
-    let status = status(replica).iter().chain(roles).map(|status| (*status).to_owned()).find(fits);
+    let status = status(model, replica).iter().chain(roles).map(|status| (*status).to_owned()).find(fits);
     if !model.shows("offsets") {
         return [status, topic].into_iter().flatten().take(lines_max).collect();
     }

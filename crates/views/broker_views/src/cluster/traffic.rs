@@ -9,10 +9,11 @@ use std::rc::Rc;
 use engine::event::{Record, TopicPartition};
 use engine::share::ShareEvent;
 use engine::{Duration, Event, EventKind, sorting};
+use moves::variation::acks_of;
 
 use super::beats::TOGETHER;
 use super::clients;
-use super::model::{ClientState, Model, PartitionKey, Replica};
+use super::model::{Client, ClientState, Model, PartitionKey, Replica, is_under_min_isr};
 
 const WINDOW: Duration = Duration::from_secs(5);
 /// A past with this many events may have lost its start, so the window begins no earlier than its first event.
@@ -31,6 +32,17 @@ pub struct Flow {
     pub moved: Option<u64>,
     /// The age of the latest record when it arrived, in microseconds.
     age: Option<u64>,
+}
+
+impl Flow {
+    /// Whether a still shows that the leader has too few in-sync replicas for this client's writes.
+    pub fn is_refused(&self, model: &Model<'_>, client: &Client<'_>) -> bool {
+        let id = model.brokers[self.broker].state.id;
+        model.is_still
+            && model.input.shows_future
+            && model.partition(self.key).is_some_and(|it| it.leader == Some(id) && is_under_min_isr(it))
+            && matches!(client.state, ClientState::Producer(state) if acks_of(state) == "all")
+    }
 }
 
 pub struct Traffic {
@@ -76,8 +88,13 @@ impl Traffic {
                     .filter_map(|at| Some((model.key(&at.topic, at.partition)?, at.read_from)))
                     .collect(),
             };
-            let own: Vec<Flow> = routes.into_iter().filter_map(flow).collect();
+            let mut own: Vec<Flow> = routes.into_iter().filter_map(flow).collect();
             crossing[usize::from(client.is_producer())] += total(&own, Some(true));
+            for it in own.iter_mut().filter(|_| model.is_still && client.is_producer()) {
+                if let Some(stale) = stale_target(model, client, it.key).and_then(|id| flow((it.key, Some(id)))) {
+                    *it = stale;
+                }
+            }
             flows.push(own);
         }
         let replicated = replication.across_racks(model);
@@ -98,6 +115,17 @@ impl Traffic {
             flows.filter_map(|flow| flow.age).min().map(units::short_duration)
         })
     }
+}
+
+/// The stale leader that took a producer's last write to a partition.
+fn stale_target(model: &Model<'_>, client: &Client<'_>, key: PartitionKey) -> Option<u32> {
+    let partition = model.partition(key)?;
+    let stale = partition.replicas.iter().copied().find(|id| model.is_stale_leader(partition, *id))?;
+    let last = model.run.past.iter().rev().find_map(|event| {
+        let EventKind::BatchAppended { broker, batch, .. } = &event.kind else { return None };
+        (model.key_of(&batch.partition)? == key && *batch.records.first()?.producer == *client.name).then_some(*broker)
+    });
+    last.filter(|id| *id == stale)
 }
 
 /// The rate of the flows that cross racks, that do not, or of which it is unknown.
@@ -135,6 +163,13 @@ fn scan(model: &Model<'_>, start: usize) -> (Vec<Transfers>, Replication) {
         match &event.kind {
             EventKind::BatchAppended { batch, .. } if !batch.records.is_empty() => {
                 add((true, &batch.records[0].producer), &batch.partition, &batch.records);
+            }
+            // A refused write is never appended.
+            EventKind::RecordPartitioned { record, partition, .. } if model.is_still => {
+                let key = model.key_of(partition).filter(|key| model.partition(*key).is_some_and(is_under_min_isr));
+                if let Some((client, key)) = indexes.get(&(true, &*record.producer)).zip(key) {
+                    transfers[*client].entry(key).or_default();
+                }
             }
             _ if place < start => {}
             EventKind::RecordsRead { consumer, partition, records, .. } => add((false, consumer), partition, records),

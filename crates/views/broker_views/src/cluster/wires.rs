@@ -136,9 +136,9 @@ fn wire(model: &Model<'_>, client: &Client<'_>, flow: &Flow, route: &[Point]) ->
         NodeId::Producer { name } | NodeId::Consumer { name } => **name == *client.name,
         _ => false,
     };
-    let is_cut = model.is_cut(&is_end);
+    let fails = model.is_cut(&is_end) || broker.state == BrokerState::Stopped || flow.is_refused(model, client);
     let arrow = match flow.crosses_racks {
-        _ if is_cut || broker.state == BrokerState::Stopped => Part::arrow(route, Tone::Bad, 1.5).dash(Dash::Dashed),
+        _ if fails => Part::arrow(route, Tone::Bad, 1.5).dash(Dash::Dashed),
         Some(true) => Part::arrow(route, CROSS_RACK, 2.5),
         _ if model.is_still => Part::arrow(route, Tone::Dim, 1.5),
         _ => Part::arrow(route, Tone::Faint, 1.25),

@@ -247,6 +247,16 @@ fn producer(model: &Model<'_>, name: &str, more: usize) -> Card {
     }
 }
 
+/// A still that sets `acks` says what the leader waited for, since the logs end up alike.
+fn acknowledgment(model: &Model<'_>, producer: &ProducerSnapshot) -> &'static str {
+    let is_about_acks = model.is_still && producer.configs.contains_key("acks") && producer.acknowledged_count > 0;
+    match acks_of(producer) {
+        "1" if is_about_acks => "Acknowledged once the leader had it",
+        "all" if is_about_acks => "Acknowledged once every in-sync replica had it",
+        _ => "Acknowledged",
+    }
+}
+
 fn progress(model: &Model<'_>, producer: &ProducerSnapshot, card: Card) -> Card {
     let acknowledged = grouped(producer.acknowledged_count);
     let (done, short) = if acks_of(producer) == "0" { ("sent", "sent") } else { ("acknowledged", "acked") };
@@ -312,7 +322,7 @@ fn progress(model: &Model<'_>, producer: &ProducerSnapshot, card: Card) -> Card 
         }
         None => Card { link, ..card }.says(
             if model.isr_tone() == Tone::Good { Tone::Good } else { Tone::Warn },
-            &["Acknowledged", "Acked"],
+            &[acknowledgment(model, producer), "Acknowledged", "Acked"],
             &totals,
         ),
     }

@@ -95,14 +95,11 @@ fn draw_table(
     floor: f32,
 ) -> f32 {
     let Some(received) = received else {
-        return Table::latest(slots).draw(
-            picture,
-            model,
-            "latest",
-            ["Latest value of each key", "Latest"],
-            area,
-            floor,
-        );
+        let latest = Table::latest(slots);
+        if model.is_diagram && model.input.subject.names_layer("table") {
+            return latest.draw_rows(picture, model, area, floor);
+        }
+        return latest.draw(picture, model, "latest", ["Latest value of each key", "Latest"], area, floor);
     };
     received.draw_received(picture, model, area);
     area.bottom()
@@ -171,11 +168,7 @@ fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], hidden:
             tone: Tone::Dim,
         };
         picture.add(gauge.item(area.split_left(area.width.min(480.0), 0.0).0).inside(model.id()));
-    } else if let Some(limit) =
-        model.number("retention.ms").filter(|it| *it >= 0 && model.is_diagram && model.has_policy("delete"))
-    {
-        let limit = format!("retention.ms: {}", period(limit));
-        let words = [format!("Old segments are also deleted ({limit})"), limit];
+    } else if let Some(words) = retention_words(model).filter(|_| model.is_diagram && model.has_policy("delete")) {
         picture.add(Item::new("limit").with(note(area.at(0.0, 0.5), &words, area.width)).named("limit", Tone::Dim));
     } else if hidden > 0 {
         let words = [format!("Not shown: {}", count(hidden, "older offset"))];
@@ -186,6 +179,17 @@ fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], hidden:
                 .label(&words[0]),
         );
     }
+}
+
+/// The limit by which segments are deleted, the longest wording first. A default matters only beside compaction.
+fn retention_words(model: &Model<'_>) -> Option<[String; 2]> {
+    let is_compacted = model.has_policy("compact");
+    let limit = |config: &str| model.number(config).filter(|it| *it >= 0 && (is_compacted || model.sets(config)));
+    let limit = match limit("retention.bytes").filter(|_| !model.sets("retention.ms")) {
+        Some(size) => format!("retention.bytes: {}", units::bytes(size as u64)),
+        None => format!("retention.ms: {}", period(limit("retention.ms")?)),
+    };
+    Some([format!("Old segments are {}deleted ({limit})", if is_compacted { "also " } else { "" }), limit])
 }
 
 /// In a diagram that sets its threshold.

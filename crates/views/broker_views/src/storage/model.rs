@@ -90,6 +90,19 @@ impl<'a> Model<'a> {
         model
     }
 
+    /// The same replica in the picture that a figure's layers call for, if that is not its own.
+    pub fn in_shared_picture(&self) -> Option<Model<'a>> {
+        let subject = self.input.subject;
+        let query = match self.query {
+            _ if !self.is_diagram || subject.selection.as_deref().and_then(Query::parse).is_some() => return None,
+            Query::Compaction => return None,
+            _ if subject.names_layer("compaction") || subject.names_layer("table") => Query::Compaction,
+            Query::Files if subject.names_layer("retention") => Query::Retention,
+            _ => return None,
+        };
+        Some(Model { query, ..Model::of(self.input, self.replica) })
+    }
+
     /// Whether the topic or the cluster overrides a topic config.
     pub fn sets(&self, config: &str) -> bool {
         let of_broker = if config == "segment.ms" { "log.roll." } else { config };

@@ -4,17 +4,19 @@ use std::collections::BTreeMap;
 
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Area, Face, Item, ItemId, Part, Picture, Tone, marks};
+use picture::{Area, Face, Item, ItemId, Part, Picture, Shade, Tone, marks, text};
 use viewkit::{Offers, font_size, gap, logs};
 
 use super::slots::{Content, Slot};
 use crate::storage::model::Model;
 use crate::storage::widgets::{line, note};
 
+const ROWS_WIDTH: f32 = 420.0;
+
 #[derive(Default)]
 pub struct Table<'a> {
-    /// `None` for a deleted key.
-    values: BTreeMap<&'a str, Option<&'a str>>,
+    /// The value, which is `None` for a deleted key, and the offset of its record.
+    values: BTreeMap<&'a str, (Option<&'a str>, u64)>,
     /// Keys that it still holds, although their tombstones have come and gone.
     pub stale: Vec<&'a str>,
 }
@@ -25,7 +27,8 @@ impl<'a> Table<'a> {
         let mut table = Table::default();
         for slot in slots {
             if let (Some(key), Content::Record { record, counts: true, .. }) = (slot.key(), &slot.content) {
-                table.values.insert(key, (!slot.is_tombstone()).then(|| record.value.as_deref().unwrap_or("…")));
+                let value = (!slot.is_tombstone()).then(|| record.value.as_deref().unwrap_or("…"));
+                table.values.insert(key, (value, slot.offset));
             }
         }
         table
@@ -42,7 +45,7 @@ impl<'a> Table<'a> {
             let is_gone = slots.iter().any(|slot| slot.offset == read.offset && slot.is_gap())
                 && slots.iter().all(|slot| slot.is_gap() || slot.key() != Some(key));
             table.stale.extend((value.is_some() && is_gone).then_some(key));
-            table.values.insert(key, value);
+            table.values.insert(key, (value, read.offset));
         }
         table
     }
@@ -57,6 +60,31 @@ impl<'a> Table<'a> {
             area.width = rest.width;
         }
         self.draw(picture, model, "table", [&format!("{label}'s own table"), "Read"], area, area.bottom());
+    }
+
+    /// With a row for each key, down to `floor`. Returns where it ends.
+    pub fn draw_rows(&self, picture: &mut Picture, model: &Model<'_>, first: Area, floor: f32) -> f32 {
+        let mut row = Area::around(first.center(), first.width.min(ROWS_WIDTH), first.height);
+        let cells = |id: &str, row: Area, words: [&str; 3], tone: Tone| {
+            let mut item = Item::new(id).label(words.join(", "));
+            for (column, words) in words.into_iter().enumerate() {
+                let cell = row.column(column, 3, 0.0).inset(1.0, 1.0);
+                let words = text(cell.center(), words).size(font_size::BODY).bold().middle().tone(tone);
+                item = item.with(Part::rect(cell, 4.0).fill(tone.shade(Shade::Tint))).with(words.fit(cell.width - 4.0));
+            }
+            item
+        };
+        let (total, room) = (self.values.len(), ((floor - row.bottom()) / row.height) as usize);
+        let keys = if room < total { format!("{room} of {}", units::count(total, "key")) } else { "Key".to_owned() };
+        let head = cells("latest", row, [&keys, "Latest value", "At offset"], Tone::Dim).named("latest", Tone::Ink);
+        picture.add(head.omitting(total.saturating_sub(room) as u64, "key").inside(model.id()));
+        for (&key, (value, offset)) in self.values.iter().take(room) {
+            row.y += row.height;
+            let words = [key, value.unwrap_or("(deleted)"), &units::grouped(*offset)];
+            picture
+                .add(cells(&format!("latest:{key}"), row, words, model.run.keys.of(Some(key)).tone).inside("latest"));
+        }
+        row.bottom()
     }
 
     /// Continues on further lines down to `floor`. Returns where it ends.
@@ -78,7 +106,7 @@ impl<'a> Table<'a> {
         let item = Item::new(id).with(Part::rect(area, 8.0)).with(title).named(id, Tone::Ink);
         picture.add(item.label(titles[0]).inside(model.id()));
         let (mut room, total, size) = (row, self.values.len(), if row.width >= 560.0 { 14.0 } else { 12.0 });
-        for (place, (key, value)) in self.values.iter().enumerate() {
+        for (place, (key, (value, _))) in self.values.iter().enumerate() {
             let is_stale = self.stale.contains(key);
             let words = value.map_or(format!("{key} deleted"), |value| format!("{key}={value}"));
             let (words, tone) = match is_stale {

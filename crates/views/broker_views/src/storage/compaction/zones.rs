@@ -15,8 +15,16 @@ type Zone = (&'static str, u64, Tone, [&'static str; 3]);
 
 fn zones(model: &Model<'_>) -> Vec<Zone> {
     let (log, end) = (&model.log, model.log.log_end_offset + 1);
+    let deleted = match model.deletions().last() {
+        Some((_, DeleteReason::Time | DeleteReason::Size)) => "Deleted by retention",
+        _ => "Below the log start offset",
+    };
+    let deleted = ("deleted", log.log_start_offset, Tone::Bad, [deleted, "Deleted", ""]);
     if !model.has_policy("compact") {
-        return vec![("untouched", end, Tone::Dim, ["This topic is not compacted", "Not compacted", ""])];
+        return match model.is_diagram {
+            true => vec![deleted, ("untouched", end, Tone::Dim, ["Not compacted", "", ""])],
+            false => vec![("untouched", end, Tone::Dim, ["This topic is not compacted", "Not compacted", ""])],
+        };
     }
     let active = log.segments.last().map_or(0, |segment| segment.base_offset);
     let stable = log.producers.iter().filter_map(|producer| producer.transaction_start).fold(active, u64::min);
@@ -24,12 +32,8 @@ fn zones(model: &Model<'_>) -> Vec<Zone> {
     let mut dirty = log.segments.iter().filter(|it| lag > 0 && it.base_offset >= log.clean_until);
     let young = dirty.find(|it| it.largest_timestamp > Some(model.now_ms().saturating_sub(lag)));
     let cleanable = young.map_or(stable, |segment| segment.base_offset.min(stable));
-    let deleted = match model.deletions().last() {
-        Some((_, DeleteReason::Time | DeleteReason::Size)) => "Deleted by retention",
-        _ => "Below the log start offset",
-    };
     vec![
-        ("deleted", log.log_start_offset, Tone::Bad, [deleted, "Deleted", ""]),
+        deleted,
         ("clean", log.clean_until.min(active), Tone::Accent, ["Clean tail: one record per key", "Clean tail", "Clean"]),
         ("dirty", cleanable, Tone::Warn, ["Dirty head: waiting for the cleaner", "Dirty head", "Dirty"]),
         ("young", stable, Tone::Dim, ["Within min.compaction.lag.ms", "Too new to clean", "New"]),

@@ -108,7 +108,10 @@ impl<'a> Bars<'a> {
             let codec = if batch.codec == Codec::None { String::new() } else { format!(" · {}", batch.codec.name()) };
             let size = bytes(u64::from(batch.size_bytes)) + &codec;
             let whole = format!("Batch of {} · {size}", count(u64::from(batch.count), "record"));
-            let wordings = [whole, format!("Batch · {size}"), "Batch".to_owned()];
+            let wordings = match batch.control {
+                Some(_) => [format!("Control batch · {size}"), "Control batch".to_owned(), "Control".to_owned()],
+                None => [whole, format!("Batch · {size}"), "Batch".to_owned()],
+            };
             let item = Item::new(format!("batch:{first}"))
                 .with(frame.fill(DATA.shade(Shade::Wash)).stroke(DATA.shade(Shade::Vivid), 1.0))
                 .with(line(title.center(), &wordings, font_size::SMALL, Face::Bold, title.width - 4.0).middle());
