@@ -43,8 +43,8 @@ async function isFigure(bytes) {
   const api = await loadApi();
   try {
     return Boolean(api.compileFigure(decode(bytes)));
-  } catch {
-    return false;
+  } catch (error) {
+    return error instanceof Error && "code" in error && error.code === "figure.sketch";
   }
 }
 

@@ -347,7 +347,7 @@ export interface FigureProblem {
 
 /**
  * Compiles figure text. `choices` picks a value for each switch, by index; the default is the first.
- * @throws LogariumError with `problems` if the text is invalid
+ * @throws LogariumError with `problems` if the text is invalid, or with the code `figure.sketch` for a sketch
  */
 export function compileFigure(text: string, options?: { choices?: number[] }): {
   view: View;

@@ -128,9 +128,9 @@ test("a lesson opens before the view of a later act has arrived, and its text is
   await expect(step).not.toContainText("{");
 });
 
-test("the parser of figure text does not pull the engine into a keys figure", async ({ page, host, baseURL, log }) => {
-  await page.goto(host(coursePage(baseURL, '<logarium-widget figure="keys alice,bob"></logarium-widget>')));
-  await expect(page.locator(".picture-svg")).toContainText("alice");
+test("the parser of figure text does not pull the engine into a keys figure or a sketch", async ({ page, host, baseURL, log }) => {
+  await page.goto(host(coursePage(baseURL, '<logarium-widget figure="keys alice,bob"></logarium-widget><logarium-widget figure="sketch; row app"></logarium-widget>')));
+  await expect(page.locator(".picture-svg")).toContainText(["alice", "app"]);
   const paths = log.requests.filter((url) => url.endsWith(".wasm")).map((url) => pathOf(url, baseURL));
   expect(paths).toContain("assets/figure.wasm");
   expect(paths.reduce((sum, path) => sum + siteFile(path).length, 0)).toBeLessThan(siteFile("assets/simulator.wasm").length / 2);

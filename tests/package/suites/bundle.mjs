@@ -1,6 +1,6 @@
 // `logarium bundle` writes a page that works from a disk and publishes nothing but the lesson.
 import assert from "node:assert/strict";
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
@@ -29,6 +29,12 @@ export async function run({ browser, project, lesson, logarium, write, read, tes
     await page.waitForFunction(() => document.querySelector("logarium-widget").offsetHeight === 1000);
     assert.deepEqual(unexpected, []);
     await page.close();
+  });
+
+  await test("a sketch is bundled as a figure", () => {
+    write("own.logarium", "sketch\nrow app, db\napp -> db");
+    assert.equal(logarium("bundle", "own.logarium", "-o", "own.html").status, 0);
+    assert.ok(readFileSync(join(project, "own.html"), "utf8").includes('figure="sketch'));
   });
 
   await test("a lesson with a secret or an error is refused, and so is a figure with a secret", () => {

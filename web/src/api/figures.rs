@@ -11,6 +11,10 @@ use super::{error, picture, value};
 /// The compiled figure, as JSON.
 pub fn compile_figure(text: &str, choices: &[u32]) -> Result<String, JsValue> {
     let figure = figure::parse_with_configs(text).map_err(to_js)?;
+    if figure.sketch().is_some() {
+        let error = InputError::new("figure.sketch", "A sketch is not simulated, so it has no scenario.");
+        return Err(error::to_js(&error.hint("Draw it with renderLesson.")));
+    }
     let (switches, choices) = (figure.switches(), Vec::from_iter(choices.iter().map(|choice| *choice as usize)));
     for (index, choice) in choices.iter().enumerate() {
         let message = match switches.get(index) {

@@ -5,6 +5,7 @@
 pub mod exercise;
 mod keys;
 pub mod run;
+mod sketch;
 mod view;
 
 use std::cell::{Cell, RefCell};
@@ -24,7 +25,7 @@ use super::content::{Content, Mount, Mounted, Rendered, Simulation};
 use super::host::Host;
 use super::tables;
 
-/// What draws a figure: a key map or a simulation.
+/// What draws a figure: a key map, a sketch or a simulation.
 pub trait Stage {
     /// Shows the result of these choices, or with `None` goes back to how it opened.
     fn choose(self: Rc<Self>, choices: Option<&[usize]>) -> Result<(), FigureError>;
@@ -122,6 +123,9 @@ async fn load(mount: &Mount) -> Result<FigureWidgetProps, FigureError> {
     if mount.options.step.is_some() && !is_exercise {
         let error = InputError::new("widget.attribute", "The step attribute does not apply to a figure without steps.");
         mount.host.problem(&error.at("step").hint("Remove it."), false);
+    }
+    if let Some(stage) = sketch::open(&state) {
+        return Ok(FigureWidgetProps { stage, state });
     }
     if state.figure.is_key_map() {
         return Ok(FigureWidgetProps { stage: keys::open(Rc::clone(&state))?, state });

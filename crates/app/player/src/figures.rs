@@ -1,4 +1,4 @@
-//! Plays figure text. A key map needs no simulation; any other figure is a [`FigureRun`] on a [`crate::Player`].
+//! Plays figure text. Key maps and sketches need no simulation; the rest is a [`FigureRun`] on a [`crate::Player`].
 
 mod cropping;
 mod exercise;
@@ -7,9 +7,9 @@ mod keys;
 mod left_out;
 mod lettering;
 mod notes;
-mod paragraph;
 mod report;
 mod run;
+mod sketches;
 mod still;
 mod words;
 
@@ -17,5 +17,6 @@ pub use exercise::{Card, CardChoice, CardMoves, ExerciseLesson, Feedback};
 pub use keys::{key_map, key_map_height, key_map_picture};
 pub use report::{FigureError, text_of};
 pub use run::{FigureRun, Timing};
+pub use sketches::LetteredSketch;
 pub use still::{Still, can_open, check};
 pub use words::set_words;

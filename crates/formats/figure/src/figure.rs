@@ -8,6 +8,7 @@ use crate::expect::{self, Facts};
 use crate::names::usual;
 use crate::output::{Compiled, Switch};
 use crate::problem::{Place, Reporter};
+use crate::sketching::{self, WrittenSketch};
 use crate::story::Story;
 use crate::syntax::prose::Prose;
 use crate::syntax::{self, Statement};
@@ -16,7 +17,7 @@ use crate::vocabulary::VIEWS;
 use crate::words::{self, Words};
 use crate::{compile, keys, limits, lines, read, verbs};
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Figure {
     pub(crate) statements: Vec<Statement>,
     pub(crate) prose: Vec<Prose>,
@@ -25,6 +26,7 @@ pub struct Figure {
     caption: Option<String>,
     is_key_map: bool,
     marks_offsets: bool,
+    sketch: Option<WrittenSketch>,
     warnings: Vec<Diagnostic>,
 }
 
@@ -39,7 +41,7 @@ pub fn is_figure(text: &str) -> bool {
             || line.split_once('=').is_some_and(|(name, _)| !name.trim().contains(char::is_whitespace))
     };
     let Some(first) = lines.peek().filter(|line| !is_data(line)) else { return false };
-    let views: Vec<&str> = VIEWS.iter().map(|view| usual(view.spellings)).collect();
+    let views: Vec<&str> = VIEWS.iter().map(|view| usual(view.spellings)).chain([sketching::VIEW]).collect();
     let is_statement = |line: &str| {
         let words: Vec<&str> = line.split_whitespace().take(2).collect();
         matches!(words[..], [first, second] if read::keyword(first).is_some() || verbs::is_verb(second))
@@ -70,18 +72,15 @@ fn parse_and(text: &str, check: fn(&Story, &mut Reporter)) -> Result<Figure, Vec
     if statements.is_empty() {
         report.error(Place::START.problem("The figure is empty.", "Start with a view, as in: keys alice,bob"));
     }
+    if sketching::is_sketch(&statements) {
+        let sketch = Some(sketching::read(&statements, &prose, &mut report));
+        words::check(&prose, 1, &mut report);
+        let (view, caption, warnings) = (sketching::VIEW, sketching::caption(&statements), report.finish()?);
+        return Ok(Figure { prose, view, caption, sketch, warnings, ..Figure::default() });
+    }
     let variants = Variants { names: words::sides(&prose).to_vec(), ..Variants::find(&mut statements, &mut report) };
     words::check(&prose, variants.sides(), &mut report);
-    let mut figure = Figure {
-        statements,
-        prose,
-        variants,
-        view: "",
-        caption: None,
-        is_key_map: true,
-        marks_offsets: false,
-        warnings: Vec::new(),
-    };
+    let mut figure = Figure { statements, prose, variants, is_key_map: true, ..Figure::default() };
     for choices in figure.variants.samples() {
         let sides = figure.read(&choices, &mut report);
         sides.iter().for_each(|story| check(story, &mut report));
@@ -138,6 +137,11 @@ impl Figure {
         self.is_key_map && !self.is_exercise()
     }
 
+    /// What it draws instead of a run. Such a figure does not compile.
+    pub fn sketch(&self) -> Option<&WrittenSketch> {
+        self.sketch.as_ref()
+    }
+
     /// Whether it is played as an [`Exercise`](crate::exercise::Exercise).
     pub fn is_exercise(&self) -> bool {
         self.prose.iter().any(|prose| matches!(prose.keyword, "step" | "ask" | "goal" | "hint"))
@@ -169,6 +173,9 @@ impl Figure {
     /// # Errors
     /// The errors, and then the warnings of the runs that compiled, which may explain a failed `expect`.
     pub fn check(&self, facts: Facts<'_>) -> Result<Vec<Diagnostic>, Vec<Diagnostic>> {
+        if self.sketch.is_some() {
+            return Ok(self.warnings.clone());
+        }
         let mut report = Reporter::default();
         for choices in self.variants.samples() {
             let compiled = self.compile(&choices).map_err(|errors| errors.into_iter().for_each(|it| report.error(it)));
@@ -191,6 +198,9 @@ impl Figure {
     }
 
     pub(crate) fn sides(&self, choices: &[usize]) -> Result<Vec<Story>, Vec<Diagnostic>> {
+        if self.sketch.is_some() {
+            return Err(vec![sketching::needs_run(Place::START, "scenario")]);
+        }
         let mut report = Reporter::default();
         for (index, choice) in choices.iter().enumerate() {
             if *choice >= self.switches().get(index).map_or(1, |switch| switch.values.len()) {

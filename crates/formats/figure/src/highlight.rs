@@ -1,6 +1,7 @@
 //! Splits a line into colored pieces for an editor. Unlike the parser, it keeps every character and never fails.
 
 use crate::names::is_one_of;
+use crate::sketching;
 use crate::syntax::{DOUBLE_QUOTES, SINGLE_QUOTES, prose};
 use crate::verbs::is_verb;
 use crate::vocabulary::KEYWORDS;
@@ -28,7 +29,7 @@ pub fn highlight(line: &str, names_view: bool) -> Vec<(&'static str, &str)> {
             _ if piece == "|" || is_one_of(piece, "vs versus") => "choice",
             _ if piece == "=" || rest.trim_start().starts_with('=') => "option",
             _ if awaits_value || quotes_of(piece).is_some() => "value",
-            _ if is_first && (names_view || KEYWORDS.iter().any(|keyword| is_one_of(piece, keyword))) => "keyword",
+            _ if is_first && (names_view || is_keyword(piece, rest)) => "keyword",
             _ if !is_first && awaits_verb && is_verb(piece) => "keyword",
             _ => "plain",
         };
@@ -38,6 +39,12 @@ pub fn highlight(line: &str, names_view: bool) -> Vec<(&'static str, &str)> {
         pieces.push((kind, piece));
     }
     pieces
+}
+
+/// Outside a sketch, a name such as `log` can be the subject of an action.
+fn is_keyword(word: &str, rest: &str) -> bool {
+    let is_among = |keywords: &[&str]| keywords.iter().any(|keyword| is_one_of(word, keyword));
+    is_among(KEYWORDS) || (is_among(&sketching::KEYWORDS) && !rest.split_whitespace().take(1).any(is_verb))
 }
 
 fn quotes_of(text: &str) -> Option<&'static str> {

@@ -2,7 +2,7 @@
 //!
 //! `syntax` splits the text into terms, `variants` picks one value of every `|` and `vs`, `read` turns the result into
 //! a `story`, and `compile` makes a scenario of that. [`parse`] and [`Figure::key_map`] never reach the simulator, so
-//! a page can draw a `keys` figure without downloading it.
+//! a page can draw a `keys` figure without downloading it. `sketching` reads a sketch, which has no scenario.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod compile;
@@ -18,6 +18,7 @@ mod options;
 mod output;
 mod problem;
 mod read;
+mod sketching;
 mod story;
 mod syntax;
 mod variants;
@@ -29,6 +30,7 @@ pub use expect::{DrawnFacts, Facts};
 pub use figure::{Figure, is_figure, parse, parse_with_configs};
 pub use highlight::highlight;
 pub use output::{Compiled, Run, Switch};
+pub use sketching::WrittenSketch;
 pub use words::{Note, Words};
 
 /// Twelve figures, separated by blank lines. Each starts with its number as a comment.

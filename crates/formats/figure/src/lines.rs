@@ -1,13 +1,17 @@
 //! Tells text from actions. Without quotes, a line such as `goal Send two records.` is an action if it is a valid one.
 
 use crate::problem::Reporter;
-use crate::read;
 use crate::syntax::prose::{self, Prose};
 use crate::syntax::{self, Statement};
+use crate::{read, sketching};
 
 pub fn split(text: &str, report: &mut Reporter) -> (Vec<Statement>, Vec<Prose>) {
     let mut trial = Reporter::default();
     let (statements, _) = syntax::statements(text, &[], &mut trial);
+    if sketching::is_sketch(&statements) {
+        let texts = statements.iter().filter(|it| keyword(it).is_some() && !sketching::is_arrow(it));
+        return syntax::statements(text, &Vec::from_iter(texts.map(|it| it.terms[0].place.line)), report);
+    }
     if statements.iter().any(|statement| keyword(statement).is_some()) {
         read::story(&statements, &[], 0, &mut trial);
     }

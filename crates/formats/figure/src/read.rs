@@ -12,7 +12,7 @@ use crate::story::{Story, Thing};
 use crate::syntax::Statement;
 use crate::variants::Picked;
 use crate::vocabulary::{FIGURE, KEYWORDS, Table, VIEWS};
-use crate::{limits, verbs};
+use crate::{limits, sketching, verbs};
 
 struct Reader<'a> {
     story: Story,
@@ -78,7 +78,7 @@ impl Reader<'_> {
     fn first_line(&mut self, terms: &[Picked<'_>]) {
         let terms = if terms.len() > 1 && is_one_of(terms[0].word(), "view") { &terms[1..] } else { terms };
         let (word, place) = (&terms[0].value.text, terms[0].term.place);
-        let known: Vec<&str> = VIEWS.iter().map(|view| view.spellings).collect();
+        let known: Vec<&str> = VIEWS.iter().map(|view| view.spellings).chain([sketching::VIEW]).collect();
         self.story.place = place;
         let Some(view) = VIEWS.iter().find(|view| is_one_of(terms[0].word(), view.spellings)) else {
             return self.error(

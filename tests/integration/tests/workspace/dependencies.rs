@@ -82,6 +82,7 @@ const THIRD_PARTY: &[(&str, &[&str])] = &[
 const OUT_OF_REACH: &[(&str, &[&str])] = &[
     // These load, or work, without the simulator.
     ("keymap", &["engine"]),
+    ("sketch", &["engine"]),
     ("keylab", &["engine"]),
     ("assignlab", &["engine"]),
     ("course_search", &["engine"]),

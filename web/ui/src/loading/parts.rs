@@ -29,7 +29,7 @@ pub enum Part {
     Home,
     /// A widget's attributes, `view="keys"`, and the functions of `partitioner.js`.
     Widget,
-    /// The parser of figure text, and a figure that is only a key map.
+    /// The parser of figure text, sketches, and a figure that is only a key map.
     Figure,
     /// The engine and the player.
     Simulator,

@@ -4,7 +4,7 @@
 pub const CHEAT_SHEET: [(&str, &str); 8] = [
     ("group", "The first line names the view"),
     ("a | b", "Gives the reader a switch"),
-    ("a vs b", "Draws both, side by side"),
+    ("a vs b", "Draws both"),
     ("8s c3 join", "An action, which adds a time bar"),
     ("p send t a,b", "Sends the keys a and b to the topic t"),
     ("linger.ms=5", "A name with dots is a Kafka config"),
@@ -12,7 +12,7 @@ pub const CHEAT_SHEET: [(&str, &str); 8] = [
     ("step \"Text\"", "Starts a step, as do ask and goal"),
 ];
 
-/// The number of each in [`figure::EXAMPLES`], its title and its sketch.
+/// The number of each in [`figure::EXAMPLES`], its title and its icon.
 const OFFERED: [(usize, &str, [&str; 3]); 12] = [
     (7, "Assignors", ["b b b  b b ", "           ", "o      o o "]),
     (1, "Keys to partitions", ["    pppp---", "--  oo-----", "    ggg----"]),
@@ -28,43 +28,50 @@ const OFFERED: [(usize, &str, [&str; 3]); 12] = [
     (12, "Idle members", ["bb oo gg --", "bb oo gg   ", "bb oo      "]),
 ];
 
-/// Results that need more than the obvious actions, and exercises.
-const HARDER: [Example; 6] = [
+/// Results that need more than the obvious actions, a sketch, and exercises.
+const HARDER: [Example; 7] = [
     Example {
         title: "A lost record",
         text: "replication\nproducer p acks=1 vs all\n1s p send orders a,b\n2s broker-2,broker-3 pause-fetching\n\
             3s p send orders c\n4s broker-1 crash\n5s broker-2,broker-3 resume-fetching\n\
             caption With acks=all, the producer sends c again to the new leader.\nexpect lost=1 vs 0",
-        sketch: ["--- --- rrr", "bbb bbb    ", "bbb bbb    "],
+        icon: ["--- --- rrr", "bbb bbb    ", "bbb bbb    "],
     },
     Example {
         title: "A lagging group",
         text: "topic until=10s\ntopic orders partitions=1\ngroup A name=billing\ngroup B name=reports processing=3s\n\
             shop send orders rate=1/s\nexpect group/reports/lag>4",
-        sketch: ["- - - - - -", "bbbbbbbbbbb", "ooo        "],
+        icon: ["- - - - - -", "bbbbbbbbbbb", "ooo        "],
+    },
+    Example {
+        title: "Your own sketch",
+        text: "sketch\nheading \"Kafka carries only a reference\"\nstore files \"Object storage\"\n\
+            log uploads \"uploads-0\" ref-1..3\nrow files\nrow Producer, uploads, Consumer\n\
+            Producer -> files \"upload\"\nProducer -> uploads -> Consumer\nfiles -> Consumer \"download\"",
+        icon: ["    ppp    ", "  -     -  ", "bb - - - bb"],
     },
     Example {
         title: "Step by step",
         text: "transaction\nconsumer C isolation=read_committed\nstep \"The fare is stored, but hidden.\"\n\
             p begin; send fares trip-1\nstep \"The marker makes it visible.\"\np commit\nexpect consumer/C/read_count=1",
-        sketch: ["        ggg", "    ppp ---", "bbb --- ---"],
+        icon: ["        ggg", "    ppp ---", "bbb --- ---"],
     },
     Example {
         title: "A question",
         text: "group\ntopic orders partitions=3\ngroup A,B,C\nask \"D joins. How many are idle?\" idle=0 | 1 | 2\n10s D join",
-        sketch: ["-----------", "           ", "--- ggg ---"],
+        icon: ["-----------", "           ", "--- ggg ---"],
     },
     Example {
         title: "A goal with moves",
         text: "replication\nproducer p acks=1\np send orders a\ngoal \"Lose an acknowledged record.\"\n\
             hint \"Followers copy quickly.\"\nbroker-2,broker-3 pause-fetching\np send orders b\nbroker-1 crash\nexpect lost>=1",
-        sketch: ["g ---------", "bbb --- ---", "--- --- rrr"],
+        icon: ["g ---------", "bbb --- ---", "--- --- rrr"],
     },
     Example {
         title: "A goal with a switch",
         text: "sequence\nproducer p idempotence=off | on\np drop-response; send payments alice\ngoal \"Charge only once.\"\n\
             expect duplicated=0",
-        sketch: ["g ---------", "           ", "-----bbbbbb"],
+        icon: ["g ---------", "           ", "-----bbbbbb"],
     },
 ];
 
@@ -72,15 +79,15 @@ const HARDER: [Example; 6] = [
 pub struct Example {
     pub title: &'static str,
     pub text: &'static str,
-    /// The rows of its icon. A run of one letter is a bar: blue, orange, green, purple, red, or gray for `-`.
-    pub sketch: [&'static str; 3],
+    /// Its rows. A run of one letter is a bar: blue, orange, green, purple, red, or gray for `-`.
+    pub icon: [&'static str; 3],
 }
 
 /// The examples, in the order of the page.
-pub fn examples() -> [Example; 18] {
-    let offered = OFFERED.map(|(number, title, sketch)| {
+pub fn examples() -> [Example; 19] {
+    let offered = OFFERED.map(|(number, title, icon)| {
         let numbered = figure::EXAMPLES.split("\n\n").nth(number - 1).and_then(|text| text.split_once('\n'));
-        Example { title, text: numbered.map_or("", |(_, text)| text.trim_end()), sketch }
+        Example { title, text: numbered.map_or("", |(_, text)| text.trim_end()), icon }
     });
     std::array::from_fn(|index| offered.get(index).copied().unwrap_or_else(|| HARDER[index - offered.len()]))
 }

@@ -21,6 +21,12 @@ const NAMES_MAX: usize = 4;
 
 /// For the picture that the figure opens on.
 pub fn warnings(figure: &Figure) -> Vec<Diagnostic> {
+    if let Some(written) = figure.sketch() {
+        let sketch::Drawing { picture, compromises } = sketch::draw(&written.sketch, WIDTH);
+        let mut warnings = Vec::from_iter(compromises.into_iter().map(|it| written.warning(it, WIDTH as u32)));
+        warnings.dedup();
+        return [warnings, of_notes(&figure.words(None), &picture)].concat();
+    }
     if figure.is_key_map() {
         return of_key_map(figure);
     }

@@ -4,12 +4,11 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use figure::Words;
-use picture::{Area, Face, Item, Picture, Shape, Size};
+use picture::{Area, Face, Item, Paragraph, Picture, Shape, Size};
 use views::crop;
 
 use super::height::HEIGHTS;
 use super::notes::{self, Rows};
-use super::paragraph::Paragraph;
 
 /// The height of a key map's outcome line.
 pub const KEY_MAP_LINE: f32 = 34.0;
@@ -77,6 +76,12 @@ impl Lettering {
             picture = self.with_notes(&bare, Rows::Below);
         }
         Picture { size, ..picture }
+    }
+
+    /// Adds the words to a finished picture, which grows by the room that they need.
+    pub fn around(&self, picture: Picture) -> Picture {
+        let shift = self.shift(picture.size.width, 0.0);
+        self.with_notes(&self.headed(picture, shift), Rows::Anywhere)
     }
 
     fn with_notes(&self, bare: &Picture, rows: Rows) -> Picture {

@@ -5,9 +5,8 @@ mod space;
 pub mod target;
 
 use figure::Note;
-use picture::{Area, Face, Item, Part, Picture, Point, Shade, Size, Tone, font, point, text};
+use picture::{Area, Face, Item, Paragraph, Part, Picture, Point, Shade, Size, Tone, font, point, text};
 
-use super::paragraph::Paragraph;
 use space::{Space, TIP};
 
 const TEXT_SIZE: f32 = 13.0;
@@ -141,10 +140,7 @@ fn bubble(words: &Paragraph, area: Area, pointer: Option<[Point; 2]>) -> Vec<Par
         true => Part::diamond(from, TIP - 1.0).fill(Tone::Ink),
         false => Part::arrow([from, to], Tone::Ink, 1.75),
     }));
-    for mut line in words.texts(area.inset(PADDING.width, PADDING.height)) {
-        line.at.x = area.center().x;
-        parts.push(line.middle().tone(Tone::Panel).into());
-    }
+    parts.extend(words.centered(area).map(|line| line.tone(Tone::Panel).into()));
     parts
 }
 

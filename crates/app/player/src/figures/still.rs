@@ -5,15 +5,15 @@ use engine::Time;
 use figure::Figure;
 use figure::exercise::Exercise;
 use keymap::{Baseline, KeyMap};
-use picture::{Area, Face, Item, Picture, Size};
+use picture::{Area, Face, Item, Paragraph, Picture, Size};
 use slices::at_once;
 
 use super::exercise::slides::{self, Slide};
 use super::keys::{key_map, key_map_height, key_map_picture};
 use super::left_out;
-use super::paragraph::Paragraph;
 use super::report::FigureError;
 use super::run::{FigureRun, facts, go_back_to};
+use super::sketches::LetteredSketch;
 use crate::annotations::without_controls;
 use crate::film::Film;
 use crate::lesson::check_length;
@@ -35,7 +35,11 @@ pub fn check(text: &str) -> Report {
 
 /// Whether a widget shows the figure, and not its errors.
 pub fn can_open(figure: &Figure) -> bool {
-    if figure.is_exercise() { at_once(Exercise::new(figure, &[], facts)).is_ok() } else { figure.compile(&[]).is_ok() }
+    if figure.is_exercise() {
+        at_once(Exercise::new(figure, &[], facts)).is_ok()
+    } else {
+        figure.sketch().is_some() || figure.compile(&[]).is_ok()
+    }
 }
 
 fn checked(figure: &Figure) -> Result<Vec<Diagnostic>, Vec<Diagnostic>> {
@@ -60,6 +64,7 @@ pub struct Still {
 #[derive(Clone, Debug)]
 enum Drawn {
     Keys(Box<KeyMap>),
+    Sketch(Box<LetteredSketch>),
     Run(Box<(FigureRun, Player)>),
 }
 
@@ -85,14 +90,14 @@ impl Still {
         at: Option<Time>,
         view: Option<&str>,
     ) -> Result<Still, FigureError> {
-        if figure.is_key_map() && view.is_none_or(|view| view == figure.view()) {
-            return Ok(Still {
-                drawn: Drawn::Keys(key_map(&figure, &choices, None)?.into()),
-                figure,
-                choices,
-                at,
-                slides: Vec::new(),
-            });
+        let unsimulated = match LetteredSketch::of(&figure) {
+            _ if view.is_some_and(|view| view != figure.view()) => None,
+            Some(sketch) => Some(Drawn::Sketch(sketch.into())),
+            None if figure.is_key_map() => Some(Drawn::Keys(key_map(&figure, &choices, None)?.into())),
+            None => None,
+        };
+        if let Some(drawn) = unsimulated {
+            return Ok(Still { figure, choices, at, drawn, slides: Vec::new() });
         }
         let slides = match figure.is_exercise() {
             // The switches of a goal are the learner's moves.
@@ -112,10 +117,10 @@ impl Still {
         Ok(Still { figure, choices, at, slides, drawn: Drawn::Run((run, player).into()) })
     }
 
-    /// For choosing another view or focus. A key map has no player.
+    /// For choosing another view or focus. A key map or a sketch has no player.
     pub fn player(&mut self) -> Option<&mut Player> {
         match &mut self.drawn {
-            Drawn::Keys(_) => None,
+            Drawn::Keys(_) | Drawn::Sketch(_) => None,
             Drawn::Run(run) => Some(&mut run.1),
         }
     }
@@ -190,6 +195,7 @@ impl Still {
             let choices = [&[value], self.choices.get(1..).unwrap_or_default()].concat();
             match &mut state.drawn {
                 Drawn::Keys(map) => **map = key_map(&self.figure, &choices, (value > 0).then_some(&**map))?,
+                Drawn::Sketch(_) => {}
                 Drawn::Run(both) => {
                     let (run, player) = &mut **both;
                     *run = FigureRun::new_in_slices(&self.figure, &choices).await?;
@@ -208,6 +214,7 @@ impl Still {
         let height = match (height, &self.drawn) {
             (Some(height), _) => height - caption_height(&lines),
             (None, Drawn::Keys(map)) => key_map_height(map, &self.figure.words(None), width),
+            (None, Drawn::Sketch(sketch)) => sketch.height(width),
             (None, Drawn::Run(both)) => both.0.height(&both.1, width),
         };
         (Size::new(width, height), lines)
@@ -217,6 +224,7 @@ impl Still {
         match &self.drawn {
             _ if self.slides.last().is_some_and(|slide| slide.is_hidden) => slides::cover(size),
             Drawn::Keys(map) => key_map_picture(map, &self.figure.words(None), size),
+            Drawn::Sketch(sketch) => sketch.picture(size),
             Drawn::Run(both) => both.1.sketch(both.1.runs.position(), size),
         }
     }

@@ -49,6 +49,7 @@ mod sandbox;
 mod scores;
 mod sequence;
 mod sizing;
+mod sketches;
 mod slices;
 mod sliders;
 mod storage;

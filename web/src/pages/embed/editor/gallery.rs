@@ -7,7 +7,7 @@ pub fn gallery(text: &str, onpick: &Callback<&'static str>) -> Html {
     let card = |example: Example| {
         html! {
             <button type="button" aria-pressed={(example.text == text).to_string()} onclick={onpick.reform(move |_| example.text)}>
-                <svg viewBox="0 0 110 42" aria-hidden="true">{ for example.sketch.into_iter().enumerate().map(bars) }</svg>
+                <svg viewBox="0 0 110 42" aria-hidden="true">{ for example.icon.into_iter().enumerate().map(bars) }</svg>
                 { example.title }
             </button>
         }

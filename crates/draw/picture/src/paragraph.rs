@@ -1,6 +1,8 @@
 //! An author's text in any script, wrapped to a width.
 
-use picture::{Area, Face, Text, font, point, text};
+use crate::font::{self, Face};
+use crate::geometry::{Area, point};
+use crate::part::{Text, text};
 
 /// No line starts with one of these.
 const CLOSING: &str = "，。、；：？！）］｝〉》」』】〕”’…・ー々っゃゅょッャュョ,.;:?!)]%";
@@ -33,6 +35,11 @@ impl Paragraph {
         Paragraph { lines, size, face, is_right_to_left: is_right_to_left(&content) }
     }
 
+    /// The least width at which no word is broken.
+    pub fn width_min(content: &str, size: f32, face: Face) -> f32 {
+        split(content, may_break).iter().map(|word| font::width(word.trim_end(), size, face)).fold(0.0, f32::max)
+    }
+
     /// Ends it with an ellipsis where it would exceed a height.
     pub fn limit(&mut self, height: f32) {
         if self.height() > height {
@@ -59,6 +66,11 @@ impl Paragraph {
 
     fn pitch(&self) -> f32 {
         (self.size * 1.4).round()
+    }
+
+    /// Its lines in the middle of an area.
+    pub fn centered(&self, area: Area) -> impl Iterator<Item = Text> {
+        self.texts(Area::around(area.center(), 0.0, self.height())).map(Text::middle)
     }
 
     /// Its lines from the top of an area, along the edge at which its script starts.

@@ -1,0 +1,72 @@
+//! Draws the arrows between things that have been placed.
+
+mod labels;
+mod lines;
+mod paths;
+mod routing;
+
+use picture::{Area, Icon, Item, Part, Point, Tone};
+
+use crate::model::{Arrow, ArrowKind, End, Sketch};
+use crate::shapes::frames;
+use crate::sheet::{Compromise, Sheet};
+
+/// Notes keep off lines that are thicker than 1.5.
+const THICKNESS: f32 = 1.6;
+const CROSS: f32 = 14.0;
+
+pub fn add(sheet: &mut Sheet, sketch: &Sketch, width: f32) {
+    // Titles give way to the best routes, and the routes then avoid those titles that could not.
+    let mut routes = routing::all(sheet, sketch, width);
+    let conflicts = |area: Area| routes.iter().filter(|it| lines::enters(&it.points, area.inset(-4.0, 0.0))).count();
+    frames::add_titles(sheet, sketch, &conflicts);
+    if sheet.words.iter().any(|area| conflicts(*area) > 0) {
+        routes = routing::all(sheet, sketch, width);
+    }
+    for (index, route) in routes.iter().enumerate() {
+        sheet.items.push(item(sketch, index).with_all(parts(&sketch.arrows[index], &route.points)));
+        sheet.compromises.extend(route.is_blocked.then_some(Compromise::ArrowCrosses(index)));
+    }
+    labels::add(sheet, sketch, &routes, width);
+}
+
+/// An arrow's item without its parts.
+pub fn item(sketch: &Sketch, index: usize) -> Item {
+    let called = |end: End| {
+        let thing = &sketch.things[end.thing];
+        match end.cell.map(|cell| thing.first_number() + cell as u64) {
+            None => thing.called().to_owned(),
+            Some(number) if end.further == 0 => format!("{} at {number}", thing.called()),
+            Some(first) => format!("{} at {first} through {}", thing.called(), first + end.further as u64),
+        }
+    };
+    let arrow = &sketch.arrows[index];
+    let (from, to) = (called(arrow.from), called(arrow.to));
+    let way = match arrow.kind {
+        _ if arrow.from == arrow.to => from,
+        ArrowKind::OneWay => format!("From {from} to {to}"),
+        ArrowKind::BothWays | ArrowKind::Link => format!("Between {from} and {to}"),
+        ArrowKind::Lost => format!("From {from} to {to}, failed"),
+    };
+    let label = if arrow.label.is_empty() { way } else { format!("{way}: {}", arrow.label) };
+    Item::new(format!("sketch-arrow:{index}")).label(label)
+}
+
+/// `points` has at least two.
+pub fn parts(arrow: &Arrow, points: &[Point]) -> Vec<Part> {
+    let (tone, last) = (arrow.style.tone.unwrap_or(Tone::Dim), points.len() - 1);
+    let back_from = |tip: Point, other: Point, length: f32| tip.toward(other, length / tip.distance(other).max(length));
+    // A head of its own stays solid on a dashed line.
+    let head = |tip: Point, other: Point| Part::arrow([back_from(tip, other, 3.0), tip], tone, THICKNESS);
+    let mut shaft = points.to_vec();
+    let ends = match arrow.kind {
+        ArrowKind::OneWay => vec![head(points[last], points[last - 1])],
+        ArrowKind::BothWays => vec![head(points[last], points[last - 1]), head(points[0], points[1])],
+        ArrowKind::Link => Vec::new(),
+        ArrowKind::Lost => {
+            shaft[last] = back_from(points[last], points[last - 1], CROSS * 0.7);
+            vec![Part::icon(Icon::Cross, shaft[last], CROSS, tone).stroke(tone, 2.5)]
+        }
+    };
+    [vec![Part::line(shaft, tone, THICKNESS).dash(arrow.style.dash())], ends].concat()
+}

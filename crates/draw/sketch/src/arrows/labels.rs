@@ -1,0 +1,134 @@
+//! Puts each arrow's label beside or on its line. One that has no room becomes a footnote.
+
+use picture::{Area, Item, Paragraph, Part, Point, Size, Tone};
+use sorting::Order;
+
+use super::lines;
+use super::routing::Route;
+use crate::model::{Kind, Sketch};
+use crate::sheet::{Compromise, Sheet};
+use crate::words::SMALL;
+
+const WIDTHS: [f32; 8] = [260.0, 195.0, 150.0, 120.0, 96.0, 76.0, 58.0, 0.0];
+/// Where along a segment a label may be.
+const SHARES: [f32; 11] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 0.9];
+const DISTANCE: f32 = 3.0;
+/// What stays visible at each end of a segment with a label on it.
+const TIP: f32 = 9.0;
+const LINE_COST: f32 = 6.0;
+const OFF_CENTER_COST: f32 = 30.0;
+const ON_LINE_COST: f32 = 8.0;
+const SHORT_SEGMENT_COST: f32 = 20.0;
+const ON_BORDER_COST: f32 = 40.0;
+/// For a label that could be taken for that of another arrow.
+const AMBIGUITY_COST: f32 = 25.0;
+
+struct Place {
+    area: Area,
+    cost: f32,
+    /// Whether it hides a piece of its line, or of a frame.
+    covers: bool,
+}
+
+struct Room<'a> {
+    taken: Vec<Area>,
+    borders: Vec<[Point; 5]>,
+    routes: &'a [Route],
+    width: f32,
+}
+
+pub fn add(sheet: &mut Sheet, sketch: &Sketch, routes: &[Route], width: f32) {
+    let mut room = Room { taken: sheet.words.clone(), borders: Vec::new(), routes, width };
+    for (end, area) in sheet.areas.iter().filter(|(end, _)| end.cell.is_none()) {
+        let thing = &sketch.things[end.thing];
+        match thing.kind {
+            Kind::Frame(_) => room.borders.extend(thing.is_visible_frame().then(|| lines::outline(*area))),
+            _ => room.taken.push(*area),
+        }
+    }
+    // Short arrows have the fewest places to choose from.
+    let mut labelled = Vec::from_iter(sketch.arrows.iter().enumerate().filter(|(_, arrow)| !arrow.label.is_empty()));
+    labelled.order_by_key(|(index, _)| lines::length(&routes[*index].points) as u32);
+    for (index, arrow) in labelled {
+        let found = room.find(index, &arrow.label).or_else(|| {
+            sheet.compromises.push(Compromise::LabelBelow(index));
+            let sign = format!("[{}]", sheet.footnotes.len() + 1);
+            let [from, to] = [arrow.from, arrow.to].map(|end| sketch.things[end.thing].called());
+            sheet.footnotes.push(format!("{sign} {from} to {to}: {}", arrow.label));
+            room.find(index, &sign)
+        });
+        let Some((place, words)) = found else { continue };
+        let ground = place.covers.then(|| Part::rect(place.area, 4.0).fill(Tone::Panel));
+        let texts = words.centered(place.area).map(|line| line.tone(arrow.style.tone.unwrap_or(Tone::Ink)));
+        sheet.items.push(Item::new(format!("sketch-label:{index}")).with_all(ground).with_all(texts));
+        room.taken.push(place.area.inset(-DISTANCE, -DISTANCE));
+    }
+}
+
+impl Room<'_> {
+    fn find(&self, arrow: usize, label: &str) -> Option<(Place, Paragraph)> {
+        let least = SMALL.need(label, 0.0).least;
+        let mut forms = Vec::from(WIDTHS.map(|width| SMALL.wrap(label, width.max(least))));
+        forms.dedup_by(|one, other| one.lines == other.lines);
+        let mut best: Option<(Place, Paragraph)> = None;
+        for words in forms {
+            for mut place in places(&self.routes[arrow].points, Size::new(words.width() + 2.0, words.height())) {
+                let to_beat = best.as_ref().map_or(f32::MAX, |(best, _)| best.cost);
+                place.cost += words.lines.len() as f32 * LINE_COST;
+                if place.cost < to_beat
+                    && let Some(place) = self.judged(arrow, place).filter(|place| place.cost < to_beat)
+                {
+                    best = Some((place, words.clone()));
+                }
+            }
+        }
+        best
+    }
+
+    /// The place with the cost of its surroundings. `None` if it is not free.
+    fn judged(&self, arrow: usize, mut place: Place) -> Option<Place> {
+        let area = place.area;
+        let has_other_arrow_within = |reach: f32| {
+            let mut others = self.routes.iter().enumerate().filter(|(index, _)| *index != arrow);
+            others.any(|(_, route)| lines::enters(&route.points, area.inset(-reach, -reach)))
+        };
+        let own_segments = self.routes[arrow].points.windows(2).filter(|segment| lines::enters(segment, area));
+        let is_free = (0.0..=self.width - area.width).contains(&area.x)
+            && !self.taken.iter().any(|other| other.overlaps(area))
+            && own_segments.count() <= usize::from(place.covers)
+            && !has_other_arrow_within(2.0);
+        if !is_free {
+            return None;
+        }
+        if !place.covers && has_other_arrow_within(12.0) {
+            place.cost += AMBIGUITY_COST;
+        }
+        if self.borders.iter().any(|border| lines::enters(border, area)) {
+            (place.cost, place.covers) = (place.cost + ON_BORDER_COST, true);
+        }
+        Some(place)
+    }
+}
+
+fn places(route: &[Point], Size { width, height }: Size) -> Vec<Place> {
+    let (mut places, total) = (Vec::new(), lines::length(route).max(1.0));
+    for segment in route.windows(2) {
+        let (from, to) = (segment[0], segment[1]);
+        let (across, down) = (to.x - from.x, to.y - from.y);
+        let is_slanted = across.abs().min(down.abs()) > 1.0;
+        // Beside a slanted line, a label touches it with one corner.
+        let aside = if down.abs() > 1.0 { width / 2.0 + DISTANCE } else { 0.0 };
+        let above = if across.abs() > 1.0 { height / 2.0 + DISTANCE } else { 0.0 };
+        let aside = if is_slanted { aside * (across * down).signum() } else { aside };
+        for share in SHARES {
+            let cost = (share - 0.5).abs() * OFF_CENTER_COST + (1.0 - from.distance(to) / total) * SHORT_SEGMENT_COST;
+            let at =
+                |side: f32| Area::around(from.toward(to, share).offset(side * aside, -side * above), width, height);
+            places.extend([1.0, -1.0].map(|side| Place { area: at(side), cost, covers: false }));
+            if !segment.iter().any(|end| at(0.0).inset(-TIP, -TIP).contains(*end)) {
+                places.push(Place { area: at(0.0), cost: cost + ON_LINE_COST, covers: true });
+            }
+        }
+    }
+    places
+}

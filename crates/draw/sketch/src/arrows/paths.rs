@@ -1,0 +1,145 @@
+//! The paths that an arrow could take between two areas, whatever is in the way.
+
+use picture::{Area, Point, point};
+
+use super::lines;
+
+/// How far a path leads away from an area before it turns.
+pub const STUB: f32 = 16.0;
+/// Costs are in pixels of length.
+const BEND_COST: f32 = 40.0;
+const SLANT_COST: f32 = 25.0;
+/// For meeting the top or the bottom at 45 degrees. The short sides cost more.
+const GRAZING_COST: f32 = 30.0;
+/// For each pixel between a path's end and the best place on its side.
+const OFF_CENTER_COST: f32 = 1.2;
+/// The part of a side next to a rounded corner.
+const CORNER: f32 = 6.0;
+/// A slanted line may advance this much sideways for each pixel forward.
+const FLATNESS_MAX: f32 = 4.0;
+
+pub struct Path {
+    pub points: Vec<Point>,
+    pub cost: f32,
+}
+
+/// Where paths may run between and around things.
+#[derive(Default)]
+pub struct Channels {
+    pub xs: Vec<f32>,
+    pub ys: Vec<f32>,
+}
+
+/// Single lines. `lane` is 0.5, unless several arrows join the same two areas.
+pub fn direct(from: Area, to: Area, lane: f32) -> Vec<Path> {
+    let mirrored = |area: Area| Area::new(area.y, area.x, area.height, area.width);
+    let mut paths = up_or_down(mirrored(from), mirrored(to), lane, 3.0 * GRAZING_COST);
+    paths.iter_mut().flat_map(|path| &mut path.points).for_each(|at| *at = point(at.y, at.x));
+    paths.extend(up_or_down(from, to, lane, GRAZING_COST));
+    paths
+}
+
+fn up_or_down(from: Area, to: Area, lane: f32, grazing_cost: f32) -> Vec<Path> {
+    let (start, end) = if from.y < to.y { (from.bottom(), to.y) } else { (from.y, to.bottom()) };
+    let gap = if from.y < to.y { end - start } else { start - end };
+    let line = |from_x: f32, to_x: f32, extra: f32| {
+        let points = vec![point(from_x, start), point(to_x, end)];
+        Path { cost: lines::length(&points) + extra, points }
+    };
+    let (mut paths, low, high) = (Vec::new(), from.x.max(to.x), from.right().min(to.right()));
+    if gap < 2.0 * CORNER - 1.0 {
+        return paths;
+    }
+    if high - low >= 3.0 * CORNER {
+        let best = low + (high - low) * lane;
+        let others = (0..=8u8).map(|step| low + CORNER + (high - low - 2.0 * CORNER) * f32::from(step) / 8.0);
+        paths.extend([best].into_iter().chain(others).map(|x| line(x, x, (x - best).abs() * 0.2)));
+    }
+    // Each end leans toward the other, which keeps the lines of a fan apart and in order.
+    let leaning = |own: Area, other: Area, shift: f32| {
+        let (reach, distance) = ((own.width / 2.0 - CORNER).max(0.0), other.center().x - own.center().x);
+        let lean = distance / (distance.abs() + 2.0 * own.width.max(60.0)) + (lane - 0.5) * 2.0 + shift;
+        own.center().x + reach * lean.clamp(-1.0, 1.0)
+    };
+    for from_shift in [0.0_f32, -0.5, 0.5] {
+        for to_shift in [0.0_f32, -0.5, 0.5] {
+            let (from_x, to_x) = (leaning(from, to, from_shift), leaning(to, from, to_shift));
+            let off_center = (from_shift.abs() * from.width + to_shift.abs() * to.width) / 2.0;
+            let flatness = (to_x - from_x).abs() / gap;
+            if flatness <= FLATNESS_MAX {
+                paths.push(line(from_x, to_x, SLANT_COST + flatness * grazing_cost + off_center * OFF_CENTER_COST));
+            }
+        }
+    }
+    paths
+}
+
+/// A place on an area's side.
+struct Port {
+    at: Point,
+    outside: Point,
+    cost: f32,
+}
+
+fn ports(area: Area) -> Vec<Port> {
+    let mut ports = Vec::new();
+    for (x, y) in [(0.0, 1.0), (1.0, 0.0), (-1.0, 0.0), (0.0, -1.0)] {
+        let middle = area.at(0.5 + x / 2.0, 0.5 + y / 2.0);
+        for shift in [0.0, -0.28, 0.28] {
+            let at = middle.offset(y * shift * area.width, x * shift * area.height);
+            ports.push(Port {
+                at,
+                outside: at.offset(x * STUB, y * STUB),
+                cost: at.distance(middle) * OFF_CENTER_COST,
+            });
+        }
+    }
+    ports
+}
+
+/// Paths with right angles that cost less than `limit`, from and to ports whose stub `is_free`.
+pub fn angled(from: Area, to: Area, channels: &Channels, limit: f32, is_free: &dyn Fn(&[Point]) -> bool) -> Vec<Path> {
+    let free_ports = |area: Area| {
+        let (free, blocked): (Vec<Port>, _) = ports(area).into_iter().partition(|it| is_free(&[it.at, it.outside]));
+        if free.is_empty() { blocked } else { free }
+    };
+    let (mut paths, ends) = (Vec::new(), free_ports(to));
+    for start in free_ports(from) {
+        for end in ends.iter().filter(|end| end.at.distance(start.at) > STUB) {
+            let (one, other, off_center) = (start.outside, end.outside, start.cost + end.cost);
+            if start.at.distance(end.at) + off_center + BEND_COST >= limit {
+                continue;
+            }
+            let xs = [one.x.midpoint(other.x), one.x, other.x].into_iter().chain(channels.xs.iter().copied());
+            let ys = [one.y.midpoint(other.y)].into_iter().chain(channels.ys.iter().copied());
+            let upright = xs.map(|x| [point(x, one.y), point(x, other.y)]);
+            for [first, second] in upright.chain(ys.map(|y| [point(one.x, y), point(other.x, y)])) {
+                let Some(points) = corners([start.at, one, first, second, other, end.at]) else { continue };
+                let cost = lines::length(&points) + off_center + (points.len() - 2) as f32 * BEND_COST;
+                paths.extend((cost < limit).then_some(Path { points, cost }));
+            }
+        }
+    }
+    paths
+}
+
+/// Only the ends and the corners. `None` if the line doubles back.
+fn corners(points: [Point; 6]) -> Option<Vec<Point>> {
+    let mut kept = vec![points[0]];
+    for next in points {
+        match kept[..] {
+            [.., last] if last.distance(next) < 0.01 => continue,
+            [.., before, last] => {
+                let onward = (last.x - before.x) * (next.x - last.x) + (last.y - before.y) * (next.y - last.y);
+                match onward / (before.distance(last) * last.distance(next)) {
+                    ..-0.5 => return None,
+                    0.5.. => kept.truncate(kept.len() - 1),
+                    _ => {}
+                }
+            }
+            _ => {}
+        }
+        kept.push(next);
+    }
+    Some(kept)
+}

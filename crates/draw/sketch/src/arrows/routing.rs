@@ -1,0 +1,155 @@
+//! Chooses a path for each arrow, the shortest arrows first.
+
+use picture::{Area, Point};
+use sorting::Order;
+
+use super::lines;
+use super::paths::{self, Channels, Path, STUB};
+use crate::model::{Arrow, End, Kind, Sketch};
+use crate::sheet::Sheet;
+
+/// Costs are in pixels of length.
+const BLOCKED_COST: f32 = 5_000.0;
+const OVERLAP_COST: f32 = 400.0;
+const FOREIGN_FRAME_COST: f32 = 500.0;
+const SHARED_END_COST: f32 = 60.0;
+const CROSSING_COST: f32 = 30.0;
+const CLEARANCE: f32 = 4.0;
+/// These bound the work for one arrow.
+const CHANNELS_MAX: usize = 14;
+const PATHS_MAX: usize = 1_500;
+
+#[derive(Clone, Default)]
+pub struct Route {
+    pub points: Vec<Point>,
+    /// Whether it runs through a thing or a text.
+    pub is_blocked: bool,
+}
+
+pub fn all(sheet: &Sheet, sketch: &Sketch, width: f32) -> Vec<Route> {
+    let reach = |arrow: &Arrow| sheet.area(arrow.from).center().distance(sheet.area(arrow.to).center()) as u32;
+    let mut order = Vec::from_iter(0..sketch.arrows.len());
+    order.order_by_key(|index| (reach(&sketch.arrows[*index]) == 0, reach(&sketch.arrows[*index])));
+    let mut routes = vec![Route::default(); order.len()];
+    for index in order {
+        let arrow = &sketch.arrows[index];
+        let terrain = Terrain::new(sheet, sketch, arrow, &routes, width);
+        routes[index] = terrain.route(sheet.target(arrow.from), sheet.target(arrow.to), lane(sketch, index));
+    }
+    routes
+}
+
+/// An arrow's place, from 0 to 1, among those that join the same two ends.
+fn lane(sketch: &Sketch, index: usize) -> f32 {
+    let Arrow { from, to, .. } = sketch.arrows[index];
+    let count =
+        |arrows: &[Arrow]| arrows.iter().filter(|it| [(from, to), (to, from)].contains(&(it.from, it.to))).count();
+    (count(&sketch.arrows[..index]) as f32 + 0.75) / (count(&sketch.arrows) as f32 + 0.5)
+}
+
+/// What is in one arrow's way.
+struct Terrain<'a> {
+    solids: Vec<Area>,
+    /// Each with whether it holds neither end.
+    frames: Vec<(Area, bool)>,
+    routes: &'a [Route],
+    width: f32,
+}
+
+impl<'a> Terrain<'a> {
+    fn new(sheet: &Sheet, sketch: &Sketch, arrow: &Arrow, routes: &'a [Route], width: f32) -> Terrain<'a> {
+        let (ends, mut frames) = ([arrow.from, arrow.to], Vec::new());
+        let targets = ends.map(|end| sheet.target(end));
+        let is_in_end = |area: Area| targets.iter().any(|target| target.holds(area));
+        let mut solids = Vec::from_iter(sheet.words.iter().copied().filter(|it| it.height > 0.0 && !is_in_end(*it)));
+        solids.extend(targets.map(|target| target.inset(1.0, 1.0)));
+        for &(End { thing, cell, .. }, area) in sheet.areas.iter().filter(|(_, area)| !is_in_end(*area)) {
+            let holds_end = ends.iter().any(|end| sketch.holds(thing, end.thing));
+            match (&sketch.things[thing].kind, cell, holds_end) {
+                _ if sketch.things[thing].is_visible_frame() => frames.push((area, !holds_end)),
+                (Kind::Frame(_), ..) | (_, Some(_), false) => {}
+                (_, None, true) => frames.push((area, false)),
+                (_, None, false) => solids.push(area.inset(-CLEARANCE, -CLEARANCE)),
+                (_, Some(_), true) => solids.push(area.inset(-2.0, 0.0)),
+            }
+        }
+        Terrain { solids, frames, routes, width }
+    }
+
+    fn route(&self, from: Area, to: Area, lane: f32) -> Route {
+        let last_resort = Path { points: vec![from.center(), to.center()], cost: f32::MAX };
+        let direct = self.best(paths::direct(from, to, lane), last_resort);
+        // A fan of straight lines is easier to follow than detours, even if they cross.
+        let limit = if self.is_clear(&direct.points) { lines::length(&direct.points) } else { direct.cost };
+        let is_free = |stub: &[Point]| self.collisions(stub) == 0;
+        let angled = paths::angled(from, to, &self.channels(from.union(to).center()), limit, &is_free);
+        let points = self.best(angled, direct).points;
+        Route { is_blocked: self.collisions(&points) > 0, points }
+    }
+
+    fn best(&self, mut paths: Vec<Path>, mut best: Path) -> Path {
+        paths.order_by_key(|path| path.cost.round() as u32);
+        paths.dedup_by(|one, other| one.points == other.points);
+        for Path { points, cost } in paths.into_iter().take(PATHS_MAX) {
+            if cost >= best.cost {
+                break;
+            }
+            let mut cost = cost + self.collisions(&points) as f32 * BLOCKED_COST;
+            if cost < best.cost {
+                cost += self.friction(&points);
+            }
+            if cost + 0.5 < best.cost {
+                best = Path { points, cost };
+            }
+        }
+        best
+    }
+
+    fn collisions(&self, points: &[Point]) -> usize {
+        let outside = points.iter().filter(|at| !(1.0..self.width - 1.0).contains(&at.x)).count();
+        outside * self.solids.len() + self.solids.iter().filter(|area| lines::enters(points, **area)).count()
+    }
+
+    fn is_clear(&self, points: &[Point]) -> bool {
+        self.collisions(points) == 0
+            && self.routes.iter().all(|route| lines::meetings(points, &route.points).overlaps == 0)
+            && !self.frames.iter().any(|(area, is_foreign)| *is_foreign && lines::enters(points, *area))
+    }
+
+    /// The cost of meeting frames and other arrows.
+    fn friction(&self, points: &[Point]) -> f32 {
+        let mut cost = 0.0;
+        for (area, is_foreign) in &self.frames {
+            let met = lines::meetings(points, &lines::outline(*area));
+            let per_crossing = if *is_foreign { FOREIGN_FRAME_COST } else { CROSSING_COST };
+            cost += f32::from(met.overlaps) * OVERLAP_COST + f32::from(met.crossings) * per_crossing;
+        }
+        let (start, end) = (points[0], points[points.len() - 1]);
+        for route in self.routes {
+            let [their_start, .., their_end] = route.points[..] else { continue };
+            let met = lines::meetings(points, &route.points);
+            cost += f32::from(met.overlaps) * OVERLAP_COST + f32::from(met.crossings) * CROSSING_COST;
+            let nearest = start.distance(their_end).min(end.distance(their_start)).min(end.distance(their_end));
+            cost += if nearest < 2.0 * CLEARANCE { SHARED_END_COST } else { 0.0 };
+        }
+        cost
+    }
+
+    /// Lines beside the things nearest to a point, and around all of them.
+    fn channels(&self, near: Point) -> Channels {
+        let areas = Vec::from_iter(self.solids.iter().copied().chain(self.frames.iter().map(|(area, _)| *area)));
+        let along = |middle: f32, range: fn(&Area) -> (f32, f32)| {
+            let mut all = Vec::from_iter(areas.iter().map(range).flat_map(|(low, high)| [low - STUB, high + STUB]));
+            let (low, high) = all.iter().fold((middle, middle), |(low, high), at| (low.min(*at), high.max(*at)));
+            all.order_by_key(|at| (at - middle).abs() as u32);
+            let mut kept = Vec::from_iter([0.0, -9.0, 12.0].into_iter().flat_map(|out| [low - out, high + out]));
+            for at in all {
+                if kept.len() < CHANNELS_MAX && kept.iter().all(|other| (other - at).abs() > 2.0 * CLEARANCE) {
+                    kept.push(at);
+                }
+            }
+            kept
+        };
+        Channels { xs: along(near.x, |it| (it.x, it.right())), ys: along(near.y, |it| (it.y, it.bottom())) }
+    }
+}

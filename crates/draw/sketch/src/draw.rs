@@ -1,0 +1,65 @@
+//! Makes the whole picture, with wider gaps if arrows or labels find no room.
+
+use picture::{Area, Item, Picture, Size, Tone, point, text};
+
+use crate::layout::Layout;
+use crate::model::{Arrangement, Row, Sketch};
+use crate::sheet::{Compromise, Sheet};
+use crate::words::SMALL;
+use crate::{arrows, lifelines, shapes};
+
+const MARGIN: f32 = 18.0;
+const PADDING: f32 = 10.0;
+const WIDTH_MAX: f32 = 860.0;
+/// What is added to the gaps in each further attempt.
+const SLACKS: [f32; 2] = [22.0, 50.0];
+/// Readers trust a figure because a simulation is behind it, so nothing can turn this off.
+const DISCLAIMER: &str = "Sketch, not simulated";
+
+pub struct Drawing {
+    /// As high as it needs to be.
+    pub picture: Picture,
+    pub compromises: Vec<Compromise>,
+}
+
+pub fn draw(sketch: &Sketch, width: f32) -> Drawing {
+    let room = Area::around(point(width / 2.0, 0.0), (width - 2.0 * MARGIN).min(WIDTH_MAX), 0.0);
+    let sheet = match &sketch.arrangement {
+        Arrangement::Rows(rows) => tightest(sketch, rows, room, width),
+        Arrangement::Lifelines(participants) => lifelines::draw(sketch, participants, room.inset(-PADDING, 0.0)),
+    };
+    let content = sheet.items.iter().map(Item::bounds).fold(room, Area::union);
+    let mut picture = Picture::new(Size::new(width, 0.0));
+    sheet.items.into_iter().for_each(|item| picture.add(item.moved(0.0, PADDING - content.y)));
+    let mut y = content.height + 1.5 * PADDING;
+    for (index, footnote) in sheet.footnotes.iter().enumerate() {
+        let words = SMALL.wrap(footnote, room.width);
+        picture.add(Item::new(format!("sketch-footnote:{index}")).with_all(words.texts(Area { y, ..room })));
+        y += words.height();
+    }
+    let disclaimer = text(point(room.right(), y + PADDING), DISCLAIMER).size(12.0).tone(Tone::Faint).end();
+    picture.add(Item::new("sketch-disclaimer").with(disclaimer));
+    picture.size.height = (y + 2.5 * PADDING).ceil();
+    let titles = sketch.things.iter().map(|thing| thing.title.as_str()).filter(|title| !title.is_empty());
+    picture.summary = format!("{DISCLAIMER}: {}.", Vec::from_iter(titles).join(", "));
+    Drawing { picture, compromises: sheet.compromises }
+}
+
+/// The first attempt with the fewest compromises.
+fn tightest(sketch: &Sketch, rows: &[Row], room: Area, width: f32) -> Sheet {
+    let attempt = |slack: f32| {
+        let block = Layout::new(sketch, slack).rows(rows, room.x, room.width);
+        let mut sheet = Sheet { compromises: block.compromises, ..Sheet::default() };
+        block.areas.into_iter().for_each(|(thing, area)| shapes::draw(&mut sheet, sketch, thing, area));
+        arrows::add(&mut sheet, sketch, width);
+        sheet
+    };
+    let mut best = attempt(0.0);
+    for slack in SLACKS {
+        if best.compromises.iter().all(|it| matches!(it, Compromise::RowWraps(_))) {
+            break;
+        }
+        best = std::cmp::min_by_key(best, attempt(slack), |sheet| sheet.compromises.len());
+    }
+    best
+}

@@ -1,0 +1,198 @@
+//! Gives each thing an area. Rows of equal length share their columns, and a row that is too wide wraps.
+
+mod spacing;
+
+use std::cell::OnceCell;
+use std::mem::discriminant;
+
+use picture::Area;
+
+use crate::model::{Cells, Kind, Row, Sketch};
+use crate::shapes::{self, frames};
+use crate::sheet::Compromise;
+use crate::words::{Need, share};
+use spacing::Spacing;
+
+const EMPTY_PLACE: Need = Need::new(0.0, 80.0);
+/// What a thing adds to its ideal width if its column has room.
+const EASE: f32 = 20.0;
+
+/// Things that have been placed, from a height of 0.
+#[derive(Default)]
+pub struct Block {
+    /// A frame precedes what it holds.
+    pub areas: Vec<(usize, Area)>,
+    pub compromises: Vec<Compromise>,
+    height: f32,
+    /// The height at which it lines up with its neighbors.
+    axis: f32,
+}
+
+impl Block {
+    fn add(&mut self, other: Block, top: f32) {
+        self.height = self.height.max(top + other.height);
+        self.areas.extend(other.areas.into_iter().map(|(thing, area)| (thing, Area { y: area.y + top, ..area })));
+        self.compromises.extend(other.compromises);
+    }
+}
+
+pub struct Layout<'a> {
+    sketch: &'a Sketch,
+    spacing: Spacing<'a>,
+    needs: Vec<OnceCell<Need>>,
+}
+
+impl<'a> Layout<'a> {
+    /// `slack` widens the gaps, for arrows and labels that found no room.
+    pub fn new(sketch: &'a Sketch, slack: f32) -> Layout<'a> {
+        Layout { sketch, spacing: Spacing { sketch, slack }, needs: vec![OnceCell::new(); sketch.things.len()] }
+    }
+
+    pub fn rows(&self, written: &[Row], left: f32, width: f32) -> Block {
+        let (mut block, mut rows) = (Block::default(), Vec::new());
+        for row in written {
+            let pieces = self.wrapped(row, width);
+            let first = row.iter().flatten().next().filter(|_| pieces.len() > 1);
+            block.compromises.extend(first.map(|thing| Compromise::RowWraps(*thing)));
+            rows.extend(pieces);
+        }
+        let mut first_axis = None;
+        for (index, row) in rows.iter().enumerate() {
+            let line = self.row(row, &rows, left, width);
+            block.axis = first_axis.get_or_insert(line.axis).midpoint(block.height + line.axis);
+            block.add(line, block.height);
+            block.height += self.spacing.below(&rows, index);
+        }
+        block
+    }
+
+    fn need(&self, thing: usize) -> Need {
+        *self.needs[thing].get_or_init(|| {
+            let own = shapes::need(self.sketch, thing);
+            let Kind::Frame(rows) = &self.sketch.things[thing].kind else { return own };
+            let widest = Need::largest(rows.iter().map(|row| Need::total(&self.tracks(&[row]))));
+            widest.padded(2.0 * self.padding(thing)).max(own)
+        })
+    }
+
+    fn padding(&self, frame: usize) -> f32 {
+        if self.sketch.things[frame].is_visible_frame() { frames::PADDING } else { 0.0 }
+    }
+
+    /// The columns of rows of equal length, alternating with the gaps between them.
+    fn tracks(&self, rows: &[&Row]) -> Vec<Need> {
+        let mut tracks = Vec::new();
+        for column in 0..rows[0].len() {
+            if column > 0 {
+                tracks.push(Need::largest(rows.iter().map(|row| self.spacing.before(row, column))));
+            }
+            tracks.push(Need::largest(rows.iter().map(|row| row[column].map_or(EMPTY_PLACE, |it| self.need(it)))));
+        }
+        tracks
+    }
+
+    fn fits(&self, rows: &[&Row], width: f32) -> bool {
+        Need::total(&self.tracks(rows)).least <= width + 0.5
+    }
+
+    fn wrapped(&self, row: &Row, width: f32) -> Vec<Row> {
+        if self.fits(&[row], width) {
+            return vec![row.clone()];
+        }
+        let things: Row = row.iter().copied().filter(Option::is_some).collect();
+        let is_chain = self.spacing.is_linked(row);
+        let in_lines = |count: usize| {
+            let length = things.len().div_ceil(count);
+            let mut lines: Vec<Row> = things.chunks(length).map(<[_]>::to_vec).collect();
+            // A chain winds back and forth, so that its neighbors stay neighbors.
+            for (index, line) in lines.iter_mut().enumerate().filter(|_| is_chain) {
+                line.resize(length, None);
+                if index % 2 == 1 {
+                    line.reverse();
+                }
+            }
+            lines
+        };
+        let all_fit = |lines: &Vec<Row>| lines.iter().all(|line| line.len() == 1 || self.fits(&[line], width));
+        (1..=things.len()).map(in_lines).find(all_fit).unwrap_or_default()
+    }
+
+    fn row(&self, row: &Row, all: &[Row], left: f32, width: f32) -> Block {
+        let peers: Vec<&Row> = all.iter().filter(|other| other.len() == row.len()).collect();
+        let peers = if self.fits(&peers, width) { peers } else { vec![row] };
+        let (mut x, mut blocks) = (left, Vec::new());
+        for (column, tracks) in widths(&self.tracks(&peers), width).chunks(2).enumerate() {
+            if let Some(thing) = row[column] {
+                let above_and_below = peers.iter().filter_map(|peer| peer[column]);
+                let own = self.width_among(thing, above_and_below).min(tracks[0]);
+                blocks.push((thing, self.thing(thing, x + (tracks[0] - own) / 2.0, own)));
+            }
+            x += tracks.iter().sum::<f32>();
+        }
+        self.level(&mut blocks, self.spacing.is_linked(row));
+        let axis = blocks.iter().map(|(_, block)| block.axis).fold(0.0, f32::max);
+        let mut line = Block { axis, ..Block::default() };
+        for (_, block) in blocks {
+            let top = axis - block.axis;
+            line.add(block, top);
+        }
+        line
+    }
+
+    /// A frame fills its column, and anything else is as wide as the others of its kind there.
+    fn width_among(&self, thing: usize, column: impl Iterator<Item = usize>) -> f32 {
+        let kind = |thing: usize| &self.sketch.things[thing].kind;
+        match kind(thing) {
+            Kind::Frame(_) => f32::MAX,
+            // So that the logs of frames that are stacked line up.
+            Kind::Cells(Cells { first_offset: Some(_), .. }) if self.sketch.things[thing].frame.is_some() => f32::MAX,
+            own => {
+                let alike = column.filter(|other| discriminant(kind(*other)) == discriminant(own));
+                Need::largest(alike.map(|other| self.need(other))).ideal + EASE
+            }
+        }
+    }
+
+    /// Makes the boxes of a row equally high, and its frames too unless arrows run between its things.
+    fn level(&self, blocks: &mut [(usize, Block)], is_linked: bool) {
+        let things = &self.sketch.things;
+        let is_box = |thing: usize| things[thing].kind == Kind::Box;
+        let is_store = |thing: usize| things[thing].kind == Kind::Store;
+        let is_frame = |thing: usize| things[thing].is_visible_frame() && !is_linked;
+        for is_member in [&is_box as &dyn Fn(usize) -> bool, &is_store, &is_frame] {
+            let members = blocks.iter().filter(|(thing, _)| is_member(*thing));
+            let highest = members.map(|(_, block)| (block.height, block.axis)).max_by(|a, b| a.0.total_cmp(&b.0));
+            for (_, block) in blocks.iter_mut().filter(|(thing, _)| is_member(*thing)) {
+                (block.height, block.axis) = highest.unwrap_or_default();
+                block.areas[0].1.height = block.height;
+            }
+        }
+    }
+
+    fn thing(&self, index: usize, left: f32, width: f32) -> Block {
+        let alone = |(height, axis)| {
+            let areas = vec![(index, Area::new(left, 0.0, width, height))];
+            Block { areas, height, axis, compromises: Vec::new() }
+        };
+        let (thing, padding) = (&self.sketch.things[index], self.padding(index));
+        let Kind::Frame(rows) = &thing.kind else { return alone(shapes::height_and_axis(self.sketch, index, width)) };
+        let header = if thing.is_visible_frame() { frames::header(thing, width) } else { 0.0 };
+        let content = self.rows(rows, left + padding, width - 2.0 * padding);
+        let mut block = alone((header + content.height + padding, header + content.axis));
+        block.add(content, header);
+        block
+    }
+}
+
+/// The widths of columns and gaps that fill `room`. The columns are equal if all of them can afford that.
+fn widths(tracks: &[Need], room: f32) -> Vec<f32> {
+    let mut widths = share(tracks, room);
+    let count = tracks.len().div_ceil(2) as f32;
+    let extra = (room - widths.iter().sum::<f32>()) / count;
+    let equal = widths.iter().step_by(2).sum::<f32>() / count + extra;
+    let are_equal = widths.iter().step_by(2).all(|width| *width <= equal);
+    for width in widths.iter_mut().step_by(2) {
+        *width = if are_equal { equal } else { *width + extra };
+    }
+    widths
+}

@@ -1,0 +1,159 @@
+//! What a sketch consists of. Things refer to each other by their index in [`Sketch::things`].
+
+use std::ops::RangeInclusive;
+
+use picture::{Dash, Tone};
+
+/// Every thing is in exactly one row or has a lifeline, and no frame is inside itself.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Sketch {
+    pub things: Vec<Thing>,
+    pub arrangement: Arrangement,
+    pub arrows: Vec<Arrow>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Arrangement {
+    Rows(Vec<Row>),
+    /// Boxes from left to right, with the arrows below them in the order of time.
+    Lifelines(Vec<usize>),
+}
+
+/// Things from left to right. `None` is an empty place.
+pub type Row = Vec<Option<usize>>;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Thing {
+    pub name: String,
+    /// May be empty. A frame without one is invisible.
+    pub title: String,
+    /// Smaller lines below the title of a box, a store or a text.
+    pub details: Vec<String>,
+    pub kind: Kind,
+    pub style: Style,
+    pub marks: Vec<Mark>,
+    /// The frame whose rows have it.
+    pub frame: Option<usize>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Kind {
+    Box,
+    /// A database or a disk.
+    Store,
+    /// Words without a box.
+    Text,
+    Cells(Cells),
+    /// Rows of equal length. The first is the header.
+    Table(Vec<Vec<String>>),
+    Frame(Vec<Row>),
+}
+
+/// A log, a queue or the fields of a record.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Cells {
+    /// Never empty.
+    pub texts: Vec<String>,
+    /// Only a log has offsets.
+    pub first_offset: Option<u64>,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Style {
+    pub tone: Option<Tone>,
+    pub is_dashed: bool,
+}
+
+/// Sets some cells, or rows of a table, apart.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Mark {
+    pub cells: RangeInclusive<usize>,
+    /// May be empty.
+    pub label: String,
+    pub style: Style,
+}
+
+/// A thing, or some of its cells or table rows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct End {
+    pub thing: usize,
+    /// The first of them.
+    pub cell: Option<usize>,
+    /// How many follow that.
+    pub further: usize,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Arrow {
+    pub from: End,
+    pub to: End,
+    pub kind: ArrowKind,
+    /// May be empty.
+    pub label: String,
+    pub style: Style,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ArrowKind {
+    OneWay,
+    BothWays,
+    /// A line without a head.
+    Link,
+    /// It ends in a cross.
+    Lost,
+}
+
+impl Sketch {
+    /// Whether `inner` is `outer`, or anywhere inside it.
+    pub fn holds(&self, outer: usize, inner: usize) -> bool {
+        std::iter::successors(Some(inner), |thing| self.things[*thing].frame).any(|thing| thing == outer)
+    }
+}
+
+impl End {
+    pub fn whole(thing: usize) -> End {
+        End { thing, cell: None, further: 0 }
+    }
+
+    pub fn cell(thing: usize, cell: usize) -> End {
+        End { cell: Some(cell), ..End::whole(thing) }
+    }
+
+    pub fn cells(self) -> Option<RangeInclusive<usize>> {
+        self.cell.map(|first| first..=first + self.further)
+    }
+}
+
+impl Thing {
+    /// The number by which the author refers to its first cell or table row.
+    pub fn first_number(&self) -> u64 {
+        match &self.kind {
+            Kind::Cells(cells) => cells.first_offset.unwrap_or(1),
+            _ => 0,
+        }
+    }
+
+    /// Its title, or else its name.
+    pub fn called(&self) -> &str {
+        if self.title.is_empty() { &self.name } else { &self.title }
+    }
+
+    pub fn is_box(&self) -> bool {
+        matches!(self.kind, Kind::Box | Kind::Store | Kind::Text)
+    }
+
+    pub(crate) fn is_visible_frame(&self) -> bool {
+        matches!(self.kind, Kind::Frame(_)) && !self.title.is_empty()
+    }
+
+    pub(crate) fn style_of(&self, cell: usize) -> Option<Style> {
+        let styles = self.marks.iter().filter(|mark| mark.cells.contains(&cell)).map(|mark| mark.style);
+        styles.rev().find(|style| *style != Style::default())
+    }
+}
+
+impl Style {
+    pub(crate) fn dash(self) -> Dash {
+        if self.is_dashed { Dash::Dashed } else { Dash::Solid }
+    }
+}

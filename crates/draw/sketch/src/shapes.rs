@@ -1,0 +1,42 @@
+//! The size and the look of each kind of thing.
+
+pub mod boxes;
+mod cells;
+pub mod frames;
+mod tables;
+
+use picture::Area;
+
+use crate::model::{End, Kind, Sketch};
+use crate::sheet::Sheet;
+use crate::words::Need;
+
+/// For a frame, only that of its title.
+pub fn need(sketch: &Sketch, index: usize) -> Need {
+    let thing = &sketch.things[index];
+    match &thing.kind {
+        Kind::Box | Kind::Store | Kind::Text => boxes::need(thing),
+        Kind::Cells(content) => cells::need(thing, content),
+        Kind::Table(rows) => tables::need(thing, rows),
+        Kind::Frame(_) => frames::need(thing),
+    }
+}
+
+/// The height of anything but a frame, and how far below its top it lines up with its neighbors.
+pub fn height_and_axis(sketch: &Sketch, thing: usize, width: f32) -> (f32, f32) {
+    let mut trial = Sheet::default();
+    draw(&mut trial, sketch, thing, Area::new(0.0, 0.0, width, 0.0));
+    let whole = trial.area(End::whole(thing));
+    let cells = trial.areas.iter().filter(|(end, _)| end.cell.is_some()).map(|(_, area)| *area);
+    (whole.height, cells.reduce(Area::union).unwrap_or(whole).center().y)
+}
+
+/// Draws a thing from the top of an area, as high as its content needs.
+pub fn draw(sheet: &mut Sheet, sketch: &Sketch, thing: usize, area: Area) {
+    match &sketch.things[thing].kind {
+        Kind::Box | Kind::Store | Kind::Text => boxes::draw(sheet, sketch, thing, area),
+        Kind::Cells(content) => cells::draw(sheet, sketch, thing, content, area),
+        Kind::Table(rows) => tables::draw(sheet, sketch, thing, rows, area),
+        Kind::Frame(_) => frames::draw(sheet, sketch, thing, area),
+    }
+}

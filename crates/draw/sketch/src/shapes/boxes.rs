@@ -1,0 +1,66 @@
+//! A title and its details: in a box, on a cylinder, or by themselves.
+
+use picture::{Area, Part, Shade, Tone, curve, point};
+
+use crate::model::{End, Kind, Sketch, Style, Thing};
+use crate::sheet::Sheet;
+use crate::words::{Need, SMALL, TITLE};
+
+const PADDING: f32 = 4.0;
+const HEIGHT_MIN: f32 = 44.0;
+const WIDTH_MIN: Need = Need::new(36.0, 72.0);
+/// Half the height of a cylinder's lid.
+const LID: f32 = 7.0;
+
+pub fn need(thing: &Thing) -> Need {
+    let line_max = if thing.kind == Kind::Text { 420.0 } else { 220.0 };
+    let details = Need::largest(thing.details.iter().map(|line| SMALL.need(line, line_max)));
+    TITLE.need(&thing.title, line_max).max(details).max(WIDTH_MIN).padded(2.0 * PADDING)
+}
+
+/// Fills and outlines a shape. A dashed one stays empty.
+pub fn painted(shape: Part, style: Style) -> Part {
+    let outlined = match style.tone {
+        Some(tone) => shape.fill(tone.shade(Shade::Tint)).stroke(tone.shade(Shade::Vivid), 1.25),
+        None => shape.fill(Tone::Panel).stroke(Tone::Dim.shade(Shade::Strong), 1.0),
+    };
+    if style.is_dashed { outlined.fill(Tone::Panel).dash(style.dash()) } else { outlined }
+}
+
+pub fn draw(sheet: &mut Sheet, sketch: &Sketch, index: usize, area: Area) {
+    let (thing, room) = (&sketch.things[index], area.width - 2.0 * PADDING);
+    let title_tone = thing.style.tone.filter(|_| thing.kind == Kind::Text).unwrap_or(Tone::Ink);
+    let mut paragraphs = vec![(TITLE.wrap(&thing.title, room), title_tone)];
+    paragraphs.extend(thing.details.iter().map(|line| (SMALL.wrap(line, room), Tone::Dim)));
+    let words_height: f32 = paragraphs.iter().map(|(words, _)| words.height()).sum();
+    let height = match thing.kind {
+        Kind::Text => words_height + PADDING,
+        Kind::Store => words_height + 5.0 * LID,
+        _ => (words_height + 4.0 * PADDING).max(HEIGHT_MIN),
+    };
+    let area = Area { height: height.max(area.height), ..area };
+    let style = |usual| Style { tone: thing.style.tone.or(Some(usual)), ..thing.style };
+    let (mut parts, lowered) = match thing.kind {
+        Kind::Text => (Vec::new(), 0.0),
+        Kind::Store => (cylinder(area, style(Tone::Series(8))), LID - 1.0),
+        _ => (vec![painted(Part::rect(area, 10.0), style(Tone::Series(0)))], 0.0),
+    };
+    let mut y = area.center().y + lowered - words_height / 2.0;
+    for (words, tone) in paragraphs {
+        parts.extend(words.centered(Area { y, height: words.height(), ..area }).map(|line| line.tone(tone).into()));
+        y += words.height();
+    }
+    let item = sheet.start(sketch, End::whole(index), area);
+    sheet.items.push(item.with_all(parts));
+}
+
+fn cylinder(area: Area, style: Style) -> Vec<Part> {
+    // A cubic curve reaches three quarters of the way to its control points.
+    let arc = |from: f32, to: f32, y: f32, depth: f32| {
+        curve([point(from, y), point(from, y + depth / 0.75), point(to, y + depth / 0.75), point(to, y)])
+    };
+    let (left, right, top) = (area.x, area.right(), area.y + LID);
+    let outline = [arc(left, right, top, -LID), arc(right, left, area.bottom() - LID, LID), vec![point(left, top)]];
+    let lines = [outline.concat(), arc(left, right, top, LID)];
+    lines.map(|points| painted(Part::line(points, Tone::Ink, 1.0), style)).into()
+}

@@ -1,0 +1,180 @@
+//! A log or a strip: cells in a line, with brackets below those that are marked.
+
+use std::ops::Range;
+
+use picture::{Area, Item, Part, Shade, Tone, point, text};
+
+use super::boxes::painted;
+use crate::model::{Cells, End, Kind, Mark, Sketch, Thing};
+use crate::sheet::Sheet;
+use crate::words::{Need, SMALL, SMALL_BOLD, TITLE, fill};
+
+const PADDING: f32 = 7.0;
+const GAP: f32 = 3.0;
+const PITCH_MIN: Need = Need::new(22.0, 38.0);
+const OFFSET_HEIGHT: f32 = 16.0;
+const BRACKET: f32 = 9.0;
+/// How much wider than they need to be the records of a log may get.
+const STRETCH_MAX: f32 = 1.4;
+const TITLE_BESIDE_MAX: f32 = 130.0;
+
+/// What each cell needs with the gap after it. The cells of a log are equally wide.
+fn pitches(thing: &Thing, cells: &Cells) -> Vec<Need> {
+    let pitch = |text: &String| SMALL_BOLD.need(text, 130.0).padded(3.0 * GAP).max(PITCH_MIN);
+    let mut own = Vec::from_iter(cells.texts.iter().map(pitch));
+    for mark in &thing.marks {
+        let label = SMALL.need(&mark.label, 0.0).least + GAP;
+        let for_label = Need::new(0.0, label / mark.cells.clone().count() as f32);
+        own[mark.cells.clone()].iter_mut().for_each(|need| *need = need.max(for_label));
+    }
+    let Some(first) = cells.first_offset else { return own };
+    let last_offset = (first + cells.texts.len() as u64 - 1).to_string();
+    vec![Need::largest(own).max(pitch(&last_offset)); cells.texts.len()]
+}
+
+fn title_width(thing: &Thing) -> f32 {
+    if thing.title.is_empty() { 0.0 } else { TITLE.need(&thing.title, TITLE_BESIDE_MAX).ideal + PADDING }
+}
+
+pub fn need(thing: &Thing, cells: &Cells) -> Need {
+    let line = Need::total(&pitches(thing, cells));
+    let labels = Need::largest(thing.marks.iter().map(|mark| SMALL.need(&mark.label, 240.0)));
+    let titled = Need { ideal: line.ideal + title_width(thing), ..line };
+    titled.max(TITLE.need(&thing.title, 300.0)).max(labels).padded(2.0 * PADDING)
+}
+
+/// How the width of a card is divided.
+struct Columns {
+    /// Zero if the title is above the cells.
+    title: f32,
+    pitches: Vec<f32>,
+}
+
+impl Columns {
+    /// Logs take the measures of the largest if there is room, so that their cells line up.
+    fn of(sketch: &Sketch, thing: &Thing, cells: &Cells, room: f32) -> Columns {
+        let logs = sketch.things.iter().filter_map(|other| match &other.kind {
+            Kind::Cells(log) if log.first_offset.is_some() && cells.first_offset.is_some() => {
+                Some((other, pitches(other, log)))
+            }
+            _ => None,
+        });
+        let (mut titled, mut pitch, mut count) = (Vec::new(), Need::default(), 0);
+        for (log, pitches) in logs {
+            titled.push(log);
+            (pitch, count) = (pitch.max(pitches[0]), count.max(pitches.len()));
+        }
+        let is_shared = count > 0 && pitch.least * count as f32 <= room;
+        let (titled, needs) =
+            if is_shared { (titled, vec![pitch; count]) } else { (vec![thing], pitches(thing, cells)) };
+        let (title, line) = (titled.iter().map(|it| title_width(it)).fold(0.0, f32::max), Need::total(&needs));
+        let is_short = titled.iter().all(|it| TITLE.wrap(&it.title, title - PADDING).lines.len() <= 2);
+        let title = if is_short && title + line.least.midpoint(line.ideal).min(line.least * STRETCH_MAX) <= room {
+            title
+        } else {
+            0.0
+        };
+        let pitches = match cells.first_offset {
+            _ if line.least > room + 0.5 => needs.iter().map(|need| need.least.min(room)).collect(),
+            Some(_) => fill(&needs, (room - title).min(line.ideal * STRETCH_MAX)),
+            None => fill(&needs, room - title),
+        };
+        Columns { title, pitches }
+    }
+
+    /// The cells of each line.
+    fn lines(&self, count: usize, room: f32) -> Vec<Range<usize>> {
+        let (mut lines, mut start, mut used) = (Vec::new(), 0, self.title);
+        for (cell, pitch) in self.pitches.iter().enumerate().take(count) {
+            if used + pitch > room + 1.0 && cell > start {
+                lines.push(start..cell);
+                (start, used) = (cell, self.title);
+            }
+            used += pitch;
+        }
+        lines.push(start..count);
+        lines
+    }
+}
+
+pub fn draw(sheet: &mut Sheet, sketch: &Sketch, index: usize, cells: &Cells, area: Area) {
+    let (thing, inner) = (&sketch.things[index], area.inset(PADDING, 0.0));
+    let columns = Columns::of(sketch, thing, cells, inner.width);
+    let wrapped = cells.texts.iter().zip(&columns.pitches).map(|(it, pitch)| SMALL_BOLD.wrap(it, pitch - 3.0 * GAP));
+    let paragraphs = Vec::from_iter(wrapped);
+    let words_height = paragraphs.iter().map(|words| words.height()).fold(0.0, f32::max);
+    let offset_height = if cells.first_offset.is_some() { OFFSET_HEIGHT } else { 0.0 };
+    let height = (words_height + offset_height + 8.0).max(34.0);
+    let is_beside = columns.title > 0.0;
+    let title = TITLE.wrap(&thing.title, if is_beside { columns.title - PADDING } else { inner.width });
+    let mut y = area.y + PADDING;
+    let title_top = if is_beside { y + (height - title.height()) / 2.0 } else { y - GAP };
+    let title_area = Area::new(inner.x + GAP, title_top, title.width(), title.height());
+    y += if is_beside { 0.0 } else { title.height() };
+    let first_item = sheet.items.len();
+    for line in columns.lines(cells.texts.len(), inner.width) {
+        let mut x = inner.x + columns.title + GAP / 2.0;
+        for cell in line.clone() {
+            let body = Area::new(x, y, columns.pitches[cell] - GAP, height);
+            let style = thing.style_of(cell).unwrap_or(thing.style);
+            let (above, below) = body.inset(0.0, 4.0).split_top(offset_height, 0.0);
+            let offset = cells.first_offset.map(|first| (first + cell as u64).to_string());
+            let offset_at = if words_height > 0.0 { above.center() } else { body.center() };
+            let ink = if style.is_dashed { Tone::Faint } else { Tone::Ink };
+            let item = sheet
+                .start(sketch, End::cell(index, cell), body)
+                .with(painted(Part::rect(body, 6.0), style))
+                .with_all(offset.iter().map(|offset| text(offset_at, offset).size(12.0).dim().middle()))
+                .with_all(paragraphs[cell].centered(below).map(|line| line.tone(ink)));
+            sheet.items.push(item.label(spoken(thing, cells, cell)));
+            x += columns.pitches[cell];
+        }
+        y = add_marks(sheet, index, &thing.marks, line, Area { y: y + height, ..inner }) + PADDING;
+    }
+    let whole = Area { height: y - area.y, ..area };
+    let card = Part::rect(whole, 10.0).fill(Tone::Ink.shade(Shade::Trace)).stroke(Tone::Wire, 1.0);
+    let item = sheet.start(sketch, End::whole(index), whole).with(card);
+    sheet.items.insert(first_item, item.with_all(title.texts(title_area)));
+    sheet.words.push(title_area);
+}
+
+fn spoken(thing: &Thing, cells: &Cells, cell: usize) -> String {
+    let noun = if cells.first_offset.is_some() { "Offset" } else { "Cell" };
+    let mut words = vec![format!("{noun} {}", thing.first_number() + cell as u64), cells.texts[cell].clone()];
+    words.extend(thing.marks.iter().filter(|mark| mark.cells.contains(&cell)).map(|mark| mark.label.clone()));
+    words.retain(|word| !word.is_empty());
+    words.join(", ")
+}
+
+/// Draws the brackets of one line of cells from the top of `room`, and returns where they end.
+fn add_marks(sheet: &mut Sheet, thing: usize, marks: &[Mark], line: Range<usize>, room: Area) -> f32 {
+    let span_of = |mark: &Mark| {
+        let cells = line.clone().filter(|cell| mark.cells.contains(cell) && !mark.label.is_empty());
+        cells.map(|cell| sheet.area(End::cell(thing, cell))).reduce(Area::union)
+    };
+    let spans = Vec::from_iter(marks.iter().filter_map(|mark| Some((mark, span_of(mark)?))));
+    let collide = |one: &[Area; 2], other: &[Area; 2]| one.iter().any(|own| other.iter().any(|it| it.overlaps(*own)));
+    let mut taken: Vec<[Area; 2]> = Vec::new();
+    for (number, (mark, span)) in spans.iter().enumerate() {
+        // A label may reach halfway to the next bracket, and further if it would otherwise be a narrow column.
+        let gaps = spans.iter().map(|(_, other)| (other.x - span.right()).max(span.x - other.right()));
+        let free = span.width + gaps.filter(|gap| *gap >= 0.0).fold(160.0, f32::min) - GAP;
+        let need = SMALL.need(&mark.label, f32::MAX);
+        let words = SMALL.wrap(&mark.label, free.max(need.least).max(need.ideal / 2.5).min(room.width));
+        let left = (span.center().x - words.width() / 2.0).min(room.right() - words.width()).max(room.x);
+        let label_at = |top: f32| Area::new(left, top + BRACKET, words.width(), words.height());
+        let both_at = |top: f32| [label_at(top), Area { y: top, height: BRACKET, ..*span }];
+        let mut top = room.y;
+        while let Some([label, _]) = taken.iter().find(|other| collide(other, &both_at(top))) {
+            top = label.bottom();
+        }
+        let (tone, [high, low]) = (mark.style.tone.unwrap_or(Tone::Dim), [top + GAP, top + BRACKET - 1.0]);
+        let (from, to) = (span.x + 1.0, span.right() - 1.0);
+        let bracket = Part::line([point(from, high), point(from, low), point(to, low), point(to, high)], tone, 1.25);
+        let item = Item::new(format!("sketch-mark:{thing}:{}:{number}", line.start)).with(bracket);
+        sheet.items.push(item.with_all(words.centered(label_at(top)).map(|line| line.tone(tone))));
+        sheet.words.push(label_at(top));
+        taken.push(both_at(top));
+    }
+    taken.iter().map(|[label, _]| label.bottom()).fold(room.y, f32::max)
+}

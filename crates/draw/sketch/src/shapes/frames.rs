@@ -1,0 +1,48 @@
+//! A frame around rows of things. Its title is drawn later, where no arrow enters.
+
+use picture::{Area, Item, Paragraph, Part, Shade, Tone};
+
+use crate::model::{End, Sketch, Thing};
+use crate::sheet::Sheet;
+use crate::words::{Need, TITLE};
+
+pub const PADDING: f32 = 10.0;
+const ABOVE_TITLE: f32 = 6.0;
+const TITLE_PLACES: u8 = 24;
+
+pub fn need(frame: &Thing) -> Need {
+    TITLE.need(&frame.title, 220.0).padded(2.0 * PADDING)
+}
+
+fn title(frame: &Thing, width: f32) -> Paragraph {
+    TITLE.wrap(&frame.title, width - 2.0 * PADDING)
+}
+
+/// The height above its rows.
+pub fn header(frame: &Thing, width: f32) -> f32 {
+    title(frame, width).height() + ABOVE_TITLE + PADDING
+}
+
+pub fn draw(sheet: &mut Sheet, sketch: &Sketch, thing: usize, area: Area) {
+    let (frame, item) = (&sketch.things[thing], sheet.start(sketch, End::whole(thing), area));
+    if frame.is_visible_frame() {
+        let tone = frame.style.tone.unwrap_or(Tone::Dim);
+        let ground = Part::rect(area, 12.0).fill(tone.shade(Shade::Trace)).stroke(tone.shade(Shade::Soft), 1.0);
+        sheet.items.push(item.with(ground.dash(frame.style.dash())));
+    }
+}
+
+/// Puts each title as far left as it can be with the fewest `conflicts`.
+pub fn add_titles(sheet: &mut Sheet, sketch: &Sketch, conflicts: &dyn Fn(Area) -> usize) {
+    for (thing, frame) in sketch.things.iter().enumerate().filter(|(_, thing)| thing.is_visible_frame()) {
+        let area = sheet.area(End::whole(thing));
+        let words = title(frame, area.width);
+        let first = Area::new(area.x + PADDING, area.y + ABOVE_TITLE, words.width(), words.height());
+        let step = (area.width - 2.0 * PADDING - first.width) / f32::from(TITLE_PLACES);
+        let places = (0..=TITLE_PLACES).map(|place| Area { x: first.x + step * f32::from(place), ..first });
+        let place = places.min_by_key(|place| conflicts(*place)).unwrap_or(first);
+        let lines = words.texts(place).map(|line| line.tone(frame.style.tone.unwrap_or(Tone::Dim)));
+        sheet.items.push(Item::new(format!("sketch-title:{thing}")).with_all(lines));
+        sheet.words.push(place);
+    }
+}

@@ -1,0 +1,82 @@
+//! The fonts of a sketch, and the widths that wrapping text can take.
+
+use picture::{Face, Paragraph, font};
+
+pub const TITLE: Font = Font { size: 13.0, face: Face::Bold };
+pub const SMALL: Font = Font { size: 12.0, face: Face::Sans };
+pub const SMALL_BOLD: Font = Font { size: 12.0, face: Face::Bold };
+
+/// Keeps rounding from breaking a word that was measured to fit.
+const TOLERANCE: f32 = 0.1;
+/// Short text such as "Task 2" stays on one line.
+const UNBROKEN_MAX: f32 = 52.0;
+
+#[derive(Clone, Copy)]
+pub struct Font {
+    size: f32,
+    face: Face,
+}
+
+impl Font {
+    pub fn wrap(self, content: &str, width: f32) -> Paragraph {
+        let room = width + TOLERANCE;
+        match Paragraph::width_min(content, self.size, self.face) <= room {
+            true => Paragraph::balanced(content, self.size, self.face, room),
+            false => Paragraph::new(content, self.size, self.face, room),
+        }
+    }
+
+    /// Text that is longer than `line_max` would rather wrap.
+    pub fn need(self, content: &str, line_max: f32) -> Need {
+        let whole = font::width(content, self.size, self.face);
+        let least = if whole <= UNBROKEN_MAX { whole } else { Paragraph::width_min(content, self.size, self.face) };
+        Need { least, ideal: whole.min(line_max).max(least) }
+    }
+}
+
+/// The width that something needs.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Need {
+    /// Below this, words are broken.
+    pub least: f32,
+    pub ideal: f32,
+}
+
+impl Need {
+    pub const fn new(least: f32, ideal: f32) -> Need {
+        Need { least, ideal }
+    }
+
+    pub fn max(self, other: Need) -> Need {
+        Need::new(self.least.max(other.least), self.ideal.max(other.ideal))
+    }
+
+    pub fn padded(self, width: f32) -> Need {
+        Need::new(self.least + width, self.ideal + width)
+    }
+
+    pub fn largest(needs: impl IntoIterator<Item = Need>) -> Need {
+        needs.into_iter().fold(Need::default(), Need::max)
+    }
+
+    pub fn total(needs: &[Need]) -> Need {
+        Need::new(needs.iter().map(|need| need.least).sum(), needs.iter().map(|need| need.ideal).sum())
+    }
+}
+
+/// Divides at most `room` among the needs. None gets more than its ideal.
+pub fn share(needs: &[Need], room: f32) -> Vec<f32> {
+    let total = Need::total(needs);
+    if total.least > room {
+        return needs.iter().map(|need| need.least * room / total.least).collect();
+    }
+    let comfort = ((room - total.least) / (total.ideal - total.least).max(1.0)).min(1.0);
+    needs.iter().map(|need| need.least + (need.ideal - need.least) * comfort).collect()
+}
+
+/// Divides all of `room` among the needs.
+pub fn fill(needs: &[Need], room: f32) -> Vec<f32> {
+    let widths = share(needs, room);
+    let extra = (room - widths.iter().sum::<f32>()) / needs.len() as f32;
+    widths.iter().map(|width| width + extra).collect()
+}

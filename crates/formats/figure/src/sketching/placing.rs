@@ -1,0 +1,93 @@
+//! Reads where the things of a sketch go: its rows, those of its frames, or its lifelines.
+
+use course::Diagnostic;
+use sketch::{Arrangement, Kind, Row};
+
+use super::line::{Line, single};
+use super::{WrittenSketch, check_limit, things};
+use crate::limits;
+use crate::problem::Place;
+use crate::syntax::Term;
+
+const EMPTY_PLACE: &str = ".";
+
+pub fn place(written: &mut WrittenSketch, line: &Line) -> Result<(), Diagnostic> {
+    let mixed = || line.place.problem("A sketch has either rows or one set of lifelines.", "Draw two sketches.");
+    match (line.keyword, &line.arguments[..]) {
+        (Some("frame"), [names, .., content]) => {
+            for name in &single(names)?.items {
+                let frame = written.end(name, names.place)?.thing;
+                written.sketch.things[frame].kind = Kind::Frame(rows(written, content, Some(frame))?);
+            }
+        }
+        (Some("row"), [content]) => {
+            let added = rows(written, content, None)?;
+            let Arrangement::Rows(all) = &mut written.sketch.arrangement else { return Err(mixed()) };
+            all.extend(added);
+        }
+        (Some("lifelines"), [content]) => {
+            if written.sketch.arrangement != Arrangement::Rows(Vec::new()) {
+                return Err(mixed());
+            }
+            check_limit(single(content)?.items.len(), limits::SKETCH_COLUMNS, "lifelines", content.place)?;
+            let participants = rows(written, content, None)?.into_iter().flatten().flatten();
+            written.sketch.arrangement = Arrangement::Lifelines(participants.collect());
+        }
+        (Some("row" | "lifelines"), _) => return Err(line.malformed()),
+        _ => {}
+    }
+    Ok(())
+}
+
+fn rows(written: &mut WrittenSketch, content: &Term, frame: Option<usize>) -> Result<Vec<Row>, Diagnostic> {
+    let mut rows = Vec::new();
+    for value in &content.values {
+        check_limit(value.items.len(), limits::SKETCH_THINGS, "things", value.place)?;
+        let mut row = Row::new();
+        for name in &value.items {
+            row.push((name != EMPTY_PLACE).then(|| put(written, name, frame, value.place)).transpose()?);
+        }
+        rows.extend(row.iter().any(Option::is_some).then_some(row));
+    }
+    Ok(rows)
+}
+
+/// A name that is not declared is a box.
+fn put(written: &mut WrittenSketch, name: &str, frame: Option<usize>, place: Place) -> Result<usize, Diagnostic> {
+    let thing = match written.find(name) {
+        Some(thing) => thing,
+        None => things::add(written, things::plain_box(name), place)?,
+    };
+    if let Some(earlier) = written.placements[thing].replace(place) {
+        let message = format!("\"{name}\" already has a place, in line {}.", earlier.line);
+        return Err(place.problem(message, "To draw it twice, declare two names with the same title."));
+    }
+    if frame.is_some_and(|frame| written.sketch.holds(thing, frame)) {
+        return Err(place.problem(format!("The frame \"{name}\" would be inside itself."), "Rename or remove it here."));
+    }
+    written.sketch.things[thing].frame = frame;
+    Ok(thing)
+}
+
+/// Gives a row to each thing that has no place yet.
+pub fn finish(written: &mut WrittenSketch) -> Result<(), Diagnostic> {
+    let WrittenSketch { sketch, placements, declarations, .. } = written;
+    if sketch.things.is_empty() {
+        return Err(Place::START.problem("The sketch is empty.", "Add a line such as: row Producer, Kafka"));
+    }
+    for (index, (thing, declared)) in sketch.things.iter().zip(declarations).enumerate() {
+        let depth = std::iter::successors(thing.frame, |frame| sketch.things[*frame].frame).count();
+        check_limit(depth, limits::SKETCH_DEPTH, "frames inside each other", *declared)?;
+        let is_placed = placements[index].is_some();
+        match &mut sketch.arrangement {
+            Arrangement::Rows(rows) => rows.extend((!is_placed).then(|| vec![Some(index)])),
+            Arrangement::Lifelines(_) if is_placed && thing.is_box() => {}
+            Arrangement::Lifelines(_) => {
+                let message = format!("\"{}\" cannot be drawn with these lifelines.", thing.name);
+                return Err(declared.problem(message, "They take only the boxes and stores that they list."));
+            }
+        }
+        placements[index].get_or_insert(*declared);
+    }
+    Ok(())
+}

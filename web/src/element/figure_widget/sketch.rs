@@ -1,0 +1,41 @@
+//! The stage of a figure that is a sketch.
+
+use std::rc::Rc;
+
+use course::Diagnostic;
+use picture::{Picture, Size};
+use player::figures::{FigureError, LetteredSketch};
+use ui::figure::{OnAction, PictureFigure};
+use yew::{Callback, html};
+
+use super::{Pieces, Stage, State};
+
+struct SketchStage {
+    sketch: Rc<LetteredSketch>,
+    draw: Callback<Size, Picture>,
+    warnings: Vec<Diagnostic>,
+}
+
+/// `None` for any other figure.
+pub fn open(state: &State) -> Option<Rc<dyn Stage>> {
+    let sketch = Rc::new(LetteredSketch::of(&state.figure)?);
+    let drawn = Rc::clone(&sketch);
+    let draw = Callback::from(move |size| drawn.picture(size));
+    Some(Rc::new(SketchStage { sketch, draw, warnings: state.figure.warnings().to_vec() }))
+}
+
+impl Stage for SketchStage {
+    fn choose(self: Rc<Self>, _: Option<&[usize]>) -> Result<(), FigureError> {
+        Ok(())
+    }
+
+    fn height(&self, width: f32) -> f32 {
+        self.sketch.height(width)
+    }
+
+    fn pieces(self: Rc<Self>) -> Pieces {
+        let on_action = OnAction::from(|_| Ok(()));
+        let picture = html! { <PictureFigure draw={self.draw.clone()} {on_action} label="Sketch" /> };
+        Pieces { picture, warnings: self.warnings.clone(), ..Pieces::default() }
+    }
+}
