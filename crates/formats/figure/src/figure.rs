@@ -5,6 +5,7 @@ use keymap::KeyMap;
 use suggest::did_you_mean;
 
 use crate::expect::{self, Facts};
+use crate::mentions::Mentions;
 use crate::names::usual;
 use crate::output::{Compiled, Switch};
 use crate::problem::{Place, Reporter};
@@ -26,6 +27,7 @@ pub struct Figure {
     caption: Option<String>,
     is_key_map: bool,
     marks_offsets: bool,
+    mentions: Mentions,
     sketch: Option<WrittenSketch>,
     warnings: Vec<Diagnostic>,
 }
@@ -80,7 +82,8 @@ fn parse_and(text: &str, check: fn(&Story, &mut Reporter)) -> Result<Figure, Vec
     }
     let variants = Variants { names: words::sides(&prose).to_vec(), ..Variants::find(&mut statements, &mut report) };
     words::check(&prose, variants.sides(), &mut report);
-    let mut figure = Figure { statements, prose, variants, is_key_map: true, ..Figure::default() };
+    let mentions = Mentions::of(&statements, &prose);
+    let mut figure = Figure { mentions, statements, prose, variants, is_key_map: true, ..Figure::default() };
     for choices in figure.variants.samples() {
         let sides = figure.read(&choices, &mut report);
         sides.iter().for_each(|story| check(story, &mut report));
@@ -209,12 +212,7 @@ impl Figure {
             }
         }
         let mut sides = self.read(choices, &mut report);
-        let mut notes = (0..self.prose.len()).flat_map(|step| self.words(Some(step)).notes);
-        let has_note_on_broker = notes.any(|note| crate::names::broker(&note.target).is_some());
-        for story in &mut sides {
-            story.has_note_on_broker = has_note_on_broker;
-            story.has_expectations = self.statements.iter().any(|statement| statement.is_expectation());
-        }
+        sides.iter_mut().for_each(|story| story.mentions = self.mentions);
         report.finish().map(|_| sides)
     }
 }

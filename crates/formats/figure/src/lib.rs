@@ -13,6 +13,7 @@ mod highlight;
 mod keys;
 mod limits;
 mod lines;
+mod mentions;
 mod names;
 mod options;
 mod output;

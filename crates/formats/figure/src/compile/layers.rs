@@ -56,7 +56,7 @@ fn sets_acks(story: &Story) -> bool {
 fn mentions_brokers(story: &Story) -> bool {
     let declared = story.topics.iter().chain(&story.partitions).map(|thing| &thing.options).chain([&story.cluster]);
     let mut settings = declared.flat_map(|options| &options.0);
-    story.has_note_on_broker
+    story.mentions.has_note_on_broker
         || !story.brokers.is_empty()
         || story.acts.iter().any(|act| act.role == Role::Broker || act.is(actions::Verb::KillLeader))
         || settings.any(|setting| is_one_of(&setting.name, "brokers racks replicas leader"))
@@ -67,7 +67,8 @@ fn is_only_about_flow(story: &Story) -> bool {
     let options = story.options.of_figure();
     let mut settings = story.consumers.iter().flat_map(|consumer| &consumer.options.0);
     !story.acts.is_empty()
-        && !story.has_expectations
+        && !story.mentions.has_expectations
+        && !story.mentions.speaks_of_progress
         && options.at.or(options.until).is_none()
         && listed(items(options.show), "offsets").is_empty()
         && story.acts.iter().all(|act| act.is(actions::Verb::Send) || act.grows())

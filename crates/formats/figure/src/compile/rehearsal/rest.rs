@@ -60,7 +60,7 @@ impl Watch {
         // The coordinator's picture counts committed offsets, so it waits for a commit even if nothing is sent.
         let awaits_commit = story.options.of_figure().focus.is_some_and(|it| it.text.starts_with("coordinator:"));
         // Reading the records that a topic starts with leaves no event. Released `expect` lines rely on that early end.
-        let reads_filler = story.view_id() == "topic" && story.acts.is_empty() && !story.has_expectations;
+        let reads_filler = story.view_id() == "topic" && story.acts.is_empty() && !story.mentions.has_expectations;
         let mut watch = Watch { has_uncommitted_reads: awaits_commit || reads_filler, ..Watch::default() };
         watch.timeouts.extend(
             story.topics.iter().map(|it| retention(story, &it.options)).max().map(|time| (String::new(), time)),
