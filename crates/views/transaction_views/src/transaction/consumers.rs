@@ -55,14 +55,9 @@ impl Cells {
     }
 }
 
-/// A figure leaves out the lanes that these consumers never read.
-fn lists(model: &Model<'_>, consumers: &ConsumerSet<'_>, lane: usize) -> bool {
-    consumers.reads[lane] || !model.input.subject.is_figure()
-}
-
 /// The topics of one card, or of all.
 fn topics<'a>(model: &'a Model<'_>, consumers: Option<&ConsumerSet<'_>>) -> Vec<&'a str> {
-    let lanes = (0..model.partitions.len()).filter(|lane| consumers.is_none_or(|it| lists(model, it, *lane)));
+    let lanes = (0..model.partitions.len()).filter(|lane| consumers.is_none_or(|it| it.reads[*lane]));
     let mut topics = Vec::new();
     for topic in lanes.map(|lane| &*model.partitions[lane].at.topic).filter(|topic| !topic.starts_with("__")) {
         topics.extend((!topics.contains(&topic)).then_some(topic));
@@ -158,7 +153,7 @@ impl Card<'_> {
     fn section(&self, picture: &mut Picture, topic: Option<&str>, mut area: Area, needs_heading: bool) {
         let (model, id) = (self.model, format!("{}:{}", self.consumers.level(), topic.unwrap_or_default()));
         let is_own = |lane: usize| {
-            lists(model, self.consumers, lane) && topic.is_none_or(|topic| *model.partitions[lane].at.topic == *topic)
+            self.consumers.reads[lane] && topic.is_none_or(|topic| *model.partitions[lane].at.topic == *topic)
         };
         let expected = (0..model.partitions.len()).filter(|lane| is_own(*lane));
         let expected: usize = expected.map(|lane| model.partitions[lane].records.len()).sum();
