@@ -2,10 +2,11 @@
 //!
 //! It is as high as its content. Names: `topic:T`, `partition:T-N`, `offset:N`, `key:K`, `consumer:NAME`,
 //! `producer:NAME`, `group:G`, `committed:G`, `log-start`, `log-end` and `watermark`.
-//! Its facts are those of the `topic` view.
+//! Its facts are those of the `topic` view. A text that is not about lag implies the layer `no-lag`.
 
 mod bracket;
 mod flags;
+mod members;
 mod strip;
 
 use std::rc::Rc;
@@ -16,6 +17,8 @@ use units::{count, grouped, list};
 use viewkit::logs::{Log, Topic};
 use viewkit::{Input, Outcome, font_size, header};
 
+use flags::Flag;
+use members::Wire;
 use strip::Strip;
 
 /// Below each log.
@@ -66,18 +69,7 @@ fn draw_run(input: &Input<'_>, column: Area) -> Picture {
         logs.retain(|log| !flags::of(input, log).is_empty());
         logs.truncate(LOGS_MAX);
     }
-    for log in &logs {
-        let flags = flags::of(input, log);
-        let brackets = Vec::from_iter(flags.iter().flat_map(|flag| &flag.brackets).filter(|it| !it.offsets.is_empty()));
-        let row = |index: usize| Area { y: top + bracket::HEIGHT * index as f32, ..column };
-        let strip = Strip::new(log, &logs, &flags, row(brackets.len()));
-        for (index, bracket) in brackets.iter().enumerate() {
-            picture
-                .add(bracket.item(format!("bracket:{}:{index}", log.name), row(index), &|offset| strip.cell(offset)));
-        }
-        strip.draw(&mut picture, run, log, &flags);
-        top = flags::draw(&mut picture, log, &flags, strip.area, &|offset| strip.cell(offset)) + GAP;
-    }
+    top = draw_logs(&mut picture, input, &logs, Area { y: top, ..column });
     if let hidden @ 1.. = total - logs.len() {
         let words = format!("{} not shown", count(hidden, "more partition"));
         let line = text(point(column.x, top + 6.0), &words).size(font_size::SMALL).dim();
@@ -86,6 +78,36 @@ fn draw_run(input: &Input<'_>, column: Area) -> Picture {
     }
     picture.size.height = top;
     picture
+}
+
+/// Draws from the top of `column`, and returns where it ends.
+fn draw_logs(picture: &mut Picture, input: &Input<'_>, logs: &[Log<'_>], column: Area) -> f32 {
+    let beside = members::width(input, column.width).filter(|_| logs.len() > 1);
+    let (cards, column) = beside.map_or((column, column), |width| column.split_right(width, members::GAP));
+    let (mut top, mut wires) = (column.y, Vec::new());
+    for (place, log) in logs.iter().enumerate() {
+        let flags = flags::of(input, log);
+        let brackets = Vec::from_iter(flags.iter().flat_map(|flag| &flag.brackets).filter(|it| !it.offsets.is_empty()));
+        let row = |index: usize| Area { y: top + bracket::HEIGHT * index as f32, ..column };
+        let strip = Strip::new(log, logs, &flags, row(brackets.len()));
+        for (index, bracket) in brackets.iter().enumerate() {
+            picture
+                .add(bracket.item(format!("bracket:{}:{index}", log.name), row(index), &|offset| strip.cell(offset)));
+        }
+        strip.draw(picture, input.run(), log, &flags);
+        let tip = |flag: &Flag| flags::tip(flag, &flags, strip.cell(flag.offset));
+        let (mut lane, mut below) = (strip.area, Vec::new());
+        for flag in flags.iter().rev() {
+            if beside.is_some() && flag.names[0].starts_with("consumer:") {
+                lane.height += GAP;
+                wires.push(Wire::new(flag, &log.name, lane.at(1.0, 1.0), tip(flag)));
+            } else if beside.is_none() || flag.names[0] != "log-end" || place + 1 == logs.len() {
+                below.insert(0, flag.clone());
+            }
+        }
+        top = flags::draw(picture, log, &below, lane, &tip) + GAP;
+    }
+    top.max(members::draw(picture, &wires, cards))
 }
 
 fn outcome(input: &Input<'_>) -> Outcome {

@@ -67,7 +67,7 @@ fn a_batch_is_neither_the_sticky_count_nor_one_line() {
 #[test]
 fn a_named_group_at_an_offset_has_its_lag() {
     for picture in pictures("topic\ntopic t records=10\nconsumer A group=billing offset=4") {
-        assert_eq!(said(&picture, "consumer:"), "Consumer Abilling · offset 4 · lag 6");
+        assert_eq!(said(&picture, "consumer:"), "Consumer AGroup billingOffset 4 · lag 6");
     }
 }
 

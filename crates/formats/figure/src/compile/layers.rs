@@ -37,7 +37,11 @@ fn implied(sides: &[Story]) -> Vec<&'static str> {
     let all = |test: fn(&Story) -> bool| sides.iter().all(test);
     let candidates = match sides[0].view_id() {
         "sequence" => vec![("followers", any(sets_acks))],
-        "topic" => vec![("replicas", any(mentions_brokers)), ("flow", all(is_only_about_flow))],
+        "topic" => vec![
+            ("replicas", any(mentions_brokers)),
+            ("flow", all(is_only_about_flow)),
+            ("no-lag", all(is_only_about_positions)),
+        ],
         "producer" => vec![(BATCHES, any(is_about_batches) && all(has_few_queues))],
         "replication" => vec![("min-isr", any(sets_min_isr)), ("fetches", all(has_short_log))],
         "storage" => vec![
@@ -73,6 +77,17 @@ fn is_only_about_flow(story: &Story) -> bool {
         && listed(items(options.show), "offsets").is_empty()
         && story.acts.iter().all(|act| act.is(actions::Verb::Send) || act.grows())
         && settings.all(|it| is_one_of(&it.name, "name group members label topics assign assignor protocol to"))
+}
+
+/// Whether consumers at an offset have groups only to say who belongs together.
+fn is_only_about_positions(story: &Story) -> bool {
+    let count =
+        |name| story.consumers.iter().flat_map(|it| &it.options.0).filter(|it| is_one_of(&it.name, name)).count();
+    count("offset") > 1
+        && count("committed") == 0
+        && !story.mentions.has_expectations
+        && !story.mentions.speaks_of_progress
+        && listed(items(story.options.of_figure().show), "offsets").is_empty()
 }
 
 /// Whether there is more to show than the hash of a key.

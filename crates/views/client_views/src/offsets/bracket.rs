@@ -7,6 +7,7 @@ use viewkit::font_size;
 
 pub const HEIGHT: f32 = 32.0;
 
+#[derive(Clone)]
 pub struct Bracket {
     pub offsets: Range<u64>,
     pub words: String,

@@ -8,7 +8,7 @@ use super::flags::Flag;
 
 const HEIGHT: f32 = 54.0;
 /// In a narrower lane, the name has a line of its own above the cells.
-const NAME_BESIDE_FROM: f32 = 480.0;
+const NAME_BESIDE_FROM: f32 = 400.0;
 const NAME_LINE: f32 = 20.0;
 const PITCH: f32 = 46.0;
 
@@ -27,7 +27,7 @@ impl Strip {
         let is_beside = column.width >= NAME_BESIDE_FROM;
         let area = Area { height: if is_beside { HEIGHT } else { HEIGHT + NAME_LINE }, ..column };
         let longest = all.iter().map(|log| log.final_end).max().unwrap_or(0);
-        let count_width = font::width(&units::count(longest, "record"), font_size::SMALL, Face::Sans);
+        let count_width = font::width(&units::count(longest, "record"), font_size::SMALL, Face::Sans) + 3.0;
         let names = all.iter().map(|log| font::width(&log.name, font_size::BODY, Face::Bold));
         let (name, cells) = match is_beside {
             true => area.inset(12.0, 8.0).split_left(names.fold(count_width, f32::max).min(170.0), 6.0),
@@ -41,7 +41,7 @@ impl Strip {
         let mut marks: Vec<u64> = flags.iter().map(|flag| flag.offset).collect();
         marks.extend([log.start, log.final_end.saturating_sub(1).max(log.start)]);
         let offsets = around(&marks, (cells.width / pitch + 0.01) as u64);
-        let widest = if shared >= least { pitch } else { pitch.max(roomy) };
+        let widest = if shared >= least { pitch } else { pitch.max(roomy * 1.5) };
         Strip { area, name, cells, pitch: widest.min(cells.width / offsets.len() as f32), offsets }
     }
 

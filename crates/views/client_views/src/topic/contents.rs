@@ -85,6 +85,12 @@ impl Contents {
         let states = state_lines(model);
         contents.tight_width = (contents.width - 1.5).max(if states > 0 { SHORT_STATE_WIDTH } else { 0.0 });
         contents.width = contents.width.max(if states > 0 { STATE_WIDTH } else { 0.0 });
+        let topics = model.run.last.topics.iter().filter(|topic| logs.iter().any(|log| *log.topic == *topic.name));
+        let mut last = topics.flat_map(|topic| &topic.partitions);
+        // A short log has room to say why a record is gone.
+        if end <= 10 && last.any(|it| it.log_start_offset + it.record_count < it.log_end_offset) {
+            contents.width = contents.width.max(width("compacted", Face::Sans));
+        }
         contents.foot = LINE * (states + usize::from(has_values)) as f32;
         contents
     }

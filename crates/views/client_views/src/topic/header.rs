@@ -129,7 +129,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     picture
         .controls
         .extend(layout.add_consumer.and_then(|area| Some(add_consumer(ButtonVariant::Placeholder)?.at(area))));
-    let heading = text(producers.at(0.0, 0.5), "Producers").size(font_size::LARGE).bold().fit(producers.width);
+    let words = if model.is_diagram && model.producers.len() == 1 { "Producer" } else { "Producers" };
+    let heading = text(producers.at(0.0, 0.5), words).size(font_size::LARGE).bold().fit(producers.width);
     picture.add(Item::new("producers").with(heading));
     picture.add(consumers_heading(model, layout, consumers));
 }
@@ -176,12 +177,14 @@ fn explain_records(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>
         && model.readers.len() == 1
         && model.run.snapshot.share_partitions.iter().any(|it| !it.in_flight.is_empty());
     let is_about_appends = model.consumers.is_empty() && layout.lanes.iter().any(|lane| lane.log.end > 1);
+    let has_gaps = layout.lanes.iter().any(|lane| lane.log.start + lane.log.record_count < lane.log.end);
     let note = match layout.contents {
         Some(_) if model.is_scaled && model.readers.len() == 1 => text(at, "Records, with lag in color"),
         Some(_) if model.is_scaled => text(at, "Number of records"),
+        Some(_) if has_gaps => text(at, "Gaps left by compaction"),
         Some(contents) if has_window && !contents.has_values => text(at, "Hatched: records in flight"),
         Some(contents) if is_about_appends && !contents.has_values && (contents.has_keys || contents.is_filler) => {
-            text(at, "Oldest first")
+            text(at, "Newest on the right")
         }
         Some(contents) if contents.is_filler => return,
         Some(contents) if contents.has_values => text(at, "Key above value"),
@@ -241,6 +244,7 @@ fn consumers_heading(model: &Model<'_>, layout: &Layout<'_>, area: Area) -> Item
         model.readers.first().filter(|reader| reader.is_group && model.readers.len() == 1 && layout.contents.is_none());
     let group = only.and_then(|only| model.run.snapshot.groups.iter().find(|group| &*group.group == only.name));
     let kind = if layout.contents.is_some() && layout.has_applications() { "Applications" } else { "Consumers" };
+    let kind = if model.is_diagram && model.consumers.len() == 1 { kind.trim_end_matches('s') } else { kind };
     let Some(group) = group else { return Item::new("consumers").with(heading("", kind, area.width)) };
     let (state, tone) = match group.state {
         GroupState::Stable => ("Stable", Tone::Good),

@@ -51,6 +51,8 @@ pub struct Model<'a> {
     pub colors_consumers: bool,
     pub followed: Option<Followed<'a>>,
     pub spans: Vec<Span<'a>>,
+    /// Offsets before a reader's start that compaction has emptied. Only the fact `skipped` counts them.
+    pub emptied: Vec<Span<'a>>,
     /// By consumer.
     pub incidents: BTreeMap<&'a str, Incident<'a>>,
     /// Who reads each partition now: places in `consumers`, with their positions.
@@ -224,6 +226,7 @@ impl<'a> Model<'a> {
             colors_consumers: false,
             followed: Followed::new(input, &topics).filter(|_| !is_scaled),
             spans: Vec::new(),
+            emptied: Vec::new(),
             incidents: incidents::open(input),
             positions: BTreeMap::new(),
             topics,
@@ -232,7 +235,7 @@ impl<'a> Model<'a> {
         model.is_scaled |= model.is_about_long_stream();
         model.choose_colors();
         model.find_waits();
-        model.spans = spans::find(&model);
+        (model.emptied, model.spans) = spans::find(&model).into_iter().partition(|span| span.is_emptied(&model));
         Some(model)
     }
 

@@ -75,6 +75,13 @@ impl Span<'_> {
         self.offsets.end - self.offsets.start
     }
 
+    pub fn is_emptied(&self, model: &Model<'_>) -> bool {
+        let log = logs::Topic::new(model.input.run(), self.partition.0).log(self.partition.1);
+        self.kind == Kind::BeforeStart
+            && log.record_count <= log.records.len() as u64
+            && log.records.iter().all(|entry| entry.offset >= self.offsets.end)
+    }
+
     pub fn is_in(&self, log: &Log<'_>) -> bool {
         self.partition == (log.topic, log.number)
     }
@@ -278,8 +285,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     }
     for kind in [Kind::BeforeStart, Kind::Harmed(Harm::Reprocessed)] {
         logs::keep_name(picture, kind.name(), layout.logs, kind.tone());
-        let shown =
-            model.spans.iter().filter(|span| span.kind.name() == kind.name() && span.partition.0 == model.topic().name);
+        let all = model.spans.iter().chain(&model.emptied);
+        let shown = all.filter(|span| span.kind.name() == kind.name() && span.partition.0 == model.topic().name);
         picture.fact(kind.name(), shown.map(Span::count).sum::<u64>());
     }
 }

@@ -164,7 +164,9 @@ impl<'a, 'b> Track<'a, 'b> {
         let committed = committed.filter(|offset| is_here(*offset));
         let key = if line == 0 { format!("{}:{place}", log.name) } else { format!("{}:{place}:{line}", log.name) };
         let window = share.and_then(|share| Some(share.start_offset?..share.end_offset?));
-        let skipped = spans().filter(|span| span.kind.is_unread() && span.offsets.end > lane.first()).collect();
+        let emptied = model.emptied.iter().filter(|span| span.reader == Some(place) && span.is_in(log));
+        let skipped =
+            spans().chain(emptied).filter(|span| span.kind.is_unread() && span.offsets.end > lane.first()).collect();
         Track {
             lane,
             reader,
