@@ -32,6 +32,7 @@ mod digest;
 mod excerpt;
 mod followers;
 mod frame;
+mod history;
 mod interests;
 mod lanes;
 mod long_polls;

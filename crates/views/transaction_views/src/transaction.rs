@@ -63,9 +63,11 @@ mod writes;
 use picture::{Item, Picture, Tone, marks};
 use viewkit::{Definition, Input, Outcome, corner, header};
 
+pub(crate) use chips::marker_tone;
 use lane::Track;
 use layout::Layout;
 use model::Model;
+pub(crate) use state_log::marker_of;
 
 pub use layers::{LAYERS, LESSON_LAYERS};
 

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use picture::{Action, ControlKind, Handle, Item, Picture, Size, check};
+use player::figures::Still;
 use player::{FORMATS, Player};
 use views::{SIZE_MIN, Subject, View};
 
@@ -189,4 +190,12 @@ fn only_a_retried_marker_gets_a_retry_arrow() {
         let retries = labels(&picture).into_iter().filter(|label| label.contains("WriteTxnMarkers retry"));
         assert_eq!(retries.count(), expected, "{step}");
     }
+}
+
+#[test]
+fn a_retry_is_drawn_above_the_metadata_that_it_did_not_wait_for() {
+    let text = "sequence from=4s\n1s p send t a\n2s t reassign 2,3,4\n5s p send t b";
+    let picture = Still::new(text, None, None).expect("a valid figure").picture(640.0, None);
+    let y = |words| labelled(&picture, words).position().y;
+    assert!(y("Produce request from p to Broker 2") < y("Metadata response"));
 }

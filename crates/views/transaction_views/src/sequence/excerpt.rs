@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use engine::event::{Api, MessageView, TopicPartition};
-use engine::group::{GroupEvent, RemovalReason};
+use engine::group::{ClientMemberState, GroupEvent, RemovalReason};
 use engine::transaction::TransactionEvent;
 use engine::{Event, EventKind, Moment, NodeId};
 use picture::Tone;
@@ -14,7 +14,8 @@ use super::long_polls::LongPoll;
 use super::notes::{self, Kind, Note};
 use super::participants::{Participants, TRANSACTION_LOG};
 use super::scope::is_routine;
-use super::{batches, contents, followers};
+use super::{batches, contents, followers, history};
+use crate::transaction::marker_tone;
 
 /// What one participant does at one moment: it may receive a message, note something, and send messages.
 #[derive(Debug)]
@@ -96,7 +97,7 @@ impl<'a> Excerpt<'a> {
         let mut excerpt = Excerpt { is_cut, is_level: participants.digest.is_some(), ..Excerpt::default() };
         if let Some(digest) = &participants.digest {
             excerpt.repeats.extend(digest.repeats());
-            acknowledge_first(&mut events);
+            order_moments(&mut events);
             excerpt.long_polls.extend(events.iter().filter_map(|it| LongPoll::answered_by(input.run(), it, &events)));
         }
         for (nth, event) in events.iter().copied().enumerate() {
@@ -132,9 +133,7 @@ impl<'a> Excerpt<'a> {
             }
             EventKind::MessageArrived { message } | EventKind::MessageLost { message } => {
                 let place = self.message(input, participants, message);
-                if matches!(event.kind, EventKind::MessageLost { .. }) {
-                    self.messages[place].lose(self.is_level);
-                }
+                self.mark_loss(input, event, place);
                 (self.arrived, self.messages[place].ended) = (Some(place), Some(event.moment));
                 if self.messages[place].ends.is_none() || !self.is_level {
                     self.end(place, event.moment);
@@ -178,13 +177,30 @@ impl<'a> Excerpt<'a> {
         }
     }
 
+    /// Marks a message that the network has lost, or in a figure a response for which nobody waits any longer.
+    fn mark_loss(&mut self, input: &Input<'_>, end: &Event, place: usize) {
+        let request = self.request_of(&self.messages[place]).filter(|_| self.is_level);
+        let is_late = request.is_some_and(|it| history::has_timed_out(input.run(), it.view, end));
+        let message = &mut self.messages[place];
+        message.is_lost |= is_late || matches!(end.kind, EventKind::MessageLost { .. });
+        if message.is_lost && self.is_level {
+            message.tone = Tone::Bad;
+            for name in &mut message.wordings {
+                let what = if name == "OK" { "response" } else { name.as_str() };
+                *name = format!("{} {what}", if is_late { "Late" } else { "Lost" });
+            }
+        }
+    }
+
     /// Leaves the row of a level arrow to its arrival.
     fn defer(&mut self, input: &Input<'a>, participants: &Participants, event: &'a Event, view: &'a Rc<MessageView>) {
         let place = self.message(input, participants, view);
         self.messages[place].sent = Some((event, self.rows.len()));
-        self.messages[place]
-            .contents
-            .push(format!("sent {} earlier", units::duration(view.arrives.since(view.sent.time).0)));
+        // A write that is drawn in between would seem to precede the acknowledgement.
+        if view.api == Api::Produce {
+            let trip = units::duration(view.arrives.since(view.sent.time).0);
+            self.messages[place].contents.push(format!("sent {trip} earlier"));
+        }
     }
 
     /// Whether the time of a row is known. A waiting fetch was sent at some time before it.
@@ -269,7 +285,7 @@ impl<'a> Excerpt<'a> {
             self.rows.push(Row { lane: sender, moment, arrival: None, note: None });
         }
         let message =
-            Message::new(view, (sender, lane), vec!["Retry".to_owned()], view.end.map_or(Tone::Ink, notes::tone_of));
+            Message::new(view, (sender, lane), vec!["Retry".to_owned()], view.end.map_or(Tone::Ink, marker_tone));
         self.infer(Inferred::Retry, message, (event, row), moment);
     }
 
@@ -345,7 +361,7 @@ impl<'a> Excerpt<'a> {
             }
             None => (
                 vec![view.api.to_string()],
-                view.end.filter(|_| !view.markers.is_empty()).map_or(Tone::Ink, notes::tone_of),
+                view.end.filter(|_| !view.markers.is_empty()).map_or(Tone::Ink, marker_tone),
             ),
         };
         let request = details.and_then(|details| details.request);
@@ -396,6 +412,10 @@ fn note(input: &Input<'_>, participants: &Participants, event: &Event, lane: usi
             contents::since_send(records.iter().map(|it| it.timestamp), event.moment.time)
                 .map(|it| format!("{usual} {it}"))
         }
+        EventKind::RecordsRead { .. } => history::repetition(run, event).map(|again| {
+            note.tone = Tone::Bad;
+            format!("{usual}{again}")
+        }),
         EventKind::BatchAppended { .. } => usual.rsplit_once(" at ").map(|(what, at)| format!("{what} at offset {at}")),
         EventKind::Transaction(TransactionEvent::LastStableOffsetAdvanced { last_stable_offset, .. }) => {
             Some(format!("Last stable offset {last_stable_offset}"))
@@ -418,21 +438,24 @@ fn note(input: &Input<'_>, participants: &Participants, event: &Event, lane: usi
     if participants.digest.is_some() && note.tone == Tone::Warn {
         note.kind = Kind::Plain;
     }
+    if participants.digest.is_some() && history::ends_initial_delay(run, event) {
+        note.kind = Kind::InitialJoin;
+    }
     Note { badge: batches::badge(run, event), ..note }
 }
 
-/// The response that the first event sends, if the producer sends more records while it is under way. Drawn where it
+/// The response that the first event sends, if its client sends another request while it is under way. Drawn where it
 /// is sent, it would seem to be known by then.
 fn crossed_response<'a>(events: &[&'a Event]) -> Option<&'a Rc<MessageView>> {
-    let produce = |event: &'a Event| match &event.kind {
-        EventKind::MessageSent { message } if message.api == Api::Produce => Some(message),
+    let sent = |event: &'a Event| match &event.kind {
+        EventKind::MessageSent { message } if message.api != Api::Fetch => Some(message),
         _ => None,
     };
-    let response = produce(events.first()?).filter(|it| it.is_response)?;
+    let response = sent(events.first()?).filter(|it| it.is_response && !matches!(it.to, NodeId::Broker { .. }))?;
     let arrival = events
         .iter()
         .position(|it| matches!(&it.kind, EventKind::MessageArrived { message } if message.id == response.id))?;
-    events[..arrival].iter().copied().filter_map(produce).any(|it| it.from == response.to).then_some(response)
+    events[..arrival].iter().copied().filter_map(sent).any(|it| it.from == response.to).then_some(response)
 }
 
 fn is_retry(request: &MessageView, earlier: &MessageView) -> bool {
@@ -443,14 +466,23 @@ fn is_retry(request: &MessageView, earlier: &MessageView) -> bool {
 }
 
 /// With `acks=1` a leader answers the producer and its followers at the same moment. Drawn last, the producer's
-/// response would seem to wait for theirs.
-fn acknowledge_first(events: &mut [&Event]) {
+/// response would seem to wait for theirs. And a poll timeout precedes what the consumer does about it.
+fn order_moments(events: &mut [&Event]) {
     let sends =
         |event: &Event, api: Api| matches!(&event.kind, EventKind::MessageSent { message } if message.api == api);
     for moment in events.chunk_by_mut(|one, other| one.moment == other.moment) {
         let [fetch, produce] = [Api::Fetch, Api::Produce].map(|api| moment.iter().position(|it| sends(it, api)));
         if let Some((fetch, produce)) = fetch.zip(produce).filter(|(fetch, produce)| fetch < produce) {
             moment[fetch..=produce].rotate_right(1);
+        }
+        let is_timeout = |it: &&Event| {
+            matches!(
+                it.kind,
+                EventKind::Group(GroupEvent::ClientMemberStateChanged { state: ClientMemberState::Stale, .. })
+            )
+        };
+        if let Some(timeout) = moment.iter().position(is_timeout) {
+            moment[..=timeout].rotate_right(1);
         }
     }
 }
@@ -499,14 +531,6 @@ impl<'a> Message<'a> {
             wordings,
             tone,
             contents: Vec::new(),
-        }
-    }
-
-    fn lose(&mut self, is_level: bool) {
-        self.is_lost = true;
-        if is_level {
-            self.tone = Tone::Bad;
-            self.wordings.iter_mut().for_each(|name| name.insert_str(0, "Lost "));
         }
     }
 

@@ -11,6 +11,8 @@ use super::scope::FEW_RECORDS;
 /// Parts of the names of configs that decide when and where a request is sent or answered.
 const TIMING: [&str; 9] =
     ["rack", "timeout", "interval", "fetch.", "in.flight", "retr", "linger", "insync", "max.poll"];
+/// Those that decide whether it fails, or where reading starts.
+const OUTCOME: [&str; 4] = ["message.bytes", "request.size", "max.block", "offset.reset=latest"];
 
 #[derive(Clone, Copy, Debug)]
 pub struct Interests {
@@ -39,7 +41,7 @@ impl Interests {
         let lost_response = commands().any(|it| engine::response_dropped_by(it).is_some());
         let idempotence = lost_response || sets("enable.idempotence");
         let configs = scenario.producers.iter().map(|it| &it.configs);
-        let is_tuned = configs.chain(scenario.consumers.iter().map(|it| &it.configs)).any(|it| !timing(it).is_empty());
+        let is_tuned = configs.chain(scenario.consumers.iter().map(|it| &it.configs)).any(|it| !notable(it).is_empty());
         let is_plain =
             commands().all(|it| crate::call::call_of(it).is_some() || matches!(it, Command::SetWorkload { .. }));
         let has_one_party = last.producers.len() + usize::from(!last.consumers.is_empty()) == 1;
@@ -64,9 +66,13 @@ pub fn has_records(last: &Snapshot) -> bool {
     last.topics.iter().filter(|it| !it.is_internal).flat_map(|it| &it.partitions).any(|it| it.high_watermark > 0)
 }
 
-fn timing(configs: &BTreeMap<String, String>) -> Vec<String> {
-    let is_shown = |name: &str| TIMING.iter().any(|part| name.contains(part)) && !name.starts_with("simulator.");
-    configs.iter().filter(|(name, _)| is_shown(name)).map(|(name, value)| format!("{name}={value}")).collect()
+fn notable(configs: &BTreeMap<String, String>) -> Vec<String> {
+    let own = configs.iter().filter(|(name, _)| !name.starts_with("simulator."));
+    let shown = own.filter_map(|(name, value)| {
+        let line = format!("{name}={value}");
+        (TIMING.iter().any(|it| name.contains(it)) || OUTCOME.iter().any(|it| line.contains(it))).then_some(line)
+    });
+    shown.collect()
 }
 
 /// The configs that explain the arrows of a client, or those of a topic's leader with their changes so far.
@@ -87,5 +93,5 @@ pub fn configs(run: &Run<'_>, node: &NodeId, topic: Option<&str>) -> Vec<String>
             configs.insert(name.to_string(), format!("{before}{value} from {time}"));
         }
     }
-    timing(&configs)
+    notable(&configs)
 }

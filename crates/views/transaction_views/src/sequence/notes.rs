@@ -1,7 +1,7 @@
 //! The events that are written on a lifeline, and their words.
 
 use engine::event::{BatchView, NodeId, TopicPartition};
-use engine::group::{Callback, GroupEvent, GroupState, RemovalReason};
+use engine::group::{Callback, ClientMemberState, GroupEvent, GroupState, RemovalReason};
 use engine::share::ShareEvent;
 use engine::transaction::{Call, MarkerKind, TransactionEvent, TransactionState};
 use engine::{Command, Event, EventKind, KafkaError, Time};
@@ -10,6 +10,7 @@ use units::count;
 use viewkit::KeyStyles;
 
 use crate::badge::Badge;
+use crate::transaction::{marker_of, marker_tone};
 
 /// On whose lifeline an event is written.
 #[derive(Debug)]
@@ -27,6 +28,8 @@ pub enum Kind {
     /// A write to one of Kafka's own logs, or a marker: solid.
     Write,
     Plain,
+    /// Plain, and the pause before it is explained as the wait for more members.
+    InitialJoin,
     /// A line across the picture. The lifeline ends.
     Crash,
     Stop,
@@ -67,9 +70,14 @@ pub fn remark(event: &Event) -> Option<(Site<'_>, Note)> {
         }
         EventKind::BatchRetried { producer: name, error, .. } => match &*error.error {
             "REQUEST_TIMED_OUT" => (producer(name), plain("Request timed out", Tone::Warn)),
-            "NETWORK_EXCEPTION" => (producer(name), plain("No response", Tone::Warn)),
+            "NETWORK_EXCEPTION" => (producer(name), plain("Connection lost", Tone::Warn)),
             _ => return None,
         },
+        EventKind::Group(GroupEvent::ClientMemberStateChanged {
+            consumer: name,
+            state: ClientMemberState::Stale,
+            ..
+        }) => (consumer(name), plain("Poll timeout expired", Tone::Bad).or("Poll timeout")),
         EventKind::Transaction(TransactionEvent::ClientStateChanged { producer: name, state, .. }) => {
             let method = crate::call::call_into(*state)?.method();
             let verb = method.split('T').next().unwrap_or(method);
@@ -196,20 +204,6 @@ fn failure(error: &KafkaError) -> Note {
     plain(name, Tone::Bad).or(name.trim_end_matches("Exception"))
 }
 
-/// The color of a decision.
-pub fn tone_of(marker: MarkerKind) -> Tone {
-    if marker == MarkerKind::Commit { Tone::Good } else { Tone::Bad }
-}
-
-/// How a transaction in this state ends, once that is decided.
-pub fn decision(state: TransactionState) -> Option<MarkerKind> {
-    match state {
-        TransactionState::PrepareCommit | TransactionState::CompleteCommit => Some(MarkerKind::Commit),
-        TransactionState::PrepareAbort | TransactionState::CompleteAbort => Some(MarkerKind::Abort),
-        _ => None,
-    }
-}
-
 /// Whether the heading of the lifeline names this partition already.
 type IsTitled<'a> = &'a dyn Fn(&TopicPartition) -> bool;
 
@@ -265,16 +259,16 @@ impl Note {
     }
 
     fn of_transaction(event: &TransactionEvent, is_titled: IsTitled<'_>) -> Note {
-        let tone = |state: &TransactionState| decision(*state).map_or(Tone::Dim, tone_of);
+        let tone = |state: &TransactionState| marker_of(*state).map_or(Tone::Dim, marker_tone);
         match event {
             TransactionEvent::TransactionStateLogged { state, .. } => {
-                let kind = if decision(*state).is_some() { Kind::Write } else { Kind::Plain };
+                let kind = if marker_of(*state).is_some() { Kind::Write } else { Kind::Plain };
                 plain(state.name(), tone(state)).kind(kind).named(format!("state:{}", state.name()))
             }
             TransactionEvent::TransactionStateChanged { state, .. } => plain("Replicated", tone(state)),
             TransactionEvent::MarkerAppended { partition, marker, offset, .. } => {
                 let word = if *marker == MarkerKind::Commit { "COMMIT" } else { "ABORT" };
-                let note = plain(format!("{word} at {offset}"), tone_of(*marker)).within(partition, is_titled);
+                let note = plain(format!("{word} at {offset}"), marker_tone(*marker)).within(partition, is_titled);
                 note.kind(Kind::Write).named(format!("marker:{word}")).named(format!("marker:{partition}@{offset}"))
             }
             TransactionEvent::LastStableOffsetAdvanced { last_stable_offset, .. } => {

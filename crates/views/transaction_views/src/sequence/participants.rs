@@ -20,6 +20,8 @@ pub const TRANSACTION_LOG: NodeId = NodeId::Broker { id: u32::MAX - 1 };
 /// The log gets no lane if that leaves each less than this, without and with "read_committed" in a heading.
 const PITCH_WITH_LOG: (f32, f32) = (94.0, 110.0);
 const CONFIGS_MAX: usize = 4;
+/// With this many lanes, a broker without requests gets none.
+const CROWD: usize = 5;
 
 /// What a participant is there for, from left to right.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -77,6 +79,9 @@ impl Participants {
         if followers::are_shown(subject) {
             participants.add_followers(last);
         }
+        if subject.is_figure() {
+            events.iter().for_each(|event| participants.add_failover(event));
+        }
         if let Scope::Records(Some(id)) = scope {
             // They get nothing until the transaction ends, and the lanes should not shift then.
             for consumer in last.consumers.iter().filter(|it| it.is_read_committed) {
@@ -114,6 +119,30 @@ impl Participants {
         for id in brokers {
             let lane = self.enter(&NodeId::Broker { id });
             lane.role = lane.role.min(Role::Follower);
+        }
+    }
+
+    /// A broker that stops, and its successor, explain the requests even if they get none.
+    fn add_failover(&mut self, event: &Event) {
+        match &event.kind {
+            EventKind::LeaderElected { partition, leader, .. }
+                if self
+                    .leaders
+                    .get(partition)
+                    .and_then(|it| it.last())
+                    .is_some_and(|(since, _)| *since < event.index) =>
+            {
+                self.write(event, *leader, partition, None);
+            }
+            _ if !(1..CROWD).contains(&self.lanes.len()) => {}
+            EventKind::BrokerStopped { broker: id, .. } if self.place(&NodeId::Broker { id: *id }).is_none() => {
+                self.enter(&NodeId::Broker { id: *id });
+            }
+            EventKind::LeaderElected { partition, leader, .. } if self.leaders.is_empty() => {
+                self.unseen_election = event.index;
+                self.write(event, *leader, partition, None);
+            }
+            _ => {}
         }
     }
 

@@ -146,7 +146,10 @@ fn caption(message: &Message<'_>, room: f32, pitch: f32, most: f32) -> (String, 
         if (last > 0 && width(&longer) <= room) || (may_follow_name && name_width + width(&longer) <= room) {
             lines[last] = longer;
         } else {
-            lines.extend(font::wrap(phrase, font::SIZE_MIN, Face::Sans, (room + 48.0).min(most), 3));
+            // A phrase passes the lifelines only if it would otherwise be cut, or crowd out others.
+            let wrap = |room: f32, lines| font::wrap(phrase, font::SIZE_MIN, Face::Sans, room.min(most), lines);
+            let tight = Some(wrap(room, 2)).filter(|it| phrases.len() <= 2 && it.join(" ") == *phrase);
+            lines.extend(tight.unwrap_or_else(|| wrap(room + 48.0, 3)));
         }
     }
     if lines.len() > LINES_MAX {
@@ -222,7 +225,8 @@ impl<'a> Placer<'a> {
         let before = self.placed.spots.last().map(|spot| (spot.area.center().y, self.excerpt.rows[index - 1].moment));
         let pause = before.map_or(0, |(_, moment)| row.moment.time.0 - moment.time.0);
         let is_within_pause = |time: &engine::Time| (1..pause).contains(&row.moment.time.0.saturating_sub(time.0));
-        let is_long = pause >= WAIT_MIN && !self.excerpt.repeats.iter().any(is_within_pause);
+        let least = if row.kind() == Some(Kind::InitialJoin) { GAP_MIN } else { WAIT_MIN };
+        let is_long = pause >= least && !self.excerpt.repeats.iter().any(is_within_pause);
         let wait = is_long.then(|| (self.band(WAIT_HEIGHT), pause));
         let level = before.map_or(0.0, |(y, _)| self.next_level(index, y, pause));
         if let Some(place) = row.arrival.filter(|_| self.frame.is_level) {

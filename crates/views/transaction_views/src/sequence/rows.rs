@@ -1,9 +1,10 @@
 //! What is written on the lifelines, the lines of crashes, long pauses, and the time of each row.
 
 use engine::{Event, EventKind};
-use picture::{Action, Area, Color, Dash, Handle, Icon, Item, Part, Picture, Shade, Tone, point, text};
+use picture::{Action, Area, Color, Dash, Face, Handle, Icon, Item, Part, Picture, Shade, Tone, font, point, text};
 use viewkit::font_size;
 
+use super::excerpt::Row;
 use super::notes::{Kind, Note};
 use super::placement::{PLAYHEAD_HEIGHT, Spot};
 use super::summary::{clock, name};
@@ -36,7 +37,7 @@ pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
     for (index, spot) in (placement.first..).zip(&placement.spots) {
         let (row, is_past) = (&excerpt.rows[index], index < excerpt.present);
         if let Some((y, micros)) = spot.wait {
-            picture.add(wait(diagram, y, micros, row.moment.sequence));
+            picture.add(wait(diagram, y, micros, row));
         }
         let before = excerpt.rows[placement.first..index].iter().rfind(|it| excerpt.is_timed(it));
         if excerpt.is_timed(row) && before.is_none_or(|it| it.moment != row.moment) {
@@ -124,15 +125,21 @@ fn crash(picture: &mut Picture, diagram: &Diagram<'_>, (event, index): (&Event, 
 }
 
 /// A break in the lifelines, with the length of the pause.
-fn wait(diagram: &Diagram<'_>, y: f32, micros: u64, sequence: u64) -> Item {
+fn wait(diagram: &Diagram<'_>, y: f32, micros: u64, row: &Row<'_>) -> Item {
     let frame = &diagram.frame;
     let area = Area::new(frame.gutter, y - 8.0, frame.rows.width - frame.gutter, 16.0);
     let ground = if y > diagram.placement.playhead() { Color::LANE } else { Tone::Panel.into() };
-    let words = format!("{} later", units::duration(micros));
-    let item = Item::new(format!("wait:{sequence}"))
+    let mut words = format!("{} later", units::duration(micros));
+    if row.kind() == Some(Kind::InitialJoin) {
+        let reason = format!("{words}, the wait for more members ends");
+        let wordings = [format!("{reason} (group.initial.rebalance.delay.ms)"), reason, words];
+        words = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, area.width - 8.0);
+    }
+    let width = (font::width(&words, font_size::SMALL, Face::Sans) + 4.0).max(110.0);
+    let item = Item::new(format!("wait:{}", row.moment.sequence))
         .with(Part::rect(area, 0.0).fill(ground))
         .with(Part::hatch(area, 0.0, Tone::Ink.shade(Shade::Wash)))
-        .with(Part::rect(Area::around(area.center(), 110.0, 16.0), 0.0).fill(ground))
-        .with(text(area.center(), &words).size(font_size::SMALL).dim().middle().fit(110.0));
+        .with(Part::rect(Area::around(area.center(), width, 16.0), 0.0).fill(ground))
+        .with(text(area.center(), &words).size(font_size::SMALL).dim().middle().fit(width));
     diagram.finish(item.label(words), None)
 }

@@ -8,7 +8,8 @@ use picture::{Area, Dash, Face, Item, Picture, Swatch, Tone, font, point, text};
 use viewkit::{Input, font_size};
 
 use super::scope::Scope;
-use super::{Diagram, controls, followers, notes, timeouts};
+use super::{Diagram, controls, followers, timeouts};
+use crate::transaction::marker_of;
 
 /// "3.02 s", or less exactly in a long run.
 pub fn clock(time: Time) -> String {
@@ -54,14 +55,14 @@ impl Ending {
         // A new producer's `Empty` does not take back how its predecessor's transaction ended.
         let state =
             past.find(|(other, state)| *other == id && *state != TransactionState::Empty).map(|(_, state)| state);
-        if let Some(marker) = state.filter(|state| state.is_over()).and_then(notes::decision) {
+        if let Some(marker) = state.filter(|state| state.is_over()).and_then(marker_of) {
             return Some(Ending::Ends(marker, true));
         }
         let future = run.future.iter().filter(|_| input.shows_future).filter_map(logged);
         let mut states = future.filter(|(other, _)| *other == id).map(|(_, state)| state);
         // A decision that was written but not replicated can be lost, so the final state counts if it is in sight.
-        let last = states.clone().filter(|state| state.is_over()).find_map(notes::decision);
-        Some(match last.or(state.and_then(notes::decision)).or_else(|| states.find_map(notes::decision)) {
+        let last = states.clone().filter(|state| state.is_over()).find_map(marker_of);
+        Some(match last.or(state.and_then(marker_of)).or_else(|| states.find_map(marker_of)) {
             Some(marker) => Ending::Ends(marker, false),
             None if state.is_some() => Ending::Open,
             None => Ending::Nothing,

@@ -274,7 +274,8 @@ impl<'a> Track<'a> {
         {
             let tone = origin.marker.map_or_else(|| self.model.participants.tone(&record.record.producer), marker_tone);
             if self.model.layers.offsets {
-                lines.push(number.clone().then(format!("\u{a0}Epoch {}", origin.epoch)).bold().tone(tone));
+                let (open, close) = if self.model.is_sheet { ("(epoch", ")") } else { ("Epoch", "") };
+                lines.push(number.clone().then(format!("\u{a0}{open} {}{close}", origin.epoch)).bold().tone(tone));
             }
             let epoch = |word| text(at, format!("{word} {}", origin.epoch)).size(font_size::SMALL).bold().middle();
             lines.push(epoch("Epoch").tone(tone));

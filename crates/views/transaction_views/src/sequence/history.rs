@@ -1,0 +1,58 @@
+//! What an event means in the light of earlier ones.
+
+use engine::event::{Api, BatchView, MessageView, Record};
+use engine::group::{GroupEvent, GroupState};
+use engine::{Event, EventKind};
+use moves::variation;
+use viewkit::Run;
+
+/// From the latest to the earliest.
+fn before<'a>(run: &Run<'a>, index: u64) -> impl Iterator<Item = &'a Event> {
+    run.events().rev().skip_while(move |it| it.index >= index)
+}
+
+/// What to add to the note on a read, if the consumer or its group has read those records before.
+pub fn repetition(run: &Run<'_>, event: &Event) -> Option<&'static str> {
+    let EventKind::RecordsRead { consumer: reader, records, .. } = &event.kind else { return None };
+    let group =
+        |name: &str| variation::of_consumer(run.scenario.consumers.iter().find(|it| *it.name == *name)?, "group.id");
+    let own = group(reader);
+    let was_read = |record: &Record| {
+        before(run, event.index).any(|earlier| {
+            let EventKind::RecordsRead { consumer, records, .. } = &earlier.kind else { return false };
+            records.iter().any(|it| it.id == record.id)
+                && (consumer == reader || (own.is_some() && group(consumer) == own))
+        })
+    };
+    let (first, last) = records.first().zip(records.last())?;
+    was_read(first).then(|| if was_read(last) { " again" } else { ", some again" })
+}
+
+/// Whether this ends the join phase of a classic group that was empty.
+pub fn ends_initial_delay(run: &Run<'_>, event: &Event) -> bool {
+    let EventKind::Group(GroupEvent::GroupStateChanged { group: own, state: GroupState::CompletingRebalance, .. }) =
+        &event.kind
+    else {
+        return false;
+    };
+    let origin = before(run, event.index).find_map(|earlier| match &earlier.kind {
+        EventKind::Group(GroupEvent::GroupStateChanged { group, before, .. }) if group == own => *before,
+        _ => None,
+    });
+    origin == Some(GroupState::Empty)
+}
+
+/// Whether a producer has given up on a request before the arrival of its response.
+pub fn has_timed_out(run: &Run<'_>, request: &MessageView, arrival: &Event) -> bool {
+    let is_given_up = |sent: &BatchView| {
+        before(run, arrival.index).take_while(|it| it.moment > request.sent).any(|event| {
+            let (first, error) = match &event.kind {
+                EventKind::BatchRetried { batch, error, .. } => (batch.records.first(), error),
+                EventKind::SendFailed { records, error, .. } => (records.first(), error),
+                _ => return false,
+            };
+            &*error.error == "REQUEST_TIMED_OUT" && first.map(|it| it.id) == sent.records.first().map(|it| it.id)
+        })
+    };
+    request.api == Api::Produce && !request.batches.is_empty() && request.batches.iter().all(is_given_up)
+}
