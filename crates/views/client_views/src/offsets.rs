@@ -91,8 +91,7 @@ fn draw_logs(picture: &mut Picture, input: &Input<'_>, logs: &[Log<'_>], column:
         let row = |index: usize| Area { y: top + bracket::HEIGHT * index as f32, ..column };
         let strip = Strip::new(log, logs, &flags, row(brackets.len()));
         for (index, bracket) in brackets.iter().enumerate() {
-            picture
-                .add(bracket.item(format!("bracket:{}:{index}", log.name), row(index), &|offset| strip.cell(offset)));
+            picture.add(bracket.item(format!("bracket:{}:{index}", log.name), row(index), &|at| strip.cell(at)));
         }
         strip.draw(picture, input.run(), log, &flags);
         let tip = |flag: &Flag| flags::tip(flag, &flags, strip.cell(flag.offset));
@@ -100,7 +99,8 @@ fn draw_logs(picture: &mut Picture, input: &Input<'_>, logs: &[Log<'_>], column:
         for flag in flags.iter().rev() {
             if beside.is_some() && flag.names[0].starts_with("consumer:") {
                 lane.height += GAP;
-                wires.push(Wire::new(flag, &log.name, lane.at(1.0, 1.0), tip(flag)));
+                let route = [lane.at(1.0, 1.0), point(tip(flag).x, lane.bottom()), tip(flag)];
+                wires.push(Wire { flag: flag.clone(), id: flag.id(&log.name), route });
             } else if beside.is_none() || flag.names[0] != "log-end" || place + 1 == logs.len() {
                 below.insert(0, flag.clone());
             }

@@ -2,7 +2,7 @@
 
 use engine::snapshot::ConsumerSnapshot;
 use engine::sorting::Order;
-use picture::{Area, Face, Item, ItemId, Part, Picture, Point, Tone, font, point, text};
+use picture::{Area, Face, Item, ItemId, Part, Picture, Point, Tone, font, text};
 use viewkit::{Input, font_size};
 
 use super::flags::{self, Flag};
@@ -15,15 +15,9 @@ const LOGS_MIN: f32 = 400.0;
 
 /// A consumer's position, and the way to it from the right end of its log.
 pub struct Wire {
-    flag: Flag,
-    id: String,
-    route: [Point; 3],
-}
-
-impl Wire {
-    pub fn new(flag: &Flag, log: &str, start: Point, tip: Point) -> Wire {
-        Wire { flag: flag.clone(), id: flag.id(log), route: [start, point(tip.x, start.y), tip] }
-    }
+    pub flag: Flag,
+    pub id: String,
+    pub route: [Point; 3],
 }
 
 /// `None` where flags do: no consumer or group reads several logs, or there is no room.
