@@ -33,6 +33,7 @@ mod clients;
 mod election;
 mod frame;
 mod gauge;
+mod history;
 mod lanes;
 mod layout;
 mod loss;
@@ -99,6 +100,8 @@ fn body(model: &Model<'_>, size: Size) -> (Picture, Outcome) {
     }
     records::draw(&mut picture, model, &layout, &cards);
     positions.draw(&mut picture, &layout);
+    let below = room.area().inset(6.0, 0.0).split_top(layout.footer.bottom() + positions.height(), 0.0).1;
+    history::draw(&mut picture, model, below);
     frame::draw_earlier(&mut picture, model, &layout);
     if let Some(bandwidth) = bandwidth {
         bandwidth.draw(&mut picture, model);

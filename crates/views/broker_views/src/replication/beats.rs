@@ -9,7 +9,7 @@ use viewkit::{Beat, Trace};
 
 use super::clients::{TOO_FEW, name_of};
 use super::survey::{Survey, partition_of};
-use super::wording;
+use super::{history, wording};
 
 /// Events less than this many microseconds apart can be one motion.
 const TOGETHER: u64 = 20_000;
@@ -149,14 +149,7 @@ fn motion<'a>(event: &'a Event, survey: &Survey<'_>, errors: &mut BTreeMap<&'a s
 
 fn key_moment(event: &Event, trace: &Trace<'_>) -> Option<(String, Tone)> {
     Some(match &event.kind {
-        EventKind::BrokerStopped { broker, is_clean: true } => (format!("Broker {broker} shut down"), Tone::Warn),
-        EventKind::BrokerStopped { broker, .. } => (format!("Broker {broker} crashed"), Tone::Bad),
         EventKind::BrokerStarted { broker } => trace.broker_started(*broker),
-        EventKind::BrokerPaused { broker } => (format!("Broker {broker} froze"), Tone::Warn),
-        EventKind::CommandApplied { command, .. } => match **command {
-            Command::HoldFetches { broker } => (format!("Broker {broker} stopped fetching"), Tone::Warn),
-            _ => return None,
-        },
         EventKind::LeaderElected { leader, .. } => (format!("Broker {leader} became the leader"), Tone::Accent),
         EventKind::LeaderLost { partition } => (format!("{partition} has no leader"), Tone::Bad),
         EventKind::IsrChanged { before, isr, .. } if before != isr => {
@@ -173,6 +166,6 @@ fn key_moment(event: &Event, trace: &Trace<'_>) -> Option<(String, Tone)> {
         EventKind::ReassignmentCompleted { .. } => ("The reassignment completed".to_owned(), Tone::Good),
         EventKind::ReassignmentCancelled { .. } => ("The reassignment was cancelled".to_owned(), Tone::Warn),
         EventKind::TopicDeleted { topic } => (format!("{topic} was deleted"), Tone::Bad),
-        _ => return None,
+        _ => history::fault(event).map(|(broker, words, tone)| (format!("Broker {broker} {words}"), tone))?,
     })
 }

@@ -1,6 +1,5 @@
 //! Why the controller chose the current leader. The reasons are in the order of Kafka's `PartitionChangeBuilder`.
 
-use engine::snapshot::PartitionSnapshot;
 use engine::{Event, EventKind};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -14,14 +13,8 @@ pub enum Election {
 }
 
 impl Election {
-    /// `past` has the events of this partition only. `None` while its first leader leads, or none does.
-    pub fn latest(state: &PartitionSnapshot, past: &[&Event]) -> Option<Election> {
-        let leader = state.leader?;
-        let leader_after = |event: &&Event| match event.kind {
-            EventKind::LeaderElected { leader, .. } => Some(Some(leader)),
-            EventKind::LeaderLost { .. } => Some(None),
-            _ => None,
-        };
+    /// `past` has the events of this partition only. `None` while its first leader leads.
+    pub fn latest(leader: u32, past: &[&Event]) -> Option<Election> {
         // The leader epoch can also rise while the leader stays.
         let former = past.iter().rposition(|event| leader_after(event).is_some_and(|other| other != Some(leader)))?;
         let elected = former + past[former..].iter().position(|event| leader_after(event) == Some(Some(leader)))?;
@@ -78,6 +71,14 @@ impl Election {
             Election::Unclean => "uncleanly, since no in-sync replica was left",
         };
         format!("Broker {leader} was elected {reason}.")
+    }
+}
+
+pub fn leader_after(event: &&Event) -> Option<Option<u32>> {
+    match event.kind {
+        EventKind::LeaderElected { leader, .. } => Some(Some(leader)),
+        EventKind::LeaderLost { .. } => Some(None),
+        _ => None,
     }
 }
 

@@ -66,16 +66,17 @@ fn draw_end(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica: 
     let is_outlined = model.behind(replica) > 0 && (missing.right() + 6.0 >= taken || !model.survey.is_bulk);
     let is_outlined = is_outlined && (model.shows("offsets") || model.is_stalled(replica) || !replica.is_in_sync);
     let outline = Part::rect(missing, 8.0).stroke(PENDING.shade(Shade::Vivid), 1.0).dash(Dash::Dashed);
-    let is_crossed = is_outlined && missing.width > 0.0 && missing.right() < taken;
-    // In a still, a bare number in the outline would be read as a record.
-    let is_outlined = is_outlined && !(is_crossed && model.is_still);
-    let title = title.filter(|_| !(is_crossed && is_outlined));
+    // In a still, the log end would be read as the outline's label.
+    let is_labeled = model.is_still && model.shows("offsets");
+    let title = title.filter(|_| is_labeled || !(is_outlined && missing.width > 0.0 && missing.right() < taken));
     let behind = model.behind(replica);
     let wordings = [format!("{} behind", records(behind)), format!("{} behind", grouped(behind)), String::new()];
-    let room = if is_outlined { missing.right() - taken - 14.0 } else { 0.0 };
+    let missing = if is_labeled { track } else { missing };
+    let room = if is_outlined || is_labeled { missing.right() - taken - 14.0 } else { 0.0 };
     let words = fitting(missing.at(1.0, 0.5).offset(-7.0, 0.0), &wordings, font_size::SMALL, Face::Bold, room.max(0.0));
-    let gap = Item::new(format!("missing:{}", replica.id)).with(outline).with(words.end().tone(PENDING));
-    picture.add(gap.opacity(if is_outlined && missing.width > 0.0 { 1.0 } else { 0.0 }));
+    let gap = Item::new(format!("missing:{}", replica.id)).with_all((!is_labeled).then_some(outline));
+    let is_shown = if is_labeled { behind > 0 } else { is_outlined && missing.width > 0.0 };
+    picture.add(gap.with(words.end().tone(PENDING)).opacity(if is_shown { 1.0 } else { 0.0 }));
     if !model.shows("offsets") {
         return;
     }

@@ -121,7 +121,7 @@ impl<'a> Model<'a> {
         Model {
             sessions: timers::sessions(input.run()),
             loss: Loss::latest(input.run().audit, &survey.partition, past),
-            election: state.and_then(|state| Election::latest(state, past)),
+            election: state.and_then(|state| Election::latest(state.leader?, past)),
             is_deleted: state.is_none() && past.iter().any(deletes),
             is_still: input.subject.is_figure(),
             high_watermark: high_watermark.min(end),

@@ -48,21 +48,25 @@ pub fn within(model: &Model<'_>, offsets: Range<u64>) -> Vec<Pin> {
     pins
 }
 
-/// Side by side in `row`, each as close to its tip as the others allow.
+/// Side by side in `row`, each as close to its tip as the others allow. Those that state one offset share an arrow.
 pub fn draw(picture: &mut Picture, pins: &[Pin], row: Area, parent: &str, tip: &dyn Fn(u64) -> Point) {
     let natural = |pin: &Pin| marks::pill_width(&pin.words, font_size::SMALL) + gap::SMALL;
     let total: f32 = pins.iter().map(natural).sum();
     let (mut free, mut needed) = (row.x, total.min(row.width));
-    for pin in pins {
+    for (place, pin) in pins.iter().enumerate() {
         let (at, pitch) =
             (tip(pin.offset), if total > row.width { row.width / pins.len() as f32 } else { natural(pin) });
         let width = pitch - gap::SMALL;
-        let area = Area::new((at.x - width / 2.0).min(row.right() - needed).max(free), row.y, width, PIN);
+        let is_numbered = pin.words.ends_with(&format!(" {}", grouped(pin.offset)));
+        let next = pins.get(place + 1).filter(|next| is_numbered && next.offset > pin.offset);
+        let left = next.map_or(at.x, |next| at.x.midpoint(tip(next.offset).x) - width).min(at.x - width / 2.0);
+        let has_arrow = !is_numbered || place == 0 || pins[place - 1].offset != pin.offset;
+        let area = Area::new(left.min(row.right() - needed).max(free), row.y, width, PIN);
         (free, needed) = (area.x + pitch, needed - pitch);
         let foot = point(at.x.min(area.right() - 6.0).max(area.x + 6.0), row.y);
         let item = Item::new(&pin.id)
             .with_all(marks::pill(area, &pin.words, font_size::SMALL, pin.tone, true))
-            .with(Part::arrow([foot, at], pin.tone, 2.0));
+            .with_all(has_arrow.then(|| Part::arrow([foot, at], pin.tone, 2.0)));
         picture.add(item.named(&pin.id, pin.tone).label(&pin.label).inside(parent).floating());
     }
 }

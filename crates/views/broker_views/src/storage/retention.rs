@@ -55,7 +55,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) -> Outcome {
         draw_figures(picture, model, &axis, oldest_ms, figures);
     }
     picture.explain(Swatch::Filled, DATA, "Within the limit");
-    picture.explain(Swatch::Hatched, Tone::Bad, "Past the limit");
+    picture.explain(Swatch::Hatched, disk.past_tone(), "Past the limit");
     describe(picture, model, &axis, oldest_ms);
     outcome(model, &axis)
 }

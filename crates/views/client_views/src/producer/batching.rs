@@ -29,6 +29,8 @@ const ROOMY: f32 = 300.0;
 const OVERVIEW_MIN: (f32, f32) = (540.0, 440.0);
 /// The numbers of batches in one place that are tried, until the picture fits its height.
 const LIMITS: [usize; 9] = [24, 16, 10, 6, 4, 3, 2, 1, 0];
+/// The boxes that one stage has room for, over all columns.
+const BOXES_MAX: usize = 8;
 /// How the names of the configs start that are written on the accumulator, and on the sender.
 const BATCH_CONFIGS: [&str; 5] = ["batch.", "linger.", "compression.", "buffer.", "queue."];
 const SENDER_CONFIGS: [&str; 6] = ["acks", "retr", "max.in.flight", "max.request", "delivery.", "enable.idem"];
@@ -51,9 +53,10 @@ pub fn draw(model: &Model<'_>) -> Option<Picture> {
     let hidden = drop_columns(model, &mut logs, line.width);
     let queues: Vec<Queue<'_>> = logs.into_iter().map(|log| Queue::new(model, &plan, log)).collect();
     queues.first()?;
+    let is_crowded = queues.iter().any(|queue| queue.held.len().max(queue.stored.len()) * queues.len() > BOXES_MAX);
     LIMITS.into_iter().find_map(|limit| {
         let (picture, ids, source) = (Picture::new(size), RecordIds::default(), line.at(0.85, 0.0).offset(0.0, 50.0));
-        let boxes = Boxes { model, plan: &plan, picture, ids, source, limit };
+        let boxes = Boxes { model, plan: &plan, picture, ids, source, limit, is_crowded };
         let mut sheet = Sheet { boxes, model, queues: &queues, line, is_roomy: size.height >= ROOMY && limit > 0 };
         sheet.producer();
         sheet.logs(hidden);

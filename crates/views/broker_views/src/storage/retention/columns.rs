@@ -83,12 +83,18 @@ impl Columns {
 
     /// Each segment's size, or the age of its newest record, which is what retention goes by.
     pub fn ruler(&self, axis: &Axis, row: Area) -> Item {
+        let scale = self.spans[0].oldest.min(axis.local_limit.map_or(f64::MAX, |limit| limit.value as f64)) * 1_000.0;
+        let unit = [(units::DAY, "d"), (units::HOUR, "h")].into_iter().find(|(unit, _)| scale as u64 >= 2 * unit);
         let measure = |area: Area, distance: f64| {
-            let age = units::short_duration((distance * 1_000.0) as u64);
+            let age = match ((distance * 1_000.0) as u64, unit) {
+                (age, Some((unit, name))) if age < unit => format!("< 1 {name}"),
+                (age, Some((unit, name))) => format!("{} {name}", units::decimal(age, unit, 1)),
+                (age, None) => units::short_duration(age),
+            };
             let wordings = match () {
                 () if axis.is_size => vec![axis.size_words(distance as u64)],
                 () if area.width >= 130.0 => vec![format!("Newest: {age} old"), age],
-                () => vec![format!("{age} or older"), age],
+                () => vec![format!("Newest: {age}"), age],
             };
             note(area.at(0.5, 0.6), &wordings, area.width + gap::SMALL).middle()
         };

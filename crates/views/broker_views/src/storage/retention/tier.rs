@@ -86,6 +86,11 @@ impl<'a> Tier<'a> {
         }
     }
 
+    /// In a diagram, red is for records that leave the log, and not only the disk.
+    pub fn past_tone(&self) -> Tone {
+        if self.columns.is_some() && self.axis.is_tiered && self.id == "disk" { Tone::Dim } else { Tone::Bad }
+    }
+
     /// The lane, the zone past the limit, and the limit's line.
     pub fn draw_lane(&self, picture: &mut Picture, title: &[String], parent: &str) {
         let (area, x) = (self.area, self.limit_x());
@@ -101,15 +106,16 @@ impl<'a> Tier<'a> {
             false => line(heading.at(1.0, 0.55), title, font_size::BODY, Face::Bold, after - 4.0).end(),
         };
         let past = area.split_left(if is_in_view { x - area.x } else { 0.0 }, 0.0).0;
-        let lane =
-            Item::new(self.id).with(marks::lane(area)).with(Part::rect(past, 10.0).fill(Tone::Bad.shade(Shade::Wash)));
+        let lane = Item::new(self.id)
+            .with(marks::lane(area))
+            .with(Part::rect(past, 10.0).fill(self.past_tone().shade(Shade::Wash)));
         picture.add(lane.with(name).named(self.id, Tone::Ink).label(&title[0]).inside(parent));
-        let tone = if is_in_view { Tone::Bad } else { Tone::Dim };
+        let tone = if is_in_view { self.past_tone() } else { Tone::Dim };
         let mut limit =
             Item::new(format!("limit:{}", self.id)).with_all(marks::pill(pill, &words, 12.0, tone, is_in_view));
         if is_in_view {
             let end = if self.pin_row.is_some() { self.track.bottom() - 2.0 } else { area.bottom() };
-            limit = limit.with(Part::line([point(x, pill.bottom()), point(x, end)], Tone::Bad, 2.0));
+            limit = limit.with(Part::line([point(x, pill.bottom()), point(x, end)], tone, 2.0));
         }
         limit = if self.id == "disk" { limit.named("limit", tone) } else { limit };
         picture.add(limit.label(words).inside(self.id));
@@ -220,8 +226,8 @@ impl<'a> Tier<'a> {
         let item = Item::new(&id)
             .with(Part::rect(area, (area.width / 3.0).min(8.0)).fill(Tone::Panel).stroke(tone, width))
             .with(Part::rect(records, 4.0).fill(DATA.shade(Shade::Strong)))
-            .with(Part::rect(past, 4.0).fill(Tone::Bad.shade(Shade::Soft)))
-            .with(Part::hatch(past, 4.0, Tone::Bad.shade(Shade::Vivid)).opacity(if past.width >= 6.0 {
+            .with(Part::rect(past, 4.0).fill(self.past_tone().shade(Shade::Soft)))
+            .with(Part::hatch(past, 4.0, self.past_tone().shade(Shade::Vivid)).opacity(if past.width >= 6.0 {
                 1.0
             } else {
                 0.0

@@ -3,7 +3,7 @@
 use engine::event::{Codec, Record};
 use engine::scenario::ProducerPlan;
 use picture::marks::{self, Emphasis, KeyStyle};
-use picture::{Area, Dash, Face, Item, ItemId, Part, Picture, Point, Shade, Tone, font, point, text};
+use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Point, Shade, Tone, font, point, text};
 use viewkit::font_size::SMALL;
 use viewkit::logs::{self, Log, RecordIds};
 
@@ -28,6 +28,8 @@ pub struct Boxes<'a> {
     pub source: Point,
     /// The most batches that are drawn in one place.
     pub limit: usize,
+    /// Whether some place has too many batches to give each a caption.
+    pub is_crowded: bool,
 }
 
 impl Boxes<'_> {
@@ -46,7 +48,8 @@ impl Boxes<'_> {
 
     /// Draws the last batches from the top of `room`, counts the rest and `others`, and returns the bottom.
     pub fn flow(&mut self, parent: &str, log: &Log<'_>, batches: &[&Batch<'_>], others: u64, room: Area) -> f32 {
-        let (hidden, shown) = batches.split_at(batches.len().saturating_sub(self.limit));
+        let is_piled = self.is_crowded && !self.has_chips() && self.limit > 0 && !batches.is_empty();
+        let (hidden, shown) = batches.split_at(if is_piled { 0 } else { batches.len().saturating_sub(self.limit) });
         let omitted: u64 = hidden.iter().map(|batch| batch.records.len() as u64).sum();
         let mut bottom = room.y;
         if omitted + others > 0 {
@@ -61,6 +64,9 @@ impl Boxes<'_> {
             );
             bottom += LINE + 2.0;
         }
+        if is_piled {
+            return self.pile(parent, log, batches, Area { y: bottom, ..room });
+        }
         let mut at = point(room.x, bottom);
         for batch in shown {
             let width = self.width(batch).min(room.width);
@@ -71,6 +77,47 @@ impl Boxes<'_> {
             at.x += width + PAD;
         }
         bottom
+    }
+
+    /// Draws small boxes below one caption, and returns the bottom.
+    fn pile(&mut self, parent: &str, log: &Log<'_>, batches: &[&Batch<'_>], room: Area) -> f32 {
+        let tone = match batches[0].stage {
+            Stage::Waiting => Tone::Warn,
+            Stage::InFlight => Tone::Accent,
+            Stage::Stored { .. } => Tone::Dim,
+        };
+        let records: usize = batches.iter().map(|batch| batch.records.len()).sum();
+        let count = units::count(batches.len(), "batch");
+        let wordings = [format!("{count}, {}", units::count(records, "record")), count];
+        let words = font::first_that_fits(&wordings, SMALL, Face::Bold, room.width);
+        let mut parts: Vec<Part> = vec![text(point(room.x, room.y + 7.0), words).size(SMALL).bold().tone(tone).into()];
+        let (mut area, mut lines) = (Area::new(room.x, room.y + LINE + 2.0, 0.0, LINE), (2 * self.limit + 1).min(8));
+        let mut omitted = records;
+        for batch in batches {
+            area.width = (TICK_PITCH * batch.records.len() as f32 + 4.0).min(room.width);
+            if area.right() > room.right() + 0.5 {
+                (area.x, area.y, lines) = (room.x, area.bottom() + 3.0, lines - 1);
+            }
+            if lines == 0 {
+                parts.push(Part::icon(Icon::More, point(room.x + 8.0, area.center().y), 12.0, tone));
+                break;
+            }
+            parts.push(Part::rect(area, 4.0).fill(Tone::Panel).stroke(tone, 1.25));
+            let ticks = batch.records.len().min((area.width / 4.0) as usize);
+            for (place, record) in batch.records[..ticks].iter().enumerate() {
+                let tick = area.inset(3.0, 3.0).column(place, ticks, 1.5);
+                parts.push(Part::rect(tick, 1.5).fill(self.style(record).tone.shade(Shade::Strong)));
+            }
+            (area.x, omitted) = (area.right() + 3.0, omitted - batch.records.len());
+        }
+        let item = Item::new(format!("pile:{parent}:{}", log.name)).with_all(parts).omitting(omitted as u64, "offset");
+        self.picture.add(item.named("batch", tone).label(&wordings[0]).inside(parent).floating());
+        area.bottom() + PAD
+    }
+
+    fn style(&self, record: &Record) -> KeyStyle {
+        let tone = logs::key_of(record).map_or(Tone::Accent, |key| self.model.run.keys.of(Some(key)).tone);
+        KeyStyle { tone, sign: None }
     }
 
     /// What a batch waits for or why it left, and how large it is.
@@ -141,13 +188,9 @@ impl Boxes<'_> {
             parts.push(Part::rect(Area { width: track.width * share, ..track }, 2.0).fill(tone.shade(Shade::Strong)));
             bottom += GAUGE;
         }
-        let style = |record: &Record| match logs::key_of(record) {
-            None => KeyStyle { tone: Tone::Accent, sign: None },
-            key => KeyStyle { sign: None, ..self.model.run.keys.of(key) },
-        };
         let (chips, ticks) = batch.records.split_at(if self.has_chips() { count } else { 0 });
         for (place, record) in ticks.iter().enumerate().take(columns) {
-            parts.push(Part::rect(cell(place), 1.5).fill(style(record).tone.shade(Shade::Strong)));
+            parts.push(Part::rect(cell(place), 1.5).fill(self.style(record).tone.shade(Shade::Strong)));
         }
         let body = Part::rect(Area { height: bottom - top.y, ..top }, 8.0).fill(Tone::Panel).stroke(tone, 1.25);
         let body = if tone == Tone::Warn { body.dash(Dash::Dashed) } else { body };
@@ -156,7 +199,7 @@ impl Boxes<'_> {
         let words = format!("{state}: {}, {}", units::count(count, "record"), units::bytes(batch.size_bytes));
         self.picture.add(item.with(body).with_all(parts).named("batch", tone).label(words).inside(parent).floating());
         for (place, record) in chips.iter().enumerate() {
-            let (style, words) = (style(record), label(record));
+            let (style, words) = (self.style(record), label(record));
             let name = logs::key_of(record).map_or("keyless".to_owned(), |key| ItemId::key(key).to_string());
             let chip = Item::new(self.ids.claim(record)).with_all(marks::key_chip(
                 cell(place),

@@ -1,0 +1,123 @@
+//! What led to a figure's state, as lines below it: faults, changes of the ISR and the leader, and a lost write.
+
+use engine::event::LinkState;
+use engine::{Command, Event, EventKind, NodeId, Time};
+use picture::{Area, Face, Item, Part, Picture, Tone, font, point, text};
+use viewkit::font_size::{BODY, SMALL};
+
+use super::election::{Election, leader_after};
+use super::model::Model;
+use super::wording::{ids, record_name};
+
+const LINE: f32 = 18.0;
+const STEPS_MAX: usize = 12;
+const INDENT: f32 = 70.0;
+
+/// Who did what. Without brokers, the words are a whole sentence.
+type Deed = (Vec<u32>, String, Tone);
+
+/// Takes only the room that the replicas leave.
+pub fn draw(picture: &mut Picture, model: &Model<'_>, room: Area) {
+    let is_change = |it: &&Event| matches!(&it.kind, EventKind::IsrChanged { before, .. } if !before.is_empty());
+    if !model.is_still || !model.shows("isr") || (model.loss.is_none() && !model.past.iter().any(is_change)) {
+        return;
+    }
+    let (steps, mut at) = (steps(model), point(room.x + INDENT, room.y + LINE));
+    let (earlier, mut items) = (steps.len().saturating_sub(STEPS_MAX), Vec::new());
+    for (index, (time, (brokers, words, tone))) in steps.iter().enumerate().skip(earlier) {
+        let (words, tone) = match brokers.len() {
+            _ if earlier > 0 && index == earlier => (format!("{} events until then", earlier + 1), Tone::Dim),
+            0 => (words.clone(), *tone),
+            count => (format!("{} {} {words}", units::plural(count, "Broker"), ids(brokers)), *tone),
+        };
+        let mut item = Item::new(format!("history:{index}"))
+            .with(text(at.offset(-20.0, 0.0), units::duration(time.0)).size(SMALL).dim().end())
+            .with(Part::circle(at.offset(-10.0, 0.0), 3.5).fill(tone));
+        for line in font::wrap(&words, BODY, Face::Sans, room.width - INDENT, 3) {
+            item = item.with(text(at, line).size(BODY).tone(if brokers.is_empty() { tone } else { Tone::Ink }));
+            at.y += LINE;
+        }
+        items.push(item.label(words));
+    }
+    if at.y > room.bottom() {
+        items = vec![Item::new("history").with(Part::rect(Area::default(), 0.0)).omitting(items.len() as u64, "event")];
+    }
+    items.into_iter().for_each(|item| picture.add(item));
+}
+
+/// Brokers that do the same at once share a step.
+fn steps(model: &Model<'_>) -> Vec<(Time, Deed)> {
+    let (mut steps, mut in_sync) = (Vec::<(Time, Deed)>::new(), &[][..]);
+    for (index, event) in model.past.iter().enumerate() {
+        if let EventKind::IsrChanged { isr, .. } = &event.kind {
+            in_sync = isr;
+        }
+        let Some(deed) = change(model, index).or_else(|| lost_write(model, event, in_sync)) else { continue };
+        let mut recent = steps.iter_mut().rev().take_while(|(time, _)| event.moment.time.since(*time).0 < 50_000);
+        match recent.find(|(_, (_, words, tone))| *words == deed.1 && *tone != Tone::Accent) {
+            Some((_, (brokers, ..))) if deed.0.iter().all(|id| !brokers.contains(id)) => brokers.extend(deed.0),
+            _ => steps.push((event.moment.time, deed)),
+        }
+    }
+    steps
+}
+
+/// The broker that an event puts out of action.
+pub fn fault(event: &Event) -> Option<(u32, &'static str, Tone)> {
+    match &event.kind {
+        EventKind::BrokerStopped { broker, is_clean: true } => Some((*broker, "shut down", Tone::Warn)),
+        EventKind::BrokerStopped { broker, .. } => Some((*broker, "crashed", Tone::Bad)),
+        EventKind::BrokerPaused { broker } => Some((*broker, "froze", Tone::Warn)),
+        EventKind::CommandApplied { command, .. } => match **command {
+            Command::HoldFetches { broker } => Some((broker, "stopped fetching", Tone::Warn)),
+            _ => None,
+        },
+        _ => None,
+    }
+}
+
+fn change(model: &Model<'_>, index: usize) -> Option<Deed> {
+    let event = model.past[index];
+    let known = &model.past[..model.past.partition_point(|it| it.moment <= event.moment)];
+    let elects = known.get(index + 1).and_then(leader_after).flatten().is_some();
+    let (broker, words, tone) = match &event.kind {
+        EventKind::IsrChanged { before, isr, .. } if !elects || isr.len() >= before.len().max(2) => {
+            let verb = if isr.len() < before.len() { "left" } else { "joined" };
+            let (few, all, tone) = if verb == "left" { (isr, before, Tone::Warn) } else { (before, isr, Tone::Good) };
+            let brokers = Vec::from_iter(all.iter().copied().filter(|id| !few.contains(id)));
+            return (!brokers.is_empty() && !before.is_empty()).then(|| (brokers, format!("{verb} the ISR"), tone));
+        }
+        EventKind::LeaderElected { leader, .. } => match Election::latest(*leader, known)? {
+            _ if model.past[..index].iter().rev().find_map(leader_after) == Some(Some(*leader)) => return None,
+            Election::Unclean => (*leader, "became the leader without being in the ISR", Tone::Accent),
+            Election::Eligible => (*leader, "became the leader as an eligible replica (ELR)", Tone::Accent),
+            _ => (*leader, "became the leader", Tone::Accent),
+        },
+        EventKind::LogTruncated { broker, before, log_end_offset: end, .. } if end < before => {
+            return Some((vec![*broker], format!("truncated to offset {}", units::grouped(*end)), Tone::Bad));
+        }
+        EventKind::ReassignmentStarted { .. } => return Some((Vec::new(), "A reassignment started".into(), Tone::Ink)),
+        EventKind::LinkChanged { from: NodeId::Broker { id }, to: NodeId::Controller, link: LinkState::Cut }
+        | EventKind::LinkChanged { from: NodeId::Controller, to: NodeId::Broker { id }, link: LinkState::Cut } => {
+            (*id, "lost contact with the controller", Tone::Bad)
+        }
+        EventKind::BrokerStarted { broker } if event.moment.time > Time::ZERO => (*broker, "started", Tone::Good),
+        _ => fault(event)?,
+    };
+    model.survey.brokers.contains(&broker).then(|| (vec![broker], words.to_owned(), tone))
+}
+
+/// The acknowledgment of the first record of the latest loss.
+fn lost_write(model: &Model<'_>, event: &Event, isr: &[u32]) -> Option<Deed> {
+    let EventKind::BatchAcknowledged { batch, base_offset, .. } = &event.kind else { return None };
+    let loss = model.loss.as_ref()?;
+    let record = loss.record.as_ref().filter(|lost| batch.records.iter().any(|it| it.id == lost.id))?;
+    let how = match isr {
+        _ if base_offset.is_none() => "sent without waiting for an acknowledgment".to_owned(),
+        [only] => format!("acknowledged with only broker {only} in the ISR"),
+        _ if !loss.was_replicated => "acknowledged before any follower had it".to_owned(),
+        _ => "acknowledged".to_owned(),
+    };
+    let first = if loss.count > 1 { "first " } else { "" };
+    Some((Vec::new(), format!("The {first}lost record ({}) was {how}", record_name(record)), Tone::Bad))
+}
