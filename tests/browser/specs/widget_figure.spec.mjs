@@ -1,4 +1,6 @@
 // Figure text in a widget. Each test has a new page, so on the published build it also proves that its parts load in time.
+import { readFile } from "node:fs/promises";
+
 import { expect, heard, test, timeOf } from "../course_page.mjs";
 
 test.use({ downloads: true });
@@ -91,3 +93,17 @@ for (const scene of ["keys A,B", "topic\ntopic t records=12\nconsumer A offset=9
     expect(requested(log, "tools")).toEqual([]);
   });
 }
+
+test("a sketch keeps its text as text, fits a narrower column and is saved", async ({ page, course, axe }) => {
+  const widget = await course(tag('sketch\nbox a "<b>Shop</b>"\nrow a, Serializer, Partitioner, Accumulator\na -> Serializer "send()"'));
+  const picture = widget.locator(".picture-svg");
+  await expect(picture).toContainText(/<b>Shop<\/b>.*Sketch, not simulated/);
+  await expect(widget.getByLabel("From <b>Shop</b> to Serializer: send()")).toBeAttached();
+  await axe();
+  const { height } = await picture.boundingBox();
+  await page.evaluate(() => (document.body.style.width = "340px"));
+  await expect.poll(async () => (await picture.boundingBox()).height).toBeGreaterThan(height);
+  await widget.locator(".export summary").press("Enter");
+  const [download] = await Promise.all([page.waitForEvent("download"), widget.getByRole("button", { name: "SVG" }).press("Enter")]);
+  expect(await readFile(await download.path(), "utf8")).toContain("&lt;b&gt;Shop");
+});

@@ -13,6 +13,8 @@ const PADDING: f32 = 10.0;
 const WIDTH_MAX: f32 = 860.0;
 /// What is added to the gaps in each further attempt.
 const SLACKS: [f32; 2] = [22.0, 50.0];
+/// With more arrows, further attempts would block a page for too long.
+const RETRIED_ARROWS_MAX: usize = 16;
 /// Readers trust a figure because a simulation is behind it, so nothing can turn this off.
 const DISCLAIMER: &str = "Sketch, not simulated";
 
@@ -56,7 +58,8 @@ fn tightest(sketch: &Sketch, rows: &[Row], room: Area, width: f32) -> Sheet {
     };
     let mut best = attempt(0.0);
     for slack in SLACKS {
-        if best.compromises.iter().all(|it| matches!(it, Compromise::RowWraps(_))) {
+        let could_gain = best.compromises.iter().any(|it| !matches!(it, Compromise::RowWraps(_)));
+        if !could_gain || sketch.arrows.len() > RETRIED_ARROWS_MAX {
             break;
         }
         best = std::cmp::min_by_key(best, attempt(slack), |sheet| sheet.compromises.len());

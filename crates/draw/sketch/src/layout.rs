@@ -7,7 +7,7 @@ use std::mem::discriminant;
 
 use picture::Area;
 
-use crate::model::{Cells, Kind, Row, Sketch};
+use crate::model::{Cells, Kind, Row, Sketch, Thing};
 use crate::shapes::{self, frames};
 use crate::sheet::Compromise;
 use crate::words::{Need, share};
@@ -124,7 +124,8 @@ impl<'a> Layout<'a> {
         for (column, tracks) in widths(&self.tracks(&peers), width).chunks(2).enumerate() {
             if let Some(thing) = row[column] {
                 let above_and_below = peers.iter().filter_map(|peer| peer[column]);
-                let own = self.width_among(thing, above_and_below).min(tracks[0]);
+                let boxes = peers.iter().copied().flatten().flatten().filter(|it| self.sketch.things[**it].is_box());
+                let own = self.width_among(thing, above_and_below.chain(boxes.copied())).min(tracks[0]);
                 blocks.push((thing, self.thing(thing, x + (tracks[0] - own) / 2.0, own)));
             }
             x += tracks.iter().sum::<f32>();
@@ -139,15 +140,16 @@ impl<'a> Layout<'a> {
         line
     }
 
-    /// A frame fills its column, and anything else is as wide as the others of its kind there.
-    fn width_among(&self, thing: usize, column: impl Iterator<Item = usize>) -> f32 {
-        let kind = |thing: usize| &self.sketch.things[thing].kind;
+    /// A frame fills its column, and anything else is as wide as the others of its kind.
+    fn width_among(&self, thing: usize, others: impl Iterator<Item = usize>) -> f32 {
+        let things = &self.sketch.things;
+        let kind = |thing: usize| &things[thing].kind;
         match kind(thing) {
             Kind::Frame(_) => f32::MAX,
             // So that the logs of frames that are stacked line up.
-            Kind::Cells(Cells { first_offset: Some(_), .. }) if self.sketch.things[thing].frame.is_some() => f32::MAX,
+            _ if is_framed_log(&things[thing]) && things.iter().filter(|it| is_framed_log(it)).count() > 1 => f32::MAX,
             own => {
-                let alike = column.filter(|other| discriminant(kind(*other)) == discriminant(own));
+                let alike = others.filter(|other| discriminant(kind(*other)) == discriminant(own));
                 Need::largest(alike.map(|other| self.need(other))).ideal + EASE
             }
         }
@@ -182,6 +184,10 @@ impl<'a> Layout<'a> {
         block.add(content, header);
         block
     }
+}
+
+fn is_framed_log(thing: &Thing) -> bool {
+    thing.frame.is_some() && matches!(thing.kind, Kind::Cells(Cells { first_offset: Some(_), .. }))
 }
 
 /// The widths of columns and gaps that fill `room`. The columns are equal if all of them can afford that.

@@ -1,17 +1,15 @@
-//! Fits a finished picture to a height. A view would leave things out, but a sketch has only what its author wants.
+//! Fits a finished picture to a size. A view would leave things out, but a sketch has only what its author wants.
 
 use std::rc::Rc;
 
-use picture::{Area, Picture, Point, Shape, point};
+use picture::{Area, Picture, Point, Shape, Size, point};
 
-/// The picture at this height, scaled down around the middle of its top edge if it is higher.
-pub fn fitted(mut picture: Picture, height: f32) -> Picture {
-    let (factor, middle) = (height / picture.size.height, picture.size.width / 2.0);
-    picture.size.height = height;
-    if factor >= 1.0 {
-        return picture;
-    }
-    let moved = |at: Point| point(middle + (at.x - middle) * factor, at.y * factor);
+/// The picture as large as this size allows, in the middle of its top edge.
+pub fn fitted(mut picture: Picture, size: Size) -> Picture {
+    let factor = (size.width / picture.size.width).min(size.height / picture.size.height);
+    let left = (size.width - picture.size.width * factor) / 2.0;
+    let moved = |at: Point| point(left + at.x * factor, at.y * factor);
+    picture.size = size;
     for part in picture.items.iter_mut().flat_map(|item| &mut Rc::make_mut(item).parts) {
         match &mut part.shape {
             Shape::Rect(area, radius) | Shape::Hatch(area, radius) => {

@@ -26,11 +26,12 @@ pub const SETTINGS: usize = 256;
 pub const NOTES: usize = 8;
 /// Of a heading, a note or the name of a side.
 pub const TEXT_CHARACTERS: usize = 400;
-/// Boxes, frames and so on. It is also the limit for marks.
+/// Boxes, frames and so on.
 pub const SKETCH_THINGS: usize = 60;
+pub const SKETCH_MARKS: usize = 40;
 pub const SKETCH_ARROWS: usize = 40;
 /// Of all logs, strips and tables, with the details of boxes.
-pub const SKETCH_CELLS: usize = 300;
+pub const SKETCH_CELLS: usize = 200;
 /// Lifelines, or the columns of a table.
 pub const SKETCH_COLUMNS: usize = 8;
 pub const SKETCH_DEPTH: usize = 5;

@@ -8,6 +8,11 @@ use sketch::Sketch;
 
 use super::lettering::Lettering;
 
+/// The width that sketches are written for.
+const COLUMN: f32 = 640.0;
+/// How much higher than a sketch its room must be for it to grow.
+const SPARE_MIN: f32 = 1.15;
+
 /// A sketch with the author's heading and notes.
 #[derive(Clone, Debug)]
 pub struct LetteredSketch {
@@ -28,9 +33,12 @@ impl LetteredSketch {
         self.whole(width).size.height.ceil()
     }
 
-    /// It shrinks if the size is lower than [`LetteredSketch::height`].
+    /// It shrinks if the size is lower than [`LetteredSketch::height`], and grows to fill a slide.
     pub fn picture(&self, size: Size) -> Picture {
-        sketch::fitted(self.whole(size.width), size.height)
+        let whole = self.whole(size.width);
+        let is_slide = size.width > COLUMN && size.height > whole.size.height * SPARE_MIN;
+        let narrower = is_slide.then(|| self.whole(COLUMN)).filter(|it| it.size.height < size.height);
+        sketch::fitted(narrower.unwrap_or(whole), size)
     }
 
     fn whole(&self, width: f32) -> Picture {

@@ -133,7 +133,9 @@ fn a_word_processor_changes_nothing() {
 }
 
 #[test]
-fn a_low_export_shrinks_the_sketch() {
+fn a_sketch_is_scaled_to_a_fixed_size() {
+    let slide = Still::new("sketch\nbox a", None, None).unwrap().picture(1_280.0, Some(720.0));
+    assert_eq!(area(&slide, "a").height, 2.0 * area(&drawn("sketch\nbox a", 1_280.0), "a").height);
     let picture = Still::new("sketch\nbox a1..12\ncaption Twelve", None, None).unwrap().picture(640.0, Some(300.0));
     assert_eq!(picture.size.height, 300.0);
     assert!(area(&picture, "a12").bottom() < picture.item("figure-caption:0").unwrap().bounds().y);

@@ -116,17 +116,18 @@ fn places(route: &[Point], Size { width, height }: Size) -> Vec<Place> {
         let (from, to) = (segment[0], segment[1]);
         let (across, down) = (to.x - from.x, to.y - from.y);
         let is_slanted = across.abs().min(down.abs()) > 1.0;
-        // Beside a slanted line, a label touches it with one corner.
+        // Beside a slanted line, a label touches it with only one corner, so it is better on the line.
         let aside = if down.abs() > 1.0 { width / 2.0 + DISTANCE } else { 0.0 };
         let above = if across.abs() > 1.0 { height / 2.0 + DISTANCE } else { 0.0 };
         let aside = if is_slanted { aside * (across * down).signum() } else { aside };
+        let on_line_cost = if is_slanted { -1.0 } else { ON_LINE_COST };
         for share in SHARES {
             let cost = (share - 0.5).abs() * OFF_CENTER_COST + (1.0 - from.distance(to) / total) * SHORT_SEGMENT_COST;
             let at =
                 |side: f32| Area::around(from.toward(to, share).offset(side * aside, -side * above), width, height);
             places.extend([1.0, -1.0].map(|side| Place { area: at(side), cost, covers: false }));
             if !segment.iter().any(|end| at(0.0).inset(-TIP, -TIP).contains(*end)) {
-                places.push(Place { area: at(0.0), cost: cost + ON_LINE_COST, covers: true });
+                places.push(Place { area: at(0.0), cost: cost + on_line_cost, covers: true });
             }
         }
     }

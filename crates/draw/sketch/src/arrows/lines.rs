@@ -24,6 +24,9 @@ pub fn enters(points: &[Point], area: Area) -> bool {
     };
     points.windows(2).any(|pair| {
         let across = within(pair[0].x, pair[1].x, area.x, area.right());
+        if across.0 >= across.1 {
+            return false;
+        }
         let down = within(pair[0].y, pair[1].y, area.y, area.bottom());
         across.0.max(down.0) < across.1.min(down.1)
     })

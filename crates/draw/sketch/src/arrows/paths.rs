@@ -51,7 +51,9 @@ fn up_or_down(from: Area, to: Area, lane: f32, grazing_cost: f32) -> Vec<Path> {
         return paths;
     }
     if high - low >= 3.0 * CORNER {
-        let best = low + (high - low) * lane;
+        let middle = if from.width < to.width { from.center().x } else { to.center().x };
+        let is_centered = lane == 0.5 && (low + 2.0 * CORNER..high - 2.0 * CORNER).contains(&middle);
+        let best = if is_centered { middle } else { low + (high - low) * lane };
         let others = (0..=8u8).map(|step| low + CORNER + (high - low - 2.0 * CORNER) * f32::from(step) / 8.0);
         paths.extend([best].into_iter().chain(others).map(|x| line(x, x, (x - best).abs() * 0.2)));
     }

@@ -18,6 +18,8 @@ const CLEARANCE: f32 = 4.0;
 /// These bound the work for one arrow.
 const CHANNELS_MAX: usize = 14;
 const PATHS_MAX: usize = 1_500;
+/// How often paths are tested against obstacles, for all arrows together.
+const TESTS_MAX: usize = 500_000;
 
 #[derive(Clone, Default)]
 pub struct Route {
@@ -88,9 +90,10 @@ impl<'a> Terrain<'a> {
     }
 
     fn best(&self, mut paths: Vec<Path>, mut best: Path) -> Path {
-        paths.order_by_key(|path| path.cost.round() as u32);
+        paths.order_by_key(|path| (path.cost + 0.5) as u32);
         paths.dedup_by(|one, other| one.points == other.points);
-        for Path { points, cost } in paths.into_iter().take(PATHS_MAX) {
+        let affordable = TESTS_MAX / (self.solids.len() * self.routes.len());
+        for Path { points, cost } in paths.into_iter().take(affordable.clamp(1, PATHS_MAX)) {
             if cost >= best.cost {
                 break;
             }

@@ -132,7 +132,7 @@ pub fn draw(sheet: &mut Sheet, sketch: &Sketch, index: usize, cells: &Cells, are
         y = add_marks(sheet, index, &thing.marks, line, Area { y: y + height, ..inner }) + PADDING;
     }
     let whole = Area { height: y - area.y, ..area };
-    let card = Part::rect(whole, 10.0).fill(Tone::Ink.shade(Shade::Trace)).stroke(Tone::Wire, 1.0);
+    let card = Part::rect(whole, 10.0).fill(Tone::Dim.shade(Shade::Wash)).stroke(Tone::Dim.shade(Shade::Strong), 1.25);
     let item = sheet.start(sketch, End::whole(index), whole).with(card);
     sheet.items.insert(first_item, item.with_all(title.texts(title_area)));
     sheet.words.push(title_area);

@@ -97,7 +97,7 @@ pub fn mark(written: &mut WrittenSketch, line: &Line) -> Result<(), Diagnostic> 
         }
         thing.marks.push(Mark { cells, label: label.clone(), style: line.style });
         let count = written.sketch.things.iter().map(|thing| thing.marks.len()).sum();
-        check_limit(count, limits::SKETCH_THINGS, "marks", line.place)?;
+        check_limit(count, limits::SKETCH_MARKS, "marks", line.place)?;
     }
     Ok(())
 }
