@@ -13,6 +13,7 @@ mod ledger;
 pub mod others;
 mod roster;
 mod stalls;
+mod startups;
 pub mod switches;
 pub mod topics;
 

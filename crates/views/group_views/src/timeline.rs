@@ -38,7 +38,9 @@ const COUNTS: &str = "counts";
 pub const LAYERS: &[&str] = &[FUTURE, COUNTS, HEARTBEATS];
 
 pub const DEFINITION: Definition = Definition {
-    keeps: |event| ownership::keeps(event) || heartbeats::sender(event).is_some(),
+    keeps: |event| {
+        ownership::keeps(event) || heartbeats::sender(event).is_some() || ruler::broker_stop(event).is_some()
+    },
     beats: |trace| ownership::beats(trace, PACE),
     has_clock: true,
     draw,
@@ -92,7 +94,7 @@ impl Layout {
         let rebalances = |model: &Model<'_>| model.activities.iter().any(|it| brackets::starts_rebalance(model, it));
         let has_brackets =
             is_diagram && all.height / count as f32 >= 110.0 && (has_timeouts || models.iter().any(rebalances));
-        let below = if has_brackets { brackets::HEIGHT } else { 0.0 };
+        let below = if has_brackets { brackets::HEIGHT + if count > 1 { gap::LARGE } else { 0.0 } } else { 0.0 };
         let all = match is_diagram {
             true => Area { height: all.height.min(RULER + 24.0 + count as f32 * (34.0 + below + rows * 34.0)), ..all },
             false => all.inset(0.0, (all.height - tallest).max(0.0) / 2.0),
@@ -158,13 +160,13 @@ fn draw_runs(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
     // Where a timeout is measured, lengths are the point.
     let is_to_scale = layout.has_timeouts && measure.is_time();
     let axis = if layout.is_diagram { fitted(axis, &sides, input.now, is_to_scale) } else { axis }.over(layout.ruler);
-    let mut picture = Picture::new(input.size);
+    let (mut picture, mut is_dense) = (Picture::new(input.size), false);
     picture.items.extend(layout.is_cramped.then(|| others::cramped().into()));
     layout.members.into_iter().for_each(|line| group::draw_strip(&mut picture, &models[0], line));
     ruler::draw(&mut picture, input, &roster, &sides, axis, layout.ruler);
     for ((side, model), &(mut line, rows)) in sides.iter().zip(&models).zip(&layout.runs) {
         let inline = layout.panel.is_none().then(|| match layout.is_diagram {
-            true => totals::in_words(model, side, line),
+            true => totals::in_words(model, side, axis, line),
             false => totals::inline(input, &roster, &sides, side, line),
         });
         line.width -= inline.as_ref().map_or(0.0, |totals| totals.bounds().width + 6.0);
@@ -190,10 +192,9 @@ fn draw_runs(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
             avoids: None,
             is_diagram: layout.is_diagram,
         };
+        is_dense |= bars.is_dense();
         draw_records(&mut picture, model, &bars, layout.inflow_width);
-        let unread = ledger.measured(Measure::Unread, model.counted_from, Time::MAX, now);
-        picture.fact(format!("run{}.unread", side.number), unread.product_or_total());
-        picture.fact(format!("run{}.unread.total", side.number), unread.total());
+        describe_unread(&mut picture, model, side.number);
         draw_bars(&mut picture, input, side, bars);
         if layout.has_brackets {
             brackets::draw(&mut picture, model, &bars);
@@ -204,25 +205,31 @@ fn draw_runs(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
     }
     match layout.panel {
         Some(panel) => totals::panel(&mut picture, input, &roster, &sides, panel),
-        None => draw_footer(&mut picture, &models, &layout, axis, measure),
+        None => draw_footer(&mut picture, &models, &layout, axis, is_dense),
     }
     let until = if input.shows_future { axis.to } else { input.now };
     let ledgers: Vec<_> = sides.iter().map(|side| side.ledger).collect();
     ownership::explain(&mut picture, &roster, &side::owners(&sides, axis, until), &ledgers, until);
     ownership::topics::add_key(&mut picture, &ledgers[0].topic_names());
     describe(&mut picture, input, group, &sides);
+    (picture, headline(&models, &sides, measure))
+}
+
+fn headline(models: &[Model<'_>], sides: &[Side<'_>], measure: Measure) -> Outcome {
+    let is_unbroken = measure != Measure::Moved && sides.iter().all(|side| side.total.cost.stopped == 0);
+    let measure = if is_unbroken && models.iter().any(totals::has_outage) { Measure::Unowned } else { measure };
     let costs: Vec<_> = sides.iter().map(|side| (side.title.name.as_str(), side.total.cost)).collect();
     let names: Vec<&str> = costs.iter().map(|(name, _)| *name).collect();
-    let own = outcome::with_state(measure.outcome(&costs), &outcome::worst(&models, &names));
-    (picture, harms::added(own, &models, &names))
+    let own = outcome::with_state(measure.outcome(&costs), &outcome::worst(models, &names));
+    harms::added(own, models, &names)
 }
 
 /// A wait that is under way, or else the key to the bars.
-fn draw_footer(picture: &mut Picture, models: &[Model<'_>], layout: &Layout, axis: Axis, measure: Measure) {
+fn draw_footer(picture: &mut Picture, models: &[Model<'_>], layout: &Layout, axis: Axis, is_dense: bool) {
     if models.iter().all(|model| waits::draw(picture, model, layout.footer, &[], "").is_empty()) {
         picture.add(match layout.is_diagram {
-            true => totals::legend(models, axis, layout.footer),
-            false => totals::key(measure, layout.footer),
+            true => totals::legend(models, axis, is_dense, layout.footer),
+            false => totals::key(Measure::of(models[0].input.subject), layout.footer),
         });
     }
 }
@@ -302,6 +309,12 @@ fn guide(x: f32, rows: Area, labels: &[Area]) -> Vec<Part> {
     let tops = [rows.y].into_iter().chain(struck().map(|label| label.bottom()));
     let pieces = tops.zip(struck().map(|label| label.y).chain([rows.bottom()])).filter(|(top, end)| top < end);
     pieces.map(|(top, end)| Part::line([point(x, top), point(x, end)], Tone::Dim, 1.5).dash(Dash::Dotted)).collect()
+}
+
+fn describe_unread(picture: &mut Picture, model: &Model<'_>, number: usize) {
+    let unread = model.ledger.measured(Measure::Unread, model.counted_from, Time::MAX, model.input.now);
+    picture.fact(format!("run{number}.unread"), unread.product_or_total());
+    picture.fact(format!("run{number}.unread.total"), unread.total());
 }
 
 fn describe(picture: &mut Picture, input: &Input<'_>, group: &str, sides: &[Side<'_>]) {

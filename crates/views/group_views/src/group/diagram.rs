@@ -91,7 +91,15 @@ fn choose<'a>(input: &Input<'a>, first: &'a str) -> Vec<Lane<'a>> {
 fn stack(size: Size, models: &[Model<'_>], spells_topics: bool) -> Option<(Vec<Layout>, f32)> {
     let spelled = models.iter().filter(|it| spells_topics || !it.ledger.has_one_topic()).flat_map(|it| &it.ledger.rows);
     let widths = spelled.map(|row| font::width(&row.partition.to_string(), font_size::BODY, Face::Bold) + 8.0);
-    let tile = Size::new(widths.fold(TILE_MIN.width, f32::max), TILE_MIN.height);
+    // An initial will do for "consumer-2", but not for "standby".
+    let has_moves = |it: &&Model<'_>| it.ledger.cost(it.counted_from, it.axis.to, it.axis.to).moved > 0;
+    let origins = models.iter().filter(|it| spells_topics && has_moves(it)).flat_map(|model| {
+        let note = |place| format!("from {}", model.roster.label(place));
+        (0..model.roster.names.len())
+            .filter(|&place| !model.roster.label(place).ends_with(&model.roster.initial(place)))
+            .map(move |place| font::width(&note(place), font_size::SMALL, Face::Bold) + 10.0)
+    });
+    let tile = Size::new(widths.chain(origins).fold(TILE_MIN.width, f32::max), TILE_MIN.height);
     let mut line = Area::new(0.0, 2.0, size.width, TITLE).inset(if size.is_narrow() { 10.0 } else { 20.0 }, 0.0);
     let (mut layouts, mut item_count) = (Vec::new(), 0);
     for model in models {

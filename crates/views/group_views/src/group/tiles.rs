@@ -18,7 +18,7 @@ const OUTLINED_MAX: usize = 48;
 #[derive(Clone, Copy, PartialEq)]
 pub enum Look {
     Owned(Tone),
-    /// Solid and edged: it changed owner in the latest rebalance.
+    /// Solid and edged: it changed owner or was added in the latest rebalance.
     Moved(Tone),
     /// Striped in its member's color: the coordinator keeps it for a member whose process has ended.
     Reserved(Tone),
@@ -203,15 +203,23 @@ fn inflow<'a>(model: &Model<'a>, member: usize, row: usize, tile: Area, area: Ar
 fn resting(model: &Model<'_>, layout: &Layout, member: usize, row: usize, area: Area, has_moved: bool) -> Item {
     let (place, partition) = (&model.partitions[row], &model.ledger.rows[row].partition);
     let is_loading = place.loader.is_some();
+    let is_figure = model.input.subject.is_figure();
+    let is_new =
+        is_figure && model.past().iter().rev().take_while(|it| !it.kind.is_change()).any(|it| it.creates(partition));
     let owned = match place.keeper {
         Some(_) => Look::Reserved,
-        None if has_moved => Look::Moved,
+        None if has_moved || is_new => Look::Moved,
         None => Look::Owned,
     };
     let mut inscription = TileLabel::on_card(model, layout, row);
     if has_moved {
         let before = model.ledger.rows[row].owner_before(model.latest_change().max(model.counted_from));
-        inscription.note = before.map(|before| format!("from {}", model.roster.initial(before)));
+        inscription.note = before.map(|before| format!("from {}", model.roster.label(before)));
+        if !is_figure || annotated(&inscription, area.inset(3.0, 0.0)).is_none() {
+            inscription.note = before.map(|before| format!("from {}", model.roster.initial(before)));
+        }
+    } else if is_new {
+        inscription.note = Some("new".to_owned());
     }
     let note = inscription.note.as_ref().map(|note| format!(", {note}")).unwrap_or_default();
     inscription.note = inscription.note.or_else(|| place.keeper.map(|_| "reserved".to_owned()));

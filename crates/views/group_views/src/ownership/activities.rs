@@ -82,6 +82,12 @@ impl Activity<'_> {
     pub fn time(&self) -> Time {
         self.event.moment.time
     }
+
+    /// Whether a topic grows by this partition.
+    pub fn creates(&self, partition: &TopicPartition) -> bool {
+        let EventKind::PartitionsCreated { topic, before, after } = &self.event.kind else { return false };
+        *topic == partition.topic && (*before..*after).contains(&partition.partition)
+    }
 }
 
 /// The events that both views need.

@@ -90,7 +90,7 @@ impl Axis {
         let (mut shown, mut axis) = (Vec::from_iter(shown.map(|(from, to)| (to.since(from).0, from, to))), self);
         shown.order();
         for (_, from, to) in shown {
-            if axis.reach(to) - axis.reach(from) < WIDENING / 3.0 {
+            if axis.reach(to) - axis.reach(from) < WIDENING / 6.0 {
                 let Some(free) = axis.widened.iter_mut().find(|place| place.is_none()) else { return self };
                 *free = Some((from, to));
             }

@@ -22,6 +22,7 @@ const GAP_WIDTH_MIN: f32 = 4.0;
 const SHARERS_MAX: usize = 4;
 /// The labels of rows abbreviate a topic with a longer name.
 const TOPIC_LENGTH_MAX: usize = 14;
+const LOADING: &str = "Loading";
 
 /// The bars of one run.
 #[derive(Clone, Copy)]
@@ -39,7 +40,7 @@ pub struct Bars<'a> {
     pub shows_future: bool,
     /// Room that labels leave free.
     pub avoids: Option<Area>,
-    /// Owners are named alike in all rows, and a duration measures only the stripes that it is on.
+    /// Owners are named alike in all rows, start-ups are drawn, and a duration measures only the stripes that it is on.
     pub is_diagram: bool,
 }
 
@@ -66,13 +67,19 @@ fn band_label(ledger: &Ledger, first: usize, size: usize) -> String {
 }
 
 /// What is written on a stop of this length, longest wording first.
-fn stop_wordings(keeper: Option<&str>, length: String) -> Vec<String> {
+fn stop_wordings(keeper: Option<&str>, state: &str, length: String) -> Vec<String> {
     match keeper {
         Some(name) => {
             vec![format!("Reserved for {name}, not read for {length}"), format!("Reserved · {length}"), length]
         }
-        None => vec![format!("Not read for {length}"), length],
+        None if state == LOADING => vec![format!("{state} {length}"), length],
+        None => vec![format!("{state} for {length}"), length],
     }
+}
+
+/// The color of a start-up's stripes, and the word for it.
+fn startup_look(row: &Row, span: &Span) -> (Tone, &'static str) {
+    (if row.opens_with(span) { Tone::Dim } else { Tone::Bad }, span.owner.map_or("Not assigned", |_| LOADING))
 }
 
 impl Bars<'_> {
@@ -182,10 +189,25 @@ impl Bars<'_> {
             let is_striped = span.from <= until && self.pitch() >= PITCH_PLAIN;
             parts.extend([fill, if is_striped { stripes } else { stripes.opacity(0.0) }]);
         }
+        for span in self.startups(row) {
+            // The gap before it stays visible, however short that is.
+            let gap = row.stops(false).find(|gap| (gap.from..gap.to).contains(&span.from));
+            let area = self.extent(index, span, until);
+            let overlap = gap.map_or(0.0, |gap| self.axis.x(gap.from) + GAP_WIDTH_MIN - area.x);
+            let area = area.split_left(overlap.min(area.width).max(0.0), 0.0).1;
+            let [fill, stripes] = super::reserved(area, 0.0, startup_look(row, span).0);
+            let cover = Part::rect(area, 0.0).fill(Tone::Panel);
+            parts.extend([cover, fill, stripes.opacity(if span.owner.is_some() { 0.8 } else { 0.25 })]);
+        }
         parts
     }
 
-    /// The stops of a row. A diagram divides them where a reservation ends.
+    /// The start-ups of a row that are drawn.
+    fn startups<'r>(&self, row: &'r Row) -> Vec<&'r Span> {
+        row.startups.iter().filter(|span| self.is_diagram && self.is_on_axis(span)).collect()
+    }
+
+    /// The stops of a row. A diagram divides them where a reservation ends and where loading begins.
     fn measured_stops(&self, row: &Row) -> Vec<Span> {
         let mut stops = Vec::new();
         for stop in row.stops(true) {
@@ -194,6 +216,11 @@ impl Bars<'_> {
                 Some(own) => stops.extend([own.clone(), Span { from: own.to, ..stop.clone() }]),
                 None => stops.push(stop.clone()),
             }
+        }
+        for startup in self.startups(row) {
+            let around = stops.iter_mut().filter(|stop| (stop.from..stop.to).contains(&startup.from));
+            around.for_each(|stop| stop.to = startup.from);
+            stops.push(startup.clone());
         }
         stops
     }
@@ -212,13 +239,17 @@ impl Bars<'_> {
                 }
                 let area = Area { y: band.y, height: band.height, ..self.extent(first, span, self.now) };
                 let holder = span.owner.or_else(|| row.reserved.iter().find(|own| own.from == span.from)?.owner);
-                let (ink, fill) = match holder.map(|member| self.roster.tone(member)) {
+                let startup =
+                    self.startups(row).into_iter().find(|own| own.from == span.from).map(|own| startup_look(row, own));
+                let (ink, fill) = match startup.map(|look| look.0).or(holder.map(|member| self.roster.tone(member))) {
                     Some(tone) => (tone, tone.shade(Shade::Wash)),
                     None => (Tone::Panel, Tone::Bad.into()),
                 };
                 let keeper =
                     row.keeper(span, self.now).filter(|_| span.owner.is_none()).map(|member| self.roster.label(member));
-                let wordings = stop_wordings(keeper, length(span)).into_iter();
+                let plain =
+                    if self.startups(row).iter().any(|own| own.from == span.to) { "No owner" } else { "Not read" };
+                let wordings = stop_wordings(keeper, startup.map_or(plain, |look| look.1), length(span)).into_iter();
                 let mut labels =
                     wordings.map(|wording| text(area.center(), wording).size(font_size::SMALL).bold().middle());
                 let fits = |label: &Text| label.width() * 1.12 <= area.width && self.is_free(label.bounds());

@@ -9,7 +9,7 @@ use engine::transaction::TransactionEvent;
 use engine::{EventKind, Time};
 use viewkit::Run;
 
-use super::{Activity, Cost, Measure, Roster, stalls, topics};
+use super::{Activity, Cost, Measure, Roster, stalls, startups, topics};
 
 /// Partitions that a sentence names one by one.
 const LISTED_MAX: usize = 3;
@@ -35,6 +35,8 @@ pub struct Row {
     pub stalls: Vec<Span>,
     /// The parts of its gaps in which the coordinator kept it for a member whose process had ended.
     pub reserved: Vec<Span>,
+    /// When a member was in `onPartitionsAssigned` for it and, without a member, the wait for its first assignment.
+    pub startups: Vec<Span>,
     /// False before it is created and after its topic is deleted.
     pub exists: bool,
 }
@@ -56,6 +58,10 @@ pub struct Ledger {
 }
 
 impl Span {
+    pub fn new(owner: Option<usize>, from: Time, to: Time) -> Span {
+        Span { owner, sharers: Vec::new(), from, to }
+    }
+
     pub fn owners(&self) -> impl Iterator<Item = usize> {
         self.owner.into_iter().chain(self.sharers.iter().copied())
     }
@@ -65,6 +71,11 @@ impl Row {
     /// Its gaps in ownership, and optionally its stalls.
     pub fn stops(&self, has_stalls: bool) -> impl Iterator<Item = &Span> {
         self.spans.iter().filter(|span| span.owner.is_none()).chain(self.stalls.iter().filter(move |_| has_stalls))
+    }
+
+    /// Whether a start-up precedes its first owner. No cost includes such a one.
+    pub fn opens_with(&self, startup: &Span) -> bool {
+        self.spans.first().is_none_or(|first| startup.from < first.from)
     }
 
     /// The member for which all of a gap has been reserved, up to `now`.
@@ -115,6 +126,7 @@ impl Ledger {
                 spans: Vec::new(),
                 stalls: Vec::new(),
                 reserved: Vec::new(),
+                startups: Vec::new(),
                 exists: now.is_some_and(|topic| index < topic.partitions.len()),
             }));
         }
@@ -125,10 +137,11 @@ impl Ledger {
             let owner = span.owner.as_deref().map(|name| roster.place(name));
             if let Some(row) = ledger.place(&span.partition).filter(|_| owner != Some(None)) {
                 let (from, to) = (span.from, span.to.unwrap_or(Time::MAX));
-                ledger.rows[row].spans.push(Span { owner: owner.flatten(), sharers: Vec::new(), from, to });
+                ledger.rows[row].spans.push(Span::new(owner.flatten(), from, to));
             }
         }
         stalls::add(&mut ledger, activities, roster.names.len());
+        startups::add(&mut ledger, activities);
         ledger
     }
 
@@ -142,7 +155,14 @@ impl Ledger {
                 Some(topic) if topic.name == name => topic.count += 1,
                 _ => ledger.topics.push(Topic { name, first_row, count: 1, prefix: String::new() }),
             }
-            ledger.rows.push(Row { partition, spans, stalls: Vec::new(), reserved: Vec::new(), exists: true });
+            ledger.rows.push(Row {
+                partition,
+                spans,
+                stalls: Vec::new(),
+                reserved: Vec::new(),
+                startups: Vec::new(),
+                exists: true,
+            });
         }
         let prefixes = topics::prefixes(&ledger.topic_names());
         ledger.topics.iter_mut().zip(prefixes).for_each(|(topic, prefix)| topic.prefix = prefix);

@@ -7,10 +7,6 @@ use engine::{EventKind, Time};
 
 use super::{Activity, Kind, Ledger, Span};
 
-fn span(owner: Option<usize>, from: Time, to: Time) -> Span {
-    Span { owner, sharers: Vec::new(), from, to }
-}
-
 /// When each member was frozen or did not poll.
 fn absences(activities: &[Activity<'_>], member_count: usize) -> Vec<Span> {
     let (mut states, mut found) = (vec![(false, false); member_count], Vec::<Span>::new());
@@ -24,7 +20,7 @@ fn absences(activities: &[Activity<'_>], member_count: usize) -> Vec<Span> {
             _ => {}
         }
         match (was_away, *is_frozen || *is_paused) {
-            (false, true) => found.push(span(activity.member, activity.time(), Time::MAX)),
+            (false, true) => found.push(Span::new(activity.member, activity.time(), Time::MAX)),
             (true, false) => {
                 let open = found.iter_mut().rfind(|away| away.owner == activity.member);
                 open.into_iter().for_each(|away| away.to = activity.time());
@@ -92,15 +88,15 @@ pub fn add(ledger: &mut Ledger, activities: &[Activity<'_>], member_count: usize
             let removal = removals.find(|&&time| own.from < time && time < own.to).copied();
             let end = removal.unwrap_or(own.to);
             let away = absences.iter().filter(|away| away.owner == own.owner && own.sharers.is_empty());
-            let overlaps = away.map(|away| span(own.owner, away.from.max(own.from), away.to.min(end)));
+            let overlaps = away.map(|away| Span::new(own.owner, away.from.max(own.from), away.to.min(end)));
             row.stalls.extend(overlaps.filter(|overlap| overlap.from < overlap.to));
             // The engine has no intervals for an empty group.
             let next = row.spans.get(index + 1);
             let resumes = next.map_or(Time::MAX, |next| next.from);
-            row.stalls.extend((row.exists && end < resumes).then(|| span(None, end, resumes)));
+            row.stalls.extend((row.exists && end < resumes).then(|| Span::new(None, end, resumes)));
             if let Some(gap) = next.filter(|next| next.owner.is_none() && removal.is_none()) {
                 let kept = reservations.iter().find(|kept| kept.member == own.owner && kept.ending.contains(&gap.from));
-                row.reserved.extend(kept.map(|kept| span(own.owner, gap.from, gap.to.min(kept.until))));
+                row.reserved.extend(kept.map(|kept| Span::new(own.owner, gap.from, gap.to.min(kept.until))));
             }
         }
     }

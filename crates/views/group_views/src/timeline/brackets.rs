@@ -7,7 +7,7 @@ use picture::{Area, Face, Item, Part, Picture, Tone, font, point, text};
 use viewkit::font_size;
 
 use crate::group::Model;
-use crate::ownership::{Activity, Bars, Kind, Span};
+use crate::ownership::{Activity, Bars, Kind, Span, TOGETHER};
 
 pub const HEIGHT: f32 = 26.0;
 
@@ -68,16 +68,23 @@ fn taken_up(model: &Model<'_>, stable: Time, next: Time) -> Time {
     gaps.map(|gap| gap.to).fold(stable, Time::max).min(model.input.now)
 }
 
-/// Each lasts until its assignment is in use, the group is empty, or the next one begins.
-fn rebalances(model: &Model<'_>) -> Vec<Bracket> {
+/// Whether the rebalance that follows these activities hands out what the previous one has just revoked.
+fn is_second_round(earlier: &[Activity<'_>]) -> bool {
+    let Some(last) = earlier.iter().rposition(|it| new_state(it).is_some()) else { return false };
+    earlier[last..].iter().any(|it| it.kind == Kind::GivesUp && it.time().since(earlier[last].time()).0 <= TOGETHER)
+}
+
+/// Each lasts until its assignment is in use, the group is empty, or the next one begins. A second round gets `reason`.
+fn rebalances(model: &Model<'_>, reason: &str) -> Vec<Bracket> {
     let (past, mut brackets) = (model.past(), Vec::new());
     let ends = |it: &&Activity<'_>| new_state(it).is_some_and(|state| state != GroupState::CompletingRebalance);
     for (index, start) in past.iter().enumerate().filter(|(_, it)| starts_rebalance(model, it)) {
         let stable = past[index + 1..].iter().find(ends).map_or(model.input.now, Activity::time);
         let next = model.activities.iter().skip(index + 1).find(|it| starts_rebalance(model, it));
         let (from, to) = (start.time(), taken_up(model, stable, next.map_or(Time::MAX, Activity::time)));
+        let reason = if is_second_round(&past[..index]) { reason } else { "" };
         let (id, wordings) =
-            (format!("rebalance:{}", start.event.index), vec![format!("Rebalance {}", brackets.len() + 1)]);
+            (format!("rebalance:{}", start.event.index), vec![format!("Rebalance {}{reason}", brackets.len() + 1)]);
         brackets.push(Bracket { id, from, to, wordings, tone: Tone::Dim });
     }
     if let [only] = &mut brackets[..] {
@@ -93,12 +100,17 @@ fn place(items: &mut Vec<Item>, bars: &Bars<'_>, bracket: &Bracket) -> Option<()
     let fits = |words: &&String| font::width(words, font_size::SMALL, Face::Bold) <= right - left;
     let words = bracket.wordings.iter().find(fits).or(bracket.wordings.last())?;
     let label = text(point(left, top + 17.0), words).size(font_size::SMALL).bold().middle().fit(bars.area.width);
+    // Only a timeout's label may be cut.
+    if bracket.tone == Tone::Dim && font::width(words, font_size::SMALL, Face::Bold) > bars.area.width {
+        return None;
+    }
     let slid = |share: f32| {
         let mut label = label.clone();
         label.at.x = bars.axis.keep_inside((left + right) / 2.0 + share * label.width(), label.width());
         label
     };
-    let label = [0.0, 0.25, 0.5].into_iter().map(slid).find(|label| is_free(label.bounds().inset(-4.0, 0.0)))?;
+    let label =
+        [0.0, 0.125, 0.25, 0.375, 0.5].into_iter().map(slid).find(|label| is_free(label.bounds().inset(-4.0, 0.0)))?;
     // A bracket may begin where another ends.
     if !is_free(Area::new(left + 3.0, top, (right - left - 6.0).max(1.0), 6.0)) {
         return None;
@@ -116,8 +128,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, bars: &Bars<'_>) {
         place(&mut items, bars, &bracket);
     }
     let timeout_count = items.len();
-    let mut shown = rebalances(model).into_iter().filter(|it| bars.axis.from < it.to);
-    if shown.any(|bracket| place(&mut items, bars, &bracket).is_none()) {
+    for reason in [" waits for all to rejoin, then assigns", " waits for all to rejoin", " reassigns", ""] {
+        let mut shown = rebalances(model, reason).into_iter().filter(|it| bars.axis.from < it.to);
+        if shown.all(|bracket| place(&mut items, bars, &bracket).is_some()) {
+            break;
+        }
         items.truncate(timeout_count);
     }
     items.into_iter().for_each(|item| picture.add(item));

@@ -1,7 +1,7 @@
 //! The axis above the runs: its ticks, and a pin for each thing that happens to a member.
 
 use engine::sorting::Order;
-use engine::{Command, EventKind};
+use engine::{Command, Event, EventKind};
 use picture::{Area, Item, Part, Picture, Tone, marks, point};
 use viewkit::Input;
 
@@ -20,7 +20,7 @@ const RESTART: u64 = 2_000_000;
 pub fn draw(picture: &mut Picture, input: &Input<'_>, roster: &Roster<'_>, sides: &[Side<'_>], axis: Axis, area: Area) {
     let (labels, foot) = area.split_top(22.0, 0.0);
     let mut pins = pins(input, roster, sides, axis, labels, foot.bottom());
-    add_growth(&mut pins, input, sides, axis, (labels, foot.bottom()));
+    add_causes(&mut pins, input, sides, axis, (labels, foot.bottom()));
     let ticks = axis.ticks(labels.center().y + 3.0);
     let mark = |x: f32| Part::line([point(x, foot.bottom() - 4.0), point(x, foot.bottom())], Tone::Wire, 1.0);
     let marks: Vec<Part> = ticks.iter().map(|(time, _)| mark(axis.x(*time))).collect();
@@ -58,14 +58,26 @@ fn alternative(change: &Change, sides: &[Side<'_>]) -> String {
     other.map(|other| format!(" or {}", other.kind.verb(other.members.len() > 1))).unwrap_or_default()
 }
 
-/// A pin for each time that one of the group's topics has grown, where there is room.
-fn add_growth(pins: &mut Vec<Item>, input: &Input<'_>, sides: &[Side<'_>], axis: Axis, (line, foot): (Area, f32)) {
+/// The broker whose process ends in this event, and the verb for that.
+pub fn broker_stop(event: &Event) -> Option<(u32, &'static str)> {
+    let EventKind::BrokerStopped { broker, is_clean } = event.kind else { return None };
+    Some((broker, if is_clean { "stops" } else { "crashes" }))
+}
+
+/// A pin for each time that one of the group's topics has grown or a figure's broker has stopped, where there is room.
+fn add_causes(pins: &mut Vec<Item>, input: &Input<'_>, sides: &[Side<'_>], axis: Axis, (line, foot): (Area, f32)) {
     for event in input.runs.iter().flat_map(|run| run.past).filter(|event| axis.holds(event.moment.time)) {
-        let EventKind::PartitionsCreated { topic, after, .. } = &event.kind else { continue };
-        let (words, x) = (format!("{topic} grows to {after}"), axis.x(event.moment.time));
+        let words = match (&event.kind, broker_stop(event)) {
+            (EventKind::PartitionsCreated { topic, after, .. }, _) if sides[0].ledger.find(topic, 0).is_some() => {
+                format!("{topic} grows to {after}")
+            }
+            (_, Some((broker, verb))) if input.subject.is_figure() => format!("Broker {broker} {verb}"),
+            _ => continue,
+        };
+        let x = axis.x(event.moment.time);
         let width = marks::pill_width(&words, 12.0).min(line.width);
         let area = Area::around(point(axis.keep_inside(x, width), line.center().y), width, line.height);
-        if sides[0].ledger.find(topic, 0).is_some() && pins.iter().all(|pin| !pin.bounds().overlaps(area)) {
+        if pins.iter().all(|pin| !pin.bounds().overlaps(area)) {
             let pin = Item::new(format!("pin:{}:{words}", event.moment.time.0));
             let stem = Part::line([point(x, area.bottom()), point(x, foot)], Tone::Ink, 1.5);
             pins.push(pin.with_all(marks::pill(area, &words, 12.0, Tone::Ink, true)).with(stem).label(words));

@@ -7,7 +7,7 @@ use viewkit::{Input, font_size, gap};
 use super::side::Side;
 use super::{COUNTS, brackets, ruler};
 use crate::group::Model;
-use crate::ownership::{Axis, Cost, Measure, Roster, reserved, unowned};
+use crate::ownership::{Axis, Cost, Measure, Roster, Span, reserved, unowned};
 
 /// The least height that a run needs in the panel.
 pub const BLOCK_MIN: f32 = 92.0;
@@ -200,22 +200,42 @@ fn rebalances(model: &Model<'_>) -> Option<String> {
     (model.protocol() == GroupType::Classic).then(|| units::count(starts.count(), "rebalance"))
 }
 
+/// Whether a broker has stopped, so that a partition may have gone unread although it had an owner.
+pub fn has_outage(model: &Model<'_>) -> bool {
+    model.input.run().past.iter().any(|event| ruler::broker_stop(event).is_some())
+}
+
+/// What the time unread covers. It leaves out a partition's first start-up, and the time without a leader.
+fn scope(model: &Model<'_>, axis: Axis) -> Option<&'static str> {
+    match (has_outage(model), has_startup(model, axis, true)) {
+        (true, true) => Some("without a consumer after start-up"),
+        (true, false) => Some("without a consumer"),
+        (false, starts) => starts.then_some("unread after start-up"),
+    }
+}
+
+/// Whether a first start-up is drawn, or a later one.
+fn has_startup(model: &Model<'_>, axis: Axis, is_first: bool) -> bool {
+    let is_drawn = |span: &&Span| axis.from < span.to && span.from <= model.input.now;
+    model.ledger.rows.iter().any(|row| row.startups.iter().filter(is_drawn).any(|it| row.opens_with(it) == is_first))
+}
+
 /// A run's total at the right end of its title's line, and the other counts that fit: "3 of 3 stopped · 2 moved".
-pub fn in_words(model: &Model<'_>, side: &Side<'_>, line: Area) -> Item {
+pub fn in_words(model: &Model<'_>, side: &Side<'_>, axis: Axis, line: Area) -> Item {
     let (subject, cost) = (model.input.subject, side.total.cost);
     let (stopped, moved) =
         (format!("{} of {} stopped", cost.stopped, side.ledger.count()), format!("{} moved", cost.moved));
-    let measure = Measure::of(subject);
+    let (measure, scope) = (Measure::of(subject), scope(model, axis));
     let (chosen, other) = match measure {
         Measure::Stopped => (stopped, moved),
         Measure::Moved => (moved, stopped),
         Measure::Unowned => (format!("{} unowned in total", cost.total()), moved),
-        Measure::Unread => (format!("{} unread in total", cost.total()), moved),
+        Measure::Unread => (format!("{} {}", cost.total(), scope.unwrap_or("unread in total")), moved),
     };
     let room = line.width - font::width(&side.title.name, font_size::TITLE, Face::Bold).min(line.width * 0.52) - 8.0;
-    let tone = if measure.value(cost) > 0 { Tone::Bad } else { Tone::Good };
+    let tone = if measure.value(cost) > 0 { Tone::Bad } else { scope.map_or(Tone::Good, |_| Tone::Dim) };
     let mut words = text(line.at(1.0, 0.5), chosen).bold().tone(tone).end();
-    for count in [Some(other), rebalances(model)].into_iter().flatten().filter(|_| subject.shows(COUNTS)) {
+    for count in [rebalances(model), Some(other)].into_iter().flatten().filter(|_| subject.shows(COUNTS)) {
         let longer = words.clone().then(format!(" · {count}")).dim();
         words = if longer.width() <= room { longer } else { words };
     }
@@ -224,7 +244,7 @@ pub fn in_words(model: &Model<'_>, side: &Side<'_>, line: Area) -> Item {
 }
 
 /// What the stripes mean, and that the axis is not to scale.
-pub fn legend(models: &[Model<'_>], axis: Axis, line: Area) -> Item {
+pub fn legend(models: &[Model<'_>], axis: Axis, is_dense: bool, line: Area) -> Item {
     let (mut item, mut room) = (Item::new("totals"), Area::new(line.x, line.y + 8.0, line.width, 12.0));
     let small = |at, words: &str| text(at, words).size(font_size::SMALL).dim();
     if axis.widened().next().is_some() {
@@ -235,12 +255,16 @@ pub fn legend(models: &[Model<'_>], axis: Axis, line: Area) -> Item {
     let rows = models.iter().flat_map(|model| &model.ledger.rows);
     let held = rows.flat_map(|row| row.reserved.iter().chain(&row.stalls));
     let holder = held.filter(|span| span.from <= models[0].input.now).find_map(|span| span.owner);
-    let mut consumers = models.iter().flat_map(|model| &model.input.run().scenario.consumers);
-    let red =
-        if consumers.any(|spec| spec.listener.reload.is_some()) { "No owner, or still loading" } else { "No owner" };
-    for tone in [None].into_iter().chain(holder.map(|member| Some(models[0].roster.tone(member)))) {
+    let [starts, has_loads] = [true, false].map(|is_first| models.iter().any(|it| has_startup(it, axis, is_first)));
+    let keys = [
+        Some((None, if has_loads && is_dense { "No owner, or still loading" } else { "No owner" })),
+        (has_loads && !is_dense).then_some((Some(Tone::Bad), "Owner loads its state")),
+        holder.map(|member| (Some(models[0].roster.tone(member)), "Assigned, but not read")),
+        (starts && !is_dense).then_some((Some(Tone::Dim), "Start-up")),
+    ];
+    for (tone, meaning) in keys.into_iter().flatten() {
         let (swatch, rest) = room.split_left(20.0, gap::MEDIUM);
-        let words = small(rest.at(0.0, 0.5), if tone.is_some() { "Assigned, but not read" } else { red });
+        let words = small(rest.at(0.0, 0.5), meaning);
         if words.width() <= rest.width {
             room = rest.split_left(words.width(), gap::LARGE).1;
             item = item.with_all(tone.map_or(unowned(swatch, 3.0), |tone| reserved(swatch, 3.0, tone))).with(words);
