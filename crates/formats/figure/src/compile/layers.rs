@@ -86,7 +86,7 @@ fn is_only_about_positions(story: &Story) -> bool {
     count("offset") > 1
         && count("committed") == 0
         && !story.mentions.has_expectations
-        && !story.mentions.speaks_of_progress
+        && !story.mentions.speaks_of_lag
         && listed(items(story.options.of_figure().show), "offsets").is_empty()
 }
 
