@@ -108,6 +108,15 @@ impl Sketch {
     pub fn holds(&self, outer: usize, inner: usize) -> bool {
         std::iter::successors(Some(inner), |thing| self.things[*thing].frame).any(|thing| thing == outer)
     }
+
+    /// A thing's column, and the length of its row.
+    pub(crate) fn place_in_row(&self, thing: usize) -> Option<(usize, usize)> {
+        let rows = match (self.things[thing].frame.map(|frame| &self.things[frame].kind), &self.arrangement) {
+            (Some(Kind::Frame(rows)), _) | (None, Arrangement::Rows(rows)) => rows,
+            _ => return None,
+        };
+        rows.iter().find_map(|row| Some((row.iter().position(|place| *place == Some(thing))?, row.len())))
+    }
 }
 
 impl End {

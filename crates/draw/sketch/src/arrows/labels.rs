@@ -43,7 +43,7 @@ pub fn add(sheet: &mut Sheet, sketch: &Sketch, routes: &[Route], width: f32) {
         let thing = &sketch.things[end.thing];
         match thing.kind {
             Kind::Frame(_) => room.borders.extend(thing.is_visible_frame().then(|| lines::outline(*area))),
-            _ => room.taken.push(*area),
+            _ => room.taken.push(area.inset(0.0, -2.0 * DISTANCE)),
         }
     }
     // Short arrows have the fewest places to choose from.

@@ -51,9 +51,11 @@ struct Columns {
 }
 
 impl Columns {
-    /// Logs take the measures of the largest if there is room, so that their cells line up.
-    fn of(sketch: &Sketch, thing: &Thing, cells: &Cells, room: f32) -> Columns {
-        let logs = sketch.things.iter().filter_map(|other| match &other.kind {
+    /// The logs of a column take the measures of the largest if there is room, so that their cells line up.
+    fn of(sketch: &Sketch, index: usize, cells: &Cells, room: f32) -> Columns {
+        let (thing, place) = (&sketch.things[index], sketch.place_in_row(index));
+        let column = sketch.things.iter().enumerate().filter(|(other, _)| sketch.place_in_row(*other) == place);
+        let logs = column.filter_map(|(_, other)| match &other.kind {
             Kind::Cells(log) if log.first_offset.is_some() && cells.first_offset.is_some() => {
                 Some((other, pitches(other, log)))
             }
@@ -99,7 +101,7 @@ impl Columns {
 
 pub fn draw(sheet: &mut Sheet, sketch: &Sketch, index: usize, cells: &Cells, area: Area) {
     let (thing, inner) = (&sketch.things[index], area.inset(PADDING, 0.0));
-    let columns = Columns::of(sketch, thing, cells, inner.width);
+    let columns = Columns::of(sketch, index, cells, inner.width);
     let wrapped = cells.texts.iter().zip(&columns.pitches).map(|(it, pitch)| SMALL_BOLD.wrap(it, pitch - 3.0 * GAP));
     let paragraphs = Vec::from_iter(wrapped);
     let words_height = paragraphs.iter().map(|words| words.height()).fold(0.0, f32::max);
