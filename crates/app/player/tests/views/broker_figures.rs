@@ -223,3 +223,14 @@ fn each_side_of_a_compaction_holds_six_records() {
     let picture = in_column("storage / partition t-0 keys=mark,lisa,john,mark,ann,john / never vs 5s t compact");
     assert!(has_words(&picture, "mark") && picture.items.iter().all(|item| item.omissions.is_empty()));
 }
+
+#[test]
+fn a_consumer_behind_retention_points_at_its_own_deleted_segment() {
+    let picture = in_column(
+        "storage / topic t retention.ms=5h / partition t-0 offset=18 segments=6,12 every=1h / consumer A offset=1",
+    );
+    let is_first = |item: &&std::rc::Rc<picture::Item>| item.label.as_ref().is_some_and(|it| it.contains("0 to 5"));
+    let segment = picture.items.iter().find(is_first).expect("the deleted segment").bounds();
+    let pin = picture.item("consumer:A").expect("a pin").bounds();
+    assert!((segment.x..segment.center().x).contains(&pin.center().x));
+}

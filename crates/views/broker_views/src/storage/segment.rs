@@ -201,7 +201,8 @@ pub fn name_files(picture: &mut Picture, segment: &SegmentView, mut room: Area, 
         (area, room) = room.split_right(name.width() + 8.0, gap::TIGHT);
         let (item, tone) = file(segment, ending, entries);
         let (fill, ink) = match role {
-            Role::Chosen(used) if used == ending => (tone.shade(Shade::Text), Tone::Panel),
+            // A lookup by time needs the offset index too.
+            Role::Chosen(used) if used == ending || ending == "index" => (tone.shade(Shade::Text), Tone::Panel),
             Role::Plain => (tone.shade(Shade::Wash), tone),
             _ => (Tone::Ink.shade(Shade::Trace), Tone::Dim),
         };

@@ -61,7 +61,7 @@ fn draw_member(picture: &mut Picture, wires: &[&Wire], area: Area) {
     }
     let offsets = Vec::from_iter(wires.iter().map(|wire| wire.flag.offset.to_string())).join(", ");
     let wordings =
-        [format!("Offset{} {offsets}", if wires.len() > 1 { "s" } else { "" }), units::count(wires.len(), "partition")];
+        [format!("{} {offsets}", units::plural(wires.len(), "Offset")), units::count(wires.len(), "partition")];
     let detail = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, area.width - 6.0).to_string();
     let flag = Flag { detail, group: None, ..wires[0].flag.clone() };
     picture.add(flags::card(wires[0].id.clone(), &flag, area));

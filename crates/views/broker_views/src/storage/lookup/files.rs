@@ -71,7 +71,7 @@ pub fn draw_index(picture: &mut Picture, search: &Search<'_>, area: Area) -> Are
         0 => format!("index.interval.bytes: {}", bytes(search.interval_bytes)),
         _ => format!("Sparse: {ratio}"),
     };
-    let wordings = [whole, ratio, size];
+    let wordings = [search.second_lookup(), vec![whole, ratio, size]].concat();
     let mut funnel = Item::new("search").named("search", SEARCH).label(&wordings[0]).inside("step:2");
     if cells.width >= 540.0 && entries > ENTRIES_FEW {
         let room;

@@ -75,6 +75,13 @@ impl<'a> Search<'a> {
         })
     }
 
+    /// Wordings for the way from a time index entry to a position, as in `LogSegment.findOffsetByTimestamp`.
+    pub fn second_lookup(&self) -> Vec<String> {
+        let (Target::Timestamp(_), Some(entry)) = (self.target, self.entry) else { return Vec::new() };
+        let (offset, byte) = (grouped(self.entry_offset(entry)), grouped(self.batches[self.first].position));
+        vec![format!("For offset {offset}, the .index then gives byte {byte}"), format!("Then .index: byte {byte}")]
+    }
+
     pub fn entry_count(&self) -> usize {
         match self.target {
             Target::Offset(_) => self.segment.offset_index.len(),

@@ -254,6 +254,10 @@ impl<'a> Tier<'a> {
         if let Some((span, area)) = self.boxes.iter().rfind(|(span, _)| span.base_offset <= offset) {
             return point(bar(*area).at(span.share_below(offset), 0.0).x, area.bottom());
         }
+        let mut deleted = self.columns.iter().flat_map(|columns| columns.deleted(self.track));
+        if let Some((gone, area)) = deleted.find(|(gone, _)| (gone.first..=gone.last).contains(&offset)) {
+            return area.at(((offset - gone.first) as f32 + 0.5) / (gone.last + 1 - gone.first) as f32, 1.0);
+        }
         let end = self.boxes.first().map_or(self.track.right(), |(_, area)| area.x);
         point(self.track.x.midpoint(end), self.track.bottom())
     }
