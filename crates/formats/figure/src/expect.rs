@@ -50,6 +50,9 @@ pub fn compare(expected: &[Picked<'_>], readings: &Readings, title: Option<&str>
             let message = format!("Expected {}{}{}, but it is {found}{scope}.", term.name, term.operator, value.text);
             let hint = match title.is_some() && !term.is_versus {
                 true => "If the sides differ, give a value for each, as in lost=1 vs 0.",
+                false if found == "0" && is_one_of(&term.name, "reprocessed skipped") => {
+                    "Correct the figure or this value. A deliberate seek does not count; use consumer/A/read_count."
+                }
                 false => "Correct the figure, or this value and the text that relies on it.",
             };
             report.error(value.place.problem(message, hint));

@@ -12,6 +12,7 @@ pub const BATCHES: &str = "batches";
 const QUEUES_MAX: u32 = 6;
 const BATCH_CONFIGS: [&str; 6] =
     ["linger.ms", "batch.size", "compression.type", "buffer.memory", "max.in.flight.requests.per.connection", "acks"];
+const RETENTION_CONFIGS: [&str; 3] = ["retention.ms", "retention.bytes", "remote.storage.enable"];
 /// A longer log leaves no room for the followers' fetches.
 const SHORT_LOG_LETTERS: u64 = 28;
 
@@ -46,7 +47,7 @@ fn implied(sides: &[Story]) -> Vec<&'static str> {
         "replication" => vec![("min-isr", any(sets_min_isr)), ("fetches", all(has_short_log))],
         "storage" => vec![
             ("compaction", any(is_compacted) && !all(is_compacted)),
-            ("retention", any(limits_retention) && !all(limits_retention)),
+            ("retention", any(limits_retention) && (!all(limits_retention) || any(changes_retention))),
         ],
         _ => Vec::new(),
     };
@@ -119,8 +120,12 @@ fn is_compacted(story: &Story) -> bool {
 }
 
 fn limits_retention(story: &Story) -> bool {
-    let configs = ["retention.ms", "retention.bytes", "remote.storage.enable"];
-    configs.iter().any(|config| values(story, config).any(|value| value != "-1"))
+    RETENTION_CONFIGS.iter().any(|config| values(story, config).any(|value| value != "-1"))
+}
+
+/// Ages and sizes then matter before the change too, above all in a question about it.
+fn changes_retention(story: &Story) -> bool {
+    story.acts.iter().any(|act| RETENTION_CONFIGS.iter().any(|config| act.options.config(config).is_some()))
 }
 
 fn has_short_log(story: &Story) -> bool {
