@@ -146,6 +146,17 @@ pub fn key_of(record: &Record) -> Option<&str> {
     record.key_text.as_deref()
 }
 
+/// Empty for a value that has only a size.
+pub fn value_of(record: &Record) -> &str {
+    record.value.as_deref().map_or("null", |value| if value.len() == record.value_size as usize { value } else { "" })
+}
+
+/// Whether its value is more than a size or a default such as `v1`.
+pub fn has_own_value(record: &Record) -> bool {
+    let value = value_of(record);
+    !value.is_empty() && !value.strip_prefix('v').is_some_and(|rest| rest.bytes().all(|sign| sign.is_ascii_digit()))
+}
+
 /// The place of something that does not exist yet. It has its name already, and an outline if that may be shown.
 pub fn reserved(id: &str, area: Area, tone: Tone, is_outlined: bool) -> Item {
     let outline = Part::rect(area, 10.0).stroke(Tone::Line, 1.0).dash(Dash::Dashed);

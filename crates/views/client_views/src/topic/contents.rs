@@ -38,16 +38,6 @@ pub struct Contents {
     pub foot: f32,
 }
 
-/// Empty for a value that has only a size.
-pub fn value(record: &Record) -> &str {
-    record.value.as_deref().map_or("null", |value| if value.len() == record.value_size as usize { value } else { "" })
-}
-
-fn has_own_value(record: &Record) -> bool {
-    let value = value(record);
-    !value.is_empty() && !value.strip_prefix('v').is_some_and(|rest| rest.bytes().all(|sign| sign.is_ascii_digit()))
-}
-
 /// The lines that a share group's record needs: state, member and, if any is delivered again, delivery count.
 pub fn state_lines(model: &Model<'_>) -> usize {
     let has_repeat = |event: &engine::Event| {
@@ -67,17 +57,19 @@ impl Contents {
             logs.iter().flat_map(|log| log.records).filter(|entry| entry.origin.is_none()).map(|entry| &*entry.record);
         let records = Vec::from_iter(sent.take(SAMPLES_MAX).chain(stored.filter(|it| it.producer.is_empty())));
         let has_keys = records.iter().any(|record| record.key.is_some());
-        let has_values = has_keys && records.iter().any(|record| has_own_value(record));
+        let has_values = has_keys && records.iter().any(|record| logs::has_own_value(record));
         let mut contents = Contents { is_filler: records.is_empty(), has_keys, has_values, ..Contents::default() };
         let width = |words: &str, face: Face| font::width(words, font_size::SMALL, face).min(WIDTH_MAX) + 6.0;
         let end = logs.iter().map(|log| log.final_end).fold(10, u64::max);
         contents.width = width(&end.to_string(), Face::Mono);
-        contents.copies_values =
-            has_values && records.len() > 1 && records.iter().all(|it| it.key == records[0].key && has_own_value(it));
+        contents.copies_values = has_values
+            && records.len() > 1
+            && records.iter().all(|it| it.key == records[0].key && logs::has_own_value(it));
         for record in records {
             contents.copy_width = width(&contents.copy_label(model, record), Face::Bold).max(contents.copy_width);
             contents.width = width(&contents.label(model, record), Face::Bold).max(contents.width);
-            contents.width = width(if has_values { value(record) } else { "" }, Face::Sans).max(contents.width);
+            contents.width =
+                width(if has_values { logs::value_of(record) } else { "" }, Face::Sans).max(contents.width);
         }
         let harms = [Harm::Duplicated, Harm::Reordered, Harm::Reprocessed, Harm::Skipped];
         contents.has_badges =
@@ -96,13 +88,13 @@ impl Contents {
     }
 
     pub fn copy_label(&self, model: &Model<'_>, record: &Record) -> String {
-        if self.copies_values { value(record).to_owned() } else { self.label(model, record) }
+        if self.copies_values { logs::value_of(record).to_owned() } else { self.label(model, record) }
     }
 
     /// The key, or the value where no record has a key. A followed record has its number too.
     pub fn label(&self, model: &Model<'_>, record: &Record) -> String {
-        let shows_key = self.has_keys || value(record).is_empty();
-        let words = if shows_key { logs::key_label(logs::key_of(record)) } else { value(record) };
+        let shows_key = self.has_keys || logs::value_of(record).is_empty();
+        let words = if shows_key { logs::key_label(logs::key_of(record)) } else { logs::value_of(record) };
         match model.followed.as_ref().and_then(|followed| followed.number(record)) {
             Some(number) => format!("#{number} {words}"),
             None => words.to_owned(),

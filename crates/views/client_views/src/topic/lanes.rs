@@ -10,7 +10,7 @@ use viewkit::{Countdown, font_size, gap};
 
 use super::layout::Layout;
 use super::model::Model;
-use super::{brokers, contents, follow, producers};
+use super::{brokers, follow, producers};
 use crate::idle;
 
 pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
@@ -153,7 +153,7 @@ fn restyle(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, mut item: It
                 .tone(tone)
                 .fit(content.width - 2.0);
         }
-        let value = text(content.at(0.5, 1.0).offset(0.0, 3.0), contents::value(&entry.record));
+        let value = text(content.at(0.5, 1.0).offset(0.0, 3.0), logs::value_of(&entry.record));
         item =
             item.with_all(contents.has_values.then(|| value.size(font_size::SMALL).middle().fit(content.width - 2.0)));
     }

@@ -3,7 +3,7 @@
 use engine::event::{Record, TopicPartition};
 use engine::snapshot::{ConsumerSnapshot, Fate, LogRecord};
 use engine::{EventKind, pipeline};
-use viewkit::logs::{Log, Topic};
+use viewkit::logs::{Log, Topic, has_own_value};
 use viewkit::{Input, Run};
 
 use super::application::{Application, Instance};
@@ -155,9 +155,8 @@ impl<'a> Model<'a> {
 
     /// The key and the value of a record, if a figure's author has given it a value.
     pub fn contents(&self, record: &Record) -> Option<String> {
-        let is_default = |value: &str| value.strip_prefix('v').unwrap_or("-").parse::<u64>().is_ok();
-        let value = record.value.as_deref().filter(|it| !it.is_empty() && it.len() == record.value_size as usize)?;
-        (self.input.subject.is_figure() && !is_default(value))
+        let value = record.value.as_deref()?;
+        (self.input.subject.is_figure() && has_own_value(record))
             .then(|| record.key_text.as_deref().map_or_else(|| value.to_owned(), |key| format!("{key}: {value}")))
     }
 
