@@ -14,6 +14,7 @@ use std::rc::Rc;
 use embedding::options::Options;
 use engine::InputError;
 use figure::Figure;
+use picture::Size;
 use player::figures::FigureError;
 use serde::Serialize;
 use ui::loading::parts::Part;
@@ -24,6 +25,9 @@ use self::view::{FigureWidget, FigureWidgetProps};
 use super::content::{Content, Mount, Mounted, Rendered, Simulation};
 use super::host::Host;
 use super::tables;
+
+/// What the card takes from the widget's width. If a page restyles it, the height is worked out again.
+const CARD_BORDERS: f32 = 2.0;
 
 /// What draws a figure: a key map, a sketch or a simulation.
 pub trait Stage {
@@ -64,6 +68,8 @@ pub struct State {
     refusal: RefCell<Option<String>>,
     /// Incremented whenever the picture may need another height.
     generation: Cell<u32>,
+    /// The picture's first size, if that was worked out in slices while the figure opened.
+    opening_size: Cell<Option<Size>>,
     on_change: RefCell<Callback<()>>,
 }
 
@@ -73,7 +79,16 @@ impl State {
         on_change.emit(());
     }
 
+    /// Works out the first height ahead of rendering, where it would block the page.
+    async fn measure(&self, mount: &Mount, height: impl AsyncFnOnce(f32) -> f32) {
+        let width = mount.root.client_width() as f32 - CARD_BORDERS;
+        if width > 0.0 {
+            self.opening_size.set(Some(Size::new(width, height(width).await)));
+        }
+    }
+
     fn refit(&self) {
+        self.opening_size.set(None);
         self.generation.set(self.generation.get() + 1);
         self.notify();
     }
@@ -117,6 +132,7 @@ async fn load(mount: &Mount) -> Result<FigureWidgetProps, FigureError> {
         options: RefCell::new(mount.options.clone()),
         refusal: RefCell::default(),
         generation: Cell::new(0),
+        opening_size: Cell::default(),
         on_change: RefCell::default(),
     });
     let is_exercise = state.figure.is_exercise();

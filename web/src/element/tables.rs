@@ -62,7 +62,7 @@ pub const FIGURE_CODE: FigureWidget =
 pub const FIGURE_PLAYER_CODE: FigurePlayer = FigurePlayer {
     parse: figure::parse_with_configs,
     scenario: player::figure_scenario,
-    open: |state, mount| Box::pin(figure_widget::run::open(state, &*mount.is_wanted)),
+    open: |state, mount| Box::pin(figure_widget::run::open(state, mount)),
 };
 pub const EXERCISE_CODE: OpenStage = |state, mount| Box::pin(figure_widget::exercise::open(state, mount));
 pub const TOOLS_CODE: Tools = Tools { panels: view::panels, practice: |mount| Box::pin(practice_widget::open(mount)) };

@@ -38,7 +38,11 @@ struct ExerciseStage {
 
 /// Runs the exercise, and opens its first step or that of the attribute `step`. Its view must be loaded.
 pub async fn open(state: Rc<State>, mount: &Mount) -> Result<Rc<dyn Stage>, FigureError> {
-    let planning = Slices::new(ExerciseLesson::new(&state.figure));
+    let planning = Slices::new(async {
+        let exercise = ExerciseLesson::new(&state.figure).await?;
+        state.measure(mount, async |width| exercise.height(width).await).await;
+        Ok::<_, FigureError>(exercise)
+    });
     // Nobody reads the error of a figure that is no longer wanted.
     let exercise = frame_loop::while_wanted(planning, &*mount.is_wanted).await.ok_or(Vec::new())??;
     let Options { step, speed, is_resumed, .. } = mount.options.clone();
@@ -146,7 +150,7 @@ impl Stage for ExerciseStage {
     }
 
     fn height(&self, width: f32) -> f32 {
-        self.exercise.height(width)
+        slices::at_once(self.exercise.height(width))
     }
 
     fn pieces(self: Rc<Self>) -> Pieces {

@@ -17,7 +17,7 @@ use ui::session::{Rate, Session, Subscription};
 use yew::{Callback, Html, html};
 
 use super::{Pieces, Stage, State};
-use crate::element::content::Simulation;
+use crate::element::content::{Mount, Simulation};
 use crate::element::playback::Clip;
 use crate::element::running::{Driver, Running};
 use crate::element::{reports, tables, view};
@@ -32,13 +32,15 @@ struct RunStage {
 }
 
 /// Simulates the figure up to its result. Its view must be loaded.
-pub async fn open(state: Rc<State>, is_wanted: &dyn Fn() -> bool) -> Result<Rc<dyn Stage>, FigureError> {
+pub async fn open(state: Rc<State>, mount: &Mount) -> Result<Rc<dyn Stage>, FigureError> {
     let opening = Slices::new(async {
         let run = Rc::new(FigureRun::new_in_slices(&state.figure, &[]).await?);
-        Ok::<_, FigureError>((run.open().await, run))
+        let player = run.open().await;
+        state.measure(mount, async |width| run.height_in_slices(&player, width).await).await;
+        Ok::<_, FigureError>((player, run))
     });
     // Nobody reads the error of a figure that is no longer wanted.
-    let (player, run) = frame_loop::while_wanted(opening, is_wanted).await.ok_or(Vec::new())??;
+    let (player, run) = frame_loop::while_wanted(opening, &*mount.is_wanted).await.ok_or(Vec::new())??;
     let session = Session::new(player);
     let stage = RunStage {
         _refitting: refit_after_first_command(&state, &session),

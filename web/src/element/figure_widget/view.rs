@@ -45,7 +45,7 @@ pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
         let state = Rc::clone(&props.state);
         move || drop(state.on_change.take())
     });
-    let on_size = use_memo(state.generation.get(), |_| fitter(Rc::clone(&props.stage), room.clone()));
+    let on_size = use_memo(state.generation.get(), |_| fitter(props.clone(), room.clone()));
     use_resize(&room, &on_size);
     let Pieces { header, locks_switches, picture, time_bar, panels, warnings } = Rc::clone(&props.stage).pieces();
     let notices: Vec<String> = warnings.iter().map(ToString::to_string).collect();
@@ -79,11 +79,12 @@ fn menu(FigureWidgetProps { state, stage }: FigureWidgetProps) -> Html {
 }
 
 /// Sets the picture's height for each new width. Only the first call, which no observer makes, may do so at once.
-fn fitter(stage: Rc<dyn Stage>, room: NodeRef) -> Callback<Size> {
+fn fitter(FigureWidgetProps { state, stage }: FigureWidgetProps, room: NodeRef) -> Callback<Size> {
     let (fitted, timer) = (Cell::new(None), RefCell::new(None));
     Callback::from(move |Size { width, .. }| {
         let (stage, room) = (Rc::clone(&stage), room.cast::<HtmlElement>().filter(|_| width > 0.0));
-        let height = move || format!("{}px", stage.height(width) as u32);
+        let known = state.opening_size.get().filter(|size| size.width == width);
+        let height = move || format!("{}px", known.map_or_else(|| stage.height(width), |size| size.height) as u32);
         // Only a computed style is read-only.
         let fit = move || drop(room.map(|room| room.style().set_property("--picture-height", &height())));
         match fitted.replace(Some(width)) {

@@ -35,7 +35,12 @@ impl Rows {
 }
 
 /// The height of the rows without the space that is empty at `result`, at both ends and at each key moment.
-pub fn used_height(player: &Player, result: Position, rows: Rows, draw: &dyn Fn(Position, f32) -> Picture) -> f32 {
+pub async fn used_height(
+    player: &Player,
+    result: Position,
+    rows: Rows,
+    draw: &dyn Fn(Position, f32) -> Picture,
+) -> f32 {
     let whole = draw(result, rows.height);
     let is_gain = |used: f32| used + GAIN_MIN <= rows.height;
     let mut used = rows.used_by(&whole);
@@ -46,6 +51,7 @@ pub fn used_height(player: &Player, result: Position, rows: Rows, draw: &dyn Fn(
         if !is_gain(used) {
             break;
         }
+        slices::pause().await;
         used = rows.used_by(&draw(Position::after(time), rows.height)).max(used);
     }
     // A view may keep a wider margin, and change its layout without that.

@@ -69,12 +69,18 @@ impl ExerciseLesson {
     }
 
     /// One height for all steps, so that the page does not move.
-    pub fn height(&self, width: f32) -> f32 {
+    pub async fn height(&self, width: f32) -> f32 {
         let has_moves = |task: &Task| matches!(task, Task::Goal { .. });
         let exercise = self.exercise();
         let may_grow = !exercise.figure.switches().is_empty() || exercise.sections.iter().any(|it| has_moves(&it.task));
-        let height = if may_grow { FigureRun::height_for_moves } else { FigureRun::height };
-        self.ends.iter().map(|(run, player)| height(run, player, width)).fold(0.0, f32::max)
+        let mut highest = 0.0_f32;
+        for (run, player) in &self.ends {
+            highest = highest.max(match may_grow {
+                true => run.height_for_moves(player, width).await,
+                false => run.height_in_slices(player, width).await,
+            });
+        }
+        highest
     }
 
     /// Makes a move toward the open goal, or starts another try at one that is over. Without a goal, a switch

@@ -22,19 +22,27 @@ struct Shortfall {
 
 /// The lowest of the `usual` heights at which the picture is as legible, and says as much, as at any other. If it omits
 /// things there, the lowest of the `tall` heights that omits as few kinds as the tallest.
-pub fn lowest(usual: &[f32], tall: &[f32], draw: &dyn Fn(f32) -> Picture) -> f32 {
-    let judge = |height: &f32| {
-        let picture = draw(*height);
+pub async fn lowest(usual: &[f32], tall: &[f32], draw: &dyn Fn(f32) -> Picture) -> f32 {
+    let judge = async |height: f32| {
+        slices::pause().await;
+        let picture = draw(height);
         let (flaws, omitted_kinds) = (check::flaws(&picture, &[]).len(), omissions(&picture).len());
-        (*height, Shortfall { flaws, omitted_kinds, texts: Reverse(texts(&picture).count()) })
+        Shortfall { flaws, omitted_kinds, texts: Reverse(texts(&picture).count()) }
     };
-    let Some((height, best)) = usual.iter().map(judge).min_by_key(|(_, shortfall)| *shortfall) else {
-        return HEIGHTS[0];
-    };
+    let mut judged = Vec::new();
+    for &height in usual {
+        judged.push((height, judge(height).await));
+    }
+    let Some((height, best)) = judged.into_iter().min_by_key(|(_, shortfall)| *shortfall) else { return HEIGHTS[0] };
     let fewest = tall.last().filter(|_| best.omitted_kinds > 0).map(|tallest| omissions(&draw(*tallest)).len());
     let Some(fewest) = fewest.filter(|fewest| *fewest < best.omitted_kinds) else { return height };
-    let grown = tall.iter().map(judge).find(|(_, it)| it.omitted_kinds <= fewest && it.flaws <= best.flaws);
-    grown.map_or(height, |(height, _)| height)
+    for &grown in tall {
+        let shortfall = judge(grown).await;
+        if shortfall.omitted_kinds <= fewest && shortfall.flaws <= best.flaws {
+            return grown;
+        }
+    }
+    height
 }
 
 /// What a picture only counts, with one entry for each kind.

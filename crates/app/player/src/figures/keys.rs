@@ -25,7 +25,7 @@ pub fn key_map(figure: &Figure, choices: &[usize], before: Option<&KeyMap>) -> R
 /// The height that a key map needs at a width.
 pub fn key_map_height(map: &KeyMap, words: &Words, width: f32) -> f32 {
     let (lettering, draw) = (Lettering::new(words.clone()), |size| map.draw(size));
-    let bare = height::lowest(&HEIGHTS, &TALL_HEIGHTS, &|height| draw(Size::new(width, height)));
+    let bare = slices::at_once(height::lowest(&HEIGHTS, &TALL_HEIGHTS, &|height| draw(Size::new(width, height))));
     let lettered = |height| lettering.draw(Size::new(width, height), Ground::new(KEY_MAP_LINE, &draw));
     lettering.with_footer(bare + lettering.shift(width, KEY_MAP_LINE), &lettered)
 }

@@ -172,13 +172,18 @@ impl FigureRun {
 
     /// The height that the result needs at a width.
     pub fn height(&self, player: &Player, width: f32) -> f32 {
+        slices::at_once(self.height_in_slices(player, width))
+    }
+
+    /// [`FigureRun::height`] with pauses, because it draws dozens of pictures.
+    pub async fn height_in_slices(&self, player: &Player, width: f32) -> f32 {
         let content = if player.timeline(0).commands().is_empty() { Content::Scripted } else { Content::Open };
-        height_with(player, &self.words, self.result(), width, content)
+        height_with(player, &self.words, self.result(), width, content).await
     }
 
     /// [`FigureRun::height`] with room for what a learner's moves may add.
-    pub fn height_for_moves(&self, player: &Player, width: f32) -> f32 {
-        height_with(player, &self.words, self.result(), width, Content::Open)
+    pub(super) async fn height_for_moves(&self, player: &Player, width: f32) -> f32 {
+        height_with(player, &self.words, self.result(), width, Content::Open).await
     }
 
     fn result(&self) -> Position {

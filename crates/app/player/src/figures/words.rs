@@ -26,7 +26,7 @@ pub enum Content {
 }
 
 /// The height that the picture at a position needs at a width.
-pub fn height_with(player: &Player, words: &Words, position: Position, width: f32, content: Content) -> f32 {
+pub async fn height_with(player: &Player, words: &Words, position: Position, width: f32, content: Content) -> f32 {
     let (view, bare) = (player.view(), Lettering::new(Words { notes: Vec::new(), ..words.clone() }));
     let draw_at = |position, height| player.sketch_with(position, Size::new(width, height), &bare);
     let height = if bare.draws_offsets(view) {
@@ -38,13 +38,14 @@ pub fn height_with(player: &Player, words: &Words, position: Position, width: f3
         let (usual, tall) = (HEIGHTS.map(for_runs), TALL_HEIGHTS.map(for_runs));
         // These views squeeze their rows before they leave anything out.
         let first = if matches!(view, View::Producer | View::Replication) { ROOMY } else { 0 };
-        let height = height::lowest(&usual[first..], &tall, &|height| draw(position, height));
+        let height = height::lowest(&usual[first..], &tall, &|height| draw(position, height)).await;
         let rows = Rows { top: shift, count: (usual[0] / HEIGHTS[0]) as usize, height };
         match content {
-            Content::Scripted => shift + cropping::used_height(player, position, rows, &draw),
+            Content::Scripted => shift + cropping::used_height(player, position, rows, &draw).await,
             Content::Open => shift + height,
         }
     };
+    slices::pause().await;
     let whole = Lettering::new(words.clone());
     whole.with_footer(height, &|height| player.sketch_with(position, Size::new(width, height), &whole))
 }
