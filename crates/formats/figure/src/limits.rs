@@ -29,6 +29,12 @@ pub const TEXT_CHARACTERS: usize = 400;
 /// Boxes, frames and so on.
 pub const SKETCH_THINGS: usize = 60;
 pub const SKETCH_MARKS: usize = 40;
+/// Each is repeated below every line of a log that wraps.
+pub const SKETCH_MARKS_OF_CELL: usize = 4;
+/// Of one log or strip. Each is an obstacle for the arrows to the others.
+pub const SKETCH_LOG_CELLS: usize = 40;
+/// Of an arrow's label, for which many places and widths are tried.
+pub const SKETCH_LABEL_CHARACTERS: usize = 100;
 pub const SKETCH_ARROWS: usize = 40;
 /// Of all logs, strips and tables, with the details of boxes.
 pub const SKETCH_CELLS: usize = 200;

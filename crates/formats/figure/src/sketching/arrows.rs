@@ -21,6 +21,7 @@ pub fn read(written: &mut WrittenSketch, line: &Line) -> Result<(), Diagnostic> 
         return Err(line.malformed());
     }
     let label = optional_text(&rest[1..])?;
+    check_limit(label.chars().count(), limits::SKETCH_LABEL_CHARACTERS, "characters on an arrow", line.place)?;
     for (sources, (kind, is_dashed), targets) in hops {
         let tone = line.style.tone.or((kind == ArrowKind::Lost).then_some(Tone::Bad));
         let style = Style { tone, is_dashed: is_dashed || line.style.is_dashed };

@@ -21,7 +21,8 @@ pub fn add(written: &mut WrittenSketch, thing: Thing, place: Place) -> Result<us
     }
     let things = &mut written.sketch.things;
     check_limit(things.len() + 1, limits::SKETCH_THINGS, "things", place)?;
-    check_cells(things.iter().chain([&thing]).map(cell_count).sum(), place)?;
+    let cells = things.iter().chain([&thing]).map(cell_count).sum();
+    check_limit(cells, limits::SKETCH_CELLS, "cells and details", place)?;
     things.push(thing);
     written.declarations.push(place);
     written.placements.push(None);
@@ -36,8 +37,8 @@ fn cell_count(thing: &Thing) -> usize {
     }
 }
 
-fn check_cells(count: usize, place: Place) -> Result<(), Diagnostic> {
-    check_limit(count, limits::SKETCH_CELLS, "cells and details", place)
+fn check_length(cells: usize, place: Place) -> Result<(), Diagnostic> {
+    check_limit(cells, limits::SKETCH_LOG_CELLS, "cells in a log or a strip", place)
 }
 
 pub fn declare(written: &mut WrittenSketch, line: &Line) -> Result<(), Diagnostic> {
@@ -50,11 +51,13 @@ pub fn declare(written: &mut WrittenSketch, line: &Line) -> Result<(), Diagnosti
         ("text", ..) => (Kind::Text, rest),
         ("log", _, Some(count @ 1..)) => {
             let count = usize::try_from(count).unwrap_or(usize::MAX);
-            check_cells(count, line.place)?;
+            check_length(count, line.place)?;
             (Kind::Cells(Cells { texts: vec![String::new(); count], first_offset }), rest)
         }
         ("log" | "strip", [title @ .., cells], None) => {
-            (Kind::Cells(Cells { texts: single(cells)?.items.clone(), first_offset }), title)
+            let texts = single(cells)?.items.clone();
+            check_length(texts.len(), cells.place)?;
+            (Kind::Cells(Cells { texts, first_offset }), title)
         }
         ("table", [title @ .., rows], _) => (table(rows)?, title),
         ("frame", [title @ .., _], _) => (Kind::Frame(Vec::new()), title),
@@ -95,6 +98,8 @@ pub fn mark(written: &mut WrittenSketch, line: &Line) -> Result<(), Diagnostic> 
         if matches!(thing.kind, Kind::Table(_)) && !label.is_empty() {
             return Err(line.place.problem("A mark on a table has no label.", "Use a note, or one more column."));
         }
+        let earlier = cells.clone().map(|cell| thing.marks.iter().filter(|mark| mark.cells.contains(&cell)).count());
+        check_limit(earlier.max().unwrap_or(0) + 1, limits::SKETCH_MARKS_OF_CELL, "marks on one cell", line.place)?;
         thing.marks.push(Mark { cells, label: label.clone(), style: line.style });
         let count = written.sketch.things.iter().map(|thing| thing.marks.len()).sum();
         check_limit(count, limits::SKETCH_MARKS, "marks", line.place)?;
