@@ -22,12 +22,14 @@ pub fn enters(points: &[Point], area: Area) -> bool {
         let (one, other) = ((low - from) / (to - from), (high - from) / (to - from));
         (one.min(other).max(0.0), one.max(other).min(1.0))
     };
+    let (right, bottom) = (area.right(), area.bottom());
     points.windows(2).any(|pair| {
-        let across = within(pair[0].x, pair[1].x, area.x, area.right());
-        if across.0 >= across.1 {
+        let (from, to) = (pair[0], pair[1]);
+        // Most segments pass above or below, which takes no division to tell.
+        if (from.y <= area.y && to.y <= area.y) || (from.y >= bottom && to.y >= bottom) {
             return false;
         }
-        let down = within(pair[0].y, pair[1].y, area.y, area.bottom());
+        let (across, down) = (within(from.x, to.x, area.x, right), within(from.y, to.y, area.y, bottom));
         across.0.max(down.0) < across.1.min(down.1)
     })
 }

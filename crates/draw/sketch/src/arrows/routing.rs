@@ -19,7 +19,9 @@ const CLEARANCE: f32 = 4.0;
 const CHANNELS_MAX: usize = 14;
 const PATHS_MAX: usize = 1_500;
 /// How often paths are tested against obstacles, for all arrows together.
-const TESTS_MAX: usize = 500_000;
+const TESTS_MAX: usize = 200_000;
+/// With fewer paths to try, those through channels would not get their turn.
+const PATHS_FOR_CHANNELS: usize = 100;
 
 #[derive(Clone, Default)]
 pub struct Route {
@@ -89,11 +91,14 @@ impl<'a> Terrain<'a> {
         Route { is_blocked: self.collisions(&points) > 0, points }
     }
 
+    fn affordable_paths(&self) -> usize {
+        (TESTS_MAX / (self.solids.len() * self.routes.len())).clamp(1, PATHS_MAX)
+    }
+
     fn best(&self, mut paths: Vec<Path>, mut best: Path) -> Path {
         paths.order_by_key(|path| (path.cost + 0.5) as u32);
         paths.dedup_by(|one, other| one.points == other.points);
-        let affordable = TESTS_MAX / (self.solids.len() * self.routes.len());
-        for Path { points, cost } in paths.into_iter().take(affordable.clamp(1, PATHS_MAX)) {
+        for Path { points, cost } in paths.into_iter().take(self.affordable_paths()) {
             if cost >= best.cost {
                 break;
             }
@@ -140,6 +145,9 @@ impl<'a> Terrain<'a> {
 
     /// Lines beside the things nearest to a point, and around all of them.
     fn channels(&self, near: Point) -> Channels {
+        if self.affordable_paths() < PATHS_FOR_CHANNELS {
+            return Channels::default();
+        }
         let areas = Vec::from_iter(self.solids.iter().copied().chain(self.frames.iter().map(|(area, _)| *area)));
         let along = |middle: f32, range: fn(&Area) -> (f32, f32)| {
             let mut all = Vec::from_iter(areas.iter().map(range).flat_map(|(low, high)| [low - STUB, high + STUB]));
