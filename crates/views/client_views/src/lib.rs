@@ -6,5 +6,4 @@ mod idle;
 pub mod keys;
 pub mod offsets;
 pub mod producer;
-mod role;
 pub mod topic;

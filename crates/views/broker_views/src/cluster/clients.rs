@@ -6,7 +6,7 @@ use engine::transaction::ClientState as TransactionState;
 use moves::actions;
 use moves::variation::acks_of;
 use picture::{Area, Dash, Face, Item, Part, Picture, Point, Shade, Tone, font, text};
-use viewkit::{Menu, Offers, font_size};
+use viewkit::{Menu, Offers, font_size, role};
 
 use super::brokers::rack_id;
 use super::layout::Layout;
@@ -115,8 +115,7 @@ fn activity(model: &Model<'_>, client: &Client<'_>, flows: &[Flow]) -> Vec<Strin
 
 /// The line under a working client's name. A still leaves out a kind that the name says, and has `acks` if that is set.
 fn introduction(model: &Model<'_>, client: &Client<'_>, kind: &str, mut activity: Vec<String>) -> Vec<String> {
-    let name = model.input.subject.label(client.name).to_ascii_lowercase();
-    let is_named = model.is_still && name.contains(&kind.to_ascii_lowercase());
+    let is_named = role::is_in_label(model.input.subject, client.name, &kind.to_ascii_lowercase());
     let ClientState::Producer(state) = client.state else {
         if model.is_still && !is_named && client.group().is_none() && !model.shows("offsets") {
             return vec![format!("{kind} · {}", activity[0].replacen("Reads", "reads", 1)), kind.to_owned()];

@@ -17,6 +17,8 @@ pub struct Pin {
     words: String,
     label: String,
     offset: u64,
+    /// Whether the words state the offset.
+    is_numbered: bool,
     tone: Tone,
 }
 
@@ -28,7 +30,14 @@ pub fn within(model: &Model<'_>, offsets: Range<u64>) -> Vec<Pin> {
         if model.is_diagram && offset > floor && offsets.contains(&offset) {
             let noun = if model.input.size.is_narrow() { "start" } else { "start offset" };
             let words = format!("{name} {noun} {}", grouped(offset));
-            pins.push(Pin { id: id.to_owned(), label: words.clone(), words, offset, tone: Tone::Dim });
+            pins.push(Pin {
+                id: id.to_owned(),
+                label: words.clone(),
+                words,
+                offset,
+                is_numbered: true,
+                tone: Tone::Dim,
+            });
         }
     }
     let offset = model.log.clean_until;
@@ -36,14 +45,22 @@ pub fn within(model: &Model<'_>, offsets: Range<u64>) -> Vec<Pin> {
         matches!(model.query, Query::Compaction) && local < offset && offset < model.log.log_end_offset;
     if model.is_diagram && has_tail_and_head && offsets.contains(&offset) {
         let words = format!("Cleaner point {}", grouped(offset));
-        pins.push(Pin { id: "cleaner-point".to_owned(), label: words.clone(), words, offset, tone: Tone::Dim });
+        pins.push(Pin {
+            id: "cleaner-point".to_owned(),
+            label: words.clone(),
+            words,
+            offset,
+            is_numbered: true,
+            tone: Tone::Dim,
+        });
     }
     for (name, offset) in model.consumers().take(CONSUMERS_MAX).filter(|(_, offset)| offsets.contains(offset)) {
         let (id, name) = (ItemId::consumer(name).to_string(), model.input.subject.label(name));
         let words = if model.is_diagram { format!("{name} at {}", grouped(offset)) } else { name.to_owned() };
         let tone = if offset < start { Tone::Bad } else { SEARCH };
         let place = pins.partition_point(|pin| pin.offset <= offset);
-        pins.insert(place, Pin { id, words, label: format!("{name} is at offset {offset}"), offset, tone });
+        let label = format!("{name} is at offset {offset}");
+        pins.insert(place, Pin { id, words, label, offset, is_numbered: model.is_diagram, tone });
     }
     pins
 }
@@ -57,10 +74,9 @@ pub fn draw(picture: &mut Picture, pins: &[Pin], row: Area, parent: &str, tip: &
         let (at, pitch) =
             (tip(pin.offset), if total > row.width { row.width / pins.len() as f32 } else { natural(pin) });
         let width = pitch - gap::SMALL;
-        let is_numbered = pin.words.ends_with(&format!(" {}", grouped(pin.offset)));
-        let next = pins.get(place + 1).filter(|next| is_numbered && next.offset > pin.offset);
+        let next = pins.get(place + 1).filter(|next| pin.is_numbered && next.offset > pin.offset);
         let left = next.map_or(at.x, |next| at.x.midpoint(tip(next.offset).x) - width).min(at.x - width / 2.0);
-        let has_arrow = !is_numbered || place == 0 || pins[place - 1].offset != pin.offset;
+        let has_arrow = !pin.is_numbered || place == 0 || pins[place - 1].offset != pin.offset;
         let area = Area::new(left.min(row.right() - needed).max(free), row.y, width, PIN);
         (free, needed) = (area.x + pitch, needed - pitch);
         let foot = point(at.x.min(area.right() - 6.0).max(area.x + 6.0), row.y);

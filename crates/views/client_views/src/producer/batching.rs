@@ -136,7 +136,7 @@ impl Sheet<'_> {
     fn producer(&mut self) {
         let (model, head) = (self.model, self.take(28.0));
         let name = model.input.subject.label(&model.source.producer.name);
-        let lead = crate::role::before_producer(model.input.subject, &model.source.producer.name);
+        let lead = viewkit::role::before_producer(model.input.subject, &model.source.producer.name);
         let title = text(head.at(0.0, 0.5), lead).size(LARGE).dim().then(name).bold().fit(head.width * 0.6);
         let (wordings, tone) =
             match (model.state, model.now.and_then(|now| crate::topic::producer_status(&model.input, now))) {

@@ -7,12 +7,12 @@ use partitioner::encoding::Encoding;
 use picture::{
     Action, Area, Color, Control, ControlKind, Face, Item, ItemId, Part, Picture, Segment, Tone, font, marks, text,
 };
-use viewkit::{Countdown, Offers, Press, font_size, gap, logs};
+use viewkit::{Countdown, Offers, Press, font_size, gap, logs, role};
 
 use super::layout::{Form, Layout};
 use super::model::{Model, SendPhase};
 use super::sending::{self, Sending};
-use crate::{role, topic};
+use crate::topic;
 use viewkit::buttons::is_listed;
 
 /// The longest value that a figure writes into the call.

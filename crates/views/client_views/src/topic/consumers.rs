@@ -10,14 +10,13 @@ use picture::marks::{self, Emphasis};
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Shade, Tone, curve, point, text};
 use viewkit::logs::{self, Lane};
 use viewkit::sample::error_name;
-use viewkit::{Offers, font_size, gap};
+use viewkit::{Offers, font_size, gap, role};
 
 use super::card::{self, Card, Client, Status};
 use super::layout::Layout;
 use super::model::{Consumer, Model, RECENT, assigned, is_share, recent_commands};
 use super::waits::Timer;
 use super::{backlog, links, rails};
-use crate::role;
 
 /// Copies in a card, and wires into all cards.
 const COPIES_MAX: usize = 4;

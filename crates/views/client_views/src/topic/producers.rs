@@ -11,13 +11,12 @@ use picture::{Action, Area, Face, Item, ItemId, Part, Picture, Point, Shade, Ton
 use viewkit::buttons::is_listed;
 use viewkit::logs::{self, Bundle, Lane, RecordIds};
 use viewkit::sample::error_name;
-use viewkit::{Input, Offers, Outcome, font_size};
+use viewkit::{Input, Offers, Outcome, font_size, role};
 
 use super::card::{self, Card, Client, Status};
 use super::layout::Layout;
 use super::model::{Model, Producer, recent_commands};
 use super::{links, pipeline, rails, waits};
-use crate::role;
 
 /// The width of a chip that waits on a wire or in a card.
 const CHIP: f32 = 66.0;

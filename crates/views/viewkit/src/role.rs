@@ -1,6 +1,6 @@
 //! The word for a client's role, which a figure does not repeat if the client's name has it.
 
-use viewkit::Subject;
+use crate::Subject;
 
 /// Whether the label of the client `name` says that it is a `role`, which is in lower case.
 pub fn is_in_label(subject: &Subject, name: &str, role: &str) -> bool {
