@@ -61,7 +61,7 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     let polls = trace.events.iter().filter(|event| matches!(event.kind, EventKind::RecordsRead { .. }));
     let labels_polls = polls.count() <= LABELLED_POLLS_MAX;
     let (mut beats, mut committed, mut latest) = (Vec::new(), BTreeMap::new(), None);
-    for event in trace.events {
+    for event in trace.events.iter().filter(viewkit::poll_timeouts::without_repeats()) {
         let moment = |sentence: String, tone: Tone| Beat::at(event, MOMENT_MILLIS).key_moment(sentence, tone);
         let beat = match &event.kind {
             EventKind::CommandApplied { .. } => Beat::at(event, STEP_MILLIS),

@@ -7,17 +7,16 @@ use viewkit::font_size;
 
 use super::member::Member;
 use super::model::Model;
-use super::steps::{self, Step};
+use super::steps::{self, Kind, Step};
 
 const DETAIL_MAX: f32 = 130.0;
 const PADDING_MAX: f32 = 44.0;
 const ARROW: f32 = 12.0;
 const STEP_HEIGHT: (f32, f32) = (34.0, 42.0);
 const TIME_HEIGHT: f32 = 15.0;
-const POLLS: &str = "Polls";
 
 fn time(step: &Step) -> String {
-    format!("{}{}", if step.title == POLLS { "from " } else { "" }, units::clock(step.time.0, 1))
+    format!("{}{}", if step.kind == Kind::Polls { "from " } else { "" }, units::clock(step.time.0, 1))
 }
 
 /// The least width of a step, with its arrow.
@@ -42,7 +41,7 @@ fn window(steps: &[Step], room: f32) -> Range<usize> {
 pub fn item(model: &Model<'_>, member: &Member<'_>, area: Area) -> Option<Item> {
     let (mut steps, mut room) = (steps::of(model, member), area.width + ARROW);
     if window(&steps, room).len() < steps.len() {
-        steps.dedup_by(|next, step| step.absorb(next, POLLS));
+        steps.dedup_by(|next, step| step.absorb(next, Kind::Polls));
     }
     if window(&steps, room).len() < steps.len() {
         room -= 2.0 * ARROW;

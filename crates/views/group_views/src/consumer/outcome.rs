@@ -161,7 +161,7 @@ fn poll_timeouts(model: &Model<'_>) -> usize {
         }) => model.members.iter().any(|member| member.name == &**consumer),
         _ => false,
     };
-    model.input.run().past.iter().filter(is_timeout).count()
+    model.input.run().past.iter().filter(viewkit::poll_timeouts::without_repeats()).filter(is_timeout).count()
 }
 
 pub fn describe(picture: &mut Picture, model: &Model<'_>, outcome: &Outcome) {

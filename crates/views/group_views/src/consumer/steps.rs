@@ -14,7 +14,18 @@ use super::model::Model;
 /// A commit that arrives within this many microseconds of a poll may have been sent before it.
 const IN_FLIGHT: u64 = 50_000;
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Kind {
+    Poll,
+    /// Several in a row, as one step.
+    Polls,
+    Start,
+    Crash,
+    Other,
+}
+
 pub struct Step {
+    pub kind: Kind,
     pub title: &'static str,
     pub detail: String,
     pub tone: Tone,
@@ -24,28 +35,30 @@ pub struct Step {
 }
 
 impl Step {
-    fn poll(title: &'static str, time: Time, first: Option<u64>, count: u64) -> Step {
+    fn poll(kind: Kind, time: Time, first: Option<u64>, count: u64) -> Step {
         let detail = match first {
             Some(first) if count <= 1 => format!("offset {first}"),
             Some(first) => format!("{first} to {}", first + count - 1),
             None => units::count(count, "record"),
         };
-        Step { title, detail, tone: Tone::Dim, time, polled: Some((first, count)) }
+        let title = if kind == Kind::Polls { "Polls" } else { "poll()" };
+        Step { kind, title, detail, tone: Tone::Dim, time, polled: Some((first, count)) }
     }
 
     /// Takes in the records of the next step, if both are polls.
-    pub fn absorb(&mut self, next: &Step, title: &'static str) -> bool {
+    pub fn absorb(&mut self, next: &Step, kind: Kind) -> bool {
         let Some(((first, count), (start, more))) = self.polled.zip(next.polled) else { return false };
-        *self = Step::poll(title, self.time, first.filter(|first| Some(first + count) == start), count + more);
+        *self = Step::poll(kind, self.time, first.filter(|first| Some(first + count) == start), count + more);
         true
     }
 }
 
 /// The consumer that an event happens to, and its step.
 fn incident<'a>(model: &Model<'_>, event: &'a EventKind, time: Time) -> Option<(&'a str, Step)> {
-    let step = |name: &'a str, title, detail: &str, tone| {
-        Some((name, Step { title, detail: detail.to_owned(), tone, time, polled: None }))
+    let step_of = |kind, name: &'a str, title, detail: &str, tone| {
+        Some((name, Step { kind, title, detail: detail.to_owned(), tone, time, polled: None }))
     };
+    let step = |name: &'a str, title, detail: &str, tone| step_of(Kind::Other, name, title, detail, tone);
     match event {
         EventKind::CommandApplied { command, .. } => match &**command {
             Command::Seek { consumer, offset, .. } => step(consumer, "seek()", &format!("to {offset}"), Tone::Warn),
@@ -53,14 +66,14 @@ fn incident<'a>(model: &Model<'_>, event: &'a EventKind, time: Time) -> Option<(
             Command::SeekToEnd { consumer, .. } => step(consumer, "Seek", "to end", Tone::Warn),
             Command::CloseConsumer { consumer, .. } => step(consumer, "close()", "", Tone::Warn),
             Command::StopPoll { consumer } if time > Time::ZERO => step(consumer, "Stop", "polling", Tone::Warn),
-            Command::Consumer(spec) => step(&spec.name, "Start", "", Tone::Good),
+            Command::Consumer(spec) => step_of(Kind::Start, &spec.name, "Start", "", Tone::Good),
             _ => None,
         },
         EventKind::PositionReset { consumer, position, error: Some(_), .. } => {
             step(consumer, "Reset", &format!("to offset {position}"), Tone::Bad)
         }
         EventKind::Transaction(TransactionEvent::ClientCrashed { client: NodeId::Consumer { name } }) => {
-            step(name, "Crash", "", Tone::Bad)
+            step_of(Kind::Crash, name, "Crash", "", Tone::Bad)
         }
         EventKind::Transaction(TransactionEvent::ClientFrozen { client: NodeId::Consumer { name } }) => {
             step(name, "Freeze", "", Tone::Warn)
@@ -97,7 +110,7 @@ fn add_commit(steps: &mut Vec<Step>, offsets: &[(TopicPartition, u64)], time: Ti
     let starts_there = |step: &Step| offset.is_some() && step.polled.is_some_and(|(first, _)| first == offset);
     let mut recent = steps.iter().enumerate().rev().take_while(|(_, step)| time.since(step.time).0 < IN_FLIGHT);
     let (index, time) = recent.find(|it| starts_there(it.1)).map_or((steps.len(), time), |it| (it.0, it.1.time));
-    steps.insert(index, Step { title: "Commit", detail, tone: Tone::Accent, time, polled: None });
+    steps.insert(index, Step { kind: Kind::Other, title: "Commit", detail, tone: Tone::Accent, time, polled: None });
 }
 
 /// Commits are those that move an offset at the coordinator: a client reports some late, and others never.
@@ -107,7 +120,7 @@ pub fn of(model: &Model<'_>, member: &Member<'_>) -> Vec<Step> {
     let (mut committed, mut busy_until) = (BTreeMap::new(), 0);
     // The partitions of the latest poll, and those that this member was the last to get or read.
     let (mut in_poll, mut own) = (Vec::new(), Vec::<&TopicPartition>::new());
-    for event in run.past {
+    for event in run.past.iter().filter(viewkit::poll_timeouts::without_repeats()) {
         let time = event.moment.time;
         if let Some((holder, held)) = holding(&event.kind).filter(|it| model.members.iter().any(|one| one.name == it.0))
         {
@@ -117,10 +130,10 @@ pub fn of(model: &Model<'_>, member: &Member<'_>) -> Vec<Step> {
         match &event.kind {
             EventKind::RecordsRead { consumer, partition, first_offset, records } if **consumer == *name => {
                 let size = records.len() as u64;
-                let step = Step::poll("poll()", time, (model.logs.len() == 1).then_some(*first_offset), size);
+                let step = Step::poll(Kind::Poll, time, (model.logs.len() == 1).then_some(*first_offset), size);
                 let same = steps.last_mut().filter(|last| last.time == time && !in_poll.contains(&partition));
                 let same = same.filter(|last| last.polled.is_some_and(|(_, count)| count + size <= limit));
-                if !same.is_some_and(|last| last.absorb(&step, step.title)) {
+                if !same.is_some_and(|last| last.absorb(&step, Kind::Poll)) {
                     in_poll.clear();
                     steps.push(step);
                     busy_until = time.0;
@@ -137,9 +150,9 @@ pub fn of(model: &Model<'_>, member: &Member<'_>) -> Vec<Step> {
             }
             other => {
                 let Some((_, mut step)) = incident(model, other, time).filter(|it| it.0 == name) else { continue };
-                match step.title {
-                    "Crash" if time.0 < std::mem::take(&mut busy_until) => step.detail.push_str("mid-batch"),
-                    "Start" if !steps.is_empty() => step.title = "Restart",
+                match step.kind {
+                    Kind::Crash if time.0 < std::mem::take(&mut busy_until) => step.detail.push_str("mid-batch"),
+                    Kind::Start if !steps.is_empty() => step.title = "Restart",
                     _ => {}
                 }
                 steps.push(step);

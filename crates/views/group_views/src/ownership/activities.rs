@@ -96,7 +96,7 @@ pub fn keeps(event: &Event) -> bool {
         EventKind::Group(GroupEvent::MemberIdAssigned { .. }) => true,
         EventKind::CommandApplied { command, .. } if matches!(**command, Command::Consumer(_)) => true,
         EventKind::CommandApplied { command, .. } if matches!(**command, Command::ShareConsumer(_)) => true,
-        kind => read(kind).is_some(),
+        kind => read(kind).is_some() || viewkit::poll_timeouts::is_stale_leave(event),
     }
 }
 
@@ -196,7 +196,7 @@ pub fn activities<'a>(
 ) -> Vec<Activity<'a>> {
     let mut ids: BTreeMap<&str, Option<usize>> = BTreeMap::new();
     // A static member that replaces another joins under the other's client id, and learns its member id only later.
-    let events: Vec<&Event> = events.collect();
+    let events: Vec<&Event> = events.filter(viewkit::poll_timeouts::without_repeats()).collect();
     for event in &events {
         if let EventKind::Group(GroupEvent::MemberIdAssigned { consumer, member }) = &event.kind {
             ids.entry(member).or_insert_with(|| roster.place(consumer));

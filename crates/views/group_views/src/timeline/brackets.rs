@@ -20,14 +20,14 @@ struct Bracket {
     tone: Tone,
 }
 
-/// The timeout that expires in this activity: its config, a name that suits every protocol, and what did not come.
+/// The timeout that expires in this activity: its config, what follows the member's name, and what did not come.
 pub fn expiry(activity: &Activity<'_>) -> Option<[&'static str; 3]> {
     match &activity.event.kind {
         EventKind::Group(GroupEvent::MemberRemoved { reason: RemovalReason::SessionExpired, .. }) => {
-            Some(["session.timeout.ms", "session", "a heartbeat"])
+            Some(["session.timeout.ms", "'s session expires", "a heartbeat"])
         }
         EventKind::Group(GroupEvent::ClientMemberStateChanged { state: ClientMemberState::Stale, .. }) => {
-            Some(["max.poll.interval.ms", "poll interval", "poll()"])
+            Some(["max.poll.interval.ms", " notices the poll timeout", "poll()"])
         }
         _ => None,
     }
@@ -45,7 +45,7 @@ pub fn starts_rebalance(model: &Model<'_>, activity: &Activity<'_>) -> bool {
 
 /// The wait that ends in this activity. Only a classic member's own configs say how long it was.
 fn timeout(model: &Model<'_>, end: &Activity<'_>) -> Option<Bracket> {
-    let ([config, name, awaited], member, to) = (expiry(end)?, end.member?, end.time());
+    let ([config, ending, awaited], member, to) = (expiry(end)?, end.member?, end.time());
     let (id, tone) = (format!("timeout:{}", end.event.index), model.roster.tone(member));
     if model.protocol() == GroupType::Classic {
         let spec = model.input.run().starts.consumer(model.roster.names[member], end.event.moment)?;
@@ -55,7 +55,7 @@ fn timeout(model: &Model<'_>, end: &Activity<'_>) -> Option<Bracket> {
         return Some(Bracket { id, from: Time(to.0.saturating_sub(micros)), to, wordings, tone });
     }
     let cause = model.past().iter().rfind(|it| it.member == end.member && it.kind.is_pinned() && it.time() < to)?;
-    let wordings = vec![format!("Until {}'s {name} expires", model.roster.label(member))];
+    let wordings = vec![format!("Until {}{ending}", model.roster.label(member))];
     let bracket = Bracket { id, from: cause.time(), to, wordings, tone };
     matches!(cause.kind, Kind::Crashes | Kind::Freezes | Kind::ShutsDown | Kind::StopsPolling).then_some(bracket)
 }

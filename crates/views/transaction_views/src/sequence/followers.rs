@@ -17,7 +17,7 @@ pub fn is_fetch(message: &MessageView) -> bool {
 pub fn visible<'a>(events: &'a [Event], subject: &Subject) -> impl Iterator<Item = &'a Event> + Clone + use<'a> {
     let are_shown = are_shown(subject);
     let is_figure = subject.is_figure();
-    events.iter().filter(move |event| match event.kind {
+    events.iter().filter(viewkit::poll_timeouts::without_repeats()).filter(move |event| match event.kind {
         EventKind::LeaderElected { .. } if is_figure => true,
         _ => (are_shown || !is_of_layer(event)) && (is_figure || super::notes::remark(event).is_none()),
     })

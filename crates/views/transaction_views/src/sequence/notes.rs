@@ -76,8 +76,14 @@ pub fn remark(event: &Event) -> Option<(Site<'_>, Note)> {
         EventKind::Group(GroupEvent::ClientMemberStateChanged {
             consumer: name,
             state: ClientMemberState::Stale,
-            ..
-        }) => (consumer(name), plain("Poll timeout expired", Tone::Bad).or("Poll timeout")),
+            before,
+        }) => match before {
+            // With KIP-848, Java checks the timer only when its network thread wakes up, as for a heartbeat.
+            ClientMemberState::Leaving => {
+                (consumer(name), plain("Notices the poll timeout", Tone::Bad).or("Sees timeout"))
+            }
+            _ => (consumer(name), plain("Poll timeout expired", Tone::Bad).or("Poll timeout")),
+        },
         EventKind::Transaction(TransactionEvent::ClientStateChanged { producer: name, state, .. }) => {
             let method = crate::call::call_into(*state)?.method();
             let verb = method.split('T').next().unwrap_or(method);

@@ -35,7 +35,7 @@ pub fn keeps(event: &Event) -> bool {
         }
         EventKind::CommandApplied { number, .. } => *number < SCRIPT_FROM || notes::remark(event).is_some(),
         EventKind::ConfigChanged { .. } => true,
-        _ => notes::site(event).is_some() || crate::code::keeps(event),
+        _ => notes::site(event).is_some() || crate::code::keeps(event) || viewkit::poll_timeouts::is_stale_leave(event),
     }
 }
 
