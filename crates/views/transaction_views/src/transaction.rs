@@ -20,7 +20,7 @@
 //! Facts: `state`, `epoch`, `decision` (`PrepareCommit` or `PrepareAbort`), `marker` (`COMMIT` or `ABORT`),
 //! `markers_due`, `markers_in_flight`, `markers_written` (around the playhead, in a long run), `rejected` (partitions
 //! whose latest write was rejected), `producers`, `fenced` (producers whose id has a newer owner),
-//! `read_committed` and `read_uncommitted` (records received), `held` (final records behind an open transaction),
+//! `read_committed` and `read_uncommitted` (records received), `held` (final records that a consumer waits for),
 //! `commits`, `committed_partitions` (of the latest commit), `lso.fares-2`, `exception.NAME` and `aborted.NAME`
 //! (among the newest records).
 
@@ -52,6 +52,7 @@ mod producers;
 mod rates;
 mod sheet;
 mod slots;
+mod sources;
 mod spans;
 mod stable;
 mod state_list;
@@ -97,9 +98,12 @@ fn body(input: &Input<'_>, has_switch: bool) -> (Picture, Outcome) {
     }
     let layout = sheet.unwrap_or_else(|| Layout::new(&model, input.size));
     if let Some((timeout, area)) = model.timeout.as_ref().zip(layout.gauge) {
-        picture.add(timeout.draw(area, model.is_sheet));
+        picture.add(timeout.draw(area, layout.has_axis));
     } else if let Some((rates, area)) = model.rates.as_ref().zip(layout.gauge) {
         rates.draw(&mut picture, area);
+    }
+    if model.is_sheet {
+        sources::draw(&mut picture, &model, layout.sources);
     }
     let cards = producers::draw(&mut picture, &model, layout.producers);
     let origin = |producer: &str| {

@@ -406,7 +406,20 @@ fn the_timeout_gauge_ends_at_one_of_the_coordinators_checks() {
 fn a_figure_fits_a_laptop_and_has_its_timeout_to_scale() {
     let draw = |text: &str| player::figures::Still::new(text, None, None).expect("a figure").picture(1012.0, None);
     assert!(draw("transaction\nconsumer C\np begin; send t a; send u b; commit").size.height <= 520.0);
-    let late = draw("transaction\nproducer p transaction.timeout.ms=2000\np begin; send t a; crash");
-    let [_, beyond, bar, ..] = &late.item("timeout").expect("a gauge").parts[..] else { panic!("no bar") };
-    assert!(((beyond.bounds().x - bar.bounds().x) / bar.bounds().width - 2.0 / 9.6).abs() < 0.02);
+    // Without calls and offsets, a figure has the layout of a lesson.
+    for view in ["transaction", "transaction layers=timeout"] {
+        let late = draw(&format!("{view}\nproducer p transaction.timeout.ms=2000\np begin; send t a; crash"));
+        let [_, beyond, bar, ..] = &late.item("timeout").expect("a gauge").parts[..] else { panic!("no bar") };
+        assert!(((beyond.bounds().x - bar.bounds().x) / bar.bounds().width - 2.0 / 9.6).abs() < 0.02);
+    }
+}
+
+#[test]
+fn records_are_held_only_for_a_consumer_that_reads_them() {
+    for (topic, held) in [("t", "1"), ("u", "0")] {
+        let actions = "p begin; send t a; send u b\nq send t c";
+        let text = format!("transaction\nconsumer C isolation=read_committed topics={topic}\n{actions}");
+        let still = player::figures::Still::new(&text, None, None).expect("a figure");
+        assert_eq!(still.picture(640.0, None).facts["held"], held);
+    }
 }

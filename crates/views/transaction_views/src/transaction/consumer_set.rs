@@ -155,6 +155,11 @@ impl ConsumerSet<'_> {
         receipt.delivery == Delivery::Received && is_identifiable && self.receipts.iter().any(is_attempt)
     }
 
+    /// How many final records of the partitions that they read wait behind an open transaction.
+    pub fn held(&self) -> usize {
+        self.receipts.iter().filter(|receipt| receipt.delivery == Delivery::Held && self.reads[receipt.lane]).count()
+    }
+
     /// The value of `isolation.level`.
     pub fn level(&self) -> &'static str {
         if self.is_read_committed { "read_committed" } else { "read_uncommitted" }

@@ -10,6 +10,7 @@ use viewkit::gap;
 use super::flow;
 use super::model::Model;
 use super::rates::STRIP_HEIGHT;
+use super::timeout::{AXIS, Timeout};
 
 /// Wider pictures are centered.
 const WIDTH_MAX: f32 = 1400.0;
@@ -30,6 +31,10 @@ pub const NO_COORDINATOR: f32 = 32.0;
 pub struct Layout {
     /// For the gauge, if the model has one and the picture has room for it.
     pub gauge: Option<Area>,
+    /// Whether that includes a line below the gauge of a timeout.
+    pub has_axis: bool,
+    /// For the input of a pipeline, in a sheet.
+    pub sources: Option<Area>,
     pub producers: Area,
     pub coordinator: Area,
     /// The strip between the coordinator and the lanes along which markers travel.
@@ -85,7 +90,9 @@ impl Layout {
         let height_max = 480.0 + PITCH.1 * model.partitions.len().saturating_sub(1) as f32;
         let area = size.area().inset(padding.x, padding.y);
         let area = Area::around(area.center(), area.width.min(WIDTH_MAX), area.height.min(height_max));
-        let gauge = area.split_top(if area.height >= 420.0 { 42.0 } else { 30.0 }, area.height * 0.025);
+        let has_axis = model.timeout.as_ref().is_some_and(Timeout::needs_axis) && area.height >= 300.0 + AXIS;
+        let height = if area.height >= 420.0 { 42.0 } else { 30.0 };
+        let gauge = area.split_top(if has_axis { height + AXIS } else { height }, area.height * 0.025);
         let (gauge, area) = match model.timeout.is_some() || model.rates.is_some() {
             true if model.timeout.is_none() && area.height >= 300.0 + STRIP_HEIGHT => {
                 let (_, rest) = gauge.1.split_top(STRIP_HEIGHT, 0.0);
@@ -96,7 +103,8 @@ impl Layout {
             true if model.timeout.is_none() && area.height >= 240.0 => (Some(gauge.0), gauge.1),
             _ => (None, area),
         };
-        let mut layout = Layout { gauge, is_coordinator_below, has_wires: !model.is_flow(), ..Layout::default() };
+        let mut layout =
+            Layout { gauge, has_axis, is_coordinator_below, has_wires: !model.is_flow(), ..Layout::default() };
         let rest = match () {
             () if model.is_flow() => flow::arrange(&mut layout, model, area),
             () if size.is_narrow() => layout.stack(model, area),

@@ -8,7 +8,7 @@ use viewkit::Input;
 
 use super::calls::{self, Line};
 use super::chips::{marker_tone, marker_word};
-use super::consumer_set::{self, ConsumerSet, Delivery};
+use super::consumer_set::{self, ConsumerSet};
 use super::layers::Layers;
 use super::participants::{Participants, id_of};
 use super::partition::{self, Partition, Rejection};
@@ -278,8 +278,7 @@ impl<'a> Model<'a> {
         picture.fact("commits", self.input.run().past.iter().filter(is_commit).count());
         let commit = self.log.written().rfind(|entry| entry.state == TransactionState::PrepareCommit);
         picture.fact("committed_partitions", commit.map_or(0, |entry| entry.partitions.len()));
-        let receipts = self.consumer_sets.iter().flat_map(|consumer_set| &consumer_set.receipts);
-        picture.fact("held", receipts.filter(|receipt| receipt.delivery == Delivery::Held).count());
+        picture.fact("held", self.consumer_sets.iter().map(ConsumerSet::held).sum::<usize>());
         self.rates.iter().for_each(|rates| rates.add_facts(picture));
         for consumer_set in &self.consumer_sets {
             picture.fact(consumer_set.level(), consumer_set.received);

@@ -7,7 +7,6 @@ use engine::{EventKind, Time};
 use viewkit::{Outcome, Severity, switches};
 
 use super::chips::{capitalized, marker_word};
-use super::consumer_set::Delivery;
 use super::model::Model;
 use super::participants::id_of;
 use super::partition::{Partition, fate};
@@ -266,8 +265,7 @@ impl<'a> Transaction<'a> {
         }
         let state = if self.has_records { "written but not committed" } else { "open" };
         let outcome = Outcome::warning(format!("{name} is {state}")).or(format!("{name} is open"));
-        let mut receipts = model.consumer_sets.iter().flat_map(|consumers| &consumers.receipts);
-        if receipts.any(|receipt| receipt.delivery == Delivery::Held) {
+        if model.consumer_sets.iter().any(|consumers| consumers.held() > 0) {
             let outcome = outcome.because("Until it ends, read_committed also waits for the records behind it.");
             return outcome.because("It also holds back the records behind it.");
         }

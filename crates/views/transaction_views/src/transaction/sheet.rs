@@ -10,7 +10,7 @@ use super::call_list::LINE;
 use super::layout::{Lane, Layout, NO_COORDINATOR};
 use super::model::Model;
 use super::partition::{Partition, marker_in};
-use super::{calls, consumers, excerpt, guides, participants, producers, spans, state_list, timeout};
+use super::{calls, consumers, excerpt, guides, participants, producers, sources, spans, state_list, timeout};
 
 const WIDTH_MAX: f32 = 880.0;
 const LANE_HEADER: f32 = 24.0;
@@ -37,14 +37,16 @@ impl Rows {
     }
 }
 
-/// `None` if the picture is too low for it.
+/// `None` if the picture is too low for it, even without a pipeline's input.
 pub fn arrange(model: &Model<'_>) -> Option<Layout> {
-    let spare = model.input.size.height - stack(model, 0.0).1;
-    (spare >= 0.0).then(|| stack(model, spare / model.partitions.len().max(1) as f32).0)
+    [sources::partitions(model).len(), 0].into_iter().find_map(|inputs| {
+        let spare = model.input.size.height - stack(model, inputs, 0.0).1;
+        (spare >= 0.0).then(|| stack(model, inputs, spare / model.partitions.len().max(1) as f32).0)
+    })
 }
 
 /// The layout and its height. Each lane may take `spare` more than it needs.
-fn stack(model: &Model<'_>, spare: f32) -> (Layout, f32) {
+fn stack(model: &Model<'_>, inputs: usize, spare: f32) -> (Layout, f32) {
     let size = model.input.size;
     let width = (size.width - if size.is_narrow() { 16.0 } else { 24.0 }).min(WIDTH_MAX);
     let mut rows = Rows(Area::new((size.width - width) / 2.0, 5.0, width, 0.0));
@@ -53,7 +55,8 @@ fn stack(model: &Model<'_>, spare: f32) -> (Layout, f32) {
     let has_wires =
         !is_below && !size.is_narrow() && model.layers.coordinator_log && !model.participants.ids.is_empty();
     let gauge = model.timeout.is_some().then(|| rows.take(30.0 + timeout::AXIS, 6.0));
-    let mut layout = Layout { gauge, is_coordinator_below: is_below, has_wires, ..Layout::default() };
+    let mut layout = Layout { gauge, has_axis: true, is_coordinator_below: is_below, has_wires, ..Layout::default() };
+    layout.sources = (inputs > 0).then(|| rows.take(inputs as f32 * sources::ROW, sources::ARROW));
 
     let is_beside = !is_below && !size.is_narrow();
     let coordinator = match model.participants.ids.len() {

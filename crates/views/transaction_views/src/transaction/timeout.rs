@@ -11,9 +11,9 @@ use super::model::Model;
 use super::participants::Participants;
 use super::state_log::marker_of;
 
-/// Where the limit is on the gauge. The rest is for the time until the coordinator next checks.
+/// Where the limit is on the gauge, at most. The rest is for the time until the coordinator next checks.
 const LIMIT_AT: f32 = 0.8;
-/// The height of the line below a gauge that is to scale.
+/// The height of the line below a gauge that names its limit.
 pub const AXIS: f32 = 18.0;
 /// With more checks than this within the limit, they are not marked.
 const CHECKS_MAX: u64 = 12;
@@ -86,6 +86,16 @@ impl Timeout {
         Some(Timeout { limit, aborted_after, open_for, has_expired: expired.is_some(), checks })
     }
 
+    /// Where the limit is on a gauge that has room for this much time.
+    fn limit_at(&self, longest: u64) -> f32 {
+        LIMIT_AT.min(0.97 * self.limit as f32 / longest.max(1) as f32)
+    }
+
+    /// Whether the abort is so late that the limit moves toward the title, and is better named below the bar.
+    pub fn needs_axis(&self) -> bool {
+        self.limit_at(self.aborted_after) < LIMIT_AT
+    }
+
     /// A mark for each of the coordinator's checks.
     fn ticks(&self, track: Area, limit_at: f32) -> impl Iterator<Item = Part> {
         let times =
@@ -110,12 +120,11 @@ impl Timeout {
         [first_fitting(checked.map(note), room), Some(Text { at: point(x, axis.center().y + 2.0), ..label })]
     }
 
-    /// A bar that grows toward the limit and turns red beyond it, under a line of text. To scale, it has room for
-    /// all the time until the abort.
-    pub fn draw(&self, area: Area, is_to_scale: bool) -> Item {
-        let (axis, area) = area.split_bottom(if is_to_scale { AXIS } else { 0.0 }, 0.0);
-        let longest = self.aborted_after.max(self.open_for.unwrap_or(1));
-        let limit_at = if is_to_scale { LIMIT_AT.min(0.97 * self.limit as f32 / longest as f32) } else { LIMIT_AT };
+    /// A bar that grows toward the limit and turns red beyond it, under a line of text. It has room for all the time
+    /// until the abort.
+    pub fn draw(&self, area: Area, has_axis: bool) -> Item {
+        let (axis, area) = area.split_bottom(if has_axis { AXIS } else { 0.0 }, 0.0);
+        let limit_at = self.limit_at(self.aborted_after.max(self.open_for.unwrap_or(0)));
         let (line, track) = area.split_top(area.height * 0.58, 0.0);
         let size = if area.height >= 40.0 { font_size::HEADING } else { font_size::SMALL };
         let share = self.open_for.unwrap_or(0) as f32 / self.limit.max(1) as f32 * limit_at;
@@ -128,12 +137,12 @@ impl Timeout {
         let title = text(line.at(0.0, 0.45).offset(2.0, 0.0), &time).size(size).bold().tone(ink);
         let title = title.then(verdict).size(size).bold().tone(ink);
         let limit = units::duration(self.limit);
-        let (right, mark) = match is_to_scale {
+        let (right, mark) = match has_axis || limit_at < LIMIT_AT {
             true => (track.right(), [track.y, track.bottom() + 3.0]),
             false => (late.x, [line.y + 2.0, track.bottom()]),
         };
         let (at, room) = (point(right - 6.0, title.at.y), right - title.bounds().right() - 12.0);
-        let notes = self.notes(at, room, size.min(13.0), is_to_scale.then_some((axis, late.x)));
+        let notes = self.notes(at, room, size.min(13.0), has_axis.then_some((axis, late.x)));
         let radius = track.height * 0.3;
         Item::new("timeout")
             .with(Part::rect(track, radius).fill(Tone::Dim.shade(Shade::Wash)))
