@@ -5,7 +5,6 @@ use keymap::KeyMap;
 use suggest::did_you_mean;
 
 use crate::expect::{self, Facts};
-use crate::mentions::Mentions;
 use crate::names::usual;
 use crate::output::{Compiled, Switch};
 use crate::problem::{Place, Reporter};
@@ -27,7 +26,6 @@ pub struct Figure {
     caption: Option<String>,
     is_key_map: bool,
     marks_offsets: bool,
-    mentions: Mentions,
     sketch: Option<WrittenSketch>,
     warnings: Vec<Diagnostic>,
 }
@@ -82,8 +80,7 @@ fn parse_and(text: &str, check: fn(&Story, &mut Reporter)) -> Result<Figure, Vec
     }
     let variants = Variants { names: words::sides(&prose).to_vec(), ..Variants::find(&mut statements, &mut report) };
     words::check(&prose, variants.sides(), &mut report);
-    let mentions = Mentions::of(&statements, &prose);
-    let mut figure = Figure { mentions, statements, prose, variants, is_key_map: true, ..Figure::default() };
+    let mut figure = Figure { statements, prose, variants, is_key_map: true, ..Figure::default() };
     for choices in figure.variants.samples() {
         let sides = figure.read(&choices, &mut report);
         sides.iter().for_each(|story| check(story, &mut report));
@@ -212,7 +209,7 @@ impl Figure {
             }
         }
         let mut sides = self.read(choices, &mut report);
-        sides.iter_mut().for_each(|story| story.mentions = self.mentions);
+        sides.iter_mut().for_each(|story| story.has_note_on_broker = words::has_note_on_broker(&self.prose));
         report.finish().map(|_| sides)
     }
 }

@@ -13,7 +13,6 @@ mod highlight;
 mod keys;
 mod limits;
 mod lines;
-mod mentions;
 mod names;
 mod options;
 mod output;

@@ -5,7 +5,6 @@ mod brokers;
 mod complete;
 mod declarations;
 
-use crate::mentions::Mentions;
 use crate::names::{self, is_one_of, suggest, usual};
 use crate::options::{self, Options};
 use crate::problem::{Place, Reporter};
@@ -41,7 +40,7 @@ pub fn story(statements: &[Statement], choices: &[usize], side: usize, report: &
         acts,
         played: None,
         broker_ids: Vec::new(),
-        mentions: Mentions::default(),
+        has_note_on_broker: false,
     };
     let (mut reader, mut actions) = (Reader { story, report }, Vec::new());
     let (mut left_out, mut is_left_out) = (Vec::new(), false);

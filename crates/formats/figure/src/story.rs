@@ -1,6 +1,5 @@
 //! One variant of a figure: what exists, and what happens.
 
-use crate::mentions::Mentions;
 use crate::names::usual;
 use crate::options::Options;
 use crate::problem::Place;
@@ -72,7 +71,7 @@ pub struct Story {
     pub played: Option<Vec<Act>>,
     /// Of every broker, in ascending order. Never empty once the story is complete.
     pub broker_ids: Vec<u32>,
-    pub mentions: Mentions,
+    pub has_note_on_broker: bool,
 }
 
 pub fn find<'a>(things: &'a [Thing], name: &str) -> Option<&'a Thing> {

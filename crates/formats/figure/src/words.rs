@@ -106,3 +106,8 @@ fn check_texts(line: &Prose, sides: usize, report: &mut Reporter) {
     };
     report.error(line.place.problem(message, hint));
 }
+
+pub fn has_note_on_broker(prose: &[Prose]) -> bool {
+    let mut targets = prose.iter().flat_map(|line| &line.subject).flat_map(|subject| &subject.items);
+    targets.any(|target| crate::names::broker(target).is_some())
+}

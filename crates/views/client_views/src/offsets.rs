@@ -2,7 +2,7 @@
 //!
 //! It is as high as its content. Names: `topic:T`, `partition:T-N`, `offset:N`, `key:K`, `consumer:NAME`,
 //! `producer:NAME`, `group:G`, `committed:G`, `log-start`, `log-end` and `watermark`.
-//! Its facts are those of the `topic` view. A text that is not about lag implies the layer `no-lag`.
+//! Its facts are those of the `topic` view. A text with several positions and no `committed` implies the layer `no-lag`.
 
 mod bracket;
 mod flags;

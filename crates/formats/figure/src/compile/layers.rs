@@ -1,4 +1,6 @@
 //! The layers of a figure: those that it names, or else its view's usual ones and those that its text implies.
+//!
+//! Neither the wording of headings and notes, which may be in any language, nor an `expect` implies a layer.
 
 use moves::actions;
 
@@ -61,19 +63,18 @@ fn sets_acks(story: &Story) -> bool {
 fn mentions_brokers(story: &Story) -> bool {
     let declared = story.topics.iter().chain(&story.partitions).map(|thing| &thing.options).chain([&story.cluster]);
     let mut settings = declared.flat_map(|options| &options.0);
-    story.mentions.has_note_on_broker
+    story.has_note_on_broker
         || !story.brokers.is_empty()
         || story.acts.iter().any(|act| act.role == Role::Broker || act.is(actions::Verb::KillLeader))
         || settings.any(|setting| is_one_of(&setting.name, "brokers racks replicas leader"))
 }
 
-/// Whether records are only sent and read, and nothing in the text asks how far a consumer has got.
+/// Whether records are only sent and read, and no option or exercise may be about how far a consumer has got.
 fn is_only_about_flow(story: &Story) -> bool {
     let options = story.options.of_figure();
     let mut settings = story.consumers.iter().flat_map(|consumer| &consumer.options.0);
     !story.acts.is_empty()
-        && !story.mentions.has_expectations
-        && !story.mentions.speaks_of_progress
+        && story.played.is_none()
         && options.at.or(options.until).is_none()
         && listed(items(options.show), "offsets").is_empty()
         && story.acts.iter().all(|act| act.is(actions::Verb::Send) || act.grows())
@@ -86,8 +87,7 @@ fn is_only_about_positions(story: &Story) -> bool {
         |name| story.consumers.iter().flat_map(|it| &it.options.0).filter(|it| is_one_of(&it.name, name)).count();
     count("offset") > 1
         && count("committed") == 0
-        && !story.mentions.has_expectations
-        && !story.mentions.speaks_of_lag
+        && story.played.is_none()
         && listed(items(story.options.of_figure().show), "offsets").is_empty()
 }
 

@@ -23,6 +23,11 @@ fn partitions(story: &Story, options: &Options) -> Vec<(String, u32)> {
     partitions
 }
 
+/// As in `orders-0`.
+pub fn partition_names(story: &Story, options: &Options) -> Vec<String> {
+    partitions(story, options).iter().map(|(topic, number)| format!("{topic}-{number}")).collect()
+}
+
 /// What puts a consumer in its place at the start of the run. Empty if it has no `offset`.
 pub fn commands(story: &Story, thing: &Thing) -> Result<Vec<Command>, Diagnostic> {
     let own = thing.options.of_consumer();
@@ -37,7 +42,7 @@ pub fn commands(story: &Story, thing: &Thing) -> Result<Vec<Command>, Diagnostic
         return Err(offset.place.problem(message, format!("Add assign={topic}-0, or give the topic partitions=1.")));
     }
     let mut commands = vec![Command::StopPoll { consumer: consumer() }];
-    let names: Vec<String> = partitions.iter().map(|(topic, number)| format!("{topic}-{number}")).collect();
+    let names = partition_names(story, &thing.options);
     // The scenario's own `assign` waits for metadata, which would be too late for the seek.
     commands.push(Command::Assign { consumer: consumer(), partitions: names.clone() });
     for ((topic, partition), offset) in partitions.iter().cloned().zip(spread(offset, partitions.len())?) {

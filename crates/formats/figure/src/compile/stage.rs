@@ -12,7 +12,7 @@ use moves::actions::{Offer, Starts, State, Verb};
 use units::SECOND;
 
 use super::clients::{self, TRANSACTIONAL_ID};
-use super::{configs, sending};
+use super::{configs, resting, sending};
 use crate::names;
 use crate::options::{Options, Rate};
 use crate::problem::Reporter;
@@ -108,6 +108,7 @@ impl Stage<'_> {
             (_, Does::Offer(Verb::Isolate)) => links(|from, to| Command::CutLink { from, to }),
             (_, Does::Offer(Verb::Reconnect)) => links(|from, to| Command::HealLink { from, to }),
             (Role::Producer, _) => self.on_producer(act, name)?,
+            (_, Does::Offer(Verb::Rewind | Verb::SeekToEnd)) => self.seek_all(act, name, &simulation.snapshot(0))?,
             _ => vec![self.on_consumer(act, name)?],
         })
     }
@@ -176,6 +177,27 @@ impl Stage<'_> {
             Does::Flush => Command::Flush { producer, timeout_ms },
             _ => return Ok(Vec::new()),
         }])
+    }
+
+    /// A seek that names no partition applies to those that the consumer has at that moment.
+    fn seek_all(&mut self, act: &Act, name: &str, snapshot: &Snapshot) -> Result<Vec<Command>, Diagnostic> {
+        let seek = self.on_consumer(act, name)?;
+        let options = &self.clients.entry(name.to_owned()).or_default().options;
+        let has_none = |name: &str| {
+            let consumer = snapshot.consumers.iter().rfind(|it| &*it.name == name);
+            consumer.is_some_and(|it| it.positions.is_empty() && !actions::has_ended(it))
+        };
+        let own = options.of_consumer();
+        if own.is_share_consumer || !has_none(name) {
+            return Ok(vec![seek]);
+        }
+        // The scenario's own `assign` waits for metadata. Repeating it would keep out partitions that are added.
+        if !own.assign.is_empty() && !self.story.acts.iter().any(Act::grows) {
+            let partitions = resting::partition_names(self.story, options);
+            return Ok(vec![Command::Assign { consumer: name.to_owned(), partitions }, seek]);
+        }
+        // An idle member is no mistake if the action is also for others.
+        Ok(if act.subjects.iter().all(|name| has_none(name)) { Vec::new() } else { vec![seek] })
     }
 
     fn on_consumer(&mut self, act: &Act, name: &str) -> Result<Command, Diagnostic> {

@@ -1,6 +1,6 @@
 //! Every verb and declaration has its effect. Each figure in `actions.txt` states that in its `expect` line.
 
-use crate::{assert_hold, compile};
+use crate::{assert_hold, check, compile};
 
 pub fn figures() -> impl Iterator<Item = &'static str> {
     include_str!("actions.txt").split("\n\n")
@@ -50,4 +50,38 @@ fn switches_combine_with_each_other_and_with_vs() {
     let counts = runs.iter().flat_map(|run| &run.scenario.topics).map(|it| it.assignment.as_ref().unwrap().len());
     assert_eq!(Vec::from_iter(counts), [2, 4, 5, 2, 4, 6]);
     assert!(figure.compile(&[2]).is_err() && figure.compile(&[0, 0, 1]).is_err());
+}
+
+#[test]
+fn words_and_expectations_change_neither_the_layers_nor_the_end() {
+    for cast in ["group A", "group A\np send t a", "consumer A group=g offset=1\nconsumer B group=h offset=2"] {
+        let shown = |line: &str| {
+            let compiled = compile(&format!("topic\ntopic t records=3\n{cast}\n{line}"), &[]);
+            (compiled.layers, compiled.until)
+        };
+        assert_eq!(shown("heading \"Offsets and lag\""), shown("heading \"偏移量与延迟\""), "{cast}");
+        assert_eq!(shown("expect lost=0"), shown(""), "{cast}");
+    }
+}
+
+#[test]
+fn a_rewind_before_a_member_has_partitions_gets_a_warning() {
+    let warnings =
+        |time: &str| check(&format!("topic until=3s\ntopic t partitions=1\ngroup A,B\n{time} A,B rewind")).unwrap();
+    assert!(warnings("0s")[0].message.contains("has no effect"));
+    assert_eq!(warnings("2s"), []);
+}
+
+#[test]
+fn a_seek_to_either_end_works_right_after_assign() {
+    assert_hold([
+        "topic until=2s\ntopic t records=6\nconsumer A assign=t-0 reset=latest\n0s A rewind\nexpect consumer/A/read_count=6",
+        "topic until=2s\ntopic t records=6\nconsumer A assign=t\n0s A seek-to-end\nexpect consumer/A/read_count=0",
+    ]);
+}
+
+#[test]
+fn a_figure_ends_after_a_slowed_broker_has_handled_a_retry() {
+    assert_hold(["sequence\nproducer p idempotence=off request.timeout.ms=1s retries=1\n\
+        1s broker-1 slow-down 3s | 20s\n2s p send t a\nexpect duplicated=1 | 1"]);
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use engine::sorting::Order;
 use picture::{Area, Color, Face, Item, ItemId, Part, Picture, Shade, Swatch, Tone, font, text};
 use viewkit::font_size;
 use viewkit::logs::{self, Lane, Log};
@@ -45,8 +46,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         keys.into_iter().flatten().chain(progress.into_iter().flatten()).for_each(|part| picture.add(part));
         let lag = lag(model, lane);
         let read = Area { width: lag.as_ref().map_or(bar.width, |lag| lag.parts[0].bounds().x - bar.x), ..bar };
-        let hot = hot_key(model, lane, read).filter(|_| !is_divided);
-        lag.into_iter().chain(hot).for_each(|item| picture.add(item));
+        let names = hot_key(model, lane, read).or_else(|| key_list(model, lane, read)).filter(|_| !is_divided);
+        lag.into_iter().chain(names).for_each(|item| picture.add(item));
         let is_ticked = has_ticks && lane.slot(0).width >= TICKS.0 && !model.spans.iter().any(|span| span.is_in(log));
         let tick = |offset: u64| {
             let slot = lane.slot(offset);
@@ -78,12 +79,18 @@ fn stretch(id: String, area: Area, fill: Color, wordings: &[String]) -> Item {
     Item::new(id).with(Part::rect(area, 4.0).fill(fill)).with(label.size(font_size::BODY).bold().middle())
 }
 
-/// Divides a bar by each key's share of the newest records, if the keys are few. Consumers need the bar for their lag.
-fn keys(model: &Model<'_>, lane: &Lane<'_>, bar: Area) -> Option<Vec<Item>> {
-    let (log, mut counts) = (&lane.log, BTreeMap::<&str, usize>::new());
+/// Among the newest records. `None` if one of them has no key.
+fn key_counts<'a>(log: &Log<'a>) -> Option<BTreeMap<&'a str, usize>> {
+    let mut counts = BTreeMap::new();
     for entry in log.records {
         *counts.entry(logs::key_of(&entry.record)?).or_default() += 1;
     }
+    Some(counts)
+}
+
+/// Divides a bar by each key's share of the newest records, if the keys are few. Consumers need the bar for their lag.
+fn keys(model: &Model<'_>, lane: &Lane<'_>, bar: Area) -> Option<Vec<Item>> {
+    let (log, counts) = (&lane.log, key_counts(&lane.log)?);
     let mut x = bar.x;
     let share = |(key, count): (&str, usize)| {
         let area = Area { x, width: bar.width * count as f32 / log.records.len() as f32, ..bar };
@@ -108,6 +115,20 @@ fn hot_key(model: &Model<'_>, lane: &Lane<'_>, area: Area) -> Option<Item> {
     let key = keys().find(|key| keys().filter(|other| other == key).count() * 3 > log.records.len() * 2)?;
     let (id, wordings) = (format!("share:{}:{key}", log.name), [format!("Hot key: {key}"), key.to_owned()]);
     Some(stretch(id, area, Tone::Dim.shade(Shade::Soft), &wordings).named(ItemId::key(key), Tone::Ink))
+}
+
+/// In a diagram of several logs, names the keys of the newest records, as far as they fit.
+fn key_list(model: &Model<'_>, lane: &Lane<'_>, area: Area) -> Option<Item> {
+    if !model.is_diagram || model.topic().lane_count() == 1 || !model.spans.is_empty() || area.height < 16.0 {
+        return None;
+    }
+    let mut keys = Vec::from_iter(key_counts(&lane.log)?.into_keys().filter(|key| !key.is_empty()));
+    // This puts `user-2` before `user-10`.
+    keys.order_by_key(|key| key.len());
+    let wording = |count: usize| keys[..count].join(", ") + if count < keys.len() { " and others" } else { "" };
+    let mut wordings = (1..=keys.len().min(KEYS_IN_DIAGRAM_MAX)).rev().map(wording);
+    let words = wordings.find(|words| font::width(words, font_size::SMALL, Face::Sans) + 8.0 <= area.width)?;
+    Some(Item::new(format!("keys:{}", lane.log.name)).with(text(area.center(), words).size(font_size::SMALL).middle()))
 }
 
 /// What the only group of a log has committed, and what it has read beyond that.

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use engine::group::GroupEvent;
+use engine::snapshot::BrokerState;
 use engine::transaction::TransactionEvent;
 use engine::{EventKind, Simulation, Time};
 use moves::actions::Verb;
@@ -18,6 +19,8 @@ use crate::verbs::{Does, Role};
 const QUIET: u64 = 7 * SECOND;
 /// How long a run that keeps changing is followed.
 const RESTLESS: u64 = 120 * SECOND;
+/// How much longer it is followed while a slowed broker has requests left.
+const BACKLOG: u64 = 600 * SECOND;
 /// The queue entries that the search may take.
 const ENTRIES: u64 = 150_000;
 
@@ -28,6 +31,8 @@ pub struct Watch {
     /// When records last moved.
     flowed: u64,
     has_uncommitted_reads: bool,
+    /// Such a broker may append a batch long after its producer has given up.
+    has_slowed_broker: bool,
     /// For each thing, when the timeout that its last action has started will have expired.
     timeouts: BTreeMap<String, u64>,
 }
@@ -55,13 +60,15 @@ fn retention(story: &Story, options: &Options) -> u64 {
     if applies { age + config(&story.cluster, "log.retention.check.interval.ms", 300) + 31 * SECOND } else { 0 }
 }
 
+fn has_queued_requests(simulation: &Simulation) -> bool {
+    simulation.snapshot(0).brokers.iter().any(|broker| broker.state == BrokerState::Running && broker.queue_size > 0)
+}
+
 impl Watch {
     pub fn new(story: &Story) -> Watch {
         // The coordinator's picture counts committed offsets, so it waits for a commit even if nothing is sent.
         let awaits_commit = story.options.of_figure().focus.is_some_and(|it| it.text.starts_with("coordinator:"));
-        // Reading the records that a topic starts with leaves no event. Released `expect` lines rely on that early end.
-        let reads_filler = story.view_id() == "topic" && story.acts.is_empty() && !story.mentions.has_expectations;
-        let mut watch = Watch { has_uncommitted_reads: awaits_commit || reads_filler, ..Watch::default() };
+        let mut watch = Watch { has_uncommitted_reads: awaits_commit, ..Watch::default() };
         watch.timeouts.extend(
             story.topics.iter().map(|it| retention(story, &it.options)).max().map(|time| (String::new(), time)),
         );
@@ -90,6 +97,7 @@ impl Watch {
             _ => config(options, "broker.session.timeout.ms", 9),
         };
         self.timeouts.insert(name.to_owned(), now + timeout);
+        self.has_slowed_broker |= act.role == Role::Broker && act.is(Verb::SlowDown);
     }
 
     /// Runs up to a time. Returns false if the run reaches `entries` first.
@@ -133,6 +141,11 @@ impl Watch {
             E::Group(GroupEvent::OffsetsCommitted { .. }) if self.has_uncommitted_reads => {
                 (self.flowed, self.has_uncommitted_reads) = (time, false)
             }
+            E::BatchAppended { batch, .. } | E::DuplicateIgnored { batch, .. }
+                if self.has_slowed_broker && !batch.partition.topic.starts_with("__") =>
+            {
+                self.flowed = time
+            }
             E::BatchAcknowledged { .. }
             | E::SendFailed { .. }
             | E::Share(_)
@@ -145,17 +158,18 @@ impl Watch {
     pub async fn rest(&mut self, simulation: &mut Simulation, stage: &Stage<'_>) -> u64 {
         let (story, is_streaming) = (stage.story, stage.is_streaming());
         let entries = simulation.moment().sequence + ENTRIES;
-        let timeout = self.timeouts.values().copied().fold(self.changed, u64::max);
+        let mut timeout = self.timeouts.values().copied().fold(self.changed, u64::max);
         let is_slow = story.consumers.iter().any(|it| it.options.of_consumer().processing.is_some())
             || story.acts.iter().any(|act| act.is(Verb::SlowDown));
         // Where the end is known, a second is enough to learn whether the last action is refused.
         let is_known = story.options.of_figure().until.is_some()
             || (is_streaming && story.consumers.is_empty() && story.acts.iter().all(Act::is_stream));
-        let limit = if is_known {
+        let mut limit = if is_known {
             simulation.now().0 + if self.timeouts.len() > 1 { SECOND } else { 0 }
         } else {
             timeout + RESTLESS
         };
+        let backlog_limit = (self.has_slowed_broker && !is_known && !is_streaming).then_some(limit + BACKLOG);
         let last = |watch: &Watch| if is_streaming { watch.changed } else { watch.changed.max(watch.flowed) };
         while simulation.now().0 < limit.min(last(self).max(timeout) + QUIET) {
             let next =
@@ -168,6 +182,10 @@ impl Watch {
             };
             if is_slow && !is_streaming && simulation.snapshot(0).consumers.iter().any(is_busy) {
                 (self.flowed, self.has_uncommitted_reads) = (simulation.now().0 + SECOND, true);
+            }
+            if let Some(longer) = backlog_limit.filter(|_| has_queued_requests(simulation)) {
+                timeout = timeout.max(simulation.now().0);
+                limit = limit.max(timeout + QUIET).min(longer);
             }
         }
         let margin = if is_streaming || story.view_id() == "timeline" { 3 * SECOND } else { SECOND / 2 };
