@@ -164,8 +164,18 @@ fn unheard_leader(model: &Model<'_>) -> Option<Outcome> {
     )
 }
 
+/// A crashed follower counts as in sync until it is fenced or has lagged for too long.
+fn isr_state(model: &Model<'_>, total: usize) -> String {
+    let down: Vec<u32> = model.replicas.iter().filter(|it| it.is_in_sync && it.is_down()).map(|it| it.id).collect();
+    let in_sync = model.in_sync_count();
+    match down.len() {
+        0 => format!("{in_sync} of {total} replicas {} in sync.", agree(in_sync, "is", "are")),
+        1 => format!("Broker {} is down, but still counts as in sync.", down[0]),
+        number => format!("{number} brokers are down, but still count as in sync."),
+    }
+}
+
 fn safe(model: &Model<'_>) -> Outcome {
-    let in_sync = model.replicas.iter().filter(|replica| replica.is_in_sync && !replica.is_down()).count();
     if let Some(percent) = model.copied_percent() {
         let throttle = model.replicas.iter().find_map(|replica| model.throttle(replica));
         let left = model.state.map_or(0, |state| state.size_bytes) / 100 * (100 - percent);
@@ -196,8 +206,7 @@ fn safe(model: &Model<'_>) -> Outcome {
             .because("It can slow down a follower that has to catch up.")
             .because("It can slow down a recovery.");
     }
-    let (state, subject) =
-        (format!("{in_sync} of {total} replicas {} in sync.", agree(in_sync, "is", "are")), model.input.subject);
+    let (state, subject) = (isr_state(model, total), model.input.subject);
     let is_unconfirmed = model.snapshot.producers.iter().any(|producer| acks_of(producer) == "0");
     let headline = if is_unconfirmed { "No record is lost" } else { "No acknowledged record is lost" };
     let mut outcome = Outcome::delivered(headline).or("Nothing is lost");
