@@ -19,6 +19,8 @@ const BESIDE_MIN: f32 = 760.0;
 const HEADING_WIDTH: f32 = 186.0;
 /// How far the number and title of a step reach, where they stand above its row.
 const TITLE_WIDTH: f32 = 146.0;
+/// From this width of its row on, a diagram of a lookup by time has a card for each index.
+const BOTH_INDEXES_MIN: f32 = 540.0;
 const HEIGHT_MAX: f32 = 470.0;
 
 /// The heading and the content of one step.
@@ -66,8 +68,19 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area, target: Target
     let turn = if start.x < clear { rows[1].heading.y.midpoint(start.y) } else { rows[1].wire_y };
     let mut way = vec![start];
     if steps >= 2 {
-        let entry = files::draw_index(picture, &search, rows[1].content);
+        let row = rows[1].content;
+        let second = search.position_entry().filter(|_| model.is_diagram && row.width >= BOTH_INDEXES_MIN);
+        let (right, left) = row.split_right(row.width / 4.0, gap::LARGE);
+        let (area, remarks) = if second.is_some() { (left, Vec::new()) } else { (row, search.second_lookup()) };
+        let mut entry = files::draw_index(picture, &search, area, remarks);
         way = wire(picture, 2, start, turn, entry.at(0.5, 0.0));
+        if let Some(place) = second {
+            let from = entry.at(0.5, 1.0);
+            entry = files::draw_position(picture, &search, place, right);
+            let (to, y) = (entry.at(0.2, 1.0), row.bottom() + (rows[2].wire_y - row.bottom()) * 0.4);
+            let link = Part::arrow([from, point(from.x, y), point(to.x, y), to], SEARCH, 2.0);
+            picture.add(Item::new("wire:position").with(link).cause());
+        }
         if steps == STEPS {
             let scan = files::draw_log(picture, &search, rows[2].content);
             way = wire(picture, 3, entry.at(0.5, 1.0), rows[2].wire_y, scan.first().copied().unwrap_or(start));

@@ -61,7 +61,7 @@ fn draw_name(picture: &mut Picture, search: &Search<'_>, ending: &str, title: Ar
 }
 
 /// Draws the binary search and the entries around its result. Returns the place of that result.
-pub fn draw_index(picture: &mut Picture, search: &Search<'_>, area: Area) -> Area {
+pub fn draw_index(picture: &mut Picture, search: &Search<'_>, area: Area, remarks: Vec<String>) -> Area {
     let ending = format!(".{}", search.target.index());
     let (mut cells, title) = open(picture, &ending, area, 0.0);
     let (entries, batches) = (search.entry_count(), search.segment.batch_count);
@@ -71,7 +71,7 @@ pub fn draw_index(picture: &mut Picture, search: &Search<'_>, area: Area) -> Are
         0 => format!("index.interval.bytes: {}", bytes(search.interval_bytes)),
         _ => format!("Sparse: {ratio}"),
     };
-    let wordings = [search.second_lookup(), vec![whole, ratio, size]].concat();
+    let wordings = [remarks, vec![whole, ratio, size]].concat();
     let mut funnel = Item::new("search").named("search", SEARCH).label(&wordings[0]).inside("step:2");
     if cells.width >= 540.0 && entries > ENTRIES_FEW {
         let room;
@@ -106,6 +106,15 @@ pub fn draw_index(picture: &mut Picture, search: &Search<'_>, area: Area) -> Are
         });
     }
     column(chosen)
+}
+
+/// Draws the entry of the offset index that a lookup by time goes on to. Returns its place.
+pub fn draw_position(picture: &mut Picture, search: &Search<'_>, place: usize, area: Area) -> Area {
+    let (room, title) = open(picture, ".index", area, 0.0);
+    let name = title.map(|row| file_name(row.at(0.0, 0.5), search.segment.base_offset, ".index", row.width));
+    let [key, value] = search.position_words(place);
+    picture.add(cell("position".to_owned(), room, [&key, &value], Use::Checked).with_all(name).inside("step:2"));
+    room
 }
 
 /// A bar for what is left of the index after each halving, and an arrow from the last one to `tip`.

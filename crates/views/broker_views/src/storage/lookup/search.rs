@@ -82,6 +82,19 @@ impl<'a> Search<'a> {
         vec![format!("For offset {offset}, the .index then gives byte {byte}"), format!("Then .index: byte {byte}")]
     }
 
+    /// The place of the entry in the offset index that the time index leads to.
+    pub fn position_entry(&self) -> Option<usize> {
+        let (Target::Timestamp(_), Some(_)) = (self.target, self.entry) else { return None };
+        self.segment.offset_index.iter().position(|entry| u64::from(entry.1) == self.batches[self.first].position)
+    }
+
+    /// [`Search::entry_words`] for the offset index.
+    pub fn position_words(&self, place: usize) -> [[String; 2]; 2] {
+        let (relative, byte) = self.segment.offset_index[place];
+        let (offset, byte) = (grouped(self.segment.base_offset + u64::from(relative)), grouped(byte));
+        [[format!("Offset {offset}"), offset], [format!("at byte {byte}"), format!("byte {byte}")]]
+    }
+
     pub fn entry_count(&self) -> usize {
         match self.target {
             Target::Offset(_) => self.segment.offset_index.len(),
@@ -109,13 +122,10 @@ impl<'a> Search<'a> {
 
     /// Wordings of what an entry is searched by, and of what it points to.
     pub fn entry_words(&self, place: usize) -> [[String; 2]; 2] {
-        let offset = grouped(self.entry_offset(place));
         match self.target {
-            Target::Offset(_) => {
-                let byte = grouped(self.segment.offset_index[place].1);
-                [[format!("Offset {offset}"), offset], [format!("at byte {byte}"), format!("byte {byte}")]]
-            }
+            Target::Offset(_) => self.position_words(place),
             Target::Timestamp(_) => {
+                let offset = grouped(self.entry_offset(place));
                 let time = clock(self.segment.time_index[place].0);
                 [[format!("Time {time}"), time], [format!("at offset {offset}"), offset]]
             }

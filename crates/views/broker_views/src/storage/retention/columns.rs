@@ -101,8 +101,9 @@ impl Columns {
         let distance = |span: &Span| if axis.is_size { span.oldest - span.newest } else { span.newest };
         let kept = self.spans.iter().filter(|span| span.last_offset.is_some());
         let deleted = self.deleted(row).filter(|_| !axis.is_size);
+        // It reaches into the lane, so that no row of notes opens between the two.
         Item::new("ruler")
-            .with(Part::rect(row, 0.0))
+            .with(Part::rect(Area { y: row.y - 1.0, height: row.height + 1.0, ..row }, 0.0))
             .with_all(kept.map(|span| measure(self.area(span, row), distance(span))))
             .with_all(deleted.filter_map(|(gone, area)| Some(measure(area, gone.age_ms? as f64))))
     }
