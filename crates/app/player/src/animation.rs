@@ -4,6 +4,8 @@
 //! time. During playback the real timelines follow from keyframe to keyframe, so panels and the API see the state that
 //! the picture has reached. A command or a change of view discards the animation.
 
+use std::rc::Rc;
+
 use engine::{Snapshot, Time, Timeline};
 use picture::{Picture, Size};
 use run_stats::RunStats;
@@ -54,6 +56,9 @@ pub struct Extent {
 /// Draws around a view. It is a trait so that lessons do not download the code that only figures need.
 pub trait Overlay {
     fn draw_view(&self, view: View, input: &Input<'_>) -> Picture;
+
+    /// A copy that gives stacked runs these heights at a width. `None` if it already does.
+    fn with_rows(&self, width: f32, heights: &[f32]) -> Option<Rc<dyn Overlay>>;
 }
 
 impl std::fmt::Debug for dyn Overlay + '_ {

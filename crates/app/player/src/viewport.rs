@@ -139,6 +139,15 @@ impl Viewport {
         self.redraw();
     }
 
+    /// Sets the heights of stacked runs at a width. Without any, they are equally high.
+    pub fn set_rows(&mut self, width: f32, heights: &[f32]) {
+        if let Some(overlay) = self.options.overlay.as_ref().and_then(|overlay| overlay.with_rows(width, heights)) {
+            self.options.overlay = Some(overlay);
+            self.cursor.iter_mut().for_each(Cursor::redraw);
+            self.touch();
+        }
+    }
+
     pub fn has_rehearsal(&self) -> bool {
         self.rehearsal.is_some()
     }

@@ -10,6 +10,8 @@ use crate::{Press, corner, crop, titles};
 
 /// The option that chooses the run to draw where compared runs do not fit next to each other.
 pub const SHOWN_RUN: &str = "shown-run";
+/// The option with the height that each stacked run needs, in whole pixels with a space after each.
+pub const ROW_HEIGHTS: &str = "row-heights";
 /// The width from which a run of a figure gains little by being stacked.
 pub const WIDE: f32 = 480.0;
 /// The height of the line that names a run.
@@ -29,23 +31,26 @@ pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, height_min:
     }
     let group = input.run().last.groups.first().map_or("", |group| &group.group);
     let titles: Vec<String> = titles::of(input, group).into_iter().map(|title| title.name).collect();
-    let mut picture = Picture::new(input.size);
+    let width = whole.width / count as f32;
+    let is_beside = width >= SIZE_MIN.width && whole.height - HEADING >= height_min;
+    let has_rows = !input.subject.titles.is_empty() && whole.height / count as f32 - HEADING >= height_min;
+    let cropped = |side, size| crop::draw(size, &|size| one(side, size));
     if input.subject.is_figure()
-        && whole.width / (count as f32) < WIDE
-        && let Some(picture) = stacked(input.size, &titles, &one)
+        && width < WIDE
+        && let Some(picture) = stacked(input.size, &titles, &row_heights(input), &cropped)
     {
         return picture;
     }
-    let is_beside = whole.width / count as f32 >= SIZE_MIN.width && whole.height - HEADING >= height_min;
-    if is_beside || (!input.subject.titles.is_empty() && whole.height / count as f32 - HEADING >= height_min) {
+    let mut picture = Picture::new(input.size);
+    if is_beside {
         for (side, title) in titles.iter().enumerate() {
-            let cell = if is_beside { whole.column(side, count, 0.0) } else { whole.row(side, count, 0.0) };
-            let (heading, body) = cell.split_top(HEADING, 0.0);
-            let item =
-                if is_beside { column_title(side, title, heading, body) } else { row_title(side, title, heading) };
-            picture.add(item);
+            let (heading, body) = whole.column(side, count, 0.0).split_top(HEADING, 0.0);
+            picture.add(column_title(side, title, heading, body));
             insert(&mut picture, one(side, Size::new(body.width, body.height)), body, side, title);
         }
+        return picture;
+    }
+    if has_rows && let Some(picture) = stacked(input.size, &titles, &[], &one) {
         return picture;
     }
     if whole.height - SWITCH < height_min {
@@ -58,15 +63,34 @@ pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, height_min:
     picture
 }
 
-/// The runs in rows that may be lower than a view. `None` if the content of one does not fit.
-fn stacked(size: Size, titles: &[String], one: &dyn Fn(usize, Size) -> Picture) -> Option<Picture> {
-    let mut picture = Picture::new(size);
-    for (side, title) in titles.iter().enumerate() {
-        let (heading, body) = size.area().row(side, titles.len(), 0.0).split_top(HEADING, 0.0);
-        let part = crop::draw(Size::new(body.width, body.height), &|size| one(side, size));
-        if part.size.height > body.height {
-            return None;
+/// If room is short, the highest gives way. Empty if they are unknown, or it would fall below the average.
+fn row_heights(input: &Input<'_>) -> Vec<f32> {
+    let words = input.subject.option(ROW_HEIGHTS).unwrap_or_default().split(' ');
+    let mut heights: Vec<f32> = words.filter_map(|word| Some(word.parse::<usize>().ok()? as f32)).collect();
+    let excess = (heights.iter().sum::<f32>() - input.size.height).max(0.0);
+    match heights.iter_mut().max_by(|one, other| one.total_cmp(other)) {
+        Some(highest) if excess == 0.0 || *highest - excess >= input.size.height / input.runs.len() as f32 => {
+            *highest -= excess
         }
+        _ => heights.clear(),
+    }
+    heights
+}
+
+/// The runs in rows, which share equally what their `heights` leave. `None` if the content of one does not fit.
+fn stacked(size: Size, titles: &[String], heights: &[f32], one: &dyn Fn(usize, Size) -> Picture) -> Option<Picture> {
+    let (mut picture, mut top) = (Picture::new(size), 0.0);
+    let share = (size.height - heights.iter().sum::<f32>()) / titles.len() as f32;
+    let highest = heights.iter().copied().fold(0.0, f32::max) + share;
+    for (side, title) in titles.iter().enumerate() {
+        let row = Area::new(0.0, top, size.width, heights.get(side).unwrap_or(&0.0) + share);
+        top = row.bottom();
+        let (heading, body) = row.split_top(HEADING, 0.0);
+        // A lower row is cut from a picture of the full height, so that all are laid out alike.
+        let full = (row.height < highest).then(|| one(side, Size::new(body.width, highest - HEADING)));
+        let cut = full.filter(|part| crop::bottom(part) <= body.height);
+        let own = || Some(one(side, Size::new(body.width, body.height))).filter(|part| part.size.height <= body.height);
+        let part = cut.or_else(own)?;
         picture.add(row_title(side, title, heading));
         insert(&mut picture, part, body, side, title);
     }

@@ -75,10 +75,7 @@ impl ExerciseLesson {
         let may_grow = !exercise.figure.switches().is_empty() || exercise.sections.iter().any(|it| has_moves(&it.task));
         let mut highest = 0.0_f32;
         for (run, player) in &self.ends {
-            highest = highest.max(match may_grow {
-                true => run.height_for_moves(player, width).await,
-                false => run.height_in_slices(player, width).await,
-            });
+            highest = highest.max(run.height_of_step(player, width, may_grow).await);
         }
         highest
     }

@@ -34,6 +34,8 @@ impl<'a> Ground<'a> {
 #[derive(Clone, Debug, Default)]
 pub struct Lettering {
     pub words: Words,
+    /// The value of [`views::ROW_HEIGHTS`] at each measured width.
+    rows: Vec<(f32, String)>,
     /// The last size, and the most that notes have needed below it. Keeping that stops a replay from jumping.
     footer: Cell<(Size, f32)>,
     /// The height that the picture and its heading keep while the notes are measured.
@@ -49,6 +51,20 @@ fn is_stacked(picture: &Picture) -> bool {
 impl Lettering {
     pub fn new(words: Words) -> Lettering {
         Lettering { words, ..Lettering::default() }
+    }
+
+    pub fn rows_at(&self, width: f32) -> Option<&String> {
+        self.rows.iter().find(|(own, _)| (own - width).abs() < 1.0).map(|(_, heights)| heights)
+    }
+
+    /// A copy that gives stacked runs these heights at a width.
+    pub fn stacking(&self, width: f32, heights: &[f32]) -> Lettering {
+        let mut rows = self.rows.clone();
+        rows.retain(|(own, _)| (own - width).abs() >= 1.0);
+        if !heights.is_empty() {
+            rows.push((width, heights.iter().map(|height| (*height as usize).to_string() + " ").collect()));
+        }
+        Lettering { rows, ..Lettering::new(self.words.clone()) }
     }
 
     pub fn draw(&self, size: Size, ground: Ground<'_>) -> Picture {

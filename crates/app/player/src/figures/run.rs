@@ -181,9 +181,10 @@ impl FigureRun {
         height_with(player, &self.words, self.result(), width, content).await
     }
 
-    /// [`FigureRun::height`] with room for what a learner's moves may add.
-    pub(super) async fn height_for_moves(&self, player: &Player, width: f32) -> f32 {
-        height_with(player, &self.words, self.result(), width, Content::Open).await
+    /// [`FigureRun::height`] for a step of an exercise, which a learner's moves may add to.
+    pub(super) async fn height_of_step(&self, player: &Player, width: f32, may_grow: bool) -> f32 {
+        let content = if may_grow || !player.timeline(0).commands().is_empty() { Content::Open } else { Content::Step };
+        height_with(player, &self.words, self.result(), width, content).await
     }
 
     fn result(&self) -> Position {

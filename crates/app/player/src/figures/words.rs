@@ -22,15 +22,17 @@ pub fn set_words(player: &mut Player, words: &Words) {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Content {
     Scripted,
+    /// Scripted, but drawn by another player, whose stacked runs stay equally high.
+    Step,
     Open,
 }
 
-/// The height that the picture at a position needs at a width.
+/// The height that the picture at a position needs at a width. The player keeps how stacked runs share it.
 pub async fn height_with(player: &Player, words: &Words, position: Position, width: f32, content: Content) -> f32 {
     let (view, bare) = (player.view(), Lettering::new(Words { notes: Vec::new(), ..words.clone() }));
     let draw_at = |position, height| player.sketch_with(position, Size::new(width, height), &bare);
-    let height = if bare.draws_offsets(view) {
-        crop::bottom(&draw_at(position, HEIGHTS[0])) + offsets::GAP
+    let (height, uneven) = if bare.draws_offsets(view) {
+        (crop::bottom(&draw_at(position, HEIGHTS[0])) + offsets::GAP, Vec::new())
     } else {
         let shift = bare.shift(width, free_line(view, player.subject()));
         let draw = |position, height| draw_at(position, height + shift);
@@ -39,14 +41,20 @@ pub async fn height_with(player: &Player, words: &Words, position: Position, wid
         // These views squeeze their rows before they leave anything out.
         let first = if matches!(view, View::Producer | View::Replication) { ROOMY } else { 0 };
         let height = height::lowest(&usual[first..], &tall, &|height| draw(position, height)).await;
-        let rows = Rows { top: shift, count: (usual[0] / HEIGHTS[0]) as usize, height };
-        match content {
-            Content::Scripted => shift + cropping::used_height(player, position, rows, &draw).await,
-            Content::Open => shift + height,
-        }
+        let count = (usual[0] / HEIGHTS[0]) as usize;
+        let rows = Rows { top: shift, count, height, may_differ: content == Content::Scripted };
+        let draw_rows = |position, height: f32, uneven: &[f32]| {
+            player.sketch_with(position, Size::new(width, height + shift), &bare.stacking(width, uneven))
+        };
+        let (used, uneven) = match content {
+            Content::Scripted | Content::Step => cropping::used_height(player, position, rows, &draw_rows).await,
+            Content::Open => (height, Vec::new()),
+        };
+        (shift + used, uneven)
     };
     slices::pause().await;
-    let whole = Lettering::new(words.clone());
+    player.viewport().set_rows(width, &uneven);
+    let whole = Lettering::new(words.clone()).stacking(width, &uneven);
     whole.with_footer(height, &|height| player.sketch_with(position, Size::new(width, height), &whole))
 }
 
@@ -62,9 +70,17 @@ impl Lettering {
 }
 
 impl Overlay for Lettering {
+    fn with_rows(&self, width: f32, heights: &[f32]) -> Option<Rc<dyn Overlay>> {
+        let next = self.stacking(width, heights);
+        if next.rows_at(width) == self.rows_at(width) { None } else { Some(Rc::new(next)) }
+    }
+
     fn draw_view(&self, view: View, input: &Input<'_>) -> Picture {
         let mut subject = input.subject.clone();
         subject.options.extend(self.words.heading.as_ref().map(|_| (header::BLANK.to_owned(), String::new())));
+        if let Some(heights) = self.rows_at(input.size.width) {
+            subject.options.insert(views::ROW_HEIGHTS.to_owned(), heights.clone());
+        }
         let sized = |size| Input { size, subject: &subject, ..*input };
         let usual = |input: &Input<'_>| view.draw(input).unwrap_or_default();
         if self.draws_offsets(view) {
