@@ -68,6 +68,7 @@ pub fn read(statements: &[Statement], prose: &[Prose], report: &mut Reporter) ->
             return written;
         }
     }
+    placing::warn_of_typos(&written, report);
     report.take(placing::finish(&mut written));
     written
 }

@@ -60,6 +60,13 @@ fn a_mistake_is_named_with_its_line() {
     }
 }
 
+#[test]
+fn similar_names_are_no_typos_if_nothing_misses_its_place() {
+    for lines in ["box appA\nrow appA,appB", "frame tasks \"T\" task", "box app,apps\nrow app"] {
+        assert_eq!(figures::check(&format!("sketch\n{lines}")).problems, [], "{lines}");
+    }
+}
+
 fn random_text(dice: &mut Stream, arrows: &[[String; 2]]) -> String {
     let texts = [
         "P0",

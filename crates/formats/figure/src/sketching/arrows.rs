@@ -4,7 +4,7 @@ use course::Diagnostic;
 use picture::Tone;
 use sketch::{Arrow, ArrowKind, End, Style};
 
-use super::line::{Line, optional_text, sign};
+use super::line::{Line, check_sign, optional_text, sign};
 use super::{WrittenSketch, check_limit};
 use crate::limits;
 use crate::problem::Place;
@@ -20,6 +20,7 @@ pub fn read(written: &mut WrittenSketch, line: &Line) -> Result<(), Diagnostic> 
     if hops.is_empty() {
         return Err(line.malformed());
     }
+    rest.get(1).copied().map_or(Ok(()), check_sign)?;
     let label = optional_text(&rest[1..])?;
     check_limit(label.chars().count(), limits::SKETCH_LABEL_CHARACTERS, "characters on an arrow", line.place)?;
     for (sources, (kind, is_dashed), targets) in hops {

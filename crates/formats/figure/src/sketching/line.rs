@@ -54,6 +54,16 @@ pub fn sign(term: &Term) -> Option<(ArrowKind, bool)> {
     })
 }
 
+/// Refuses a term that looks like the sign of an arrow, but is none.
+pub fn check_sign(term: &Term) -> Result<(), Diagnostic> {
+    let word = word(term);
+    if sign(term).is_some() || !word.contains(['<', '>', '←']) || word.contains(char::is_alphanumeric) {
+        return Ok(());
+    }
+    let hint = "Name the source first, and use ->, -->, <->, -- or -x.";
+    Err(term.place.problem(format!("A sketch has no arrow \"{word}\"."), hint))
+}
+
 pub fn is_arrow(statement: &Statement) -> bool {
     statement.terms.get(1).and_then(sign).is_some()
 }
@@ -93,6 +103,7 @@ impl<'a> Line<'a> {
         let is_arrow = is_arrow(statement);
         let keyword = KEYWORDS.into_iter().find(|keyword| !is_arrow && is_one_of(word(first), keyword));
         if keyword.is_none() && !is_arrow {
+            statement.terms.get(1).map_or(Ok(()), check_sign)?;
             return Err(unknown_line(if first.name.is_empty() { &first.values[0].text } else { &first.name }, place));
         }
         let mut line =

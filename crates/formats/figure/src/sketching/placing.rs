@@ -6,7 +6,8 @@ use sketch::{Arrangement, Kind, Row};
 use super::line::{Line, single};
 use super::{WrittenSketch, check_limit, things};
 use crate::limits;
-use crate::problem::Place;
+use crate::names::is_typo_of;
+use crate::problem::{Place, Reporter};
 use crate::syntax::Term;
 
 const EMPTY_PLACE: &str = ".";
@@ -67,6 +68,19 @@ fn put(written: &mut WrittenSketch, name: &str, frame: Option<usize>, place: Pla
     }
     written.sketch.things[thing].frame = frame;
     Ok(thing)
+}
+
+/// A mistyped name becomes a box, and leaves the thing that was meant without a place.
+pub fn warn_of_typos(written: &WrittenSketch, report: &mut Reporter) {
+    let things = || written.sketch.things.iter().zip(&written.placements).enumerate();
+    for (index, (thing, _)) in things().filter(|(index, (_, place))| **place == Some(written.declarations[*index])) {
+        let unplaced = things().filter(|(other, (_, place))| place.is_none() && !written.sketch.holds(*other, index));
+        if let Some(meant) = unplaced.map(|(_, (it, _))| &it.name).find(|name| is_typo_of(&thing.name, name)) {
+            let message = format!("\"{}\" is not declared, so it becomes a new box.", thing.name);
+            let hint = format!("Did you mean \"{meant}\"? If not, declare it.");
+            report.warn(written.declarations[index].problem(message, hint));
+        }
+    }
 }
 
 /// Gives a row to each thing that has no place yet.
