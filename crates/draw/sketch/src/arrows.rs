@@ -10,6 +10,7 @@ use picture::{Area, Icon, Item, Part, Point, Tone};
 use crate::model::{Arrow, ArrowKind, End, Sketch};
 use crate::shapes::frames;
 use crate::sheet::{Compromise, Sheet};
+use routing::Route;
 
 /// Notes keep off lines that are thicker than 1.5.
 const THICKNESS: f32 = 1.6;
@@ -17,12 +18,15 @@ const CROSS: f32 = 14.0;
 
 pub fn add(sheet: &mut Sheet, sketch: &Sketch, width: f32) {
     // Titles give way to the best routes, and the routes then avoid those titles that could not.
-    let mut routes = routing::all(sheet, sketch, width);
-    let conflicts = |area: Area| routes.iter().filter(|it| lines::enters(&it.points, area.inset(-4.0, 0.0))).count();
-    frames::add_titles(sheet, sketch, &conflicts);
-    if sheet.words.iter().any(|area| conflicts(*area) > 0) {
-        routes = routing::all(sheet, sketch, width);
+    let mut routes = vec![Route::default(); sketch.arrows.len()];
+    routing::complete(&mut routes, sheet, sketch, width);
+    let meets = |route: &Route, title: Area| lines::enters(&route.points, title.inset(-4.0, 0.0));
+    let first_title = sheet.words.len();
+    frames::add_titles(sheet, sketch, &|title| routes.iter().filter(|route| meets(route, title)).count());
+    for route in routes.iter_mut().filter(|route| sheet.words[first_title..].iter().any(|it| meets(route, *it))) {
+        route.points.clear();
     }
+    routing::complete(&mut routes, sheet, sketch, width);
     for (index, route) in routes.iter().enumerate() {
         sheet.items.push(item(sketch, index).with_all(parts(&sketch.arrows[index], &route.points)));
         sheet.compromises.extend(route.is_blocked.then_some(Compromise::ArrowCrosses(index)));

@@ -13,8 +13,9 @@ const PADDING: f32 = 10.0;
 const WIDTH_MAX: f32 = 860.0;
 /// What is added to the gaps in each further attempt.
 const SLACKS: [f32; 2] = [22.0, 50.0];
-/// With more arrows, further attempts would block a page for too long.
+/// With more arrows, or more shapes and lines of text, further attempts would block a page for too long.
 const RETRIED_ARROWS_MAX: usize = 16;
+const RETRIED_PARTS_MAX: usize = 500;
 /// Readers trust a figure because a simulation is behind it, so nothing can turn this off.
 const DISCLAIMER: &str = "Sketch, not simulated";
 
@@ -49,17 +50,20 @@ pub fn draw(sketch: &Sketch, width: f32) -> Drawing {
 
 /// The first attempt with the fewest compromises.
 fn tightest(sketch: &Sketch, rows: &[Row], room: Area, width: f32) -> Sheet {
+    let logs = shapes::LogColumns::of(sketch);
     let attempt = |slack: f32| {
-        let block = Layout::new(sketch, slack).rows(rows, room.x, room.width);
+        let block = Layout::new(sketch, &logs, slack).rows(rows, room.x, room.width);
         let mut sheet = Sheet { compromises: block.compromises, ..Sheet::default() };
-        block.areas.into_iter().for_each(|(thing, area)| shapes::draw(&mut sheet, sketch, thing, area));
+        block.areas.into_iter().for_each(|(thing, area)| shapes::draw(&mut sheet, sketch, &logs, thing, area));
         arrows::add(&mut sheet, sketch, width);
         sheet
     };
     let mut best = attempt(0.0);
+    let parts: usize = best.items.iter().map(|item| item.parts.len()).sum();
+    let is_large = sketch.arrows.len() > RETRIED_ARROWS_MAX || parts > RETRIED_PARTS_MAX;
     for slack in SLACKS {
         let could_gain = best.compromises.iter().any(|it| !matches!(it, Compromise::RowWraps(_)));
-        if !could_gain || sketch.arrows.len() > RETRIED_ARROWS_MAX {
+        if !could_gain || is_large {
             break;
         }
         best = std::cmp::min_by_key(best, attempt(slack), |sheet| sheet.compromises.len());

@@ -8,7 +8,7 @@ use std::mem::discriminant;
 use picture::Area;
 
 use crate::model::{Cells, Kind, Row, Sketch, Thing};
-use crate::shapes::{self, frames};
+use crate::shapes::{self, LogColumns, frames};
 use crate::sheet::Compromise;
 use crate::words::{Need, share};
 use spacing::Spacing;
@@ -38,14 +38,15 @@ impl Block {
 
 pub struct Layout<'a> {
     sketch: &'a Sketch,
+    logs: &'a LogColumns,
     spacing: Spacing<'a>,
     needs: Vec<OnceCell<Need>>,
 }
 
 impl<'a> Layout<'a> {
     /// `slack` widens the gaps, for arrows and labels that found no room.
-    pub fn new(sketch: &'a Sketch, slack: f32) -> Layout<'a> {
-        Layout { sketch, spacing: Spacing { sketch, slack }, needs: vec![OnceCell::new(); sketch.things.len()] }
+    pub fn new(sketch: &'a Sketch, logs: &'a LogColumns, slack: f32) -> Layout<'a> {
+        Layout { sketch, logs, spacing: Spacing { sketch, slack }, needs: vec![OnceCell::new(); sketch.things.len()] }
     }
 
     pub fn rows(&self, written: &[Row], left: f32, width: f32) -> Block {
@@ -91,12 +92,8 @@ impl<'a> Layout<'a> {
         tracks
     }
 
-    fn fits(&self, rows: &[&Row], width: f32) -> bool {
-        Need::total(&self.tracks(rows)).least <= width + 0.5
-    }
-
     fn wrapped(&self, row: &Row, width: f32) -> Vec<Row> {
-        if self.fits(&[row], width) {
+        if fit(&self.tracks(&[row]), width) {
             return vec![row.clone()];
         }
         let things: Row = row.iter().copied().filter(Option::is_some).collect();
@@ -113,15 +110,16 @@ impl<'a> Layout<'a> {
             }
             lines
         };
-        let all_fit = |lines: &Vec<Row>| lines.iter().all(|line| line.len() == 1 || self.fits(&[line], width));
+        let all_fit = |lines: &Vec<Row>| lines.iter().all(|line| line.len() == 1 || fit(&self.tracks(&[line]), width));
         (1..=things.len()).map(in_lines).find(all_fit).unwrap_or_default()
     }
 
     fn row(&self, row: &Row, all: &[Row], left: f32, width: f32) -> Block {
         let peers: Vec<&Row> = all.iter().filter(|other| other.len() == row.len()).collect();
-        let peers = if self.fits(&peers, width) { peers } else { vec![row] };
+        let shared = self.tracks(&peers);
+        let (peers, tracks) = if fit(&shared, width) { (peers, shared) } else { (vec![row], self.tracks(&[row])) };
         let (mut x, mut blocks) = (left, Vec::new());
-        for (column, tracks) in widths(&self.tracks(&peers), width).chunks(2).enumerate() {
+        for (column, tracks) in widths(&tracks, width).chunks(2).enumerate() {
             if let Some(thing) = row[column] {
                 let above_and_below = peers.iter().filter_map(|peer| peer[column]);
                 let boxes = peers.iter().copied().flatten().flatten().filter(|it| self.sketch.things[**it].is_box());
@@ -177,13 +175,19 @@ impl<'a> Layout<'a> {
             Block { areas, height, axis, compromises: Vec::new() }
         };
         let (thing, padding) = (&self.sketch.things[index], self.padding(index));
-        let Kind::Frame(rows) = &thing.kind else { return alone(shapes::height_and_axis(self.sketch, index, width)) };
+        let Kind::Frame(rows) = &thing.kind else {
+            return alone(shapes::height_and_axis(self.sketch, self.logs, index, width));
+        };
         let header = if thing.is_visible_frame() { frames::header(thing, width) } else { 0.0 };
         let content = self.rows(rows, left + padding, width - 2.0 * padding);
         let mut block = alone((header + content.height + padding, header + content.axis));
         block.add(content, header);
         block
     }
+}
+
+fn fit(tracks: &[Need], width: f32) -> bool {
+    Need::total(tracks).least <= width + 0.5
 }
 
 fn is_framed_log(thing: &Thing) -> bool {

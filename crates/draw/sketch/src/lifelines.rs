@@ -4,7 +4,7 @@ use picture::{Area, Item, Part, Tone, point};
 
 use crate::arrows;
 use crate::model::{Arrow, ArrowKind, End, Sketch};
-use crate::shapes::{self, boxes};
+use crate::shapes::{self, LogColumns, boxes};
 use crate::sheet::Sheet;
 use crate::words::{Need, SMALL, fill};
 
@@ -14,19 +14,20 @@ const PADDING: f32 = 5.0;
 const LOST_SHORT_BY: f32 = 18.0;
 
 pub fn draw(sketch: &Sketch, participants: &[usize], room: Area) -> Sheet {
-    let mut sheet = Sheet::default();
+    let (mut sheet, logs) = (Sheet::default(), LogColumns::of(sketch));
     let needs = Vec::from_iter(participants.iter().map(|thing| shapes::need(sketch, *thing).padded(PADDING)));
     let pitch = room.width / participants.len() as f32;
     let columns = Vec::from_iter(needs.iter().map(|need| Need::new(need.least, need.least.max(pitch))));
     let (mut x, mut heads) = (room.x, Vec::new());
     for ((thing, need), column) in participants.iter().zip(needs).zip(fill(&columns, room.width)) {
         let width = (need.ideal + GAP).min(column - PADDING);
-        heads.push(Area::new(x + (column - width) / 2.0, 0.0, width, shapes::height_and_axis(sketch, *thing, width).0));
+        let (height, _) = shapes::height_and_axis(sketch, &logs, *thing, width);
+        heads.push(Area::new(x + (column - width) / 2.0, 0.0, width, height));
         x += column;
     }
     let top = heads.iter().map(|head| head.height).fold(0.0, f32::max);
     for (thing, head) in participants.iter().zip(&heads) {
-        shapes::draw(&mut sheet, sketch, *thing, Area { height: top, ..*head });
+        shapes::draw(&mut sheet, sketch, &logs, *thing, Area { height: top, ..*head });
     }
     let mut y = top + GAP;
     for (index, arrow) in sketch.arrows.iter().enumerate() {

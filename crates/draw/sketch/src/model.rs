@@ -106,7 +106,7 @@ pub enum ArrowKind {
 impl Sketch {
     /// Whether `inner` is `outer`, or anywhere inside it.
     pub fn holds(&self, outer: usize, inner: usize) -> bool {
-        std::iter::successors(Some(inner), |thing| self.things[*thing].frame).any(|thing| thing == outer)
+        inner == outer || self.things[inner].frame.is_some_and(|frame| self.holds(outer, frame))
     }
 
     /// A thing's column, and the length of its row.

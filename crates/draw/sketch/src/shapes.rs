@@ -11,6 +11,8 @@ use crate::model::{End, Kind, Sketch};
 use crate::sheet::Sheet;
 use crate::words::Need;
 
+pub use cells::LogColumns;
+
 /// For a frame, only that of its title.
 pub fn need(sketch: &Sketch, index: usize) -> Need {
     let thing = &sketch.things[index];
@@ -23,19 +25,19 @@ pub fn need(sketch: &Sketch, index: usize) -> Need {
 }
 
 /// The height of anything but a frame, and how far below its top it lines up with its neighbors.
-pub fn height_and_axis(sketch: &Sketch, thing: usize, width: f32) -> (f32, f32) {
+pub fn height_and_axis(sketch: &Sketch, logs: &LogColumns, thing: usize, width: f32) -> (f32, f32) {
     let mut trial = Sheet::default();
-    draw(&mut trial, sketch, thing, Area::new(0.0, 0.0, width, 0.0));
+    draw(&mut trial, sketch, logs, thing, Area::new(0.0, 0.0, width, 0.0));
     let whole = trial.area(End::whole(thing));
     let cells = trial.areas.iter().filter(|(end, _)| end.cell.is_some()).map(|(_, area)| *area);
     (whole.height, cells.reduce(Area::union).unwrap_or(whole).center().y)
 }
 
 /// Draws a thing from the top of an area, as high as its content needs.
-pub fn draw(sheet: &mut Sheet, sketch: &Sketch, thing: usize, area: Area) {
+pub fn draw(sheet: &mut Sheet, sketch: &Sketch, logs: &LogColumns, thing: usize, area: Area) {
     match &sketch.things[thing].kind {
         Kind::Box | Kind::Store | Kind::Text => boxes::draw(sheet, sketch, thing, area),
-        Kind::Cells(content) => cells::draw(sheet, sketch, thing, content, area),
+        Kind::Cells(content) => cells::draw(sheet, sketch, logs, thing, content, area),
         Kind::Table(rows) => tables::draw(sheet, sketch, thing, rows, area),
         Kind::Frame(_) => frames::draw(sheet, sketch, thing, area),
     }

@@ -10,6 +10,8 @@ pub const SMALL_BOLD: Font = Font { size: 12.0, face: Face::Bold };
 const TOLERANCE: f32 = 0.1;
 /// Short text such as "Task 2" stays on one line.
 const UNBROKEN_MAX: f32 = 52.0;
+/// Balancing takes four times as long, and a text that fills more lines rarely fits in narrower ones.
+const BALANCED_LINES_MAX: f32 = 6.0;
 
 #[derive(Clone, Copy)]
 pub struct Font {
@@ -20,7 +22,8 @@ pub struct Font {
 impl Font {
     pub fn wrap(self, content: &str, width: f32) -> Paragraph {
         let room = width + TOLERANCE;
-        match Paragraph::width_min(content, self.size, self.face) <= room {
+        let could_gain = (room..BALANCED_LINES_MAX * room).contains(&font::width(content, self.size, self.face));
+        match could_gain && Paragraph::width_min(content, self.size, self.face) <= room {
             true => Paragraph::balanced(content, self.size, self.face, room),
             false => Paragraph::new(content, self.size, self.face, room),
         }

@@ -13,17 +13,16 @@ use super::height::omissions;
 use super::keys::{key_map, key_map_height, key_map_picture};
 use super::notes::target;
 use super::run::FigureRun;
+use super::sketches::COLUMN;
 use crate::player::Player;
 
-/// The column of an article.
-const WIDTH: f32 = 640.0;
 const NAMES_MAX: usize = 4;
 
 /// For the picture that the figure opens on.
 pub fn warnings(figure: &Figure) -> Vec<Diagnostic> {
     if let Some(written) = figure.sketch() {
-        let sketch::Drawing { picture, compromises } = sketch::draw(&written.sketch, WIDTH);
-        let mut warnings = Vec::from_iter(compromises.into_iter().map(|it| written.warning(it, WIDTH as u32)));
+        let sketch::Drawing { picture, compromises } = sketch::draw(&written.sketch, COLUMN);
+        let mut warnings = Vec::from_iter(compromises.into_iter().map(|it| written.warning(it, COLUMN as u32)));
         warnings.dedup();
         return [warnings, of_notes(&figure.words(None), &picture)].concat();
     }
@@ -52,12 +51,12 @@ pub fn of_exercise(Exercise { figure, sections, .. }: &Exercise) -> Vec<Diagnost
 }
 
 fn result(run: &FigureRun, player: &Player) -> Picture {
-    player.sketch(player.runs.position(), Size::new(WIDTH, run.height(player, WIDTH)))
+    player.sketch(player.runs.position(), Size::new(COLUMN, run.height(player, COLUMN)))
 }
 
 fn of_key_map(figure: &Figure) -> Vec<Diagnostic> {
     let (Ok(map), words) = (key_map(figure, &[], None), figure.words(None)) else { return Vec::new() };
-    let picture = key_map_picture(&map, &words, Size::new(WIDTH, key_map_height(&map, &words, WIDTH)));
+    let picture = key_map_picture(&map, &words, Size::new(COLUMN, key_map_height(&map, &words, COLUMN)));
     let omitted = omissions(&picture).into_iter().map(|Omission { count, noun }| units::count(count, noun));
     no_room(omitted.collect()).into_iter().chain(of_sides(&words, &picture)).chain(of_notes(&words, &picture)).collect()
 }
@@ -76,7 +75,7 @@ fn of_sides(words: &Words, picture: &Picture) -> Option<Diagnostic> {
     let shapes = || picture.items.iter().flat_map(|item| &item.parts).map(|part| &part.shape);
     let is_whole = |name: &str| shapes().any(|shape| matches!(shape, Shape::Text(it) if it.content().contains(name)));
     let name = words.sides.iter().find(|name| !is_whole(name))?;
-    let message = format!("At a width of {WIDTH} px, the picture has no room for the name \"{name}\".");
+    let message = format!("At a width of {COLUMN} px, the picture has no room for the name \"{name}\".");
     Some(warning(message, "Shorten it, or name the sides in the heading."))
 }
 
@@ -145,7 +144,7 @@ fn of_standalone(figure: &Figure, picture: &Picture, scenario: &Scenario, comman
 }
 
 fn no_room(things: Vec<String>) -> Option<Diagnostic> {
-    let message = format!("At a width of {WIDTH} px, the picture has no room for {}.", units::list(&things));
+    let message = format!("At a width of {COLUMN} px, the picture has no room for {}.", units::list(&things));
     (!things.is_empty()).then(|| warning(message, "Use fewer of them, or split the figure."))
 }
 

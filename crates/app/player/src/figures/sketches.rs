@@ -1,6 +1,6 @@
 //! A figure that is a sketch. Nothing here may reach the engine, which its widget does not download.
 
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 
 use figure::{Figure, Words};
 use picture::{Picture, Size};
@@ -8,8 +8,8 @@ use sketch::Sketch;
 
 use super::lettering::Lettering;
 
-/// The width that sketches are written for.
-const COLUMN: f32 = 640.0;
+/// The column of an article, which figures are written for.
+pub const COLUMN: f32 = 640.0;
 /// How much higher than a sketch its room must be for it to grow.
 const SPARE_MIN: f32 = 1.15;
 
@@ -20,13 +20,15 @@ pub struct LetteredSketch {
     words: Words,
     /// A widget asks for the height first, and then for the picture.
     last: RefCell<Picture>,
+    /// A slide needs this width as well as its own.
+    in_column: OnceCell<Picture>,
 }
 
 impl LetteredSketch {
     /// `None` for any other figure.
     pub fn of(figure: &Figure) -> Option<LetteredSketch> {
         let sketch = figure.sketch()?.sketch.clone();
-        Some(LetteredSketch { sketch, words: figure.words(None), last: RefCell::default() })
+        Some(LetteredSketch { sketch, words: figure.words(None), last: RefCell::default(), in_column: OnceCell::new() })
     }
 
     pub fn height(&self, width: f32) -> f32 {
@@ -42,9 +44,13 @@ impl LetteredSketch {
     }
 
     fn whole(&self, width: f32) -> Picture {
+        let draw = || Lettering::new(self.words.clone()).around(sketch::draw(&self.sketch, width).picture);
+        if width == COLUMN {
+            return self.in_column.get_or_init(draw).clone();
+        }
         let mut last = self.last.borrow_mut();
         if last.size.width != width {
-            *last = Lettering::new(self.words.clone()).around(sketch::draw(&self.sketch, width).picture);
+            *last = draw();
         }
         last.clone()
     }

@@ -66,7 +66,7 @@ pub fn add(sheet: &mut Sheet, sketch: &Sketch, routes: &[Route], width: f32) {
 }
 
 impl Room<'_> {
-    fn find(&self, arrow: usize, label: &str) -> Option<(Place, Paragraph)> {
+    fn find(&mut self, arrow: usize, label: &str) -> Option<(Place, Paragraph)> {
         let least = SMALL.need(label, 0.0).least;
         let mut forms = Vec::from(WIDTHS.map(|width| SMALL.wrap(label, width.max(least))));
         forms.dedup_by(|one, other| one.lines == other.lines);
@@ -86,18 +86,21 @@ impl Room<'_> {
     }
 
     /// The place with the cost of its surroundings. `None` if it is not free.
-    fn judged(&self, arrow: usize, mut place: Place) -> Option<Place> {
+    fn judged(&mut self, arrow: usize, mut place: Place) -> Option<Place> {
         let area = place.area;
+        if let Some(obstacle) = self.taken.iter().position(|other| other.overlaps(area)) {
+            // It is likely to be in the way of the next places too.
+            let obstacle = self.taken.remove(obstacle);
+            self.taken.insert(0, obstacle);
+            return None;
+        }
         let has_other_arrow_within = |reach: f32| {
-            let mut others = self.routes.iter().enumerate().filter(|(index, _)| *index != arrow);
-            others.any(|(_, route)| lines::enters(&route.points, area.inset(-reach, -reach)))
+            let around = area.inset(-reach, -reach);
+            self.routes.iter().enumerate().any(|(index, route)| index != arrow && lines::enters(&route.points, around))
         };
         let own_segments = self.routes[arrow].points.windows(2).filter(|segment| lines::enters(segment, area));
-        let is_free = (0.0..=self.width - area.width).contains(&area.x)
-            && !self.taken.iter().any(|other| other.overlaps(area))
-            && own_segments.count() <= usize::from(place.covers)
-            && !has_other_arrow_within(2.0);
-        if !is_free {
+        let is_inside = (0.0..=self.width - area.width).contains(&area.x);
+        if !is_inside || own_segments.count() > usize::from(place.covers) || has_other_arrow_within(2.0) {
             return None;
         }
         if !place.covers && has_other_arrow_within(12.0) {

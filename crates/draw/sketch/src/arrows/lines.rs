@@ -1,6 +1,6 @@
 //! How polylines meet areas and each other.
 
-use picture::{Area, Point};
+use picture::{Area, Point, point};
 
 /// Parallel lines that are closer than this look like one.
 const APART: f32 = 7.0;
@@ -10,10 +10,11 @@ pub fn length(points: &[Point]) -> f32 {
 }
 
 pub fn outline(area: Area) -> [Point; 5] {
-    [(0.0, 0.0), (1.0, 0.0), (1.0, 1.0), (0.0, 1.0), (0.0, 0.0)].map(|(x, y)| area.at(x, y))
+    let (low, high) = (point(area.x, area.y), area.at(1.0, 1.0));
+    [low, Point { x: high.x, ..low }, high, Point { y: high.y, ..low }, low]
 }
 
-pub fn enters(points: &[Point], area: Area) -> bool {
+pub fn enters(mut points: &[Point], area: Area) -> bool {
     // The shares of a segment between which it is within the area's range on one axis.
     let within = |from: f32, to: f32, low: f32, high: f32| {
         if (to - from).abs() < 0.01 {
@@ -22,44 +23,82 @@ pub fn enters(points: &[Point], area: Area) -> bool {
         let (one, other) = ((low - from) / (to - from), (high - from) / (to - from));
         (one.min(other).max(0.0), one.max(other).min(1.0))
     };
-    let (right, bottom) = (area.right(), area.bottom());
-    points.windows(2).any(|pair| {
-        let (from, to) = (pair[0], pair[1]);
-        // Most segments pass above or below, which takes no division to tell.
-        if (from.y <= area.y && to.y <= area.y) || (from.y >= bottom && to.y >= bottom) {
-            return false;
+    let (right, bottom) = (area.x + area.width, area.y + area.height);
+    while let [from, rest @ ..] = points
+        && let [to, ..] = rest
+    {
+        points = rest;
+        // Most segments pass on one side, which takes no division to tell.
+        if (from.y <= area.y && to.y <= area.y)
+            || (from.y >= bottom && to.y >= bottom)
+            || (from.x <= area.x && to.x <= area.x)
+            || (from.x >= right && to.x >= right)
+        {
+            continue;
         }
         let (across, down) = (within(from.x, to.x, area.x, right), within(from.y, to.y, area.y, bottom));
-        across.0.max(down.0) < across.1.min(down.1)
-    })
+        if across.0.max(down.0) < across.1.min(down.1) {
+            return true;
+        }
+    }
+    false
 }
 
-/// How often two polylines meet.
-#[derive(Default)]
+/// How often a segment meets a polyline.
 pub struct Meetings {
     pub crossings: u16,
     /// Segments that run along each other.
     pub overlaps: u16,
 }
 
-pub fn meetings(one: &[Point], other: &[Point]) -> Meetings {
-    let mut found = Meetings::default();
-    for own in one.windows(2) {
-        let length = own[0].distance(own[1]).max(0.01);
-        let (cosine, sine) = ((own[1].x - own[0].x) / length, (own[1].y - own[0].y) / length);
-        let along_and_off = |at: Point| {
-            let (x, y) = (at.x - own[0].x, at.y - own[0].y);
-            (x * cosine + y * sine, y * cosine - x * sine)
+/// A straight piece of a path, measured once for all the lines that it is compared with.
+pub struct Segment {
+    /// The corners of a box outside which nothing meets it.
+    low: Point,
+    high: Point,
+    start: Point,
+    direction: Point,
+    length: f32,
+}
+
+impl Segment {
+    pub fn new(ends: &[Point]) -> Segment {
+        let (start, length) = (ends[0], ends[0].distance(ends[1]).max(0.01));
+        let direction = point((ends[1].x - start.x) / length, (ends[1].y - start.y) / length);
+        let low = point(start.x.min(ends[1].x) - APART, start.y.min(ends[1].y) - APART);
+        let high = point(start.x.max(ends[1].x) + APART, start.y.max(ends[1].y) + APART);
+        Segment { low, high, start, direction, length }
+    }
+
+    /// Whether the box between two points is too far away to matter.
+    pub fn misses(&self, from: Point, to: Point) -> bool {
+        (from.y < self.low.y && to.y < self.low.y)
+            || (from.y > self.high.y && to.y > self.high.y)
+            || (from.x < self.low.x && to.x < self.low.x)
+            || (from.x > self.high.x && to.x > self.high.x)
+    }
+
+    pub fn meetings(&self, mut other: &[Point]) -> Meetings {
+        let along_and_off = |at: &Point| {
+            let (x, y) = (at.x - self.start.x, at.y - self.start.y);
+            (x * self.direction.x + y * self.direction.y, y * self.direction.x - x * self.direction.y)
         };
-        for theirs in other.windows(2) {
-            let ((start, start_off), (end, end_off)) = (along_and_off(theirs[0]), along_and_off(theirs[1]));
+        let mut found = Meetings { crossings: 0, overlaps: 0 };
+        while let [from, rest @ ..] = other
+            && let [to, ..] = rest
+        {
+            other = rest;
+            if self.misses(*from, *to) {
+                continue;
+            }
+            let ((start, start_off), (end, end_off)) = (along_and_off(from), along_and_off(to));
             if start_off.abs() < APART && end_off.abs() < APART {
-                found.overlaps += u16::from(start.max(end).min(length) - start.min(end).max(0.0) > 2.0);
+                found.overlaps += u16::from(start.max(end).min(self.length) - start.min(end).max(0.0) > 2.0);
             } else if start_off * end_off < 0.0 {
                 let at = start + (end - start) * start_off / (start_off - end_off);
-                found.crossings += u16::from((0.0..length).contains(&at));
+                found.crossings += u16::from(0.0 <= at && at < self.length);
             }
         }
+        found
     }
-    found
 }

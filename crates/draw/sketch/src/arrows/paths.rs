@@ -1,6 +1,7 @@
 //! The paths that an arrow could take between two areas, whatever is in the way.
 
 use picture::{Area, Point, point};
+use sorting::Order;
 
 use super::lines;
 
@@ -17,6 +18,8 @@ const OFF_CENTER_COST: f32 = 1.2;
 const CORNER: f32 = 6.0;
 /// A slanted line may advance this much sideways for each pixel forward.
 const FLATNESS_MAX: f32 = 4.0;
+/// Paths are built and sorted in batches of this range of costs, because few get their turn.
+const BATCH_COST: usize = 32;
 
 pub struct Path {
     pub points: Vec<Point>,
@@ -36,6 +39,12 @@ pub fn direct(from: Area, to: Area, lane: f32) -> Vec<Path> {
     let mut paths = up_or_down(mirrored(from), mirrored(to), lane, 3.0 * GRAZING_COST);
     paths.iter_mut().flat_map(|path| &mut path.points).for_each(|at| *at = point(at.y, at.x));
     paths.extend(up_or_down(from, to, lane, GRAZING_COST));
+    cheapest_first(paths)
+}
+
+fn cheapest_first(mut paths: Vec<Path>) -> Vec<Path> {
+    paths.order_by_key(|path| (path.cost + 0.5) as u32);
+    paths.dedup_by(|one, other| one.points == other.points);
     paths
 }
 
@@ -100,48 +109,74 @@ fn ports(area: Area) -> Vec<Port> {
 }
 
 /// Paths with right angles that cost less than `limit`, from and to ports whose stub `is_free`.
-pub fn angled(from: Area, to: Area, channels: &Channels, limit: f32, is_free: &dyn Fn(&[Point]) -> bool) -> Vec<Path> {
+pub fn angled(
+    from: Area,
+    to: Area,
+    channels: &Channels,
+    limit: f32,
+    is_free: &dyn Fn(&[Point]) -> bool,
+) -> impl Iterator<Item = Path> + use<> {
     let free_ports = |area: Area| {
         let (free, blocked): (Vec<Port>, _) = ports(area).into_iter().partition(|it| is_free(&[it.at, it.outside]));
         if free.is_empty() { blocked } else { free }
     };
-    let (mut paths, ends) = (Vec::new(), free_ports(to));
+    let (mut batches, ends) = (Vec::new(), free_ports(to));
     for start in free_ports(from) {
         for end in ends.iter().filter(|end| end.at.distance(start.at) > STUB) {
             let (one, other, off_center) = (start.outside, end.outside, start.cost + end.cost);
             if start.at.distance(end.at) + off_center + BEND_COST >= limit {
                 continue;
             }
-            let xs = [one.x.midpoint(other.x), one.x, other.x].into_iter().chain(channels.xs.iter().copied());
-            let ys = [one.y.midpoint(other.y)].into_iter().chain(channels.ys.iter().copied());
-            let upright = xs.map(|x| [point(x, one.y), point(x, other.y)]);
-            for [first, second] in upright.chain(ys.map(|y| [point(one.x, y), point(other.x, y)])) {
-                let Some(points) = corners([start.at, one, first, second, other, end.at]) else { continue };
-                let cost = lines::length(&points) + off_center + (points.len() - 2) as f32 * BEND_COST;
-                paths.extend((cost < limit).then_some(Path { points, cost }));
-            }
+            let mut add = |first: Point, second: Point| {
+                let points = [start.at, one, first, second, other, end.at];
+                let cost = angled_cost(&points) + off_center;
+                if cost < limit {
+                    let batch = (cost + 0.5) as usize / BATCH_COST;
+                    while batches.len() <= batch {
+                        batches.push(Vec::new());
+                    }
+                    batches[batch].push((points, cost));
+                }
+            };
+            let (xs, ys) = ([one.x.midpoint(other.x), one.x, other.x], [one.y.midpoint(other.y)]);
+            xs.iter().chain(&channels.xs).for_each(|&x| add(Point { x, ..one }, Point { x, ..other }));
+            ys.iter().chain(&channels.ys).for_each(|&y| add(Point { y, ..one }, Point { y, ..other }));
         }
     }
-    paths
+    let built = |(points, cost): ([Point; 6], f32)| Path { points: corners(&points), cost };
+    batches.into_iter().flat_map(move |batch| cheapest_first(batch.into_iter().map(built).collect()))
 }
 
-/// Only the ends and the corners. `None` if the line doubles back.
-fn corners(points: [Point; 6]) -> Option<Vec<Point>> {
-    let mut kept = vec![points[0]];
-    for next in points {
-        match kept[..] {
-            [.., last] if last.distance(next) < 0.01 => continue,
-            [.., before, last] => {
-                let onward = (last.x - before.x) * (next.x - last.x) + (last.y - before.y) * (next.y - last.y);
-                match onward / (before.distance(last) * last.distance(next)) {
-                    ..-0.5 => return None,
-                    0.5.. => kept.truncate(kept.len() - 1),
-                    _ => {}
-                }
-            }
-            _ => {}
+/// Of the length and the bends. It is infinite if the line doubles back.
+fn angled_cost(mut points: &[Point]) -> f32 {
+    let (mut cost, mut last) = (-BEND_COST, (0.0, 0.0));
+    while let [from, rest @ ..] = points
+        && let [to, ..] = rest
+    {
+        points = rest;
+        let (across, down) = (to.x - from.x, to.y - from.y);
+        let (length, onward) = ((across + down).abs(), across * last.0 + down * last.1);
+        match onward {
+            _ if length < 0.01 => continue,
+            ..0.0 => return f32::INFINITY,
+            0.0 => cost += length + BEND_COST,
+            _ => cost += length,
         }
-        kept.push(next);
+        last = (across, down);
     }
-    Some(kept)
+    cost
+}
+
+/// Only the ends and the corners.
+fn corners(points: &[Point]) -> Vec<Point> {
+    let is_level = |from: Point, to: Point| (to.x - from.x).abs() > (to.y - from.y).abs();
+    let mut kept: Vec<Point> = Vec::with_capacity(points.len());
+    for &next in points {
+        match &mut kept[..] {
+            [.., last] if last.distance(next) < 0.01 => {}
+            [.., before, last] if is_level(*before, *last) == is_level(*last, next) => *last = next,
+            _ => kept.push(next),
+        }
+    }
+    kept
 }

@@ -3,7 +3,7 @@
 use picture::{Area, Point};
 use sorting::Order;
 
-use super::lines;
+use super::lines::{self, Meetings, Segment};
 use super::paths::{self, Channels, Path, STUB};
 use crate::model::{Arrow, End, Kind, Sketch};
 use crate::sheet::Sheet;
@@ -30,17 +30,17 @@ pub struct Route {
     pub is_blocked: bool,
 }
 
-pub fn all(sheet: &Sheet, sketch: &Sketch, width: f32) -> Vec<Route> {
+/// Finds the routes that have no points.
+pub fn complete(routes: &mut [Route], sheet: &Sheet, sketch: &Sketch, width: f32) {
     let reach = |arrow: &Arrow| sheet.area(arrow.from).center().distance(sheet.area(arrow.to).center()) as u32;
-    let mut order = Vec::from_iter(0..sketch.arrows.len());
-    order.order_by_key(|index| (reach(&sketch.arrows[*index]) == 0, reach(&sketch.arrows[*index])));
-    let mut routes = vec![Route::default(); order.len()];
-    for index in order {
+    let missing = (0..routes.len()).filter(|index| routes[*index].points.is_empty());
+    let mut order = Vec::from_iter(missing.map(|index| (index, reach(&sketch.arrows[index]))));
+    order.order_by_key(|(_, reach)| (*reach == 0, *reach));
+    for (index, _) in order {
         let arrow = &sketch.arrows[index];
-        let terrain = Terrain::new(sheet, sketch, arrow, &routes, width);
+        let terrain = Terrain::new(sheet, sketch, arrow, routes, width);
         routes[index] = terrain.route(sheet.target(arrow.from), sheet.target(arrow.to), lane(sketch, index));
     }
-    routes
 }
 
 /// An arrow's place, from 0 to 1, among those that join the same two ends.
@@ -49,6 +49,19 @@ fn lane(sketch: &Sketch, index: usize) -> f32 {
     let count =
         |arrows: &[Arrow]| arrows.iter().filter(|it| [(from, to), (to, from)].contains(&(it.from, it.to))).count();
     (count(&sketch.arrows[..index]) as f32 + 0.75) / (count(&sketch.arrows) as f32 + 0.5)
+}
+
+/// The cost of running through solids, up to `limit`. Those that are hit move to the front for the next path.
+fn collisions(points: &[Point], solids: &mut [Area], limit: f32) -> f32 {
+    let (mut hits, mut index) = (0, 0);
+    while index < solids.len() && hits as f32 * BLOCKED_COST < limit {
+        if lines::enters(points, solids[index]) {
+            solids.swap(hits, index);
+            hits += 1;
+        }
+        index += 1;
+    }
+    hits as f32 * BLOCKED_COST
 }
 
 /// What is in one arrow's way.
@@ -82,30 +95,29 @@ impl<'a> Terrain<'a> {
 
     fn route(&self, from: Area, to: Area, lane: f32) -> Route {
         let last_resort = Path { points: vec![from.center(), to.center()], cost: f32::MAX };
-        let direct = self.best(paths::direct(from, to, lane), last_resort);
+        let direct = self.best(&mut paths::direct(from, to, lane).into_iter(), last_resort);
         // A fan of straight lines is easier to follow than detours, even if they cross.
         let limit = if self.is_clear(&direct.points) { lines::length(&direct.points) } else { direct.cost };
-        let is_free = |stub: &[Point]| self.collisions(stub) == 0;
-        let angled = paths::angled(from, to, &self.channels(from.union(to).center()), limit, &is_free);
-        let points = self.best(angled, direct).points;
-        Route { is_blocked: self.collisions(&points) > 0, points }
+        let is_free = |stub: &[Point]| !self.is_blocked(stub);
+        let mut angled = paths::angled(from, to, &self.channels(from.union(to).center()), limit, &is_free);
+        let points = self.best(&mut angled, direct).points;
+        Route { is_blocked: self.is_blocked(&points), points }
     }
 
     fn affordable_paths(&self) -> usize {
-        (TESTS_MAX / (self.solids.len() * self.routes.len())).clamp(1, PATHS_MAX)
+        (TESTS_MAX / (self.solids.len().max(self.frames.len()) * self.routes.len())).clamp(1, PATHS_MAX)
     }
 
-    fn best(&self, mut paths: Vec<Path>, mut best: Path) -> Path {
-        paths.order_by_key(|path| (path.cost + 0.5) as u32);
-        paths.dedup_by(|one, other| one.points == other.points);
-        for Path { points, cost } in paths.into_iter().take(self.affordable_paths()) {
+    /// The cheapest of the `paths` come first.
+    fn best(&self, paths: &mut dyn Iterator<Item = Path>, mut best: Path) -> Path {
+        let mut solids = self.solids.clone();
+        for Path { points, mut cost } in paths.take(self.affordable_paths()) {
             if cost >= best.cost {
                 break;
             }
-            let mut cost = cost + self.collisions(&points) as f32 * BLOCKED_COST;
-            if cost < best.cost {
-                cost += self.friction(&points);
-            }
+            cost += (self.outside(&points) * solids.len()) as f32 * BLOCKED_COST;
+            cost += collisions(&points, &mut solids, best.cost - cost);
+            cost += self.friction(&points, best.cost - cost);
             if cost + 0.5 < best.cost {
                 best = Path { points, cost };
             }
@@ -113,30 +125,46 @@ impl<'a> Terrain<'a> {
         best
     }
 
-    fn collisions(&self, points: &[Point]) -> usize {
-        let outside = points.iter().filter(|at| !(1.0..self.width - 1.0).contains(&at.x)).count();
-        outside * self.solids.len() + self.solids.iter().filter(|area| lines::enters(points, **area)).count()
+    fn outside(&self, points: &[Point]) -> usize {
+        points.iter().filter(|at| at.x < 1.0 || at.x >= self.width - 1.0).count()
+    }
+
+    fn is_blocked(&self, points: &[Point]) -> bool {
+        self.outside(points) > 0 || self.solids.iter().any(|area| lines::enters(points, *area))
     }
 
     fn is_clear(&self, points: &[Point]) -> bool {
-        self.collisions(points) == 0
-            && self.routes.iter().all(|route| lines::meetings(points, &route.points).overlaps == 0)
+        let is_alone = |own: Segment| self.routes.iter().all(|route| own.meetings(&route.points).overlaps == 0);
+        !self.is_blocked(points)
+            && points.windows(2).map(Segment::new).all(is_alone)
             && !self.frames.iter().any(|(area, is_foreign)| *is_foreign && lines::enters(points, *area))
     }
 
-    /// The cost of meeting frames and other arrows.
-    fn friction(&self, points: &[Point]) -> f32 {
+    /// The cost of meeting frames and other arrows. Counting may stop at `limit`.
+    fn friction(&self, points: &[Point], limit: f32) -> f32 {
+        let price =
+            |met: Meetings, crossing: f32| f32::from(met.overlaps) * OVERLAP_COST + f32::from(met.crossings) * crossing;
         let mut cost = 0.0;
-        for (area, is_foreign) in &self.frames {
-            let met = lines::meetings(points, &lines::outline(*area));
-            let per_crossing = if *is_foreign { FOREIGN_FRAME_COST } else { CROSSING_COST };
-            cost += f32::from(met.overlaps) * OVERLAP_COST + f32::from(met.crossings) * per_crossing;
+        for ends in points.windows(2) {
+            if cost >= limit {
+                return cost;
+            }
+            let own = Segment::new(ends);
+            for (area, is_foreign) in &self.frames {
+                if !own
+                    .misses(Point { x: area.x, y: area.y }, Point { x: area.x + area.width, y: area.y + area.height })
+                {
+                    let per_crossing = if *is_foreign { FOREIGN_FRAME_COST } else { CROSSING_COST };
+                    cost += price(own.meetings(&lines::outline(*area)), per_crossing);
+                }
+            }
+            for route in self.routes {
+                cost += price(own.meetings(&route.points), CROSSING_COST);
+            }
         }
         let (start, end) = (points[0], points[points.len() - 1]);
         for route in self.routes {
             let [their_start, .., their_end] = route.points[..] else { continue };
-            let met = lines::meetings(points, &route.points);
-            cost += f32::from(met.overlaps) * OVERLAP_COST + f32::from(met.crossings) * CROSSING_COST;
             let nearest = start.distance(their_end).min(end.distance(their_start)).min(end.distance(their_end));
             cost += if nearest < 2.0 * CLEARANCE { SHARED_END_COST } else { 0.0 };
         }

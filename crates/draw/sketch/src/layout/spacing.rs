@@ -23,7 +23,7 @@ impl Spacing<'_> {
     }
 
     fn between(&self, one: &[Option<usize>], other: &[Option<usize>]) -> Vec<&Arrow> {
-        let leads = |from, to| self.column_of(one, from).and(self.column_of(other, to)).is_some();
+        let leads = |from, to| self.column_of(one, from).is_some() && self.column_of(other, to).is_some();
         let joins = |it: &&Arrow| leads(it.from.thing, it.to.thing) || leads(it.to.thing, it.from.thing);
         self.sketch.arrows.iter().filter(joins).collect()
     }

@@ -50,27 +50,56 @@ struct Columns {
     pitches: Vec<f32>,
 }
 
-impl Columns {
-    /// The logs of a column take the measures of the largest if there is room, so that their cells line up.
-    fn of(sketch: &Sketch, index: usize, cells: &Cells, room: f32) -> Columns {
-        let (thing, place) = (&sketch.things[index], sketch.place_in_row(index));
-        let column = sketch.things.iter().enumerate().filter(|(other, _)| sketch.place_in_row(*other) == place);
-        let logs = column.filter_map(|(_, other)| match &other.kind {
-            Kind::Cells(log) if log.first_offset.is_some() && cells.first_offset.is_some() => {
-                Some((other, pitches(other, log)))
-            }
-            _ => None,
-        });
-        let (mut titled, mut pitch, mut count) = (Vec::new(), Need::default(), 0);
-        for (log, pitches) in logs {
-            titled.push(log);
-            (pitch, count) = (pitch.max(pitches[0]), count.max(pitches.len()));
-        }
-        let is_shared = count > 0 && pitch.least * count as f32 <= room;
-        let (titled, needs) =
-            if is_shared { (titled, vec![pitch; count]) } else { (vec![thing], pitches(thing, cells)) };
-        let (title, line) = (titled.iter().map(|it| title_width(it)).fold(0.0, f32::max), Need::total(&needs));
+/// What the cells and the titles of some cards need.
+#[derive(Clone)]
+struct Measures {
+    needs: Vec<Need>,
+    title: f32,
+    /// Whether every title is low enough to be beside its cells.
+    is_short: bool,
+}
+
+impl Measures {
+    fn new(titled: &[&Thing], needs: Vec<Need>) -> Measures {
+        let title = titled.iter().map(|it| title_width(it)).fold(0.0, f32::max);
         let is_short = titled.iter().all(|it| TITLE.wrap(&it.title, title - PADDING).lines.len() <= 2);
+        Measures { needs, title, is_short }
+    }
+}
+
+/// For each thing that is a log, the measures of the largest logs in its column.
+pub struct LogColumns(Vec<Option<Measures>>);
+
+impl LogColumns {
+    pub fn of(sketch: &Sketch) -> LogColumns {
+        let mut logs =
+            Vec::from_iter(sketch.things.iter().enumerate().filter_map(|(index, thing)| match &thing.kind {
+                Kind::Cells(log) if log.first_offset.is_some() => {
+                    Some((sketch.place_in_row(index), index, pitches(thing, log)))
+                }
+                _ => None,
+            }));
+        let mut all = vec![None; sketch.things.len()];
+        while let Some(&(place, ..)) = logs.first() {
+            let column = || logs.iter().filter(|(own, ..)| *own == place);
+            let pitch = Need::largest(column().map(|(.., pitches)| pitches[0]));
+            let count = column().map(|(.., pitches)| pitches.len()).fold(0, usize::max);
+            let titled = Vec::from_iter(column().map(|(_, index, _)| &sketch.things[*index]));
+            let measures = Measures::new(&titled, vec![pitch; count]);
+            column().for_each(|(_, index, _)| all[*index] = Some(measures.clone()));
+            logs.retain(|(own, ..)| *own != place);
+        }
+        LogColumns(all)
+    }
+}
+
+impl Columns {
+    /// The logs of a column take the `shared` measures if there is room, so that their cells line up.
+    fn of(thing: &Thing, cells: &Cells, shared: Option<&Measures>, room: f32) -> Columns {
+        let shared = shared.filter(|it| it.needs[0].least * it.needs.len() as f32 <= room).cloned();
+        let Measures { needs, title, is_short } =
+            shared.unwrap_or_else(|| Measures::new(&[thing], pitches(thing, cells)));
+        let line = Need::total(&needs);
         let title = if is_short && title + line.least.midpoint(line.ideal).min(line.least * STRETCH_MAX) <= room {
             title
         } else {
@@ -99,9 +128,9 @@ impl Columns {
     }
 }
 
-pub fn draw(sheet: &mut Sheet, sketch: &Sketch, index: usize, cells: &Cells, area: Area) {
+pub fn draw(sheet: &mut Sheet, sketch: &Sketch, logs: &LogColumns, index: usize, cells: &Cells, area: Area) {
     let (thing, inner) = (&sketch.things[index], area.inset(PADDING, 0.0));
-    let columns = Columns::of(sketch, index, cells, inner.width);
+    let columns = Columns::of(thing, cells, logs.0[index].as_ref(), inner.width);
     let wrapped = cells.texts.iter().zip(&columns.pitches).map(|(it, pitch)| SMALL_BOLD.wrap(it, pitch - 3.0 * GAP));
     let paragraphs = Vec::from_iter(wrapped);
     let words_height = paragraphs.iter().map(|words| words.height()).fold(0.0, f32::max);

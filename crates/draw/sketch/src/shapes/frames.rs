@@ -40,7 +40,7 @@ pub fn add_titles(sheet: &mut Sheet, sketch: &Sketch, conflicts: &dyn Fn(Area) -
         let first = Area::new(area.x + PADDING, area.y + ABOVE_TITLE, words.width(), words.height());
         let step = (area.width - 2.0 * PADDING - first.width) / f32::from(TITLE_PLACES);
         let places = (0..=TITLE_PLACES).map(|place| Area { x: first.x + step * f32::from(place), ..first });
-        let place = places.min_by_key(|place| conflicts(*place)).unwrap_or(first);
+        let place = if conflicts(first) == 0 { first } else { places.min_by_key(|it| conflicts(*it)).unwrap_or(first) };
         let lines = words.texts(place).map(|line| line.tone(frame.style.tone.unwrap_or(Tone::Dim)));
         sheet.items.push(Item::new(format!("sketch-title:{thing}")).with_all(lines));
         sheet.words.push(place);

@@ -58,9 +58,14 @@ impl Space {
         let taken: Vec<&Area> = self.marks.iter().chain(&self.wires).filter(|area| area.overlaps(around)).collect();
         let room = Area { height: self.room.height + if gap == 0.0 { 0.0 } else { size.height + gap }, ..self.room };
         let mut best: Option<(f32, Area)> = None;
+        // What was in the way of one place is likely to be in the way of the next.
+        let mut obstacle: Option<&Area> = None;
         for y in starts(target.y, target.height, size.height, gap, reach) {
             for x in starts(target.x, target.width, size.width, gap, reach) {
                 let area = Area::new(x, y, size.width, size.height);
+                if obstacle.is_some_and(|it| it.overlaps(area)) {
+                    continue;
+                }
                 let [from, to] = pointer(area, target);
                 let (length, is_inside) = (from.distance(to), target.holds(area));
                 let offset =
@@ -79,9 +84,8 @@ impl Space {
                 let padded = area.inset(-2.0, -2.0);
                 // A number may sit on the shape that it marks.
                 let is_own = |other: &Area| gap == 0.0 && other.holds(target) && other.height > size.height;
-                if taken.iter().any(|other| other.overlaps(padded) && !is_own(other))
-                    || !self.is_clear([from, to], target)
-                {
+                obstacle = taken.iter().copied().find(|other| other.overlaps(padded) && !is_own(other));
+                if obstacle.is_some() || !self.is_clear([from, to], target) {
                     continue;
                 }
                 let is_foreign =
