@@ -42,6 +42,7 @@ pub async fn compile(sides: &[Story], variants: &Variants, mut report: Reporter)
     for (side, story) in sides.iter().enumerate() {
         let rehearsed = rehearsal::rehearse(story, &mut report).await;
         if let Some((scenario, end, last)) = report.take(rehearsed) {
+            warn_of_empty_inputs(story, &scenario, &mut report);
             last_action.get_or_insert(last);
             rest = rest.max(end);
             runs.push(Run { title: variants.title(side), scenario });
@@ -85,6 +86,24 @@ pub async fn compile(sides: &[Story], variants: &Variants, mut report: Reporter)
         compiled.labels.extend(broker.options.of_broker().label.map(|label| (broker.name.clone(), label.to_owned())));
     }
     Ok(Compiled { warnings: report.finish()?, ..compiled })
+}
+
+/// A pipeline reads past filler without writing an output.
+fn warn_of_empty_inputs(story: &Story, scenario: &Scenario, report: &mut Reporter) {
+    for pipeline in story.consumers.iter().filter(|it| it.options.of_consumer().output.is_some()) {
+        let inputs = resting::partitions(story, &pipeline.options);
+        let mut read = scenario.topics.iter().filter(|topic| inputs.iter().any(|(name, _)| *name == topic.name));
+        if let Some(topic) = read.find(|topic| topic.preloads.iter().any(|preload| preload.keys.is_empty())) {
+            let (name, input) = (&pipeline.name, &topic.name);
+            let message =
+                format!("The records that {input} starts with have no content, so {name} writes no output for them.");
+            report.warn(
+                pipeline
+                    .place
+                    .problem(message, format!("Send the inputs, or write \"partition {input}-0 keys=a,b,c\".")),
+            );
+        }
+    }
 }
 
 /// A timeline starts shortly before its first action, if the group has formed by then.

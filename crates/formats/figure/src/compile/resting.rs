@@ -11,7 +11,7 @@ use crate::problem::Reporter;
 use crate::story::{Story, Thing, find};
 
 /// The topic and number of each partition that a consumer reads.
-fn partitions(story: &Story, options: &Options) -> Vec<(String, u32)> {
+pub fn partitions(story: &Story, options: &Options) -> Vec<(String, u32)> {
     let assigned = options.of_consumer().assign;
     let names = if assigned.is_empty() { clients::topics(story, options) } else { assigned.to_vec() };
     let mut partitions = Vec::new();
