@@ -17,17 +17,24 @@ pub fn outcome(audit: &Audit, harm: Harm) -> Option<Outcome> {
     let (noun, what) = match harm {
         Harm::Lost if audit.has_unacknowledged_loss() => ("record", "lost"),
         Harm::Lost => ("acknowledged record", "lost"),
+        Harm::Duplicated if !is_one_copy_each(audit) => ("duplicate record", "written"),
         Harm::Duplicated => ("record", "duplicated"),
         Harm::Reordered => ("record", "reordered"),
         Harm::Reprocessed => ("record", "processed again"),
         Harm::Skipped => ("record", "skipped"),
     };
     let headline = format!("{} {} {what}", count(number, noun), agree(number, "was", "were"));
-    Some(Outcome::harm(harm, headline).or(format!("{} {what}", count(number, "record"))).or(format!(
-        "{} {}",
-        grouped(number),
-        harm.name()
-    )))
+    let short = format!("{} {what}", count(number, if harm == Harm::Lost { "record" } else { noun }));
+    Some(Outcome::harm(harm, headline).or(short).or(format!("{} {}", grouped(number), harm.name())))
+}
+
+/// The audit counts extra copies. That is the number of duplicated records only if all copies are known to differ.
+fn is_one_copy_each(audit: &Audit) -> bool {
+    let findings = audit.findings(Harm::Duplicated);
+    let copies =
+        Vec::from_iter(findings.iter().map(|it| it.record.as_ref().map(|record| (&record.key, &record.value))));
+    let has_repeat = copies.iter().enumerate().any(|(index, copy)| copies[..index].contains(copy));
+    copies.len() as u64 == audit.count(Harm::Duplicated) && !has_repeat
 }
 
 /// The word on a record that has suffered a harm.
