@@ -14,7 +14,7 @@ pub fn outline(area: Area) -> [Point; 5] {
     [low, Point { x: high.x, ..low }, high, Point { y: high.y, ..low }, low]
 }
 
-pub fn enters(mut points: &[Point], area: Area) -> bool {
+pub fn enters(points: &[Point], area: Area) -> bool {
     // The shares of a segment between which it is within the area's range on one axis.
     let within = |from: f32, to: f32, low: f32, high: f32| {
         if (to - from).abs() < 0.01 {
@@ -24,10 +24,8 @@ pub fn enters(mut points: &[Point], area: Area) -> bool {
         (one.min(other).max(0.0), one.max(other).min(1.0))
     };
     let (right, bottom) = (area.x + area.width, area.y + area.height);
-    while let [from, rest @ ..] = points
-        && let [to, ..] = rest
-    {
-        points = rest;
+    for ends in points.windows(2) {
+        let (from, to) = (ends[0], ends[1]);
         // Most segments pass on one side, which takes no division to tell.
         if (from.y <= area.y && to.y <= area.y)
             || (from.y >= bottom && to.y >= bottom)
@@ -78,17 +76,15 @@ impl Segment {
             || (from.x > self.high.x && to.x > self.high.x)
     }
 
-    pub fn meetings(&self, mut other: &[Point]) -> Meetings {
-        let along_and_off = |at: &Point| {
+    pub fn meetings(&self, other: &[Point]) -> Meetings {
+        let along_and_off = |at: Point| {
             let (x, y) = (at.x - self.start.x, at.y - self.start.y);
             (x * self.direction.x + y * self.direction.y, y * self.direction.x - x * self.direction.y)
         };
         let mut found = Meetings { crossings: 0, overlaps: 0 };
-        while let [from, rest @ ..] = other
-            && let [to, ..] = rest
-        {
-            other = rest;
-            if self.misses(*from, *to) {
+        for ends in other.windows(2) {
+            let (from, to) = (ends[0], ends[1]);
+            if self.misses(from, to) {
                 continue;
             }
             let ((start, start_off), (end, end_off)) = (along_and_off(from), along_and_off(to));
