@@ -91,3 +91,18 @@ test("a command runs by keyboard, and a refused one keeps its form", async ({ pa
   await dialog.getByRole("button", { name: "Start a broker" }).click();
   await expect(dialog.getByRole("combobox", { name: "Broker" })).toHaveValue("2");
 });
+
+const fastTest = test.extend({ frames: "fast" });
+
+fastTest("an open form lists a topic that is created meanwhile, and keeps its choice", async ({ page }) => {
+  await expect(node(page, "topic:orders")).toBeAttached();
+  await page.getByRole("slider").press("Home");
+  const dialog = await open(page, "Commands");
+  await dialog.getByRole("button", { name: "Delete a topic" }).click();
+  const topic = dialog.getByRole("combobox", { name: "Topic" });
+  await expect(topic).not.toContainText("__consumer_offsets");
+  // The button is behind the dialog.
+  await page.locator(".time-play").dispatchEvent("click");
+  await expect(topic).toContainText("__consumer_offsets");
+  await expect(topic).toHaveValue("orders");
+});

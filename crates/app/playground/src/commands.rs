@@ -4,15 +4,17 @@ mod field;
 mod form;
 mod prefill;
 mod rehearsal;
+mod roster;
 mod table;
 mod title;
 
 pub use field::{Field, Kind, Names};
 pub use form::{Form, read_command};
 pub use prefill::Prefill;
-pub(crate) use prefill::group_ids;
 pub use rehearsal::{REFUSED_BY_KAFKA, check};
 pub(crate) use rehearsal::{kafka_refusal, rehearse, settled};
+pub use roster::Roster;
+pub(crate) use roster::group_ids;
 pub use table::SECTIONS;
 pub use title::title;
 

@@ -1,13 +1,10 @@
-//! What a run offers to the forms: the names to choose from, and the values that defaults refer to.
-
-use std::collections::BTreeSet;
+//! The values in a run that the defaults of a form refer to.
 
 use engine::client::configs::ConfigLibrary;
-use engine::client::libraries::LIBRARIES;
 use engine::snapshot::{BrokerSnapshot, BrokerState, ClientProcess};
 use engine::{Snapshot, pipeline};
 
-use super::{Entry, Field, Kind, Names};
+use super::{Entry, Kind, Names, Roster};
 use crate::Entity;
 
 /// Placeholders by what they name. Each prefers one in a suitable state; all take a clicked entity.
@@ -15,17 +12,10 @@ const OF_BROKERS: [&str; 4] = ["{broker}", "{stopped}", "{paused}", "{held}"];
 const OF_PRODUCERS: [&str; 3] = ["{producer}", "{transactional}", "{librdkafka}"];
 const OF_CLIENTS: [&str; 2] = ["{client}", "{frozen}"];
 
-/// The names and defaults for one moment of a run, and for the entity that was clicked.
+/// The defaults for one moment of a run, and for the entity that was clicked.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Prefill {
-    brokers: Vec<String>,
-    topics: Vec<String>,
-    producers: Vec<String>,
-    /// Those of applications, which commands cannot call.
-    owned_producers: Vec<String>,
-    consumers: Vec<String>,
-    share_consumers: Vec<String>,
-    groups: Vec<String>,
+    names: Roster,
     /// Placeholders with their values. The first value of a placeholder counts.
     values: Vec<(&'static str, String)>,
     /// The placeholders that stand for the clicked entity.
@@ -35,19 +25,7 @@ pub struct Prefill {
 
 impl Prefill {
     pub fn new(snapshot: &Snapshot, entity: Option<&Entity>) -> Prefill {
-        let (own, internal): (Vec<_>, Vec<_>) = snapshot.topics.iter().partition(|topic| !topic.is_internal);
-        let (free, owned): (Vec<_>, Vec<_>) =
-            snapshot.producers.iter().partition(|it| pipeline::consumer_of(it).is_none());
-        let mut prefill = Prefill {
-            brokers: snapshot.brokers.iter().map(|broker| broker.id.to_string()).collect(),
-            topics: own.iter().chain(&internal).map(|topic| topic.name.to_string()).collect(),
-            producers: free.iter().map(|producer| producer.name.to_string()).collect(),
-            owned_producers: owned.iter().map(|producer| producer.name.to_string()).collect(),
-            consumers: snapshot.consumers.iter().map(|consumer| consumer.name.to_string()).collect(),
-            share_consumers: snapshot.share_consumers.iter().map(|member| member.name.to_string()).collect(),
-            groups: group_ids(snapshot),
-            ..Prefill::default()
-        };
+        let mut prefill = Prefill { names: Roster::new(snapshot), ..Prefill::default() };
         if let Some(entity) = entity {
             prefill.add_entity(entity);
         }
@@ -55,25 +33,6 @@ impl Prefill {
         prefill.add_first_names();
         prefill.add_details(snapshot);
         prefill
-    }
-
-    /// The values of a field that is a choice, each with its label; empty for a field that is typed.
-    pub fn choices(&self, field: &Field) -> Vec<(String, String)> {
-        let values = match field.kind {
-            Kind::Pick(names) => self.names(names),
-            Kind::OneOf(words) => words.iter().map(ToString::to_string).collect(),
-            Kind::Flag => vec!["true".to_string(), "false".to_string()],
-            _ => return Vec::new(),
-        };
-        let label = |value: &str| match partitioner::client(value) {
-            Some(client) if matches!(field.kind, Kind::Pick(Names::Libraries | Names::ConsumerLibraries)) => {
-                client.name.to_string()
-            }
-            _ => value.to_string(),
-        };
-        let none = if matches!(field.kind, Kind::Pick(_)) { "None" } else { "Default" };
-        let blank = (field.is_optional || values.is_empty()).then(|| (String::new(), none.to_string()));
-        blank.into_iter().chain(values.into_iter().map(|value| (value.clone(), label(&value)))).collect()
     }
 
     /// The heading of the entries for the clicked entity.
@@ -98,27 +57,6 @@ impl Prefill {
             rest = &rest[end + 1..];
         }
         text + rest
-    }
-
-    fn names(&self, names: Names) -> Vec<String> {
-        match names {
-            Names::Brokers => self.brokers.clone(),
-            Names::Topics => self.topics.clone(),
-            Names::Producers => self.producers.clone(),
-            Names::Consumers => self.consumers.clone(),
-            Names::ShareConsumers => self.share_consumers.clone(),
-            Names::AllConsumers => [&self.consumers[..], &self.share_consumers].concat(),
-            Names::Clients => {
-                [self.producers.clone(), self.names(Names::AllConsumers), self.owned_producers.clone()].concat()
-            }
-            Names::Groups => self.groups.clone(),
-            Names::Nodes => {
-                let brokers = self.brokers.iter().map(|id| format!("broker-{id}"));
-                brokers.chain(["controller".to_string()]).chain(self.names(Names::Clients)).collect()
-            }
-            Names::ConsumerLibraries => LIBRARIES.iter().map(|library| library.id.to_string()).collect(),
-            Names::Libraries => partitioner::clients().iter().map(|client| client.id.to_string()).collect(),
-        }
     }
 
     fn value(&self, placeholder: &str) -> Option<&str> {
@@ -148,12 +86,12 @@ impl Prefill {
                 format!("Partition {topic}-{partition}")
             }
             Entity::Producer(name) => {
-                self.add(&OF_PRODUCERS, self.producers.contains(name).then_some(name));
+                self.add(&OF_PRODUCERS, self.names.producers.contains(name).then_some(name));
                 self.add(&[&OF_CLIENTS[..], &["{from}"]].concat(), Some(name));
                 format!("Producer {name}")
             }
             Entity::Consumer(name) => {
-                let kind = if self.share_consumers.contains(name) { "{share_consumer}" } else { "{consumer}" };
+                let kind = if self.names.share_consumers.contains(name) { "{share_consumer}" } else { "{consumer}" };
                 self.add(&[&OF_CLIENTS[..], &[kind, "{any_consumer}", "{from}"]].concat(), Some(name));
                 format!("Consumer {name}")
             }
@@ -205,12 +143,12 @@ impl Prefill {
             (&["{from}"], Names::Nodes),
         ];
         for (placeholders, names) in firsts {
-            self.add(placeholders, self.names(names).first());
+            self.add(placeholders, self.names.of(names).first());
         }
-        let other_end = self.names(Names::Nodes).into_iter().find(|node| self.value("{from}") != Some(node));
+        let other_end = self.names.of(Names::Nodes).into_iter().find(|node| self.value("{from}") != Some(node));
         self.add(&["{to}"], other_end);
         self.add(&["{partition}"], Some(0));
-        let taken = [self.names(Names::Clients), self.topics.clone(), self.groups.clone()].concat();
+        let taken = [self.names.of(Names::Clients), self.names.topics.clone(), self.names.groups.clone()].concat();
         let unused = |prefix: &str| (1..).map(|number| format!("{prefix}-{number}")).find(|it| !taken.contains(it));
         self.add(&["{new_topic}"], unused("topic"));
         self.add(&["{new_producer}"], unused("producer"));
@@ -219,7 +157,7 @@ impl Prefill {
         self.add(&["{new_group}"], unused("group"));
         self.add(
             &["{output_topic}"],
-            self.topics.iter().find(|it| !it.starts_with("__") && self.value("{topic}") != Some(it)).cloned(),
+            self.names.topics.iter().find(|it| !it.starts_with("__") && self.value("{topic}") != Some(it)).cloned(),
         );
         self.add(&["{output_topic}"], unused("topic"));
         // A new consumer joins an existing group of its kind, if there is one.
@@ -259,14 +197,4 @@ impl Prefill {
         self.add(&["{owned_topic}", "{held_topic}"], self.value("{topic}").map(str::to_string));
         self.add(&["{owned_partition}", "{held_partition}", "{held_offset}", "{producer_id}", "{epoch}"], Some(0));
     }
-}
-
-/// Every group that exists, or that a consumer is about to join.
-pub(crate) fn group_ids(snapshot: &Snapshot) -> Vec<String> {
-    let known = snapshot.groups.iter().map(|group| &group.group);
-    let with_offsets = snapshot.group_offsets.iter().map(|offsets| &offsets.group);
-    let joined = snapshot.consumers.iter().filter_map(|consumer| Some(&consumer.membership.as_ref()?.group));
-    let shared = snapshot.share_consumers.iter().map(|member| &member.group);
-    let ids = known.chain(with_offsets).chain(joined).chain(shared).filter(|id| !id.is_empty());
-    BTreeSet::from_iter(ids.map(ToString::to_string)).into_iter().collect()
 }

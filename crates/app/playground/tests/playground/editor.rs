@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use engine::{Command, Duration, InputError, Time, Timeline};
-use playground::commands::{self, Entry, Form, Prefill, REFUSED_BY_KAFKA, SECTIONS};
+use playground::commands::{self, Entry, Form, Prefill, REFUSED_BY_KAFKA, Roster, SECTIONS};
 use playground::configs::{self, Edit, Owner, Row, Sheet, When};
 use playground::{Change, Entity};
 
@@ -75,13 +75,14 @@ fn every_command_and_every_raw_request_has_an_entry() {
 fn the_defaults_of_every_entry_are_accepted() {
     let timeline = run_at(9_100);
     let prefill = Prefill::new(&timeline.snapshot(0), None);
+    let roster = Roster::new(&timeline.snapshot(0));
     let mut refused = Vec::new();
     for entry in entries() {
         let form = Form::new(entry, &prefill);
         let command = form.command().unwrap_or_else(|error| panic!("{}: {error}", entry.title));
         assert_eq!(commands::read_command(&form.json()).as_ref(), Ok(&command), "{}", entry.title);
         for (field, text) in entry.fields.iter().zip(&form.texts) {
-            let choices = prefill.choices(field);
+            let choices = roster.choices(field, "");
             assert!(choices.is_empty() || choices.iter().any(|(value, _)| value == text), "{}", entry.title);
         }
         if let Err(error) = commands::check(&timeline, &command) {
@@ -111,7 +112,8 @@ fn the_defaults_of_every_entry_are_accepted() {
 #[test]
 fn every_field_is_one_that_its_command_has() {
     use commands::Kind;
-    let prefill = Prefill::new(&run_at(9_100).snapshot(0), None);
+    let snapshot = run_at(9_100).snapshot(0);
+    let (prefill, roster) = (Prefill::new(&snapshot, None), Roster::new(&snapshot));
     for entry in entries() {
         let mut form = Form::new(entry, &prefill);
         for (field, text) in entry.fields.iter().zip(&mut form.texts).filter(|(_, text)| text.is_empty()) {
@@ -119,11 +121,19 @@ fn every_field_is_one_that_its_command_has() {
                 Kind::Time => "1 s".to_string(),
                 Kind::Partition | Kind::Partitions => "orders-0".to_string(),
                 kind if kind.has_lines() => "orders-0=1".to_string(),
-                _ => prefill.choices(field).pop().map_or("1".to_string(), |(value, _)| value),
+                _ => roster.choices(field, "").pop().map_or("1".to_string(), |(value, _)| value),
             };
         }
         assert_eq!(form.command().err(), None, "{}", entry.title);
     }
+}
+
+#[test]
+fn a_list_always_has_the_value_that_its_form_submits() {
+    let timeline = run_at(2_000);
+    let field = &form(&timeline, "Delete a topic", None, &[]).entry.fields[0];
+    let first_label = |chosen| Roster::new(&timeline.snapshot(0)).choices(field, chosen).remove(0).1;
+    assert_eq!(["orders", "deleted", ""].map(first_label), ["orders", "deleted (not found)", "None"]);
 }
 
 #[test]

@@ -1,10 +1,10 @@
 //! The command picker: a searchable list of every command, and the form of the chosen one.
 
-use playground::commands::{self, Entry, Field, Form, Kind, Prefill, REFUSED_BY_KAFKA, Section};
+use playground::commands::{self, Entry, Field, Form, Kind, Prefill, REFUSED_BY_KAFKA, Roster, Section};
 use playground::{Change, Entity};
 use ui::controls::{Choice, unique_name};
 use ui::icons::Icon;
-use ui::session::Session;
+use ui::session::{Rate, Session, use_selector};
 use yew::{Callback, Html, MouseEvent, Properties, SubmitEvent, component, html, use_effect_with, use_node_ref};
 
 use super::OnChange;
@@ -23,7 +23,7 @@ pub struct CommandPickerProps {
     pub ondone: Callback<()>,
 }
 
-/// It reads the run when a command is chosen, so playback never disturbs typing.
+/// A form gets its defaults when its command is chosen, so playback never disturbs typing. Only its lists follow the run.
 struct Picker {
     id: String,
     prefill: Prefill,
@@ -102,6 +102,7 @@ pub fn CommandPicker(props: &CommandPickerProps) -> Html {
         shows_form: false,
         focus_moves: 0,
     });
+    let roster = use_selector(&props.session, Rate::Table, |session| Roster::new(&session.snapshot(0)));
     let root = use_node_ref();
     use_effect_with((root.clone(), store.get().focus_moves), |(root, _)| {
         focus(root, &[FAILED_INPUT, "form:has(.field-error) [type=submit]", "input, select, textarea"]);
@@ -110,7 +111,7 @@ pub fn CommandPicker(props: &CommandPickerProps) -> Html {
     html! {
         <div class="editor command-picker" ref={root} onkeydown={keep_keys}>
             { match picker.draft.as_ref().filter(|_| picker.shows_form) {
-                Some(draft) => form(&store, draft, props),
+                Some(draft) => form(&store, draft, &roster, props),
                 None => list(&store, props),
             } }
         </div>
@@ -152,7 +153,7 @@ fn list(store: &Store<Picker>, props: &CommandPickerProps) -> Html {
     }
 }
 
-fn form(store: &Store<Picker>, draft: &Draft, props: &CommandPickerProps) -> Html {
+fn form(store: &Store<Picker>, draft: &Draft, roster: &Roster, props: &CommandPickerProps) -> Html {
     let entry = draft.form.entry;
     let props = props.clone();
     let onsubmit = store.handler(move |picker, event: SubmitEvent| {
@@ -188,7 +189,7 @@ fn form(store: &Store<Picker>, draft: &Draft, props: &CommandPickerProps) -> Htm
                         ..Input::default()
                     }.html() }
                 } else {
-                    { for fields.map(|(index, field)| field_html(store, draft, index, field)) }
+                    { for fields.map(|(index, field)| field_html(store, draft, roster, index, field)) }
                 }
             </div>
             <div class="editor-actions">
@@ -204,15 +205,16 @@ fn form(store: &Store<Picker>, draft: &Draft, props: &CommandPickerProps) -> Htm
     }
 }
 
-fn field_html(store: &Store<Picker>, draft: &Draft, index: usize, field: &Field) -> Html {
+fn field_html(store: &Store<Picker>, draft: &Draft, roster: &Roster, index: usize, field: &Field) -> Html {
     let picker = store.get();
     let problem = draft.problem.as_ref().filter(|problem| problem.field == Some(index));
+    let value = &draft.form.texts[index];
     let input = Input {
         id: format!("{}-{index}", picker.id),
         label: field.label,
-        value: &draft.form.texts[index],
+        value,
         placeholder: if field.is_optional { "optional" } else { "" },
-        choices: picker.prefill.choices(field).into_iter().map(|(value, label)| Choice::new(value, label)).collect(),
+        choices: roster.choices(field, value).into_iter().map(|(value, label)| Choice::new(value, label)).collect(),
         lines: if field.kind.has_lines() { 3 } else { 1 },
         hint: field.kind.hint(),
         error: problem.map(|problem| problem.text.as_str()),
