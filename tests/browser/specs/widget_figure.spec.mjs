@@ -107,3 +107,20 @@ test("a sketch keeps its text as text, fits a narrower column and is saved", asy
   const [download] = await Promise.all([page.waitForEvent("download"), widget.getByRole("button", { name: "SVG" }).press("Enter")]);
   expect(await readFile(await download.path(), "utf8")).toContain("&lt;b&gt;Shop");
 });
+
+test("after a switch and after a resize, a figure is as high as one that opened that way", async ({ page, course }) => {
+  const withPartitions = (choices) => tag(`topic\ntopic orders partitions=${choices}\nproducer p\ngroup A\np send orders alice,bob`);
+  const heightOf = async (widget) => (await widget.locator(".picture-svg").boundingBox())?.height;
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const expected = {};
+  for (const width of [640, 340]) expected[width] = await heightOf(await course(withPartitions("6"), { width }));
+
+  const widget = await course(withPartitions("1 | 6"), { width: 640 });
+  expect(new Set([await heightOf(widget), ...Object.values(expected)]).size).toBe(3);
+  // The first height is worked out before the card exists, for this width.
+  await expect(widget.locator(".widget-picture")).toHaveCSS("width", "638px");
+  await widget.getByRole("radio", { name: "1" }).press("ArrowRight");
+  await expect.poll(() => heightOf(widget)).toBe(expected[640]);
+  await page.evaluate(() => (document.body.style.width = "340px"));
+  await expect.poll(() => heightOf(widget)).toBe(expected[340]);
+});

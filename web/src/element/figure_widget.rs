@@ -17,6 +17,7 @@ use figure::Figure;
 use picture::Size;
 use player::figures::FigureError;
 use serde::Serialize;
+use slices::Slices;
 use ui::loading::parts::Part;
 use views::View;
 use yew::{Callback, Html};
@@ -34,7 +35,7 @@ pub trait Stage {
     /// Shows the result of these choices, or with `None` goes back to how it opened.
     fn choose(self: Rc<Self>, choices: Option<&[usize]>) -> Result<(), FigureError>;
     /// The height that the picture needs.
-    fn height(&self, width: f32) -> f32;
+    fn height(&self, width: f32) -> Slices<'_, f32>;
     fn pieces(self: Rc<Self>) -> Pieces;
     /// The simulated time of the picture.
     fn now(&self) -> Option<engine::Time> {
@@ -68,8 +69,10 @@ pub struct State {
     refusal: RefCell<Option<String>>,
     /// Incremented whenever the picture may need another height.
     generation: Cell<u32>,
-    /// The picture's first size, if that was worked out in slices while the figure opened.
-    opening_size: Cell<Option<Size>>,
+    /// The picture's latest width.
+    width: Cell<f32>,
+    /// The size of this generation's picture, if that was worked out ahead of rendering.
+    measured: Cell<Option<Size>>,
     on_change: RefCell<Callback<()>>,
 }
 
@@ -79,16 +82,14 @@ impl State {
         on_change.emit(());
     }
 
-    /// Works out the first height ahead of rendering, where it would block the page.
-    async fn measure(&self, mount: &Mount, height: impl AsyncFnOnce(f32) -> f32) {
-        let width = mount.root.client_width() as f32 - CARD_BORDERS;
-        if width > 0.0 {
-            self.opening_size.set(Some(Size::new(width, height(width).await)));
-        }
+    /// Works out a height ahead of rendering, where it would block the page.
+    async fn measure(&self, height: impl AsyncFnOnce(f32) -> f32) -> Option<Size> {
+        let width = Some(self.width.get()).filter(|width| *width > 0.0)?;
+        Some(Size::new(width, height(width).await))
     }
 
-    fn refit(&self) {
-        self.opening_size.set(None);
+    fn refit(&self, measured: Option<Size>) {
+        self.measured.set(measured);
         self.generation.set(self.generation.get() + 1);
         self.notify();
     }
@@ -132,7 +133,8 @@ async fn load(mount: &Mount) -> Result<FigureWidgetProps, FigureError> {
         options: RefCell::new(mount.options.clone()),
         refusal: RefCell::default(),
         generation: Cell::new(0),
-        opening_size: Cell::default(),
+        width: Cell::new(0.0),
+        measured: Cell::default(),
         on_change: RefCell::default(),
     });
     let is_exercise = state.figure.is_exercise();
@@ -152,6 +154,7 @@ async fn load(mount: &Mount) -> Result<FigureWidgetProps, FigureError> {
     let player = if is_exercise { Part::Exercise } else { Part::FigurePlayer };
     player.load().await?;
     view.load().await?;
+    state.width.set(mount.root.client_width() as f32 - CARD_BORDERS);
     let open = if is_exercise { tables::exercise() } else { tables::figure_player().open };
     Ok(FigureWidgetProps { stage: open(Rc::clone(&state), mount).await?, state })
 }

@@ -142,10 +142,24 @@ impl Viewport {
     /// Sets the heights of stacked runs at a width. Without any, they are equally high.
     pub fn set_rows(&mut self, width: f32, heights: &[f32]) {
         if let Some(overlay) = self.options.overlay.as_ref().and_then(|overlay| overlay.with_rows(width, heights)) {
-            self.options.overlay = Some(overlay);
-            self.cursor.iter_mut().for_each(Cursor::redraw);
-            self.touch();
+            self.swap_overlay(overlay);
         }
+    }
+
+    /// Takes the heights that were set on a copy.
+    pub fn adopt_rows(&mut self, copy: &Viewport) {
+        if let (Some(own), Some(measured)) = (&self.options.overlay, &copy.options.overlay)
+            && !Rc::ptr_eq(own, measured)
+        {
+            self.swap_overlay(Rc::clone(measured));
+        }
+    }
+
+    /// [`Viewport::set_overlay`] without a blend.
+    fn swap_overlay(&mut self, overlay: Rc<dyn Overlay>) {
+        self.options.overlay = Some(overlay);
+        self.cursor.iter_mut().for_each(Cursor::redraw);
+        self.touch();
     }
 
     pub fn has_rehearsal(&self) -> bool {

@@ -40,7 +40,7 @@ struct ExerciseStage {
 pub async fn open(state: Rc<State>, mount: &Mount) -> Result<Rc<dyn Stage>, FigureError> {
     let planning = Slices::new(async {
         let exercise = ExerciseLesson::new(&state.figure).await?;
-        state.measure(mount, async |width| exercise.height(width).await).await;
+        state.measured.set(state.measure(async |width| exercise.height(width).await).await);
         Ok::<_, FigureError>(exercise)
     });
     // Nobody reads the error of a figure that is no longer wanted.
@@ -149,8 +149,8 @@ impl Stage for ExerciseStage {
         Ok(())
     }
 
-    fn height(&self, width: f32) -> f32 {
-        slices::at_once(self.exercise.height(width))
+    fn height(&self, width: f32) -> Slices<'_, f32> {
+        Slices::new(self.exercise.height(width))
     }
 
     fn pieces(self: Rc<Self>) -> Pieces {

@@ -7,6 +7,7 @@ use figure::Words;
 use keymap::KeyMap;
 use picture::{ItemId, Size};
 use player::figures::{self, FigureError};
+use slices::Slices;
 use ui::figure::{OnAction, PictureFigure};
 use yew::{Callback, Html, Properties, component, html, use_callback};
 
@@ -26,12 +27,12 @@ impl Stage for KeyStage {
     fn choose(self: Rc<Self>, choices: Option<&[usize]>) -> Result<(), FigureError> {
         let before = choices.map(|_| Rc::clone(&self.map.borrow()));
         self.map.replace(Rc::new(figures::key_map(&self.state.figure, choices.unwrap_or(&[]), before.as_deref())?));
-        self.state.refit();
+        self.state.refit(None);
         Ok(())
     }
 
-    fn height(&self, width: f32) -> f32 {
-        figures::key_map_height(&self.map.borrow(), &self.state.figure.words(None), width)
+    fn height(&self, width: f32) -> Slices<'_, f32> {
+        Slices::new(async move { figures::key_map_height(&self.map.borrow(), &self.state.figure.words(None), width) })
     }
 
     fn pieces(self: Rc<Self>) -> Pieces {

@@ -36,7 +36,7 @@ pub async fn open(state: Rc<State>, mount: &Mount) -> Result<Rc<dyn Stage>, Figu
     let opening = Slices::new(async {
         let run = Rc::new(FigureRun::new_in_slices(&state.figure, &[]).await?);
         let player = run.open().await;
-        state.measure(mount, async |width| run.height_in_slices(&player, width).await).await;
+        state.measured.set(state.measure(async |width| run.height_in_slices(&player, width).await).await);
         Ok::<_, FigureError>((player, run))
     });
     // Nobody reads the error of a figure that is no longer wanted.
@@ -60,7 +60,7 @@ fn refit_after_first_command(state: &Rc<State>, session: &Session) -> Subscripti
     session.listen(Rate::Frame, move |_| {
         let has_commands = watched.read(|player| !player.timeline(0).commands().is_empty());
         if !had_commands.replace(has_commands) && has_commands {
-            state.refit();
+            state.refit(None);
         }
     })
 }
@@ -143,6 +143,7 @@ impl Stage for RunStage {
                 } else {
                     run.show(&mut player, false).await;
                 }
+                let size = state.measure(async |width| run.height_in_slices(&player, width).await).await;
                 let then = move || {
                     let Some(stage) = stage.upgrade() else { return };
                     stage.run.replace(run);
@@ -151,7 +152,7 @@ impl Stage for RunStage {
                     } else {
                         stage.start()
                     }
-                    stage.state.refit();
+                    stage.state.refit(size);
                 };
                 Some((player, Box::new(then) as Box<dyn FnOnce()>))
             })
@@ -159,8 +160,14 @@ impl Stage for RunStage {
         Ok(())
     }
 
-    fn height(&self, width: f32) -> f32 {
-        self.session.read(|player| self.run().height(player, width))
+    fn height(&self, width: f32) -> Slices<'_, f32> {
+        // The player may play on between the slices.
+        let (run, copy) = (self.run(), self.session.read(Player::clone));
+        Slices::new(async move {
+            let height = run.height_in_slices(&copy, width).await;
+            self.session.read(|player| player.adopt_rows(&copy));
+            height
+        })
     }
 
     fn pieces(self: Rc<Self>) -> Pieces {
@@ -170,7 +177,7 @@ impl Stage for RunStage {
         let on_action = Callback::from(move |action| {
             let done = stage.session.apply(|player| stage.run().perform(player, &action));
             if matches!(action, Action::Show(..)) {
-                stage.state.refit();
+                stage.state.refit(None);
             }
             done.map_err(|error| error.to_string())
         });

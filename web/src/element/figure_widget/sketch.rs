@@ -5,6 +5,7 @@ use std::rc::Rc;
 use course::Diagnostic;
 use picture::{Picture, Size};
 use player::figures::{FigureError, LetteredSketch};
+use slices::Slices;
 use ui::figure::{OnAction, PictureFigure};
 use yew::{Callback, html};
 
@@ -29,8 +30,8 @@ impl Stage for SketchStage {
         Ok(())
     }
 
-    fn height(&self, width: f32) -> f32 {
-        self.sketch.height(width)
+    fn height(&self, width: f32) -> Slices<'_, f32> {
+        Slices::new(async move { self.sketch.height(width) })
     }
 
     fn pieces(self: Rc<Self>) -> Pieces {

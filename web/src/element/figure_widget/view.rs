@@ -8,6 +8,7 @@ use picture::{Control, Size};
 use ui::controls::{Choice, Segments};
 use ui::figure::export::ExportMenu;
 use ui::figure::observe::use_resize;
+use ui::frame_loop;
 use ui::notices::Notices;
 use web_sys::HtmlElement;
 use yew::{
@@ -79,20 +80,40 @@ fn menu(FigureWidgetProps { state, stage }: FigureWidgetProps) -> Html {
 }
 
 /// Sets the picture's height for each new width. Only the first call, which no observer makes, may do so at once.
-fn fitter(FigureWidgetProps { state, stage }: FigureWidgetProps, room: NodeRef) -> Callback<Size> {
+fn fitter(props: FigureWidgetProps, room: NodeRef) -> Callback<Size> {
     let (fitted, timer) = (Cell::new(None), RefCell::new(None));
     Callback::from(move |Size { width, .. }| {
-        let (stage, room) = (Rc::clone(&stage), room.cast::<HtmlElement>().filter(|_| width > 0.0));
-        let known = state.opening_size.get().filter(|size| size.width == width);
-        let height = move || format!("{}px", known.map_or_else(|| stage.height(width), |size| size.height) as u32);
-        // Only a computed style is read-only.
-        let fit = move || drop(room.map(|room| room.style().set_property("--picture-height", &height())));
-        match fitted.replace(Some(width)) {
-            None => fit(),
-            Some(before) if before != width => drop(timer.replace(Some(Timeout::new(RESIZE_MS, fit)))),
-            Some(_) => {}
+        props.state.width.set(width);
+        let before = fitted.replace(Some(width));
+        if width <= 0.0 || before == Some(width) {
+            return;
+        }
+        if before.is_some() {
+            let fit = fit_in_slices(props.clone(), room.clone(), width);
+            timer.replace(Some(Timeout::new(RESIZE_MS, || wasm_bindgen_futures::spawn_local(fit))));
+        } else {
+            let measured = props.state.measured.get().filter(|size| size.width == width).map(|size| size.height);
+            if let Some(height) = measured.or_else(|| props.stage.height(width).work(&|| true)) {
+                set_height(&room, height);
+            }
         }
     })
+}
+
+/// Gives up when the width or the picture changes again, or the widget is removed.
+async fn fit_in_slices(FigureWidgetProps { state, stage }: FigureWidgetProps, room: NodeRef, width: f32) {
+    let generation = state.generation.get();
+    let is_wanted = || state.width.get() == width && state.generation.get() == generation && room.get().is_some();
+    if let Some(height) = frame_loop::while_wanted(stage.height(width), &is_wanted).await {
+        set_height(&room, height);
+    }
+}
+
+fn set_height(room: &NodeRef, height: f32) {
+    if let Some(room) = room.cast::<HtmlElement>() {
+        // Only a computed style is read-only.
+        let _ = room.style().set_property("--picture-height", &format!("{}px", height as u32));
+    }
 }
 
 fn switch(props: &FigureWidgetProps, index: usize, is_locked: bool) -> Html {
