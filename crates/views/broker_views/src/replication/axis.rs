@@ -26,7 +26,7 @@ impl Axis {
     pub fn new(model: &Model<'_>, track: Area, form: Form) -> Axis {
         let end = model.replicas.iter().map(|replica| replica.end()).max().unwrap_or(0);
         let last = model.survey.final_end.max(end);
-        let start = model.state.map_or(0, |state| state.log_start_offset).min(end);
+        let start = model.start().min(end);
         let digits = |size: f32| font::width(&units::grouped(last), size, Face::Bold);
         let (label, pitch_min, pitch_max) = match (model.shows("offsets"), form) {
             (true, Form::Narrow) => (digits(14.0) + 14.0, digits(12.0).max(14.0) + 10.0, 48.0),

@@ -58,7 +58,7 @@ pub fn keeps(event: &Event) -> bool {
         Kind::RecordPartitioned { record, opened_batch, .. } => *opened_batch || record.command.is_some(),
         _ if crate::timers::affects_sessions(event) => true,
         Kind::ConfigChanged { name, .. } => &**name == "min.insync.replicas" || name.contains("throttled"),
-        Kind::TopicDeleted { .. } | Kind::SendFailed { .. } => true,
+        Kind::TopicDeleted { .. } | Kind::SendFailed { .. } | Kind::PositionReset { error: Some(_), .. } => true,
         _ => broker_of(event).is_some() || partition_of(event).is_some_and(|of| !of.topic.starts_with("__")),
     }
 }
@@ -139,7 +139,7 @@ fn motion<'a>(event: &'a Event, survey: &Survey<'_>, errors: &mut BTreeMap<&'a s
             Some(Motion::Request)
         }
         EventKind::LogTruncated { .. } => Some(Motion::Truncate),
-        EventKind::LeaderElected { leader_epoch: 0, .. } => None,
+        EventKind::LeaderElected { leader_epoch: 0, .. } | EventKind::PositionReset { .. } => None,
         EventKind::TopicDeleted { topic } => (*topic == survey.partition.topic).then_some(Motion::Metadata),
         EventKind::ConfigChanged { .. } => Some(Motion::Metadata),
         _ if partition_of(event).is_some() => Some(Motion::Metadata),

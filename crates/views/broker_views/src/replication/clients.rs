@@ -183,9 +183,23 @@ fn consumer(model: &Model<'_>, name: &str, count: usize) -> Card {
     } else if hidden > 0 {
         let details = [&*format!("It cannot see {} yet", records(hidden)), &format!("{} hidden", grouped(hidden))];
         card.says(Tone::Accent, &[&format!("Held at offset {at}"), &format!("Held at {at}"), "Held"], &details)
+    } else if let Some((from, to)) = last_reset(model, name) {
+        let [long, short] = ["offset ", ""].map(|noun| format!("Went {}", wording::jump(noun, from, to)));
+        let details = [&*format!("Now up to date at offset {at}"), read[1], read[2]];
+        card.says(Tone::Warn, &[&long, &short, &format!("Reset to {}", grouped(to)), "Reset"], &details)
     } else {
         card.says(Tone::Accent, &["Up to date"], &read[1..])
     }
+}
+
+/// In a figure, a consumer's positions before and after an error last moved it.
+fn last_reset(model: &Model<'_>, name: &str) -> Option<(u64, u64)> {
+    model.past.iter().rev().find_map(|event| match &event.kind {
+        EventKind::PositionReset { consumer, before, position, .. } if &**consumer == name && before != position => {
+            Some((*before, *position))
+        }
+        _ => None,
+    })
 }
 
 /// What became of a producer's latest writes to the partition.

@@ -34,7 +34,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 
 /// Counts the offsets that the axis leaves out, in the first free place above or below the logs.
 pub fn draw_earlier(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
-    let (axis, start) = (&layout.axis, model.state.map_or(0, |state| state.log_start_offset));
+    let axis = &layout.axis;
+    // The count is that of the leader, unless only a follower has earlier offsets.
+    let start = model.state.map(|it| it.log_start_offset).filter(|it| *it < axis.first).unwrap_or(model.start());
     let hidden = axis.first.saturating_sub(start) + (axis.skipped.end - axis.skipped.start);
     if hidden == 0 {
         return;

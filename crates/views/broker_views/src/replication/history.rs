@@ -1,4 +1,5 @@
-//! What led to a figure's state, as lines below it: faults, changes of the ISR and the leader, and a lost write.
+//! What led to a figure's state, as lines below it: faults and recoveries, changes of the ISR and the leader, a lost
+//! write, and consumers' resets.
 
 use engine::event::LinkState;
 use engine::{Command, Event, EventKind, NodeId, Time};
@@ -7,7 +8,7 @@ use viewkit::font_size::{BODY, SMALL};
 
 use super::election::{Election, leader_after};
 use super::model::Model;
-use super::wording::{ids, record_name};
+use super::wording::{ids, jump, record_name};
 
 const LINE: f32 = 18.0;
 const STEPS_MAX: usize = 12;
@@ -76,6 +77,40 @@ pub fn fault(event: &Event) -> Option<(u32, &'static str, Tone)> {
     }
 }
 
+/// The broker that an event puts back in action.
+fn recovery(model: &Model<'_>, index: usize) -> Option<(u32, &'static str, Tone)> {
+    let (event, mut earlier) = (model.past[index], model.past[..index].iter().rev());
+    match &event.kind {
+        EventKind::BrokerStarted { broker } if event.moment.time > Time::ZERO => {
+            Some(match engine::disk::is_ephemeral(&model.input.run().scenario.cluster, *broker) {
+                true => (*broker, "started with an empty disk", Tone::Warn),
+                false => (*broker, "started", Tone::Good),
+            })
+        }
+        EventKind::BrokerResumed { broker } => Some((*broker, "unfroze", Tone::Good)),
+        EventKind::CommandApplied { command, .. } => match **command {
+            Command::ReleaseFetches { broker } => Some((broker, "resumed fetching", Tone::Good)),
+            _ => None,
+        },
+        _ => {
+            let (broker, _) = controller_link(event).filter(|(_, is_cut)| !is_cut)?;
+            let (_, was_cut) = earlier.find_map(|it| controller_link(it).filter(|(id, _)| *id == broker))?;
+            was_cut.then_some((broker, "regained contact with the controller", Tone::Good))
+        }
+    }
+}
+
+/// The broker whose link to the controller an event changes, and whether it cuts that link.
+fn controller_link(event: &Event) -> Option<(u32, bool)> {
+    match &event.kind {
+        EventKind::LinkChanged { from: NodeId::Broker { id }, to: NodeId::Controller, link }
+        | EventKind::LinkChanged { from: NodeId::Controller, to: NodeId::Broker { id }, link } => {
+            Some((*id, *link == LinkState::Cut))
+        }
+        _ => None,
+    }
+}
+
 fn change(model: &Model<'_>, index: usize) -> Option<Deed> {
     let event = model.past[index];
     let known = &model.past[..model.past.partition_point(|it| it.moment <= event.moment)];
@@ -97,12 +132,17 @@ fn change(model: &Model<'_>, index: usize) -> Option<Deed> {
             return Some((vec![*broker], format!("truncated to offset {}", units::grouped(*end)), Tone::Bad));
         }
         EventKind::ReassignmentStarted { .. } => return Some((Vec::new(), "A reassignment started".into(), Tone::Ink)),
-        EventKind::LinkChanged { from: NodeId::Broker { id }, to: NodeId::Controller, link: LinkState::Cut }
-        | EventKind::LinkChanged { from: NodeId::Controller, to: NodeId::Broker { id }, link: LinkState::Cut } => {
-            (*id, "lost contact with the controller", Tone::Bad)
+        EventKind::LinkChanged { link: LinkState::Cut, .. } => {
+            (controller_link(event)?.0, "lost contact with the controller", Tone::Bad)
         }
-        EventKind::BrokerStarted { broker } if event.moment.time > Time::ZERO => (*broker, "started", Tone::Good),
-        _ => fault(event)?,
+        EventKind::PositionReset { consumer, before, position, error: Some(error), .. } if before != position => {
+            let why =
+                if error.exception == "LogTruncationException" { "detected truncation" } else { "was out of range" };
+            let (name, how) = (model.input.subject.label(consumer), jump("offset ", *before, *position));
+            let kind = if name == &**consumer { "Consumer " } else { "" };
+            return Some((Vec::new(), format!("{kind}{name} {why} and went {how}"), Tone::Warn));
+        }
+        _ => fault(event).or_else(|| recovery(model, index))?,
     };
     model.survey.brokers.contains(&broker).then(|| (vec![broker], words.to_owned(), tone))
 }
@@ -115,6 +155,7 @@ fn lost_write(model: &Model<'_>, event: &Event, isr: &[u32]) -> Option<Deed> {
     let how = match isr {
         _ if base_offset.is_none() => "sent without waiting for an acknowledgment".to_owned(),
         [only] => format!("acknowledged with only broker {only} in the ISR"),
+        _ if model.replicas.len() == 1 => "acknowledged by the only replica".to_owned(),
         _ if !loss.was_replicated => "acknowledged before any follower had it".to_owned(),
         _ => "acknowledged".to_owned(),
     };

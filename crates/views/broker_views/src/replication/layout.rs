@@ -3,7 +3,7 @@
 use picture::{Area, Point, Size, point};
 
 use super::axis::Axis;
-use super::model::Model;
+use super::model::{Model, Replica};
 use super::status;
 use super::waits::{self, Deadline};
 
@@ -115,7 +115,7 @@ impl Layout {
         let area = |index: usize| {
             Area::new(body.x + pad, body.y + header + pitch * index as f32, body.width - 2.0 * pad, pitch - spacing)
         };
-        let has_status = status::may_be_shown(model);
+        let has_status = status::may_be_shown(model) && !records_need_status_room(model, area(0), form);
         let row = |index: usize| {
             Row::new(model, area(index), form, waits::deadline(model, &model.replicas[index]), has_status)
         };
@@ -148,6 +148,16 @@ impl Layout {
         let x = (self.axis.x(offset) + self.axis.pitch / 2.0).min(self.leader.track.right() - 8.0);
         point(x, self.leader.track.y)
     }
+}
+
+/// A still leaves out no records for the sake of an empty column of statuses.
+fn records_need_status_room(model: &Model<'_>, row: Area, form: Form) -> bool {
+    let is_silent = |it: &Replica<'_>| {
+        waits::deadline(model, it).is_none() && !status::is_shown(model, it, &status::status(model, it))
+    };
+    model.is_still
+        && model.replicas.iter().all(is_silent)
+        && Axis::new(model, Row::new(model, row, form, None, true).track, form).first > model.start()
 }
 
 /// The last of two cards is the producer's, and reaches over the end of the log.

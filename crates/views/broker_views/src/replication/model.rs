@@ -140,6 +140,24 @@ impl<'a> Model<'a> {
         self.input.subject.shows(layer)
     }
 
+    /// The first offset to draw. A still includes what a follower has yet to delete.
+    pub fn start(&self) -> u64 {
+        let logs = self.replicas.iter().filter_map(|replica| replica.log);
+        let filled = logs.filter(|log| self.is_still && log.log_start_offset < log.log_end_offset);
+        filled.map(|log| log.log_start_offset).fold(self.state.map_or(0, |state| state.log_start_offset), u64::min)
+    }
+
+    /// Before this offset, a replica's records are in remote storage and not on its disk.
+    pub fn local_start(&self, log: &ReplicaSnapshot) -> u64 {
+        let topic = self.snapshot.topics.iter().find(|topic| topic.name == self.survey.partition.topic);
+        let enabled = topic.and_then(|topic| topic.configs.get("remote.storage.enable"));
+        if enabled.is_some_and(|it| it.eq_ignore_ascii_case("true")) {
+            log.local_log_start_offset
+        } else {
+            log.log_start_offset
+        }
+    }
+
     pub fn session(&self, broker: u32) -> Option<Wait> {
         self.sessions.iter().find(|(id, _)| *id == broker).map(|(_, wait)| *wait)
     }

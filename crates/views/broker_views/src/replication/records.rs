@@ -1,5 +1,7 @@
 //! What each replica stores: single records, or bars in a long log.
 
+use std::ops::Range;
+
 use audit::Harm;
 use engine::EventKind;
 use engine::event::Record;
@@ -47,6 +49,8 @@ fn paint(area: Area, durability: Durability, is_down: bool) -> (Vec<Part>, Tone)
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[Card]) {
     for (replica, row) in model.replicas.iter().zip(&layout.rows) {
         let Some(log) = replica.log else { continue };
+        let local = model.local_start(log);
+        draw_remote(picture, layout, replica, row, log.log_start_offset..local);
         if model.survey.is_bulk {
             draw_bars(picture, model, layout, replica, row);
             continue;
@@ -55,7 +59,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
             .state
             .is_none_or(|it| it.leader.is_none() || it.log_start_offset + it.record_count < it.log_end_offset);
         let unlisted = replica.records.first().filter(|_| replica.records.len() >= RECORDS_LISTED_MIN);
-        for offset in layout.axis.offsets().filter(|offset| (log.log_start_offset..replica.end()).contains(offset)) {
+        for offset in layout.axis.offsets().filter(|offset| (local..replica.end()).contains(offset)) {
             let record = replica.records.iter().find(|entry| entry.offset == offset).map(|entry| &*entry.record);
             // Records that are preloaded without keys are never listed.
             let is_preloaded = (offset >= log.clean_until || !has_gaps)
@@ -76,6 +80,27 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
             draw_scrap(picture, model, layout, replica, row);
         }
     }
+}
+
+/// An outline in place of the records that a replica leaves to remote storage.
+fn draw_remote(picture: &mut Picture, layout: &Layout, replica: &Replica<'_>, row: &Row, offsets: Range<u64>) {
+    if offsets.is_empty() || offsets.end <= layout.axis.first {
+        return;
+    }
+    let (span, count) = (layout.axis.span(row.track, offsets.start, offsets.end), offsets.end - offsets.start);
+    let area = span.inset((span.width / 4.0).min(2.0), 0.0);
+    let (label, number) = (format!("{} in remote storage", records(count)), grouped(count));
+    let line = |down: f32, wordings: &[&str], face: Face| {
+        let room = (area.width - 4.0).max(0.0);
+        fitting(area.center().offset(0.0, down), wordings, font_size::SMALL, face, room).middle().dim()
+    };
+    let half = if area.height >= 32.0 { 8.0 } else { 0.0 };
+    let titles = [&*format!("+{number} in remote storage"), &format!("+{number} remote"), &format!("+{number}"), ""];
+    let item = Item::new(format!("remote:{}", replica.id))
+        .with(Part::rect(area, (area.width * 0.2).min(8.0)).fill(Tone::Panel).stroke(Tone::Dim, 1.0).dash(Dash::Dashed))
+        .with(line(-half, &titles, Face::Bold))
+        .with_all((half > 0.0).then(|| line(half, &["Not on this disk", "Not local", "Tiered", ""], Face::Sans)));
+    picture.add(item.label(label));
 }
 
 /// The leader gets a record from its producer, and a follower gets it from the leader.
@@ -165,7 +190,7 @@ fn draw_scrap(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica
 /// All three bars are always there, so that they grow from nothing.
 fn draw_bars(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica: &Replica<'_>, row: &Row) {
     let Some(log) = replica.log else { return };
-    let start = log.log_start_offset.min(replica.shared_end());
+    let start = model.local_start(log).min(replica.shared_end());
     let safe = model.high_watermark.clamp(start, replica.shared_end());
     let bars = [
         ("replicated", Durability::Replicated, start, safe),

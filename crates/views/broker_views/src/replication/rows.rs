@@ -139,7 +139,7 @@ fn card_lines(
     lines
 }
 
-/// The countdown of a row, or else its status. The basic form mentions only trouble and elections.
+/// The countdown of a row, or else its status.
 fn draw_status(
     picture: &mut Picture,
     model: &Model<'_>,
@@ -158,7 +158,7 @@ fn draw_status(
             model.input,
             inner,
         );
-    } else if model.shows("fetches") || !status.is_calm() || (replica.is_leader && model.election.is_some()) {
+    } else if status::is_shown(model, replica, status) {
         let has_detail = area.height >= 36.0;
         let top = inner.at(0.0, 0.5).offset(0.0, if has_detail { -9.0 } else { 0.0 });
         let titles = [&status.title, &status.short];

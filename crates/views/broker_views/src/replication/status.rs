@@ -71,6 +71,11 @@ pub fn may_be_shown(model: &Model<'_>) -> bool {
         || model.replicas.iter().any(|replica| !status(model, replica).is_calm())
 }
 
+/// The basic form mentions only trouble and elections.
+pub fn is_shown(model: &Model<'_>, replica: &Replica<'_>, status: &Status) -> bool {
+    model.shows("fetches") || !status.is_calm() || (replica.is_leader && model.election.is_some())
+}
+
 pub fn status(model: &Model<'_>, replica: &Replica<'_>) -> Status {
     let Some(state) = model.state else { return Status::new("Deleted", "Deleted", "with the topic", Tone::Bad) };
     if !state.replicas.contains(&replica.id) {

@@ -98,6 +98,7 @@ impl<'a> Survey<'a> {
             EventKind::Group(GroupEvent::OffsetsCommitted { offsets, .. }) => {
                 shows_commits && offsets.iter().any(|(other, _)| *other == partition)
             }
+            EventKind::PositionReset { partition: other, .. } => subject.is_figure() && *other == partition,
             _ => partition_of(event).is_none_or(|other| *other == partition),
         };
         let events: Vec<&Event> = events.filter(is_relevant).collect();

@@ -8,6 +8,12 @@ pub fn records(count: u64) -> String {
     units::count(count, "record")
 }
 
+/// "back from offset 4 to 2", where `noun` is "offset ".
+pub fn jump(noun: &str, from: u64, to: u64) -> String {
+    let way = if to < from { "back" } else { "ahead" };
+    format!("{way} from {noun}{} to {}", units::grouped(from), units::grouped(to))
+}
+
 /// Its key, or else its value.
 pub fn record_name(record: &Record) -> &str {
     [&record.key_text, &record.value].into_iter().flatten().find(|name| !name.is_empty()).map_or("record", |name| name)
