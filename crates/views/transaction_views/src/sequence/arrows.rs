@@ -8,7 +8,8 @@ use viewkit::font_size;
 use super::Diagram;
 use super::excerpt::{Inferred, Message};
 use super::placement::{LINE, Route};
-use super::summary::{clock, name};
+use super::scope::clock;
+use super::summary::name;
 
 /// How far along a level arrow its message rests while it is in flight.
 const IN_FLIGHT: f32 = 0.1;

@@ -6,7 +6,8 @@ use picture::{Action, Area, Control, Face, Item, Part, Picture, Segment, Tone, f
 use units::count;
 use viewkit::{Input, Press, font_size, gap};
 
-use super::summary::{clock, name};
+use super::scope::clock;
+use super::summary::name;
 
 const LINE: f32 = 16.0;
 const BUTTON_HEIGHT: f32 = 30.0;

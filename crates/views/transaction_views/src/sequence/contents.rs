@@ -7,6 +7,7 @@ use viewkit::{Input, Run};
 
 use super::batches;
 use super::digest::{Digest, field};
+use super::scope::clock;
 
 /// More records than this are counted.
 const KEYS_MAX: usize = 4;
@@ -18,7 +19,10 @@ pub fn of(input: &Input<'_>, digest: &Digest, view: &MessageView) -> Vec<String>
     let id = fields.get("transactional_id").or(fields.get("key"));
     let has_generated_id = id.is_some_and(|id| crate::owner::of_id(input, id).is_some());
     let mut phrases = match view.api {
-        Api::Produce if details.error.as_deref() == Some("NOT_LEADER_OR_FOLLOWER") => vec![fields.leader_hint()],
+        Api::Produce if details.error.as_deref() == Some("NOT_LEADER_OR_FOLLOWER") => {
+            vec![fields.refused(), fields.leader_hint()]
+        }
+        Api::Produce if details.error.is_some() => vec![fields.refused()],
         _ if details.error.is_some() => Vec::new(),
         _ if view.is_response => fields.response(),
         Api::Produce => fields.produce(digest.interests.idempotence && input.subject.shows("sequence-numbers")),
@@ -182,20 +186,39 @@ impl Fields<'_> {
         if known.is_empty() { vec![Some("no offsets yet".to_owned())] } else { known }
     }
 
+    /// Which request an error is for, if several are in flight: its keys, or its time if those do not tell it apart.
+    fn refused(&self) -> Option<String> {
+        let client = &self.view.to;
+        let own = || self.sent().filter(|it| it.api == Api::Produce && (it.from == *client || it.to == *client));
+        let request = own().find(|it| Some(it.id) == self.details.request)?;
+        let mut others = own().filter(|it| it.id != request.id && it.id != self.view.id);
+        others.find(|it| it.sent.time < self.view.arrives && it.arrives > request.sent.time)?;
+        let keys = |view: &MessageView| Fields { view, ..*self }.records().filter(|it| it.starts_with('['));
+        let first = |view: &MessageView| Some(view.batches.first()?.records.first()?.id);
+        let is_distinct =
+            |words: &String| own().all(|it| first(it) == first(request) || keys(it).as_ref() != Some(words));
+        Some(match keys(request).filter(is_distinct) {
+            Some(words) => format!("for {words}"),
+            None => format!("for the request at {}", clock(request.sent.time)),
+        })
+    }
+
+    fn sent(&self) -> impl Iterator<Item = &MessageView> {
+        self.run.events().filter_map(|event| match &event.kind {
+            EventKind::MessageSent { message } => Some(&**message),
+            _ => None,
+        })
+    }
+
     /// The leader that a refusal names (KIP-951). It shows in a retry that goes there before any metadata arrives.
     fn leader_hint(&self) -> Option<String> {
-        let sent = || {
-            self.run
-                .events()
-                .filter_map(|it| if let EventKind::MessageSent { message } = &it.kind { Some(message) } else { None })
-        };
-        let request = sent().find(|it| Some(it.id) == self.details.request)?;
+        let request = self.sent().find(|it| Some(it.id) == self.details.request)?;
         let [batch] = &request.batches[..] else { return None };
-        let mut later = sent().filter(|it| it.id > self.view.id && it.from == request.from);
+        let mut later = self.sent().filter(|it| it.id > self.view.id && it.from == request.from);
         let retry = later.find(|it| it.batches.iter().any(|other| other.partition == batch.partition))?;
         let between = request.sent.time..=retry.sent.time;
         let is_refreshed =
-            sent().any(|it| it.api == Api::Metadata && it.to == request.from && between.contains(&it.arrives));
+            self.sent().any(|it| it.api == Api::Metadata && it.to == request.from && between.contains(&it.arrives));
         let NodeId::Broker { id } = retry.to else { return None };
         (retry.to != request.to && !is_refreshed).then(|| format!("try broker {id}"))
     }

@@ -14,7 +14,8 @@ use super::digest::Service;
 use super::frame::CONFIG_LINE;
 use super::notes::Kind;
 use super::participants::{Lane, Role, TRANSACTION_LOG};
-use super::summary::{clock, name};
+use super::scope::clock;
+use super::summary::name;
 use super::{Diagram, controls};
 
 fn is_down(input: &Input<'_>, node: &NodeId) -> bool {

@@ -7,7 +7,8 @@ use viewkit::font_size;
 use super::excerpt::Row;
 use super::notes::{Kind, Note};
 use super::placement::{PLAYHEAD_HEIGHT, Spot};
-use super::summary::{clock, name};
+use super::scope::clock;
+use super::summary::name;
 use super::{Diagram, lanes};
 
 /// The distance between two times in the gutter.

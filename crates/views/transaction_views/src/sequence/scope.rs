@@ -129,3 +129,8 @@ pub const FROM: &str = "from";
 pub fn start(subject: &Subject, now: Time) -> u64 {
     subject.option(FROM).and_then(|micros| micros.parse().ok()).filter(|from| *from <= now.0).unwrap_or(0)
 }
+
+/// "3.02 s", or less exactly in a long run.
+pub fn clock(time: Time) -> String {
+    if time < Time::from_millis(100_000) { units::clock(time.0 + 5_000, 2) } else { units::duration(time.0) }
+}

@@ -3,18 +3,13 @@
 use std::collections::BTreeMap;
 
 use engine::transaction::{MarkerKind, TransactionEvent, TransactionState};
-use engine::{Event, EventKind, NodeId, Time};
+use engine::{Event, EventKind, NodeId};
 use picture::{Area, Dash, Face, Item, Picture, Swatch, Tone, font, point, text};
 use viewkit::{Input, font_size};
 
-use super::scope::Scope;
+use super::scope::{Scope, clock};
 use super::{Diagram, controls, followers, timeouts};
 use crate::transaction::marker_of;
-
-/// "3.02 s", or less exactly in a long run.
-pub fn clock(time: Time) -> String {
-    if time < Time::from_millis(100_000) { units::clock(time.0 + 5_000, 2) } else { units::duration(time.0) }
-}
 
 pub fn name(input: &Input<'_>, node: &NodeId) -> String {
     match node {
