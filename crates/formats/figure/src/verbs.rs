@@ -25,6 +25,8 @@ pub enum Does {
     Init,
     Flush,
     Seek,
+    Pause,
+    Resume,
     Subscribe,
     Set,
     Delete,
@@ -109,6 +111,11 @@ const OF_CONSUMER: &[Verb] = &[
     WAIT,
 ];
 
+const TARGETS: Table = &[("topic partition", Kind::Text)];
+/// What these words mean for a consumer if partitions follow. Alone, they stop and resume its polling.
+const WITH_PARTITIONS: &[Verb] =
+    &[own("pause pauses", Does::Pause).with(TARGETS, 1, 1), own("resume resumes", Does::Resume).with(TARGETS, 1, 1)];
+
 const OF_BROKER: &[Verb] = &[
     offer(CRASH.spellings, Offered::Kill),
     offer("stop shut-down", Offered::Stop),
@@ -170,6 +177,10 @@ impl Role {
         let mut forms = ["", "s", "es"].into_iter().filter_map(|ending| word.strip_suffix(ending));
         forms.find_map(|form| self.verbs().iter().find(|verb| is_one_of(form, verb.spellings)))
     }
+}
+
+pub fn with_partitions(word: &str) -> Option<&'static Verb> {
+    WITH_PARTITIONS.iter().find(|verb| is_one_of(word, verb.spellings))
 }
 
 pub fn is_verb(word: &str) -> bool {

@@ -176,7 +176,7 @@ impl Rehearsal<'_> {
                 && act.when == When::NextLine
                 && now < SETTLING
                 && (matches!(story.view_id(), "group" | "timeline" | "sequence")
-                    || (act.verb.does == Does::Seek && now < SECOND));
+                    || (matches!(act.verb.does, Does::Seek | Does::Pause) && now < SECOND));
             if is_early || is_held || (now < thread.deadline && thread.awaited.clone().any(is_pending)) {
                 thread.due += BEAT;
                 continue;

@@ -109,6 +109,8 @@ impl Stage<'_> {
             (_, Does::Offer(Verb::Reconnect)) => links(|from, to| Command::HealLink { from, to }),
             (Role::Producer, _) => self.on_producer(act, name)?,
             (_, Does::Offer(Verb::Rewind | Verb::SeekToEnd)) => self.seek_all(act, name, &simulation.snapshot(0))?,
+            (_, Does::Pause | Does::Resume) => Vec::from_iter(self.pause_or_resume(act, name, &simulation.snapshot(0))),
+            (_, Does::Offer(Verb::ResumePolling)) => vec![resume(name, &simulation.snapshot(0))],
             _ => vec![self.on_consumer(act, name)?],
         })
     }
@@ -200,6 +202,24 @@ impl Stage<'_> {
         Ok(if act.subjects.iter().all(|name| has_none(name)) { Vec::new() } else { vec![seek] })
     }
 
+    /// A topic stands for those of its partitions that the consumer has at that moment.
+    fn pause_or_resume(&self, act: &Act, name: &str, snapshot: &Snapshot) -> Option<Command> {
+        let positions = &snapshot.consumers.iter().rfind(|it| &*it.name == name)?.positions;
+        let (consumer, mut partitions) = (name.to_owned(), Vec::new());
+        for target in act.options.of_send().topics {
+            if self.story.target(target).1.is_some() {
+                partitions.push(target.clone());
+            }
+            let owned = positions.iter().filter(|it| *it.topic == **target);
+            partitions.extend(owned.map(|it| format!("{target}-{}", it.partition)));
+        }
+        match act.verb.does {
+            _ if partitions.is_empty() => None,
+            Does::Pause => Some(Command::Pause { consumer, partitions }),
+            _ => Some(Command::Resume { consumer, partitions }),
+        }
+    }
+
     fn on_consumer(&mut self, act: &Act, name: &str) -> Result<Command, Diagnostic> {
         let (own, consumer, options) =
             (self.clients.entry(name.to_owned()).or_default(), name.to_owned(), &act.options);
@@ -208,7 +228,6 @@ impl Stage<'_> {
             Does::Offer(Verb::Crash) => Command::Crash { client: consumer },
             Does::Offer(Verb::Leave) => Command::CloseConsumer { consumer, operation: None },
             Does::Offer(Verb::StopPolling) => Command::StopPoll { consumer },
-            Does::Offer(Verb::ResumePolling) => Command::ResumePoll { consumer },
             Does::Offer(Verb::SlowDown) => Command::SetProcessing {
                 consumer,
                 time: Duration(options.of_consumer().processing.unwrap_or(usual.0 + 3 * SECOND)),
@@ -293,6 +312,14 @@ impl Client {
         self.is_in_transaction = true;
         vec![Command::BeginTransaction { producer: name.to_owned() }]
     }
+}
+
+/// A consumer that is polling already resumes all of its paused partitions.
+fn resume(name: &str, snapshot: &Snapshot) -> Command {
+    let polling = snapshot.consumers.iter().rfind(|it| &*it.name == name).filter(|it| !it.is_paused);
+    let paused = polling.and_then(|it| it.membership.as_ref()).map_or(&[][..], |it| &it.paused);
+    let (consumer, partitions) = (name.to_owned(), Vec::from_iter(paused.iter().map(ToString::to_string)));
+    if partitions.is_empty() { Command::ResumePoll { consumer } } else { Command::Resume { consumer, partitions } }
 }
 
 fn on_broker(act: &Act, verb: Verb, broker: u32, snapshot: &Snapshot) -> Vec<Command> {

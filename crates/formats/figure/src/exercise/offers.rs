@@ -169,7 +169,7 @@ pub fn label(act: &Act) -> String {
             ("reassign", "replicas") => words.push(format!("to {text}")),
             ("delete-records", _) => words.push(format!("before {text}")),
             ("wait" | "slow-down", _) => words.extend(setting.numbers.iter().map(|micros| units::duration(*micros))),
-            ("throttle", _) | (_, "keys") => words.push(text.clone()),
+            ("throttle" | "pause" | "resume", _) | (_, "keys") => words.push(text.clone()),
             _ => named.push(format!("{name}={text}")),
         }
     }

@@ -10,7 +10,7 @@ use crate::options::{self, Options};
 use crate::problem::Place;
 use crate::story::{Act, When, find};
 use crate::variants::Picked;
-use crate::verbs::{Does, Role, Verb, is_verb};
+use crate::verbs::{Does, Role, Verb, is_verb, with_partitions};
 use crate::vocabulary::{KEYWORDS, PRODUCER, SEND};
 use moves::actions;
 
@@ -65,7 +65,7 @@ impl Reader<'_> {
                 let message = format!("A figure can have at most {} actions.", limits::ACTIONS);
                 return self.error(terms[0].term.place, message, "To send many records, use count= or rate=.");
             }
-            let sentence = self.sentence(terms, *is_chained, sentences.last());
+            let sentence = self.sentence(terms, *is_chained, &sentences);
             sentences.extend(self.report.take(sentence));
         }
         // Verbs that only one role has go first, so that "B crash" may come before "B join".
@@ -90,7 +90,7 @@ impl Reader<'_> {
             if terms.is_empty() {
                 continue;
             }
-            let Ok(sentence) = self.sentence(terms, *is_chained, before.as_ref()) else { continue };
+            let Ok(sentence) = self.sentence(terms, *is_chained, before.as_slice()) else { continue };
             if Role::Topic.verb(&sentence.verb).is_some_and(|verb| verb.does == Does::Offer(actions::Verb::Clean)) {
                 let names: Vec<&str> = sentence.subjects.iter().map(|name| self.story.target(name).0).collect();
                 for topic in &mut self.story.topics {
@@ -107,7 +107,7 @@ impl Reader<'_> {
         &mut self,
         mut terms: &'a [Picked<'a>],
         is_chained: bool,
-        before: Option<&Sentence<'a>>,
+        earlier: &[Sentence<'a>],
     ) -> Result<Sentence<'a>, Diagnostic> {
         let start = terms[0].term.place;
         let when =
@@ -120,13 +120,17 @@ impl Reader<'_> {
         let leads = is_verb(word(0)) && (!is_verb(word(1)) || (is_chained && !is_known(0)));
         let has_object =
             is_known(1) && !Role::ALL.iter().filter_map(|role| role.verb(word(0))).any(|verb| verb.words.0 > 0);
+        // A client that is not declared may have the name of a partition.
+        let is_partition = self.role(word(1)) == Some(Role::Partition)
+            && earlier.iter().flat_map(|it| &it.subjects).all(|name| name != word(1));
         let (subject, verb) = match () {
+            () if is_chained && is_partition && with_partitions(word(0)).is_some() => (None, 0),
             () if leads && has_object && (!is_chained || self.role(word(1)) != Some(Role::Topic)) => (Some(1), 0),
             () if leads || (is_chained && !is_known(0) && !is_verb(word(1)) && !is_one_of(word(0), NOUNS)) => (None, 0),
             () if is_one_of(word(0), NOUNS) && terms.len() > 2 && !is_verb(word(1)) => (Some(1), 2),
             () => (Some(0), 1),
         };
-        let (mut subjects, place) = match (subject, before) {
+        let (mut subjects, place) = match (subject, earlier.last()) {
             (Some(index), _) => (terms[index].value.items.clone(), terms[index].value.place),
             (None, Some(before)) => (before.subjects.clone(), before.place),
             (None, None) if is_one_of(word(0), "wait") => (vec!["cluster".to_owned()], start),
@@ -234,7 +238,9 @@ impl Reader<'_> {
             }
         }
         let (word, place) = (&sentence.verb, sentence.verb_place);
-        let verb = role.verb(word).ok_or_else(|| {
+        let has_partitions = role == Role::Consumer
+            && sentence.rest.first().is_some_and(|it| units::parse_duration(&it.value.text).is_none());
+        let verb = with_partitions(word).filter(|_| has_partitions).or(role.verb(word)).ok_or_else(|| {
             let known: Vec<&str> = role.verbs().iter().map(|verb| verb.spellings).collect();
             match word.as_str() {
                 "" | "set" => place.problem("This action has no verb.", suggest("", &known)),

@@ -1,6 +1,7 @@
 //! How far a consumer is behind. Its position hides the records that it has polled and not yet processed.
 
 use engine::EventKind;
+use engine::event::TopicPartition;
 use engine::snapshot::{ClientProcess, ConsumerSnapshot};
 use viewkit::logs::Log;
 
@@ -39,6 +40,23 @@ pub fn unprocessed_in(model: &Model<'_>, consumer: &ConsumerSnapshot, log: &Log<
         }
     }
     own
+}
+
+/// The partitions on which a running consumer has called `pause()`.
+pub fn paused(consumer: &ConsumerSnapshot) -> &[TopicPartition] {
+    consumer.membership.as_ref().filter(|_| consumer.process == ClientProcess::Running).map_or(&[], |it| &it.paused)
+}
+
+pub fn has_paused(consumer: &ConsumerSnapshot, log: &Log<'_>) -> bool {
+    paused(consumer).iter().any(|partition| log.is(partition))
+}
+
+/// The name of the only one, or their number.
+pub fn paused_words(consumer: &ConsumerSnapshot) -> String {
+    match paused(consumer) {
+        [only] => only.to_string(),
+        all => units::count(all.len(), "partition"),
+    }
 }
 
 /// "Lag" is kept for pictures in which it is the distance from a position.

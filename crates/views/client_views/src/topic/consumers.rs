@@ -85,6 +85,15 @@ fn status(model: &Model<'_>, layout: &Layout<'_>, consumer: &ConsumerSnapshot, h
         (_, Some(call), _) => Status::new(format!("{call} · lag {lag}"), Tone::Accent).or(call),
         _ if consumer.is_paused && processing > usual => hindered("Slow, paused"),
         _ if consumer.is_paused => hindered("Not polling").or("Paused"),
+        _ if !backlog::paused(consumer).is_empty() => {
+            let short = match backlog::paused(consumer) {
+                [only] if model.topics.len() == 1 && *only.topic == *model.topic().name => {
+                    format!("P{} paused", only.partition)
+                }
+                all => format!("{} paused", all.len()),
+            };
+            Status::new(format!("Paused {}", backlog::paused_words(consumer)), Tone::Warn).or(short).or("Paused")
+        }
         _ if processing > usual => hindered("Slow"),
         _ if is_share(consumer) => Status::new(format!("{read} read"), Tone::Dim),
         _ if consumer.positions.is_empty() => Status::new("No partitions", Tone::Dim).or("Idle"),
@@ -167,7 +176,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
 fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let arrow = |id: String, points: Vec<Point>, consumer: &Consumer<'_>, lane: Option<&Lane<'_>>| {
         let is_reading = |now: &ConsumerSnapshot| {
-            now.process == ClientProcess::Running && !now.is_paused && !actions::has_ended(now)
+            let is_paused = now.is_paused || lane.is_some_and(|lane| backlog::has_paused(now, &lane.log));
+            now.process == ClientProcess::Running && !is_paused && !actions::has_ended(now)
         };
         let wire = match consumer.now.is_some_and(is_reading) || model.conceals(ItemId::consumer(consumer.name)) {
             true => Part::arrow(points, if model.colors_consumers { consumer.tone } else { Tone::Faint }, 1.5),

@@ -16,7 +16,7 @@ use viewkit::logs::Log;
 use viewkit::sample::error_name;
 use viewkit::{Input, Outcome, harm};
 
-use super::backlog::unprocessed;
+use super::backlog::{self, unprocessed};
 use super::model::{Model, ignores, is_share};
 use super::spans::{Kind, Span};
 use super::waits::Timer;
@@ -324,6 +324,9 @@ fn backlog<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Outcome> {
         Some((now, name)) if now.is_paused || now.process != ClientProcess::Running => {
             format!("{name} is not polling.")
         }
+        Some((now, name)) if !backlog::paused(now).is_empty() => {
+            format!("{name} has paused {}.", backlog::paused_words(now))
+        }
         Some((now, name)) if now.is_read_committed && is_open => format!("{name} waits for an open transaction."),
         Some((now, _)) if is_share(now) => "Any member can take the next one.".to_owned(),
         Some((_, name)) if model.members(reader).count() == 1 => format!("{name} has not caught up."),
@@ -375,7 +378,7 @@ fn caught_up(model: &Model<'_>, number: u64, is_read: bool) -> Outcome {
     let started = || model.consumers.iter().filter_map(|consumer| Some((consumer.reader, consumer.now?)));
     let is_replaced = |reader: usize, now: &ConsumerSnapshot| model.is_gone(now) && model.members(reader).any(is_live);
     let needed = || started().filter(|(reader, now)| !is_replaced(*reader, now)).map(|(_, now)| now);
-    let is_polled = is_read && needed().all(|now| is_live(now) && !now.is_paused);
+    let is_polled = is_read && needed().all(|now| is_live(now) && !now.is_paused && backlog::paused(now).is_empty());
     let who = if started().all(|(_, now)| is_live(now)) { "consumers" } else { "the remaining consumers" };
     let stored = format!("{} stored", count(number, "record"));
     let outcome = read_again(model).unwrap_or_else(|| match number {

@@ -43,6 +43,7 @@ struct Track<'a, 'b> {
     is_quiet: bool,
     /// It is still processing records before its position.
     is_busy: bool,
+    is_paused: bool,
     /// In a diagram, a share group's records in flight: from its start offset up to its end offset.
     window: Option<Range<u64>>,
 }
@@ -183,6 +184,7 @@ impl<'a, 'b> Track<'a, 'b> {
             behind,
             is_quiet: model.is_diagram,
             is_busy: polled > 0,
+            is_paused: owner.and_then(|(it, _)| it.now).is_some_and(|now| backlog::has_paused(now, log)),
             window: window.filter(|window| model.is_diagram && !window.is_empty()),
         }
     }
@@ -370,10 +372,11 @@ impl<'a, 'b> Track<'a, 'b> {
     fn position_label(&self, label: &str, offset: u64, is_terse: bool) -> Vec<Part> {
         let size = if self.area.height >= 30.0 { font_size::BODY } else { font_size::SMALL };
         let is_committed = self.committed == Some(offset);
+        let place = if self.is_busy { "polled to" } else { "at" };
         let wordings = [
             if is_terse { format!("committed {offset}") } else { format!("{label} at {offset}, committed") },
-            format!("{label} {} {offset}", if self.is_busy { "polled to" } else { "at" }),
-            format!("at {offset}"),
+            format!("{label} {} {offset}", if self.is_paused { "paused at" } else { place }),
+            if self.is_paused { "paused".to_owned() } else { format!("at {offset}") },
             offset.to_string(),
         ];
         let mut room = self.area;
@@ -398,7 +401,7 @@ impl<'a, 'b> Track<'a, 'b> {
         let named = font::width(&wordings[1], size, Face::Bold) + 1.0;
         let widest = self.flag_limit(offset).map_or(widest, |limit| widest.min(limit.max(named)));
         let wording = font::first_that_fits(
-            &wordings[usize::from(!is_committed || self.behind.is_some())..],
+            &wordings[usize::from(!is_committed || self.behind.is_some() || self.is_paused)..],
             size,
             Face::Bold,
             widest,

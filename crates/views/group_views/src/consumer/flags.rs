@@ -31,12 +31,20 @@ fn flags(model: &Model<'_>, lane: &Lane<'_>) -> Vec<Flag> {
     let holders = model.members.iter().filter_map(|member| Some((member, member.position(&lane.log.partition)?)));
     let position = holders.min_by_key(|(member, _)| member.condition.is_silent()).map(|(member, offset)| {
         let initial = Roster::initial_of(model.input.subject.label(member.name));
+        let is_paused = member.has_paused(&lane.log.partition);
         let words = match model.members.len() {
+            1 if is_paused => format!("Paused at {offset}"),
+            _ if is_paused => format!("{initial} paused at {offset}"),
             1 => format!("Position {offset}"),
             _ if is_wide => format!("{initial}'s position {offset}"),
             _ => format!("{initial} at {offset}"),
         };
-        Flag { name: format!("position:{}", member.name), words, offset, tone: Tone::Ink }
+        Flag {
+            name: format!("position:{}", member.name),
+            words,
+            offset,
+            tone: if is_paused { Tone::Warn } else { Tone::Ink },
+        }
     });
     let mut flags: Vec<Flag> = committed.into_iter().chain(position).collect();
     if !flags.is_sorted_by_key(|flag| flag.offset) {

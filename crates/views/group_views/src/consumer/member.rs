@@ -107,6 +107,11 @@ impl<'a> Member<'a> {
         self.poll.positions.iter().find(|(own, _)| own == partition).map(|(_, position)| *position)
     }
 
+    /// Whether it is running, and has called `pause()` on this partition.
+    pub fn has_paused(&self, partition: &TopicPartition) -> bool {
+        !self.condition.is_silent() && self.membership().is_some_and(|it| it.paused.contains(partition))
+    }
+
     pub fn batch_size(&self) -> u64 {
         self.batch.iter().map(|held| held.span.1 - held.span.0).sum()
     }

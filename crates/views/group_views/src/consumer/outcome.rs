@@ -21,6 +21,7 @@ pub fn of(model: &Model<'_>) -> Outcome {
         .or_else(|| stalled(model))
         .or_else(|| rewound(model))
         .or_else(|| running_late(model))
+        .or_else(|| paused(model))
         .or_else(|| on_time(model))
         .or_else(|| at_risk(model))
         .unwrap_or_else(|| progress(model))
@@ -110,6 +111,12 @@ fn running_late(model: &Model<'_>) -> Option<Outcome> {
     let late = model.members.iter().find(|member| member.missed_deadline().is_some())?;
     let headline = format!("{}'s batch takes longer than max.poll.interval.ms", late.title);
     Some(Outcome::warning(headline).or("A batch outlasts the poll interval").or("A batch takes too long"))
+}
+
+fn paused(model: &Model<'_>) -> Option<Outcome> {
+    let logs = model.logs.iter().filter(|log| model.members.iter().any(|it| it.has_paused(&log.partition)));
+    let number = Some(logs.count()).filter(|number| *number > 0)?;
+    Some(Outcome::warning(format!("{} {} paused", count(number, "partition"), agree(number, "is", "are"))))
 }
 
 /// Where the picture is about the poll interval, a batch in progress is no news.

@@ -53,6 +53,13 @@ impl Step {
     }
 }
 
+fn named(partitions: &[impl ToString]) -> String {
+    match partitions {
+        [only] => only.to_string(),
+        all => units::count(all.len(), "partition"),
+    }
+}
+
 /// The consumer that an event happens to, and its step.
 fn incident<'a>(model: &Model<'_>, event: &'a EventKind, time: Time) -> Option<(&'a str, Step)> {
     let step_of = |kind, name: &'a str, title, detail: &str, tone| {
@@ -64,6 +71,8 @@ fn incident<'a>(model: &Model<'_>, event: &'a EventKind, time: Time) -> Option<(
             Command::Seek { consumer, offset, .. } => step(consumer, "seek()", &format!("to {offset}"), Tone::Warn),
             Command::SeekToBeginning { consumer, .. } => step(consumer, "Seek", "to start", Tone::Warn),
             Command::SeekToEnd { consumer, .. } => step(consumer, "Seek", "to end", Tone::Warn),
+            Command::Pause { consumer, partitions } => step(consumer, "pause()", &named(partitions), Tone::Warn),
+            Command::Resume { consumer, partitions } => step(consumer, "resume()", &named(partitions), Tone::Good),
             Command::CloseConsumer { consumer, .. } => step(consumer, "close()", "", Tone::Warn),
             Command::StopPoll { consumer } if time > Time::ZERO => step(consumer, "Stop", "polling", Tone::Warn),
             Command::Consumer(spec) => step_of(Kind::Start, &spec.name, "Start", "", Tone::Good),
@@ -84,12 +93,9 @@ fn incident<'a>(model: &Model<'_>, event: &'a EventKind, time: Time) -> Option<(
                 step(consumer, "Timeout", "no poll()", Tone::Bad)
             }
             GroupEvent::CallbackStarted { consumer, callback, partitions, .. } if model.members.len() > 1 => {
-                let detail = match &partitions[..] {
-                    [] => return None,
-                    [only] => only.to_string(),
-                    all => units::count(all.len(), "partition"),
-                };
+                let detail = named(partitions);
                 match callback {
+                    _ if partitions.is_empty() => None,
                     Callback::Assigned => step(consumer, "Assigned", &detail, Tone::Good),
                     Callback::Revoked => step(consumer, "Revoked", &detail, Tone::Warn),
                     Callback::Lost => step(consumer, "Lost", &detail, Tone::Bad),
