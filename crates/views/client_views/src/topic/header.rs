@@ -177,11 +177,13 @@ fn explain_records(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>
         && model.readers.len() == 1
         && model.run.snapshot.share_partitions.iter().any(|it| !it.in_flight.is_empty());
     let is_about_appends = model.consumers.is_empty() && layout.lanes.iter().any(|lane| lane.log.end > 1);
-    let has_gaps = layout.lanes.iter().any(|lane| lane.log.start + lane.log.record_count < lane.log.end);
+    let with_gaps = layout.lanes.iter().map(|lane| &lane.log).find(|log| log.start + log.record_count < log.end);
     let note = match layout.contents {
         Some(_) if model.is_scaled && model.readers.len() == 1 => text(at, "Records, with lag in color"),
         Some(_) if model.is_scaled => text(at, "Number of records"),
-        Some(_) if has_gaps => text(at, "Gaps left by compaction"),
+        // The note stands beside the first topic's name.
+        Some(_) if with_gaps.is_some_and(|log| log.topic == model.topic().name) => text(at, "Gaps left by compaction"),
+        Some(_) if with_gaps.is_some() => text(at, "Compaction left gaps in a topic below"),
         Some(contents) if has_window && !contents.has_values => text(at, "Hatched: records in flight"),
         Some(contents) if is_about_appends && !contents.has_values && (contents.has_keys || contents.is_filler) => {
             text(at, "Newest on the right")

@@ -154,6 +154,11 @@ pub fn of(model: &Model<'_>, member: &Member<'_>) -> Vec<Step> {
                     add_commit(&mut steps, offsets, time);
                 }
             }
+            EventKind::Group(GroupEvent::OffsetsRemoved { group, partitions, .. }) if **group == *model.group => {
+                committed.retain(|partition, _| !partitions.contains(partition));
+                let (kind, detail) = (Kind::Other, "removed".to_owned());
+                steps.push(Step { kind, title: "Offsets", detail, tone: Tone::Bad, time, polled: None });
+            }
             other => {
                 let Some((_, mut step)) = incident(model, other, time).filter(|it| it.0 == name) else { continue };
                 match step.kind {
