@@ -83,6 +83,8 @@ fn the_defaults_of_every_entry_are_accepted() {
         assert_eq!(commands::read_command(&form.json()).as_ref(), Ok(&command), "{}", entry.title);
         for (field, text) in entry.fields.iter().zip(&form.texts) {
             let choices = roster.choices(field, "");
+            let may_be_blank = field.is_optional || choices.iter().all(|(value, _)| value.is_empty());
+            assert!(may_be_blank || !text.is_empty(), "{}", entry.title);
             assert!(choices.is_empty() || choices.iter().any(|(value, _)| value == text), "{}", entry.title);
         }
         if let Err(error) = commands::check(&timeline, &command) {
