@@ -13,7 +13,7 @@ use super::{native, timings};
 use crate::{command, files, node_suite, npm, workspace};
 
 /// The sections of `tests/released/check.mjs`.
-pub const RELEASED_SECTIONS: [&str; 20] = [
+pub const RELEASED_SECTIONS: [&str; 22] = [
     "exports",
     "ids",
     "commands",
@@ -21,6 +21,7 @@ pub const RELEASED_SECTIONS: [&str; 20] = [
     "calls",
     "figures",
     "tools",
+    "reports",
     "lessons",
     "package",
     "routes",
@@ -34,6 +35,7 @@ pub const RELEASED_SECTIONS: [&str; 20] = [
     "embedding",
     "articles",
     "drafts",
+    "scores",
 ];
 
 /// With a young generation of this many megabytes, V8 copies syntax trees less often.
