@@ -34,13 +34,17 @@ pub fn export_reference() -> Result<PathBuf> {
     Ok(folder)
 }
 
-/// Builds the reference's site with that release's own xtask, and returns its folder.
+/// Builds the reference's site with that release's own xtask, and returns its folder. It is built once.
 pub fn build_reference_site() -> Result<PathBuf> {
     let folder = export(REFERENCE)?;
+    let site = folder.join("dist");
+    if site.is_dir() {
+        return Ok(site);
+    }
     println!("building the site of {REFERENCE}");
     let arguments = ["run", "--quiet", "--package", "xtask", "--target-dir", "target", "--", "build"];
     command::run(command::cargo().current_dir(&folder).args(arguments))?;
-    Ok(folder.join("dist"))
+    Ok(site)
 }
 
 fn export(commit: &str) -> Result<PathBuf> {
