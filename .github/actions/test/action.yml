@@ -1,6 +1,11 @@
 name: Test
 description: Builds the site into dist and runs every check.
 
+inputs:
+  arguments:
+    description: Arguments of `cargo xtask test`, which select other checks.
+    default: ""
+
 runs:
   using: composite
   steps:
@@ -19,7 +24,9 @@ runs:
         path: |
           ~/.cache/logarium
           ~/.cargo/registry
-        key: tools-${{ runner.os }}-${{ hashFiles('Cargo.toml', 'Cargo.lock', 'crates/build/bindgen/**') }}
-    - name: Build the site into dist and test it
+        key: tools-${{ github.job }}-${{ runner.os }}-${{ hashFiles('Cargo.toml', 'Cargo.lock', 'crates/build/bindgen/**') }}
+    - name: Run the tests
       shell: bash
-      run: .ci/run
+      env:
+        ARGUMENTS: ${{ inputs.arguments }}
+      run: cargo xtask test $ARGUMENTS

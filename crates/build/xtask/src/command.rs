@@ -6,13 +6,12 @@ use std::ffi::OsStr;
 use std::io::{BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Stdio};
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{OnceLock, mpsc};
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 
-use crate::cpu_time;
+use crate::{compiler, cpu_time};
 
 /// A folder that comes before the `PATH`, for xtask and for every program that it starts.
 static FIRST_ON_PATH: OnceLock<PathBuf> = OnceLock::new();
@@ -22,26 +21,13 @@ pub fn put_first_on_path(folder: PathBuf) {
     FIRST_ON_PATH.get_or_init(|| folder);
 }
 
-static SKIPS_INCREMENTAL_CACHE: AtomicBool = AtomicBool::new(false);
-
-/// Compiles without the incremental cache from now on. Filling it adds about a tenth to the compile time.
-pub fn skip_incremental_cache() {
-    SKIPS_INCREMENTAL_CACHE.store(true, Ordering::Relaxed);
-}
-
 /// A command that starts at the workspace's root.
 pub fn new(program: impl AsRef<OsStr>) -> Command {
     // By itself, `Command` finds only `.exe` files on Windows, and npm is `npm.cmd` there.
     let found = program.as_ref().to_str().filter(|_| cfg!(windows)).and_then(find);
     let mut command = Command::new(found.as_deref().map_or(program.as_ref(), Path::as_os_str));
     command.current_dir(crate::workspace::root());
-    if cfg!(windows) && std::env::var_os("RUSTC_WRAPPER").is_none() {
-        // The wrapper of `.cargo/config.toml` is a shell script.
-        command.env("RUSTC_WRAPPER", "");
-    }
-    if SKIPS_INCREMENTAL_CACHE.load(Ordering::Relaxed) {
-        command.env("LOGARIUM_SKIP_INCREMENTAL", "1");
-    }
+    compiler::configure(&mut command);
     if let (Some(_), Ok(path)) = (FIRST_ON_PATH.get(), path_with(&[])) {
         command.env("PATH", path);
     }

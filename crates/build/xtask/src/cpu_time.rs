@@ -46,7 +46,8 @@ mod tests {
         let before = used();
         thread::spawn(run).join().unwrap();
         assert_eq!(used(), before);
-        join(|| (), run);
+        // Windows counts CPU time in ticks of 16 ms, which one short run can miss.
+        join(|| (), || (0..10).for_each(|_| run()));
         assert!(used() > before);
     }
 }

@@ -9,6 +9,7 @@ mod build;
 mod chromium;
 mod clean;
 mod command;
+mod compiler;
 mod compress;
 mod conda;
 mod conform;
@@ -31,6 +32,7 @@ mod setup;
 mod shots;
 mod site;
 mod snapshot;
+mod steps;
 mod system;
 mod test;
 mod tool_cache;
@@ -53,7 +55,9 @@ Usage: cargo xtask COMMAND
   shots [LESSON...]   Draw lesson steps on a contact sheet, without building wasm.
   pictures [--dev] [NAME...]
                       Regenerate the pictures in docs/ from dist/, or from the development build.
-  test                Run every check. This is what CI runs.
+  test                Run every check, with a tenth of the random seeds. This is what CI runs.
+  test native --all-seeds
+                      Run the Rust tests with all their random seeds.
   test --quick        Run the checks that untested edits can affect, without the release build.
   test STAGE... [--dev] [FILTER...] [-- ARGUMENT...]
                       Run some stages: format, scripts, lints, docs, native, types, site, \"web lints\",
@@ -128,6 +132,7 @@ fn run(arguments: &[String]) -> Result<ExitCode> {
         #[cfg(target_os = "linux")]
         orphans::ADOPTER => return orphans::run(rest),
         "help" | "--help" | "-h" => println!("{HELP}"),
+        program if compiler::is_compiler(program) => return compiler::run(program, rest),
         other => bail!("unknown command {other:?}; see `cargo xtask help`"),
     }
     Ok(ExitCode::SUCCESS)

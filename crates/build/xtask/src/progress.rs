@@ -18,7 +18,8 @@ pub fn during_all<'a, T>(running: impl Fn() -> Vec<(&'a str, Instant)> + Send, w
     repeat_during(INTERVAL, move || eprintln!("{}", line(&running(), Instant::now())), work)
 }
 
-fn repeat_during<T>(interval: Duration, tick: impl Fn() + Send, work: impl FnOnce() -> T) -> T {
+/// Runs `work`, and calls `tick` at every interval until it ends.
+pub fn repeat_during<T>(interval: Duration, mut tick: impl FnMut() + Send, work: impl FnOnce() -> T) -> T {
     thread::scope(|scope| {
         // Dropping the sender ends the thread, also when `work` panics.
         let (_working, ended) = mpsc::channel::<()>();
@@ -31,11 +32,13 @@ fn repeat_during<T>(interval: Duration, tick: impl Fn() + Send, work: impl FnOnc
     })
 }
 
+pub fn minutes_and_seconds(time: Duration) -> String {
+    format!("{} min {:02} s", time.as_secs() / 60, time.as_secs() % 60)
+}
+
 fn line(running: &[(&str, Instant)], now: Instant) -> String {
-    let describe = |(name, start): &(&str, Instant)| {
-        let seconds = now.duration_since(*start).as_secs();
-        format!("{name} ({} min {:02} s)", seconds / 60, seconds % 60)
-    };
+    let describe =
+        |(name, start): &(&str, Instant)| format!("{name} ({})", minutes_and_seconds(now.duration_since(*start)));
     format!("still running: {}", Vec::from_iter(running.iter().map(describe)).join(", "))
 }
 

@@ -17,7 +17,8 @@ use anyhow::{Context, Result, bail};
 
 use crate::effort::Effort;
 use crate::files;
-use crate::wasm::{self, Diagnostics};
+use crate::steps::Reporter;
+use crate::wasm;
 use crate::wasm_target::{self, Toolchain};
 use crate::workspace;
 pub use packed::{is_page as is_self_contained, write_pages as write_self_contained_pages};
@@ -49,7 +50,7 @@ pub fn run(arguments: &[String]) -> Result<()> {
 
 /// Builds the whole site into `out`. The previous site stays in place if the build fails.
 pub fn assemble(toolchain: Toolchain, effort: Effort, out: &Path) -> Result<(Staged, Visits)> {
-    wasm::build(toolchain, effort, Diagnostics::Print)?;
+    wasm::build(toolchain, effort, Reporter::Terminal)?;
     let mut site = stage(effort, out)?;
     let visits = match effort {
         Effort::Develop => write_self_contained_pages(&site).map(|()| Visits::new())?,

@@ -27,7 +27,7 @@ use anyhow::Result;
 
 use crate::snapshot::Snapshot;
 use crate::wasm_target::Toolchain;
-use crate::{command, cpu_time, node, progress, reference};
+use crate::{compiler, cpu_time, node, progress, reference};
 use options::Options;
 use report::Count;
 use stages::TestStage;
@@ -62,7 +62,7 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
     let snapshot = (options.stages.is_empty() && !options.dev).then(Snapshot::take).transpose()?;
     let is_full_test = snapshot.is_some() && !options.quick;
     if is_full_test {
-        command::skip_incremental_cache();
+        compiler::skip_incremental_cache()?;
     }
     let jobs = match &snapshot {
         Some(snapshot) if options.quick => quick::jobs(&snapshot.untested_files())?,

@@ -7,9 +7,10 @@ pub mod pack;
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result};
 
 use crate::effort::Effort;
+use crate::steps::{Reporter, Step};
 use crate::wasm_target::Toolchain;
 use crate::{binary, command, cpu_time, files, node, npm, tool_cache, workspace};
 
@@ -26,51 +27,49 @@ impl Effort {
     }
 }
 
-/// Where the compiler's messages go.
-#[derive(Clone, Copy)]
-pub enum Diagnostics {
-    /// To the terminal, as they appear.
-    Print,
-    /// Into the returned error, so that a page can show them.
-    Return,
-}
-
 /// Brings the module up to date; [`with_module`] gives access to it.
-pub fn build(toolchain: Toolchain, effort: Effort, diagnostics: Diagnostics) -> Result<()> {
+pub fn build(toolchain: Toolchain, effort: Effort, reporter: Reporter) -> Result<()> {
     let _building = lock(&effort.folder().with_extension("build-lock"))?;
     let new = effort.folder().with_extension("new");
     tool_cache::remove(&new)?;
     match effort {
-        Effort::Develop => build_for_development(toolchain, diagnostics, &new),
-        Effort::Publish => build_for_publishing(toolchain, diagnostics, &new),
+        Effort::Develop => build_for_development(toolchain, reporter, &new),
+        Effort::Publish => build_for_publishing(toolchain, reporter, &new),
     }
 }
 
-/// wasm-bindgen runs only if cargo wrote a new module.
-fn build_for_development(toolchain: Toolchain, diagnostics: Diagnostics, new: &Path) -> Result<()> {
-    let effort = Effort::Develop;
-    let (compiled, bindgen) = cpu_time::join(|| compile(toolchain, effort, diagnostics), binary::bindgen);
+fn build_for_development(toolchain: Toolchain, reporter: Reporter, new: &Path) -> Result<()> {
+    let (compiled, bindgen) = cpu_time::join(
+        || reporter.during(Step::CompileApp, || compile(toolchain, Effort::Develop, reporter)),
+        || reporter.during(Step::CompileBindgen, || binary::bindgen_with_progress(reporter)),
+    );
     let (compiled, bindgen) = (compiled?, bindgen?);
-    let modified = fs::metadata(&compiled).and_then(|file| file.modified()).context("cargo wrote no module")?;
+    reporter.during(Step::Bind, || bind_if_changed(&compiled, &bindgen, new))
+}
+
+/// Updates the development module. wasm-bindgen runs only if cargo wrote a new one.
+fn bind_if_changed(compiled: &Path, bindgen: &Path, new: &Path) -> Result<()> {
+    let effort = Effort::Develop;
+    let modified = fs::metadata(compiled).and_then(|file| file.modified()).context("cargo wrote no module")?;
     let inputs = format!("{modified:?} {bindgen:?} {}", include_str!("wasm/glue.rs"));
     let stamp = effort.folder().with_extension("inputs");
     if effort.folder().is_dir() && fs::read_to_string(&stamp).is_ok_and(|known| known == inputs) {
         return Ok(());
     }
     files::write(&new.join("parts.json"), b"{}")?;
-    bind(&compiled, new)?;
+    bind(compiled, new)?;
     with_module(effort, |folder| files::replace(folder, new))?;
     files::write(&stamp, inputs.as_bytes())
 }
 
-fn build_for_publishing(toolchain: Toolchain, diagnostics: Diagnostics, new: &Path) -> Result<()> {
+fn build_for_publishing(toolchain: Toolchain, reporter: Reporter, new: &Path) -> Result<()> {
     node::ensure()?;
     let key = cache::key(toolchain)?;
     if let Some(cached) = cache::find(&key)? {
         println!("the module was built before, from the same sources");
         files::copy_folder(&cached, new)?;
     } else {
-        compile_and_split(toolchain, diagnostics, new)?;
+        compile_and_split(toolchain, reporter, new)?;
         let was_edited_meanwhile = cache::key(toolchain)? != key;
         if !was_edited_meanwhile {
             cache::store(&key, new)?;
@@ -79,10 +78,10 @@ fn build_for_publishing(toolchain: Toolchain, diagnostics: Diagnostics, new: &Pa
     with_module(Effort::Publish, |folder| files::replace(folder, new))
 }
 
-fn compile_and_split(toolchain: Toolchain, diagnostics: Diagnostics, out: &Path) -> Result<()> {
+fn compile_and_split(toolchain: Toolchain, reporter: Reporter, out: &Path) -> Result<()> {
     // Much of the compilation uses one core, so a new machine builds the tools meanwhile.
     let tools = || binary::bindgen().and_then(|_| binary::splitter());
-    let (compiled, splitter) = cpu_time::join(|| compile(toolchain, Effort::Publish, diagnostics), tools);
+    let (compiled, splitter) = cpu_time::join(|| compile(toolchain, Effort::Publish, reporter), tools);
     let compiled = compiled?;
     cache::ensure_key_covers(&compiled)?;
     command::run_quietly(command::new(splitter?).arg(&compiled).arg(out))?;
@@ -122,7 +121,7 @@ fn lock(path: &Path) -> Result<File> {
     file.with_context(|| format!("cannot lock {}", path.display()))
 }
 
-fn compile(toolchain: Toolchain, effort: Effort, diagnostics: Diagnostics) -> Result<PathBuf> {
+fn compile(toolchain: Toolchain, effort: Effort, reporter: Reporter) -> Result<PathBuf> {
     let (profile, split): (_, &[&str]) = match effort {
         Effort::Develop => ("web-dev", &[]),
         Effort::Publish => ("web", &["--features", "split", "--", "-Clink-arg=--emit-relocs"]),
@@ -133,16 +132,9 @@ fn compile(toolchain: Toolchain, effort: Effort, diagnostics: Diagnostics) -> Re
     println!("compiling the app with profile {profile}{duration}");
     let mut cargo = toolchain.cargo();
     cargo
-        .args(["rustc", "--quiet", "--package", "web", "--bin", PROGRAM, "--target", &target, "--profile", profile])
+        .args(["rustc", "--package", "web", "--bin", PROGRAM, "--target", &target, "--profile", profile])
         .arg("--target-dir")
         .arg(workspace::web_target());
-    match diagnostics {
-        Diagnostics::Print => command::run(cargo.args(split))?,
-        Diagnostics::Return => {
-            let output = command::capture(cargo.args(["--color", "never"]).args(split))?;
-            ensure!(output.success, "the app does not compile\n\n{}", output.text.trim_end());
-            eprint!("{}", output.text);
-        }
-    }
+    reporter.compile(Step::CompileApp, cargo.args(split))?;
     Ok(compiled)
 }

@@ -15,18 +15,16 @@ fn every_step_of_the_first_release_plays_without_an_error_in_odd_files() {
     check_first_release(1);
 }
 
-/// This is the slowest of all tests, so its halves run side by side, and it is sampled as the random ones are.
+/// This is the slowest of all tests, so its halves run side by side. Plain `cargo test` plays every tenth file.
+/// The full test sets `FIXED_CASES=all`, and plays them all.
 fn check_first_release(parity: usize) {
     let folder = std::fs::read_dir("../../../tests/released/2b72a79/lessons").expect("the folder exists");
     let mut paths: Vec<_> = folder.map(|entry| entry.expect("an entry").path()).collect();
     assert_eq!(paths.len(), 46);
     paths.sort();
-    // The default sample is every tenth file.
-    let mut files: Vec<_> = paths.into_iter().enumerate().collect();
-    files.sort_by_key(|(index, _)| index % 10);
-    files.truncate(seeds::up_to(46).count());
+    let stride = if std::env::var("FIXED_CASES").is_ok_and(|cases| cases == "all") { 1 } else { 10 };
     let mut errors = Vec::new();
-    for (_, file) in files.into_iter().skip(parity).step_by(2) {
+    for file in paths.into_iter().step_by(stride).skip(parity).step_by(2) {
         let text = std::fs::read_to_string(&file).expect("the file is readable");
         for act in &OwnLesson::read("old.toml", text.as_bytes()).expect("the file is valid").lesson.acts {
             let is_converted = act.steps.iter().all(|step| step.heading.as_ref() == Some(&act.title));

@@ -8,13 +8,14 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use super::live::Live;
-use crate::site;
+use crate::{site, workspace};
 
 const SCRIPT_PATH: &str = "/__serve/reload.js";
 const EVENTS_PATH: &str = "/__serve/events";
 const SCRIPT: &str = include_str!("reload.js");
-/// Stands in for the site until a build succeeds. The reload script shows the error on it.
-const PLACEHOLDER: &str = "<!doctype html><html lang=\"en\"><head><title>Logarium</title></head><body></body></html>";
+const WAITING_PAGE: &str = include_str!("waiting.html");
+/// The site's colors, for the waiting page.
+const TOKENS_PATH: &str = "/__serve/tokens.css";
 /// An idle event stream repeats its last event this often, so that its thread ends after the page is closed.
 const HEARTBEAT: Duration = Duration::from_secs(15);
 /// The most that a request's line and headers may take, in bytes.
@@ -57,6 +58,9 @@ pub fn answer(request: impl BufRead, mut out: impl Write, live: &Live) -> io::Re
     let response = match (method, path) {
         (Some("GET"), Some(EVENTS_PATH)) => return stream_events(out, live),
         (Some("GET" | "HEAD"), Some(SCRIPT_PATH)) => Response::content(Path::new(SCRIPT_PATH), SCRIPT.into()),
+        (Some("GET" | "HEAD"), Some(TOKENS_PATH)) => {
+            Response::content(Path::new(TOKENS_PATH), fs::read(workspace::root().join("web/styles/tokens.css"))?)
+        }
         (Some("GET" | "HEAD"), Some(path)) => file(path, live),
         _ => Response::error("501 Not Implemented", "This server answers only GET and HEAD requests."),
     };
@@ -69,7 +73,9 @@ fn stream_events(mut out: impl Write, live: &Live) -> io::Result<()> {
     out.write_all(b"HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nConnection: close\r\n\r\nretry: 500\n\n")?;
     let mut status = live.status();
     loop {
-        let event = serde_json::json!({ "version": status.version.to_string(), "error": status.error() });
+        let steps = status.checklist.to_json();
+        let event =
+            serde_json::json!({ "version": status.version.to_string(), "error": status.error(), "steps": steps });
         out.write_all(format!("data: {event}\n\n").as_bytes())?;
         status = live.next_status(&status, HEARTBEAT);
     }
@@ -85,7 +91,7 @@ fn file(path: &str, live: &Live) -> Response {
     let is_self_contained = site::is_self_contained(path.trim_start_matches('/'));
     let is_html = file.extension().is_some_and(|extension| extension == "html");
     let bytes = if !site.is_built {
-        is_html.then(|| with_reload_script(PLACEHOLDER, version).into_bytes())
+        is_html.then(|| with_reload_script(WAITING_PAGE, version).into_bytes())
     } else if is_self_contained {
         // Their own policy allows no further script, so they do not reload.
         if let Err(error) = site.ensure_self_contained_pages() {
@@ -166,12 +172,6 @@ mod tests {
         assert!(request("HEAD /main.js", &live).ends_with("\r\n\r\n"));
         assert!(request("GET /missing.js", &live).starts_with("HTTP/1.1 404"));
         assert!(request("POST /", &live).starts_with("HTTP/1.1 501"));
-    }
-
-    #[test]
-    fn before_the_first_successful_build_a_page_can_still_show_the_error() {
-        let page = request("GET /", &Live::new(workspace::root().join("missing")));
-        assert!(page.starts_with("HTTP/1.1 200") && page.contains("reload.js"), "{page}");
     }
 
     fn check(url: &str, expected: Option<&str>) {

@@ -6,16 +6,19 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use anyhow::Result;
 
+use super::checklist::Checklist;
 use super::headers::Headers;
 use crate::effort::Effort;
 use crate::files;
 use crate::site::{self, Staged};
+use crate::steps::{Reporter, State, Step};
 
 /// What open pages are told.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Status {
     /// Changes whenever the site does. A page that was served with another version reloads.
     pub version: u128,
+    pub checklist: Checklist,
     compile_error: Option<String>,
     copy_error: Option<String>,
 }
@@ -91,6 +94,11 @@ impl Live {
         waited.unwrap_or_else(PoisonError::into_inner).0.clone()
     }
 
+    /// Records how far a step of the build has come.
+    pub fn observe(&self, step: Step, state: State) {
+        self.update(|status| status.checklist.set(step, state));
+    }
+
     /// Takes the outcome of a compilation and returns whether the site was updated. After an error the old site stays.
     pub fn compiled(&self, outcome: Result<()>) -> bool {
         let error = report(outcome);
@@ -102,7 +110,8 @@ impl Live {
     /// Copies the site's files again and tells pages to reload. Returns whether that succeeded.
     pub fn refresh(&self) -> bool {
         let mut site = self.site();
-        let error = report(site.copy_files());
+        let observe = |step, state| self.observe(step, state);
+        let error = report(Reporter::Observer(&observe).during(Step::CopyFiles, || site.copy_files()));
         let is_updated = error.is_none();
         self.update(|status| {
             status.version += u128::from(is_updated);

@@ -1,4 +1,5 @@
 // Added to pages by `cargo xtask serve`: reloads the page when the site changes, and shows build errors on it.
+// On waiting.html it also shows the progress of the first build.
 // @ts-check
 
 const version = new URL(import.meta.url).searchParams.get("version");
@@ -10,13 +11,58 @@ banner.tabIndex = 0;
 banner.style.cssText = `position: fixed; inset: auto 0 0; z-index: 2147483647; max-height: 60vh; overflow: auto;
   margin: 0; padding: 16px; border-top: 4px solid #e5484d; background: #1c1517; color: #fff; font: 13px/1.4 monospace`;
 
+/** @typedef {{ title: string, state: string, fraction: number | null, detail: string }} Step */
+/** @typedef {{ version: string, error: string | null, steps: Step[] }} Status */
+
+const list = document.getElementById("build-steps");
+const summary = document.getElementById("build-summary");
+/** @type {ReturnType<typeof addRow>[]} */
+const rows = [];
+
+/** @param {string} title */
+function addRow(title) {
+  const item = document.createElement("li");
+  const label = document.createElement("label");
+  const bar = Object.assign(document.createElement("progress"), { ariaLabel: title });
+  const detail = Object.assign(document.createElement("div"), { className: "detail" });
+  label.append(title, bar);
+  item.append(label, detail);
+  list?.append(item);
+  return { item, bar, detail };
+}
+
+/**
+ * Sets the sentence that screen readers announce. It changes with each step, not with each crate.
+ * @param {string} text
+ */
+function summarize(text) {
+  if (summary && summary.textContent !== text) summary.textContent = text;
+}
+
+/** @param {Status} status */
+function showProgress({ steps, error }) {
+  steps.forEach((step, index) => {
+    const { item, bar, detail } = (rows[index] ??= addRow(step.title));
+    item.className = step.state;
+    detail.textContent = step.detail;
+    if (step.fraction === null) bar.removeAttribute("value");
+    else bar.value = step.fraction;
+  });
+  const done = steps.filter((step) => step.state === "done").length;
+  const hasFailed = error !== null && !steps.some((step) => step.state === "running");
+  summarize(
+    hasFailed ? "The build failed. Fix the error and save, or restart the server." : `Steps done: ${done} of ${steps.length}.`,
+  );
+}
+
 /** @type {EventSource | undefined} */
 let events;
 
 /** @param {MessageEvent<string>} event */
 function update(event) {
-  /** @type {{ version: string, error: string | null }} */
+  /** @type {Status} */
   const status = JSON.parse(event.data);
+  if (list) showProgress(status);
   if (status.version !== version) {
     events?.close();
     location.reload();
@@ -34,6 +80,7 @@ function connect() {
   if (document.hidden) return;
   events = new EventSource(new URL("events", import.meta.url));
   events.addEventListener("message", update);
+  events.addEventListener("error", () => summarize("The server has stopped. Check its terminal."));
 }
 
 document.addEventListener("visibilitychange", connect);

@@ -25,7 +25,7 @@ pub struct Program {
     executable: PathBuf,
 }
 
-/// Runs `cargo test` with all seeds, or the tests of `options.packages`.
+/// Runs `cargo test` with every fixed case, or the tests of `options.packages`.
 pub fn run(options: &Options) -> Result<Count> {
     let programs = compile()?;
     println!("  the Rust tests are compiled, after {} s of CPU time", cpu_time::used().as_secs());
@@ -48,7 +48,8 @@ pub fn run(options: &Options) -> Result<Count> {
     Ok(total)
 }
 
-fn run_all(options: &Options) -> Result<Count> {
+/// `cargo test`, with the variables that choose its cases and seeds.
+fn cargo_test(options: &Options) -> Command {
     let mut cargo = command::cargo_test();
     let is_full_test = options.stages.is_empty();
     if is_full_test {
@@ -56,8 +57,12 @@ fn run_all(options: &Options) -> Result<Count> {
             cargo.env_remove(name);
         }
     }
-    let chosen_seeds = std::env::var_os("SEEDS").filter(|_| !is_full_test);
-    cargo.env("SEEDS", chosen_seeds.unwrap_or_else(|| "all".into()));
+    cargo.env("FIXED_CASES", "all").envs(options.all_seeds.then_some(("SEEDS", "all")));
+    cargo
+}
+
+fn run_all(options: &Options) -> Result<Count> {
+    let mut cargo = cargo_test(options);
     let runner = serde_json::json!([workspace::program("xtask")?, timings::RUNNER]);
     cargo.args(["--config", &format!("target.'cfg(all())'.runner = {runner}")]);
     let total = count(cargo.args(["--no-fail-fast", "--"]).args(options.runner_arguments()))?;
@@ -94,4 +99,21 @@ fn count(tests: &mut Command) -> Result<Count> {
         output.text.lines().filter(|line| !is_routine(line)).for_each(|line| println!("{line}"));
     }
     Ok(count)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Options, cargo_test};
+
+    #[test]
+    fn every_fixed_case_always_runs_and_every_seed_on_request() {
+        let set_to_all = |line: &str| {
+            let arguments = Vec::from_iter(line.split_whitespace().map(String::from));
+            let cargo = cargo_test(&Options::parse(&arguments, &["native"]).unwrap());
+            let variables = cargo.get_envs().filter(|(_, value)| value.is_some_and(|value| value == "all"));
+            Vec::from_iter(variables.map(|(name, _)| name.to_owned()))
+        };
+        assert_eq!(set_to_all(""), ["FIXED_CASES"]);
+        assert_eq!(set_to_all("native --all-seeds"), ["FIXED_CASES", "SEEDS"]);
+    }
 }

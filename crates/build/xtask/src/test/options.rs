@@ -18,11 +18,13 @@ pub struct Options {
     pub dev: bool,
     /// Choose the stages and tests from the untested changes.
     pub quick: bool,
+    /// Run every seed of the random tests, instead of a tenth.
+    pub all_seeds: bool,
     /// Run only the tests that match one of these.
     pub filters: Vec<String>,
     /// What follows `--`, for the stage's test runner.
     pub passed_on: Vec<String>,
-    /// Set by `--quick`: the packages whose tests run, on a sample of the seeds. `None` runs `cargo test` on all.
+    /// Set by `--quick`: the packages whose tests run. `None` runs `cargo test` on all.
     pub packages: Option<Vec<String>>,
     /// Set by `--quick`: the only lesson that the native tests play.
     pub lesson: Option<String>,
@@ -41,6 +43,7 @@ impl Options {
             match argument.as_str() {
                 "--" => options.passed_on.extend(arguments.by_ref().cloned()),
                 "--dev" => options.dev = true,
+                "--all-seeds" => options.all_seeds = true,
                 "--quick" => options.quick = true,
                 flag if flag.starts_with('-') => {
                     bail!("test has no option {flag}; put options for the test runner after `--`")

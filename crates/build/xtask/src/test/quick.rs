@@ -14,7 +14,7 @@ use super::{Job, stages};
 use rules::{Check, RULES};
 
 /// Printed after a quick test.
-pub const LEFT_OUT: &str = "`cargo xtask test` also runs: all seeds and lessons, rustdoc and its examples, the release build with \
+pub const LEFT_OUT: &str = "`cargo xtask test` also runs: all lessons, rustdoc and its examples, the release build with \
                             its budgets, and the other Node and browser tests.";
 /// The browser tests that run after any edit to the product.
 const SMOKE_TAG: &str = "@smoke";

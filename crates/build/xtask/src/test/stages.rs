@@ -19,15 +19,15 @@ pub struct TestStage {
     pub run: fn(&Options) -> Result<Count>,
 }
 
-/// Every stage. The linters have the machine to themselves, so their errors arrive first. Then `native` and `site`
-/// compile into different folders, and the rest fills the gaps.
+/// Every stage. `site` starts at once: most stages wait for it, and its last third uses only one core. The linters and
+/// then `native` compile beside it, into another folder, and the rest fills the gaps.
 pub const ALL: [TestStage; 17] = [
     TestStage { name: "format", after: &[], about: "cargo fmt", run: lints::format },
     TestStage { name: "scripts", after: &[], about: "ESLint and tsc", run: scripts::lint },
     TestStage { name: "lints", after: &[], about: "clippy", run: lints::clippy },
     TestStage { name: "web lints", after: &[], about: "clippy for wasm-only code", run: lints::web_clippy },
-    TestStage { name: "native", after: LINTERS, about: "cargo test", run: native::run },
-    TestStage { name: "site", after: LINTERS, about: "build the site", run: site },
+    TestStage { name: "native", after: &["lints"], about: "cargo test", run: native::run },
+    TestStage { name: "site", after: &[], about: "build the site", run: site },
     TestStage { name: "types", after: &["native"], about: "generated types and schemas", run: scripts::types },
     TestStage { name: "docs", after: &["lints", "native", "types"], about: "rustdoc", run: lints::docs },
     TestStage { name: "trunk", after: &["site"], about: "Trunk builds the same site", run: trunk::same_site },
@@ -49,8 +49,6 @@ pub const ALL: [TestStage; 17] = [
 
 /// The stages that test a built site.
 pub const ON_THE_SITE: [&str; 8] = ["wasm", "outside", "released", "package", "browser", "firefox", "webkit", "hosts"];
-
-const LINTERS: &[&str] = &["format", "scripts", "lints", "web lints"];
 
 fn site(options: &Options) -> Result<Count> {
     // If the build fails, later stages must not test the site of an earlier run.

@@ -1,0 +1,64 @@
+//! Makes the compiler faster under xtask. Its results stay the same, so plain Cargo commands reuse them.
+
+use std::env;
+use std::path::{Path, PathBuf};
+use std::process::{Command, ExitCode};
+use std::sync::OnceLock;
+
+use anyhow::Result;
+
+use crate::{command, workspace};
+
+/// xtask's own path, once cargo is to start the compiler through it.
+static WRAPPER: OnceLock<PathBuf> = OnceLock::new();
+
+/// Compiles without the incremental cache from now on. Filling it adds about a tenth to the compile time.
+///
+/// With `CARGO_INCREMENTAL=0`, cargo would share no results with other builds.
+pub fn skip_incremental_cache() -> Result<()> {
+    let xtask = workspace::program("xtask")?;
+    WRAPPER.get_or_init(|| xtask);
+    Ok(())
+}
+
+/// Sets the environment of a program that may start the compiler. A variable that the user has set is kept.
+pub fn configure(command: &mut Command) {
+    // Huge pages make the compiler about 5% faster.
+    if env::var_os("MALLOC_CONF").is_none() && Path::new("/sys/kernel/mm/transparent_hugepage").is_dir() {
+        command.env("MALLOC_CONF", "thp:always,metadata_thp:always");
+    }
+    if let (Some(xtask), None) = (WRAPPER.get(), env::var_os("RUSTC_WRAPPER")) {
+        command.env("RUSTC_WRAPPER", xtask);
+    }
+}
+
+/// Whether xtask's first argument is a compiler, as it is when cargo starts a wrapper.
+pub fn is_compiler(argument: &str) -> bool {
+    Path::new(argument).file_stem().is_some_and(|name| name == "rustc" || name == "clippy-driver")
+}
+
+/// Runs a compiler without its incremental cache.
+pub fn run(compiler: &str, arguments: &[String]) -> Result<ExitCode> {
+    let status = command::status(Command::new(compiler).args(without_incremental(arguments)))?;
+    Ok(if status.success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+fn without_incremental(arguments: &[String]) -> Vec<String> {
+    let mut kept = arguments.to_vec();
+    if let Some(at) = kept.windows(2).position(|pair| pair[0] == "-C" && pair[1].starts_with("incremental=")) {
+        kept.drain(at..at + 2);
+    }
+    kept
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{is_compiler, without_incremental};
+
+    #[test]
+    fn a_compiler_gets_every_argument_but_the_incremental_cache() {
+        assert!(is_compiler("bin/rustc.exe") && is_compiler("clippy-driver") && !is_compiler("test"));
+        let arguments = ["-C", "opt-level=2", "-C", "incremental=cache", "lib.rs"].map(String::from);
+        assert_eq!(without_incremental(&arguments), ["-C", "opt-level=2", "lib.rs"]);
+    }
+}
