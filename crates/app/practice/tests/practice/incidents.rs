@@ -155,8 +155,8 @@ fn the_timeline_counts_the_partition_of_a_hung_consumer_as_stopped() {
     assert!(player.svg(FORMATS[0].size, picture::Theme::Light).contains("1 of 2 stopped"));
 }
 
+/// Tries every pair of moves, which is all that the limit on changes allows.
 #[test]
-#[ignore = "tries every pair of moves, which is all that the limit on changes allows"]
 fn few_moves_win_and_no_pair_wins_under_every_cause() {
     for id in ["I1", "I2", "I3", "I4"] {
         let causes = causes(id);
