@@ -31,8 +31,9 @@ fn violation(user: &str, used: &str) -> Option<&'static str> {
     if used_rank > user_rank {
         return Some("it is in a later layer");
     }
-    // The simulator's own unit tests use `inputs`.
-    let is_simulator = user.starts_with("crates/sim/") || ["crates/engine/", "tests/inputs/"].contains(&user);
+    // The simulator's own unit tests use `inputs`, and are compiled in `tests/optimized`.
+    let is_simulator =
+        user.starts_with("crates/sim/") || ["crates/engine/", "tests/inputs/", "tests/optimized/"].contains(&user);
     (used.starts_with("crates/sim/") && !is_simulator).then_some("the simulator is reached through `engine`")
 }
 

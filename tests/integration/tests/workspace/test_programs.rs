@@ -40,9 +40,10 @@ fn tests_are_enabled_exactly_where_there_are_some() {
 #[test]
 fn a_package_has_one_integration_program() {
     // In `tests`, the workspace's rules and the released API must compile apart from the product's tests.
+    // `optimized_tests` has the programs of many crates.
     let broken: Vec<String> = sources::packages()
         .iter()
-        .filter(|package| package.name.as_str() != "tests")
+        .filter(|package| !["tests", "optimized_tests"].contains(&package.name.as_str()))
         .filter(|package| package.targets.iter().filter(|target| target.is_test()).count() > 1)
         .map(sources::folder_of)
         .collect();

@@ -204,6 +204,7 @@ mod tests {
         let plan = plan(&["crates/engine/src/lib.rs", "static/lessons/a.toml"]);
         assert_eq!(plan.lesson, None);
         assert!(plan.packages.contains("conform") && !plan.packages.contains("xtask"));
+        assert!(plan.packages.contains("optimized_tests"));
         assert_eq!(plan.options("wasm").unwrap().filters, ["api", "determinism"]);
     }
 
@@ -219,7 +220,7 @@ mod tests {
         let spec = plan(&["tests/browser/specs/home.spec.mjs"]);
         assert_eq!(stage_names(&spec), ["scripts", "native", "site", "browser"]);
         assert_eq!(browser_filters(&spec), ["home."]);
-        assert_eq!(Vec::from_iter(&plan(&["crates/engine/tests/runs/main.rs"]).packages), ["engine"]);
+        assert_eq!(Vec::from_iter(&plan(&["tests/optimized/tests/runs/main.rs"]).packages), ["optimized_tests"]);
         assert_eq!(Vec::from_iter(&plan(&["tests/data/recordings/draws.json"]).packages), ["conform"]);
         assert_eq!(stage_names(&plan(&["tests/data/determinism/scripts.json"])), ["native", "site", "wasm"]);
         let slow = plan(&["tests/browser/smoke/run.mjs", "tests/browser/hosts/vite.spec.mjs"]);

@@ -42,7 +42,7 @@ pub const RULES: &[(&[&str], &[Check])] = &[
     ),
     (&["web/logarium.d.ts", "static/lesson.schema", "static/scenario.schema", "tests/types/"], &[Stage("types")]),
     (&["web/"], &[Native(&["crates/build"])]),
-    (&["web/styles/tokens.css"], &[Native(&["crates/draw"])]),
+    (&["web/styles/tokens.css"], &[Native(&["crates/draw", "tests/optimized"])]),
     (&["static/lessons/", "static/glossary"], &[SITE_READERS, Part("released", &["ids", "links"])]),
     (&["static/scenarios/"], &[SITE_READERS, Part("wasm", &["determinism"]), Part("released", &["ids", "links"])]),
     (&["static/search/"], &[Native(&["crates/formats/course_search", "tests/integration"])]),
