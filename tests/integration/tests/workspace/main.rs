@@ -8,6 +8,7 @@ mod engine_rules;
 mod formatters;
 mod layers;
 mod libraries;
+mod portability;
 mod ratchet;
 mod simplified;
 mod sources;

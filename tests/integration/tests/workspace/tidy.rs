@@ -1,4 +1,4 @@
-//! How files look: their first line, their length, and that each is used.
+//! How files look: their first line, their length, that each is used, and that none names a local path.
 //!
 //! What compilers and clippy check is not checked again.
 
@@ -184,24 +184,48 @@ fn every_script_and_style_is_part_of_the_site() {
     assert_none(&broken, "every script and stylesheet is imported somewhere");
 }
 
+/// The first names of absolute paths that mean the same on every machine with that system, or in a container image.
+const SYSTEM_FOLDERS: [&str; 11] =
+    ["Applications", "System", "bitnami", "dev", "etc", "opt", "proc", "snap", "sys", "usr", "var"];
+/// The starts of made-up paths, and of URLs and JSON pointers that look like the path of a file.
+const NOT_LOCAL: &str = "/path/to/ C:/path/to/ /Users/ada/ /mnt/shared/config /site/ /src/ /sub/path/ /lessons/ \
+                         /nowhere/ /thrown/ /poll_raised/";
+
 #[test]
-fn no_file_tells_of_the_place_where_it_was_written() {
-    // Put together here, so that this file does not hold them.
-    let words = [
-        ["/wo", "rk/"].concat(),
-        ["/ro", "ot/"].concat(),
-        ["../sha", "red"].concat(),
-        ["registry.npm", "js"].concat(),
-        ["index.crates", ".io"].concat(),
-        ["static.crates", ".io"].concat(),
-    ];
-    let broken: Vec<String> = sources::all()
-        .iter()
-        .filter(|source| source.path != "Cargo.lock")
-        .flat_map(|source| {
-            let found = words.iter().filter(|word| source.text.contains(word.as_str()));
-            found.map(|word| format!("{}: {word}", source.path)).collect::<Vec<_>>()
-        })
-        .collect();
-    assert_none(&broken, "paths and hosts of one workplace mean nothing elsewhere");
+fn no_file_names_an_absolute_path_of_one_machine() {
+    let is_portable = |path: &String| {
+        let is_known = |first: &str| first.len() == 1 || SYSTEM_FOLDERS.contains(&first);
+        path.split('/').nth(1).is_some_and(is_known) || NOT_LOCAL.split(' ').any(|start| path.starts_with(start))
+    };
+    let mut broken = Vec::new();
+    // Git's own files start a path at the repository's root with a slash.
+    for source in sources::all().iter().filter(|source| !source.path.starts_with(".git")) {
+        let paths = absolute_paths(&source.text).into_iter().filter(|path| !is_portable(path));
+        broken.extend(paths.map(|path| format!("{}: {path}", source.path)));
+    }
+    assert_none(&broken, "use a relative path, or `/path/to/` in an example");
+}
+
+/// The absolute paths of Unix and Windows in a text, written with `/`. Only paths through two folders count, because
+/// shorter ones cannot be told from routes, JSON pointers and regular expressions.
+fn absolute_paths(text: &str) -> Vec<String> {
+    let path_in = |word: &str| {
+        let word = word.strip_prefix("file://").unwrap_or(word);
+        let path = match word.as_bytes() {
+            [b'/', first, ..] if first.is_ascii_alphabetic() => word.to_owned(),
+            [b'A'..=b'Z', b':', b'\\' | b'/', ..] => word.replace(r"\\", "/").replace('\\', "/"),
+            _ => return None,
+        };
+        let names = path.split(|c: char| !c.is_alphanumeric() && !"/:._-".contains(c)).next()?;
+        (names.matches('/').count() >= 3).then(|| names.to_owned())
+    };
+    let lines = text.lines().filter(|line| line.contains('/') || line.contains('\\'));
+    lines.flat_map(|line| line.split([' ', '\t', '"', '\'', '`', '=', '('])).filter_map(path_in).collect()
+}
+
+#[test]
+fn absolute_paths_are_told_from_other_text() {
+    let text = r#"read("/path/to/a.rs"), --out=/path/to/b; file:///path/to/c and 'C:\\path\\to\\d'"#;
+    assert_eq!(absolute_paths(text), ["/path/to/a.rs", "/path/to/b", "/path/to/c", "C:/path/to/d"]);
+    assert_eq!(absolute_paths("https://host/a/b/c ../a/b/c {root}/a/b/c #/learn/a/b /speed/i /// a"), [""; 0]);
 }
