@@ -24,6 +24,7 @@ macro_rules! released_enum {
     };
 }
 
+mod additions;
 mod assignor_types;
 mod dependents;
 mod engine_types;

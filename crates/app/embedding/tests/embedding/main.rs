@@ -4,3 +4,4 @@ mod custom_lessons;
 mod editor_checks;
 mod editor_draft;
 mod released_lessons;
+mod released_scenarios;
