@@ -11,6 +11,7 @@ import { ScoreBar, earlierResult } from "./score_bar.js";
 
 /** Changing these keeps a widget's stored results. */
 const APPEARANCE = ["class", "height", "id", "style", "theme"];
+const RETRY_MS = 30_000;
 
 const widgets = [...document.querySelectorAll("logarium-widget")];
 const progress = new Progress(widgets.map(contentOf));
@@ -30,8 +31,9 @@ async function start() {
   defineWidget();
   widgets[progress.results.findIndex(({ id }) => id === reporter?.location)]?.scrollIntoView();
   addEventListener("online", update);
-  addEventListener("pagehide", ({ persisted }) => persisted || reporter?.finish());
-  addEventListener("beforeunload", (event) => reporter?.hasFailed && event.preventDefault());
+  setInterval(() => reporter?.hasFailed && update(), RETRY_MS);
+  addEventListener("pagehide", ({ persisted }) => (persisted ? reporter?.sync() : reporter?.finish()));
+  addEventListener("beforeunload", (event) => hasUnsavedResults() && event.preventDefault());
   // Only a widget knows its points, so all of them load, also those that are off screen.
   for (const load of loaders) {
     await load();
@@ -99,9 +101,18 @@ function follow(widget, result) {
 function update() {
   // A platform may set up its API after it has opened the page.
   const apiWindow = reportsScore && !reporter && findApi(window);
-  if (apiWindow) reporter = new Reporter(new Platform(apiWindow), progress);
+  if (apiWindow) reporter = new Reporter(new Platform(apiWindow), progress, show);
   reporter?.sync();
+  show();
+}
+
+function show() {
   bar.show(progress.total(), { note: note(), problem: problem(), canRetry: Boolean(reporter?.hasFailed) });
+}
+
+/** Widgets store their own answers, except in a SCORM package. */
+function hasUnsavedResults() {
+  return reporter ? reporter.hasFailed : reportsScore && progress.results.some(({ decided }) => decided > 0);
 }
 
 function note() {

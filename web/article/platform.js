@@ -1,15 +1,24 @@
 // Talks to a learning platform through the SCORM 1.2 run-time API.
+//
+// Moodle sends only the values that differ from the last commit, even if that commit failed, and it compares scores as
+// numbers. So a value is sent again only after a commit with a substitute in its place.
 // @ts-check
+import { Receipts } from "./receipts.js";
 
 /**
  * @typedef {Record<`LMS${"Initialize" | "Finish" | "GetValue" | "SetValue" | "Commit" | "GetLastError"}`, (...args: string[]) => unknown>} Api
- * @typedef {{ API: Api, closed?: boolean }} ApiWindow
+ * @typedef {{ API: Api, closed?: boolean } & import("./receipts.js").WatchedWindow} ApiWindow
+ * @typedef {{ name: string, value: string, receipt?: import("./receipts.js").Receipt }} Written
  */
 
 /** Only the platform decides between passed and failed, and both are further than incomplete. */
 const FINAL_STATUSES = ["completed", "passed", "failed"];
 /** "General exception" and "Not initialized". After other errors, a read finds that the platform has no such value. */
 const READ_FAILURES = ["101", "301"];
+const STATUS = "cmi.core.lesson_status";
+const EXIT = "cmi.core.exit";
+/** A change of a score that is too small to change a grade. */
+const SCORE_STEP = 1e-6;
 
 /**
  * The nearest window with the API: among the ancestors, then among the opener's, and so on.
@@ -30,29 +39,57 @@ export function findApi(start) {
   return null;
 }
 
+/** @param {Written} written */
+const isLost = ({ receipt }) => receipt?.outcome === "lost";
+
+/**
+ * Whether a value says more than that the session has begun.
+ * @param {Written} written
+ */
+const isResult = ({ name, value }) => name !== EXIT && value !== "incomplete" && value !== "";
+
+/**
+ * The closest value that differs. Data and locations are read the same, and a status is never raised.
+ * @param {Written} written
+ */
+function substitute({ name, value }) {
+  if (name === STATUS) return value === "completed" ? "incomplete" : "browsed";
+  if (name === EXIT) return "";
+  if (name.startsWith("cmi.core.score.")) return Math.abs(Number(value) - SCORE_STEP).toFixed(6);
+  return name === "cmi.suspend_data" ? `${value};` : `${value} `;
+}
+
 /** One session. Its methods throw if the platform refuses. */
 export class Platform {
+  /** Called when a commit that had reported success turns out to be lost. */
+  onLoss = () => {};
   #window;
+  #receipts;
+  /** This session's values by name, each with the commit that carried it. @type {Map<string, Written>} */
+  #written = new Map();
   #isOpen = false;
   #start = performance.now();
 
   /** @param {ApiWindow} window */
   constructor(window) {
     this.#window = window;
+    this.#receipts = new Receipts(window, () => {
+      if (this.#isOpen && this.#prepareRetry(isLost)) this.onLoss();
+    });
   }
 
   /** Starts the session if need be, and returns what the last one has stored. */
   open() {
     if (!this.#isOpen) this.#call("LMSInitialize");
     this.#isOpen = true;
-    return { data: this.#get("cmi.suspend_data"), location: this.#get("cmi.core.lesson_location") };
+    return { data: this.#get("cmi.suspend_data"), location: this.#get("cmi.core.lesson_location").trim() };
   }
 
   /** The stored score in percent, or null. */
   storedScore() {
     const [raw, max] = ["raw", "max"].map((name) => parseFloat(this.#get(`cmi.core.score.${name}`)));
     if (Number.isNaN(raw)) return null;
-    return max > 0 && max < 100 ? (raw / max) * 100 : raw;
+    return max > 0 && Math.round(max) < 100 ? (raw / max) * 100 : raw;
   }
 
   /**
@@ -60,21 +97,33 @@ export class Platform {
    * @param {{ data: string | null, location: string, percent: number | null, isComplete: boolean }} state
    */
   save({ data, location, percent, isComplete }) {
-    const accepted = [data !== null && this.#set("cmi.suspend_data", data)];
+    const accepted = [data !== null && this.#write("cmi.suspend_data", data)];
     if (percent !== null && percent > (this.storedScore() ?? -1)) {
-      const isStored = this.#set("cmi.core.score.raw", String(percent));
+      const isStored = this.#write("cmi.core.score.raw", String(percent));
       // A platform need not support the range.
-      if (isStored) Object.entries({ min: "0", max: "100" }).forEach(([name, value]) => this.#set(`cmi.core.score.${name}`, value));
+      if (isStored) Object.entries({ min: "0", max: "100" }).forEach(([name, value]) => this.#write(`cmi.core.score.${name}`, value));
       accepted.push(isStored);
     }
-    if (!FINAL_STATUSES.includes(this.#get("cmi.core.lesson_status"))) {
-      accepted.push(this.#set("cmi.core.lesson_status", isComplete ? "completed" : "incomplete"));
+    if (!FINAL_STATUSES.includes(this.#get(STATUS))) {
+      accepted.push(this.#write(STATUS, isComplete ? "completed" : "incomplete"));
     }
-    this.#set("cmi.core.lesson_location", location);
+    this.#write("cmi.core.lesson_location", location);
     // Also when complete: a platform may otherwise start the next visit without the first answers.
-    this.#set("cmi.core.exit", "suspend");
-    this.#call("LMSCommit");
+    this.#write(EXIT, "suspend");
+    const receipt = this.#receipts.track(() => this.#commit());
+    for (const written of this.#written.values()) written.receipt ??= receipt;
+    if (this.#prepareRetry(isLost) || receipt.outcome === "lost") throw new Error("LMSCommit failed.");
     if (accepted.includes(false)) throw new Error("The platform did not store every value.");
+  }
+
+  /**
+   * Makes the final save carry every result that is not known to have arrived. Those that have arrived are left alone,
+   * because the requests of a closing page can overtake each other, and a substitute might then stay on the server.
+   * Returns whether there are any.
+   */
+  prepareFinalSave() {
+    this.#receipts.refresh();
+    return this.#isOpen && this.#prepareRetry((written) => isLost(written) || (written.receipt?.outcome === "unknown" && isResult(written)));
   }
 
   /** Ends the session. */
@@ -85,6 +134,48 @@ export class Platform {
     const parts = [seconds / 3600, (seconds / 60) % 60, seconds % 60];
     this.#set("cmi.core.session_time", parts.map((part) => String(Math.floor(part)).padStart(2, "0")).join(":"));
     this.#call("LMSFinish");
+  }
+
+  /**
+   * Commits substitutes and puts the real values back, so that the next commit sends those in a single request.
+   * Returns whether any value needed that.
+   * @param {(written: Written) => boolean} isNeeded
+   */
+  #prepareRetry(isNeeded) {
+    // The platform may have turned the status into passed or failed.
+    const isCurrent = (/** @type {Written} */ { name, value }) => name !== STATUS || this.#get(STATUS) === value;
+    const values = [...this.#written.values()].filter((written) => isNeeded(written) && isCurrent(written));
+    if (values.length === 0) return false;
+    try {
+      for (const written of values) this.#set(written.name, substitute(written));
+      this.#commit();
+    } finally {
+      for (const written of values) {
+        if (this.#set(written.name, written.value)) delete written.receipt;
+      }
+    }
+    return true;
+  }
+
+  /** Returns whether the platform has reported success. */
+  #commit() {
+    try {
+      this.#call("LMSCommit");
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
+  /**
+   * Sets a value, and notes it if the next commit will carry it.
+   * @param {string} name
+   * @param {string} value
+   */
+  #write(name, value) {
+    const isAccepted = this.#set(name, value);
+    if (isAccepted && this.#written.get(name)?.value !== value) this.#written.set(name, { name, value });
+    return isAccepted;
   }
 
   get #api() {

@@ -2,8 +2,8 @@
 // @ts-check
 import { HASH_LENGTH, shortHash } from "./hash.js";
 
-/** SCORM 1.2's limit. */
-const DATA_LENGTH_MAX = 4096;
+/** SCORM 1.2's limit, less the character that a retry adds; see platform.js. */
+const DATA_LENGTH_MAX = 4095;
 /** So many widgets fit into it with 1,000 points. */
 export const WIDGETS_MAX = 500;
 const VERSION = "L1";

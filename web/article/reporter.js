@@ -15,8 +15,13 @@ export class Reporter {
   /**
    * @param {import("./platform.js").Platform} platform
    * @param {import("./progress.js").Progress} progress
+   * @param {() => void} [failed] Called when a save fails after it has returned.
    */
-  constructor(platform, progress) {
+  constructor(platform, progress, failed) {
+    platform.onLoss = () => {
+      this.hasFailed = true;
+      failed?.();
+    };
     this.#platform = platform;
     this.#progress = progress;
   }
@@ -41,6 +46,11 @@ export class Reporter {
 
   /** Ends the session, because the page is closing. */
   finish() {
+    try {
+      if (this.#platform.prepareFinalSave()) this.#saved = "";
+    } catch {
+      this.hasFailed = true;
+    }
     this.sync();
     try {
       this.#platform.finish();

@@ -1,8 +1,12 @@
-// The editor downloads a SCORM package. tests/package/suites/homework.mjs runs one under a platform.
+// The editor downloads a SCORM package, which keeps a grade through failing requests. See also package/suites/homework.mjs.
+import { once } from "node:events";
 import { readFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { json } from "node:stream/consumers";
 
 import { strFromU8, unzipSync } from "fflate";
 
+import { changesOnlyApi } from "../../node/changes_only.mjs";
 import { expect, test } from "../fixtures.mjs";
 
 async function downloadedPage(page) {
@@ -22,4 +26,74 @@ test("the editor packages a figure or a shipped lesson, which plays without a pl
   await expect(page.getByRole("heading", { name: "Script tag" })).toBeVisible();
   await page.goto(host(await downloadedPage(page)));
   await expect(page.getByRole("region", { name: "Score" })).toContainText(/0 of \d right.*No learning platform was found/);
+});
+
+/** As in Moodle, a synchronous request falls back to a beacon, which reports success at once. */
+function send(changes) {
+  const [request, body] = [new XMLHttpRequest(), JSON.stringify(changes)];
+  if (location.search === "?beacons") return navigator.sendBeacon("/save", body);
+  try {
+    request.open("POST", "/save", false);
+    request.send(body);
+    return request.status === 200;
+  } catch {
+    return navigator.sendBeacon("/save", body);
+  }
+}
+
+/** Serves a package in a platform that sends only changes. `state.saves` lists those that have arrived. */
+async function servePlatform(html, state) {
+  const server = createServer(async (request, response) => {
+    if (request.url === "/save") {
+      const changes = await json(request);
+      if (state.fault === "dropped") return request.socket.destroy();
+      if (!state.fault) state.saves.push(changes);
+      return response.writeHead(state.fault ?? 200).end();
+    }
+    const stored = JSON.stringify(Object.assign({}, ...state.saves));
+    const player = `<script>API = (${changesOnlyApi})(${stored}, ${send})</script><iframe width="900" height="700" src="/sco"></iframe>`;
+    response.writeHead(200, { "content-type": "text/html" }).end(request.url === "/sco" ? html : player);
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  return server;
+}
+
+const OUTAGES = [{ fault: 503, retries: true }, { fault: "dropped" }, { fault: 503, query: "?beacons" }, { query: "?beacons" }, {}];
+
+test("a platform that sends only changes gets the grade after an outage, and a new attempt starts clean", async ({ page, browser }) => {
+  test.slow();
+  await page.goto("#/embed");
+  await page.getByLabel("Figure text").fill('group\ntopic orders partitions=1\ngroup A\nask "B joins. How many are idle?" idle=0 | 1\nB join');
+  const state = {};
+  const server = await servePlatform(await downloadedPage(page), state);
+  const held = () => Object.assign({}, ...state.saves);
+  const grade = { "cmi.core.score.raw": "100", "cmi.core.lesson_status": "completed", "cmi.suspend_data": expect.stringMatching(/^L1;\w{5}1[^;]*$/), "cmi.core.lesson_location": expect.stringMatching(/^\w{5}$/) };
+  // One tab makes all attempts, so answers in its session storage would show.
+  const tab = await browser.newPage({ reducedMotion: "reduce" });
+  const frame = tab.frameLocator("iframe");
+  const [score, retry] = [frame.getByRole("region", { name: "Score" }), frame.getByRole("button", { name: "Save again" })];
+  try {
+    for (const { fault, retries, query = "" } of OUTAGES) {
+      state.saves = [];
+      await tab.goto(`http://127.0.0.1:${server.address().port}/${query}`);
+      await expect(score).toContainText("0 of 1 right, 1 to go");
+      state.fault = fault;
+      await frame.getByRole("button", { name: "1", exact: true }).click();
+      await expect(frame.locator(".exercise-score")).toHaveText("1 of 1 right");
+      await expect(retry).toBeVisible({ visible: Boolean(fault) });
+      await expect.poll(() => tab.evaluate(() => performance.now() - performance.getEntriesByType("resource").at(-1).responseEnd), "the requests have ended").toBeGreaterThan(500);
+      state.fault = undefined;
+      if (retries) {
+        await retry.click();
+        await expect(retry).toBeHidden();
+        expect(held()).toMatchObject(grade);
+      }
+      await tab.goto("about:blank");
+      await expect.poll(held).toMatchObject({ ...grade, "cmi.core.session_time": expect.any(String) });
+      expect(state.saves.flatMap((changes) => changes["cmi.core.lesson_status"] ?? [])).toEqual(["incomplete", "completed"]);
+    }
+  } finally {
+    await tab.close();
+    server.close();
+  }
 });

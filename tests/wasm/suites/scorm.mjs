@@ -8,6 +8,7 @@ import { Platform, findApi } from "../../../web/article/platform.js";
 import { Progress, WIDGETS_MAX } from "../../../web/article/progress.js";
 import { Reporter } from "../../../web/article/reporter.js";
 import { manifest } from "../../../web/article/scorm_package.js";
+import { changesOnlyApi } from "../../node/changes_only.mjs";
 
 export const name = "scorm";
 
@@ -31,7 +32,60 @@ function visit(contents, cmi = {}, faults = {}) {
   return { API, window, progress, reporter, report };
 }
 
+/** A visit to a platform that sends only changes. While `network.fault` is set, requests are lost. */
+function unreliableVisit(server, network) {
+  const API = changesOnlyApi(server, (changes) => {
+    if (!network.fault) Object.assign(server, changes);
+    return network.fault !== "refused";
+  });
+  return visit(["a"], {}, { API });
+}
+
+const HELD = ["core.score.raw", "core.score.max", "core.lesson_status", "suspend_data", "core.lesson_location", "core.exit"];
+const heldBy = (server) => HELD.map((name) => server[`cmi.${name}`]);
+
+async function testLostRequests(test) {
+  const results = [["1", "100", "completed"], ["0", "0", "completed"], ["1--", "33.33", "incomplete"]];
+  for (const [fault, repair] of [["refused", "sync"], ["refused", "finish"], ["dropped", "finish"], [null, "finish"]]) {
+    await test(`a platform that sends only changes gets every value from ${repair}() after ${fault ?? "delivered"} requests`, () => {
+      for (const [marks, score, status] of results) {
+        for (const retries of [0, 1, 2]) {
+          const [server, network] = [{}, {}];
+          const { report, reporter } = unreliableVisit(server, network);
+          [network.fault, reporter.location] = [fault, "9wi7g"];
+          for (let count = 0; count <= retries; count += 1) report(marks);
+          assert.equal(reporter.hasFailed, fault === "refused");
+          network.fault = null;
+          reporter[repair]();
+          assert.deepEqual([heldBy(server), reporter.hasFailed], [[score, "100", status, `L1;9wi7g${marks}`, "9wi7g", "suspend"], false]);
+        }
+      }
+    });
+  }
+
+  await test("a refused first save is delivered too, and a status from an earlier visit is never touched", () => {
+    for (const status of [undefined, "passed", "completed"]) {
+      const [server, network] = [{}, { fault: "refused" }];
+      if (status) Object.defineProperty(server, "cmi.core.lesson_status", { value: status, enumerable: true, writable: false });
+      const { report, reporter } = unreliableVisit(server, network);
+      report("1-");
+      network.fault = null;
+      reporter.finish();
+      assert.deepEqual([heldBy(server), reporter.hasFailed], [["50", "100", status ?? "incomplete", "L1;9wi7g1-", "", "suspend"], false]);
+    }
+  });
+
+  await test("the next visit repairs substitutes that stayed on the server", () => {
+    const substitutes = ["99.999999", "99.999999", "incomplete", "L1;9wi7g1;", "9wi7g ", ""];
+    const server = Object.fromEntries(HELD.map((name, index) => [`cmi.${name}`, substitutes[index]]));
+    unreliableVisit(server, {}).report("-");
+    assert.deepEqual(heldBy(server), ["100", "100", "completed", "L1;9wi7g1", "9wi7g", "suspend"]);
+  });
+}
+
 export async function run({ test }) {
+  await testLostRequests(test);
+
   await test("the manifest is valid with any title, and the validator refuses a wrong one", async () => {
     const { schemas } = await import("../scorm_schemas.mjs");
     const files = { plain: manifest("Reading"), odd: manifest(`<&"]]>\u0001 東京 ${"😀".repeat(300)}`), wrong: manifest("a").replace('"sco"', '"page"') };
