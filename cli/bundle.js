@@ -32,7 +32,7 @@ export const bundle = {
     const runtime = readRuntime(page);
     let article;
     if (isArticle(file)) {
-      article = await offlineArticle(file, bytes, Object.keys(runtime.files));
+      article = await offlineArticle(file, bytes, [...Object.keys(runtime.files), ...lessonPaths(runtime)]);
       if (scorm && article.widgets > WIDGETS_MAX) {
         throw new Failure(`Cannot bundle ${file}: it has ${article.widgets} figures, and a package can store the results of ${WIDGETS_MAX}. Split it.`);
       }
@@ -81,4 +81,14 @@ function withLesson(page, title, text) {
   const tags = `<title>${escapedTitle}</title>\n<script type="application/json" id="logarium-lesson">${json}</script>`;
   // A function, because `$` has a meaning in a replacement string.
   return page.replace(/<title>.*?<\/title>/s, () => tags);
+}
+
+/**
+ * A path for each entry of the course. A widget also takes the slug of an incident that has no lesson file.
+ * @param {import("../web/article/page.js").Runtime} runtime
+ */
+function lessonPaths({ files }) {
+  /** @type {{ groups: { lessons: { slug: string }[] }[] }} */
+  const { groups } = JSON.parse(files["lessons/index.json"]);
+  return groups.flatMap(({ lessons }) => lessons.map(({ slug }) => `lessons/${slug}.toml`));
 }

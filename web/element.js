@@ -7,6 +7,7 @@ import { readHeight, reserve } from "./widget/element_box.js";
 import { reclaimChildren } from "./widget/element_children.js";
 import { containInput } from "./widget/element_input.js";
 import { hasFigure, loadLessonFile, watchInlineLesson } from "./widget/element_lesson.js";
+import { Memory } from "./widget/element_memory.js";
 import { Poster } from "./widget/element_poster.js";
 import { Readiness, contentKey, isKeysOnly } from "./widget/element_ready.js";
 import { followScheme } from "./widget/element_scheme.js";
@@ -49,6 +50,7 @@ class LogariumWidget extends Base {
   #wasReady = false;
   #isCatchingUp = false;
   #successor = null;
+  #memory = new Memory(this, () => this.#tell((handle) => handle.answers()));
 
   constructor() {
     super();
@@ -70,7 +72,7 @@ class LogariumWidget extends Base {
     this.#build();
     this.#checkAttributes();
     if (!this.#link) this.#parts.poster.show();
-    this.#stopWatching = [watchNear(this, () => this.#mount(this.#link)), onCrash(() => this.#crashed()), () => this.#stopFollowingScheme()];
+    this.#stopWatching = [this.#memory.watch(), watchNear(this, () => this.#mount(this.#link)), onCrash(() => this.#crashed()), () => this.#stopFollowingScheme()];
     this.#followScheme();
     this.#stopWatching.push(watchInlineLesson(this, (before, after) => this.attributeChangedCallback("script", before, after)));
   }
@@ -250,7 +252,8 @@ class LogariumWidget extends Base {
         },
       };
       root.replaceChildren();
-      this.#handle = guard(() => glue.mount_widget(root, this.#attributes(resume), host));
+      const answers = this.#memory.open(this.#attributes(null));
+      this.#handle = guard(() => glue.mount_widget(root, this.#attributes(resume), host, resume ? null : answers));
     } catch (error) {
       if (this.#mounting === mounting) this.#cannotShow(error);
     }
@@ -282,6 +285,7 @@ class LogariumWidget extends Base {
   }
 
   #unmount() {
+    this.#memory.close();
     const handle = this.#handle;
     const wasLoading = Boolean(this.#mounting) && this.#ready.state === "pending";
     this.#handle = null;
@@ -324,6 +328,7 @@ class LogariumWidget extends Base {
     const waiting = this.#waiting;
     this.#waiting = [];
     this.#wasReady = true;
+    this.#memory.markUsed();
     this.#ready.resolve(this);
     waiting.forEach((call) => this.#tell(call));
     loadNextWhenIdle();
@@ -453,6 +458,7 @@ class LogariumWidget extends Base {
   // The memory of a lost instance went with it: there is nothing to free, only to draw the card.
   #crashed() {
     if (!this.#mounting || this.#successor) return;
+    this.#memory.markUsed();
     this.#handle = null;
     this.#mounting = null;
     this.#waiting = [];

@@ -82,3 +82,23 @@ test("a released act keeps its workload, and a released link gets no needless no
   await expect(widget.locator(".picture-svg")).toBeVisible();
   await expect(widget.getByText("may differ")).toHaveCount(0);
 });
+
+test("a widget opens every lesson that the search can return", async ({ page, course, baseURL }) => {
+  test.slow();
+  await course("", { waits: false });
+  const { slugs, opened, found } = await page.evaluate(async (site) => {
+    const api = await import(`${site}logarium.js`);
+    await api.default();
+    const entries = await (await fetch(`${site}search/entries.json`)).json();
+    const [slugs, opened] = [[...new Set(entries.flatMap(({ target }) => target.lesson ?? target.step?.[0] ?? []))], []];
+    addEventListener("logarium-ready", ({ detail }) => opened.push(detail.lesson));
+    for (const lesson of slugs) {
+      const widget = Object.assign(document.createElement("logarium-widget"), { lesson });
+      document.querySelector("main").replaceChildren(widget);
+      await widget.ready;
+    }
+    return { slugs, opened, found: api.search("incident shipped before paid")[0].lesson };
+  }, baseURL);
+  expect(opened).toEqual(slugs);
+  expect(opened).toContain(found);
+});

@@ -43,7 +43,7 @@ export async function run({ browser, project, logarium, write, read, test }) {
   write("homework/reading.md", Buffer.from(`\uFEFF${ARTICLE.replaceAll("\n", "\r\n")}`, "utf16le"));
 
   await test("an article plays from a file without a request, with its image and a shipped lesson", async () => {
-    write("homework/plain.md", '---\ntitle: "Week 1"\n---\n<img alt="A log" src="pictures/a%20log.svg">\n\n<logarium-widget lesson="share-the-work" lesson-act="scale"></logarium-widget>\n');
+    write("homework/plain.md", '---\ntitle: "Week 1"\n---\n<img alt="A log" src="pictures/a%20log.svg">\n\n<logarium-widget lesson="share-the-work" lesson-act="scale"></logarium-widget>\n\n<logarium-widget lesson="keys-incident"></logarium-widget>\n');
     bundle("homework/plain.md");
     const [page, unexpected, address] = [await browser.newPage(), [], pathToFileURL(join(project, "homework/plain.html")).href];
     page.on("request", (request) => /^(data|blob):/.test(request.url()) || request.url() === address || unexpected.push(request.url()));

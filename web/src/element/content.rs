@@ -15,6 +15,8 @@ pub struct Mount {
     pub host: Host,
     pub root: Element,
     pub options: Options,
+    /// What [`Content::answers`] returned before the page was reloaded.
+    pub answers: Option<String>,
     /// False once the widget is removed or its attributes change. Check it between loading and rendering.
     pub is_wanted: Box<dyn Fn() -> bool>,
 }
@@ -30,6 +32,10 @@ pub trait Content {
     fn set_options(&self, options: &Options) -> Option<Result<(), InputError>>;
     /// Its simulation, if it has one now.
     fn simulation(&self) -> Option<Box<dyn Simulation>>;
+    /// The learner's answers, moves and points as text without secrets, if there are any.
+    fn answers(&self) -> Option<String> {
+        None
+    }
 }
 
 /// The element's methods that need a simulation.

@@ -46,6 +46,10 @@ pub trait Stage {
     fn simulation(self: Rc<Self>) -> Option<Box<dyn Simulation>> {
         None
     }
+    /// See [`Content::answers`].
+    fn answers(&self) -> Option<String> {
+        None
+    }
 }
 
 /// What a stage adds to the widget.
@@ -182,5 +186,9 @@ impl Content for Shown {
 
     fn simulation(&self) -> Option<Box<dyn Simulation>> {
         Rc::clone(&self.props.stage).simulation()
+    }
+
+    fn answers(&self) -> Option<String> {
+        self.props.stage.answers()
     }
 }

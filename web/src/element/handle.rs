@@ -36,11 +36,11 @@ enum State {
 
 /// Mounts a widget in `root`, a `div` inside the element's shadow root. `attributes` is a plain object of strings, and
 /// `host` an object with the methods `emit(kind, detail)` and `saved(link, untouched)`. [`Part::Widget`] must be
-/// loaded.
+/// loaded. `answers` are those of [`WidgetHandle::answers`] from before a reload.
 #[wasm_bindgen]
-pub fn mount_widget(root: Element, attributes: JsValue, host: JsValue) -> WidgetHandle {
+pub fn mount_widget(root: Element, attributes: JsValue, host: JsValue, answers: Option<String>) -> WidgetHandle {
     let handle = WidgetHandle { host: Host::new(host), root, state: Rc::new(RefCell::new(State::Gone)) };
-    handle.open((tables::widget().options)(attributes));
+    handle.open((tables::widget().options)(attributes), answers);
     handle
 }
 
@@ -104,11 +104,16 @@ impl WidgetHandle {
         self.simulation()?.link()
     }
 
+    /// What the learner has answered, as text to store. It is empty without answers, and `None` while nothing is shown.
+    pub fn answers(&self) -> Option<String> {
+        Some(self.content()?.answers().unwrap_or_default())
+    }
+
     /// The page changed attributes.
     pub fn set_attributes(&self, attributes: JsValue) -> Result<(), JsValue> {
         let (options, problems) = (tables::widget().options)(attributes);
         let Some(result) = self.content().and_then(|content| content.set_options(&options)) else {
-            self.open((options, problems));
+            self.open((options, problems), None);
             return Ok(());
         };
         problems.iter().for_each(|problem| self.host.problem(problem, false));
@@ -129,7 +134,7 @@ impl WidgetHandle {
     }
 
     /// Opens what the options name, in place of what was shown.
-    fn open(&self, (options, problems): (Options, Vec<InputError>)) {
+    fn open(&self, (options, problems): (Options, Vec<InputError>), answers: Option<String>) {
         self.state.replace(State::Gone);
         let is_empty = !options.names_content() && !options.is_keys_only();
         problems.iter().for_each(|problem| self.host.problem(problem, is_empty));
@@ -142,8 +147,13 @@ impl WidgetHandle {
             let state = Rc::clone(&state);
             move || matches!(&*state.borrow(), State::Loading(current) if Rc::ptr_eq(current, &request))
         };
-        let mount =
-            Mount { host: host.clone(), root: self.root.clone(), options, is_wanted: Box::new(is_wanted.clone()) };
+        let mount = Mount {
+            host: host.clone(),
+            root: self.root.clone(),
+            options,
+            answers,
+            is_wanted: Box::new(is_wanted.clone()),
+        };
         wasm_bindgen_futures::spawn_local(async move {
             match show(mount).await {
                 Ok(Some(content)) => drop(state.replace(State::Shown(content))),

@@ -8,14 +8,16 @@ use embedding::options::{Options, Steps, Untouched};
 use embedding::settings;
 use engine::{Command, InputError};
 use picture::Action;
-use player::{LessonRunner, Opening, Player, Scorecard};
+use player::{Answers, LessonRunner, Opening, Player, Scorecard};
 use secrets::Dropped;
 use ui::lesson::handle::LessonHandle;
-use ui::loading::opening::write_link;
+use ui::loading::opening::{shared, write_link};
 use ui::session::{Rate, Subscription};
 use yew::{Callback, hook, use_effect_with, use_force_update};
 
+use super::answers;
 use super::candidates::Candidates;
+use super::content::Mount;
 use super::host::Host;
 use super::load::Loaded;
 use super::playback::{self, Clip};
@@ -50,19 +52,11 @@ impl PartialEq for Model {
 impl Model {
     /// Opens what was loaded, where the attributes say. Call [`Model::close`] at the end.
     ///
-    /// That takes several tasks. Returns `None` if `is_wanted` is false after them.
-    pub async fn new(
-        host: Host,
-        candidates: Candidates,
-        options: Options,
-        is_wanted: &dyn Fn() -> bool,
-    ) -> Result<Option<Model>, InputError> {
+    /// That takes several tasks. Returns `None` if it is no longer wanted after them.
+    pub async fn new(mount: &Mount, candidates: Candidates) -> Result<Option<Model>, InputError> {
+        let (host, options) = (mount.host.clone(), mount.options.clone());
         let opening = checked(&host, candidates.shown().opening(&options)?, &options);
-        let lesson = LessonHandle::open_in_slices(opening).await?;
-        if !is_wanted() {
-            lesson.close();
-            return Ok(None);
-        }
+        let lesson = LessonHandle::open_in_slices(opening.clone()).await?;
         let model = Model(Rc::new(Inner {
             host,
             candidates,
@@ -76,9 +70,37 @@ impl Model {
             dropped: RefCell::default(),
             on_change: RefCell::default(),
         }));
-        model.start();
+        let reopened = model.reopen(mount, opening).await;
+        let is_reopened = reopened.is_some();
+        reopened.into_iter().for_each(|lesson| model.replace(lesson));
+        if !(mount.is_wanted)() {
+            model.lesson().close();
+            return Ok(None);
+        }
+        if is_reopened {
+            model.apply_pace()
+        } else {
+            model.start()
+        }
         model.follow();
         Ok(Some(model))
+    }
+
+    /// The lesson as the learner left it before a reload.
+    async fn reopen(&self, mount: &Mount, usual: Opening) -> Option<LessonHandle> {
+        let earlier = Answers::from_json(mount.answers.as_ref()?)?;
+        let (card, mut opening) = (self.scorecard()?, earlier.opening(usual));
+        if let Some(link) = &earlier.link {
+            let run = shared(link).await.ok()?;
+            (opening.settings, opening.saved) = (run.settings, Some((run.commands, run.moment)));
+        }
+        ui::loading::prefetch::load_for(&opening).await.ok()?;
+        answers::reopen(earlier, opening, &card).await
+    }
+
+    /// The learner's answers as text to store.
+    pub fn answers(&self) -> Option<String> {
+        answers::save(&self.lesson(), &*self.scorecard()?, || Some(self.link()))
     }
 
     pub fn host(&self) -> &Host {
@@ -294,14 +316,20 @@ impl Model {
         !self.loaded().is_link() && self.options().time.is_none() && self.options().sandbox.is_none()
     }
 
+    /// Applies `speed`, `until` and `loop` without moving the playhead.
+    fn apply_pace(&self) {
+        let (lesson, options) = (self.lesson(), self.options());
+        self.0.clip.replace(Clip::new(lesson.session(), &options));
+        lesson.session().apply(|player| options.speed.into_iter().for_each(|speed| player.transport.set_speed(speed)));
+    }
+
     /// Applies the time attributes to a newly opened lesson.
     fn start(&self) {
         let (lesson, options) = (self.lesson(), self.options());
         let is_resumed = options.is_resumed && self.loaded().is_link();
         // A loop without `until` ends where the lesson has opened, so this comes before the seek.
-        self.0.clip.replace(Clip::new(lesson.session(), &options));
+        self.apply_pace();
         lesson.session().apply(|player| {
-            options.speed.into_iter().for_each(|speed| player.transport.set_speed(speed));
             options.time.filter(|_| !is_resumed).into_iter().for_each(|time| player.seek(time));
         });
         match self.clip() {

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use embedding::options::Options;
+use embedding::options::{Options, Source};
 use engine::InputError;
-use player::Player;
-use serde::Serialize;
+use player::{Marks, Player};
+use serde::{Deserialize, Serialize};
 use ui::glossary::TermDialog;
 use ui::lesson::handle::LessonHandle;
 use ui::practice::handle::{Given, PracticeHandle, Report, use_practice};
@@ -35,10 +35,21 @@ struct CompleteDetail<'a> {
     max: usize,
 }
 
+/// What outlasts a reload.
+#[derive(Serialize, Deserialize)]
+struct Answers {
+    marks: Marks,
+    /// The seed of the incident on screen.
+    seed: Option<u64>,
+    /// See [`PracticeHandle::save`].
+    moves: Option<String>,
+}
+
 /// Loads the item that the attributes name and shows it.
 pub async fn open(mount: Mount) -> Mounted {
     let Some(id) = &mount.options.practice else { return Ok(None) };
-    let seed = mount.options.settings.seed.unwrap_or_default();
+    let earlier: Option<Answers> = mount.answers.as_ref().and_then(|text| course::read::json(text).ok());
+    let seed = earlier.as_ref().and_then(|earlier| earlier.seed).or(mount.options.settings.seed).unwrap_or_default();
     let handle = PracticeHandle::new(id, ui::practice::files::load(id).await?, seed, reporter(mount.host.clone()))?;
     if !(mount.is_wanted)() {
         handle.close();
@@ -46,13 +57,19 @@ pub async fn open(mount: Mount) -> Mounted {
     }
     let app = Rendered::new(&mount, PracticeWidgetProps { handle: handle.clone() });
     let scenario = handle.lesson().map(|lesson| lesson.read(|runner, _| runner.scenario().name.clone()));
+    earlier.iter().for_each(|earlier| handle.restore_marks(&earlier.marks));
     scores::report(&mount.host, &handle.marks(), false);
-    mount.ready(None, scenario.as_deref());
-    Ok(Some(Rc::new(Shown { handle, seed: mount.options.settings.seed, _app: app })))
+    earlier.and_then(|earlier| earlier.moves).iter().for_each(|moves| handle.restore(moves));
+    let source = mount.options.source.clone();
+    let slug = if let Some(Source::Lesson(slug)) = &source { Some(slug.as_str()) } else { None };
+    mount.ready(slug, scenario.as_deref());
+    Ok(Some(Rc::new(Shown { handle, source, seed: mount.options.settings.seed, _app: app })))
 }
 
 struct Shown {
     handle: PracticeHandle,
+    /// Set if the attribute `lesson` names an incident.
+    source: Option<Source>,
     /// The attribute, which "Another incident" leaves as it is.
     seed: Option<u64>,
     _app: Rendered<PracticeWidget>,
@@ -78,11 +95,17 @@ impl Content for Shown {
 
     fn set_options(&self, options: &Options) -> Option<Result<(), InputError>> {
         let keeps_cause = self.handle.item().incident.is_none() || options.settings.seed == self.seed;
-        options
-            .practice
-            .as_ref()
-            .filter(|id| keeps_cause && id.eq_ignore_ascii_case(&self.handle.entry().id))
-            .map(|_| Ok(()))
+        let keeps_item = match &options.practice {
+            Some(id) => id.eq_ignore_ascii_case(&self.handle.entry().id),
+            None => self.source.is_some() && options.source == self.source,
+        };
+        (keeps_item && keeps_cause).then_some(Ok(()))
+    }
+
+    fn answers(&self) -> Option<String> {
+        let answers =
+            Answers { marks: self.handle.marks(), seed: self.handle.item().seed(), moves: self.handle.save() };
+        serde_json::to_string(&answers).ok().filter(|_| answers.marks.has_result() || answers.moves.is_some())
     }
 
     fn simulation(&self) -> Option<Box<dyn Simulation>> {

@@ -2,21 +2,30 @@
 
 use std::rc::Rc;
 
-use embedding::options::{Options, Steps};
+use embedding::options::{Options, Source, Steps};
 use engine::{Command, InputError};
 use player::LessonRunner;
 use ui::lesson::handle::Move;
 use ui::loading::parts::Part;
+use ui::loading::shipped;
 use ui::session::Session;
 
 use super::content::{Content, Mount, Mounted, Rendered, Simulation};
 use super::load::load;
 use super::model::Model;
 use super::running::{Driver, Running};
+use super::tables;
 use super::view::{WidgetProps, WidgetView};
 
 /// Loads what the attributes name and shows it.
-pub async fn open(mount: Mount) -> Mounted {
+pub async fn open(mut mount: Mount) -> Mounted {
+    if let Some(Source::Lesson(slug)) = &mount.options.source
+        && let Some(id) = shipped::incident(slug).await?
+    {
+        mount.options.practice = Some(id);
+        Part::Tools.load().await?;
+        return (tables::tools().practice)(mount).await;
+    }
     let options = &mount.options;
     let Some(source) = &options.source else { return Ok(None) };
     let candidates = load(source, options).await?;
@@ -31,7 +40,7 @@ pub async fn open(mount: Mount) -> Mounted {
     if !(mount.is_wanted)() {
         return Ok(None);
     }
-    let model = Model::new(mount.host.clone(), candidates, options.clone(), &mount.is_wanted).await?;
+    let model = Model::new(&mount, candidates).await?;
     let Some(model) = model else { return Ok(None) };
     let app = Rendered::new(&mount, WidgetProps { model: model.clone() });
     let scenario = model.lesson().read(|runner, _| runner.scenario().name.clone());
@@ -57,6 +66,10 @@ impl Content for Shown {
         // A method sees the result of the last press of a button.
         self.model.lesson().session().finish_work();
         Some(Box::new(Running { session: self.model.lesson().session().clone(), driver: Rc::new(self.model.clone()) }))
+    }
+
+    fn answers(&self) -> Option<String> {
+        self.model.answers()
     }
 }
 

@@ -1,6 +1,7 @@
 //! `#/embed`: the figure editor, or the builder that embeds a lesson. Both preview with the real custom element.
 
 mod editor;
+mod stored;
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
@@ -17,12 +18,12 @@ use ui::controls::{Choice, Segments, Select, TextField, copy};
 use ui::figure::export::FigureDownloads;
 use ui::loading::shipped;
 use ui::router::{AddressBar, Location, Route};
-use ui::{share, store, unsaved};
+use ui::{share, unsaved};
 use wasm_bindgen::JsCast;
 use yew::virtual_dom::VTag;
 use yew::{
     AttrValue, Callback, Html, NodeRef, TargetCast, UseStateHandle, component, hook, html, use_effect_with,
-    use_node_ref, use_state,
+    use_mut_ref, use_node_ref, use_state,
 };
 
 use super::lesson;
@@ -69,12 +70,17 @@ impl Draft {
         written
     }
 
-    /// A callback that applies a change to the latest choices.
+    /// A callback that applies a change to the latest choices, and keeps them in the address.
     fn change<T: 'static, R: 'static>(&self, change: impl Fn(&mut Choices, T) -> R + 'static) -> Callback<T, R> {
         let draft = self.clone();
         Callback::from(move |value| {
             let mut changed = draft.current();
             let result = change(&mut changed, value);
+            // A field commits its text when it is removed, and the address may then be another page's.
+            let here = Location::current();
+            if here.route == Route::Embed && !draft::opens_editor(&here) {
+                changed.address().replace();
+            }
             draft.choices.set(changed);
             result
         })
@@ -85,13 +91,13 @@ impl Draft {
 pub fn EmbedPage() -> Html {
     use_effect_with((), |()| want_widget());
     let location = use_state(Location::current);
+    let saved = use_mut_ref(stored::load);
     if !draft::opens_editor(&location) {
         return html! { <Builder /> };
     }
-    let stored = draft::Draft::new(store::get("figure"), store::get("earlier-figure"));
-    let onsave = |draft::Draft { text, earlier }| {
-        let result = store::set("earlier-figure", earlier.as_deref()).and_then(|()| store::set("figure", Some(&text)));
-        unsaved::report(unsaved::Work::Figure, result);
+    let stored = saved.borrow().clone();
+    let onsave = move |draft: draft::Draft| {
+        stored::save(&saved.replace(draft.clone()), &draft);
         // A reload must open the draft, and not the link that it began as.
         Location::current().option("figure").into_iter().for_each(|_| Location::new(Route::Embed).replace());
     };
@@ -112,6 +118,7 @@ fn Builder() -> Html {
             });
         });
     }
+    unsaved::use_unload_warning(choices.has_secret());
     let offer = use_offer(choices.content());
     let draft = Draft { content: choices.content().to_owned(), choices, offer };
     let current = draft.written();

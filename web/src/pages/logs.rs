@@ -35,7 +35,8 @@ pub fn LogsPage() -> Html {
     });
     let is_dragged_over = use_drop_and_paste(&page);
     let state = page.state();
-    use_unload_warning(!state.draft.trim().is_empty());
+    // Logs may contain secrets, so they are never stored.
+    use_unload_warning(state.has_own_input());
     let content = match &state.job {
         Some(job) => files::progress(&page, job),
         None if state.reading.incidents.is_empty() => files::invitation(&page, &state),

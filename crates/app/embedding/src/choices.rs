@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use course::{Control, Settings};
 use player::{Opening, Sandbox};
-use routes::Location;
+use routes::{Location, Route};
 
 use crate::fallback;
 use crate::options::Options;
@@ -14,6 +14,9 @@ pub const FIRST_LESSON: &str = "one-key-two-libraries";
 /// Attributes that are passed through from the page's URL, because the form has no field for them.
 const KEPT: [&str; 12] =
     ["link", "scenario", "lesson-act", "step", "view", "focus", "t", "compare", "seed", "topic", "steps", "layers"];
+
+/// In the URL, it stands for [`Choices::is_whole_lesson`], which is no attribute.
+const WHOLE_LESSON: &str = "whole";
 
 /// Controls that every widget supports, with their labels. A lesson may add more.
 const CONTROLS: [(&str, &str); 9] = [
@@ -140,13 +143,37 @@ impl Choices {
             || Sandbox::of_view(&option("view")).is_some()
             || kept.iter().any(|(name, _)| matches!(*name, "link" | "scenario"));
         let lesson = location.option("lesson").unwrap_or(if has_source { "" } else { FIRST_LESSON });
+        let words = |name| location.option(name).map(|text| text.split_whitespace());
+        let picked = |name, known: &[(&'static str, &str)]| {
+            let find = |word| known.iter().map(|(id, _)| *id).find(|id| *id == word);
+            words(name).map(|words| words.filter_map(find).collect::<Vec<_>>())
+        };
+        let usual = Choices::new(lesson);
         Choices {
             kept,
+            is_whole_lesson: location.option(WHOLE_LESSON).is_some(),
+            theme: Some(option("theme")).filter(|theme| matches!(&**theme, "light" | "dark")).unwrap_or(usual.theme),
+            autoplay: location.option("autoplay").is_some(),
+            controls: words("controls").map(|words| words.map(str::to_owned).collect()),
+            lock: picked("lock", &LOCKS).unwrap_or(usual.lock),
+            panels: picked("panels", &PANELS).unwrap_or(usual.panels),
             keys: option("keys"),
             client: option("client"),
             partitions: option("partitions"),
-            ..Choices::new(lesson)
+            lesson: usual.lesson,
         }
+    }
+
+    /// The URL that opens the form with these choices, apart from keys that may contain a secret.
+    pub fn address(&self) -> Location {
+        let attributes = self.attributes().into_iter().filter(|(name, _)| *name != "keys" || !self.has_secret());
+        let whole = self.is_whole_lesson.then(|| (WHOLE_LESSON, "1".to_owned()));
+        attributes.chain(whole).fold(Location::new(Route::Embed), |address, (name, value)| address.with(name, value))
+    }
+
+    /// Whether the keys may contain a secret.
+    pub fn has_secret(&self) -> bool {
+        secrets::redact(&self.keys).is_some()
     }
 
     /// The sandbox that is shown.

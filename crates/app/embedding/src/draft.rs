@@ -31,6 +31,19 @@ impl Draft {
         }
     }
 
+    /// Applies one tab's change to the draft that all tabs share. Text that another tab has written since is set
+    /// aside, because that tab may have been closed.
+    pub fn follow(&mut self, before: &Draft, after: &Draft) {
+        if after.earlier != before.earlier {
+            self.earlier.clone_from(&after.earlier);
+        }
+        if self.text == before.text {
+            self.text.clone_from(&after.text);
+        } else {
+            self.replace(&after.text);
+        }
+    }
+
     /// Brings back what was set aside.
     pub fn restore(&mut self) {
         if let Some(earlier) = self.earlier.take() {

@@ -11,6 +11,7 @@
 //! * `StepText`: the step's text, bound to a run.
 
 mod acting;
+mod answers;
 mod asking;
 mod binding;
 mod board;
@@ -46,6 +47,7 @@ mod switching;
 mod text;
 mod verdicts;
 
+pub use answers::Answers;
 pub use binding::{Bindings, Prose, shown_names};
 pub use check::{check_lesson, check_opened};
 pub use director::{Director, Played, Playing};

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use engine::{InputError, Scenario};
+use serde::{Deserialize, Serialize};
 
 use crate::item::{Item, Question};
 use crate::measure;
@@ -34,6 +35,13 @@ pub struct Verdict {
     pub is_right: bool,
     /// Markdown.
     pub explanation: String,
+}
+
+/// The answers as they are stored over a reload. Each is a choice's label or a number.
+#[derive(Serialize, Deserialize)]
+struct SavedAnswers {
+    given: Vec<Option<String>>,
+    index: usize,
 }
 
 impl Quiz {
@@ -87,6 +95,27 @@ impl Quiz {
             self.verdicts.push(Verdict { given, computed, correct, is_right, explanation });
         }
         Ok(&self.verdicts[self.index])
+    }
+
+    /// The answers as JSON, or `None` before the first one.
+    pub fn save(&self) -> Option<String> {
+        let given = self.verdicts.iter().map(|verdict| verdict.given.clone()).collect();
+        serde_json::to_string(&SavedAnswers { given, index: self.index }).ok().filter(|_| !self.verdicts.is_empty())
+    }
+
+    /// Gives the saved answers again. Damaged text is ignored.
+    ///
+    /// # Errors
+    /// The item has changed, and an answer no longer fits it. That question is open then.
+    pub fn restore(&mut self, text: &str) -> Result<(), InputError> {
+        let Ok(SavedAnswers { given, index }) = course::read::json(text) else { return Ok(()) };
+        for answer in given {
+            self.answer(answer.as_deref())?;
+            if self.index < index {
+                self.advance();
+            }
+        }
+        Ok(())
     }
 
     /// The situation while the question is open, and then the run that shows the answer. `None` for a calculation.

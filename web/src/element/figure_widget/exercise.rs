@@ -9,7 +9,7 @@ use embedding::options::Options;
 use figure::exercise::Move;
 use picture::Action;
 use player::figures::{Card, ExerciseLesson, FigureError};
-use player::{GoalState, LessonRunner, Opening, Player, Scorecard};
+use player::{Answers, GoalState, LessonRunner, Opening, Player, Scorecard};
 use slices::Slices;
 use ui::figure::{Figure, TimeBar};
 use ui::frame_loop;
@@ -20,7 +20,7 @@ use yew::{Callback, NodeRef, html};
 use super::{Pieces, Stage, State, run};
 use crate::element::content::{Mount, Simulation};
 use crate::element::running::{Driver, Running};
-use crate::element::{reports, view};
+use crate::element::{answers, reports, view};
 
 struct ExerciseStage {
     state: Rc<State>,
@@ -36,7 +36,7 @@ struct ExerciseStage {
     _watcher: Rc<dyn Fn()>,
 }
 
-/// Runs the exercise, and opens its first step or that of the attribute `step`. Its view must be loaded.
+/// Runs the exercise, and opens the learner's step, that of the attribute `step` or the first. Its view must be loaded.
 pub async fn open(state: Rc<State>, mount: &Mount) -> Result<Rc<dyn Stage>, FigureError> {
     let planning = Slices::new(async {
         let exercise = ExerciseLesson::new(&state.figure).await?;
@@ -47,9 +47,15 @@ pub async fn open(state: Rc<State>, mount: &Mount) -> Result<Rc<dyn Stage>, Figu
     let exercise = frame_loop::while_wanted(planning, &*mount.is_wanted).await.ok_or(Vec::new())??;
     let Options { step, speed, is_resumed, .. } = mount.options.clone();
     let opening = LessonHandle::open_in_slices(Opening { step, ..exercise.opening() });
-    let lesson = frame_loop::unless_unwanted(opening, &*mount.is_wanted).await.ok_or(Vec::new())??;
+    let mut lesson = frame_loop::unless_unwanted(opening, &*mount.is_wanted).await.ok_or(Vec::new())??;
     ui::figure::sheet::adopt(&mount.root, "exercise", || include_str!("exercise/card.css").to_owned());
     let scorecard = Rc::new(RefCell::new(lesson.read(|runner, _| Scorecard::new(runner, is_resumed))));
+    if let Some(earlier) = mount.answers.as_deref().and_then(Answers::from_json) {
+        let opening = earlier.opening(exercise.opening());
+        if let Some(reopened) = answers::reopen(earlier, opening, &scorecard).await {
+            std::mem::replace(&mut lesson, reopened).close();
+        }
+    }
     let _reports = reports::follow(&state.host, &lesson, Some(Rc::clone(&scorecard)));
     lesson.session().apply(|player| speed.into_iter().for_each(|speed| player.transport.set_speed(speed)));
     lesson.apply(ExerciseLesson::begin);
@@ -212,6 +218,10 @@ impl Stage for ExerciseStage {
     fn simulation(self: Rc<Self>) -> Option<Box<dyn Simulation>> {
         self.lesson.session().finish_work();
         Some(Box::new(Running { session: self.lesson.session().clone(), driver: self }))
+    }
+
+    fn answers(&self) -> Option<String> {
+        answers::save(&self.lesson, &self.scorecard, || None)
     }
 }
 

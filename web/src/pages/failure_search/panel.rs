@@ -6,6 +6,7 @@ use std::rc::Rc;
 use engine::{InputError, Scenario};
 use failures::Finding;
 use setup_form::cards::Edit;
+use ui::unsaved::use_unload_warning;
 use yew::{Callback, Html, Properties, component, html, use_callback, use_force_update, use_memo};
 
 use super::imports;
@@ -39,6 +40,7 @@ pub fn Panel(PanelProps { setup: scenario, gives_way, on_result, on_watch, on_ap
         Ok(())
     });
     let setup = edited.borrow().clone();
+    use_unload_warning(setup != *of_run);
     // A remedy for edited values may not be one for the run.
     let on_apply = (setup == *of_run).then(|| {
         on_apply.reform(|remedy: failures::Remedy| -> Variation { Box::new(move |scenario| remedy.apply(scenario)) })

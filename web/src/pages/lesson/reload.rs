@@ -2,6 +2,7 @@
 
 use course::LinkWriter;
 use gloo_events::{EventListener, EventListenerOptions};
+use player::Verdicts;
 use ui::lesson::handle::LessonHandle;
 use ui::router::{AddressBar, Location};
 use ui::store;
@@ -47,15 +48,16 @@ pub fn keep_on_unload(lesson: &LessonHandle) -> Option<[EventListener; 2]> {
     }))
 }
 
-/// Returns false if there are moves that could not be stored.
+/// Returns false if there are moves or answers that could not be stored.
 fn store_moves(lesson: &LessonHandle) -> bool {
     forget();
-    if !lesson.read(|runner, player| runner.has_own_moves(player)) {
-        return true;
-    }
+    let has_moves = lesson.read(|runner, player| runner.has_own_moves(player));
     if lesson.read(|runner, _| runner.lesson().is_own) {
-        // A link cannot name a teacher's file.
-        return false;
+        // A link cannot name a teacher's file, and its answers are no part of the stored progress.
+        return !has_moves && lesson.read(|runner, _| *runner.verdicts() == Verdicts::default());
+    }
+    if !has_moves {
+        return true;
     }
     let link = sharing::link(lesson, &mut LinkWriter::default());
     let stored = format!("{}\n{link}", Location::current());

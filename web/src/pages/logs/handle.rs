@@ -44,6 +44,11 @@ pub struct Job {
 }
 
 impl State {
+    /// Whether the user has typed, pasted or opened anything.
+    pub fn has_own_input(&self) -> bool {
+        !self.draft.trim().is_empty() || self.files().iter().any(|file| !self.example.contains(file))
+    }
+
     /// Including those that are being read.
     pub fn files(&self) -> &[LogFile] {
         self.job.as_ref().map_or(&self.reading.files, |job| &job.files)

@@ -1,4 +1,4 @@
-//! Carries a challenge over a reload: its moves in session storage, and an incident's seed in the address.
+//! Carries an item over a reload: its answers or moves in session storage, and an incident's seed in the address.
 
 use engine::InputError;
 use practice::Saved;
@@ -19,15 +19,18 @@ fn key(id: &str) -> String {
 pub async fn open(id: &str) -> Result<PracticeHandle, InputError> {
     // A poster may put a seed into the address until the item has loaded.
     let prepared = ui::practice::files::load(id).await?;
-    let saved = store::get_in_tab(&key(id)).and_then(|text| Saved::from_json(&text));
+    let saved = store::get_in_tab(&key(id));
     let seed = match Location::current().option("seed") {
         Some(text) => text.parse().map_err(|_| {
             InputError::new("practice.invalid", format!("The seed must be a whole number, not \"{text}\"."))
         })?,
-        None => saved.as_ref().and_then(|saved| saved.seed).unwrap_or_else(|| (js_sys::Math::random() * SEEDS) as u64),
+        None => saved
+            .as_ref()
+            .and_then(|text| Saved::from_json(text)?.seed)
+            .unwrap_or_else(|| (js_sys::Math::random() * SEEDS) as u64),
     };
     let handle = PracticeHandle::new(id, prepared, seed, Callback::noop())?;
-    saved.into_iter().for_each(|saved| handle.restore(saved));
+    saved.iter().for_each(|saved| handle.restore(saved));
     Ok(handle)
 }
 

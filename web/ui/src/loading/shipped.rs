@@ -42,6 +42,12 @@ pub async fn lesson(slug: &str) -> Result<Lesson, InputError> {
     Ok(prepared.lesson)
 }
 
+/// The id of the practice item that a slug stands for, if it is an incident without a lesson file.
+pub async fn incident(slug: &str) -> Result<Option<String>, InputError> {
+    let index = Index::from_json(&text("lessons/index.json").await?)?;
+    Ok(index.entry(slug).filter(|entry| !entry.has_file()).and_then(|entry| entry.incident.clone()))
+}
+
 /// The TOML text of a lesson.
 pub async fn source(slug: &str) -> Result<Rc<str>, InputError> {
     text(&format!("lessons/{slug}.toml")).await

@@ -304,20 +304,32 @@ impl PracticeHandle {
         self.restart();
     }
 
-    /// A challenge's moves as text, if there are any.
+    /// The answers or a challenge's moves as text, if there are any.
     pub fn save(&self) -> Option<String> {
-        if let Task::Challenge(attempt) = &*self.task() { attempt.save() } else { None }
+        match &*self.task() {
+            Task::Quiz(quiz) => quiz.save(),
+            Task::Challenge(attempt) => attempt.save(),
+            Task::Prompt => None,
+        }
     }
 
-    /// Makes a challenge's saved moves, or says why that fails.
-    pub fn restore(&self, saved: Saved) {
-        let restored = match &mut *self.0.task.borrow_mut() {
-            Task::Challenge(attempt) => attempt.restore(saved).map(|()| attempt.page().state),
+    /// Takes the results of the first tries from before a reload.
+    pub fn restore_marks(&self, earlier: &Marks) {
+        self.0.marks.borrow_mut().restore(earlier);
+    }
+
+    /// Takes up what [`PracticeHandle::save`] has returned, or says why that fails.
+    pub fn restore(&self, text: &str) {
+        let restored = match (&mut *self.0.task.borrow_mut(), Saved::from_json(text)) {
+            (Task::Quiz(quiz), _) => quiz.restore(text).map(|()| quiz.result()),
+            (Task::Challenge(attempt), Some(saved)) => attempt
+                .restore(saved)
+                .map(|()| attempt.page().is_over().then(|| attempt.page().state == GoalState::Met)),
             _ => return,
         };
         // The page may have been left during the replay of the winning move.
-        if matches!(restored, Ok(GoalState::Met)) {
-            self.complete(true);
+        if let Ok(Some(is_solved)) = restored {
+            self.complete(is_solved);
         }
         let explain = |error| InputError::new("practice.refused", format!("Your moves could not be restored. {error}"));
         self.settle(restored.map_err(explain).and_then(|_| self.show()));

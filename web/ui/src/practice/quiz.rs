@@ -37,8 +37,9 @@ pub fn QuizCard(props: &PracticeViewProps) -> Html {
         (Some(_), None) => button("Next question", move || next.advance()),
         (Some(_), Some(_)) => props.last_button(),
     };
-    let can_retry = quiz.result() == Some(false) && !props.is_embedded();
-    let second = can_retry.then(|| button("Try again", move || again.restart()));
+    let result = quiz.result().filter(|_| !props.is_embedded());
+    let second =
+        result.map(|is_solved| button(if is_solved { "Start again" } else { "Try again" }, move || again.restart()));
     let meter = if count == 1 { "Question".to_owned() } else { format!("Question {} of {count}", quiz.index() + 1) };
     let inputs = if question.choices.is_empty() {
         number(handle, question, &guess, main.onclick.clone())

@@ -1,5 +1,6 @@
 //! The figure editor's text: its colors, its secrets, its links and its snippets.
 
+use embedding::choices::Choices;
 use embedding::draft::{self, Draft, examples, without_secrets};
 use embedding::site;
 use routes::Location;
@@ -73,4 +74,32 @@ fn the_editors_own_examples_meet_their_expectations() {
         let problems = player::figures::check(example.text).problems;
         assert!(problems.is_empty(), "{}: {problems:?}", example.title);
     }
+}
+
+#[test]
+fn the_shared_draft_sets_aside_what_another_tab_has_typed() {
+    let typed = |text: &str| Draft { text: text.to_owned(), earlier: None };
+    let mut shared = typed("keys start");
+    shared.follow(&typed("keys start"), &typed("keys one"));
+    assert_eq!(shared, typed("keys one"));
+    shared.follow(&typed("keys start"), &typed("keys tw"));
+    shared.follow(&typed("keys tw"), &typed("keys two"));
+    assert_eq!(shared, Draft { earlier: Some("keys one".to_owned()), ..typed("keys two") });
+}
+
+#[test]
+fn the_builders_address_has_every_choice_but_no_secret() {
+    let choices = Choices {
+        is_whole_lesson: true,
+        keys: "a&b,c".to_owned(),
+        theme: "dark".to_owned(),
+        autoplay: true,
+        controls: Some(Vec::new()),
+        lock: vec!["client", "cluster"],
+        panels: vec!["log"],
+        ..Choices::new("key-bytes")
+    };
+    assert_eq!(Choices::of(&Location::parse(&choices.address().to_string())), choices);
+    let secret = Choices { keys: "sasl.password=hunter2".to_owned(), ..choices };
+    assert!(secret.has_secret() && !secret.address().to_string().contains("hunter2"));
 }

@@ -63,7 +63,7 @@ impl ExerciseLesson {
 
     /// Asks the question that an exercise starts with.
     pub fn begin(runner: &mut LessonRunner, player: &mut Player) {
-        if runner.step().is_some_and(|step| step.id == lesson::SCENE) {
+        if runner.step().is_some_and(|step| step.id == lesson::SCENE) && runner.page(player).question.is_none() {
             runner.advance(player);
         }
     }

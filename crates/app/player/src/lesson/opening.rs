@@ -44,6 +44,8 @@ pub struct Opening {
     pub symptom: Option<views::Symptom>,
     /// Overrides the lesson's settings. With `saved`, they are all the settings of that run.
     pub settings: Settings,
+    /// With `saved`, those of `settings` that the embedding page has set. They stay in force in later steps.
+    pub page_settings: Settings,
     /// The lesson ends with the act that it opens in.
     pub only_act: bool,
     /// At the end of a step, the play button continues the run instead of replaying the step.
@@ -86,6 +88,7 @@ impl Opening {
             has_reset: false,
             symptom: None,
             settings: Settings::default(),
+            page_settings: Settings::default(),
             only_act: false,
             plays_past_steps: false,
             adjustable: None,

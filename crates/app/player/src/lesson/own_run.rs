@@ -38,14 +38,17 @@ impl Opening {
 impl LessonRunner {
     /// The learner's solutions, moves and tries, as one line of JSON. It has no command lines.
     pub fn journal(&self) -> String {
+        serde_json::to_string(&self.current_journal()).unwrap_or_default()
+    }
+
+    pub(super) fn current_journal(&self) -> Journal {
         let attempt = self.stage.taken.attempt.as_ref();
         let is_shown = self.goal.as_ref().is_some_and(|goal| goal.page().state == GoalState::Shown);
-        let journal = Journal {
+        Journal {
             moves: attempt.map(|attempt| attempt.moves.clone()).unwrap_or_default(),
             is_solved: is_shown || attempt.is_some_and(|attempt| attempt.is_solved),
             ..self.stage.opening.journal.clone()
-        };
-        serde_json::to_string(&journal).unwrap_or_default()
+        }
     }
 
     /// Whether the run on screen goes on from a solution of the learner.

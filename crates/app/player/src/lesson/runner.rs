@@ -77,13 +77,15 @@ impl LessonRunner {
         let (saved, given) = (opening.saved.take(), opening.settings.clone());
         let script = opening.script(place.act, &given)?;
         let is_solved = opening.is_solved || opening.step.as_ref().is_some_and(|id| opening.is_alias(id));
-        let mut own = binding::without(&given, &script.written_settings(place.step), |own, written| own == written);
+        let [mut own, of_page] = [&given, &opening.page_settings].map(|settings| {
+            binding::without(settings, &script.written_settings(place.step), |own, written| own == written)
+        });
         if saved.is_some() && place.step.is_some_and(|step| script.act.steps[step].goal.is_some()) {
             // The settings of the link are moves toward the goal.
-            own = Settings::default();
+            own = of_page.clone();
         }
         let (mut player, taken) = Script { own: &own, ..script }.replay(place.step, is_solved).await?;
-        opening.settings = if saved.is_some() { Settings::default() } else { own.clone() };
+        opening.settings = if saved.is_some() { of_page } else { own.clone() };
         let detour = Detour::new(own, opening.settings.clone());
         let mut runner = LessonRunner {
             stage: Stage { opening, place, settings: Settings::default(), taken: taken.clone(), detour },

@@ -1,12 +1,14 @@
 //! Scores: a point for each right first answer, and for each goal that is met without "Show me".
 
+use serde::{Deserialize, Serialize};
+
 use super::asking;
 use super::goal::GoalState;
 use super::path::Place;
 use super::runner::LessonRunner;
 
 /// What has become of one point.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 enum Mark {
     Open,
     Won,
@@ -16,7 +18,7 @@ enum Mark {
 }
 
 /// The points of a lesson or a practice item, in order. The first result of each is final.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Marks(Vec<Mark>);
 
 impl Marks {
@@ -30,6 +32,20 @@ impl Marks {
         if let Some(mark @ Mark::Open) = self.0.get_mut(index) {
             *mark = if is_won { Mark::Won } else { Mark::Lost };
         }
+    }
+
+    /// Takes the results from before a reload, unless the number of points has changed. Returns whether it did.
+    pub fn restore(&mut self, earlier: &Marks) -> bool {
+        let fits = self.0.len() == earlier.0.len();
+        if fits {
+            self.clone_from(earlier);
+        }
+        fits
+    }
+
+    /// Whether any point has been won or lost.
+    pub fn has_result(&self) -> bool {
+        self.0.iter().any(|mark| matches!(mark, Mark::Won | Mark::Lost))
     }
 
     /// The points that were won.
@@ -92,6 +108,11 @@ impl Scorecard {
             }
         }
         Scorecard { path, points, marks }
+    }
+
+    /// See [`Marks::restore`].
+    pub fn restore(&mut self, earlier: &Marks) -> bool {
+        self.marks.restore(earlier)
     }
 
     /// Records what the learner has done. Call it whenever the runner's page changes.

@@ -6,7 +6,7 @@ use course::{Answer, Severity};
 use figure::exercise::{Move, Task};
 use picture::{Picture, Shape, Size};
 use player::figures::{self, Card, ExerciseLesson, Still};
-use player::{GoalState, LessonRunner, Player, Scorecard};
+use player::{Answers, GoalState, LessonRunner, Player, Scorecard};
 use slices::{Slices, at_once};
 
 const SIZE: Size = Size::new(640.0, 400.0);
@@ -29,6 +29,22 @@ impl Learner {
         let scorecard = Scorecard::new(&runner, false);
         ExerciseLesson::begin(&mut runner, &mut player);
         Learner { lesson, runner, player, scorecard }
+    }
+
+    /// Goes on from the stored answers, and expects the same card and score.
+    fn reload(&mut self) {
+        let summary = |card: Card| (card.id, card.is_asking, card.choices, card.goal, card.made, card.switches);
+        let before = (summary(self.watch()), self.score());
+        let Some(answers) = Answers::of(&self.runner, &self.player, self.scorecard.update(&self.runner), None) else {
+            return;
+        };
+        let answers = Answers::from_json(&answers.to_json()).expect("they can be read");
+        (self.runner, self.player) = LessonRunner::open(answers.opening(self.lesson.opening())).expect("it opens");
+        self.scorecard = Scorecard::new(&self.runner, false);
+        assert!(self.scorecard.restore(&answers.marks));
+        at_once(answers.catch_up(&mut self.runner, &mut self.player));
+        ExerciseLesson::begin(&mut self.runner, &mut self.player);
+        assert_eq!((summary(self.watch()), self.score()), before);
     }
 
     /// Waits until the picture rests.
@@ -300,4 +316,38 @@ fn a_topic_is_offered_only_more_partitions_than_it_has() {
     let labels = Learner::new(text).watch().moves.into_iter().flat_map(|row| row.moves).map(|(_, label)| label);
     let grows = Vec::from_iter(labels.filter(|label| label.starts_with("Grow")));
     assert_eq!(grows, [3, 4, 5].map(|count| format!("Grow to {count} partitions")));
+}
+
+#[test]
+fn a_reload_at_any_point_keeps_the_card_and_the_score() {
+    let mut learner = Learner::new(
+        r#"group
+        topic orders partitions=2 | 3
+        group A,B
+        ask "C joins. How many are idle?" idle=0 | 1 | 2
+        C join
+        goal "Give C work."
+        expect idle=0
+        ask "D joins. How many are idle?" idle=0 | 1 | 2
+        D join
+        goal "Go back to two members."
+        C leave
+        D leave
+        expect members=2"#,
+    );
+    let moves: [fn(&mut Learner) -> Card; 8] = [
+        |learner| learner.answer("2"),
+        Learner::next,
+        |learner| learner.make(Move::Switch(0, 1)).unwrap(),
+        Learner::next,
+        |learner| learner.answer("1"),
+        Learner::next,
+        |learner| learner.press("Consumer A", "Leave").unwrap(),
+        Learner::next,
+    ];
+    for make in moves {
+        make(&mut learner);
+        learner.reload();
+    }
+    assert_eq!((learner.watch().goal, learner.score()), (Some(GoalState::Shown), (2, 4)));
 }

@@ -2,7 +2,7 @@
 
 use course::{Answer, OwnLesson, Settings};
 use engine::Command;
-use player::{GoalState, LessonRunner, Opening, Player, Scorecard};
+use player::{Answers, GoalState, LessonRunner, Opening, Player, Scorecard};
 
 use crate::support::{opening, scenario};
 
@@ -91,4 +91,25 @@ fn the_maximum_has_only_what_the_learner_is_asked() {
     settings.set("partitions", "1").unwrap();
     assert!(played(&Opening { settings, ..whole.clone() }, &[]).1 < max);
     assert!(played(&Opening { step: Some("helped".into()), ..whole }, &[]).1 < max);
+}
+
+#[test]
+fn a_reload_keeps_a_solution_and_the_settings_of_the_page() {
+    let own = OwnLesson::read("my-goal.toml", GOAL.as_bytes()).unwrap();
+    let mut usual = Opening::of_own(&own, &|name| Ok(scenario(name))).unwrap();
+    usual.settings.set("seed", "7").unwrap();
+    let (mut runner, mut player) = LessonRunner::open(usual.clone()).unwrap();
+    let mut card = Scorecard::new(&runner, false);
+    while runner.page(&player).goal.is_none() {
+        runner.advance(&mut player);
+    }
+    assert!(Answers::of(&runner, &player, card.update(&runner), None).is_none());
+    SOLVE(&mut runner, &mut player);
+    let answers = Answers::of(&runner, &player, card.update(&runner), Some("link".to_owned())).unwrap();
+    let saved = Some((player.timeline(0).commands().to_vec(), player.timeline(0).moment()));
+    let reopened = Opening { saved, settings: runner.settings().clone(), ..answers.opening(usual) };
+    let (mut runner, mut player) = LessonRunner::open(reopened).unwrap();
+    assert_eq!(runner.page(&player).goal.map(|goal| goal.state), Some(GoalState::Met));
+    RESTART(&mut runner, &mut player);
+    assert_eq!(runner.settings().seed, Some(7));
 }

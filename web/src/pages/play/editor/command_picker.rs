@@ -5,6 +5,7 @@ use playground::{Change, Entity};
 use ui::controls::{Choice, unique_name};
 use ui::icons::Icon;
 use ui::session::{Rate, Session, use_selector};
+use ui::unsaved::use_unload_warning;
 use yew::{Callback, Html, MouseEvent, Properties, SubmitEvent, component, html, use_effect_with, use_node_ref};
 
 use super::OnChange;
@@ -108,6 +109,7 @@ pub fn CommandPicker(props: &CommandPickerProps) -> Html {
         focus(root, &[FAILED_INPUT, "form:has(.field-error) [type=submit]", "input, select, textarea"]);
     });
     let picker = store.get();
+    use_unload_warning(picker.shows_form);
     html! {
         <div class="editor command-picker" ref={root} onkeydown={keep_keys}>
             { match picker.draft.as_ref().filter(|_| picker.shows_form) {

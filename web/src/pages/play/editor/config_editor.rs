@@ -6,6 +6,7 @@ use playground::Entity;
 use playground::configs::{self, Edit, Owner, Row, Sheet, When};
 use ui::controls::{Choice, Segments, Select, unique_name};
 use ui::session::{Rate, Session, use_selector};
+use ui::unsaved::use_unload_warning;
 use yew::{
     AttrValue, Html, MouseEvent, Properties, SubmitEvent, classes, component, html, use_effect_with, use_node_ref,
 };
@@ -158,6 +159,7 @@ pub fn ConfigEditor(props: &ConfigEditorProps) -> Html {
         editor.move_focus("[type=search]");
     });
     let editor = store.get();
+    use_unload_warning(editor.edits.iter().any(|edits| !edits.is_empty()));
     let count = editor.edits[editor.chosen].len();
     let status = match count {
         0 if editor.is_applied => "Applied.".to_string(),
