@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 use std::sync::OnceLock;
 
-use anyhow::Result;
+use anyhow::{Context, Result};
 
-use crate::{command, workspace};
+use crate::workspace;
 
 /// xtask's own path, once cargo is to start the compiler through it.
 static WRAPPER: OnceLock<PathBuf> = OnceLock::new();
@@ -39,7 +39,8 @@ pub fn is_compiler(argument: &str) -> bool {
 
 /// Runs a compiler without its incremental cache.
 pub fn run(compiler: &str, arguments: &[String]) -> Result<ExitCode> {
-    let status = command::status(Command::new(compiler).args(without_incremental(arguments)))?;
+    let status = Command::new(compiler).args(without_incremental(arguments)).status();
+    let status = status.with_context(|| format!("cannot start {compiler}"))?;
     Ok(if status.success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
