@@ -4,6 +4,7 @@ mod explain;
 pub mod incident;
 pub mod limits;
 pub mod observation;
+mod quote;
 mod read;
 mod sniff;
 

@@ -10,6 +10,7 @@ use super::roster::{Roster, known_name};
 use super::wording;
 use crate::incident::{Cause, Config, Event, Evidence, Incident, Library, Member, Ownership, Timeline};
 use crate::observation::{self, Source};
+use crate::quote;
 
 /// What a rebalance is taken to cost where the logs do not show it: the default heartbeat interval.
 const REBALANCE_MS: i64 = 3_000;
@@ -75,7 +76,7 @@ fn events(findings: &[Finding], members: &[Member], files: &[String]) -> Vec<Eve
         file: files.get(line.observation.file).cloned().unwrap_or_default(),
         line: line.observation.line as usize,
         time_ms: line.time_ms,
-        text: line.observation.text.clone(),
+        text: quote::without_secrets(&line.observation.text),
     };
     let mut seen = BTreeSet::new();
     let event = |finding: &Finding| {

@@ -13,6 +13,7 @@ use super::statement::{Fragment, Pattern, Statement};
 use super::template::{Fields, head};
 use crate::limits::NAME_BYTES_MAX;
 use crate::observation::{Fact, Library, Role};
+use crate::quote;
 
 /// Templates are indexed by their first bytes.
 const KEY_BYTES: usize = 4;
@@ -120,7 +121,14 @@ impl Entry {
             Reading::Config if before.ends_with('.') => return None,
             Reading::Config => {
                 let value = text[self.template.len()..].strip_prefix(" = ")?;
-                let value = head(value, NAME_BYTES_MAX).trim().trim_end_matches('"').to_owned();
+                // A quote ends the message in a structured log.
+                let value = head(value, NAME_BYTES_MAX).split('"').next()?.trim();
+                // One word, such as the id `auth-token:1`, has to match the client's other lines.
+                let value = if value.contains([' ', '\t', '=', '/']) {
+                    quote::without_secrets(value)
+                } else {
+                    value.to_owned()
+                };
                 Some(Statement::Fragment(Fragment::Config { name: self.template, value }))
             }
         };

@@ -8,8 +8,8 @@ use super::patterns::{self, Message};
 use super::stamp::{Stamp, days_toward};
 use super::statement::{Fragment, Statement};
 use super::template::{find, head};
-use crate::limits::TEXT_BYTES_MAX;
 use crate::observation::{Clock, Fact, Library, Role, Span};
+use crate::quote;
 
 /// How far from the start or the end of a Kafka line its timestamp is looked for.
 const LAYOUT_BYTES_MAX: usize = 300;
@@ -206,10 +206,5 @@ fn item<'a>(message: Message<'a>, text: &'a str) -> Option<Item> {
 /// The message without the logger's name, which Kafka's layout appends.
 fn evidence(text: &str) -> String {
     let end = find(text, " (org.apache.kafka.").or_else(|| find(text, " (kafka.")).unwrap_or(text.len());
-    let text = text[..end].trim_start_matches(':').trim();
-    if text.len() <= TEXT_BYTES_MAX {
-        text.to_owned()
-    } else {
-        [head(text, TEXT_BYTES_MAX - "…".len()), "…"].concat()
-    }
+    quote::shortened(text[..end].trim_start_matches(':').trim())
 }

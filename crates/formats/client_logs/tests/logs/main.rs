@@ -7,3 +7,4 @@ mod incidents;
 mod layouts;
 mod limits;
 mod messages;
+mod quotes;
