@@ -125,7 +125,7 @@ const GROUPS: Actions = &[("list", &["consumer", "share", "streams", "group-type
 /// Every replacement of the last word of `partial_line`, in the order in which it should be offered.
 /// A line that ends in a blank asks for a new word. Options that need an argument come without it.
 pub fn complete(snapshot: &Snapshot, partial_line: &str) -> Vec<String> {
-    let start = partial_line.rfind(char::is_whitespace).map_or(0, |blank| blank + 1);
+    let start = partial_line.trim_end_matches(|letter: char| !letter.is_whitespace()).len();
     let (before, typed) = partial_line.split_at(start);
     let words: Vec<&str> = before.split_whitespace().collect();
     let candidates: Vec<String> = match words.split_first() {
@@ -368,6 +368,7 @@ mod tests {
         check("kafka-topics.sh --create --partitions ", &[]);
         check("kafka-topics.sh --create --config retention", &["retention.bytes=", "retention.ms="]);
         check("kafka-topics.sh --delete --topic orders --", &["--bootstrap-server", "--if-exists"]);
+        check("kafka-topics.sh\u{a0}--de", &["--describe", "--delete"]);
         check("ls ", &[]);
         check(
             "kafka-co",

@@ -8,6 +8,7 @@ mod groups;
 mod lessons;
 mod link_replay;
 mod links;
+mod non_ascii;
 mod scenario_index;
 mod search_index;
 mod secrets;

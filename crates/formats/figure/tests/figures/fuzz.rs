@@ -2,7 +2,7 @@
 
 use crate::{actions, examples};
 
-const ODD: [&str; 20] = [
+const ODD: [&str; 22] = [
     "\"",
     "“",
     "'",
@@ -16,6 +16,8 @@ const ODD: [&str; 20] = [
     "\n",
     "\\",
     "é",
+    "İ",
+    "\u{2003}",
     "💥",
     "\0",
     "-",

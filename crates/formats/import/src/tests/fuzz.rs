@@ -6,7 +6,7 @@ use engine::{Simulation, Time};
 use super::topics::{PLANS, partitions};
 use super::{FOLDER, build, read};
 
-const PIECES: [&str; 16] = [
+const PIECES: [&str; 19] = [
     "\t",
     "\n",
     ":",
@@ -19,6 +19,9 @@ const PIECES: [&str; 16] = [
     " ",
     "\\",
     "é",
+    "İ",
+    "\u{2003}",
+    "💥",
     "${",
     "4294967295",
     "99999999999999999999",

@@ -29,9 +29,10 @@ fn zone(text: &str) -> Option<i64> {
     }
     let sign = if text.starts_with('-') { -1 } else { 1 };
     let digits = text[1..].replace(':', "");
+    let value = number(&digits)?;
     let (hours, minutes) = match digits.len() {
-        2 => (number(&digits)?, 0),
-        4 => (number(&digits[..2])?, number(&digits[2..])?),
+        2 => (value, 0),
+        4 => (value / 100, value % 100),
         _ => return None,
     };
     (hours < 24 && minutes < 60).then_some(sign * (hours * 60 + minutes) * 60_000)
@@ -134,6 +135,7 @@ mod tests {
         for (text, expected) in [
             ("yesterday", no_t),
             ("2026-01-01", no_t),
+            ("2026-01-01T00:00:00.000+1é1", "Unparseable date: \"2026-01-01T00:00:00.000+1é1\""),
             ("2026-01-01T00:00:00", "Unparseable date: \"2026-01-01T00:00:00Z\""),
             ("2026-02-29T00:00:00.000", "Unparseable date: \"2026-02-29T00:00:00.000Z\""),
             ("2026-01-01T24:00:00.000Z", "Unparseable date: \"2026-01-01T24:00:00.000Z\""),
