@@ -86,6 +86,31 @@ test("two runs are compared, and a branch survives an edit of the initial state"
   await expect(node(page, "run-1/topic:orders")).toHaveAttribute("aria-label", /3 partitions/);
 });
 
+test("the Kafka version is switched, shared and compared", { tag: "@workbench" }, async ({ page, context, axe }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await openPlayground(page);
+  await rest(page);
+  const version = page.locator(".play-bar").getByLabel("Kafka version");
+  await moreTools(page).click();
+  await expect(version).toHaveValue("4.3");
+  await axe();
+  await version.selectOption("3.9");
+  await expect(tool(page, "Undo")).toHaveAttribute("aria-disabled", "false");
+  await tool(page, "Share").click();
+  await expect(status(page)).toContainText("Link copied");
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await tool(page, "Undo").click();
+  await expect(version).toHaveValue("4.3");
+  await page.goto(link);
+  await expect(version).toHaveValue("3.9");
+
+  await useTool(page, "Compare");
+  await page.getByRole("dialog").getByLabel("Kafka version").selectOption({ label: "Kafka 4.3" });
+  await page.keyboard.press("Escape");
+  await expect(node(page, "run:0")).toHaveAttribute("aria-label", /Kafka 3\.9/);
+  await expect(node(page, "run:1")).toHaveAttribute("aria-label", /Kafka 4\.3/);
+});
+
 test("a scenario file is saved and opened, and a broken one is shown with its line", { tag: "@workbench" }, async ({ page, axe }) => {
   await openPlayground(page, "#/play?scenario=grow-the-topic&view=topic");
   const download = page.waitForEvent("download");

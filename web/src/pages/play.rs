@@ -22,6 +22,7 @@ mod screen;
 mod sheets;
 mod status;
 mod toolbar;
+mod version;
 
 use engine::InputError;
 use playground::Wanted;

@@ -56,7 +56,7 @@ pub use prepared::Prepared;
 pub use progress::Progress;
 pub use query::{Planned, Recording};
 pub use scenario_file::{read_scenario, scenario_from_text, scenario_to_json, scenario_to_toml};
-pub use settings::{KeyKind, Protocol, Settings, Side};
+pub use settings::{KafkaVersion, KeyKind, Protocol, Settings, Side};
 pub use slider::Slider;
 pub use suggest;
 pub use template::Template;

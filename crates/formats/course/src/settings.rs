@@ -12,7 +12,7 @@ use engine::scenario::{ProducerSpec, Workload};
 use engine::{Command, Duration, InputError, Scenario};
 use moves::variation;
 
-pub use moves::variation::Protocol;
+pub use moves::variation::{KafkaVersion, Protocol};
 pub use side::Side;
 pub use text::NAMES;
 pub(crate) use text::is_config;

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use course::Diagnostic;
 use engine::application;
 use engine::client::configs::Valid;
+use moves::variation::KafkaVersion;
 use suggest::did_you_mean;
 use units::{DAY, HOUR, SECOND};
 
@@ -183,6 +184,7 @@ pub fn read(name: &str, picked: Picked<'_>, tables: &[Table], owner: &str) -> Re
             value.text = value.items[0].clone();
         }
         Kind::Client => value.text = client(&value.text).map_err(wrong)?,
+        Kind::Version => check_version(&value.text).map_err(wrong)?,
         Kind::Config => value.text = config_value(name, &value.text),
         _ => {}
     }
@@ -257,6 +259,17 @@ fn client(word: &str) -> Result<String, String> {
             .unwrap_or("Use a client id, such as java, librdkafka, sarama, kafkajs or kafka-python.".to_owned())
     };
     ids.iter().find(|id| is_one_of(word, id)).map(|id| (*id).to_owned()).ok_or_else(hint)
+}
+
+/// The error is a hint.
+fn check_version(word: &str) -> Result<(), String> {
+    match KafkaVersion::from_text(word) {
+        Some(_) => Ok(()),
+        None => {
+            let known = units::alternatives(KafkaVersion::ALL.map(KafkaVersion::text));
+            Err(format!("Use {known}, whichever is closer. Other versions are not simulated."))
+        }
+    }
 }
 
 /// The value of an application's config that has its own words, among which `off` is not `false`.

@@ -19,11 +19,13 @@ pub enum Kind {
     Choice(&'static [&'static str]),
     Choices(&'static [&'static str]),
     Client,
+    /// A Kafka version.
+    Version,
     /// A Kafka config. A table with one of these also takes every name with dots.
     Config,
 }
 
-use Kind::{Choice, Choices, Client, Config, Flag, Number, Numbers, Rate, Size, Text, Time};
+use Kind::{Choice, Choices, Client, Config, Flag, Number, Numbers, Rate, Size, Text, Time, Version};
 
 pub type Table = &'static [(&'static str, Kind)];
 
@@ -138,7 +140,8 @@ pub const PARTITION: Table = &[
     MIN_ISR,
 ];
 
-pub const CLUSTER: Table = &[("brokers", BROKER_IDS), ("racks", Text), DRAIN, ("delay latency", Time), MIN_ISR];
+pub const CLUSTER: Table =
+    &[("brokers", BROKER_IDS), ("racks", Text), DRAIN, ("delay latency", Time), ("version", Version), MIN_ISR];
 pub const BROKER: Table = &[("rack broker.rack", Text), ("bandwidth", Rate), ("label", Text), MIN_ISR];
 
 pub const PRODUCER: Table = &[

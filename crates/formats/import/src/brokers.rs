@@ -6,11 +6,11 @@ use engine::client::configs::{broker_definitions, validate_broker};
 use engine::disk::STORAGE;
 use slices::pause;
 
+use crate::deciding;
 use crate::draft::{Draft, Node, broker_id};
 use crate::hosts::SELF_MANAGED;
 use crate::names::{Config, ID_NAMES, is_about_connections, is_about_host, is_client, is_in};
 use crate::origins::{INVALID, Origin, Owner};
-use crate::{deciding, versions};
 
 /// The source in the report of a broker's file or log.
 pub(crate) const SOURCE: &str = "A broker config";
@@ -42,8 +42,7 @@ pub(crate) async fn add(nodes: Vec<Node>, source: &'static str, draft: &mut Draf
                 }
                 continue;
             };
-            let version = versions::of_config(name, value, &mut draft.report);
-            draft.add_version(version);
+            draft.version.add_config(name, value);
             if is_about_host(name) {
                 ignored.extend((!ignored.contains(&config.name)).then(|| config.name.clone()));
             } else if !ID_NAMES.contains(name) || broker_id(value).is_none() && value != "-1" {

@@ -49,6 +49,7 @@ pub(crate) async fn scenario(sections: &[Section], draft: &mut Draft) -> Result<
         script: at_start.chain(draft.commits.clone()).collect(),
         ..Scenario::empty(1)
     };
+    draft.version.simulated().apply(&mut scenario.cluster);
     draft.report.dropped.scrub_scenario(&mut scenario);
     repair(&mut scenario, &mut draft.report).await?;
     Ok(scenario)

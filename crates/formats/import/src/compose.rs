@@ -110,7 +110,7 @@ pub(crate) async fn read(files: &[yaml::Node], env: &[Setting], beside: &Beside,
     let (mut nodes, mut others, mut applications) = (Vec::new(), Vec::new(), Vec::new());
     for service in services {
         if let Some(image) = Image::of_node(&service) {
-            draft.add_version(Version::of_image(&service.image));
+            draft.version.add_release(Version::of_image(&service.image));
             let node = node(&service, image, &variables, draft).await;
             let count = service.replicas.min(BROKERS_MAX as usize + 1).min(SERVICES_MAX.saturating_sub(nodes.len()));
             nodes.extend(std::iter::repeat_n(node, count));

@@ -36,7 +36,7 @@ const OWNERS: [(&str, Owner); 8] = [
 pub(crate) fn apply(observed: &BTreeSet<String>, draft: &mut Draft) {
     let controllers = std::mem::take(&mut draft.controllers);
     let Some(active) = controllers.first().filter(|_| !draft.is_empty()) else { return };
-    let has_elr = draft.version.is_none_or(|version| version >= ELR_BY_DEFAULT);
+    let has_elr = !draft.version.is_before(ELR_BY_DEFAULT);
     for (name, owner) in OWNERS.into_iter().filter(|(name, _)| !observed.contains(*name)) {
         if owner == Owner::ControllerWithElr && !has_elr {
             continue;

@@ -12,7 +12,7 @@ use crate::lines::is_name_letter;
 use crate::names::{Config, ID_NAMES, is_in};
 use crate::options::Options;
 use crate::origins::{HOST, INVALID, Origin, Owner, PARTITIONS, REPLICATION_FACTOR, Side, Syntax};
-use crate::versions::Version;
+use crate::versions::BrokerVersion;
 use engine::topic_names::NAME_LENGTH_MAX;
 
 /// The engine's limit for the name of a client, less room for a number.
@@ -35,8 +35,7 @@ pub(crate) struct Draft {
     pub host: Option<Host>,
     /// Nodes that are controllers and not brokers.
     pub controllers: Vec<Node>,
-    /// The oldest version that the text shows for its brokers.
-    pub version: Option<Version>,
+    pub version: BrokerVersion,
     /// In the order of the text.
     pub topics: Vec<Topic>,
     pub producers: Vec<ProducerSpec>,
@@ -139,11 +138,6 @@ impl Draft {
     pub fn leave_out(&mut self, reason: String) {
         self.report.note(&reason);
         self.why_empty.get_or_insert(reason);
-    }
-
-    /// Records a version that the text shows for its brokers.
-    pub fn add_version(&mut self, version: Option<Version>) {
-        self.version = self.version.into_iter().chain(version).min();
     }
 
     pub fn set_host(&mut self, host: Host, origin: Origin) {

@@ -70,6 +70,10 @@ fn read_line(
             return Some(config.map_or(Ok(()), |config| draft.set_topic_config(topic, &config)));
         }
         (_, Some(Heading::BrokerConfigs(id))) => {
+            // Even a default reveals the version.
+            if let Some((name, value)) = line.split_once(" sensitive=")?.0.split_once('=') {
+                draft.version.add_config(name, value);
+            }
             let config = config(line)?.map(|(name, value)| draft.config(number, name, value));
             return Some(config.map_or(Ok(()), |config| brokers::set(*id, &config, draft)));
         }

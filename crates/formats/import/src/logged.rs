@@ -9,6 +9,7 @@ use crate::lines::is_name_letter;
 use crate::names::{self, Config, Role};
 use crate::origins::{Origin, Syntax};
 use crate::settings::{self, Setting};
+use crate::versions::Version;
 
 const HEADING_END: &str = "Config values:";
 
@@ -16,11 +17,13 @@ struct Block {
     /// The name of the class, without `Config`.
     class: String,
     settings: Vec<Setting>,
+    /// The release that the program logs after the block.
+    version: Option<Version>,
 }
 
 pub(crate) async fn read(lines: &mut [String], draft: &mut Draft) {
     let (mut nodes, mut others) = (Vec::new(), Vec::new());
-    for Block { class, mut settings } in take_blocks(lines).await {
+    for Block { class, mut settings, version } in take_blocks(lines).await {
         pause().await;
         let role = match class.as_str() {
             "Producer" => Some(Role::Producer),
@@ -41,7 +44,10 @@ pub(crate) async fn read(lines: &mut [String], draft: &mut Draft) {
         }
         match role {
             _ if configs.is_empty() => {}
-            None => nodes.push(Node::new(configs, Syntax::Output)),
+            None => {
+                draft.version.add_release(version);
+                nodes.push(Node::new(configs, Syntax::Output));
+            }
             Some(_) => {
                 // All configs are logged, in alphabetical order. Those that decide delivery lie between these.
                 let first = if role == Some(Role::Producer) { "acks" } else { "auto.offset.reset" };
@@ -70,12 +76,15 @@ async fn take_blocks(lines: &mut [String]) -> Vec<Block> {
     let (mut blocks, mut is_open) = (Vec::<Block>::new(), false);
     for (number, line) in (1..).zip(lines) {
         pause().await;
+        if let Some((block, (_, version))) = blocks.last_mut().zip(line.split_once("Kafka version: ")) {
+            block.version = block.version.or_else(|| Version::of_release(version));
+        }
         if let Some((before, rest)) = line.split_once(HEADING_END).filter(|it| it.0.ends_with(char::is_alphabetic)) {
             let class = before.rsplit(|letter: char| !letter.is_ascii_alphanumeric()).next().unwrap_or_default();
             // A log in JSON has the whole block in one line.
             let rest = rest.replace("\\t", " ").replace("\\r", "");
             let settings = rest.split("\\n").flat_map(|part| pairs(part, number)).collect();
-            blocks.push(Block { class: class.to_string(), settings });
+            blocks.push(Block { class: class.to_string(), settings, version: None });
             is_open = true;
         } else if let Some(block) = blocks.last_mut().filter(|_| is_open && !line.is_empty()) {
             let pairs = pairs(line, number);

@@ -11,6 +11,7 @@ const DELAYS_PER_COMMAND: u64 = 20;
 pub fn merge(mut scenario: Scenario, pasted: &Scenario) -> Scenario {
     merge_brokers(&mut scenario, pasted);
     scenario.cluster.configs.extend(pasted.cluster.configs.clone());
+    scenario.cluster.features.extend(pasted.cluster.features.clone());
     scenario.cluster.coordinators.extend(pasted.cluster.coordinators.clone());
     for topic in &pasted.topics {
         match scenario.topics.iter_mut().find(|known| known.name == topic.name) {

@@ -11,7 +11,7 @@ use crate::options::Options;
 use crate::report::{Report, list, unreadable};
 use crate::{
     alternatives, build, compose, controllers, describe, fix, formats, groups, lines, listings, logged, members,
-    reassignment, sections, spring, triage, versions,
+    reassignment, sections, spring, triage,
 };
 
 /// Bytes of a text that is read.
@@ -108,7 +108,7 @@ async fn read_all(text: &str, options: Options) -> Pasted {
     logged::read(&mut lines, &mut draft).await;
     let refusals = formats::read(&lines, &sections, &code, &mut draft).await.map(|others| [of_code, others].concat());
     controllers::apply(&observed, &mut draft);
-    versions::note_if_older(draft.version, &mut draft.report);
+    draft.version.add_notes(&mut draft.report);
     draft.report.locate(&sections);
     let scenario = match refusals.and_then(|refusals| check_profiles(&draft).map(|()| refusals)) {
         Err(error) => Err(error),

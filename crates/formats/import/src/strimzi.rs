@@ -196,10 +196,13 @@ async fn add_configs(kafka: &Resource, draft: &mut Draft) {
     draft.report.origins.declare(&Owner::Cluster, kafka.line(&path), Syntax::Strimzi, kafka.unseen(&path));
     draft.set_host(SELF_MANAGED, Origin::read(kafka.line(&["kind"])));
     draft.has_whole_broker = true;
-    draft.add_version(kafka.text(&["spec", "kafka", "version"]).and_then(|it| Version::parse(&it)));
+    let version = kafka.text(&["spec", "kafka", "version"]).or_else(|| kafka.text(&["status", "kafkaVersion"]));
+    let of_image = || Version::of_image(&kafka.text(&["spec", "kafka", "image"])?);
+    draft.version.add_release(version.and_then(|it| Version::parse(&it)).or_else(of_image));
+    draft.version.has_zookeeper |= kafka.at(&["spec", "zookeeper"]).is_some();
     let sections = [kafka.at(&["spec"]), kafka.at(&["spec", "kafka"])];
     let keys = sections.into_iter().flatten().flat_map(Node::entries).map(|entry| entry.key.to_string());
     let unused: Vec<String> =
-        keys.filter(|key| !["kafka", "replicas", "config", "rack", "storage"].contains(&&**key)).collect();
-    draft.report.note_list("The simulation runs Kafka 4.3 and ignores these fields of the Kafka resource", &unused);
+        keys.filter(|key| !["kafka", "replicas", "config", "rack", "storage", "version"].contains(&&**key)).collect();
+    draft.report.note_list("The simulation ignores these fields of the Kafka resource", &unused);
 }

@@ -1,4 +1,8 @@
-//! Tells the user when a setup runs an older Kafka than the simulation.
+//! Finds the Kafka version of a setup's brokers, and the closest one that can be simulated.
+
+use std::ops::Range;
+
+use course::KafkaVersion;
 
 use crate::Report;
 
@@ -7,11 +11,16 @@ use crate::Report;
 pub(crate) struct Version(pub u32, pub u32);
 
 const SIMULATED: Version = Version(4, 3);
+/// The first release without ZooKeeper.
+const KAFKA_4: Version = Version(4, 0);
 
-/// What differs before a version. From "Upgrading" in Kafka's documentation.
-const CHANGES: [(Version, &str); 2] = [
-    (Version(4, 1), " Before 4.1, eligible leader replicas are off or missing, so a crash can lose more records."),
-    (Version(3, 0), " Before 3.0, the Java producer defaults to acks=1 without idempotence."),
+/// What the simulation leaves out of some versions. From "Upgrading" in Kafka's documentation.
+const CHANGES: [(Range<Version>, &str); 2] = [
+    (
+        KAFKA_4..Version(4, 1),
+        " Before 4.1, eligible leader replicas are off or missing, so a crash can lose more records.",
+    ),
+    (Version(0, 0)..Version(3, 0), " Before 3.0, the Java producer defaults to acks=1 without idempotence."),
 ];
 
 /// A release of Confluent Platform and its Kafka, after which their minor versions rise together. From Confluent's
@@ -31,40 +40,99 @@ impl Version {
         Some(Version(numbers.next()??, numbers.next()??))
     }
 
+    /// The Kafka in a release as a broker logs it: `3.9.1`, or Confluent's `7.6.1-ccs` and `7.6.1-ce`.
+    pub fn of_release(text: &str) -> Option<Version> {
+        let release = text.split([' ', '"']).next()?;
+        if release.ends_with("-ccs") || release.ends_with("-ce") {
+            Version::of_confluent(release)
+        } else {
+            Version::parse(release)
+        }
+    }
+
+    fn of_confluent(release: &str) -> Option<Version> {
+        let Version(major, minor) = Version::parse(release)?;
+        let (_, first) = CONFLUENT.iter().find(|(platform, _)| platform.0 == major)?;
+        Some(Version(first.0, first.1.saturating_add(minor)))
+    }
+
     /// The Kafka in a container image, if its publisher's tags show that.
     pub fn of_image(image: &str) -> Option<Version> {
         let (path, tag) = image.split('@').next()?.rsplit_once(':')?;
         match path.rsplit('/').nth(1)? {
+            // A tag without a minor version follows the latest release.
+            "bitnami" | "bitnamilegacy" if tag.split('-').next() == Some("3") => Some(Version(3, 9)),
             "apache" | "bitnami" | "bitnamilegacy" => Version::parse(tag),
             // The version of Scala or of the operator comes first.
             "wurstmeister" => Version::parse(tag.rsplit('-').next()?),
             "strimzi" => Version::parse(tag.split_once("kafka-")?.1),
-            "confluentinc" => {
-                let Version(major, minor) = Version::parse(tag)?;
-                let (_, first) = CONFLUENT.iter().find(|(platform, _)| platform.0 == major)?;
-                Some(Version(first.0, first.1.saturating_add(minor)))
-            }
+            "confluentinc" => Version::of_confluent(tag),
             _ => None,
         }
     }
 }
 
-/// The version that a broker's config shows. ZooKeeper shows only an upper bound, which gets a note.
-pub(crate) fn of_config(name: &str, value: &str, report: &mut Report) -> Option<Version> {
-    if name == "zookeeper.connect" && !value.is_empty() {
-        report.note(
-            "This cluster uses ZooKeeper, so its Kafka is older than 4.0. The simulation runs KRaft, where failover \
-             and elections differ.",
-        );
-    }
-    if name == "inter.broker.protocol.version" { Version::parse(value) } else { None }
+/// What a text reveals of its brokers' version. Where brokers differ, the oldest counts.
+#[derive(Debug, Default)]
+pub(crate) struct BrokerVersion {
+    /// The release that an image, a resource or a broker's log names.
+    release: Option<Version>,
+    /// `inter.broker.protocol.version`, which may be left over from before an upgrade.
+    protocol: Option<Version>,
+    pub has_zookeeper: bool,
 }
 
-pub(crate) fn note_if_older(version: Option<Version>, report: &mut Report) {
-    let Some(version) = version.filter(|version| *version < SIMULATED) else { return };
-    let changes: String = CHANGES.iter().filter(|(since, _)| version < *since).map(|(_, change)| *change).collect();
-    let [theirs, ours] = [version, SIMULATED].map(|Version(major, minor)| format!("{major}.{minor}"));
-    report.note(format!(
-        "Your Kafka {theirs} is older than the simulated Kafka {ours}, whose defaults and behavior are used.{changes}"
-    ));
+impl BrokerVersion {
+    pub fn add_release(&mut self, version: Option<Version>) {
+        self.release = self.release.into_iter().chain(version).min();
+    }
+
+    /// Takes note of a broker's config, if it reveals something.
+    pub fn add_config(&mut self, name: &str, value: &str) {
+        match name {
+            "zookeeper.connect" => self.has_zookeeper |= !matches!(value, "" | "null"),
+            "inter.broker.protocol.version" => {
+                self.protocol = self.protocol.into_iter().chain(Version::parse(value)).min()
+            }
+            _ => {}
+        }
+    }
+
+    fn known(&self) -> Option<Version> {
+        self.release.or(self.protocol)
+    }
+
+    /// Whether the brokers are known to be older than `version`.
+    pub fn is_before(&self, version: Version) -> bool {
+        self.known().map_or(self.has_zookeeper && version >= KAFKA_4, |known| known < version)
+    }
+
+    /// The closest version that can be simulated.
+    pub fn simulated(&self) -> KafkaVersion {
+        if self.is_before(KAFKA_4) { KafkaVersion::V3_9 } else { KafkaVersion::V4_3 }
+    }
+
+    /// Says how the simulated cluster differs from the real one.
+    pub fn add_notes(&self, report: &mut Report) {
+        if self.has_zookeeper && self.is_before(KAFKA_4) {
+            report.note(
+                "This cluster uses ZooKeeper, so its Kafka is older than 4.0. The simulation runs KRaft, where \
+                 failover and elections differ.",
+            );
+        }
+        if let Some(version) = self.known().filter(|version| *version < SIMULATED) {
+            let changes: String =
+                CHANGES.iter().filter(|(range, _)| range.contains(&version)).map(|(_, change)| *change).collect();
+            let [theirs, ours] = [version, SIMULATED].map(|Version(major, minor)| format!("{major}.{minor}"));
+            report.note(format!(
+                "Your Kafka {theirs} is older than the simulated Kafka {ours}, whose defaults are used.{changes}"
+            ));
+        }
+        if self.simulated() == KafkaVersion::V3_9 {
+            report.note(
+                "The cluster's version is set to 3.9, so it has the older transaction protocol, and no consumer \
+                 protocol (KIP-848), share groups or eligible leader replicas.",
+            );
+        }
+    }
 }

@@ -19,6 +19,7 @@ mod members;
 mod protocol;
 mod titles;
 mod transactions;
+mod version;
 mod vocabulary;
 
 pub use added::{with_added, without_added};
@@ -31,4 +32,5 @@ pub use current::current;
 pub use members::{copy_member, names_after};
 pub use protocol::{Protocol, ask_for_assignors};
 pub use titles::{title, titles, value_label};
+pub use version::KafkaVersion;
 pub use vocabulary::{SWITCHES, Switch, is_variation};

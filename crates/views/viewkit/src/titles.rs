@@ -3,7 +3,7 @@
 use engine::Scenario;
 use engine::group::GroupType;
 use engine::scenario::ConsumerSpec;
-use moves::variation;
+use moves::variation::{self, KafkaVersion};
 
 use crate::{Input, Run};
 
@@ -35,7 +35,9 @@ fn derived(runs: &[Run<'_>], group: &str) -> Vec<Title> {
         differ.then_some(titles)
     };
     let scenarios: Vec<&Scenario> = runs.iter().map(|run| run.scenario).collect();
-    (by(&|run| library(run, group)).filter(|_| runs.len() > 1))
+    by(&version)
+        .or_else(|| by(&|run| library(run, group)))
+        .filter(|_| runs.len() > 1)
         .or_else(|| by(&|run| protocol(run, group)))
         .or_else(|| by(&|run| membership(run, group)))
         .or_else(|| by(&|run| title(assignor(run, group), "")))
@@ -45,6 +47,10 @@ fn derived(runs: &[Run<'_>], group: &str) -> Vec<Title> {
 
 fn specs<'a>(run: &Run<'a>, group: &str) -> impl Iterator<Item = &'a ConsumerSpec> {
     run.scenario.consumers.iter().filter(move |spec| spec.configs.get("group.id").is_some_and(|own| own == group))
+}
+
+fn version(run: &Run<'_>) -> Title {
+    title(variation::value_label("version", KafkaVersion::of(&run.scenario.cluster).text()), "")
 }
 
 fn library(run: &Run<'_>, group: &str) -> Title {

@@ -16,6 +16,7 @@ use yew::{Callback, Html, MouseEvent, Properties, component, html, use_effect_wi
 use super::handle::Playground;
 use super::sheets::Sheet;
 use super::status::FocusPicker;
+use super::version::VersionPicker;
 
 /// Below this width the view tabs become a drop-down list.
 const TABS_WIDTH_MIN: u32 = 1_080;
@@ -78,6 +79,7 @@ pub fn Toolbar(ToolbarProps { playground, onsheet, find, onback }: &ToolbarProps
                     <button type="button" onclick={opens(Sheet::Compare)}>{ Icon::Compare.html() }{ "Compare" }</button>
                     <button type="button" onclick={opens(Sheet::Commands(None))}>{ Icon::Command.html() }{ "Commands" }</button>
                     if !is_recording { <button type="button" onclick={record}>{ Icon::Record.html() }{ "Record a lesson" }</button> }
+                    <VersionPicker playground={playground.clone()} />
                     <FocusPicker playground={playground.clone()} />
                 </Dropdown>
                 { tool(Icon::Link, "Share", false, on_share(playground.clone(), onsheet.clone())) }

@@ -151,6 +151,22 @@ fn a_switch_can_be_undone_and_reversed_after_a_link() {
 }
 
 #[test]
+fn the_version_is_switched_linked_and_switched_back() {
+    let mut page = Page::of("try-transactions");
+    page.take("4 s; producer producer: Commit; 1 s").unwrap();
+    let hash = |page: &Page| page.player.timeline(0).trace_hash();
+    let newer = hash(&page);
+    page.take("version=3.9").unwrap();
+    assert_ne!(hash(&page), newer);
+
+    let shared = course::link::decode(&page.bench.link(&page.player)).expect("the link is valid");
+    let course::LinkScenario::Full(linked) = shared.scenario.clone() else { panic!("the link holds its scenario") };
+    assert_eq!(current(&linked, "version").as_deref(), Some("3.9"));
+    page.take("version=4.3").unwrap();
+    assert_eq!(hash(&page), newer);
+}
+
+#[test]
 fn keys_are_seen_to_move_until_the_switch_is_undone() {
     let mut page = Page::of("group");
     page.player.set_view(views::View::Keys);
@@ -194,6 +210,7 @@ fn compared_runs_are_titled_by_what_differs() {
         ("producer.acks", "0", ["acks=all", "acks=0"]),
         ("consumer.max.poll.records", "5", ["max.poll.records=500", "max.poll.records=5"]),
         ("transactions", "on", ["Without transactions", "With transactions"]),
+        ("version", "3.9", ["Kafka 4.3", "Kafka 3.9"]),
         ("rate", "9", ["Rate: 2", "Rate: 9"]),
     ] {
         let settings = Settings { compare: Some(Side::new(name, value)), ..Settings::default() };

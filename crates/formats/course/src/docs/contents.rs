@@ -49,6 +49,7 @@ const REFERENCE: &[Page] = &[
     page("lessons", "Lesson files", "Steps, text, goals, questions and acts."),
     page("scenarios", "Scenario files", "Brokers, topics, clients and scripted commands."),
     page("libraries", "Client libraries", "Each library's defaults for delivery, commits and groups."),
+    page("versions", "Kafka versions", "What the switch to Kafka 3.9 changes, and what it leaves out."),
     page("clients", "Clients and network faults", "Invalid offsets, pipelines, jitter and packet loss."),
     page("widget", "Widget", "Attributes, methods, events and frames."),
     page("hosts", "Hosts", "MkDocs, mdBook, reveal.js, Docusaurus, React, Jupyter, Moodle and Canvas."),

@@ -76,6 +76,7 @@ fn description(name: &str) -> &'static str {
         "commit" => "When consumers commit offsets: `auto`, or `before` or `after` they process each poll.",
         "transactions" => "Whether pipelines, or else producers, write in transactions: `off` or `on`.",
         "fetch_from" => "Whether consumers read from the `leader` or from a replica in their own `rack`.",
+        "version" => "The Kafka version whose features the cluster has: `\"4.3\"` or `\"3.9\"`.",
         "sizing.peak" => "The peak traffic in the `sizing` view, in bytes per second.",
         "sizing.growth" => "The factor by which the `sizing` view multiplies the peak.",
         "sizing.produce" => "The bytes per second that one partition takes in the `sizing` view.",

@@ -18,7 +18,7 @@ use super::{KeyKind, Settings, Side};
 use crate::{lenient, suggest};
 
 /// The names of all settings. `NAME` is a placeholder, such as for a producer, a consumer or a Kafka config.
-pub const NAMES: [&str; 42] = [
+pub const NAMES: [&str; 43] = [
     "client",
     "client.NAME",
     "compare",
@@ -61,6 +61,7 @@ pub const NAMES: [&str; 42] = [
     "commit",
     "transactions",
     "fetch_from",
+    "version",
 ];
 
 /// Bursts per second: one per microsecond.
@@ -72,7 +73,7 @@ pub(super) const SEED_MAX: u64 = (1 << 53) - 1;
 
 impl Settings {
     /// Every name that [`Settings::set`] accepts.
-    pub const NAMES: [&'static str; 42] = NAMES;
+    pub const NAMES: [&'static str; 43] = NAMES;
 
     /// Parses and sets one setting. An empty value clears it.
     ///

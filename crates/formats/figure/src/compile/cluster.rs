@@ -40,6 +40,9 @@ pub fn scenario(story: &Story) -> Scenario {
         scenario.choices.extend(value.map(|value| (format!("sizing.{name}"), value.to_string())));
     }
     let cluster = &mut scenario.cluster;
+    if let Some(version) = story.cluster.of_cluster().version {
+        version.apply(cluster);
+    }
     let mut set = |name: &str, value: &str| cluster.configs.insert(name.to_owned(), value.to_owned());
     for name in INTERNAL_REPLICATION.iter().filter(|_| count < 3) {
         set(name, &if name.ends_with("isr") { 1 } else { count }.to_string());

@@ -1,5 +1,7 @@
 //! The options of each kind of line, as structs. Times are in microseconds, and a list that is not given is empty.
 
+use moves::variation::KafkaVersion;
+
 use super::{Given, Options, Rate};
 use crate::syntax::Value;
 
@@ -37,6 +39,7 @@ pub struct ClusterOptions<'a> {
     pub racks: Option<Given<&'a Value>>,
     pub drain: Option<Rate>,
     pub delay: Option<u64>,
+    pub version: Option<KafkaVersion>,
 }
 
 /// A `broker` line.
@@ -192,6 +195,7 @@ impl Options {
                 "racks" => cluster.racks = setting.given(&setting.value),
                 "drain" => cluster.drain = setting.rate,
                 "delay" => cluster.delay = Some(setting.number()),
+                "version" => cluster.version = KafkaVersion::from_text(setting.text()),
                 _ => {}
             }
         }

@@ -6,6 +6,7 @@ mod examples;
 mod fuzz;
 mod problems;
 mod text;
+mod version;
 mod words;
 
 use course::Diagnostic;

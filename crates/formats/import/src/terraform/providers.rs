@@ -158,7 +158,7 @@ impl Instance<'_> {
         let host = self.arguments.get("kafka_user_config").and_then(Result::ok);
         let version = host.as_ref().unwrap_or(&self.arguments).get("kafka_version");
         let version = version.and_then(|it| self.known("kafka_version", it.and_then(|it| it.text()), draft));
-        draft.add_version(version.and_then(|it| Version::parse(&it)));
+        draft.version.add_release(version.and_then(|it| Version::parse(&it)));
         let of_aiven =
             self.field(&["kafka_user_config"], draft).and_then(|it| self.known("kafka", it.get("kafka")?, draft));
         let mut configs = self.configs(&of_aiven.unwrap_or(Value::Null), draft);

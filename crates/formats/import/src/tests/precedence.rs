@@ -116,6 +116,41 @@ fn an_older_kafka_is_named() {
 }
 
 #[test]
+fn a_broker_before_4_0_sets_the_version() {
+    use course::KafkaVersion::{self, V3_9, V4_3};
+    let compose = |image: &str| format!("services:\n  a:\n    image: {image}\n");
+    let strimzi = |spec: &str| format!("apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nspec: {spec}");
+    let msk = |own: &str| format!("resource \"aws_msk_cluster\" \"c\" {{\nnumber_of_broker_nodes = 3\n{own}\n}}");
+    let log = |block: &str, version: &str| format!("INFO {block}\nINFO Kafka version: {version} (a.AppInfoParser)");
+    let described = |pair: &str| format!("All configs for broker 1 are:\n  {pair} sensitive=false synonyms={{}}");
+    for (text, expected) in [
+        (compose("apache/kafka:3.9.1"), V3_9),
+        (compose("bitnami/kafka:3"), V3_9),
+        (compose("confluentinc/cp-kafka:7.6.1"), V3_9),
+        (compose("confluentinc/cp-kafka:6.2.0"), V3_9),
+        (compose("confluentinc/cp-kafka:8.0.0"), V4_3),
+        (compose("apache/kafka:latest"), V4_3),
+        (compose("apache/kafka:4.1.0") + "    environment: {KAFKA_INTER_BROKER_PROTOCOL_VERSION: '3.6'}", V4_3),
+        (strimzi("{kafka: {replicas: 3, version: 3.8.0}}"), V3_9),
+        (strimzi("{kafka: {replicas: 3}, zookeeper: {replicas: 3}}"), V3_9),
+        (strimzi("{kafka: {replicas: 3}}\nstatus: {kafkaVersion: 3.9.0}"), V3_9),
+        (msk("kafka_version = \"3.7.x\""), V3_9),
+        ("broker.id=1\ninter.broker.protocol.version=3.3-IV3".to_owned(), V3_9),
+        ("broker.id=1\nzookeeper.connect=z:2181".to_owned(), V3_9),
+        (described("inter.broker.protocol.version=3.9-IV0"), V3_9),
+        (described("zookeeper.connect=null"), V4_3),
+        (log("KafkaConfig values:\n\tnode.id = 1", "3.9.2"), V3_9),
+        (log("KafkaConfig values:\n\tnode.id = 1", "7.6.1-ccs"), V3_9),
+        (log("ProducerConfig values:\n\tacks = 1", "3.9.2"), V4_3),
+    ] {
+        let built = build(&text);
+        let merged = crate::merge(engine::Scenario::empty(3), &built.scenario);
+        assert_eq!([&built.scenario.cluster, &merged.cluster].map(KafkaVersion::of), [expected; 2], "{text}");
+        assert_eq!(built.report.notes.concat().contains("version is set to 3.9"), expected == V3_9, "{text}");
+    }
+}
+
+#[test]
 fn a_list_may_mix_client_and_broker_configs_even_on_one_line() {
     for separator in ["\n", ", ", ",", "; ", " ", " and "] {
         let built = build(&["acks=1", "min.insync.replicas = 2", "num.partitions=2"].join(separator));

@@ -9,7 +9,7 @@ use crate::variation::clients::{self, consumers_mut, producers, producers_mut};
 use crate::variation::configs::{self, SELECTOR, TRANSACTIONAL_ID};
 use crate::variation::consumer_library::{is_named, set_consumer_library};
 use crate::variation::current::{partition_count, racks, topic};
-use crate::variation::{Switch, current, members, transactions};
+use crate::variation::{KafkaVersion, Switch, current, members, transactions};
 
 const RACK_AWARE: &str = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
 
@@ -183,6 +183,11 @@ fn set_switch(scenario: &mut Scenario, name: &str, value: &str) -> Result<(), In
         ("transactions", _) => transactions::set_of_producers(scenario, value == "on"),
         ("fetch_from", "rack") => configs::set(&mut scenario.cluster.configs, SELECTOR, RACK_AWARE),
         ("fetch_from", _) => drop(scenario.cluster.configs.remove(SELECTOR)),
+        ("version", _) => {
+            if let Some(version) = KafkaVersion::from_text(value) {
+                version.apply(&mut scenario.cluster);
+            }
+        }
         _ => {}
     }
     let rack = racks(scenario).first().map(|rack| (*rack).to_owned());

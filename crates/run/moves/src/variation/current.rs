@@ -8,7 +8,7 @@ use engine::scenario::{Brokers, ProducerSpec, TopicSpec};
 use crate::variation::clients::{consumers, members, producers};
 use crate::variation::configs::{self, INSTANCE_ID, SELECTOR};
 use crate::variation::consumer_library::is_named;
-use crate::variation::{Protocol, assignor};
+use crate::variation::{KafkaVersion, Protocol, assignor};
 
 /// The value in force, which for an unset config is its default. `None` if the variation does not apply.
 ///
@@ -40,6 +40,7 @@ pub fn current(scenario: &Scenario, name: &str) -> Option<String> {
             configs::commit_order(consumers(scenario).find(|spec| spec.configs.contains_key("group.id"))?)
         }
         ("fetch_from", "") => fetch_source(scenario)?,
+        ("version", "") => KafkaVersion::of(&scenario.cluster).text(),
         ("producer", config) => {
             // A transactional producer has no choice in these.
             let is_fixed = |spec: &&ProducerSpec| {

@@ -24,7 +24,7 @@ pub fn value_label<'a>(name: &str, value: &'a str) -> &'a str {
 fn names(scenario: &Scenario) -> Vec<String> {
     let plain = |names: &'static str| names.split(' ').map(str::to_owned);
     let mut names: Vec<String> = consumers(scenario).map(|spec| format!("client.{}", spec.name)).collect();
-    names.extend(plain("protocol membership"));
+    names.extend(plain("version protocol membership"));
     names.extend(scenario.choices.keys().map(|choice| format!("choice.{choice}")));
     names.extend(producers(scenario).map(|spec| format!("client.{}", spec.name)));
     names.extend(scenario.topics.iter().map(|topic| format!("partitions.{}", topic.name)));

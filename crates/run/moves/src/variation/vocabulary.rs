@@ -1,5 +1,7 @@
 //! The names of the variations, and the values of those that have a fixed list.
 
+use crate::variation::KafkaVersion;
+
 /// A variation with a fixed list of values.
 #[derive(Clone, Copy, Debug)]
 pub struct Switch {
@@ -10,7 +12,7 @@ pub struct Switch {
 }
 
 /// In the order in which they are applied.
-pub const SWITCHES: [Switch; 6] = [
+pub const SWITCHES: [Switch; 7] = [
     Switch {
         name: "protocol",
         label: "Rebalance protocol",
@@ -54,6 +56,11 @@ pub const SWITCHES: [Switch; 6] = [
         name: "fetch_from",
         label: "Replica to read from",
         values: &[("leader", "Fetch from the leader"), ("rack", "Fetch from the same rack")],
+    },
+    Switch {
+        name: "version",
+        label: "Kafka version",
+        values: &[(KafkaVersion::V4_3.text(), "Kafka 4.3"), (KafkaVersion::V3_9.text(), "Kafka 3.9")],
     },
 ];
 

@@ -1,0 +1,26 @@
+//! Chooses the Kafka version of the playground's cluster.
+
+use std::rc::Rc;
+
+use course::KafkaVersion;
+use picture::Action;
+use ui::controls::{Choice, Select};
+use ui::session::{Rate, use_selector};
+use yew::{AttrValue, Callback, Html, component, html};
+
+use super::handle::PlaygroundProps;
+
+/// Like any switch, it replays the run with the same commands.
+#[component]
+pub fn VersionPicker(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
+    let selected = use_selector(playground, Rate::Table, |playground| {
+        playground.read(|_, player| KafkaVersion::of(&player.timeline(0).scenario().cluster).text())
+    });
+    let choices: Rc<[Choice]> = KafkaVersion::ALL.map(|version| Choice::new(version.text(), version.text())).into();
+    let playground = playground.clone();
+    let onselect = Callback::from(move |version: AttrValue| {
+        let switch = Action::Set("version".to_owned(), version.to_string());
+        playground.report(playground.update(|bench, player| bench.perform(player, &switch)));
+    });
+    html! { <Select legend="Kafka version" {choices} {selected} {onselect} /> }
+}
