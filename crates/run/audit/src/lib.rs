@@ -11,8 +11,10 @@ mod observer;
 mod partitions;
 mod producers;
 mod reader;
+mod refusals;
 
 pub use collections::Span;
 pub use findings::{Finding, Harm};
 pub use observer::{Audit, Availability, OUTAGE_MIN, Outage, Processed, Progress, UnevenWrite};
 pub use producers::FailedSends;
+pub use refusals::Refusal;

@@ -24,6 +24,7 @@ use crate::collections::{Span, Table};
 use crate::findings::{FINDINGS_MAX, Finding, Findings, Harm};
 use crate::partitions::Partitions;
 use crate::producers::{FailedSends, Producers};
+use crate::refusals::Refusal;
 use duplicates::Outputs;
 use key_order::KeyOrder;
 use positions::Group;
@@ -60,6 +61,7 @@ pub struct Audit {
     /// Until a log can hold a transaction, an append is judged without reading the log.
     has_transactions: bool,
     past_outages: Rc<Vec<Outage>>,
+    refusals: Rc<Vec<Refusal>>,
 }
 
 impl Audit {
@@ -107,6 +109,15 @@ impl Audit {
     /// One entry for each producer that has had a failure.
     pub fn failed_sends(&self) -> Vec<FailedSends> {
         self.producers.failures.to_vec()
+    }
+
+    /// The consumers that cannot join their groups now, in the order in which they were refused.
+    pub fn refusals(&self) -> &[Refusal] {
+        &self.refusals
+    }
+
+    pub fn refusal_of(&self, consumer: &str) -> Option<&Refusal> {
+        self.refusals.iter().find(|refusal| &*refusal.consumer == consumer)
     }
 
     /// How many records lie before the offsets at which a group started.

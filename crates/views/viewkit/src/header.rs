@@ -72,10 +72,10 @@ pub fn above(
     picture
 }
 
-/// The subject's symptom, or else the view's own outcome, [audited](Outcome::audited).
+/// The subject's symptom, or else a refused member or the view's own outcome, [audited](Outcome::audited).
 pub fn shown_outcome(input: &Input<'_>, own: Outcome) -> Outcome {
     match &input.subject.symptom {
-        None => own.audited(input.run()),
+        None => own.with_refused_member(input).audited(input.run()),
         Some(symptom) if input.now < symptom.end => Outcome::neutral(&symptom.title),
         Some(symptom) if symptom.is_cured => Outcome::good(&symptom.result),
         Some(symptom) => Outcome::bad(&symptom.result),

@@ -1,6 +1,7 @@
 //! The outcome line: what has happened to the data, in green, amber or red. A plain description is neutral.
 
 pub mod harm;
+mod refusal;
 
 use std::rc::Rc;
 

@@ -40,6 +40,7 @@ mod presses;
 mod producer;
 mod random;
 mod rebalances;
+mod refused_members;
 mod released;
 mod replay;
 mod replication;

@@ -80,6 +80,7 @@ fn status(model: &Model<'_>, layout: &Layout<'_>, consumer: &ConsumerSnapshot, h
         (ClientProcess::Crashed, ..) => Status::new("Crashed", Tone::Bad),
         (ClientProcess::Frozen, ..) => Status::new("Frozen", Tone::Warn),
         _ if consumer.error.is_some() => Status::new("Failed", Tone::Bad),
+        _ if model.run.audit.refusal_of(&consumer.name).is_some() => Status::new("Refused", Tone::Bad),
         _ if is_closed(consumer) => Status::new("Closed", Tone::Dim),
         (_, Some(call), _) if is_plain => Status::new(call, Tone::Accent),
         (_, Some(call), _) => Status::new(format!("{call} · lag {lag}"), Tone::Accent).or(call),
@@ -149,6 +150,9 @@ fn progress(model: &Model<'_>, consumer: &ConsumerSnapshot, behind: u64) -> Stat
 fn notice(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Status> {
     if model.conceals(ItemId::consumer(&consumer.name)) {
         return None;
+    }
+    if let Some(refusal) = model.run.audit.refusal_of(&consumer.name) {
+        return Some(Status::new(refusal.error_name(), Tone::Bad).or("Refused"));
     }
     let fatal = consumer.error.as_ref().map(|error| Status::new(error_name(error), Tone::Bad));
     let incident = model.incidents.get(&*consumer.name);

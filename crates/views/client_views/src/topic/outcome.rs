@@ -89,7 +89,8 @@ fn unavailable(model: &Model<'_>) -> Option<Outcome> {
 
 fn failure(model: &Model<'_>) -> Option<Outcome> {
     let mut consumers = model.consumers.iter().filter_map(|it| Some((it.name, it.now?.error.as_ref()?)));
-    if let Some((name, error)) = consumers.next() {
+    // The header reports those that cannot join their group.
+    if let Some((name, error)) = consumers.find(|(name, _)| model.run.audit.refusal_of(name).is_none()) {
         let outcome = Outcome::bad(format!("{} has stopped reading", model.input.subject.label(name)));
         return Some(
             outcome

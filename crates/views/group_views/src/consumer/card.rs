@@ -92,7 +92,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area:
 /// A long and a short wording, which are empty for a consumer that works as usual.
 fn status(model: &Model<'_>, member: &Member<'_>) -> ([String; 2], Tone) {
     let run = model.input.run();
-    let error = member.client.and_then(|client| client.error.as_ref()).map(viewkit::sample::error_name);
+    let refusal = run.audit.refusal_of(member.name).map(|refusal| &refusal.error);
+    let error = member.client.and_then(|client| client.error.as_ref()).or(refusal).map(viewkit::sample::error_name);
     let failure = error.map_or_else(|| "Failed".to_owned(), |name| format!("Failed with {name}"));
     let (wordings, tone) = match member.condition {
         Condition::NotStarted => (["Not started"; 2], Tone::Dim),

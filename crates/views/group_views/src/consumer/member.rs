@@ -60,7 +60,7 @@ impl Condition {
         let Some(membership) = &client.membership else { return Condition::NotStarted };
         match (client.process, membership.state) {
             (ClientProcess::Crashed, _) => Condition::Crashed,
-            _ if client.error.is_some() => Condition::Failed,
+            _ if client.error.is_some() || run.audit.refusal_of(&client.name).is_some() => Condition::Failed,
             _ if membership.is_closed => Condition::Closed,
             (ClientProcess::Frozen, _) => Condition::Frozen,
             (_, ClientMemberState::Fatal) => Condition::Failed,

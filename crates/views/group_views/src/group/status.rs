@@ -67,6 +67,7 @@ fn trouble(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
         let ago = model.input.now.since(model.latest(member.place, &[Kind::Crashes])?).0 / 1_000_000;
         (ago > 0).then(|| format!("Crashed {} ago", units::short_duration(ago * 1_000_000)))
     };
+    let refusal = model.input.run().audit.refusal_of(model.roster.names[member.place]);
     Some(match client.process {
         _ if !member.has_started => plain(["Not started yet", "Not started"]),
         ClientProcess::Crashed => alarm(Icon::Bolt, Tone::Bad, [crashed().as_deref().unwrap_or("Crashed"), "Crashed"]),
@@ -74,6 +75,7 @@ fn trouble(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
             let at = client.record.map(|record| format!("Frozen at offset {}", record.offset));
             alarm(Icon::Pause, Tone::Warn, [at.as_deref().unwrap_or("Frozen"), "Frozen"])
         }
+        _ if refusal.is_some() => alarm(Icon::Cross, Tone::Bad, [refusal?.error_name(), "Refused"]),
         _ if client.error.is_some() => alarm(Icon::Cross, Tone::Bad, [client.error?, "Failed"]),
         _ if client.is_closed && member.record.is_some() => plain(["Closed, but still a member", "Closed"]),
         _ if client.is_closed => plain(["Left the group", "Left"]),

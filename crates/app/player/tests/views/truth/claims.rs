@@ -91,6 +91,7 @@ const CONSUMERS: &[Claim] = &[
     }),
     ("^(?:Consumer )?@ (?:has )?crashed", |it| it.is(ClientProcess::Crashed)),
     ("^(?:Consumer )?@ (?:is frozen|froze)", |it| it.is(ClientProcess::Frozen)),
+    (" cannot join.*: @$", |it| it.state.audit.refusals().iter().any(|own| own.error_name() == it.name(1))),
     ("^@ has stopped reading", |it| it.state.live_consumers().iter().all(|own| own.0 != it.name(1))),
     ("roup @ has no consumer", |it| it.state.live_consumers().iter().all(|own| own.1 != Some(it.name(1)))),
     ("^All # partitions are being read", |it| it.read() >= it.number(1)),

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use audit::Refusal;
 use engine::group::GroupEvent;
 use engine::snapshot::BrokerState;
 use engine::transaction::TransactionEvent;
@@ -35,6 +36,8 @@ pub struct Watch {
     has_slowed_broker: bool,
     /// For each thing, when the timeout that its last action has started will have expired.
     timeouts: BTreeMap<String, u64>,
+    /// The first refusal of each consumer that could not join its group.
+    pub refusals: Vec<Refusal>,
 }
 
 /// A config in microseconds.
@@ -118,6 +121,12 @@ impl Watch {
 
     fn see(&mut self, event: &EventKind, time: u64) {
         use EventKind as E;
+        if let Some(refusal) = Refusal::of(event)
+            && self.refusals.iter().all(|known| known.consumer != refusal.consumer)
+        {
+            self.refusals.push(refusal);
+            self.expect(time);
+        }
         match event {
             E::CommandFinished { .. }
             | E::LeaderElected { .. }

@@ -1,0 +1,73 @@
+//! A member that Kafka refuses is the headline of every picture, with Kafka's error, and a figure warns of it.
+
+use picture::{Picture, Theme, check};
+use player::figures::{self, Still};
+
+const VIEWS: [&str; 4] = ["group", "timeline", "topic", "consumer"];
+const INCONSISTENT: &str = "INCONSISTENT_GROUP_PROTOCOL";
+
+/// B joins a group whose only member has only the range assignor.
+fn joining(view: &str, options: &str) -> String {
+    format!("{view}\ntopic t partitions=2\nconsumer A group=g assignor=range\nconsumer B group=g {options}\n5s B join")
+}
+
+fn picture(text: &str) -> Picture {
+    Still::new(text, None, None).expect(text).picture(1012.0, None)
+}
+
+#[track_caller]
+fn assert_refused(text: &str, error: &str) {
+    let still = Still::new(text, None, None).expect(text);
+    for picture in [341.0, 1012.0].map(|width| still.picture(width, None)) {
+        assert_eq!(picture.facts["outcome.color"], "red", "{text}");
+        let line = picture.items.iter().filter(|item| item.id == "outcome").cloned().collect();
+        let drawn = crate::group::words(&Picture { items: line, ..Picture::default() });
+        assert!(drawn.concat().contains(error), "{text}\n{drawn:?}");
+        assert_eq!(check::flaws(&picture, &[]), [], "{text}");
+    }
+    let problems = figures::check(text).problems;
+    assert!(problems.iter().any(|problem| problem.message.contains(error)), "{text}\n{problems:?}");
+}
+
+#[test]
+fn the_error_is_shown_whether_the_library_stops_or_keeps_trying() {
+    for view in VIEWS {
+        for client in ["java", "librdkafka"] {
+            assert_refused(&joining(view, &format!("client={client} assignor=roundrobin")), INCONSISTENT);
+        }
+    }
+}
+
+#[test]
+fn a_figure_without_actions_warns_even_if_its_end_is_given() {
+    assert_refused(
+        "group until=9s\ntopic t\nconsumer A group=g assignor=range\nconsumer B group=g assignor=sticky",
+        INCONSISTENT,
+    );
+}
+
+#[test]
+fn a_refused_share_consumer_is_shown() {
+    for view in ["group", "timeline", "topic"] {
+        let text = format!("{view}\ncluster group.share.max.size=1\ntopic t\nshare-group A,B");
+        assert_refused(&text, "GROUP_MAX_SIZE_REACHED");
+    }
+}
+
+#[test]
+fn a_comparison_names_the_side_with_the_refusal() {
+    for view in ["group", "timeline"] {
+        let picture = picture(&joining(view, "assignor=range vs roundrobin"));
+        assert_eq!(picture.facts["outcome.headline"], format!("B cannot join (Round-robin): {INCONSISTENT}"));
+    }
+}
+
+#[test]
+fn the_refusal_ends_when_the_member_is_admitted_or_stopped() {
+    for action in ["A leave", "B leave", "B crash"] {
+        let text = format!("{}\n15s {action}", joining("group", "client=librdkafka assignor=roundrobin"));
+        let picture = picture(&text);
+        assert_eq!(picture.facts["outcome.color"], "green", "{action}");
+        assert!(!picture::svg(&picture, Theme::Light).contains(INCONSISTENT), "{action}");
+    }
+}
