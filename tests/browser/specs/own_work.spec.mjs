@@ -1,7 +1,9 @@
 // Wherever a person types or answers, the work survives a second tab and a reload, or the browser asks first.
 import { readFileSync } from "node:fs";
 
+import { offlinePage, readRuntime, widgetArticle } from "../../../web/article/page.js";
 import { expect, test } from "../course_page.mjs";
+import { DIST } from "../fixtures.mjs";
 import { LAPTOP, advanceTo, settled } from "../lesson_page.mjs";
 import { card, clickItem, fromScenarios, node, openTerminal, tool, useTool } from "../playground_page.mjs";
 
@@ -37,10 +39,11 @@ const incident = {
   enter: (tab, value) => tab.getByRole("combobox", { name: "min.insync.replicas" }).selectOption({ label: value }),
   shows: (tab, value) => expect(tab.getByRole("combobox", { name: "min.insync.replicas" }).locator(":checked")).toHaveText(value),
 };
+// The site has one answer to a prediction for all tabs.
 const prediction = {
   values: ["Possibly to another partition", "Possibly to another partition"],
   enter: (tab, name) => advanceTo(tab, "question").then(() => press(tab, name, "Check my answer")),
-  shows: (tab, name) => expect(tab.locator(".step .verdict")).toContainText(new RegExp(name, "i")),
+  shows: (tab) => expect(tab.locator(".step .verdict")).toContainText("You were right"),
 };
 const goal = {
   values: [{ moves: [/^Send payout/, /^Crash/], text: "nothing tells the coordinator" }, { moves: [/^Send payout/], text: "Try again" }],
@@ -55,7 +58,7 @@ const KEPT = {
   "the figure editor": { at: "#/embed", ...area("Figure text", "keys tabone", "keys tabtwo") },
   "the embed builder": { at: "#/embed?view=keys", ...field("Your keys", "oslo,lima", "rome") },
   "the key lab": { at: "#/keys", ...area(/^Your keys/, "oslo", "rome") },
-  "the key lab's records": { at: "#/keys", open: (tab) => tab.getByRole("link", { name: "Which client wrote this?" }).click(), ...area(/^Keys with their partitions/, "oslo,1", "rome,2") },
+  "the key lab's list of records": { at: "#/keys", open: (tab) => tab.getByRole("link", { name: "Which client wrote this?" }).click(), ...area(/^Keys with their partitions/, "oslo,1", "rome,2") },
   "the sizing lab": { at: "#/size", ...field("Peak throughput (MB/s)", "71", "72") },
   "the assignment lab": {
     at: "#/assign",
@@ -103,6 +106,14 @@ const KEPT = {
     enter: press,
     shows: (tab, name) => expect(tab.locator(".exercise-made")).toHaveText(name),
   },
+  "a bundle": {
+    bundle: widgetArticle("Reading", [["figure", QUESTION]]),
+    ...choice,
+    async shows(tab, name) {
+      await choice.shows(tab, name);
+      await expect(tab.locator(".score-bar strong")).toHaveText(name === "1" ? "1 of 1 right" : "0 of 1 right");
+    },
+  },
   "an embedded prediction": { html: widget('lesson="key-bytes"'), ...prediction },
   "an embedded goal": { html: widget('lesson="commit-in-two-phases" step="lone-abort"'), ...goal },
   "an embedded practice question": { html: widget('practice="A8"'), ...quiz },
@@ -138,9 +149,10 @@ const ASKS_FIRST = {
   },
 };
 
-for (const [name, { at, html, open, values, enter, shows }] of Object.entries(KEPT)) {
-  test(`${name} survives a second tab and a reload`, async ({ page, stage, course }) => {
-    await (html ? course(html) : page.goto(at));
+for (const [name, { at, html, bundle, open, values, enter, shows }] of Object.entries(KEPT)) {
+  test(`${name} survives a second tab and a reload`, async ({ page, stage, course, host }) => {
+    if (html) await course(html);
+    else await page.goto(at ?? host(offlinePage(readRuntime(readFileSync(`${DIST}/embed.html`, "utf8")), bundle)));
     const second = await newTab(page, stage);
     await second.goto(at ?? page.url());
     // Both have read the storage before either writes to it.
