@@ -1,6 +1,7 @@
 //! The card of a producer.
 
 use engine::Command;
+use engine::client::libraries::{Feature, Library, caveat};
 use engine::scenario::ProducerSpec;
 use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
 use engine::transaction::ClientState;
@@ -66,7 +67,8 @@ pub(super) fn with_library(spec: &ProducerSpec, library: &str) -> Vec<Command> {
 pub fn card(state: State<'_>, name: &str) -> Option<Card> {
     let producer = state.snapshot.producers.iter().rfind(|producer| &*producer.name == name)?;
     let mut card = Card::new(Entity::Producer(name.to_owned()), name, detail(producer));
-    card.caveat = engine::client::libraries::caveat(&producer.client);
+    card.caveat =
+        caveat(&producer.client).or_else(|| Library::of(&producer.client).require(Feature::Transactions).err());
     let is_call = |offer: &actions::Offer| matches!(offer.verb, Verb::Begin | Verb::Commit | Verb::Abort);
     let offers = actions::producer(state, name, None).into_iter().filter(|offer| offer.verb != Verb::Send);
     let (calls, process): (Vec<_>, Vec<_>) = offers.partition(is_call);

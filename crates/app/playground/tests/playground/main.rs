@@ -3,6 +3,7 @@
 mod actions;
 mod editor;
 mod embed;
+mod every_library;
 mod examples;
 mod goals;
 mod history;
