@@ -133,6 +133,7 @@ impl Simulation {
         let bootstrap = Bootstrap {
             brokers: runtime.brokers.as_slice().into(),
             transaction_version: plan.cluster.features.transaction_version,
+            has_consumer_protocol: runtime.brokers.iter().all(|id| plan.cluster.has_consumer_protocol(*id)),
         };
         let preloads = Rc::new(preloads(&plan));
         let mut simulation = Simulation {

@@ -93,6 +93,8 @@ impl Broker {
                 awaits_epoch: false,
                 started: Time::ZERO,
                 transaction_version: plan.features.transaction_version,
+                has_consumer_protocol: plan.has_consumer_protocol(broker.id),
+                has_share_groups: plan.features.share_groups,
             },
         }
     }

@@ -143,7 +143,7 @@ impl GroupCoordinator {
     ) {
         let (group, sender) = group_and_sender(payload);
         let requester = Requester { message: Rc::clone(message), sender };
-        let partition = match self.coordinated(&group, cx) {
+        let partition = match check_enabled(payload, cx).and_then(|()| self.coordinated(&group, cx)) {
             Ok(partition) => partition,
             // `GroupCoordinatorService.heartbeat`: heartbeats succeed unchecked while the group is loading.
             Err(error)
@@ -252,6 +252,18 @@ impl GroupCoordinator {
             });
         }
     }
+}
+
+/// Refuses a request of a group protocol that is turned off, as `KafkaApis` does.
+fn check_enabled(payload: &Payload, cx: &Context) -> Result<(), KafkaError> {
+    let is_enabled = match payload {
+        Payload::ConsumerGroupHeartbeat(_) => cx.has_consumer_protocol,
+        Payload::ShareGroupHeartbeat(_) | Payload::AlterShareOffsets(_) | Payload::DeleteShareOffsets(_) => {
+            cx.has_share_groups
+        }
+        _ => true,
+    };
+    if is_enabled { Ok(()) } else { Err(KafkaError::protocol("UNSUPPORTED_VERSION")) }
 }
 
 /// The partition of `__consumer_offsets` of a group.

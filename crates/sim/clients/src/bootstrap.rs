@@ -11,4 +11,6 @@ pub struct Bootstrap {
     pub brokers: Rc<[u32]>,
     /// The finalized level of `transaction.version`.
     pub transaction_version: u16,
+    /// Whether every broker serves the consumer protocol.
+    pub has_consumer_protocol: bool,
 }

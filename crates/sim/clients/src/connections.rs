@@ -217,7 +217,7 @@ mod tests {
     fn connections() -> Connections {
         let backoff = Backoff::new(Duration::from_millis(50), Duration::from_secs(1));
         Connections::new(
-            &Bootstrap { brokers: [3, 1, 2].into(), transaction_version: 2 },
+            &Bootstrap { brokers: [3, 1, 2].into(), transaction_version: 2, has_consumer_protocol: true },
             backoff,
             Stream::new(1, "test", ""),
         )

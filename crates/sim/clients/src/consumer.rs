@@ -93,7 +93,7 @@ impl Consumer {
     }
 
     pub fn new(number: u32, plan: ConsumerPlan, bootstrap: &Bootstrap) -> Consumer {
-        let plan = Rc::new(plan);
+        let plan = Rc::new(plan.negotiate_protocol(bootstrap));
         Consumer {
             process: ClientProcess::Running,
             client: NetworkClient::new(number, &plan, bootstrap),

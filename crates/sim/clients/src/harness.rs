@@ -30,7 +30,7 @@ pub(super) fn producer_plan(client: &str, configs: &[(&str, &str)]) -> Rc<Produc
 
 /// Three brokers with the default features.
 pub(super) fn bootstrap() -> crate::Bootstrap {
-    crate::Bootstrap { brokers: [1, 2, 3].into(), transaction_version: 2 }
+    crate::Bootstrap { brokers: [1, 2, 3].into(), transaction_version: 2, has_consumer_protocol: true }
 }
 
 /// A client under test.

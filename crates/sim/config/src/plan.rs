@@ -76,4 +76,11 @@ impl ClusterPlan {
             brokers,
         })
     }
+
+    /// Whether a broker serves the consumer protocol. No dynamic config can change this.
+    pub fn has_consumer_protocol(&self, broker: u32) -> bool {
+        let view = ConfigView { fixed: &self.fixed, image: &ClusterImage::default(), broker };
+        let mut protocols = view.broker("group.coordinator.rebalance.protocols").split(',');
+        self.features.consumer_groups && protocols.any(|protocol| protocol.trim() == "consumer")
+    }
 }

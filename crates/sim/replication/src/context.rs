@@ -33,6 +33,10 @@ pub struct Context {
     pub started: Time,
     /// The cluster's `transaction.version`.
     pub transaction_version: u16,
+    /// Whether both `group.version` and this broker's configs enable the consumer protocol.
+    pub has_consumer_protocol: bool,
+    /// Whether `share.version` enables share groups.
+    pub has_share_groups: bool,
 }
 
 impl Context {

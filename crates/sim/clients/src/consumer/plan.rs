@@ -4,17 +4,19 @@ mod commit;
 mod library;
 pub mod pipeline;
 
-use assignor::client::Library;
+use assignor::client::{Assignor, Library};
 pub(crate) use commit::{CommitOrder, CommitPlan, Committable, HandOver};
 use config::definitions::{ConfigRefusal, ConsumerValues, Effective};
 use config::input::{check_label, refused};
 pub use pipeline::PipelinePlan;
 use protocol::error::{InputError, KafkaError};
+use protocol::group::GroupType;
 use protocol::ids::{Name, NodeId, TopicPartition};
 use protocol::spec::{ConsumerSpec, Listener};
 use protocol::time::Duration;
 use runtime::rng::Stream;
 
+use crate::Bootstrap;
 use crate::consumer::settings::ConsumerConfig;
 use crate::consumer_call::Topics;
 use crate::consumer_protocol::{Member, MemberSettings};
@@ -43,6 +45,8 @@ pub struct ConsumerPlan {
     /// Its consume-transform-produce application.
     pub pipeline: Option<PipelinePlan>,
     pub(crate) commit: CommitPlan,
+    /// The assignors with which its library falls back to the classic protocol, if it does.
+    fallback_assignors: Option<&'static [Assignor]>,
     /// When it starts.
     pub start: Duration,
     pub listener: Listener,
@@ -114,6 +118,23 @@ impl ConsumerPlan {
         Member::new(settings, Stream::new(self.seed, "heartbeat backoff", &owner))
     }
 
+    /// Switches to the classic protocol if the cluster lacks the consumer protocol and the library can fall back.
+    ///
+    /// Simplified: franz-go falls back to the classic protocol when it starts. The real one does so after its first
+    /// heartbeat is refused.
+    pub(crate) fn negotiate_protocol(mut self, bootstrap: &Bootstrap) -> ConsumerPlan {
+        let member = &mut self.settings.member;
+        let is_refused = member.is_consumer_protocol() && !bootstrap.has_consumer_protocol;
+        if let Some(defaults) = self.fallback_assignors.filter(|_| is_refused) {
+            let chosen = member.remote_assignor.take().and_then(|name| Assignor::from_name(&name));
+            member.assignors = chosen.map_or_else(|| defaults.to_vec(), |assignor| vec![assignor]);
+            member.protocol = GroupType::Classic;
+            self.warnings
+                .push("falling back to standard consumer group management due to lack of broker support".into());
+        }
+        self
+    }
+
     pub(crate) fn is_librdkafka(&self) -> bool {
         self.settings.member.library == Library::Librdkafka
     }
@@ -169,6 +190,7 @@ impl ConsumerPlan {
             processing: spec.processing.unwrap_or_default().max(processing_min(writes)),
             copy_to: spec.copy_to.as_ref().map(|to| (Name::from(&*to.producer), Name::from(&*to.topic))),
             pipeline,
+            fallback_assignors: row.falls_back_to_classic.then_some(row.assignors),
             start: spec.start.unwrap_or_default(),
             listener: spec.listener.clone(),
             keep_on_error: spec.keep_on_error.unwrap_or(0),

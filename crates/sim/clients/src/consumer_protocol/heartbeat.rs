@@ -14,6 +14,9 @@ use runtime::rng::Stream;
 use super::{Assignment, Knows, Member, Purpose, Step, Subscription};
 use crate::backoff::Backoff;
 
+const NOT_SUPPORTED: &str = "The cluster does not support the new CONSUMER group protocol. Set group.protocol=classic \
+    on the consumer configs to revert to the CLASSIC protocol until the cluster is upgraded.";
+
 /// Times of heartbeats and polls.
 #[derive(Clone, Debug)]
 pub(super) struct Timing {
@@ -276,6 +279,7 @@ impl Member {
                 let message = format!("{text} {}", error.message);
                 self.fail(KafkaError { message, ..error.clone() });
             }
+            "UNSUPPORTED_VERSION" => self.fail(KafkaError { message: NOT_SUPPORTED.to_owned(), ..error.clone() }),
             _ => self.fail(error.clone()),
         }
     }

@@ -61,6 +61,7 @@ const ERRORS: &[(i32, &str, &str, &str)] = &[
     (28, "INVALID_COMMIT_OFFSET_SIZE", "Broker: Invalid commit offset size", ""),
     (30, "GROUP_AUTHORIZATION_FAILED", "Broker: Group authorization failed", ""),
     (32, "INVALID_TIMESTAMP", "Broker: Invalid timestamp", ""),
+    (35, "UNSUPPORTED_VERSION", "Broker: API version not supported", ""),
     (42, "INVALID_REQUEST", "Broker: Invalid request", ""),
     (45, "OUT_OF_ORDER_SEQUENCE_NUMBER", "Broker: Broker received an out of order sequence number", ""),
     (46, "DUPLICATE_SEQUENCE_NUMBER", "Broker: Broker received a duplicate sequence number", ""),

@@ -20,6 +20,9 @@ use super::ShareConsumer;
 use crate::consumer_protocol::Step;
 use crate::coordinator::is_fatal;
 
+const NOT_SUPPORTED: &str = "The cluster does not support the share group protocol. To use share groups, the cluster \
+    must have the share group protocol enabled.";
+
 impl ShareConsumer {
     /// One iteration of the background thread.
     pub(super) fn run_membership(&mut self, outbox: &mut Outbox) {
@@ -77,6 +80,9 @@ impl ShareConsumer {
                 self.member.returned();
             }
             Step::Release => self.assign(Default::default(), outbox),
+            Step::Throw(error) if error.error == "UNSUPPORTED_VERSION" => {
+                self.failures.push_back(KafkaError { message: NOT_SUPPORTED.to_owned(), ..error });
+            }
             Step::Throw(error) => self.failures.push_back(error),
             Step::LoseCoordinator => self.coordinator_unknown(outbox),
             Step::RefreshMetadata => {

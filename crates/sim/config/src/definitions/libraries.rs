@@ -56,6 +56,8 @@ pub struct Library {
     pub consumer_defaults: &'static [(&'static str, &'static str)],
     /// The config whose value it sends as the rebalance timeout.
     pub rebalance_timeout_config: &'static str,
+    /// Whether it joins with the classic protocol, instead of failing, if the cluster refuses the consumer protocol.
+    pub falls_back_to_classic: bool,
     pub lacks: &'static [Feature],
 }
 

@@ -10,7 +10,7 @@ use protocol::time::Duration;
 
 use crate::definitions::{dynamic_only_definitions, validate_broker};
 use crate::input::refused;
-use crate::view::{StaticConfigs, shared_configs};
+use crate::view::{ConfigView, StaticConfigs, shared_configs};
 
 #[derive(Clone, Debug)]
 pub struct BrokerPlan {
@@ -29,6 +29,10 @@ pub struct Features {
     pub elr: bool,
     /// `transaction.version`.
     pub transaction_version: u16,
+    /// `group.version` is 1.
+    pub consumer_groups: bool,
+    /// `share.version` is 1.
+    pub share_groups: bool,
 }
 
 /// Features of Kafka 4.3.1 with the smallest level that is simulated, and the level of a new cluster.
@@ -104,7 +108,7 @@ pub(super) fn static_configs(cluster: &Cluster) -> Result<StaticConfigs, InputEr
     let ids: Vec<u32> = if list.is_empty() { vec![0] } else { list.iter().map(|spec| spec.id).collect() };
     let image = ClusterImage::default();
     for broker in ids {
-        let view = crate::view::ConfigView { fixed: &fixed, image: &image, broker };
+        let view = ConfigView { fixed: &fixed, image: &image, broker };
         // The message is from the source of `KafkaConfig.validateValues`, not from a recording.
         if view.broker_number("replica.fetch.wait.max.ms") > view.broker_number("replica.lag.time.max.ms") {
             let text = "replica.fetch.wait.max.ms should always be less than or equal to replica.lag.time.max.ms to \
@@ -159,6 +163,8 @@ pub(super) fn features(given: &BTreeMap<String, u16>) -> Result<Features, InputE
     Ok(Features {
         elr: level("eligible.leader.replicas.version") == 1,
         transaction_version: level("transaction.version"),
+        consumer_groups: level("group.version") == 1,
+        share_groups: level("share.version") == 1,
     })
 }
 
@@ -215,6 +221,7 @@ mod tests {
         );
         check("features = { \"elr\" = 1 }", "cluster.features.\"elr\": There is no feature \"elr\".");
         let given = BTreeMap::from([("eligible.leader.replicas.version".to_string(), 0)]);
-        assert_eq!(features(&given), Ok(Features { elr: false, transaction_version: 2 }));
+        let expected = Features { elr: false, transaction_version: 2, consumer_groups: true, share_groups: true };
+        assert_eq!(features(&given), Ok(expected));
     }
 }

@@ -62,6 +62,7 @@ const JAVA: Library = Library {
     assignors: &[Range, CooperativeSticky],
     consumer_defaults: &[],
     rebalance_timeout_config: "max.poll.interval.ms",
+    falls_back_to_classic: false,
     lacks: &[],
 };
 
@@ -236,6 +237,7 @@ const FRANZ_GO: Library = Library {
     source: "pkg/kgo/config.go and pkg/kgo/sink.go",
     dialect: Dialect::Other,
     client_id_mark: Some("kgo"),
+    falls_back_to_classic: true,
     in_flight: 1,
     producer_defaults: &[
         ("delivery.timeout.ms", NO_LIMIT),
