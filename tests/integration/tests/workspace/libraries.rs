@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use engine::client::libraries::{LIBRARIES, Library, UNLIMITED};
+use engine::client::libraries::{Feature, LIBRARIES, Library, RemovedPartition, UNLIMITED};
 
 use crate::simplified::comments;
 use crate::sources::{read, root};
@@ -34,6 +34,16 @@ fn blocks() -> Vec<String> {
         "A binding of librdkafka has a row in these tables only where it differs from librdkafka.".to_owned(),
         table("acks | Idempotent", &|it| [it.delivery(&BTreeMap::new()).values()[0].clone(), yes(it.is_idempotent)]),
         table("Retries | Requests in flight", &|it| [limit(it.retries), in_flight(it)]),
+        "Transaction protocol 2 (KIP-890) raises the producer's epoch with every transaction, if the cluster supports \
+         it. A producer notices new partitions when it refreshes its metadata."
+            .to_owned(),
+        table("Transaction protocol | Refreshes metadata (ms)", &|it| [transaction_protocol(it), refresh_interval(it)]),
+        "A topic is created only if the broker allows it too. Partitions are removed when a topic is deleted and \
+         comes back smaller."
+            .to_owned(),
+        table("Creates a missing topic | Record for a removed partition", &|it| {
+            [yes(it.producer_creates_topics), removed_partition(it).to_owned()]
+        }),
         "## Consumers".to_owned(),
         table("Commits | Ahead of processing", &|it| [it.commit.summary().to_owned(), yes(it.commit.can_skip())]),
         table("Offset reset | Isolation level", &|it| {
@@ -55,6 +65,24 @@ fn limit(count: u32) -> String {
 fn in_flight(library: &Library) -> String {
     let count = limit(library.delivery(&BTreeMap::new()).in_flight);
     if library.mutes_partitions { format!("{count}, one per partition") } else { count }
+}
+
+fn transaction_protocol(library: &Library) -> String {
+    if library.has(Feature::Transactions) { library.transaction_version.to_string() } else { "none".to_owned() }
+}
+
+fn refresh_interval(library: &Library) -> String {
+    let name = if library.is_librdkafka() { "topic.metadata.refresh.interval.ms" } else { "metadata.max.age.ms" };
+    library.producer_value(&BTreeMap::new(), name).expect("it has the config")
+}
+
+fn removed_partition(library: &Library) -> &'static str {
+    match library.removed_partition {
+        RemovedPartition::Wait => "expires",
+        RemovedPartition::Fail => "fails",
+        RemovedPartition::Repartition => "is partitioned again",
+        other => panic!("{other:?} has no description"),
+    }
 }
 
 /// Three columns fit a phone.

@@ -10,10 +10,11 @@ use std::collections::BTreeMap;
 
 pub use assignor::client::Assignor;
 pub use protocol::message::Acks;
+use protocol::time::Duration;
 
 pub use crate::commit_style::CommitStyle;
 use crate::definitions::Dialect;
-pub use producer::{DELIVERY_CONFIGS, Delivery};
+pub use producer::{DELIVERY_CONFIGS, Delivery, RemovedPartition};
 pub use rows::LIBRARIES;
 
 type Configs = BTreeMap<String, String>;
@@ -44,6 +45,15 @@ pub struct Library {
     pub idempotent_in_flight: u32,
     /// Whether a partition has at most one batch in flight.
     pub mutes_partitions: bool,
+    /// Whether every retry waits for `retry.backoff.ms`, however long that is.
+    pub has_fixed_backoff: bool,
+    /// The newest transaction protocol that it speaks. Version 2 (KIP-890) raises the epoch with every transaction.
+    pub transaction_version: u16,
+    /// Whether its producer asks the broker to create a missing topic.
+    pub producer_creates_topics: bool,
+    /// How long a record waits for a topic that the broker reports as missing. `None` if a config decides that.
+    pub missing_topic_wait: Option<Duration>,
+    pub removed_partition: RemovedPartition,
     /// Other defaults that differ from those of its dialect.
     pub producer_defaults: &'static [(&'static str, &'static str)],
     pub commit: CommitStyle,

@@ -10,7 +10,7 @@ definitions! {
     /// Configs of a librdkafka producer, in name order. A row that ends in `for` is an alias.
     LIBRDKAFKA_PRODUCER
     "acks" Int "-1" range(-1, 1000) modelled "Acknowledgements needed before a send counts as successful." for "request.required.acks";
-    "allow.auto.create.topics" Boolean "false" any "Of consumers only; a producer always asks for creation.";
+    "allow.auto.create.topics" Boolean "false" any "Ask the broker to create a missing topic. On by default in a producer.";
     "api.version.request.timeout.ms" Int "10000" range(1, 300000) "Time to wait for the list of versions a broker speaks.";
     "batch.num.messages" Int "10000" range(1, 1000000) modelled "Most records in one batch.";
     "batch.size" Int "1000000" range(1, 2147483647) modelled "Upper size in bytes of one batch.";
@@ -105,7 +105,7 @@ definitions! {
 
 /// The warning that a producer logs for a consumer config.
 pub(super) fn ignored(name: &str) -> Option<String> {
-    let is_of_consumers = name == "allow.auto.create.topics" || LIBRDKAFKA_CONSUMER.iter().any(|it| it.name == name);
+    let is_of_consumers = LIBRDKAFKA_CONSUMER.iter().any(|it| it.name == name);
     is_of_consumers.then(|| {
         format!("Configuration property {name} is a consumer property and will be ignored by this producer instance")
     })

@@ -6,6 +6,7 @@ use crate::definitions::{
 };
 
 const ACKS: &str = "acks";
+const AUTO_CREATE: &str = "allow.auto.create.topics";
 const IDEMPOTENCE: &str = "enable.idempotence";
 const RETRIES: &str = "retries";
 const IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
@@ -38,6 +39,17 @@ impl Delivery {
     }
 }
 
+/// What a producer does with a record for a partition that its topic no longer has, after the topic was created again.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum RemovedPartition {
+    /// The record waits for the partition until it expires.
+    Wait,
+    Fail,
+    /// The partitioner chooses among the new partitions.
+    Repartition,
+}
+
 fn feature_of(config: &str) -> Option<Feature> {
     match config {
         IDEMPOTENCE => Some(Feature::Idempotence),
@@ -46,6 +58,10 @@ fn feature_of(config: &str) -> Option<Feature> {
         TRANSACTIONAL_ID | "transaction.timeout.ms" => Some(Feature::Transactions),
         _ => None,
     }
+}
+
+fn is_true(value: &str) -> bool {
+    ["true", "t", "1"].iter().any(|on| value.eq_ignore_ascii_case(on))
 }
 
 impl Library {
@@ -91,7 +107,7 @@ impl Library {
     pub fn delivery(&self, given: &Configs) -> Delivery {
         let is_idempotent = match self.given(given, IDEMPOTENCE) {
             _ if self.given(given, TRANSACTIONAL_ID).is_some_and(|id| !id.is_empty()) => true,
-            Some(value) => ["true", "t", "1"].iter().any(|on| value.eq_ignore_ascii_case(on)),
+            Some(value) => is_true(value),
             None => self.is_idempotent && self.conflict(given).is_none(),
         };
         let acks = match self.given(given, ACKS) {
@@ -109,10 +125,18 @@ impl Library {
         }
     }
 
+    /// Whether a producer with these configs asks the broker to create a missing topic.
+    pub fn creates_topics(&self, given: &Configs) -> bool {
+        self.given(given, AUTO_CREATE).filter(|_| self.is_librdkafka()).map_or(self.producer_creates_topics, is_true)
+    }
+
     /// The value of a config for a producer with these configs. `acks=-1` reads as `all`.
     pub fn producer_value(&self, given: &Configs, name: &str) -> Option<String> {
         if let Some(index) = DELIVERY_CONFIGS.iter().position(|known| self.is_same_config(known, name)) {
             return self.delivery(given).values().into_iter().nth(index);
+        }
+        if name == AUTO_CREATE && self.is_librdkafka() {
+            return Some(self.creates_topics(given).to_string());
         }
         let own = || Some(self.producer_defaults.iter().find(|(known, _)| *known == name)?.1);
         let of_dialect = || Some(definition(self.dialect.configs(), name)?.default);

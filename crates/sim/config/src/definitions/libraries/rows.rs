@@ -2,7 +2,7 @@
 //!
 //! Simplified: KafkaJS, kafka-python, aiokafka, Sarama, franz-go, kafka-go and older Java clients run on the model of
 //! Java 4.3.1 with their own defaults. The real ones have their own batch sizes, compression, fetch timing, error
-//! handling, assignor tie-breaks and transaction protocol version.
+//! handling and assignor tie-breaks.
 //! Simplified: KafkaJS, Sarama and kafka-go use up a retry on each failed connection, so a failover can make them give
 //! up within seconds. Just when the real ones give up is not recorded: the recordings have a failover of 3 s.
 //! Simplified: A binding of librdkafka runs on the model of 2.16.0, whichever version it bundles.
@@ -12,7 +12,7 @@ use super::Feature::{
     Assignor, ConsumerProtocol, Idempotence, InFlightLimit, ManualAssignment, PollTimeout, ReadCommitted, RetryLimit,
     StaticMembership, Transactions,
 };
-use super::{Acks, CommitStyle, Dialect, Library, UNLIMITED};
+use super::{Acks, CommitStyle, Dialect, Duration, Library, RemovedPartition, UNLIMITED};
 
 /// Every library whose delivery is modelled.
 pub static LIBRARIES: &[Library] = &[
@@ -55,6 +55,11 @@ const JAVA: Library = Library {
     in_flight: 5,
     idempotent_in_flight: 5,
     mutes_partitions: false,
+    has_fixed_backoff: false,
+    transaction_version: 2,
+    producer_creates_topics: true,
+    missing_topic_wait: None,
+    removed_partition: RemovedPartition::Wait,
     producer_defaults: &[],
     commit: CommitStyle::InPoll,
     starts_at_earliest: false,
@@ -66,12 +71,20 @@ const JAVA: Library = Library {
     lacks: &[],
 };
 
-const JAVA_3: Library = Library { id: "java-3", version: "3.9.2", producer_defaults: &[("linger.ms", "0")], ..JAVA };
+const JAVA_3: Library = Library {
+    id: "java-3",
+    version: "3.9.2",
+    transaction_version: 1,
+    producer_defaults: &[("linger.ms", "0")],
+    ..JAVA
+};
 
 /// Simplified: `java-2.4` has the defaults of 2.8.2, although its partitioner lasted until 3.2.
 const JAVA_2: Library = Library {
     id: "java-2.4",
     version: "2.8.2",
+    has_fixed_backoff: true,
+    transaction_version: 1,
     acks: Acks::Leader,
     is_idempotent: false,
     producer_defaults: &[("linger.ms", "0"), ("retry.backoff.max.ms", "100")],
@@ -90,6 +103,8 @@ const LIBRDKAFKA: Library = Library {
     client_id_mark: Some("rdkafka"),
     is_idempotent: false,
     in_flight: 1_000_000,
+    transaction_version: 1,
+    removed_partition: RemovedPartition::Fail,
     commit: CommitStyle::TimerAfterHandOver,
     reads_committed: true,
     assignors: &[Range, RoundRobin],
@@ -143,6 +158,10 @@ const KAFKAJS: Library = Library {
     retries: 5,
     in_flight: UNLIMITED,
     idempotent_in_flight: 1,
+    transaction_version: 1,
+    // Five retries, with pauses that double from 300 ms.
+    missing_topic_wait: Some(Duration::from_millis(9_300)),
+    removed_partition: RemovedPartition::Repartition,
     producer_defaults: &[("retry.backoff.max.ms", "30000"), ("retry.backoff.ms", "300")],
     commit: CommitStyle::AfterBatch,
     reads_committed: true,
@@ -171,6 +190,8 @@ const KAFKA_PYTHON: Library = Library {
     source: "kafka/producer/kafka.py and kafka/consumer/group.py",
     dialect: Dialect::Other,
     client_id_mark: Some("kafka-python-"),
+    has_fixed_backoff: true,
+    transaction_version: 1,
     producer_defaults: &[("retry.backoff.max.ms", "100")],
     assignors: &[Range, RoundRobin],
     lacks: &[ConsumerProtocol],
@@ -185,6 +206,9 @@ const AIOKAFKA: Library = Library {
     version: "0.15.0",
     source: "producer/producer.py, producer/sender.py and consumer/consumer.py",
     client_id_mark: Some("aiokafka-"),
+    has_fixed_backoff: true,
+    transaction_version: 1,
+    missing_topic_wait: Some(Duration::from_secs(40)),
     in_flight: 1,
     idempotent_in_flight: 1,
     producer_defaults: &[
@@ -211,6 +235,11 @@ const SARAMA: Library = Library {
     retries: 3,
     idempotent_in_flight: 1,
     mutes_partitions: true,
+    has_fixed_backoff: true,
+    transaction_version: 1,
+    // Three more Metadata requests, 250 ms apart.
+    missing_topic_wait: Some(Duration::from_millis(750)),
+    removed_partition: RemovedPartition::Fail,
     producer_defaults: &[
         ("metadata.max.age.ms", "600000"),
         ("request.timeout.ms", "10000"),
@@ -266,6 +295,9 @@ const KAFKA_GO: Library = Library {
     acks: Acks::None,
     retries: 9,
     in_flight: 1,
+    producer_creates_topics: false,
+    missing_topic_wait: Some(Duration::ZERO),
+    removed_partition: RemovedPartition::Fail,
     producer_defaults: &[("linger.ms", "1000"), ("metadata.max.age.ms", "6000"), ("request.timeout.ms", "10000")],
     commit: CommitStyle::BeforeRecord,
     starts_at_earliest: true,
