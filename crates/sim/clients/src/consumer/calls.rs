@@ -15,7 +15,7 @@ use runtime::outbox::Outbox;
 
 use super::closing::closed;
 use super::membership::Membership;
-use super::plan::plan_assigned;
+use super::plan::{Assigned, plan_assigned};
 use super::settings::no_group_id;
 use super::subscriptions::PartitionState;
 use super::{Consumer, librdkafka};
@@ -41,14 +41,10 @@ impl Consumer {
             ConsumerCall::CommitSync(offsets) => self.call_commit(offsets, true, command, outbox),
             ConsumerCall::CommitAsync(offsets) => self.call_commit(offsets, false, command, outbox),
             ConsumerCall::Seek(partition, offset) => self.call_seek(&partition, offset, outbox).map(|()| true),
-            ConsumerCall::SeekToBeginning(partitions) => {
-                self.fetcher.request_reset(partitions, OffsetSpec::Earliest, &mut self.subscriptions)
-            }
-            ConsumerCall::SeekToEnd(partitions) => {
-                self.fetcher.request_reset(partitions, OffsetSpec::Latest, &mut self.subscriptions)
-            }
-            ConsumerCall::Pause(partitions) => self.subscriptions.set_paused(&partitions, true),
-            ConsumerCall::Resume(partitions) => self.subscriptions.set_paused(&partitions, false),
+            ConsumerCall::SeekToBeginning(partitions) => self.call_reset(partitions, OffsetSpec::Earliest),
+            ConsumerCall::SeekToEnd(partitions) => self.call_reset(partitions, OffsetSpec::Latest),
+            ConsumerCall::Pause(partitions) => self.call_pause(&partitions, true),
+            ConsumerCall::Resume(partitions) => self.call_pause(&partitions, false),
             ConsumerCall::EnforceRebalance => self.call_enforce(),
             ConsumerCall::Close(operation) => return self.close(operation, Some(command), outbox),
             ConsumerCall::SlowCallback(callback, time) => {
@@ -107,12 +103,33 @@ impl Consumer {
         Ok(())
     }
 
-    /// The scenario's assignment is resolved with the first metadata, but `SubscriptionState.assignFromUser` needs none.
     fn call_seek(&mut self, partition: &TopicPartition, offset: u64, outbox: &mut Outbox) -> Result<(), KafkaError> {
-        if self.client.metadata_version == 0 && self.subscriptions.is_manually_assigned(partition) {
-            self.subscriptions.partitions.or_default(partition);
-        }
+        self.assign_before_metadata(std::slice::from_ref(partition));
+        self.subscriptions.check_seek(partition, i128::from(offset), &self.client)?;
         self.subscriptions.seek(partition, offset, outbox)
+    }
+
+    /// `seekToBeginning` and `seekToEnd`. An empty list means all partitions, including those that await metadata.
+    fn call_reset(&mut self, partitions: Vec<TopicPartition>, at: OffsetSpec) -> Result<bool, KafkaError> {
+        self.assign_before_metadata(&partitions);
+        for Assigned { topic, .. } in &self.subscriptions.manual {
+            if partitions.is_empty() && self.client.partition_count(topic).is_none() {
+                self.subscriptions.early_seeks.insert(Rc::clone(topic), at);
+            }
+        }
+        self.fetcher.request_reset(partitions, at, &self.client, &mut self.subscriptions)
+    }
+
+    fn call_pause(&mut self, partitions: &[TopicPartition], is_paused: bool) -> Result<bool, KafkaError> {
+        self.assign_before_metadata(partitions);
+        self.subscriptions.set_paused(partitions, is_paused)
+    }
+
+    /// The scenario's assignment is resolved with metadata, but `SubscriptionState.assignFromUser` needs none.
+    fn assign_before_metadata(&mut self, partitions: &[TopicPartition]) {
+        for partition in partitions.iter().filter(|it| self.client.partition_count(&it.topic).is_none()) {
+            self.subscriptions.add_manual_partition(partition, None);
+        }
     }
 
     fn call_commit(

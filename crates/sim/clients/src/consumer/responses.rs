@@ -57,7 +57,8 @@ impl Consumer {
         self.client.image = Rc::clone(image);
         self.client.metadata_version += 1;
         self.subscriptions.match_pattern(&mut self.client, outbox);
-        self.subscriptions.find_topics(&mut self.client, &mut self.thread, outbox);
+        let is_periodic = self.client.metadata.due_by_age.is_none_or(|due| due <= outbox.now());
+        self.subscriptions.find_topics(is_periodic, &mut self.client, &mut self.thread, outbox);
         let invalid: Vec<&str> =
             self.subscriptions.named_topics().map(|name| &**name).filter(|name| check_name(name).is_err()).collect();
         if !invalid.is_empty() && !self.plan.is_librdkafka() && self.thread.failures.is_empty() {

@@ -5,10 +5,9 @@
 mod assignment;
 mod librdkafka;
 
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
-use config::reset::Reset;
 use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::group::GroupEvent;
@@ -41,6 +40,8 @@ pub(crate) struct SubscriptionState {
     pub is_manual: bool,
     /// The topics and partitions of a manual assignment.
     pub manual: Vec<Assigned>,
+    /// Where the application has sought to in topics of the manual assignment whose partitions are not known yet.
+    pub early_seeks: BTreeMap<Name, OffsetSpec>,
     pub partitions: Assignment,
     /// Records that were fetched and not polled yet, in order of arrival. They are dropped with their partition.
     pub buffer: VecDeque<CompletedFetch>,
@@ -48,6 +49,8 @@ pub(crate) struct SubscriptionState {
     pub queue: VecDeque<(TopicPartition, Polled)>,
     /// librdkafka: subscribed topics that were reported to the application as missing.
     pub unavailable: BTreeSet<Name>,
+    /// librdkafka: the topics of which it has ever been assigned a partition.
+    opened: BTreeSet<Name>,
     /// librdkafka: paused partitions, whether they are assigned or not.
     paused: BTreeSet<TopicPartition>,
     /// The assignment has changed, and no event has reported that yet.
@@ -96,12 +99,10 @@ pub(crate) struct PendingReset {
 }
 
 impl PartitionState {
-    /// Starts according to the reset policy. Without a policy, the application must seek.
-    pub fn new(reset: Reset, now: Time) -> PartitionState {
-        PartitionState {
-            reset: reset.spec(now).map(|at| PendingReset { at, lost: None, is_seek: false }),
-            ..PartitionState::default()
-        }
+    /// What remains after a seek. librdkafka keeps its stored offset until the next record is polled.
+    pub fn after_seek(&self, plan: &ConsumerPlan) -> PartitionState {
+        let (stored, processed) = if plan.is_librdkafka() { (self.stored, self.processed) } else { (None, None) };
+        PartitionState { stored, processed, is_paused: self.is_paused, ..PartitionState::default() }
     }
 
     /// The position with its leader epoch, if both are known.
@@ -139,10 +140,12 @@ impl SubscriptionState {
             topics: BTreeSet::new(),
             is_manual: !plan.assign.is_empty(),
             manual: plan.assign.clone(),
+            early_seeks: BTreeMap::new(),
             partitions: Assignment::default(),
             buffer: VecDeque::new(),
             queue: VecDeque::new(),
             unavailable: BTreeSet::new(),
+            opened: BTreeSet::new(),
             paused: BTreeSet::new(),
             is_assignment_new: false,
         }
@@ -162,6 +165,7 @@ impl SubscriptionState {
     pub fn unsubscribe(&mut self) {
         self.set_assignment(&[]);
         self.manual.clear();
+        self.early_seeks.clear();
         self.subscription = None;
         self.is_manual = false;
         self.topics.clear();
@@ -224,7 +228,7 @@ impl SubscriptionState {
         }
         self.subscription = Some(topics);
         self.match_pattern(client, outbox);
-        self.find_topics(client, thread, outbox);
+        self.find_topics(true, client, thread, outbox);
     }
 
     /// Topics that match a pattern that the client evaluates (`updatePatternSubscription`).
@@ -251,14 +255,12 @@ impl SubscriptionState {
     }
 
     pub fn seek(&mut self, partition: &TopicPartition, offset: u64, outbox: &mut Outbox) -> Result<(), KafkaError> {
-        self.check_seek(partition, i128::from(offset))?;
         let Some(state) = self.partitions.get_mut(partition) else { return Err(not_assigned(partition)) };
         let before = state.position.unwrap_or(0);
         *state = PartitionState {
             position: Some(offset),
             preferred: state.preferred.take(),
-            is_paused: state.is_paused,
-            ..PartitionState::default()
+            ..state.after_seek(&self.plan)
         };
         self.queue.retain(|(other, _)| other != partition);
         self.plan.note_position(partition, offset, true, outbox);
@@ -343,17 +345,21 @@ impl SubscriptionState {
 
     /// Adds the partitions of the manual assignment that new metadata shows.
     pub fn add_manual_partitions(&mut self, topics: &[(Name, u32)], has_poll_loop: bool, now: Time) {
+        let start = self.plan.settings.reset.spec(now).filter(|_| !has_poll_loop);
         for (topic, count) in topics {
             for partition in 0..*count {
-                let partition = TopicPartition { topic: Rc::clone(topic), partition };
-                if self.is_manually_assigned(&partition) && !self.partitions.contains_key(&partition) {
-                    let state = match has_poll_loop {
-                        true => self.new_partition_state(&partition),
-                        false => PartitionState::new(self.plan.settings.reset, now),
-                    };
-                    *self.partitions.or_default(&partition) = state;
-                }
+                self.add_manual_partition(&TopicPartition { topic: Rc::clone(topic), partition }, start);
             }
+            self.early_seeks.remove(topic);
+        }
+    }
+
+    /// Adds a partition if the manual assignment covers it. An earlier seek takes precedence over `start`.
+    pub fn add_manual_partition(&mut self, partition: &TopicPartition, start: Option<OffsetSpec>) {
+        if self.is_manually_assigned(partition) && !self.partitions.contains_key(partition) {
+            let seek = self.early_seeks.get(&partition.topic).copied();
+            let reset = seek.or(start).map(|at| PendingReset { at, lost: None, is_seek: seek.is_some() });
+            *self.partitions.or_default(partition) = PartitionState { reset, ..self.new_partition_state(partition) };
         }
     }
 
@@ -388,7 +394,7 @@ impl SubscriptionState {
     }
 }
 
-pub(super) fn not_assigned(partition: &TopicPartition) -> KafkaError {
+fn not_assigned(partition: &TopicPartition) -> KafkaError {
     let text = format!("No current assignment for partition {partition}");
     KafkaError::new("", "IllegalStateException", text)
 }

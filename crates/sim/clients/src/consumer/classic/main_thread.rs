@@ -122,6 +122,10 @@ impl Classic {
         if waits || matches!(self.join, Join::Sent(_)) || self.not_before > outbox.now() {
             return;
         }
+        context.subscriptions.find_topics(true, context.client, context.thread, outbox);
+        if context.subscriptions.topics.is_empty() {
+            return;
+        }
         (self.rebalance.phase, self.rebalance.is_silent) = (Phase::Joining, false);
         self.send_join(context, outbox);
     }

@@ -15,7 +15,7 @@ use runtime::outbox::Outbox;
 use super::Fetcher;
 use crate::connections::REQUEST_TIMEOUT;
 use crate::consumer::network_client::NetworkClient;
-use crate::consumer::subscriptions::{PartitionState, PendingReset, SubscriptionState, not_assigned};
+use crate::consumer::subscriptions::{PartitionState, PendingReset, SubscriptionState};
 
 /// A ListOffsets request in flight.
 #[derive(Clone, Debug)]
@@ -31,24 +31,17 @@ impl Fetcher {
         &mut self,
         partitions: Vec<TopicPartition>,
         at: OffsetSpec,
+        client: &NetworkClient,
         subscriptions: &mut SubscriptionState,
     ) -> Result<bool, KafkaError> {
         let partitions = if partitions.is_empty() { subscriptions.owned() } else { partitions };
-        if let Some(unassigned) = partitions.iter().find(|partition| !subscriptions.partitions.contains_key(partition))
-        {
-            return Err(not_assigned(unassigned));
-        }
         // librdkafka's `OFFSET_BEGINNING` and `OFFSET_END`.
         let logical = if at == OffsetSpec::Earliest { -2 } else { -1 };
-        partitions.iter().try_for_each(|partition| subscriptions.check_seek(partition, logical))?;
+        partitions.iter().try_for_each(|partition| subscriptions.check_seek(partition, logical, client))?;
         for partition in &partitions {
             if let Some(state) = subscriptions.partitions.get_mut(partition) {
-                let is_paused = state.is_paused;
-                *state = PartitionState {
-                    reset: Some(PendingReset { at, lost: None, is_seek: true }),
-                    is_paused,
-                    ..PartitionState::default()
-                };
+                let reset = Some(PendingReset { at, lost: None, is_seek: true });
+                *state = PartitionState { reset, ..state.after_seek(&self.plan) };
             }
         }
         subscriptions.queue.retain(|(partition, _)| !partitions.contains(partition));

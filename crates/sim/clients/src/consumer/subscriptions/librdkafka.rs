@@ -12,7 +12,7 @@ use protocol::message::EpochOffset;
 use protocol::pattern::Pattern;
 use runtime::outbox::Outbox;
 
-use super::{PartitionState, SubscriptionState};
+use super::{PartitionState, SubscriptionState, not_assigned};
 use crate::consumer::librdkafka::is_pattern;
 use crate::consumer::network_client::NetworkClient;
 use crate::consumer::thread::ApplicationThread;
@@ -36,7 +36,10 @@ impl SubscriptionState {
     }
 
     /// The state of a partition that was just assigned.
-    pub(super) fn new_partition_state(&self, partition: &TopicPartition) -> PartitionState {
+    pub(super) fn new_partition_state(&mut self, partition: &TopicPartition) -> PartitionState {
+        if self.plan.is_librdkafka() {
+            self.opened.insert(Name::clone(&partition.topic));
+        }
         PartitionState { is_paused: self.paused.contains(partition), ..PartitionState::default() }
     }
 
@@ -87,27 +90,46 @@ impl SubscriptionState {
         }
     }
 
-    /// `seek` fails on a stopped partition.
-    pub fn check_seek(&self, partition: &TopicPartition, offset: i128) -> Result<(), KafkaError> {
-        if self.partitions.get(partition).is_some_and(|state| state.is_stopped) {
-            let text = format!("Failed to seek to offset {offset}: {}", errors::text("_STATE"));
-            return Err(errors::with_message("_STATE", text));
-        }
-        Ok(())
+    /// `seek` fails on a partition that is stopped or not assigned. librdkafka only knows the partitions of topics that
+    /// it has been assigned (`rd_kafka_seek_partitions`).
+    pub fn check_seek(
+        &self,
+        partition: &TopicPartition,
+        offset: i128,
+        client: &NetworkClient,
+    ) -> Result<(), KafkaError> {
+        let exists = client.partition_count(&partition.topic).is_some_and(|count| partition.partition < count);
+        let error = match self.partitions.get(partition) {
+            Some(state) if state.is_stopped => "_STATE",
+            Some(_) => return Ok(()),
+            None if !self.plan.is_librdkafka() => return Err(not_assigned(partition)),
+            None if exists && self.opened.contains(&partition.topic) => "_STATE",
+            None => "_UNKNOWN_PARTITION",
+        };
+        Err(errors::with_message(error, format!("Failed to seek to offset {offset}: {}", errors::text(error))))
     }
 
     /// Finds the subscribed topics that exist. A classic member reports each missing topic once.
-    pub fn find_topics(&mut self, client: &mut NetworkClient, thread: &mut ApplicationThread, outbox: &mut Outbox) {
+    ///
+    /// Only a subscription, a join or a periodic refresh `drops_deleted` topics. Until then the member keeps their
+    /// partitions and looks for their leaders, so it soon reads a topic that is created again.
+    pub fn find_topics(
+        &mut self,
+        drops_deleted: bool,
+        client: &mut NetworkClient,
+        thread: &mut ApplicationThread,
+        outbox: &mut Outbox,
+    ) {
         let Some(Topics::Named(names)) = self.subscription.clone() else { return };
         if !self.plan.is_librdkafka() || client.metadata_version == 0 {
             return;
         }
-        let mut found = BTreeSet::new();
+        let mut found = if drops_deleted { BTreeSet::new() } else { self.topics.clone() };
         let mut missing = BTreeSet::new();
         for name in names {
             if is_pattern(&name) {
                 found.extend(self.matching(&name, client));
-            } else if client.image.topics.contains_key(&name) {
+            } else if client.image.topics.contains_key(&name) || found.contains(&name) {
                 found.insert(name);
             } else if !self.plan.settings.member.is_consumer_protocol() {
                 missing.insert(name);
