@@ -13,7 +13,7 @@ pub mod timeline;
 
 pub use config::internal_topics::{brokers_needed, replication_config};
 pub use config::network::{drop_response, response_dropped_by};
-pub use config::{application, disk, pipeline};
+pub use config::{application, disk, ignored, pipeline};
 pub use controller::placement;
 pub use protocol::command::{self, Command, Outcome, RecordMetadata, Status};
 pub use protocol::error::{self, InputError, KafkaError};

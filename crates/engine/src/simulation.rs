@@ -333,7 +333,7 @@ impl Simulation {
         match (target, timer) {
             (Target::Producer(number), timer)
                 if self.producers[number as usize].wake_librdkafka(timer, &mut outbox) => {}
-            (Target::Controller, Timer::Start) => self.controller.start(&self.plan.cluster.topics, &mut outbox),
+            (Target::Controller, Timer::Start) => self.controller.start(&self.plan.cluster, &mut outbox),
             (Target::Controller, Timer::Failover { generation }) => self.failover(generation, trace),
             (Target::Controller, Timer::BatchDue { generation }) => self.drained(generation, trace),
             (Target::Controller, timer) => self.controller.wake(timer, &mut outbox),

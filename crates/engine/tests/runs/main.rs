@@ -13,6 +13,7 @@ mod commit_epochs;
 mod consumer_protocol;
 mod consumers;
 mod descriptions;
+mod features;
 mod network;
 mod partitions_and_time;
 mod pipeline;

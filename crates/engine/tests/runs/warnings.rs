@@ -30,3 +30,33 @@ fn reasons_follow_the_timeline() {
         assert_eq!(run.0.warning_reason(&other), None);
     }
 }
+
+#[test]
+fn an_ignored_feature_or_broker_config_is_reported_once_without_its_value() {
+    let cluster = r#"
+        brokers = [{ id = 1, configs = { "num.io.threads" = "4", "delete.topic.enable" = "false" } }]
+        features = { "streams.version" = 0, "group.version" = 0 }
+        [cluster.configs]
+        "num.io.threads" = "2"
+        "offsets.topic.replication.factor" = "1"
+        "simulator.network.jitter.ms" = "0"
+        "#;
+    let mut run = Run::on(cluster, "");
+    run.act(r#"{ "do": "alter_configs", "set": { "max.connections": "9", "log.retention.ms": "1000" } }"#);
+    run.act(r#"{ "do": "alter_configs", "delete": ["max.connections"] }"#);
+    let subjects = [
+        "feature streams.version",
+        "broker config num.io.threads",
+        "broker config delete.topic.enable",
+        "broker config max.connections",
+    ];
+    let warnings = run.events("warned");
+    assert_eq!(warnings.len(), subjects.len(), "{warnings:?}");
+    for (event, subject) in warnings.iter().zip(subjects) {
+        assert!(
+            event.to_string().ends_with(&format!("The {subject} is not simulated, so it has no effect.")),
+            "{event}"
+        );
+        assert_eq!(run.0.warning_reason(event), Some(Config));
+    }
+}

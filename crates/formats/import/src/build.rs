@@ -51,7 +51,15 @@ pub(crate) async fn scenario(sections: &[Section], draft: &mut Draft) -> Result<
     };
     draft.report.dropped.scrub_scenario(&mut scenario);
     repair(&mut scenario, &mut draft.report).await?;
+    note_ignored_configs(draft);
     Ok(scenario)
+}
+
+fn note_ignored_configs(draft: &mut Draft) {
+    let configs = draft.configs.iter().chain(draft.brokers.values().flat_map(|broker| &broker.configs));
+    let ignored = configs.filter(|(name, value)| engine::ignored::broker_config(name, value).is_some());
+    let names = Vec::from_iter(engine::sorting::set(ignored.map(|(name, _)| name.clone())));
+    draft.report.note_list("These broker configs have no effect on the simulation", &names);
 }
 
 /// The brokers that the text names, and as many others as its topics and clients need.

@@ -5,6 +5,7 @@ pub mod application;
 pub mod commit_style;
 pub mod definitions;
 pub mod disk;
+pub mod ignored;
 pub mod input;
 pub mod internal_topics;
 pub mod network;

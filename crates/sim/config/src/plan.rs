@@ -43,6 +43,8 @@ pub struct ClusterPlan {
     pub preloads: Vec<(Name, Preload)>,
     pub delay: Duration,
     pub network_faults: NetworkFaults,
+    /// The features and broker configs that have no effect.
+    pub ignored: Vec<InputError>,
 }
 
 impl ClusterPlan {
@@ -72,6 +74,7 @@ impl ClusterPlan {
             preloads: topics::preloads(&scenario.topics),
             delay: scenario.network.delay,
             network_faults: NetworkFaults::new(cluster)?,
+            ignored: crate::ignored::in_cluster(cluster),
             fixed: Rc::new(fixed),
             brokers,
         })

@@ -18,10 +18,10 @@ use config::plan::ClusterPlan;
 use config::view::{ConfigView, StaticConfigs};
 use protocol::command::PartitionOutcome;
 use protocol::error::KafkaError;
-use protocol::event::{Api, EventKind, MessageView};
+use protocol::event::{Api, EventKind, MessageView, WarningReason};
 use protocol::heap;
 use protocol::ids::{Name, NodeId, Target, TopicPartition};
-use protocol::message::{AdminRequest, ClusterImage, NewTopic, PartitionImage, Payload};
+use protocol::message::{AdminRequest, ClusterImage, PartitionImage, Payload};
 use protocol::sorting;
 use protocol::time::{Duration, Time};
 use runtime::outbox::{Outbox, OutgoingMessage};
@@ -126,11 +126,14 @@ impl Controller {
     }
 
     /// Bootstraps a formatted cluster: creates the scenario's topics and publishes the first image.
-    pub fn start(&mut self, topics: &[NewTopic], outbox: &mut Outbox) {
+    pub fn start(&mut self, plan: &ClusterPlan, outbox: &mut Outbox) {
         for (broker, _) in &*self.brokers {
             outbox.emit(EventKind::BrokerRegistered { broker: *broker });
         }
-        for topic in topics {
+        for warning in &plan.ignored {
+            outbox.warn(NodeId::Controller, WarningReason::Config, &warning.message);
+        }
+        for topic in &plan.topics {
             let created = self.create_topic(topic, outbox);
             assert!(created.is_ok(), "the plan has tried every topic of the scenario: {created:?}");
         }

@@ -56,7 +56,7 @@ pub fn check_opened(own: &OwnLesson, opening: &Opening) -> Report {
         let is_error = error.cause.code == MISSPELLED_TOPIC && report.title.is_some();
         report.add(if is_error { Severity::Error } else { Severity::Warning }, error);
     }
-    for error in unmodelled_producers(own) {
+    for error in unmodelled_producers(own).into_iter().chain(ignored_configs(own)) {
         report.add(Severity::Warning, own.locate_in_scenario(error));
     }
     let acts = opening.lesson.acts.iter().enumerate();
@@ -88,6 +88,12 @@ pub fn check_opened(own: &OwnLesson, opening: &Opening) -> Report {
         }
     }
     report
+}
+
+/// A warning for each feature or broker config without effect. Figure text has its own warnings.
+fn ignored_configs(own: &OwnLesson) -> impl Iterator<Item = InputError> {
+    let ignored = own.scenario.iter().flat_map(|scenario| engine::ignored::in_cluster(&scenario.cluster));
+    ignored.filter(|error| own.warnings.iter().all(|it| it.cause.message != error.message))
 }
 
 /// A warning for each producer whose delivery is not modelled, unless the file only shows where keys go.

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use course::Diagnostic;
 use engine::client::configs::{self, ConfigLibrary, Definition};
+use engine::ignored;
 use suggest::did_you_mean;
 
 use crate::options::{Options, Setting};
@@ -41,11 +42,17 @@ pub fn check_configs(story: &Story, report: &mut Reporter) {
         for config in options.configs() {
             if !seen.contains(&config.place) {
                 seen.push(config.place);
-                report.take(check(
+                let checked = report.take(check(
                     if is_pipeline && is_of_output(&config.name) { Role::Producer } else { role },
                     config,
                     library,
                 ));
+                if checked.is_some()
+                    && matches!(role, Role::Cluster | Role::Broker)
+                    && let Some(text) = ignored::broker_config(&config.name, &config.value.text)
+                {
+                    report.warn(config.place.problem(text, ignored::HINT));
+                }
             }
         }
     }

@@ -7,9 +7,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use config::definitions::{check_dynamic, check_group, check_topic_change};
+use config::ignored;
 use protocol::error::KafkaError;
-use protocol::event::EventKind;
-use protocol::ids::Name;
+use protocol::event::{EventKind, WarningReason};
+use protocol::ids::{Name, NodeId};
 use protocol::message::{ConfigResource, TopicImage};
 use protocol::sorting;
 use runtime::outbox::Outbox;
@@ -67,6 +68,11 @@ impl Controller {
             }
         }
         emit_changes(resource, &before, changes, outbox);
+        if matches!(resource, ConfigResource::Broker(_) | ConfigResource::Brokers) {
+            for text in changes.iter().filter_map(|(name, value)| ignored::broker_config(name, value.as_ref()?)) {
+                outbox.warn(NodeId::Controller, WarningReason::Config, &text);
+            }
+        }
         // Broker configs are rewritten even if unchanged, so they always count as altered.
         let is_written = |name: &Name, value: &Option<Name>| {
             !matches!(resource, ConfigResource::Topic(_)) || before.get(name) != value.as_ref()

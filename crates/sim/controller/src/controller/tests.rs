@@ -5,7 +5,7 @@
 use protocol::command::ElectionKind;
 use protocol::event::Event;
 use protocol::ids::Moment;
-use protocol::message::{AlterPartition, ConfigResource};
+use protocol::message::{AlterPartition, ConfigResource, NewTopic};
 use protocol::scenario::Scenario;
 use runtime::outbox::Runtime;
 use runtime::queue::Body;
@@ -34,7 +34,7 @@ fn check(cluster: &str, steps: &[(&str, &str)]) {
     let plan = ClusterPlan::new(&scenario).unwrap();
     let runtime = Runtime { brokers: plan.brokers.iter().map(|broker| broker.id).collect(), ..Runtime::default() };
     let mut harness = Harness { controller: Controller::new(&plan), runtime, trace: Vec::new(), now: Time::ZERO };
-    harness.act(|controller, outbox| controller.start(&plan.topics, outbox));
+    harness.act(|controller, outbox| controller.start(&plan, outbox));
     harness.trace.clear();
     for (step, expected) in steps {
         assert_eq!(harness.step(step), *expected, "after {step}");

@@ -1,13 +1,16 @@
-//! The reasons for client warnings.
+//! The reasons for warnings.
 
-/// Why a client logged a warning. Look it up with `Simulation::warning_reason`.
+/// Why a client or the controller logged a warning. Look it up with `Simulation::warning_reason`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum WarningReason {
-    /// The client ignored, adjusted or advised against one of its configs at startup.
+    /// The client ignored, adjusted or advised against one of its configs at startup, or the simulator ignores a
+    /// feature or a broker config.
     Config,
     /// The consumer exceeded `max.poll.interval.ms`.
     PollTimeout,
     /// A consume-transform-produce application stopped because its producer cannot continue.
     ProducerFailed,
+    /// A group leader assigned no partitions because a topic does not exist.
+    MissingTopic,
 }

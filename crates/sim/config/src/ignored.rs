@@ -1,0 +1,55 @@
+//! The warnings about features and broker configs that are accepted but have no effect on a run.
+//!
+//! A warning never quotes a config's value, which may be a secret.
+
+use std::collections::BTreeMap;
+
+use protocol::error::InputError;
+use protocol::scenario::{Brokers, Cluster};
+
+use crate::definitions::storage::STORAGE;
+use crate::view::broker_definition;
+
+/// What to do about any of these warnings.
+pub const HINT: &str = "Remove it, or expect a real cluster to behave differently.";
+
+/// The warning for a broker config, if it is ignored. The `modelled` column of the definitions decides that.
+pub fn broker_config(name: &str, value: &str) -> Option<String> {
+    let is_modelled = match name {
+        "replica.selector.class" => value.is_empty() || value.ends_with("RackAwareReplicaSelector"),
+        "group.coordinator.rebalance.protocols" if !value.split(',').any(|it| it.trim() == "classic") => {
+            return Some(format!("Kafka does not start unless {name} includes classic, so classic stays enabled."));
+        }
+        _ if name == STORAGE || crate::network::is_config(name) => true,
+        _ => broker_definition(name).is_some_and(|definition| definition.is_modelled),
+    };
+    (!is_modelled).then(|| format!("The broker config {name} is not simulated, so it has no effect."))
+}
+
+/// One warning for each ignored feature or config of a cluster, with the path at which the scenario first sets it.
+pub fn in_cluster(cluster: &Cluster) -> Vec<InputError> {
+    let mut warnings: Vec<InputError> = Vec::new();
+    let mut warn = |text: String, path: String| {
+        if warnings.iter().all(|warning| warning.message != text) {
+            warnings.push(InputError::new("scenario.ignored", text).at(path).hint(HINT));
+        }
+    };
+    for name in cluster.features.keys().filter(|name| *name == "streams.version") {
+        let text = format!("The feature {name} is not simulated, so it has no effect.");
+        warn(text, format!("cluster.features.\"{name}\""));
+    }
+    let mut check = |configs: &BTreeMap<String, String>, owner: &str| {
+        for (name, value) in configs {
+            if let Some(text) = broker_config(name, value) {
+                warn(text, format!("{owner}.configs.\"{name}\""));
+            }
+        }
+    };
+    check(&cluster.configs, "cluster");
+    if let Brokers::List(brokers) = &cluster.brokers {
+        for (index, broker) in brokers.iter().enumerate() {
+            check(&broker.configs, &format!("cluster.brokers[{index}]"));
+        }
+    }
+    warnings
+}
