@@ -391,6 +391,8 @@ pub enum ReplicaResponse {
     Diverging { epoch: u32, end_offset: u64 },
     /// The fetch offset is outside the leader's log.
     OutOfRange { log_start_offset: u64, log_end_offset: u64 },
+    /// The leader has the fetch offset only in remote storage.
+    MovedToTieredStorage { log_start_offset: u64, local_start_offset: u64, remote: RemoteMetadata },
     /// NOT_LEADER_OR_FOLLOWER, FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH ...
     Failed(KafkaError),
 }

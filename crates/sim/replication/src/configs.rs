@@ -37,6 +37,9 @@ pub struct BrokerConfig {
     pub remote_interval: Option<Duration>,
     pub leader_throttle: Option<u64>,
     pub follower_throttle: Option<u64>,
+    /// `replication.quota.window.size.seconds` and `replication.quota.window.num`.
+    pub quota_sample_length: Duration,
+    pub quota_sample_count: u32,
     /// `replica.selector.class` is the rack-aware one.
     pub is_rack_aware: bool,
     /// `request.timeout.ms` between brokers.
@@ -112,6 +115,8 @@ impl BrokerConfig {
                 .then(|| millis("remote.log.manager.task.interval.ms")),
             leader_throttle: rate("leader.replication.throttled.rate"),
             follower_throttle: rate("follower.replication.throttled.rate"),
+            quota_sample_length: Duration::from_secs(u64::from(count("replication.quota.window.size.seconds"))),
+            quota_sample_count: count("replication.quota.window.num"),
             is_rack_aware: view.broker("replica.selector.class").ends_with("RackAwareReplicaSelector"),
             request_timeout: millis("request.timeout.ms"),
             verifies_partitions: view.broker_flag("transaction.partition.verification.enable"),

@@ -21,6 +21,7 @@ use runtime::small_map::SmallMap;
 
 use crate::configs::BrokerConfig;
 use crate::context::Context;
+use crate::quota::ReplicationQuota;
 use crate::replica::Replicas;
 use crate::throttle::Throttle;
 
@@ -29,7 +30,7 @@ use crate::throttle::Throttle;
 pub(crate) struct FetchSessions {
     /// By follower.
     sessions: SmallMap<u32, Session>,
-    leader_throttle: Throttle,
+    quota: ReplicationQuota,
 }
 
 /// What triggered an attempt to complete a follower's fetch.
@@ -49,11 +50,13 @@ struct Session {
     /// Partitions that may have changes to return, without duplicates.
     changed: VecDeque<TopicPartition>,
     parked: Option<Parked>,
+    /// Since when the follower has had partitions to fetch.
+    active_since: Time,
     /// When the last request arrived.
     last_request: Time,
     /// A timer that ends the parked fetch is set for this time.
     expiry: Option<Time>,
-    /// When the throttle releases bytes, and how many.
+    /// When the throttle releases a bulk transfer, and its bytes.
     granted: Option<(Time, u64)>,
     /// Partitions whose ISR expansion check was deferred because the follower's fetch was in flight.
     deferred_isr_checks: BTreeSet<TopicPartition>,
@@ -73,8 +76,6 @@ struct CachedPartition {
     sent_log_start: u64,
     sent_remote_end: u64,
     is_listed: bool,
-    /// The current request lists this partition, so new offsets are returned even without records.
-    is_named: bool,
 }
 
 impl Session {
@@ -83,6 +84,7 @@ impl Session {
             partitions: PartitionMap::default(),
             changed: VecDeque::new(),
             parked: None,
+            active_since: now,
             last_request: now,
             expiry: None,
             granted: None,
@@ -115,7 +117,6 @@ impl Session {
             return self.name(fetch);
         };
         followed.fetch_offset = fetch.fetch_offset;
-        followed.is_named = true;
         if !std::mem::replace(&mut followed.is_listed, true) {
             self.changed.push_back(fetch.partition.clone());
         }
@@ -142,17 +143,18 @@ fn whole_waits(since: Time, now: Time, wait: Duration) -> u64 {
 
 impl FetchSessions {
     pub fn new(config: &BrokerConfig) -> FetchSessions {
-        FetchSessions { sessions: SmallMap::default(), leader_throttle: Throttle::new(config.leader_throttle) }
+        FetchSessions { sessions: SmallMap::default(), quota: ReplicationQuota::new(config.leader_throttle, config) }
     }
 
     /// Applies the broker's new configs.
     pub fn reconfigure(&mut self, config: &BrokerConfig, now: Time) {
-        self.leader_throttle.set_rate(config.leader_throttle, now);
+        self.quota.pace.set_rate(config.leader_throttle, now);
     }
 
     /// Discards in-memory state when the broker stops.
     pub fn stop(&mut self) {
         self.sessions.clear();
+        self.quota.clear();
     }
 
     /// Rough size in bytes of what a checkpoint copies.
@@ -168,6 +170,9 @@ impl FetchSessions {
         let Some(session) = self.sessions.get_mut(&fetch.replica) else { return false };
         session.parked = None;
         session.last_request = now;
+        if session.partitions.is_empty() {
+            session.active_since = now;
+        }
         for partition in &fetch.forgotten {
             session.partitions.remove(partition);
         }

@@ -14,6 +14,7 @@ pub mod context;
 mod fetch_sessions;
 pub mod log_manager;
 pub mod log_reader;
+mod quota;
 pub mod replica;
 pub mod replica_fetcher;
 pub mod replica_manager;

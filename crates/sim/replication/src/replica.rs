@@ -37,7 +37,6 @@ pub enum Role {
     Idle,
     Follower {
         leader: u32,
-        is_in_sync: bool,
     },
     /// Boxed, because it is much larger than the other variants.
     Leader(Box<Leadership>),
@@ -217,11 +216,6 @@ impl Leadership {
 impl Replica {
     pub fn is_idle(&self) -> bool {
         matches!(self.role, Role::Idle)
-    }
-
-    /// Whether the follower throttle applies. In-sync followers are never throttled.
-    pub fn is_throttled_follower(&self) -> bool {
-        self.follower_throttled && !matches!(self.role, Role::Follower { is_in_sync: true, .. })
     }
 
     pub fn leadership(&self) -> Option<&Leadership> {

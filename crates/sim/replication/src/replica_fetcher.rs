@@ -17,9 +17,9 @@ use runtime::small_map::SmallMap;
 
 use crate::configs::BrokerConfig;
 use crate::context::Context;
+use crate::quota::{ReplicationQuota, Transfer};
 use crate::replica::Replica;
 use crate::replica_manager::{Next, PartitionListener, ReplicaManager};
-use crate::throttle::Throttle;
 
 /// A broker's fetchers.
 #[derive(Clone, Debug)]
@@ -28,7 +28,7 @@ pub struct ReplicaFetcherManager {
     fetchers: SmallMap<u32, Fetcher>,
     /// The user has stopped automatic fetching.
     fetches_held: bool,
-    follower_throttle: Throttle,
+    quota: ReplicationQuota,
 }
 
 /// The fetches from one leader.
@@ -53,6 +53,10 @@ struct PartitionFetchState {
     is_changed: bool,
     /// Delays fetching after an error or while throttled.
     not_before: Time,
+    /// It is not known to have reached the leader's high watermark. Only then can the throttle hold it back.
+    is_lagging: bool,
+    /// The throttle has taken it out of the fetch session.
+    is_held_back: bool,
     /// The fetch was fenced. The partition is not fetched until new metadata arrives.
     is_failed: bool,
     /// Responses to requests before this one are about an earlier epoch.
@@ -62,8 +66,14 @@ struct PartitionFetchState {
 impl Fetcher {
     /// Follows a partition in a new epoch.
     fn follow(&mut self, partition: &TopicPartition, first_request: u64) {
-        let following =
-            PartitionFetchState { is_changed: false, not_before: Time::ZERO, is_failed: false, first_request };
+        let following = PartitionFetchState {
+            is_changed: false,
+            not_before: Time::ZERO,
+            is_lagging: true,
+            is_held_back: false,
+            is_failed: false,
+            first_request,
+        };
         self.leave(partition);
         self.forgotten.retain(|other| other != partition);
         // A new epoch means that the leader is up, so skip the reconnect backoff.
@@ -109,18 +119,19 @@ impl Fetcher {
 
 impl ReplicaFetcherManager {
     pub fn new(config: &BrokerConfig) -> ReplicaFetcherManager {
-        let follower_throttle = Throttle::new(config.follower_throttle);
-        ReplicaFetcherManager { fetchers: SmallMap::default(), fetches_held: false, follower_throttle }
+        let quota = ReplicationQuota::new(config.follower_throttle, config);
+        ReplicaFetcherManager { fetchers: SmallMap::default(), fetches_held: false, quota }
     }
 
     /// Applies the broker's new configs.
     pub fn reconfigure(&mut self, config: &BrokerConfig, now: Time) {
-        self.follower_throttle.set_rate(config.follower_throttle, now);
+        self.quota.pace.set_rate(config.follower_throttle, now);
     }
 
     /// Discards in-memory state when the broker stops.
     pub fn stop(&mut self) {
         self.fetchers.clear();
+        self.quota.clear();
         self.fetches_held = false;
     }
 
@@ -164,6 +175,10 @@ impl ReplicaFetcherManager {
         }
         let mut partitions = Vec::with_capacity(fetcher.changed.len());
         let mut later = Vec::new();
+        let is_exceeded = self.quota.is_exceeded(now);
+        // Kafka checks the throttle before every fetch, and backs off if no partition is left to fetch.
+        let has_others = fetcher.partitions.len() > fetcher.changed.len();
+        let recheck = now + if has_others { cx.config.fetch_wait } else { cx.config.fetch_backoff };
         for partition in fetcher.changed.drain(..) {
             let Some(following) = fetcher.partitions.get_mut(&partition).filter(|following| !following.is_failed)
             else {
@@ -173,8 +188,16 @@ impl ReplicaFetcherManager {
                 later.push(partition);
                 continue;
             }
-            following.is_changed = false;
             let replica = replicas.get(&partition).expect("what is followed is a replica");
+            if is_exceeded && replica.follower_throttled && following.is_lagging {
+                if !std::mem::replace(&mut following.is_held_back, true) {
+                    fetcher.forgotten.push(partition.clone());
+                }
+                following.not_before = recheck;
+                later.push(partition);
+                continue;
+            }
+            (following.is_changed, following.is_held_back) = (false, false);
             partitions.push(position(partition, replica));
         }
         let retry = later.iter().filter_map(|partition| fetcher.partitions.get(partition)).map(|it| it.not_before);
@@ -183,6 +206,10 @@ impl ReplicaFetcherManager {
             outbox.wake(cx.target(), at, Timer::FetchRetry { leader });
         }
         fetcher.changed.append(&mut later);
+        let has_news = is_once || !partitions.is_empty() || !fetcher.forgotten.is_empty();
+        if is_exceeded && !has_news && fetcher.in_flight.is_some() {
+            return;
+        }
         let payload = Payload::ReplicaFetch(ReplicaFetch {
             replica: cx.id,
             broker_epoch: cx.broker_epoch,
@@ -232,8 +259,13 @@ impl ReplicaFetcherManager {
             match next {
                 Next::Quiet => continue,
                 Next::Fetch => {}
-                Next::Throttled(_) if !self.follower_throttle.is_on() => {}
-                Next::Throttled(bytes) => following.not_before = self.follower_throttle.take(now, fetcher.sent, bytes),
+                Next::Throttled { transfer, is_lagging } => {
+                    following.is_lagging = is_lagging;
+                    match transfer {
+                        Transfer::Fetch(bytes) => self.quota.record(bytes, now),
+                        Transfer::Bulk(bytes) => following.not_before = self.quota.pace.take(now, fetcher.sent, bytes),
+                    }
+                }
                 Next::Later => following.not_before = now + cx.config.fetch_backoff,
                 Next::Never => {
                     following.is_failed = true;

@@ -1,7 +1,4 @@
-//! Byte rates: replication throttles and the bandwidth of a broker.
-//!
-//! Kafka's quota managers measure rates over sampled windows and delay the excess. Simplified: throttled traffic flows
-//! at exactly the configured rate, so a reassignment takes its size divided by that rate.
+//! An exact byte rate, such as the bandwidth of a broker. Replication throttles are in `quota.rs`.
 
 use protocol::time::{Duration, Time};
 
@@ -28,9 +25,9 @@ impl Throttle {
         }
     }
 
-    /// Whether a rate limit is set.
-    pub fn is_on(&self) -> bool {
-        self.rate.is_some()
+    /// Bytes per second, if there is a limit.
+    pub fn rate(&self) -> Option<u64> {
+        self.rate
     }
 
     /// When all queued bytes will have been transferred.

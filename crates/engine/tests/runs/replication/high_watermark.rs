@@ -49,12 +49,14 @@ fn a_record_is_committed_once_the_isr_has_fetched_past_it() {
 }
 
 #[test]
-fn a_follower_learns_the_high_watermark_within_half_a_second() {
+fn a_follower_learns_the_high_watermark_when_its_fetch_expires() {
     let mut run = Run::new(CLIENTS);
     run.until(120);
     run.send("all");
     let offsets = run.offsets();
     assert_eq!((offsets[0], offsets[1].0, offsets[2].0), ((1, 1), 1, 1), "stored everywhere in no time");
+    run.until(619);
+    assert_eq!(run.offsets(), [(1, 1), (1, 0), (1, 0)], "also the one whose fetch advanced it");
     run.until(620);
     assert_eq!(run.offsets(), [(1, 1); 3]);
 }

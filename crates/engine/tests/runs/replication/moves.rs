@@ -105,3 +105,47 @@ fn bandwidth_limits_an_unthrottled_reassignment() {
     run.until(3_000_000);
     assert_eq!(completed(&mut run), [2_501_000]);
 }
+
+#[test]
+fn a_low_throttle_lets_one_fetch_pass_in_each_window() {
+    for (side, broker, windows, records, millis) in [
+        ("leader", 1, 11, 9, 0),
+        ("leader", 1, 11, 30, 23_000),
+        ("follower", 2, 11, 30, 22_000),
+        ("follower", 2, 3, 30, 6_000),
+    ] {
+        let topic = format!(
+            r#"[[topic]]
+            name = "payments"
+            assignment = [[1]]
+            configs = {{ "{side}.replication.throttled.replicas" = "*" }}
+            preload = [{{ partition = 0, records = {records}, batch_size = "100 KB" }}]"#
+        );
+        let mut run =
+            Run::on(&format!("brokers = 2\nconfigs = {{ 'replication.quota.window.num' = '{windows}' }}"), &topic);
+        let rate = format!(r#""{side}.replication.throttled.rate": "1000""#);
+        run.act(&format!(r#"{{ "do": "alter_configs", "broker": {broker}, "set": {{ {rate} }} }}"#));
+        run.until(1_000);
+        run.act(MOVE);
+        run.until(60_000);
+        let took = completed(&mut run)[0] - 1_000;
+        assert!(took.abs_diff(millis) <= millis / 20, "{side}, {records} records: {took} ms");
+    }
+}
+
+#[test]
+fn a_new_follower_skips_the_records_that_are_only_remote() {
+    let topic = r#"
+        [[topic]]
+        name = "payments"
+        assignment = [[1]]
+        configs = { "remote.storage.enable" = "true", "segment.bytes" = "1048576", "local.retention.bytes" = "1000000" }
+        preload = [{ partition = 0, records = 9, batch_size = "400 KB" }]
+        "#;
+    let mut run = Run::on("brokers = 2\nconfigs = { 'remote.log.storage.system.enable' = 'true' }", topic);
+    run.until(400_000);
+    run.act(MOVE);
+    let moved = run.partition("payments", 0);
+    assert_eq!((moved.leader, moved.log_start_offset, moved.log_end_offset), (Some(2), 0, 9));
+    assert_eq!(moved.size_bytes, 1_200_000);
+}

@@ -51,7 +51,6 @@ fn a_consumer_fetches_from_its_own_rack_if_the_brokers_allow_it() {
 #[test]
 fn a_follower_serves_records_once_it_knows_the_high_watermark() {
     let selector = r#""replica.selector.class" = "org.apache.kafka.common.replica.RackAwareReplicaSelector""#;
-    // Broker 3 fetches last, so it learns the high watermark at once. Broker 2 has already fetched.
     let mut run = racks(selector, "b");
     run.until(1_120);
     run.send("all");

@@ -339,6 +339,7 @@ fn replica_text(answer: &ReplicaResponse) -> String {
         ReplicaResponse::Records { high_watermark, .. } => format!("high watermark {high_watermark}"),
         ReplicaResponse::Diverging { epoch, end_offset } => format!("diverging epoch {epoch} ends at {end_offset}"),
         ReplicaResponse::OutOfRange { .. } => "OFFSET_OUT_OF_RANGE".to_owned(),
+        ReplicaResponse::MovedToTieredStorage { .. } => "OFFSET_MOVED_TO_TIERED_STORAGE".to_owned(),
         ReplicaResponse::Failed(error) => error.error.clone(),
     }
 }

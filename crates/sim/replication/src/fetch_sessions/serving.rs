@@ -12,24 +12,44 @@ use protocol::time::Time;
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 
-use super::{CachedPartition, FetchSessions, FetchTrigger, Parked};
+use super::{CachedPartition, FetchSessions, FetchTrigger, Parked, Session};
 use crate::context::Context;
+use crate::quota::Transfer;
 use crate::replica::{Replica, Replicas};
 use crate::throttle::Throttle;
 
 /// The remaining size limit of a response.
 struct Budget {
     bytes: u64,
-    /// The bytes that the throttle has granted. Without a grant, throttled bytes are only added to `held_back`.
+    has_throttle: bool,
+    /// The throttle was exceeded before this response.
+    is_exceeded: bool,
+    /// A partition was left out for that reason.
+    has_skipped: bool,
+    /// The bytes that count against the throttle.
+    counted: u64,
+    /// The bytes of bulk transfers that the throttle has granted. Without a grant, they are only added to `held_back`.
     granted: Option<u64>,
     held_back: u64,
 }
 
+impl Budget {
+    /// Returns whether a bulk transfer may go into this response.
+    fn take_granted(&mut self, bytes: u64) -> bool {
+        let Some(granted) = self.granted else {
+            self.held_back += bytes;
+            return false;
+        };
+        self.granted = Some(granted.saturating_sub(bytes));
+        granted > 0
+    }
+}
+
 /// What a response leaves for later.
 struct Remainder {
-    /// Some partitions have new offsets but no records.
-    has_quiet: bool,
-    /// Bytes that have to wait for the throttle.
+    /// Some partitions have new offsets but no records, or are throttled.
+    awaits_expiry: bool,
+    /// Bytes of bulk transfers that have to wait for the throttle.
     held_back: u64,
 }
 
@@ -56,7 +76,10 @@ impl FetchSessions {
             },
         };
         let sends_all = is_due || is_once || !partitions.is_empty();
-        let Remainder { has_quiet, held_back } =
+        if self.quota.pace.rate().is_some() {
+            self.count_empty_responses(follower, replicas, cx, outbox.now());
+        }
+        let Remainder { awaits_expiry, held_back } =
             self.collect_response(follower, sends_all, &mut partitions, replicas, cx, outbox.now());
         if held_back > 0 {
             self.wait_for_throttle(follower, held_back, uplink, cx, outbox);
@@ -68,13 +91,27 @@ impl FetchSessions {
         let wait = cx.config.fetch_wait;
         let session = self.sessions.get_mut(&follower).expect("it was just there");
         session.parked = Some(parked);
-        if has_quiet && let Some(expiry) = session.arm(outbox.now(), wait) {
+        if awaits_expiry && let Some(expiry) = session.arm(outbox.now(), wait) {
             outbox.wake(cx.target(), expiry, Timer::ReplicaFetchExpired { follower });
         }
     }
 
-    /// Collects the partitions of a response. Offsets without records are included if the request named the partition,
-    /// or along with other data.
+    /// Brings the throttle up to date with the followers that are fetching from this broker.
+    fn count_empty_responses(&mut self, served: u32, replicas: &Replicas, cx: &Context, now: Time) {
+        let wait = cx.config.fetch_wait;
+        let is_fetching = |(follower, session): &&(u32, Session)| {
+            let is_recent = now.since(session.last_fetch(now, wait)) <= wait;
+            (*follower == served || is_recent) && follows_any(*follower, session, replicas)
+        };
+        let since = self.sessions.iter().filter(is_fetching).map(|(_, session)| session.active_since).min();
+        self.quota.record_empty_responses(since.unwrap_or(now), wait, now);
+    }
+
+    /// Collects the partitions of a response. New offsets alone do not complete a fetch, so a follower learns the high
+    /// watermark along with other data, or when its fetch expires.
+    ///
+    /// Simplified: the first fetch of a partition in a session returns the leader's offsets at once. Kafka parks that
+    /// fetch too if it finds no records.
     fn collect_response(
         &mut self,
         follower: u32,
@@ -86,7 +123,15 @@ impl FetchSessions {
     ) -> Remainder {
         let session = self.sessions.get_mut(&follower).expect("the caller has it");
         let granted = session.granted.filter(|(ready, _)| *ready <= now).map(|(_, bytes)| bytes);
-        let mut budget = Budget { bytes: u64::from(cx.config.response_bytes), granted, held_back: 0 };
+        let mut budget = Budget {
+            bytes: u64::from(cx.config.response_bytes),
+            has_throttle: self.quota.pace.rate().is_some(),
+            is_exceeded: self.quota.is_exceeded(now),
+            has_skipped: false,
+            counted: 0,
+            granted,
+            held_back: 0,
+        };
         let mut quiet = Vec::new();
         for _ in 0..session.changed.len() {
             let partition = session.changed.pop_front().expect("its length was just taken");
@@ -95,14 +140,12 @@ impl FetchSessions {
             let Some(replica) = replicas.get(&partition).filter(|replica| replica.leadership().is_some()) else {
                 continue;
             };
-            let is_throttled = self.leader_throttle.is_on() && is_throttled(replica, follower);
-            let batches = read(replica, followed, is_throttled, cx.config.fetch_bytes, &mut budget);
-            let is_named = std::mem::take(&mut followed.is_named);
+            let batches = read(replica, followed, follower, cx, &mut budget);
             let has_offsets = followed.sent_high_watermark != Some(replica.log.high_watermark)
                 || followed.sent_log_start != replica.log.log_start_offset
                 || followed.sent_remote_end != replica.log.remote_end();
             let has_more = batches.is_empty() && followed.fetch_offset < replica.log.log_end_offset;
-            if !batches.is_empty() || (is_named && has_offsets) {
+            if !batches.is_empty() || followed.sent_high_watermark.is_none() {
                 if partitions.capacity() == 0 {
                     *partitions = Vec::with_capacity(session.changed.len() + 1);
                 }
@@ -129,7 +172,10 @@ impl FetchSessions {
         if granted.is_some() {
             session.granted = None;
         }
-        Remainder { has_quiet, held_back: budget.held_back }
+        if budget.counted > 0 {
+            self.quota.record(budget.counted, now);
+        }
+        Remainder { awaits_expiry: has_quiet || budget.has_skipped, held_back: budget.held_back }
     }
 
     /// Sets a timer for when the throttle lets `bytes` pass, unless the follower is waiting already.
@@ -140,7 +186,7 @@ impl FetchSessions {
         }
         // A quota limits bytes per elapsed time, so the time on the wire counts toward the wait.
         let since = outbox.now() - uplink.time_for(bytes);
-        let ready = self.leader_throttle.take(outbox.now(), since, bytes);
+        let ready = self.quota.pace.take(outbox.now(), since, bytes);
         session.granted = Some((ready, bytes));
         outbox.wake(cx.target(), ready, Timer::ThrottleFree { follower });
     }
@@ -174,35 +220,44 @@ fn respond(
     outbox.send(outgoing);
 }
 
-/// Whether the leader throttle applies to this follower. In-sync followers are never throttled.
-fn is_throttled(replica: &Replica, follower: u32) -> bool {
-    let is_in_sync = replica.leadership().is_some_and(|leadership| leadership.isr.contains(&follower));
-    replica.leader_throttled && !is_in_sync
+/// Whether a session has a partition that its follower still replicates from this broker.
+fn follows_any(follower: u32, session: &Session, replicas: &Replicas) -> bool {
+    session.partitions.iter().any(|(topic, partition, _)| {
+        let replica = replicas.get(&TopicPartition { topic: Rc::clone(topic), partition });
+        let leadership = replica.and_then(|replica| replica.leadership());
+        leadership.is_some_and(|leadership| leadership.remotes.iter().any(|remote| remote.id == follower))
+    })
 }
 
-/// Reads batches for a follower, within the response's size limit.
+/// Reads batches for a follower, within the response's size limit and the throttle.
 fn read(
     replica: &Replica,
     followed: &CachedPartition,
-    is_throttled: bool,
-    bytes_max: u32,
+    follower: u32,
+    cx: &Context,
     budget: &mut Budget,
 ) -> Vec<Rc<Batch>> {
     let log = &replica.log;
-    let bytes_left = budget.bytes.min(u64::from(bytes_max));
-    if followed.fetch_offset >= log.log_end_offset || bytes_left == 0 || (is_throttled && budget.granted == Some(0)) {
+    let bytes_left = budget.bytes.min(u64::from(cx.config.fetch_bytes));
+    if followed.fetch_offset >= log.log_end_offset || bytes_left == 0 {
+        return Vec::new();
+    }
+    let is_in_sync = || replica.leadership().is_some_and(|leadership| leadership.isr.contains(&follower));
+    let is_throttled = replica.leader_throttled && budget.has_throttle && !is_in_sync();
+    if is_throttled && budget.is_exceeded {
+        budget.has_skipped = true;
         return Vec::new();
     }
     let batches = log.read(followed.fetch_offset, bytes_left as u32, log.log_end_offset);
-    let bytes: u64 = batches.iter().map(|batch| u64::from(batch.size_bytes)).sum();
-    if is_throttled {
-        let Some(granted) = &mut budget.granted else {
-            budget.held_back += bytes;
-            return Vec::new();
-        };
-        *granted = granted.saturating_sub(bytes);
+    if replica.leader_throttled {
+        let has_more = batches.last().is_some_and(|last| last.end() < log.log_end_offset);
+        match Transfer::of(&batches, has_more, log, &cx.config) {
+            Transfer::Fetch(bytes) => budget.counted += bytes,
+            Transfer::Bulk(bytes) if is_throttled && !budget.take_granted(bytes) => return Vec::new(),
+            Transfer::Bulk(_) => {}
+        }
     }
-    budget.bytes = budget.bytes.saturating_sub(bytes);
+    budget.bytes = budget.bytes.saturating_sub(batches.iter().map(|batch| u64::from(batch.size_bytes)).sum());
     batches
 }
 

@@ -88,6 +88,16 @@ impl ReplicaManager {
             let (log_start_offset, log_end_offset) = (log.log_start_offset, log.log_end_offset);
             return Err(ReplicaResponse::OutOfRange { log_start_offset, log_end_offset });
         }
+        if position.fetch_offset < log.remote_end() && position.fetch_offset < log.local_log_start_offset() {
+            // Simplified: OFFSET_MOVED_TO_TIERED_STORAGE carries the leader's local log start offset. A real follower
+            // requests it with ListOffsets.
+            let (log_start_offset, local_start_offset) = (log.log_start_offset, log.local_log_start_offset());
+            return Err(ReplicaResponse::MovedToTieredStorage {
+                log_start_offset,
+                local_start_offset,
+                remote: log.remote(),
+            });
+        }
         Ok(())
     }
 

@@ -8,11 +8,14 @@ use protocol::batch::Batch;
 use protocol::event::EventKind;
 use protocol::ids::TopicPartition;
 use protocol::message::{RemoteMetadata, ReplicaResponse};
+use protocol::time::Time;
 use runtime::outbox::Outbox;
+use storage::Log;
 
 use super::ReplicaManager;
 use crate::context::Context;
 use crate::log_manager::emit_roll;
+use crate::quota::Transfer;
 
 /// What the fetcher does with a partition after a response.
 pub enum Next {
@@ -20,8 +23,8 @@ pub enum Next {
     Quiet,
     /// Include the partition in the next request.
     Fetch,
-    /// As `Fetch`, but these bytes count against the follower's throttle.
-    Throttled(u64),
+    /// As `Fetch`, but the transfer counts against the follower's throttle.
+    Throttled { transfer: Transfer, is_lagging: bool },
     /// Retry the partition after a backoff.
     Later,
     /// Stop fetching the partition.
@@ -57,11 +60,26 @@ impl ReplicaManager {
                 if log.log_end_offset > *log_end_offset {
                     self.truncate(partition, *log_end_offset, cx, outbox)
                 } else if log.log_end_offset < *log_start_offset {
-                    self.start_at(partition, *log_start_offset, cx, outbox);
+                    self.restart_log(
+                        partition,
+                        |log, now| log.truncate_fully_and_start_at(*log_start_offset, now),
+                        cx,
+                        outbox,
+                    );
                     return (Next::Fetch, true);
                 } else {
                     Next::Later
                 }
+            }
+            ReplicaResponse::MovedToTieredStorage { log_start_offset, local_start_offset, remote } => {
+                self.update_remote_metadata(partition, remote, cx, outbox);
+                let log = &self.replicas.get(partition).expect("what is followed is a replica").log;
+                if log.log_end_offset < *local_start_offset {
+                    let restart =
+                        |log: &mut Log, now| log.start_after_remote(*log_start_offset, *local_start_offset, now);
+                    self.restart_log(partition, restart, cx, outbox);
+                }
+                return (Next::Fetch, true);
             }
             ReplicaResponse::Failed(error) if error.error == "FENCED_LEADER_EPOCH" => Next::Never,
             ReplicaResponse::Failed(_) => Next::Later,
@@ -80,17 +98,17 @@ impl ReplicaManager {
     ) -> (Next, bool) {
         let now = outbox.now();
         let replica = Rc::make_mut(self.replicas.get_mut(partition).expect("what is followed is a replica"));
-        let is_throttled = replica.is_throttled_follower();
+        let is_throttled = replica.follower_throttled;
         let high_watermark_before = replica.log.high_watermark;
         let (before, start_before) = (replica.log.log_end_offset, replica.log.log_start_offset);
         let mut rolls = Vec::new();
-        let mut bytes = 0;
         for batch in batches.iter().filter(|batch| batch.base_offset >= before) {
             rolls.extend(replica.log.append_as_follower(batch, now));
-            bytes += u64::from(batch.size_bytes);
         }
         let log = &mut replica.log;
         let end = log.log_end_offset;
+        let is_lagging = end < high_watermark;
+        let transfer = is_throttled.then(|| Transfer::of(batches, is_lagging, log, &cx.config));
         let high_watermark = high_watermark.min(end);
         let is_advanced = high_watermark > log.high_watermark;
         if is_advanced {
@@ -124,11 +142,10 @@ impl ReplicaManager {
         if is_advanced {
             self.log_manager.high_watermark_moved(partition, high_watermark_before, &mut self.replicas, cx, outbox);
         }
-        let next = match (end > before, is_throttled) {
-            (true, true) => Next::Throttled(bytes),
-            (true, false) => Next::Fetch,
-            (false, _) if has_start => Next::Fetch,
-            (false, _) => Next::Quiet,
+        let next = match transfer {
+            _ if end == before && !has_start => Next::Quiet,
+            Some(transfer) => Next::Throttled { transfer, is_lagging },
+            None => Next::Fetch,
         };
         (next, is_advanced)
     }
@@ -164,14 +181,21 @@ impl ReplicaManager {
         Next::Fetch
     }
 
-    /// Restarts the log at the leader's log start offset, which is beyond the local log end offset.
-    fn start_at(&mut self, partition: &TopicPartition, offset: u64, cx: &Context, outbox: &mut Outbox) {
-        let replica = Rc::make_mut(self.replicas.get_mut(partition).expect("what is followed is a replica"));
-        let before = replica.log.log_end_offset;
-        replica.log.truncate_fully_and_start_at(offset, outbox.now());
-        let (broker, log_end_offset) = (cx.id, offset);
+    /// Discards the local log, which ends before the leader's begins, and emits the events for its new offsets.
+    fn restart_log(
+        &mut self,
+        partition: &TopicPartition,
+        restart: impl FnOnce(&mut Log, Time),
+        cx: &Context,
+        outbox: &mut Outbox,
+    ) {
+        let log = &mut Rc::make_mut(self.replicas.get_mut(partition).expect("what is followed is a replica")).log;
+        let (start_before, before) = (log.log_start_offset, log.log_end_offset);
+        restart(log, outbox.now());
+        let (broker, log_start_offset, log_end_offset) = (cx.id, log.log_start_offset, log.log_end_offset);
         outbox.emit(EventKind::LogTruncated { broker, partition: partition.clone(), before, log_end_offset });
-        let partition = partition.clone();
-        outbox.emit(EventKind::LogStartMoved { broker, partition, log_start_offset: offset });
+        if log_start_offset > start_before {
+            outbox.emit(EventKind::LogStartMoved { broker, partition: partition.clone(), log_start_offset });
+        }
     }
 }

@@ -88,11 +88,9 @@ impl ReplicaManager {
                 Some(RoleChange::Leader { is_new_epoch })
             }
             (leader, before) => {
-                let is_in_sync = state.isr.contains(&own);
-                let is_same =
-                    !is_new_epoch && matches!(before, Role::Follower { leader: old, .. } if Some(old) == leader);
+                let is_same = !is_new_epoch && matches!(before, Role::Follower { leader: old } if Some(old) == leader);
                 if let Some(leader) = leader {
-                    replica.role = Role::Follower { leader, is_in_sync };
+                    replica.role = Role::Follower { leader };
                 }
                 let resigned = if let Role::Leader(before) = before { Some(before) } else { None };
                 Some(RoleChange::Follower { leader, is_same, resigned })

@@ -50,6 +50,23 @@ impl Log {
         self.clean_until = self.clean_until.map(|until| until.min(offset));
     }
 
+    /// Restarts the local log after the remote segment that precedes the leader's local log, and restores the leader
+    /// epochs and the producer state from remote storage (`TierStateMachine`).
+    pub fn start_after_remote(&mut self, leader_start: u64, leader_local_start: u64, now: Time) {
+        let mut ends = self.remote.iter().map(|segment| segment.end());
+        let offset = ends.find(|end| *end >= leader_local_start).unwrap_or(leader_local_start);
+        self.truncate_fully_and_start_at(offset, now);
+        self.log_start_offset = leader_start;
+        for segment in self.remote.iter().take_while(|segment| segment.base_offset < offset) {
+            for stored in segment.batches.iter() {
+                self.epochs.assign(stored.batch.leader_epoch, stored.batch.base_offset);
+            }
+        }
+        self.epochs.truncate_from_start(leader_start);
+        self.rebuild_producers();
+        self.snapshots.push((offset, Rc::clone(&self.producers)));
+    }
+
     /// Removes the segments from this index onward and schedules their files for deletion.
     fn drop_segments(&mut self, place: usize, now: Time) {
         let gone = now + self.settings.file_delete_delay;

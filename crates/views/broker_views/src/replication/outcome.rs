@@ -13,6 +13,9 @@ use super::clients::{Card, Link};
 use super::model::Model;
 use super::wording::{brokers, record_name, records};
 
+/// By default, one fetch of 1 MiB passes any throttle every 11 s. Below that rate, size divided by rate is no estimate.
+const THROTTLE_FLOOR: u64 = 1_048_576 / 11;
+
 pub fn of(model: &Model<'_>, cards: &[Card]) -> Outcome {
     let mut outcome = lost(model)
         .or_else(|| unavailable(model, cards))
@@ -180,6 +183,9 @@ fn safe(model: &Model<'_>) -> Outcome {
         let throttle = model.replicas.iter().find_map(|replica| model.throttle(replica));
         let left = model.state.map_or(0, |state| state.size_bytes) / 100 * (100 - percent);
         let pace = throttle.map_or("Replication is not throttled.".to_owned(), |rate| {
+            if rate < THROTTLE_FLOOR {
+                return format!("Whole fetches can exceed the throttle of {}.", units::byte_rate(rate));
+            }
             let rate = Bandwidth::of(model).map(|it| it.moving).filter(|moving| *moving > 0).unwrap_or(rate);
             let time = units::short_duration(left.div_ceil(rate.max(1)).saturating_mul(1_000_000));
             format!("At {}, the rest takes about {time}.", units::byte_rate(rate))

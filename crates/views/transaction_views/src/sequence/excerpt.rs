@@ -261,8 +261,7 @@ impl<'a> Excerpt<'a> {
         own.rfind(|it| followers::is_fetch(it.view) && is_replica(it) && test(it.view)).filter(|it| !it.is_response())
     }
 
-    /// Adds the high watermark to the response with records that brings it. An empty response is not inferred, because
-    /// the simulator can send one at once where Kafka waits for `replica.fetch.wait.max.ms`.
+    /// Adds the high watermark to the response with records that brings it. An empty response is not drawn.
     fn pass_high_watermark(&mut self, participants: &Participants, event: &'a Event) {
         let EventKind::FollowerHighWatermarkAdvanced { partition, high_watermark, .. } = &event.kind else { return };
         let leader = participants.leader_at(partition, event).map(|id| NodeId::Broker { id });
