@@ -2,6 +2,9 @@
 //!
 //! Expected values are those of Kafka 4.3.1 and librdkafka 2.16.0.
 
+mod assignments;
+mod fetching;
+
 use engine::EventKind;
 use engine::group::GroupEvent;
 

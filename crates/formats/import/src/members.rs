@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use engine::client::libraries::{Assignor, Feature, Library};
+use engine::client::libraries::{Assignor, Feature, LIBRARIES, Library};
 use engine::limits::{CONSUMERS_MAX, PARTITIONS_MAX, PRELOAD_RECORDS_MAX};
 use engine::scenario::{ConsumerSpec, Scripted};
 use engine::{Command, Duration};
@@ -154,7 +154,7 @@ fn has_consumer_protocol(member: &Member) -> bool {
     member.has_epoch || !has_prefix && (is_base64 || is_hex)
 }
 
-/// The library that a member's client id suggests, if that one can be in this group; otherwise Java.
+/// The library that a member's client id suggests, if that one can be in this group; otherwise the first that can.
 fn library(member: &Member, group: &Group, is_consumer_protocol: bool) -> &'static Library {
     let needs = [
         is_consumer_protocol.then_some(Feature::ConsumerProtocol),
@@ -162,10 +162,14 @@ fn library(member: &Member, group: &Group, is_consumer_protocol: bool) -> &'stat
         group.assignor.as_deref().and_then(known_assignor).map(Feature::Assignor),
     ];
     let suggested = member.client_id.as_deref().and_then(Library::of_client_id);
-    suggested.filter(|it| needs.iter().flatten().all(|need| it.has(*need))).unwrap_or_else(|| Library::of("java"))
+    let protocol = group.assignor.as_deref().filter(|name| known_assignor(name).is_some());
+    let fits = |it: &&Library| {
+        needs.iter().flatten().all(|need| it.has(*need))
+            && protocol.is_none_or(|name| it.consumer.assignor(name).is_some())
+    };
+    suggested.into_iter().chain(LIBRARIES).find(fits).unwrap_or_else(|| Library::of("java"))
 }
 
 fn known_assignor(name: &str) -> Option<Assignor> {
-    // KafkaJS has its own name for it.
-    if name == "RoundRobinAssigner" { Some(Assignor::RoundRobin) } else { Assignor::from_name(name) }
+    LIBRARIES.iter().find_map(|library| library.consumer.assignor(name))
 }

@@ -35,6 +35,7 @@ pub(crate) mod output;
 pub mod plan;
 mod poll_ahead;
 mod poll_loop;
+mod prefetch;
 mod responses;
 pub(crate) mod settings;
 mod subscriptions;
@@ -89,7 +90,10 @@ impl Consumer {
     #[inline]
     pub fn fetched_bytes(&self) -> u64 {
         let buffer = &self.subscriptions.buffer;
-        if buffer.is_empty() { 0 } else { buffer.iter().map(|completed| completed.own_bytes()).sum() }
+        if buffer.is_empty() {
+            return 0;
+        }
+        buffer.iter().map(|completed| completed.own_bytes()).sum::<u64>() + self.subscriptions.backlog.own_bytes
     }
 
     pub fn new(number: u32, plan: ConsumerPlan, bootstrap: &Bootstrap) -> Consumer {
@@ -131,7 +135,7 @@ impl Consumer {
         self.process = process;
         match process {
             ClientProcess::Running => {}
-            ClientProcess::Frozen => self.client.abandon_fetches(outbox.now(), |_| false, outbox),
+            ClientProcess::Frozen => self.fetcher.stop_repeating(outbox.now(), &mut self.client, outbox),
             ClientProcess::Crashed => outbox.hang_up(self.client.target(), None),
         }
         if self.thread.has_poll_loop {
@@ -144,12 +148,15 @@ impl Consumer {
         self.process == ClientProcess::Crashed || self.thread.is_closed
     }
 
-    /// The application stops calling `poll`. What arrives meanwhile is fetched again later.
+    /// The application stops calling `poll`.
     pub fn stop_poll(&mut self, outbox: &mut Outbox) {
         if self.thread.has_poll_loop {
             self.thread.leave_poll(outbox.now());
         }
         self.thread.is_paused = true;
+        if self.thread.has_poll_loop {
+            self.abandon_unpolled_fetches(outbox);
+        }
         if self.thread.library.has_failed && self.process == ClientProcess::Running {
             // librdkafka still checks the poll interval, but has no heartbeat that would wake it.
             self.set_alarm(outbox);
@@ -190,7 +197,6 @@ impl Consumer {
         if self.thread.is_closed {
             return;
         }
-        self.abandon_unpolled_fetches(outbox);
         self.expire_coordinator(outbox);
         self.watch_poll(outbox);
         self.wake_membership(outbox);
@@ -198,18 +204,8 @@ impl Consumer {
         self.advance(outbox);
         self.membership.emit_state(&self.subscriptions, outbox);
         if !self.thread.is_closed {
+            self.fetch_between_polls(outbox);
             self.client.refresh_metadata(|| self.subscriptions.topics_to_create(), outbox);
-        }
-    }
-
-    /// Java only sends a fetch when the application polls.
-    fn abandon_unpolled_fetches(&mut self, outbox: &mut Outbox) {
-        let (now, polled) = (outbox.now(), self.thread.polled);
-        if polled + self.plan.settings.limits.wait_max <= now
-            && !self.plan.is_librdkafka()
-            && !self.thread.is_in_poll(now)
-        {
-            self.client.abandon_fetches(polled, |_| false, outbox);
         }
     }
 

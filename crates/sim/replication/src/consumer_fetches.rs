@@ -12,8 +12,9 @@ use protocol::error::KafkaError;
 use protocol::event::{BatchView, MessageView};
 use protocol::heap;
 use protocol::ids::{Name, NodeId, Target, TopicPartition};
-use protocol::message::{EpochOffset, FetchPosition, FetchedPartition, Payload};
+use protocol::message::{EpochOffset, FetchPosition, FetchedPartition, Payload, ShareFetch};
 use protocol::sorting::Order;
+use protocol::time::Time;
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::partition_map::search_partition;
 use runtime::queue::Timer;
@@ -43,6 +44,8 @@ struct Reader {
     candidates: Vec<u32>,
     /// The request, until it is answered.
     waiting: Option<(Rc<MessageView>, Rc<Payload>)>,
+    /// When the broker read that request.
+    since: Time,
     /// The last attempt found nothing to return.
     found_nothing: bool,
 }
@@ -107,6 +110,7 @@ impl ConsumerFetches {
         let reader = self.readers.get_mut(sender).expect("it was just there");
         from.moved.iter().for_each(|index| reader.mark(*index));
         (reader.request, reader.waiting) = (message.id, Some((Rc::clone(message), Rc::clone(payload))));
+        reader.since = outbox.now();
         reader.try_complete(replicas, uplink, cx, outbox);
     }
 
@@ -153,6 +157,7 @@ impl Reader {
             partitions: Rc::clone(partitions),
             candidates: (0..partitions.len() as u32).collect(),
             waiting: None,
+            since: Time::ZERO,
             found_nothing: false,
         }
     }
@@ -181,10 +186,11 @@ impl Reader {
     }
 
     /// Completes the fetch if enough data is available. A fetch with no data waits without a timer, because an empty
-    /// response followed by the same request would change nothing.
+    /// response followed by the same request would change nothing. It stands for a series of fetches, each of
+    /// `fetch.max.wait.ms`. If the last of them has ended, its empty response is sent now.
     fn try_complete(&mut self, replicas: &Replicas, uplink: &mut Throttle, cx: &Context, outbox: &mut Outbox) {
         let Some((message, payload)) = &self.waiting else { return };
-        let Payload::Fetch { limits, .. } = &**payload else { panic!("only Fetch requests wait here") };
+        let Payload::Fetch { limits, sender, .. } = &**payload else { panic!("only Fetch requests wait here") };
         let found = read(payload, &mut self.candidates, replicas, cx);
         self.found_nothing = found.is_empty();
         if found.is_empty() {
@@ -194,11 +200,15 @@ impl Reader {
         let is_urgent = |part: &FetchedPartition| {
             part.error.is_some() || part.diverging.is_some() || part.preferred_read_replica.is_some()
         };
-        if sizes.sum::<u64>() >= u64::from(limits.bytes_min) || found.iter().any(is_urgent) {
-            respond(message, payload, found, uplink, outbox);
+        let now = outbox.now();
+        let wait_end = |at: Time| ShareFetch::wait_end(self.since, limits.wait_max, at.max(self.since));
+        let has_ended = self.since + limits.wait_max < now
+            && outbox.fetch_abandoned_at(Target::Consumer(*sender), message).is_some_and(|at| wait_end(at) < now);
+        if has_ended || sizes.sum::<u64>() >= u64::from(limits.bytes_min) || found.iter().any(is_urgent) {
+            respond(message, payload, if has_ended { Vec::new() } else { found }, uplink, outbox);
             self.waiting = None;
         } else {
-            outbox.wake(cx.target(), outbox.now() + limits.wait_max, Timer::FetchExpired { request: self.request });
+            outbox.wake(cx.target(), wait_end(now), Timer::FetchExpired { request: self.request });
         }
     }
 }
@@ -317,8 +327,9 @@ fn respond(
     }
     let bytes = batches.iter().map(|batch| u64::from(batch.size_bytes)).sum();
     let error = found.iter().find_map(|part| part.error.clone());
+    let is_notable = !found.is_empty();
     let response = Payload::FetchResponse { request: message.id, partitions: found };
-    let mut outgoing = OutgoingMessage::response(message, Target::Consumer(*sender), response, true);
+    let mut outgoing = OutgoingMessage::response(message, Target::Consumer(*sender), response, is_notable);
     outgoing.batches = batches;
     outgoing.error = error;
     outgoing.held_until = uplink.take(outbox.now(), outbox.now(), bytes);

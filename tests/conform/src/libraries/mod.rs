@@ -56,9 +56,7 @@ pub(super) fn run(case: &Value, _: Option<&Mode>) -> Result<(), String> {
         compare("the group's first offset", &start, &play.audit().before_start(play::NAME))?;
     }
     for (name, recorded) in &recording.defaults {
-        // KafkaJS has its own name for the round-robin assignor.
-        let recorded = recorded.replace("RoundRobinAssigner", "roundrobin");
-        compare(&format!("defaults.{name}"), &recorded, &default_of(library, name).unwrap_or_default())?;
+        compare(&format!("defaults.{name}"), recorded, &default_of(library, name).unwrap_or_default())?;
     }
     Ok(())
 }
@@ -71,9 +69,14 @@ fn harmed_values(audit: &Audit, harm: Harm) -> Vec<String> {
 fn default_of(library: &Library, name: &str) -> Option<String> {
     match name {
         _ if DELIVERY_CONFIGS.contains(&name) => library.producer_value(&BTreeMap::new(), name),
-        "partition.assignment.strategy" => {
-            Some(library.assignors.iter().map(|assignor| assignor.name()).collect::<Vec<_>>().join(","))
-        }
+        "partition.assignment.strategy" => Some(
+            library
+                .assignors
+                .iter()
+                .map(|assignor| library.consumer.protocol_name(*assignor))
+                .collect::<Vec<_>>()
+                .join(","),
+        ),
         "rebalance.timeout.ms" => library.consumer_default(library.rebalance_timeout_config),
         _ => library.consumer_default(name),
     }

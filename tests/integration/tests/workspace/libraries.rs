@@ -4,7 +4,9 @@
 
 use std::collections::BTreeMap;
 
-use engine::client::libraries::{Feature, LIBRARIES, Library, RemovedPartition, UNLIMITED};
+use engine::client::libraries::{
+    AssignorVariant, Feature, LIBRARIES, Library, MissingTopic, NewPartitions, Prefetch, RemovedPartition, UNLIMITED,
+};
 
 use crate::simplified::comments;
 use crate::sources::{read, root};
@@ -28,7 +30,9 @@ fn the_page_of_libraries_matches_the_table() {
 fn blocks() -> Vec<String> {
     let yes = |is_so: bool| if is_so { "yes" } else { "no" }.to_owned();
     let default = |library: &Library, name: &str| library.consumer_default(name).expect("it has the config");
-    let assignors = |library: &Library| Vec::from_iter(library.assignors.iter().map(|it| it.name())).join(", ");
+    let assignors = |library: &Library| {
+        Vec::from_iter(library.assignors.iter().map(|it| library.consumer.protocol_name(*it))).join(", ")
+    };
     let mut blocks = vec![
         START.trim_end().to_owned(),
         "A binding of librdkafka has a row in these tables only where it differs from librdkafka.".to_owned(),
@@ -49,7 +53,17 @@ fn blocks() -> Vec<String> {
         table("Offset reset | Isolation level", &|it| {
             [default(it, "auto.offset.reset"), default(it, "isolation.level").replace('_', " ")]
         }),
+        "Assignors are listed by their names in JoinGroup. A member that shares none with its group is refused with \
+         `INCONSISTENT_GROUP_PROTOCOL`. The group leader's library computes the assignment."
+            .to_owned(),
         table("Assignors | Session timeout (ms)", &|it| [assignors(it), default(it, "session.timeout.ms")]),
+        table("Difference from Java's range and round-robin | Assigns by rack", &|it| {
+            [assignor_variant(it).to_owned(), yes(it.consumer.assigns_by_rack)]
+        }),
+        table("Creates a missing topic | If a topic is missing at the start", &|it| {
+            [yes(default(it, "allow.auto.create.topics") == "true"), missing_topic(it).to_owned()]
+        }),
+        table("Notices new partitions | Fetches without polls", &|it| [new_partitions(it), prefetch(it)]),
         "## Versions and sources".to_owned(),
     ];
     blocks.extend(LIBRARIES.iter().map(details));
@@ -83,6 +97,48 @@ fn removed_partition(library: &Library) -> &'static str {
         RemovedPartition::Repartition => "is partitioned again",
         other => panic!("{other:?} has no description"),
     }
+}
+
+fn assignor_variant(library: &Library) -> &'static str {
+    match library.consumer.assignor_variant {
+        AssignorVariant::Java => "none",
+        AssignorVariant::ByMemberId => "ignores instance ids",
+        AssignorVariant::PartitionsAsText => "ignores instance ids; round-robin puts partition 10 before 2",
+        AssignorVariant::Proportional => "range favors later members; round-robin restarts for each topic",
+        AssignorVariant::LeaderTopics => "assigns only the leader's topics, to all members",
+        other => panic!("{other:?} has no description"),
+    }
+}
+
+fn missing_topic(library: &Library) -> &'static str {
+    match library.consumer.missing_topic {
+        MissingTopic::Wait => "waits for it",
+        MissingTopic::Fail => "fails",
+        MissingTopic::AssignNothing => "reads nothing until a rebalance",
+        other => panic!("{other:?} has no description"),
+    }
+}
+
+fn new_partitions(library: &Library) -> String {
+    let name = if library.is_librdkafka() { "topic.metadata.refresh.interval.ms" } else { "metadata.max.age.ms" };
+    let interval = library.consumer_default(name).expect("it has the config");
+    match library.consumer.new_partitions {
+        NewPartitions::AtRefresh => format!("every {interval} ms"),
+        NewPartitions::AtRefreshOrRebalance => format!("every {interval} ms, and at a rebalance"),
+        NewPartitions::AtRebalance => "only at a rebalance".to_owned(),
+        other => panic!("{other:?} has no description"),
+    }
+}
+
+fn prefetch(library: &Library) -> String {
+    let count = match library.consumer.prefetch {
+        Prefetch::Nothing => return "no".to_owned(),
+        Prefetch::OneResponse => return "one response per broker".to_owned(),
+        Prefetch::Records(count) => count.to_string(),
+        Prefetch::Configured => library.consumer_default("queued.min.messages").expect("it has the config"),
+        other => panic!("{other:?} has no description"),
+    };
+    format!("up to {count} records")
 }
 
 /// Three columns fit a phone.

@@ -111,7 +111,7 @@ fn a_group_runs_on_a_small_or_unhealthy_cluster_of_the_same_paste() {
 
 #[test]
 fn a_default_client_id_selects_the_library() {
-    for (id, assignor) in [("kafkajs", "roundrobin"), ("kgo", "cooperative-sticky"), ("billing", "range")] {
+    for (id, assignor) in [("kafkajs", "RoundRobinAssigner"), ("kgo", "cooperative-sticky"), ("billing", "range")] {
         let built = build(&format!("{HEADER}g t 0 2 5 3 {id}-1 /h {id}"));
         assert_eq!(&*built.at(10_000).groups[0].assignor, assignor, "{id}");
     }

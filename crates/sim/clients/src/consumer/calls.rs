@@ -59,6 +59,7 @@ impl Consumer {
                 Ok(true)
             }
         };
+        self.fetcher.cancel_stale_fetches(&self.subscriptions);
         match result {
             Ok(true) => outbox.finish(command, Ok(None)),
             Ok(false) => {}

@@ -13,6 +13,7 @@ mod join_interval;
 mod joining;
 mod main_thread;
 mod responses;
+mod variants;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

@@ -49,7 +49,8 @@ impl Leaving {
 impl Consumer {
     /// `unsubscribe`.
     pub(super) fn unsubscribe(&mut self, command: u64, outbox: &mut Outbox) {
-        self.subscriptions.buffer.clear();
+        self.subscriptions.drop_fetched(&|_| true);
+        self.fetcher.cancel_stale_fetches(&self.subscriptions);
         let deadline = outbox.now() + self.plan.settings.member.api_timeout;
         let (is_close, operation, mut command) = (false, Operation::Default, Some(command));
         // librdkafka only notifies its main thread, so the callback runs after the call returns.

@@ -124,15 +124,14 @@ impl NetworkClient {
         }
     }
 
-    /// Requests metadata on the coordinator's connection without a backoff, unless a request is in flight.
+    /// Requests metadata on the coordinator's connection without a backoff. A request that is in flight will do,
+    /// unless this one may create topics.
     /// Simplified: a librdkafka group leader waits for a Metadata request that is already in flight, even behind a
     /// fetch. The real library sends another to the coordinator.
-    pub fn request_metadata_from(&mut self, broker: Option<u32>, outbox: &mut Outbox) {
+    pub fn request_metadata_from(&mut self, broker: Option<u32>, creates: Vec<Name>, outbox: &mut Outbox) {
         match broker {
-            _ if self.metadata.pending().is_some() => {}
-            Some(broker) => {
-                self.send_metadata(broker, Channel::Coordinator, RefreshReason::FirstUse, Vec::new(), outbox)
-            }
+            _ if self.metadata.pending().is_some() && creates.is_empty() => {}
+            Some(broker) => self.send_metadata(broker, Channel::Coordinator, RefreshReason::FirstUse, creates, outbox),
             None => self.metadata.request(RefreshReason::FirstUse),
         }
     }

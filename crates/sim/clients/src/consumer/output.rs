@@ -94,6 +94,8 @@ impl Consumer {
             let (is_paused, is_held) = (state.is_paused, state.is_held);
             *state = PartitionState { rewound_to: Some(first), is_paused, is_held, ..PartitionState::default() };
         }
+        self.subscriptions.purge_queued(std::slice::from_ref(partition));
+        self.fetcher.cancel_stale_fetches(&self.subscriptions);
     }
 
     /// The loop hands the application's thread back.

@@ -6,6 +6,7 @@ pub mod pipeline;
 
 use assignor::client::{Assignor, Library};
 pub(crate) use commit::{CommitOrder, CommitPlan, Committable, HandOver};
+use config::definitions::libraries::ConsumerBehavior;
 use config::definitions::{ConfigRefusal, ConsumerValues, Effective};
 use config::input::{check_label, refused};
 pub use pipeline::PipelinePlan;
@@ -45,6 +46,7 @@ pub struct ConsumerPlan {
     /// Its consume-transform-produce application.
     pub pipeline: Option<PipelinePlan>,
     pub(crate) commit: CommitPlan,
+    pub(crate) behavior: &'static ConsumerBehavior,
     /// The assignors with which its library falls back to the classic protocol, if it does.
     fallback_assignors: Option<&'static [Assignor]>,
     /// When it starts.
@@ -166,6 +168,7 @@ impl ConsumerPlan {
         let Effective { configs, ignored } = Effective::consumer(library, &library_configs(spec)).map_err(rejected)?;
         let mut settings = read(&row.with_consumer_defaults(&configs)).map_err(rejected)?;
         library::set_timeouts(row, &mut settings.member);
+        library::set_queue_limits(row, &mut settings);
         library::check_features(row, spec, &settings, path)?;
         let unknown = ignored.into_iter().map(|warning| warning.text);
         if is_librdkafka {
@@ -190,6 +193,7 @@ impl ConsumerPlan {
             processing: spec.processing.unwrap_or_default().max(processing_min(writes)),
             copy_to: spec.copy_to.as_ref().map(|to| (Name::from(&*to.producer), Name::from(&*to.topic))),
             pipeline,
+            behavior: &row.consumer,
             fallback_assignors: row.falls_back_to_classic.then_some(row.assignors),
             start: spec.start.unwrap_or_default(),
             listener: spec.listener.clone(),

@@ -245,7 +245,8 @@ impl Consumer {
             return;
         }
         // Queuing the callback paused all partitions, which discards their prefetched records.
-        self.subscriptions.buffer.clear();
+        self.subscriptions.drop_fetched(&|_| true);
+        self.fetcher.cancel_stale_fetches(&self.subscriptions);
         let is_ending = self.thread.is_closing() || self.thread.library.has_failed;
         let is_eager = matches!(&self.membership, Membership::Classic(classic) if classic.is_eager());
         let is_assigned = running.callback == Callback::Assigned && !is_ending;

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use assignor::java::hash_map_order;
+use config::definitions::libraries::MissingTopic;
 use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::ids::{Name, TopicPartition};
@@ -52,7 +53,7 @@ impl Consumer {
         }
     }
 
-    /// Matches patterns against new metadata and reports invalid topic names.
+    /// Matches patterns against new metadata and reports invalid or missing topics.
     fn update_topics(&mut self, image: &Rc<ClusterImage>, outbox: &mut Outbox) {
         self.client.image = Rc::clone(image);
         self.client.metadata_version += 1;
@@ -65,6 +66,12 @@ impl Consumer {
             let names: Vec<&str> = hash_map_order(&invalid).into_iter().map(|place| invalid[place as usize]).collect();
             let error = invalid_topics(&names.join(", "));
             self.thread.failures.push_back(error);
+        }
+        if self.plan.behavior.missing_topic == MissingTopic::Fail
+            && self.client.metadata_version == 1
+            && self.subscriptions.named_topics().any(|name| !image.topics.contains_key(name))
+        {
+            self.thread.give_up(KafkaError::protocol("UNKNOWN_TOPIC_OR_PARTITION"));
         }
     }
 
@@ -232,7 +239,7 @@ impl Consumer {
                 }
             }
             (None, Some(error), _) => self.fetcher.fetch_failed(
-                partition,
+                fetched,
                 error,
                 broker,
                 outbox.now(),

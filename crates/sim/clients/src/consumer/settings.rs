@@ -23,6 +23,8 @@ pub struct ConsumerConfig {
     pub rack: Option<Name>,
     pub limits: FetchLimits,
     pub records_max: u32,
+    /// Set if the library keeps fetching a partition whose records wait for the application.
+    pub queue_limits: Option<QueueLimits>,
     pub metadata_age_max: Duration,
     /// `isolation.level=read_committed`.
     pub is_committed_only: bool,
@@ -30,6 +32,13 @@ pub struct ConsumerConfig {
     pub client_id: Option<Name>,
     /// The configs for group membership.
     pub member: MemberConfig,
+}
+
+/// Fetching stops once this many records or bytes wait for the application.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct QueueLimits {
+    pub records: u64,
+    pub bytes: u64,
 }
 
 /// The delay of librdkafka's timers. Without it, the refreshes and heartbeats of members that started together would
@@ -58,6 +67,7 @@ impl ConsumerConfig {
                 bytes_max: values.capped("fetch.max.bytes"),
             },
             records_max: values.capped("max.poll.records"),
+            queue_limits: None,
             metadata_age_max: values.millis("metadata.max.age.ms"),
             is_committed_only: values.text("isolation.level").is_some_and(|level| level == "read_committed"),
             client_id: values.text("client.id").filter(|id| !id.is_empty()).map(Name::from),
@@ -85,6 +95,10 @@ impl ConsumerConfig {
             },
             // A poll of the library returns one message; the binding's application polls again at once.
             records_max: u32::MAX,
+            queue_limits: Some(QueueLimits {
+                records: u64::from(values.capped("queued.min.messages")),
+                bytes: u64::from(values.capped("queued.max.messages.kbytes")) * 1_000,
+            }),
             metadata_age_max: refresh_interval(&values),
             is_committed_only: values.shown("isolation.level") == "read_committed",
             client_id: values.text("client.id").filter(|id| !id.is_empty()).map(Name::from),

@@ -3,11 +3,13 @@
 //! Follows `SubscriptionState` of Kafka 4.3.1.
 
 mod assignment;
+mod backlog;
 mod librdkafka;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
+use config::definitions::libraries::MissingTopic;
 use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::group::GroupEvent;
@@ -20,6 +22,7 @@ use runtime::outbox::Outbox;
 use runtime::rng::Stream;
 
 use self::assignment::Assignment;
+use self::backlog::Backlog;
 use super::fetcher::collector::{CompletedFetch, Polled};
 use super::librdkafka::is_pattern;
 use super::network_client::NetworkClient;
@@ -45,6 +48,7 @@ pub(crate) struct SubscriptionState {
     pub partitions: Assignment,
     /// Records that were fetched and not polled yet, in order of arrival. They are dropped with their partition.
     pub buffer: VecDeque<CompletedFetch>,
+    pub backlog: Backlog,
     /// Single records that a framework has polled ahead of the application. They are dropped with their partition.
     pub queue: VecDeque<(TopicPartition, Polled)>,
     /// librdkafka: subscribed topics that were reported to the application as missing.
@@ -60,8 +64,12 @@ pub(crate) struct SubscriptionState {
 /// The fetch state of an assigned partition.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct PartitionState {
-    /// The next offset to fetch; `None` until it has been looked up.
+    /// The next offset to poll; `None` until it has been looked up.
     pub position: Option<u64>,
+    /// The offset after the records in the library's queue, if there are any.
+    pub queued_to: Option<u64>,
+    /// That offset is no longer in the log, which is handled once the queued records have been polled.
+    pub is_draining: bool,
     /// The offset after the last record or marker that was polled since the partition was assigned.
     pub stored: Option<u64>,
     /// The offset after the last record that was processed, if only those are committed.
@@ -105,9 +113,27 @@ impl PartitionState {
         PartitionState { stored, processed, is_paused: self.is_paused, ..PartitionState::default() }
     }
 
-    /// The position with its leader epoch, if both are known.
+    /// The offset of the first record that it does not have yet.
+    #[inline]
+    pub fn next_offset(&self) -> Option<u64> {
+        self.queued_to.or(self.position)
+    }
+
+    /// The offset in the next Fetch request.
+    #[inline]
+    pub fn fetch_offset(&self) -> Option<u64> {
+        self.watched.or(self.next_offset())
+    }
+
+    /// The library's queue has no more records of this partition.
+    #[inline]
+    pub fn clear_queued(&mut self) {
+        (self.queued_to, self.is_draining) = (None, false);
+    }
+
+    /// The next offset with the leader epoch before it, if both are known.
     pub fn last_read(&self) -> Option<EpochOffset> {
-        Some(EpochOffset { epoch: self.epoch?, offset: self.position? })
+        Some(EpochOffset { epoch: self.epoch?, offset: self.next_offset()? })
     }
 
     /// The offset that is stored for the next commit.
@@ -143,6 +169,7 @@ impl SubscriptionState {
             early_seeks: BTreeMap::new(),
             partitions: Assignment::default(),
             buffer: VecDeque::new(),
+            backlog: Backlog::default(),
             queue: VecDeque::new(),
             unavailable: BTreeSet::new(),
             opened: BTreeSet::new(),
@@ -185,7 +212,7 @@ impl SubscriptionState {
                 *self.partitions.or_default(partition) = state;
             }
         }
-        self.buffer.retain(|completed| owned.contains(&completed.partition));
+        self.drop_fetched(&|partition| !owned.contains(partition));
         self.queue.retain(|(partition, _)| owned.contains(partition));
         self.is_assignment_new = true;
     }
@@ -220,7 +247,7 @@ impl SubscriptionState {
             }
             let names = sorting::set(names.iter().cloned());
             if !self.plan.is_librdkafka() {
-                self.buffer.retain(|completed| names.contains(&completed.partition.topic));
+                self.drop_fetched(&|partition| !names.contains(&partition.topic));
                 self.topics = names;
             }
         } else {
@@ -262,6 +289,7 @@ impl SubscriptionState {
             preferred: state.preferred.take(),
             ..state.after_seek(&self.plan)
         };
+        self.purge_queued(std::slice::from_ref(partition));
         self.queue.retain(|(other, _)| other != partition);
         self.plan.note_position(partition, offset, true, outbox);
         outbox.emit(EventKind::PositionReset {
@@ -275,6 +303,9 @@ impl SubscriptionState {
     }
 
     pub fn set_paused(&mut self, partitions: &[TopicPartition], is_paused: bool) -> Result<bool, KafkaError> {
+        if is_paused {
+            self.purge_queued(partitions);
+        }
         if self.plan.is_librdkafka() {
             self.set_library_paused(partitions, is_paused);
             return Ok(true);
@@ -321,7 +352,9 @@ impl SubscriptionState {
     /// Simplified: a consumer that only follows partitions, with no group and no API calls, never auto-creates topics.
     /// Kafka's consumer does.
     pub fn topics_to_create(&self) -> Vec<Name> {
-        if !self.plan.settings.member.allows_auto_create {
+        let is_unassigned = self.is_auto_assigned() && self.partitions.is_empty();
+        let is_left_to_leader = is_unassigned && self.plan.behavior.missing_topic == MissingTopic::AssignNothing;
+        if !self.plan.settings.member.allows_auto_create || is_left_to_leader {
             return Vec::new();
         }
         self.named_topics().cloned().collect()

@@ -248,6 +248,12 @@ impl ApplicationThread {
         continues
     }
 
+    /// Makes `poll` throw an error after which the application closes the consumer.
+    pub fn give_up(&mut self, error: KafkaError) {
+        self.failures.push_back(error);
+        self.errors_left = 0;
+    }
+
     /// Delays the next `poll`.
     pub fn pause(&mut self, now: Time) {
         self.paused_until = now + ERROR_PAUSE;

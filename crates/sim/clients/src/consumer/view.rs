@@ -8,7 +8,6 @@ use protocol::snapshot::{ConsumerSnapshot, MembershipSnapshot, PositionSnapshot}
 use protocol::time::{Duration, Time};
 
 use super::Consumer;
-use super::fetcher::collector::CompletedFetch;
 use super::membership::Membership;
 use super::thread::Frame;
 use crate::consumer_call::Topics;
@@ -91,8 +90,7 @@ impl Consumer {
             held: held.map(|(partition, _)| partition.clone()).collect(),
             topics,
             callback,
-            buffered_count: self.subscriptions.buffer.iter().map(CompletedFetch::count).sum::<u64>()
-                + self.subscriptions.queue.len() as u64,
+            buffered_count: self.subscriptions.fetched_count() + self.subscriptions.queue.len() as u64,
             busy_until: self.thread.work.as_ref().map(|work| work.until),
             heartbeat_due,
             committed: self

@@ -1,5 +1,6 @@
 //! The table of client libraries: their defaults, what they lack, and the row that each catalogue entry runs with.
 
+mod behavior;
 mod consumer;
 mod producer;
 mod rows;
@@ -14,6 +15,7 @@ use protocol::time::Duration;
 
 pub use crate::commit_style::CommitStyle;
 use crate::definitions::Dialect;
+pub use behavior::{AssignorVariant, ConsumerBehavior, MissingTopic, NewPartitions, Prefetch};
 pub use producer::{DELIVERY_CONFIGS, Delivery, RemovedPartition};
 pub use rows::LIBRARIES;
 
@@ -49,6 +51,8 @@ pub struct Library {
     pub has_fixed_backoff: bool,
     /// The newest transaction protocol that it speaks. Version 2 (KIP-890) raises the epoch with every transaction.
     pub transaction_version: u16,
+    /// Whether an abort first writes the records that are still buffered, instead of failing them.
+    pub flushes_before_abort: bool,
     /// Whether its producer asks the broker to create a missing topic.
     pub producer_creates_topics: bool,
     /// How long a record waits for a topic that the broker reports as missing. `None` if a config decides that.
@@ -68,6 +72,7 @@ pub struct Library {
     pub rebalance_timeout_config: &'static str,
     /// Whether it joins with the classic protocol, instead of failing, if the cluster refuses the consumer protocol.
     pub falls_back_to_classic: bool,
+    pub consumer: ConsumerBehavior,
     pub lacks: &'static [Feature],
 }
 

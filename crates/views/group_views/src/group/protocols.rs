@@ -5,6 +5,7 @@
 //! Facts: `protocol`, which is an assignor or "KIP-848", `supports.NAME` (a list), and `cooperative`, which counts the
 //! members that list only cooperative-sticky.
 
+use engine::client::libraries::{Assignor, Library};
 use engine::group::GroupType;
 use picture::{Area, Face, Item, Picture, Tone, font, marks, text};
 use viewkit::{font_size, gap};
@@ -41,10 +42,12 @@ fn supported(model: &Model<'_>, member: &Member<'_>) -> Vec<String> {
         return vec![KIP_848.to_owned()];
     }
     let strategy = moves::variation::of_consumer(&spec, "partition.assignment.strategy").unwrap_or_default();
+    let library = Library::of_consumer(spec.client.as_deref());
     let mut names: Vec<String> = Vec::new();
     for entry in strategy.split(',') {
         let class = entry.trim().rsplit('.').next().unwrap_or(entry);
         let name = CLASSIC_ASSIGNORS.iter().find(|(_, own)| *own == class).map_or(class, |(name, _)| name);
+        let name = Assignor::from_name(name).map_or(name, |it| library.consumer.protocol_name(it));
         if names.iter().all(|known| known != name) {
             names.push(name.to_owned());
         }

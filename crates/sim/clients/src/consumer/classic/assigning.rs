@@ -8,13 +8,15 @@ use std::rc::Rc;
 
 use assignor::client::{Assignor, Group, Library, Member, Topic};
 use assignor::java::hash_map_order;
+use config::definitions::libraries::{AssignorVariant, MissingTopic, NewPartitions};
 use protocol::error::KafkaError;
+use protocol::event::WarningReason;
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::group::{Joined, JoinedMember};
 use protocol::sorting;
 use runtime::outbox::Outbox;
 
-use super::{Classic, Join, Snapshot};
+use super::{Classic, Join, Snapshot, variants};
 use crate::consumer::coordinator::ConsumerCoordinator;
 use crate::consumer::coordinator::commits::Failure;
 use crate::consumer::network_client::NetworkClient;
@@ -31,12 +33,18 @@ impl Classic {
     ) -> bool {
         let Join::Leading(joined) = &self.join else { return true };
         let joined = Rc::clone(joined);
-        let topics = sorting::set(joined.members.iter().flat_map(|member| member.subscription.topics.iter().cloned()));
-        if self.plan.is_librdkafka() && self.awaited_version.is_none() {
-            // librdkafka's leader always asks the coordinator for fresh metadata.
+        let behavior = self.plan.behavior;
+        let topics = match behavior.assignor_variant {
+            AssignorVariant::LeaderTopics => subscriptions.topics.clone(),
+            _ => sorting::set(joined.members.iter().flat_map(|member| member.subscription.topics.iter().cloned())),
+        };
+        let needs_all_topics = behavior.missing_topic == MissingTopic::AssignNothing;
+        if behavior.new_partitions != NewPartitions::AtRefresh && self.awaited_version.is_none() {
             self.awaited_version = Some(client.metadata_version);
             topics.iter().for_each(|topic| client.metadata.want_known(topic, outbox.now()));
-            client.request_metadata_from(coordinator.broker(), outbox);
+            let may_create = needs_all_topics && self.plan.settings.member.allows_auto_create;
+            let creates = if may_create { topics.iter().cloned().collect() } else { Vec::new() };
+            client.request_metadata_from(coordinator.broker(), creates, outbox);
         }
         if !self.knows_topics(&topics, client, subscriptions, outbox) {
             return false;
@@ -52,10 +60,17 @@ impl Classic {
         if !self.plan.is_librdkafka() {
             self.check_metadata(client, subscriptions);
         }
-        let assigned = if joined.skip_assignment { Ok(Vec::new()) } else { self.assign(&joined, client) };
+        let missing = self.group_topics.iter().find(|topic| needs_all_topics && client.metadata.is_missing(topic));
+        if let Some(topic) = missing {
+            let text = format!("The topic {topic} does not exist, so nothing is assigned until the next rebalance.");
+            outbox.warn(self.plan.node(), WarningReason::MissingTopic, &text);
+        }
+        let is_skipped = joined.skip_assignment || missing.is_some();
+        let assigned = if is_skipped { Ok(Vec::new()) } else { self.assign(&joined, client, subscriptions) };
         match assigned {
             Ok(assignments) => {
-                self.assignment_snapshot = Some(self.metadata_snapshot.clone());
+                let watches = behavior.new_partitions != NewPartitions::AtRebalance;
+                self.assignment_snapshot = watches.then(|| self.metadata_snapshot.clone());
                 self.send_sync(assignments, client, coordinator, outbox);
             }
             Err(error) => self.join = Join::Failed(Failure { error, is_retriable: false }),
@@ -96,8 +111,14 @@ impl Classic {
     }
 
     /// Runs the assignor and returns each member's partitions.
-    fn assign(&self, joined: &Joined, client: &NetworkClient) -> Result<Vec<(Name, Vec<TopicPartition>)>, KafkaError> {
-        let assignor = Assignor::from_name(&joined.protocol).ok_or_else(|| {
+    fn assign(
+        &self,
+        joined: &Joined,
+        client: &NetworkClient,
+        subscriptions: &SubscriptionState,
+    ) -> Result<Vec<(Name, Vec<TopicPartition>)>, KafkaError> {
+        let (behavior, variant) = (self.plan.behavior, self.plan.behavior.assignor_variant);
+        let assignor = behavior.assignor(&joined.protocol).ok_or_else(|| {
             let text = format!("Coordinator selected invalid assignment protocol: {}", joined.protocol);
             KafkaError::new("", "IllegalStateException", text)
         })?;
@@ -117,16 +138,16 @@ impl Classic {
             .zip(&input.members)
             .map(|(member, of)| Member {
                 id: &member.member,
-                instance_id: member.instance.as_deref(),
-                rack: member.subscription.rack.as_deref(),
+                instance_id: member.instance.as_deref().filter(|_| variant == AssignorVariant::Java),
+                rack: member.subscription.rack.as_deref().filter(|_| behavior.assigns_by_rack),
                 topics: &of.topics,
                 owned: &of.owned,
                 generation: of.generation,
                 user_data_generation: of.user_data_generation,
             })
             .collect();
-        let assignment = assignor
-            .assign_by(self.library, &Group { topics: &topics, members: &described })
+        let group = Group { topics: &topics, members: &described };
+        let assignment = variants::assign(assignor, variant, self.library, &group, &input.own_topics(subscriptions))
             .map_err(|error| thrown(&error))?;
         let own = |own: &assignor::TopicPartition| TopicPartition {
             topic: Rc::clone(&input.topics[own.topic as usize].name),
@@ -150,7 +171,7 @@ impl Classic {
 
     /// A snapshot of the metadata of the watched topics.
     pub(super) fn watched_topics(&self, client: &NetworkClient, subscriptions: &SubscriptionState) -> Snapshot {
-        let has_rack = self.plan.settings.rack.is_some();
+        let has_rack = self.plan.settings.rack.is_some() && self.plan.behavior.assigns_by_rack;
         let racks = |topic: &Name| -> Vec<BTreeSet<Name>> {
             // librdkafka finds its topics in the last response, even one that it has only just subscribed to.
             let count = match self.plan.is_librdkafka() {
@@ -210,6 +231,14 @@ struct KnownMember {
 }
 
 impl Input {
+    /// The numbers of the leader's topics, in the order of its subscription.
+    fn own_topics(&self, subscriptions: &SubscriptionState) -> Vec<u32> {
+        let mut seen = BTreeSet::new();
+        let names =
+            subscriptions.named_topics().chain(&subscriptions.topics).filter(|name| seen.insert(Rc::clone(name)));
+        names.filter_map(|name| Some(self.topics.binary_search_by(|topic| topic.name.cmp(name)).ok()? as u32)).collect()
+    }
+
     fn new(client: &NetworkClient, assignor: Assignor, members: &[&JoinedMember]) -> Input {
         let owned = |member: &JoinedMember| -> Vec<TopicPartition> {
             let subscription = &member.subscription;

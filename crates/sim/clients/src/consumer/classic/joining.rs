@@ -6,6 +6,7 @@
 use std::rc::Rc;
 
 use assignor::client::Assignor;
+use config::definitions::libraries::AssignorVariant;
 use protocol::error::KafkaError;
 use protocol::event::{Api, RefreshReason};
 use protocol::group::Callback;
@@ -345,7 +346,7 @@ impl Classic {
                 rack: self.plan.settings.rack.clone(),
                 user_data,
             };
-            (Name::from(assignor.name()), Rc::new(subscription))
+            (Name::from(self.plan.behavior.protocol_name(*assignor)), Rc::new(subscription))
         };
         self.plan.settings.member.assignors.iter().map(subscription).collect()
     }
@@ -389,7 +390,7 @@ impl Classic {
     /// The start of `onJoinComplete`: revokes the partitions that are no longer assigned.
     fn begin_completing(
         &mut self,
-        assigned: Vec<TopicPartition>,
+        mut assigned: Vec<TopicPartition>,
         subscriptions: &SubscriptionState,
         thread: &mut ApplicationThread,
     ) {
@@ -406,6 +407,9 @@ impl Classic {
             self.assignment_snapshot = None;
         }
         let is_cooperative = self.is_cooperative;
+        if self.plan.behavior.assignor_variant == AssignorVariant::LeaderTopics {
+            assigned.retain(|partition| subscriptions.topics.contains(&partition.topic));
+        }
         if !subscriptions.matches_subscription(&assigned) {
             self.request_rejoin("received assignment does not match the current subscription");
             self.end_join();

@@ -9,6 +9,7 @@ mod leaving;
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
+use protocol::event::RefreshReason;
 use protocol::group::Callback;
 use protocol::ids::TopicPartition;
 use protocol::sorting;
@@ -117,6 +118,10 @@ impl Classic {
     }
 
     fn join_when_allowed(&mut self, context: &mut MemberContext, outbox: &mut Outbox) {
+        if context.subscriptions.topics.is_empty() && !context.subscriptions.unavailable.is_empty() {
+            // A member that has no topic to join with keeps asking for those that are missing.
+            context.client.metadata.request(RefreshReason::Error);
+        }
         let library = &context.thread.library;
         let waits = library.is_late || library.has_failed || context.subscriptions.topics.is_empty();
         if waits || matches!(self.join, Join::Sent(_)) || self.not_before > outbox.now() {

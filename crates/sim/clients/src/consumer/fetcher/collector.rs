@@ -31,6 +31,10 @@ pub(crate) struct CompletedFetch {
     pieces: VecDeque<Piece>,
     /// The position after all of its records have been polled.
     end: u64,
+    /// How many records are left.
+    pub count: u64,
+    /// The size of the batches that were fetched.
+    pub size_bytes: u64,
 }
 
 /// The records that one `poll` returns for a partition.
@@ -46,15 +50,6 @@ impl CompletedFetch {
     /// The heap bytes of a clone, with records that were rebuilt for it.
     pub fn own_bytes(&self) -> u64 {
         (size_of::<CompletedFetch>() + self.pieces.len() * (size_of::<Piece>() + size_of::<Record>())) as u64
-    }
-
-    /// How many records it holds.
-    pub fn count(&self) -> u64 {
-        let count = |piece: &Piece| match piece {
-            Piece::Record(..) => 1,
-            Piece::Filler { from, until } => until - from,
-        };
-        self.pieces.iter().map(count).sum()
     }
 
     /// Takes up to `room` records and returns their number.
@@ -89,6 +84,7 @@ impl CompletedFetch {
             self.from = self.end;
         }
         polled.count += taken;
+        self.count -= taken;
         taken
     }
 }
@@ -103,7 +99,9 @@ impl Fetcher {
         subscriptions: &mut SubscriptionState,
     ) {
         let Some(state) = subscriptions.partitions.get_mut(&fetched.partition) else { return };
-        let Some(position) = state.position else { return };
+        let has_queue = self.plan.settings.queue_limits.is_some();
+        // The records of a paused partition would block the queue.
+        let Some(position) = state.next_offset().filter(|_| !(has_queue && state.is_paused)) else { return };
         state.failures = 0;
         if state.watched.take().is_some() {
             // The log has grown, so the next fetch continues from the position.
@@ -118,16 +116,25 @@ impl Fetcher {
             let completed = CompletedFetch {
                 partition: fetched.partition.clone(),
                 from: position,
+                count: filtered.pieces.iter().map(Piece::count).sum(),
+                size_bytes: filtered.bytes,
                 pieces: filtered.pieces.into(),
                 end: filtered.end,
             };
-            subscriptions.buffer.push_back(completed);
+            if has_queue && (state.queued_to.replace(completed.end).is_some() || !subscriptions.backlog.is_empty()) {
+                subscriptions.backlog.push(Rc::new(completed));
+            } else {
+                subscriptions.buffer.push_back(completed);
+            }
         }
     }
 
     /// The brokers that get no fetch until their buffered records are polled.
     pub(super) fn held_back(&self, client: &NetworkClient, subscriptions: &SubscriptionState) -> SmallMap<u32, ()> {
         let mut brokers = SmallMap::default();
+        if self.plan.settings.queue_limits.is_some() {
+            return brokers;
+        }
         for CompletedFetch { partition, .. } in &subscriptions.buffer {
             let state = subscriptions.partitions.get(partition).filter(|state| !state.is_paused && !state.is_held);
             if let Some(broker) = state.and_then(|state| state.host(partition, client)) {
@@ -172,6 +179,20 @@ impl Fetcher {
         hand_over: HandOver,
         subscriptions: &mut SubscriptionState,
     ) -> Vec<(TopicPartition, Polled)> {
+        loop {
+            // A fetch may hold nothing but markers and aborted records.
+            let polled = self.take_from_buffer(hand_over, subscriptions);
+            if !subscriptions.refill_buffer() || !polled.is_empty() {
+                return polled;
+            }
+        }
+    }
+
+    fn take_from_buffer(
+        &self,
+        hand_over: HandOver,
+        subscriptions: &mut SubscriptionState,
+    ) -> Vec<(TopicPartition, Polled)> {
         let mut room = if hand_over == HandOver::Record { 1 } else { u64::from(self.plan.settings.records_max) };
         let mut polled: Vec<(TopicPartition, Polled)> = Vec::with_capacity(subscriptions.buffer.len());
         for _ in 0..subscriptions.buffer.len() {
@@ -191,11 +212,14 @@ impl Fetcher {
                 state.position = Some(completed.from);
                 // Markers and aborted records count as consumed, even though the application gets no record.
                 state.stored = state.position;
+                if state.queued_to == state.position {
+                    state.clear_queued();
+                }
                 if hand_over == HandOver::Partition && polled[place].1.count > 0 {
                     room = 0;
                 }
             }
-            if !completed.pieces.is_empty() {
+            if !completed.pieces.is_empty() || (state.queued_to.is_some() && completed.from < completed.end) {
                 subscriptions.buffer.push_back(completed);
             }
         }

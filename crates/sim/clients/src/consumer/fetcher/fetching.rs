@@ -10,7 +10,7 @@ use protocol::batch::Batch;
 use protocol::error::KafkaError;
 use protocol::event::{Api, EventKind, RefreshReason};
 use protocol::ids::TopicPartition;
-use protocol::message::{FetchPositions, FetchedPartition, Payload};
+use protocol::message::{FetchPositions, FetchedPartition, Payload, ShareFetch};
 use protocol::record::Record;
 use protocol::snapshot::ReadRecord;
 use protocol::time::Time;
@@ -29,6 +29,9 @@ const RECENT_MAX: usize = 64;
 pub(crate) struct Fetching {
     pub request: u64,
     from: Rc<FetchPositions>,
+    sent: Time,
+    /// When its last wait ends, if it is not repeated any more and a new fetch would differ. Otherwise [`Time::MAX`].
+    ends: Time,
     /// When the request times out. Only set while the broker is known to be unresponsive.
     pub deadline: Option<Time>,
     /// The network may have dropped the request or its response, so the deadline stays.
@@ -38,9 +41,16 @@ pub(crate) struct Fetching {
 impl Fetcher {
     /// Sends a fetch to every broker that has none in flight, or has one for different offsets.
     pub fn fetch(&mut self, client: &mut NetworkClient, subscriptions: &mut SubscriptionState, outbox: &mut Outbox) {
+        if subscriptions.is_queue_full() {
+            self.cancel_stale_fetches(subscriptions);
+            return self.stop_repeating(outbox.now(), client, outbox);
+        }
         let (now, held_back) = (outbox.now(), self.held_back(client, subscriptions));
         let SubscriptionState { partitions, buffer, .. } = subscriptions;
-        let is_buffered = |partition: &TopicPartition| buffer.iter().any(|completed| completed.partition == *partition);
+        let waits_for_poll = self.plan.settings.queue_limits.is_none();
+        let is_buffered = |partition: &TopicPartition| {
+            waits_for_poll && buffer.iter().any(|completed| completed.partition == *partition)
+        };
         partitions.plan_fetches(now, client, &is_buffered);
         if !partitions.leaderless.iter().all(is_buffered) {
             client.metadata.request(RefreshReason::Error);
@@ -53,10 +63,9 @@ impl Fetcher {
                 continue;
             }
             in_flight += 1;
-            match self.fetching.get_mut(&broker) {
-                Some(sent) if Rc::ptr_eq(&sent.from, &next.from) => client.repeat_fetch(broker, sent.request, outbox),
-                Some(sent) if sent.from.offsets().eq(next.from.offsets()) => {
-                    sent.from = Rc::clone(&next.from);
+            match self.fetching.get_mut(&broker).filter(|sent| now <= sent.ends) {
+                Some(sent) if Rc::ptr_eq(&sent.from, &next.from) || sent.from.offsets().eq(next.from.offsets()) => {
+                    (sent.from, sent.ends) = (Rc::clone(&next.from), Time::MAX);
                     client.repeat_fetch(broker, sent.request, outbox);
                 }
                 _ => next.sent = Some(self.send_fetch(broker, &next.from, client, outbox)),
@@ -68,6 +77,23 @@ impl Fetcher {
         if client.long_polls.len() > in_flight {
             client.abandon_fetches(now, |broker| self.fetching.contains_key(&broker), outbox);
         }
+    }
+
+    /// Lets the fetches in flight end with the wait that is running at `at`. Unless `fetch.min.bytes` makes the start of
+    /// a wait matter, a later poll can revive them without a new request.
+    pub fn stop_repeating(&mut self, at: Time, client: &mut NetworkClient, outbox: &mut Outbox) {
+        let limits = self.plan.settings.limits;
+        for fetch in self.fetching.values_mut().filter(|_| limits.bytes_min > 1) {
+            fetch.ends = fetch.ends.min(ShareFetch::wait_end(fetch.sent, limits.wait_max, at.max(fetch.sent)));
+        }
+        client.abandon_fetches(at, |_| false, outbox);
+    }
+
+    /// Cancels the fetches for offsets that the consumer has left, because their responses would skip records.
+    pub fn cancel_stale_fetches(&mut self, subscriptions: &SubscriptionState) {
+        let wanted = |partition: &TopicPartition| subscriptions.partitions.get(partition)?.fetch_offset();
+        self.fetching
+            .retain(|_, fetch| fetch.from.offsets().all(|(partition, offset)| wanted(partition) == Some(offset)));
     }
 
     fn send_fetch(
@@ -83,7 +109,9 @@ impl Fetcher {
         let request = client.send(Api::Fetch, broker, payload, false, outbox);
         client.long_polls.insert(broker, request);
         let deadline = self.silent.contains(&broker).then(|| outbox.now() + REQUEST_TIMEOUT);
-        self.fetching.insert(broker, Fetching { request, from: Rc::clone(from), deadline, may_be_lost: false });
+        let (sent, ends) = (outbox.now(), Time::MAX);
+        self.fetching
+            .insert(broker, Fetching { request, from: Rc::clone(from), sent, ends, deadline, may_be_lost: false });
         request
     }
 
@@ -91,13 +119,14 @@ impl Fetcher {
     /// an offset reset.
     pub fn fetch_failed(
         &self,
-        partition: &TopicPartition,
+        fetched: &FetchedPartition,
         error: &KafkaError,
         broker: u32,
         now: Time,
         client: &mut NetworkClient,
         subscriptions: &mut SubscriptionState,
     ) -> Result<(), KafkaError> {
+        let partition = &fetched.partition;
         let Some(state) = subscriptions.partitions.get_mut(partition) else { return Ok(()) };
         let is_follower = state.preferred.take().is_some();
         state.watched = None;
@@ -105,8 +134,10 @@ impl Fetcher {
         if !is_out_of_range {
             client.metadata.request(RefreshReason::Error);
         }
-        match (is_follower, is_out_of_range) {
+        let waits = self.plan.behavior.waits_past_end && state.next_offset() > Some(fetched.high_watermark);
+        match (is_follower, is_out_of_range && !waits) {
             (true, _) => {}
+            (false, true) if state.queued_to.is_some() => state.is_draining = true,
             (false, true) => self.out_of_range(partition, error, broker, now, client, subscriptions)?,
             (false, false) => state.back_off(now, &mut client.jitter),
         }
@@ -238,6 +269,16 @@ pub(crate) enum Piece {
         from: u64,
         until: u64,
     },
+}
+
+impl Piece {
+    /// How many records it stands for.
+    pub fn count(&self) -> u64 {
+        match self {
+            Piece::Record(..) => 1,
+            Piece::Filler { from, until } => until - from,
+        }
+    }
 }
 
 /// The part of a response that the application may see.

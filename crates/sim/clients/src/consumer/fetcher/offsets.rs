@@ -44,6 +44,7 @@ impl Fetcher {
                 *state = PartitionState { reset, ..state.after_seek(&self.plan) };
             }
         }
+        subscriptions.purge_queued(&partitions);
         subscriptions.queue.retain(|(partition, _)| !partitions.contains(partition));
         self.listing.retain(|_, listing| !listing.partitions.iter().any(|partition| partitions.contains(partition)));
         Ok(true)

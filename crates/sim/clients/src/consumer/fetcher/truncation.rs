@@ -34,6 +34,10 @@ impl Fetcher {
         if state.preferred.take().is_some() {
             return Ok(false);
         }
+        if state.queued_to.is_some() {
+            state.is_draining = true;
+            return Ok(false);
+        }
         if self.plan.settings.reset == Reset::None {
             return Err(match self.plan.is_librdkafka() {
                 true => subscriptions.stop_truncated(partition, read, end, broker),

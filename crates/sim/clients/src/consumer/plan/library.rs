@@ -1,12 +1,12 @@
 //! Finds a consumer's library, and rejects what that library cannot do.
 
-use config::definitions::libraries::{Feature, LIBRARIES, Library, is_partitioner_only};
+use config::definitions::libraries::{Feature, LIBRARIES, Library, Prefetch, is_partitioner_only};
 use config::input::unknown_client;
 use config::pipeline::TRANSACTIONAL_ID_PREFIX;
 use protocol::error::InputError;
 use protocol::spec::ConsumerSpec;
 
-use crate::consumer::settings::{ConsumerConfig, MemberConfig};
+use crate::consumer::settings::{ConsumerConfig, MemberConfig, QueueLimits};
 
 pub(super) fn find(spec: &ConsumerSpec, path: &str) -> Result<&'static Library, InputError> {
     let error = match spec.client.as_deref() {
@@ -26,6 +26,13 @@ pub(super) fn set_timeouts(library: &Library, member: &mut MemberConfig) {
     member.has_poll_timeout = library.has(Feature::PollTimeout);
     if library.rebalance_timeout_config == "session.timeout.ms" {
         member.rebalance_timeout = member.session_timeout;
+    }
+}
+
+/// Applies a queue size that has no name among Java's configs.
+pub(super) fn set_queue_limits(library: &Library, settings: &mut ConsumerConfig) {
+    if let Prefetch::Records(records) = library.consumer.prefetch {
+        settings.queue_limits = Some(QueueLimits { records: records.into(), bytes: u64::MAX });
     }
 }
 

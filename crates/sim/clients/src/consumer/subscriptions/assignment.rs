@@ -67,7 +67,11 @@ impl Route {
     #[inline]
     fn of(state: &PartitionState) -> Route {
         Route {
-            is_fetchable: state.position.is_some() && !state.is_paused && !state.is_held && !state.is_stopped,
+            is_fetchable: state.position.is_some()
+                && !state.is_paused
+                && !state.is_held
+                && !state.is_stopped
+                && !state.is_draining,
             is_positioned: state.position.is_some() && state.reset.is_none(),
             preferred: state.preferred,
             not_before: state.not_before,
@@ -76,7 +80,7 @@ impl Route {
 }
 
 fn fetch_position(state: &PartitionState) -> FetchPosition {
-    FetchPosition { offset: state.watched.or(state.position).unwrap_or(0), last_read: state.last_read() }
+    FetchPosition { offset: state.fetch_offset().unwrap_or(0), last_read: state.last_read() }
 }
 
 impl NextFetch {

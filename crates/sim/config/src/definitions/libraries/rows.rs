@@ -1,8 +1,8 @@
 //! The rows of the table.
 //!
 //! Simplified: KafkaJS, kafka-python, aiokafka, Sarama, franz-go, kafka-go and older Java clients run on the model of
-//! Java 4.3.1 with their own defaults. The real ones have their own batch sizes, compression, fetch timing, error
-//! handling and assignor tie-breaks.
+//! Java 4.3.1 with their own defaults. The real ones have their own batch sizes, compression, fetch waits, error
+//! handling and tie-breaks in sticky assignors.
 //! Simplified: KafkaJS, Sarama and kafka-go use up a retry on each failed connection, so a failover can make them give
 //! up within seconds. Just when the real ones give up is not recorded: the recordings have a failover of 3 s.
 //! Simplified: A binding of librdkafka runs on the model of 2.16.0, whichever version it bundles.
@@ -12,7 +12,7 @@ use super::Feature::{
     Assignor, ConsumerProtocol, Idempotence, InFlightLimit, ManualAssignment, PollTimeout, ReadCommitted, RetryLimit,
     StaticMembership, Transactions,
 };
-use super::{Acks, CommitStyle, Dialect, Duration, Library, RemovedPartition, UNLIMITED};
+use super::{Acks, CommitStyle, Dialect, Duration, Library, RemovedPartition, UNLIMITED, behavior};
 
 /// Every library whose delivery is modelled.
 pub static LIBRARIES: &[Library] = &[
@@ -57,6 +57,7 @@ const JAVA: Library = Library {
     mutes_partitions: false,
     has_fixed_backoff: false,
     transaction_version: 2,
+    flushes_before_abort: false,
     producer_creates_topics: true,
     missing_topic_wait: None,
     removed_partition: RemovedPartition::Wait,
@@ -68,6 +69,7 @@ const JAVA: Library = Library {
     consumer_defaults: &[],
     rebalance_timeout_config: "max.poll.interval.ms",
     falls_back_to_classic: false,
+    consumer: behavior::JAVA,
     lacks: &[],
 };
 
@@ -90,6 +92,7 @@ const JAVA_2: Library = Library {
     producer_defaults: &[("linger.ms", "0"), ("retry.backoff.max.ms", "100")],
     assignors: &[Range],
     consumer_defaults: &[("session.timeout.ms", "10000")],
+    consumer: behavior::JAVA_2,
     lacks: &[ConsumerProtocol],
     ..JAVA
 };
@@ -108,6 +111,7 @@ const LIBRDKAFKA: Library = Library {
     commit: CommitStyle::TimerAfterHandOver,
     reads_committed: true,
     assignors: &[Range, RoundRobin],
+    consumer: behavior::LIBRDKAFKA,
     lacks: &[Assignor(Sticky)],
     ..JAVA
 };
@@ -145,8 +149,8 @@ const NODE_RDKAFKA: Library = Library {
 };
 
 /// Simplified: KafkaJS runs with `eachMessage`, and sends heartbeats in the background. The real one sends them between
-/// records, so a record that takes longer than the session timeout removes it from the group. Its assignor has its
-/// own name, so the real one cannot share a group with other libraries.
+/// records, so a record that takes longer than the session timeout removes it from the group.
+/// Simplified: KafkaJS commits past a transaction's last marker. The real one commits before it, which leaves a lag of 1.
 const KAFKAJS: Library = Library {
     id: "kafkajs",
     name: "KafkaJS",
@@ -171,6 +175,7 @@ const KAFKAJS: Library = Library {
         ("max.poll.records", NO_LIMIT),
         ("session.timeout.ms", "30000"),
     ],
+    consumer: behavior::KAFKAJS,
     lacks: &[
         ConsumerProtocol,
         StaticMembership,
@@ -183,6 +188,10 @@ const KAFKAJS: Library = Library {
     ..JAVA
 };
 
+/// Simplified: after the broker refuses a record as too large, kafka-python sends the next ones. The real one fails
+/// them too.
+/// Simplified: a kafka-python group leader waits for fresh metadata. The real one assigns first, and rebalances again if
+/// the metadata has changed.
 const KAFKA_PYTHON: Library = Library {
     id: "kafka-python",
     name: "kafka-python",
@@ -194,6 +203,7 @@ const KAFKA_PYTHON: Library = Library {
     transaction_version: 1,
     producer_defaults: &[("retry.backoff.max.ms", "100")],
     assignors: &[Range, RoundRobin],
+    consumer: behavior::KAFKA_PYTHON,
     lacks: &[ConsumerProtocol],
     ..JAVA
 };
@@ -208,6 +218,7 @@ const AIOKAFKA: Library = Library {
     client_id_mark: Some("aiokafka-"),
     has_fixed_backoff: true,
     transaction_version: 1,
+    flushes_before_abort: true,
     missing_topic_wait: Some(Duration::from_secs(40)),
     in_flight: 1,
     idempotent_in_flight: 1,
@@ -220,12 +231,14 @@ const AIOKAFKA: Library = Library {
     assignors: &[RoundRobin],
     consumer_defaults: &[("session.timeout.ms", "10000")],
     rebalance_timeout_config: "session.timeout.ms",
+    consumer: behavior::AIOKAFKA,
     lacks: &[RetryLimit, InFlightLimit, ConsumerProtocol, Assignor(CooperativeSticky)],
     ..GENERIC
 };
 
 /// Simplified: Sarama's application calls `MarkMessage` after it has processed a record. Idempotence and transactions
 /// imply `acks=all` and one request in flight; the real one does not start until you set both.
+/// Simplified: Sarama's consumer queues 256 records in all. The real one queues that many for each partition.
 const SARAMA: Library = Library {
     id: "sarama",
     name: "Sarama",
@@ -237,6 +250,7 @@ const SARAMA: Library = Library {
     mutes_partitions: true,
     has_fixed_backoff: true,
     transaction_version: 1,
+    flushes_before_abort: true,
     // Three more Metadata requests, 250 ms apart.
     missing_topic_wait: Some(Duration::from_millis(750)),
     removed_partition: RemovedPartition::Fail,
@@ -253,12 +267,15 @@ const SARAMA: Library = Library {
         ("metadata.max.age.ms", "600000"),
         ("session.timeout.ms", "10000"),
     ],
+    consumer: behavior::SARAMA,
     lacks: &[ConsumerProtocol, PollTimeout],
     ..GENERIC
 };
 
 /// Simplified: franz-go turns idempotence off for `acks=1`; the real one also needs `DisableIdempotentWrite`. An offset
 /// that is out of range resets to the earliest one, where the real one rewinds by a minute.
+/// Simplified: franz-go goes on using a topic that was deleted and created again. The real producer and consumer fail
+/// with `UNKNOWN_TOPIC_ID`.
 const FRANZ_GO: Library = Library {
     id: "franz-go",
     name: "franz-go",
@@ -268,6 +285,10 @@ const FRANZ_GO: Library = Library {
     client_id_mark: Some("kgo"),
     falls_back_to_classic: true,
     in_flight: 1,
+    producer_creates_topics: false,
+    // Four more Metadata requests, with pauses that double from 250 ms.
+    missing_topic_wait: Some(Duration::from_millis(3_750)),
+    removed_partition: RemovedPartition::Fail,
     producer_defaults: &[
         ("delivery.timeout.ms", NO_LIMIT),
         ("linger.ms", "10"),
@@ -279,13 +300,22 @@ const FRANZ_GO: Library = Library {
     commit: CommitStyle::TimerAfterBatch,
     starts_at_earliest: true,
     assignors: &[CooperativeSticky],
-    consumer_defaults: &[("max.poll.interval.ms", "60000"), ("max.poll.records", NO_LIMIT)],
+    consumer_defaults: &[
+        ("allow.auto.create.topics", "false"),
+        ("max.poll.interval.ms", "60000"),
+        ("max.poll.records", NO_LIMIT),
+    ],
+    consumer: behavior::FRANZ_GO,
     lacks: &[PollTimeout],
     ..JAVA
 };
 
 /// Simplified: kafka-go runs as a `Writer` literal and with `ReadMessage`; `NewWriter` would default to `acks=all`. It
 /// has one request in flight per broker, where the real one has one per partition.
+/// Simplified: kafka-go skips transaction markers. The real one returns a commit marker as a message.
+/// Simplified: kafka-go can share a group with any library that has one of its assignors. In reality some leaders cannot
+/// parse its subscription: Java throws `SchemaException`, kafka-python fails too, and librdkafka assigns it nothing. A
+/// group of the consumer protocol refuses it with `UNKNOWN_SERVER_ERROR`.
 const KAFKA_GO: Library = Library {
     id: "kafka-go",
     name: "kafka-go",
@@ -303,6 +333,7 @@ const KAFKA_GO: Library = Library {
     starts_at_earliest: true,
     assignors: &[Range, RoundRobin],
     consumer_defaults: &[("max.poll.interval.ms", "30000"), ("session.timeout.ms", "30000")],
+    consumer: behavior::KAFKA_GO,
     lacks: &[
         Idempotence,
         Transactions,
