@@ -3,6 +3,7 @@
 mod coordinator;
 mod failover;
 mod java;
+mod libraries;
 mod logs;
 mod offsets;
 mod run;

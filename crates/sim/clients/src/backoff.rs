@@ -15,7 +15,12 @@ pub struct Backoff {
 }
 
 impl Backoff {
-    /// From a pair of configs such as `retry.backoff.ms` and `retry.backoff.max.ms`.
+    /// From `retry.backoff.ms` and `retry.backoff.max.ms`, which limits even the first pause.
+    pub fn limited(first: Duration, longest: Duration) -> Backoff {
+        Backoff::new(first.min(longest), longest)
+    }
+
+    /// If `first` is the longer of the two, every pause has that length.
     pub const fn new(first: Duration, longest: Duration) -> Backoff {
         let first = if first.0 < SHORTEST_PAUSE.0 { SHORTEST_PAUSE } else { first };
         Backoff { first, longest: if longest.0 < first.0 { first } else { longest } }
@@ -36,15 +41,27 @@ impl Backoff {
         Duration(self.first.0.saturating_mul(1 << failures.min(20)).min(self.longest.0))
     }
 
-    /// [`Backoff::doubled`] with 20% jitter.
+    /// [`Backoff::doubled`] with 20% jitter, up to the longest pause. A backoff that cannot grow has no jitter.
     pub fn pause(self, failures: u32, jitter: &mut Stream) -> Duration {
-        Duration(self.doubled(failures).0.saturating_mul(80 + jitter.below(41)) / 100)
+        if self.first == self.longest {
+            return self.first;
+        }
+        Duration(self.doubled(failures).0.saturating_mul(80 + jitter.below(41)) / 100).min(self.longest)
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn no_pause_exceeds_the_limit() {
+        let (limit, mut jitter) = (Duration::from_secs(1), Stream::new(1, "test", ""));
+        let growing = Backoff::limited(Duration::from_millis(100), limit);
+        assert_eq!((0..100).map(|failures| growing.pause(failures, &mut jitter)).max(), Some(limit));
+        let too_long = Backoff::limited(Duration::from_secs(10), limit);
+        assert!((0..100).all(|failures| too_long.pause(failures, &mut jitter) == limit));
+    }
 
     #[test]
     fn configs_of_zero_still_let_time_pass() {

@@ -236,6 +236,9 @@ impl Producer {
 
     pub fn metadata_response(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) {
         if self.sender.client.metadata_response(request, image, outbox) {
+            let Producer { appender, accumulator, sender, reporter, .. } = self;
+            appender.partition_again(sender.drop_stranded(accumulator, reporter, outbox), outbox.now());
+            appender.reject_missing(&mut sender.client.metadata, &mut sender.manager, reporter, outbox);
             self.run(outbox);
         }
     }
@@ -290,7 +293,7 @@ impl Producer {
 
     /// Injects a disconnect. The requests in flight are lost; if there are none, the next Produce request is.
     pub fn disconnect(&mut self, outbox: &mut Outbox) {
-        if self.with_librdkafka(|own| own.disconnect(outbox)).is_some() {
+        if self.run_librdkafka(Librdkafka::disconnect, outbox) {
             return;
         }
         if self.sender.in_flight.count() == 0 {
@@ -303,7 +306,7 @@ impl Producer {
 
     /// Drops a message that was sent on a closed connection.
     pub fn lose(&mut self, message: &Rc<MessageView>, outbox: &mut Outbox) {
-        if self.with_librdkafka(|own| own.lose(message, outbox)).is_some() {
+        if self.run_librdkafka(|own, outbox| own.lose(message, outbox), outbox) {
             return;
         }
         outbox.emit_cause(EventKind::MessageLost { message: Rc::clone(message) });
@@ -331,24 +334,32 @@ impl Producer {
 
     /// Passes a response to librdkafka. Returns false for other libraries.
     pub fn answer_librdkafka(&mut self, response: &Payload, outbox: &mut Outbox) -> bool {
-        self.with_librdkafka(|own| own.receive(response, outbox)).is_some()
+        self.run_librdkafka(|own, outbox| own.receive(response, outbox), outbox)
     }
 
     /// Passes a timer to librdkafka. Returns false if librdkafka does not handle it.
     pub fn wake_librdkafka(&mut self, timer: Timer, outbox: &mut Outbox) -> bool {
-        let worked = match timer {
-            Timer::Wake if self.librdkafka.is_some() => {
-                while let Some((calling, command)) = self.calls.pop() {
-                    self.call_librdkafka(&calling, command, None, outbox);
-                }
-                self.with_librdkafka(|own| own.fired(outbox))
+        match timer {
+            Timer::Wake => {
+                // After a thaw, the deferred calls come first.
+                self.make_librdkafka_calls(outbox);
+                self.run_librdkafka(Librdkafka::fired, outbox)
             }
             Timer::Disconnected { broker } | Timer::ConnectionClosed { broker } => {
-                self.with_librdkafka(|own| own.broker_disconnected(broker, outbox))
+                self.run_librdkafka(|own, outbox| own.broker_disconnected(broker, outbox), outbox)
             }
-            _ => None,
-        };
-        worked.is_some()
+            _ => false,
+        }
+    }
+
+    /// Lets librdkafka do work that may end a blocked call. Returns false for other libraries.
+    fn run_librdkafka(&mut self, work: impl FnOnce(&mut Librdkafka, &mut Outbox), outbox: &mut Outbox) -> bool {
+        let Some(was_in_call) = self.librdkafka.as_ref().map(|own| own.is_in_call()) else { return false };
+        self.with_librdkafka(|own| work(own, outbox));
+        if was_in_call {
+            self.make_librdkafka_calls(outbox);
+        }
+        true
     }
 
     /// Runs `act` if the library is librdkafka, then copies its state and counters to the fields that snapshots read.

@@ -190,8 +190,8 @@ fn a_link_of_an_earlier_engine_has_a_notice_only_if_a_correction_can_reach_it() 
     for (toml, count) in cases {
         let scenario = course::scenario_from_text(&toml).expect("a valid scenario");
         let shared = Shared::new(LinkScenario::Full(Box::new(scenario)));
-        let counts = [1, 2, ENGINE_VERSION].map(|engine| place(&Shared { engine, ..shared.clone() }).notices.len());
-        assert_eq!(counts, [count, count, 0], "{toml}");
+        let counts = [1, 2, 3, ENGINE_VERSION].map(|engine| place(&Shared { engine, ..shared.clone() }).notices.len());
+        assert_eq!(counts, [count, count, count, 0], "{toml}");
     }
     let (head, timeline) = killed_mid_instant();
     assert_eq!(place(&Shared { engine: 2, ..save(&head, &timeline) }).notices.len(), 1);

@@ -1,6 +1,6 @@
 //! Whether the engine's corrections since a link was saved can have changed its run.
 //!
-//! Versions 2 and 3 changed libraries other than the Java client, share groups, how long any consumer waits behind its
+//! Versions 2 to 4 changed libraries other than the Java client, share groups, how long any consumer waits behind its
 //! fetch, and what happens to any client when something is slow or fails. A run counts as changed unless it is known
 //! to have none of these.
 
@@ -13,7 +13,7 @@ const JAVA: &str = "java";
 
 /// `scenario` has the link's settings applied.
 pub(super) fn engine_may_differ(shared: &Shared, scenario: &Scenario) -> bool {
-    if !matches!(shared.engine, 1 | 2) {
+    if !matches!(shared.engine, 1..=3) {
         return shared.engine != ENGINE_VERSION;
     }
     let is_unchanged = shared.settings.compare.is_none()

@@ -24,7 +24,7 @@ use super::plan::ProducerPlan;
 use super::pool::BufferPool;
 use super::reporter::Reporter;
 use super::transaction_manager::TransactionManager;
-use super::{Outgoing, serializing};
+use super::{Outgoing, failures, serializing};
 use crate::metadata::{KnownTopic, Metadata, invalid_topics};
 
 /// A record whose `send` has not returned: it waits for metadata or for memory.
@@ -35,6 +35,8 @@ pub(super) struct Waiting {
     partition: Option<u32>,
     /// Java classes of key and value.
     classes: [Option<&'static str>; 2],
+    /// When `send` was called.
+    since: Time,
     /// When `send` times out. Set when the record reaches the front of the queue.
     deadline: Option<Time>,
     /// Set once the partition is chosen and a buffer has been requested.
@@ -121,7 +123,7 @@ impl Appender {
             reporter.throw(record, error, outbox);
             return None;
         }
-        Some(Waiting { record, topic, partition, classes, deadline: None, memory: None })
+        Some(Waiting { record, topic, partition, classes, since: outbox.now(), deadline: None, memory: None })
     }
 
     /// Appends the record to a batch, which is the usual case, or queues it behind the blocked records.
@@ -236,6 +238,34 @@ impl Appender {
         }
     }
 
+    /// Fails the records whose topic has been missing for as long as their library waits.
+    pub fn reject_missing(
+        &mut self,
+        metadata: &mut Metadata,
+        manager: &mut TransactionManager,
+        reporter: &mut Reporter,
+        outbox: &mut Outbox,
+    ) {
+        let Some(wait) = self.plan.library.missing_topic_wait else { return };
+        let now = outbox.now();
+        while let Some(late) = self.waiting.pop_front_if(|it| metadata.is_missing(&it.topic) && it.since + wait <= now)
+        {
+            if self.waiting.iter().all(|other| other.topic != late.topic) {
+                metadata.forget(&late.topic);
+            }
+            manager.reject_send(late.record, failures::unknown_topic(self.plan.dialect), reporter, outbox);
+        }
+    }
+
+    /// Takes back records with their topics, ahead of those that are waiting.
+    pub fn partition_again(&mut self, records: Vec<(Name, Rc<Record>)>, since: Time) {
+        for (topic, record) in records.into_iter().rev() {
+            let waiting =
+                Waiting { record, topic, partition: None, classes: [None; 2], since, deadline: None, memory: None };
+            self.waiting.push_front(waiting);
+        }
+    }
+
     /// Only the Java client's `send` blocks, and one in a transaction, which must not end before it.
     pub(super) fn send_blocks(&self) -> Option<Wait> {
         let blocks = self.plan.dialect == Dialect::Java || self.plan.settings.transactional_id.is_some();
@@ -279,8 +309,7 @@ impl Appender {
         if !metadata.is_missing(topic) {
             return error;
         }
-        let cause = "This server does not host this topic-partition.";
-        error.caused_by(KafkaError::new("UNKNOWN_TOPIC_OR_PARTITION", "UnknownTopicOrPartitionException", cause))
+        error.caused_by(failures::unknown_topic(Dialect::Java))
     }
 
     /// Cancels an allocation that timed out and returns its error. Clients up to 2.5 use a different exception.

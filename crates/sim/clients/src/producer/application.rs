@@ -1,4 +1,4 @@
-//! Routes the application's calls to the producer's parts, and runs the workload that makes calls.
+//! Routes the application's calls to the producer's parts.
 //!
 //! Follows the public methods of `KafkaProducer` of Kafka 4.3.1.
 
@@ -11,10 +11,7 @@ use protocol::time::Time;
 use protocol::transaction::{Call, WaitReason};
 use runtime::outbox::Outbox;
 
-use super::calls::{Calling, Progress, Wait};
-use super::plan::WorkloadPlan;
-use super::workload::SendOutcome;
-use super::workload::transactional::{Next, Recovery};
+use super::calls::{Calling, Progress, Queued, Wait};
 use super::{Outgoing, Producer};
 
 impl Producer {
@@ -27,7 +24,7 @@ impl Producer {
         if self.is_free() {
             self.make_calls(Some((calling, command)), outbox);
         } else {
-            self.calls.push(calling, command);
+            self.calls.push(Queued { calling, command, timeout_ms: None });
             self.make_calls(None, outbox);
         }
     }
@@ -65,7 +62,7 @@ impl Producer {
         }
     }
 
-    /// Passes a call to librdkafka. Returns false for other libraries and while the process is frozen.
+    /// Passes a call to librdkafka, or queues it until the thread is free. Returns false for other libraries.
     pub fn call_librdkafka(
         &mut self,
         calling: &Calling,
@@ -73,14 +70,31 @@ impl Producer {
         timeout_ms: Option<u32>,
         outbox: &mut Outbox,
     ) -> bool {
-        // A frozen process makes its calls when it resumes.
-        if self.librdkafka.is_none() || self.process == ClientProcess::Frozen {
-            return false;
+        let Some(own) = &self.librdkafka else { return false };
+        // librdkafka's calls can block forever, so another thread closes the producer.
+        let is_blocked = own.is_in_call() && !matches!(calling, Calling::Close(_));
+        let call = Queued { calling: calling.clone(), command, timeout_ms };
+        if self.is_free() && !is_blocked {
+            self.dispatch(call, outbox);
+        } else {
+            self.calls.push(call);
         }
+        true
+    }
+
+    fn dispatch(&mut self, Queued { calling, command, timeout_ms }: Queued, outbox: &mut Outbox) {
         if matches!(calling, Calling::Close(_)) {
             self.end_workload();
         }
-        self.with_librdkafka(|own| own.dispatch(calling.clone(), command, timeout_ms, outbox)).is_some()
+        self.with_librdkafka(|own| own.dispatch(calling, command, timeout_ms, outbox));
+    }
+
+    /// Makes the queued calls to librdkafka until one blocks. The workload continues after the last one.
+    pub(super) fn make_librdkafka_calls(&mut self, outbox: &mut Outbox) {
+        while self.process == ClientProcess::Running && self.librdkafka.as_ref().is_some_and(|own| !own.is_in_call()) {
+            let Some(call) = self.calls.pop() else { return self.workload.unblock(outbox) };
+            self.dispatch(call, outbox);
+        }
     }
 
     /// librdkafka's `purge()`. Does nothing for other libraries.
@@ -134,7 +148,7 @@ impl Producer {
             let progress = match self.calls.current() {
                 Some(call) => self.poll_call(call, outbox),
                 None => {
-                    let next = first.take().or_else(|| self.calls.pop());
+                    let next = first.take().or_else(|| self.calls.pop().map(|queued| (queued.calling, queued.command)));
                     let Some((calling, command)) = next else { break };
                     self.calls.begin(calling.call(), command, outbox.now());
                     self.begin_call(calling, outbox)
@@ -249,97 +263,5 @@ impl Producer {
         self.appender.waiting_count() == 0
             && !self.sender.has_incomplete_batches(&self.accumulator)
             && self.reporter.resend_due().is_none()
-    }
-
-    pub fn set_workload(&mut self, plan: Option<Rc<WorkloadPlan>>, outbox: &mut Outbox) {
-        self.workload.set(plan, self.number, &self.plan.name, outbox);
-    }
-
-    /// The workload that it runs or ran last, without its initial delay.
-    pub fn resumable_workload(&self) -> Option<WorkloadPlan> {
-        let last = self.workload.running.as_ref().or(self.workload.stopped.as_ref());
-        let plan = last.map(|last| last.plan()).or(self.plan.workload.as_ref())?;
-        Some(WorkloadPlan { start: protocol::time::Duration::ZERO, ..WorkloadPlan::clone(plan) })
-    }
-
-    /// Runs [`Producer::resumable_workload`] from its next record, unless it is running.
-    pub fn resume_workload(&mut self, plan: Rc<WorkloadPlan>, outbox: &mut Outbox) {
-        if self.workload.running.is_some() {
-            return;
-        }
-        let stopped = self.workload.stopped.take();
-        self.set_workload(Some(plan), outbox);
-        if let Some(stopped) = stopped {
-            let is_in_transaction = self.sender.manager.transactions.as_ref().is_some_and(|own| own.is_open());
-            self.workload.continue_from(*stopped, is_in_transaction);
-        }
-    }
-
-    /// Lets a new instance without a workload resume that of the previous instance.
-    pub fn inherit_workload(&mut self, previous: &Producer) {
-        if self.plan.workload.is_none() {
-            self.workload.stopped = previous.workload.running.as_ref().or(previous.workload.stopped.as_ref()).cloned();
-        }
-    }
-
-    /// How many records its running or stopped workload has yet to send, if that has a `count`.
-    pub fn records_left(&self) -> Option<u64> {
-        self.workload.running.as_ref().or(self.workload.stopped.as_ref())?.records_left()
-    }
-
-    pub fn end_workload(&mut self) {
-        self.workload.end();
-    }
-
-    /// Makes the workload's calls that are due.
-    pub(super) fn run_workload(&mut self, outbox: &mut Outbox) {
-        if let Some(workload) = &mut self.workload.running
-            && let Some(per_transaction) = workload.plan().records_per_transaction
-        {
-            workload.begin_transactional_burst(outbox.now());
-            return self.run_transactional_workload(per_transaction, outbox);
-        }
-        let Some(mut workload) = self.workload.running.take() else { return };
-        let is_in_call = self.calls.is_busy();
-        let send = |record, outbox: &mut Outbox| {
-            self.call_send(record, outbox);
-            let is_queue_full = self.librdkafka.as_ref().is_some_and(|own| own.was_queue_full());
-            SendOutcome { is_blocked: self.calls.is_busy(), is_queue_full }
-        };
-        workload.send_burst(is_in_call, send, outbox);
-        self.workload.running = Some(workload);
-    }
-
-    fn run_transactional_workload(&mut self, per_transaction: u32, outbox: &mut Outbox) {
-        while let Some(workload) = &mut self.workload.running {
-            if self.calls.is_busy() {
-                return workload.end_transactional_burst(true, outbox);
-            }
-            let transactions = self.sender.manager.transactions.as_deref();
-            if let Some(error) = self.calls.take_error() {
-                match transactions.map_or(Recovery::Stop, |it| workload.recover(&error, it, outbox.now())) {
-                    Recovery::Continue => {}
-                    Recovery::Recreate => self.recreate(outbox),
-                    Recovery::Stop => self.workload.end(),
-                }
-                continue;
-            }
-            match workload.next_call(per_transaction, transactions.map(|it| it.state), outbox) {
-                Next::Call(calling) => self.call(calling, None, outbox),
-                Next::Idle => return workload.end_transactional_burst(false, outbox),
-                Next::Backoff => return,
-            }
-        }
-    }
-
-    /// Closes a fenced producer and creates a new one with the same configs.
-    /// Simplified: when a workload replaces a fenced producer, the new instance inherits the old one's metadata and
-    /// connections.
-    fn recreate(&mut self, outbox: &mut Outbox) {
-        let producer = Rc::clone(&self.plan.name);
-        outbox.emit(EventKind::ProducerClosed { producer: Rc::clone(&producer) });
-        self.sender.reset(&mut self.accumulator, outbox);
-        self.state = ProducerState::Ready;
-        outbox.emit(EventKind::ProducerStarted { producer, client: self.plan.client.id.into() });
     }
 }

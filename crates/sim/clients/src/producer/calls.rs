@@ -81,11 +81,20 @@ struct Current {
     wait: Option<Wait>,
 }
 
+/// A call that waits for the application's thread.
+#[derive(Clone, Debug)]
+pub struct Queued {
+    pub calling: Calling,
+    pub command: Option<u64>,
+    /// The timeout argument of a librdkafka function.
+    pub timeout_ms: Option<u32>,
+}
+
 /// The calls of one application thread.
 #[derive(Clone, Debug, Default)]
 pub struct Calls {
     current: Option<Current>,
-    queue: VecDeque<(Calling, Option<u64>)>,
+    queue: VecDeque<Queued>,
     /// The exception of the last call that had no command, such as a workload's call.
     error: Option<KafkaError>,
     /// When `close` stops waiting and closes the producer forcefully.
@@ -114,7 +123,7 @@ impl Calls {
 
     /// The number of queued `send` calls.
     pub fn sends_ahead(&self) -> u64 {
-        self.queue.iter().filter(|(calling, _)| matches!(calling, Calling::Send(_))).count() as u64
+        self.queue.iter().filter(|queued| matches!(queued.calling, Calling::Send(_))).count() as u64
     }
 
     /// The blocked call, if any.
@@ -135,7 +144,7 @@ impl Calls {
     }
 
     /// Takes the oldest queued call.
-    pub fn pop(&mut self) -> Option<(Calling, Option<u64>)> {
+    pub fn pop(&mut self) -> Option<Queued> {
         self.queue.pop_front()
     }
 
@@ -143,12 +152,12 @@ impl Calls {
     pub fn abandon(&mut self) -> Vec<u64> {
         let current = self.current.take().filter(|current| current.call != Call::Send);
         let current = current.and_then(|current| current.command);
-        current.into_iter().chain(self.queue.drain(..).filter_map(|(_, command)| command)).collect()
+        current.into_iter().chain(self.queue.drain(..).filter_map(|queued| queued.command)).collect()
     }
 
     /// Queues a call until the thread is free.
-    pub fn push(&mut self, calling: Calling, command: Option<u64>) {
-        self.queue.push_back((calling, command));
+    pub fn push(&mut self, queued: Queued) {
+        self.queue.push_back(queued);
     }
 
     pub fn begin(&mut self, call: Call, command: Option<u64>, now: Time) {

@@ -47,6 +47,12 @@ fn is_timeout(error: &KafkaError) -> bool {
     matches!(error.exception.as_str(), "TimeoutException" | "BufferExhaustedException")
 }
 
+/// What a broker answers for a topic or partition that does not exist, as this library reports it.
+pub(super) fn unknown_topic(dialect: Dialect) -> KafkaError {
+    let text = "This server does not host this topic-partition.";
+    as_reported_by(dialect, KafkaError::new("UNKNOWN_TOPIC_OR_PARTITION", "UnknownTopicOrPartitionException", text))
+}
+
 /// The error as this library reports it to the application. librdkafka has a separate implementation.
 /// Simplified: libraries other than the Java client and librdkafka report errors with the protocol's error name and the
 /// Java client's message.

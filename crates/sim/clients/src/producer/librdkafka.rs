@@ -46,6 +46,7 @@ use protocol::record::RecordId;
 use protocol::snapshot::ProducerState;
 use protocol::sorting::Order;
 use protocol::time::{Duration, Time};
+use protocol::transaction::ClientState;
 use runtime::outbox::Outbox;
 use runtime::rng::Stream;
 
@@ -195,6 +196,13 @@ impl Librdkafka {
             self.call(call, None, None, None, outbox);
         }
         self.wake_soon(outbox);
+    }
+
+    /// Starts again without messages or a producer id, as a new instance with the same configs would.
+    pub fn reset(&mut self, outbox: &mut Outbox) {
+        self.call_purge(true, outbox);
+        self.eos = Eos::new(&self.plan, &self.settings);
+        self.topics = Topics::default();
     }
 
     /// Drops all state without delivery reports or requests. Returns the unfinished commands.
@@ -376,6 +384,15 @@ impl Librdkafka {
     /// Whether `flush()` or a transactional call has not returned yet.
     pub fn is_in_call(&self) -> bool {
         !self.flushes.is_empty() || self.eos.txn.as_ref().is_some_and(|txn| txn.blocked_call().is_some())
+    }
+
+    /// `None` without a `transactional.id`.
+    pub fn transaction_state(&self) -> Option<ClientState> {
+        self.eos.txn.as_ref().map(Transactions::state)
+    }
+
+    pub fn is_in_transaction(&self) -> bool {
+        self.eos.open_transaction().is_some()
     }
 
     /// Whether the producer has failed permanently and can only be closed.

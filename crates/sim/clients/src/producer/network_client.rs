@@ -124,7 +124,8 @@ impl NetworkClient {
         let Some((_, reason)) = self.metadata.due().filter(|(at, _)| *at <= outbox.now()) else { return };
         let (load, load_max) = (|broker| in_flight.sent_to(broker).count() as u32, self.plan.settings.in_flight_max);
         let Some(broker) = self.connections.least_loaded(&load, load_max, outbox.now()) else { return };
-        let creates = self.metadata.to_request(outbox.now());
+        let creates =
+            if self.plan.settings.creates_topics { self.metadata.to_request(outbox.now()) } else { Vec::new() };
         let payload = Payload::Metadata { creates, sender: self.target() };
         let id = self.send(broker, Api::Metadata, payload, Vec::new(), outbox);
         self.metadata.sent(id, reason, broker, outbox.now(), self.plan.settings.answer_timeout);

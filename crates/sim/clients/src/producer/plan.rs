@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use config::application::{self, DISABLED_TRANSACTIONAL_ID, RESEND};
-use config::definitions::libraries::Library;
+use config::definitions::libraries::{Feature, Library};
 use config::definitions::{ConfigRefusal, Dialect, Effective, Warning};
 use config::input::{check_label, refused, unknown_client};
 use config::view::shared_configs;
@@ -33,6 +33,7 @@ pub struct ProducerPlan {
     pub(crate) client: &'static Client,
     /// The entry whose rules apply once `partitioner` or `partitioner.class` is taken into account.
     pub rules: &'static Client,
+    pub(crate) library: &'static Library,
     pub dialect: Dialect,
     pub settings: Settings,
     pub configs: BTreeMap<Name, Name>,
@@ -61,6 +62,7 @@ impl ProducerPlan {
         let adjusted = library.check_producer(&configs).map_err(rejected)?;
         configs.extend(adjusted.iter().map(|warning| (warning.name.to_string(), warning.value.clone())));
         warnings.extend(adjusted);
+        warnings.extend(lacks_transactions(spec, library));
         let settings = Settings::new(client, dialect, &configs);
         let mut metadata_age = spec.metadata_age.unwrap_or_default();
         // Switching to a library that refreshes more often must not make a scenario invalid.
@@ -79,6 +81,7 @@ impl ProducerPlan {
             name: spec.name.as_str().into(),
             client,
             rules: client.with_configs(|name| configs.get(name).map(String::as_str)),
+            library,
             dialect,
             // A failed record dooms its transaction, so there is nothing to gain from another attempt.
             resends: resends(spec, dialect, path)? && settings.transactional_id.is_none(),
@@ -103,6 +106,11 @@ impl ProducerPlan {
         if self.skips_transactions {
             (workload.records_per_transaction, workload.init_on_fence) = (None, false);
         }
+        if workload.records_per_transaction.is_some()
+            && let Err(reason) = self.library.require(Feature::Transactions)
+        {
+            return Err(InputError::new("scenario.workload", reason).at(format!("{path}.records_per_transaction")));
+        }
         workload.check_producer(self.settings.transactional_id.is_some(), path)?;
         Ok(Rc::new(workload))
     }
@@ -122,6 +130,14 @@ fn library_configs(spec: &ProducerSpec) -> BTreeMap<String, String> {
     let mut configs = application::enabled(&spec.configs);
     configs.remove(RESEND);
     configs
+}
+
+/// Explains why a switch to this library has turned the application's transactions off.
+fn lacks_transactions(spec: &ProducerSpec, library: &Library) -> Option<Warning> {
+    let value = spec.configs.get(DISABLED_TRANSACTIONAL_ID)?.clone();
+    let reason = library.require(Feature::Transactions).err()?;
+    let text = format!("{reason} The producer sends its records without them.");
+    Some(Warning { name: "transactional.id".to_owned(), value, text })
 }
 
 fn resends(spec: &ProducerSpec, dialect: Dialect, path: &str) -> Result<bool, InputError> {

@@ -3,6 +3,7 @@
 //! Follows `Sender` of Kafka 4.3.1. Responses, retries and timeouts are in `sender/completion.rs`.
 
 mod completion;
+mod stranded;
 
 use std::rc::Rc;
 

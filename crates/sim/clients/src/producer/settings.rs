@@ -12,7 +12,7 @@ use protocol::ids::Name;
 use protocol::message::Acks;
 use protocol::time::Duration;
 
-use crate::backoff::Backoff;
+use crate::backoff::{Backoff, SHORTEST_PAUSE};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Settings {
@@ -45,6 +45,8 @@ pub struct Settings {
     pub in_flight_max: u32,
     /// Whether a partition has at most one batch in flight.
     pub(crate) mutes_partitions: bool,
+    /// Whether its Metadata requests ask the broker to create missing topics.
+    pub(crate) creates_topics: bool,
     pub acks: Acks,
     pub is_idempotent: bool,
     pub transactional_id: Option<Name>,
@@ -66,6 +68,10 @@ impl Settings {
         }
         for (name, value) in configs {
             settings.set(name, value);
+        }
+        settings.creates_topics = library.creates_topics(configs);
+        if library.has_fixed_backoff && !configs.contains_key("retry.backoff.max.ms") {
+            settings.backoff_max = settings.backoff;
         }
         if dialect != Dialect::Librdkafka {
             // `InFlightRequests.hasExpiredRequest` requires more than the timeout, so a response at the deadline still
@@ -105,6 +111,7 @@ impl Settings {
             request_size_max: 1_048_576,
             in_flight_max: delivery.in_flight,
             mutes_partitions: library.mutes_partitions || delivery.in_flight == 1,
+            creates_topics: library.producer_creates_topics,
             is_idempotent: delivery.is_idempotent,
             transactional_id: None,
             transaction_timeout: Duration::from_secs(60),
@@ -167,7 +174,12 @@ impl Settings {
 
     /// `retry.backoff.ms` and `retry.backoff.max.ms`.
     pub fn retry_backoff(&self) -> Backoff {
-        Backoff::new(self.backoff, self.backoff_max)
+        Backoff::limited(self.backoff, self.backoff_max)
+    }
+
+    /// `retry.backoff.ms` alone. librdkafka applies the limit only after it has added the jitter.
+    pub(crate) fn unlimited_backoff(&self) -> Duration {
+        self.backoff.max(SHORTEST_PAUSE)
     }
 
     /// `reconnect.backoff.ms` and `reconnect.backoff.max.ms`.

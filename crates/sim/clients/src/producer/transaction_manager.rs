@@ -34,7 +34,7 @@ pub struct TransactionManager {
     pub(super) idempotence: Option<Idempotence>,
     /// `None` without a `transactional.id`, and for librdkafka, which has its own state machine.
     pub transactions: Option<Box<Transactions>>,
-    /// The cluster's `transaction.version`.
+    /// The newest `transaction.version` that both the cluster and the library support.
     pub(super) version: u16,
     /// Set while a command makes a call. A call that throws does not wake Kafka's sender, so unresolved sequences are
     /// not checked meanwhile.
@@ -46,6 +46,7 @@ impl TransactionManager {
         let id = plan.settings.transactional_id.clone().filter(|_| plan.dialect != Dialect::Librdkafka);
         let idempotence = plan.settings.is_idempotent.then(|| Idempotence::new(Rc::clone(&plan.name), id.is_some()));
         let transactions = id.map(|id| Box::new(Transactions::new(id, Rc::clone(plan))));
+        let version = version.min(plan.library.transaction_version);
         TransactionManager { idempotence, transactions, version, is_in_command: false }
     }
 

@@ -1,8 +1,9 @@
 //! A workload: an application that generates records and calls `send`.
 //!
-//! A Java application is one thread here: while `send` blocks, it makes no more records.
+//! The application is one thread here: while a call blocks, it makes no more records.
 
-pub(super) mod transactional;
+mod driver;
+mod transactional;
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -65,7 +66,7 @@ impl Workload {
         if running.plan.records_per_transaction.is_none() {
             running.kept = stopped.kept;
         } else if is_in_transaction {
-            running.transactions = stopped.transactions;
+            (running.transactions, running.kept) = (stopped.transactions, stopped.kept);
         }
     }
 

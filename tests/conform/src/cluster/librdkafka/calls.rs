@@ -26,7 +26,8 @@ impl Library {
         let begun = self.replay.timeline.now();
         let has_queued = verb == "abort_transaction" && self.unreported(&producer) > 0;
         if has_queued && !self.replay.races.happens(Race::AbortOvertakes) {
-            self.replay.timeline.advance_to(begun);
+            // The library registers a partition with the coordinator after a millisecond.
+            self.replay.timeline.advance_to(begun + Duration::from_millis(1));
         }
         let command = self.replay.timeline.submit(command).map_err(|error| error.to_string())?;
         while !self.is_over(command) {

@@ -180,6 +180,7 @@ impl Eos {
         let call = self.txn.as_ref().and_then(|txn| txn.blocked_call()?.deadline);
         let backoff = self.txn.as_ref().map(|txn| txn.coordinator.not_before);
         let check = self.txn.as_ref().and_then(|txn| txn.coordinator.check_at);
-        [identity, call, backoff, check].into_iter().flatten()
+        let register = self.txn.as_ref().map(|txn| txn.register_at);
+        [identity, call, backoff, check, register].into_iter().flatten()
     }
 }

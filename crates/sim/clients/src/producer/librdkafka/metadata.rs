@@ -35,6 +35,7 @@ pub(super) struct Query {
     first_backoff: Duration,
     longest_backoff: Duration,
     in_flight_max: u32,
+    creates_topics: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -56,6 +57,7 @@ impl Query {
             first_backoff: settings.refresh_fast,
             longest_backoff: plan.settings.retry_backoff().longest(),
             in_flight_max: settings.in_flight_max,
+            creates_topics: plan.settings.creates_topics,
             ..Query::default()
         }
     }
@@ -135,7 +137,8 @@ impl Query {
             requested.repeats += u32::from(self.due_by_scan.is_some_and(|at| at <= now));
             return;
         }
-        let request = send_metadata(broker, topics.iter().map(|(name, _)| name).cloned().collect(), network, outbox);
+        let creates = topics.iter().filter(|_| self.creates_topics).map(|(name, _)| name).cloned().collect();
+        let request = send_metadata(broker, creates, network, outbox);
         let deadline = network.deadline(now);
         self.requested.push(PendingRequest { request, broker, reason: Some(reason), deadline, repeats: 0 });
         if self.wanted.take().is_none() {

@@ -104,7 +104,7 @@ impl Partitioner {
         partition.queue.push_back(message);
         let batch_size_bytes = partition.waiting_bytes();
         if let Some(txn) = &mut eos.txn {
-            txn.enter((Rc::clone(name), choice.partition));
+            txn.enter((Rc::clone(name), choice.partition), outbox.now());
         }
         self.last = Some(LastRecord {
             record: Rc::clone(&record),

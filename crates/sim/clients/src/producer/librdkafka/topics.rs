@@ -125,7 +125,8 @@ impl Topic {
         match image.topics.get(name).filter(|found| !found.partitions.is_empty()) {
             Some(found) => {
                 self.existence = Existence::Exists;
-                self.partitions.resize_with(found.partitions.len().max(self.partitions.len()), Partition::default);
+                self.remove_partitions(name, found.partitions.len(), reports, outbox);
+                self.partitions.resize_with(found.partitions.len(), Partition::default);
                 for (partition, image) in self.partitions_mut().iter_mut().zip(&found.partitions) {
                     partition.leader = image.leader;
                 }
@@ -152,11 +153,18 @@ impl Topic {
     /// Fails the messages of a missing topic: unassigned ones with `error`, the others with `_UNKNOWN_PARTITION`.
     fn lose(&mut self, name: &Name, error: KafkaError, reports: &mut Reports, outbox: &mut Outbox) {
         self.available.clear();
+        self.backlog.is_current = false;
+        reports.failed(self.unassigned.take_all(), None, &error, outbox);
+        self.remove_partitions(name, 0, reports, outbox);
+    }
+
+    /// `rd_kafka_topic_partition_cnt_update`: keeps `count` partitions, and fails the messages of the others.
+    fn remove_partitions(&mut self, name: &Name, count: usize, reports: &mut Reports, outbox: &mut Outbox) {
+        if count >= self.partitions.len() {
+            return;
+        }
         self.sticky = None;
-        let unassigned = self.unassigned.take_all();
-        let partitions = std::mem::take(self.partitions_mut());
-        reports.failed(unassigned, None, &error, outbox);
-        for (number, mut partition) in (0..).zip(partitions) {
+        for (number, mut partition) in (count as u32..).zip(self.partitions_mut().split_off(count)) {
             let key: Key = (Rc::clone(name), number);
             let queued = partition.queue.take_all();
             reports.failed(queued, Some(&key), &errors::plain("_UNKNOWN_PARTITION"), outbox);

@@ -24,6 +24,9 @@ use super::reports::Reports;
 use crate::librdkafka::errors;
 use crate::producer::plan::ProducerPlan;
 
+/// `rd_kafka_txn_add_partition` starts a timer of this length. An earlier abort never reaches the coordinator.
+const REGISTER_DELAY: Duration = Duration::from_millis(1);
+
 /// The states of `rd_kafka_txn_state_t` that a call can observe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum ClientPhase {
@@ -105,6 +108,8 @@ pub(super) struct Transactions {
     pending: BTreeSet<Key>,
     adding: BTreeSet<Key>,
     added: BTreeSet<Key>,
+    /// When AddPartitionsToTxn is due for the pending partitions.
+    pub register_at: Time,
     /// Whether a partition or group was added, so that EndTxn is needed.
     is_registered: bool,
     offsets: Option<Offsets>,
@@ -128,6 +133,7 @@ impl Transactions {
             pending: BTreeSet::new(),
             adding: BTreeSet::new(),
             added: BTreeSet::new(),
+            register_at: Time::ZERO,
             is_registered: false,
             offsets: None,
             undelivered_before: 0,
@@ -178,8 +184,11 @@ impl Transactions {
     }
 
     /// Schedules a message's partition to be added to the transaction.
-    pub fn enter(&mut self, key: Key) {
+    pub fn enter(&mut self, key: Key, now: Time) {
         if !self.added.contains(&key) && !self.adding.contains(&key) {
+            if self.pending.is_empty() {
+                self.register_at = now + REGISTER_DELAY;
+            }
             self.pending.insert(key);
         }
     }

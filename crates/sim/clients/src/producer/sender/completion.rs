@@ -148,7 +148,7 @@ impl Sender {
 
     /// `Sender.failBatch`. A batch that expired in flight has already been reported, but has kept its buffer until now
     /// (KAFKA-19012).
-    fn fail_batch(
+    pub(super) fn fail_batch(
         &mut self,
         (key, batch): (&Key, &Batch),
         failed: &AppendError,

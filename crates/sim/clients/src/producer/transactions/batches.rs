@@ -82,6 +82,7 @@ impl Transactions {
         match self.state {
             ClientState::FatalError => self.error.clone(),
             ClientState::AbortableError if self.requests.sent.is_none() => self.error.clone(),
+            ClientState::AbortingTransaction if self.plan.library.flushes_before_abort => None,
             ClientState::AbortingTransaction if self.requests.sent.is_none() => {
                 let text = "Failing batch since transaction was aborted";
                 Some(KafkaError::new("", "TransactionAbortedException", text))

@@ -135,7 +135,7 @@ impl Transactions {
             self.check_error(identity)?;
         }
         self.transition(state, None, Thread::Application, outbox)?;
-        if end == MarkerKind::Abort {
+        if end == MarkerKind::Abort && !self.plan.library.flushes_before_abort {
             self.new_partitions.clear();
         }
         let named = identity.unwrap_or(NO_IDENTITY);

@@ -3,13 +3,14 @@
 //! Follows the loop in Kafka's examples: close a fenced producer, and abort after any other error.
 
 use protocol::error::KafkaError;
+use protocol::spec::WhenFull;
 use protocol::time::{Duration, Time};
 use protocol::transaction::ClientState;
 use runtime::outbox::Outbox;
 
-use super::RunningWorkload;
+use super::{POLL, RunningWorkload};
+use crate::producer::Outgoing;
 use crate::producer::calls::Calling;
-use crate::producer::transactions::Transactions;
 
 /// How long the application waits once it has handled `ERRORS_AT_ONCE_MAX` exceptions at one instant.
 const ERROR_PAUSE: Duration = Duration::from_millis(100);
@@ -77,6 +78,9 @@ impl RunningWorkload {
             self.arm(self.transactions.not_before, outbox);
             return Next::Backoff;
         }
+        if let Some(rejected) = self.kept.pop_front() {
+            return Next::Call(Calling::Send(rejected));
+        }
         let is_over = self.is_over();
         loop {
             let own = &mut self.transactions;
@@ -116,6 +120,14 @@ impl RunningWorkload {
         }
     }
 
+    /// Schedules another attempt for a record that did not fit into librdkafka's queue, unless the plan drops those.
+    pub fn keep_rejected(&mut self, record: Outgoing, now: Time) {
+        if self.plan.when_full != WhenFull::Drop {
+            self.kept.push_back(record);
+            self.transactions.not_before = now + POLL;
+        }
+    }
+
     /// Sets the timer for the next burst, unless the application must first wait for a call to return.
     pub fn end_transactional_burst(&mut self, is_in_call: bool, outbox: &mut Outbox) {
         self.is_blocked = is_in_call;
@@ -124,13 +136,18 @@ impl RunningWorkload {
         }
     }
 
-    /// Chooses the next step after a call has thrown.
-    pub fn recover(&mut self, error: &KafkaError, transactions: &Transactions, now: Time) -> Recovery {
+    /// Chooses the next step after a call has thrown. `unfinished` is the state of an earlier call that timed out: the
+    /// Java client accepts only that call, even if the transaction has failed since.
+    pub fn recover(
+        &mut self,
+        error: &KafkaError,
+        state: ClientState,
+        unfinished: Option<ClientState>,
+        now: Time,
+    ) -> Recovery {
         let is_timeout = error.exception == "TimeoutException";
-        let is_fenced = error.exception == "ProducerFencedException";
-        // After a call has timed out, the client accepts only that call, even if the transaction has failed since.
-        let unfinished = transactions.pending_transition();
-        let step = match transactions.state {
+        let is_fenced = error.exception == "ProducerFencedException" || error.error == "_FENCED";
+        let step = match state {
             ClientState::FatalError if self.plan.init_on_fence && is_fenced => Step::Init,
             ClientState::AbortableError => match unfinished {
                 Some(ClientState::CommittingTransaction) => Step::Commit,
@@ -150,6 +167,6 @@ impl RunningWorkload {
         if own.failed.1 >= ERRORS_AT_ONCE_MAX {
             own.not_before = now + ERROR_PAUSE;
         }
-        if transactions.is_fatal() { Recovery::Recreate } else { Recovery::Continue }
+        if state == ClientState::FatalError { Recovery::Recreate } else { Recovery::Continue }
     }
 }

@@ -125,7 +125,9 @@ impl Sender {
             request.messages.into_iter().partition(|message| message.retries + cost <= settings.retries);
         for message in &mut again {
             message.retries += cost;
-            let pause = backoff.first().0.saturating_mul(percent << message.retries.saturating_sub(1).min(20)) / 100;
+            let pause =
+                settings.unlimited_backoff().0.saturating_mul(percent << message.retries.saturating_sub(1).min(20))
+                    / 100;
             message.not_before = outbox.now() + Duration(pause).min(backoff.longest());
         }
         if request.is_sent && !again.is_empty() {

@@ -33,7 +33,8 @@ impl Transactions {
         if self.coordinator.not_before > outbox.now() {
             return;
         }
-        if self.phase == ClientPhase::InTransaction && !self.pending.is_empty() && self.adding.is_empty() {
+        let is_due = !self.pending.is_empty() && self.register_at <= outbox.now();
+        if self.phase == ClientPhase::InTransaction && is_due && self.adding.is_empty() {
             self.add_partitions(identity, network, outbox);
         }
         if let Some(end) = self.wanted_end().filter(|_| !self.coordinator.is_requested(RequestKind::End))
