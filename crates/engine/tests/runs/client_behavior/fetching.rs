@@ -1,6 +1,6 @@
 //! What consumers fetch while they do not poll, and what a seek does to it.
 
-use super::{Run, act, call, cluster, consume, read, send};
+use super::{Run, act, call, cluster, committed, consume, read, send};
 
 /// `c` has read `a b`, and has stopped polling.
 fn stalled(client: &str, configs: &str) -> Run {
@@ -66,5 +66,25 @@ fn a_rewind_right_after_assign_needs_no_metadata() {
         run.act(&format!(r#"{{ "do": "consumer", {consumer} }}"#));
         act(&mut run, &format!(r#""do": "seek_to_beginning", "consumer": "c", "partitions": [{partitions}]"#));
         assert_eq!(read(&mut run), "a b", "{assign} [{partitions}]");
+    }
+}
+
+#[test]
+fn librdkafka_seeks_only_in_its_own_partitions() {
+    let mut run = stalled("librdkafka", "");
+    for (topic, expected) in [("p", "_STATE"), ("q", "_UNKNOWN_PARTITION")] {
+        let seek = format!(r#""do": "seek", "consumer": "c", "topic": "{topic}", "partition": 1, "offset": 0"#);
+        assert!(act(&mut run, &seek).starts_with(expected), "{topic}");
+    }
+}
+
+#[test]
+fn librdkafka_keeps_its_stored_offset_unless_a_seek_is_committed_by_name() {
+    for (offsets, expected) in [("null", 2), (r#"{ "p-0": 1 }"#, 1)] {
+        let mut run = stalled("librdkafka", r#""auto.commit.interval.ms": "60000","#);
+        act(&mut run, r#""do": "seek", "consumer": "c", "topic": "p", "partition": 0, "offset": 1"#);
+        assert_eq!(act(&mut run, &format!(r#""do": "commit_sync", "consumer": "c", "offsets": {offsets}"#)), "");
+        call(&mut run, "close_consumer");
+        assert_eq!(committed(&mut run), Some(expected));
     }
 }

@@ -106,7 +106,7 @@ impl Consumer {
 
     fn call_seek(&mut self, partition: &TopicPartition, offset: u64, outbox: &mut Outbox) -> Result<(), KafkaError> {
         self.assign_before_metadata(std::slice::from_ref(partition));
-        self.subscriptions.check_seek(partition, i128::from(offset), &self.client)?;
+        self.subscriptions.check_seek(partition, i128::from(offset))?;
         self.subscriptions.seek(partition, offset, outbox)
     }
 
@@ -118,7 +118,7 @@ impl Consumer {
                 self.subscriptions.early_seeks.insert(Rc::clone(topic), at);
             }
         }
-        self.fetcher.request_reset(partitions, at, &self.client, &mut self.subscriptions)
+        self.fetcher.request_reset(partitions, at, &mut self.subscriptions)
     }
 
     fn call_pause(&mut self, partitions: &[TopicPartition], is_paused: bool) -> Result<bool, KafkaError> {
@@ -146,6 +146,7 @@ impl Consumer {
         if offsets.is_none() && self.thread.library.is_lost && !self.subscriptions.partitions.is_empty() {
             return Err(librdkafka::assignment_lost());
         }
+        self.subscriptions.store_rewound(offsets.as_deref().unwrap_or_default());
         let offsets = offsets.unwrap_or_else(|| self.coordinator.consumed(&self.subscriptions));
         if self.thread.library.has_failed {
             return Err(librdkafka::failed());

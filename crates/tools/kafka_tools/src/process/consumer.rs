@@ -73,7 +73,7 @@ pub(crate) struct Consumer {
     assigned: Option<Time>,
     /// Applied to every partition that it gets.
     start: Option<Start>,
-    /// librdkafka forgets the offset to commit when it seeks, so the tool has to name it.
+    /// A seek does not move librdkafka's stored offset, so the tool has to name the offset to commit.
     commits_by_name: bool,
     seen: Moment,
     events: EventCursor,

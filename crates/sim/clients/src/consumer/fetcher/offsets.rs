@@ -31,13 +31,12 @@ impl Fetcher {
         &mut self,
         partitions: Vec<TopicPartition>,
         at: OffsetSpec,
-        client: &NetworkClient,
         subscriptions: &mut SubscriptionState,
     ) -> Result<bool, KafkaError> {
         let partitions = if partitions.is_empty() { subscriptions.owned() } else { partitions };
         // librdkafka's `OFFSET_BEGINNING` and `OFFSET_END`.
         let logical = if at == OffsetSpec::Earliest { -2 } else { -1 };
-        partitions.iter().try_for_each(|partition| subscriptions.check_seek(partition, logical, client))?;
+        partitions.iter().try_for_each(|partition| subscriptions.check_seek(partition, logical))?;
         for partition in &partitions {
             if let Some(state) = subscriptions.partitions.get_mut(partition) {
                 let reset = Some(PendingReset { at, lost: None, is_seek: true });

@@ -92,21 +92,29 @@ impl SubscriptionState {
 
     /// `seek` fails on a partition that is stopped or not assigned. librdkafka only knows the partitions of topics that
     /// it has been assigned (`rd_kafka_seek_partitions`).
-    pub fn check_seek(
-        &self,
-        partition: &TopicPartition,
-        offset: i128,
-        client: &NetworkClient,
-    ) -> Result<(), KafkaError> {
-        let exists = client.partition_count(&partition.topic).is_some_and(|count| partition.partition < count);
+    /// Simplified: a librdkafka consumer can seek right after `assign`, which stands for `assign` with a start offset. The
+    /// real `seek` fails with `_STATE` until the committed offsets have been fetched.
+    pub fn check_seek(&self, partition: &TopicPartition, offset: i128) -> Result<(), KafkaError> {
         let error = match self.partitions.get(partition) {
             Some(state) if state.is_stopped => "_STATE",
             Some(_) => return Ok(()),
             None if !self.plan.is_librdkafka() => return Err(not_assigned(partition)),
-            None if exists && self.opened.contains(&partition.topic) => "_STATE",
+            None if self.opened.contains(&partition.topic) => "_STATE",
             None => "_UNKNOWN_PARTITION",
         };
         Err(errors::with_message(error, format!("Failed to seek to offset {offset}: {}", errors::text(error))))
+    }
+
+    /// Lowers the stored offsets of partitions whose position the application commits by name after a seek.
+    /// Simplified: a librdkafka application that seeks back and commits that offset also stores it. Without
+    /// `offsets_store`, the real library's next automatic commit restores the older, higher offset.
+    pub fn store_rewound(&mut self, offsets: &[(TopicPartition, u64)]) {
+        for (partition, offset) in offsets {
+            if let Some(state) = self.partitions.get_mut(partition).filter(|state| state.position == Some(*offset)) {
+                state.stored = state.stored.min(state.position);
+                state.processed = state.processed.min(state.position);
+            }
+        }
     }
 
     /// Finds the subscribed topics that exist. A classic member reports each missing topic once.

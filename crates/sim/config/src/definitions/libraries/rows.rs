@@ -5,6 +5,8 @@
 //! handling and tie-breaks in sticky assignors.
 //! Simplified: KafkaJS, Sarama and kafka-go use up a retry on each failed connection, so a failover can make them give
 //! up within seconds. Just when the real ones give up is not recorded: the recordings have a failover of 3 s.
+//! Simplified: consumers of aiokafka and Sarama wait silently for a topic that the broker does not create. The real
+//! aiokafka fails to start after 40 s, and Sarama returns errors until the topic exists.
 //! Simplified: A binding of librdkafka runs on the model of 2.16.0, whichever version it bundles.
 
 use super::Assignor::{CooperativeSticky, Range, RoundRobin, Sticky};
