@@ -53,7 +53,7 @@ fn crashes(setup: Setup, configs: &str, step: usize) -> (Vec<(u64, u64)>, u64) {
 
 #[test]
 fn with_transactions_a_crash_at_any_moment_repeats_and_loses_nothing() {
-    for (setup, step) in [(EAGER, 3), (COOPERATIVE, 13), (MODERN, 13), (LIBRDKAFKA, 13)] {
+    for (setup, step) in [(EAGER, 3), (COOPERATIVE, 13), (MODERN, 13), (LIBRDKAFKA, 5)] {
         let (tallies, aborted) = crashes(setup, TRANSACTIONS, step);
         assert!(tallies.iter().all(|tally| *tally == (0, 0)), "{setup:?}: {tallies:?}");
         assert!(aborted > 0, "{setup:?}: no crash hit an open transaction");
