@@ -85,6 +85,8 @@ fn likely_mistakes_get_a_warning() {
         ("group\ngroup A protocol=consumer session.timeout.ms=6s", "the broker decides"),
         ("group", "no consumer group"),
         ("topic\nbroker 1 bandwidth=100Mb/s", "bytes, not bits"),
+        ("topic\ncluster num.io.threads=4", "is not simulated"),
+        ("topic\nbroker 1 delete.topic.enable=false", "is not simulated"),
     ];
     for (text, expected) in cases {
         let warnings = check(text).expect(text);

@@ -127,3 +127,9 @@ fn a_list_may_mix_client_and_broker_configs_even_on_one_line() {
     assert_eq!(pairs(&built.scenario.cluster.configs), "min.insync.replicas=2");
     assert!(!format!("{:?}", super::read("acks=1, ssl.key.password=PLACEHOLDER")).contains("PLACEHOLDER"));
 }
+
+#[test]
+fn broker_configs_without_effect_are_listed() {
+    let built = build("node.id=1\nnum.io.threads=4\nnum.partitions=2");
+    built.assert_note("have no effect on the simulation: num.io.threads.");
+}
