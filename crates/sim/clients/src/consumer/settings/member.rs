@@ -74,7 +74,7 @@ impl MemberConfig {
             stores_offsets: true,
             api_timeout: values.millis("default.api.timeout.ms"),
             request_timeout: values.millis("request.timeout.ms"),
-            retry_backoff: Backoff::new(values.millis("retry.backoff.ms"), values.millis("retry.backoff.max.ms")),
+            retry_backoff: Backoff::limited(values.millis("retry.backoff.ms"), values.millis("retry.backoff.max.ms")),
             excludes_internal: values.boolean("exclude.internal.topics"),
             allows_auto_create: values.boolean("allow.auto.create.topics"),
             group,
@@ -108,7 +108,7 @@ impl MemberConfig {
             stores_offsets: values.boolean("enable.auto.offset.store"),
             api_timeout: values.millis("socket.timeout.ms"),
             request_timeout: values.millis("socket.timeout.ms"),
-            retry_backoff: Backoff::new(values.millis("retry.backoff.ms"), values.millis("retry.backoff.max.ms")),
+            retry_backoff: Backoff::limited(values.millis("retry.backoff.ms"), values.millis("retry.backoff.max.ms")),
             excludes_internal: false,
             allows_auto_create: values.boolean("allow.auto.create.topics"),
         }
