@@ -133,6 +133,7 @@ impl Simulation {
         let bootstrap = Bootstrap {
             brokers: runtime.brokers.as_slice().into(),
             transaction_version: plan.cluster.features.transaction_version,
+            has_consumer_protocol: runtime.brokers.iter().all(|id| plan.cluster.has_consumer_protocol(*id)),
         };
         let preloads = Rc::new(preloads(&plan));
         let mut simulation = Simulation {
@@ -332,7 +333,7 @@ impl Simulation {
         match (target, timer) {
             (Target::Producer(number), timer)
                 if self.producers[number as usize].wake_librdkafka(timer, &mut outbox) => {}
-            (Target::Controller, Timer::Start) => self.controller.start(&self.plan.cluster.topics, &mut outbox),
+            (Target::Controller, Timer::Start) => self.controller.start(&self.plan.cluster, &mut outbox),
             (Target::Controller, Timer::Failover { generation }) => self.failover(generation, trace),
             (Target::Controller, Timer::BatchDue { generation }) => self.drained(generation, trace),
             (Target::Controller, timer) => self.controller.wake(timer, &mut outbox),

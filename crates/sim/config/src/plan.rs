@@ -43,6 +43,8 @@ pub struct ClusterPlan {
     pub preloads: Vec<(Name, Preload)>,
     pub delay: Duration,
     pub network_faults: NetworkFaults,
+    /// The features and broker configs that have no effect.
+    pub ignored: Vec<InputError>,
 }
 
 impl ClusterPlan {
@@ -72,8 +74,16 @@ impl ClusterPlan {
             preloads: topics::preloads(&scenario.topics),
             delay: scenario.network.delay,
             network_faults: NetworkFaults::new(cluster)?,
+            ignored: crate::ignored::in_cluster(cluster),
             fixed: Rc::new(fixed),
             brokers,
         })
+    }
+
+    /// Whether a broker serves the consumer protocol. No dynamic config can change this.
+    pub fn has_consumer_protocol(&self, broker: u32) -> bool {
+        let view = ConfigView { fixed: &self.fixed, image: &ClusterImage::default(), broker };
+        let mut protocols = view.broker("group.coordinator.rebalance.protocols").split(',');
+        self.features.consumer_groups && protocols.any(|protocol| protocol.trim() == "consumer")
     }
 }

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use assignor::java::hash_map_order;
+use config::definitions::libraries::MissingTopic;
 use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::ids::{Name, TopicPartition};
@@ -52,18 +53,25 @@ impl Consumer {
         }
     }
 
-    /// Matches patterns against new metadata and reports invalid topic names.
+    /// Matches patterns against new metadata and reports invalid or missing topics.
     fn update_topics(&mut self, image: &Rc<ClusterImage>, outbox: &mut Outbox) {
         self.client.image = Rc::clone(image);
         self.client.metadata_version += 1;
         self.subscriptions.match_pattern(&mut self.client, outbox);
-        self.subscriptions.find_topics(&mut self.client, &mut self.thread, outbox);
+        let is_periodic = self.client.metadata.due_by_age.is_none_or(|due| due <= outbox.now());
+        self.subscriptions.find_topics(is_periodic, &mut self.client, &mut self.thread, outbox);
         let invalid: Vec<&str> =
             self.subscriptions.named_topics().map(|name| &**name).filter(|name| check_name(name).is_err()).collect();
         if !invalid.is_empty() && !self.plan.is_librdkafka() && self.thread.failures.is_empty() {
             let names: Vec<&str> = hash_map_order(&invalid).into_iter().map(|place| invalid[place as usize]).collect();
             let error = invalid_topics(&names.join(", "));
             self.thread.failures.push_back(error);
+        }
+        if self.plan.behavior.missing_topic == MissingTopic::Fail
+            && self.client.metadata_version == 1
+            && self.subscriptions.named_topics().any(|name| !image.topics.contains_key(name))
+        {
+            self.thread.give_up(KafkaError::protocol("UNKNOWN_TOPIC_OR_PARTITION"));
         }
     }
 
@@ -231,7 +239,7 @@ impl Consumer {
                 }
             }
             (None, Some(error), _) => self.fetcher.fetch_failed(
-                partition,
+                fetched,
                 error,
                 broker,
                 outbox.now(),

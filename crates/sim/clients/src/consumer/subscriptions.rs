@@ -3,12 +3,13 @@
 //! Follows `SubscriptionState` of Kafka 4.3.1.
 
 mod assignment;
+mod backlog;
 mod librdkafka;
 
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
-use config::reset::Reset;
+use config::definitions::libraries::MissingTopic;
 use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::group::GroupEvent;
@@ -21,6 +22,7 @@ use runtime::outbox::Outbox;
 use runtime::rng::Stream;
 
 use self::assignment::Assignment;
+use self::backlog::Backlog;
 use super::fetcher::collector::{CompletedFetch, Polled};
 use super::librdkafka::is_pattern;
 use super::network_client::NetworkClient;
@@ -41,13 +43,18 @@ pub(crate) struct SubscriptionState {
     pub is_manual: bool,
     /// The topics and partitions of a manual assignment.
     pub manual: Vec<Assigned>,
+    /// Where the application has sought to in topics of the manual assignment whose partitions are not known yet.
+    pub early_seeks: BTreeMap<Name, OffsetSpec>,
     pub partitions: Assignment,
     /// Records that were fetched and not polled yet, in order of arrival. They are dropped with their partition.
     pub buffer: VecDeque<CompletedFetch>,
+    pub backlog: Backlog,
     /// Single records that a framework has polled ahead of the application. They are dropped with their partition.
     pub queue: VecDeque<(TopicPartition, Polled)>,
     /// librdkafka: subscribed topics that were reported to the application as missing.
     pub unavailable: BTreeSet<Name>,
+    /// librdkafka: the topics of which it has ever been assigned a partition.
+    opened: BTreeSet<Name>,
     /// librdkafka: paused partitions, whether they are assigned or not.
     paused: BTreeSet<TopicPartition>,
     /// The assignment has changed, and no event has reported that yet.
@@ -57,8 +64,12 @@ pub(crate) struct SubscriptionState {
 /// The fetch state of an assigned partition.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct PartitionState {
-    /// The next offset to fetch; `None` until it has been looked up.
+    /// The next offset to poll; `None` until it has been looked up.
     pub position: Option<u64>,
+    /// The offset after the records in the library's queue, if there are any.
+    pub queued_to: Option<u64>,
+    /// That offset is no longer in the log, which is handled once the queued records have been polled.
+    pub is_draining: bool,
     /// The offset after the last record or marker that was polled since the partition was assigned.
     pub stored: Option<u64>,
     /// The offset after the last record that was processed, if only those are committed.
@@ -96,17 +107,33 @@ pub(crate) struct PendingReset {
 }
 
 impl PartitionState {
-    /// Starts according to the reset policy. Without a policy, the application must seek.
-    pub fn new(reset: Reset, now: Time) -> PartitionState {
-        PartitionState {
-            reset: reset.spec(now).map(|at| PendingReset { at, lost: None, is_seek: false }),
-            ..PartitionState::default()
-        }
+    /// What remains after a seek. librdkafka keeps its stored offset until the next record is polled.
+    pub fn after_seek(&self, plan: &ConsumerPlan) -> PartitionState {
+        let (stored, processed) = if plan.is_librdkafka() { (self.stored, self.processed) } else { (None, None) };
+        PartitionState { stored, processed, is_paused: self.is_paused, ..PartitionState::default() }
     }
 
-    /// The position with its leader epoch, if both are known.
+    /// The offset of the first record that it does not have yet.
+    #[inline]
+    pub fn next_offset(&self) -> Option<u64> {
+        self.queued_to.or(self.position)
+    }
+
+    /// The offset in the next Fetch request.
+    #[inline]
+    pub fn fetch_offset(&self) -> Option<u64> {
+        self.watched.or(self.next_offset())
+    }
+
+    /// The library's queue has no more records of this partition.
+    #[inline]
+    pub fn clear_queued(&mut self) {
+        (self.queued_to, self.is_draining) = (None, false);
+    }
+
+    /// The next offset with the leader epoch before it, if both are known.
     pub fn last_read(&self) -> Option<EpochOffset> {
-        Some(EpochOffset { epoch: self.epoch?, offset: self.position? })
+        Some(EpochOffset { epoch: self.epoch?, offset: self.next_offset()? })
     }
 
     /// The offset that is stored for the next commit.
@@ -139,10 +166,13 @@ impl SubscriptionState {
             topics: BTreeSet::new(),
             is_manual: !plan.assign.is_empty(),
             manual: plan.assign.clone(),
+            early_seeks: BTreeMap::new(),
             partitions: Assignment::default(),
             buffer: VecDeque::new(),
+            backlog: Backlog::default(),
             queue: VecDeque::new(),
             unavailable: BTreeSet::new(),
+            opened: BTreeSet::new(),
             paused: BTreeSet::new(),
             is_assignment_new: false,
         }
@@ -162,6 +192,7 @@ impl SubscriptionState {
     pub fn unsubscribe(&mut self) {
         self.set_assignment(&[]);
         self.manual.clear();
+        self.early_seeks.clear();
         self.subscription = None;
         self.is_manual = false;
         self.topics.clear();
@@ -181,7 +212,7 @@ impl SubscriptionState {
                 *self.partitions.or_default(partition) = state;
             }
         }
-        self.buffer.retain(|completed| owned.contains(&completed.partition));
+        self.drop_fetched(&|partition| !owned.contains(partition));
         self.queue.retain(|(partition, _)| owned.contains(partition));
         self.is_assignment_new = true;
     }
@@ -216,7 +247,7 @@ impl SubscriptionState {
             }
             let names = sorting::set(names.iter().cloned());
             if !self.plan.is_librdkafka() {
-                self.buffer.retain(|completed| names.contains(&completed.partition.topic));
+                self.drop_fetched(&|partition| !names.contains(&partition.topic));
                 self.topics = names;
             }
         } else {
@@ -224,7 +255,7 @@ impl SubscriptionState {
         }
         self.subscription = Some(topics);
         self.match_pattern(client, outbox);
-        self.find_topics(client, thread, outbox);
+        self.find_topics(true, client, thread, outbox);
     }
 
     /// Topics that match a pattern that the client evaluates (`updatePatternSubscription`).
@@ -251,15 +282,14 @@ impl SubscriptionState {
     }
 
     pub fn seek(&mut self, partition: &TopicPartition, offset: u64, outbox: &mut Outbox) -> Result<(), KafkaError> {
-        self.check_seek(partition, i128::from(offset))?;
         let Some(state) = self.partitions.get_mut(partition) else { return Err(not_assigned(partition)) };
         let before = state.position.unwrap_or(0);
         *state = PartitionState {
             position: Some(offset),
             preferred: state.preferred.take(),
-            is_paused: state.is_paused,
-            ..PartitionState::default()
+            ..state.after_seek(&self.plan)
         };
+        self.purge_queued(std::slice::from_ref(partition));
         self.queue.retain(|(other, _)| other != partition);
         self.plan.note_position(partition, offset, true, outbox);
         outbox.emit(EventKind::PositionReset {
@@ -273,6 +303,9 @@ impl SubscriptionState {
     }
 
     pub fn set_paused(&mut self, partitions: &[TopicPartition], is_paused: bool) -> Result<bool, KafkaError> {
+        if is_paused {
+            self.purge_queued(partitions);
+        }
         if self.plan.is_librdkafka() {
             self.set_library_paused(partitions, is_paused);
             return Ok(true);
@@ -319,7 +352,9 @@ impl SubscriptionState {
     /// Simplified: a consumer that only follows partitions, with no group and no API calls, never auto-creates topics.
     /// Kafka's consumer does.
     pub fn topics_to_create(&self) -> Vec<Name> {
-        if !self.plan.settings.member.allows_auto_create {
+        let is_unassigned = self.is_auto_assigned() && self.partitions.is_empty();
+        let is_left_to_leader = is_unassigned && self.plan.behavior.missing_topic == MissingTopic::AssignNothing;
+        if !self.plan.settings.member.allows_auto_create || is_left_to_leader {
             return Vec::new();
         }
         self.named_topics().cloned().collect()
@@ -343,17 +378,21 @@ impl SubscriptionState {
 
     /// Adds the partitions of the manual assignment that new metadata shows.
     pub fn add_manual_partitions(&mut self, topics: &[(Name, u32)], has_poll_loop: bool, now: Time) {
+        let start = self.plan.settings.reset.spec(now).filter(|_| !has_poll_loop);
         for (topic, count) in topics {
             for partition in 0..*count {
-                let partition = TopicPartition { topic: Rc::clone(topic), partition };
-                if self.is_manually_assigned(&partition) && !self.partitions.contains_key(&partition) {
-                    let state = match has_poll_loop {
-                        true => self.new_partition_state(&partition),
-                        false => PartitionState::new(self.plan.settings.reset, now),
-                    };
-                    *self.partitions.or_default(&partition) = state;
-                }
+                self.add_manual_partition(&TopicPartition { topic: Rc::clone(topic), partition }, start);
             }
+            self.early_seeks.remove(topic);
+        }
+    }
+
+    /// Adds a partition if the manual assignment covers it. An earlier seek takes precedence over `start`.
+    pub fn add_manual_partition(&mut self, partition: &TopicPartition, start: Option<OffsetSpec>) {
+        if self.is_manually_assigned(partition) && !self.partitions.contains_key(partition) {
+            let seek = self.early_seeks.get(&partition.topic).copied();
+            let reset = seek.or(start).map(|at| PendingReset { at, lost: None, is_seek: seek.is_some() });
+            *self.partitions.or_default(partition) = PartitionState { reset, ..self.new_partition_state(partition) };
         }
     }
 
@@ -388,7 +427,7 @@ impl SubscriptionState {
     }
 }
 
-pub(super) fn not_assigned(partition: &TopicPartition) -> KafkaError {
+fn not_assigned(partition: &TopicPartition) -> KafkaError {
     let text = format!("No current assignment for partition {partition}");
     KafkaError::new("", "IllegalStateException", text)
 }

@@ -12,7 +12,7 @@ use protocol::message::EpochOffset;
 use protocol::pattern::Pattern;
 use runtime::outbox::Outbox;
 
-use super::{PartitionState, SubscriptionState};
+use super::{PartitionState, SubscriptionState, not_assigned};
 use crate::consumer::librdkafka::is_pattern;
 use crate::consumer::network_client::NetworkClient;
 use crate::consumer::thread::ApplicationThread;
@@ -36,7 +36,10 @@ impl SubscriptionState {
     }
 
     /// The state of a partition that was just assigned.
-    pub(super) fn new_partition_state(&self, partition: &TopicPartition) -> PartitionState {
+    pub(super) fn new_partition_state(&mut self, partition: &TopicPartition) -> PartitionState {
+        if self.plan.is_librdkafka() {
+            self.opened.insert(Name::clone(&partition.topic));
+        }
         PartitionState { is_paused: self.paused.contains(partition), ..PartitionState::default() }
     }
 
@@ -87,27 +90,54 @@ impl SubscriptionState {
         }
     }
 
-    /// `seek` fails on a stopped partition.
+    /// `seek` fails on a partition that is stopped or not assigned. librdkafka only knows the partitions of topics that
+    /// it has been assigned (`rd_kafka_seek_partitions`).
+    /// Simplified: a librdkafka consumer can seek right after `assign`, which stands for `assign` with a start offset. The
+    /// real `seek` fails with `_STATE` until the committed offsets have been fetched.
     pub fn check_seek(&self, partition: &TopicPartition, offset: i128) -> Result<(), KafkaError> {
-        if self.partitions.get(partition).is_some_and(|state| state.is_stopped) {
-            let text = format!("Failed to seek to offset {offset}: {}", errors::text("_STATE"));
-            return Err(errors::with_message("_STATE", text));
+        let error = match self.partitions.get(partition) {
+            Some(state) if state.is_stopped => "_STATE",
+            Some(_) => return Ok(()),
+            None if !self.plan.is_librdkafka() => return Err(not_assigned(partition)),
+            None if self.opened.contains(&partition.topic) => "_STATE",
+            None => "_UNKNOWN_PARTITION",
+        };
+        Err(errors::with_message(error, format!("Failed to seek to offset {offset}: {}", errors::text(error))))
+    }
+
+    /// Lowers the stored offsets of partitions whose position the application commits by name after a seek.
+    /// Simplified: a librdkafka application that seeks back and commits that offset also stores it. Without
+    /// `offsets_store`, the real library's next automatic commit restores the older, higher offset.
+    pub fn store_rewound(&mut self, offsets: &[(TopicPartition, u64)]) {
+        for (partition, offset) in offsets {
+            if let Some(state) = self.partitions.get_mut(partition).filter(|state| state.position == Some(*offset)) {
+                state.stored = state.stored.min(state.position);
+                state.processed = state.processed.min(state.position);
+            }
         }
-        Ok(())
     }
 
     /// Finds the subscribed topics that exist. A classic member reports each missing topic once.
-    pub fn find_topics(&mut self, client: &mut NetworkClient, thread: &mut ApplicationThread, outbox: &mut Outbox) {
+    ///
+    /// Only a subscription, a join or a periodic refresh `drops_deleted` topics. Until then the member keeps their
+    /// partitions and looks for their leaders, so it soon reads a topic that is created again.
+    pub fn find_topics(
+        &mut self,
+        drops_deleted: bool,
+        client: &mut NetworkClient,
+        thread: &mut ApplicationThread,
+        outbox: &mut Outbox,
+    ) {
         let Some(Topics::Named(names)) = self.subscription.clone() else { return };
         if !self.plan.is_librdkafka() || client.metadata_version == 0 {
             return;
         }
-        let mut found = BTreeSet::new();
+        let mut found = if drops_deleted { BTreeSet::new() } else { self.topics.clone() };
         let mut missing = BTreeSet::new();
         for name in names {
             if is_pattern(&name) {
                 found.extend(self.matching(&name, client));
-            } else if client.image.topics.contains_key(&name) {
+            } else if client.image.topics.contains_key(&name) || found.contains(&name) {
                 found.insert(name);
             } else if !self.plan.settings.member.is_consumer_protocol() {
                 missing.insert(name);

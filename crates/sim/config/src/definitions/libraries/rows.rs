@@ -1,10 +1,12 @@
 //! The rows of the table.
 //!
 //! Simplified: KafkaJS, kafka-python, aiokafka, Sarama, franz-go, kafka-go and older Java clients run on the model of
-//! Java 4.3.1 with their own defaults. The real ones have their own batch sizes, compression, fetch timing, error
-//! handling, assignor tie-breaks and transaction protocol version.
+//! Java 4.3.1 with their own defaults. The real ones have their own batch sizes, compression, fetch waits, error
+//! handling and tie-breaks in sticky assignors.
 //! Simplified: KafkaJS, Sarama and kafka-go use up a retry on each failed connection, so a failover can make them give
 //! up within seconds. Just when the real ones give up is not recorded: the recordings have a failover of 3 s.
+//! Simplified: consumers of aiokafka and Sarama wait silently for a topic that the broker does not create. The real
+//! aiokafka fails to start after 40 s, and Sarama returns errors until the topic exists.
 //! Simplified: A binding of librdkafka runs on the model of 2.16.0, whichever version it bundles.
 
 use super::Assignor::{CooperativeSticky, Range, RoundRobin, Sticky};
@@ -12,7 +14,7 @@ use super::Feature::{
     Assignor, ConsumerProtocol, Idempotence, InFlightLimit, ManualAssignment, PollTimeout, ReadCommitted, RetryLimit,
     StaticMembership, Transactions,
 };
-use super::{Acks, CommitStyle, Dialect, Library, UNLIMITED};
+use super::{Acks, CommitStyle, Dialect, Duration, Library, RemovedPartition, UNLIMITED, behavior};
 
 /// Every library whose delivery is modelled.
 pub static LIBRARIES: &[Library] = &[
@@ -55,6 +57,12 @@ const JAVA: Library = Library {
     in_flight: 5,
     idempotent_in_flight: 5,
     mutes_partitions: false,
+    has_fixed_backoff: false,
+    transaction_version: 2,
+    flushes_before_abort: false,
+    producer_creates_topics: true,
+    missing_topic_wait: None,
+    removed_partition: RemovedPartition::Wait,
     producer_defaults: &[],
     commit: CommitStyle::InPoll,
     starts_at_earliest: false,
@@ -62,20 +70,31 @@ const JAVA: Library = Library {
     assignors: &[Range, CooperativeSticky],
     consumer_defaults: &[],
     rebalance_timeout_config: "max.poll.interval.ms",
+    falls_back_to_classic: false,
+    consumer: behavior::JAVA,
     lacks: &[],
 };
 
-const JAVA_3: Library = Library { id: "java-3", version: "3.9.2", producer_defaults: &[("linger.ms", "0")], ..JAVA };
+const JAVA_3: Library = Library {
+    id: "java-3",
+    version: "3.9.2",
+    transaction_version: 1,
+    producer_defaults: &[("linger.ms", "0")],
+    ..JAVA
+};
 
 /// Simplified: `java-2.4` has the defaults of 2.8.2, although its partitioner lasted until 3.2.
 const JAVA_2: Library = Library {
     id: "java-2.4",
     version: "2.8.2",
+    has_fixed_backoff: true,
+    transaction_version: 1,
     acks: Acks::Leader,
     is_idempotent: false,
     producer_defaults: &[("linger.ms", "0"), ("retry.backoff.max.ms", "100")],
     assignors: &[Range],
     consumer_defaults: &[("session.timeout.ms", "10000")],
+    consumer: behavior::JAVA_2,
     lacks: &[ConsumerProtocol],
     ..JAVA
 };
@@ -89,9 +108,12 @@ const LIBRDKAFKA: Library = Library {
     client_id_mark: Some("rdkafka"),
     is_idempotent: false,
     in_flight: 1_000_000,
+    transaction_version: 1,
+    removed_partition: RemovedPartition::Fail,
     commit: CommitStyle::TimerAfterHandOver,
     reads_committed: true,
     assignors: &[Range, RoundRobin],
+    consumer: behavior::LIBRDKAFKA,
     lacks: &[Assignor(Sticky)],
     ..JAVA
 };
@@ -129,8 +151,8 @@ const NODE_RDKAFKA: Library = Library {
 };
 
 /// Simplified: KafkaJS runs with `eachMessage`, and sends heartbeats in the background. The real one sends them between
-/// records, so a record that takes longer than the session timeout removes it from the group. Its assignor has its
-/// own name, so the real one cannot share a group with other libraries.
+/// records, so a record that takes longer than the session timeout removes it from the group.
+/// Simplified: KafkaJS commits past a transaction's last marker. The real one commits before it, which leaves a lag of 1.
 const KAFKAJS: Library = Library {
     id: "kafkajs",
     name: "KafkaJS",
@@ -142,6 +164,10 @@ const KAFKAJS: Library = Library {
     retries: 5,
     in_flight: UNLIMITED,
     idempotent_in_flight: 1,
+    transaction_version: 1,
+    // Five retries, with pauses that double from 300 ms.
+    missing_topic_wait: Some(Duration::from_millis(9_300)),
+    removed_partition: RemovedPartition::Repartition,
     producer_defaults: &[("retry.backoff.max.ms", "30000"), ("retry.backoff.ms", "300")],
     commit: CommitStyle::AfterBatch,
     reads_committed: true,
@@ -151,6 +177,7 @@ const KAFKAJS: Library = Library {
         ("max.poll.records", NO_LIMIT),
         ("session.timeout.ms", "30000"),
     ],
+    consumer: behavior::KAFKAJS,
     lacks: &[
         ConsumerProtocol,
         StaticMembership,
@@ -163,6 +190,10 @@ const KAFKAJS: Library = Library {
     ..JAVA
 };
 
+/// Simplified: after the broker refuses a record as too large, kafka-python sends the next ones. The real one fails
+/// them too.
+/// Simplified: a kafka-python group leader waits for fresh metadata. The real one assigns first, and rebalances again if
+/// the metadata has changed.
 const KAFKA_PYTHON: Library = Library {
     id: "kafka-python",
     name: "kafka-python",
@@ -170,8 +201,11 @@ const KAFKA_PYTHON: Library = Library {
     source: "kafka/producer/kafka.py and kafka/consumer/group.py",
     dialect: Dialect::Other,
     client_id_mark: Some("kafka-python-"),
+    has_fixed_backoff: true,
+    transaction_version: 1,
     producer_defaults: &[("retry.backoff.max.ms", "100")],
     assignors: &[Range, RoundRobin],
+    consumer: behavior::KAFKA_PYTHON,
     lacks: &[ConsumerProtocol],
     ..JAVA
 };
@@ -184,6 +218,10 @@ const AIOKAFKA: Library = Library {
     version: "0.15.0",
     source: "producer/producer.py, producer/sender.py and consumer/consumer.py",
     client_id_mark: Some("aiokafka-"),
+    has_fixed_backoff: true,
+    transaction_version: 1,
+    flushes_before_abort: true,
+    missing_topic_wait: Some(Duration::from_secs(40)),
     in_flight: 1,
     idempotent_in_flight: 1,
     producer_defaults: &[
@@ -195,12 +233,14 @@ const AIOKAFKA: Library = Library {
     assignors: &[RoundRobin],
     consumer_defaults: &[("session.timeout.ms", "10000")],
     rebalance_timeout_config: "session.timeout.ms",
+    consumer: behavior::AIOKAFKA,
     lacks: &[RetryLimit, InFlightLimit, ConsumerProtocol, Assignor(CooperativeSticky)],
     ..GENERIC
 };
 
 /// Simplified: Sarama's application calls `MarkMessage` after it has processed a record. Idempotence and transactions
 /// imply `acks=all` and one request in flight; the real one does not start until you set both.
+/// Simplified: Sarama's consumer queues 256 records in all. The real one queues that many for each partition.
 const SARAMA: Library = Library {
     id: "sarama",
     name: "Sarama",
@@ -210,6 +250,12 @@ const SARAMA: Library = Library {
     retries: 3,
     idempotent_in_flight: 1,
     mutes_partitions: true,
+    has_fixed_backoff: true,
+    transaction_version: 1,
+    flushes_before_abort: true,
+    // Three more Metadata requests, 250 ms apart.
+    missing_topic_wait: Some(Duration::from_millis(750)),
+    removed_partition: RemovedPartition::Fail,
     producer_defaults: &[
         ("metadata.max.age.ms", "600000"),
         ("request.timeout.ms", "10000"),
@@ -223,12 +269,15 @@ const SARAMA: Library = Library {
         ("metadata.max.age.ms", "600000"),
         ("session.timeout.ms", "10000"),
     ],
+    consumer: behavior::SARAMA,
     lacks: &[ConsumerProtocol, PollTimeout],
     ..GENERIC
 };
 
 /// Simplified: franz-go turns idempotence off for `acks=1`; the real one also needs `DisableIdempotentWrite`. An offset
 /// that is out of range resets to the earliest one, where the real one rewinds by a minute.
+/// Simplified: franz-go goes on using a topic that was deleted and created again. The real producer and consumer fail
+/// with `UNKNOWN_TOPIC_ID`.
 const FRANZ_GO: Library = Library {
     id: "franz-go",
     name: "franz-go",
@@ -236,7 +285,12 @@ const FRANZ_GO: Library = Library {
     source: "pkg/kgo/config.go and pkg/kgo/sink.go",
     dialect: Dialect::Other,
     client_id_mark: Some("kgo"),
+    falls_back_to_classic: true,
     in_flight: 1,
+    producer_creates_topics: false,
+    // Four more Metadata requests, with pauses that double from 250 ms.
+    missing_topic_wait: Some(Duration::from_millis(3_750)),
+    removed_partition: RemovedPartition::Fail,
     producer_defaults: &[
         ("delivery.timeout.ms", NO_LIMIT),
         ("linger.ms", "10"),
@@ -248,13 +302,22 @@ const FRANZ_GO: Library = Library {
     commit: CommitStyle::TimerAfterBatch,
     starts_at_earliest: true,
     assignors: &[CooperativeSticky],
-    consumer_defaults: &[("max.poll.interval.ms", "60000"), ("max.poll.records", NO_LIMIT)],
+    consumer_defaults: &[
+        ("allow.auto.create.topics", "false"),
+        ("max.poll.interval.ms", "60000"),
+        ("max.poll.records", NO_LIMIT),
+    ],
+    consumer: behavior::FRANZ_GO,
     lacks: &[PollTimeout],
     ..JAVA
 };
 
 /// Simplified: kafka-go runs as a `Writer` literal and with `ReadMessage`; `NewWriter` would default to `acks=all`. It
 /// has one request in flight per broker, where the real one has one per partition.
+/// Simplified: kafka-go skips transaction markers. The real one returns a commit marker as a message.
+/// Simplified: kafka-go can share a group with any library that has one of its assignors. In reality some leaders cannot
+/// parse its subscription: Java throws `SchemaException`, kafka-python fails too, and librdkafka assigns it nothing. A
+/// group of the consumer protocol refuses it with `UNKNOWN_SERVER_ERROR`.
 const KAFKA_GO: Library = Library {
     id: "kafka-go",
     name: "kafka-go",
@@ -264,11 +327,15 @@ const KAFKA_GO: Library = Library {
     acks: Acks::None,
     retries: 9,
     in_flight: 1,
+    producer_creates_topics: false,
+    missing_topic_wait: Some(Duration::ZERO),
+    removed_partition: RemovedPartition::Fail,
     producer_defaults: &[("linger.ms", "1000"), ("metadata.max.age.ms", "6000"), ("request.timeout.ms", "10000")],
     commit: CommitStyle::BeforeRecord,
     starts_at_earliest: true,
     assignors: &[Range, RoundRobin],
     consumer_defaults: &[("max.poll.interval.ms", "30000"), ("session.timeout.ms", "30000")],
+    consumer: behavior::KAFKA_GO,
     lacks: &[
         Idempotence,
         Transactions,
