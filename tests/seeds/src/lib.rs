@@ -3,7 +3,7 @@
 use std::env;
 use std::ops::Range;
 
-/// The seeds of a test that has `all` of them in the full test.
+/// The seeds of a test that has `all` of them with `SEEDS=all`.
 pub fn up_to(all: u64) -> Range<u64> {
     choose(all, env::var("SEEDS").ok().as_deref(), env::var("SEED").ok().as_deref())
 }

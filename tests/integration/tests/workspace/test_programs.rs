@@ -12,12 +12,25 @@ fn has_example(code: &str) -> bool {
     fences.step_by(2).any(|language| ["", "rust", "no_run", "compile_fail", "should_panic"].contains(&language))
 }
 
+/// The packages that the development profile optimizes.
+fn optimized_packages() -> Vec<String> {
+    let manifest: toml::Table = sources::read("Cargo.toml").parse().expect("Cargo.toml is TOML");
+    let overrides = manifest["profile"]["dev"]["package"].as_table().expect("a table of packages");
+    overrides.iter().filter(|(_, profile)| profile.get("opt-level").is_some()).map(|(name, _)| name.clone()).collect()
+}
+
 #[test]
 fn tests_are_enabled_exactly_where_there_are_some() {
     let all = sources::with_extension(&["rs"]);
     let mut broken = Vec::new();
-    for package in sources::packages() {
-        let src = sources::folder_of(&package) + "src/";
+    let (packages, optimized) = (sources::packages(), optimized_packages());
+    let host = packages.iter().find(|package| package.name.as_str() == "optimized_tests").unwrap();
+    for package in &packages {
+        let is_optimized = optimized.contains(&package.name);
+        if is_optimized && package.targets.iter().any(Target::is_test) {
+            broken.push(format!("{}: its integration tests belong in tests/optimized", package.name));
+        }
+        let src = sources::folder_of(package) + "src/";
         let has_library = package.targets.iter().any(Target::is_lib);
         let is_in_program = |source: &&Source| {
             !has_library || source.path.ends_with("/src/main.rs") || source.path.contains("/src/bin/")
@@ -26,7 +39,12 @@ fn tests_are_enabled_exactly_where_there_are_some() {
             all.iter().filter(|source| source.path.starts_with(&src)).partition(is_in_program);
         for target in package.targets.iter().filter(|target| target.is_lib() || target.is_bin()) {
             let files = if target.is_lib() { &library } else { &program };
-            if target.test != files.iter().any(|source| source.text.contains("#[test]")) {
+            let has_tests = files.iter().any(|source| source.text.contains("#[test]"));
+            let is_hosted = host.targets.iter().any(|program| program.src_path.ends_with(format!("{src}lib.rs")));
+            if is_hosted != (has_tests && is_optimized) {
+                broken.push(format!("{src}: tests/optimized lists exactly the optimized crates with unit tests"));
+            }
+            if target.test != (has_tests && !is_optimized) {
                 broken.push(format!("{src}: {} needs test = {}", target.name, !target.test));
             }
             if target.is_lib() && target.doctest != files.iter().any(|source| has_example(&source.text)) {
