@@ -71,3 +71,12 @@ fn the_refusal_ends_when_the_member_is_admitted_or_stopped() {
         assert!(!picture::svg(&picture, Theme::Light).contains(INCONSISTENT), "{action}");
     }
 }
+
+#[test]
+fn kafka_3_9_refuses_the_newer_group_protocols() {
+    let consumers = VIEWS.map(|view| (view, "group A,B protocol=consumer"));
+    let shares = ["group", "timeline", "topic"].map(|view| (view, "share-group A,B"));
+    for (view, members) in consumers.into_iter().chain(shares) {
+        assert_refused(&format!("{view}\ncluster version=3.9\ntopic t\n{members}"), "UnsupportedVersionException");
+    }
+}

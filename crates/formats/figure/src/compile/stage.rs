@@ -190,13 +190,8 @@ impl Stage<'_> {
             consumer.is_some_and(|it| it.positions.is_empty() && !actions::has_ended(it))
         };
         let own = options.of_consumer();
-        if own.is_share_consumer || !has_none(name) {
+        if own.is_share_consumer || !own.assign.is_empty() || !has_none(name) {
             return Ok(vec![seek]);
-        }
-        // The scenario's own `assign` waits for metadata. Repeating it would keep out partitions that are added.
-        if !own.assign.is_empty() && !self.story.acts.iter().any(Act::grows) {
-            let partitions = resting::partition_names(self.story, options);
-            return Ok(vec![Command::Assign { consumer: name.to_owned(), partitions }, seek]);
         }
         // An idle member is no mistake if the action is also for others.
         Ok(if act.subjects.iter().all(|name| has_none(name)) { Vec::new() } else { vec![seek] })

@@ -60,6 +60,9 @@ fn a_fenced_workload_goes_on_only_if_it_creates_a_new_producer() {
         workload["init_on_fence"] = init_on_fence.into();
         let mut run = start(&producer(client, workload));
         run.until(5_000);
+        // The first request only aborts the open transaction.
+        assert_eq!(run.init(""), "CONCURRENT_TRANSACTIONS");
+        run.pass(200);
         run.init("");
         run.pass(20_000);
         let expected: &[&str] = if init_on_fence { &["Commit", "Abort", "Commit"] } else { &["Commit", "Abort"] };
