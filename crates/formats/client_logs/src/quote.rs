@@ -16,12 +16,12 @@ const ESCAPES: [(&str, &str); 8] = [
 
 /// The text up to its first secret. Lines are told apart by their text, so they keep it until they are quoted.
 pub(crate) fn without_secrets(text: &str) -> String {
-    let text = secrets::redact(text).unwrap_or_else(|| text.to_owned());
+    let text = redaction::redact(text).unwrap_or_else(|| text.to_owned());
     if !text.contains('\\') {
         return text;
     }
     let unescaped = ESCAPES.iter().fold(text.clone(), |text, (escape, sign)| text.replace(escape, sign));
-    secrets::redact(&unescaped).unwrap_or(text)
+    redaction::redact(&unescaped).unwrap_or(text)
 }
 
 /// At most [`TEXT_BYTES_MAX`] of a message.
@@ -30,7 +30,7 @@ pub(crate) fn shortened(text: &str) -> String {
         return text.to_owned();
     }
     // The login in a URL could not be recognized after a cut before its `@`.
-    let hidden = secrets::hide_url_credentials(text);
+    let hidden = redaction::hide_url_credentials(text);
     match hidden.as_deref().unwrap_or(text) {
         text if text.len() <= TEXT_BYTES_MAX => text.to_owned(),
         text => [&text[..text.floor_char_boundary(TEXT_BYTES_MAX - "…".len())], "…"].concat(),

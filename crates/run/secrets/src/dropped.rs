@@ -4,11 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use engine::scenario::{Brokers, ProducerSpec};
 use engine::{Command, Scenario};
+use redaction::{hide_url_credentials, is_secret, leading_name};
 
-use crate::detect::is_secret;
 use crate::known::is_known;
-use crate::names::leading_name;
-use crate::url::hide_url_credentials;
 
 /// What is stored in place of the value of an unknown config.
 pub const NOT_STORED: &str = "(not stored)";

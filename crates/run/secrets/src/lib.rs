@@ -13,14 +13,29 @@
 //! assert_eq!(dropped.names().collect::<Vec<_>>(), ["ssl.key.password"]);
 //! ```
 
-mod detect;
 mod dropped;
 mod known;
-mod names;
-mod url;
 
-pub use detect::{is_secret, redact};
 pub use dropped::{Dropped, NOT_STORED};
 pub use known::is_known;
-pub use names::{HIDDEN, is_secret_name};
-pub use url::hide_url_credentials;
+pub use redaction::{HIDDEN, hide_url_credentials, is_secret, is_secret_name, redact};
+
+#[cfg(test)]
+mod tests {
+    use engine::client::configs::{
+        ConfigLibrary, Kind, broker_definitions, consumer_definitions, definitions, group_definitions,
+        topic_definitions,
+    };
+
+    use super::*;
+
+    #[test]
+    fn of_kafkas_own_configs_exactly_those_of_type_password_are_secret() {
+        let clients = [ConfigLibrary::Java, ConfigLibrary::Librdkafka].map(definitions);
+        let tables = [broker_definitions(), topic_definitions(), consumer_definitions(), group_definitions()];
+        for definition in clients.into_iter().chain(tables).flatten() {
+            let expected = definition.kind == Kind::Password;
+            assert_eq!(is_secret(definition.name, definition.default), expected, "{}", definition.name);
+        }
+    }
+}

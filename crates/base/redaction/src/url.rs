@@ -19,7 +19,7 @@ const HOST_ENDS: [char; 10] = ['/', '?', '#', ',', ';', '|', '\\', '\'', ')', '}
 /// The text with [`HIDDEN`] in place of the credentials in its URLs; `None` if there are none.
 ///
 /// ```
-/// let hidden = secrets::hide_url_credentials("GET https://app:x7/a@example.org/v1?token=abc&page=2");
+/// let hidden = redaction::hide_url_credentials("GET https://app:x7/a@example.org/v1?token=abc&page=2");
 /// assert_eq!(hidden.as_deref(), Some("GET https://***@example.org/v1?token=***&page=2"));
 /// ```
 pub fn hide_url_credentials(text: &str) -> Option<String> {

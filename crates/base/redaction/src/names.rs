@@ -51,7 +51,7 @@ pub fn is_secret_name(name: &str) -> bool {
 }
 
 /// The name that a text starts with. A mistyped entry can have its value in its name (`"ssl.key.password=x"`).
-pub(crate) fn leading_name(text: &str) -> &str {
+pub fn leading_name(text: &str) -> &str {
     let text = text.trim_start_matches(|letter| !is_name_letter(letter));
     text.split(|letter| !is_name_letter(letter)).next().unwrap_or_default()
 }

@@ -46,22 +46,7 @@ fn has_login_before_host(name: &str, value: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use engine::client::configs::{
-        ConfigLibrary, Kind, broker_definitions, consumer_definitions, definitions, group_definitions,
-        topic_definitions,
-    };
-
     use super::*;
-
-    #[test]
-    fn of_kafkas_own_configs_exactly_those_of_type_password_are_secret() {
-        let clients = [ConfigLibrary::Java, ConfigLibrary::Librdkafka].map(definitions);
-        let tables = [broker_definitions(), topic_definitions(), consumer_definitions(), group_definitions()];
-        for definition in clients.into_iter().chain(tables).flatten() {
-            let expected = definition.kind == Kind::Password;
-            assert_eq!(is_secret(definition.name, definition.default), expected, "{}", definition.name);
-        }
-    }
 
     #[test]
     fn secrets_are_recognized_with_any_prefix_case_and_separator() {
