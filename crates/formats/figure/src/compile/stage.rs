@@ -12,7 +12,7 @@ use moves::actions::{Offer, Starts, State, Verb};
 use units::SECOND;
 
 use super::clients::{self, TRANSACTIONAL_ID};
-use super::{configs, resting, sending};
+use super::{configs, sending};
 use crate::names;
 use crate::options::{Options, Rate};
 use crate::problem::Reporter;
