@@ -378,8 +378,17 @@ impl Simulation {
             }
             (Target::Broker(number), payload_of_broker) => {
                 self.brokers[number as usize].handle(view, payload, *connection, &mut outbox);
-                if matches!(payload_of_broker, Payload::BrokerRegistrationResponse { .. }) {
-                    self.registered(number, trace);
+                match payload_of_broker {
+                    Payload::BrokerRegistrationResponse { .. } => self.registered(number, trace),
+                    // A fetch that was in flight when the follower's fetches were held must not wait for records.
+                    Payload::ReplicaFetch(fetch) if !fetch.is_once => {
+                        if let Target::Broker(follower) = outbox.broker_target(fetch.replica)
+                            && self.brokers[follower as usize].fetches_held()
+                        {
+                            self.withdraw_fetches(fetch.replica);
+                        }
+                    }
+                    _ => {}
                 }
             }
             (Target::Producer(number), Payload::MetadataResponse { request, image }) => {
