@@ -65,13 +65,15 @@ fn as_saved(position: course::link::Position) -> Moment {
 fn released_links_replay_at_their_saved_sequence_numbers() {
     for shared in released() {
         let replay = place(&shared);
-        // Corrections have renumbered these runs: `drain-before-retry-idempotent` and `idle-member-holds-records`.
-        // After a broker's crash, the consumers' Metadata requests wait behind their fetches.
-        let is_corrected =
-            ["min-isr", "share-the-work-together", "crash-anywhere"].contains(&replay.scenario.name.as_str());
-        if is_corrected && !replay.notices.is_empty() {
-            assert!(replay.notices[0].contains("version 1 of"), "{:?}", replay.notices);
-            assert_eq!((replay.commands.len(), run(&replay).now()), (shared.commands.len(), shared.moment.time));
+        // Corrections have renumbered the runs with followers (the cases in `high-watermark`), and that of a share group
+        // (`idle-member-holds-records`). Their positions keep their times.
+        let topics = run(&replay).snapshot(0).topics;
+        let has_followers = topics.iter().flat_map(|topic| &topic.partitions).any(|it| it.replicas.len() > 1);
+        let is_corrected = has_followers || replay.scenario.name == "share-the-work-together";
+        if is_corrected && replay.notices.iter().any(|it| !it.contains("version 1 of")) {
+            let times = replay.commands.iter().map(|timed| timed.moment.time);
+            assert!(times.eq(shared.commands.iter().map(|saved| saved.moment.time)));
+            assert_eq!(run(&replay).now(), shared.moment.time);
             continue;
         }
         assert!(
@@ -208,7 +210,7 @@ fn a_link_that_cannot_replay_exactly_says_why() {
         assert!(replay.notices.len() == 1 && replay.notices[0].contains(part), "{:?}", replay.notices);
         assert_eq!(run(&replay).now(), timeline.now());
     };
-    check(|shared| shared.engine += 1, "version 4 of the simulation engine");
+    check(|shared| shared.engine += 1, "version 5 of the simulation engine");
     check(|shared| shared.settings.value_size = Some(9), "\"busy\" has changed");
     check(|shared| shared.commands[0].moment.within = Within::Entries(u64::MAX), "placed by time");
     check(|shared| shared.moment.within = Within::Entries(9_999), "no longer exists");
@@ -298,7 +300,7 @@ fn the_engine_version_changes_whenever_saved_runs_do() {
             entries.update(&timeline.now().0.to_le_bytes());
         }
     }
-    assert_eq!((ENGINE_VERSION, scenarios.finalize(), entries.finalize()), (3, 3_325_043_096, 850_838_554));
+    assert_eq!((ENGINE_VERSION, scenarios.finalize(), entries.finalize()), (4, 3_325_043_096, 3_492_322_960));
 }
 
 #[test]

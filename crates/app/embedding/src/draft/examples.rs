@@ -39,7 +39,8 @@ const HARDER: [Example; 7] = [
     },
     Example {
         title: "A lagging group",
-        text: "topic until=10s\ntopic orders partitions=1\ngroup A name=billing\ngroup B name=reports processing=3s\n\
+        text: "topic until=10s\ntopic orders partitions=1\ngroup A name=billing\n\
+            group B name=reports processing=3s max.poll.records=1\n\
             shop send orders rate=1/s\nexpect group/reports/lag>4",
         icon: ["- - - - - -", "bbbbbbbbbbb", "ooo        "],
     },

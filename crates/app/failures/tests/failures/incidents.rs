@@ -1,6 +1,6 @@
 //! Each incident harms the setup that is open to it, and not its safe counterpart.
 
-use engine::client::libraries::{CommitStyle, Feature, LIBRARIES};
+use engine::client::libraries::{CommitStyle, Feature, LIBRARIES, NewPartitions};
 use engine::scenario::Brokers;
 use engine::{Duration, Scenario};
 use failures::{Kind, Options, Report, Search};
@@ -73,7 +73,10 @@ fn latest_skips_records_before_the_first_commit_and_in_a_new_partition() {
     for (library, own) in rows.chain(["group.protocol=consumer", "group.instance.id=a"].map(|it| (&LIBRARIES[0], it))) {
         let id = library.id;
         assert!(library.commit.can_skip() || skip(id, own).ends_with("before its first commit."), "{id} {own}");
-        assert!(skip(id, &format!("enable.auto.commit=false {own}")).contains("a partition is added"), "{id} {own}");
+        // A member that never notices the new partition leaves its records unread, but does not skip them.
+        let notices = library.consumer.new_partitions != NewPartitions::AtRebalance;
+        let fault = skip(id, &format!("enable.auto.commit=false {own}"));
+        assert_eq!(fault.contains("a partition is added"), notices, "{id} {own}");
     }
 }
 

@@ -208,7 +208,7 @@ fn both_views_can_feature_each_measure() {
         for (option, headline) in [
             ("stopped", "Partitions that stopped: 6"),
             ("moved", "Partitions moved: 3"),
-            ("unread", "Time unread: 12.5 s in total over 6 partitions"),
+            ("unread", "Time unread: 12.4 s in total over 6 partitions"),
         ] {
             player.perform(&Action::Show("headline".to_owned(), option.to_owned())).expect("it is an option");
             let picture = look(&mut player, LAPTOP);

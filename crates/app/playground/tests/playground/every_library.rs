@@ -28,7 +28,10 @@ struct Work {
 
 /// Runs a scenario, and commits the transactions that it leaves to the user.
 fn work_of(scenario: &Scenario) -> Result<Work, InputError> {
-    let mut run = Timeline::new(scenario.clone(), ())?;
+    // A scripted crash is timed for the original clients, so what it interrupts differs between libraries.
+    let mut scenario = scenario.clone();
+    scenario.script.retain(|entry| !matches!(entry.command, Command::Crash { .. }));
+    let mut run = Timeline::new(scenario, ())?;
     run.advance_to(SETTLED);
     for producer in run.snapshot(0).producers {
         let is_open = producer.client_state == Some(ClientState::InTransaction);
@@ -41,8 +44,11 @@ fn work_of(scenario: &Scenario) -> Result<Work, InputError> {
     for producer in state.producers.iter().filter(|it| it.acknowledged_count > 0 && it.failed_count == 0) {
         work.records.insert(format!("{} writes without failures", producer.name));
     }
-    for consumer in state.consumers.iter().filter(|it| it.read_count > 0 && it.error.is_none()) {
-        work.records.insert(format!("{} reads", consumer.name));
+    for consumer in state.consumers.iter().filter(|it| it.error.is_none() && !it.positions.is_empty()) {
+        work.records.insert(format!("{} has partitions", consumer.name));
+        // Records without keys may all go to the partitions of one member.
+        let owner = consumer.membership.as_ref().map_or(&consumer.name, |membership| &membership.group);
+        work.records.extend((consumer.read_count > 0).then(|| format!("{owner} reads")));
     }
     for consumer in state.share_consumers.iter().filter(|it| it.read_count > 0) {
         work.records.insert(format!("the share group {} reads", consumer.group));
@@ -85,13 +91,14 @@ fn unexplained(original: &Scenario, expected: &Work, clients: &[&String], librar
         Ok(ran) => ran,
         Err(refusal) => {
             let mut reasons = library.lacks.iter().filter_map(|feature| library.require(*feature).err());
-            let is_explained = reasons.any(|reason| refusal.message.contains(&reason));
+            let needs_group = library.is_librdkafka() && refusal.message.ends_with("group.id must be set");
+            let is_explained = needs_group || reasons.any(|reason| refusal.message.contains(&reason));
             return if is_explained { Vec::new() } else { vec![refusal.message] };
         }
     };
     let mut undone = Vec::from_iter(expected.transactions.difference(&work.transactions));
-    if !undone.is_empty() && !library.has(Feature::Transactions) {
-        assert_eq!(transaction_headline(scenario), format!("{} does not support transactions", library.id));
+    let reason = format!("{} does not support transactions", library.id);
+    if !undone.is_empty() && !library.has(Feature::Transactions) && transaction_headline(scenario) == reason {
         undone.clear();
     }
     undone.into_iter().chain(expected.records.difference(&work.records)).cloned().collect()

@@ -571,7 +571,8 @@ fn configs_are_altered_atomically() {
                 "told",
                 "0 Topic cfg created: 1 partition, replication factor 3. | 0 Broker 1 leads cfg-0, leader epoch 0. | \
                       0 retention.ms of topic cfg is 86400000. | 0 min.insync.replicas of topic cfg is 2. | 0 retention.ms of topic cfg is back at its default. | \
-                      0 log.cleaner.threads of broker 1 is 2.",
+                      0 log.cleaner.threads of broker 1 is 2. | \
+                      0 the controller warns: The broker config log.cleaner.threads is not simulated, so it has no effect.",
             ),
         ],
     );

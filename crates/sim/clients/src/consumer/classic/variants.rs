@@ -13,8 +13,8 @@ pub(super) fn assign(
     group: &Group<'_>,
     own_topics: &[u32],
 ) -> Result<Assignment, AssignorError> {
-    let mut by_id = Vec::from_iter(0..group.members.len());
-    by_id.order_by_key(|member| group.members[*member].id);
+    let mut by_id = Vec::from_iter(0..group.members.len() as u32);
+    by_id.order_by_key(|member| group.members[*member as usize].id);
     let mut builder = Builder { group, assignment: vec![Vec::new(); by_id.len()], by_id };
     match (variant, assignor) {
         (AssignorVariant::Proportional, _) => builder.assign_each_topic(assignor),
@@ -28,7 +28,7 @@ pub(super) fn assign(
 struct Builder<'a> {
     group: &'a Group<'a>,
     /// The members' indexes, sorted by member id.
-    by_id: Vec<usize>,
+    by_id: Vec<u32>,
     assignment: Assignment,
 }
 
@@ -40,7 +40,7 @@ impl Builder<'_> {
             let partitions = self.partitions(&[topic]);
             let boundary = |place: usize| place * partitions.len() / subscribers.len();
             for (place, member) in subscribers.iter().enumerate() {
-                let own = &mut self.assignment[*member];
+                let own = &mut self.assignment[*member as usize];
                 if assignor == Assignor::Range {
                     own.extend(&partitions[boundary(place)..boundary(place + 1)]);
                 } else {
@@ -53,7 +53,7 @@ impl Builder<'_> {
     /// KafkaJS's `RoundRobinAssigner`, which does not look at the members' subscriptions.
     fn assign_to_all(&mut self, topics: &[u32]) {
         for (partition, member) in self.partitions(topics).into_iter().zip(self.by_id.iter().cycle()) {
-            self.assignment[*member].push(partition);
+            self.assignment[*member as usize].push(partition);
         }
     }
 
@@ -66,13 +66,13 @@ impl Builder<'_> {
             if let Some(member) =
                 turns.by_ref().take(self.by_id.len()).find(|it| self.subscribes(**it, partition.topic))
             {
-                self.assignment[*member].push(partition);
+                self.assignment[*member as usize].push(partition);
             }
         }
     }
 
-    fn subscribes(&self, member: usize, topic: u32) -> bool {
-        self.group.members[member].topics.contains(&topic)
+    fn subscribes(&self, member: u32, topic: u32) -> bool {
+        self.group.members[member as usize].topics.contains(&topic)
     }
 
     fn partitions(&self, topics: &[u32]) -> Vec<TopicPartition> {
