@@ -1,4 +1,4 @@
-//! A member that Kafka refuses is the headline of every picture, with Kafka's error, and a figure warns of it.
+//! A member that Kafka refuses is the headline of every picture, with Kafka's error.
 
 use picture::{Picture, Theme, check};
 use player::figures::{self, Still};
@@ -25,8 +25,9 @@ fn assert_refused(text: &str, error: &str) {
         assert!(drawn.concat().contains(error), "{text}\n{drawn:?}");
         assert_eq!(check::flaws(&picture, &[]), [], "{text}");
     }
+    // Readers see warnings, and the refusal may be the point of the figure.
     let problems = figures::check(text).problems;
-    assert!(problems.iter().any(|problem| problem.message.contains(error)), "{text}\n{problems:?}");
+    assert!(problems.iter().all(|problem| !problem.message.contains(error)), "{text}\n{problems:?}");
 }
 
 #[test]
@@ -39,7 +40,7 @@ fn the_error_is_shown_whether_the_library_stops_or_keeps_trying() {
 }
 
 #[test]
-fn a_figure_without_actions_warns_even_if_its_end_is_given() {
+fn a_figure_without_actions_shows_the_refusal() {
     assert_refused(
         "group until=9s\ntopic t\nconsumer A group=g assignor=range\nconsumer B group=g assignor=sticky",
         INCONSISTENT,

@@ -4,7 +4,6 @@ mod rest;
 
 use std::ops::Range;
 
-use audit::Refusal;
 use course::Diagnostic;
 use engine::command::SCRIPT_FROM;
 use engine::scenario::{Scripted, Workload};
@@ -16,7 +15,7 @@ use super::stage::Stage;
 use super::{check_time, clients, cluster, locate, refused, resting, sending, volume};
 use crate::names::usual;
 use crate::problem::{Place, Reporter};
-use crate::story::{Act, Story, When, find};
+use crate::story::{Act, Story, When};
 use crate::verbs::{Does, Role};
 use crate::{keys, limits};
 use rest::Watch;
@@ -25,8 +24,6 @@ use rest::Watch;
 const BEAT: u64 = SECOND / 10;
 /// Enough for a rebalance, or for the controller to notice a dead broker.
 const SETTLING: u64 = 10 * SECOND;
-/// Enough for a new consumer to find its coordinator, and to be admitted or refused.
-const JOINING: u64 = 3 * SECOND;
 /// Longer than a client's default timeouts.
 const WAIT_MAX: u64 = 150 * SECOND;
 
@@ -84,7 +81,6 @@ pub async fn rehearse(story: &Story, report: &mut Reporter) -> Result<(Scenario,
     let rest = rehearsal.watch.rest(&mut rehearsal.simulation, &rehearsal.stage).await;
     resting::check_reached(story, &rehearsal.simulation, rehearsal.stage.report);
     rehearsal.report_refusals();
-    rehearsal.report_refused_members().await;
     Ok((rehearsal.scenario, rest, rehearsal.last_action.unwrap_or_default()))
 }
 
@@ -287,25 +283,6 @@ impl Rehearsal<'_> {
 
     fn outcome(&self, index: usize) -> Option<&engine::Outcome> {
         self.simulation.outcome(SCRIPT_FROM + index as u64)
-    }
-
-    /// Warns of each consumer that cannot join its group.
-    async fn report_refused_members(&mut self) {
-        let story = self.stage.story;
-        // The rehearsal of a figure with a known end stops early, possibly before anyone has tried to join.
-        if let Some(until) = story.options.of_figure().until.filter(|_| !story.consumers.is_empty()) {
-            let last_action = self.scenario.script.last().map_or(0, |entry| entry.at.0);
-            let end = Time(until.value.min(last_action + JOINING)).max(self.simulation.now());
-            self.watch.run(&mut self.simulation, end, limits::ENTRIES).await;
-        }
-        for refusal in &self.watch.refusals {
-            let Refusal { consumer, error } = refusal;
-            let place = find(&story.consumers, consumer).map_or(story.place, |member| member.place);
-            let message =
-                format!("{consumer} cannot join its group and gets {}: {}", refusal.error_name(), error.message);
-            let hint = "Unless that is intended, check the members' libraries and configs, and the cluster's version.";
-            self.stage.report.warn(place.problem(message, hint));
-        }
     }
 
     /// A failed send or transaction is often the point of a figure, and the picture shows it. Other failures are not.

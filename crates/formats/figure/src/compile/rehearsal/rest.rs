@@ -37,7 +37,7 @@ pub struct Watch {
     /// For each thing, when the timeout that its last action has started will have expired.
     timeouts: BTreeMap<String, u64>,
     /// The first refusal of each consumer that could not join its group.
-    pub refusals: Vec<Refusal>,
+    refusals: Vec<Refusal>,
 }
 
 /// A config in microseconds.
