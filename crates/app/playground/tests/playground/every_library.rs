@@ -77,11 +77,12 @@ fn switched(scenario: &Scenario, clients: &[&String], library: &Library) -> Resu
     })
 }
 
-fn transaction_headline(scenario: Scenario) -> String {
+/// What the picture says in the place of the transaction coordinator.
+fn coordinator_label(scenario: Scenario) -> Option<String> {
     let mut page = Page::open(Opening::new(scenario));
     page.player.set_view(View::Transaction);
-    page.wait(1);
-    page.picture(SIZES[0]).facts["outcome.headline"].clone()
+    page.wait(5);
+    page.picture(SIZES[0]).item("coordinator")?.label.clone()
 }
 
 /// The work that the library leaves undone without saying why.
@@ -98,7 +99,7 @@ fn unexplained(original: &Scenario, expected: &Work, clients: &[&String], librar
     };
     let mut undone = Vec::from_iter(expected.transactions.difference(&work.transactions));
     let reason = format!("{} does not support transactions", library.id);
-    if !undone.is_empty() && !library.has(Feature::Transactions) && transaction_headline(scenario) == reason {
+    if !undone.is_empty() && !library.has(Feature::Transactions) && coordinator_label(scenario) == Some(reason) {
         undone.clear();
     }
     undone.into_iter().chain(expected.records.difference(&work.records)).cloned().collect()

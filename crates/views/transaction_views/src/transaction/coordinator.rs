@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use engine::client::libraries::{Feature, Library, is_partitioner_only};
 use engine::event::Api;
 use engine::sorting;
 use engine::transaction::{ClientState, TransactionEvent, TransactionState};
@@ -189,7 +190,8 @@ fn without_transactions(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let offer = offer.filter(|button| button.natural_width() <= area.width);
     let height = if offer.is_some() { (area.height - 4.0).min(54.0) } else { 18.0 };
     let block = Area::around(area.center(), area.width - 12.0, height);
-    let wordings = ["No transactions, so nothing ties records together", "No transactions"];
+    let wordings = why_no_transactions(model);
+    let wordings = [wordings[0].as_str(), wordings[1].as_str(), "No transactions"];
     let sentence = text(
         block.at(0.5, 0.0).offset(0.0, 9.0),
         font::first_that_fits(&wordings, font_size::BODY, Face::Sans, block.width),
@@ -203,6 +205,18 @@ fn without_transactions(picture: &mut Picture, model: &Model<'_>, area: Area) {
         area: Area::around(block.at(0.5, 1.0).offset(0.0, -14.0), button.natural_width(), 28.0),
         ..button
     }));
+}
+
+/// A long wording and a short one. They name a producer's library if that is the reason.
+fn why_no_transactions(model: &Model<'_>) -> [String; 2] {
+    let mut clients = model.participants.producers.iter().map(|producer| &producer.client);
+    match clients.find(|client| !Library::of(client).has(Feature::Transactions)) {
+        Some(client) if is_partitioner_only(client) => {
+            [format!("Transactions are not simulated for {client}"), "Transactions not simulated".to_owned()]
+        }
+        Some(client) => [format!("{client} does not support transactions"), format!("{client} has no transactions")],
+        None => ["No transactions, so nothing ties records together", "No transactions"].map(str::to_owned),
+    }
 }
 
 /// Where the coordinator is: a long wording and a short one.

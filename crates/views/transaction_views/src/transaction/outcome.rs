@@ -1,7 +1,6 @@
 //! The outcome line: what has become of the latest transaction, unless records were written partly or twice.
 
 use audit::UnevenWrite;
-use engine::client::libraries::{Feature, Library, is_partitioner_only};
 use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState, TransactionSnapshot};
 use engine::transaction::{ClientState, MarkerKind, TransactionEvent, TransactionState};
 use engine::{EventKind, Time};
@@ -136,9 +135,6 @@ fn without_transactions(model: &Model<'_>) -> Outcome {
     if let Some(outcome) = model.partitions.iter().find_map(|partition| doubled(model, partition)) {
         return outcome;
     }
-    if let Some(outcome) = unsupported(model) {
-        return outcome;
-    }
     let outcome = match model.partitions.iter().any(|partition| partition.end_offset() > partition.first_offset) {
         true => Outcome::neutral("Each record is written on its own").or("Records are written singly"),
         false => Outcome::neutral("Nothing is written yet"),
@@ -146,18 +142,6 @@ fn without_transactions(model: &Model<'_>) -> Outcome {
     outcome
         .because("Without a transaction, consumers get each record at once.")
         .because("Consumers get each record at once.")
-}
-
-/// A producer's library is the reason why there are no transactions.
-fn unsupported(model: &Model<'_>) -> Option<Outcome> {
-    let mut clients = model.participants.producers.iter().map(|producer| &producer.client);
-    let client = clients.find(|client| !Library::of(client).has(Feature::Transactions))?;
-    let outcome = if is_partitioner_only(client) {
-        Outcome::warning(format!("Transactions are not simulated for {client}")).or("Transactions are not simulated")
-    } else {
-        Outcome::warning(format!("{client} does not support transactions")).or("This library has no transactions")
-    };
-    Some(outcome.because("Consumers get each record at once."))
 }
 
 /// Two producers take turns writing equal records. The audit finds no duplicates, since a workload repeats by design.

@@ -1,6 +1,8 @@
 //! The same transactional application with every library that has transactions.
 
+use engine::EventKind;
 use engine::client::libraries::{Feature, LIBRARIES};
+use engine::transaction::{ClientState, TransactionEvent};
 use serde_json::{Value, json};
 
 use super::run::Run;
@@ -33,6 +35,16 @@ fn a_workload_commits_and_only_protocol_2_raises_the_epoch() {
         assert_eq!(run.partition("t").high_watermark, 6, "{client}");
         let epoch = if matches!(client, "java" | "franz-go") { 2 } else { 0 };
         assert_eq!(run.known().epoch, Some(epoch), "{client}");
+        let mut is_open = false;
+        for event in run.0.recent(10_000, &|_| true) {
+            match event.kind {
+                EventKind::Transaction(TransactionEvent::ClientStateChanged { state, .. }) => {
+                    is_open = state == ClientState::InTransaction;
+                }
+                EventKind::RecordPartitioned { .. } => assert!(is_open, "{client} reports a send before the begin"),
+                _ => {}
+            }
+        }
     }
 }
 

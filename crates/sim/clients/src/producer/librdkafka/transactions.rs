@@ -291,6 +291,7 @@ impl Transactions {
                 self.phase = ClientPhase::InTransaction;
                 self.undelivered_before = reports.undelivered_count();
                 self.error = None;
+                self.emit_state(outbox);
                 self.end_call(None, context.errors, outbox);
             }
             Call::AbortTransaction => {
