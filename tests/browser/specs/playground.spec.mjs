@@ -103,6 +103,7 @@ test("the Kafka version is switched, shared and compared", { tag: "@workbench" }
   await expect(version).toHaveValue("4.3");
   await page.goto(link);
   await expect(version).toHaveValue("3.9");
+  await expect(page.locator(".play-bar")).toContainText("Kafka 3.9 · ");
 
   await useTool(page, "Compare");
   await page.getByRole("dialog").getByLabel("Kafka version").selectOption({ label: "Kafka 4.3" });

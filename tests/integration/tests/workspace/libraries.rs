@@ -45,7 +45,7 @@ fn blocks() -> Vec<String> {
         "A topic is created only if the broker allows it too. Partitions are removed when a topic is deleted and \
          comes back smaller."
             .to_owned(),
-        table("Creates a missing topic | Record for a removed partition", &|it| {
+        table("Producer creates a missing topic | Record for a removed partition", &|it| {
             [yes(it.producer_creates_topics), removed_partition(it).to_owned()]
         }),
         "## Consumers".to_owned(),
@@ -54,13 +54,14 @@ fn blocks() -> Vec<String> {
             [default(it, "auto.offset.reset"), default(it, "isolation.level").replace('_', " ")]
         }),
         "Assignors are listed by their names in JoinGroup. A member that shares none with its group is refused with \
-         `INCONSISTENT_GROUP_PROTOCOL`. The group leader's library computes the assignment."
+         `INCONSISTENT_GROUP_PROTOCOL`. `RoundRobinAssigner` does not match `roundrobin`, so KafkaJS cannot share a \
+         classic group with another library. The group leader's library computes the assignment."
             .to_owned(),
         table("Assignors | Session timeout (ms)", &|it| [assignors(it), default(it, "session.timeout.ms")]),
         table("Difference from Java's range and round-robin | Assigns by rack", &|it| {
             [assignor_variant(it).to_owned(), yes(it.consumer.assigns_by_rack)]
         }),
-        table("Creates a missing topic | If a topic is missing at the start", &|it| {
+        table("Consumer creates a missing topic | If a topic is missing at the start", &|it| {
             [yes(default(it, "allow.auto.create.topics") == "true"), missing_topic(it).to_owned()]
         }),
         table("Notices new partitions | Fetches without polls", &|it| [new_partitions(it), prefetch(it)]),

@@ -16,7 +16,7 @@ use yew::{Callback, Html, MouseEvent, Properties, component, html, use_effect_wi
 use super::handle::Playground;
 use super::sheets::Sheet;
 use super::status::FocusPicker;
-use super::version::VersionPicker;
+use super::version::{VersionPicker, with_version};
 
 /// Below this width the view tabs become a drop-down list.
 const TABS_WIDTH_MIN: u32 = 1_080;
@@ -36,7 +36,9 @@ pub struct ToolbarProps {
 #[component]
 pub fn Toolbar(ToolbarProps { playground, onsheet, find, onback }: &ToolbarProps) -> Html {
     let (title, (can_undo, can_redo), compares) = use_selector(playground, Rate::Table, |playground| {
-        playground.read(|bench, _| (bench.title().to_owned(), bench.can_undo_and_redo(), bench.comparison().is_some()))
+        playground.read(|bench, player| {
+            (with_version(bench.title(), player), bench.can_undo_and_redo(), bench.comparison().is_some())
+        })
     });
     let bar = use_node_ref();
     let compact = *use_width(&bar) < TABS_WIDTH_MIN;

@@ -4,18 +4,30 @@ use std::rc::Rc;
 
 use course::KafkaVersion;
 use picture::Action;
+use player::Player;
 use ui::controls::{Choice, Select};
 use ui::session::{Rate, use_selector};
 use yew::{AttrValue, Callback, Html, component, html};
 
 use super::handle::PlaygroundProps;
 
+fn version_of(player: &Player) -> KafkaVersion {
+    KafkaVersion::of(&player.timeline(0).scenario().cluster)
+}
+
+/// A scenario's title, after its version if that is not the one in the site's header.
+pub fn with_version(title: &str, player: &Player) -> String {
+    match version_of(player) {
+        KafkaVersion::V4_3 => title.to_owned(),
+        older => format!("Kafka {} · {title}", older.text()),
+    }
+}
+
 /// Like any switch, it replays the run with the same commands.
 #[component]
 pub fn VersionPicker(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
-    let selected = use_selector(playground, Rate::Table, |playground| {
-        playground.read(|_, player| KafkaVersion::of(&player.timeline(0).scenario().cluster).text())
-    });
+    let selected =
+        use_selector(playground, Rate::Table, |playground| playground.read(|_, player| version_of(player).text()));
     let choices: Rc<[Choice]> = KafkaVersion::ALL.map(|version| Choice::new(version.text(), version.text())).into();
     let playground = playground.clone();
     let onselect = Callback::from(move |version: AttrValue| {
