@@ -16,7 +16,7 @@ use crate::simulation::Simulation;
 /// Larger checkpoints are spaced further apart: one entry for this many bytes.
 const BYTES_PER_ENTRY: u64 = 24;
 /// Caps that spacing at what a seek can replay within one frame.
-const ENTRIES_MAX: u64 = 4_900;
+const ENTRIES_MAX: u64 = 4_000;
 /// A cluster that changes megabytes between two checkpoints cannot seek within a frame anyway, and would spend a
 /// quarter of its time on copies. Beyond the cap, it gets one entry for this many bytes of its simulation.
 const LARGE_BYTES_PER_ENTRY: u64 = 256;
@@ -228,8 +228,8 @@ mod tests {
 
     #[test]
     fn only_a_simulation_that_changes_megabytes_is_spaced_beyond_a_frame() {
-        let sizes = [10_000, 96_000, 1_000_000, 2_560_000, 50_000_000];
-        assert_eq!(sizes.map(|bytes| spacing(bytes, bytes)), [2_048, 4_000, 4_900, 10_000, 24_576]);
-        assert_eq!(spacing(50_000_000, 10_000), 4_900, "a large observer does not slow down seeks");
+        let sizes = [10_000, 72_000, 1_000_000, 2_560_000, 50_000_000];
+        assert_eq!(sizes.map(|bytes| spacing(bytes, bytes)), [2_048, 3_000, 4_000, 10_000, 24_576]);
+        assert_eq!(spacing(50_000_000, 10_000), 4_000, "a large observer does not slow down seeks");
     }
 }
