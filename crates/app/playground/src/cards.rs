@@ -8,7 +8,7 @@ use engine::{Command, Snapshot};
 use moves::actions::{Offer, Starts, State, Verb, library_switch};
 use picture::{ItemId, MoveId, Segment};
 use player::Player;
-use views::offer_entry;
+use views::{libraries, offer_entry};
 
 use crate::Entity;
 pub use producers::Sender;
@@ -17,8 +17,6 @@ pub use producers::Sender;
 pub const LIBRARY: &str = "Library";
 /// The same on the card of a group's member.
 pub const GROUP_LIBRARY: &str = "Group's library";
-/// The libraries that have a button. They place keys, and commit offsets, in three different ways.
-const LIBRARIES: [(&str, &str); 3] = [("java", "Java"), ("librdkafka", "librdkafka"), ("sarama", "Sarama")];
 
 /// What opens next to the selected thing.
 #[derive(Clone, Debug, PartialEq)]
@@ -109,7 +107,7 @@ pub fn switch_library(player: &Player, entity: &Entity, library: &str) -> Vec<Co
     let state = State { snapshot, last: snapshot, starts: &starts(player) };
     let commands = match entity {
         Entity::Producer(name) => {
-            state.starts.producer(name, snapshot.moment).map(|spec| producers::with_library(&spec, library))
+            state.starts.producer(name, snapshot.moment).map(|spec| libraries::switch_producer(&spec, library))
         }
         Entity::Consumer(name) => (state.starts.consumer(name, snapshot.moment))
             .and_then(|spec| Some(library_switch(state, spec.configs.get("group.id")?, library))),

@@ -15,6 +15,7 @@ pub mod gap;
 pub mod header;
 mod input;
 mod key_styles;
+pub mod libraries;
 pub mod logs;
 mod offers;
 mod outcome;

@@ -17,6 +17,7 @@ pub use playground::has_card;
 pub use registry::View;
 pub use transaction_views::sequence::FROM;
 pub use viewkit::crop;
+pub use viewkit::libraries;
 pub use viewkit::side_by_side::{ROW_HEIGHTS, SHOWN_RUN};
 pub use viewkit::{
     Archive, BOARD_ERROR, Baseline, Beat, BoardState, Cue, DETAILS, Definition, Disks, Fault, Input, KeyStyles, Press,

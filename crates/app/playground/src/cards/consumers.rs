@@ -6,7 +6,7 @@ use moves::actions::State;
 use picture::Segment;
 use views::{Press, click, offer_entry};
 
-use super::{Card, GROUP_LIBRARY, LIBRARIES, LIBRARY};
+use super::{Card, GROUP_LIBRARY, LIBRARY};
 use crate::Entity;
 
 pub fn consumer(state: State<'_>, name: &str) -> Option<Card> {
@@ -41,12 +41,11 @@ pub fn group(state: State<'_>, name: &str) -> Option<Card> {
 fn libraries(state: State<'_>, group: &str) -> Vec<Segment> {
     let used = actions::member_libraries(state, group);
     let Some(first) = used.first().and_then(|id| partitioner::client(id)) else { return Vec::new() };
-    let own = LIBRARIES.iter().all(|(id, _)| *id != first.id).then_some((first.id, first.name));
     let button = |(id, label): (&str, &str)| {
         let action = click::run(&actions::library_switch(state, group, id));
         Segment::new(label, action).named(Press::USE_LIBRARY.with(id, id)).chosen(used.iter().all(|it| it == id))
     };
-    LIBRARIES.into_iter().chain(own).map(button).collect()
+    views::libraries::choices(first.id).map(button).collect()
 }
 
 fn protocols(state: State<'_>, group: &str) -> Vec<Segment> {

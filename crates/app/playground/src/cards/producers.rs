@@ -2,16 +2,13 @@
 
 use engine::Command;
 use engine::client::libraries::{Feature, Library, caveat};
-use engine::scenario::ProducerSpec;
 use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
 use engine::transaction::ClientState;
 use moves::actions;
 use moves::actions::{State, Verb};
-use moves::variation;
-use picture::Segment;
-use views::{Press, click};
+use views::libraries;
 
-use super::{Card, LIBRARIES, LIBRARY};
+use super::{Card, LIBRARY};
 use crate::Entity;
 
 /// What the key field proposes for a producer without keys of its own.
@@ -58,12 +55,6 @@ impl Sender {
     }
 }
 
-pub(super) fn with_library(spec: &ProducerSpec, library: &str) -> Vec<Command> {
-    let mut spec = spec.clone();
-    variation::set_library(&mut spec, library);
-    actions::restart_producer(spec)
-}
-
 pub fn card(state: State<'_>, name: &str) -> Option<Card> {
     let producer = state.snapshot.producers.iter().rfind(|producer| &*producer.name == name)?;
     let mut card = Card::new(Entity::Producer(name.to_owned()), name, detail(producer));
@@ -76,14 +67,7 @@ pub fn card(state: State<'_>, name: &str) -> Option<Card> {
         card.detail = format!("Writes what {consumer} reads");
     } else if producer.process == ClientProcess::Running && producer.state == ProducerState::Ready {
         card.sender = sender(state, producer);
-        card = card.with_actions("Transaction", calls);
-        if let Some(spec) = state.starts.producer(name, state.snapshot.moment) {
-            let button = |(id, label): (&str, &str)| {
-                let action = click::run(&with_library(&spec, id));
-                Segment::new(label, action).named(Press::USE_LIBRARY.with(id, id)).chosen(spec.client == id)
-            };
-            card = card.with(LIBRARY, LIBRARIES.map(button).into());
-        }
+        card = card.with_actions("Transaction", calls).with(LIBRARY, libraries::producer_entries(state, name));
     }
     Some(card.with_actions("", process))
 }

@@ -1,0 +1,44 @@
+//! The switch that restarts a running producer with another client library.
+
+use engine::Command;
+use engine::scenario::ProducerSpec;
+use engine::snapshot::{ClientProcess, ProducerState};
+use moves::actions::{self, State};
+use moves::variation;
+use picture::Segment;
+
+use crate::{Press, click};
+
+/// The libraries that every switch lists. They place keys, and commit offsets, in three different ways.
+const USUAL: [(&str, &str); 3] = [("java", "Java"), ("librdkafka", "librdkafka"), ("sarama", "Sarama")];
+
+/// The ids and labels of the usual libraries, followed by `current` if it is another one.
+pub fn choices(current: &str) -> impl Iterator<Item = (&'static str, &'static str)> {
+    let own = partitioner::client(current).filter(|own| USUAL.iter().all(|(id, _)| *id != own.id));
+    USUAL.into_iter().chain(own.map(|own| (own.id, own.name)))
+}
+
+/// The commands that restart a producer with another library.
+pub fn switch_producer(spec: &ProducerSpec, library: &str) -> Vec<Command> {
+    let mut spec = spec.clone();
+    variation::set_library(&mut spec, library);
+    actions::restart_producer(spec)
+}
+
+/// One entry for each of the [`choices`]. Empty if the producer is not running, or belongs to a pipeline.
+pub fn producer_entries(state: State<'_>, producer: &str) -> Vec<Segment> {
+    let can_switch = state.snapshot.producers.iter().rfind(|own| &*own.name == producer).is_some_and(|own| {
+        own.process == ClientProcess::Running
+            && own.state == ProducerState::Ready
+            && engine::pipeline::consumer_of(own).is_none()
+    });
+    let Some(spec) = state.starts.producer(producer, state.snapshot.moment).filter(|_| can_switch) else {
+        return Vec::new();
+    };
+    let current = partitioner::client(&spec.client).map_or(spec.client.as_str(), |client| client.id);
+    let entry = |(id, label): (&str, &str)| {
+        let action = click::run(&switch_producer(&spec, id));
+        Segment::new(label, action).named(Press::USE_LIBRARY.with(id, id)).chosen(current == id)
+    };
+    choices(current).map(entry).collect()
+}
