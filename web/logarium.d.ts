@@ -2981,6 +2981,7 @@ export type RawRequest =
  * - `pipeline`: Pipeline
  * - `sizing`: Sizing
  * - `consumer`: Consumer
+ * - `overview`: Overview
  */
 export type View =
   | "keys"
@@ -2996,7 +2997,8 @@ export type View =
   | "cluster"
   | "pipeline"
   | "sizing"
-  | "consumer";
+  | "consumer"
+  | "overview";
 
 /** An entry of a partition's index of aborted transactions. */
 export interface AbortedTransaction {

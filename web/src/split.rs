@@ -108,7 +108,8 @@ async fn load_view(view: View) -> Result<(&'static Simulator, &'static Definitio
     match view {
         View::Keys => points::keys().await,
         View::Producer => points::producer().await,
-        View::Topic => points::topic().await,
+        View::Topic => points::topic().await.map(|(simulator, [topic, _])| (simulator, topic)),
+        View::Overview => points::topic().await.map(|(simulator, [_, overview])| (simulator, overview)),
         View::Transaction => points::transaction().await,
         View::Group => points::group().await,
         View::Timeline => points::timeline().await,

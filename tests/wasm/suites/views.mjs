@@ -10,7 +10,7 @@ export async function run(t) {
   const sizeOf = (svg) => svg.match(/^<svg [^>]*?width="([\d.]+)" height="([\d.]+)"/).slice(1).map(Number);
 
   await t.test("every view draws every scenario within its size, and leaves the run alone", () => {
-    assert.deepEqual(views().map(({ id }) => id), ["keys", "producer", "topic", "transaction", "group", "timeline", "sequence", "replication", "storage", "buffer", "cluster", "pipeline", "sizing", "consumer"]);
+    assert.deepEqual(views().map(({ id }) => id), ["keys", "producer", "topic", "transaction", "group", "timeline", "sequence", "replication", "storage", "buffer", "cluster", "pipeline", "sizing", "consumer", "overview"]);
     for (const [index, { name }] of scenarios().entries()) {
       const simulation = new Simulation(name);
       simulation.advance(index % 4 === 0 ? 0 : 1500);

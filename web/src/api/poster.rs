@@ -123,6 +123,6 @@ fn of_page(runner: &LessonRunner, player: &Player, index: &Index) -> Value {
 
 /// The names of the parts that an opening waits for, as in `split/points.rs`.
 fn parts(opening: &Opening) -> Vec<&'static str> {
-    let views = opening.views().into_iter().map(View::id);
+    let views = opening.views().into_iter().map(|view| if view == View::Overview { View::Topic } else { view }.id());
     views.chain(opening.needs_console().then_some("console")).collect()
 }

@@ -129,7 +129,7 @@ parts! {
     logs: WithSimulator<Logs> = (&SIMULATOR, (&TOOLS, logs_page, &LOGS_API));
     keys: ViewCode = (&SIMULATOR, View::Keys.code());
     producer: ViewCode = (&SIMULATOR, View::Producer.code());
-    topic: ViewCode = (&SIMULATOR, View::Topic.code());
+    topic: WithSimulator<[&'static Definition; 2]> = (&SIMULATOR, [View::Topic.code(), View::Overview.code()]);
     transaction: ViewCode = (&SIMULATOR, View::Transaction.code());
     group: ViewCode = (&SIMULATOR, View::Group.code());
     timeline: ViewCode = (&SIMULATOR, View::Timeline.code());

@@ -42,11 +42,11 @@ const fn view(spellings: &'static str, layers: &'static str, usual_layers: &'sta
     View { spellings, layers, usual_layers, options }
 }
 
-pub static VIEWS: [View; 14] = [
+pub static VIEWS: [View; 15] = [
     view("cluster brokers", "offsets producers coordinators rates groups", "producers groups", CLUSTER),
     view("keys key", "", "", &[("keys", Text), ("topic", Text), PARTITIONS, CLIENT, ENCODING]),
     view("producer", "code offsets empty-partitions batches", "code offsets empty-partitions", &[]),
-    view("topic topics", "offsets replicas states empty-partitions", "offsets states empty-partitions", &[]),
+    view("topic topics", "offsets replicas states empty-partitions split-keys", "offsets states empty-partitions", &[]),
     view(
         "transaction transactions",
         "calls coordinator-log epochs offsets brokers timeout pending ids rates",
@@ -72,6 +72,7 @@ pub static VIEWS: [View; 14] = [
     view("pipeline", "epochs", "", &[]),
     view("sizing", "need batches brokers", "need", SIZING),
     view("consumer", "heartbeats deadline callbacks", "heartbeats deadline callbacks", &[]),
+    view("overview", "offsets replicas states empty-partitions", "offsets states empty-partitions", &[]),
 ];
 
 pub const KEYWORDS: &[&str] = &[

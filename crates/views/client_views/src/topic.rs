@@ -68,8 +68,11 @@ use viewkit::{Definition, Input, Outcome, switches};
 pub(crate) use waits::metadata_refresh;
 
 pub const LAYERS: &[&str] = &["offsets", "replicas", "states", "empty-partitions"];
+pub const LESSON_LAYERS: &[&str] = &["split-keys"];
+pub const OVERVIEW_LAYERS: &[&str] = LAYERS;
 
 pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw };
+pub const OVERVIEW: Definition = DEFINITION;
 
 fn draw(input: &Input<'_>) -> Picture {
     let values = [

@@ -47,13 +47,15 @@ pub enum View {
     Sizing,
     /// What has this consumer fetched, processed and committed?
     Consumer,
+    /// What is my whole system doing?
+    Overview,
     /// How would you assign or place these? Only a goal can show it, so it is not in [`View::ALL`].
     Board,
 }
 
 impl View {
-    /// In the order of their tabs.
-    pub const ALL: [View; 14] = [
+    /// In the order in which the API lists them. A new view goes last.
+    pub const ALL: [View; 15] = [
         View::Keys,
         View::Producer,
         View::Topic,
@@ -68,6 +70,7 @@ impl View {
         View::Pipeline,
         View::Sizing,
         View::Consumer,
+        View::Overview,
     ];
 
     fn names(self) -> (&'static str, &'static str) {
@@ -86,6 +89,7 @@ impl View {
             View::Pipeline => ("pipeline", "Pipeline"),
             View::Sizing => ("sizing", "Sizing"),
             View::Consumer => ("consumer", "Consumer"),
+            View::Overview => ("overview", "Overview"),
             View::Board => ("board", "Board"),
         }
     }
@@ -122,6 +126,7 @@ impl View {
             View::Pipeline => &pipeline::DEFINITION,
             View::Sizing => &sizing::DEFINITION,
             View::Consumer => &consumer::DEFINITION,
+            View::Overview => &topic::OVERVIEW,
             View::Board => &board_views::DEFINITION,
         }
     }
@@ -143,6 +148,7 @@ impl View {
             View::Pipeline => pipeline::LAYERS,
             View::Sizing => sizing::LAYERS,
             View::Consumer => consumer::LAYERS,
+            View::Overview => topic::OVERVIEW_LAYERS,
             View::Board => &[],
         }
     }
@@ -150,6 +156,7 @@ impl View {
     /// Layers that are drawn only where a lesson names them. Neither "Details" nor `layers="all"` turns them on.
     pub fn lesson_layers(self) -> &'static [&'static str] {
         match self {
+            View::Topic => topic::LESSON_LAYERS,
             View::Transaction => transaction::LESSON_LAYERS,
             View::Sequence => sequence::LESSON_LAYERS,
             View::Pipeline => pipeline::LESSON_LAYERS,
@@ -265,6 +272,7 @@ impl View {
             (View::Cluster, true),
             (View::Sizing, true),
             (View::Consumer, consumers.iter().any(|spec| spec.configs.contains_key("group.id"))),
+            (View::Overview, true),
         ];
         views.into_iter().filter(|(_, suits)| *suits).map(|(view, _)| view).collect()
     }

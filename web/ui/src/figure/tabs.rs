@@ -99,6 +99,7 @@ fn glyph(view: View) -> &'static str {
         View::Cluster => "M2.5 2.5h11v4.5h-11zM2.5 9h11v4.5h-11z",
         View::Pipeline => "M1 8h4M11 8h4M5 4.5h6v7H5z",
         View::Sizing => "M2 4h8M2 8h12M2 12h5M10 2v12",
+        View::Overview => "M1.5 6.5h3v3h-3zM11.5 6.5h3v3h-3zM6.5 4h3M4.5 8h7M6.5 12h3",
         View::Board => "M2.5 8.5v5h11v-5M5.5 2.5h5v5h-5z",
         View::Consumer => "M13 9a5 5 0 1 1-1.2-4.2L13 6M13 2.5V6H9.5",
     }

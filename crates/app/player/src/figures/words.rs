@@ -65,7 +65,7 @@ fn free_line(view: View, subject: &Subject) -> f32 {
 
 impl Lettering {
     fn draws_offsets(&self, view: View) -> bool {
-        self.words.marks_offsets && view == View::Topic
+        self.words.marks_offsets && matches!(view, View::Topic | View::Overview)
     }
 }
 

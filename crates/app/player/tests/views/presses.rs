@@ -23,6 +23,7 @@ fn scenarios(view: View) -> &'static [&'static str] {
         "keys" => &["growing-topic", "two-libraries"],
         "producer" => &["two-libraries", "no-keys"],
         "topic" => &["shop", "shop", "pipeline-at-least-once", "share-group"],
+        "overview" => &["shop", "transactions", "pipeline-exactly-once", "share-group", "two-libraries"],
         "transaction" => &["try-transactions", "try-transactions", "transactions"],
         "group" | "timeline" => &["try-rebalances", "try-rebalances", "rebalancing"],
         "sequence" => &["transactions", "three-racks"],
@@ -185,4 +186,5 @@ fn check_presses(id: &str) {
 
 views! {
     keys producer topic transaction group timeline sequence replication storage buffer cluster pipeline sizing consumer
+    overview
 }

@@ -43,7 +43,7 @@ fn shows_delivery(story: &Story) -> bool {
         Role::Consumer => false,
         _ => !act.grows(),
     };
-    !matches!(story.view_id(), "keys" | "producer" | "topic") || story.acts.iter().any(is_fault)
+    !matches!(story.view_id(), "keys" | "producer" | "topic" | "overview") || story.acts.iter().any(is_fault)
 }
 
 /// Whether the sticky partitioner's draws count up from 0. A random draw may repeat a partition, which hides the switch.

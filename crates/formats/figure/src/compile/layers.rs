@@ -9,6 +9,8 @@ use crate::story::Story;
 use crate::syntax::items;
 use crate::verbs::Role;
 
+/// `layers=all` leaves this layer out.
+const SPLIT_KEYS: &str = "split-keys";
 pub const BATCHES: &str = "batches";
 /// The partitions that this layer has room for in an article.
 const QUEUES_MAX: u32 = 6;
@@ -27,7 +29,10 @@ pub fn of(sides: &[Story]) -> Option<Vec<String>> {
         _ => listed(named, view.layers),
     };
     layers.extend(listed(items(options.show), view.layers));
-    listed(named, "all").is_empty().then_some(layers)
+    if listed(named, "all").is_empty() {
+        return Some(layers);
+    }
+    layers.iter().any(|layer| layer == SPLIT_KEYS).then(|| view.layers.split(' ').map(str::to_owned).collect())
 }
 
 /// The items that are among the known names, in the usual spelling.
@@ -40,7 +45,7 @@ fn implied(sides: &[Story]) -> Vec<&'static str> {
     let all = |test: fn(&Story) -> bool| sides.iter().all(test);
     let candidates = match sides[0].view_id() {
         "sequence" => vec![("followers", any(sets_acks))],
-        "topic" => vec![
+        "topic" | "overview" => vec![
             ("replicas", any(mentions_brokers)),
             ("flow", all(is_only_about_flow)),
             ("no-lag", all(is_only_about_positions)),
