@@ -6,10 +6,12 @@ use engine::event::{MessageView, WarningReason};
 use engine::standstill::DowntimeTracker;
 use engine::{Duration, Event, KafkaError, MessageDetails, Moment, Snapshot, Time, Timeline};
 use moves::actions::Starts;
+use picture::ItemId;
 use run_stats::stepping::{self, Halt};
 use run_stats::{Bookmarks, RunStats};
 use slices::{entries_until_pause, pause, pause_at_entry};
-use views::{KeyStyles, Run, Sample, Subject, Trace};
+use views::split_keys::KeyIndex;
+use views::{KeyStyles, Run, Sample, Subject, Trace, touched};
 
 use crate::archive::Archive;
 use crate::position::Position;
@@ -49,6 +51,11 @@ pub struct LookAhead {
     starts: Starts,
     /// That of the latest snapshot.
     refusal: Option<KafkaError>,
+    /// What the user had touched at the latest snapshot.
+    touched: Vec<ItemId>,
+    /// The same at the end of the look-ahead.
+    last_touched: Vec<ItemId>,
+    key_index: KeyIndex,
     /// Empty unless the view is sampled.
     pub samples: Rc<[Sample]>,
     /// From when on no event is missing.
@@ -167,6 +174,7 @@ impl LookAhead {
 
     /// Without events or samples, from a timeline that stands at the end of the look-ahead.
     fn at_end(timeline: Timeline<RunStats>, is_cut: bool) -> LookAhead {
+        let last = Rc::new(snapshot(&timeline));
         LookAhead {
             archive: Archive::default(),
             bookmarks: Bookmarks::default(),
@@ -175,7 +183,10 @@ impl LookAhead {
             samples: Rc::default(),
             first: Time::ZERO,
             cut: is_cut.then(|| timeline.moment()),
-            last: Rc::new(snapshot(&timeline)),
+            touched: Vec::new(),
+            last_touched: touched::items(timeline.observer().user_actions(), &last),
+            key_index: KeyIndex::default(),
+            last,
             ownership: timeline.observer().downtime().clone(),
             keys: KeyStyles::new(timeline.scenario(), timeline.commands().iter().map(|timed| &*timed.command)),
             starts: Starts::new(timeline.scenario(), timeline.commands()),
@@ -185,7 +196,8 @@ impl LookAhead {
     }
 
     pub fn trace<'a>(&'a self, subject: &'a Subject) -> Trace<'a> {
-        Trace { scenario: self.timeline.scenario(), events: &self.events, archive: self, last: &self.last, subject }
+        let (scenario, touched) = (self.timeline.scenario(), &self.last_touched[..]);
+        Trace { scenario, events: &self.events, archive: self, last: &self.last, subject, touched }
     }
 
     /// The moment of the event with this index.
@@ -203,7 +215,9 @@ impl LookAhead {
         self.bookmarks.go_to(&mut self.timeline, position.moment(side));
         self.refusal = refusal(&self.timeline);
         // A sampled view shows no single records.
-        if self.samples.is_empty() { snapshot(&self.timeline) } else { self.timeline.snapshot(0) }
+        let snapshot = if self.samples.is_empty() { snapshot(&self.timeline) } else { self.timeline.snapshot(0) };
+        self.touched = touched::items(self.timeline.observer().user_actions(), &snapshot);
+        snapshot
     }
 
     /// The run as a view sees it when `snapshot`, the latest result of [`Self::snapshot_at`], is the present.
@@ -226,6 +240,9 @@ impl LookAhead {
             ownership,
             keys,
             samples,
+            touched: &self.touched,
+            routes: self.timeline.observer().routes(),
+            key_index: &self.key_index,
         }
     }
 }

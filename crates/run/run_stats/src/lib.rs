@@ -6,9 +6,13 @@
 mod bookmarks;
 mod instants;
 mod observer;
+mod routes;
 pub mod stepping;
 mod tally;
+mod user_actions;
 
 pub use bookmarks::Bookmarks;
 pub use observer::RunStats;
+pub use routes::{Route, Routes};
 pub use tally::Tally;
+pub use user_actions::UserAction;

@@ -4,10 +4,12 @@ use std::rc::Rc;
 
 use audit::Audit;
 use engine::standstill::DowntimeTracker;
-use engine::{Event, Moment, Observer, Simulation, Time};
+use engine::{Event, EventKind, Moment, Observer, Simulation, Time};
 
 use crate::instants::Instants;
+use crate::routes::Routes;
 use crate::tally::Tally;
+use crate::user_actions::{UserAction, UserActions};
 
 /// The observer of every timeline that is played.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -18,6 +20,8 @@ pub struct RunStats {
     downtime: Rc<DowntimeTracker>,
     instants: Instants,
     audit: Audit,
+    routes: Routes,
+    user_actions: UserActions,
 }
 
 impl Observer for RunStats {
@@ -25,9 +29,24 @@ impl Observer for RunStats {
         self.instants.observe(moment, events);
         self.event_count += events.len() as u64;
         for event in events {
-            self.tally.count(&event.kind);
-            if DowntimeTracker::concerns(&event.kind) {
-                Rc::make_mut(&mut self.downtime).take(event);
+            match &event.kind {
+                EventKind::RecordPartitioned { record, partition, decision, .. } => {
+                    if record.key.is_some() {
+                        self.routes.note(&partition.topic, record, decision);
+                    }
+                    if let Some(command) = record.command {
+                        self.user_actions.note_send(command, partition);
+                    }
+                }
+                // Most events are of these kinds.
+                EventKind::MessageSent { .. } | EventKind::MessageArrived { .. } => {}
+                kind => {
+                    self.tally.count(kind);
+                    self.user_actions.note(kind);
+                    if DowntimeTracker::concerns(kind) {
+                        Rc::make_mut(&mut self.downtime).take(event);
+                    }
+                }
             }
         }
     }
@@ -38,7 +57,7 @@ impl Observer for RunStats {
 
     fn bytes_beyond(&self, earlier: &RunStats) -> u64 {
         let downtime = if Rc::ptr_eq(&self.downtime, &earlier.downtime) { 0 } else { self.downtime.own_bytes() };
-        downtime + self.audit.bytes_beyond(&earlier.audit)
+        downtime + self.audit.bytes_beyond(&earlier.audit) + self.routes.bytes_beyond(&earlier.routes)
     }
 }
 
@@ -56,6 +75,16 @@ impl RunStats {
     /// What has happened to the data.
     pub fn audit(&self) -> &Audit {
         &self.audit
+    }
+
+    /// How the partitions of keyed records were chosen.
+    pub fn routes(&self) -> &Routes {
+        &self.routes
+    }
+
+    /// The user's latest commands, oldest first.
+    pub fn user_actions(&self) -> &[UserAction] {
+        &self.user_actions.latest
     }
 
     /// How often ISRs have shrunk and expanded.

@@ -1,7 +1,7 @@
 //! Beats: the events that a view gives display time to. Everything between them is skipped.
 
 use engine::{Event, Scenario, Snapshot};
-use picture::Tone;
+use picture::{ItemId, Tone};
 
 use crate::input::{Archive, Cue, Subject};
 
@@ -18,6 +18,8 @@ pub struct Trace<'a> {
     pub last: &'a Snapshot,
     /// What the view is about. Beats do not depend on the selection.
     pub subject: &'a Subject,
+    /// [`crate::Run::touched`] at the end of the look-ahead.
+    pub touched: &'a [ItemId],
 }
 
 impl Trace<'_> {

@@ -10,12 +10,14 @@ use engine::standstill::DowntimeTracker;
 use engine::{Event, KafkaError, MessageDetails, Scenario, Snapshot, Time};
 use moves::actions;
 use moves::actions::Starts;
-use picture::Size;
+use picture::{ItemId, Size};
+use run_stats::Routes;
 
 use crate::board::BoardState;
 use crate::disks::Disks;
 use crate::key_styles::KeyStyles;
 use crate::sample::Sample;
+use crate::split_keys::{KeyIndex, SplitKeys};
 
 /// The [option](Subject::options) that turns on every layer while it is `on`.
 pub const DETAILS: &str = "details";
@@ -74,6 +76,12 @@ pub struct Run<'a> {
     pub starts: &'a Starts,
     /// Kafka's error, for a while after it has refused the user's latest action.
     pub refusal: Option<&'a KafkaError>,
+    /// What the user's actions up to now were about, latest first. A lesson's steps act for the user; a script does not.
+    pub touched: &'a [ItemId],
+    /// How the partitions of keyed records were chosen.
+    pub routes: &'a Routes,
+    /// The cache behind [`Run::split_keys`].
+    pub key_index: &'a KeyIndex,
 }
 
 /// An earlier run to show changes against.
@@ -172,6 +180,11 @@ impl<'a> Run<'a> {
     /// What the lists of [`actions`] depend on.
     pub fn state(&self) -> actions::State<'a> {
         actions::State { snapshot: self.snapshot, last: self.last, starts: self.starts }
+    }
+
+    /// The keys that are stored in more than one partition now.
+    pub fn split_keys(&self) -> Rc<SplitKeys> {
+        self.key_index.split_keys(self.snapshot, self.disks.evidence(), self.routes)
     }
 
     /// Whether the script has put a consumer at an offset, where it has yet to start reading. That is no fault.

@@ -24,8 +24,10 @@ mod press;
 pub mod role;
 pub mod sample;
 pub mod side_by_side;
+pub mod split_keys;
 pub mod switches;
 pub mod titles;
+pub mod touched;
 
 pub use beat::{Beat, Trace};
 pub use board::{BOARD_ERROR, BoardState};

@@ -21,5 +21,5 @@ pub use viewkit::libraries;
 pub use viewkit::side_by_side::{ROW_HEIGHTS, SHOWN_RUN};
 pub use viewkit::{
     Archive, BOARD_ERROR, Baseline, Beat, BoardState, Cue, DETAILS, Definition, Disks, Fault, Input, KeyStyles, Press,
-    Run, SIZE_MIN, Sample, Subject, Symptom, Trace, click, header, offer_entry, withhold_approval,
+    Run, SIZE_MIN, Sample, Subject, Symptom, Trace, click, header, offer_entry, split_keys, touched, withhold_approval,
 };

@@ -1,0 +1,79 @@
+//! How producers chose the partitions of their keyed records, which a log does not store.
+
+use std::rc::Rc;
+
+use engine::event::{Decision, Name, Record};
+use engine::limits::PRODUCERS_MAX;
+use engine::simulation::evidence::heap;
+
+/// The changes of route that are kept for a producer instance. The routes of its later records are unknown.
+const CHANGES_MAX: usize = 512;
+
+/// How a record's partition was chosen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Route {
+    /// The partition was given explicitly, or the record was preloaded.
+    ByHand,
+    /// `client` is an id in the catalogue of libraries, and `partitions` is the count in the producer's metadata.
+    Hashed { client: &'static str, partitions: u32 },
+    /// The partitioner ignored the key, or the route was not kept.
+    Unknown,
+}
+
+/// The route of a producer's records to a topic, from one record number until the next change.
+#[derive(Clone, Debug, PartialEq)]
+struct Change {
+    topic: Name,
+    first_record: u64,
+    route: Route,
+}
+
+/// The changes of route by producer instance. Steady traffic adds none, so checkpoints share them.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Routes(Rc<Vec<Vec<Change>>>);
+
+impl Routes {
+    /// The route of a keyed record in a topic.
+    pub fn of(&self, topic: &str, record: &Record) -> Route {
+        // Preloads and raw requests have no producer instance.
+        if record.id.producer >= PRODUCERS_MAX {
+            return Route::ByHand;
+        }
+        let changes = self.changes(record);
+        let has_begun = |change: &&Change| change.first_record <= record.id.number;
+        if changes.get(CHANGES_MAX - 1).filter(has_begun).is_some() {
+            return Route::Unknown;
+        }
+        changes.iter().filter(has_begun).rfind(|it| &*it.topic == topic).map_or(Route::Unknown, |it| it.route)
+    }
+
+    fn changes(&self, record: &Record) -> &[Change] {
+        self.0.get(record.id.producer as usize).map_or(&[], Vec::as_slice)
+    }
+
+    /// Notes the decision for a keyed record.
+    #[inline]
+    pub(crate) fn note(&mut self, topic: &Name, record: &Record, decision: &Decision) {
+        let route = match decision {
+            Decision::Explicit => Route::ByHand,
+            Decision::Hashed { explanation: it } => Route::Hashed { client: it.client, partitions: it.partitions },
+            Decision::Keyless { .. } => Route::Unknown,
+        };
+        let changes = self.changes(record);
+        let latest = changes.iter().rfind(|it| Rc::ptr_eq(&it.topic, topic) || it.topic == *topic);
+        let is_unchanged = latest.is_some_and(|latest| match (latest.route, route) {
+            // An instance keeps its library, so the names need no comparison.
+            (Route::Hashed { partitions: before, .. }, Route::Hashed { partitions, .. }) => before == partitions,
+            (before, _) => before == route,
+        });
+        if !is_unchanged && changes.len() < CHANGES_MAX {
+            let (instances, instance) = (Rc::make_mut(&mut self.0), record.id.producer as usize);
+            instances.resize_with(instances.len().max(instance + 1), Vec::new);
+            instances[instance].push(Change { topic: Rc::clone(topic), first_record: record.id.number, route });
+        }
+    }
+
+    pub(crate) fn bytes_beyond(&self, earlier: &Routes) -> u64 {
+        if Rc::ptr_eq(&self.0, &earlier.0) { 0 } else { self.0.iter().map(|it| heap::list::<Change>(it.len())).sum() }
+    }
+}

@@ -1,0 +1,221 @@
+//! An index of the stored records by key, which follows the playhead in both directions.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use engine::Snapshot;
+use engine::event::{Name, TopicPartition};
+use engine::simulation::evidence::{Evidence, Log};
+use engine::sorting::Order;
+use run_stats::{Route, Routes};
+
+use super::{SplitKey, SplitKeys};
+
+/// The records that are indexed. Beyond this, each partition gets an equal share for its newest records.
+pub const RECORDS_MAX: u64 = 100_000;
+
+/// A cache for one run with fixed commands. It reads nothing until it is asked, and then only what has changed.
+#[derive(Clone, Debug, Default)]
+pub struct KeyIndex(Rc<RefCell<Index>>);
+
+#[derive(Debug, Default)]
+struct Index {
+    logs: Vec<IndexedLog>,
+    keys: Keys,
+    result: Option<Rc<SplitKeys>>,
+}
+
+#[derive(Debug, Default)]
+struct Keys {
+    all: Vec<Key>,
+    /// Indexes into `all`, by bytes and topic.
+    numbers: BTreeMap<(Rc<[u8]>, Name), usize>,
+}
+
+#[derive(Debug)]
+pub(super) struct Key {
+    pub topic: Name,
+    pub bytes: Rc<[u8]>,
+    pub text: Name,
+    /// Its records in offset order, for each partition that has any.
+    pub by_partition: Vec<Vec<Stored>>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Stored {
+    pub partition: u32,
+    pub offset: u64,
+    /// The sequence number of the queue entry that appended it.
+    pub appended: u64,
+    pub route: Route,
+}
+
+#[derive(Debug)]
+struct IndexedLog {
+    name: TopicPartition,
+    extent: Extent,
+    is_complete: bool,
+    batches: Vec<IndexedBatch>,
+    /// The number of each keyed record's key, in offset order.
+    keys: Vec<usize>,
+}
+
+/// While this stays the same, a log has changed only at its end.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+struct Extent {
+    broker: u32,
+    log_start: u64,
+    first_indexed: u64,
+    /// The offsets that retention and compaction have emptied.
+    removed: u64,
+}
+
+#[derive(Debug)]
+struct IndexedBatch {
+    last_offset: u64,
+    appended: u64,
+    /// The length of [`IndexedLog::keys`] before this batch.
+    keys_before: usize,
+}
+
+/// The replica that stands for a partition.
+struct Source<'a> {
+    name: TopicPartition,
+    broker: u32,
+    log: &'a Log,
+    record_count: u64,
+}
+
+impl KeyIndex {
+    /// The split keys at the moment that all three arguments are from.
+    pub fn split_keys(&self, snapshot: &Snapshot, evidence: Evidence<'_>, routes: &Routes) -> Rc<SplitKeys> {
+        let sources = sources(snapshot, evidence);
+        let index = &mut *self.0.borrow_mut();
+        let has_many_stale_keys = index.keys.all.len() as u64 > 2 * RECORDS_MAX;
+        if has_many_stale_keys || !index.logs.iter().map(|it| &it.name).eq(sources.iter().map(|it| &it.name)) {
+            *index = Index { logs: sources.iter().map(|it| IndexedLog::new(&it.name)).collect(), ..Index::default() };
+        }
+        let counts = sources.iter().map(|source| source.record_count).filter(|count| *count > 0);
+        let share =
+            if counts.clone().sum::<u64>() > RECORDS_MAX { RECORDS_MAX / counts.count() as u64 } else { u64::MAX };
+        for (indexed, source) in index.logs.iter_mut().zip(&sources) {
+            let has_shrunk = indexed.drop_outdated(source.log, source.extent(share), &mut index.keys);
+            let has_grown = indexed.read_on(source.log, routes, &mut index.keys);
+            if has_shrunk || has_grown {
+                index.result = None;
+            }
+        }
+        let is_complete = index.logs.iter().all(|log| log.is_complete);
+        Rc::clone(index.result.get_or_insert_with(|| Rc::new(index.keys.summarize(is_complete))))
+    }
+}
+
+fn sources<'a>(snapshot: &Snapshot, evidence: Evidence<'a>) -> Vec<Source<'a>> {
+    let mut sources = Vec::new();
+    for topic in snapshot.topics.iter().filter(|topic| !topic.is_internal) {
+        sources.extend(topic.partitions.iter().filter_map(|partition| {
+            let name = TopicPartition { topic: Rc::clone(&topic.name), partition: partition.partition };
+            let longest = || partition.logs.iter().max_by_key(|it| it.log_end_offset).map(|it| it.broker);
+            let broker = partition.leader.or_else(longest)?;
+            let log = &evidence.replica(broker, &name)?.log;
+            Some(Source { name, broker, log, record_count: log.record_count() })
+        }));
+    }
+    sources
+}
+
+impl Source<'_> {
+    /// The part of the log to index, which holds at most `share` records.
+    fn extent(&self, share: u64) -> Extent {
+        let (log_start, end) = (self.log.log_start_offset, self.log.log_end_offset);
+        // The start moves in large steps, because each step means reading the log again.
+        let cut = if self.record_count > share { (end - share).next_multiple_of(share.div_ceil(2)) } else { 0 };
+        Extent { broker: self.broker, log_start, first_indexed: log_start.max(cut), removed: end - self.record_count }
+    }
+}
+
+impl IndexedLog {
+    fn new(name: &TopicPartition) -> IndexedLog {
+        let (name, extent) = (name.clone(), Extent::default());
+        IndexedLog { name, extent, is_complete: true, batches: Vec::new(), keys: Vec::new() }
+    }
+
+    /// Forgets the batches that the log may no longer have. Returns whether anything has changed.
+    fn drop_outdated(&mut self, log: &Log, extent: Extent, keys: &mut Keys) -> bool {
+        let is_rewritten = std::mem::replace(&mut self.extent, extent) != extent;
+        if is_rewritten {
+            let mut unread = log.batches_from(extent.log_start).take_while(|it| it.base_offset < extent.first_indexed);
+            // Preloaded filler has no keys to miss.
+            self.is_complete = extent.first_indexed == extent.log_start || unread.all(|it| it.records.is_empty());
+        }
+        let is_stored = |own: &IndexedBatch| {
+            let stored = log.batch_at(own.last_offset);
+            stored.is_some_and(|it| (it.last_offset, it.appended.sequence) == (own.last_offset, own.appended))
+        };
+        let kept = if is_rewritten { 0 } else { self.batches.iter().rposition(is_stored).map_or(0, |last| last + 1) };
+        let Some(first_dropped) = self.batches.get(kept) else { return is_rewritten };
+        for number in self.keys.drain(first_dropped.keys_before..) {
+            keys.all[number].pop(self.name.partition);
+        }
+        self.batches.truncate(kept);
+        true
+    }
+
+    /// Indexes the batches after the known ones. Returns whether they had any keys.
+    fn read_on(&mut self, log: &Log, routes: &Routes, keys: &mut Keys) -> bool {
+        let from = self.batches.last().map_or(self.extent.first_indexed, |last| last.last_offset + 1);
+        let (TopicPartition { topic, partition }, known) = (&self.name, self.keys.len());
+        for batch in log.batches_from(from) {
+            let appended = batch.appended.sequence;
+            self.batches.push(IndexedBatch { last_offset: batch.last_offset, appended, keys_before: self.keys.len() });
+            for (offset, record) in batch.entries().filter(|(offset, _)| *offset >= from) {
+                let (Some(bytes), Some(text)) = (&record.key, &record.key_text) else { continue };
+                let (number, route) = (keys.number(topic, bytes, text), routes.of(topic, &record));
+                keys.all[number].push(Stored { partition: *partition, offset, appended, route });
+                self.keys.push(number);
+            }
+        }
+        self.keys.len() > known
+    }
+}
+
+impl Keys {
+    /// The index of a key, which is added if it is new.
+    fn number(&mut self, topic: &Name, bytes: &Rc<[u8]>, text: &Name) -> usize {
+        *self.numbers.entry((Rc::clone(bytes), Rc::clone(topic))).or_insert_with(|| {
+            let (topic, bytes, text) = (Rc::clone(topic), Rc::clone(bytes), Rc::clone(text));
+            self.all.push(Key { topic, bytes, text, by_partition: Vec::with_capacity(1) });
+            self.all.len() - 1
+        })
+    }
+
+    fn summarize(&self, is_complete: bool) -> SplitKeys {
+        let mut split: Vec<_> = self.all.iter().filter(|key| key.by_partition.len() > 1).map(SplitKey::new).collect();
+        // The names break ties, because the order of `all` depends on where the playhead has been.
+        split.order_by(|(at, one), (other_at, other)| {
+            (at, &one.topic, &one.key).cmp(&(other_at, &other.topic, &other.key))
+        });
+        let total = self.all.iter().filter(|key| !key.by_partition.is_empty()).count() as u64;
+        SplitKeys { total, keys: split.into_iter().map(|(_, key)| key).collect(), is_complete }
+    }
+}
+
+impl Key {
+    fn records_in(&mut self, partition: u32) -> Option<&mut Vec<Stored>> {
+        self.by_partition.iter_mut().find(|records| records[0].partition == partition)
+    }
+
+    fn push(&mut self, record: Stored) {
+        match self.records_in(record.partition) {
+            Some(records) => records.push(record),
+            None => self.by_partition.push(vec![record]),
+        }
+    }
+
+    /// Forgets its newest record in a partition.
+    fn pop(&mut self, partition: u32) {
+        self.records_in(partition).and_then(Vec::pop);
+        self.by_partition.retain(|records| !records.is_empty());
+    }
+}
