@@ -61,8 +61,9 @@ fn use_arrival(route: &Route) {
         let Some(window) = web_sys::window() else { return };
         // The first page keeps the scroll position that the browser restored.
         if !is_first.replace(false) {
-            window.scroll_to_with_x_and_y(0.0, 0.0);
+            // Focusing a tall page scrolls the header away, so it comes first.
             focus_content();
+            window.scroll_to_with_x_and_y(0.0, 0.0);
         }
     });
 }
