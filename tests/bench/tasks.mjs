@@ -55,7 +55,10 @@ async function changeViews(page, mark) {
   for (const label of await more.locator("option:not([value=''])").allTextContents()) {
     await show(label.replace(/ view$/, ""), () => more.selectOption({ label }));
   }
-  for (const tab of await page.locator(".view-tabs button").all()) await show(await tab.textContent(), () => tab.click());
+  for (const tab of await page.locator(".view-tabs button").all()) {
+    // Earlier releases name a tab like its view.
+    await show((await tab.getAttribute("data-tab")) ?? (await tab.textContent()), () => tab.click());
+  }
 }
 
 /** Presses the button through a lesson's main path, with a pause before each press. */
@@ -73,7 +76,7 @@ async function takeSteps(page, mark, pauseMs) {
 
 async function measure(browser, name) {
   const judge = (what, bases, route, use) => compare(`longest task in ms, ${what}`, bases, (base) => traced(browser, base + route, use));
-  if (name === "playground") return judge(name, sites.bases, "#/play", changeViews);
+  if (name === "playground") return judge(name, sites.bases, "#/play?scenario=shop", changeViews);
   const bases = sites.withLesson(name);
   await judge(`${name}, without a pause`, bases, `#/learn/${name}`, (page, mark) => takeSteps(page, mark, 0));
   await judge(`${name}, with time to read`, bases, `#/learn/${name}`, async (page, mark) => {

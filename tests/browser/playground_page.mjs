@@ -5,7 +5,12 @@ import { expect } from "./fixtures.mjs";
 export const node = (page, id) => page.locator(`[role=treeitem][data-node="${id}"]`);
 export const card = (page) => page.locator(".action-card");
 export const tool = (page, name) => page.locator(".play-bar").getByRole("button", { name });
-export const status = (page) => page.locator(".play-status [role=status]");
+export const status = (page) => page.locator(".play-status");
+export const shareStatus = (page) => page.locator(".play-share [role=status]");
+export const expectOpen = (page, title) => expect(page.locator(".play-examples")).toHaveAttribute("title", `Now open: ${title}`);
+
+/** An example without a script, in the topic view. */
+export const SHOP = "#/play?scenario=shop";
 
 /** Opens the playground and waits for its first picture. */
 export async function openPlayground(page, address = "#/play") {
@@ -60,7 +65,7 @@ export async function enterItem(page, id) {
 /** Moves the focus to a button with Tab and presses Enter. */
 export async function enterButton(page, button) {
   await button.waitFor();
-  for (let stop = 0; stop < 20 && !(await button.evaluate((own) => own === document.activeElement)); stop += 1) {
+  for (let stop = 0; stop < 30 && !(await button.evaluate((own) => own === document.activeElement)); stop += 1) {
     await page.keyboard.press("Tab");
   }
   await expect(button).toBeFocused();
@@ -69,13 +74,13 @@ export async function enterButton(page, button) {
 
 /** Opens the scenario dialog and presses one of its buttons. */
 export async function fromScenarios(page, name) {
-  await tool(page, /^Scenario:/).click();
-  await page.getByRole("dialog", { name: "Scenarios" }).getByRole("button", { name }).click();
+  await useTool(page, "Examples");
+  await page.getByRole("dialog", { name: "Examples" }).getByRole("button", { name }).click();
 }
 
 /** Opens a file through the scenario dialog. */
 export async function openFile(page, file) {
-  await tool(page, /^Scenario:/).click();
+  await useTool(page, "Examples");
   await page.getByLabel("Open a file").setInputFiles(file);
 }
 
@@ -88,5 +93,10 @@ export async function useTool(page, name) {
   await tool(page, name).click();
 }
 
-/** Opens the drawer on the terminal. */
-export const openTerminal = (page) => page.locator(".drawer-tabs").getByRole("button", { name: "Terminal" }).click();
+export const openTerminal = (page) => useTool(page, "Terminal");
+
+/** Opens the dock on one of its panels. */
+export async function openPanel(page, name) {
+  await useTool(page, "Events and metrics");
+  if (name !== "Events") await page.locator(".drawer-tabs").getByRole("button", { name }).click();
+}

@@ -1,6 +1,6 @@
 // The playground's config editor and command picker.
 import { expect, test } from "../fixtures.mjs";
-import { node, useTool } from "../playground_page.mjs";
+import { SHOP, node, useTool } from "../playground_page.mjs";
 
 // Otherwise the playground plays behind the dialogs.
 test.use({ reducedMotion: "reduce" });
@@ -11,7 +11,7 @@ async function open(page, name) {
   return page.getByRole("dialog", { name });
 }
 
-test.beforeEach(({ page }) => page.goto("#/play"));
+test.beforeEach(({ page }) => page.goto(SHOP));
 
 test("a topic config is found, validated, set and reset", async ({ page, axe }) => {
   const dialog = await open(page, "Settings");

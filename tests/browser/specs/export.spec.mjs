@@ -94,9 +94,10 @@ test("the playground is embedded with its commands, view, focus and time", { tag
   await clickItem(page, "broker:1");
   await card(page).getByRole("button", { name: "Kill" }).click();
   await rest(page);
-  await button(page, "Replication").click();
+  await page.getByRole("combobox", { name: "More views" }).selectOption("replication");
   await moreTools(page).click();
   await page.getByRole("combobox", { name: "Focus" }).selectOption("orders-2");
+  await moreTools(page).click();
   await expect(page.locator(".picture-svg")).toHaveAttribute("aria-label", /orders-2/);
   const [summary, time] = [await page.locator(".picture-svg").getAttribute("aria-label"), await page.locator(".track").getAttribute("aria-valuenow")];
   await choose(page, "Embed");

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 
 import { expect, test } from "../fixtures.mjs";
-import { fromScenarios, openPlayground, rest, tool } from "../playground_page.mjs";
+import { fromScenarios, moreTools, openPlayground, rest, tool, useTool } from "../playground_page.mjs";
 
 const panelOf = (page) => page.getByRole("region", { name: "Find a failure" });
 const button = (scope, name) => scope.getByRole("button", { name, exact: true });
@@ -91,7 +91,7 @@ test("an unknown value of a paste is still unknown after a reload", { tag: "@fai
   const panel = await search(page, "spring.kafka.producer.acks=${ACKS}");
   await expect.poll(() => page.evaluate(() => localStorage.getItem("logarium.play"))).not.toBeNull();
   await page.reload();
-  await tool(page, "Find a failure").click();
+  await useTool(page, "Find a failure");
   await panel.getByText(/^Your setup \(\d+ unknown\)/).click();
   await expect(panel.locator("[data-name=acks]")).toContainText(/Unknown: .*ACKS/);
   await panel.getByRole("radio", { name: "all" }).check();
@@ -113,6 +113,7 @@ test("on a phone, the search loads when it is used, and the keyboard cancels and
   await openPlayground(page);
   await rest(page);
   expect(log.requestsFor("/failures.wasm")).toEqual([]);
+  await moreTools(page).press("Enter");
   await tool(page, "Find a failure").press("Enter");
   const panel = panelOf(page);
   await expect(panel.getByRole("heading", { name: "Find a failure" })).toBeFocused();
@@ -124,5 +125,5 @@ test("on a phone, the search loads when it is used, and the keyboard cancels and
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(375);
   await page.keyboard.press("Escape");
   await expect(panel).toHaveCount(0);
-  await expect(tool(page, "Find a failure")).toBeFocused();
+  await expect(moreTools(page)).toBeFocused();
 });

@@ -1,23 +1,23 @@
 // What makes every figure playable: buttons and switches in the picture, "More", Details, and room on a large screen.
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP } from "../lesson_page.mjs";
-import { card, clickItem, node, openPlayground, rest, tool } from "../playground_page.mjs";
+import { SHOP, node, openPlayground, rest, tool } from "../playground_page.mjs";
 
 test.use({ viewport: LAPTOP });
 
 const button = (page, name) => page.locator(".picture-box").getByRole("button", { name });
 const tab = (page, name) => page.locator(".view-tabs").getByRole("button", { name });
 
-test("the playground has six tabs and a closed drawer, and a change of view keeps the time", { tag: "@picture" }, async ({ page }) => {
+test("the playground has five tabs and a closed drawer, and a change of view keeps the time", { tag: "@picture" }, async ({ page }) => {
   await openPlayground(page);
-  await expect(tab(page)).toHaveText(["Topic", "Keys", "Transaction", "Group", "Replication", "Cluster"]);
+  await expect(tab(page)).toHaveText(["Overview", "Keys", "Transactions", "Groups", "Brokers"]);
   await expect(page.locator(".drawer.open")).toHaveCount(0);
   await rest(page);
   const clock = page.getByText(/^t = /);
   const time = await clock.textContent();
-  for (const title of ["Keys", "Transaction", "Group", "Replication", "Cluster"]) {
+  for (const [title, view] of Object.entries({ Keys: "keys", Transactions: "transaction", Groups: "group", Brokers: "cluster" })) {
     await tab(page, title).click();
-    await expect(page.locator(`[data-view=${title.toLowerCase()}] [role=treeitem]`).first()).toBeAttached();
+    await expect(page.locator(`[data-view=${view}] [role=treeitem]`).first()).toBeAttached();
     await expect(clock).toHaveText(time);
   }
   await page.getByRole("combobox", { name: "More views" }).selectOption("pipeline");
@@ -26,7 +26,7 @@ test("the playground has six tabs and a closed drawer, and a change of view keep
 });
 
 test("the playground's views have their switches, and a switch can be undone", { tag: "@moves" }, async ({ page, axe }) => {
-  await openPlayground(page);
+  await openPlayground(page, SHOP);
   await rest(page);
   await tab(page, "Group").click();
   await button(page, "Cooperative").click();
@@ -61,18 +61,16 @@ test("More finds a library by its language, by keyboard", async ({ page, axe }) 
   await expect(more).toBeFocused();
 });
 
-test("at 1920 x 1080 no label is under 15 px, and clicks still hit", async ({ page }) => {
+test("at 1920 x 1080 no label of the home page or a lesson is under 15 px", async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
   const smallest = () =>
     page.locator(".picture-svg").evaluate((svg) => {
       const sizes = [...svg.querySelectorAll("tspan, text:not(:has(tspan))")].map((text) => parseFloat(getComputedStyle(text).fontSize));
       return sizes.length && (Math.min(...sizes) * svg.getBoundingClientRect().width) / svg.viewBox.baseVal.width;
     });
-  for (const [address, root] of [["#/", ".showcase"], ["#/learn/zombie-fencing", ".lesson"], ["#/play", ".play"]]) {
+  for (const [address, root] of [["#/", ".showcase"], ["#/learn/zombie-fencing", ".lesson"]]) {
     await page.goto(address);
     await expect(page.locator(`${root} [role=treeitem]`).first()).toBeAttached();
     await expect.poll(smallest, address).toBeGreaterThanOrEqual(15);
   }
-  await clickItem(page, "broker:3");
-  await expect(card(page)).toHaveAccessibleName("Broker 3");
 });

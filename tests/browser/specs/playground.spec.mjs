@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP } from "../lesson_page.mjs";
 import { seal } from "../links.mjs";
-import { card, clickItem, fromScenarios, node, openFile, openPlayground, rest, status, tool, moreTools, useTool } from "../playground_page.mjs";
+import { SHOP, card, clickItem, expectOpen, fromScenarios, node, openFile, openPanel, openPlayground, rest, shareStatus, tool, moreTools, useTool } from "../playground_page.mjs";
 
 test.use({ viewport: LAPTOP });
 
@@ -22,10 +22,10 @@ test("the playground opens running, comes back as it was left, and shares it @sm
   await page.reload();
   await expect(node(page, "broker:2")).toHaveAttribute("aria-label", /Down/);
   await tool(page, "Share").click();
-  await expect(status(page)).toContainText("Link copied");
+  await expect(shareStatus(page)).toContainText("Link copied");
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await fromScenarios(page, /^One hot key/);
-  await expect(tool(page, "Scenario: One hot key")).toBeVisible();
+  await expectOpen(page, "One hot key");
   await page.goto(link);
   await expect(node(page, "broker:2")).toHaveAttribute("aria-label", /Down/);
   await page.goto("#/play?link=AAAA");
@@ -41,7 +41,7 @@ test("a lesson opens in the playground in its own view", async ({ page }) => {
 });
 
 test("a link is cut with two clicks, and the cluster view has cards and an inspector", { tag: ["@broker-views", "@panels"] }, async ({ page, axe }) => {
-  await openPlayground(page);
+  await openPlayground(page, SHOP);
   await rest(page);
   const id = "link:orders-0:web-shop";
   const box = await page.locator(`.play svg [data-id="${id}"]`).boundingBox();
@@ -50,7 +50,7 @@ test("a link is cut with two clicks, and the cluster view has cards and an inspe
   await expect(node(page, id)).toHaveAttribute("aria-label", /cut$/);
 
   await page.getByRole("button", { name: "Pause" }).click();
-  await page.getByRole("button", { name: "Cluster", exact: true }).click();
+  await page.getByRole("button", { name: "Brokers", exact: true }).click();
   await page.locator("[data-view=cluster] [data-id='partition:orders-0'] path").first().click();
   await card(page).getByRole("button", { name: "Inspect" }).click();
   const inspector = page.getByRole("region", { name: "Inspector" });
@@ -61,7 +61,7 @@ test("a link is cut with two clicks, and the cluster view has cards and an inspe
 });
 
 test("two runs are compared, and a branch survives an edit of the initial state", { tag: ["@engine", "@workbench"] }, async ({ page, axe }) => {
-  await openPlayground(page);
+  await openPlayground(page, SHOP);
   await kill(page, 1);
   await page.getByRole("button", { name: "Pause" }).click();
   await page.getByRole("slider").press("Home");
@@ -74,9 +74,10 @@ test("two runs are compared, and a branch survives an edit of the initial state"
   await page.getByRole("button", { name: "Apply" }).click();
   await expect(node(page, "producer:kiosk")).toBeAttached();
   await page.getByRole("button", { name: /^Restore the future/ }).click();
-  await page.getByRole("button", { name: "History" }).click();
+  await openPanel(page, "History");
   await expect(page.locator(".play-history ol")).toHaveText(/killed broker 1/);
 
+  await page.getByRole("button", { name: "Close the drawer" }).click();
   await useTool(page, "Compare");
   await page.getByLabel("Partitions of orders").selectOption({ label: "3" });
   await axe();
@@ -91,19 +92,18 @@ test("the Kafka version is switched, shared and compared", { tag: "@workbench" }
   await openPlayground(page);
   await rest(page);
   const version = page.locator(".play-bar").getByLabel("Kafka version");
-  await moreTools(page).click();
+  await expect(version).toBeVisible();
   await expect(version).toHaveValue("4.3");
   await axe();
   await version.selectOption("3.9");
   await expect(tool(page, "Undo")).toHaveAttribute("aria-disabled", "false");
   await tool(page, "Share").click();
-  await expect(status(page)).toContainText("Link copied");
+  await expect(shareStatus(page)).toContainText("Link copied");
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await tool(page, "Undo").click();
   await expect(version).toHaveValue("4.3");
   await page.goto(link);
   await expect(version).toHaveValue("3.9");
-  await expect(page.locator(".play-bar")).toContainText("Kafka 3.9 · ");
 
   await useTool(page, "Compare");
   await page.getByRole("dialog").getByLabel("Kafka version").selectOption({ label: "Kafka 4.3" });
@@ -140,7 +140,7 @@ test("a link to day 30 shows its progress and can be cancelled", { tag: "@workbe
   await expect(dialog.getByRole("progressbar")).toBeVisible();
   await axe();
   await dialog.getByRole("button", { name: "Cancel" }).click();
-  await expect(tool(page, "Scenario: Online shop")).toBeVisible();
+  await expectOpen(page, "Orders and payments");
 });
 
 test("a link past the memory limit opens at the limit, says so, and can go back", { tag: "@engine" }, async ({ stage }) => {
@@ -152,7 +152,7 @@ test("a link past the memory limit opens at the limit, says so, and can go back"
   await page.goto(`#/s/${seal(2, { scenario, view: "topic", moment: { time: 3_600_000 } })}`);
   const problem = page.getByText(/reached the memory limit of 768 MiB/);
   await expect(problem).toBeVisible({ timeout: 120_000 });
-  await expect(tool(page, "Scenario: heavy")).toBeVisible();
+  await expectOpen(page, "heavy");
   await page.getByRole("slider").first().press("Home");
   await expect(problem).toBeHidden();
 });
@@ -162,7 +162,7 @@ test("the inspector shows the bytes of a key that is selected in the topic view"
   await page.goto("#/play?scenario=key-to-partition&view=topic");
   await page.locator(".picture-svg text").first().waitFor();
   await page.getByRole("slider").press("End");
-  await page.getByRole("button", { name: "Inspector", exact: true }).click();
+  await openPanel(page, "Inspector");
   await page.locator('[data-id^="record:"][data-names~="key:cust-6"]').first().click();
   await expect(page.getByRole("region", { name: "Inspector" })).toContainText("63 75 73 74 2d 36");
 });

@@ -1,7 +1,7 @@
-// Every basic action takes at most two clicks from the default example: by mouse, by keyboard and on a phone.
+// Every basic action takes at most two clicks in the topic view: by mouse, by keyboard and on a phone.
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP, PHONE } from "../lesson_page.mjs";
-import { card, clickItem, enterButton, enterItem, node, openPlayground, rest, status, tool } from "../playground_page.mjs";
+import { SHOP, card, clickItem, enterButton, enterItem, node, openPlayground, rest, status, useTool } from "../playground_page.mjs";
 
 const byPointer = { open: clickItem, press: (_, button) => button.click() };
 const WAYS = [
@@ -25,7 +25,7 @@ for (const [name, options, way] of WAYS) {
     test.use(options);
 
     test(`the playground's actions take two clicks by ${name}`, { tag: name === "phone" ? ["@engine", "@moves", "@workbench"] : [] }, async ({ page, axe }) => {
-      await openPlayground(page);
+      await openPlayground(page, SHOP);
       await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "5×" });
       const act = async (id, button) => {
         await way.open(page, id);
@@ -71,7 +71,7 @@ for (const [name, options, way] of WAYS) {
       expect(state.groups[0].group_type).toMatch(/consumer/i);
       expect(state.transactions[0].state).toMatch(/abort/i);
 
-      await tool(page, "Undo").click();
+      await useTool(page, "Undo");
       await shows("broker:1", /leader of [12] partition/);
       await page.keyboard.press("Control+Shift+Z");
       await shows("broker:1", /Down/);

@@ -2,7 +2,7 @@
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP, openLesson, settled, speedUp, step } from "../lesson_page.mjs";
 import { seal } from "../links.mjs";
-import { card, clickItem, fromScenarios, node, openPlayground, openTerminal, tool } from "../playground_page.mjs";
+import { card, clickItem, expectOpen, fromScenarios, node, openPlayground, openTerminal } from "../playground_page.mjs";
 
 test.use({ viewport: LAPTOP });
 
@@ -67,7 +67,7 @@ test("a stored run survives when its opening is cancelled", async ({ page }) => 
   await page.evaluate((link) => localStorage.setItem("logarium.play", link), link);
   await page.goto("#/play");
   await page.getByRole("dialog", { name: /^Simulating/ }).getByRole("button", { name: "Cancel" }).click();
-  await expect(tool(page, "Scenario: Online shop")).toBeVisible();
+  await expectOpen(page, "Orders and payments");
   await kill(page, 1);
   await expect.poll(() => earlierRuns(page)).toBe(link);
 });

@@ -1,7 +1,7 @@
 // Secrets are dropped with a notice, and reach neither a share link nor local storage.
 import { expect, test } from "../fixtures.mjs";
 import { seal, unpack } from "../links.mjs";
-import { fromScenarios, openFile, tool, openTerminal } from "../playground_page.mjs";
+import { fromScenarios, openFile, tool, openTerminal, useTool } from "../playground_page.mjs";
 
 // Otherwise the playground plays behind the dialogs.
 test.use({ reducedMotion: "reduce" });
@@ -50,7 +50,7 @@ test("a file, a form and the terminal drop secrets", async ({ page }) => {
   await page.getByRole("button", { name: "Dismiss" }).click();
   await expect(notice(page)).toBeHidden();
 
-  await tool(page, "Settings").click();
+  await useTool(page, "Settings");
   const settings = page.getByRole("dialog", { name: "Settings" });
   await settings.getByRole("combobox", { name: "Configs of" }).selectOption({ label: "Broker 1" });
   await settings.getByRole("searchbox").fill("ssl.key.password");
@@ -79,7 +79,7 @@ test("an unknown config keeps only its name, and the page says so", async ({ pag
   await expect(page.getByRole("status").filter({ hasText: "not stored: encryption.key" }).first()).toBeVisible();
   await expectStoredClean(page, "encryption.key");
 
-  await tool(page, "Settings").click();
+  await useTool(page, "Settings");
   const settings = page.getByRole("dialog", { name: "Settings" });
   await settings.getByRole("combobox", { name: "Configs of" }).selectOption({ label: "Broker 1" });
   await settings.getByRole("searchbox").fill("plugin.salt");

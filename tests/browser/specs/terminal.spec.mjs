@@ -1,12 +1,12 @@
 // The terminal: tabs with running clients, long commands, the keyboard, and the files.
 import { expect, test } from "../fixtures.mjs";
-import { openTerminal } from "../playground_page.mjs";
+import { SHOP, openTerminal } from "../playground_page.mjs";
 
 const SERVER = "--bootstrap-server localhost:9092";
 
 /** Opens the playground's terminal. */
 async function open(page) {
-  await page.goto("#/play");
+  await page.goto(SHOP);
   await openTerminal(page);
   const terminal = page.getByRole("region", { name: "Terminal", exact: true });
   const line = terminal.getByLabel("Command line");

@@ -3,13 +3,14 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 
 import { test } from "../fixtures.mjs";
+import { openPanel } from "../playground_page.mjs";
 
 const PLAYGROUND = "#/play?scenario=key-to-partition&view=cluster";
 const readout = (page) => page.locator(".readout");
 
 async function open(t, options) {
   const opened = await t.open(PLAYGROUND, options);
-  await opened.page.getByRole("button", { name: "Events", exact: true }).click();
+  await openPanel(opened.page, "Events");
   await opened.page.getByRole("button", { name: "Details", exact: true }).click();
   await opened.page.locator("main").focus();
   await opened.page.getByRole("treeitem").first().waitFor({ state: "attached" });

@@ -34,6 +34,12 @@ pub enum Icon {
     Command,
     /// A chain link.
     Link,
+    /// A plus sign.
+    Add,
+    /// An arrow that leaves a tray.
+    Share,
+    /// Three lines.
+    Menu,
     /// A dot.
     Record,
     /// A window with a drawer.
@@ -72,6 +78,9 @@ impl Icon {
             Icon::Compare => "M2 3h5v10H2zM9 3h5v10H9z",
             Icon::Command => "M9 1.5L3.5 9H8l-1 5.5L12.5 7H8z",
             Icon::Link => "M6.5 9.5l3-3M7 4.5l1-1a3.2 3.2 0 014.5 4.5l-1 1M9 11.5l-1 1A3.2 3.2 0 013.5 8l1-1",
+            Icon::Add => "M3 8h10M8 3v10",
+            Icon::Share => "M8 10V2M5 4.5l3-3 3 3M3 8.5V14h10V8.5",
+            Icon::Menu => "M2.5 4h11M2.5 8h11M2.5 12h11",
             Icon::Record => "M12.5 8a4.5 4.5 0 10-9 0 4.5 4.5 0 009 0",
             Icon::Drawer => "M2.5 2.5h11v11h-11zM2.5 9.5h11",
             Icon::Events => "M6 4h8M6 8h8M6 12h8M2.5 4h.1M2.5 8h.1M2.5 12h.1",

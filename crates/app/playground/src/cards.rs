@@ -3,6 +3,7 @@
 mod cluster;
 mod consumers;
 mod producers;
+mod view_links;
 
 use engine::{Command, Snapshot};
 use moves::actions::{Offer, Starts, State, Verb, library_switch};
@@ -12,6 +13,7 @@ use views::{libraries, offer_entry};
 
 use crate::Entity;
 pub use producers::Sender;
+pub use view_links::ViewLink;
 
 /// The label of the row of libraries.
 pub const LIBRARY: &str = "Library";
@@ -31,6 +33,8 @@ pub struct Card {
     /// A field for a key, if it can send records.
     pub sender: Option<Sender>,
     pub rows: Vec<Row>,
+    /// The other views that explain it.
+    pub links: Vec<ViewLink>,
 }
 
 /// Buttons that belong together.
@@ -52,7 +56,8 @@ pub fn is_fault(button: &Segment) -> bool {
 
 impl Card {
     fn new(entity: Entity, title: impl Into<String>, detail: impl Into<String>) -> Card {
-        Card { title: title.into(), detail: detail.into(), caveat: None, entity, sender: None, rows: Vec::new() }
+        let (title, detail) = (title.into(), detail.into());
+        Card { title, detail, caveat: None, entity, sender: None, rows: Vec::new(), links: Vec::new() }
     }
 
     fn with(mut self, label: &'static str, buttons: Vec<Segment>) -> Card {
@@ -87,7 +92,7 @@ impl Card {
 pub fn card(player: &Player, snapshot: &Snapshot, id: &str, menu: &[Segment]) -> Option<Card> {
     let id: ItemId = id.parse().ok()?;
     let state = State { snapshot, last: snapshot, starts: &starts(player) };
-    let card = match id {
+    let mut card = match id {
         ItemId::Broker(id) | ItemId::BrokerPart(id, _) => cluster::broker(state, id),
         ItemId::Topic(name) => cluster::topic(state, &name),
         ItemId::Partition(name) => cluster::partition(state, &name),
@@ -97,11 +102,13 @@ pub fn card(player: &Player, snapshot: &Snapshot, id: &str, menu: &[Segment]) ->
         ItemId::Group(name) => consumers::group(state, &name),
         ItemId::Rack(_) | ItemId::Key(_) => None,
     }?;
+    card.links = view_links::of(snapshot, &card.entity);
+    card.links.retain(|link| link.view != player.view());
     let more = menu.iter().filter(|entry| !card.covers(entry)).cloned().collect();
     Some(card.with("", more))
 }
 
-/// The commands that restart a producer, or a whole group, with another library of the catalogue.
+/// The commands that restart a client, or its whole group, with another library of the catalogue.
 pub fn switch_library(player: &Player, entity: &Entity, library: &str) -> Vec<Command> {
     let snapshot = &player.timeline(0).snapshot(0);
     let state = State { snapshot, last: snapshot, starts: &starts(player) };
@@ -109,8 +116,7 @@ pub fn switch_library(player: &Player, entity: &Entity, library: &str) -> Vec<Co
         Entity::Producer(name) => {
             state.starts.producer(name, snapshot.moment).map(|spec| libraries::switch_producer(&spec, library))
         }
-        Entity::Consumer(name) => (state.starts.consumer(name, snapshot.moment))
-            .and_then(|spec| Some(library_switch(state, spec.configs.get("group.id")?, library))),
+        Entity::Consumer(name) => consumers::switch_library(state, name, library),
         Entity::Group(name) => Some(library_switch(state, name, library)),
         _ => None,
     };

@@ -32,8 +32,17 @@ macro_rules! example {
     };
 }
 
-/// The first is the default.
+/// The first is the default. Its scenario ships with the site, because a widget opens it too.
 pub const EXAMPLES: &[Example] = &[
+    Example {
+        id: "try-overview",
+        title: "Orders and payments",
+        text: "Switch a library, commit the transaction or add a partition.",
+        view: View::Overview,
+        focus: None,
+        seconds: 12,
+        source: include_str!("../../../../static/scenarios/try-overview.toml"),
+    },
     example!("shop", Topic, None, 16, "Online shop", "Click a broker, client, partition or link to act on it."),
     example!(
         "two-libraries",

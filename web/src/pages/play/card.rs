@@ -4,13 +4,14 @@ use std::rc::Rc;
 
 use engine::Command;
 use picture::{Action, Area, MoveId, Segment, Size};
-use playground::cards::{self, Card, Row};
+use playground::cards::{self, Card, Row, ViewLink};
 use ui::figure::observe::use_resize;
 use ui::figure::{LibraryPicker, place_beside};
 use ui::icons::Icon;
 use ui::session::{Rate, use_selector};
+use views::Subject;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, HtmlInputElement};
+use web_sys::{Element, HtmlElement, HtmlInputElement, HtmlSelectElement};
 use yew::{
     Callback, Html, KeyboardEvent, NodeRef, Properties, SubmitEvent, classes, component, hook, html, use_callback,
     use_effect, use_effect_with, use_node_ref, use_state_eq,
@@ -61,7 +62,7 @@ struct ActionCardProps {
 #[component]
 fn ActionCard(props: &ActionCardProps) -> Html {
     let ActionCardProps { outer, card, .. } = props;
-    let (node, field) = (use_node_ref(), use_node_ref());
+    let (node, field, topic_list) = (use_node_ref(), use_node_ref(), use_node_ref());
     use_place(props, &node);
     use_focus(&node);
     let problem = use_state_eq(|| None::<String>);
@@ -90,12 +91,23 @@ fn ActionCard(props: &ActionCardProps) -> Html {
             if let Some(caveat) = &card.caveat { <p role="note">{ caveat }</p> }
             { for card.rows.iter().map(|row| clicks.row(row)) }
             if let Some(sender) = &card.sender {
-                <form class="action-row" onsubmit={clicks.on_send(&field)}>
+                <form class="action-row" onsubmit={clicks.on_send(&field, &topic_list)}>
                     <label class="field inline"><span>{ "Key" }</span>
                         <input type="text" ref={field} placeholder={sender.proposed_key.clone()} autocomplete="off" autocapitalize="off" spellcheck="false" />
                     </label>
-                    <button class="button" title={format!("Send a record to {}", sender.topic)}>{ "Send" }</button>
+                    <label class="field inline"><span class="hidden-visually">{ "Topic" }</span>
+                        <select ref={topic_list}>
+                            { for sender.topics.iter().map(|topic| html! { <option key={topic.as_str()} selected={*topic == sender.topic}>{ topic }</option> }) }
+                        </select>
+                    </label>
+                    <button class="button">{ "Send" }</button>
                 </form>
+            }
+            if !card.links.is_empty() {
+                <div class="action-row action-links" role="group" aria-label="Views that explain it">
+                    <span aria-hidden="true">{ "See" }</span>
+                    { for card.links.iter().map(|link| clicks.view_link(link)) }
+                </div>
             }
             if let Some(problem) = &*problem { <p class="field-error" role="alert">{ problem }</p> }
             <div class="action-card-foot">
@@ -141,6 +153,16 @@ impl Clicks {
         }
     }
 
+    fn view_link(&self, link: &ViewLink) -> Html {
+        let (session, ViewLink { label, view, focus }) = (self.playground.session(), link.clone());
+        let onclick = move |_| {
+            let focus = focus.clone();
+            session.apply(|player| player.set_subject(Subject { focus, selection: None, ..player.subject().clone() }));
+            session.show_view(view);
+        };
+        html! { <button type="button" class="text-link" {onclick}>{ label }</button> }
+    }
+
     fn more_libraries(&self) -> Html {
         let clicks = self.clone();
         let onpick = Callback::from(move |library: &'static str| {
@@ -169,11 +191,14 @@ impl Clicks {
         }
     }
 
-    fn on_send(&self, field: &NodeRef) -> Callback<SubmitEvent> {
-        let (clicks, field) = (self.clone(), field.clone());
+    fn on_send(&self, field: &NodeRef, topic_list: &NodeRef) -> Callback<SubmitEvent> {
+        let (clicks, field, topic_list) = (self.clone(), field.clone(), topic_list.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            let Some(sender) = selected(&clicks.playground).and_then(|(_, card)| card.sender.clone()) else { return };
+            let Some(mut sender) = selected(&clicks.playground).and_then(|(_, card)| card.sender.clone()) else {
+                return;
+            };
+            sender.topic = topic_list.cast::<HtmlSelectElement>().map_or(sender.topic, |list| list.value());
             let typed = field.cast::<HtmlInputElement>().map(|field| field.value()).filter(|key| !key.is_empty());
             if clicks.give(sender.send(typed.as_ref().unwrap_or(&sender.proposed_key)), None) {
                 clicks.playground.session().clear_selection();
@@ -199,17 +224,22 @@ fn use_place(props: &ActionCardProps, node: &NodeRef) {
     use_resize(&props.outer.figure_box, &on_size);
     let (props, node) = (props.clone(), node.clone());
     use_effect(move || {
-        if let (Some(card), Some(anchor)) = (node.cast(), anchor(&props, *size)) {
-            place_beside(&card, anchor, *size);
+        if let (Some(card), Some((anchor, room))) = (node.cast(), anchor_and_room(&props, *size)) {
+            place_beside(&card, anchor, room);
         }
     });
 }
 
-/// Where the item is within the figure's box, which may magnify the picture.
-fn anchor(props: &ActionCardProps, size: Size) -> Option<Area> {
+/// Where the item is within the figure's box, and the part of that box below the headline.
+fn anchor_and_room(props: &ActionCardProps, size: Size) -> Option<(Area, Area)> {
     let picture = props.outer.playground.session().picture()?;
-    let (area, zoom) = (picture.item(&props.id)?.bounds(), size.width / picture.size.width);
-    Some(Area::new(area.x * zoom, area.y * zoom, area.width * zoom, area.height * zoom))
+    // A comparison or a previous result may take a row above the picture.
+    let figure = props.outer.figure_box.cast::<Element>()?;
+    let picture_box = figure.query_selector(".picture-box").ok()??;
+    let top = (picture_box.get_bounding_client_rect().top() - figure.get_bounding_client_rect().top()) as f32;
+    let item = picture.item(&props.id)?.bounds();
+    let headline_end = top + picture.item("outcome").map_or(0.0, |outcome| outcome.bounds().bottom());
+    Some((Area { y: item.y + top, ..item }, Area::new(0.0, headline_end, size.width, size.height - headline_end)))
 }
 
 /// Moves the focus to the card's first button, and back when the card closes with the focus still in it.

@@ -18,7 +18,8 @@ pub struct DialogProps {
     pub children: Html,
 }
 
-/// Its search field, if it has one, takes the focus. Escape closes it, and the focus returns to where it was.
+/// Its search field, or the first field of a command's form, takes the focus. Escape closes it, and the focus returns
+/// to where it was.
 #[component]
 pub fn Dialog(props: &DialogProps) -> Html {
     let node = use_node_ref();
@@ -26,9 +27,9 @@ pub fn Dialog(props: &DialogProps) -> Html {
         let dialog = node.cast::<HtmlDialogElement>();
         // It fails only for a dialog that has left the document.
         dialog.iter().for_each(|dialog| drop(dialog.show_modal()));
-        let search = dialog
-            .as_ref()
-            .and_then(|dialog| dialog.query_selector("[type=search]").ok()??.dyn_into::<HtmlElement>().ok());
+        let search = dialog.as_ref().and_then(|dialog| {
+            dialog.query_selector("[type=search], .editor-fields input").ok()??.dyn_into::<HtmlElement>().ok()
+        });
         search.iter().for_each(|search| drop(search.focus()));
         move || dialog.iter().for_each(HtmlDialogElement::close)
     });

@@ -167,6 +167,6 @@ pub fn Finder(FinderProps { playground, shown, pasted, on_show, on_paste, onclos
     }
 }
 
-pub fn focus(node: &NodeRef) {
+fn focus(node: &NodeRef) {
     node.cast::<HtmlElement>().iter().for_each(|element| drop(element.focus()));
 }

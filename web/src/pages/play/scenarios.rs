@@ -68,7 +68,7 @@ pub fn Scenarios(SheetsProps { playground, state, .. }: &SheetsProps) -> Html {
                 <LessonScenarios playground={playground.clone()} onopen={close.clone()} />
             </div>
             <EarlierRuns playground={playground.clone()} onopen={close} />
-            <h3>{ "This scenario" }</h3>
+            <h3>{ playground.read(|bench, _| format!("This scenario: {}", bench.title())) }</h3>
             <div class="button-row">
                 { leads_to("Edit as text", Sheet::Text) }
                 { saves("Save as TOML", |playground| files::save(playground, Format::Toml)) }

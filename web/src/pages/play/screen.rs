@@ -5,8 +5,7 @@ use std::rc::Rc;
 use engine::Scenario;
 use picture::Action;
 use ui::drawer::{DrawerAction, DrawerState, Tab};
-use ui::figure::{Figure, Legend, TimeBar};
-use ui::icons::Icon;
+use ui::figure::{BarParts, Figure, Legend, TimeBar};
 use ui::session::{Rate, use_selector};
 use yew::{
     Callback, DragEvent, Html, Properties, UseReducerHandle, UseStateSetter, classes, component, hook, html,
@@ -14,14 +13,14 @@ use yew::{
 };
 
 use super::card::Cards;
-use super::files;
-use super::find::{FaultMarks, Finder, Watched, focus, use_is_open};
+use super::find::{FaultMarks, Finder, Watched, use_is_open};
 use super::handle::{Playground, PlaygroundProps};
 use super::panels::Panels;
 use super::progress::ProgressDialog;
 use super::sheets::{Sheet, SheetAction, SheetState, Sheets};
-use super::status::Problems;
+use super::status::{Problems, StatusLine};
 use super::toolbar::Toolbar;
+use super::{files, focus};
 use crate::pages::{dropped, log_files};
 
 /// The whole page below the site's header. A file can be dropped anywhere on it.
@@ -30,7 +29,7 @@ pub fn Screen(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let (sheets, drawer) = (use_reducer(SheetState::default), use_reducer_eq(DrawerState::default));
     let (is_dragged_over, ondrag) = use_drop(playground, &sheets);
     log_files::use_pasted_logs();
-    let (is_finding, find_button) = (use_is_open(), use_node_ref());
+    let is_finding = use_is_open();
     let pasted = use_state_eq(|| None);
     let (watched, on_show) = use_watched(pasted.setter());
     let (shown, key) = watched.as_ref().map_or((playground, "own"), |watched| (&watched.playground, &watched.id));
@@ -55,28 +54,22 @@ pub fn Screen(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
         is_finding.set(true);
         pasted.set(Some(scenario));
     });
-    let onclose = use_callback(
-        (is_finding.setter(), on_show.clone(), find_button.clone()),
-        |(), (is_finding, on_show, button)| {
-            is_finding.set(false);
-            on_show.emit(None);
-            focus(button);
-        },
-    );
-    let toggle = {
+    let onclose = use_callback((is_finding.setter(), on_show.clone()), |(), (is_finding, on_show)| {
+        is_finding.set(false);
+        on_show.emit(None);
+        focus::move_to(focus::MORE_TOOLS);
+    });
+    let onfind = {
         let (is_finding, onclose) = (is_finding.clone(), onclose.clone());
         move |_| if *is_finding { onclose.emit(()) } else { is_finding.set(true) }
-    };
-    let find = html! {
-        <button type="button" class="button play-find" aria-label="Find a failure" aria-expanded={is_finding.to_string()}
-            ref={find_button} onclick={toggle}>{ Icon::Command.html() }<span>{ "Find a failure" }</span></button>
     };
     let onback = watched.is_some().then(|| on_show.reform(|()| None));
     html! {
         <article class={classes!("play", "figure-card", is_dragged_over.then_some("dragged-over"))}
             ondragover={ondrag.clone()} ondragleave={ondrag.clone()} ondrop={ondrag}>
             <h1 class="hidden-visually">{ "Playground" }</h1>
-            <Toolbar playground={shown.clone()} onsheet={&onsheet} {find} {onback} />
+            <button type="button" class="skip" onclick={|_| focus::move_to(focus::PICTURE)}>{ "Skip to the picture" }</button>
+            <Toolbar playground={shown.clone()} onsheet={&onsheet} drawer={drawer.clone()} {onfind} {onback} />
             <div class={classes!("play-body", is_finding.then_some("split"))}>
                 <Stage {key} playground={shown.clone()} watched={watched.clone()} onsheet={&onsheet} {oninspect} on_branch={&on_branch} />
                 if *is_finding { <Finder playground={playground.clone()} shown={shown.clone()} pasted={(*pasted).clone()} {on_show}
@@ -162,11 +155,13 @@ fn Stage(StageProps { playground, watched, onsheet, oninspect, on_branch }: &Sta
         });
         result.map_err(|error| error.to_string())
     });
+    // The toolbar's menu has the shortcuts, but a finding is also shown on a page without the toolbar.
+    let parts = BarParts { help: watched.is_some(), ..BarParts::ALL };
     let marks = watched.clone().map(|watched| html! { <FaultMarks ..watched /> });
     html! {
         <div class="play-main">
             <div class="play-stage" ref={figure_box.clone()}>
-                <Figure session={session.clone()} {on_action} label="The simulation" />
+                <Figure session={session.clone()} {on_action} magnifies=false label="The simulation" />
                 if watched.is_some() {
                     <ProgressDialog playground={playground.clone()} />
                 } else {
@@ -175,7 +170,10 @@ fn Stage(StageProps { playground, watched, onsheet, oninspect, on_branch }: &Sta
                 <Problems playground={playground.clone()} />
             </div>
             if has_details { <Legend session={session.clone()} /> }
-            <TimeBar {session} page_keys=true on_branch={on_branch.clone()} {marks} />
+            <div class="play-time">
+                <TimeBar {session} {parts} page_keys=true on_branch={on_branch.clone()} {marks} />
+                if watched.is_none() { <StatusLine playground={playground.clone()} /> }
+            </div>
         </div>
     }
 }

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use engine::{InputError, Scenario};
 use import::Report;
 use import::file::FileText;
+use playground::commands::Entry;
 use playground::{Change, Entity, Opening};
 use ui::unsaved::use_unload_warning;
 use yew::{AttrValue, Callback, Html, Properties, Reducible, UseReducerHandle, component, html, use_callback};
@@ -29,6 +30,8 @@ pub enum Sheet {
     Settings(Option<Entity>),
     /// Every command.
     Commands(Option<Entity>),
+    /// The form of a command that adds something.
+    Add(&'static Entry),
     /// The initial state as text.
     Text,
     /// Pasted tool output and configs.
@@ -121,7 +124,7 @@ pub fn Sheets(props: &SheetsProps) -> Html {
     let dialog = state.open.clone().and_then(|sheet| {
         let (onclose, session) = (closes(sheet.clone()), playground.session());
         let (title, class, content) = match sheet {
-            Sheet::Scenarios => ("Scenarios", "wide", html! { <Scenarios ..props.clone() /> }),
+            Sheet::Scenarios => ("Examples", "wide", html! { <Scenarios ..props.clone() /> }),
             Sheet::Compare => {
                 ("Compare with a second run", "side", html! { <ComparePicker playground={playground.clone()} /> })
             }
@@ -130,6 +133,11 @@ pub fn Sheets(props: &SheetsProps) -> Html {
                 "Commands",
                 "side",
                 html! { <CommandPicker {session} {entity} {on_change} ondone={onclose.clone()} /> },
+            ),
+            Sheet::Add(entry) => (
+                "Add",
+                "side",
+                html! { <CommandPicker {session} entry={Some(entry)} {on_change} ondone={onclose.clone()} /> },
             ),
             Sheet::Record => (
                 "Record a lesson",

@@ -1,54 +1,48 @@
-//! The result of the last action: a line beside the drawer's tabs, or a message over the picture if something went wrong.
+//! The result of the last action: a line above the time bar's track, or a message over the picture if something went wrong.
 
 use std::rc::Rc;
 
 use picture::Action;
 use player::Player;
-use playground::examples::{EXAMPLES, Example};
+use playground::examples::Example;
 use playground::{Report, Workbench};
 use ui::controls::{Choice, Select};
-use ui::figure::export::{ExportMenu, run_of};
 use ui::icons::Icon;
 use ui::session::{Rate, use_selector};
-use yew::{AttrValue, Callback, Html, component, html, use_callback};
+use yew::{AttrValue, Callback, Html, component, html};
 
-use super::files;
 use super::handle::{Playground, PlaygroundProps};
 
 /// The maximum number of names in the focus picker.
 const FOCI_MAX: usize = 200;
+const GENERAL_ADVICE: &str = "Click a broker, client, partition or link to act on it.";
 
 fn report(playground: &Playground) -> Report {
     playground.read(Workbench::report).unwrap_or_default()
 }
 
-/// What to try, until the user has given a command.
-fn hint(_: &Workbench, player: &Player) -> &'static str {
+/// What is open and what to try, until the user has given a command.
+fn hint(bench: &Workbench, player: &Player) -> String {
     let run = player.timeline(0);
-    if run.commands().is_empty() { Example::find(&run.scenario().name).unwrap_or(&EXAMPLES[0]).text } else { "" }
+    let advice = Example::find(&run.scenario().name).map_or(GENERAL_ADVICE, |example| example.text);
+    match bench.title() {
+        _ if !run.commands().is_empty() => String::new(),
+        "" => advice.to_owned(),
+        title => format!("{title}: {advice}"),
+    }
 }
 
-/// The report, and the menu that saves the picture.
+/// The report, or else the hint.
 #[component]
 pub fn StatusLine(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let (report, hint) =
         use_selector(playground, Rate::Table, |playground| (report(playground), playground.read(hint)));
-    let name = use_selector(playground, Rate::Table, files::stem);
-    let svg = use_callback(playground.session(), |theme, session| session.svg(theme));
-    let embed = use_callback(playground.clone(), |(), playground| {
-        vec![("link", playground.link()), ("steps", "none".to_owned())]
-    });
     let line = match report {
         Report { is_problem: true, .. } => String::new(),
-        Report { line, .. } if line.is_empty() => hint.to_owned(),
+        Report { line, .. } if line.is_empty() => hint,
         Report { line, details, .. } => format!("{line} {}", details.join("; ")),
     };
-    html! {
-        <div class="play-status">
-            <p role="status" title={line.clone()}>{ line }</p>
-            <ExportMenu {name} {svg} source={run_of(playground.session())} {embed} />
-        </div>
-    }
+    html! { <p class="play-status" role="status" title={line.clone()}>{ line }</p> }
 }
 
 /// Chooses the topic, group or producer that the view is about.

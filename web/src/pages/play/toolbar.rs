@@ -1,60 +1,56 @@
-//! The bar above the picture: the views, the scenario, undo and redo, and the buttons that open dialogs.
+//! The bar above the picture: the views, Add, the examples, undo and redo, the terminal, more tools and Share.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use playground::Workbench;
-use ui::controls::copy;
-use ui::dropdown::Dropdown;
+use ui::drawer::{DrawerAction, DrawerState, Tab};
 use ui::figure::observe::use_width;
-use ui::figure::{Offered, ViewTabs, icon};
+use ui::figure::{Offered, ViewTabs};
 use ui::icons::Icon;
 use ui::session::{Rate, use_selector};
-use ui::share;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
-use yew::{Callback, Html, MouseEvent, Properties, component, html, use_effect_with, use_node_ref};
+use yew::{
+    Callback, Html, MouseEvent, Properties, UseReducerHandle, component, html, use_effect_with, use_node_ref,
+    use_state_eq,
+};
 
 use super::handle::Playground;
+use super::menus::{MoreMenu, add_menu, entry};
+use super::panels::TERMINAL;
+use super::share_button::ShareButton;
 use super::sheets::Sheet;
-use super::status::FocusPicker;
-use super::version::{VersionPicker, with_version};
+use super::version::VersionPicker;
 
 /// Below this width the view tabs become a drop-down list.
-const TABS_WIDTH_MIN: u32 = 1_080;
+const TABS_WIDTH_MIN: u32 = 990;
+/// Below this width most buttons move into the "…" menu.
+const BUTTONS_WIDTH_MIN: u32 = 700;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ToolbarProps {
     pub playground: Playground,
     /// Opens a dialog.
     pub onsheet: Callback<Sheet>,
-    /// The button "Find a failure".
-    pub find: Html,
+    pub drawer: UseReducerHandle<DrawerState>,
+    /// Opens or closes "Find a failure".
+    pub onfind: Callback<MouseEvent>,
     /// While a finding is shown, returns to the user's run.
     pub onback: Option<Callback<()>>,
 }
 
 /// The bar. Ctrl+Z and Ctrl+Shift+Z work on the whole page.
 #[component]
-pub fn Toolbar(ToolbarProps { playground, onsheet, find, onback }: &ToolbarProps) -> Html {
-    let (title, (can_undo, can_redo), compares) = use_selector(playground, Rate::Table, |playground| {
-        playground.read(|bench, player| {
-            (with_version(bench.title(), player), bench.can_undo_and_redo(), bench.comparison().is_some())
-        })
-    });
+pub fn Toolbar(props: &ToolbarProps) -> Html {
+    let ToolbarProps { playground, onsheet, onfind, onback, .. } = props;
+    let compares = use_selector(playground, Rate::Table, |it| it.read(|bench, _| bench.comparison().is_some()));
+    let is_recording = use_selector(playground, Rate::Frame, |it| it.read(|bench, _| bench.recording.has_begun()));
     let bar = use_node_ref();
-    let compact = *use_width(&bar) < TABS_WIDTH_MIN;
+    let width = *use_width(&bar);
+    let is_narrow = (1..BUTTONS_WIDTH_MIN).contains(&width);
     use_effect_with(playground.clone(), |playground| {
         let listener = listen_for_undo(playground.clone());
         move || drop(listener)
     });
-    let step = |icon: Icon, label: &'static str, is_possible: bool, job: fn(&mut Workbench, &mut player::Player)| {
-        let playground = playground.clone();
-        html! {
-            <button type="button" class="button play-step" aria-label={label} title={label} aria-disabled={(!is_possible).to_string()}
-                onclick={move |_| playground.update(job)}>{ icon.html() }</button>
-        }
-    };
-    let opens = |sheet: Sheet| onsheet.reform(move |_| sheet.clone());
-    let is_recording = use_selector(playground, Rate::Frame, |it| it.read(|bench, _| bench.recording.has_begun()));
     let recorded = playground.clone();
     let record = onsheet.reform(move |_| {
         // The caption is about the moment at which the button was pressed.
@@ -63,54 +59,87 @@ pub fn Toolbar(ToolbarProps { playground, onsheet, find, onback }: &ToolbarProps
     });
     html! {
         <div class="play-bar" ref={bar}>
-            <ViewTabs session={playground.session()} offered={Offered::All} {compact} />
-            if let Some(onback) = onback {
-                <button type="button" class="button primary play-scenario" onclick={onback.reform(|_| ())}>{ Icon::Back.html() }<span>{ "Back to your run" }</span></button>
-            } else {
-                <button type="button" class="button play-scenario" aria-haspopup="dialog" aria-label={format!("Scenario: {title}")}
-                    onclick={opens(Sheet::Scenarios)}><span><small>{ "Scenario " }</small>{ title }</span>{ Icon::Down.html() }</button>
-            }
-            <div class="play-tools">
-                { step(Icon::Undo, "Undo", can_undo, Workbench::undo) }
-                { step(Icon::Redo, "Redo", can_redo, Workbench::redo) }
-                if compares { { tool(Icon::Compare, "Comparing", true, opens(Sheet::Compare)) } }
-                if is_recording { { tool(Icon::Record, "Caption", true, record.clone()) } }
-                { find.clone() }
-                { tool(Icon::Settings, "Settings", false, opens(Sheet::Settings(None))) }
-                <Dropdown label="More tools" class="play-more" icon={icon(picture::Icon::More.path())}>
-                    <button type="button" onclick={opens(Sheet::Compare)}>{ Icon::Compare.html() }{ "Compare" }</button>
-                    <button type="button" onclick={opens(Sheet::Commands(None))}>{ Icon::Command.html() }{ "Commands" }</button>
-                    if !is_recording { <button type="button" onclick={record}>{ Icon::Record.html() }{ "Record a lesson" }</button> }
-                    <VersionPicker playground={playground.clone()} />
-                    <FocusPicker playground={playground.clone()} />
-                </Dropdown>
-                { tool(Icon::Link, "Share", false, on_share(playground.clone(), onsheet.clone())) }
+            if is_narrow { <SiteHeaderButton /> }
+            <div class="play-views">
+                <ViewTabs session={playground.session()} offered={Offered::All} compact={width < TABS_WIDTH_MIN} />
             </div>
+            if let Some(onback) = onback {
+                <button type="button" class="button primary play-back" onclick={onback.reform(|_| ())}>{ Icon::Back.html() }{ "Back to your run" }</button>
+            }
+            if compares { { mode_button(Icon::Compare, "Comparing", props.opens(Sheet::Compare)) } }
+            if is_recording { { mode_button(Icon::Record, "Caption", record.clone()) } }
+            { add_menu(onsheet) }
+            if !is_narrow { <MainButtons ..props.clone() /> }
+            <MoreMenu playground={playground.clone()}>
+                if is_narrow { <MainButtons ..props.clone() /><hr /> }
+                { entry("Events and metrics", props.toggles(Tab::Events)) }
+                { entry("Settings", props.opens(Sheet::Settings(None))) }
+                { entry("Commands", props.opens(Sheet::Commands(None))) }
+                { entry("Compare", props.opens(Sheet::Compare)) }
+                { entry("Find a failure", onfind.clone()) }
+                if !is_recording { { entry("Record a lesson", record) } }
+            </MoreMenu>
+            <ShareButton playground={playground.clone()} {onsheet} />
         </div>
     }
 }
 
-fn tool(icon: Icon, label: &'static str, is_active: bool, onclick: Callback<MouseEvent>) -> Html {
-    html! {
-        <button type="button" class={yew::classes!("button", "play-tool", is_active.then_some("active"))} aria-label={label} title={label} {onclick}>
-            { icon.html() }<span>{ label }</span>
-        </button>
+impl ToolbarProps {
+    fn opens(&self, sheet: Sheet) -> Callback<MouseEvent> {
+        self.onsheet.reform(move |_| sheet.clone())
+    }
+
+    fn toggles(&self, tab: Tab) -> Callback<MouseEvent> {
+        let drawer = self.drawer.dispatcher();
+        Callback::from(move |_| drawer.dispatch(DrawerAction::Toggle(tab)))
     }
 }
 
-fn on_share(playground: Playground, onsheet: Callback<Sheet>) -> Callback<MouseEvent> {
-    Callback::from(move |_| {
-        let (playground, onsheet) = (playground.clone(), onsheet.clone());
-        let link = playground.link();
-        if !::playground::can_reopen(&link) {
-            return playground.say(Err("This run is too large for a link. Save its scenario as a file.".to_owned()));
+/// What a wide bar shows, and a narrow one lists in its menu.
+#[component]
+fn MainButtons(props: &ToolbarProps) -> Html {
+    let (title, (can_undo, can_redo)) = use_selector(&props.playground, Rate::Table, |playground| {
+        playground.read(|bench, _| (format!("Now open: {}", bench.title()), bench.can_undo_and_redo()))
+    });
+    let step = |icon: Icon, label: &'static str, is_possible: bool, job: fn(&mut Workbench, &mut player::Player)| {
+        let playground = props.playground.clone();
+        html! {
+            <button type="button" class="play-tool play-step" aria-label={label} title={label} aria-disabled={(!is_possible).to_string()}
+                onclick={move |_| playground.update(job)}>{ icon.html() }<span>{ label }</span></button>
         }
-        let address = share::absolute(&link);
-        copy(&address.clone(), move |is_copied| match is_copied {
-            true => playground.say(Ok("Link copied. It opens this run at this moment.".to_owned())),
-            false => onsheet.emit(Sheet::Link(address)),
-        });
-    })
+    };
+    html! {
+        <>
+            <button type="button" class="play-tool play-examples" aria-haspopup="dialog" {title} onclick={props.opens(Sheet::Scenarios)}>
+                { "Examples" }{ Icon::Down.html() }
+            </button>
+            <VersionPicker playground={props.playground.clone()} />
+            { step(Icon::Undo, "Undo", can_undo, Workbench::undo) }
+            { step(Icon::Redo, "Redo", can_redo, Workbench::redo) }
+            <button type="button" class="play-tool play-terminal" aria-label="Terminal" title="Terminal, events and other panels"
+                aria-expanded={(props.drawer.open == Some(TERMINAL)).to_string()} onclick={props.toggles(TERMINAL)}>
+                { Icon::Terminal.html() }<span>{ "Terminal" }</span>
+            </button>
+        </>
+    }
+}
+
+/// On a phone the picture needs the room of the site's header, so `play_bar.css` hides that until this is pressed.
+#[component]
+fn SiteHeaderButton() -> Html {
+    let is_open = use_state_eq(|| false);
+    let expanded = is_open.to_string();
+    html! {
+        <button type="button" class="play-tool play-site" aria-label="Site navigation" aria-expanded={expanded}
+            onclick={move |_| is_open.set(!*is_open)}>{ Icon::Menu.html() }</button>
+    }
+}
+
+/// Shows that a comparison or a recording is under way, and opens its dialog.
+fn mode_button(icon: Icon, label: &'static str, onclick: Callback<MouseEvent>) -> Html {
+    html! {
+        <button type="button" class="play-tool active" aria-label={label} title={label} {onclick}>{ icon.html() }<span>{ label }</span></button>
+    }
 }
 
 fn listen_for_undo(playground: Playground) -> Option<EventListener> {

@@ -15,24 +15,17 @@ fn version_of(player: &Player) -> KafkaVersion {
     KafkaVersion::of(&player.timeline(0).scenario().cluster)
 }
 
-/// A scenario's title, after its version if that is not the one in the site's header.
-pub fn with_version(title: &str, player: &Player) -> String {
-    match version_of(player) {
-        KafkaVersion::V4_3 => title.to_owned(),
-        older => format!("Kafka {} · {title}", older.text()),
-    }
-}
-
 /// Like any switch, it replays the run with the same commands.
 #[component]
 pub fn VersionPicker(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let selected =
         use_selector(playground, Rate::Table, |playground| playground.read(|_, player| version_of(player).text()));
-    let choices: Rc<[Choice]> = KafkaVersion::ALL.map(|version| Choice::new(version.text(), version.text())).into();
+    let choices: Rc<[Choice]> =
+        KafkaVersion::ALL.map(|version| Choice::new(version.text(), format!("Kafka {}", version.text()))).into();
     let playground = playground.clone();
     let onselect = Callback::from(move |version: AttrValue| {
         let switch = Action::Set("version".to_owned(), version.to_string());
         playground.report(playground.update(|bench, player| bench.perform(player, &switch)));
     });
-    html! { <Select legend="Kafka version" {choices} {selected} {onselect} /> }
+    html! { <Select legend="Kafka version" quiet=true {choices} {selected} {onselect} /> }
 }

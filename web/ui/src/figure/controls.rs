@@ -78,10 +78,18 @@ fn hand_focus_on(control: &Element) -> Option<()> {
 impl ControlBoxProps {
     fn button(&self, style: &ButtonStyle) -> Html {
         let Control { id, label, kind, .. } = &self.control;
-        let (text, is_menu) = (self.control.text(), matches!(kind, ControlKind::Menu(..)));
+        let text = self.control.text();
+        let is_menu = match kind {
+            // On a page without cards, an item's "…" button opens the item's menu.
+            ControlKind::Button(Action::Select(item), _) => {
+                style.icon == Some(picture::Icon::More) && !self.surface.has_card(item)
+            }
+            _ => matches!(kind, ControlKind::Menu(..)),
+        };
         let (class, is_pressed) = match style.variant {
             ButtonVariant::Plain => ("picture-button", None),
             ButtonVariant::Primary => ("picture-button filled", None),
+            ButtonVariant::Link if text.is_empty() => ("picture-button borderless dim", None),
             ButtonVariant::Link => ("picture-button borderless", None),
             ButtonVariant::Placeholder => ("picture-button dashed", None),
             ButtonVariant::Toggle(is_on) => ("picture-button", Some(aria(is_on))),

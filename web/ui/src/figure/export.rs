@@ -17,6 +17,8 @@ use crate::saving::{Format, Page, Request, Source};
 use crate::session::Session;
 use crate::tables;
 
+const DOWNLOAD: &str = "M8 2v8M4.5 7L8 10.5 11.5 7M2.5 13.5h11";
+
 pub static PAGE: Page = Page { faces: fonts::our_faces, offer: save_blob };
 
 /// The attributes of a widget, by name.
@@ -32,6 +34,9 @@ pub struct ExportMenuProps {
     /// What a GIF is made from, and without `svg` the other formats too.
     #[prop_or_default]
     pub source: Option<Callback<(), Source>>,
+    /// The page's own entries. They come first, and make this the page's "…" menu.
+    #[prop_or_default]
+    pub tools: Option<Html>,
     /// Further buttons.
     #[prop_or_default]
     pub children: Html,
@@ -64,10 +69,15 @@ pub fn ExportMenu(props: &ExportMenuProps) -> Html {
             });
         })
     };
-    let label = if props.embed.is_some() { "Save or embed the picture" } else { "Save the picture" };
+    let (label, glyph) = match (&props.tools, &props.embed) {
+        (Some(_), _) => ("More tools", picture::Icon::More.path()),
+        (None, Some(_)) => ("Save or embed the picture", DOWNLOAD),
+        (None, None) => ("Save the picture", DOWNLOAD),
+    };
     html! {
         <>
-            <Dropdown {label} class="export" menu={menu.clone()} icon={icon("M8 2v8M4.5 7L8 10.5 11.5 7M2.5 13.5h11")}>
+            <Dropdown {label} class="export" menu={menu.clone()} icon={icon(glyph)}>
+                { props.tools.clone() }
                 <button type="button" onclick={saves(Format::Svg)}>{ "Save as SVG" }</button>
                 <button type="button" onclick={saves(Format::Png)}>{ "Save as PNG" }</button>
                 if props.source.is_some() { <button type="button" onclick={saves(Format::Gif)}>{ "Save as GIF" }</button> }

@@ -1,6 +1,6 @@
 //! What pops up over a picture: the menu of an item, and the reason why an action was refused.
 
-use picture::Segment;
+use picture::{Action, Segment};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusEvent, HtmlElement, Node};
 use yew::{
@@ -67,8 +67,9 @@ impl MenuProps {
     fn choose(&self, label: &str) {
         self.return_focus();
         match self.surface.overlay().menu.and_then(|menu| menu.entries.into_iter().find(|entry| entry.label == label)) {
+            // Choosing the current library again would restart the client.
+            None | Some(Segment { is_on: true, action: Action::Run(_), .. }) => self.surface.dismiss(),
             Some(entry) => _ = self.surface.perform(&self.menu.id, self.menu.anchor, entry.action, &self.on_action),
-            None => self.surface.dismiss(),
         }
     }
 

@@ -29,6 +29,9 @@ pub struct PictureBoxProps {
     pub dragging: Option<Dragging>,
     /// The name of the items to draw a ring around.
     pub highlight: Option<AttrValue>,
+    /// Whether a large box magnifies the picture. Otherwise the picture gets all the room.
+    #[prop_or(true)]
+    pub magnifies: bool,
     /// The name of the accessibility tree.
     pub label: AttrValue,
 }
@@ -50,12 +53,15 @@ pub fn PictureBox(props: &PictureBoxProps) -> Html {
         move || surface.detach()
     });
     use_effect_with((surface.clone(), props.highlight.clone()), |(surface, name)| surface.set_highlight(name.clone()));
-    let on_size = use_callback((frame.clone(), props.on_size.clone()), |size: Size, (frame, on_size)| {
-        let zoom = size.zoom();
-        // Only a computed style is read-only.
-        let _ = frame.cast::<HtmlElement>().map(|frame| frame.style().set_property("--zoom", &zoom.to_string()));
-        on_size.emit(Size::new((size.width / zoom).floor(), (size.height / zoom).floor()));
-    });
+    let on_size = use_callback(
+        (frame.clone(), props.on_size.clone(), props.magnifies),
+        |size: Size, (frame, on_size, magnifies)| {
+            let zoom = if *magnifies { size.zoom() } else { 1.0 };
+            // Only a computed style is read-only.
+            let _ = frame.cast::<HtmlElement>().map(|frame| frame.style().set_property("--zoom", &zoom.to_string()));
+            on_size.emit(Size::new((size.width / zoom).floor(), (size.height / zoom).floor()));
+        },
+    );
     use_resize(&frame, &on_size);
 
     let control = |control: &Control| {

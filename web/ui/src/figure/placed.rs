@@ -32,25 +32,23 @@ pub fn use_popup(node: &NodeRef, anchor: Area, picture: Size) {
 }
 
 /// Puts an element of the class `placed` on the first side of an anchor where it fits, or else where it covers least.
-pub fn place_beside(element: &HtmlElement, anchor: Area, picture: Size) {
+/// It stays inside `room`.
+pub fn place_beside(element: &HtmlElement, anchor: Area, room: Area) {
+    let room = room.inset(GAP, GAP);
+    place(element, &[("max-height", room.height)]);
     let (width, height) = (element.offset_width() as f32, element.offset_height() as f32);
     let middle = anchor.center().offset(-width / 2.0, -height / 2.0);
     let inside = |(x, y): (f32, f32)| {
-        Area::new(
-            x.min(picture.width - width - GAP).max(GAP),
-            y.min(picture.height - height - GAP).max(GAP),
-            width,
-            height,
-        )
+        Area::new(x.min(room.right() - width).max(room.x), y.min(room.bottom() - height).max(room.y), width, height)
     };
     let covered = |area: &Area| {
         let across = area.right().min(anchor.right()) - area.x.max(anchor.x);
         across.max(0.0) * (area.bottom().min(anchor.bottom()) - area.y.max(anchor.y)).max(0.0)
     };
     let sides = [
+        (middle.x, anchor.bottom() + GAP),
         (anchor.x - GAP - width, middle.y),
         (anchor.right() + GAP, middle.y),
-        (middle.x, anchor.bottom() + GAP),
         (middle.x, anchor.y - GAP - height),
     ];
     let best = sides.map(inside).into_iter().min_by(|one, other| covered(one).total_cmp(&covered(other)));

@@ -29,6 +29,9 @@ pub struct FigureProps {
     /// Whether the cluster view has the hash strip below it, which older lesson files refer to.
     #[prop_or_default]
     pub strip: bool,
+    /// Whether a large box magnifies the picture. The overview always uses the room to show more.
+    #[prop_or(true)]
+    pub magnifies: bool,
     /// What a screen reader calls the figure.
     #[prop_or(AttrValue::Static("Figure"))]
     pub label: AttrValue,
@@ -55,7 +58,7 @@ pub fn Figure(props: &FigureProps) -> Html {
         (tables::panels().differences)(session)
     });
     let below = panel(props.strip, |session| (tables::panels().strip)(session));
-    let props = props.clone();
+    let props = FigureProps { magnifies: props.magnifies && view != View::Overview, ..props.clone() };
     let picture = lazy(Part::View(view), move || html! { <SessionPicture ..props.clone() /> });
     html! {
         <div class="figure" data-view={view.id()} ref={node}>
@@ -99,7 +102,7 @@ fn SessionPicture(props: &FigureProps) -> Html {
     });
     html! {
         <>
-            <PictureBox {surface} {on_size} {on_action} dragging={Dragging::clone(&dragging)}
+            <PictureBox {surface} {on_size} {on_action} dragging={Dragging::clone(&dragging)} magnifies={props.magnifies}
                 highlight={props.highlight.clone()} label={props.label.clone()} />
             <Live session={session.clone()} />
         </>

@@ -149,7 +149,8 @@ impl Surface {
         self.0.borrow_mut().has_cards = has_cards;
     }
 
-    fn has_card(&self, id: &str) -> bool {
+    /// Whether selecting this item opens a card.
+    pub fn has_card(&self, id: &str) -> bool {
         self.0.borrow().has_cards && views::has_card(id)
     }
 
@@ -231,6 +232,9 @@ impl OpenMenu {
     fn of(picture: &Picture, id: &str) -> Option<OpenMenu> {
         let (label, anchor, entries) = match picture.controls.iter().find(|control| control.id == id) {
             Some(Control { label, area, kind: ControlKind::Menu(entries, _), .. }) => (label, *area, entries.clone()),
+            Some(Control { label, area, kind: ControlKind::Button(Action::Select(item), _), .. }) => {
+                (label, *area, picture.item(item).filter(|item| !item.menu.is_empty())?.menu.clone())
+            }
             _ => {
                 let item = picture.item(id).filter(|item| !item.menu.is_empty())?;
                 (item.label.as_ref().unwrap_or(&item.id), item.bounds(), item.menu.clone())

@@ -3,17 +3,26 @@
 use std::rc::Rc;
 
 use player::Player;
-use views::View;
+use views::{Subject, View};
 use yew::{AttrValue, Callback, Html, Properties, component, html};
 
 use super::{aria, icon};
 use crate::controls::{Choice, Select};
 use crate::session::{Rate, Session, use_selector};
 
+/// The playground's tabs, which are named for what they show.
+const MAIN_TABS: [(View, &str); 5] = [
+    (View::Overview, "Overview"),
+    (View::Keys, "Keys"),
+    (View::Transaction, "Transactions"),
+    (View::Group, "Groups"),
+    (View::Cluster, "Brokers"),
+];
+
 /// Which views get a tab.
 #[derive(Clone, PartialEq)]
 pub enum Offered {
-    /// The six main ones, and all others under "More views".
+    /// The playground's five, and all others under "More".
     All,
     /// These, and no others are offered.
     Only(Rc<[View]>),
@@ -34,33 +43,43 @@ pub struct ViewTabsProps {
 #[component]
 pub fn ViewTabs(props: &ViewTabsProps) -> Html {
     let (current, mut more) = use_selector(&props.session, Rate::Table, |session| session.read(suiting));
+    let (offers_all, main_views) = (props.offered == Offered::All, MAIN_TABS.map(|(view, _)| view));
+    let title = |view: View| MAIN_TABS.iter().find(|tab| offers_all && tab.0 == view).map_or(view.title(), |tab| tab.1);
     let tabs: &[View] = match &props.offered {
         Offered::All => {
             more = View::ALL.into();
-            &[View::Topic, View::Keys, View::Transaction, View::Group, View::Replication, View::Cluster]
+            &main_views
         }
         Offered::Only(views) | Offered::First(views) => views,
     };
     more.retain(|view| !tabs.contains(view) && (*view == current || !matches!(props.offered, Offered::Only(_))));
     let (session, first) = (props.session.clone(), tabs.first().copied().unwrap_or(current));
-    let on_view = Callback::from(move |view| session.show_view(view));
+    let on_view = Callback::from(move |view| {
+        // A card's link has focused another view on one thing, and the overview is the way back to all of them.
+        if offers_all && view == View::Overview {
+            session.apply(|player| player.set_subject(Subject { focus: None, ..player.subject().clone() }));
+        }
+        session.show_view(view);
+    });
     let listed = [tabs, &more[..]].concat();
     // The entry "More views" leads back to the tabs.
     let onselect = on_view
         .reform(move |id: AttrValue| listed.iter().copied().find(|view| view.id() == id.as_str()).unwrap_or(first));
-    let choice = |view: &View| Choice::new(view.id(), format!("{} view", view.title()));
+    let suffix = if offers_all { "" } else { " view" };
+    let choice = |view: &View| Choice::new(view.id(), format!("{}{suffix}", title(*view)));
     if props.compact {
         let choices: Rc<[Choice]> = tabs.iter().chain(&more).map(choice).collect();
         return html! { <div class="view-picker"><Select legend="View" quiet=true {choices} selected={current.id()} {onselect} /></div> };
     }
     let tab = |&view: &View| {
         html! {
-            <button key={view.id()} type="button" aria-pressed={aria(view == current)} onclick={on_view.reform(move |_| view)}>
-                { icon(glyph(view)) }{ view.title() }
+            <button key={view.id()} type="button" data-tab={view.id()} aria-pressed={aria(view == current)} onclick={on_view.reform(move |_| view)}>
+                { icon(glyph(view)) }{ title(view) }
             </button>
         }
     };
-    let choices: Rc<[Choice]> = [Choice::new("", "More views")].into_iter().chain(more.iter().map(choice)).collect();
+    let heading = Choice::new("", if offers_all { "More" } else { "More views" });
+    let choices: Rc<[Choice]> = [heading].into_iter().chain(more.iter().map(choice)).collect();
     let selected = if more.contains(&current) { current.id() } else { "" };
     html! {
         <>

@@ -1,8 +1,10 @@
 //! The cards of consumers and groups.
 
+use engine::Command;
 use engine::snapshot::ClientProcess;
 use moves::actions;
 use moves::actions::State;
+use moves::variation;
 use picture::Segment;
 use views::{Press, click, offer_entry};
 
@@ -23,11 +25,25 @@ pub fn consumer(state: State<'_>, name: &str) -> Option<Card> {
     };
     let card =
         Card::new(Entity::Consumer(name.to_owned()), name, detail).with_actions("", actions::consumer(state, name));
-    let protocols = membership.map(|membership| protocols(state, &membership.group));
-    let libraries = membership.map(|membership| libraries(state, &membership.group));
-    Some(
-        card.with("Group's protocol", protocols.unwrap_or_default()).with(GROUP_LIBRARY, libraries.unwrap_or_default()),
-    )
+    let Some(membership) = membership else {
+        let spec = state.starts.consumer(name, state.snapshot.moment).filter(|_| !has_ended);
+        let used = spec.map(|spec| spec.client.unwrap_or_else(|| "java".to_owned()));
+        let switch = |library: &str| switch_library(state, name, library).unwrap_or_default();
+        return Some(card.with(LIBRARY, library_buttons(used.as_slice(), &switch)));
+    };
+    let group = &membership.group;
+    Some(card.with("Group's protocol", protocols(state, group)).with(GROUP_LIBRARY, libraries(state, group)))
+}
+
+/// Restarts a consumer with another library. A member restarts with its group, because their assignors must match.
+pub fn switch_library(state: State<'_>, name: &str, library: &str) -> Option<Vec<Command>> {
+    let consumer = state.snapshot.consumers.iter().rfind(|consumer| &*consumer.name == name)?;
+    if let Some(membership) = &consumer.membership {
+        return Some(actions::library_switch(state, &membership.group, library));
+    }
+    let mut spec = state.starts.consumer(name, state.snapshot.moment)?;
+    variation::set_consumer_library(&mut spec, library);
+    Some(actions::stop_consumer(consumer).into_iter().chain([Command::Consumer(spec)]).collect())
 }
 
 pub fn group(state: State<'_>, name: &str) -> Option<Card> {
@@ -37,12 +53,14 @@ pub fn group(state: State<'_>, name: &str) -> Option<Card> {
     Some(card.with("Rebalance protocol", protocols(state, name)).with(LIBRARY, libraries(state, name)))
 }
 
-/// The usual libraries, and the group's own.
 fn libraries(state: State<'_>, group: &str) -> Vec<Segment> {
-    let used = actions::member_libraries(state, group);
+    library_buttons(&actions::member_libraries(state, group), &|library| actions::library_switch(state, group, library))
+}
+
+fn library_buttons(used: &[String], switch: &dyn Fn(&str) -> Vec<Command>) -> Vec<Segment> {
     let Some(first) = used.first().and_then(|id| partitioner::client(id)) else { return Vec::new() };
     let button = |(id, label): (&str, &str)| {
-        let action = click::run(&actions::library_switch(state, group, id));
+        let action = click::run(&switch(id));
         Segment::new(label, action).named(Press::USE_LIBRARY.with(id, id)).chosen(used.iter().all(|it| it == id))
     };
     views::libraries::choices(first.id).map(button).collect()

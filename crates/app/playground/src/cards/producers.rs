@@ -20,6 +20,8 @@ pub struct Sender {
     producer: String,
     /// Where they go.
     pub topic: String,
+    /// The topics to choose from, starting with the producer's usual one.
+    pub topics: Vec<String>,
     /// What the field holds at first.
     pub proposed_key: String,
     /// The producer's key serializer, if its workload has one.
@@ -76,10 +78,11 @@ fn sender(state: State<'_>, producer: &ProducerSnapshot) -> Option<Sender> {
     let workload = state.starts.last_workload(&producer.name, state.snapshot.moment);
     let known =
         workload.as_ref().map(|workload| workload.topic.as_str()).or(producer.last.as_ref().map(|last| &*last.topic));
-    let first = state.snapshot.topics.iter().find(|topic| !topic.is_internal).map(|topic| &*topic.name);
-    known.or(first).map(|topic| Sender {
+    let names = || state.snapshot.topics.iter().filter(|topic| !topic.is_internal).map(|topic| &*topic.name);
+    known.or(names().next()).map(|topic| Sender {
         producer: producer.name.to_string(),
         topic: topic.to_owned(),
+        topics: [topic].into_iter().chain(names().filter(|name| *name != topic)).map(str::to_owned).collect(),
         proposed_key: workload
             .iter()
             .flat_map(|workload| &workload.keys)

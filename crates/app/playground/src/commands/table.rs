@@ -85,7 +85,8 @@ const EPOCH: Field = required("epoch", "Producer epoch", Number, "{epoch}");
 const TOPIC_PARTITION: Field = required("partition", "Partition", Partition, "{topic}-{partition}");
 
 entries! { TOPICS
-    "create_topic" "Create a topic" "CreateTopics" "Give the two numbers, or else a replica assignment." [
+    "create_topic" "Create a topic" "CreateTopics"
+        "Enter partitions and a replication factor, or assign replicas." [
         required("topic", "Name", Text, "{new_topic}"), optional("partitions", "Partitions", Signed, "3"),
         optional("replication_factor", "Replication factor", Signed, "{replication_factor}"), ASSIGNMENT, CONFIGS];
     "create_partitions" "Add partitions" "CreatePartitions" "Existing records stay, but keys may map to other partitions." [

@@ -16,13 +16,14 @@ const NAME: &str = "module";
 const MODULES_KEPT: usize = 4;
 
 /// The starts of the paths of the inputs, besides the product's crates.
-const INPUTS: [&str; 11] = [
+const INPUTS: [&str; 12] = [
     "Cargo.",
     ".cargo/",
     "web/Cargo.toml",
     "web/src/",
     "web/ui/",
     "web/loading/streams.js",
+    "static/scenarios/try-overview.toml",
     "crates/build/bindgen/",
     "crates/build/xtask/src/binary.rs",
     "crates/build/xtask/src/wasm",

@@ -17,7 +17,11 @@ pub struct CommandPickerProps {
     /// Its first side is read.
     pub session: Session,
     /// Its commands come first, and forms are filled in with it.
+    #[prop_or_default]
     pub entity: Option<Entity>,
+    /// The form to open on, instead of the list.
+    #[prop_or_default]
+    pub entry: Option<&'static Entry>,
     /// Applies the command.
     pub on_change: OnChange,
     /// Called after a command was accepted.
@@ -53,6 +57,22 @@ struct Problem {
 }
 
 impl Picker {
+    fn new(props: &CommandPickerProps) -> Picker {
+        let prefill = Prefill::new(&props.session.snapshot(0), props.entity.as_ref());
+        let mut picker = Picker {
+            id: unique_name(),
+            prefill,
+            search: String::new(),
+            draft: None,
+            shows_form: false,
+            focus_moves: 0,
+        };
+        if let Some(entry) = props.entry {
+            picker.choose(entry, props);
+        }
+        picker
+    }
+
     fn choose(&mut self, entry: &'static Entry, props: &CommandPickerProps) {
         if self.draft.as_ref().is_none_or(|draft| draft.form.entry != entry) {
             self.prefill = Prefill::new(&props.session.snapshot(0), props.entity.as_ref());
@@ -95,14 +115,7 @@ impl Draft {
 /// The content of the "Commands" dialog.
 #[component]
 pub fn CommandPicker(props: &CommandPickerProps) -> Html {
-    let store = use_store(|| Picker {
-        id: unique_name(),
-        prefill: Prefill::new(&props.session.snapshot(0), props.entity.as_ref()),
-        search: String::new(),
-        draft: None,
-        shows_form: false,
-        focus_moves: 0,
-    });
+    let store = use_store(|| Picker::new(props));
     let roster = use_selector(&props.session, Rate::Table, |session| Roster::new(&session.snapshot(0)));
     let root = use_node_ref();
     use_effect_with((root.clone(), store.get().focus_moves), |(root, _)| {

@@ -1,0 +1,84 @@
+//! The views that explain a thing, which its card links to.
+
+use engine::Snapshot;
+use engine::group::GroupType;
+use engine::pipeline::consumer_of;
+use views::View;
+
+use crate::Entity;
+
+/// A view, focused on the thing or on a part of it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ViewLink {
+    /// What the view shows of the thing.
+    pub label: &'static str,
+    pub view: View,
+    pub focus: Option<String>,
+}
+
+fn about(focus: &str, views: &[(&'static str, View)]) -> Vec<ViewLink> {
+    views.iter().map(|&(label, view)| ViewLink { label, view, focus: Some(focus.to_owned()) }).collect()
+}
+
+pub fn of(snapshot: &Snapshot, entity: &Entity) -> Vec<ViewLink> {
+    match entity {
+        Entity::Producer(name) => producer(snapshot, name),
+        Entity::Consumer(name) => consumer(snapshot, name),
+        Entity::Group(name) => group(snapshot, name),
+        Entity::Broker(id) => broker(snapshot, *id),
+        Entity::Topic(name) => about(
+            name,
+            &[("Records", View::Topic), ("Keys", View::Keys), ("Placement", View::Cluster), ("Sizing", View::Sizing)],
+        ),
+        Entity::Partition(topic, number) => {
+            about(&format!("{topic}-{number}"), &[("Replicas", View::Replication), ("Segments", View::Storage)])
+        }
+        Entity::Link(..) => Vec::new(),
+    }
+}
+
+fn producer(snapshot: &Snapshot, name: &str) -> Vec<ViewLink> {
+    let own = snapshot.producers.iter().rfind(|producer| &*producer.name == name);
+    let mut views = vec![("Hashing", View::Producer), ("Buffer", View::Buffer)];
+    views.extend(own.and_then(|own| own.transactional_id.as_ref()).map(|_| ("Transaction", View::Transaction)));
+    views.extend(own.and_then(consumer_of).map(|_| ("Pipeline", View::Pipeline)));
+    views.push(("Requests", View::Sequence));
+    about(name, &views)
+}
+
+fn consumer(snapshot: &Snapshot, name: &str) -> Vec<ViewLink> {
+    let own = snapshot.consumers.iter().rfind(|consumer| &*consumer.name == name);
+    let mut views = match own.and_then(|own| own.membership.as_ref()) {
+        Some(membership) if membership.protocol != GroupType::Share => {
+            vec![("Polls and commits", View::Consumer), ("Assignment", View::Group), ("Requests", View::Sequence)]
+        }
+        _ => vec![("Records", View::Topic)],
+    };
+    if snapshot.producers.iter().any(|producer| consumer_of(producer) == Some(name)) {
+        views.push(("Pipeline", View::Pipeline));
+    }
+    about(name, &views)
+}
+
+fn group(snapshot: &Snapshot, name: &str) -> Vec<ViewLink> {
+    match snapshot.groups.iter().any(|group| &*group.group == name && group.group_type == GroupType::Share) {
+        true => about(name, &[("Records", View::Topic)]),
+        false => {
+            about(name, &[("Assignment", View::Group), ("Rebalances", View::Timeline), ("Offsets", View::Consumer)])
+        }
+    }
+}
+
+/// Replicas and segments are shown for a partition that the broker leads, or else for one that it follows.
+fn broker(snapshot: &Snapshot, id: u32) -> Vec<ViewLink> {
+    let topics = snapshot.topics.iter().filter(|topic| !topic.is_internal);
+    let partitions = topics.flat_map(|topic| topic.partitions.iter().map(move |partition| (topic, partition)));
+    let hosted = partitions.filter(|(_, partition)| partition.replicas.contains(&id));
+    let mut links = vec![ViewLink { label: "Placement", view: View::Cluster, focus: None }];
+    if let Some((topic, partition)) = hosted.min_by_key(|(_, partition)| partition.leader != Some(id)) {
+        let name = format!("{}-{}", topic.name, partition.partition);
+        links.extend(about(&name, &[("Replicas", View::Replication)]));
+        links.extend(about(&format!("{name}@{id}"), &[("Segments", View::Storage)]));
+    }
+    links
+}

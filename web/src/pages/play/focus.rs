@@ -1,0 +1,21 @@
+//! Moves the keyboard focus between the distant parts of the page.
+
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+
+/// The picture's first control.
+pub const PICTURE: &str = ".play-stage :is(button, input, [role=tree])";
+pub const COMMAND_LINE: &str = ".play .terminal textarea";
+pub const MORE_TOOLS: &str = ".play-more summary";
+/// The Terminal button, or on a phone the menu that holds it.
+pub const DOCK_BUTTON: &str = ".play-terminal, .play-more summary";
+
+/// The first element that matches a selector.
+pub fn find<T: JsCast>(selector: &str) -> Option<T> {
+    web_sys::window()?.document()?.query_selector(selector).ok()??.dyn_into().ok()
+}
+
+pub fn move_to(selector: &str) {
+    // Focusing fails only for an element that has left the document.
+    let _ = find::<HtmlElement>(selector).map(|element| element.focus());
+}
