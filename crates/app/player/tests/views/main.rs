@@ -53,6 +53,7 @@ mod sizing;
 mod sketches;
 mod slices;
 mod sliders;
+mod split_keys;
 mod storage;
 mod support;
 mod terminal;
