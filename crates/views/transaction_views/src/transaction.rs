@@ -96,7 +96,12 @@ fn body(input: &Input<'_>, has_switch: bool) -> (Picture, Outcome) {
         model.is_sheet = false;
         picture.add(Item::new("cramped").omitting(1, "detail"));
     }
-    let layout = sheet.unwrap_or_else(|| Layout::new(&model, input.size));
+    let mut layout = sheet.unwrap_or_else(|| Layout::new(&model, input.size));
+    // The outcome must not depend on which lanes fit.
+    let outcome = outcome::outcome(&model);
+    if layout.overflow.is_some() && overflow::choose_lanes(&mut model, layout.lanes.len()) {
+        layout = Layout::new(&model, input.size);
+    }
     if let Some((timeout, area)) = model.timeout.as_ref().zip(layout.gauge) {
         picture.add(timeout.draw(area, layout.has_axis));
     } else if let Some((rates, area)) = model.rates.as_ref().zip(layout.gauge) {
@@ -154,5 +159,5 @@ fn body(input: &Input<'_>, has_switch: bool) -> (Picture, Outcome) {
         );
     }
     model.describe(&mut picture);
-    (picture, outcome::outcome(&model))
+    (picture, outcome)
 }

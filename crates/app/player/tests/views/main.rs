@@ -62,6 +62,7 @@ mod topic;
 mod topic_causes;
 mod topic_marks;
 mod touch;
+mod touched;
 mod transaction;
 mod transaction_play;
 mod truth;

@@ -3,7 +3,7 @@
 use engine::snapshot::{Fate, ProducerSnapshot};
 use engine::transaction::{MarkerKind, TransactionEvent, TransactionState};
 use engine::{Event, EventKind};
-use picture::{Picture, Swatch, Tone};
+use picture::{ItemId, Picture, Swatch, Tone};
 use viewkit::Input;
 
 use super::calls::{self, Line};
@@ -100,6 +100,13 @@ impl<'a> Model<'a> {
     /// A producer as it is now; `None` before it starts.
     pub fn producer(&self, name: &str) -> Option<&'a ProducerSnapshot> {
         self.input.run().snapshot.producers.iter().rfind(|producer| &*producer.name == name)
+    }
+
+    /// The place of the producer that the user acted on last. Only the playground follows it.
+    pub fn followed_producer(&self) -> Option<usize> {
+        let place =
+            |item: &ItemId| if let ItemId::Producer(name) = item { self.participants.place(name) } else { None };
+        self.input.run().touched.iter().find_map(place).filter(|_| self.input.subject.is_playground)
     }
 
     /// Whether there are so many producers that each is drawn as a tile.

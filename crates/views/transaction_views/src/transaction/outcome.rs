@@ -3,7 +3,7 @@
 use audit::UnevenWrite;
 use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState, TransactionSnapshot};
 use engine::transaction::{ClientState, MarkerKind, TransactionEvent, TransactionState};
-use engine::{EventKind, Time};
+use engine::{Event, EventKind, NodeId, Time};
 use viewkit::{Outcome, Severity, switches};
 
 use super::chips::{capitalized, marker_word};
@@ -53,7 +53,7 @@ fn received_twice(model: &Model<'_>) -> Option<Outcome> {
 fn of_the_data(model: &Model<'_>) -> Outcome {
     let is_open = |known: &&TransactionSnapshot| known.state == TransactionState::Ongoing;
     let oldest = model.log.transactions.iter().copied().filter(is_open).min_by_key(|known| known.started);
-    let mut present = match oldest.or(model.log.latest()) {
+    let mut present = match followed(model).or(oldest).or(model.log.latest()) {
         _ if model.participants.ids.is_empty() => without_transactions(model),
         Some(known) => fenced(model, known).unwrap_or_else(|| Transaction::new(model, known).outcome()),
         None => idle(model),
@@ -73,6 +73,14 @@ fn of_the_data(model: &Model<'_>) -> Outcome {
         harm.detail = present.headline.iter().map(|headline| format!("{headline}.")).collect();
     }
     harm
+}
+
+/// The transaction of the producer that the user acted on last, unless an open one holds back records.
+fn followed<'a>(model: &Model<'a>) -> Option<&'a TransactionSnapshot> {
+    let id = id_of(model.participants.producers[model.followed_producer()?])?;
+    let known = model.log.transactions.iter().copied().find(|known| &*known.transactional_id == id)?;
+    let is_blocked = model.consumer_sets.iter().any(|consumers| consumers.held() > 0);
+    (known.state != TransactionState::Empty && !is_blocked).then_some(known)
 }
 
 /// A key at the start of a sentence. Only a phrase, such as "trip 3", is capitalized.
@@ -144,15 +152,30 @@ fn without_transactions(model: &Model<'_>) -> Outcome {
         .because("Consumers get each record at once.")
 }
 
-/// Two producers take turns writing equal records. The audit finds no duplicates, since a workload repeats by design.
+/// Whether a producer started while another one was frozen.
+fn has_replaced(model: &Model<'_>, new: &str, old: &str) -> bool {
+    let is_start =
+        |event: &Event| matches!(&event.kind, EventKind::ProducerStarted { producer, .. } if &**producer == new);
+    let is_old = |client: &NodeId| matches!(client, NodeId::Producer { name } if &**name == old);
+    let mut earlier = model.input.run().past.iter().rev().skip_while(|event| !is_start(event));
+    let was_frozen = earlier.find_map(|event| match &event.kind {
+        EventKind::Transaction(TransactionEvent::ClientFrozen { client }) if is_old(client) => Some(true),
+        EventKind::Transaction(TransactionEvent::ClientThawed { client }) if is_old(client) => Some(false),
+        _ => None,
+    });
+    was_frozen.unwrap_or(false)
+}
+
+/// A producer and its replacement take turns writing equal records. Workloads repeat by design, so equal records alone
+/// prove nothing, and the audit finds no duplicates.
 fn doubled(model: &Model<'_>, partition: &Partition<'_>) -> Option<Outcome> {
     let mut records = partition.log().iter().rev().map(|entry| &entry.record);
     let last = records.next().filter(|last| last.key.is_some() && last.value.is_some())?;
     let mut equal = records.filter(|it| it.key == last.key && it.value == last.value);
     let other = equal.next().filter(|it| it.producer != last.producer)?;
-    equal.any(|it| it.producer == last.producer).then(|| {
-        let mut names = [other, last].map(|it| model.title(&it.producer));
-        names.rotate_left(usize::from(other.id.producer > last.id.producer));
+    let [old, new] = if other.id.producer < last.id.producer { [other, last] } else { [last, other] };
+    (equal.any(|it| it.producer == last.producer) && has_replaced(model, &new.producer, &old.producer)).then(|| {
+        let names = [old, new].map(|it| model.title(&it.producer));
         Outcome::warning(format!("{} write the same records", units::list(names)))
             .or("Two producers, same records")
             .because("Without a transactional ID, neither is fenced.")

@@ -41,6 +41,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) -> Vec<Option<
     let usual = if model.is_flow() && model.participants.has_shared_id { model.foreground.len() - shown } else { 0 };
     let first = order.iter().position(|place| Some(&*producers[*place].name) == chosen).unwrap_or(usual);
     order.rotate_left(first);
+    // The followed producer takes the last card, unless the user has paged to that card.
+    let followed = model.followed_producer().filter(|_| shown > usize::from(chosen.is_some()));
+    if let Some(index) = order.iter().position(|place| Some(*place) == followed).filter(|index| *index >= shown) {
+        order[shown - 1..=index].rotate_right(1);
+    }
     let mut cards = vec![None; producers.len()];
     for (&place, cell) in order.iter().zip(&cells).take(shown) {
         card::draw(picture, model, place, *cell, !is_linked);
