@@ -39,6 +39,11 @@ fn producers(dice: &mut Dice, topics: &[&str], text: &mut String, script: &mut S
         let _ = writeln!(text, "workload = {{ {workload} }}");
         if dice.below(5) == 0 {
             let _ = writeln!(script, "[[script]]\nat = \"6 s\"\ncommand = {{ do = \"crash\", client = \"{name}\" }}");
+        } else if number == 1 && !is_transactional {
+            // Another library splits its keys.
+            let command =
+                format!("do = \"producer\", name = \"{name}\", client = \"sarama\", workload = {{ {workload} }}");
+            let _ = writeln!(script, "[[script]]\nat = \"3 s\"\ncommand = {{ {command} }}");
         }
     }
 }

@@ -73,6 +73,7 @@ const PRODUCERS: &[Claim] = &[
         it.state.snapshot.producers.iter().any(|own| own.process == ClientProcess::Crashed)
     }),
     ("^# records? acknowledged", |it| it.number(1) <= it.acknowledged()),
+    ("^# of # keys? (?:is|are) now in (two|several) partitions", |it| it.counts_split_keys()),
     ("^Key @ went to partition #", |it| it.is_routed()),
     ("^@ has an? @(?: record)? but no @(?: record)?$", |it| {
         it.copies(it.name(1), it.name(2)) > 0 && it.copies(it.name(1), it.name(3)) == 0
@@ -195,6 +196,13 @@ impl Said<'_> {
             Some((entry.record.value.as_deref()?, u64::from(log.partition)))
         }));
         latest.len() > 1 && latest.contains(&(self.name(2), self.number(3)))
+    }
+
+    /// A key that is split only by hand does not count.
+    fn counts_split_keys(&self) -> bool {
+        let mut split = self.state.keys.iter().filter(|key| key.routed.len() > 1);
+        [self.number(1), self.number(2)] == [split.clone().count() as u64, self.state.keys.len() as u64]
+            && split.all(|key| key.stored.len() == 2) == (self.name(3) == "two")
     }
 
     fn has_transaction(&self, state: TransactionState) -> bool {

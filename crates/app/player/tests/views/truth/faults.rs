@@ -6,12 +6,20 @@ use std::panic::catch_unwind;
 use super::names::Names;
 use super::play::{self, Stop};
 use super::screen::{Breach, Screen};
-use super::{blocking, marks, outcome, ownership, polling, repeats, subject};
+use super::{blocking, marks, outcome, ownership, polling, repeats, split_keys, subject};
 
 type Check = fn(&Screen<'_>) -> Vec<Breach>;
 
-const CHECKS: [Check; 7] =
-    [outcome::check, subject::check, marks::check, polling::check, ownership::check, repeats::check, blocking::check];
+const CHECKS: [Check; 8] = [
+    outcome::check,
+    subject::check,
+    marks::check,
+    polling::check,
+    ownership::check,
+    repeats::check,
+    blocking::check,
+    split_keys::check,
+];
 
 /// The first example for each rule that is broken.
 pub type Faults = BTreeMap<&'static str, String>;

@@ -49,6 +49,9 @@ pub fn figure(view: &str, dice: &mut Stream) -> String {
     }
     let has_other_ids = author.one_in(4);
     author.vary_timing(view);
+    if view == "overview" || (view == "topic" && author.one_in(2)) {
+        author.split_keys(view);
+    }
     let text = author.lines.join("\n");
     if has_other_ids { with_other_broker_ids(&text) } else { text }
 }
@@ -95,6 +98,26 @@ impl Author<'_> {
         }
     }
 
+    /// Sends the same keys again after a change that may move them.
+    fn split_keys(&mut self, view: &str) {
+        if view == "topic" && self.one_in(2) {
+            self.lines[0] += " show=split-keys";
+        }
+        let (topic, keys) = (self.topic(), self.pick(&KEYS));
+        self.write(&["app send", topic, keys]);
+        for _ in 0..self.pick(&[1, 1, 2]) {
+            let client = self.pick(&["librdkafka", "sarama", "kafkajs", "java-round-robin"]);
+            self.lines.push(match self.dice.below(4) {
+                0 => format!("app send {topic}-0 {keys}"),
+                1 => format!("{topic} grow 14\napp wait 6s; send {topic} {keys}"),
+                _ => format!("app restart client={client}; send {topic} {keys}"),
+            });
+        }
+        if self.one_in(3) {
+            self.topic_move();
+        }
+    }
+
     fn key_map(&mut self) {
         self.lines[0] = format!("keys {}", self.pick(&KEYS));
         let partitions = self.pick(&["1", "3", "3 vs 4", "6 vs 12", "30"]);
@@ -108,11 +131,12 @@ impl Author<'_> {
         let is_about_groups = matches!(view, "group" | "timeline" | "consumer");
         match view {
             "pipeline" => self.pipeline(),
+            "overview" if self.one_in(5) => self.pipeline(),
             "transaction" => self.readers(),
-            _ if is_about_groups || view == "topic" || self.one_in(3) => self.groups(view),
+            _ if is_about_groups || matches!(view, "topic" | "overview") || self.one_in(3) => self.groups(view),
             _ => {}
         }
-        let is_transactional = view == "transaction" || (view == "sequence" && self.one_in(3));
+        let is_transactional = view == "transaction" || (matches!(view, "sequence" | "overview") && self.one_in(3));
         if !is_transactional {
             let options = self.pick(&PRODUCER_OPTIONS);
             let memory = if view == "buffer" { "buffer.memory=64KiB max.block.ms=1000" } else { "" };

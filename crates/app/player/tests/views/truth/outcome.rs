@@ -44,9 +44,11 @@ fn is_harmed(state: &State) -> bool {
 fn against_green(view: &str, headline: &str, state: &State) -> Option<&'static str> {
     if is_harmed(state) {
         Some("green over harm")
+    } else if view == "overview" && state.keys.iter().any(|key| key.routed.len() > 1) {
+        Some("green over a split key")
     } else if speaks_of_dead_client(headline, state) {
         Some("green about a dead client")
-    } else if matches!(view, "topic" | "consumer" | "transaction") && state.read_twice().next().is_some() {
+    } else if matches!(view, "topic" | "overview" | "consumer" | "transaction") && state.read_twice().next().is_some() {
         Some("green over a record read twice")
     } else {
         pattern!(r"^[\d,]+ records? (was|were) deleted").is_match(headline).then_some("green about deleted records")

@@ -27,7 +27,7 @@ fn repeated(view: &str, state: &State) -> Vec<String> {
     match view {
         "consumer" if state.snapshot.groups.len() == 1 => harmed(Harm::Reprocessed, "record"),
         "pipeline" => harmed(Harm::Duplicated, "output"),
-        "topic" => {
+        "topic" | "overview" => {
             state.read_twice().map(|it| format!("record:{}.{}", it.record.id.producer, it.record.id.number)).collect()
         }
         "transaction" => {

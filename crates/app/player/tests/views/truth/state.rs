@@ -14,6 +14,8 @@ use engine::{Duration, Event, EventKind, Scenario, Snapshot, Time, Timeline};
 use player::RunStats;
 use views::View;
 
+use super::split_keys::{Spread, spreads};
+
 /// More than any generated log has.
 const RECORDS_MAX: usize = 1_000;
 /// Enough for an elected broker to hear of its election.
@@ -29,6 +31,8 @@ pub struct State {
     /// By consumer.
     pub polls: BTreeMap<String, PollLoop>,
     pub audit: Audit,
+    /// One for each stored key of each topic, in the views that count them.
+    pub keys: Vec<Spread>,
     /// An election has taken place that loses acknowledged records, although its winner has yet to hear of it.
     pub is_loss_decided: bool,
 }
@@ -45,6 +49,7 @@ impl State {
             events: events(timeline, view),
             ownership: timeline.observer().downtime().clone(),
             polls: snapshot.consumers.iter().filter_map(poll).collect(),
+            keys: if matches!(view, View::Topic | View::Overview) { spreads(timeline, &snapshot) } else { Vec::new() },
             snapshot,
             audit,
             is_loss_decided: false,

@@ -25,6 +25,7 @@ impl Kind {
             "keys" => &[Kind::Key],
             "producer" => &[Kind::Partition],
             "topic" => &[Kind::Topic, Kind::Partition, Kind::Producer, Kind::Consumer],
+            "overview" => &[Kind::Broker, Kind::Topic, Kind::Partition, Kind::Producer, Kind::Group, Kind::Consumer],
             "transaction" => &[Kind::Partition, Kind::Producer, Kind::Consumer],
             "group" => &[Kind::Group, Kind::Partition, Kind::Consumer],
             "timeline" => &[Kind::Group],
@@ -98,7 +99,10 @@ pub fn check(screen: &Screen<'_>) -> Vec<Breach> {
             breaches.push((rule, format!("{missing:?}")));
         }
     }
-    if matches!(screen.view, "producer" | "topic" | "transaction" | "replication" | "pipeline" | "consumer") {
+    if matches!(
+        screen.view,
+        "producer" | "topic" | "overview" | "transaction" | "replication" | "pipeline" | "consumer"
+    ) {
         let logs = partitions(screen, &screen.states[0]);
         breaches.extend(logs.iter().filter_map(|(name, log)| missing_records(screen, &notes, name, log)));
     }
@@ -118,7 +122,7 @@ fn partitions<'a>(screen: &Screen<'_>, state: &'a State) -> Vec<(String, &'a Par
 /// A topic that is only counted stands for its partitions and producers too.
 fn shows_topic(screen: &Screen<'_>, topic: &str) -> bool {
     let is_its_title = |item: &&Item| own_id(item).strip_prefix("topic:") == Some(topic);
-    !matches!(screen.view, "producer" | "topic") || screen.items.iter().any(is_its_title)
+    !matches!(screen.view, "producer" | "topic" | "overview") || screen.items.iter().any(is_its_title)
 }
 
 fn is_drawn(screen: &Screen<'_>, noun: &str, name: &str) -> bool {
