@@ -1,8 +1,11 @@
 // Measures the app in Chromium on software raster: renders of Yew while nothing changes, and main-thread time per frame
 // in lessons, with 300 and 1,000 moving records, and while a group of 200 members and 1,000 partitions rebalances. Started by `cargo xtask bench`; prints a line a bar and exits with 1 if one fails.
+// With the argument `overview`, it measures only that view.
+import { readFileSync } from "node:fs";
+
 import { launch } from "../browser/chromium.mjs";
 import { articleTime } from "./article.mjs";
-import { compare } from "./compare.mjs";
+import { compare, median } from "./compare.mjs";
 import { LESSONS, MORE_LESSONS, frameTimes, lessonTimes, tabTime } from "./frames.mjs";
 import { serveSites } from "./sites.mjs";
 
@@ -65,12 +68,49 @@ async function play(base, scenario, view, speed) {
   await page.goto(`${base}#/s/${encodeURIComponent(link)}?debug`);
   await page.reload();
   await page.locator("#loading").waitFor({ state: "detached" });
-  const [tab, more] = [page.getByRole("button", { name: view, exact: true }), page.getByRole("combobox", { name: "More views" })];
+  // Earlier releases name a tab like its view.
+  const tab = page.locator(`.view-tabs [data-tab=${view.toLowerCase()}]`).or(page.locator(".view-tabs").getByRole("button", { name: view, exact: true }));
+  const more = page.getByRole("combobox", { name: "More views" });
   await more.waitFor();
   await ((await tab.isVisible()) ? tab.click() : more.selectOption(view.toLowerCase()));
   if (speed) await page.getByRole("combobox", { name: /speed/i }).selectOption({ label: speed });
   await page.getByRole("button", { name: /^play/i }).first().click();
   return { context, page };
+}
+
+async function frameTime(base, scenario, view) {
+  const { context, page } = await play(base, scenario, view);
+  // The button is below a tall stage.
+  await page.evaluate(() => scrollTo(0, 0));
+  await page.waitForTimeout(4_000);
+  const { ms, count } = await frameTimes(page, 6_000);
+  await context.close();
+  return ms / count;
+}
+
+// A frame of 6 topics, 60 partitions, 8 producers and 4 groups may cost as much as one of the slowest other case.
+async function judgeOverview() {
+  const system = JSON.parse(readFileSync(new URL("overview.json", import.meta.url), "utf8"));
+  const [times, ratios] = [[], []];
+  for (let round = 0; round < 3; round++) {
+    const inGroup = await frameTime(ownBase, group, "Group");
+    const time = await frameTime(ownBase, system, "Overview");
+    const inTimeline = await frameTime(ownBase, group, "Timeline");
+    times.push(time);
+    ratios.push(time / Math.max(inGroup, inTimeline));
+  }
+  judge(`Overview frame of 60 partitions (${median(times).toFixed(2)} ms) / frame of 200 members`, median(ratios), 1);
+}
+
+async function finish() {
+  await browser.close();
+  await sites.close();
+  process.exit(failed === 0 ? process.exitCode : 1);
+}
+
+if (process.argv[2] === "overview") {
+  await judgeOverview();
+  await finish();
 }
 
 async function renders(page) {
@@ -91,15 +131,7 @@ for (const view of ["Topic", "Cluster"]) {
 }
 
 async function frames(what, scenario, view) {
-  await compare(`main-thread ms a frame, ${what}, ${view} view`, sites.bases, async (base) => {
-    const { context, page } = await play(base, scenario, view);
-    // The button is below a tall stage.
-    await page.evaluate(() => scrollTo(0, 0));
-    await page.waitForTimeout(4_000);
-    const { ms, count } = await frameTimes(page, 6_000);
-    await context.close();
-    return { time: ms / count };
-  });
+  await compare(`main-thread ms a frame, ${what}, ${view} view`, sites.bases, async (base) => ({ time: await frameTime(base, scenario, view) }));
 }
 
 await compare("main-thread s to load and scroll the example article", sites.bases, async (base) => ({ time: await articleTime(browser, base) }));
@@ -119,7 +151,5 @@ for (const view of ["Topic", "Producer", "Keys"]) await frames("1000 moving reco
 for (const view of ["Group", "Timeline"]) await frames("200 members rebalance", group, view);
 for (const records of [300, 1000]) await frames(`${records} moving records`, crowd(records), "Cluster");
 await frames("200 members rebalance", group, "Cluster");
-
-await browser.close();
-await sites.close();
-process.exit(failed === 0 ? process.exitCode : 1);
+await judgeOverview();
+await finish();
