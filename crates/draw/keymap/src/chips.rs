@@ -14,17 +14,27 @@ use crate::{lanes, wording};
 const DOTS_MAX: usize = 3;
 const DOTS_TOTAL_MAX: usize = 96;
 
-/// `origin` is where records come from.
-pub fn add(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, origin: Point) {
+/// `origin` is where records come from. `waiting_y` places the keys that have not reached their partition.
+pub fn add(
+    picture: &mut Picture,
+    outcome: &Outcome<'_>,
+    grid: &Grid,
+    origin: Point,
+    waiting_y: &dyn Fn(usize) -> Option<f32>,
+) {
     let mut dots = Vec::new();
     for column in &grid.columns {
         let cell =
             Cell { grid, column, placed: &outcome.keys[column.key], is_selected: column.key == outcome.selected };
+        let waiting_y = waiting_y(column.key);
         if grid.row_of(cell.placed.now) != grid.row_of(cell.placed.before) {
             picture.add(cell.outline());
-            picture.add(cell.arrow(outcome.change));
+            if waiting_y.is_none() {
+                picture.add(cell.arrow(outcome.change));
+            }
         }
-        picture.add(cell.chip(outcome));
+        let lift = waiting_y.map_or(0.0, |y| y - grid.center(column, cell.placed.now).y);
+        picture.add(cell.chip(outcome).moved(0.0, lift));
         if column.is_named && grid.span == 1 {
             dots.extend(cell.records(origin));
         }

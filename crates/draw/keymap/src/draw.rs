@@ -5,9 +5,10 @@ use std::ops::Range;
 use picture::{Action, Area, Item, Part, Picture, Segment, Size, Tone, marks, point};
 
 use crate::controls::key_field;
-use crate::grid::Grid;
+use crate::grid::{Grid, Row};
 use crate::map::KeyMap;
-use crate::outcome::Outcome;
+use crate::outcome::{Change, Outcome};
+use crate::sending::{Bands, Progress};
 use crate::wording::Headline;
 use crate::{arithmetic, chips, header, lanes, wording};
 
@@ -44,6 +45,11 @@ impl KeyMap {
 
     /// The same within a simulation.
     pub fn draw_with(&self, size: Size, overlay: &dyn Overlay) -> Picture {
+        self.draw_sending(size, overlay, None)
+    }
+
+    /// With `progress`, the picture includes the producer and its hash if there is room.
+    pub(crate) fn draw_sending(&self, size: Size, overlay: &dyn Overlay, progress: Option<Progress>) -> Picture {
         let Some(outcome) = Outcome::of(self) else {
             let offer = Segment::new("Use sample keys", Action::Set("keys".to_owned(), "user-1..6".to_owned()));
             let detail = "This view shows which partition each key goes to.";
@@ -53,7 +59,7 @@ impl KeyMap {
         let mut picture = if size.width < SIZE_MIN.width || size.height < SIZE_MIN.height {
             marks::notice(size, &Headline::of(&outcome).label, &summary, None)
         } else {
-            figure(&outcome, size, overlay)
+            figure(&outcome, size, overlay, progress)
         };
         picture.summary = summary;
         wording::add_facts(&mut picture, &outcome);
@@ -61,7 +67,7 @@ impl KeyMap {
     }
 }
 
-fn figure(outcome: &Outcome<'_>, size: Size, overlay: &dyn Overlay) -> Picture {
+fn figure(outcome: &Outcome<'_>, size: Size, overlay: &dyn Overlay, progress: Option<Progress>) -> Picture {
     let mut picture = Picture::new(size);
     let (is_narrow, is_roomy) = (size.is_narrow(), size.width >= ROOMY);
     let (margin, footer_height) = match (is_narrow, is_roomy) {
@@ -72,20 +78,31 @@ fn figure(outcome: &Outcome<'_>, size: Size, overlay: &dyn Overlay) -> Picture {
     let (footer, above) =
         size.area().inset(margin, 0.0).split_bottom(footer_height, if is_narrow { 7.0 } else { 12.0 });
     let above = above.split_top(if is_narrow { 8.0 } else { 12.0 }, 0.0).1;
-    let headline = overlay.revise(&mut picture, Headline::of(outcome));
+    let is_opening = outcome.change == Change::None && progress.is_some_and(|progress| !progress.is_done());
+    let headline = if is_opening { Headline::while_sending(outcome) } else { Headline::of(outcome) };
+    let headline = overlay.revise(&mut picture, headline);
     let body = match is_narrow {
         true => header::add_narrow(&mut picture, outcome, &headline, above),
         false => header::add_wide(&mut picture, outcome, &headline, above, is_roomy),
     };
-    let mut grid = Grid::new(outcome, body, is_narrow);
+    let lay_out = |area: Area| match progress.and_then(|progress| Bands::fitting(outcome, area, is_narrow, progress)) {
+        Some((bands, grid)) => (Some(bands), grid),
+        None => (None, Grid::new(outcome, area, is_narrow)),
+    };
+    let (mut bands, mut grid) = lay_out(body);
     let (context, below) = body.split_top(16.0, 5.0);
     if header::has_context(outcome, &grid) {
-        grid = Grid::new(outcome, below, is_narrow);
+        (bands, grid) = lay_out(below);
         let room = overlay.draw_wait(&mut picture, context);
         header::add_context(&mut picture, outcome, &grid, room);
     }
-    lanes::add(&mut picture, outcome, &grid, &|row| overlay.keys_in(row.partitions.clone()));
-    chips::add(&mut picture, outcome, &grid, context.at(0.0, 0.5).offset(70.0, 0.0));
+    let waiting_y = |key: usize| bands.as_ref()?.waiting_y(&grid, key);
+    let seen = |row: &Row| overlay.keys_in(row.partitions.clone());
+    lanes::add(&mut picture, outcome, &grid, &seen, &|key| waiting_y(key).is_none());
+    if let Some(bands) = &bands {
+        bands.add(&mut picture, outcome, &grid);
+    }
+    chips::add(&mut picture, outcome, &grid, context.at(0.0, 0.5).offset(70.0, 0.0), &waiting_y);
     add_footer(&mut picture, outcome, footer, is_roomy);
     picture
 }

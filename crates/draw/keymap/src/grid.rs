@@ -58,6 +58,18 @@ pub struct Column {
 
 impl Grid {
     pub fn new(outcome: &Outcome<'_>, area: Area, is_narrow: bool) -> Grid {
+        Grid::without_columns(outcome, area, is_narrow).with_columns(outcome, area, is_narrow)
+    }
+
+    /// The same with room for the titles of the producer and the hash, and with chips that fit into their bands.
+    pub fn below_bands(outcome: &Outcome<'_>, area: Area, is_narrow: bool) -> Grid {
+        let mut grid = Grid::without_columns(outcome, area, is_narrow);
+        grid.title_width = grid.title_width.max(if is_narrow { 70.0 } else { 142.0 });
+        grid.chip_height = grid.chip_height.max(grid.rows[0].area.height * 0.8).min(26.0);
+        grid.with_columns(outcome, area, is_narrow)
+    }
+
+    fn without_columns(outcome: &Outcome<'_>, area: Area, is_narrow: bool) -> Grid {
         let (rows, span) = rows(outcome, area);
         let height = rows[0].area.height;
         let digits =
@@ -71,11 +83,13 @@ impl Grid {
         let tallest = if is_narrow { 30.0 } else { 38.0 };
         let chip_height =
             if span > 1 { (height - 24.0).clamp(18.0, 30.0) } else { (height * 0.6).clamp(height.min(18.0), tallest) };
-        let mut grid =
-            Grid { rows, columns: Vec::new(), span, title_width, overflow: None, chip_height, font_size: 12.0 };
-        let room = area.split_left(title_width, 0.0).1.split_right(if is_narrow { 2.0 } else { 8.0 }, 0.0).1;
-        grid.place_columns(outcome, room, is_narrow);
-        grid
+        Grid { rows, columns: Vec::new(), span, title_width, overflow: None, chip_height, font_size: 12.0 }
+    }
+
+    fn with_columns(mut self, outcome: &Outcome<'_>, area: Area, is_narrow: bool) -> Grid {
+        let room = area.split_left(self.title_width, 0.0).1.split_right(if is_narrow { 2.0 } else { 8.0 }, 0.0).1;
+        self.place_columns(outcome, room, is_narrow);
+        self
     }
 
     /// The index of the row that holds a partition.

@@ -32,13 +32,19 @@ pub fn id(outcome: &Outcome<'_>, row: &Row) -> String {
     if row.partitions.is_empty() { "undecided".to_owned() } else { outcome.map.partition_id(row.partitions.start) }
 }
 
-/// `seen` may give a row's count of keys.
-pub fn add(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, seen: &dyn Fn(&Row) -> Option<usize>) {
+/// `seen` may give a row's count of keys. Otherwise it counts those that have arrived.
+pub fn add(
+    picture: &mut Picture,
+    outcome: &Outcome<'_>,
+    grid: &Grid,
+    seen: &dyn Fn(&Row) -> Option<usize>,
+    has_arrived: &dyn Fn(usize) -> bool,
+) {
     let mut tallies = vec![Tally::default(); grid.rows.len()];
     let mut columns = grid.columns.iter().map(|column| column.key).peekable();
     for (index, placed) in outcome.keys.iter().enumerate() {
         let (tally, is_hidden) = (&mut tallies[grid.row_of(placed.now)], columns.next_if_eq(&index).is_none());
-        tally.keys += 1;
+        tally.keys += usize::from(has_arrived(index));
         tally.hidden += usize::from(is_hidden);
         tally.hidden_moved += usize::from(is_hidden && placed.has_moved());
     }

@@ -20,6 +20,7 @@
 mod arithmetic;
 mod chips;
 mod controls;
+mod demo;
 mod draw;
 mod grid;
 mod header;
@@ -27,10 +28,12 @@ mod lanes;
 pub mod libraries;
 mod map;
 mod outcome;
+mod sending;
 mod settings;
 mod wording;
 
 pub use controls::client_controls;
+pub use demo::Demo;
 pub use draw::Overlay;
 pub use map::{Baseline, Controls, Key, KeyMap, Mapping, Producer, Route};
 pub use settings::SettingError;

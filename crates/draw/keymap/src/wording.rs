@@ -73,6 +73,11 @@ impl Headline {
         let result = headline(outcome);
         Headline { severity, label: result[0].clone(), result, detail: subline(outcome) }
     }
+
+    pub(crate) fn while_sending(outcome: &Outcome<'_>) -> Headline {
+        let label = format!("Sending {}", count(outcome.keys.len(), "key"));
+        Headline { result: vec![label.clone()], label, ..Headline::of(outcome) }
+    }
 }
 
 /// The result in a few words.

@@ -1,11 +1,12 @@
 //! The keys view by itself, as a widget or the home page uses it.
 
-use keymap::KeyMap;
 use keymap::libraries::search;
+use keymap::{Demo, KeyMap};
 use picture::check::flaws;
 use picture::{Action, ControlKind, Picture, Size, Tone, tween};
 
 const WIDGET: Size = Size::new(638.0, 400.0);
+const TABS: [Size; 3] = [Size::new(357.0, 492.0), Size::new(718.0, 570.0), Size::new(1284.0, 450.0)];
 const SIZES: [Size; 7] = [
     Size::new(300.0, 280.0),
     Size::new(341.0, 400.0),
@@ -193,4 +194,65 @@ fn the_fix_does_not_have_the_headline_of_the_problem() {
         [broken.draw(WIDGET), fixed].map(|picture| picture.tone_of("outcome")),
         [Tone::Warn, Tone::Good].map(Some)
     );
+}
+
+/// The pictures that the home page passes through. Each is legible.
+fn played(demo: &Demo, size: Size) -> Vec<Picture> {
+    let pictures: Vec<_> = (0..).map_while(|step| demo.lead_in(size, step)).chain([demo.draw(size)]).collect();
+    pictures.iter().for_each(|picture| assert_eq!(flaws(picture, &[]), [], "{size:?}: {}", picture.summary));
+    pictures
+}
+
+fn press(demo: &mut Demo, name: &str, value: &str) {
+    demo.perform(&Action::Set(name.to_owned(), value.to_owned())).expect("a valid setting");
+}
+
+fn assert_sends_every_key(pictures: &[Picture]) {
+    for key in pictures[0].items.iter().filter(|item| item.id.starts_with("key:")) {
+        let holder = |picture: &Picture| {
+            let at = picture.item(&key.id)?.position();
+            Some(picture.items.iter().find(|item| item.bounds().contains(at))?.id.clone())
+        };
+        let mut route: Vec<_> = pictures.iter().filter_map(holder).collect();
+        route.dedup();
+        assert_eq!(route, ["sender", "hash", key.parent.as_deref().expect("it has a partition")]);
+    }
+}
+
+#[test]
+fn the_home_page_sends_its_keys_through_the_hash_at_first_and_after_a_switch() {
+    for size in TABS {
+        let mut demo = Demo::default();
+        let opening = played(&demo, size);
+        assert_sends_every_key(&opening);
+        assert_eq!(label(&opening[0], "partition:topic-0"), "Partition 0: 0 keys");
+        assert!(opening.iter().all(|picture| !label(picture, "outcome").contains("moved")));
+        press(&mut demo, "client", "librdkafka");
+        assert_sends_every_key(&played(&demo, size));
+        for client in partitioner::clients() {
+            press(&mut demo, "client", client.id);
+            played(&demo, size);
+        }
+    }
+}
+
+#[test]
+fn the_home_page_compares_a_series_of_partition_counts_with_the_first() {
+    let mut demo = Demo::default();
+    for count in (7..=24).chain([12]) {
+        press(&mut demo, "partitions", &count.to_string());
+        assert_eq!(TABS.map(|size| played(&demo, size).len()), [1; 3], "the first step has ended the opening");
+    }
+    assert!(label(&demo.draw(WIDGET), "subline").starts_with("From 6 to 12 partitions."));
+    for (name, value, change) in [
+        ("client", "sarama", "client"),
+        ("client", "java", "client"),
+        ("partitions", "13", "partitions"),
+        ("keys", "a,b", "partitions"),
+        ("partitions", "12", "none"),
+    ] {
+        press(&mut demo, name, value);
+        let facts = demo.draw(WIDGET).facts;
+        assert_eq!([&facts["change"], &facts["before_partitions"]], [change, "12"], "{name}={value}");
+    }
 }

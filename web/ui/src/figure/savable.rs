@@ -4,16 +4,19 @@ use picture::Theme;
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_callback, use_memo};
 
 use super::OnAction;
-use super::picture_figure::{PictureFigure, PictureFigureProps};
+use super::picture_figure::{LeadIn, PictureFigure, PictureFigureProps};
 use super::surface::Surface;
 use crate::figure::export::{Attributes, ExportMenu};
 use crate::tables;
 
-/// Properties of [`SavableFigure`]. The first four are those of [`PictureFigure`].
+/// Properties of [`SavableFigure`]. The first five are those of [`PictureFigure`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct SavableFigureProps {
     /// Draws the picture for a size.
     pub draw: Callback<picture::Size, picture::Picture>,
+    /// Draws the pictures that lead to it.
+    #[prop_or_default]
+    pub lead_in: Option<LeadIn>,
     /// Carries out every action.
     pub on_action: OnAction,
     /// The id of the selected item.
@@ -31,10 +34,11 @@ pub struct SavableFigureProps {
 /// The menu lies at the right end of the bar above the figure.
 #[component]
 pub fn SavableFigure(props: &SavableFigureProps) -> Html {
-    let SavableFigureProps { draw, on_action, selected, label, name, embed } = props.clone();
+    let SavableFigureProps { draw, lead_in, on_action, selected, label, name, embed } = props.clone();
     let surface = Surface::clone(&use_memo((), |()| Surface::default()));
     let svg = use_callback(surface.clone(), |theme: Theme, surface| (tables::saving().svg)(&surface.picture(), theme));
-    let figure = PictureFigureProps { draw, on_action, selected, highlight: None, label, surface: Some(surface) };
+    let figure =
+        PictureFigureProps { draw, lead_in, on_action, selected, highlight: None, label, surface: Some(surface) };
     html! {
         <>
             <div class="export-above"><ExportMenu {name} {svg} {embed} /></div>

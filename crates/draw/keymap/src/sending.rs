@@ -1,0 +1,116 @@
+//! Draws a producer and its hash as two bands above the lanes. Each key falls through them along its column.
+
+use picture::font::{self, Face};
+use picture::{Area, Item, Part, Picture, Shade, Tone, marks, point, text};
+
+use crate::grid::{Column, Grid};
+use crate::outcome::Outcome;
+use crate::wording;
+
+const BAND_HEIGHT: f32 = 34.0;
+const BAND_GAP: f32 = 4.0;
+
+/// How far the keys have got. At step 0 all are in the producer, and each step sends one more wave of them.
+#[derive(Clone, Copy)]
+pub struct Progress {
+    pub step: usize,
+    pub waves: usize,
+}
+
+impl Progress {
+    pub const DONE: Progress = Progress { step: 2, waves: 1 };
+
+    pub fn is_done(self) -> bool {
+        self.step > self.waves
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Station {
+    Producer,
+    Hash,
+    Partition,
+}
+
+pub struct Bands {
+    producer: Area,
+    hash: Area,
+    progress: Progress,
+}
+
+impl Bands {
+    /// The bands and the grid below them. `None` if partitions would then have to share a row.
+    pub fn fitting(outcome: &Outcome<'_>, area: Area, is_narrow: bool, progress: Progress) -> Option<(Bands, Grid)> {
+        let (producer, rest) = area.split_top(BAND_HEIGHT, BAND_GAP);
+        let (hash, rest) = rest.split_top(BAND_HEIGHT, BAND_GAP);
+        let grid = Grid::below_bands(outcome, rest, is_narrow);
+        (grid.span == 1).then_some((Bands { producer, hash, progress }, grid))
+    }
+
+    /// The middle of the band that a key is in, unless it has reached its partition.
+    pub fn waiting_y(&self, grid: &Grid, key: usize) -> Option<f32> {
+        match self.station(grid, key) {
+            Station::Producer => Some(self.producer.center().y),
+            Station::Hash => Some(self.hash.center().y),
+            Station::Partition => None,
+        }
+    }
+
+    /// The first key travels alone, so that the eye can follow it. Keys without a column go last.
+    fn station(&self, grid: &Grid, key: usize) -> Station {
+        let last = self.progress.waves - 1;
+        let column = grid.columns.iter().position(|column| column.key == key);
+        let wave = column.map_or(last, |column| (column * last).div_ceil(grid.columns.len()));
+        match self.progress.step.saturating_sub(wave) {
+            0 => Station::Producer,
+            1 => Station::Hash,
+            _ => Station::Partition,
+        }
+    }
+
+    pub fn add(&self, picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid) {
+        let mapping = &outcome.map.mapping;
+        let (titles, note) = match wording::hash(mapping) {
+            Some(hash) => {
+                (vec![format!("{hash} hash"), hash.into(), "Hash".into()], format!("mod {}", mapping.partitions))
+            }
+            None => (vec!["Partitioner".into(), "Rule".into()], String::new()),
+        };
+        picture.add(band("sender", marks::card(self.producer), grid, &["Producer".into()], &wording::client(mapping)));
+        picture.add(band("hash", marks::tinted_card(self.hash, Tone::Accent), grid, &titles, &note));
+        grid.columns.iter().for_each(|column| self.add_trail(picture, outcome, grid, column));
+    }
+
+    /// What a key leaves behind: its name in the producer, its remainder in the hash, and a wire to its partition.
+    fn add_trail(&self, picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, column: &Column) {
+        let (placed, station) = (outcome.keys[column.key], self.station(grid, column.key));
+        let (key, tone) = (placed.key, placed.key.style.tone);
+        let words = |band: Area, words: String| text(point(column.x, band.center().y), words).middle();
+        if station != Station::Producer && column.is_named {
+            let name = words(self.producer, key.shown()).size(12.0).dim().fit(column.chip_width);
+            picture.add(Item::new(format!("sent:{}", key.text)).with(name).cause());
+        }
+        let Some(partition) = placed.now.filter(|_| station == Station::Partition) else { return };
+        let remainder =
+            words(self.hash, if column.is_named { format!("= {partition}") } else { partition.to_string() });
+        picture.add(Item::new(format!("remainder:{}", key.text)).with(remainder.bold().tone(tone)).cause());
+        // Wires would cross the outlines and arrows of a comparison.
+        if outcome.moved == 0 {
+            let ends = [self.hash.bottom(), grid.center(column, placed.now).y - grid.chip_height / 2.0];
+            let wire = Part::line(ends.map(|y| point(column.x, y)), tone.shade(Shade::Soft), 1.4);
+            picture.add(Item::new(format!("wire:{}", key.text)).with(wire).cause());
+        }
+    }
+}
+
+/// `titles` run from the longest to the shortest.
+fn band(id: &str, body: Part, grid: &Grid, titles: &[String], note: &str) -> Item {
+    let (indent, size) = if grid.title_width >= 100.0 { (14.0, 13.0) } else { (5.0, 12.0) };
+    let (at, room) = (body.bounds().at(0.0, 0.5).offset(indent, 0.0), grid.title_width - indent);
+    Item::new(id)
+        .with(body)
+        .with(text(at.offset(0.0, -7.5), font::first_that_fits(titles, size, Face::Bold, room)).size(size).bold())
+        .with(text(at.offset(0.0, 8.0), note).size(12.0).dim().fit(room))
+        .label(format!("{} {note}", titles[0]))
+        .cause()
+}
