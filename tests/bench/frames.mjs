@@ -31,7 +31,7 @@ export async function frameTimes(page, limit, selector = "body") {
   return { ms, count };
 }
 
-/** The mean frame time of a home tab in the four seconds after a press. */
+/** The mean frame time of a home tab in the four seconds after a press, which also ends the tab's opening. */
 export async function tabTime(browser, base, tab, button) {
   const context = await browser.newContext({ viewport: { width: 1366, height: 680 } });
   const page = await context.newPage();

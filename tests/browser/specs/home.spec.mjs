@@ -36,7 +36,7 @@ for (const [name, viewport, colorScheme] of [
 
     test("each home tab makes its point on the first screen", { tag: "@theme" }, async ({ page, axe }) => {
       await page.goto("#/");
-      await expect(item(page, "outcome")).toHaveText("14 of 16 keys moved");
+      await expect(item(page, "outcome")).toHaveText("16 keys in 6 partitions");
       for (const [title, id] of TABS) {
         await tab(page, title).click();
         await expect(item(page, id)).toBeInViewport({ ratio: 0.99 });
@@ -52,12 +52,61 @@ test("on the home page a key, a marker and a partition travel", async ({ page })
   // As in a browser without OffscreenCanvas, where the SVG shows every frame.
   await page.addInitScript(() => delete HTMLCanvasElement.prototype.transferControlToOffscreen);
   await page.goto("#/");
-  await expect(item(page, "key:alice")).not.toHaveAttribute("transform", /translate/);
-  expect(await travel(page.getByRole("button", { name: "Java", exact: true }), "key:alice")).toBeGreaterThan(2);
+  await expect(item(page, "outcome")).toHaveText("16 keys in 6 partitions");
+  expect(await travel(page.getByRole("button", { name: "librdkafka", exact: true }), "key:alice")).toBeGreaterThan(2);
   for (const [title, name, id] of [["Transactions", "Commit: Producer", "marker:fares-0@5"], ["Rebalances", "Leave: Consumer A", "partition:orders-0"]]) {
     await tab(page, title).click();
     expect(await travel(page.locator(".figure").getByRole("button", { name }), id)).toBeGreaterThan(2);
   }
+});
+
+test.describe("frame by frame", () => {
+  /** Lets the page draw this many milliseconds of motion. Between calls, the clock of its frames stands still. */
+  const play = (page, ms) =>
+    page.evaluate(async (ms) => {
+      for (const end = window.frameTime + ms; window.frameTime < end; window.frameTime += 50) await window.drawFrame();
+    }, ms);
+
+  test.beforeEach(async ({ page }) => {
+    await page.addInitScript(() => {
+      delete HTMLCanvasElement.prototype.transferControlToOffscreen;
+      const [plain, waiting] = [requestAnimationFrame, []];
+      window.frameTime = 0;
+      window.requestAnimationFrame = (callback) => -waiting.push(callback);
+      window.drawFrame = () => new Promise(plain).then(() => waiting.splice(0).forEach((callback) => callback(window.frameTime)));
+    });
+    await page.goto("#/");
+    await expect(item(page, "outcome")).toHaveText("Sending 16 keys");
+  });
+
+  test("the keys are sent within three seconds, and again by another library", async ({ page }) => {
+    await play(page, 3000);
+    await expect(item(page, "remainder:priya")).toBeVisible();
+    await page.getByRole("button", { name: "librdkafka" }).click();
+    await play(page, 700);
+    await expect(item(page, "hash")).toContainText("CRC32");
+    await expect(item(page, "remainder:priya")).toHaveCount(0);
+    await play(page, 1300);
+    await expect(item(page, "remainder:priya")).toBeVisible();
+  });
+
+  test("the stepper interrupts the opening, and compares 12 partitions with 6", async ({ page }) => {
+    for (let count = 6; count < 12; count += 1) await page.getByRole("button", { name: "Increase Partitions" }).click();
+    await play(page, 800);
+    await expect(item(page, "subline")).toContainText("From 6 to 12 partitions");
+  });
+
+  test("a click beside the controls ends the opening of each tab", async ({ page }) => {
+    for (const [title, result] of [["Keys", "16 keys in 6"], ["Transactions", "Trip 3 is written"], ["Rebalances", "All 6 partitions"]]) {
+      await tab(page, title).click();
+      await expect(page.locator(".figure")).toBeVisible();
+      await play(page, 200);
+      await expect(item(page, "outcome")).not.toContainText(result);
+      await page.locator(".figure").click({ position: { x: 5, y: 5 } });
+      await play(page, 700);
+      await expect(item(page, "outcome")).toContainText(result);
+    }
+  });
 });
 
 test("the home tabs and the keys figure work by keyboard", { tag: "@smoke" }, async ({ page }) => {
@@ -70,10 +119,10 @@ test("the home tabs and the keys figure work by keyboard", { tag: "@smoke" }, as
   await field.fill("<b>7");
   await field.press("Enter");
   await expect(item(page, "key:<b>7")).toHaveText("<b>7");
-  await expect(item(page, "outcome")).toContainText("of 17 keys moved");
+  await expect(item(page, "outcome")).toContainText("17 keys in 6 partitions");
   await tab(page, "Keys").press("ArrowLeft");
   await expect(tab(page, "Rebalances")).toBeFocused();
-  await expect(page.getByRole("tabpanel", { name: "Rebalances" })).toContainText("2 partitions are not being read");
+  await expect(page.getByRole("tabpanel", { name: "Rebalances" })).toContainText("All 6 partitions are being read");
   await page.keyboard.press("Home");
   await expect(item(page, "key:<b>7"), "the Keys tab keeps its keys").toBeAttached();
 });

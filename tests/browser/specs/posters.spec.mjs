@@ -78,7 +78,7 @@ test("leaving a tab takes its poster away", async ({ page }) => {
   await hold(page, SIMULATOR);
   await page.goto("");
   await page.getByRole("tab", { name: "Transactions" }).click();
-  await expect(poster(page)).toContainText("Trip 3 is written");
+  await expect(poster(page)).toContainText("Trip 1 is written");
   await page.getByRole("tab", { name: "Rebalances" }).click();
   await expect(poster(page)).toContainText("2 partitions are not being read");
   await page.getByRole("tab", { name: "Keys" }).click();

@@ -66,7 +66,7 @@ for (const [input, options, activate] of [
       };
       await openTab(page, "Transactions", activate);
       await says(page, OPEN);
-      await expect(transport(page, "Play"), "it rests until the first press").toBeVisible();
+      await expect(transport(page, "Play"), "it rests after its opening").toBeVisible();
       await press(page, "Commit: Producer");
       await says(page, /^Trip 3 is committed/);
       await received(4, 5);
@@ -91,9 +91,7 @@ for (const [input, options, activate] of [
     test("a group recovers from a crash and from losing every member, and Reset brings it back", { tag: input === "keyboard" ? ["@group-views", "@engine", "@moves"] : [] }, async ({ page }) => {
       const owns = (name, count) => expect(row(page, new RegExp(`^orders-\\d, (owned by|moved to) Consumer ${name}`))).toHaveCount(count);
       await openTab(page, "Rebalances", activate);
-      await says(page, UNREAD);
       await expect(transport(page, options.contextOptions ? "Play" : "Pause"), "it runs unless motion is reduced").toBeVisible();
-      await press(page, "Skip ahead");
       await says(page, READ);
       await owns("A", 3);
       await press(page, "Leave: Consumer A");
@@ -106,9 +104,9 @@ for (const [input, options, activate] of [
       await expect(button(page, "Eager")).toHaveAttribute("aria-pressed", "true");
       await expect(button(page, "Crash: Consumer B"), "the switch keeps what the user did").toBeVisible();
       await press(page, "Reset");
-      await says(page, UNREAD);
+      await says(page, READ);
       await expect(button(page, "KIP-848")).toHaveAttribute("aria-pressed", "true");
-      await owns("A", 2);
+      await owns("A", 3);
     });
   });
 }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use course::{Act, Index, Lesson, Prepared};
 use engine::InputError;
 use picture::Size;
-use player::{LessonRunner, Opening, Player, Poster, Sandbox};
+use player::{HomeTab, LessonRunner, Opening, Player, Poster, Sandbox};
 use presentation::settings::{effective, is_client};
 use serde_json::{Value, json};
 use ui::lesson::settings;
@@ -24,12 +24,20 @@ pub fn poster(text: &str, index: &str, sizes: &[u32]) -> Result<String, JsValue>
     json.map(|json| json.to_string()).map_err(|error| error::to_js(&error))
 }
 
-/// The view, the prepared scenario and the poster of each sandbox, as JSON.
-pub fn sandboxes(sizes: &[u32]) -> Result<String, JsValue> {
+/// The view, the prepared scenario and the posters of each sandbox, as JSON.
+pub fn sandboxes(widget_sizes: &[u32], tab_sizes: &[u32]) -> Result<String, JsValue> {
     let describe = |sandbox: &'static Sandbox| {
-        let (runner, player) = LessonRunner::open(sandbox.opening(catalog::scenario(sandbox.scenario)?))?;
-        let (poster, prepared) = (Poster::of(&runner, &player, &paired(sizes)), json!(runner.scenario()).to_string());
-        Ok(json!({ "view": sandbox.view.id(), "name": sandbox.scenario, "prepared": prepared, "poster": poster }))
+        let (scenario, home) = (catalog::scenario(sandbox.scenario)?, HomeTab::new(sandbox));
+        let opening = sandbox.opening(scenario.clone());
+        let parts = parts(&opening);
+        let (runner, player) = LessonRunner::open(opening)?;
+        let (widget, prepared) =
+            (Poster::of(&runner, &player, &paired(widget_sizes)), json!(runner.scenario()).to_string());
+        let (mut runner, mut player) = LessonRunner::open(home.opening(scenario))?;
+        home.show(&mut runner, &mut player);
+        let tab = Sandbox::TABS.contains(&sandbox).then(|| Poster::of(&runner, &player, &paired(tab_sizes)));
+        let (view, name) = (sandbox.view.id(), sandbox.scenario);
+        Ok(json!({ "view": view, "parts": parts, "name": name, "prepared": prepared, "widget": widget, "tab": tab }))
     };
     let json: Result<Value, InputError> = Sandbox::ALL.into_iter().map(describe).collect();
     json.map(|json| json.to_string()).map_err(|error| error::to_js(&error))

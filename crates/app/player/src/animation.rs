@@ -49,6 +49,8 @@ pub struct Extent {
     /// Whether the stops are those of lesson steps.
     pub is_lesson: bool,
     pub mode: PaceMode,
+    /// The display time of the longest wait, in microseconds.
+    pub wait_shown_max: u64,
     /// Where the samples come from, if the view works from samples.
     pub sampler: Option<Simulated>,
 }
@@ -96,7 +98,7 @@ pub struct Animation {
 
 impl Animation {
     pub async fn new(extent: Extent, definition: &Definition, subject: &Subject) -> Animation {
-        let Extent { timelines, here, mut start, mut end, stops, is_lesson, mode, sampler } = extent;
+        let Extent { timelines, here, mut start, mut end, stops, is_lesson, mode, wait_shown_max, sampler } = extent;
         let mut sides = Vec::new();
         for (side, mut timeline) in timelines.into_iter().enumerate() {
             pause().await;
@@ -136,7 +138,7 @@ impl Animation {
         if is_live {
             keyframes = pacing::with_ticks(keyframes, start.time, definition.has_clock);
         } else if definition.has_clock {
-            keyframes = pacing::with_waits(keyframes, start.time);
+            keyframes = pacing::with_waits(keyframes, start.time, wait_shown_max);
         }
         animation.keyframes.push(Keyframe { micros: 0, ..Keyframe::resting(start, true) });
         if mode == PaceMode::Even {

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use engine::Time;
-use picture::{ARRIVAL, Picture, Tone, Tween, ease, without_easing};
+use picture::{ARRIVAL, Control, Picture, Tone, Tween, ease, without_easing};
 
 use crate::animation::{Animation, DrawOptions};
 use crate::annotations::Annotations;
@@ -209,6 +209,17 @@ impl Cursor {
     /// The picture that the present motion began with.
     pub fn last_still(&mut self, options: DrawOptions<'_>) -> Rc<Picture> {
         self.still(self.from, options)
+    }
+
+    /// Gives each control the label and the actions that it has in the last keyframe.
+    pub fn adopt_final_actions(&mut self, controls: &mut [Control], options: DrawOptions<'_>) {
+        let Some(end) = self.animation.keyframes.last().map(|keyframe| keyframe.position) else { return };
+        let result = self.still((end, None), options);
+        for control in controls {
+            if let Some(last) = result.controls.iter().find(|last| last.id == control.id) {
+                *control = last.clone().at(control.area);
+            }
+        }
     }
 
     /// The picture at the playhead. With reduced motion it is always a resting one.

@@ -18,6 +18,9 @@ const KEYFRAME_MIN: u64 = 200_000;
 const SETTLE: u64 = 200_000;
 /// A view with a clock shows waits of at least this much simulated time.
 const WAIT_MIN: u64 = 20_000;
+/// The display time of the longest wait, and the same in the highlight of a home tab.
+pub const WAIT_SHOWN_MAX: u64 = 1_600_000;
+pub const HIGHLIGHT_WAIT_SHOWN_MAX: u64 = 250_000;
 
 /// In live play, a quiet period has a picture at this interval.
 const TICK: u64 = 500_000;
@@ -112,12 +115,12 @@ fn join(beats: Vec<(Moment, Beat)>) -> Vec<(Moment, Beat)> {
 }
 
 /// For a view with a clock: time first passes up to each beat, and then the beat happens.
-pub fn with_waits(keyframes: Vec<Keyframe>, start: Time) -> Vec<Keyframe> {
+pub fn with_waits(keyframes: Vec<Keyframe>, start: Time, shown_max: u64) -> Vec<Keyframe> {
     let (mut paced, mut before) = (Vec::new(), start);
     for mut keyframe in keyframes {
         let time = keyframe.position.time;
         let gap = time.0.saturating_sub(before.0);
-        let wait = (250_000 + gap / 3).min(1_600_000);
+        let wait = (250_000 + gap / 3).min(shown_max);
         match keyframe.cue {
             _ if gap < WAIT_MIN => {}
             None => keyframe.micros = wait,

@@ -2,7 +2,7 @@
 
 mod replay;
 
-use engine::Time;
+use engine::{Duration, Time};
 
 use crate::position::Position;
 use crate::runs::Runs;
@@ -88,10 +88,11 @@ impl Transport {
         self.replay = Some(replay);
     }
 
-    /// Sets where the replay has rewound to, and the display time from there to its end.
-    pub(crate) fn pace_replay(&mut self, from: Time, length: u64) {
+    /// Sets where the replay has rewound to, and the display time from there to its end and its limit.
+    pub(crate) fn pace_replay(&mut self, from: Time, length: u64, display_max: Option<Duration>) {
         if let Some(replay) = &mut self.replay {
             (replay.from, replay.length) = (from, length);
+            replay.play_max = display_max.map_or(replay.play_max, |limit| limit.0);
         }
     }
 

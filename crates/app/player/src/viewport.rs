@@ -40,6 +40,8 @@ pub struct Viewport {
     rehearsal: Option<Rc<Rehearsal>>,
     /// Takes the place of the rehearsal during a replay, which it paces as one step.
     replay: Option<Rc<Rehearsal>>,
+    /// The replay is the highlight of a home tab.
+    is_highlight: bool,
     /// Made when it is needed, and dropped when the run or the view changes.
     cursor: Option<Cursor>,
     /// No cursor is made, because a copy of the player is making it in slices.
@@ -243,7 +245,12 @@ impl Viewport {
         if self.is_current && self.shown.is_some() {
             return self.shown.clone();
         }
-        let mut picture = self.cursor.as_mut()?.picture(self.options.for_drawing(), self.is_motion_reduced);
+        let (cursor, options) = (self.cursor.as_mut()?, self.options.for_drawing());
+        let mut picture = cursor.picture(options, self.is_motion_reduced);
+        if self.is_highlight {
+            // A press skips to the result first, so a button must offer what is possible there.
+            cursor.adopt_final_actions(&mut Rc::make_mut(&mut picture).controls, options);
+        }
         self.blend.take_if(|(from, _)| from.items == picture.items);
         if let Some((from, elapsed)) = &self.blend {
             // Controls and words answer at once; only the items take their time.

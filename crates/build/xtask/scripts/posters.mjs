@@ -116,14 +116,14 @@ for (const { slug, incident: id } of course.groups.flatMap(({ lessons }) => less
 }
 
 mkdirSync(join(site, "scenarios/prepared"));
-for (const { view, name, prepared, poster } of JSON.parse(glue.api_sandboxes(Uint32Array.from([...SANDBOX_SIZES, ...TAB_SIZES].flat())))) {
+for (const { view, parts, name, prepared, widget, tab } of JSON.parse(glue.api_sandboxes(Uint32Array.from(SANDBOX_SIZES.flat()), Uint32Array.from(TAB_SIZES.flat())))) {
   const scenario = `scenarios/prepared/${name}.json`;
   writeFileSync(join(site, scenario), prepared);
-  needs.tab[view] = [...filesOfParts(["simulator", view]), scenario];
-  needs.view[view] = [...filesOfParts(["widget", "lesson_widget", view]), scenario];
-  const [ofWidget, ofTab] = [poster.pictures.slice(0, SANDBOX_SIZES.length), poster.pictures.slice(SANDBOX_SIZES.length)];
-  write(`view/${view}`, { pictures: ofWidget.map(merged), acts: [{ id: "", steps: [], files: needs.view[view] }] });
+  needs.view[view] = [...filesOfParts(["widget", "lesson_widget", ...parts]), scenario];
+  write(`view/${view}`, { pictures: widget.pictures.map(merged), acts: [{ id: "", steps: [], files: needs.view[view] }] });
+  if (!tab) continue;
+  needs.tab[view] = [...filesOfParts(["simulator", ...parts]), scenario];
   const withButtons = (/** @type {Still} */ picture) => ({ ...merged(picture), buttons: buttonLayer(picture) });
-  write(`tab/${view}`, { first: tabPanel(), pictures: ofTab.map(withButtons) });
+  write(`tab/${view}`, { first: tabPanel(), pictures: tab.pictures.map(withButtons) });
 }
 process.stdout.write(JSON.stringify(needs));

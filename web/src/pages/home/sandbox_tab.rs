@@ -1,13 +1,18 @@
 //! A tab with a run to play with. It loads when it is first opened, and keeps its run while another tab is open.
 
+use std::rc::Rc;
+
 use engine::InputError;
-use player::{LessonRunner, Player, Sandbox};
+use player::{HomeTab, LessonRunner, Player, Sandbox};
 use ui::figure::{Figure, icon};
 use ui::lesson::handle::LessonHandle;
 use ui::loading::{prefetch, shipped};
 use ui::session::{Rate, use_selector};
 use wasm_bindgen_futures::spawn_local;
-use yew::{Html, Properties, component, html, use_callback, use_effect_with, use_state};
+use web_sys::Element;
+use yew::{
+    Html, MouseEvent, Properties, TargetCast, component, html, use_callback, use_effect_with, use_mut_ref, use_state,
+};
 
 enum State {
     Unopened,
@@ -25,11 +30,9 @@ impl Drop for State {
 }
 
 async fn load(sandbox: &'static Sandbox) -> Result<LessonHandle, InputError> {
-    let opening = sandbox.opening(shipped::scenario(sandbox.scenario).await?);
+    let opening = HomeTab::new(sandbox).opening(shipped::scenario(sandbox.scenario).await?);
     prefetch::load_for(&opening).await?;
-    let lesson = LessonHandle::open_in_slices(opening).await?;
-    lesson.apply(LessonRunner::start_sandbox);
-    Ok(lesson)
+    LessonHandle::open_in_slices(opening).await
 }
 
 #[derive(PartialEq, Properties)]
@@ -51,7 +54,7 @@ pub fn SandboxTab(&SandboxTabProps { sandbox, is_open }: &SandboxTabProps) -> Ht
     });
     match &*state {
         _ if !is_open => Html::default(),
-        State::Running(lesson) => html! { <Run lesson={lesson.clone()} label={sandbox.title} /> },
+        State::Running(lesson) => html! { <Run lesson={lesson.clone()} {sandbox} /> },
         State::Failed(error) => html! {
             <div class="part-waiting" role="alert">
                 <p>{ error.to_string() }</p>
@@ -65,20 +68,35 @@ pub fn SandboxTab(&SandboxTabProps { sandbox, is_open }: &SandboxTabProps) -> Ht
 #[derive(PartialEq, Properties)]
 struct RunProps {
     lesson: LessonHandle,
-    label: &'static str,
+    sandbox: &'static Sandbox,
 }
 
 #[component]
-fn Run(RunProps { lesson, label }: &RunProps) -> Html {
+fn Run(RunProps { lesson, sandbox }: &RunProps) -> Html {
     let is_playing = use_selector(lesson.session(), Rate::Frame, |session| session.read(Player::is_playing));
     let (path, verb) = if is_playing { ("M5.5 3v10M10.5 3v10", "Pause") } else { ("M4.5 2.5v11l9-5.5z", "Play") };
     let onclick = lesson.handler(LessonRunner::toggle_play);
-    let on_action =
-        use_callback(lesson.clone(), |action, lesson| lesson.perform(&action).map_err(|error| error.to_string()));
+    let tab = use_mut_ref(|| HomeTab::new(sandbox));
+    let shown = Rc::clone(&tab);
+    use_effect_with(lesson.clone(), move |lesson| lesson.apply(|runner, player| shown.borrow().show(runner, player)));
+    let on_action = use_callback(lesson.clone(), move |action, lesson| {
+        lesson
+            .apply(|runner, player| tab.borrow_mut().perform(runner, player, &action))
+            .map_err(|error| error.to_string())
+    });
+    // A control with an action is left to `on_action`, because a switch starts a replay of its own.
+    let interrupt = use_callback(lesson.clone(), |event: MouseEvent, lesson| {
+        let target = event.target_dyn_into::<Element>();
+        if target.and_then(|target| target.closest(".picture-svg, [aria-haspopup]").ok()?).is_some() {
+            lesson.session().apply(Player::skip_replay);
+        }
+    });
     html! {
         <>
             <button type="button" class="showcase-play" aria-label={verb} title={verb} {onclick}>{ icon(path) }</button>
-            <Figure session={lesson.session().clone()} {on_action} label={*label} />
+            <div class="showcase-run" onclick={interrupt}>
+                <Figure session={lesson.session().clone()} {on_action} label={sandbox.title} />
+            </div>
         </>
     }
 }

@@ -4,17 +4,18 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use course::{Lesson, Settings};
-use engine::{InputError, Scenario};
+use engine::{Duration, InputError, Scenario, Time};
 use slices::at_once;
 use views::{Subject, View};
 
+use super::home_tab::Highlight;
 use super::opening::Opening;
 use super::runner::LessonRunner;
 use crate::pacing::PaceMode;
 use crate::player::Player;
 use crate::position::Position;
 
-/// A run without steps and without an end. Its scenario sets the scene, and it opens at the scenario's `duration`.
+/// A run without steps and without an end. Its scenario sets the scene.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Sandbox {
     pub title: &'static str,
@@ -26,6 +27,9 @@ pub struct Sandbox {
     pub switches: &'static [&'static str],
     /// Otherwise it rests until the first press.
     runs_by_itself: bool,
+    /// Otherwise it opens at the scenario's `duration`.
+    opens_at_highlight: bool,
+    pub(super) highlight: Highlight,
 }
 
 impl Sandbox {
@@ -36,6 +40,13 @@ impl Sandbox {
         layers: &[],
         switches: &["transactions"],
         runs_by_itself: false,
+        opens_at_highlight: false,
+        // Trip 1 commits at once. Then trip 2 aborts, and trip 3 is left to the visitor.
+        highlight: Highlight {
+            from: Time::from_millis(1_399),
+            until: Time::from_millis(4_000),
+            display_max: Duration::from_secs(7),
+        },
     };
 
     pub const REBALANCES: Sandbox = Sandbox {
@@ -45,9 +56,35 @@ impl Sandbox {
         layers: &["heartbeats", "history"],
         switches: &["protocol", "partitions"],
         runs_by_itself: true,
+        opens_at_highlight: false,
+        // Under every protocol, B's session expires and the others take over its partitions and catch up.
+        highlight: Highlight {
+            from: Time::from_millis(104_000),
+            until: Time::from_millis(120_000),
+            display_max: Duration::from_secs(3),
+        },
     };
 
-    pub const ALL: [&Sandbox; 2] = [&Sandbox::TRANSACTIONS, &Sandbox::REBALANCES];
+    /// The run that the playground opens on.
+    pub const OVERVIEW: Sandbox = Sandbox {
+        title: "Overview",
+        scenario: "try-overview",
+        view: View::Overview,
+        layers: &[],
+        switches: &[],
+        runs_by_itself: true,
+        opens_at_highlight: true,
+        // A key is hashed, a transaction commits in two topics, and a partition moves to a new member.
+        highlight: Highlight {
+            from: Time::from_millis(12_000),
+            until: Time::from_millis(16_200),
+            display_max: Duration::from_secs(15),
+        },
+    };
+
+    /// Those on the home page.
+    pub const TABS: [&Sandbox; 2] = [&Sandbox::TRANSACTIONS, &Sandbox::REBALANCES];
+    pub const ALL: [&Sandbox; 3] = [&Sandbox::TRANSACTIONS, &Sandbox::REBALANCES, &Sandbox::OVERVIEW];
 
     /// The sandbox of the view with this id.
     pub fn of_view(id: &str) -> Option<&'static Sandbox> {
@@ -109,8 +146,9 @@ impl LessonRunner {
 
 /// Takes the new run of a sandbox to its first picture.
 pub(super) async fn set_the_scene(opening: &Opening, player: &mut Player) {
-    if opening.sandbox.is_some() {
-        let first = Position::after(player.timeline(0).horizon());
+    if let Some(sandbox) = opening.sandbox {
+        let end = player.timeline(0).horizon();
+        let first = Position::after(if sandbox.opens_at_highlight { sandbox.highlight.from } else { end });
         player.runs.go_in_slices(first, None).await;
         player.set_mode(PaceMode::Live);
     }

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use engine::Time;
+use engine::{Duration, Time};
 use views::View;
 
 use super::Player;
@@ -29,10 +29,8 @@ impl Player {
 
     /// Shows the earlier result, and replays the runs up to where they stand. With reduced motion they stay there.
     pub fn replay_against(&mut self, earlier: &EarlierRuns) {
-        let Some(side) = changed_side(&earlier.timelines, self.runs.timelines()) else { return };
-        let (Some(picture), Some(view)) = (&earlier.picture, self.view().definition()) else { return };
+        let (Some(side), Some(view)) = (self.show_previous_result(earlier), self.view().definition()) else { return };
         let (old, new) = (&earlier.timelines[side], &self.runs.timelines()[side]);
-        self.previous = Some(Rc::new(PreviousResult::new(old, picture, new.scenario(), earlier.titles.clone())));
         let is_recreated = recreates_topic(old.scenario(), new.scenario());
         // A step that the setting has started plays by itself.
         if !self.viewport().is_motion_reduced && self.transport.stop().is_none() {
@@ -49,6 +47,28 @@ impl Player {
         self.runs.touch();
     }
 
+    /// Shows the result of the earlier runs if one of them differs, and returns its side.
+    pub(crate) fn show_previous_result(&mut self, earlier: &EarlierRuns) -> Option<usize> {
+        let (side, picture) = (changed_side(&earlier.timelines, self.runs.timelines())?, earlier.picture.as_ref()?);
+        let (old, new) = (&earlier.timelines[side], self.timeline(side).scenario());
+        self.previous = Some(Rc::new(PreviousResult::new(old, picture, new, earlier.titles.clone())));
+        Some(side)
+    }
+
+    /// Replays from exactly this time, with short waits. With reduced motion the runs stay at their result.
+    pub(crate) fn play_highlight(&mut self, from: Time, display_max: Option<Duration>) {
+        if !self.viewport().is_motion_reduced {
+            let from = Position::after(from.min(self.now()));
+            self.transport.begin_replay(self.runs.position());
+            self.viewport().begin_highlight(&self.runs, from);
+            let (viewport, runs) = self.prepared_with_runs();
+            viewport.move_cursor(runs, |cursor, _| cursor.go_to_keyframe(cursor.animation.next_after(from) - 1));
+            viewport.cut();
+            self.pace_replay(display_max);
+        }
+        self.runs.touch();
+    }
+
     /// Plays from the last key moment up to `time`, and stops where the runs stand now.
     fn rewind_and_play(&mut self, time: Time) {
         let from = if time == Time::ZERO { start_of(&self.runs) } else { Position::after(time) };
@@ -57,9 +77,13 @@ impl Player {
         self.viewport().begin_replay(&self.runs, from);
         let (viewport, runs) = self.prepared_with_runs();
         viewport.move_cursor(runs, |cursor, _| cursor.go_to_key_moment_before(from));
+        self.pace_replay(None);
+    }
+
+    fn pace_replay(&mut self, display_max: Option<Duration>) {
         match self.micros_left() {
             0 => self.skip_replay(),
-            micros => self.transport.pace_replay(self.runs.now(), micros),
+            micros => self.transport.pace_replay(self.runs.now(), micros, display_max),
         }
     }
 

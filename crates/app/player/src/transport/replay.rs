@@ -1,4 +1,4 @@
-//! The clock of a replay: it runs back, and then plays for one to five seconds. Times are in microseconds.
+//! The clock of a replay: it runs back, and then plays, by default for 1 to 5 s. Times are in microseconds.
 
 use engine::Time;
 
@@ -13,13 +13,15 @@ pub struct Replay {
     pub resumes: bool,
     /// The display time that its keyframes ask for.
     pub length: u64,
+    /// Longer keyframes are compressed to this.
+    pub play_max: u64,
     end: Time,
     elapsed: u64,
 }
 
 impl Replay {
     pub fn new(end: Time, resumes: bool) -> Replay {
-        Replay { from: end, resumes, length: 0, end, elapsed: 0 }
+        Replay { from: end, resumes, length: 0, play_max: PLAY_MAX, end, elapsed: 0 }
     }
 
     /// Lets time pass, and returns how far the keyframes advance in it.
@@ -30,12 +32,13 @@ impl Replay {
     }
 
     fn played(&self) -> u64 {
-        self.elapsed.saturating_sub(REWIND).min(PLAY_MAX) * self.length / self.length.clamp(PLAY_MIN, PLAY_MAX)
+        self.elapsed.saturating_sub(REWIND).min(self.play_max) * self.length
+            / self.length.clamp(PLAY_MIN, self.play_max)
     }
 
     /// Another view may have more keyframes than the one that the replay began in.
     pub fn is_overdue(&self) -> bool {
-        self.elapsed >= REWIND + PLAY_MAX
+        self.elapsed >= REWIND + self.play_max
     }
 
     /// The simulated time to show while the clock runs back.

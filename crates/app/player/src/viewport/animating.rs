@@ -10,7 +10,7 @@ use views::Definition;
 use super::Viewport;
 use crate::animation::{Animation, Extent, Rehearsal};
 use crate::cursor::{Cursor, KeyMoment};
-use crate::pacing::PaceMode;
+use crate::pacing::{HIGHLIGHT_WAIT_SHOWN_MAX, PaceMode, WAIT_SHOWN_MAX};
 use crate::position::Position;
 use crate::runs::Runs;
 
@@ -82,6 +82,7 @@ impl Viewport {
             stops: rehearsal.map(|rehearsal| rehearsal.stops.clone()).unwrap_or_default(),
             is_lesson: rehearsal.is_some(),
             mode: if self.replay.is_some() { PaceMode::Elastic } else { self.mode },
+            wait_shown_max: if self.is_highlight { HIGHLIGHT_WAIT_SHOWN_MAX } else { WAIT_SHOWN_MAX },
             sampler: self.options.view.is_sampled().then(|| simulated.unwrap_or_default()),
         }
     }
@@ -123,7 +124,14 @@ impl Viewport {
         self.invalidate();
     }
 
+    /// [`Viewport::begin_replay`] for the highlight of a home tab.
+    pub fn begin_highlight(&mut self, runs: &Runs, from: Position) {
+        self.begin_replay(runs, from);
+        self.is_highlight = true;
+    }
+
     pub fn end_replay(&mut self) {
+        self.is_highlight = false;
         if self.replay.take().is_some() {
             self.invalidate();
             self.shorten_blend();

@@ -1,4 +1,4 @@
-//! The runs of the home page: how they open, and what switches and Reset do to them.
+//! The sandboxes: how they open, and what switches and Reset do to them.
 
 use engine::Scenario;
 use moves::variation;
@@ -26,7 +26,7 @@ fn play_with(runner: &mut LessonRunner, player: &mut Player) {
 
 #[test]
 fn only_the_rebalances_run_by_themselves_and_not_with_reduced_motion() {
-    for sandbox in Sandbox::ALL {
+    for sandbox in Sandbox::TABS {
         let (mut runner, mut player) = open(sandbox);
         assert_eq!(player.now().0, runner.scenario().duration.unwrap().0);
         assert!(sandbox.layers.iter().all(|layer| sandbox.view.layers().contains(layer)));
@@ -74,7 +74,7 @@ fn reset_works_at_the_memory_limit() {
 
 #[test]
 fn the_build_can_prepare_the_scenarios_and_draw_posters_with_buttons() {
-    for sandbox in Sandbox::ALL {
+    for sandbox in Sandbox::TABS {
         let (runner, player) = open(sandbox);
         let prepared = serde_json::json!(runner.scenario()).to_string();
         assert_eq!(course::read::json::<Scenario>(&prepared).ok().as_ref(), Some(runner.scenario()));

@@ -1,0 +1,91 @@
+//! A sandbox as a tab of the home page, where it plays one event when it opens and after every switch.
+
+use engine::{Duration, InputError, Scenario, Time};
+use picture::Action;
+
+use super::opening::Opening;
+use super::runner::LessonRunner;
+use super::sandbox::Sandbox;
+use crate::player::Player;
+use crate::position::Position;
+use crate::replay::EarlierRuns;
+
+/// The setting that has a stepper.
+const PARTITIONS: &str = "partitions";
+
+/// The part of a sandbox's run that its tab plays.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Highlight {
+    pub from: Time,
+    pub until: Time,
+    /// The longest that it may play when the tab opens.
+    pub display_max: Duration,
+}
+
+/// What a tab adds to the runner of its sandbox.
+#[derive(Debug)]
+pub struct HomeTab {
+    sandbox: &'static Sandbox,
+    /// The result before a series of presses on the stepper, which each of them is compared with.
+    before_stepping: Option<EarlierRuns>,
+}
+
+impl HomeTab {
+    pub fn new(sandbox: &'static Sandbox) -> HomeTab {
+        HomeTab { sandbox, before_stepping: None }
+    }
+
+    /// Like [`Sandbox::opening`], but the run opens at the result of the highlight.
+    pub fn opening(&self, scenario: Scenario) -> Opening {
+        self.sandbox.opening(Scenario { duration: Some(self.sandbox.highlight.until.since(Time::ZERO)), ..scenario })
+    }
+
+    /// Plays the highlight, unless the visitor has given a command. Call it whenever the tab is opened.
+    pub fn show(&self, runner: &mut LessonRunner, player: &mut Player) {
+        if is_untouched(player) {
+            self.go_to_result(player);
+            runner.start_sandbox(player);
+            player.play_highlight(self.sandbox.highlight.from, Some(self.sandbox.highlight.display_max));
+        }
+    }
+
+    /// Ends the highlight if it is playing, and does what was asked for in the picture.
+    ///
+    /// # Errors
+    /// That of the setting or the command.
+    pub fn perform(
+        &mut self,
+        runner: &mut LessonRunner,
+        player: &mut Player,
+        action: &Action,
+    ) -> Result<(), InputError> {
+        let before_stepping = self.before_stepping.take();
+        let Action::Set(name, value) = action else {
+            // "Skip ahead" ends a replay by itself, and must not skip the next wait as well.
+            if !matches!(action, Action::Skip(_)) {
+                player.skip_replay();
+            }
+            return runner.perform(player, action);
+        };
+        runner.check_choice(player, name, value)?;
+        self.go_to_result(player);
+        let earlier = before_stepping.filter(|_| name == PARTITIONS).unwrap_or_else(|| player.before_setting());
+        runner.set(player, name, value)?;
+        player.show_previous_result(&earlier);
+        player.play_highlight(self.sandbox.highlight.from, None);
+        self.before_stepping = (name == PARTITIONS).then_some(earlier);
+        Ok(())
+    }
+
+    /// Drops the idle time after the highlight, unless the visitor has acted in it.
+    fn go_to_result(&self, player: &mut Player) {
+        player.skip_replay();
+        if is_untouched(player) {
+            player.runs.go(Position::after(self.sandbox.highlight.until));
+        }
+    }
+}
+
+fn is_untouched(player: &Player) -> bool {
+    player.timeline(0).commands().is_empty()
+}
