@@ -1,6 +1,7 @@
 //! The cards of consumers and groups.
 
 use engine::Command;
+use engine::client::libraries::Library;
 use engine::snapshot::ClientProcess;
 use moves::actions;
 use moves::actions::State;
@@ -43,6 +44,10 @@ pub fn switch_library(state: State<'_>, name: &str, library: &str) -> Option<Vec
     }
     let mut spec = state.starts.consumer(name, state.snapshot.moment)?;
     variation::set_consumer_library(&mut spec, library);
+    // librdkafka needs a group id even for a manual assignment.
+    if Library::of(library).is_librdkafka() {
+        spec.configs.entry("group.id".to_owned()).or_insert_with(|| name.to_owned());
+    }
     Some(actions::stop_consumer(consumer).into_iter().chain([Command::Consumer(spec)]).collect())
 }
 
