@@ -581,7 +581,7 @@ export class LogariumError extends Error {
  * `<logarium-widget>`: an embeddable figure. Each property reflects the attribute of the same name, except `link`,
  * `step` and `focus`, which are methods; use `setAttribute` for those three.  `view="keys"` works without a lesson,
  * scenario or link. Every method except `reset` then throws a `LogariumError`. `view="transaction"` and `view="group"`
- * by themselves open the runs of the home page.
+ * by themselves open the runs of the home page, and `view="overview"` that of the playground.
  */
 export interface LogariumWidget extends HTMLElement {
   /** The content to show. Set one of `lesson`, `scenario` and the `link` attribute. */

@@ -65,12 +65,12 @@ export function isKeysOnly(element) {
 }
 
 /**
- * The view of a widget that shows one of the home page's runs to play with, or else an empty string.
+ * The view of a widget that shows a run to play with, from the home page or the playground, or else an empty string.
  * @param {Element} element
  */
 export function sandboxView(element) {
   const view = viewByItself(element);
-  return ["transaction", "group"].includes(view) ? view : "";
+  return ["transaction", "group", "overview"].includes(view) ? view : "";
 }
 
 /** @param {Element} element */

@@ -248,7 +248,8 @@ fn form(index: &Index, draft: &Draft) -> Html {
     let current = draft.current();
     let kept = current.content().is_empty().then(|| Choice::new("", "What you had on screen"));
     let lessons = index.built().map(|(_, entry)| Choice::new(entry.slug.clone(), entry.title.clone()));
-    let sandboxes = Sandbox::ALL.map(|it| Choice::new(it.view.id(), format!("{}, as on the home page", it.title)));
+    let place = |sandbox| if Sandbox::TABS.contains(&sandbox) { "on the home page" } else { "in the playground" };
+    let sandboxes = Sandbox::ALL.map(|it| Choice::new(it.view.id(), format!("{}, as {}", it.title, place(it))));
     let lessons: Rc<[Choice]> = kept.into_iter().chain(sandboxes).chain(lessons).collect();
     let onkeys = draft.change(|choices, text: AttrValue| choices.set_keys(&text));
     let onlesson = draft.change(|choices, lesson: AttrValue| choices.set_content(&lesson));

@@ -118,7 +118,7 @@ fn check_keys_tab(library: &Library) {
 #[test]
 fn every_library_does_the_job_or_says_why_it_cannot() {
     LIBRARIES.iter().for_each(check_keys_tab);
-    let tabs = Sandbox::ALL.map(|tab| scenario(tab.scenario));
+    let tabs = Sandbox::TABS.map(|tab| scenario(tab.scenario));
     // Most libraries lack the protocol that the tab opens with.
     let eager = Settings::switch_scenario(&scenario(Sandbox::REBALANCES.scenario), "protocol", "eager").unwrap();
     let examples = EXAMPLES.iter().map(|example| Page::example(example.id).player.timeline(0).scenario().clone());

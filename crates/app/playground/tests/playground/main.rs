@@ -8,6 +8,7 @@ mod examples;
 mod goals;
 mod history;
 mod libraries;
+mod overview;
 mod pipeline;
 mod recording;
 mod steps;

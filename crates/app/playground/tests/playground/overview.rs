@@ -1,0 +1,132 @@
+//! The example that the playground opens on, the links on its cards, and the Add menu.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use picture::Action;
+use player::{LessonRunner, Player, Sandbox};
+use playground::commands::{self, Form, Prefill};
+use playground::examples::EXAMPLES;
+use playground::{Opening, cards};
+use views::View;
+
+use crate::{Page, SIZES};
+
+/// The example after its script has ended.
+fn settled() -> Page {
+    let mut page = Page::example(EXAMPLES[0].id);
+    page.wait(6);
+    page
+}
+
+/// How many keys of `orders` are stored in several partitions.
+fn split_keys(page: &Page) -> usize {
+    let state = page.state();
+    let mut homes = BTreeMap::<_, BTreeSet<u32>>::new();
+    for partition in &state.topics.iter().find(|topic| &*topic.name == "orders").unwrap().partitions {
+        for key in partition.records.iter().filter_map(|stored| stored.record.key.clone()) {
+            homes.entry(key).or_default().insert(partition.partition);
+        }
+    }
+    homes.values().filter(|partitions| partitions.len() > 1).count()
+}
+
+/// The records that `mobile-app` has sent, the epoch that each commit raises, and the partitions that B owns.
+fn progress(player: &Player) -> [usize; 3] {
+    let state = player.snapshot(0, 0);
+    let sender = state.producers.iter().find(|producer| &*producer.name == "mobile-app").unwrap();
+    let joiner = state.consumers.iter().find(|consumer| &*consumer.name == "B");
+    let owned = joiner.and_then(|consumer| consumer.membership.as_ref()).map_or(0, |member| member.owned.len());
+    [sender.sent_count as usize, state.transactions[0].epoch.unwrap().into(), owned]
+}
+
+#[test]
+fn the_page_and_the_widget_hash_commit_and_rebalance_within_15_seconds() {
+    let opening = Sandbox::OVERVIEW.opening(Opening::of_example(&EXAMPLES[0]).scenario);
+    let (mut runner, mut widget) = LessonRunner::open(opening).unwrap();
+    runner.start_sandbox(&mut widget);
+    let page = Page::example(Sandbox::OVERVIEW.scenario).player;
+    assert_eq!(page.now(), widget.now());
+    for mut player in [page, widget] {
+        player.set_reduced_motion(false);
+        let before = progress(&player);
+        // The last two seconds are for the partition's travel.
+        (0..130).for_each(|_| _ = player.tick(100_000));
+        let after = progress(&player);
+        assert!(before.iter().zip(after).all(|(before, after)| *before < after), "{after:?} at {}", player.now());
+        assert!(player.is_playing() && player.view() == View::Overview);
+    }
+}
+
+#[test]
+fn no_key_splits_by_itself_and_the_open_transaction_waits_for_the_user() {
+    for end in ["Commit", "Abort"] {
+        let mut page = settled();
+        page.wait(170);
+        assert_eq!(split_keys(&page), 0);
+        page.click("producer:checkout", end);
+        page.click("producer:mobile-app", "librdkafka");
+        page.wait(3);
+        assert!(split_keys(&page) > 0);
+    }
+}
+
+#[test]
+fn every_client_uses_a_new_partition_within_seconds() {
+    for library in [None, Some("librdkafka"), Some("Sarama")] {
+        let mut page = settled();
+        library.into_iter().for_each(|library| page.click("producer:mobile-app", library));
+        page.click("topic:orders", "Add a partition");
+        page.wait(7);
+        let state = page.state();
+        assert!(state.producers.iter().all(|producer| producer.metadata["orders"] == 4), "{library:?}");
+        let members = state.consumers.iter().filter_map(|consumer| consumer.membership.as_ref());
+        assert_eq!(members.map(|member| member.owned.len()).sum::<usize>(), 4 + 2);
+    }
+}
+
+#[test]
+fn a_card_links_to_views_that_show_its_thing() {
+    let mut page = settled();
+    for (id, shown, labels) in [
+        ("producer:mobile-app", "orders", "Hashing, Buffer, Requests"),
+        ("producer:checkout", "checkout", "Hashing, Buffer, Transaction, Requests"),
+        ("partition:payments-1", "payments-1", "Replicas, Segments"),
+        ("topic:payments", "payments", "Records, Keys, Placement, Sizing"),
+        ("consumer:C", "consumer:C", "Polls and commits, Assignment, Requests"),
+        ("group:billing", "payments", "Assignment, Rebalances, Offsets"),
+        ("broker:3", "orders-2", "Placement, Replicas, Segments"),
+    ] {
+        page.player.set_view(View::Overview);
+        let links = cards::card(&page.player, &page.state(), id, &[]).unwrap().links;
+        assert_eq!(Vec::from_iter(links.iter().map(|link| link.label)).join(", "), labels);
+        for link in links {
+            page.player.perform(&Action::Focus(link.focus.unwrap_or_default())).unwrap();
+            page.player.set_view(link.view);
+            let picture = page.picture(SIZES[1]);
+            assert!(format!("{picture:?}").contains(shown), "{} of {id}: {}", link.label, picture.summary);
+        }
+    }
+}
+
+#[test]
+fn every_addition_works_with_its_defaults() {
+    assert_eq!(commands::additions().count(), 6);
+    for addition in commands::additions() {
+        let mut page = settled();
+        let command = Form::new(addition.entry, &Prefill::new(&page.state(), None)).command().expect(addition.title);
+        commands::check(page.player.timeline(0), &command).expect(addition.title);
+        page.bench.give(&mut page.player, vec![command], None).expect(addition.title);
+        page.wait(8);
+        assert!(page.state().consumers.iter().all(|consumer| consumer.error.is_none()), "{}", addition.title);
+    }
+}
+
+#[test]
+fn a_consumer_without_a_group_switches_its_library() {
+    let mut page = Page::example("transactions");
+    page.player.set_view(View::Topic);
+    for library in ["Sarama", "librdkafka", "Java"] {
+        page.click("consumer:dashboard", library);
+        assert!(page.card("consumer:dashboard").buttons().any(|button| button.is_on && button.label == library));
+    }
+}
