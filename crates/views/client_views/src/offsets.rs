@@ -60,7 +60,7 @@ fn draw_run(input: &Input<'_>, column: Area) -> Picture {
         topics.flat_map(|topic| (0..topic.lane_count() as u32).map(move |number| topic.log(number))).collect();
     let outcome = header::shown_outcome(input, outcome(input));
     header::add_facts(&mut picture, &outcome);
-    if input.subject.option(header::BLANK).is_none() {
+    if !input.subject.options.hides_outcome {
         picture.add(outcome.item("outcome", Area { height: LINE, ..column }, None));
         top += LINE + 8.0;
     }

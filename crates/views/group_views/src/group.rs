@@ -63,7 +63,6 @@ use viewkit::{Beat, Definition, Input, Outcome, Subject, Trace, gap};
 use crate::ownership::{self, Aspect, Backlog, FUTURE, Kind, Measure, Pace, Roster, others, switches};
 use layout::Layout;
 pub(crate) use model::Model;
-pub use viewkit::STILL;
 
 const PACE: Pace = Pace { handover: 1_000, other: 450, turn: None, is_key: |kind| kind != Kind::Other };
 

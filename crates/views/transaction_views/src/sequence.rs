@@ -58,7 +58,6 @@ use frame::Frame;
 use interests::Interests;
 use participants::Participants;
 use placement::Placement;
-pub use scope::FROM;
 use scope::Scope;
 
 pub const LAYERS: &[&str] = &["times", "waits", "sequence-numbers", "followers", "setup"];

@@ -4,9 +4,6 @@ use moves::actions::Verb;
 
 use crate::{Press, Subject};
 
-/// The option that lists those actions by their ids or by the start of their aliases, one per line.
-const OPTION: &str = "buttons";
-
 /// Whether the step may offer this action on any item.
 pub fn is_listed(subject: &Subject, verb: Verb) -> bool {
     let press = Press::of(verb);
@@ -18,15 +15,15 @@ pub fn is_listed(subject: &Subject, verb: Verb) -> bool {
         };
         is_control || press.alias().starts_with(start) || press.begins(start)
     };
-    subject.option(OPTION).is_none_or(|listed| listed.lines().any(is_named))
+    subject.options.buttons.as_ref().is_none_or(|listed| listed.iter().any(|start| is_named(start)))
 }
 
 /// Whether the step offers only the actions that it lists.
 pub fn are_limited(subject: &Subject) -> bool {
-    subject.option(OPTION).is_some()
+    subject.options.buttons.is_some()
 }
 
 /// Whether the user can give any command.
 pub fn has_any(subject: &Subject) -> bool {
-    subject.may_adjust("commands") && subject.option(OPTION) != Some("")
+    subject.may_adjust("commands") && subject.options.buttons.as_ref().is_none_or(|listed| !listed.is_empty())
 }

@@ -15,10 +15,7 @@ const TWO_LINES_FROM: f32 = 340.0;
 const SWITCH_ROW_FROM: f32 = 430.0;
 const SWITCH_HEIGHT: f32 = 32.0;
 
-/// The option of a figure whose author has replaced or hidden the outcome line.
-pub const BLANK: &str = "blank-header";
-
-/// The height of the header with [`BLANK`]. `None` if it has to stay, because it may have settings.
+/// The height of the header without the outcome line. `None` if it has to stay, because it may have settings.
 pub fn blank_height(subject: &Subject) -> Option<f32> {
     let is_spare = !subject.has_reset && subject.adjustable.as_ref().is_some_and(Vec::is_empty);
     is_spare.then_some(if subject.titles.is_empty() { 28.0 } else { 0.0 })
@@ -40,7 +37,7 @@ pub fn above(
         () if size.is_narrow() || size.height < SWITCH_ROW_FROM => (0.0, 44.0),
         () => (8.0, 44.0),
     };
-    let blank = input.subject.option(BLANK).and(blank_height(input.subject));
+    let blank = blank_height(input.subject).filter(|_| input.subject.options.hides_outcome);
     let height = blank.unwrap_or(padding + lines + if has_own_row { SWITCH_HEIGHT + 6.0 } else { 0.0 });
     switches.retain(|_| blank.is_none());
     let (mut picture, outcome) = body(&Input { size: Size::new(size.width, size.height - height), ..*input });
@@ -92,7 +89,7 @@ pub fn add_facts(picture: &mut Picture, outcome: &Outcome) {
 /// The switch that turns on all layers, if some of these are left out without it.
 pub fn details(input: &Input<'_>, layers: &[&str]) -> Option<Control> {
     let shown = input.subject.layers.as_ref()?;
-    let is_on = input.subject.option(DETAILS) == Some("on");
+    let is_on = input.subject.options.shows_details;
     let action = Action::Show(DETAILS.to_owned(), if is_on { "off" } else { "on" }.to_owned());
     let kind = ControlKind::Button(action, ButtonStyle::text("Details", ButtonVariant::Toggle(is_on)));
     let hides_layers = layers.iter().any(|layer| shown.iter().all(|other| other != layer));

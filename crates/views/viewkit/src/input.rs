@@ -16,14 +16,9 @@ use run_stats::Routes;
 use crate::board::BoardState;
 use crate::disks::Disks;
 use crate::key_styles::KeyStyles;
+use crate::options::Options;
 use crate::sample::Sample;
 use crate::split_keys::{KeyIndex, SplitKeys};
-
-/// The [option](Subject::options) that turns on every layer while it is `on`.
-pub const DETAILS: &str = "details";
-/// While this option is `true`, nothing will happen, so there is no clock and no room for partitions in transit.
-/// Every figure sets it, and nothing else does.
-pub const STILL: &str = "still";
 
 /// The input of a view.
 #[derive(Clone, Copy, Debug)]
@@ -136,8 +131,7 @@ pub struct Subject {
     pub has_reset: bool,
     /// The layers that are drawn. `None` draws all of them, and an empty list the view's basic form.
     pub layers: Option<Vec<String>>,
-    /// What the user has chosen through [`picture::Action::Show`].
-    pub options: BTreeMap<String, String>,
+    pub options: Options,
     /// Those of the finding that is being played, in time order.
     pub faults: Vec<Fault>,
     /// The board of the step's goal.
@@ -220,23 +214,19 @@ impl Subject {
         }
     }
 
-    pub fn option(&self, name: &str) -> Option<&str> {
-        self.options.get(name).map(String::as_str)
-    }
-
     /// Whether this is a figure, whose height follows its content.
     pub fn is_figure(&self) -> bool {
-        self.option(STILL).is_some()
+        self.options.fits_content
     }
 
     /// Whether a layer is drawn.
     pub fn shows(&self, layer: &str) -> bool {
-        self.option(DETAILS) == Some("on") || self.layers.is_none() || self.names_layer(layer)
+        self.options.shows_details || self.layers.is_none() || self.names_layer(layer)
     }
 
     /// Whether a layer is drawn that is off where no layers are listed.
     pub fn shows_extra(&self, layer: &str) -> bool {
-        self.option(DETAILS) == Some("on") || self.names_layer(layer)
+        self.options.shows_details || self.names_layer(layer)
     }
 
     /// Whether the author asked for a layer by name.

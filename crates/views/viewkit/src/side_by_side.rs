@@ -5,13 +5,10 @@ use std::rc::Rc;
 
 use picture::{Action, Area, Control, ControlKind, Item, Part, Picture, Segment, Shade, Size, Text, Tone, text};
 
+use crate::options::SHOWN_RUN;
 use crate::{Input, SIZE_MIN, font_size};
 use crate::{Press, corner, crop, titles};
 
-/// The option that chooses the run to draw where compared runs do not fit next to each other.
-pub const SHOWN_RUN: &str = "shown-run";
-/// The option with the height that each stacked run needs, in whole pixels with a space after each.
-pub const ROW_HEIGHTS: &str = "row-heights";
 /// The width from which a run of a figure gains little by being stacked.
 pub const WIDE: f32 = 480.0;
 /// The height of the line that names a run.
@@ -56,7 +53,7 @@ pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, height_min:
     if whole.height - SWITCH < height_min {
         return first_of(count, one(0, input.size));
     }
-    let shown = input.subject.option(SHOWN_RUN).and_then(|run| run.parse().ok()).unwrap_or(0).min(count - 1);
+    let shown = input.subject.options.shown_run.min(count - 1);
     let (row, body) = whole.split_top(SWITCH, 0.0);
     insert(&mut picture, one(shown, Size::new(body.width, body.height)), body, 0, &titles[shown]);
     picture.controls.push(switch(&titles, shown, row.inset(8.0, 2.0)));
@@ -65,8 +62,7 @@ pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, height_min:
 
 /// If room is short, the highest gives way. Empty if they are unknown, or it would fall below the average.
 fn row_heights(input: &Input<'_>) -> Vec<f32> {
-    let words = input.subject.option(ROW_HEIGHTS).unwrap_or_default().split(' ');
-    let mut heights: Vec<f32> = words.filter_map(|word| Some(word.parse::<usize>().ok()? as f32)).collect();
+    let mut heights: Vec<f32> = input.subject.options.row_heights.iter().map(|height| *height as f32).collect();
     let excess = (heights.iter().sum::<f32>() - input.size.height).max(0.0);
     match heights.iter_mut().max_by(|one, other| one.total_cmp(other)) {
         Some(highest) if excess == 0.0 || *highest - excess >= input.size.height / input.runs.len() as f32 => {

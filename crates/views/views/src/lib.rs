@@ -12,13 +12,12 @@ mod registry;
 pub use broker_views::storage::{QUERY, parse_query};
 pub use client_views::offsets;
 pub use faults::with_fault_beats;
-pub use group_views::group::{STILL, assignments};
+pub use group_views::group::assignments;
 pub use playground::has_card;
 pub use registry::View;
-pub use transaction_views::sequence::FROM;
 pub use viewkit::crop;
 pub use viewkit::libraries;
-pub use viewkit::side_by_side::{ROW_HEIGHTS, SHOWN_RUN};
+pub use viewkit::options::{Headline, Options, SHOWN_RUN};
 pub use viewkit::{
     Archive, BOARD_ERROR, Baseline, Beat, BoardState, Cue, DETAILS, Definition, Disks, Fault, Input, KeyStyles, Press,
     Run, SIZE_MIN, Sample, Subject, Symptom, Trace, click, header, offer_entry, split_keys, touched, withhold_approval,

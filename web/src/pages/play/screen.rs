@@ -145,9 +145,8 @@ struct StageProps {
 #[component]
 fn Stage(StageProps { playground, watched, onsheet, oninspect, on_branch }: &StageProps) -> Html {
     let (session, figure_box) = (playground.session(), use_node_ref());
-    let has_details = use_selector(&session, Rate::Frame, |session| {
-        session.read(|player| player.subject().option(views::DETAILS) == Some("on"))
-    });
+    let has_details =
+        use_selector(&session, Rate::Frame, |session| session.read(|player| player.subject().options.shows_details));
     let on_action = use_callback(playground.clone(), |action: Action, playground| {
         let result = playground.update(|bench, player| {
             player.catch_up();

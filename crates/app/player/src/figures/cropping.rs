@@ -1,6 +1,5 @@
 //! Lowers a figure to the height that its content takes while it plays.
 
-use engine::Time;
 use picture::Picture;
 use views::crop;
 
@@ -62,7 +61,7 @@ pub async fn used_height(
     let is_gain = |used: f32| used + GAIN_MIN <= rows.height;
     let mut used = vec![0.0; rows.count];
     rows.measure(&whole, &mut used);
-    let start = Time(player.subject().option(views::FROM).and_then(|from| from.parse().ok()).unwrap_or(0));
+    let start = player.subject().options.from;
     let moments = player.prepared().key_moments();
     let times = [start].into_iter().chain(moments.iter().map(|moment| moment.time)).chain([player.runs.horizon()]);
     for time in times.filter(|time| *time >= start) {

@@ -34,8 +34,8 @@ impl<'a> Ground<'a> {
 #[derive(Clone, Debug, Default)]
 pub struct Lettering {
     pub words: Words,
-    /// The value of [`views::ROW_HEIGHTS`] at each measured width.
-    rows: Vec<(f32, String)>,
+    /// The heights of stacked runs at each measured width.
+    rows: Vec<(f32, Vec<u32>)>,
     /// The last size, and the most that notes have needed below it. Keeping that stops a replay from jumping.
     footer: Cell<(Size, f32)>,
     /// The height that the picture and its heading keep while the notes are measured.
@@ -53,8 +53,8 @@ impl Lettering {
         Lettering { words, ..Lettering::default() }
     }
 
-    pub fn rows_at(&self, width: f32) -> Option<&String> {
-        self.rows.iter().find(|(own, _)| (own - width).abs() < 1.0).map(|(_, heights)| heights)
+    pub fn rows_at(&self, width: f32) -> &[u32] {
+        self.rows.iter().find(|(own, _)| (own - width).abs() < 1.0).map_or(&[], |(_, heights)| heights)
     }
 
     /// A copy that gives stacked runs these heights at a width.
@@ -62,7 +62,7 @@ impl Lettering {
         let mut rows = self.rows.clone();
         rows.retain(|(own, _)| (own - width).abs() >= 1.0);
         if !heights.is_empty() {
-            rows.push((width, heights.iter().map(|height| (*height as usize).to_string() + " ").collect()));
+            rows.push((width, heights.iter().map(|height| *height as u32).collect()));
         }
         Lettering { rows, ..Lettering::new(self.words.clone()) }
     }

@@ -207,10 +207,12 @@ impl FigureRun {
 
     fn subject(&self, mut subject: Subject) -> Subject {
         let Compiled { runs, layers, focus, select, headline, labels, .. } = &self.compiled;
-        subject.options.extend(headline.clone().map(|headline| ("headline".to_owned(), headline)));
-        subject.options.extend(layers.is_none().then(|| (views::DETAILS.to_owned(), "on".to_owned())));
-        subject.options.insert(views::FROM.to_owned(), self.compiled.from.0.to_string());
-        subject.options.insert(views::STILL.to_owned(), (!self.compiled.has_actions).to_string());
+        let options = &mut subject.options;
+        options.headline = headline.as_deref().and_then(views::Headline::from_id).or(options.headline);
+        options.shows_details |= layers.is_none();
+        options.from = self.start();
+        options.fits_content = true;
+        options.is_still = !self.compiled.has_actions;
         Subject {
             focus: focus.clone(),
             selection: select.clone(),

@@ -77,10 +77,8 @@ impl Overlay for Lettering {
 
     fn draw_view(&self, view: View, input: &Input<'_>) -> Picture {
         let mut subject = input.subject.clone();
-        subject.options.extend(self.words.heading.as_ref().map(|_| (header::BLANK.to_owned(), String::new())));
-        if let Some(heights) = self.rows_at(input.size.width) {
-            subject.options.insert(views::ROW_HEIGHTS.to_owned(), heights.clone());
-        }
+        subject.options.hides_outcome = self.words.heading.is_some();
+        subject.options.row_heights = self.rows_at(input.size.width).to_vec();
         let sized = |size| Input { size, subject: &subject, ..*input };
         let usual = |input: &Input<'_>| view.draw(input).unwrap_or_default();
         if self.draws_offsets(view) {

@@ -124,7 +124,7 @@ impl LessonRunner {
     /// If the settings do not fit the scenario.
     pub fn reset_sandbox(&mut self, player: &mut Player, settings: Settings) -> Result<(), InputError> {
         at_once(self.replay_to(player, self.stage.place, settings))?;
-        player.set_subject(Subject { options: BTreeMap::new(), ..player.subject().clone() });
+        player.set_subject(Subject { options: views::Options::default(), ..player.subject().clone() });
         at_once(set_the_scene(&self.stage.opening, player));
         Ok(())
     }

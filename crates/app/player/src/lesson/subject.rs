@@ -1,10 +1,8 @@
 //! How a step is drawn: its view, focus, layers and headline, the controls that it offers, and its annotations.
 
-use std::collections::BTreeMap;
-
 use course::{Act, Choice, Control, Move, Slider, Step};
 use picture::{Action, ControlKind, Picture};
-use views::{BoardState, DETAILS, KeyStyles, Subject, View};
+use views::{BoardState, Headline, KeyStyles, Options, Subject, View};
 
 use super::board;
 use super::formats::FORMATS;
@@ -15,11 +13,6 @@ use super::stage::Stage;
 use crate::annotations::{Annotations, GoalLine};
 use crate::offered::switch_for;
 use crate::player::Player;
-
-/// The option of a view that lists the values to offer for a move, one on each line.
-pub(super) fn values_option(verb: &str) -> String {
-    format!("values:{verb}")
-}
 
 impl<'a> Script<'a> {
     fn step(&self, index: Option<usize>) -> Option<&'a Step> {
@@ -89,20 +82,17 @@ impl<'a> Script<'a> {
         if act.hands_on || moves.any(|made| matches!(made, Move::Press(_))) {
             adjustable.push("commands".to_owned());
         }
-        let mut options = BTreeMap::new();
+        let headline = step.and_then(|step| step.headline).or(act.headline);
+        let mut options = Options {
+            headline: headline.and_then(|headline| Headline::from_id(headline.id())),
+            buttons: self.buttons(index).cloned(),
+            // The records of a goal stay in the picture while a card is selected for its menu.
+            follow: step.filter(|step| step.goal.is_some()).and_then(|step| step.select.clone()),
+            ..Options::default()
+        };
         if let Some(slider) = self.slider(index) {
             adjustable.retain(|name| !slider.controls(name));
-            options.extend(slider.verb.iter().map(|verb| (values_option(verb), String::new())));
-        }
-        if let Some(headline) = step.and_then(|step| step.headline).or(act.headline) {
-            options.insert("headline".to_owned(), headline.id().to_owned());
-        }
-        if let Some(buttons) = self.buttons(index) {
-            options.insert("buttons".to_owned(), buttons.join("\n"));
-        }
-        // The records of a goal stay in the picture while a card is selected for its menu.
-        if let Some(select) = step.filter(|step| step.goal.is_some()).and_then(|step| step.select.clone()) {
-            options.insert("follow".to_owned(), select);
+            slider.verb.iter().for_each(|verb| options.offer_values(verb, &[]));
         }
         Subject {
             focus: step.and_then(|step| step.focus.clone()).or_else(|| act.focus.clone()),
@@ -122,9 +112,7 @@ impl Stage {
     /// The subject of the current step. Of the subject `before` it, only the user's choice of Details stays.
     pub fn subject(&self, before: &Subject) -> Subject {
         let mut written = self.script().subject(self.place.step);
-        if let Some(details) = before.option(DETAILS) {
-            written.options.insert(DETAILS.to_owned(), details.to_owned());
-        }
+        written.options.shows_details = before.options.shows_details;
         let is_offered = |name: &String| match self.taken.attempt {
             Some(_) => !self.opening.locked.contains(name),
             None => self.opening.adjustable.as_ref().is_none_or(|offered| offered.contains(name)),

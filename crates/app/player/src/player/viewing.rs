@@ -122,7 +122,7 @@ impl Player {
             }
             Action::Show(name, value) => {
                 let mut subject = self.subject.clone();
-                subject.options.insert(name.clone(), value.clone());
+                subject.options.show(name, value);
                 self.set_subject(subject);
             }
             Action::Skip(_) if self.is_replaying() => self.skip_replay(),

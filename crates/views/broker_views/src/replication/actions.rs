@@ -69,11 +69,11 @@ pub fn switches(model: &Model<'_>) -> Vec<Control> {
     [throttle, acks, minimum].into_iter().flatten().collect()
 }
 
-/// Unlike the other switches, it acts on the running cluster. The option `values:throttle` lists other rates.
+/// Unlike the other switches, it acts on the running cluster.
 fn throttle(model: &Model<'_>) -> Option<Control> {
-    let megabytes: Vec<u64> = match model.input.subject.option("values:throttle") {
-        Some("") => return None,
-        Some(listed) => listed.lines().filter_map(|value| value.parse().ok()).filter(|value| *value > 0).collect(),
+    let megabytes: Vec<u64> = match model.input.subject.options.throttles.as_deref() {
+        Some([]) => return None,
+        Some(listed) => listed.into(),
         None => THROTTLES.into(),
     };
     let current = model.replicas.iter().filter_map(|replica| model.throttle(replica)).min();

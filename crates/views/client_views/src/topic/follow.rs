@@ -51,7 +51,8 @@ pub fn name(key: Option<&str>) -> String {
 impl<'a> Followed<'a> {
     /// `None` unless records are selected. The option `follow` takes precedence over the selection.
     pub fn new(input: &Input<'a>, topics: &[Topic<'a>]) -> Option<Followed<'a>> {
-        let (run, selection) = (input.run(), input.subject.option("follow").or(input.subject.selection.as_deref())?);
+        let (run, selection) =
+            (input.run(), input.subject.options.follow.as_deref().or(input.subject.selection.as_deref())?);
         let sender = selection.strip_prefix("sent:");
         let key = if selection == "keyless" || sender.is_some() { None } else { Some(ItemId::key_in(selection)?) };
         let partitions = topics.iter().filter_map(|topic| topic.now).flat_map(|topic| &topic.partitions);

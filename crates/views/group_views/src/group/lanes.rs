@@ -117,7 +117,7 @@ fn uneven(model: &Model<'_>, title: &str) -> Option<Outcome> {
 
 /// The clock, the button that adds a member, and a countdown or a key to the tiles.
 fn add_footer(picture: &mut Picture, input: &Input<'_>, models: &[Model<'_>], line: Area) {
-    let is_still = input.subject.option(super::STILL) == Some("true");
+    let is_still = input.subject.options.is_still;
     let mut line = if is_still { line } else { rows::add_clock(picture, input.now, line) };
     if input.runs.len() > 1 && input.subject.may_adjust("commands") {
         let (button, rest) = line.split_right(if input.size.is_narrow() { 32.0 } else { ADD_WIDTH }, gap::MEDIUM);

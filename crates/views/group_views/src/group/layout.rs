@@ -102,8 +102,7 @@ impl Layout {
             tile_max,
             ..Layout::default()
         };
-        let has_transit =
-            has_badge || model.input.subject.option(super::STILL) != Some("true") || !model.unowned().is_empty();
+        let has_transit = has_badge || !model.input.subject.options.is_still || !model.unowned().is_empty();
         let zone = if is_narrow {
             layout.split_narrow(body, has_transit)
         } else {

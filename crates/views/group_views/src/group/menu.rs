@@ -98,7 +98,7 @@ pub fn for_member(
     let item = offers.attach(item);
     let Some(mut room) = room else { return item };
     // A lesson that lists this button first gives it the whole room.
-    let first_listed = model.input.subject.option("buttons").and_then(|listed| listed.lines().next());
+    let first_listed = model.input.subject.options.buttons.iter().flatten().next().map(String::as_str);
     if first_listed.is_some_and(|written| Press::of(Verb::StopPolling).begins(written))
         && let Some(mut pause) = offers.button(&item.id, &title, &[Verb::StopPolling, Verb::ResumePolling])
     {

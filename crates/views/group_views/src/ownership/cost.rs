@@ -1,9 +1,7 @@
 //! What rebalancing cost, the measure of it that a picture features, and the words for it.
 
+use viewkit::options::Headline;
 use viewkit::{Outcome, Subject};
-
-/// The option that picks the [`Measure`].
-pub const HEADLINE: &str = "headline";
 
 /// What rebalancing cost in some interval.
 #[derive(Clone, Copy, Debug, Default)]
@@ -76,7 +74,7 @@ impl Cost {
 }
 
 impl Measure {
-    /// Each with its value of [`HEADLINE`] and its label.
+    /// Each with the id of its [`Headline`] and its label.
     pub const CHOICES: [(Measure, &str, &str); 3] = [
         (Measure::Stopped, "stopped", "Stopped"),
         (Measure::Moved, "moved", "Moved"),
@@ -84,7 +82,11 @@ impl Measure {
     ];
 
     pub fn chosen(subject: &Subject) -> Option<Measure> {
-        Measure::CHOICES.iter().find(|choice| subject.option(HEADLINE) == Some(choice.1)).map(|choice| choice.0)
+        subject.options.headline.map(|headline| match headline {
+            Headline::Stopped => Measure::Stopped,
+            Headline::Moved => Measure::Moved,
+            Headline::Unread => Measure::Unread,
+        })
     }
 
     /// Lessons without layers quote the time without an owner, so that is what their pictures add up.

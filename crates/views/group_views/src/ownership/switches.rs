@@ -2,9 +2,10 @@
 
 use moves::variation;
 use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, Picture, Size, font, point, text};
+use viewkit::options::HEADLINE;
 use viewkit::{Input, Outcome, Press, font_size, switches};
 
-use super::cost::{HEADLINE, Measure};
+use super::cost::Measure;
 
 const PARTITIONS_MAX: u32 = 12;
 const CAPTION: f32 = 16.0;

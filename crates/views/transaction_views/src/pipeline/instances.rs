@@ -8,6 +8,7 @@ use moves::actions;
 use moves::actions::Verb;
 use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Face, Icon, Item, ItemId, Part};
 use picture::{Picture, Point, Tone, font, marks, text};
+use viewkit::options::INSTANCE_PAGE;
 use viewkit::{Countdown, Offers, Press, font_size, gap};
 
 use super::application::Instance;
@@ -15,8 +16,6 @@ use super::layout::Layout;
 use super::model::Model;
 use super::waits;
 
-/// The option that chooses which instances are drawn where not all fit.
-const PAGE: &str = "instances";
 const GAP: f32 = gap::MEDIUM;
 const ROW_MIN: f32 = 22.0;
 
@@ -37,14 +36,14 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout) -> Ve
         (button, area) = if is_stacked { area.split_top(24.0, gap::TIGHT) } else { area.split_right(76.0, gap::TIGHT) };
         let (size, subject) = (capacity(area), model.input.subject);
         let focused = all.iter().position(|instance| subject.focus.as_ref() == Some(&instance.name)).unwrap_or(0);
-        let page = subject.option(PAGE).and_then(|it| it.parse().ok()).unwrap_or(focused / size);
+        let page = subject.options.instance_page.unwrap_or(focused / size);
         let page = page % all.len().div_ceil(size);
         shown = &all[page * size..all.len().min((page + 1) * size)];
         let style = ButtonStyle::text(format!("{} more", all.len() - shown.len()), ButtonVariant::Link);
-        let kind = ControlKind::Button(Action::Show(PAGE.to_owned(), (page + 1).to_string()), style);
+        let kind = ControlKind::Button(Action::Show(INSTANCE_PAGE.to_owned(), (page + 1).to_string()), style);
         picture
             .controls
-            .push(Control::new(PAGE, "Show the next instances", kind).named(Press::NEXT_INSTANCES).at(button));
+            .push(Control::new(INSTANCE_PAGE, "Show the next instances", kind).named(Press::NEXT_INSTANCES).at(button));
     }
     let split = if is_stacked { Area::row } else { Area::column };
     let mut centers = Vec::new();

@@ -122,12 +122,9 @@ impl Scope {
     }
 }
 
-/// The option with the time in microseconds at which a figure starts.
-pub const FROM: &str = "from";
-
 /// Requests before this time are left out on purpose.
 pub fn start(subject: &Subject, now: Time) -> u64 {
-    subject.option(FROM).and_then(|micros| micros.parse().ok()).filter(|from| *from <= now.0).unwrap_or(0)
+    if subject.options.from <= now { subject.options.from.0 } else { 0 }
 }
 
 /// "3.02 s", or less exactly in a long run.

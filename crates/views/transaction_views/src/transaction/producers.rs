@@ -1,13 +1,12 @@
 //! Which producers have a card, and where.
 
 use picture::{Action, Area, Face, Item, Part, Picture, Tone, font, marks, text};
+use viewkit::options::FIRST_PRODUCER;
 use viewkit::{font_size, gap};
 
 use super::model::Model;
 use super::{card, fleet};
 
-/// The option that names the producer of the first card, where not all have one.
-const FIRST: &str = "first-producer";
 /// The height of the row for the producers without a card, in the basic form.
 pub const MORE_HEIGHT: f32 = 24.0;
 /// The smallest card: a name and one call.
@@ -36,7 +35,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) -> Vec<Option<
     let mut order = model.foreground.clone();
     order.extend((0..producers.len()).filter(|place| model.foreground.binary_search(place).is_err()));
     let subject = model.input.subject;
-    let chosen = subject.option(FIRST).or(subject.focus.as_deref()).filter(|_| shown < producers.len());
+    let chosen =
+        subject.options.first_producer.as_deref().or(subject.focus.as_deref()).filter(|_| shown < producers.len());
     // The newest producers of an id are those that can still write.
     let usual = if model.is_flow() && model.participants.has_shared_id { model.foreground.len() - shown } else { 0 };
     let first = order.iter().position(|place| Some(&*producers[*place].name) == chosen).unwrap_or(usual);
@@ -66,7 +66,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) -> Vec<Option<
         picture.add(
             item.with(text(cell.center(), words).size(font_size::SMALL).dim().middle())
                 .label(more)
-                .on_click(Action::Show(FIRST.to_owned(), next)),
+                .on_click(Action::Show(FIRST_PRODUCER.to_owned(), next)),
         );
     }
     if is_linked && (model.input.shows_future || producers.iter().all(|one| model.producer(&one.name).is_some())) {

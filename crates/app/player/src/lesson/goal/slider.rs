@@ -10,7 +10,6 @@ use crate::annotations::Annotations;
 use crate::lesson::formats::FORMATS;
 use crate::lesson::script::Script;
 use crate::lesson::stage::Stage;
-use crate::lesson::subject::values_option;
 use crate::offered::{Offered, offered};
 use crate::player::Player;
 
@@ -52,8 +51,8 @@ impl Script<'_> {
         let Some(slider) = self.slider(index).filter(|slider| slider.verb.is_some()) else { return Vec::new() };
         let values: Vec<&str> = slider.stops.iter().map(|stop| stop.value.as_str()).collect();
         let mut subject = copy.subject().clone();
-        subject.options.insert(values_option(slider.name()), values.join("\n"));
-        subject.options.remove("buttons");
+        subject.options.offer_values(slider.name(), &values);
+        subject.options.buttons = None;
         copy.set_subject(subject);
         copy.viewport().set_annotations(Annotations::default());
         let at_stop = |offer: Offered| {
