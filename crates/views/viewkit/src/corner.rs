@@ -1,6 +1,8 @@
 //! A note for which the layout has kept no room.
 
-use picture::{Area, Part, Picture, Shape, Size, Tone, font, marks};
+use picture::{Area, Part, Picture, Size, Tone, font, marks};
+
+use crate::labels::Space;
 
 const HEIGHT: f32 = 18.0;
 const MARGIN: f32 = 4.0;
@@ -9,12 +11,11 @@ const STEP: usize = 16;
 
 /// A pill that hides no text and no control, as far right as possible, with the first wording that fits there.
 pub fn note(picture: &Picture, wordings: &[String], tone: Tone) -> Vec<Part> {
-    let texts = picture.items.iter().flat_map(|item| &item.parts).filter(|part| matches!(part.shape, Shape::Text(_)));
-    let taken: Vec<Area> = texts.map(Part::bounds).chain(picture.controls.iter().map(|control| control.area)).collect();
+    let mut space = Space::between_words(picture);
     let pill = (0..picture.size.width as u32).step_by(STEP).find_map(|shift| {
         let room = Size::new(picture.size.width - MARGIN - shift as f32, picture.size.height);
         wordings.iter().find_map(|wording| {
-            let area = free_area(room, &taken, marks::pill_width(wording, font::SIZE_MIN))?;
+            let area = free_area(room, &mut space, marks::pill_width(wording, font::SIZE_MIN))?;
             Some(marks::pill(area, wording, font::SIZE_MIN, tone, false))
         })
     });
@@ -22,9 +23,8 @@ pub fn note(picture: &Picture, wordings: &[String], tone: Tone) -> Vec<Part> {
 }
 
 /// The lowest free area along the right edge of the room.
-fn free_area(room: Size, taken: &[Area], width: f32) -> Option<Area> {
+fn free_area(room: Size, space: &mut Space, width: f32) -> Option<Area> {
     let left = Some(room.width - width).filter(|left| *left >= 0.0)?;
     let tops = (0..(room.height - HEIGHT - 1.0) as u32).rev();
-    let mut areas = tops.map(|top| Area::new(left, top as f32, width, HEIGHT));
-    areas.find(|area| !taken.iter().any(|other| other.overlaps(*area)))
+    space.place(tops.map(|top| Area::new(left, top as f32, width, HEIGHT)))
 }

@@ -1,7 +1,7 @@
 //! The top of every view: the outcome line on the left, and the switches on the right.
 //!
 //! Name: `outcome`. Facts: `outcome.headline`, `outcome.severity` (`good`, `warning` or `bad`) and `outcome.color`
-//! (`neutral` or `green`, which are both `good`, `amber` or `red`).
+//! (`neutral` or `green`, which are both `good`, `amber` or `red`). A typed outcome adds `outcome.claim`.
 
 use std::rc::Rc;
 
@@ -21,6 +21,43 @@ pub fn blank_height(subject: &Subject) -> Option<f32> {
     is_spare.then_some(if subject.titles.is_empty() { 28.0 } else { 0.0 })
 }
 
+/// The heights of the header and its parts.
+struct Rows {
+    padding: f32,
+    /// The headline and the detail together.
+    lines: f32,
+    /// The switches stand below the lines.
+    has_own_row: bool,
+    /// The [`blank_height`], if the outcome line is hidden.
+    blank: Option<f32>,
+    height: f32,
+}
+
+impl Rows {
+    fn new(subject: &Subject, size: Size, has_switches: bool) -> Rows {
+        let has_own_row = size.is_narrow() && size.height >= SWITCH_ROW_FROM && has_switches;
+        let (padding, lines) = match () {
+            () if size.height < TWO_LINES_FROM => (0.0, 28.0),
+            () if size.is_narrow() || size.height < SWITCH_ROW_FROM => (0.0, 44.0),
+            () => (8.0, 44.0),
+        };
+        let blank = blank_height(subject).filter(|_| subject.options.hides_outcome);
+        let height = blank.unwrap_or(padding + lines + if has_own_row { SWITCH_HEIGHT + 6.0 } else { 0.0 });
+        Rows { padding, lines, has_own_row, blank, height }
+    }
+}
+
+/// The height of a picture whose body needs `body`. It is at least high enough for the outcome's detail, if there is one.
+pub fn measure(input: &Input<'_>, body: f32, has_switches: bool, outcome: Outcome) -> f32 {
+    let has_detail = !input.subject.options.hides_outcome && !shown_outcome(input, outcome).detail.is_empty();
+    let mut height = body.max(if has_detail { TWO_LINES_FROM } else { crate::SIZE_MIN.height });
+    // A higher picture has a higher header, in two steps.
+    for _ in 0..3 {
+        height = height.max(body + Rows::new(input.subject, Size::new(input.size.width, height), has_switches).height);
+    }
+    height.ceil()
+}
+
 /// Draws a view below its header. `switches` come from [`switches`], the most important first, and `layers` are the
 /// view's. `body` gets the size that is left, which is 28 to 84 px lower.
 pub fn above(
@@ -31,14 +68,7 @@ pub fn above(
 ) -> Picture {
     switches.extend(details(input, layers));
     let size = input.size;
-    let has_own_row = size.is_narrow() && size.height >= SWITCH_ROW_FROM && !switches.is_empty();
-    let (padding, lines) = match () {
-        () if size.height < TWO_LINES_FROM => (0.0, 28.0),
-        () if size.is_narrow() || size.height < SWITCH_ROW_FROM => (0.0, 44.0),
-        () => (8.0, 44.0),
-    };
-    let blank = blank_height(input.subject).filter(|_| input.subject.options.hides_outcome);
-    let height = blank.unwrap_or(padding + lines + if has_own_row { SWITCH_HEIGHT + 6.0 } else { 0.0 });
+    let Rows { padding, lines, has_own_row, blank, height } = Rows::new(input.subject, size, !switches.is_empty());
     switches.retain(|_| blank.is_none());
     let (mut picture, outcome) = body(&Input { size: Size::new(size.width, size.height - height), ..*input });
     picture.size = size;
@@ -82,6 +112,7 @@ pub fn shown_outcome(input: &Input<'_>, own: Outcome) -> Outcome {
 /// For a view that draws its [audited](Outcome::audited) outcome itself.
 pub fn add_facts(picture: &mut Picture, outcome: &Outcome) {
     picture.fact("outcome.headline", &outcome.headline[0]);
+    outcome.claim.into_iter().for_each(|claim| picture.fact("outcome.claim", claim));
     picture.fact("outcome.severity", outcome.severity.id());
     picture.fact("outcome.color", outcome.severity.color_name());
 }

@@ -1,4 +1,4 @@
-//! What a view is given, and the marks that all views share: the outcome line, switches, buttons and countdowns.
+//! What a view is given, the layout kit, and the shared marks: the outcome line, switches, buttons and countdowns.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod beat;
@@ -15,6 +15,8 @@ pub mod gap;
 pub mod header;
 mod input;
 mod key_styles;
+pub mod labels;
+pub mod layout;
 pub mod libraries;
 pub mod logs;
 mod offers;
@@ -39,6 +41,6 @@ pub use input::{Archive, Baseline, Cue, Fault, Input, Run, Subject, Symptom};
 pub use key_styles::KeyStyles;
 pub use offers::{Menu, Offers, offer_entry, verb_entry};
 pub use options::{DETAILS, Options};
-pub use outcome::{Outcome, Severity, harm, withhold_approval};
+pub use outcome::{Claim, Outcome, Severity, harm, withhold_approval};
 pub use press::Press;
 pub use sample::Sample;

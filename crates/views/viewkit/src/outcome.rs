@@ -13,9 +13,23 @@ use picture::{Area, Face, Item, Picture, Point, Shape, Tone, font, text};
 
 use crate::{Run, Subject, font_size};
 
+/// What a view has found to be true of a run, as a value. Its color and its sentences are derived from it.
+pub trait Claim {
+    /// The fact `outcome.claim`. Goals and tests can depend on it, whatever the wording is.
+    fn id(&self) -> &'static str;
+
+    fn words(&self) -> Outcome;
+
+    fn outcome(&self) -> Outcome {
+        Outcome { claim: Some(self.id()), ..self.words() }
+    }
+}
+
 /// Both texts are lists of wordings, longest first. The first one that fits is drawn.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Outcome {
+    /// The [id](Claim::id) of what the headline says.
+    pub claim: Option<&'static str>,
     pub severity: Severity,
     /// Without a full stop. The last wording should have at most 30 characters, for a phone.
     pub headline: Vec<String>,
@@ -23,6 +37,8 @@ pub struct Outcome {
     pub detail: Vec<String>,
     /// The harms that it states.
     pub harms: Vec<Harm>,
+    /// It warns of something that waiting does not mend, so its icon is no clock.
+    pub is_lasting: bool,
     /// The headline says that the producers have lost nothing.
     pub vouches_for_delivery: bool,
     /// The clients that it takes to be running, each with its name and its label.
@@ -32,10 +48,12 @@ pub struct Outcome {
 impl Outcome {
     pub fn new(severity: Severity, headline: impl Into<String>) -> Outcome {
         Outcome {
+            claim: None,
             severity,
             headline: vec![headline.into()],
             detail: Vec::new(),
             harms: Vec::new(),
+            is_lasting: false,
             vouches_for_delivery: false,
             clients: Vec::new(),
         }
@@ -66,7 +84,7 @@ impl Outcome {
 
     /// States a harm in the view's own words, which must include the audit's count.
     pub fn harm(harm: Harm, headline: impl Into<String>) -> Outcome {
-        Outcome { harms: vec![harm], ..Outcome::new(harm::severity(harm), headline) }
+        Outcome { claim: Some(harm.name()), harms: vec![harm], ..Outcome::new(harm::severity(harm), headline) }
     }
 
     /// Adds a shorter wording of the headline.
@@ -133,7 +151,8 @@ impl Outcome {
     }
 
     /// Mentions a less important outcome in the detail.
-    fn and(mut self, other: Outcome) -> Outcome {
+    #[must_use]
+    pub fn and(mut self, other: Outcome) -> Outcome {
         let whole = format!("{} {}", self.detail.first().map_or("", String::as_str), other.sentence());
         let mut details = vec![whole.trim_start().to_owned()];
         for detail in &self.detail {
@@ -159,7 +178,7 @@ impl Outcome {
         } else {
             (font_size::LARGE, font_size::SMALL)
         };
-        let icon = self.severity.icon(at, self.harms.is_empty());
+        let icon = self.severity.icon(at, self.harms.is_empty() && !self.is_lasting);
         let headline = font::first_that_fits(&self.headline, size, Face::Bold, line.width - Severity::INDENT);
         let detail = detail.filter(|_| !self.detail.is_empty()).map(|area| {
             let indent = if area.width >= 400.0 { Severity::INDENT } else { 0.0 };

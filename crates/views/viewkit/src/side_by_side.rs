@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use picture::{Action, Area, Control, ControlKind, Item, Part, Picture, Segment, Shade, Size, Text, Tone, text};
 
+use crate::layout::UNLIMITED;
 use crate::options::SHOWN_RUN;
 use crate::{Input, SIZE_MIN, font_size};
 use crate::{Press, corner, crop, titles};
@@ -108,6 +109,13 @@ fn row_title(side: usize, title: &str, heading: Area) -> Item {
     let band = Area::new(heading.x + 8.0, heading.y + 2.0, heading.width - 16.0, HEADING - 2.0);
     let ground = Part::rect(band, 6.0).fill(Tone::Ink.shade(Shade::Wash));
     Item::new(format!("run:{side}")).with(ground).with(name(title, band)).label(title)
+}
+
+/// The height that the highest run of a figure needs, at the width that it will get.
+pub fn measure(input: &Input<'_>, view: fn(&Input<'_>) -> f32) -> f32 {
+    let column = input.size.width / input.runs.len() as f32;
+    let size = Size::new(if column >= WIDE { column } else { input.size.width }.max(SIZE_MIN.width), UNLIMITED);
+    input.runs.chunks(1).map(|runs| view(&Input { runs, size, ..*input })).fold(0.0, f32::max)
 }
 
 /// The height that a figure needs to give each of its runs the height of `size`, and at least `width_min`.

@@ -1,13 +1,11 @@
 //! Draws an author's notes. A note takes free space near its target, or else a row of its own.
 
 mod gaps;
-mod space;
 pub mod target;
 
 use figure::Note;
 use picture::{Area, Face, Item, Paragraph, Part, Picture, Point, Shade, Size, Tone, font, point, text};
-
-use space::{Space, TIP};
+use views::labels::{self, Space, TIP};
 
 const TEXT_SIZE: f32 = 13.0;
 const PADDING: Size = Size::new(8.0, 6.0);
@@ -75,7 +73,7 @@ fn add_footnote(picture: &mut Picture, item: Item, note: &Note, number: usize, r
     let title = Area { height: target.height.min(TITLE_HEIGHT), ..target };
     let free = Space::of(picture).near(title, Size::new(BADGE, BADGE), 0.0, REACH);
     let spot = free.map_or(Area::around(target.at(1.0, 0.0), BADGE, BADGE), |(_, area)| area);
-    let tie = (!spot.overlaps(target)).then(|| Part::line(space::pointer(spot, target), Tone::Ink, 1.5));
+    let tie = (!spot.overlaps(target)).then(|| Part::line(labels::pointer(spot, target), Tone::Ink, 1.5));
     let mark = Item::new(format!("{}:number", item.id)).with_all(badge(spot.center(), number)).with_all(tie);
     picture.add(mark.floating());
     let words = for_row(picture, &note.text);
@@ -101,7 +99,7 @@ fn beside(space: &Space, content: &str, target: Area) -> Option<Callout> {
         Some((cost + words.lines.len() as f32 * LINE_COST, area, words))
     });
     let (cost, area, words) = placed.min_by(|one, other| one.0.total_cmp(&other.0))?;
-    let parts = bubble(words, area, (!target.holds(area)).then(|| space::pointer(area, target)));
+    let parts = bubble(words, area, (!target.holds(area)).then(|| labels::pointer(area, target)));
     Some(Callout { cost, parts, gap: None })
 }
 

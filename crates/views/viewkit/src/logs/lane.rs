@@ -14,7 +14,7 @@ use picture::{Area, Color, Dash, Face, Item, ItemId, Part, Picture, Shade, Shape
 use super::{Log, key_label, key_of};
 use crate::{Input, Run, font_size, harm};
 
-/// Slots in one lane, and in all lanes together.
+/// Slots in one lane, and in all lanes together. Very wide lanes may have twice as many together.
 const SLOTS_MAX: usize = 20;
 const ALL_SLOTS_MAX: usize = 160;
 /// A longer log scrolls even in a figure.
@@ -131,7 +131,8 @@ impl Cells {
             () if width >= full * 6.0 => full,
             () => tight + 4.0,
         };
-        let count = ((width / pitch + 0.01) as usize).min(SLOTS_MAX).min(ALL_SLOTS_MAX / lanes.max(1)).max(1);
+        let all_slots = if row.width >= 900.0 { 2 * ALL_SLOTS_MAX } else { ALL_SLOTS_MAX };
+        let count = ((width / pitch + 0.01) as usize).min(SLOTS_MAX).min(all_slots / lanes.max(1)).max(1);
         let (pitch, count) = (pitch.min(width), count as u64);
         let cells = Cells {
             pitch,
@@ -425,10 +426,17 @@ impl Lane<'_> {
         let (content, is_commit) = (self.content(offset), kind == MarkerKind::Commit);
         let radius = (content.height.min(content.width) / 2.0).min(20.0);
         let (word, tone) = if is_commit { ("commit", Tone::Good) } else { ("abort", Tone::Bad) };
-        let caption =
-            text(content.at(0.0, 0.5).offset(radius * 2.0 + 4.0, 0.0), word).size(font_size::SMALL).bold().tone(tone);
-        let caption = content.holds(caption.bounds()).then_some(caption);
-        let center = if caption.is_some() { content.at(0.0, 0.5).offset(radius, 0.0) } else { content.center() };
+        let word_at = |at| text(at, word).size(font_size::SMALL).bold().tone(tone);
+        let start = content.at(0.0, 0.5);
+        let beside = |radius: f32| (start.offset(radius, 0.0), radius, word_at(start.offset(radius * 2.0 + 2.0, 0.0)));
+        let small = radius.min((content.height - 13.0) / 2.0);
+        let above =
+            (content.at(0.5, 0.0).offset(0.0, small), small, word_at(content.at(0.5, 1.0).offset(0.0, -7.0)).middle());
+        let fits =
+            |(_, radius, caption): &(_, f32, Text)| *radius >= 5.0 && content.inset(-1.0, 0.0).holds(caption.bounds());
+        let captioned = [beside(radius), above, beside(6.0)].into_iter().find(fits);
+        let (center, radius, caption) = captioned
+            .map_or((content.center(), radius, None), |(center, radius, caption)| (center, radius, Some(caption)));
         Item::new(format!("marker:{}@{offset}", self.log.name))
             .with_all(marks::marker(center, radius, is_commit))
             .with_all(caption)

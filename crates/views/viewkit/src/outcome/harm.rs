@@ -13,7 +13,12 @@ pub fn severity(harm: Harm) -> Severity {
 
 /// The outcome line for a harm, if any record has suffered it.
 pub fn outcome(audit: &Audit, harm: Harm) -> Option<Outcome> {
-    let number = Some(audit.count(harm)).filter(|number| *number > 0)?;
+    (audit.count(harm) > 0).then(|| stated(audit, harm))
+}
+
+/// The outcome line for a harm that the audit has found.
+pub fn stated(audit: &Audit, harm: Harm) -> Outcome {
+    let number = audit.count(harm);
     let (noun, what) = match harm {
         Harm::Lost if audit.has_unacknowledged_loss() => ("record", "lost"),
         Harm::Lost => ("acknowledged record", "lost"),
@@ -25,7 +30,7 @@ pub fn outcome(audit: &Audit, harm: Harm) -> Option<Outcome> {
     };
     let headline = format!("{} {} {what}", count(number, noun), agree(number, "was", "were"));
     let short = format!("{} {what}", count(number, if harm == Harm::Lost { "record" } else { noun }));
-    Some(Outcome::harm(harm, headline).or(short).or(format!("{} {}", grouped(number), harm.name())))
+    Outcome::harm(harm, headline).or(short).or(format!("{} {}", grouped(number), harm.name()))
 }
 
 /// The audit counts extra copies. That is the number of duplicated records only if all copies are known to differ.

@@ -1,6 +1,6 @@
-//! The free space in a picture, and the best place in it for a note.
+//! The label placer: the free space in a picture, and the best place in it for a label or a note.
 
-use picture::{Area, Part, Picture, Point, Shade, Shape, Size, Tone, point};
+use picture::{Area, Item, Part, Picture, Point, Shade, Shape, Size, Tone, point};
 
 /// The distance between the places that are tried.
 const GRID: f32 = 4.0;
@@ -24,6 +24,7 @@ pub struct Space {
 }
 
 impl Space {
+    /// The room that is left by everything in a picture but its backgrounds.
     pub fn of(picture: &Picture) -> Space {
         let marks = picture.controls.iter().map(|control| control.area).collect();
         let mut space =
@@ -35,6 +36,36 @@ impl Space {
             item.parts.iter().filter(|part| part.opacity > 0.0).for_each(|part| space.add(part));
         }
         space
+    }
+
+    /// The room that is left by some items, each taken as a whole.
+    pub fn between(room: Area, items: &[Item]) -> Space {
+        let marks = items.iter().map(|item| item.bounds().inset(-2.0, 0.0)).collect();
+        Space { room, marks, wires: Vec::new(), backdrops: Vec::new() }
+    }
+
+    /// The room that is left by a picture's texts and controls. A label with a background may cover anything else.
+    pub fn between_words(picture: &Picture) -> Space {
+        let texts =
+            picture.items.iter().flat_map(|item| &item.parts).filter(|part| matches!(part.shape, Shape::Text(_)));
+        let marks = texts.map(Part::bounds).chain(picture.controls.iter().map(|control| control.area)).collect();
+        Space { marks, ..Space::between(picture.size.area(), &[]) }
+    }
+
+    /// Keeps labels off an area.
+    pub fn reserve(&mut self, area: Area) {
+        self.marks.push(area);
+    }
+
+    /// Takes the first of these places that is free, so that later labels avoid it.
+    pub fn place(&mut self, places: impl IntoIterator<Item = Area>) -> Option<Area> {
+        let area = places.into_iter().find(|area| self.is_free(*area))?;
+        self.reserve(area);
+        Some(area)
+    }
+
+    fn is_free(&self, area: Area) -> bool {
+        self.room.holds(area) && !self.marks.iter().chain(&self.wires).any(|taken| taken.overlaps(area))
     }
 
     fn add(&mut self, part: &Part) {
