@@ -222,6 +222,20 @@ impl Animation {
 
     /// The view's picture, without the annotations.
     pub fn draw(&mut self, position: Position, cue: Option<(usize, Cue)>, options: DrawOptions<'_>) -> Picture {
+        self.with_input(position, cue, options, |input| match options.overlay {
+            Some(overlay) => overlay.draw_view(options.view, input),
+            None => options.view.draw(input).unwrap_or_default(),
+        })
+    }
+
+    /// Calls `read` with what the view is given at a position.
+    pub fn with_input<T>(
+        &mut self,
+        position: Position,
+        cue: Option<(usize, Cue)>,
+        options: DrawOptions<'_>,
+        read: impl FnOnce(&Input<'_>) -> T,
+    ) -> T {
         let snapshots: Vec<Snapshot> =
             self.sides.iter_mut().enumerate().map(|(side, ahead)| ahead.snapshot_at(side, position)).collect();
         let runs: Vec<_> = self.sides.iter().zip(&snapshots).map(|(side, snapshot)| side.run(snapshot)).collect();
@@ -235,9 +249,6 @@ impl Animation {
             subject: options.subject,
             shows_future: options.shows_future,
         };
-        match options.overlay {
-            Some(overlay) => overlay.draw_view(options.view, &input),
-            None => options.view.draw(&input).unwrap_or_default(),
-        }
+        read(&input)
     }
 }

@@ -192,6 +192,12 @@ impl Viewport {
         Some(picture)
     }
 
+    /// The height that the view needs for a subject at a position and a width, if it can measure itself.
+    pub fn measure(&mut self, position: Position, width: f32, subject: &Subject) -> Option<f32> {
+        let options = DrawOptions { size: Size::new(width, 0.0), subject, ..self.options.for_drawing() };
+        self.cursor.as_mut()?.animation.with_input(position, None, options, |input| options.view.measure(input))
+    }
+
     /// The playhead has moved.
     fn touch(&mut self) {
         self.is_current = false;

@@ -72,7 +72,7 @@ pub static VIEWS: [View; 15] = [
     view("pipeline", "epochs", "", &[]),
     view("sizing", "need batches brokers", "need", SIZING),
     view("consumer", "heartbeats deadline callbacks", "heartbeats deadline callbacks", &[]),
-    view("overview", "offsets replicas states empty-partitions", "offsets states empty-partitions", &[]),
+    view("overview", "offsets replicas", "", &[]),
 ];
 
 pub const KEYWORDS: &[&str] = &[

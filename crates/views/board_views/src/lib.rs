@@ -18,7 +18,8 @@ use viewkit::{BOARD_ERROR, Definition, Input};
 use layout::Layout;
 use model::Model;
 
-pub const DEFINITION: Definition = Definition { keeps: |_| false, beats: |_| Vec::new(), has_clock: false, draw };
+pub const DEFINITION: Definition =
+    Definition { keeps: |_| false, beats: |_| Vec::new(), has_clock: false, draw, measure: None };
 
 fn draw(input: &Input<'_>) -> Picture {
     let model = match Model::new(input) {

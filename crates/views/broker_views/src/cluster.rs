@@ -55,7 +55,8 @@ pub const HEIGHT_MIN: f32 = 28.0 + 218.0;
 
 pub const LAYERS: &[&str] = &["offsets", "producers", "coordinators", "rates", "groups"];
 
-pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw };
+pub const DEFINITION: Definition =
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure: None };
 
 fn draw(input: &Input<'_>) -> Picture {
     let values = [("leader", "Leader"), ("rack", "Same rack")];

@@ -63,7 +63,8 @@ use survey::Survey;
 pub const LAYERS: &[&str] = &["isr", "min-isr", "watermark", "offsets", "epochs", "fetches", "clients", "positions"];
 pub const LESSON_LAYERS: &[&str] = &[model::DURABILITY];
 
-pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw };
+pub const DEFINITION: Definition =
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure: None };
 
 fn draw(input: &Input<'_>) -> Picture {
     let run = input.run();

@@ -31,7 +31,8 @@ use model::Model;
 pub const LAYERS: &[&str] = &["need", "batches", "brokers"];
 pub const LESSON_LAYERS: &[&str] = &[backlog::BACKLOG];
 
-pub const DEFINITION: Definition = Definition { keeps, beats: cluster::DEFINITION.beats, has_clock: true, draw };
+pub const DEFINITION: Definition =
+    Definition { keeps, beats: cluster::DEFINITION.beats, has_clock: true, draw, measure: None };
 
 fn keeps(event: &Event) -> bool {
     use EventKind as Kind;

@@ -45,7 +45,8 @@ pub use query::{QUERY, parse_query};
 
 pub const LAYERS: &[&str] = &["indexes", "figures", "zones", "table"];
 
-pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw };
+pub const DEFINITION: Definition =
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure: None };
 
 fn draw(input: &Input<'_>) -> Picture {
     let Some(model) = Model::new(input) else { return logs::no_topic(input) };

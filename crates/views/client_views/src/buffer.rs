@@ -42,7 +42,8 @@ use model::Model;
 
 pub const LAYERS: &[&str] = &["chart"];
 
-pub const DEFINITION: Definition = Definition { keeps: |_| false, beats: |_| Vec::new(), has_clock: true, draw };
+pub const DEFINITION: Definition =
+    Definition { keeps: |_| false, beats: |_| Vec::new(), has_clock: true, draw, measure: None };
 
 fn draw(input: &Input<'_>) -> Picture {
     let models: Vec<Model<'_>> = (0..input.runs.len()).map_while(|side| Model::new(input, side)).collect();

@@ -23,7 +23,7 @@ use viewkit::buttons::is_listed;
 
 pub const LAYERS: &[&str] = &[];
 
-pub const DEFINITION: Definition = Definition { keeps, beats, has_clock: false, draw };
+pub const DEFINITION: Definition = Definition { keeps, beats, has_clock: false, draw, measure: None };
 
 /// How long keys take to slide, and a record to reach its partition.
 const SLIDE_MILLIS: u32 = 1_000;

@@ -45,7 +45,8 @@ use model::{Model, Source};
 
 pub const LAYERS: &[&str] = &["code", "offsets", "empty-partitions"];
 
-pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw };
+pub const DEFINITION: Definition =
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw, measure: None };
 
 fn draw(input: &Input<'_>) -> Picture {
     let run = input.run();

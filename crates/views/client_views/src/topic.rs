@@ -1,9 +1,8 @@
-//! The `topic` view: who writes and who reads what?
+//! The `topic` view: who writes and who reads what? The overview is the same picture of every topic, with more
+//! [layers](layers::Layers).
 //!
 //! Records fly from producers into the leaders' logs. Each group, and each consumer without one, has a track under a
 //! log that shows its position and committed offset, and a copy of what a consumer reads flies to its card.
-//!
-//! A figure is laid out as a diagram, as high as its content, if it has the room.
 //!
 //! The focus may name a topic, a partition, a group or a client. With a group or client in focus, healthy brokers are
 //! left out. The focus `T:whole` or `T-N:whole` draws the whole logs of topic T to scale.
@@ -29,60 +28,96 @@
 //! Layers: `offsets` (on records and tracks; a single log always has them), `replicas` (the followers on each broker),
 //! `states` (the group's state and its rebalance callbacks) and `empty-partitions` (a lane for each, however many).
 //! A figure whose text is only about where records go implies `flow`, which leaves out the tracks.
+//! The layer `split-keys` marks the keys that are in several partitions, by the name `split`. The fact `split_keys`
+//! counts them in all topics, with or without that layer.
+//!
+//! The overview also has the names `group:G`, `hash`, `open` (the records of open transactions) and `lso`.
 
+mod attention;
 mod backlog;
 mod beats;
 mod brokers;
 mod card;
+mod claim;
 mod consumers;
 mod contents;
-mod diagram;
+mod copies;
 mod follow;
+mod groups;
+mod hashing;
 mod header;
 mod incidents;
 mod lanes;
+mod layers;
 mod layout;
+mod legend;
 mod links;
 mod locks;
+mod menu_card;
 mod model;
 mod outcome;
 mod pipeline;
 mod producers;
 mod racks;
 mod rails;
+mod routes;
 mod scale;
 mod spans;
+mod splits;
 mod summary;
+mod tiles;
 mod tracks;
+mod transactions;
 mod waits;
 
 use std::rc::Rc;
 
+use layers::Layers;
 use layout::Layout;
 use model::Model;
 use moves::variation;
-use picture::{Item, Part, Picture};
+use picture::{Control, Picture};
 pub(crate) use producers::{add_producer, failed_sends, is_running, status as producer_status};
+use viewkit::labels::Space;
 use viewkit::logs::RecordIds;
-use viewkit::{Definition, Input, Outcome, switches};
+use viewkit::{Claim as _, Definition, Input, Outcome, switches};
 pub(crate) use waits::metadata_refresh;
 
 pub const LAYERS: &[&str] = &["offsets", "replicas", "states", "empty-partitions"];
 pub const LESSON_LAYERS: &[&str] = &["split-keys"];
-pub const OVERVIEW_LAYERS: &[&str] = LAYERS;
+pub const OVERVIEW_LAYERS: &[&str] = &["offsets", "replicas"];
 
-pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw };
-pub const OVERVIEW: Definition = DEFINITION;
+pub const DEFINITION: Definition = Definition {
+    keeps: beats::keeps,
+    beats: |trace| beats::beats(trace, Layers::of_topic(trace.subject)),
+    has_clock: false,
+    draw,
+    measure: Some(|input| {
+        let switch = commit_switch(input).or_else(|| viewkit::header::details(input, LAYERS));
+        measure(input, Layers::of_topic(input.subject), switch.is_some())
+    }),
+};
 
-fn draw(input: &Input<'_>) -> Picture {
+pub const OVERVIEW: Definition = Definition {
+    beats: |trace| beats::beats(trace, Layers::of_overview(trace.subject)),
+    draw: draw_overview,
+    measure: Some(|input| measure(input, Layers::of_overview(input.subject), false)),
+    ..DEFINITION
+};
+
+fn commit_switch(input: &Input<'_>) -> Option<Control> {
     let values = [
         ("auto", if input.size.width < 900.0 { "Auto" } else { "Auto-commit" }),
         ("before", "Commit first"),
         ("after", "Process first"),
     ];
     let current = variation::current(input.run().scenario, "commit");
-    let commit = current.and_then(|current| switches::choice(input, "commit", "Offset commits", &values, &current));
-    let mut picture = viewkit::header::above(input, Vec::from_iter(commit), LAYERS, &body);
+    switches::choice(input, "commit", "Offset commits", &values, &current?)
+}
+
+fn draw(input: &Input<'_>) -> Picture {
+    let body = |input: &Input<'_>| body(input, Layers::of_topic(input.subject));
+    let mut picture = viewkit::header::above(input, Vec::from_iter(commit_switch(input)), LAYERS, &body);
     if let Some(line) = outcome::switched_commit(input).and(picture.items.iter_mut().find(|item| item.id == "outcome"))
     {
         Rc::make_mut(line).motion.is_cause = true;
@@ -90,54 +125,70 @@ fn draw(input: &Input<'_>) -> Picture {
     picture
 }
 
-fn body(input: &Input<'_>) -> (Picture, Outcome) {
-    let Some(whole) = Model::new(input) else {
-        return (brokers::without_topic(input), Outcome::neutral("No records are stored"));
-    };
-    // The outcome and the facts are about the whole, so that they do not depend on the size.
-    let diagram = diagram::lay_out(&whole);
-    let is_cramped = diagram.as_ref().is_some_and(|(_, height)| *height > input.size.height);
-    let diagram = diagram.filter(|_| !is_cramped).map(|(layout, _)| layout);
-    let excerpt = if diagram.is_some() { None } else { whole.excerpt() };
-    let model = excerpt.as_ref().unwrap_or(&whole);
-    let layout = diagram.unwrap_or_else(|| Layout::new(model));
-    let (mut picture, mut ids) = (Picture::new(input.size), RecordIds::default());
-    header::draw(&mut picture, model, &layout);
-    lanes::draw_backgrounds(&mut picture, model, &layout);
-    if model.is_scaled {
-        scale::draw(&mut picture, model, &layout);
-    } else {
-        follow::draw_offset(&mut picture, model, &layout);
+fn draw_overview(input: &Input<'_>) -> Picture {
+    let body = |input: &Input<'_>| body(input, Layers::of_overview(input.subject));
+    let mut picture = viewkit::header::above(input, Vec::new(), &[], &body);
+    menu_card::draw_selection(&mut picture, input);
+    if !input.subject.options.hides_outcome {
+        legend::draw(&mut picture);
     }
-    spans::draw(&mut picture, model, &layout);
-    producers::draw(&mut picture, model, &layout);
-    consumers::draw(&mut picture, model, &layout);
-    layout.brokers.into_iter().for_each(|row| brokers::draw(&mut picture, input, &model.topics, row));
-    layout.broker_key.into_iter().for_each(|area| picture.add(brokers::key(area)));
-    tracks::draw(&mut picture, model, &layout);
-    if !model.is_scaled {
-        lanes::draw_records(&mut picture, model, &layout, &mut ids);
-        locks::draw(&mut picture, model, &layout);
-    }
-    follow::draw(&mut picture, model, &layout);
-    producers::draw_bundles(&mut picture, model, &layout, &mut ids);
-    consumers::draw_copies(&mut picture, model, &layout);
-    ask_for_room(&mut picture, model, &layout, is_cramped);
-    summary::describe(&mut picture, &whole);
-    let is_out_of_order = picture.facts.get("order").is_some_and(|order| order == "out of order");
-    (picture, outcome::of(&whole, is_out_of_order))
+    picture
 }
 
-/// Makes a figure grow until its diagram fits, and stack its sides if they would wrap or need rails.
-fn ask_for_room(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, is_cramped: bool) {
-    let item = |id: &str| Item::new(id).with(Part::rect(layout.headers[1], 0.0));
-    if is_cramped {
-        // A diagram may leave out offsets itself, and must still omit fewer kinds of things.
-        picture.add(item("absent:diagram").omitting(1, "full-size diagram").omitting(1, "offset"));
+fn measure(input: &Input<'_>, layers: Layers, has_switches: bool) -> f32 {
+    Model::new(input, layers).map_or(viewkit::SIZE_MIN.height, |model| {
+        viewkit::header::measure(input, Layout::new(&model).needed_height(), has_switches, outcome::of(&model))
+    })
+}
+
+/// The keyboard reaches the controls in the order of drawing: producers, topics, groups and brokers.
+fn body(input: &Input<'_>, layers: Layers) -> (Picture, Outcome) {
+    let Some(model) = &Model::new(input, layers) else {
+        let mut picture = brokers::without_topic(input, layers);
+        picture.fact("split_keys", 0);
+        return (picture, claim::Claim::Stored { records: 0 }.outcome());
+    };
+    let layout = &Layout::new(model);
+    let (mut picture, mut ids) = (Picture::new(input.size), RecordIds::default());
+    lanes::draw_backgrounds(&mut picture, model, layout);
+    if model.is_scaled {
+        scale::draw(&mut picture, model, layout);
+    } else {
+        follow::draw_offset(&mut picture, model, layout);
     }
-    let is_side = model.is_diagram && !model.input.subject.titles.is_empty();
-    let needs_rails = !layout.is_single && model.consumers.len() > 1;
-    if is_side && model.input.size.is_narrow() && (layout.wraps() || needs_rails) {
-        picture.add(item("absent:arrows").omitting(layout.lanes.len() as u64, "arrow"));
+    spans::draw(&mut picture, model, layout);
+    producers::draw(&mut picture, model, layout);
+    header::draw(&mut picture, model, layout);
+    consumers::draw(&mut picture, model, layout);
+    layout.brokers.into_iter().for_each(|row| brokers::draw(&mut picture, input, layers, &model.topics, row));
+    layout.broker_key.into_iter().for_each(|area| picture.add(brokers::key(area)));
+    tracks::draw(&mut picture, model, layout);
+    if !model.is_scaled {
+        lanes::draw_records(&mut picture, model, layout, &mut ids);
+        locks::draw(&mut picture, model, layout);
+    }
+    follow::draw(&mut picture, model, layout);
+    routes::draw_bundles(&mut picture, model, layout, &mut ids);
+    copies::draw(&mut picture, model, layout);
+    draw_labels(&mut picture, model, layout);
+    summary::describe(&mut picture, model);
+    (picture, outcome::of(model))
+}
+
+/// The layers whose labels take the space that everything else has left.
+fn draw_labels(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    let Layers { hashing, transactions, split_keys, tracks, .. } = model.layers;
+    if !model.is_scaled && (hashing || transactions || split_keys) {
+        let mut space = Space::between_words(picture);
+        let cards = layout.consumers.shown.iter().map(|(_, card)| *card).chain(layout.brokers).chain(layout.arrivals);
+        cards.chain(layout.topics.iter().map(|topic| topic.body)).for_each(|area| space.reserve(area));
+        hashing::draw(picture, model, layout, &mut space);
+        if transactions {
+            transactions::draw(picture, model, layout, &mut space);
+        }
+        splits::draw(picture, model, layout, &mut space);
+    }
+    if !tracks {
+        tracks::draw_dots(picture, model, layout);
     }
 }

@@ -42,7 +42,8 @@ use model::Model;
 
 pub const LAYERS: &[&str] = &[card::HEARTBEATS, timers::DEADLINE, calls::CALLBACKS];
 
-pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw };
+pub const DEFINITION: Definition =
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure: None };
 
 fn draw(input: &Input<'_>) -> Picture {
     let run = input.run();

@@ -78,8 +78,13 @@ pub const LAYERS: &[&str] = &[HEARTBEATS, HISTORY, EPOCHS, STATES, FUTURE, CACHE
 /// The layers that "Details" turns on. The others are not true of every group.
 const DETAIL_LAYERS: &[&str] = &[HEARTBEATS, HISTORY, EPOCHS, STATES, FUTURE];
 
-pub const DEFINITION: Definition =
-    Definition { keeps: |event| ownership::keeps(event) || lookup::keeps(event), beats, has_clock: true, draw };
+pub const DEFINITION: Definition = Definition {
+    keeps: |event| ownership::keeps(event) || lookup::keeps(event),
+    beats,
+    has_clock: true,
+    draw,
+    measure: None,
+};
 
 /// Whether a layer was asked for by name, and not as one of all.
 fn is_named(subject: &Subject, layer: &str) -> bool {

@@ -44,6 +44,7 @@ pub const DEFINITION: Definition = Definition {
     beats: |trace| ownership::beats(trace, PACE),
     has_clock: true,
     draw,
+    measure: None,
 };
 
 /// The height of the pins and ticks above the runs.

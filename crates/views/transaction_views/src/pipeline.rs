@@ -41,7 +41,8 @@ use model::Model;
 pub const LAYERS: &[&str] = &["epochs"];
 pub const LESSON_LAYERS: &[&str] = &[crate::code::LAYER, effects::DELIVERED, effects::EFFECTS];
 
-pub const DEFINITION: Definition = Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw };
+pub const DEFINITION: Definition =
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw, measure: None };
 
 fn draw(input: &Input<'_>) -> Picture {
     comparison::stacked(input).unwrap_or_else(|| comparison::unstacked(input))

@@ -63,7 +63,8 @@ use scope::Scope;
 pub const LAYERS: &[&str] = &["times", "waits", "sequence-numbers", "followers", "setup"];
 pub const LESSON_LAYERS: &[&str] = &[crate::code::LAYER, "heartbeats"];
 
-pub const DEFINITION: Definition = Definition { keeps: scope::keeps, beats: beats::of, has_clock: false, draw };
+pub const DEFINITION: Definition =
+    Definition { keeps: scope::keeps, beats: beats::of, has_clock: false, draw, measure: None };
 
 /// Everything that the parts of the picture are drawn from.
 struct Diagram<'a> {

@@ -20,4 +20,6 @@ pub struct Definition {
     pub has_clock: bool,
     /// The resting picture.
     pub draw: fn(&Input<'_>) -> Picture,
+    /// The height that the first run needs at the input's width. Without it, a figure tries several heights.
+    pub measure: Option<fn(&Input<'_>) -> f32>,
 }

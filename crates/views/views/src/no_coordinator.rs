@@ -17,8 +17,8 @@ const LINES_MAX: usize = 4;
 pub fn explained(input: &Input<'_>, draw: &dyn Fn(&Input<'_>) -> Picture) -> Picture {
     let Some(reason) = reason(input.runs) else { return draw(input) };
     let (size, sentence) = (input.size, format!("{HEADING}: {reason}"));
-    let lines = font::wrap(&sentence, font_size::BODY, Face::Bold, size.width - 40.0, LINES_MAX);
-    let (band, rest) = size.area().split_bottom(lines.len() as f32 * LINE_HEIGHT + 20.0, 0.0);
+    let (lines, height) = wrapped(&sentence, size.width);
+    let (band, rest) = size.area().split_bottom(height, 0.0);
     if size.width < SIZE_MIN.width || rest.height < SIZE_MIN.height {
         return Picture { facts: draw(input).facts, ..marks::notice(size, HEADING, &reason, None) };
     }
@@ -27,6 +27,18 @@ pub fn explained(input: &Input<'_>, draw: &dyn Fn(&Input<'_>) -> Picture) -> Pic
     picture.summary = format!("{sentence} {}", picture.summary);
     picture.add(note(&lines, band.inset(12.0, 4.0)).label(sentence));
     picture
+}
+
+/// The height of the band, which is 0 unless a coordinator is missing.
+pub fn height(input: &Input<'_>) -> f32 {
+    reason(input.runs).map_or(0.0, |reason| wrapped(&format!("{HEADING}: {reason}"), input.size.width).1)
+}
+
+/// The lines of the band, and its height.
+fn wrapped(sentence: &str, width: f32) -> (Vec<String>, f32) {
+    let lines = font::wrap(sentence, font_size::BODY, Face::Bold, width - 40.0, LINES_MAX);
+    let height = lines.len() as f32 * LINE_HEIGHT + 20.0;
+    (lines, height)
 }
 
 fn note(lines: &[String], area: Area) -> Item {

@@ -195,6 +195,12 @@ impl View {
         Some(if shows_clients { no_coordinator::explained(input, &draw) } else { draw(input) })
     }
 
+    /// The height that a figure needs at the input's width; `None` if the view cannot measure itself.
+    pub fn measure(self, input: &Input<'_>) -> Option<f32> {
+        let one = Size::new(input.size.width, side_by_side::measure(input, self.definition()?.measure?));
+        Some(self.height_for_wide_runs(input.subject, input.runs.len(), one) + no_coordinator::height(input))
+    }
+
     /// The height that a figure needs for its runs, if one picture needs `size`.
     pub fn height_for_runs(self, subject: &Subject, count: usize, size: Size) -> f32 {
         self.height_for_sides(subject, count, size, SIZE_MIN.width)

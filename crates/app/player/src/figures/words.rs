@@ -40,7 +40,13 @@ pub async fn height_with(player: &Player, words: &Words, position: Position, wid
         let (usual, tall) = (HEIGHTS.map(for_runs), TALL_HEIGHTS.map(for_runs));
         // These views squeeze their rows before they leave anything out.
         let first = if matches!(view, View::Producer | View::Replication) { ROOMY } else { 0 };
-        let height = height::lowest(&usual[first..], &tall, &|height| draw(position, height)).await;
+        let mut subject = player.subject().clone();
+        subject.options.hides_outcome = words.heading.is_some();
+        let measured = player.prepared().measure(position, width, &subject);
+        let height = match measured {
+            Some(height) => height,
+            None => height::lowest(&usual[first..], &tall, &|height| draw(position, height)).await,
+        };
         let count = (usual[0] / HEIGHTS[0]) as usize;
         let rows = Rows { top: shift, count, height, may_differ: content == Content::Scripted };
         let draw_rows = |position, height: f32, uneven: &[f32]| {

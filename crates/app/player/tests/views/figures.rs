@@ -215,7 +215,7 @@ fn a_note_stays_with_its_side_while_the_figure_plays() {
 
 #[test]
 fn the_search_for_a_height_can_be_interrupted_between_its_pictures() {
-    let run = FigureRun::new(&figure::parse("topic\ngroup A\np send t a,b").unwrap(), &[]).unwrap();
+    let run = FigureRun::new(&figure::parse("cluster\ngroup A\np send t a,b").unwrap(), &[]).unwrap();
     let player = slices::at_once(run.open());
     let mut search = slices::Slices::new(run.height_in_slices(&player, 638.0));
     let (pauses, height) = (0..1_000).find_map(|pauses| Some((pauses, search.work(&|| false)?))).unwrap();

@@ -33,6 +33,7 @@ mod live;
 mod metrics;
 mod migration;
 mod move_ids;
+mod overview;
 mod own;
 mod own_runs;
 mod pipeline;

@@ -76,10 +76,9 @@ fn choose(picture: &Picture, dice: &mut Dice) -> Option<(String, Action)> {
             offered.push((control.label.clone(), actions[dice.below(actions.len() as u64) as usize].clone()));
         }
     }
-    let entries = picture
-        .items
-        .iter()
-        .flat_map(|item| item.menu.iter().map(|it| (format!("{} on {}", it.label, item.id), it.action.clone())));
+    let entries = picture.items.iter().flat_map(|item| {
+        item.menu.iter().filter(|it| !it.is_on).map(|it| (format!("{} on {}", it.label, item.id), it.action.clone()))
+    });
     let entries: Vec<_> = entries.collect();
     if !entries.is_empty() && (offered.is_empty() || dice.below(4) == 0) {
         offered = entries;

@@ -78,7 +78,8 @@ fn a_new_partition_waits_for_the_metadata_of_the_producer_and_then_of_the_group(
         assert_eq!(grown.facts["outcome.headline"], "Partition 3 is not used yet");
         let written = skip(&mut player, &grown, "skip:unused");
         assert_eq!(written.facts["knows.web"], "4");
-        assert_eq!(written.facts["outcome.headline"], "New partitions have no consumer yet");
+        assert_eq!(written.facts["outcome.claim"], "keys-split");
+        assert!(label(&written, "outcome").contains("New partitions have no consumer yet"));
         assert!(label(&skip(&mut player, &written, "skip:metadata:A"), "consumer:A").contains("4 partitions"));
     }
 }

@@ -45,7 +45,7 @@ fn implied(sides: &[Story]) -> Vec<&'static str> {
     let all = |test: fn(&Story) -> bool| sides.iter().all(test);
     let candidates = match sides[0].view_id() {
         "sequence" => vec![("followers", any(sets_acks))],
-        "topic" | "overview" => vec![
+        "topic" => vec![
             ("replicas", any(mentions_brokers)),
             ("flow", all(is_only_about_flow)),
             ("no-lag", all(is_only_about_positions)),

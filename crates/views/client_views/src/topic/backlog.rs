@@ -7,10 +7,10 @@ use viewkit::logs::Log;
 
 use super::model::Model;
 
-/// The records of its latest poll that a consumer has yet to finish. Only a diagram counts them.
+/// The records of its latest poll that a consumer has yet to finish. They count only with the backlog.
 pub fn unprocessed(model: &Model<'_>, consumer: &ConsumerSnapshot) -> u64 {
     let until = consumer.membership.as_ref().and_then(|membership| membership.busy_until);
-    let Some(until) = until.filter(|_| model.is_diagram && consumer.process == ClientProcess::Running) else {
+    let Some(until) = until.filter(|_| model.layers.backlog && consumer.process == ClientProcess::Running) else {
         return 0;
     };
     let polled = consumer.recent.last().map_or(model.run.snapshot.moment, |record| record.read);

@@ -5,12 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use engine::event::{RecordId, TopicPartition};
 use engine::group::{GroupEvent, RemovalReason};
 use engine::share::ShareEvent;
-use engine::transaction::TransactionEvent;
+use engine::transaction::{MarkerKind, TransactionEvent};
 use engine::{Command, Event, EventKind, NodeId};
 use picture::Tone;
 use viewkit::{Beat, Trace};
 
+use super::hashing::READABLE_PER_SECOND;
 use super::incidents;
+use super::layers::Layers;
 use super::model::topics_in_view;
 
 /// Events less than this many microseconds apart can be one motion.
@@ -21,8 +23,13 @@ const WAIT: u64 = 100_000;
 /// What kind of motion an event is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Motion {
+    /// A record leaves its producer, and waits beside its arithmetic.
+    Hash,
     Write,
     Read,
+    Marker,
+    Revoke,
+    Assign,
     Change,
     /// Never part of the motion before it.
     Jump,
@@ -70,6 +77,10 @@ pub fn keeps(event: &Event) -> bool {
         )
 }
 
+fn second_of(event: &Event) -> u64 {
+    event.moment.time.0 / 1_000_000
+}
+
 fn partition_of(event: &Event) -> Option<&TopicPartition> {
     match &event.kind {
         EventKind::BatchAppended { batch, .. } => Some(&batch.partition),
@@ -94,17 +105,23 @@ fn partition_of(event: &Event) -> Option<&TopicPartition> {
 struct Seen<'a> {
     /// Records that land so soon that they fly into the log in one motion.
     prompt: BTreeSet<RecordId>,
+    /// How many records are sent in each second, where their arithmetic is drawn.
+    sends: BTreeMap<u64, usize>,
     appended: BTreeMap<&'a TopicPartition, u64>,
     /// The partition count that each client knows of each topic.
     known: BTreeMap<(&'a str, &'a str), u32>,
+    owned: BTreeMap<&'a str, &'a [TopicPartition]>,
     log_starts: BTreeMap<&'a TopicPartition, u64>,
     committed: BTreeMap<(&'a str, &'a TopicPartition), u64>,
 }
 
-pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
-    let topics = topics_in_view(trace.scenario, trace.last, trace.subject);
+pub fn beats(trace: &Trace<'_>, layers: Layers) -> Vec<Beat> {
+    let topics = topics_in_view(trace.scenario, trace.last, trace.subject, layers, trace.touched);
     let mut seen = Seen::default();
     for event in trace.events {
+        if layers.hashing && matches!(event.kind, EventKind::RecordPartitioned { .. }) {
+            *seen.sends.entry(second_of(event)).or_default() += 1;
+        }
         if let EventKind::BatchAppended { batch, .. } = &event.kind {
             let prompt = batch.records.iter().filter(|record| event.moment.time.0 < record.timestamp.0 + WAIT);
             seen.prompt.extend(prompt.map(|record| record.id));
@@ -113,22 +130,27 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     let mut beats = Vec::new();
     let mut current: Option<(u64, Motion)> = None;
     for event in trace.events {
-        if partition_of(event).is_some_and(|partition| !topics.contains(&&*partition.topic)) {
+        if !layers.whole_system && partition_of(event).is_some_and(|partition| !topics.contains(&&*partition.topic)) {
             continue;
         }
-        let Some((motion, key_moment)) = seen.motion(event, trace) else { continue };
+        let Some((motion, key_moment)) = seen.motion(event, trace, layers) else { continue };
         let time = event.moment.time.0;
         // In a dense stream, one write and one read stand for everything that happens within a short time.
         let is_joined = current.is_some_and(|(start, before)| {
-            time < start + TOGETHER && motion != Motion::Jump && (motion == before || before == Motion::Read)
+            time < start + TOGETHER
+                && !matches!(motion, Motion::Jump | Motion::Hash)
+                && (motion == before || before == Motion::Read)
         });
         if !is_joined {
             current = Some((time, motion));
         }
         let millis = match motion {
             Motion::Write | Motion::Change => 600,
+            Motion::Hash => 500,
+            // Without tracks, a read moves little.
+            Motion::Read if !layers.tracks => 300,
             Motion::Read => 550,
-            Motion::Jump => 900,
+            Motion::Marker | Motion::Revoke | Motion::Assign | Motion::Jump => 900,
         };
         beats.push(Beat { key_moment, ..Beat::at(event, millis).joined(is_joined) });
     }
@@ -136,10 +158,30 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
 }
 
 impl<'a> Seen<'a> {
-    fn motion(&mut self, event: &'a Event, trace: &Trace<'_>) -> Option<(Motion, Moment)> {
+    fn motion(&mut self, event: &'a Event, trace: &Trace<'_>, layers: Layers) -> Option<(Motion, Moment)> {
         let time = event.moment.time.0;
         let plain = |motion: Motion, happens: bool| happens.then_some((motion, None));
         match &event.kind {
+            EventKind::RecordPartitioned { .. }
+                if self.sends.get(&second_of(event)).is_some_and(|count| *count <= READABLE_PER_SECOND) =>
+            {
+                plain(Motion::Hash, true)
+            }
+            EventKind::Transaction(TransactionEvent::MarkerAppended { marker, .. }) if layers.transactions => {
+                let (word, tone) =
+                    if *marker == MarkerKind::Commit { ("Commit", Tone::Good) } else { ("Abort", Tone::Warn) };
+                Some((Motion::Marker, Some((word.to_owned(), tone))))
+            }
+            EventKind::Group(GroupEvent::AssignmentChanged { consumer, owned }) if layers.has_menus() => {
+                let before = self.owned.insert(consumer, owned);
+                let sentence =
+                    format!("{} has {}", trace.subject.label(consumer), units::count(owned.len(), "partition"));
+                let has_gained = owned.iter().any(|partition| before.is_none_or(|before| !before.contains(partition)));
+                let motion =
+                    if has_gained { (Motion::Assign, Some((sentence, Tone::Accent))) } else { (Motion::Revoke, None) };
+                (before != Some(owned)).then_some(motion)
+            }
+            EventKind::Group(GroupEvent::OffsetsCommitted { .. }) if !layers.tracks => None,
             EventKind::RecordPartitioned { record, .. } => plain(Motion::Write, !self.prompt.contains(&record.id)),
             EventKind::BatchAppended { batch, .. } => {
                 self.appended.insert(&batch.partition, time);
@@ -193,7 +235,8 @@ impl<'a> Seen<'a> {
                 plain(Motion::Change, is_new)
             }
             EventKind::CommandApplied { command, .. } => {
-                let is_shown = is_visible(command) || (is_confirmed(command) && trace.subject.may_adjust("commands"));
+                let is_shown =
+                    is_visible(command) || (is_confirmed(command, layers) && trace.subject.may_adjust("commands"));
                 plain(Motion::Change, is_shown)
             }
             EventKind::Warned { .. } if incidents::of(event, trace.archive).is_none() => None,
@@ -213,9 +256,12 @@ fn is_visible(command: &Command) -> bool {
         || matches!(command, Command::HoldFetches { .. } | Command::ReleaseFetches { .. } | Command::StopBroker { .. })
 }
 
-/// Whether a producer's card confirms a command, whose effect may come much later.
-fn is_confirmed(command: &Command) -> bool {
-    matches!(command, Command::Close { .. }) || engine::response_dropped_by(command).is_some()
+/// Whether a card confirms a command, whose effect may come much later.
+fn is_confirmed(command: &Command, layers: Layers) -> bool {
+    use Command::{SeekToBeginning, SeekToEnd, SetWorkload};
+    (layers.has_menus() && matches!(command, SeekToBeginning { .. } | SeekToEnd { .. } | SetWorkload { .. }))
+        || matches!(command, Command::Close { .. })
+        || engine::response_dropped_by(command).is_some()
 }
 
 fn key_moment(event: &Event, trace: &Trace<'_>) -> Moment {

@@ -4,15 +4,18 @@ use engine::snapshot::{BrokerSnapshot, BrokerState, PartitionSnapshot};
 use engine::sorting::Order;
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Point, Shade, Swatch, Tone, font, marks, text};
+use picture::{
+    Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Point, Shade, Swatch, Text, Tone, font, marks, text,
+};
 use viewkit::logs::{self, Topic};
 use viewkit::{Input, Offers, font_size, gap};
 
+use super::layers::Layers;
 use super::racks::Racks;
-use super::{card, waits};
+use super::{card, menu_card, waits};
 
 const CARD_MIN: f32 = 84.0;
-const CARD_MAX: f32 = 440.0;
+const CARD_MAX: f32 = 640.0;
 const BUTTONS: &[&[Verb]] =
     &[&[Verb::Kill, Verb::Start], &[Verb::Stop, Verb::Unfreeze], &[Verb::Isolate, Verb::Reconnect]];
 /// The pitch of replicas with and without their partition's number.
@@ -44,31 +47,35 @@ pub fn is_selected(input: &Input<'_>, topic: &str, state: &PartitionSnapshot) ->
 }
 
 /// The brokers of a cluster without a topic, under the offer to create one.
-pub fn without_topic(input: &Input<'_>) -> Picture {
+pub fn without_topic(input: &Input<'_>, layers: Layers) -> Picture {
     let mut picture = logs::no_topic(input);
     if !input.run().snapshot.brokers.is_empty() {
-        draw(&mut picture, input, &[], input.size.area().inset(8.0, 12.0).split_bottom(40.0, 0.0).0);
+        draw(&mut picture, input, layers, &[], input.size.area().inset(8.0, 12.0).split_bottom(40.0, 0.0).0);
     }
-    let consumers = input.run().snapshot.consumers.len();
-    if consumers > 0 {
-        let words = format!("+{} with nothing to read", units::count(consumers, "consumer"));
+    let state = input.run().snapshot;
+    let producers = if layers.whole_system { state.producers.len() } else { 0 };
+    let clients =
+        [(producers, "producer"), (state.consumers.len(), "consumer")].into_iter().filter(|(count, _)| *count > 0);
+    let clients = units::list(clients.map(|(count, noun)| format!("+{}", units::count(count, noun))));
+    if !clients.is_empty() {
+        let words = if producers > 0 { clients } else { format!("{clients} with nothing to read") };
         let note = text(input.size.area().at(0.5, 1.0).offset(0.0, -62.0), &words).size(font_size::SMALL);
         picture.add(Item::new("more-consumers").with(note.dim().middle()).label(words));
     }
     picture
 }
 
-pub fn draw(picture: &mut Picture, input: &Input<'_>, topics: &[Topic<'_>], row: Area) {
+pub fn draw(picture: &mut Picture, input: &Input<'_>, layers: Layers, topics: &[Topic<'_>], row: Area) {
     let places = match Racks::new(input).filter(|racks| racks.height() <= row.height + 0.5) {
         Some(racks) => racks.draw(picture, row),
         None => line_up(picture, input, row),
     };
-    places.into_iter().for_each(|(broker, area)| draw_card(picture, input, topics, broker, area));
-    if topics.is_empty() {
+    places.into_iter().for_each(|(broker, area)| draw_card(picture, input, layers, topics, broker, area));
+    if topics.is_empty() || names_partitions(layers) {
         return;
     }
     picture.explain(Swatch::Dot, Tone::Ink, "Leader");
-    if input.subject.shows("replicas") {
+    if layers.replicas {
         picture.explain(Swatch::Dot, Tone::Wire, "In-sync follower");
         picture.explain(Swatch::Outline, Tone::Bad, "Out of sync");
     }
@@ -93,12 +100,14 @@ fn line_up<'a>(picture: &mut Picture, input: &Input<'a>, row: Area) -> Vec<(&'a 
     let row = Area::around(row.center(), row.width.min(CARD_MAX * slots as f32), row.height);
     let mut shown: Vec<&BrokerSnapshot> = all.iter().collect();
     if slots < all.len() {
-        shown.order_by_key(|broker| broker.state == BrokerState::Running);
+        let touched =
+            |id: u32| input.run().touched.iter().position(|it| *it == ItemId::Broker(id)).unwrap_or(usize::MAX);
+        shown.order_by_key(|broker| (touched(broker.id), broker.state == BrokerState::Running));
         let hidden = shown.split_off(slots - 1);
         shown.order_by_key(|broker| broker.id);
         let ids: Vec<String> = hidden.iter().map(|broker| broker.id.to_string()).collect();
         let hidden = ids.iter().map(|id| (id.as_str(), Tone::Ink, true)).collect();
-        picture.add(card::rest("broker", row.column(slots - 1, slots, gap::MEDIUM), hidden));
+        picture.add(card::rest("broker", row.column(slots - 1, slots, gap::MEDIUM), hidden, 0));
     }
     shown.into_iter().enumerate().map(|(index, broker)| (broker, row.column(index, slots, gap::MEDIUM))).collect()
 }
@@ -118,7 +127,14 @@ fn replicas(input: &Input<'_>, topic: &Topic<'_>, id: u32) -> Vec<Replica> {
     partitions.filter(|state| state.replicas.contains(&id)).map(replica).collect()
 }
 
-fn draw_card(picture: &mut Picture, input: &Input<'_>, topics: &[Topic<'_>], broker: &BrokerSnapshot, area: Area) {
+fn draw_card(
+    picture: &mut Picture,
+    input: &Input<'_>,
+    layers: Layers,
+    topics: &[Topic<'_>],
+    broker: &BrokerSnapshot,
+    area: Area,
+) {
     let snapshot = input.run().snapshot;
     let mut replicas: Vec<_> = topics.iter().flat_map(|topic| replicas(input, topic, broker.id)).collect();
     let trouble = match broker.state {
@@ -142,7 +158,11 @@ fn draw_card(picture: &mut Picture, input: &Input<'_>, topics: &[Topic<'_>], bro
         (format!("Broker {}", broker.id), Offers::of(input, |state| actions::broker(state, broker.id)));
     let row = Area::around(room.center(), area.width - if is_wide { 16.0 } else { 6.0 }, 24.0);
     let buttons = if area.width >= 400.0 { BUTTONS } else { &BUTTONS[..1] };
-    room.width = room.width.min(offers.place(picture, (&id, &title), buttons, row, 60.0).right() - room.x);
+    if !layers.has_menus() {
+        room.width = room.width.min(offers.place(picture, (&id, &title), buttons, row, 60.0).right() - room.x);
+    } else if is_wide {
+        menu_card::place_more(picture, input, (&id, &title), &mut room);
+    }
     let mut item = offers.attach(Item::new(&id).with(body).named(&id, tone).selectable());
     if is_wide || trouble.is_some() {
         let icon = trouble.map_or(Icon::Server, |(_, icon)| icon);
@@ -159,7 +179,7 @@ fn draw_card(picture: &mut Picture, input: &Input<'_>, topics: &[Topic<'_>], bro
     room = room.split_left(name.width(), gap::TIGHT).1;
     let led = replicas.iter().filter(|each| each.role == Role::Leader).count();
     let followed = replicas.len() - led;
-    replicas.retain(|each| each.role == Role::Leader || input.subject.shows("replicas"));
+    replicas.retain(|each| each.role == Role::Leader || layers.replicas);
     if let Some((word, _)) = trouble.filter(|_| room.width >= 150.0) {
         let word = text(room.at(0.0, 0.5), word).size(font_size::SMALL).tone(tone);
         room = room.split_left(word.width(), gap::MEDIUM).1;
@@ -173,6 +193,9 @@ fn draw_card(picture: &mut Picture, input: &Input<'_>, topics: &[Topic<'_>], bro
         picture.add(item);
         return wait.countdown().draw(picture, input, Area::around(room.center(), room.width, 24.0));
     }
+    if names_partitions(layers) {
+        return picture.add(item.with(leadership(topics, broker.id, room)));
+    }
     let is_short = replicas.iter().all(|each| each.partition < 100) && topics.len() == 1;
     let fits = |pitch: &f32| replicas.len() as f32 * pitch <= room.width && (is_short || *pitch == DOT);
     if let Some(pitch) = [NUMBERED, DOT].into_iter().find(fits) {
@@ -183,6 +206,24 @@ fn draw_card(picture: &mut Picture, input: &Input<'_>, topics: &[Topic<'_>], bro
         item = item.with_all((count.width() <= room.width).then_some(count));
     }
     picture.add(item);
+}
+
+/// Whether a card says in words what its broker leads, rather than with a mark for each replica.
+fn names_partitions(layers: Layers) -> bool {
+    layers.whole_system && !layers.replicas
+}
+
+fn leadership(topics: &[Topic<'_>], broker: u32, room: Area) -> Text {
+    let mut names = Vec::new();
+    for topic in topics.iter().filter_map(|topic| topic.now) {
+        let led = topic.partitions.iter().filter(|state| state.leader == Some(broker));
+        names.extend(led.map(|state| format!("{}-{}", topic.name, state.partition)));
+    }
+    let listed = if names.is_empty() { "no partition".to_owned() } else { names.join(", ") };
+    let wordings =
+        [format!("Leads {listed}"), format!("Leads {}", units::count(names.len(), "partition")), String::new()];
+    let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, room.width);
+    text(room.at(0.0, 0.5), words).size(font_size::SMALL).dim()
 }
 
 fn replica(at: Point, pitch: f32, Replica { partition, role, is_selected }: Replica) -> [Part; 2] {

@@ -4,6 +4,9 @@ use moves::actions::Verb;
 use picture::{Action, Area, Dash, Face, Icon, Item, Part, Picture, Segment, Tone, font, marks, text};
 use viewkit::{Input, Offers, Press, font_size};
 
+use super::layout::Folded;
+use super::menu_card::{self, Lines};
+use super::model::Model;
 use super::waits::Wait;
 use viewkit::buttons::is_listed;
 
@@ -48,6 +51,8 @@ pub struct Client<'a> {
     pub notice: Option<Status>,
     pub wait: Option<&'a Wait>,
     pub offers: Offers,
+    /// Further entries of its menu.
+    pub menu: Vec<Segment>,
     /// The most important first.
     pub buttons: &'a [&'a [Verb]],
 }
@@ -88,6 +93,14 @@ impl Card {
         Card { area, ..Card::new(Area { x: area.x + 2.0, y: area.y, width: area.width - 2.0, height: BRIEF }, false) }
     }
 
+    /// A card with the button for its menu beside the name. Its body is only for a countdown.
+    pub fn with_menu(picture: &mut Picture, input: &Input<'_>, client: &Client<'_>, area: Area, lines: Lines) -> Card {
+        let mut name = Area { width: lines.name.width + 4.0, ..lines.name };
+        menu_card::place_more(picture, input, (&client.id, client.name), &mut name);
+        let status = if lines.status.width > 0.0 { lines.status } else { name };
+        Card { area, name, status, body: lines.countdown, buttons: Area::default() }
+    }
+
     /// Keeps the right end of the lines free that would reach into `taken`.
     pub fn reserve(&mut self, taken: Area) {
         let lines = [&mut self.name, &mut self.status, &mut self.body, &mut self.buttons];
@@ -113,6 +126,7 @@ impl Card {
             (_, tone) => marks::tinted_card(self.area, tone),
         };
         let mut item = client.offers.attach(Item::new(&client.id).with(body).named(&client.id, client.tone));
+        item.menu.extend_from_slice(&client.menu);
         let has_body = self.body.width >= WIDE - 12.0;
         let brief_wait = client.wait.filter(|_| !has_body);
         self.place_buttons(picture, input, client, brief_wait);
@@ -187,11 +201,42 @@ impl Card {
     }
 }
 
+/// Draws the notes on folded clients. `client` describes the one at a place in the model, as [`rest`] needs it.
+pub fn draw_folded<'a>(
+    picture: &mut Picture,
+    model: &Model<'_>,
+    noun: &'static str,
+    notes: &[Folded],
+    client: &dyn Fn(usize) -> (&'a str, Tone, bool),
+) {
+    let focused = notes
+        .iter()
+        .flat_map(|note| &note.places)
+        .max()
+        .and_then(|last| (0..*last).find(|place| model.is_focused(client(*place).0)));
+    for (index, note) in notes.iter().enumerate() {
+        let mut item =
+            rest(noun, note.area, note.places.iter().map(|place| client(*place)).collect(), note.group_count);
+        if index > 0 {
+            item.id += &format!(":{index}");
+        }
+        // Each click brings the next of them into sight.
+        let next = note.places.iter().find(|place| Some(**place) > focused).or(note.places.first());
+        item.click = next
+            .filter(|_| model.layers.whole_system && item.label.is_some())
+            .map(|place| Action::Focus(client(*place).0.to_owned()));
+        picture.add(item);
+    }
+}
+
 /// The card for the clients without one: each has a name, a tone and whether it has started.
-pub fn rest(noun: &'static str, area: Area, hidden: Vec<(&str, Tone, bool)>) -> Item {
+pub fn rest(noun: &'static str, area: Area, hidden: Vec<(&str, Tone, bool)>, group_count: usize) -> Item {
     let count = hidden.iter().filter(|(_, _, has_started)| *has_started).count();
     let label = units::count(count, &format!("more {noun}"));
-    let wordings = [label.clone(), format!("{count} more"), format!("+{count}")];
+    let brief = format!("+{}", units::count(count, noun));
+    let longest =
+        if group_count > 0 { format!("+{}, {brief}", units::count(group_count, "group")) } else { label.clone() };
+    let wordings = [longest, brief, format!("{count} more"), format!("+{count}")];
     let line = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, area.width - 6.0);
     let mut item = Item::new(format!("more-{noun}s")).omitting(count as u64, noun);
     item.names = hidden.iter().map(|(name, tone, _)| (format!("{noun}:{name}"), *tone)).collect();

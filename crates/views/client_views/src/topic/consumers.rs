@@ -1,12 +1,12 @@
-//! The consumers of the topic view: cards, wires, and the copies of the records that they read last.
+//! The consumers of the topic view: their cards and wires.
 
 use std::rc::Rc;
 
-use engine::snapshot::{ClientProcess, ConsumerSnapshot};
+use engine::snapshot::{ClientProcess, ConsumerSnapshot, PositionSnapshot};
 use engine::{Command, NodeId};
 use moves::actions::Verb;
 use moves::{actions, variation};
-use picture::marks::{self, Emphasis};
+
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Shade, Tone, curve, point, text};
 use viewkit::logs::{self, Lane};
 use viewkit::sample::error_name;
@@ -14,12 +14,11 @@ use viewkit::{Offers, font_size, gap, role};
 
 use super::card::{self, Card, Client, Status};
 use super::layout::Layout;
-use super::model::{Consumer, Model, RECENT, assigned, is_share, recent_commands};
+use super::model::{Consumer, Model, assigned, is_share, recent_commands};
 use super::waits::Timer;
-use super::{backlog, links, rails};
+use super::{backlog, groups, links, menu_card, rails, tiles};
 
-/// Copies in a card, and wires into all cards.
-const COPIES_MAX: usize = 4;
+/// Wires into all cards.
 const WIRES_MAX: usize = 48;
 const TILE: f32 = 32.0;
 
@@ -29,7 +28,7 @@ const PACE: &[Verb] = &[Verb::SlowDown, Verb::SpeedUp];
 const SEEK: &[Verb] = &[Verb::Rewind];
 
 /// Divides the body of a card between the copies and the assignment.
-fn split(body: Area) -> (Area, Area) {
+pub fn split(body: Area) -> (Area, Area) {
     body.split_right(
         if body.width < 138.0 { body.width } else { (body.width - 144.0).max(body.width * 0.42) },
         gap::SMALL,
@@ -39,6 +38,10 @@ fn split(body: Area) -> (Area, Area) {
 /// Whether `close()` has finished.
 pub fn is_closed(consumer: &ConsumerSnapshot) -> bool {
     consumer.membership.as_ref().is_some_and(|membership| membership.is_closed)
+}
+
+fn reads_elsewhere<'a>(model: &Model<'_>, layout: &Layout<'_>, consumer: &'a ConsumerSnapshot) -> Option<&'a str> {
+    layout.elsewhere(model, &Vec::from_iter(assigned(consumer).map(|(topic, ..)| topic)))
 }
 
 /// What the application has just done.
@@ -69,11 +72,11 @@ fn status(model: &Model<'_>, layout: &Layout<'_>, consumer: &ConsumerSnapshot, h
     let (usual, processing) = model.run.starts.processing(&consumer.name, model.run.snapshot.moment);
     // Beside a single log, the track shows what is left to read.
     let is_plain = model.is_plain();
-    let hindered = |word: &str| match is_plain || model.is_diagram || consumer.positions.is_empty() {
+    let hindered = |word: &str| match is_plain || model.layers.has_brief_cards() || consumer.positions.is_empty() {
         true => Status::new(word, Tone::Warn),
         false => Status::new(format!("{word} · lag {lag}"), Tone::Warn).or(word),
     };
-    match (consumer.process, latest_call(model, &consumer.name), model.reads_elsewhere(consumer)) {
+    match (consumer.process, latest_call(model, &consumer.name), reads_elsewhere(model, layout, consumer)) {
         _ if model.conceals(ItemId::consumer(&consumer.name)) => {
             Status::new("Select to examine", Tone::Dim).or("Examine").or("?")
         }
@@ -98,11 +101,12 @@ fn status(model: &Model<'_>, layout: &Layout<'_>, consumer: &ConsumerSnapshot, h
         _ if processing > usual => hindered("Slow"),
         _ if is_share(consumer) => Status::new(format!("{read} read"), Tone::Dim),
         _ if consumer.positions.is_empty() => Status::new("No partitions", Tone::Dim).or("Idle"),
+        _ if model.layers.has_menus() => pace(model, consumer, lag),
         (.., Some(topic)) => {
             Status::new(format!("Reads {topic}"), Tone::Dim).or(format!("On {topic}")).or("Other topic").or("Busy")
         }
         // Without rails, a narrow picture has no arrow for each partition, so the card names them.
-        _ if model.is_diagram
+        _ if model.layers.has_brief_cards()
             && (layout.has_rails
                 || !model.input.size.is_narrow()
                 || model.topic().lane_count() == 1
@@ -122,7 +126,7 @@ fn status(model: &Model<'_>, layout: &Layout<'_>, consumer: &ConsumerSnapshot, h
     }
 }
 
-/// In a diagram, how far a consumer has got, after the config that sets it apart.
+/// On a brief card, how far a consumer has got, after the config that sets it apart.
 fn progress(model: &Model<'_>, consumer: &ConsumerSnapshot, behind: u64) -> Status {
     let count = if behind > 0 { backlog::words(model, behind) } else { format!("{} read", consumer.read_count) };
     let is_unused = consumer.read_count + behind == 0 && model.run.last.consumers.iter().all(|it| it.read_count == 0);
@@ -147,7 +151,23 @@ fn progress(model: &Model<'_>, consumer: &ConsumerSnapshot, behind: u64) -> Stat
     .or(count)
 }
 
-fn notice(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Status> {
+/// Whether a consumer keeps up, for a card that shows its partitions as tiles.
+fn pace(model: &Model<'_>, consumer: &ConsumerSnapshot, lag: u64) -> Status {
+    let is_held_back = |at: &PositionSnapshot| {
+        let log =
+            logs::Topic::new(model.run, &at.topic).now.and_then(|topic| topic.partitions.get(at.partition as usize));
+        log.is_some_and(|log| (log.last_stable_offset..log.high_watermark).contains(&at.position))
+    };
+    match lag {
+        0 => Status::new("Caught up", Tone::Dim).or("Lag 0"),
+        _ if consumer.is_read_committed && consumer.positions.iter().any(is_held_back) => {
+            Status::new("Waits for a transaction", Tone::Dim).or("Awaits commit").or("Waits")
+        }
+        _ => Status::new(format!("Lag {lag}"), Tone::Dim),
+    }
+}
+
+pub fn notice(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Status> {
     if model.conceals(ItemId::consumer(&consumer.name)) {
         return None;
     }
@@ -156,35 +176,59 @@ fn notice(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Status> {
     }
     let fatal = consumer.error.as_ref().map(|error| Status::new(error_name(error), Tone::Bad));
     let incident = model.incidents.get(&*consumer.name);
-    let incident = incident.filter(|incident| incident.tone != Tone::Ink || model.input.subject.shows("states"));
+    let incident = incident.filter(|incident| incident.tone != Tone::Ink || model.layers.states);
     fatal.or(incident.map(|incident| Status::new(incident.wordings[0], incident.tone).or(incident.wordings[1])))
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     draw_wires(picture, model, layout);
+    // A heading is drawn before its cards, so that the keyboard reaches their controls in order.
+    let mut headings = Vec::from_iter(&layout.consumers.groups);
     for (place, area) in &layout.consumers.shown {
+        headings
+            .extract_if(.., |group| group.whole.holds(*area))
+            .for_each(|group| groups::draw(picture, model, layout, group));
         let consumer = &model.consumers[*place];
         let id = ItemId::consumer(consumer.name).to_string();
         match consumer.now {
-            Some(now) => draw_card(picture, model, layout, consumer, now, *area),
+            Some(now) => draw_card(picture, model, layout, *place, now, *area),
             None => picture.add(logs::reserved(&id, *area, consumer.tone, model.input.shows_future)),
         }
     }
-    if let Some(area) = layout.consumers.rest {
-        let hidden = model.consumers.iter().enumerate().filter(|(place, _)| !layout.consumers.has(*place));
-        let hidden = hidden.map(|(_, consumer)| (consumer.name, consumer.tone, consumer.now.is_some()));
-        picture.add(card::rest("consumer", area, hidden.collect()));
+    headings.into_iter().for_each(|group| groups::draw(picture, model, layout, group));
+    let client = |place: usize| {
+        let consumer = &model.consumers[place];
+        (consumer.name, consumer.tone, consumer.now.is_some())
+    };
+    card::draw_folded(picture, model, "consumer", &layout.consumers.folded, &client);
+}
+
+/// One wire from a topic to a group, where either is folded to its heading.
+fn draw_folded_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    for group in &layout.consumers.groups {
+        let Some(reader) = group.reader.filter(|it| model.members(*it).any(|now| !model.is_gone(now))) else {
+            continue;
+        };
+        for topic in layout.topics.iter().filter(|topic| !topic.has_lanes || !group.has_cards) {
+            let name = model.topics[topic.place].name;
+            if model.readers[reader].topics().any(|own| own == name) {
+                let points = bent(topic.body.at(1.0, 0.5), group.heading.at(0.0, 0.5).offset(-3.0, 0.0));
+                picture.add(Item::new(format!("wire:{name}:{reader}")).with(Part::arrow(points, Tone::Wire, 1.5)));
+            }
+        }
     }
 }
 
 fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    // Many dark wires would merge into a blot.
+    let neutral = if model.layers.whole_system && layout.lanes.len() > 8 { Tone::Wire } else { Tone::Faint };
     let arrow = |id: String, points: Vec<Point>, consumer: &Consumer<'_>, lane: Option<&Lane<'_>>| {
         let is_reading = |now: &ConsumerSnapshot| {
             let is_paused = now.is_paused || lane.is_some_and(|lane| backlog::has_paused(now, &lane.log));
             now.process == ClientProcess::Running && !is_paused && !actions::has_ended(now)
         };
         let wire = match consumer.now.is_some_and(is_reading) || model.conceals(ItemId::consumer(consumer.name)) {
-            true => Part::arrow(points, if model.colors_consumers { consumer.tone } else { Tone::Faint }, 1.5),
+            true => Part::arrow(points, if model.colors_consumers { consumer.tone } else { neutral }, 1.5),
             false => Part::line(points, Tone::Wire, 1.5).dash(Dash::Dashed),
         };
         match model.input.subject.is_playground {
@@ -193,10 +237,11 @@ fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         }
     };
     if !layout.has_columns() {
-        for (place, card) in &layout.consumers.shown {
+        // Below several topics, an arrow would seem to come from the last.
+        for (place, card) in layout.consumers.shown.iter().filter(|_| !model.layers.whole_system) {
             let (consumer, top) = (&model.consumers[*place], card.at(0.5, 0.0));
             if consumer.now.is_some_and(|now| {
-                assigned(now).next().is_some() && model.reads_elsewhere(now).is_none() && !model.is_gone(now)
+                assigned(now).next().is_some() && reads_elsewhere(model, layout, now).is_none() && !model.is_gone(now)
             }) {
                 let points = vec![point(top.x, layout.logs.bottom() + 1.0), top.offset(0.0, -2.0)];
                 picture.add(arrow(format!("wire:{}", consumer.name), points, consumer, None));
@@ -204,11 +249,12 @@ fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         }
         return;
     }
+    if layout.is_beside {
+        draw_folded_wires(picture, model, layout);
+    }
     let mut count = 0;
     for lane in layout.lanes.iter().filter(|lane| lane.log.state.is_some()) {
-        for reader in
-            model.readers_of(&lane.log).take(if layout.contents.is_some() { WIRES_MAX } else { layout.tracks.0 })
-        {
+        for reader in model.readers_of(&lane.log) {
             let owners = model.owners(&lane.log, reader).filter(|(place, _)| {
                 layout.consumers.has(*place) && model.consumers[*place].now.is_some_and(|now| !model.is_gone(now))
             });
@@ -233,12 +279,18 @@ fn wire(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, reader: usize, 
     let mut from = lane.area.at(1.0, 0.5);
     // Wires reach a card in the order of their lanes, so they do not meet.
     let share = (from.y - layout.logs.y) / layout.logs.height;
-    let (to, bend) = (card.at(0.0, 0.25 + share * 0.5).offset(-2.0, 0.0), (card.x - from.x) * 0.5);
+    let to = card.at(0.0, 0.25 + share * 0.5).offset(-2.0, 0.0);
     // The arrows of applications end near the lane's corners.
     let leeway = lane.area.height * if layout.has_applications() { 0.15 } else { 0.35 };
-    if layout.contents.is_some() && readers == 1 && (to.y - from.y).abs() < leeway {
+    if readers == 1 && (to.y - from.y).abs() < leeway {
         from.y = to.y;
     }
+    bent(from, to)
+}
+
+/// A curve to the right that starts and ends level.
+fn bent(from: Point, to: Point) -> Vec<Point> {
+    let bend = (to.x - from.x) * 0.5;
     let mut points = curve([from, from.offset(bend, 0.0), to.offset(-bend - 4.0, 0.0), to.offset(-7.0, 0.0)]);
     points.push(to);
     points
@@ -248,11 +300,12 @@ fn draw_card(
     picture: &mut Picture,
     model: &Model<'_>,
     layout: &Layout<'_>,
-    consumer: &Consumer<'_>,
+    place: usize,
     now: &ConsumerSnapshot,
     area: Area,
 ) {
-    let (is_brief, name) = (layout.contents.is_some(), model.input.subject.label(consumer.name));
+    let consumer = &model.consumers[place];
+    let (is_brief, name) = (model.layers.has_brief_cards(), model.input.subject.label(consumer.name));
     let card = if is_brief { Card::brief(area) } else { Card::new(area, model.may_command()) };
     let room = Some(split(card.body).1).filter(|room| room.width > 0.0);
     // A heading names the group if there is only one.
@@ -269,8 +322,9 @@ fn draw_card(
         // A brief card has one line, on which the state says more than the timeout that it leads to.
         wait: consumer.wait.as_ref().filter(|wait| !is_brief || wait.timer == Timer::Metadata),
         offers: Offers::of(&model.input, |state| actions::consumer(state, &now.name)),
+        menu: Vec::new(),
         buttons: match layout.is_single {
-            _ if is_concealed => &[],
+            _ if is_concealed || model.layers.has_menus() => &[],
             true => &[SEEK, CRASH, PACE, PAUSE],
             false => &[CRASH, PACE, PAUSE, SEEK],
         },
@@ -278,11 +332,38 @@ fn draw_card(
     let group = consumer.group.map(|group| format!(" of group {group}")).unwrap_or_default();
     let partitions = units::count(assigned(now).count(), "partition");
     let label = format!("Consumer {name}{group}: {partitions}, {}", client.status.wordings[0]);
-    let details = room.map(|room| assignment(model, layout, consumer, now, room)).unwrap_or_default();
-    card.draw(picture, &model.input, &client, details, label);
+    let id = client.id.clone();
+    if model.layers.has_menus() {
+        let (title, lines) = (title(model, place), menu_card::of_consumer(consumer).lines(area));
+        let client = Client { name: &title, suffix: now.is_read_committed.then_some("read_committed"), ..client };
+        Card::with_menu(picture, &model.input, &client, area, lines).draw(
+            picture,
+            &model.input,
+            &client,
+            Vec::new(),
+            label,
+        );
+        tiles::draw_owned(picture, model, place, lines.rows[0]);
+    } else {
+        let details = room.map(|room| assignment(model, layout, consumer, now, room)).unwrap_or_default();
+        card.draw(picture, &model.input, &client, details, label);
+    }
     let producer = layout.producers.shown.iter().find(|(_, other)| *other == area);
-    if let Some(((place, _), item)) = producer.zip(picture.items.iter_mut().rfind(|item| item.id == client.id)) {
+    if let Some(((place, _), item)) = producer.zip(picture.items.iter_mut().rfind(|item| item.id == id)) {
         Rc::make_mut(item).names.push((ItemId::producer(model.producers[*place].name).to_string(), consumer.tone));
+    }
+}
+
+/// A consumer's name, after its role if it is a pipeline or the name is only a letter or a number.
+fn title(model: &Model<'_>, place: usize) -> String {
+    let own = model.consumers[place].name;
+    let name = model.input.subject.label(own);
+    match () {
+        () if model.run.last.producers.iter().any(|it| engine::pipeline::consumer_of(it) == Some(own)) => {
+            format!("Pipeline {name}")
+        }
+        () if name.len() <= 2 => format!("Consumer {name}"),
+        () => name.to_owned(),
     }
 }
 
@@ -320,57 +401,4 @@ fn assignment(
         ]
     };
     owned.iter().map(|(_, partition, _)| *partition).enumerate().flat_map(tile).collect()
-}
-
-/// Lists in a diagram's card all that its consumer has read.
-fn list_copies(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, now: &ConsumerSnapshot, area: Area) {
-    let (Some(contents), columns @ 1..) = (layout.contents, layout.copy_columns) else { return };
-    let width = (area.width - 12.0).min((contents.copy_width + 30.0) * columns as f32);
-    for (index, read) in now.recent.iter().enumerate() {
-        let y = area.y + card::BRIEF + card::COPY_PITCH * (index / columns) as f32;
-        let slot = Area::new(area.x + 6.0, y, width, card::COPY_PITCH - 3.0).column(index % columns, columns, 3.0);
-        let (label, style) = (contents.copy_label(model, &read.record), model.key_style(logs::key_of(&read.record)));
-        if let Some(lane) = layout.lane(&read.topic, read.partition).filter(|_| area.holds(slot)) {
-            let chip = marks::key_chip(
-                slot,
-                &label,
-                marks::KeyStyle { sign: None, ..style },
-                font_size::SMALL,
-                Emphasis::Plain,
-            );
-            let copy = Item::new(format!("copy:{}:{}", now.name, index + 1)).with_all(chip);
-            picture.add(copy.enters_from(lane.slot(read.offset).center()));
-        }
-    }
-}
-
-/// Draws what each consumer read last. A copy flies out of the log, and the record stays there.
-pub fn draw_copies(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
-    for (place, area) in &layout.consumers.shown {
-        let Some(now) = model.consumers[*place].now else { continue };
-        list_copies(picture, model, layout, now, *area);
-        // A followed key has its own row of copies, and a diagram at rest has none on their way.
-        let is_resting = layout.contents.is_some() && model.input.cue.is_none();
-        if layout.arrivals.is_some() || layout.copy_columns > 0 || is_resting {
-            continue;
-        }
-        let body = Card::new(*area, model.may_command()).body;
-        let is_free = body.width > 0.0 && model.consumers[*place].wait.is_none() && notice(model, now).is_none();
-        let edge =
-            if layout.is_beside { area.at(0.0, 0.5).offset(-1.0, 0.0) } else { area.at(0.5, 0.0).offset(14.0, -2.0) };
-        let tray = if is_free { split(body).0 } else { Area::around(edge, 11.0, 11.0) };
-        let count = ((tray.width / 62.0) as usize).clamp(1, COPIES_MAX);
-        let numbered = now.recent.iter().rev().zip((0..=now.read_count).rev());
-        let shown = numbered.filter(|(read, _)| model.topics.iter().any(|topic| topic.name == &*read.topic));
-        let shown = shown.filter(|(read, _)| is_free || model.input.now.0 < read.read.time.0 + RECENT);
-        for (age, (read, number)) in shown.take(count).enumerate() {
-            let (key, slot) = (logs::key_of(&read.record), tray.column(count - 1 - age, count, gap::SMALL));
-            let slot = Area::around(slot.center(), slot.width.min(84.0), slot.height);
-            let chip = marks::key_chip(slot, logs::key_label(key), model.key_style(key), 12.0, Emphasis::Edged);
-            let source = layout.lane(&read.topic, read.partition).map(|lane| lane.slot(read.offset));
-            let source = source.or(layout.overflow.as_ref().map(|overflow| overflow.area)).unwrap_or(layout.logs);
-            let copy = Item::new(format!("copy:{}:{number}", now.name)).with_all(chip).enters_from(source.center());
-            picture.add(if age > 0 && age + 1 == count { copy.cause() } else { copy });
-        }
-    }
 }

@@ -1,12 +1,12 @@
-//! What the records of a diagram say, and the room that this takes.
+//! What records say besides their keys, and the room that this takes.
 
 use audit::Harm;
 use engine::EventKind;
 use engine::event::Record;
 use engine::share::ShareEvent;
-use picture::{Face, font};
+use picture::{Area, Face, font};
 use viewkit::font_size;
-use viewkit::logs::{self, Log};
+use viewkit::logs::{self, Cells, Log};
 
 use super::model::Model;
 
@@ -85,6 +85,19 @@ impl Contents {
         }
         contents.foot = LINE * (states + usize::from(has_values)) as f32;
         contents
+    }
+
+    /// The least width of `needed` slots in a row. It is tight if that keeps them on one line, and wider if the slot of
+    /// the next record would otherwise be alone on its line.
+    pub fn slot_width(&self, row: Area, needed: u64) -> f32 {
+        let wraps = |width: f32| Cells::fitted(row, width, needed, false, 0.0).wrapped(row, needed, 0.0).is_some();
+        let columns = ((row.width + 3.0) / (self.width + 3.0)) as u64;
+        match () {
+            () if !wraps(self.width) => self.width,
+            () if !wraps(self.tight_width) => self.tight_width,
+            () if columns > 3 && needed % columns == 1 => row.width / columns as f32,
+            () => self.width,
+        }
     }
 
     pub fn copy_label(&self, model: &Model<'_>, record: &Record) -> String {

@@ -20,8 +20,10 @@ const CHIPS_MAX: usize = 12;
 /// No slot grows wider than this, so longer labels get no room and show only their number.
 const LABEL_MAX: f32 = 84.0;
 
-/// The height of a diagram's row of read records, with the gap under it.
+/// The height of a row of read records, with the gap under it.
 const ROW_PITCH: f32 = 60.0 + gap::SMALL;
+/// The height of the only row in a low picture.
+pub const LOW_ROW: f32 = 46.0;
 
 /// The records of the selected key, all records without one, or all that a producer has sent.
 pub struct Followed<'a> {
@@ -182,16 +184,19 @@ fn groups<'a>(model: &Model<'a>) -> Vec<Option<&'a str>> {
     groups
 }
 
-/// The groups with a row in a diagram: the first, and all others that ever read a followed record.
+/// The groups with a row: the first, and with brief cards all others that ever read a followed record.
 fn listed_groups<'a>(model: &Model<'a>) -> Vec<Option<&'a str>> {
     let Some(followed) = &model.followed else { return Vec::new() };
+    if !model.layers.has_brief_cards() {
+        return Vec::from_iter(model.consumers.first().map(|first| first.group));
+    }
     let mut groups = groups(model);
     let first = groups.first().copied();
     groups.retain(|group| Some(*group) == first || !followed.arrivals(model, *group, model.run.events()).is_empty());
     groups
 }
 
-/// The height of a diagram's rows, if it has any.
+/// The height of the rows, if there are any.
 pub fn rows_height(model: &Model<'_>) -> Option<f32> {
     let count = listed_groups(model).len();
     (count > 0).then_some(ROW_PITCH * count as f32 - gap::SMALL)
@@ -201,19 +206,42 @@ pub fn rows_height(model: &Model<'_>) -> Option<f32> {
 fn reader_name(model: &Model<'_>, group: Option<&str>) -> Option<String> {
     let subject = model.input.subject;
     let members = Vec::from_iter(model.consumers.iter().filter(|it| belongs(it, group)).map(|it| it.name));
-    (subject.is_figure() && members.len() < model.consumers.len()).then(|| match group {
+    (subject.options.fits_content && members.len() < model.consumers.len()).then(|| match group {
         Some(group) if members != [group] => format!("Group {group}"),
         _ => units::list(members.iter().map(|name| subject.label(name).to_owned())),
     })
 }
 
+/// What can be wrong with a read, from the lesser to the worse.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Fault {
+    Duplicate,
+    OutOfOrder,
+}
+
+impl Fault {
+    fn verdict(self) -> &'static str {
+        match self {
+            Fault::Duplicate => "Duplicates",
+            Fault::OutOfOrder => "Out of order",
+        }
+    }
+}
+
+/// Whether the first group has read a followed record after one that was sent later.
+pub fn is_out_of_order(model: &Model<'_>) -> bool {
+    let first = model.consumers.first().and_then(|first| first.group);
+    let arrivals = model.followed.as_ref().map(|followed| followed.arrivals(model, first, model.run.past.iter()));
+    arrivals.is_some_and(|arrivals| faults(&arrivals).contains(&Some(Fault::OutOfOrder)))
+}
+
 /// What is wrong with each of the reads.
-fn faults(arrivals: &[Arrival<'_>]) -> Vec<Option<&'static str>> {
+fn faults(arrivals: &[Arrival<'_>]) -> Vec<Option<Fault>> {
     let (mut seen, mut highest, mut faults) = (BTreeSet::new(), 0, Vec::new());
     for read in arrivals {
         faults.push(match seen.insert(read.number) {
-            true => (read.number < highest).then_some("Out of order"),
-            false => Some("Duplicates"),
+            true => (read.number < highest).then_some(Fault::OutOfOrder),
+            false => Some(Fault::Duplicate),
         });
         highest = highest.max(read.number);
     }
@@ -231,20 +259,19 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
     let (style, key) = (followed.style(model.run), sender.unwrap_or(logs::key_label(followed.key)));
     let first = model.consumers.first().and_then(|first| first.group);
     picture.explain(Swatch::Filled, style.tone, format!("{key}, numbered in the order of sending"));
-    logs::keep_name(picture, &name(followed.key), layout.headers[1], style.tone);
+    logs::keep_name(picture, &name(followed.key), layout.heading(), style.tone);
     let arrivals = followed.arrivals(model, first, model.run.past.iter());
-    picture.fact("order", faults(&arrivals).into_iter().flatten().max().unwrap_or("In order").to_lowercase());
+    picture
+        .fact("order", faults(&arrivals).into_iter().flatten().max().map_or("In order", Fault::verdict).to_lowercase());
     picture.fact("received", arrivals.len());
     picture.fact("received.list", latest_numbers(&arrivals));
     let reversed = longest_reversal(&arrivals[arrivals.len().saturating_sub(CHIPS_MAX)..]);
     picture.fact("reversed", reversed.len());
     picture.fact("reversed.list", units::list(reversed.iter().map(|number| format!("#{number}"))));
     let Some(area) = layout.arrivals else { return logs::keep_name(picture, "received", layout.logs, style.tone) };
-    if layout.contents.is_none() {
-        return draw_row(picture, model, layout, first, key, area);
-    }
-    for (place, group) in listed_groups(model).into_iter().enumerate() {
-        let row = Area { y: area.y + ROW_PITCH * place as f32, height: ROW_PITCH - gap::SMALL, ..area };
+    let groups = listed_groups(model);
+    for (place, &group) in groups.iter().enumerate() {
+        let row = area.row(place, groups.len(), gap::SMALL);
         draw_row(picture, model, layout, group, key, row);
     }
 }
@@ -264,18 +291,19 @@ fn draw_row<'a>(
     let (faults, numbers) = (faults(&arrivals), latest_numbers(&arrivals));
     let (head, row) = area.inset(8.0, 4.0).split_top(16.0, gap::TIGHT);
     let (verdict, tone) = match (faults.iter().flatten().max().copied(), arrivals.first().zip(arrivals.last())) {
-        (Some(fault), _) => (fault, Tone::Bad),
+        (Some(fault), _) => (fault.verdict(), Tone::Bad),
         (None, None) => ("Nothing yet", Tone::Dim),
         (None, Some((first, last))) if last.number - first.number >= arrivals.len() => ("With a gap", Tone::Warn),
         (None, Some(_)) => ("In order", Tone::Good),
     };
     let outcome = text(head.at(1.0, 0.5), verdict).size(font_size::BODY).bold().tone(tone).end();
     let who = followed.key.or(sender).map_or("Keyless data", |_| key);
-    let who = if sender.is_some() && model.is_diagram { format!("What {who} sent") } else { who.to_owned() };
+    let who =
+        if sender.is_some() && model.layers.has_brief_cards() { format!("What {who} sent") } else { who.to_owned() };
     let who = sender.and(shared_key(&arrivals)).map_or(who, |key| format!("Key {key}"));
     let (who, rest) = match reader_name(model, group) {
         Some(reader) => (reader, " read in this order"),
-        None if model.is_diagram && model.input.size.is_narrow() => (who, ", as read"),
+        None if model.layers.has_brief_cards() && model.input.size.is_narrow() => (who, ", as read"),
         None => (who, " was read in this order"),
     };
     let is_first = model.consumers.first().is_none_or(|first| belongs(first, group));

@@ -1,19 +1,18 @@
 //! The headings of the topic view and the controls beside them.
 
-use engine::group::{GroupState, GroupType};
 use engine::{Command, Duration};
 use moves::actions;
 use moves::actions::Verb;
 use picture::{
-    Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, ItemId, Part, Picture, Segment, Tone,
-    font, marks, text,
+    Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, ItemId, Picture, Segment, Text, Tone,
+    font, text,
 };
 use viewkit::logs::{self, Topic};
 use viewkit::{Offers, Press, font_size, gap};
 
-use super::layout::Layout;
+use super::layout::{Layout, TopicBox};
 use super::model::Model;
-use super::{pipeline, scale, waits};
+use super::{card, menu_card, pipeline, scale, waits};
 use viewkit::buttons::is_listed;
 
 /// The room that controls leave to a topic's title.
@@ -22,8 +21,8 @@ const TITLE_MIN: f32 = 104.0;
 const ADMIN_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Whether a request for more partitions is still waiting for the controller.
-fn is_growing(model: &Model<'_>) -> bool {
-    let (name, count) = (model.topic().name, model.topic().partition_count());
+fn is_growing(model: &Model<'_>, topic: &Topic<'_>) -> bool {
+    let (name, count) = (topic.name, topic.partition_count());
     let pending = model.run.past.iter().rev().take_while(|event| model.input.now < event.moment.time + ADMIN_TIMEOUT);
     model.run.refusal.is_none()
         && pending.filter_map(waits::command).any(|command| match command {
@@ -33,12 +32,15 @@ fn is_growing(model: &Model<'_>) -> bool {
 }
 
 /// What can be added. A consumer joins the group in focus, else the first group, else a new one.
-fn additions(model: &Model<'_>) -> Offers {
-    let groups = model.readers.iter().filter(|reader| reader.is_group).map(|reader| reader.name);
-    let (group, topic) = (groups.min_by_key(|group| !model.is_focused(group)).unwrap_or("my-group"), model.topic());
+fn additions(model: &Model<'_>, topic: &Topic<'_>) -> Offers {
+    let groups = model.readers.iter().filter(|reader| reader.is_group);
+    let groups = groups.filter(|group| !model.layers.whole_system || group.topics().any(|own| own == topic.name));
+    let group = groups.map(|group| group.name).min_by_key(|group| !model.is_focused(group)).unwrap_or("my-group");
     Offers::of(&model.input, |state| {
         let mut offers = actions::topic(state, topic.name);
-        if let Some(offer) = offers.iter_mut().find(|offer| offer.verb == Verb::AddPartition && is_growing(model)) {
+        if let Some(offer) =
+            offers.iter_mut().find(|offer| offer.verb == Verb::AddPartition && is_growing(model, topic))
+        {
             offer.commands = Err("The last partition has not been added yet.");
         }
         offers.extend(topic.now.map(|_| actions::add_consumer(state, group, topic.name)));
@@ -59,7 +61,7 @@ fn stepper(model: &Model<'_>, more: Option<Action>, room: f32) -> Control {
     let topic = model.topic();
     let count = topic.partition_count();
     let value = if room >= 345.0 { units::count(count, "partition") } else { count.to_string() };
-    let value = if is_growing(model) { format!("{value}…") } else { value };
+    let value = if is_growing(model, topic) { format!("{value}…") } else { value };
     Control::new("partitions", "Partitions", ControlKind::Stepper { value, less: None, more })
         .named(Press::growing(topic.name))
 }
@@ -74,9 +76,78 @@ fn scale_entry(model: &Model<'_>) -> Segment {
     }
 }
 
+/// The part of a heading that holds its words and controls.
+pub fn line_of(heading: Area) -> Area {
+    Area { height: (heading.height - 2.0).min(28.0), ..heading }
+}
+
+/// The title above the producers, or above consumers without a group.
+pub fn column_title(model: &Model<'_>, kind: &str, count: usize, heading: Area) -> Text {
+    let words = if count == 1 && model.layers.has_brief_cards() { kind.to_owned() } else { format!("{kind}s") };
+    let title = text(line_of(heading).at(0.0, 0.5), words).size(font_size::LARGE);
+    if model.layers.has_menus() { title.dim() } else { title.bold() }.fit(heading.width)
+}
+
+/// Takes the right end of a heading for a link that adds something. It goes before the heading's menu button.
+pub fn place_addition(picture: &mut Picture, button: Option<Control>, words: &str, room: &mut Area) {
+    let Some(mut button) = button else { return };
+    if let ControlKind::Button(_, style) = &mut button.kind {
+        *style = ButtonStyle::text(words, ButtonVariant::Link);
+    }
+    (button.area, *room) = room.split_right(button.natural_width(), gap::TIGHT);
+    picture.controls.insert(picture.controls.len() - 1, button);
+}
+
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
-    let [mut producers, mut room, consumers] = layout.headers;
-    let (topic, offers) = (model.topic(), additions(model));
+    let mut producers = layout.producers_heading;
+    for topic in &layout.topics {
+        if topic.place == 0 && !model.layers.has_menus() {
+            draw_main(picture, model, layout, &mut producers);
+        } else {
+            draw_topic(picture, model, layout, topic);
+        }
+    }
+    if let Some(area) = producers {
+        picture.add(Item::new("producers").with(column_title(model, "Producer", model.producers.len(), area)));
+    }
+    if let Some(area) = layout.more_topics {
+        picture.add(folded_topics(model, layout, area));
+    }
+}
+
+/// The row for the topics without a heading. Each click brings the next of them into sight.
+fn folded_topics(model: &Model<'_>, layout: &Layout<'_>, area: Area) -> Item {
+    let is_hidden = |topic: &&Topic<'_>| layout.topic(model, topic.name).is_none();
+    let hidden = model.topics.iter().filter(is_hidden).map(|topic| (topic.name, Tone::Ink, topic.now.is_some()));
+    let after_focus = model.topics.iter().skip_while(|topic| !model.is_focused(topic.name));
+    let click = after_focus.chain(&model.topics).find(is_hidden).map(|next| Action::Focus(next.name.to_owned()));
+    Item { id: "folded-topics".to_owned(), click, ..card::rest("topic", area, hidden.collect(), 0) }
+}
+
+fn draw_topic(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, placed: &TopicBox) {
+    let (topic, mut room) = (&model.topics[placed.place], line_of(placed.heading));
+    let id = ItemId::topic(topic.name).to_string();
+    if topic.now.is_none() && !model.input.shows_future {
+        return picture.add(logs::reserved(&id, room, Tone::Ink, false));
+    }
+    let offers = model.layers.has_menus().then(|| additions(model, topic));
+    if let Some(offers) = offers.as_ref().filter(|_| placed.has_lanes && topic.now.is_some() && model.may_command()) {
+        menu_card::place_more(picture, &model.input, (&id, topic.name), &mut room);
+        let words = if is_growing(model, topic) { "Adding…" } else { "+ Partition" };
+        place_addition(picture, offers.button(&id, topic.name, &[Verb::AddPartition]), words, &mut room);
+    }
+    pipeline::badge(picture, model, topic.name, &mut room, TITLE_MIN / 2.0);
+    let item = title(model, topic, room, if layout.contents.is_some() { font_size::HEADING } else { font_size::LARGE });
+    picture.add(match offers {
+        Some(offers) => offers.attach(item).selectable(),
+        None => item.on_click(Action::Focus(topic.name.to_owned())),
+    });
+}
+
+/// The heading of the topic that the controls are about. One of them takes its room from the `producers` heading.
+fn draw_main(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, producers: &mut Option<Area>) {
+    let (topic, mut room) = (model.topic(), line_of(layout.heading()));
+    let offers = additions(model, topic);
     let target = ItemId::topic(topic.name).to_string();
     let add_producer = |label: &str, press: Press| {
         let kind = ControlKind::button(offers.action(Verb::AddProducer)?);
@@ -88,7 +159,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         Some(Control::new("add-consumer", "+ Consumer", kind).named(Press::PLUS_CONSUMER.on(&target)))
     };
     let mut controls = Vec::new();
-    if model.choices.len() > model.topics.len() {
+    if model.has_other_topics() {
         controls.push(logs::switcher("topic", &model.choices, topic.name, room.width * 0.45, model.input.subject));
     }
     if let more @ Some(_) = offers.action(Verb::AddPartition) {
@@ -107,66 +178,18 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     count_hidden_topics(picture, model, &mut room);
     explain_records(picture, model, layout, &mut room);
     picture.add(offers.attach(title(model, topic, room, 15.0)).offers(scale_entry(model)));
-    for (topic, area) in model.topics.iter().skip(1).zip(&layout.headings) {
-        let mut room = *area;
-        pipeline::badge(picture, model, topic.name, &mut room, TITLE_MIN / 2.0);
-        let item = title(model, topic, room, if layout.contents.is_some() { 15.0 } else { 13.0 })
-            .on_click(Action::Focus(topic.name.to_owned()));
-        let is_seen = topic.now.is_some() || model.input.shows_future;
-        picture.add(if is_seen { item } else { logs::reserved(&item.id, *area, Tone::Ink, false) });
-    }
-    layout.frames.iter().for_each(|(reader, area)| picture.add(frame(model, layout, *reader, *area)));
-    if !layout.is_beside {
-        return;
-    }
-    let add = match producers.width >= 195.0 {
-        true => add_producer("+ Producer", Press::PLUS_PRODUCER),
-        false => add_producer("+ Add", Press::PLUS_PRODUCER_BRIEF),
-    };
-    if let Some(add) = add {
-        logs::place_right(picture, &mut producers, 80.0, add);
+    if let Some(heading) = producers {
+        let add = match heading.width >= 195.0 {
+            true => add_producer("+ Producer", Press::PLUS_PRODUCER),
+            false => add_producer("+ Add", Press::PLUS_PRODUCER_BRIEF),
+        };
+        let mut line = line_of(*heading);
+        add.into_iter().for_each(|add| logs::place_right(picture, &mut line, 80.0, add));
+        heading.width = line.width;
     }
     picture
         .controls
         .extend(layout.add_consumer.and_then(|area| Some(add_consumer(ButtonVariant::Placeholder)?.at(area))));
-    let words = if model.is_diagram && model.producers.len() == 1 { "Producer" } else { "Producers" };
-    let heading = text(producers.at(0.0, 0.5), words).size(font_size::LARGE).bold().fit(producers.width);
-    picture.add(Item::new("producers").with(heading));
-    picture.add(consumers_heading(model, layout, consumers));
-}
-
-/// The frame around a group's members. Its title is on a side that no arrow crosses.
-fn frame(model: &Model<'_>, layout: &Layout<'_>, reader: usize, area: Area) -> Item {
-    let (name, id) = (model.readers[reader].name, ItemId::group(model.readers[reader].name).to_string());
-    if model.members(reader).next().is_none() {
-        return logs::reserved(&id, area, Tone::Ink, false);
-    }
-    let is_share = model.run.last.share_consumers.iter().any(|member| *member.group == *name);
-    let kind = if is_share { "Share group" } else { "Consumer group" };
-    let mut wordings = vec![format!("{kind} {name}"), format!("Group {name}"), name.to_owned()];
-    if is_share {
-        wordings[1] = format!("Share: {name}");
-    }
-    // A figure numbers the groups that its author has not named.
-    if name.starts_with("group-") {
-        wordings[1] = if is_share { kind } else { name }.to_owned();
-        if model.readers.len() == 1 {
-            wordings = vec![kind.to_owned(), "Group".to_owned()];
-        }
-    }
-    let at =
-        if layout.has_columns() { area.at(0.5, 0.0).offset(0.0, 13.0) } else { area.at(0.5, 1.0).offset(0.0, -13.0) };
-    // The frames of one column are all worded as the longest name allows.
-    let width = |name: &str| font::width(name, font_size::SMALL, Face::Bold);
-    let column = layout.frames.iter().filter(|_| layout.has_columns());
-    let excess = column.map(|(other, _)| width(model.readers[*other].name) - width(name)).fold(0.0, f32::max);
-    let room = (area.width - 4.0 - excess).max(width(name)).min(area.width - 4.0);
-    let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Bold, room);
-    Item::new(&id)
-        .with(Part::rect(area, 14.0).stroke(Tone::Wire, 1.25))
-        .with(text(at, words).size(font_size::SMALL).bold().middle())
-        .named(id, Tone::Ink)
-        .label(format!("{kind} {name}"))
 }
 
 /// Takes the right end of `room` to say how to read the records.
@@ -217,18 +240,14 @@ fn title(model: &Model<'_>, topic: &Topic<'_>, area: Area, size: f32) -> Item {
     let records = topic.now.iter().flat_map(|now| 0..now.partitions.len() as u32).map(|number| topic.log(number));
     let records =
         units::count(records.map(|log| log.record_count.min(log.end.saturating_sub(log.start))).sum::<u64>(), "record");
-    let lead = if area.width >= if model.is_diagram { font::width(topic.name, size, Face::Bold) + 48.0 } else { 190.0 }
-    {
-        "Topic "
-    } else {
-        ""
-    };
+    let lead = if area.width >= font::width(topic.name, size, Face::Bold) + 48.0 { "Topic " } else { "" };
     let name = text(area.at(0.0, 0.5), lead).size(size).dim().then(topic.name).bold().fit(area.width);
     let details = match topic.now {
         None => vec!["does not exist".to_owned(), String::new()],
+        Some(_) if model.layers.whole_system => vec![String::new()],
         // The outcome line counts the records of a single topic, and the stepper its partitions.
         Some(_) if model.topics.len() == 1 && model.may_command() => vec![String::new()],
-        Some(_) if model.topics.len() == 1 || model.is_diagram => vec![partitions.clone(), String::new()],
+        Some(_) if model.topics.len() == 1 || model.layers.contents => vec![partitions.clone(), String::new()],
         Some(_) => vec![format!("{partitions} with {records}"), records.clone(), String::new()],
     };
     let detail = font::first_that_fits(&details, font_size::BODY, Face::Sans, area.width - name.width() - 4.0);
@@ -236,29 +255,4 @@ fn title(model: &Model<'_>, topic: &Topic<'_>, area: Area, size: f32) -> Item {
     let id = ItemId::topic(topic.name).to_string();
     let label = format!("Topic {}: {partitions}, {records}", topic.name);
     Item::new(&id).with(name).with(detail).named(id, Tone::Ink).label(label)
-}
-
-fn consumers_heading(model: &Model<'_>, layout: &Layout<'_>, area: Area) -> Item {
-    let heading = |lead: &str, name: &str, room: f32| {
-        text(area.at(0.0, 0.5), lead).size(font_size::LARGE).dim().then(name).bold().fit(room)
-    };
-    let only =
-        model.readers.first().filter(|reader| reader.is_group && model.readers.len() == 1 && layout.contents.is_none());
-    let group = only.and_then(|only| model.run.snapshot.groups.iter().find(|group| &*group.group == only.name));
-    let kind = if layout.contents.is_some() && layout.has_applications() { "Applications" } else { "Consumers" };
-    let kind = if model.is_diagram && model.consumers.len() == 1 { kind.trim_end_matches('s') } else { kind };
-    let Some(group) = group else { return Item::new("consumers").with(heading("", kind, area.width)) };
-    let (state, tone) = match group.state {
-        GroupState::Stable => ("Stable", Tone::Good),
-        GroupState::Empty | GroupState::Dead => (group.state.name(), Tone::Dim),
-        _ => ("Rebalancing", Tone::Warn),
-    };
-    let (badge, rest) = area.split_right(marks::pill_width(state, 12.0), gap::SMALL);
-    let has_badge = tone == Tone::Warn || model.input.subject.shows("states");
-    let fits = |lead: &&str| font::width(&format!("{lead}{}", group.group), font_size::LARGE, Face::Bold) <= rest.width;
-    let leads = if group.group_type == GroupType::Share { ["Share group ", "Group "] } else { ["Group "; 2] };
-    Item::new(ItemId::group(&group.group))
-        .with(heading(leads.into_iter().find(fits).unwrap_or_default(), &group.group, rest.width))
-        .with_all(marks::pill(badge.inset(0.0, 4.0), state, 12.0, tone, false).into_iter().filter(|_| has_badge))
-        .label(format!("Group {}: {state}", group.group))
 }

@@ -4,13 +4,13 @@ use std::rc::Rc;
 
 use engine::snapshot::LogRecord;
 use picture::marks::Emphasis;
-use picture::{Action, Area, Face, Item, ItemId, Part, Picture, Shade, Shape, Tone, font, marks, text};
-use viewkit::logs::{self, Lane, RecordIds};
+use picture::{Action, Area, Face, Item, ItemId, Part, Picture, Point, Shade, Shape, Tone, font, marks, point, text};
+use viewkit::logs::{self, Lane, RecordIds, Topic};
 use viewkit::{Countdown, font_size, gap};
 
 use super::layout::Layout;
 use super::model::Model;
-use super::{brokers, follow, producers};
+use super::{brokers, follow, routes, splits, transactions, waits};
 use crate::idle;
 
 pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
@@ -33,14 +33,19 @@ pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layou
             picture.add(logs::reserved(&format!("deleted:{}", log.name), lane.slot(0), Tone::Dim, false));
         }
         let item = item.inside(ItemId::topic(log.topic)).selectable();
-        picture.add(if layout.is_single { item } else { item.with_all(tile(model, lane)) });
+        picture.add(if layout.is_single { item } else { item.with_all(tile(model, layout, lane)) });
     }
-    if let Some(overflow) = &layout.overflow {
-        let topic = model.topic();
-        let shown = layout.lanes.last().map_or(0, |lane| lane.log.number);
-        let next = overflow.hidden.iter().find(|number| **number > shown).or(overflow.hidden.first());
+    for placed in &layout.topics {
+        let (topic, Some(overflow)) = (&model.topics[placed.place], &placed.overflow) else { continue };
+        let shown = layout.lanes.iter().rfind(|lane| lane.log.topic == topic.name).map(|lane| lane.log.number);
+        let next = overflow.hidden.iter().find(|number| Some(**number) > shown).or(overflow.hidden.first());
         let page = Action::Focus(format!("{}-{}", topic.name, next.copied().unwrap_or(0)));
-        picture.add(if layout.is_folded { idle::row(overflow, topic) } else { overflow.item(topic).on_click(page) });
+        let mut item =
+            if placed.hides_only_empty { idle::row(overflow, topic) } else { overflow.item(topic).on_click(page) };
+        if placed.place > 0 {
+            item.id += &format!(":{}", topic.name);
+        }
+        picture.add(item);
     }
     if let Some(area) = layout.note {
         let note = format!("Positions of {} of {} groups and consumers", layout.tracks.0, model.readers.len());
@@ -54,11 +59,33 @@ pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layou
     }
 }
 
-/// The partition's number, in the color of its owner if only one group or consumer reads it.
-fn tile<'a>(model: &Model<'a>, lane: &Lane<'a>) -> [Part; 2] {
+/// What a partition's lane is called.
+pub fn name(layout: &Layout<'_>, topic: &str, number: u32) -> String {
+    if layout.has_full_names { format!("{topic}-{number}") } else { format!("P{number}") }
+}
+
+/// The point on a lane's lower edge where an offset begins. One that has scrolled out lies before their count.
+pub fn before_offset(lane: &Lane<'_>, offset: u64) -> Point {
+    let x = if offset < lane.first() { lane.row.x - 2.0 } else { lane.frame(offset..offset + 1).x };
+    point(x, lane.slot(offset).bottom() + 3.0)
+}
+
+/// The place of a label under the topic of a lane, unless it would reach past the lane's ends.
+pub fn below_topic(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, x: f32, width: f32) -> Option<Area> {
+    let body = layout.topic(model, lane.log.topic)?.body;
+    (body.x <= x && x + width <= body.right() + 0.5).then(|| Area::new(x, body.bottom() + 3.0, width, 18.0))
+}
+
+/// The partition's name, or its number in the color of its owner if only one group or consumer reads it.
+fn tile<'a>(model: &Model<'a>, layout: &Layout<'_>, lane: &Lane<'a>) -> [Part; 2] {
     let log = &lane.log;
     let (x, slot) = (lane.area.x + 4.0, lane.slot(0));
     let area = Area::new(x, slot.y, lane.row.x - x - 4.0, slot.height);
+    if layout.has_full_names {
+        let label = text(area.at(0.0, 0.5).offset(4.0, 0.0), &log.name).size(lane.cells.font_size.min(font_size::BODY));
+        let label = if model.input.size.is_narrow() { label.size(font_size::SMALL) } else { label };
+        return [Part::rect(area, 0.0), label.fit(area.width).into()];
+    }
     let mut owners = model.readers_of(log).flat_map(|reader| model.owners(log, reader));
     let fill = match (owners.next(), owners.next()) {
         _ if log.is_offline() => Tone::Bad.shade(Shade::Strong),
@@ -73,7 +100,7 @@ fn tile<'a>(model: &Model<'a>, lane: &Lane<'a>) -> [Part; 2] {
 fn description(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>) -> Option<Item> {
     let is_empty = layout.lanes.iter().all(|lane| lane.log.final_end == 0);
     let is_idle = is_empty
-        && (!model.is_diagram || layout.brokers.is_some())
+        && (!model.layers.contents || layout.brokers.is_some())
         && model.producers.is_empty()
         && model.consumers.is_empty();
     let state = lane.log.state.filter(|_| is_idle)?;
@@ -95,7 +122,7 @@ fn description(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>) -> Optio
     Some(item.named(format!("next:{}", lane.log.name), Tone::Dim).inside(lane.log.id()))
 }
 
-/// A diagram without any records is about partitions, so their lanes say what they are.
+/// A picture without any records is about partitions, so their lanes say what they are.
 fn caption(layout: &Layout<'_>, lane: &Lane<'_>) -> Option<Item> {
     layout.contents.filter(|contents| contents.is_filler && layout.lanes.iter().all(|lane| lane.log.final_end == 0))?;
     let (id, slot) = (format!("next:{}", lane.log.name), lane.slot(0));
@@ -103,13 +130,30 @@ fn caption(layout: &Layout<'_>, lane: &Lane<'_>) -> Option<Item> {
     slot.holds(words.bounds()).then(|| Item::new(&id).with(words).named(&id, Tone::Dim))
 }
 
+/// Where the arithmetic is drawn, only the slot that a record is bound for has an outline.
+fn next_slot(model: &Model<'_>, lane: &Lane<'_>) -> Item {
+    if !model.layers.hashing {
+        return lane.next_slot(None);
+    }
+    let bundle = model.bundles.iter().find(|it| (it.topic, it.partition) == (lane.log.topic, lane.log.number));
+    match bundle.and_then(|bundle| bundle.records.last()) {
+        Some((record, _)) => lane.next_slot(Some(model.key_style(logs::key_of(record)).tone)),
+        None => logs::reserved(&format!("next:{}", lane.log.name), lane.slot(lane.log.end), Tone::Dim, false),
+    }
+}
+
 /// Says in a new partition's empty lane when the first producer will find out about it.
-fn explain_unused(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
-    let lane = model.first_unused().and_then(|number| layout.lane(model.topic().name, number));
-    let wait = model.producers.iter().filter_map(|producer| producer.wait.as_ref()).min_by_key(|wait| wait.until);
+fn explain_unused(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, topic: &Topic<'_>) {
+    let lane = model.first_unused(topic).and_then(|number| layout.lane(topic.name, number));
+    let waiting = model.producers.iter().filter(|producer| producer.wait.is_some());
+    let wait =
+        waiting.filter_map(|producer| waits::metadata_refresh(producer.now?, topic)).min_by_key(|wait| wait.until);
     let (Some(lane), Some(wait)) = (lane, wait) else { return };
+    let id = if topic.name == model.topic().name { "unused".to_owned() } else { format!("unused:{}", topic.name) };
     let slot = lane.slot(0);
-    let area = Area { width: lane.row.width.min(620.0), ..slot }.split_left(slot.width, gap::LARGE).1;
+    let area = Area { width: lane.row.width.min(620.0), ..slot }
+        .split_left(if model.layers.hashing { 0.0 } else { slot.width }, gap::LARGE)
+        .1;
     let what = &[
         "Unused until a producer refreshes its metadata",
         "Unused until the metadata refresh",
@@ -118,7 +162,7 @@ fn explain_unused(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>)
     ];
     if area.width >= 130.0 {
         let line = Area::around(area.center(), area.width, area.height.clamp(18.0, 26.0));
-        Countdown { id: "unused", what, ..wait.countdown() }.draw(picture, &model.input, line);
+        Countdown { id: &id, what, ..wait.countdown() }.draw(picture, &model.input, line);
     }
 }
 
@@ -136,6 +180,9 @@ fn restyle(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, mut item: It
             lane.chip(entry.offset, &label, style, Emphasis::Edged)
         }
         None if is_aside => lane.chip(entry.offset, logs::key_label(key), model.key_style(key), Emphasis::Quiet),
+        None if key.is_some() && key == model.selected_key() => {
+            lane.chip(entry.offset, logs::key_label(key), model.key_style(key), Emphasis::Solid)
+        }
         None => Vec::new(),
     };
     // The line through an aborted record follows the chip's parts.
@@ -157,17 +204,22 @@ fn restyle(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, mut item: It
         item =
             item.with_all(contents.has_values.then(|| value.size(font_size::SMALL).middle().fit(content.width - 2.0)));
     }
-    item.on_click(Action::Select(follow::name(key)))
+    if model.layers.transactions && (key.is_none() || key != model.selected_key()) {
+        item = transactions::mark(lane, entry, item);
+    }
+    splits::mark(model, lane, entry, item).on_click(Action::Select(follow::name(key)))
 }
 
 pub fn draw_records(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {
     let lanes = || layout.lanes.iter().filter(|lane| lane.log.state.is_some());
     lanes().for_each(|lane| {
         picture.add(
-            description(model, layout, lane).or_else(|| caption(layout, lane)).unwrap_or_else(|| lane.next_slot(None)),
+            description(model, layout, lane)
+                .or_else(|| caption(layout, lane))
+                .unwrap_or_else(|| next_slot(model, lane)),
         )
     });
-    explain_unused(picture, model, layout);
+    model.main_topics().iter().for_each(|topic| explain_unused(picture, model, layout, topic));
     for lane in lanes() {
         let newest = lane.log.records.last().map(|entry| entry.appended);
         let is_newest = |entry: &LogRecord| Some(entry.appended) == newest && !entry.record.producer.is_empty();
@@ -180,20 +232,22 @@ pub fn draw_records(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_
         let lit = lane.log.records.last().filter(|entry| is_landing(entry)).and_then(|entry| {
             let (id, tone) =
                 (format!("{}@{}", lane.log.name, entry.offset), model.key_style(logs::key_of(&entry.record)).tone);
-            producers::lit_wire(layout, &id, card_of(entry)?, lane.slot(entry.offset), tone)
+            routes::lit_wire(model, layout, &id, card_of(entry)?, lane.slot(entry.offset), tone)
         });
         lit.into_iter().for_each(|lit| picture.add(lit));
         let from_producer = |item: Item, entry: &LogRecord| {
             let item = restyle(model, layout, lane, item, entry);
             let Some(card) = card_of(entry) else { return item };
-            let item = item.enters_from(producers::outlet(layout, card));
-            if is_landing(entry) { item.via(producers::route(layout, lane, card, entry.offset)) } else { item }
+            let item = item.enters_from(routes::outlet(layout, card));
+            if is_landing(entry) { item.via(routes::route(layout, lane, card, entry.offset)) } else { item }
         };
+        // An edge on the newest record would look like the mark of a split key.
+        let has_edge = !model.layers.contents && !model.layers.split_keys;
         let first = picture.items.len();
-        lane.draw(picture, &model.input, ids, |entry| is_newest(entry) && !model.is_diagram, from_producer);
+        lane.draw(picture, &model.input, ids, |entry| is_newest(entry) && has_edge, from_producer);
         // A note can point at any offset.
         let slots = picture.items[first..].iter_mut().filter(|item| item.parent.is_some() && item.omissions.is_empty());
-        for (item, offset) in slots.zip(lane.first()..).filter(|_| model.is_diagram) {
+        for (item, offset) in slots.zip(lane.first()..).filter(|_| model.layers.contents) {
             Rc::make_mut(item).names.push((format!("offset:{offset}"), Tone::Ink));
         }
     }

@@ -1,33 +1,37 @@
-//! Where the topic view puts things: clients beside the logs where it is wide, and above and below them otherwise.
+//! Where things go: producers, logs and consumers side by side if there is the width, and otherwise from top to bottom.
+//! Each of the three follows its content, and folds where the height is limited.
 
-use engine::snapshot::BrokerState;
+mod clients;
+mod footer;
+mod logs;
+
+use clients::{Band, Flow};
+pub use clients::{Cards, Folded, GroupBox};
+use footer::Footer;
+use logs::Logs;
+pub use logs::TRACK_LABELLED;
 use moves::actions::Verb;
-use picture::{Area, ItemId, Point, Size, point};
-use viewkit::gap;
-use viewkit::logs::{self, Cells, Lane, Log, Overflow, Topic};
-
-use super::contents::Contents;
-use super::model::Model;
-use super::racks::Racks;
-use super::{card, scale};
-use crate::idle;
+use picture::{Area, Point, point};
 use viewkit::buttons::is_listed;
+use viewkit::gap;
+use viewkit::layout::{Extent, share};
+use viewkit::logs::{Lane, Overflow};
 
-/// From this width on, the clients of several partitions stand beside the logs.
-const BESIDE_MIN: f32 = 820.0;
-const HEADER: f32 = 30.0;
-/// The heading of a further topic, the row of hidden partitions, and the note on hidden tracks.
-const LINE: f32 = 24.0;
-/// The pitch of tracks that are labelled, at least, and of those that are not.
-pub const TRACK_LABELLED: f32 = 21.0;
-const TRACK_THIN: f32 = 9.0;
-/// A plain row of brokers under logs that have their clients beside them, with its gap.
-const BROKERS: f32 = 48.0;
-/// The line that names the marks of tracks without labels.
-const KEY: f32 = 18.0;
-pub const TRACKS_MAX: usize = 6;
-pub const LANES_MAX: usize = 24;
-const CARDS_MAX: usize = 16;
+use super::attention::Attention;
+use super::contents::Contents;
+use super::layers::CardForm;
+use super::model::Model;
+use super::{card, hashing, rails};
+
+/// Above and below everything.
+const MARGIN: f32 = 4.0;
+/// The button that adds a consumer, with the gap above it.
+const ADD_CONSUMER: f32 = 38.0;
+/// In a lower picture, clients stand beside even a single log, and a stacked one has no row for the hash.
+const LOW: f32 = 336.0;
+/// A picture that would be higher, or would fold things at any height, asks for the usual height instead.
+const HEIGHT_MAX: f32 = 1_800.0;
+const USUAL_HEIGHT: f32 = 468.0;
 
 /// The places of one picture.
 #[derive(Default)]
@@ -35,27 +39,28 @@ pub struct Layout<'a> {
     pub is_beside: bool,
     /// The clients are listed above and below the logs, and their arrows run down the sides.
     pub has_rails: bool,
-    /// There is one log, which gets the whole width and needs no tile.
+    /// There is one log, which gets the whole width and needs no name.
     pub is_single: bool,
-    /// The headings of the producers, the first topic and the consumers. Those of clients need `is_beside`.
-    pub headers: [Area; 3],
+    /// Lanes have room for names such as `orders-0`, and not only for `P0`.
+    pub has_full_names: bool,
     /// Around all lanes.
     pub logs: Area,
     pub lanes: Vec<Lane<'a>>,
-    /// The headings of the other topics.
-    pub headings: Vec<Area>,
-    pub overflow: Option<Overflow>,
-    /// The overflow holds only partitions that stay empty.
-    pub is_folded: bool,
-    /// Tracks under each log, and their pitch.
+    pub topics: Vec<TopicBox>,
+    /// The row that stands for the other topics.
+    pub more_topics: Option<Area>,
+    /// The most tracks under a log, and their pitch.
     pub tracks: (usize, f32),
     /// Where to say that some tracks are left out.
     pub note: Option<Area>,
     /// Where to name the marks of tracks without labels.
     pub key: Option<Area>,
-    /// The extra lines that the logs need in order to wrap.
-    pub wanted_lines: usize,
+    /// What the records say, if they have room for more than their keys.
+    pub contents: Option<Contents>,
+    pub producers_heading: Option<Area>,
     pub producers: Cards,
+    /// Between the producers and the logs, for records in flight and their arithmetic.
+    pub hashing: Option<Area>,
     pub consumers: Cards,
     /// The place of the button that adds a consumer.
     pub add_consumer: Option<Area>,
@@ -64,344 +69,159 @@ pub struct Layout<'a> {
     pub broker_key: Option<Area>,
     /// The records of a followed key in the order in which they were read.
     pub arrivals: Option<Area>,
-    /// What the records say, if this is the layout of a diagram.
-    pub contents: Option<Contents>,
-    /// Places in the model's readers, and the frames around their members.
-    pub frames: Vec<(usize, Area)>,
-    /// The records in one row of a diagram's card, or 0 if cards do not list them.
-    pub copy_columns: usize,
+    /// Where everything ends.
+    bottom: f32,
 }
 
-/// The cards of the producers or the consumers.
-#[derive(Default)]
-pub struct Cards {
-    /// Places in the model, and their areas.
-    pub shown: Vec<(usize, Area)>,
-    /// The card that stands for all others.
-    pub rest: Option<Area>,
+/// A topic that has a heading.
+pub struct TopicBox {
+    /// Its place in the model.
+    pub place: usize,
+    pub heading: Area,
+    /// Its lanes and its overflow. If it has no lane, this is the row of its heading.
+    pub body: Area,
+    pub overflow: Option<Overflow>,
+    /// The overflow holds only partitions that stay empty, and would do so at any size.
+    pub hides_only_empty: bool,
+    pub has_lanes: bool,
 }
 
-/// How the height for the logs is divided.
-#[derive(Clone, Copy)]
-struct Rows {
-    lanes: usize,
-    /// The height of a lane without its tracks.
-    height: f32,
-    gap: f32,
-    tracks: usize,
-    track_pitch: f32,
-    has_overflow: bool,
-    is_folded: bool,
-    has_note: bool,
-    has_key: bool,
-    headings: usize,
-}
-
-/// Whether every partition of these topics gets a lane.
-pub fn fits_together(size: Size, topics: &[Topic<'_>]) -> bool {
-    let lanes: usize = topics.iter().map(Topic::lane_count).sum();
-    let others = if size.width >= BESIDE_MIN { 70.0 } else { 180.0 };
-    lanes as f32 * 36.0 + topics.len().saturating_sub(1) as f32 * LINE <= size.height - others
-}
-
-impl Cards {
-    fn new(area: Area, count: usize, is_column: bool, most: f32, preferred: Option<usize>) -> Cards {
-        let (length, least) = if is_column { (area.height, 26.0) } else { (area.width, 64.0) };
-        let gap = if length / count.max(1) as f32 > least * 2.2 { 10.0 } else { 5.0 };
-        let slots = (((length + gap) / (least + gap)) as usize).clamp(2, CARDS_MAX).min(count);
-        let used = length.min((most + gap) * slots as f32 - gap);
-        let slot = |index: usize| match is_column {
-            true => Area::around(area.center(), area.width, used).row(index, slots, gap),
-            false => Area::around(area.center(), used, area.height).column(index, slots, gap),
-        };
-        let mut places: Vec<usize> = (0..if slots < count { slots - 1 } else { count }).collect();
-        if let (Some(preferred), Some(last)) = (preferred, places.last_mut()) {
-            *last = preferred.max(*last);
-        }
-        let shown = places.into_iter().enumerate().map(|(index, place)| (place, slot(index))).collect();
-        Cards { shown, rest: (slots < count).then(|| slot(slots - 1)) }
+/// The height of a heading, which has room for controls where there may be any.
+fn heading_height(model: &Model<'_>) -> f32 {
+    match model.layers.cards {
+        CardForm::Brief | CardForm::WithMenu => 26.0,
+        CardForm::Detailed if !model.has_other_topics() => 24.0,
+        CardForm::Detailed | CardForm::WithButtons => 32.0,
     }
-
-    /// The card of the client at this place in the model, or the card that stands for it.
-    pub fn of(&self, place: usize) -> Option<Area> {
-        self.shown.iter().find(|(own, _)| *own == place).map(|(_, area)| *area).or(self.rest)
-    }
-
-    /// Whether the client at this place has a card of its own.
-    pub fn has(&self, place: usize) -> bool {
-        self.shown.iter().any(|(own, _)| *own == place)
-    }
-}
-
-impl Rows {
-    fn new(room: f32, lanes: usize, readers: usize, headings: usize, has_labels: bool) -> Rows {
-        let room = room - LINE * headings as f32;
-        let mut rows = Rows {
-            lanes,
-            height: 0.0,
-            gap: 6.0,
-            tracks: readers,
-            track_pitch: TRACK_THIN,
-            has_overflow: false,
-            is_folded: false,
-            has_note: false,
-            has_key: false,
-            headings,
-        };
-        let each = (room + rows.gap) / lanes as f32 - rows.gap;
-        let tallest = if lanes == 1 { 112.0 } else { 62.0 };
-        if has_labels && readers <= TRACKS_MAX && lanes <= LANES_MAX && each >= 32.0 + TRACK_LABELLED * readers as f32 {
-            let widest = if lanes == 1 { 36.0 } else { 24.0 };
-            rows.track_pitch = ((each - tallest * 0.7) / readers.max(1) as f32).clamp(TRACK_LABELLED, widest);
-            rows.height = (each - rows.track_pitch * readers as f32).min(tallest);
-            return rows;
-        }
-        rows.gap = if each >= 44.0 { 6.0 } else { 3.0 };
-        // Tracks give way to lanes until there are a few lanes, or one for each partition of several topics.
-        let wanted = if headings > 0 { lanes } else { lanes.min(4) };
-        let spare = |room: f32| ((room / wanted as f32 - 25.0) / TRACK_THIN) as usize;
-        rows.has_note = readers > spare(room).clamp(1, TRACKS_MAX);
-        let room = room - if rows.has_note { LINE } else { 0.0 };
-        rows.tracks = readers.min(spare(room).clamp(1, TRACKS_MAX));
-        let tracks = TRACK_THIN * rows.tracks as f32;
-        let capacity = |room: f32| (((room + rows.gap) / (21.0 + tracks + rows.gap)) as usize).clamp(1, LANES_MAX);
-        rows.has_overflow = headings == 0 && lanes > capacity(room);
-        let room = room - if rows.has_overflow { LINE + rows.gap } else { 0.0 };
-        rows.lanes = if rows.has_overflow { capacity(room) } else { lanes };
-        rows.height = ((room + rows.gap) / rows.lanes as f32 - rows.gap - tracks).min(tallest);
-        rows
-    }
-
-    /// Lanes above a row of empty partitions, if they all fit.
-    fn folded(room: f32, lanes: usize, readers: usize, has_labels: bool) -> Option<Rows> {
-        let rows = Rows::new(room - LINE - 6.0, lanes, readers, 0, has_labels);
-        (!rows.has_overflow).then_some(Rows { has_overflow: true, is_folded: true, ..rows })
-    }
-
-    /// The `tighter` rows above a key, if the tracks need one and it costs no lane or track.
-    fn keyed(self, tighter: Rows) -> Rows {
-        let is_needed = self.tracks > 0 && self.track_pitch < TRACK_LABELLED;
-        let fits = (tighter.lanes, tighter.tracks) == (self.lanes, self.tracks) && tighter.height >= 21.0;
-        if is_needed && fits { Rows { has_key: true, ..tighter } } else { self }
-    }
-
-    fn lane_height(&self) -> f32 {
-        self.height + self.track_pitch * self.tracks as f32
-    }
-
-    fn total(&self) -> f32 {
-        let lines = LINE * (self.headings + usize::from(self.has_note)) as f32;
-        let overflow = if self.has_overflow { LINE + self.gap } else { 0.0 };
-        (self.lane_height() + self.gap) * self.lanes as f32 - self.gap
-            + lines
-            + overflow
-            + if self.has_key { KEY } else { 0.0 }
-    }
-}
-
-/// Whether one of three or more logs gets most of the records, which scrolling would hide.
-fn is_skewed(logs: &[logs::Log<'_>]) -> bool {
-    let total: u64 = logs.iter().map(|log| log.final_end).sum();
-    logs.len() >= 3 && logs.iter().any(|log| log.final_end > total / 2)
 }
 
 impl<'a> Layout<'a> {
     pub fn new(model: &Model<'a>) -> Layout<'a> {
-        let plain = Layout::with_lines(model, 0);
-        let loses_nothing = |it: &Layout<'_>| {
-            (it.lanes.len(), it.tracks.0) == (plain.lanes.len(), plain.tracks.0)
-                && it.lanes.iter().all(|lane| lane.row.height >= 18.0)
-        };
-        let lay_out = |extra| Some(Layout::with_lines(model, extra)).filter(loses_nothing);
-        logs::with_wrapped_logs(&plain, |it| it.wanted_lines, lay_out).unwrap_or(plain)
-    }
-
-    fn with_lines(model: &Model<'a>, extra: usize) -> Layout<'a> {
         let size = model.input.size;
-        let lanes = model.topics.iter().map(Topic::lane_count).sum::<usize>().max(1);
-        let sample = |topic: &Topic<'a>| {
-            let numbers = 0..topic.lane_count().min(LANES_MAX) as u32;
-            numbers.map(|number| model.readers_of(&topic.log(number)).count()).max()
-        };
-        let readers = model.topics.iter().filter_map(sample).max().unwrap_or(0);
-        let has_labels = lanes == 1 || model.input.subject.shows("offsets");
-        let unfolded = idle::unfolded(&model.input, model.topic()).filter(|_| model.topics.len() == 1);
-        let rows = |room: f32| {
-            let folded = unfolded.as_ref().and_then(|used| Rows::folded(room, used.len() + extra, readers, has_labels));
-            folded.unwrap_or_else(|| Rows::new(room, lanes + extra, readers, model.topics.len() - 1, has_labels))
-        };
-        let rows =
-            |room: f32| if model.input.subject.is_playground { rows(room).keyed(rows(room - KEY)) } else { rows(room) };
-        let is_beside = size.width >= BESIDE_MIN && (lanes > 1 || size.height < 336.0);
-        let mut layout = Layout { is_beside, is_single: lanes == 1, ..Layout::default() };
-        let area = size
-            .area()
-            .inset(if size.is_narrow() { 8.0 } else { 20.0 }, if is_beside { 6.0 } else { 2.0 })
-            .split_bottom(4.0, 0.0)
-            .1;
-        let has_room =
-            model.topics.len() == 1 || fits_together(Size::new(size.width, size.height - 66.0), &model.topics);
-        let area = if has_room && model.followed.is_some() && !model.consumers.is_empty() && size.height >= 296.0 {
-            let (row, rest) = area.split_bottom(if size.height >= 400.0 { 60.0 } else { 46.0 }, gap::MEDIUM);
-            layout.arrivals = Some(row);
-            rest
-        } else {
-            area
-        };
-        let rows = if is_beside { layout.beside(model, area, &rows) } else { layout.stacked(model, area, &rows) };
-        layout.place_lanes(model, rows, extra);
-        layout
-    }
-
-    fn beside(&mut self, model: &Model<'a>, area: Area, rows: &dyn Fn(f32) -> Rows) -> Rows {
-        let brokers = broker_room(model, area.height - HEADER - 8.0, BROKERS, rows);
-        let room = area.height - HEADER - 8.0 - brokers;
-        let rows = rows(room);
-        let button = if model.may_command() { 38.0 } else { 0.0 };
-        let pitch = card_height(model) + 10.0;
-        let cards = (model.producers.len() as f32 * pitch).max(model.consumers.len() as f32 * pitch + button);
-        // Controls keep their places when something is added, or another topic is shown.
-        let height = if model.may_command() || model.choices.len() > model.topics.len() {
-            room
-        } else {
-            rows.total().max(cards).min(room)
-        };
-        let area = area.inset(0.0, (room - height) / 2.0);
-        let width = |share: f32, is_needed: bool| match is_needed || model.may_command() {
-            true => (area.width * share).clamp(160.0, 352.0),
-            false => 0.0,
-        };
-        let share = if model.may_command() { 0.285 } else { 0.22 };
-        let (left, right) = (width(0.17, !model.producers.is_empty()), width(share, !model.consumers.is_empty()));
-        let stays_empty = model.consumers.is_empty() && !is_listed(model.input.subject, Verb::AddConsumer);
-        let right = if stays_empty { 0.0 } else { right };
-        let (producers, rest) = area.split_left(left, left.min(84.0));
-        let (consumers, middle) = rest.split_right(right, right.min(56.0));
-        let columns = [producers, middle, consumers].map(|column| column.split_top(HEADER, gap::LARGE));
-        self.headers = columns.map(|(header, _)| header);
-        let [producers, middle, consumers] = columns.map(|(_, body)| body.split_top(height, 0.0).0);
-        self.logs = Area::around(middle.center(), middle.width, rows.total());
-        let (add, consumers) =
-            if button > 0.0 { consumers.split_bottom(30.0, gap::LARGE) } else { (consumers, consumers) };
-        self.add_consumer = (button > 0.0 && !stays_empty).then_some(add);
-        self.place_cards(model, producers, consumers);
-        let row = if !model.may_command()
-            && brokers <= BROKERS
-            && model.run.snapshot.brokers.len() <= 3
-            && middle.width >= 600.0
-        {
-            Area { x: middle.x, width: middle.width, ..area }
-        } else {
-            area
-        };
-        self.brokers = (brokers > 0.0).then(|| row.split_bottom(brokers - 8.0, 0.0).0);
-        rows
-    }
-
-    fn stacked(&mut self, model: &Model<'a>, area: Area, rows: &dyn Fn(f32) -> Rows) -> Rows {
-        let (is_tall, is_short) = (area.height >= 410.0, area.height < 310.0);
-        let by_height = |sizes: [f32; 3]| sizes[usize::from(!is_short) + usize::from(is_tall)];
-        let (has_producers, has_consumers) = (!model.producers.is_empty(), !model.consumers.is_empty());
-        let (producers, consumers) = match model.may_command() {
-            true => ([28.0, 46.0, 48.0], [40.0, 64.0, card::WITH_BUTTONS]),
-            false => ([28.0, 36.0, 48.0], [40.0, 60.0, 68.0]),
-        };
-        let producers = if has_producers { by_height(producers) } else { 0.0 };
-        let consumers = if has_consumers { by_height(consumers) } else { 0.0 };
-        let (gaps, gap) = (f32::from(u8::from(has_producers) + u8::from(has_consumers)), by_height([11.0, 12.0, 18.0]));
-        let header = if is_tall || model.may_command() || model.choices.len() > model.topics.len() {
-            HEADER - 2.0
-        } else {
-            20.0
-        };
-        let room = area.height - header - 4.0 - producers - consumers - gaps * gap;
-        let brokers = broker_room(model, room, by_height([34.0, 36.0, 48.0]), rows);
-        let rows = rows(room - brokers);
-        let spare = (room - brokers - rows.total()).max(0.0);
-        let wider = (spare / 2.0).min(30.0);
-        let area = area.inset(0.0, (spare - wider * gaps) / 2.0);
-        let gap = |is_needed: bool| if is_needed { gap + wider } else { 0.0 };
-        let (header, rest) = area.split_top(header, gap::SMALL);
-        let (producers, rest) = rest.split_top(producers, gap(has_producers));
-        let (logs, rest) = rest.split_top(rows.total(), gap(has_consumers));
-        (self.headers[1], self.logs) = (header, logs);
-        self.place_cards(model, producers, rest.split_top(consumers, 0.0).0);
-        self.brokers = (brokers > 0.0).then(|| area.split_bottom(brokers - 8.0, 0.0).0);
-        rows
-    }
-
-    fn place_cards(&mut self, model: &Model<'a>, producers: Area, consumers: Area) {
-        let producer = model.producers.iter().position(|producer| model.is_focused(producer.name));
-        let consumer = model.consumers.iter().position(|consumer| {
-            model.is_focused(consumer.name) || consumer.group.is_some_and(|group| model.is_focused(group))
-        });
-        let most = if self.is_beside { card_height(model) } else { 340.0 };
-        self.producers = Cards::new(producers, model.producers.len(), self.is_beside, most, producer);
-        self.consumers = Cards::new(consumers, model.consumers.len(), self.is_beside, most, consumer);
-    }
-
-    fn place_lanes(&mut self, model: &Model<'a>, rows: Rows, extra: usize) {
-        let count = rows.lanes.saturating_sub(extra);
-        let focus = model.input.subject.focus.as_deref().map(|focus| focus.trim_end_matches(scale::SUFFIX));
-        let focus = focus.and_then(|focus| logs::focused_topic(model.run.last, focus)).filter(|_| !rows.is_folded);
-        let from_focus = focus.and_then(|(_, number)| number).map_or(0..0, |first| first..first + count as u32);
-        let tile = match model.topics.iter().map(Topic::lane_count).max() {
-            _ if self.is_single => 0.0,
-            Some(..=10) if model.input.size.is_narrow() => 32.0,
-            Some(..=100) => 42.0,
-            _ => 54.0,
-        };
-        let picked: Vec<_> = model.topics.iter().map(|topic| (topic, topic.pick(count, from_focus.clone()))).collect();
-        let logs: Vec<Log<'a>> =
-            picked.iter().flat_map(|(topic, numbers)| numbers.iter().map(|number| topic.log(*number))).collect();
-        let padding = if model.input.size.is_narrow() { 5.0 } else { (rows.height * 0.12).max(6.0) };
-        let row = |area: Area| {
-            let head = area.split_top(rows.height, 0.0).0.inset(padding, (rows.height * 0.11).min(10.0));
-            head.split_left(tile, 0.0).1.split_right(if model.is_scaled { scale::COUNT_WIDTH } else { 0.0 }, 0.0).1
-        };
-        let first = row(Area { height: rows.lane_height(), ..self.logs });
-        let needed = logs.iter().map(|log| log.final_end).max().unwrap_or(0) + 1;
-        let labels = model.followed.as_ref().filter(|_| first.width >= 380.0).map_or(0.0, |key| key.label_width);
-        let cells = match model.is_scaled {
-            true => Cells::to_scale(first, needed),
-            false => Cells::new(
-                first,
-                logs::key_width(model.run, &logs).max(labels),
-                needed,
-                logs.len(),
-                self.is_single || model.input.subject.shows("offsets"),
-            ),
-        };
-        let cells = if model.colors_consumers { cells.uncolored() } else { cells };
-        let pitch = rows.lane_height() + rows.gap;
-        let may_wrap = model.input.subject.is_figure() || (!model.input.subject.is_playground && is_skewed(&logs));
-        let wrapped = cells.wrapped(first, needed, pitch).filter(|_| may_wrap);
-        self.wanted_lines = wrapped.map_or(0, |cells| cells.extra_lines(&logs));
-        let cells = wrapped.filter(|_| self.wanted_lines <= extra).unwrap_or(cells);
-        let (mut y, mut logs) = (self.logs.y, logs.into_iter());
-        let mut next = |height: f32, gap: f32| {
-            y += height + gap;
-            Area::new(self.logs.x, y - height - gap, self.logs.width, height)
-        };
-        for (index, (topic, numbers)) in picked.iter().enumerate() {
-            self.headings.extend((index > 0).then(|| next(LINE, 0.0)));
-            for log in logs.by_ref().take(numbers.len()) {
-                let area = next(rows.lane_height() + pitch * (cells.lines(&log) - 1) as f32, rows.gap);
-                self.lanes.push(Lane { log, area, row: row(area), cells, has_next: true });
+        let side = if model.layers.has_brief_cards() { 16.0 } else { 20.0 };
+        let page = size.area().inset(if size.is_narrow() { 8.0 } else { side }, MARGIN);
+        let attention = Attention::new(model);
+        let logs = Logs::new(model, &attention);
+        let arrange = |page: Area| {
+            let mut layout = Layout { is_single: logs.is_single, ..Layout::default() };
+            layout.is_beside = stands_beside(model, &logs, page);
+            if layout.is_beside {
+                layout.beside(model, &attention, &logs, page);
+            } else {
+                layout.stacked(model, &attention, &logs, page);
             }
-            if rows.has_overflow {
-                self.overflow = Some(Overflow::new(next(LINE, rows.gap), topic, numbers));
+            layout
+        };
+        let layout = arrange(page);
+        let spare = page.bottom() - layout.bottom;
+        let is_centered = model.layers.cards == CardForm::Detailed && !model.has_other_topics() && spare > 1.0;
+        if is_centered { arrange(Area { y: page.y + spare / 2.0, ..page }) } else { layout }
+    }
+
+    /// The height to ask for, given a layout that had unlimited room.
+    pub fn needed_height(&self) -> f32 {
+        let hides_lanes = self.topics.iter().any(|topic| topic.overflow.is_some() && !topic.hides_only_empty);
+        let hides_cards = !self.producers.folded.is_empty() || !self.consumers.folded.is_empty();
+        let height = self.bottom + MARGIN + gap::LARGE;
+        if hides_lanes || hides_cards || height > HEIGHT_MAX { height.min(USUAL_HEIGHT) } else { height }
+    }
+
+    fn beside(&mut self, model: &Model<'a>, attention: &Attention<'_>, logs: &Logs<'a, '_>, page: Area) {
+        let heading = heading_height(model);
+        let footer = Footer::new(model, logs, page.height - heading);
+        let [left, middle, right] = columns(model, logs, Area { height: page.height - footer.height(), ..page });
+        let has_button = model.layers.cards == CardForm::WithButtons && right.width > 0.0;
+        let (button, right) = right.split_bottom(if has_button { ADD_CONSUMER } else { 0.0 }, 0.0);
+        self.add_consumer = has_button.then(|| button.split_top(gap::LARGE, 0.0).1);
+
+        let plan = logs.plan(middle, heading);
+        let logs_height = plan.extent().preferred.min(middle.height);
+        let consumers = Band::of_consumers(model, attention, Flow::Column, right.width, Some(logs_height - heading));
+        // The logs face the middle of a much longer column of consumers.
+        let overhang = consumers.height().preferred.min(right.height) - logs_height;
+        let drop = if overhang > 2.0 * card::BRIEF && !model.layers.has_controls() { overhang / 2.0 } else { 0.0 };
+        let logs_end = logs.place(self, &plan, middle.split_top(drop, 0.0).1);
+        self.consumers = consumers.place(self, right);
+
+        let (title, cards) = left.split_top(heading, 0.0);
+        self.producers = Band::of_producers(model, attention, Flow::Column, &self.consumers).place(self, cards);
+        // The heading of narrow cards reaches over their arrows.
+        let width = if model.layers.has_brief_cards() { left.width.max(middle.x - left.x - 4.0) } else { left.width };
+        let first = self.producers.shown.iter().map(|(_, card)| card.y - heading).reduce(f32::min);
+        let first = first.filter(|_| !model.layers.has_controls()).unwrap_or(title.y);
+        self.producers_heading = (left.width > 0.0).then_some(Area { y: first, width, ..title });
+        self.producers.share_applications(model, &self.consumers);
+        self.hashing = model.layers.hashing.then(|| Area { x: left.right(), width: middle.x - left.right(), ..left });
+
+        let cards_end = self.producers.bottom.max(self.consumers.bottom + button.height);
+        footer.place(self, model, page, logs_end.max(cards_end));
+        if let Some(button) = self.add_consumer.as_mut().filter(|_| model.input.subject.options.fits_content) {
+            button.y = logs_end.max(cards_end) - button.height;
+        }
+    }
+
+    fn stacked(&mut self, model: &Model<'a>, attention: &Attention<'_>, logs: &Logs<'a, '_>, page: Area) {
+        let (layers, heading) = (model.layers, heading_height(model));
+        let bands = |flow: Flow, width: f32| {
+            let producers = Band::of_producers(model, attention, flow, &Cards::default());
+            (producers, Band::of_consumers(model, attention, flow, width, None))
+        };
+        let mut column = page;
+        let (mut producers, mut consumers) = bands(Flow::Row, page.width);
+        if layers.has_brief_cards() && !(logs.is_single && clients::fit_in_rows(model, page.width)) {
+            let between = page.split_left(rails::width(model.producers.len()), 0.0).1;
+            let between = between.split_right(rails::width(model.consumers.len()), 0.0).1;
+            let listed = bands(Flow::Column, between.width);
+            let needed = (listed.0.height() + listed.1.height()).min + heading + logs.least_height() + 2.0 * gap::LARGE;
+            if needed <= page.height {
+                (self.has_rails, column, (producers, consumers)) = (true, between, listed);
             }
         }
-        self.is_folded = rows.is_folded;
-        self.note = rows.has_note.then(|| next(LINE - rows.gap, rows.gap));
-        self.key = rows.has_key.then(|| next(KEY - rows.gap, 0.0));
-        self.tracks = (rows.tracks, rows.track_pitch);
+        let arrow = match layers.cards {
+            _ if self.has_rails => gap::LARGE,
+            CardForm::WithMenu => gap::SMALL,
+            CardForm::Brief => 26.0,
+            CardForm::Detailed | CardForm::WithButtons => 12.0,
+        };
+        let has_hash_row = layers.hashing && model.input.size.height >= LOW && !model.producers.is_empty();
+        let above = Extent::fixed(if has_hash_row { hashing::ROW } else { arrow }).only_if(!model.producers.is_empty());
+        let below = Extent::fixed(arrow).only_if(!model.consumers.is_empty());
+        let room = page.height - heading - (producers.height() + above + below).min;
+        if layers.has_menus() {
+            let spare = room - footer::BROKERS - logs.least_height();
+            if !consumers.fits_in_row(page.width) || consumers.height().min > spare {
+                consumers = bands(Flow::Column, page.width).1.within(spare, room);
+            }
+        }
+        let footer = Footer::new(model, logs, room - consumers.height().min);
+        let room = room - consumers.height().min - footer.height();
+
+        // Arrows that come straight down would cross a heading between the producers and the logs.
+        let on_top = if self.has_rails || layers.has_menus() { 0.0 } else { heading };
+        let lanes = Area { height: room + heading - on_top, ..column };
+        let lanes = lanes.split_left(if has_hash_row { gap::LARGE } else { 0.0 }, 0.0).1;
+        let plan = logs.plan(lanes, heading - on_top);
+        let (title, rest) = Area { height: page.height - footer.height(), ..column }.split_top(on_top, 0.0);
+        let heights = share([producers.height(), above, plan.extent(), below, consumers.height()], rest.height);
+        let [producers_height, above, logs_height, below, consumers_height] = heights;
+        let may_stretch = !model.input.subject.options.fits_content && !layers.has_menus();
+        let spare = if may_stretch { rest.height - heights.iter().sum::<f32>() } else { 0.0 };
+        let stretched = |arrow: f32| if arrow > 0.0 { arrow + (spare / 2.0).clamp(0.0, 30.0) } else { 0.0 };
+
+        let (cards, rest) = rest.split_top(producers_height, stretched(above));
+        self.hashing = has_hash_row.then(|| Area { y: cards.bottom(), height: above, ..lanes });
+        let end = logs.place(self, &plan, Area { y: rest.y, height: logs_height.min(lanes.height), ..lanes });
+        if let Some(first) = self.topics.first_mut().filter(|_| on_top > 0.0) {
+            first.heading = title;
+        }
+        self.producers = producers.place(self, cards);
+        self.consumers = consumers.place(self, Area { y: end + stretched(below), height: consumers_height, ..column });
+        footer.place(self, model, page, end.max(self.consumers.bottom));
     }
 
-    /// Whether a log continues on a further line.
-    pub fn wraps(&self) -> bool {
-        self.lanes.iter().any(|lane| lane.cells.lines(&lane.log) > 1)
+    /// The heading of the first topic.
+    pub fn heading(&self) -> Area {
+        self.topics.first().map_or(self.logs, |topic| topic.heading)
     }
 
     /// Whether the cards form columns, with a wire for each of their partitions.
@@ -409,7 +229,7 @@ impl<'a> Layout<'a> {
         self.is_beside || self.has_rails
     }
 
-    /// Whether a diagram has one card for an application that reads and writes.
+    /// Whether there is one card for an application that reads and writes.
     pub fn has_applications(&self) -> bool {
         self.producers.shown.iter().any(|(_, card)| self.is_of_consumer(*card))
     }
@@ -423,55 +243,64 @@ impl<'a> Layout<'a> {
         self.lanes.iter().find(|lane| lane.log.number == number && lane.log.topic == topic)
     }
 
+    pub fn topic(&self, model: &Model<'_>, name: &str) -> Option<&TopicBox> {
+        self.topics.iter().find(|topic| model.topics[topic.place].name == name)
+    }
+
+    /// The first of a client's topics, if no wire can show that the client uses any of them.
+    pub fn elsewhere<'t>(&self, model: &Model<'_>, used: &[&'t str]) -> Option<&'t str> {
+        let has_wire = |name: &&str| self.topic(model, name).is_some_and(|topic| topic.has_lanes);
+        let is_in_sight = model.layers.whole_system || used.iter().any(has_wire);
+        used.iter().copied().find(|name| !is_in_sight && model.choices.contains(name))
+    }
+
+    /// The row that stands for a topic's partitions without a lane.
+    pub fn folded_row(&self, model: &Model<'_>, topic: &str) -> Option<Area> {
+        self.topic(model, topic).map_or(self.more_topics, |topic| Some(topic.overflow.as_ref()?.area))
+    }
+
     /// Where the wire from a producer's card reaches a row of the logs.
     pub fn inlet(&self, card: Area, row: Area) -> Point {
         point(if card.x > self.logs.x { self.logs.right() } else { self.logs.x }, row.center().y)
     }
 }
 
-/// The full height of a card beside the logs.
-fn card_height(model: &Model<'_>) -> f32 {
-    if model.may_command() { card::WITH_BUTTONS + 12.0 } else { 68.0 }
+/// A single log needs the whole width, so its clients stand above and below it if they can.
+fn stands_beside(model: &Model<'_>, logs: &Logs<'_, '_>, page: Area) -> bool {
+    let size = model.input.size;
+    match model.layers.cards {
+        CardForm::Brief => !(size.is_narrow() || logs.is_single && clients::fit_in_rows(model, page.width)),
+        CardForm::Detailed | CardForm::WithButtons => size.width >= 820.0 && (!logs.is_single || size.height < LOW),
+        CardForm::WithMenu => size.width >= 860.0,
+    }
 }
 
-/// The height for the brokers in their racks, or else for a plain row of them.
-fn broker_room(model: &Model<'_>, room: f32, plain: f32, rows: &dyn Fn(f32) -> Rows) -> f32 {
-    let keeps_lanes = |height: &f32| rows(room - height).lanes == rows(room - plain).lanes;
-    let racks = Racks::new(&model.input).map(|racks| racks.height() + 8.0).filter(keeps_lanes);
-    racks.into_iter().chain([plain]).find(|height| may_take(model, room, *height, rows)).unwrap_or(0.0)
-}
-
-/// Whether a diagram has a reason to draw the brokers.
-pub fn is_about_brokers(model: &Model<'_>) -> bool {
-    let (subject, mut brokers) =
-        (model.input.subject, model.run.snapshot.brokers.iter().chain(&model.run.last.brokers));
-    subject.shows("replicas")
-        || subject.selection.as_ref().is_some_and(|id| id.starts_with("broker:"))
-        || brokers.any(|broker| broker.state != BrokerState::Running)
-}
-
-/// Whether the brokers matter, and this height costs the logs neither a lane nor their legibility.
-fn may_take(model: &Model<'_>, room: f32, wanted: f32, rows: &dyn Fn(f32) -> Rows) -> bool {
-    let run = model.run;
-    let mut brokers = run.snapshot.brokers.iter().chain(run.last.brokers.iter().filter(|_| model.input.shows_future));
-    let has_trouble = brokers.any(|broker| broker.state != BrokerState::Running);
-    let is_about_clients = model.producers.iter().any(|producer| model.is_focused(producer.name))
-        || model.consumers.iter().any(|consumer| model.is_focused(consumer.name))
-        || model.readers.iter().any(|reader| model.is_focused(reader.name))
-        || model.is_scaled
-        || model.followed.is_some();
-    let (with, without) = (rows(room - wanted), rows(room));
-    let is_legible = with.height >= 24.0 || (with.has_overflow && without.has_overflow && with.tracks == 0);
-    let fits = is_legible && with.tracks == without.tracks && with.lanes >= without.lanes.min(6);
-    let matter = has_trouble
-        || (run.snapshot.brokers.len() > 1 && !is_about_clients && (!model.is_diagram || is_about_brokers(model)));
-    // In the playground they must stay there to be clicked. The lanes of one topic can overflow to make room.
-    let is_needed = model.input.subject.is_playground && model.topics.len() == 1 && !is_about_clients;
-    let is_selected = model
-        .input
-        .subject
-        .selection
-        .as_deref()
-        .is_some_and(|id| matches!(id.parse(), Ok(ItemId::Broker(_) | ItemId::BrokerPart(..))));
-    (is_selected || is_needed || (matter && fits)) && room - wanted >= 70.0
+/// The columns of the producers, the logs and the consumers. Cards and wires shrink until the logs have their width.
+fn columns(model: &Model<'_>, logs: &Logs<'_, '_>, page: Area) -> [Area; 3] {
+    let may_add = model.layers.cards == CardForm::WithButtons;
+    let has_left = may_add || (0..model.producers.len()).any(|place| model.application(place).is_none());
+    let has_right = !model.consumers.is_empty() || (may_add && is_listed(model.input.subject, Verb::AddConsumer));
+    let has_crossings = model.readers.len() > 1 || model.topics.len() > 1;
+    let [inward, outward] = match model.layers.cards {
+        CardForm::Brief if !has_right => [Extent::new(46.0, 56.0), Extent::ZERO],
+        CardForm::Brief => [Extent::new(26.0, 40.0), Extent::new(26.0, if has_crossings { 72.0 } else { 48.0 })],
+        CardForm::Detailed | CardForm::WithButtons => [Extent::fixed(84.0), Extent::fixed(56.0)],
+        CardForm::WithMenu => [hashing::COLUMN, Extent::new(26.0, page.width * 0.035)],
+    };
+    let [producers, consumers] = clients::column_widths(model, page.width);
+    let sides = [
+        producers.only_if(has_left),
+        inward.only_if(has_left),
+        outward.only_if(has_right),
+        consumers.only_if(has_right),
+    ];
+    let widest = page.width - sides.into_iter().sum::<Extent>().min;
+    let [producers, inward, outward, consumers] = share(sides, page.width - logs.wanted_width(widest));
+    // Without consumers, brief cards stand at the end of the logs, where they write.
+    let (left, rest) = match model.layers.has_brief_cards() && !has_right {
+        true => page.split_right(producers, inward),
+        false => page.split_left(producers, inward),
+    };
+    let (right, middle) = rest.split_right(consumers, outward);
+    [left, middle, right]
 }

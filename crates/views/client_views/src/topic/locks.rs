@@ -42,8 +42,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         let shares = model.run.snapshot.share_partitions.iter().filter(|share| lane.log.is(&share.partition));
         let Some(share) = shares.min_by_key(|share| !model.is_focused(&share.group)) else { continue };
         let visible = (lane.first()..lane.log.end).filter_map(|offset| record_at(model, share, offset));
-        let readable = visible.filter(|record| record.offset < lane.log.high_watermark);
-        let repeats = if model.input.subject.is_figure() { redeliveries(model, share) } else { Vec::new() };
+        let is_marker = |offset: u64| {
+            lane.log.records.iter().any(|it| it.offset == offset && it.origin.is_some_and(|it| it.marker.is_some()))
+        };
+        let readable = visible.filter(|record| record.offset < lane.log.high_watermark && !is_marker(record.offset));
+        let repeats = if model.input.subject.options.fits_content { redeliveries(model, share) } else { Vec::new() };
         for record in readable {
             if lines.is_some() {
                 tint(picture, model, lane, &record);
@@ -64,7 +67,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     }
 }
 
-/// Fills a diagram's record with the color of the member that holds or has accepted it.
+/// Fills a record with the color of the member that holds or has accepted it.
 fn tint(picture: &mut Picture, model: &Model<'_>, lane: &Lane<'_>, record: &InFlightRecord) {
     let (name, parent) = (format!("offset:{}", record.offset), Some(lane.log.id()));
     let item = picture.items.iter_mut().find(|item| item.parent == parent && item.tone_as(&name).is_some());
@@ -155,7 +158,9 @@ fn mark(
     } else if is_tall {
         (20.0, slot.at(0.0, 0.0).offset(8.0, 8.0))
     } else {
-        (14.0, slot.at(1.0, 1.0).offset(-5.0, -2.0))
+        // It stays below the key, even on a low record.
+        let size = if slot.height >= 29.0 { 14.0 } else { 11.0 };
+        (size, slot.at(1.0, 0.5).offset(-5.0, (slot.height / 2.0 - 2.0).max(6.0 + size / 2.0)))
     };
     let badge = Area::around(center, size, size);
     item = item.with(Part::rect(badge, size / 2.0).fill(tone));

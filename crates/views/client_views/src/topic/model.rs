@@ -1,6 +1,7 @@
 //! The topics in view, and the clients that write and read them.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use engine::event::TopicPartition;
 use engine::group::GroupType;
@@ -11,18 +12,20 @@ use moves::actions;
 use picture::marks::{self, KeyStyle};
 use picture::{ItemId, Tone};
 use viewkit::logs::{self, Bundle, Log, Topic};
+use viewkit::split_keys::SplitKeys;
 use viewkit::{Input, Run, Subject};
 
 use super::follow::Followed;
 use super::incidents::{self, Incident};
+use super::layers::Layers;
 use super::spans::{self, Span};
 use super::waits::{self, Wait};
-use super::{layout, producers, scale};
+use super::{producers, scale};
 
 /// Topics are drawn together up to this many, with this many partitions between them.
 const TOGETHER_MAX: (usize, usize) = (3, 12);
 const TOGETHER_IN_FIGURE_MAX: (usize, usize) = (8, 24);
-/// A diagram draws the logs of a stream to scale once one that is read is longer than this, or half if it is
+/// With the backlog, a stream's logs are drawn to scale once one that is read is longer than this, or half if it is
 /// about the pace of consumers.
 const STREAMED_MAX: u64 = 24;
 
@@ -45,8 +48,8 @@ pub struct Model<'a> {
     pub bundles: Vec<Bundle<'a>>,
     /// The whole logs are drawn to scale, without their records.
     pub is_scaled: bool,
-    /// It illustrates a text and has no buttons, so it has to make its point while it stands still.
-    pub is_diagram: bool,
+    pub layers: Layers,
+    pub split_keys: Rc<SplitKeys>,
     /// Either consumers or keys are colored. Consumers are if no keys are drawn, or several read the same records.
     pub colors_consumers: bool,
     pub followed: Option<Followed<'a>>,
@@ -91,29 +94,52 @@ pub struct Reader<'a> {
 
 type Reads<'a> = BTreeSet<(&'a str, Option<u32>)>;
 
+impl<'a> Reader<'a> {
+    /// The topics that it reads, some of them more than once.
+    pub fn topics(&self) -> impl Iterator<Item = &'a str> {
+        self.reads.iter().map(|(topic, _)| *topic)
+    }
+
+    pub fn has_one_topic(&self) -> bool {
+        self.topics().all(|topic| Some(topic) == self.topics().next())
+    }
+}
+
 /// The topics that the view shows if it has the room, the most important one first.
-pub fn topics_in_view<'a>(scenario: &'a Scenario, snapshot: &'a Snapshot, subject: &Subject) -> Vec<&'a str> {
+pub fn topics_in_view<'a>(
+    scenario: &'a Scenario,
+    snapshot: &'a Snapshot,
+    subject: &Subject,
+    layers: Layers,
+    touched: &[ItemId],
+) -> Vec<&'a str> {
+    let topics: Vec<_> = snapshot.topics.iter().filter(|topic| !topic.is_internal).collect();
+    let mut names: Vec<&str> = topics.iter().map(|topic| &*topic.name).collect();
+    if layers.whole_system {
+        return names;
+    }
     let focus = subject.focus.as_deref().unwrap_or_default();
     let named = focus.trim_end_matches(scale::SUFFIX);
     // The topic may be deleted by the time of the snapshot.
     let planned = scenario.topics.iter().map(|spec| spec.name.as_str()).find(|name| *name == named);
     if let Some(topic) = logs::focused_topic(snapshot, named).map(|(topic, _)| topic).or(planned)
         // A figure gets that focus from any long stream, and is still about all its topics.
-        && !(subject.is_figure() && focus.ends_with(scale::SUFFIX))
+        && !(subject.options.fits_content && focus.ends_with(scale::SUFFIX))
     {
         return vec![topic];
     }
-    let topics: Vec<_> = snapshot.topics.iter().filter(|topic| !topic.is_internal).collect();
     let partitions: usize = topics.iter().map(|topic| topic.partitions.len()).sum();
-    let mut names: Vec<&str> = topics.iter().map(|topic| &*topic.name).collect();
     let producers = snapshot.producers.iter().filter(|producer| &*producer.name == focus);
     let consumers = snapshot.consumers.iter().filter(|each| &*each.name == focus || group_of(each) == Some(focus));
     let mut used: Vec<&str> = producers.flat_map(|producer| writes(scenario, producer)).collect();
     used.extend(consumers.flat_map(reads).map(|(topic, _)| topic));
     used.extend(logs::focused_topic(snapshot, named).map(|(topic, _)| topic));
     names.order_by_key(|name| !used.contains(name));
-    let most = if subject.is_figure() { TOGETHER_IN_FIGURE_MAX } else { TOGETHER_MAX };
+    let most = if subject.options.fits_content { TOGETHER_IN_FIGURE_MAX } else { TOGETHER_MAX };
     if names.len() > most.0 || partitions > most.1 {
+        if layers.follows_user && used.is_empty() {
+            names.order_by_key(|name| touched.iter().position(|id| *id == ItemId::topic(name)).unwrap_or(usize::MAX));
+        }
         names.truncate(1);
     }
     if names.is_empty() {
@@ -145,7 +171,8 @@ pub fn assigned(consumer: &ConsumerSnapshot) -> impl Iterator<Item = (&str, u32,
     positions.chain(shared.map(|owned| (&*owned.topic, owned.partition, 0)))
 }
 
-fn writes<'a>(scenario: &'a Scenario, producer: &'a ProducerSnapshot) -> Vec<&'a str> {
+/// The topics that a producer has used so far, or is set to use.
+pub fn writes<'a>(scenario: &'a Scenario, producer: &'a ProducerSnapshot) -> Vec<&'a str> {
     let spec = scenario.producers.iter().find(|spec| spec.name == *producer.name);
     let planned = spec.and_then(|spec| spec.workload.as_ref()).map(|workload| workload.topic.as_str());
     let last = producer.last.as_ref().map(|last| &*last.topic);
@@ -167,23 +194,32 @@ fn reads(consumer: &ConsumerSnapshot) -> Reads<'_> {
     reads
 }
 
+/// The topics of a consumer that has closed, and so has forgotten them.
+fn former_topics<'a>(run: &Run<'a>, consumer: &'a ConsumerSnapshot) -> Vec<&'a str> {
+    let started = run.starts.consumer(&consumer.name, run.last.moment);
+    let sources = started.iter().flat_map(|spec| spec.subscribe.iter().chain(&spec.assign));
+    let planned = sources.filter_map(|source| logs::focused_topic(run.last, source)).map(|(topic, _)| topic);
+    planned.chain(consumer.recent.iter().map(|record| &*record.topic)).collect()
+}
+
 impl<'a> Model<'a> {
     /// `None` without a topic to show.
-    pub fn new(input: &Input<'a>) -> Option<Model<'a>> {
+    pub fn new(input: &Input<'a>, layers: Layers) -> Option<Model<'a>> {
         let run = input.run();
-        let mut names = topics_in_view(run.scenario, run.last, input.subject);
-        if names.is_empty() {
-            names = topics_in_view(run.scenario, run.snapshot, input.subject);
+        let in_view = |snapshot| topics_in_view(run.scenario, snapshot, input.subject, layers, run.touched);
+        let mut names = in_view(run.last);
+        if names.is_empty() || layers.whole_system {
+            // Topics that will be deleted keep their places until then.
+            let now = in_view(run.snapshot);
+            names.retain(|name| !now.contains(name));
+            names = [now, names].concat();
         }
-        Model::of_topics(input, names.iter().map(|name| Topic::new(run, name)).collect())
+        Model::of_topics(input, layers, names.iter().map(|name| Topic::new(run, name)).collect())
     }
 
-    /// The part that is drawn, if there is room for only one of the topics.
-    pub fn excerpt(&self) -> Option<Model<'a>> {
-        if self.topics.len() == 1 || layout::fits_together(self.input.size, &self.topics) {
-            return None;
-        }
-        self.topics.iter().find_map(|topic| Model::of_topics(&self.input, vec![*topic]))
+    /// Whether the user can switch to a topic that is not in view.
+    pub fn has_other_topics(&self) -> bool {
+        self.choices.len() > self.topics.len()
     }
 
     /// How many topics are left out for lack of room, or because one is drawn to scale.
@@ -193,7 +229,7 @@ impl<'a> Model<'a> {
         if logs::focused_topic(self.run.last, focus).is_some() { 0 } else { hidden.count() }
     }
 
-    fn of_topics(input: &Input<'a>, topics: Vec<Topic<'a>>) -> Option<Model<'a>> {
+    fn of_topics(input: &Input<'a>, layers: Layers, topics: Vec<Topic<'a>>) -> Option<Model<'a>> {
         let run = input.run();
         if topics.iter().all(|topic| topic.now.is_none() && (topic.lane_count() == 0 || !input.shows_future)) {
             return None;
@@ -207,14 +243,16 @@ impl<'a> Model<'a> {
             wait: None,
         };
         let producers = run.last.producers.iter().map(producer);
-        let is_scaled = input.subject.focus.as_ref().is_some_and(|focus| focus.ends_with(scale::SUFFIX));
+        let is_scaled =
+            !layers.whole_system && input.subject.focus.as_ref().is_some_and(|focus| focus.ends_with(scale::SUFFIX));
         let mut model = Model {
             input: *input,
             run,
             choices: run.snapshot.topics.iter().filter(|topic| !topic.is_internal).map(|topic| &*topic.name).collect(),
             producers: producers
                 .filter(|producer| {
-                    producer.topics.iter().all(|topic| is_missing(topic))
+                    layers.whole_system
+                        || producer.topics.iter().all(|topic| is_missing(topic))
                         || producer.topics.iter().any(|topic| is_shown(topic))
                 })
                 .collect(),
@@ -222,9 +260,10 @@ impl<'a> Model<'a> {
             readers: Vec::new(),
             bundles: logs::bundles(input).into_iter().filter(|bundle| is_shown(bundle.topic)).collect(),
             is_scaled,
-            is_diagram: input.subject.is_figure() && !viewkit::buttons::has_any(input.subject),
+            layers,
+            split_keys: run.split_keys(),
             colors_consumers: false,
-            followed: Followed::new(input, &topics).filter(|_| !is_scaled),
+            followed: if is_scaled || layers.whole_system { None } else { Followed::new(input, &topics) },
             spans: Vec::new(),
             emptied: Vec::new(),
             incidents: incidents::open(input),
@@ -252,7 +291,12 @@ impl<'a> Model<'a> {
             read.extend(now.into_iter().flat_map(reads));
             let planned = specs.get(name).into_iter().flat_map(|spec| spec.subscribe.iter().chain(&spec.assign));
             read.extend(planned.filter_map(|source| logs::focused_topic(run.last, source)));
-            if !read.is_empty() && !read.iter().any(|(name, _)| self.topics.iter().any(|topic| topic.name == *name)) {
+            let mut topics = Vec::from_iter(read.iter().map(|(topic, _)| *topic));
+            if topics.is_empty() && self.layers.follows_user {
+                topics = former_topics(run, last);
+            }
+            let is_in_view = topics.is_empty() || self.topics.iter().any(|topic| topics.contains(&topic.name));
+            if !is_in_view && !self.layers.whole_system {
                 continue;
             }
             let group = group_of(last).or(now.and_then(group_of));
@@ -279,7 +323,7 @@ impl<'a> Model<'a> {
 
     fn is_about_long_stream(&self) -> bool {
         let (run, subject, topic) = (self.run, self.input.subject, self.topic());
-        self.is_diagram
+        self.layers.backlog
             && subject.focus.is_none()
             && subject.selection.is_none()
             && !self.consumers.is_empty()
@@ -292,19 +336,20 @@ impl<'a> Model<'a> {
     fn choose_colors(&mut self) {
         // Without groups, the plainest form is about the records, and each position has its consumer's name on it.
         let is_about_records = self.is_plain() && self.readers.iter().all(|reader| !reader.is_group);
-        let mut deciding = self.topics.iter().take(if self.is_diagram { usize::MAX } else { 1 });
+        let mut deciding = self.topics.iter().take(if self.layers.has_brief_cards() { usize::MAX } else { 1 });
         let are_compared = (deciding.any(|topic| self.readers_of(&topic.log(0)).count() > 1) && !is_about_records)
-            || (self.is_diagram
+            || (self.layers.has_brief_cards()
                 && self.producers.is_empty()
                 && !self.consumers.is_empty()
                 && self.topic().log(0).records.is_empty())
             || !self.run.last.share_consumers.is_empty();
-        self.colors_consumers =
-            (are_compared || (self.is_scaled && !self.readers.is_empty())) && self.followed.is_none();
+        self.colors_consumers = (are_compared || (self.is_scaled && !self.readers.is_empty()))
+            && self.followed.is_none()
+            && !self.layers.hashing;
         if !self.colors_consumers {
             self.consumers.iter_mut().for_each(|consumer| consumer.tone = Tone::Ink);
             self.readers.iter_mut().for_each(|reader| reader.tone = Tone::Ink);
-        } else if self.is_diagram && self.readers.len() > 1 && self.run.last.share_consumers.is_empty() {
+        } else if self.layers.has_brief_cards() && self.readers.len() > 1 && self.run.last.share_consumers.is_empty() {
             self.readers.iter_mut().enumerate().for_each(|(place, reader)| reader.tone = marks::member_tone(place));
             self.consumers.iter_mut().for_each(|consumer| consumer.tone = marks::member_tone(consumer.reader));
         }
@@ -351,9 +396,8 @@ impl<'a> Model<'a> {
         self.run.past.iter().rfind(|event| event.index <= cue.event)
     }
 
-    /// The first of the topic's new partitions, while no running producer knows of it.
-    pub fn first_unused(&self) -> Option<u32> {
-        let topic = self.topic();
+    /// The first of a topic's new partitions, while no running producer knows of it.
+    pub fn first_unused(&self, topic: &Topic<'_>) -> Option<u32> {
         let running =
             self.producers.iter().filter_map(|producer| producer.now).filter(|now| producers::is_running(now));
         let known = *running.filter_map(|now| now.metadata.get(topic.name)).max()?;
@@ -372,19 +416,37 @@ impl<'a> Model<'a> {
         &self.topics[0]
     }
 
-    /// The topic that a producer writes to, if so far it has used none of those in view.
-    pub fn writes_elsewhere(&self, producer: &ProducerSnapshot) -> Option<String> {
-        self.elsewhere(&writes(self.run.scenario, producer))
+    /// The logs of all partitions that exist now.
+    pub fn logs(&self) -> Vec<Log<'a>> {
+        self.topics
+            .iter()
+            .flat_map(|topic| (0..topic.partition_count() as u32).map(|number| topic.log(number)))
+            .collect()
     }
 
-    /// The topic that a consumer reads, if it has no position in those in view.
-    pub fn reads_elsewhere(&self, consumer: &ConsumerSnapshot) -> Option<String> {
-        self.elsewhere(&Vec::from_iter(assigned(consumer).map(|(topic, ..)| topic)))
+    /// The topics that the user can add partitions to.
+    pub fn main_topics(&self) -> &[Topic<'a>] {
+        if self.layers.whole_system { &self.topics } else { &self.topics[..1] }
     }
 
-    fn elsewhere(&self, used: &[&str]) -> Option<String> {
-        let is_in_view = self.topics.iter().any(|topic| used.contains(&topic.name));
-        used.iter().find(|name| !is_in_view && self.choices.contains(name)).map(|name| (*name).to_owned())
+    /// The place of the consumer that may share its card with a producer: in a pipeline, or if both have one label.
+    pub fn application(&self, producer: usize) -> Option<usize> {
+        if !self.layers.has_brief_cards() && !self.layers.has_menus() {
+            return None;
+        }
+        let last = self.run.last.producers.iter().find(|it| *it.name == *self.producers[producer].name)?;
+        let (subject, own) = (self.input.subject, engine::pipeline::consumer_of(last));
+        let may_be_namesake = self.layers.has_brief_cards() && self.topics.len() > 1;
+        let is_namesake = |name: &str| may_be_namesake && subject.label(name) == subject.label(&last.name);
+        self.consumers.iter().position(|it| Some(it.name) == own || is_namesake(it.name))
+    }
+
+    pub fn is_share_group(&self, reader: usize) -> bool {
+        self.run.last.share_consumers.iter().any(|member| *member.group == *self.readers[reader].name)
+    }
+
+    pub fn selected_key(&self) -> Option<&'a str> {
+        ItemId::key_in(self.input.subject.selection.as_deref()?)
     }
 
     /// The places of the readers that have a track under this log.
@@ -402,10 +464,21 @@ impl<'a> Model<'a> {
 
     /// The one of [`Model::owners`] that counts. A frozen or crashed consumer may not know that it was replaced.
     pub fn owner(&self, log: &Log<'a>, reader: usize) -> Option<(usize, u64)> {
+        self.owner_of((log.topic, log.number), reader)
+    }
+
+    /// The same by a partition's topic and number.
+    pub fn owner_of(&self, (topic, number): (&'a str, u32), reader: usize) -> Option<(usize, u64)> {
         let is_stopped =
             |place: usize| self.consumers[place].now.is_none_or(|now| now.process != ClientProcess::Running);
         let has_incident = |place: usize| self.incidents.contains_key(self.consumers[place].name);
-        self.owners(log, reader).min_by_key(|(place, _)| is_stopped(*place) || has_incident(*place))
+        let owners = self
+            .positions
+            .get(&(number, topic))?
+            .iter()
+            .copied()
+            .filter(|(place, _)| self.consumers[*place].reader == reader);
+        owners.min_by_key(|(place, _)| is_stopped(*place) || has_incident(*place))
     }
 
     /// Whether a log gets no records, unless that could answer an open prediction.
@@ -437,7 +510,7 @@ impl<'a> Model<'a> {
 
     /// Whether there is a single log, in the basic form.
     pub fn is_plain(&self) -> bool {
-        self.topics.len() == 1 && self.topic().lane_count() == 1 && !self.input.subject.shows("offsets")
+        self.topics.len() == 1 && self.topic().lane_count() == 1 && !self.layers.offsets && !self.layers.whole_system
     }
 
     /// The consumers of a reader that have started.

@@ -38,7 +38,7 @@ pub fn badge(picture: &mut Picture, model: &Model<'_>, topic: &str, heading: &mu
     let (label, tone) = match count {
         // The output repeats whatever its input has twice.
         0 if model.run.audit.count(Harm::Duplicated) > 0 => return,
-        0 if model.is_diagram && model.input.subject.titles.is_empty() => return,
+        0 if model.layers.contents && model.input.subject.titles.is_empty() => return,
         0 => ("No duplicates".to_owned(), Tone::Good),
         _ => (units::count(count, "duplicate"), Tone::Bad),
     };

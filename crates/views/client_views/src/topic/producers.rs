@@ -1,130 +1,31 @@
-//! The producers of the topic view: cards, wires, and the records that have not landed yet.
+//! The cards of the producers.
 
-use engine::event::Decision;
 use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
 use engine::transaction::ClientState;
-use engine::{Command, EventKind, NodeId};
+use engine::{Command, EventKind, Moment, Time};
 use moves::actions;
 use moves::actions::Verb;
-use picture::marks::{Emphasis, KeyStyle};
-use picture::{Action, Area, Face, Item, ItemId, Part, Picture, Point, Shade, Tone, curve, font, point, text};
+use picture::{Action, Area, Face, ItemId, Part, Picture, Tone, font, text};
 use viewkit::buttons::is_listed;
-use viewkit::logs::{self, Bundle, Lane, RecordIds};
 use viewkit::sample::error_name;
-use viewkit::{Input, Offers, Outcome, font_size, role};
+use viewkit::{Claim as _, Input, Offers, Outcome, font_size, logs, role};
 
 use super::card::{self, Card, Client, Status};
+use super::claim::Claim;
 use super::layout::Layout;
-use super::model::{Model, Producer, recent_commands};
-use super::{links, pipeline, rails, waits};
+use super::model::{Model, Producer, recent_commands, writes};
+use super::routes::{self, tray};
+use super::{menu_card, pipeline, waits};
 
-/// The width of a chip that waits on a wire or in a card.
-const CHIP: f32 = 66.0;
 const PAUSE: &[Verb] = &[Verb::StopSending, Verb::ResumeSending];
 
-/// Where records leave a card.
-pub fn outlet(layout: &Layout<'_>, card: Area) -> Point {
-    match () {
-        () if layout.has_rails => card.at(0.0, 0.5),
-        () if !layout.is_beside => card.at(0.5, 1.0),
-        () if layout.is_of_consumer(card) => card.at(0.0, 0.85),
-        () => card.at(if card.x > layout.logs.x { 0.0 } else { 1.0 }, 0.5),
-    }
-}
-
-/// The points that a record passes between its producer, or the place where it waited, and its slot.
-pub fn route(layout: &Layout<'_>, lane: &Lane<'_>, card: Area, offset: u64) -> Vec<Point> {
-    match () {
-        () if layout.is_beside => vec![waiting_place(layout, card, lane.slot(offset)).center()],
-        () if layout.has_rails => rails::to_lane(layout, card, lane.area)[1..3].to_vec(),
-        () if layout.is_single => elbow(layout, card, lane.slot(offset))[1..3].to_vec(),
-        () => Vec::new(),
-    }
-}
-
-fn waiting_place(layout: &Layout<'_>, card: Area, row: Area) -> Area {
-    let inlet = layout.inlet(card, row);
-    let gap = outlet(layout, card).x - inlet.x;
-    let width = CHIP.min(gap.abs() - 2.0);
-    Area::around(
-        inlet.offset((width / 2.0 + 5.0).min(gap.abs() / 2.0) * gap.signum(), 0.0),
-        width,
-        row.height.min(28.0),
-    )
-}
-
-/// The wire from a card above the log down to a slot.
-fn elbow(layout: &Layout<'_>, card: Area, slot: Area) -> [Point; 4] {
-    let (from, x) = (card.at(0.5, 1.0), slot.center().x);
-    let y = from.y + (layout.logs.y - from.y) * 0.4;
-    [from, point(from.x, y), point(x, y), point(x, layout.logs.y + 2.0)]
-}
-
-/// The same around the right end of a log, to a slot on a further line.
-fn detour(layout: &Layout<'_>, card: Area, slot: Area) -> [Point; 5] {
-    let ([from, turn, ..], x, tip) = (elbow(layout, card, slot), layout.logs.right() + 3.0, slot.at(1.0, 0.5));
-    [from, turn, point(x, turn.y), point(x, tip.y), tip]
-}
-
-fn wire(layout: &Layout<'_>, card: Area, row: Area) -> Vec<Point> {
-    let (from, to) = (outlet(layout, card), layout.inlet(card, row));
-    let bend = (to.x - from.x) * 0.45;
-    curve([from, from.offset(bend, 0.0), to.offset(-bend * 1.4, 0.0), to])
-}
-
-/// A diagram's arrow to a log. From the right, it reaches the slot of the next record.
-fn arrow(layout: &Layout<'_>, card: Area, lane: &Lane<'_>) -> Vec<Point> {
-    if layout.has_rails {
-        return rails::to_lane(layout, card, lane.area);
-    }
-    let goes_back = layout.is_of_consumer(card) && lane.area.center().y < card.y;
-    let (from, next) = (if goes_back { card.at(0.0, 0.15) } else { outlet(layout, card) }, lane.slot(lane.log.end));
-    let (edge, tip) = match card.x > layout.logs.x {
-        // A log that is drawn to scale has its length there.
-        true if layout.consumers.shown.is_empty() && lane.row.right() + 8.0 > lane.area.right() => {
-            (layout.inlet(card, next).offset(4.0, 0.0), next.at(1.0, 0.5).offset(3.0, 0.0))
-        }
-        true => {
-            // Consumers' arrows leave from the middle.
-            let corner = lane.area.at(1.0, if goes_back { 0.85 } else { 0.15 });
-            let tip = if layout.is_of_consumer(card) { corner } else { layout.inlet(card, next) };
-            (tip.offset(8.0, 0.0), tip)
-        }
-        false => (layout.inlet(card, lane.slot(0)).offset(-8.0, 0.0), layout.inlet(card, lane.slot(0))),
-    };
-    let bend = (edge.x - from.x) * 0.6;
-    let mut points = curve([from, from.offset(bend, 0.0), edge.offset(-bend, 0.0), edge]);
-    points.push(tip);
-    points
-}
-
-/// Whether a producer has written to a log, or may do so because it has not sent anything.
-fn has_written(model: &Model<'_>, producer: &Producer<'_>, lane: &Lane<'_>) -> bool {
-    producer.now.is_some_and(|now| now.sent_count == 0)
-        || lane.log.records.iter().any(|entry| *entry.record.producer == *producer.name)
-        || model.run.past.iter().any(|event| {
-            matches!(&event.kind, EventKind::RecordPartitioned { producer: name, partition, .. }
-                if **name == *producer.name && lane.log.is(partition))
-        })
-}
-
-/// The wire from a card to a row in the color of the record `id` that travels on it.
-pub fn lit_wire(layout: &Layout<'_>, id: &str, card: Area, row: Area, tone: Tone) -> Option<Item> {
-    let line = (layout.is_beside && layout.contents.is_none())
-        .then(|| Part::line(wire(layout, card, row), tone.shade(Shade::Vivid), 2.0))?;
-    Some(Item::new(format!("lit:{id}")).with(line).cause())
-}
-
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    routes::draw(picture, model, layout);
     for (place, area) in &layout.producers.shown {
         let producer = &model.producers[*place];
         let id = ItemId::producer(producer.name).to_string();
         match producer.now {
             Some(now) => {
-                if model.writes_elsewhere(now).is_none() && !has_ended(now) {
-                    draw_wires(picture, model, layout, producer, *area);
-                }
-                route_of_key(model, layout, now, *area).into_iter().for_each(|route| picture.add(route));
                 if !layout.is_of_consumer(*area) {
                     draw_card(picture, model, layout, producer, now, *area);
                 }
@@ -132,18 +33,15 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
             None => picture.add(logs::reserved(&id, *area, Tone::Ink, model.input.shows_future)),
         }
     }
-    if let Some(area) = layout.producers.rest {
-        let hidden = model.producers.iter().enumerate().filter(|(place, _)| !layout.producers.has(*place));
-        let hidden = hidden.map(|(_, producer)| (producer.name, Tone::Ink, producer.now.is_some()));
-        picture.add(card::rest("producer", area, hidden.collect()));
-    }
+    let client = |place: usize| (model.producers[place].name, Tone::Ink, model.producers[place].now.is_some());
+    card::draw_folded(picture, model, "producer", &layout.producers.folded, &client);
 }
 
 pub fn add_producer(input: &Input<'_>, topic: &str) -> Option<Action> {
     Offers::of(input, |state| actions::topic(state, topic)).action(Verb::AddProducer)
 }
 
-fn has_ended(producer: &ProducerSnapshot) -> bool {
+pub fn has_ended(producer: &ProducerSnapshot) -> bool {
     producer.process == ClientProcess::Crashed || producer.state == ProducerState::Closed
 }
 
@@ -153,75 +51,13 @@ pub fn is_running(producer: &ProducerSnapshot) -> bool {
 
 /// The outcome line for a producer's failed sends, if it has any.
 pub fn failed_sends(input: &Input<'_>, producer: &str) -> Option<Outcome> {
+    failure(input, producer).map(|claim| claim.outcome())
+}
+
+pub fn failure<'a>(input: &Input<'a>, producer: &'a str) -> Option<Claim<'a>> {
     let failed = input.run().audit.failed_sends().into_iter().find(|failed| &*failed.producer == producer)?;
-    let (name, error) = (input.subject.label(producer), error_name(&failed.last_error));
-    let outcome = Outcome::bad(format!("{} failed", units::count(failed.count, "send")));
-    Some(outcome.because(format!("{name} got {error}.")).because(error))
-}
-
-fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, producer: &Producer<'_>, card: Area) {
-    let node = NodeId::Producer { name: producer.name.into() };
-    let is_written = |lane: &&Lane<'_>| {
-        let known = producer.now.and_then(|now| now.metadata.get(lane.log.topic));
-        let known = known.filter(|_| !model.conceals(ItemId::producer(producer.name)));
-        lane.log.state.is_some()
-            && known.is_none_or(|count| lane.log.number < *count)
-            && (producer.topics.is_empty() || producer.topics.contains(&lane.log.topic))
-    };
-    let mut lanes = layout.lanes.iter().filter(is_written);
-    let wires: Vec<(Option<&Lane<'_>>, Part)> = if layout.has_columns() && layout.contents.is_some() {
-        let written = lanes.filter(|lane| has_written(model, producer, lane));
-        let tone = if layout.is_of_consumer(card) { Tone::Accent } else { Tone::Faint };
-        written.map(|lane| (Some(lane), Part::arrow(arrow(layout, card, lane), tone, 1.5))).collect()
-    } else if layout.is_beside {
-        let rest = layout.overflow.as_ref().map(|overflow| (None, overflow.area));
-        let rows = lanes.map(|lane| (Some(lane), lane.slot(0))).chain(rest);
-        rows.map(|(lane, row)| (lane, Part::line(wire(layout, card, row), Tone::Wire, 1.25))).collect()
-    } else {
-        let down = [card.at(0.5, 1.0), point(card.center().x, layout.logs.y - 2.0)];
-        Vec::from_iter(lanes.next().map(|lane| match layout.is_single {
-            true if lane.line_of(lane.log.end) == 0 => {
-                (Some(lane), Part::arrow(elbow(layout, card, lane.slot(lane.log.end)), Tone::Faint, 1.5))
-            }
-            true => (Some(lane), Part::arrow(detour(layout, card, lane.slot(lane.log.end)), Tone::Faint, 1.5)),
-            false => (None, Part::arrow(down, Tone::Faint, 1.5)),
-        }))
-    };
-    if model.input.subject.is_playground {
-        wires.into_iter().for_each(|(lane, wire)| picture.add(links::item(model, &node, lane, wire)));
-    } else {
-        picture.add(Item::new(format!("wires:{}", producer.name)).with_all(wires.into_iter().map(|(_, wire)| wire)));
-    }
-}
-
-/// Whether a producer only forwards what a consumer reads, and that consumer has stopped.
-fn is_idle_copier(model: &Model<'_>, producer: &str) -> bool {
-    let snapshot = model.run.snapshot;
-    let stopped = snapshot.consumers.iter().filter(|consumer| consumer.is_paused || actions::has_ended(consumer));
-    let mut copies = stopped.filter_map(|consumer| model.run.starts.consumer(&consumer.name, snapshot.moment)?.copy_to);
-    copies.any(|copy| copy.producer == producer)
-}
-
-/// The wire that the followed key would take now, if the producer has sent that key.
-fn route_of_key(model: &Model<'_>, layout: &Layout<'_>, producer: &ProducerSnapshot, card: Area) -> Option<Item> {
-    let followed =
-        model.followed.as_ref().filter(|_| layout.is_beside && layout.contents.is_none() && is_running(producer))?;
-    let (record, sent_to, decision) = model.run.past.iter().rev().find_map(|event| match &event.kind {
-        EventKind::RecordPartitioned { record, producer: sender, partition, decision, .. }
-            if *sender == producer.name && followed.includes(record) =>
-        {
-            Some((record, partition, decision))
-        }
-        _ => None,
-    })?;
-    let client = partitioner::client(&producer.client)?.with_configs(|name| producer.configs.get(name).map(|it| &**it));
-    let partition = match decision {
-        Decision::Hashed { .. } => client.partition(record.key.as_deref(), *producer.metadata.get(&sent_to.topic)?)?,
-        _ => sent_to.partition,
-    };
-    let lane = layout.lane(&sent_to.topic, partition).filter(|_| !is_idle_copier(model, &producer.name))?;
-    let line = Part::arrow(wire(layout, card, lane.slot(0)), followed.style(model.run).tone, 3.0);
-    Some(Item::new(format!("route:{}", producer.name)).with(line))
+    let error = error_name(&failed.last_error).to_owned();
+    Some(Claim::SendsFailed { producer: input.subject.label(producer), sends: failed.count, error })
 }
 
 /// In a topic that grows, the partition count that the producer goes by, as a warning while that is stale.
@@ -284,18 +120,40 @@ pub fn status(input: &Input<'_>, producer: &ProducerSnapshot) -> Option<Status> 
     })
 }
 
-/// Where a card above the logs holds its waiting records: inside it if it is wide, else on its lower edge.
-fn tray(model: &Model<'_>, card: Area) -> Area {
-    match card.width >= if model.may_command() { 320.0 } else { 230.0 } {
-        true => Area::around(card.at(1.0, 0.5).offset(-CHIP / 2.0 - 6.0, 0.0), CHIP, (card.height - 6.0).min(26.0))
-            .inset(2.0, 0.0),
-        false => Area::around(card.at(0.5, 1.0).offset(-14.0, 4.0), 12.0, 12.0),
+fn library_name(id: &str) -> &str {
+    partitioner::client(id).map_or(id, |client| client.name)
+}
+
+/// For how long its transaction has been open, or else when it was last restarted with another library.
+fn history(model: &Model<'_>, now: &ProducerSnapshot) -> Option<Status> {
+    let run = model.run;
+    let seconds = |micros: u64| units::short_duration(micros / 1_000_000 * 1_000_000);
+    if now.client_state == Some(ClientState::InTransaction) {
+        let own =
+            run.snapshot.transactions.iter().find(|it| Some(&it.transactional_id) == now.transactional_id.as_ref())?;
+        let age = model.input.now.since(own.started.filter(|_| !own.partitions.is_empty())?).0;
+        let words = if age < 1_000_000 {
+            "Transaction open".to_owned()
+        } else {
+            format!("Transaction open for {}", seconds(age))
+        };
+        return Some(Status::new(words, Tone::Dim).or("In a transaction").or("Open"));
     }
+    let is_start = |command: &Command| matches!(command, Command::Producer(spec) if *spec.name == *now.name);
+    let start = run.past.iter().rfind(|event| waits::command(event).is_some_and(is_start))?.moment;
+    let before = run.starts.producer(&now.name, Moment { time: Time(start.time.0.checked_sub(1)?), ..start })?;
+    let library = Some(library_name(&before.client)).filter(|library| *library != library_name(&now.client))?;
+    let words = format!("Switched from {library}");
+    Some(
+        Status::new(format!("{words} at {}", seconds(start.time.0)), Tone::Dim)
+            .or(words)
+            .or(format!("{} sent", now.sent_count)),
+    )
 }
 
 /// What kind of producer it is, and how much it has sent.
 fn usual_status(model: &Model<'_>, now: &ProducerSnapshot) -> Status {
-    let library = partitioner::client(&now.client).map_or(&*now.client, |client| client.name);
+    let library = library_name(&now.client);
     let (kind, brief) = match now.transactional_id {
         Some(_) => (format!("Transactional {library}"), "Transactional"),
         None => (format!("{library} producer"), library),
@@ -303,7 +161,7 @@ fn usual_status(model: &Model<'_>, now: &ProducerSnapshot) -> Status {
     let sent = format!("{} sent", now.sent_count);
     if model.conceals(ItemId::producer(&now.name)) {
         Status::new("Select to examine", Tone::Dim).or(sent).or(now.sent_count.to_string())
-    } else if model.is_diagram
+    } else if model.layers.has_brief_cards()
         && model.producers.iter().filter_map(|it| it.now).all(|it| &*it.client == "java")
         && now.transactional_id.is_none()
     {
@@ -318,10 +176,14 @@ fn usual_status(model: &Model<'_>, now: &ProducerSnapshot) -> Status {
     } else {
         Status::new(format!("{kind} · {sent}"), Tone::Dim)
             .or(format!("{brief} · {sent}"))
-            .or(if model.is_diagram { brief } else { &sent })
+            .or(if model.layers.has_brief_cards() { brief } else { &sent })
             .or(sent)
             .or(now.sent_count.to_string())
     }
+}
+
+fn is_sending_in_transaction(now: &ProducerSnapshot) -> bool {
+    is_running(now) && now.waiting_count == 0 && now.client_state == Some(ClientState::InTransaction)
 }
 
 fn draw_card(
@@ -337,24 +199,30 @@ fn draw_card(
         card.reserve(tray(model, area).inset(-4.0, 0.0));
     }
     let usual = usual_status(model, now);
-    let elsewhere =
-        model.writes_elsewhere(now).map(|topic| Status::new(format!("Writes to {topic}"), Tone::Dim).or("Other topic"));
-    let state = status(&model.input, now).or(elsewhere).or_else(|| knowledge(model, now));
+    let elsewhere = layout
+        .elsewhere(model, &writes(model.run.scenario, now))
+        .map(|topic| Status::new(format!("Writes to {topic}"), Tone::Dim).or("Other topic"));
+    let state = match status(&model.input, now) {
+        state if !model.layers.has_menus() => state.or(elsewhere).or_else(|| knowledge(model, now)),
+        // An open transaction is ordinary here, so it gets its age in place of a warning.
+        Some(state) if state.tone != Tone::Warn || !is_sending_in_transaction(now) => Some(state),
+        state => history(model, now).or(state),
+    };
     let label = format!("Producer {name}: {}", state.as_ref().unwrap_or(&usual).wordings[0]);
-    let details = (card.body.width > 0.0).then(|| {
+    let details = (card.body.width > 0.0 && !model.layers.has_menus()).then(|| {
         let words = font::first_that_fits(&usual.wordings, font_size::SMALL, Face::Sans, card.body.width);
         Part::from(text(card.body.at(0.0, 0.5), words).size(font_size::SMALL).dim())
     });
     // A small card has one line, on which a record that was sent by hand must show.
     let is_send = |command: &Command| matches!(command, Command::Send { producer: name, .. } if name == producer.name);
     let has_sent = details.is_none()
-        && !model.is_diagram
+        && !model.layers.has_brief_cards()
         && is_running(now)
         && recent_commands(&model.input).next().is_some_and(is_send);
     let state = has_sent.then(|| Status::new(format!("{} sent", now.sent_count), Tone::Accent)).or(state);
     let send = model.followed.as_ref().and_then(|followed| followed.next_record(model, now));
     let only_closes = is_listed(model.input.subject, Verb::Close) && !is_listed(model.input.subject, Verb::Crash);
-    let client = Client {
+    let mut client = Client {
         id: ItemId::producer(producer.name).to_string(),
         name,
         suffix: None,
@@ -364,54 +232,22 @@ fn draw_card(
         notice: now.client_error.as_ref().map(|error| Status::new(error_name(error), Tone::Bad)),
         wait: producer.wait.as_ref(),
         offers: Offers::of(&model.input, |state| actions::producer(state, producer.name, send)),
+        menu: Vec::new(),
         buttons: match area.width < 200.0 && !is_running(now) {
+            _ if model.layers.has_menus() => &[],
             true => &[&[Verb::Restart, Verb::Unfreeze]],
             false if only_closes => &[&[Verb::Close, Verb::Restart], &[Verb::Send], &[Verb::Commit], PAUSE],
             false => &[&[Verb::Send], &[Verb::Crash, Verb::Restart], &[Verb::Commit], &[Verb::Unfreeze], PAUSE],
         },
     };
+    if model.layers.has_menus() {
+        let lines = menu_card::of_producer(model, producer).lines(area);
+        let has_switch = menu_card::place_controls(picture, model, now, &client.offers, lines.rows);
+        // The playground's card always has the switch.
+        if !has_switch && !model.input.subject.is_playground {
+            client.menu = menu_card::libraries(model, producer.name);
+        }
+        card = Card::with_menu(picture, &model.input, &client, area, lines);
+    }
     card.draw(picture, &model.input, &client, Vec::from_iter(details), label);
-}
-
-/// Draws the records that have not landed: on the wire before each lane, or in the card of each producer.
-pub fn draw_bundles(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {
-    let mut places: Vec<(Area, Area, Vec<&Bundle<'_>>)> = Vec::new();
-    for bundle in &model.bundles {
-        let producer = model.producers.iter().position(|producer| producer.name == bundle.producer);
-        let Some((producer, card)) = producer.and_then(|place| Some((place, layout.producers.of(place)?))) else {
-            continue;
-        };
-        let row = layout.lane(bundle.topic, bundle.partition).map(|lane| lane.slot(0));
-        let place = match row.or(layout.overflow.as_ref().map(|overflow| overflow.area)) {
-            Some(row) if layout.is_beside => waiting_place(layout, card, row),
-            _ if !layout.is_beside && layout.producers.has(producer) => tray(model, card),
-            _ => continue,
-        };
-        match places.iter_mut().find(|(other, ..)| *other == place) {
-            Some((.., bundles)) => bundles.push(bundle),
-            None => places.push((place, card, vec![bundle])),
-        }
-    }
-    for (index, (place, card, bundles)) in places.iter().enumerate() {
-        let count: u64 = bundles.iter().map(|bundle| bundle.count).sum();
-        let newest = bundles.iter().filter_map(|bundle| bundle.records.first()).map(|(record, _)| *record);
-        let newest = newest.max_by_key(|record| (record.timestamp, record.id));
-        // A stream often sends at the very moment at which a figure opens.
-        if model.is_diagram
-            && model.input.cue.is_none()
-            && count == 1
-            && newest.is_some_and(|it| it.timestamp == model.input.now)
-        {
-            continue;
-        }
-        let id = newest.map_or_else(|| format!("bundle:{index}"), |record| ids.claim(record));
-        let (label, style) = match newest.filter(|_| count == 1).map(logs::key_of) {
-            Some(key) => (logs::key_label(key).to_owned(), model.key_style(key)),
-            None => (format!("× {count}"), KeyStyle::KEYLESS),
-        };
-        lit_wire(layout, &id, *card, *place, style.tone).into_iter().for_each(|lit| picture.add(lit));
-        let chip = Item::new(id).with_all(logs::record_chip(*place, &label, style, 12.0, Emphasis::Solid));
-        let label = format!("{} on the way", units::count(count, "record"));
-        picture.add(chip.enters_from(outlet(layout, *card)).floating().label(label));
-    }
 }

@@ -29,7 +29,7 @@ impl<'a> Racks<'a> {
         }
         let (most, width) = (brokers.values().map(Vec::len).max()?, (input.size.width - 16.0) / brokers.len() as f32);
         let rows = if width >= BESIDE_MIN * most as f32 { 1 } else { most };
-        let fits = width >= RACK_MIN && rows <= ROWS_MAX && input.size.height >= 336.0;
+        let fits = width >= RACK_MIN && rows <= ROWS_MAX;
         (brokers.len() > 1 && fits).then_some(Racks { brokers, rows })
     }
 

@@ -1,4 +1,4 @@
-//! The arrows of a narrow diagram. Each client has a rail beside the logs, with a branch for each of its partitions.
+//! The arrows of listed cards. Each client has a rail beside the logs, with a branch for each of its partitions.
 
 use picture::{Area, Point, point};
 

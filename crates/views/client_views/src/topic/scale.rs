@@ -20,9 +20,9 @@ pub const COUNT_WIDTH: f32 = 46.0;
 const TICKS: (f32, u64) = (4.0, 320);
 /// The most keys that a bar is divided between.
 const KEYS_MAX: usize = 3;
-const KEYS_IN_DIAGRAM_MAX: usize = 8;
+const KEYS_WITH_CONTENTS_MAX: usize = 8;
 
-/// The offsets that a diagram's rows span. It doubles as the logs grow, so that early bars are not slivers.
+/// The offsets that rows with contents span. It doubles as the logs grow, so that early bars are not slivers.
 pub fn range(logs: &[Log<'_>]) -> u64 {
     let (now, last) = logs.iter().fold((12, 0), |(now, last), log| (log.end.max(now), log.final_end.max(last)));
     (last >> (last / now).max(1).ilog2()) + 1
@@ -40,7 +40,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
             Item::new(format!("bar:{}", log.name)).with(body).omitting(log.end.saturating_sub(log.start), "offset"),
         );
         let (keys, progress) =
-            (keys(model, lane, bar), progress(model, lane).filter(|_| layout.is_single && !model.is_diagram));
+            (keys(model, lane, bar), progress(model, lane).filter(|_| layout.is_single && !model.layers.backlog));
         let is_divided = keys.is_some();
         has_keys |= is_divided;
         keys.into_iter().flatten().chain(progress.into_iter().flatten()).for_each(|part| picture.add(part));
@@ -99,16 +99,16 @@ fn keys(model: &Model<'_>, lane: &Lane<'_>, bar: Area) -> Option<Vec<Item>> {
         stretch(format!("share:{}:{key}", log.name), area, tone.shade(Shade::Strong), &[key.to_owned()])
             .named(ItemId::key(key), tone)
     };
-    ((1..=if model.is_diagram { KEYS_IN_DIAGRAM_MAX } else { KEYS_MAX }).contains(&counts.len())
+    ((1..=if model.layers.contents { KEYS_WITH_CONTENTS_MAX } else { KEYS_MAX }).contains(&counts.len())
         && model.readers.is_empty())
     .then(|| counts.into_iter().map(share).collect())
 }
 
-/// In a diagram, names the key of most of the newest records of a log that has most of its topic's.
+/// Names the key of most of the newest records of a log that has most of its topic's.
 fn hot_key(model: &Model<'_>, lane: &Lane<'_>, area: Area) -> Option<Item> {
     let (log, topic) = (&lane.log, model.topics.iter().find(|topic| topic.name == lane.log.topic)?.now?);
     let total: u64 = topic.partitions.iter().map(|partition| partition.log_end_offset).sum();
-    if !model.is_diagram || log.end * 2 <= total || topic.partitions.len() == 1 || !model.spans.is_empty() {
+    if !model.layers.contents || log.end * 2 <= total || topic.partitions.len() == 1 || !model.spans.is_empty() {
         return None;
     }
     let keys = || log.records.iter().filter_map(|entry| logs::key_of(&entry.record));
@@ -117,16 +117,16 @@ fn hot_key(model: &Model<'_>, lane: &Lane<'_>, area: Area) -> Option<Item> {
     Some(stretch(id, area, Tone::Dim.shade(Shade::Soft), &wordings).named(ItemId::key(key), Tone::Ink))
 }
 
-/// In a diagram of several logs, names the keys of the newest records, as far as they fit.
+/// Among several logs, names the keys of the newest records, as far as they fit.
 fn key_list(model: &Model<'_>, lane: &Lane<'_>, area: Area) -> Option<Item> {
-    if !model.is_diagram || model.topic().lane_count() == 1 || !model.spans.is_empty() || area.height < 16.0 {
+    if !model.layers.contents || model.topic().lane_count() == 1 || !model.spans.is_empty() || area.height < 16.0 {
         return None;
     }
     let mut keys = Vec::from_iter(key_counts(&lane.log)?.into_keys().filter(|key| !key.is_empty()));
     // This puts `user-2` before `user-10`.
     keys.order_by_key(|key| key.len());
     let wording = |count: usize| keys[..count].join(", ") + if count < keys.len() { " and others" } else { "" };
-    let mut wordings = (1..=keys.len().min(KEYS_IN_DIAGRAM_MAX)).rev().map(wording);
+    let mut wordings = (1..=keys.len().min(KEYS_WITH_CONTENTS_MAX)).rev().map(wording);
     let words = wordings.find(|words| font::width(words, font_size::SMALL, Face::Sans) + 8.0 <= area.width)?;
     Some(Item::new(format!("keys:{}", lane.log.name)).with(text(area.center(), words).size(font_size::SMALL).middle()))
 }
@@ -170,7 +170,7 @@ fn lag<'a>(model: &Model<'a>, lane: &Lane<'a>) -> Option<Item> {
     let (count, area) = (offsets.end - offsets.start, lane.frame(offsets.clone()));
     let is_marked = model.spans.iter().any(|span| span.is_in(log) && span.offsets.end > offsets.start);
     let mut wordings = Vec::from_iter((!is_marked).then(|| backlog::words(model, count)));
-    wordings.extend((!is_marked && model.is_diagram).then(|| count.to_string()));
+    wordings.extend((!is_marked && model.layers.backlog).then(|| count.to_string()));
     let item = stretch(format!("lag:{}", log.name), area, tone.shade(Shade::Strong), &wordings);
     Some(if count > 0 { item.named("lag", tone) } else { item })
 }

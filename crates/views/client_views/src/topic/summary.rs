@@ -20,6 +20,8 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
     picture.fact("log_start", logs.iter().map(|log| log.start).sum::<u64>());
     picture.fact("log_end", logs.iter().map(|log| log.end).sum::<u64>());
     picture.fact("in_flight", in_flight);
+    let splits = &model.split_keys;
+    picture.fact("split_keys", if splits.is_complete { splits.keys.len().to_string() } else { "unknown".to_owned() });
     for producer in model.producers.iter().filter_map(|producer| producer.now) {
         picture.fact(format!("running.{}", producer.name), if producers::is_running(producer) { "yes" } else { "no" });
         let last = producer.last.iter().filter(|last| &*last.topic == topic.name);
@@ -59,6 +61,17 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
         count if total_lag == 0 => format!("{summary}. {count} consumers read it."),
         count => format!("{summary}. {count} consumers read it, with a total lag of {total_lag}."),
     };
+    if model.layers.whole_system {
+        let state = model.run.snapshot;
+        let counts = [
+            (state.producers.len(), "producer"),
+            (model.choices.len(), "topic"),
+            (state.consumers.len(), "consumer"),
+            (state.brokers.len(), "broker"),
+        ];
+        let parts = units::list(counts.map(|(number, noun)| units::count(number, noun)));
+        picture.summary = format!("The system has {parts}. {}", picture.summary);
+    }
     for (fact, verb) in [("skipped", "skipped"), ("duplicates", "processed twice")] {
         if let Some(count) = picture.facts.get(fact).filter(|count| *count != "0") {
             picture.summary += &format!(" Records {verb}: {count}.");

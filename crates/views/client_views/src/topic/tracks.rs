@@ -4,19 +4,24 @@ use std::cmp::Ordering;
 use std::ops::Range;
 
 use engine::EventKind;
+use engine::snapshot::SharePartitionSnapshot;
 use picture::{
     Area, Color, Dash, Face, Icon, Item, Part, Picture, Point, Shade, Swatch, Tone, font, marks, point, text,
 };
 use viewkit::font_size;
-use viewkit::logs::Lane;
+use viewkit::labels::Space;
+use viewkit::logs::{Lane, Log};
 
-use super::backlog;
 use super::layout::{Layout, TRACK_LABELLED};
 use super::model::{Model, Reader};
 use super::spans::Span;
+use super::{backlog, lanes};
 
 /// The room on each side of a committed offset for its marker.
 const MARKER: f32 = 10.0;
+/// The name that all dots on the edges of logs share.
+pub const POSITION: &str = "position";
+const DOTS_MAX: usize = 6;
 
 /// One reader's track under one line of a log.
 struct Track<'a, 'b> {
@@ -37,14 +42,14 @@ struct Track<'a, 'b> {
     skipped: Vec<&'b Span<'a>>,
     /// In a figure, the deleted records that the reader is known to have read. The bar leaves out the others.
     read_deleted: Option<Vec<Range<u64>>>,
-    /// In a diagram, the first offset that the reader has yet to process, and the words for how many follow.
+    /// With the backlog, the first offset that the reader has yet to process, and the words for how many follow.
     behind: Option<(u64, String)>,
-    /// In a diagram, a position is tinted, so that lag stands out.
+    /// With the backlog, a position is tinted, so that lag stands out.
     is_quiet: bool,
     /// It is still processing records before its position.
     is_busy: bool,
     is_paused: bool,
-    /// In a diagram, a share group's records in flight: from its start offset up to its end offset.
+    /// With the backlog, a share group's records in flight: from its start offset up to its end offset.
     window: Option<Range<u64>>,
 }
 
@@ -69,7 +74,7 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
     // Stems pass behind the tracks above their own.
     tracks.iter().for_each(|track| picture.add(track.bar()));
     tracks.iter().rev().filter_map(Track::stem).for_each(|stem| picture.add(stem));
-    let is_terse = model.is_diagram && tracks.iter().any(Track::is_cramped);
+    let is_terse = model.layers.backlog && tracks.iter().any(Track::is_cramped);
     for track in &tracks {
         let mut marks = track.marks(is_terse);
         marks.extend(track.window_end(&marks));
@@ -89,6 +94,40 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
     layout.key.into_iter().for_each(|area| picture.add(key(area)));
 }
 
+/// In place of tracks, draws each position on the edge of its log, before the record that is read next.
+pub fn draw_dots<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
+    for lane in layout.lanes.iter().filter(|lane| lane.log.state.is_some()) {
+        for reader in model.readers_of(&lane.log).take(DOTS_MAX) {
+            let Some((name, label, offset)) = position(model, &lane.log, reader) else { continue };
+            let dot = position_dot(lanes::before_offset(lane, offset), Tone::Dim).stroke(Tone::Panel, 1.0);
+            let item = Item::new(format!("{POSITION}:{}:{reader}", lane.log.name)).with(dot);
+            let item = item.named(POSITION, Tone::Dim).named(format!("{POSITION}:{name}"), Tone::Dim);
+            picture.add(item.label(format!("{label} is at offset {offset}")).inside(lane.log.id()));
+        }
+    }
+}
+
+/// Who is at which offset for a reader: a consumer's name and label, or those of a share group.
+fn position<'a>(model: &Model<'a>, log: &Log<'a>, place: usize) -> Option<(&'a str, &'a str, u64)> {
+    let reader = &model.readers[place];
+    if let Some(share) = share_of(model, log, reader) {
+        let start = share.start_offset.or(share.persisted.map(|state| state.start_offset))?;
+        return Some((reader.name, if model.layers.backlog { "Start offset" } else { reader.name }, start));
+    }
+    let (owner, offset) = model.owner(log, place)?;
+    // A new owner reports position 0 until it has fetched the committed offset.
+    let is_new =
+        offset == 0 && reader.is_group && model.cued().is_some_and(|event| matches!(event.kind, EventKind::Group(_)));
+    let offset = if is_new { model.committed(reader.name, log).unwrap_or(0) } else { offset };
+    let name = model.consumers[owner].name;
+    Some((name, model.input.subject.label(name), offset))
+}
+
+fn share_of<'a>(model: &Model<'a>, log: &Log<'_>, reader: &Reader<'_>) -> Option<&'a SharePartitionSnapshot> {
+    let mut shares = model.run.snapshot.share_partitions.iter().filter(|_| reader.is_group);
+    shares.find(|share| log.is(&share.partition) && &*share.group == reader.name)
+}
+
 /// Names the two marks of tracks that are too thin for labels.
 fn key(area: Area) -> Item {
     let words = |at: Point, words: &str| text(at.offset(9.0, 0.0), words).size(font_size::SMALL).dim();
@@ -102,7 +141,7 @@ fn key(area: Area) -> Item {
         .with(words(tick, "Committed offset"))
 }
 
-fn position_dot(at: Point, tone: Tone) -> Part {
+pub fn position_dot(at: Point, tone: Tone) -> Part {
     Part::circle(at, 4.0).fill(tone)
 }
 
@@ -130,27 +169,11 @@ fn read_deleted(model: &Model<'_>, lane: &Lane<'_>, reader: usize) -> Vec<Range<
 impl<'a, 'b> Track<'a, 'b> {
     fn new(model: &'b Model<'a>, lane: &'b Lane<'a>, place: usize, line: usize, area: Area) -> Track<'a, 'b> {
         let (reader, log, subject) = (&model.readers[place], &lane.log, model.input.subject);
-        let mut shares = model.run.snapshot.share_partitions.iter().filter(|_| reader.is_group);
-        let share = shares.find(|share| log.is(&share.partition) && &*share.group == reader.name);
+        let share = share_of(model, log, reader);
         let committed = if reader.is_group { model.committed(reader.name, log) } else { None };
         let owner = model.owner(log, place).map(|(owner, offset)| (&model.consumers[owner], offset));
-        // A new owner reports position 0 until it has fetched the committed offset.
-        let is_assigning = model.cued().is_some_and(|event| matches!(event.kind, EventKind::Group(_)));
-        let (tone, position) = match (share, owner) {
-            (Some(share), _) => {
-                let start = share.start_offset.or(share.persisted.map(|state| state.start_offset));
-                (
-                    Tone::Dim,
-                    start
-                        .map(|start| (reader.name, if model.is_diagram { "Start offset" } else { reader.name }, start)),
-                )
-            }
-            (None, Some((owner, offset))) => {
-                let offset = committed.filter(|_| offset == 0 && is_assigning).unwrap_or(offset);
-                (owner.tone, Some((owner.name, subject.label(owner.name), offset)))
-            }
-            (None, None) => (reader.tone, None),
-        };
+        let tone = if share.is_some() { Tone::Dim } else { owner.map_or(reader.tone, |(owner, _)| owner.tone) };
+        let position = position(model, log, place);
         let spans = || model.spans.iter().filter(|span| span.reader == Some(place) && span.is_in(log));
         let is_here = |offset: u64| lane.line_of(offset) == line;
         let span = spans().next_back().filter(|span| !model.is_scaled && is_here(span.offsets.start));
@@ -159,7 +182,7 @@ impl<'a, 'b> Track<'a, 'b> {
         let behind = reached.or(committed).map(|offset| offset.saturating_sub(polled).max(log.start));
         let is_in_bar = model.is_scaled && owner.is_some() && model.readers_of(log).count() == 1;
         let behind =
-            behind.filter(|first| model.is_diagram && share.is_none() && !is_in_bar && *first < log.high_watermark);
+            behind.filter(|first| model.layers.backlog && share.is_none() && !is_in_bar && *first < log.high_watermark);
         let behind = behind.map(|first| (first, backlog::words(model, log.high_watermark - first)));
         let position = position.filter(|(.., offset)| is_here(*offset));
         let committed = committed.filter(|offset| is_here(*offset));
@@ -173,7 +196,7 @@ impl<'a, 'b> Track<'a, 'b> {
             reader,
             span,
             skipped,
-            read_deleted: subject.is_figure().then(|| read_deleted(model, lane, place)),
+            read_deleted: subject.options.fits_content.then(|| read_deleted(model, lane, place)),
             key,
             line,
             reached,
@@ -182,10 +205,10 @@ impl<'a, 'b> Track<'a, 'b> {
             position,
             committed,
             behind,
-            is_quiet: model.is_diagram,
+            is_quiet: model.layers.backlog,
             is_busy: polled > 0,
             is_paused: owner.and_then(|(it, _)| it.now).is_some_and(|now| backlog::has_paused(now, log)),
-            window: window.filter(|window| model.is_diagram && !window.is_empty()),
+            window: window.filter(|window| model.layers.backlog && !window.is_empty()),
         }
     }
 
@@ -285,8 +308,8 @@ impl<'a, 'b> Track<'a, 'b> {
             pill[0] = self.flag(area);
             let stem =
                 Part::arrow([point(x, area.center().y), point(x, self.lane.slot(end).bottom() + 2.0)], self.tone, 1.75);
-            let is_free = others.iter().all(|other| !other.bounds().overlaps(area));
-            is_free.then(|| Item::new(format!("window-end:{}", self.key)).with(stem).with_all(pill))
+            Space::between(self.area, others).place([area])?;
+            Some(Item::new(format!("window-end:{}", self.key)).with(stem).with_all(pill))
         })
     }
 
@@ -315,11 +338,10 @@ impl<'a, 'b> Track<'a, 'b> {
         }
         let width = marks::pill_width(words, font_size::SMALL) - 6.0;
         let shifts = (0..32).flat_map(|step| [4.0, -4.0].map(|side| side * step as f32));
-        let mut places =
-            shifts.map(|shift| Area::around(band.center().offset(shift, 0.0), width, self.area.height - 4.0));
-        let is_free = |area: Area| others.iter().all(|other| !other.bounds().inset(-2.0, 0.0).overlaps(area));
+        let places = shifts.map(|shift| Area::around(band.center().offset(shift, 0.0), width, self.area.height - 4.0));
+
         let is_near = |area: Area| self.window.is_none() || band.overlaps(area);
-        let area = places.find(|area| self.area.holds(*area) && is_free(*area) && is_near(*area))?;
+        let area = Space::between(self.area, others).place(places.filter(|area| is_near(*area)))?;
         let pill = marks::pill(area, words, font_size::SMALL, tone, true);
         let name = if self.window.is_some() { "window" } else { "lag" };
         Some(Item::new(format!("{name}:{}", self.key)).with_all(pill).named(name, tone))
@@ -426,15 +448,15 @@ impl<'a, 'b> Track<'a, 'b> {
             .filter(|span| self.is_labelled() && span.offsets.end > self.lane.first().max(self.lane.log.start))?;
         let middle = (span.offsets.start.max(self.lane.first()) + span.offsets.end - 1) / 2;
         let mut wordings = span.kind.wordings(span.count());
-        if let Some((_, label, _)) = self.position.filter(|_| model.is_diagram && model.readers.len() > 1) {
+        if let Some((_, label, _)) = self.position.filter(|_| model.layers.backlog && model.readers.len() > 1) {
             wordings.insert(0, format!("{} by {label}", wordings[0]));
         }
         let offsets = (self.lane.first()..=middle).rev();
         let mut places = offsets.flat_map(|offset| {
             wordings.iter().map(move |wording| (wording, self.place(offset, marks::pill_width(wording, 12.0))))
         });
-        let is_free = |area: Area| others.iter().all(|other| !other.bounds().inset(-3.0, 0.0).overlaps(area));
-        let (wording, area) = places.find(|(_, area)| area.width <= self.area.width && is_free(*area))?;
+        let mut space = Space::between(self.area, others);
+        let (wording, area) = places.find(|(_, area)| space.place([*area]).is_some())?;
         let pill = marks::pill(area, wording, 12.0, span.kind.tone(), false);
         Some(Item::new(format!("span:{}", self.key)).with_all(pill).named(span.kind.name(), span.kind.tone()))
     }
@@ -445,6 +467,8 @@ impl<'a, 'b> Track<'a, 'b> {
             return None;
         }
         let at = point(self.x(offset), self.area.center().y);
+        let mut space = Space::between(self.area, &[]);
+        taken.into_iter().for_each(|area| space.reserve(area));
         [format!("committed {offset}"), offset.to_string()]
             .into_iter()
             .take(if self.is_quiet { 1 } else { 2 })
@@ -452,9 +476,7 @@ impl<'a, 'b> Track<'a, 'b> {
                 let width = font::width(&wording, font_size::SMALL, Face::Sans) + 2.0;
                 let sides = [-1.0, 1.0]
                     .map(|side| Area::around(at.offset(side * (MARKER - 1.0 + width / 2.0), 0.0), width, 15.0));
-                let area = sides
-                    .into_iter()
-                    .find(|area| self.area.holds(*area) && taken.is_none_or(|it| !it.overlaps(*area)))?;
+                let area = space.place(sides)?;
                 Some([
                     Part::rect(area, 4.0).fill(Color::LANE),
                     text(area.center(), wording).size(font_size::SMALL).middle().tone(self.tone).into(),

@@ -1,0 +1,95 @@
+//! What folds first, and what never does. Background traffic changes no priority: a log is idle only if it stays empty
+//! for the whole look-ahead.
+
+use moves::actions;
+use picture::ItemId;
+use viewkit::layout::Priority;
+use viewkit::logs::{self, Log, Topic};
+
+use super::model::{Consumer, Model, Producer};
+use super::{producers, scale};
+
+pub struct Attention<'a> {
+    /// What is selected, and then what the user has touched, latest first.
+    recent: Vec<ItemId>,
+    /// The topic in focus, and the partition from which its lanes start.
+    focus: Option<(&'a str, Option<u32>)>,
+}
+
+impl<'a> Attention<'a> {
+    pub fn new(model: &Model<'a>) -> Attention<'a> {
+        let subject = model.input.subject;
+        let mut recent = Vec::from_iter(subject.selection.as_ref().and_then(|id| id.parse().ok()));
+        if model.layers.follows_user {
+            recent.extend_from_slice(model.run.touched);
+        }
+        let focus = subject.focus.as_deref().map(|focus| focus.trim_end_matches(scale::SUFFIX));
+        Attention { recent, focus: focus.and_then(|focus| logs::focused_topic(model.run.last, focus)) }
+    }
+
+    /// Rank 0 is left to the focus.
+    fn rank(&self, id: &ItemId) -> Option<u8> {
+        self.recent.iter().zip(1..=u8::MAX).find(|(other, _)| *other == id).map(|(_, rank)| rank)
+    }
+
+    pub fn topic(&self, topic: &Topic<'_>, logs: &[Log<'_>]) -> Priority {
+        match self.rank(&ItemId::topic(topic.name)) {
+            _ if self.focus.is_some_and(|(name, _)| name == topic.name) => Priority::Touched { rank: 0 },
+            Some(rank) => Priority::Touched { rank },
+            None => idle_if(logs.iter().all(|log| log.final_end == 0)),
+        }
+    }
+
+    /// One priority for each of a topic's logs. A topic that was touched keeps at least one lane.
+    pub fn lanes(&self, topic: Priority, logs: &[Log<'_>]) -> Vec<Priority> {
+        let first_used = logs.iter().find(|log| log.final_end > 0).map(|log| log.number);
+        let of_log = |log: &Log<'_>| {
+            let page = self.focus.filter(|(name, _)| *name == log.topic).and_then(|(_, first)| first);
+            let is_wanted = page.map_or(log.final_end > 0 || first_used.is_none(), |first| log.number >= first);
+            match (self.rank(&ItemId::partition(&log.name)), topic) {
+                (Some(rank), _) => Priority::Touched { rank },
+                (None, Priority::Touched { rank }) if is_wanted => Priority::Preferred { rank },
+                (None, _) => idle_if(log.final_end == 0),
+            }
+        };
+        let mut lanes = Vec::from_iter(logs.iter().map(of_log));
+        if !lanes.iter().any(|lane| lane.is_touched())
+            && let Some(first) = lanes.iter_mut().find(|lane| matches!(lane, Priority::Preferred { .. }))
+        {
+            *first = topic;
+        }
+        lanes
+    }
+
+    pub fn producer(&self, model: &Model<'_>, producer: &Producer<'_>) -> Priority {
+        match self.rank(&ItemId::producer(producer.name)) {
+            _ if model.is_focused(producer.name) => Priority::Touched { rank: 0 },
+            Some(rank) => Priority::Touched { rank },
+            None => idle_if(model.layers.follows_user && producer.now.is_some_and(producers::has_ended)),
+        }
+    }
+
+    /// A group counts as touched if one of its members is.
+    pub fn group(&self, model: &Model<'_>, reader: usize) -> Priority {
+        let name = model.readers[reader].name;
+        let ids = model.members(reader).map(|member| ItemId::consumer(&member.name)).chain([ItemId::group(name)]);
+        match ids.filter_map(|id| self.rank(&id)).min() {
+            _ if model.is_focused(name) => Priority::Preferred { rank: 0 },
+            Some(rank) => Priority::Preferred { rank },
+            None => idle_if(model.layers.follows_user && model.members(reader).all(|member| model.is_gone(member))),
+        }
+    }
+
+    pub fn consumer(&self, model: &Model<'_>, consumer: &Consumer<'_>, group: Priority) -> Priority {
+        match self.rank(&ItemId::consumer(consumer.name)) {
+            _ if model.is_focused(consumer.name) => Priority::Touched { rank: 0 },
+            Some(rank) => Priority::Touched { rank },
+            None if model.layers.follows_user && consumer.now.is_some_and(actions::has_ended) => Priority::Idle,
+            None => group,
+        }
+    }
+}
+
+fn idle_if(is_idle: bool) -> Priority {
+    if is_idle { Priority::Idle } else { Priority::Normal }
+}

@@ -1,0 +1,289 @@
+//! What the outcome line can claim, and the words for each claim. Clients are named by their labels.
+
+use audit::{Audit, Harm};
+use engine::snapshot::ConsumerSnapshot;
+use units::{agree, count, grouped};
+use viewkit::split_keys::{Cause, SplitKey};
+use viewkit::{Outcome, harm, logs};
+
+use super::backlog;
+
+/// More split keys than this are not listed.
+const LISTED_KEYS_MAX: usize = 4;
+
+pub enum Claim<'a> {
+    NoTopic,
+    Offline { partitions: usize },
+    Unwritable { partitions: usize },
+    ConsumerFailed { consumer: &'a str, error: &'a str },
+    SendsFailed { producer: &'a str, sends: u64, error: String },
+    Stalled { partitions: usize, consumer: &'a str, cause: Stall },
+    Locked { records: usize, holder: &'a str },
+    Harmed { harm: Harm, audit: &'a Audit, has_share_group: bool },
+    // The total is unknown if there are too many keys to follow.
+    KeysSplit { keys: Vec<&'a SplitKey>, total: Option<u64>, cause: &'a Cause, reordered: u64 },
+    KeyLeftBehind { key: &'a str, partitions: [u32; 2] },
+    // The audit does not judge records without a key, records of several producers, or consumers without a group.
+    ReadOutOfOrder,
+    PartitionsUnused { first: u32, partitions: usize },
+    OldMetadata { client: &'a str, is_producer: bool },
+    ConsumerError { consumer: &'a str, error: &'a str, summary: &'a str },
+    StartedLate { reader: String, records: u64 },
+    DeletedUnread { reader: String, records: u64 },
+    Missed { consumer: &'a str, records: u64 },
+    Unreplicated { records: u64 },
+    Unprocessed { reader: Option<String>, records: u64, polled: u64 },
+    Waiting { records: u64, reader: String, cause: Delay<'a> },
+    ReadAgain { reader: String, records: u64 },
+    KeepingUp { records: u64, are_all_live: bool },
+    Stored { records: u64 },
+}
+
+/// Why a member keeps partitions that it does not read.
+#[derive(Clone, Copy)]
+pub enum Stall {
+    NotPolling,
+    Crashed,
+    Frozen,
+    Closed,
+}
+
+/// Why records wait to be read.
+#[derive(Clone, Copy)]
+pub enum Delay<'a> {
+    Rebalance,
+    NotPolling,
+    Paused(&'a ConsumerSnapshot),
+    OpenTransaction,
+    Queued,
+    Behind,
+    Slowest,
+    OldMetadata,
+    NoAssignment,
+    NoConsumer { records: u64 },
+}
+
+impl viewkit::Claim for Claim<'_> {
+    fn id(&self) -> &'static str {
+        match self {
+            Claim::NoTopic => "no-topic",
+            Claim::Harmed { harm, .. } => harm.name(),
+            Claim::ReadOutOfOrder => "read-out-of-order",
+            Claim::Offline { .. } => "offline",
+            Claim::Unwritable { .. } => "unwritable",
+            Claim::ConsumerFailed { .. } => "consumer-failed",
+            Claim::SendsFailed { .. } => "sends-failed",
+            Claim::Stalled { .. } => "stalled",
+            Claim::Locked { .. } => "locked",
+            Claim::KeysSplit { .. } => "keys-split",
+            Claim::KeyLeftBehind { .. } => "key-left-behind",
+            Claim::PartitionsUnused { .. } => "partitions-unused",
+            Claim::OldMetadata { .. } => "old-metadata",
+            Claim::ConsumerError { .. } => "consumer-error",
+            Claim::StartedLate { .. } => "started-late",
+            Claim::DeletedUnread { .. } => "deleted-unread",
+            Claim::Missed { .. } => "missed",
+            Claim::Unreplicated { .. } => "unreplicated",
+            Claim::Unprocessed { .. } => "unprocessed",
+            Claim::Waiting { .. } => "waiting",
+            Claim::ReadAgain { .. } => "read-again",
+            Claim::KeepingUp { .. } => "keeping-up",
+            Claim::Stored { .. } => "stored",
+        }
+    }
+
+    fn words(&self) -> Outcome {
+        let some = |records: u64| count(records, "record");
+        match *self {
+            Claim::NoTopic => Outcome::warning("The topic does not exist"),
+            Claim::Offline { partitions } => offline(&count(partitions, "partition")),
+            Claim::Unwritable { partitions } => unwritable(&count(partitions, "partition")),
+            Claim::ConsumerFailed { consumer, error } => Outcome::bad(format!("{consumer} has stopped reading"))
+                .or("A consumer failed")
+                .because(format!("It failed with {error}."))
+                .because(error),
+            Claim::SendsFailed { producer, sends, ref error } => {
+                Outcome::bad(format!("{} failed", count(sends, "send")))
+                    .because(format!("{producer} got {error}."))
+                    .because(error)
+            }
+            Claim::Stalled { partitions, consumer, cause } => stalled(partitions, consumer, cause),
+            Claim::Locked { records, holder } => locked(records, holder),
+            Claim::Harmed { harm, audit, has_share_group } => harmed(harm, audit, has_share_group),
+            Claim::KeysSplit { ref keys, total, cause, reordered } => keys_split(keys, total, cause, reordered),
+            Claim::KeyLeftBehind { key, partitions } => key_left_behind(key, partitions),
+            Claim::ReadOutOfOrder => Outcome::bad("Records were read out of order")
+                .because("Kafka keeps the order only within a partition.")
+                .because("Order holds only within a partition."),
+            Claim::PartitionsUnused { first, partitions } => unused(first, partitions),
+            Claim::OldMetadata { client, is_producer } => old_metadata(client, is_producer),
+            Claim::ConsumerError { consumer, error, summary } => {
+                Outcome::warning(summary).because(format!("{consumer}: {error}.")).because(error)
+            }
+            Claim::StartedLate { ref reader, records } => {
+                Outcome::warning(format!("{reader} will not read {}", some(records)))
+                    .or(format!("{} left unread", some(records)))
+                    .because("Reading started at a later offset.")
+            }
+            Claim::DeletedUnread { ref reader, records } => {
+                Outcome::warning(format!("{} deleted unread", some(records)))
+                    .because(format!("{reader} is behind the start of the log."))
+                    .because("The log starts after its position.")
+            }
+            Claim::Missed { consumer, records } => Outcome::warning(format!("{consumer} missed {}", some(records)))
+                .or(format!("{} missed", some(records)))
+                .because("The start of the log passed its position."),
+            Claim::Unreplicated { records } => Outcome::warning(format!("{} cannot be read yet", some(records)))
+                .because("The leader is waiting for an in-sync follower.")
+                .because("The leader waits for a follower."),
+            Claim::Unprocessed { ref reader, records, polled } => unprocessed(reader.as_deref(), records, polled),
+            Claim::Waiting { records, ref reader, cause } => waiting(records, reader, cause),
+            Claim::ReadAgain { ref reader, records } => {
+                Outcome::neutral(format!("{reader} has read {} again", some(records)))
+                    .or(format!("{} read again", some(records)))
+            }
+            Claim::KeepingUp { records, are_all_live } => {
+                let who = if are_all_live { "consumers" } else { "the remaining consumers" };
+                let stored = format!("{} stored", some(records));
+                Outcome::good(format!("{stored}, and {who} are keeping up")).or(stored)
+            }
+            Claim::Stored { records: 0 } => Outcome::neutral("No records are stored"),
+            Claim::Stored { records } => Outcome::neutral(format!("{} stored", some(records))),
+        }
+    }
+}
+
+fn offline(partitions: &str) -> Outcome {
+    Outcome::bad(format!("{partitions} cannot be read or written"))
+        .or(format!("{partitions} offline"))
+        .because("The leader is down. Clients wait until it returns or an in-sync replica takes over.")
+        .because("The leader is down.")
+}
+
+fn unwritable(partitions: &str) -> Outcome {
+    Outcome::bad(format!("{partitions} cannot take acks=all writes"))
+        .or("Writes are refused")
+        .because("Fewer replicas are in sync than min.insync.replicas.")
+        .because("Too few replicas are in sync.")
+}
+
+fn stalled(number: usize, consumer: &str, cause: Stall) -> Outcome {
+    let (state, end) = match cause {
+        Stall::NotPolling => ("is not polling", "max.poll.interval.ms"),
+        Stall::Crashed => ("has crashed", "its session"),
+        Stall::Frozen => ("is frozen", "its session"),
+        Stall::Closed => ("has closed", "its session"),
+    };
+    let partitions = count(number, "partition");
+    Outcome::warning(format!("{partitions} {} not being read", agree(number, "is", "are")))
+        .or(format!("{partitions} stalled"))
+        .because(format!("{consumer} {state}, and keeps its assignment until {end} expires."))
+        .because(format!("{consumer} {state}."))
+}
+
+fn locked(records: usize, holder: &str) -> Outcome {
+    Outcome::warning(format!("{} {} locked", count(records, "record"), agree(records, "is", "are")))
+        .because(format!("{holder} has stopped, and still holds {}.", agree(records, "it", "them")))
+        .because("The holder has stopped.")
+}
+
+fn harmed(harm: Harm, audit: &Audit, has_share_group: bool) -> Outcome {
+    let [cause, brief] = match harm {
+        Harm::Lost => ["The partition's leader does not have the data.", "The leader lacks the data."],
+        Harm::Duplicated => ["The same data was written to the log again.", "The data was written again."],
+        Harm::Skipped => ["The group's offset moved past unprocessed data.", "The offset passed unprocessed data."],
+        Harm::Reordered => ["A later record with the same key came first.", "A later record came first."],
+        Harm::Reprocessed if has_share_group => {
+            ["What is not acknowledged is delivered again.", "No acknowledgment came."]
+        }
+        Harm::Reprocessed => ["The work since the last commit was repeated.", "Uncommitted work was repeated."],
+    };
+    harm::stated(audit, harm).because(cause).because(brief)
+}
+
+fn keys_split(keys: &[&SplitKey], total: Option<u64>, cause: &Cause, reordered: u64) -> Outcome {
+    let (number, verb) = (keys.len() as u64, agree(keys.len(), "is", "are"));
+    let which = match total {
+        Some(total) => format!("{} of {}", grouped(number), count(total, "key")),
+        None => format!("At least {}", count(number, "key")),
+    };
+    let places = if keys.iter().all(|key| key.places.len() == 2) { "two" } else { "several" };
+    let headline = format!("{which} {verb} now in {places} partitions");
+    let reason = match cause {
+        Cause::Libraries { before, after } => format!("{after} hashes keys differently from {before}"),
+        Cause::PartitionCount { before, after } => format!("The partition count went from {before} to {after}"),
+        Cause::ByHand | Cause::Unknown => "Kafka keeps the order only within a partition".to_owned(),
+    };
+    let outcome = if reordered > 0 {
+        let harm = format!("{} {} reordered.", count(reordered, "record"), agree(reordered, "was", "were"));
+        Outcome::harm(Harm::Reordered, headline).because(format!("{reason}. {harm}")).because(harm)
+    } else {
+        let names = engine::sorting::set(keys.iter().map(|key| logs::key_label(Some(&key.key))));
+        let whose = if names.len() <= LISTED_KEYS_MAX { units::list(names) } else { "these keys".to_owned() };
+        Outcome::warning(headline)
+            .because(format!("{reason}, so records for {whose} can be read out of order."))
+            .because(format!("{reason}."))
+            .because("Records can be read out of order.")
+    };
+    Outcome { is_lasting: true, ..outcome }.or(format!("{which} {verb} split"))
+}
+
+fn key_left_behind(key: &str, [first, second]: [u32; 2]) -> Outcome {
+    Outcome::warning(format!("{key} has records in P{first} and P{second}"))
+        .or("A key is split")
+        .because("The topic has grown, and old records stay where they are.")
+        .because("The topic has grown.")
+}
+
+fn unused(first: u32, partitions: usize) -> Outcome {
+    let headline = match partitions {
+        1 => format!("Partition {first} is not used yet"),
+        _ => format!("{partitions} partitions are not used yet"),
+    };
+    let known = count(first, "partition");
+    Outcome::warning(headline)
+        .because(format!("Producers still see {known}. Each finds out at its next metadata refresh."))
+        .because("Producers must refresh their metadata.")
+}
+
+fn old_metadata(client: &str, is_producer: bool) -> Outcome {
+    let headline = if is_producer {
+        "A producer still uses the old partition count"
+    } else {
+        "New partitions have no consumer yet"
+    };
+    Outcome::warning(headline)
+        .or("A client has old metadata")
+        .because(format!("{client} finds out that the topic has grown at its next metadata refresh."))
+        .because("It waits for a metadata refresh.")
+}
+
+fn unprocessed(reader: Option<&str>, number: u64, polled: u64) -> Outcome {
+    let records = count(number, "record");
+    let headline = match reader {
+        Some(reader) => format!("{reader} is {records} behind"),
+        None => format!("{records} are not processed yet"),
+    };
+    Outcome::warning(headline)
+        .or(format!("{number} behind"))
+        .because(format!("This includes {} already polled.", count(polled, "record")))
+}
+
+fn waiting(number: u64, reader: &str, cause: Delay<'_>) -> Outcome {
+    let cause = match cause {
+        Delay::Rebalance => format!("{reader} is rebalancing."),
+        Delay::NotPolling => format!("{reader} is not polling."),
+        Delay::Paused(consumer) => format!("{reader} has paused {}.", backlog::paused_words(consumer)),
+        Delay::OpenTransaction => format!("{reader} waits for an open transaction."),
+        Delay::Queued => "Any member can take the next one.".to_owned(),
+        Delay::Behind => format!("{reader} has not caught up."),
+        Delay::Slowest => format!("{reader} has the most left to read."),
+        Delay::OldMetadata => format!("{reader} has not noticed a new partition."),
+        Delay::NoAssignment => format!("{reader} is waiting for an assignment."),
+        Delay::NoConsumer { records } => format!("{reader} has no consumer for {}.", agree(records, "it", "them")),
+    };
+    let records = count(number, "record");
+    Outcome::warning(format!("{records} {} waiting to be read", agree(number, "is", "are")))
+        .or(format!("{records} unread"))
+        .because(cause)
+}

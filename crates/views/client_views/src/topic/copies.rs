@@ -1,0 +1,97 @@
+//! The copies of records that consumers have read.
+
+use engine::snapshot::ConsumerSnapshot;
+use picture::marks::{self, Emphasis};
+use picture::{Area, Item, Picture};
+use viewkit::{font_size, gap, logs};
+
+use super::card::{self, Card};
+use super::consumers::{notice, split};
+use super::contents::Contents;
+use super::layout::Layout;
+use super::model::{Model, RECENT};
+
+/// The latest copies on a card with details.
+const COPIES_MAX: usize = 4;
+const LIST_ROWS_MAX: f32 = 2.0;
+
+/// The room for all that a consumer has read.
+#[derive(Default)]
+pub struct ListSize {
+    pub columns: usize,
+    pub height: f32,
+}
+
+/// A brief card lists its records if they are all known, and do not make the cards much longer than the logs `beside` them.
+pub fn list_size(model: &Model<'_>, width: f32, beside: Option<f32>) -> ListSize {
+    let consumers = &model.run.last.consumers;
+    let is_about_counts = model.is_scaled || (model.is_about_pace() && model.topics.len() == 1);
+    let are_known = consumers.iter().all(|it| it.recent.len() as u64 == it.read_count);
+    if !model.layers.has_brief_cards() || !are_known || is_about_counts || model.followed.is_some() {
+        return ListSize::default();
+    }
+    let chip = Contents::new(model, &model.logs()).copy_width.max(20.0) + 3.0;
+    let most = consumers.iter().map(|it| it.read_count).fold(0, u64::max) as f32;
+    let columns = ((width - 9.0) / chip).floor().min(most).max(1.0);
+    let rows = (most / columns).ceil();
+    let height = rows * card::COPY_PITCH + 2.0;
+    let is_overhanging = beside.is_some_and(|logs| (card::BRIEF + height) * model.consumers.len() as f32 > logs * 2.2);
+    let fits = rows <= LIST_ROWS_MAX && chip <= width - 9.0 && !is_overhanging;
+    if fits { ListSize { columns: columns as usize, height } } else { ListSize::default() }
+}
+
+/// Lists in a brief card all that its consumer has read.
+fn list_copies(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, now: &ConsumerSnapshot, area: Area) {
+    let (Some(contents), columns @ 1..) = (layout.contents, layout.consumers.copy_columns) else { return };
+    let width = (area.width - 12.0).min((contents.copy_width + 30.0) * columns as f32);
+    for (index, read) in now.recent.iter().enumerate() {
+        let y = area.y + card::BRIEF + card::COPY_PITCH * (index / columns) as f32;
+        let slot = Area::new(area.x + 6.0, y, width, card::COPY_PITCH - 3.0).column(index % columns, columns, 3.0);
+        let (label, style) = (contents.copy_label(model, &read.record), model.key_style(logs::key_of(&read.record)));
+        if let Some(lane) = layout.lane(&read.topic, read.partition).filter(|_| area.holds(slot)) {
+            let chip = marks::key_chip(
+                slot,
+                &label,
+                marks::KeyStyle { sign: None, ..style },
+                font_size::SMALL,
+                Emphasis::Plain,
+            );
+            let copy = Item::new(format!("copy:{}:{}", now.name, index + 1)).with_all(chip);
+            picture.add(copy.enters_from(lane.slot(read.offset).center()));
+        }
+    }
+}
+
+/// Draws what each consumer read last. A copy flies out of the log, and the record stays there.
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    for (place, area) in &layout.consumers.shown {
+        let Some(now) = model.consumers[*place].now else { continue };
+        list_copies(picture, model, layout, now, *area);
+        // A followed key has its own row of copies, and a card without a tray shows only copies on their way.
+        let has_tray = !model.layers.has_brief_cards() && !model.layers.has_menus();
+        let is_resting = !has_tray && model.input.cue.is_none();
+        if layout.arrivals.is_some() || layout.consumers.copy_columns > 0 || is_resting {
+            continue;
+        }
+        let body = Card::new(*area, model.may_command()).body;
+        let is_free =
+            has_tray && body.width > 0.0 && model.consumers[*place].wait.is_none() && notice(model, now).is_none();
+        let is_from_left = layout.is_beside || model.layers.has_menus();
+        let edge =
+            if is_from_left { area.at(0.0, 0.5).offset(-1.0, 0.0) } else { area.at(0.5, 0.0).offset(14.0, -2.0) };
+        let tray = if is_free { split(body).0 } else { Area::around(edge, 11.0, 11.0) };
+        let count = ((tray.width / 62.0) as usize).clamp(1, COPIES_MAX);
+        let numbered = now.recent.iter().rev().zip((0..=now.read_count).rev());
+        let shown = numbered.filter(|(read, _)| model.topics.iter().any(|topic| topic.name == &*read.topic));
+        let shown = shown.filter(|(read, _)| is_free || model.input.now.0 < read.read.time.0 + RECENT);
+        for (age, (read, number)) in shown.take(count).enumerate() {
+            let (key, slot) = (logs::key_of(&read.record), tray.column(count - 1 - age, count, gap::SMALL));
+            let slot = Area::around(slot.center(), slot.width.min(84.0), slot.height);
+            let chip = marks::key_chip(slot, logs::key_label(key), model.key_style(key), 12.0, Emphasis::Edged);
+            let source = layout.lane(&read.topic, read.partition).map(|lane| lane.slot(read.offset));
+            let source = source.or_else(|| layout.folded_row(model, &read.topic)).unwrap_or(layout.logs);
+            let copy = Item::new(format!("copy:{}:{number}", now.name)).with_all(chip).enters_from(source.center());
+            picture.add(if age > 0 && age + 1 == count { copy.cause() } else { copy });
+        }
+    }
+}

@@ -1,0 +1,137 @@
+//! The arithmetic that sends a record to its partition, beside the wire on which it travels.
+
+use engine::event::{Decision, Record};
+use engine::{Duration, Event, EventKind};
+use partitioner::{Explanation, SignRule};
+use picture::{Area, Face, Item, Part, Picture, Shade, Tone, font, point, text};
+use viewkit::labels::Space;
+use viewkit::layout::Extent;
+use viewkit::{font_size, gap, logs};
+
+use super::layout::Layout;
+use super::model::Model;
+use super::routes::{self, CHIP};
+
+/// The room between the producers and the logs, where they are stacked and where they are side by side.
+pub const ROW: f32 = 42.0;
+pub const COLUMN: Extent = Extent::new(172.0, 196.0);
+/// More records than this in one second are too many to read.
+pub const READABLE_PER_SECOND: usize = 6;
+const HEIGHT: f32 = 36.0;
+const WIDTH: f32 = 164.0;
+/// How far back a producer's records are looked for.
+const EVENTS_MAX: usize = 4_000;
+
+struct Send<'a> {
+    event: &'a Event,
+    record: &'a Record,
+    partition: u32,
+    decision: &'a Decision,
+}
+
+/// Two lines, each with its wordings from the longest to the shortest.
+struct Callout {
+    lines: [Vec<String>; 2],
+    tone: Tone,
+    /// The place in the model of the producer that it is about.
+    producer: usize,
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, space: &mut Space) {
+    let Some(room) = layout.hashing else { return };
+    if !layout.is_beside {
+        let row = room.split_left(CHIP, gap::LARGE).1;
+        let area = Area { width: row.width.min(WIDTH + 40.0), ..row.inset(0.0, (ROW - HEIGHT) / 2.0) };
+        return callout(model, None).into_iter().for_each(|latest| picture.add(latest.item("hash".to_owned(), area)));
+    }
+    let cards = layout.producers.shown.iter().filter(|(_, card)| !layout.is_of_consumer(*card));
+    // A callout keeps off the wires of other producers, so close cards share one.
+    let callouts = match cards.clone().any(|(_, card)| card.height < HEIGHT + 30.0) {
+        true => Vec::from_iter(callout(model, None)),
+        false => cards.filter_map(|(place, _)| callout(model, Some(*place))).collect(),
+    };
+    for callout in callouts {
+        let place = callout.producer;
+        let Some(card) = layout.producers.of(place).filter(|card| !layout.is_of_consumer(*card)) else { continue };
+        let chip = routes::waiting_place(layout, card, card);
+        let above = Area::around(point(chip.center().x, chip.y - 2.0 - HEIGHT / 2.0), WIDTH, HEIGHT);
+        let below = Area { y: 2.0 * card.center().y - above.bottom(), ..above };
+        let Some(area) = space.place([above, below]) else { continue };
+        let edge = area.at(0.5, if area == above { 1.0 } else { 0.0 });
+        let stem = Part::line([edge, point(edge.x, card.center().y)], callout.tone.shade(Shade::Vivid), 1.0);
+        picture.add(callout.item(format!("hash:{}", model.producers[place].name), area).with(stem));
+    }
+}
+
+/// About the latest record of one producer or of all, or about the selected key if records come too fast to read.
+fn callout(model: &Model<'_>, only: Option<usize>) -> Option<Callout> {
+    let is_wanted = |sender: &str| only.is_none_or(|place| model.producers[place].name == sender);
+    let is_past = |event: &&Event| model.input.cue.is_none_or(|cue| event.index <= cue.event);
+    let mut sends =
+        model.run.past.iter().rev().take(EVENTS_MAX).filter(is_past).filter_map(|event| match &event.kind {
+            EventKind::RecordPartitioned { record, producer: sender, partition, decision, .. } if is_wanted(sender) => {
+                Some(Send { event, record, partition: partition.partition, decision })
+            }
+            _ => None,
+        });
+    let is_recent = |send: Send<'_>| model.input.now <= send.event.moment.time + Duration::from_secs(1);
+    if !sends.clone().nth(READABLE_PER_SECOND).is_some_and(is_recent) {
+        return sends.next().map(|send| Callout::of(model, &send));
+    }
+    let Some(key) = model.selected_key() else {
+        let lines = ["Select a record", "to see its hash"].map(|line| vec![line.to_owned()]);
+        return Some(Callout { lines, tone: Tone::Dim, producer: only.unwrap_or(0) });
+    };
+    sends.find(|send| logs::key_of(send.record) == Some(key)).map(|send| Callout::of(model, &send))
+}
+
+impl Callout {
+    fn of(model: &Model<'_>, send: &Send<'_>) -> Callout {
+        let key = logs::key_of(send.record);
+        let label = font::fit(logs::key_label(key), font_size::SMALL, Face::Sans, 80.0);
+        let unhashed =
+            |reason: String| [vec![reason, "Not hashed".to_owned()], vec![format!("Partition {}", send.partition)]];
+        let lines = match send.decision {
+            Decision::Explicit => Some(unhashed("Picked by hand".to_owned())),
+            Decision::Hashed { explanation } => arithmetic(&label, explanation),
+            Decision::Keyless { .. } => None,
+        };
+        let lines = lines
+            .unwrap_or_else(|| unhashed(key.map_or("No key to hash".to_owned(), |_| format!("{label} is not hashed"))));
+        let producer = model.producers.iter().position(|it| *it.name == *send.record.producer).unwrap_or(0);
+        Callout { lines, tone: model.key_style(key).tone, producer }
+    }
+
+    fn item(&self, id: String, area: Area) -> Item {
+        let line = |row: usize| {
+            let words = font::first_that_fits(&self.lines[row], font_size::SMALL, Face::Sans, area.width);
+            text(area.inset(0.0, 2.0).row(row, 2, 0.0).center(), words).size(font_size::SMALL).middle()
+        };
+        Item::new(id)
+            .with(Part::rect(area, 8.0).fill(Tone::Panel).stroke(self.tone.shade(Shade::Vivid), 1.0))
+            .with_all([line(0).tone(self.tone), line(1)])
+            .named("hash", self.tone)
+            .label(format!("{}: {}", self.lines[0][0], self.lines[1][0]))
+            .cause()
+    }
+}
+
+/// What was computed from the key, and its remainder. The number is the one that the library divides.
+fn arithmetic(key: &str, explanation: &Explanation) -> Option<[Vec<String>; 2]> {
+    let partitioner::Decision::Hashed(hashed) = &explanation.decision else { return None };
+    let (function, count) = (hashed.function.label(), explanation.partitions);
+    let dividend = hashed.dividend.map_or("hash".to_owned(), |number| number.to_string());
+    let titles = match hashed.dividend.is_none() || dividend == hashed.raw {
+        true => vec![format!("{function} of {key}"), format!("Hash of {key}")],
+        false => vec![
+            format!("Positive {function} of {key}"),
+            format!("{key}: positive {function}"),
+            format!("{key}: positive hash"),
+            format!("Positive {function}"),
+        ],
+    };
+    let bar = if hashed.sign == SignRule::SignedNegate && hashed.dividend < Some(0) { "|" } else { "" };
+    let formula =
+        |number: &str, operator: &str| format!("{bar}{number} {operator} {count}{bar} = {}", hashed.partition);
+    Some([titles, vec![formula(&dividend, "mod"), formula(&dividend, "%"), formula("hash", "mod")]])
+}

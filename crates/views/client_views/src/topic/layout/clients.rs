@@ -1,0 +1,459 @@
+//! The cards of the producers or the consumers, as a row or a column that folds.
+
+use engine::EventKind;
+use engine::sorting::Order;
+use picture::{Area, Face, font};
+use viewkit::layout::{self, Extent, FittedSection, Priority, Row, Section, Span, Stack};
+use viewkit::{font_size, gap};
+
+use super::{Layout, heading_height};
+use crate::topic::attention::Attention;
+use crate::topic::card::{self, BRIEF};
+use crate::topic::layers::CardForm;
+use crate::topic::model::{Model, assigned};
+use crate::topic::{copies, menu_card};
+
+const CARDS_MAX: usize = 16;
+/// Between a card and its group's frame.
+const FRAME: f32 = 6.0;
+/// The line for a group's partitions while they have no owner.
+const TRANSIT: f32 = 24.0;
+/// The count of its members in the heading of a folded group.
+const COUNT_WIDTH: f32 = 100.0;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Flow {
+    Row,
+    Column,
+}
+
+#[derive(Default)]
+pub struct Cards {
+    /// Places in the model, and their areas.
+    pub shown: Vec<(usize, Area)>,
+    pub folded: Vec<Folded>,
+    pub groups: Vec<GroupBox>,
+    /// The records in one row of a brief card, or 0 if cards do not list them.
+    pub copy_columns: usize,
+    pub(super) bottom: f32,
+}
+
+/// A note that stands for the clients at some places in the model.
+pub struct Folded {
+    pub area: Area,
+    pub places: Vec<usize>,
+    /// How many groups have nothing but this note.
+    pub group_count: usize,
+}
+
+/// A heading with the consumers under it.
+pub struct GroupBox {
+    /// Its place in the model's readers. Consumers without a group share a box that has none.
+    pub reader: Option<usize>,
+    pub whole: Area,
+    pub heading: Area,
+    /// Where its partitions wait for their next owner.
+    pub transit: Option<Area>,
+    pub has_cards: bool,
+}
+
+/// What the rows of one section stand for.
+struct Team {
+    reader: Option<usize>,
+    /// Places in the model. `None` is the row for partitions in transit.
+    entries: Vec<Option<usize>>,
+}
+
+/// Cards that have their sizes, but no places yet.
+pub struct Band<'a, 'b> {
+    model: &'b Model<'a>,
+    flow: Flow,
+    are_consumers: bool,
+    stack: Stack,
+    teams: Vec<Team>,
+    /// The height of the cards in a row.
+    card_height: Extent,
+    height_max: f32,
+    copy_columns: usize,
+}
+
+impl Cards {
+    /// The card of the client at this place in the model, or the note that stands for it.
+    pub fn of(&self, place: usize) -> Option<Area> {
+        let own = self.shown.iter().find(|(own, _)| *own == place).map(|(_, area)| *area);
+        own.or_else(|| self.folded.iter().find(|note| note.places.contains(&place)).map(|note| note.area))
+    }
+
+    /// Whether the client at this place has a card of its own.
+    pub fn has(&self, place: usize) -> bool {
+        self.shown.iter().any(|(own, _)| *own == place)
+    }
+
+    /// Gives the producers of applications the cards of their consumers.
+    pub(super) fn share_applications(&mut self, model: &Model<'_>, consumers: &Cards) {
+        let card = |place: usize| consumers.of(model.application(place).filter(|own| consumers.has(*own))?);
+        self.shown.extend((0..model.producers.len()).filter_map(|place| Some((place, card(place)?))));
+    }
+}
+
+/// The widths that the names of the producers and of the consumers need.
+fn name_widths(model: &Model<'_>) -> [f32; 2] {
+    let width = |name: &str| font::width(model.input.subject.label(name), font_size::BODY, Face::Bold) + 14.0;
+    let is_own = |place: &usize| model.input.size.is_narrow() || model.application(*place).is_none();
+    let producers = (0..model.producers.len()).filter(is_own).map(|place| model.producers[place].name);
+    let consumers = model.consumers.iter().flat_map(|it| [it.name, it.group.unwrap_or_default()]);
+    [producers.map(width).fold(58.0, f32::max), consumers.map(width).fold(62.0, f32::max)]
+}
+
+/// Whether brief cards fit in one row of producers and one of consumers.
+pub fn fit_in_rows(model: &Model<'_>, width: f32) -> bool {
+    let mut rows = name_widths(model).into_iter().zip([model.producers.len(), model.consumers.len()]);
+    rows.all(|(name, count)| (name.max(84.0) + 3.0 * FRAME) * count as f32 <= width)
+}
+
+/// The widths of the columns of producers and consumers on a page.
+pub fn column_widths(model: &Model<'_>, page: f32) -> [Extent; 2] {
+    let part = |share: f32| Extent::fixed((page * share).clamp(160.0, 352.0));
+    match model.layers.cards {
+        CardForm::Brief => {
+            let [producer, consumer] = name_widths(model);
+            let (producer, consumer) = (producer.min(page * 0.25), consumer.min(page * 0.28) + 16.0);
+            let title = |name: &str| font::width(&format!("Group {name}"), font_size::SMALL, Face::Bold) + FRAME;
+            let titled = model.consumers.iter().filter_map(|it| it.group).map(title).fold(116.0, f32::max).min(150.0);
+            let spare = ((page - 608.0) * 0.1).clamp(0.0, 40.0);
+            [
+                Extent::new(producer, producer.max(80.0) + spare),
+                Extent::new(consumer.max(90.0), consumer.max(titled) + spare),
+            ]
+        }
+        CardForm::Detailed => [part(0.17), part(0.22)],
+        CardForm::WithButtons => [part(0.17), part(0.285)],
+        CardForm::WithMenu => {
+            [Extent::new(176.0, page.max(1_300.0) * 0.15), Extent::new(200.0, page.max(1_300.0) * 0.19)]
+        }
+    }
+}
+
+/// Whether a reader gets a heading or a frame. A group that is named after its only consumer needs none.
+fn has_title(model: &Model<'_>, reader: usize, flow: Flow) -> bool {
+    let is_named =
+        model.consumers.iter().any(|it| it.reader == reader && it.group.is_some_and(|group| group != it.name));
+    match model.layers.cards {
+        CardForm::Brief => is_named,
+        CardForm::WithMenu => model.readers[reader].is_group,
+        // These cards name their group themselves if there are several.
+        CardForm::Detailed | CardForm::WithButtons => {
+            flow == Flow::Column && model.readers.len() == 1 && model.readers[reader].is_group
+        }
+    }
+}
+
+impl<'a, 'b> Band<'a, 'b> {
+    fn new(model: &'b Model<'a>, flow: Flow, are_consumers: bool) -> Band<'a, 'b> {
+        let gap = match (model.layers.cards, flow) {
+            (CardForm::Brief, Flow::Row) => Extent::fixed(3.0 * FRAME),
+            (CardForm::WithMenu, Flow::Column) => Extent::new(3.0, gap::LARGE),
+            _ => Extent::new(5.0, 10.0),
+        };
+        let note = if flow == Flow::Row { 56.0 } else { 22.0 };
+        let stack = Stack { sections: Vec::new(), gap, note, rows_max: CARDS_MAX };
+        let (teams, card_height) = (Vec::new(), Extent::ZERO);
+        Band { model, flow, are_consumers, stack, teams, card_height, height_max: f32::INFINITY, copy_columns: 0 }
+    }
+
+    /// A producer that is one application with any of the `consumers` gets no card of its own.
+    pub fn of_producers(
+        model: &'b Model<'a>,
+        attention: &Attention<'_>,
+        flow: Flow,
+        consumers: &Cards,
+    ) -> Band<'a, 'b> {
+        let mut band = Band::new(model, flow, false);
+        for (place, producer) in model.producers.iter().enumerate() {
+            if model.application(place).and_then(|consumer| consumers.of(consumer)).is_some() {
+                continue;
+            }
+            let height = match (model.layers.cards, flow) {
+                (CardForm::Brief, _) => Extent::fixed(BRIEF),
+                (CardForm::WithMenu, Flow::Column) => menu_card::of_producer(model, producer).height(),
+                (CardForm::WithMenu, Flow::Row) => menu_card::IN_ROW,
+                (CardForm::WithButtons, _) => band.usual_height([28.0, 46.0, 48.0]),
+                (CardForm::Detailed, _) => band.usual_height([28.0, 36.0, 48.0]),
+            };
+            let rows = vec![band.row(height, attention.producer(model, producer))];
+            band.stack.sections.push(Section { rows, ..Section::default() });
+            band.teams.push(Team { reader: None, entries: vec![Some(place)] });
+        }
+        band
+    }
+
+    /// `beside` is the height of the logs, if the band stands beside them.
+    pub fn of_consumers(
+        model: &'b Model<'a>,
+        attention: &Attention<'_>,
+        flow: Flow,
+        width: f32,
+        beside: Option<f32>,
+    ) -> Band<'a, 'b> {
+        let (mut band, count) = (Band::new(model, flow, true), model.consumers.len().max(1) as f32);
+        let card_width =
+            if flow == Flow::Row { ((width + FRAME) / count).min(280.0) - 3.0 * FRAME } else { width - 2.0 * FRAME };
+        let list = copies::list_size(model, card_width, beside);
+        band.copy_columns = list.columns;
+        let groups = Vec::from_iter((0..model.readers.len()).map(|reader| attention.group(model, reader)));
+        for mut team in teams(model, flow) {
+            let mut rows = Vec::new();
+            for consumer in team.entries.iter().flatten().map(|place| &model.consumers[*place]) {
+                let height = match (model.layers.cards, flow) {
+                    (CardForm::Brief, _) => Extent::new(BRIEF, BRIEF + list.height),
+                    (CardForm::WithMenu, Flow::Column) => menu_card::of_consumer(consumer).height(),
+                    (CardForm::WithMenu, Flow::Row) => menu_card::IN_ROW,
+                    (CardForm::WithButtons, _) => band.usual_height([40.0, 64.0, card::WITH_BUTTONS]),
+                    (CardForm::Detailed, _) => band.usual_height([40.0, 60.0, 68.0]),
+                };
+                rows.push(band.row(height, attention.consumer(model, consumer, groups[consumer.reader])));
+            }
+            let priority = team.reader.map_or(Priority::Normal, |reader| groups[reader]);
+            if flow == Flow::Column && band.has_transit(&team) {
+                team.entries.insert(1, None);
+                rows.insert(1, Row { size: Extent::fixed(TRANSIT), priority });
+            }
+            let has_heading =
+                flow == Flow::Column && (team.reader.is_some() || beside.is_some() || model.layers.has_menus());
+            band.stack.sections.push(Section {
+                heading: if has_heading { heading_height(model) } else { 0.0 },
+                foot: Extent::fixed(FRAME).only_if(flow == Flow::Column && band.has_frame(&team)),
+                priority,
+                rows,
+            });
+            band.teams.push(team);
+        }
+        // The members of the only group stand level with their partitions.
+        if let Some(logs) = beside.filter(|_| model.layers.has_brief_cards() && band.teams.len() == 1) {
+            band.stack.gap = Extent::new(FRAME, (logs / count).min(104.0) - BRIEF - list.height);
+        }
+        band
+    }
+
+    /// The height of a card with details. In a row it is one of three, for a low, a usual and a high picture.
+    fn usual_height(&self, in_row: [f32; 3]) -> Extent {
+        match (self.flow, self.model.input.size.height) {
+            (Flow::Column, _) if self.model.layers.has_controls() => Extent::new(26.0, card::WITH_BUTTONS + 12.0),
+            (Flow::Column, _) => Extent::new(26.0, 68.0),
+            (Flow::Row, height) => {
+                let room =
+                    height - if self.model.followed.is_some() && !self.model.consumers.is_empty() { 60.0 } else { 8.0 };
+                Extent::fixed(in_row[usize::from(room >= 310.0) + usize::from(room >= 410.0)])
+            }
+        }
+    }
+
+    fn row(&mut self, height: Extent, priority: Priority) -> Row {
+        self.card_height = height;
+        let width = match self.model.layers.cards {
+            CardForm::Brief => Extent::new(64.0, if self.are_consumers { 262.0 } else { 220.0 }),
+            CardForm::Detailed | CardForm::WithButtons => Extent::new(64.0, 340.0),
+            CardForm::WithMenu => Extent::new(if self.are_consumers { 180.0 } else { 144.0 }, 420.0),
+        };
+        Row { size: if self.flow == Flow::Row { width } else { height }, priority }
+    }
+
+    fn has_frame(&self, team: &Team) -> bool {
+        self.model.layers.has_brief_cards() && team.reader.is_some()
+    }
+
+    fn has_transit(&self, team: &Team) -> bool {
+        self.model.layers.has_menus()
+            && team.entries.len() > 1
+            && team.reader.is_some_and(|it| !self.model.is_share_group(it))
+    }
+
+    /// What a row needs above and below its cards.
+    fn margins(&self) -> (f32, f32) {
+        let heading = heading_height(self.model);
+        let below = |team: &Team| match () {
+            () if self.has_frame(team) => heading,
+            () if self.has_transit(team) => TRANSIT + gap::TIGHT,
+            () => 0.0,
+        };
+        let has_headings = self.are_consumers && self.model.layers.has_menus() && !self.teams.is_empty();
+        (if has_headings { heading } else { 0.0 }, self.teams.iter().map(below).fold(0.0, f32::max))
+    }
+
+    pub fn height(&self) -> Extent {
+        let (above, below) = self.margins();
+        let whole =
+            if self.flow == Flow::Row { self.card_height + Extent::fixed(above + below) } else { self.stack.extent() };
+        Extent::new(whole.min.min(self.height_max), whole.preferred.min(self.height_max))
+    }
+
+    pub fn fits_in_row(&self, width: f32) -> bool {
+        self.stack.extent().min <= width
+    }
+
+    /// Folds a column to its headings, except for what the user has touched, unless the logs can well `spare` its
+    /// height. It then takes only a part of the `room` that it shares with them.
+    #[must_use]
+    pub fn within(mut self, spare: f32, room: f32) -> Band<'a, 'b> {
+        if self.height().preferred <= spare {
+            return self;
+        }
+        let mut share = 0.3;
+        for row in self.stack.sections.iter_mut().flat_map(|section| &mut section.rows) {
+            match row.priority {
+                Priority::Touched { .. } | Priority::Preferred { .. } => share = 0.42,
+                _ => row.priority = Priority::Folded,
+            }
+        }
+        Band { height_max: spare.max(room * share), ..self }
+    }
+
+    pub fn place(&self, layout: &Layout<'a>, area: Area) -> Cards {
+        let has_frames = self.teams.iter().any(|team| self.has_frame(team));
+        let inner = area.inset(if has_frames { FRAME } else { 0.0 }, 0.0);
+        let mut fitted = self.stack.fit(if self.flow == Flow::Row { inner.width } else { inner.height });
+        let (above, below) = self.margins();
+        let row = Area::new(
+            inner.center().x - fitted.length / 2.0,
+            area.y + above,
+            fitted.length,
+            area.height - above - below,
+        );
+        let shifts = if layout.is_beside { self.level_with_logs(layout, &mut fitted, area) } else { Vec::new() };
+        let area_of = |span: Span, shift: f32| match self.flow {
+            Flow::Row => span.column_of(row),
+            Flow::Column => span.row_of(Area { y: inner.y + shift, ..inner }),
+        };
+        let mut cards = Cards::default();
+        for (index, section) in fitted.sections.iter().enumerate() {
+            let shift = shifts.get(index).copied().unwrap_or(0.0);
+            self.place_section(&mut cards, section, &|span| area_of(span, shift));
+        }
+        if let Some(note) = fitted.note {
+            let is_hidden = |index: &usize| fitted.sections.iter().all(|section| section.index != *index);
+            let hidden = (0..self.teams.len()).filter(is_hidden).map(|index| &self.teams[index]);
+            let places = hidden.clone().flat_map(|team| team.entries.iter().flatten().copied()).collect();
+            let group_count = hidden.filter(|team| team.reader.is_some()).count();
+            cards.folded.push(Folded { area: area_of(note, 0.0), places, group_count });
+        }
+        let areas = cards.shown.iter().map(|(_, card)| *card).chain(cards.folded.iter().map(|note| note.area));
+        cards.bottom = areas.chain(cards.groups.iter().map(|group| group.whole)).map(Area::bottom).fold(0.0, f32::max);
+        let has_lists = cards.shown.iter().all(|(_, card)| card.height + 0.5 >= self.card_height.preferred);
+        Cards { copy_columns: if has_lists { self.copy_columns } else { 0 }, ..cards }
+    }
+
+    fn place_section(&self, cards: &mut Cards, section: &FittedSection, area_of: &dyn Fn(Span) -> Area) {
+        let (team, height) = (&self.teams[section.index], heading_height(self.model));
+        let (mut whole, mut heading, mut transit) = (area_of(section.whole), area_of(section.heading), None);
+        for (entry, span) in &section.rows {
+            match team.entries[*entry] {
+                Some(place) => cards.shown.push((place, area_of(*span))),
+                None => transit = Some(area_of(*span)),
+            }
+        }
+        let mut note = section.note.map(area_of);
+        match self.flow {
+            Flow::Column if section.rows.is_empty() => {
+                let (right, left) = heading.split_right(COUNT_WIDTH.min(heading.width * 0.42), gap::SMALL);
+                (heading, note) = (left, Some(right.inset(0.0, 2.0)));
+            }
+            Flow::Column if self.has_frame(team) => [whole, heading] = [whole, heading].map(|it| it.inset(-FRAME, 0.0)),
+            Flow::Column => {}
+            // A frame has its title on the side that no arrow crosses.
+            Flow::Row if self.has_frame(team) => {
+                heading = Area { y: whole.bottom(), height, ..whole.inset(-FRAME, 0.0) };
+                whole = whole.inset(-FRAME, -FRAME).union(heading);
+            }
+            Flow::Row => {
+                heading = Area { y: whole.y - height, height: self.margins().0, ..whole };
+                transit =
+                    self.has_transit(team).then(|| Area { y: whole.bottom() + gap::TIGHT, height: TRANSIT, ..whole });
+                whole = whole.union(transit.unwrap_or(whole));
+            }
+        }
+        let places = team.entries.iter().flatten().copied().filter(|place| !cards.has(*place)).collect();
+        cards.folded.extend(note.map(|area| Folded { area, places, group_count: 0 }));
+        if heading.height > 0.0 {
+            cards.groups.push(GroupBox {
+                reader: team.reader,
+                whole,
+                heading,
+                transit,
+                has_cards: !section.rows.is_empty(),
+            });
+        }
+    }
+
+    /// Sorts the sections by the logs that they use, so that few wires cross, and returns how far each moves to face them.
+    fn level_with_logs(&self, layout: &Layout<'a>, fitted: &mut layout::Fitted, column: Area) -> Vec<f32> {
+        let starts_at_top = self.model.layers.has_controls();
+        let anchor = |section: &FittedSection| {
+            let used = self.used_logs(layout, &self.teams[section.index]);
+            used.at(0.0, if starts_at_top { 0.0 } else { 0.5 }).y - column.y
+        };
+        let mut anchored = Vec::from_iter(fitted.sections.drain(..).map(|section| (anchor(&section), section)));
+        anchored.order_by_key(|(anchor, _)| (anchor + 0.3) as u32);
+        let wanted = |(anchor, section): &(f32, FittedSection)| {
+            let cards = if starts_at_top { 0.0 } else { section.whole.length - section.heading.length };
+            Span { start: anchor - cards / 2.0 - section.heading.length, ..section.whole }
+        };
+        let (mut spans, gap) = (Vec::from_iter(anchored.iter().map(wanted)), self.stack.gap.at(fitted.growth));
+        let room = column.height - fitted.note.map_or(0.0, |note| note.length + gap);
+        layout::spread(&mut spans, gap, room.min(layout.logs.bottom() - column.y));
+        if let (Some(note), Some(last)) = (&mut fitted.note, spans.last()) {
+            note.start = last.end() + gap;
+        }
+        fitted.sections = anchored.into_iter().map(|(_, section)| section).collect();
+        spans.iter().zip(&fitted.sections).map(|(span, section)| span.start - section.whole.start).collect()
+    }
+
+    /// Around the logs that a team writes or reads, or else around all.
+    fn used_logs(&self, layout: &Layout<'a>, team: &Team) -> Area {
+        let model = self.model;
+        let uses = |place: &usize, topic: &str| match self.are_consumers {
+            true => model.readers[model.consumers[*place].reader].topics().any(|own| own == topic),
+            false => model.producers[*place].topics.contains(&topic),
+        };
+        let is_used =
+            |topic: &&super::TopicBox| team.entries.iter().flatten().any(|it| uses(it, model.topics[topic.place].name));
+        let mut topics = layout.topics.iter().filter(is_used).map(|topic| topic.body);
+        if model.layers.has_menus() {
+            return topics.next_back().or(layout.more_topics).unwrap_or(layout.logs);
+        }
+        let has_own_routes = !self.are_consumers && !model.layers.unused_routes && model.producers.len() > 1;
+        let written = team.entries[0].filter(|_| has_own_routes).and_then(|place| written_lanes(model, layout, place));
+        written.or_else(|| topics.reduce(Area::union)).unwrap_or(layout.logs)
+    }
+}
+
+/// Around the lanes that a producer writes to at any time.
+fn written_lanes(model: &Model<'_>, layout: &Layout<'_>, place: usize) -> Option<Area> {
+    let lanes = model.run.events().filter_map(|event| match &event.kind {
+        EventKind::RecordPartitioned { producer, partition, .. } if **producer == *model.producers[place].name => {
+            Some(layout.lane(&partition.topic, partition.partition)?.area)
+        }
+        _ => None,
+    });
+    lanes.reduce(Area::union)
+}
+
+/// The consumers by the heading or the frame that they share.
+fn teams(model: &Model<'_>, flow: Flow) -> Vec<Team> {
+    let mut teams: Vec<Team> = Vec::new();
+    for reader in 0..model.readers.len() {
+        let mut members = Vec::from_iter((0..model.consumers.len()).filter(|it| model.consumers[*it].reader == reader));
+        // Arrows do not cross if the members are in the order of their partitions.
+        if model.layers.has_brief_cards() && flow == Flow::Column {
+            members.order_by_key(|place| {
+                let last = model.run.last.consumers.iter().find(|it| *it.name == *model.consumers[*place].name);
+                last.into_iter().flat_map(assigned).map(|(_, number, _)| number).fold(u32::MAX, u32::min)
+            });
+        }
+        let (reader, entries) = (has_title(model, reader, flow).then_some(reader), members.into_iter().map(Some));
+        match teams.iter_mut().find(|team| team.reader == reader) {
+            Some(team) => team.entries.extend(entries),
+            None => teams.push(Team { reader, entries: entries.collect() }),
+        }
+    }
+    teams
+}

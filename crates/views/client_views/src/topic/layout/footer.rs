@@ -1,0 +1,92 @@
+//! The rows below the clients and the logs: a followed key's records as they were read, and the brokers.
+
+use engine::snapshot::BrokerState;
+use picture::{Area, ItemId};
+use viewkit::gap;
+
+use super::Layout;
+use super::logs::Logs;
+use crate::topic::follow;
+use crate::topic::model::Model;
+use crate::topic::racks::Racks;
+
+/// The lowest row of brokers, with its gap.
+pub const BROKERS: f32 = 36.0;
+/// The logs keep this height even if the brokers are needed.
+const LOGS_MIN: f32 = 70.0;
+/// They keep this height before a followed key gets its row.
+const FOLLOWED_LOGS_MIN: f32 = 120.0;
+
+/// The height of each row with the gap above it, or 0 for a row that is left out.
+pub struct Footer {
+    arrivals: f32,
+    brokers: f32,
+    broker_key: f32,
+}
+
+impl Footer {
+    /// The rows that matter, as far as the logs can spare them from their `room`.
+    pub fn new(model: &Model<'_>, logs: &Logs<'_, '_>, room: f32) -> Footer {
+        let least = logs.least_height();
+        let is_roomy = model.input.size.height >= 400.0 || model.layers.has_brief_cards();
+        let kept = if model.topics.len() > 1 { least } else { least.min(FOLLOWED_LOGS_MIN) };
+        let rows = follow::rows_height(model).map(|all| if is_roomy { all } else { follow::LOW_ROW } + gap::LARGE);
+        let arrivals = rows.filter(|height| room - height >= kept).unwrap_or(0.0);
+
+        let room = room - arrivals;
+        // Logs that overflow anyway, or almost, give up a lane, unless it has positions.
+        let can_spare = |height: f32| {
+            room - height >= logs.legible_height() || (room - BROKERS / 2.0 < least && model.readers.is_empty())
+        };
+        let row = if is_roomy && can_spare(44.0) { 44.0 } else { BROKERS };
+        let racks = Racks::new(&model.input).map(|racks| racks.height() + gap::LARGE);
+        let height = racks.filter(|height| room - height >= least).unwrap_or(row);
+        let is_drawn = model.layers.whole_system
+            || (room - height >= least.min(LOGS_MIN) && (are_needed(model) || (matter(model) && can_spare(row))));
+        let has_key = is_drawn && model.layers.has_brief_cards() && model.layers.replicas && can_spare(height + 22.0);
+        Footer { arrivals, brokers: if is_drawn { height } else { 0.0 }, broker_key: if has_key { 22.0 } else { 0.0 } }
+    }
+
+    pub fn height(&self) -> f32 {
+        self.arrivals + self.brokers + self.broker_key
+    }
+
+    /// Places the rows from `top` down. Where the user can add things, they stay at the bottom of the page instead.
+    pub fn place(&self, layout: &mut Layout<'_>, model: &Model<'_>, page: Area, top: f32) {
+        let is_pinned = model.layers.has_controls() && !model.input.subject.options.fits_content;
+        let mut bottom = if is_pinned { page.bottom() - self.height() } else { top };
+        [layout.arrivals, layout.brokers, layout.broker_key] =
+            [self.arrivals, self.brokers, self.broker_key].map(|height| {
+                let row = Area { y: bottom + gap::LARGE, height: height - gap::LARGE, ..page };
+                bottom += height;
+                (height > 0.0).then_some(row)
+            });
+        layout.bottom = bottom;
+    }
+}
+
+fn is_about_clients(model: &Model<'_>) -> bool {
+    model.producers.iter().any(|producer| model.is_focused(producer.name))
+        || model.consumers.iter().any(|consumer| model.is_focused(consumer.name))
+        || model.readers.iter().any(|reader| model.is_focused(reader.name))
+        || model.is_scaled
+        || model.followed.is_some()
+}
+
+/// Whether lanes have to fold for the brokers, because one is selected or the user may want to select one.
+fn are_needed(model: &Model<'_>) -> bool {
+    let selected = model.input.subject.selection.as_deref().and_then(|id| id.parse().ok());
+    matches!(selected, Some(ItemId::Broker(_) | ItemId::BrokerPart(..)))
+        || (model.layers.follows_user && model.topics.len() == 1 && !is_about_clients(model))
+}
+
+/// Whether the brokers are worth the room that the logs can spare.
+fn matter(model: &Model<'_>) -> bool {
+    let run = model.run;
+    let mut brokers = run.snapshot.brokers.iter().chain(run.last.brokers.iter().filter(|_| model.input.shows_future));
+    let is_of_interest = match model.layers.has_brief_cards() {
+        true => model.layers.replicas,
+        false => run.snapshot.brokers.len() > 1 && !is_about_clients(model),
+    };
+    is_of_interest || brokers.any(|broker| broker.state != BrokerState::Running)
+}

@@ -1,0 +1,337 @@
+//! The column of topics and their lanes. Where it is short of room, detail gives way before any lane folds.
+
+use picture::{Area, Face, font};
+use viewkit::layout::{Extent, Priority, Row, Section, Stack};
+use viewkit::logs::{self, Cells, Lane, Log, Overflow};
+use viewkit::{font_size, gap};
+
+use super::{Layout, TopicBox};
+use crate::idle;
+use crate::topic::attention::Attention;
+use crate::topic::contents::Contents;
+use crate::topic::model::Model;
+use crate::topic::scale;
+
+/// The least pitch of tracks that are labelled, and the pitch of those that are not.
+pub const TRACK_LABELLED: f32 = 21.0;
+const TRACK_THIN: f32 = 9.0;
+const TRACKS_MAX: usize = 6;
+const LANES_MAX: usize = 24;
+/// The heading of a further topic.
+const HEADING: f32 = 24.0;
+/// The row of folded partitions, and the lines that explain the tracks.
+const NOTE: f32 = 20.0;
+/// The offsets above records with contents.
+const RULER: f32 = 17.0;
+/// Under a topic, for the labels of its marks.
+const LABELS: Extent = Extent::new(0.0, 24.0);
+/// The lowest lane without tracks, with its gap.
+const LANE_PITCH_MIN: f32 = 25.0;
+
+/// The logs of all topics in view, and what does not depend on their room.
+pub struct Logs<'a, 'b> {
+    model: &'b Model<'a>,
+    /// In the order of their topics.
+    all: Vec<Log<'a>>,
+    /// For each log, its priority and how many groups and consumers read it.
+    ranks: Vec<(Priority, usize)>,
+    topic_priorities: Vec<Priority>,
+    contents: Option<Contents>,
+    /// The slots of the longest log, with that of its next record.
+    slot_count: u64,
+    key_width: f32,
+    pub is_single: bool,
+}
+
+/// How much a lane shows.
+#[derive(Clone, Copy)]
+struct Detail {
+    contents: Option<Contents>,
+    /// The slots of logs that continue on further lines. Other logs scroll.
+    wrapping: Option<Cells>,
+    /// The height of one line of records.
+    line: Extent,
+    tracks_max: usize,
+    track: Extent,
+}
+
+/// The detail that suits some room.
+pub struct Plan {
+    detail: Detail,
+    stack: Stack,
+    hides_tracks: bool,
+    has_key: bool,
+}
+
+impl Plan {
+    pub fn extent(&self) -> Extent {
+        self.stack.extent() + self.notes()
+    }
+
+    fn notes(&self) -> Extent {
+        Extent::fixed(NOTE) * (usize::from(self.hides_tracks) + usize::from(self.has_key))
+    }
+}
+
+impl<'a, 'b> Logs<'a, 'b> {
+    pub fn new(model: &'b Model<'a>, attention: &Attention<'_>) -> Logs<'a, 'b> {
+        let (mut all, mut priorities, mut topic_priorities) = (Vec::new(), Vec::new(), Vec::new());
+        for topic in &model.topics {
+            let logs = Vec::from_iter((0..topic.lane_count() as u32).map(|number| topic.log(number)));
+            // The first topic has the controls and the facts, so it keeps a lane.
+            let is_main = all.is_empty() && !model.layers.whole_system;
+            let priority = if is_main { Priority::Touched { rank: 0 } } else { attention.topic(topic, &logs) };
+            priorities.extend(attention.lanes(priority, &logs));
+            topic_priorities.push(priority);
+            all.extend(logs);
+        }
+        let has_one_topic = model.topics.len() == 1 && !model.layers.whole_system;
+        let used = idle::unfolded(&model.input, model.topic()).filter(|_| has_one_topic);
+        let rank = |(log, priority): (&Log<'a>, Priority)| {
+            let is_folded = used.as_ref().is_some_and(|used| !used.contains(&log.number));
+            let readers = if model.layers.tracks { model.readers_of(log).count() } else { 0 };
+            (if is_folded { Priority::Folded } else { priority }, readers)
+        };
+        Logs {
+            model,
+            ranks: all.iter().zip(priorities).map(rank).collect(),
+            topic_priorities,
+            contents: model.layers.contents.then(|| Contents::new(model, &all)),
+            slot_count: all.iter().map(|log| log.final_end).fold(0, u64::max) + 1,
+            key_width: logs::key_width(model.run, &all),
+            is_single: all.len() == 1 && !model.layers.whole_system,
+            all,
+        }
+    }
+
+    /// Below this height lanes fold. It leaves out the first heading.
+    pub fn least_height(&self) -> f32 {
+        self.stack(&self.with_keys(false), 0.0, Area::default()).extent().min
+    }
+
+    /// The same with a little padding in each lane.
+    pub fn legible_height(&self) -> f32 {
+        self.least_height() + 3.0 * self.all.len().min(LANES_MAX) as f32
+    }
+
+    /// The width that the cards should leave. Records with contents ask for a single line, if `widest` can hold it.
+    pub fn wanted_width(&self, widest: f32) -> f32 {
+        let Some(contents) = self.contents else { return 560.0 };
+        let line = |slot: f32| (slot + 3.0) * (self.slot_count - 1) as f32 + 78.0;
+        match self.model.is_scaled || line(contents.tight_width) > widest + 12.0 {
+            true => 330.0,
+            false => line(contents.width).max(270.0),
+        }
+    }
+
+    fn has_offsets(&self) -> bool {
+        self.is_single || self.model.layers.offsets
+    }
+
+    fn has_ruler(&self, contents: Contents) -> bool {
+        self.has_offsets() && !contents.is_filler && !self.model.is_scaled
+    }
+
+    fn most_readers(&self) -> usize {
+        self.ranks.iter().map(|(_, readers)| *readers).fold(0, usize::max)
+    }
+
+    /// Records that show their contents, which fix their height.
+    fn with_contents(&self, contents: Contents) -> Detail {
+        let model = self.model;
+        // A followed key has its own row, and the bar of a log that is drawn to scale shows its only reader's lag.
+        let is_told = !self.is_single && (model.followed.is_some() || (model.is_scaled && model.readers.len() == 1));
+        let has_tracks = self.has_offsets() && !model.input.subject.names_layer("flow") && !is_told;
+        let chip = match () {
+            () if contents.has_badges && self.has_ruler(contents) => 50.0,
+            () if self.is_single && contents.foot == 0.0 => 38.0,
+            () => 28.0,
+        };
+        let padding = if self.has_ruler(contents) { RULER + 10.0 } else { 14.0 };
+        Detail {
+            contents: Some(contents),
+            wrapping: None,
+            line: Extent::fixed(chip + padding + if model.is_scaled { 0.0 } else { contents.foot }),
+            tracks_max: if has_tracks { self.most_readers().min(TRACKS_MAX) } else { 0 },
+            track: Extent::new(TRACK_LABELLED, 24.0),
+        }
+    }
+
+    /// Records that show only their keys, at any height.
+    fn with_keys(&self, has_labels: bool) -> Detail {
+        let (line, track) = match () {
+            () if self.is_single => (112.0, 36.0),
+            () if self.model.layers.whole_system => ((self.model.input.size.width / 30.0).clamp(38.0, 56.0), 24.0),
+            () => (62.0, 24.0),
+        };
+        let lowest = if self.model.layers.whole_system { 25.0 } else { 21.0 };
+        Detail {
+            contents: None,
+            wrapping: None,
+            line: Extent::new(if has_labels { 32.0 } else { lowest }, line),
+            tracks_max: self.most_readers().min(TRACKS_MAX),
+            track: if has_labels { Extent::new(TRACK_LABELLED, track) } else { Extent::fixed(TRACK_THIN) },
+        }
+    }
+
+    /// Scrolling would hide records for good in a picture that may grow, and hide that one log gets most of them.
+    fn may_wrap(&self) -> bool {
+        let (model, total) = (self.model, self.all.iter().map(|log| log.final_end).sum::<u64>());
+        let lanes = self.ranks.iter().filter(|(priority, _)| *priority != Priority::Folded).count();
+        let is_skewed = lanes >= 3 && self.slot_count - 1 > total / 2 && !model.layers.follows_user;
+        !model.is_scaled && (model.input.subject.options.fits_content || is_skewed)
+    }
+
+    /// The most detail with which every lane fits a column, or else the least detail.
+    pub fn plan(&self, column: Area, first_heading: f32) -> Plan {
+        let wrapping = |detail: Detail| {
+            let scrolling = |line: f32| {
+                let row = self.row(&detail, column, line);
+                let cells = self.cells(&detail, row, self.all.len());
+                cells.wrapped(row, self.slot_count, 0.0).map(|_| cells)
+            };
+            // Further lines make all lines lower, so the slots of the lowest line decide where a log wraps.
+            let cells = self.may_wrap().then(|| scrolling(detail.line.min))??;
+            let growth = self.stack(&detail, first_heading, column).extent().growth_in(column.height);
+            scrolling(detail.line.at(growth)).map(|_| Detail { wrapping: Some(cells), ..detail })
+        };
+        let plan = |detail: Detail| Plan {
+            stack: self.stack(&detail, first_heading, column),
+            hides_tracks: (1..self.most_readers()).contains(&detail.tracks_max),
+            has_key: false,
+            detail,
+        };
+        let (full, thin) = (self.contents.map(|contents| self.with_contents(contents)), self.with_keys(false));
+        let labelled = (self.has_offsets() && self.most_readers() <= TRACKS_MAX).then(|| self.with_keys(true));
+        let details =
+            [full.and_then(wrapping), full, labelled.and_then(wrapping), wrapping(thin), labelled, Some(thin)];
+        let fitting = details.into_iter().flatten().map(plan).find(|plan| plan.extent().min <= column.height);
+        let mut chosen = fitting.unwrap_or_else(|| {
+            // Tracks give way until there are a few lanes.
+            let pitch = (column.height - first_heading - NOTE) / self.all.len().clamp(1, 4) as f32;
+            let spare = ((pitch - LANE_PITCH_MIN) / TRACK_THIN) as usize;
+            plan(Detail { tracks_max: thin.tracks_max.min(spare.max(1)), ..thin })
+        });
+        let has_thin_tracks = chosen.detail.tracks_max > 0 && chosen.detail.track.min < TRACK_LABELLED;
+        chosen.has_key =
+            has_thin_tracks && self.model.layers.follows_user && chosen.extent().min + NOTE <= column.height;
+        chosen
+    }
+
+    /// The height of one line of a log with its tracks.
+    fn pitch(&self, detail: &Detail, index: usize) -> Extent {
+        let is_bare = detail.contents.is_some() && self.model.stays_empty(&self.all[index]);
+        detail.line + (detail.track * self.ranks[index].1.min(detail.tracks_max)).only_if(!is_bare)
+    }
+
+    fn stack(&self, detail: &Detail, first_heading: f32, column: Area) -> Stack {
+        let layers = self.model.layers;
+        let wrap = |cells: Cells| cells.wrapped(self.row(detail, column, detail.line.min), self.slot_count, 0.0);
+        let wrapped = detail.wrapping.and_then(wrap);
+        let mut rows = self.all.iter().enumerate().map(|(index, log)| Row {
+            size: self.pitch(detail, index) * wrapped.map_or(1, |cells| cells.lines(log)),
+            priority: self.ranks[index].0,
+        });
+        let heading = if layers.has_menus() { super::heading_height(self.model) } else { HEADING };
+        let section = |(place, topic): (usize, &logs::Topic<'_>)| Section {
+            heading: if place == 0 { first_heading } else { heading },
+            priority: self.topic_priorities[place],
+            rows: rows.by_ref().take(topic.lane_count()).collect(),
+            foot: LABELS.only_if(layers.transactions),
+        };
+        let sections = self.model.topics.iter().enumerate().map(section).collect();
+        let gap = Extent::new(3.0, if detail.contents.is_some() { 10.0 } else { gap::MEDIUM });
+        Stack { sections, gap, note: NOTE, rows_max: LANES_MAX }
+    }
+
+    /// The room for names such as `orders-0`, if they are wanted and leave most of a lane to the records.
+    fn full_name_width(&self, lane: Area) -> Option<f32> {
+        let last_names =
+            self.model.topics.iter().map(|it| format!("{}-{}", it.name, it.lane_count().saturating_sub(1)));
+        let size = if self.model.input.size.is_narrow() { font_size::SMALL } else { font_size::BODY };
+        let width = last_names.map(|name| font::width(&name, size, Face::Sans)).fold(0.0, f32::max) + gap::LARGE;
+        (self.model.layers.whole_system && width <= lane.width * 0.28).then_some(width)
+    }
+
+    /// The first line of slots in a lane whose lines are `line` high.
+    fn row(&self, detail: &Detail, lane: Area, line: f32) -> Area {
+        let is_narrow = self.model.input.size.is_narrow();
+        let tile = match self.model.topics.iter().map(logs::Topic::lane_count).max() {
+            _ if self.is_single => 0.0,
+            Some(..=10) if is_narrow => 32.0,
+            Some(..=100) if detail.contents.is_some() => 34.0,
+            Some(..=100) => 42.0,
+            _ => 54.0,
+        };
+        let (top, bottom) = match detail.contents {
+            Some(contents) => (if self.has_ruler(contents) { 3.0 } else { 7.0 }, 7.0),
+            None => ((line * 0.11).min(10.0), (line * 0.11).min(10.0)),
+        };
+        let row =
+            Area { y: lane.y + top, height: line - top - bottom, ..lane.inset(if is_narrow { 5.0 } else { 6.0 }, 0.0) };
+        let row = row.split_left(self.full_name_width(lane).unwrap_or(tile), 0.0).1;
+        row.split_right(if self.model.is_scaled { scale::COUNT_WIDTH } else { 0.0 }, 0.0).1
+    }
+
+    fn cells(&self, detail: &Detail, row: Area, lanes: usize) -> Cells {
+        let (model, needed) = (self.model, self.slot_count);
+        let cells = match detail.contents {
+            Some(_) if model.is_scaled => Cells::to_scale(row, scale::range(&self.all)),
+            None if model.is_scaled => Cells::to_scale(row, needed),
+            Some(contents) => {
+                Cells::fitted(row, contents.slot_width(row, needed), needed, self.has_ruler(contents), contents.foot)
+            }
+            None => {
+                let labels = model.followed.as_ref().filter(|_| row.width >= 380.0).map_or(0.0, |key| key.label_width);
+                Cells::new(row, self.key_width.max(labels), needed, lanes, self.has_offsets())
+            }
+        };
+        if model.colors_consumers { cells.uncolored() } else { cells }
+    }
+
+    /// Places the topics from the top of a column, and returns where they end.
+    pub fn place(&self, layout: &mut Layout<'a>, plan: &Plan, column: Area) -> f32 {
+        let (detail, fitted) = (&plan.detail, plan.stack.fit(column.height - plan.notes().min));
+        let slots = self.row(detail, column, detail.line.at(fitted.growth));
+        let count = fitted.sections.iter().map(|section| section.rows.len()).sum();
+        let cells = detail.wrapping.unwrap_or_else(|| self.cells(detail, slots, count));
+        for section in &fitted.sections {
+            let topic = &self.model.topics[section.index];
+            let first: usize = self.model.topics[..section.index].iter().map(logs::Topic::lane_count).sum();
+            for (number, span) in &section.rows {
+                let (log, row) = (self.all[first + number].clone(), Area { y: slots.y + span.start, ..slots });
+                let pitch = self.pitch(detail, first + number).at(fitted.growth);
+                let cells =
+                    detail.wrapping.and_then(|cells| cells.wrapped(row, self.slot_count, pitch)).unwrap_or(cells);
+                layout.lanes.push(Lane { log, area: span.row_of(column), row, cells, has_next: true });
+            }
+            let rows = section.rows.iter().map(|(_, span)| *span).chain(section.note).map(|span| span.row_of(column));
+            let (mut heading, mut note) =
+                (section.heading.row_of(column), section.note.map(|span| span.row_of(column)));
+            let body = rows.reduce(Area::union).unwrap_or(heading);
+            if section.rows.is_empty() {
+                let (right, left) = heading.split_right(heading.width * 0.56, gap::SMALL);
+                (heading, note) = (left.split_left(gap::SMALL, 0.0).1, Some(right.inset(0.0, 2.0)));
+            }
+            let shown = Vec::from_iter(section.rows.iter().map(|(number, _)| *number as u32));
+            let overflow = note.map(|area| Overflow::new(area, topic, &shown));
+            let mut hidden = overflow.iter().flat_map(|overflow| &overflow.hidden);
+            let hides_only_empty = hidden.all(|number| self.ranks[first + *number as usize].0 == Priority::Folded);
+            let has_lanes = !shown.is_empty();
+            layout.topics.push(TopicBox { place: section.index, heading, body, overflow, hides_only_empty, has_lanes });
+        }
+        layout.more_topics = fitted.note.map(|span| span.row_of(column));
+        let mut bottom = column.y + fitted.length;
+        [layout.note, layout.key] = [plan.hides_tracks, plan.has_key].map(|is_drawn| {
+            let line = is_drawn.then_some(Area { y: bottom + 2.0, height: NOTE - 2.0, ..column })?;
+            bottom += NOTE;
+            Some(line)
+        });
+        let top = layout.topics.first().map_or(column.y, |topic| topic.body.y);
+        layout.logs = Area { y: top, height: bottom - top, ..column };
+        layout.tracks = (detail.tracks_max, detail.track.at(fitted.growth));
+        layout.contents = detail.contents;
+        layout.has_full_names = self.full_name_width(column).is_some();
+        bottom
+    }
+}

@@ -1,0 +1,39 @@
+//! Explains the overview's marks at the top right, as far as the outcome line leaves room.
+
+use picture::{Area, Face, Item, Part, Picture, Point, Tone, font, text};
+use viewkit::font_size;
+use viewkit::labels::Space;
+
+use super::{splits, tracks, transactions};
+
+const SAMPLE_WIDTH: f32 = 26.0;
+const MARGIN: f32 = 14.0;
+
+/// The name of a mark's items, its meaning, and a sample of it.
+type Entry = (&'static str, &'static str, fn(Point) -> Vec<Part>);
+
+/// From right to left, so that the rarer marks move no others.
+const ENTRIES: [Entry; 4] = [
+    (tracks::POSITION, "Consumer position", |at| vec![tracks::position_dot(at, Tone::Dim)]),
+    (transactions::OPEN, "Open transaction", |at| transactions::open_chip(Area::around(at, 16.0, 13.0)).into()),
+    (transactions::STABLE, "Last stable offset", |at| {
+        vec![Part::line([at.offset(0.0, -7.0), at.offset(0.0, 7.0)], Tone::Ink, 2.0)]
+    }),
+    (splits::NAME, "Key changed partition", |at| splits::badge(at).into()),
+];
+
+pub fn draw(picture: &mut Picture) {
+    let Some(line) = picture.item("outcome").map(Item::position) else { return };
+    let (mut space, mut right) = (Space::between_words(picture), picture.size.width - MARGIN);
+    for (name, meaning, sample) in ENTRIES {
+        if picture.tone_of(name).is_none() {
+            continue;
+        }
+        let width = SAMPLE_WIDTH + font::width(meaning, font_size::SMALL, Face::Sans);
+        let Some(area) = space.place([Area::new(right - width, line.y - 8.0, width, 16.0)]) else { return };
+        let start = area.at(0.0, 0.5).offset(SAMPLE_WIDTH, 0.0);
+        let words = text(start, meaning).size(font_size::SMALL).dim();
+        picture.add(Item::new(format!("legend:{name}")).with(words).with_all(sample(start.offset(-12.0, 0.0))));
+        right = area.x;
+    }
+}

@@ -1,0 +1,315 @@
+//! The ways from the producers to the logs: their wires, and the records that have not landed yet.
+
+use std::collections::BTreeSet;
+
+use engine::event::Decision;
+use engine::snapshot::ProducerSnapshot;
+use engine::{EventKind, NodeId};
+use moves::actions;
+use picture::marks::{Emphasis, KeyStyle};
+use picture::{Area, Item, ItemId, Part, Picture, Point, Shade, Tone, curve, point};
+use viewkit::logs::{self, Bundle, Lane, RecordIds};
+
+use super::layout::Layout;
+use super::model::{Model, Producer, writes};
+use super::producers::{has_ended, is_running};
+use super::{links, rails};
+
+/// The width of a chip that waits on a wire or in a card.
+pub const CHIP: f32 = 66.0;
+/// How far back the routes in use are looked for, besides in the logs.
+const EVENTS_MAX: usize = 1_000;
+
+/// The routes in use, each by its partition's number, its topic and its producer.
+type Used<'a> = BTreeSet<(u32, &'a str, &'a str)>;
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    let used = if model.layers.unused_routes { Used::new() } else { used_routes(model, layout) };
+    for (place, card) in &layout.producers.shown {
+        let producer = &model.producers[*place];
+        let Some(now) = producer.now else { continue };
+        if layout.elsewhere(model, &writes(model.run.scenario, now)).is_none() && !has_ended(now) {
+            draw_wires(picture, model, layout, &used, producer, *card);
+        }
+        route_of_key(model, layout, now, *card).into_iter().for_each(|route| picture.add(route));
+    }
+}
+
+/// Where records leave a card.
+pub fn outlet(layout: &Layout<'_>, card: Area) -> Point {
+    match () {
+        () if layout.has_rails => card.at(0.0, 0.5),
+        () if !layout.is_beside => card.at(0.5, 1.0),
+        () if layout.is_of_consumer(card) => card.at(0.0, 0.85),
+        () => card.at(if card.x > layout.logs.x { 0.0 } else { 1.0 }, 0.5),
+    }
+}
+
+/// The points that a record passes between its producer, or the place where it waited, and its slot.
+pub fn route(layout: &Layout<'_>, lane: &Lane<'_>, card: Area, offset: u64) -> Vec<Point> {
+    if let Some(corners) = trunk(layout, card, lane.slot(offset)) {
+        return corners[corners.len() - 3..].to_vec();
+    }
+    match () {
+        () if layout.is_beside => vec![waiting_place(layout, card, lane.slot(offset)).center()],
+        () if layout.has_rails => rails::to_lane(layout, card, lane.area)[1..3].to_vec(),
+        () if layout.is_single => elbow(layout, card, lane.slot(offset))[1..3].to_vec(),
+        () => Vec::new(),
+    }
+}
+
+/// Where a record rests on its way from a card to a row.
+pub fn waiting_place(layout: &Layout<'_>, card: Area, row: Area) -> Area {
+    if let Some(room) = layout.hashing.filter(|_| !layout.is_beside || card.x < layout.logs.x) {
+        let center = if layout.is_beside {
+            point(room.x + 86.0, card.center().y)
+        } else {
+            room.at(0.0, 0.5).offset(CHIP / 2.0, 0.0)
+        };
+        return Area::around(center, CHIP, card.height.min(26.0));
+    }
+    let inlet = layout.inlet(card, row);
+    let gap = outlet(layout, card).x - inlet.x;
+    let width = CHIP.min(gap.abs() - 2.0);
+    Area::around(
+        inlet.offset((width / 2.0 + 5.0).min(gap.abs() / 2.0) * gap.signum(), 0.0),
+        width,
+        row.height.min(28.0),
+    )
+}
+
+/// The wire from a card above the log down to a slot.
+fn elbow(layout: &Layout<'_>, card: Area, slot: Area) -> [Point; 4] {
+    let (from, x) = (card.at(0.5, 1.0), slot.center().x);
+    let y = from.y + (layout.logs.y - from.y) * 0.4;
+    [from, point(from.x, y), point(x, y), point(x, layout.logs.y + 2.0)]
+}
+
+/// The same around the right end of a log, to a slot on a further line.
+fn detour(layout: &Layout<'_>, card: Area, slot: Area) -> [Point; 5] {
+    let ([from, turn, ..], x, tip) = (elbow(layout, card, slot), layout.logs.right() + 3.0, slot.at(1.0, 0.5));
+    [from, turn, point(x, turn.y), point(x, tip.y), tip]
+}
+
+fn wire(layout: &Layout<'_>, card: Area, row: Area) -> Vec<Point> {
+    if let Some(corners) = trunk(layout, card, row) {
+        return corners;
+    }
+    let (from, to) = (outlet(layout, card), layout.inlet(card, row));
+    let bend = (to.x - from.x) * 0.45;
+    curve([from, from.offset(bend, 0.0), to.offset(-bend * 1.4, 0.0), to])
+}
+
+/// The arrow to a log. From the right, it reaches the slot of the next record.
+fn arrow(layout: &Layout<'_>, card: Area, lane: &Lane<'_>) -> Vec<Point> {
+    if layout.has_rails {
+        return rails::to_lane(layout, card, lane.area);
+    }
+    if let Some(corners) = trunk(layout, card, lane.slot(0)) {
+        return corners;
+    }
+    let goes_back = layout.is_of_consumer(card) && lane.area.center().y < card.y;
+    let (from, next) = (if goes_back { card.at(0.0, 0.15) } else { outlet(layout, card) }, lane.slot(lane.log.end));
+    let (edge, tip) = match card.x > layout.logs.x {
+        // A log that is drawn to scale has its length there.
+        true if layout.consumers.shown.is_empty() && lane.row.right() + 8.0 > lane.area.right() => {
+            (layout.inlet(card, next).offset(4.0, 0.0), next.at(1.0, 0.5).offset(3.0, 0.0))
+        }
+        true => {
+            // Consumers' arrows leave from the middle.
+            let corner = lane.area.at(1.0, if goes_back { 0.85 } else { 0.15 });
+            let tip = if layout.is_of_consumer(card) { corner } else { layout.inlet(card, next) };
+            (tip.offset(8.0, 0.0), tip)
+        }
+        false => (layout.inlet(card, lane.slot(0)).offset(-8.0, 0.0), layout.inlet(card, lane.slot(0))),
+    };
+    let bend = (edge.x - from.x) * 0.6;
+    let mut points = curve([from, from.offset(bend, 0.0), edge.offset(-bend, 0.0), edge]);
+    points.push(tip);
+    points
+}
+
+fn used_routes<'a>(model: &Model<'a>, layout: &Layout<'a>) -> Used<'a> {
+    let mut used = Used::new();
+    for log in layout.lanes.iter().map(|lane| &lane.log) {
+        used.extend(log.records.iter().map(|entry| (log.number, log.topic, &*entry.record.producer)));
+    }
+    for event in model.run.past.iter().rev().take(EVENTS_MAX) {
+        if let EventKind::RecordPartitioned { producer, partition, .. } = &event.kind {
+            used.insert((partition.partition, &partition.topic, producer));
+        }
+    }
+    used
+}
+
+/// The corners of a wire that passes the arithmetic, and then runs along the logs to a row. `None` for other wires.
+fn trunk(layout: &Layout<'_>, card: Area, row: Area) -> Option<Vec<Point>> {
+    let room = layout.hashing.filter(|_| !layout.is_beside || card.x < layout.logs.x)?;
+    let (from, to) = (outlet(layout, card), point(layout.logs.x, row.center().y));
+    if !layout.is_beside {
+        let (x, y) = (to.x - 11.0, room.center().y);
+        return Some(vec![from, point(from.x, y), point(x, y), point(x, to.y), to]);
+    }
+    // Neighbors have trunks of their own.
+    let rank = layout.producers.shown.iter().filter(|(_, other)| other.y < card.y).count();
+    let x = to.x - 14.0 - 5.0 * (rank % 3) as f32;
+    Some(vec![from, point(x, from.y), point(x, to.y), to])
+}
+
+/// The wire from a card to a row in the color of the record `id` that travels on it.
+pub fn lit_wire(model: &Model<'_>, layout: &Layout<'_>, id: &str, card: Area, row: Area, tone: Tone) -> Option<Item> {
+    let line = ((layout.is_beside && model.layers.unused_routes) || trunk(layout, card, row).is_some())
+        .then(|| Part::line(wire(layout, card, row), tone.shade(Shade::Vivid), 2.0))?;
+    Some(Item::new(format!("lit:{id}")).with(line).cause())
+}
+
+fn draw_wires(
+    picture: &mut Picture,
+    model: &Model<'_>,
+    layout: &Layout<'_>,
+    used: &Used<'_>,
+    producer: &Producer<'_>,
+    card: Area,
+) {
+    let node = NodeId::Producer { name: producer.name.into() };
+    let is_written = |lane: &&Lane<'_>| {
+        let known = producer.now.and_then(|now| now.metadata.get(lane.log.topic));
+        let known = known.filter(|_| !model.conceals(ItemId::producer(producer.name)));
+        lane.log.state.is_some()
+            && known.is_none_or(|count| lane.log.number < *count)
+            && (producer.topics.is_empty() || producer.topics.contains(&lane.log.topic))
+    };
+    let mut lanes = layout.lanes.iter().filter(is_written);
+    let is_new = producer.now.is_some_and(|now| now.sent_count == 0) && !model.layers.whole_system;
+    let wires: Vec<(Option<&Lane<'_>>, Part)> = if layout.has_columns() && !model.layers.unused_routes {
+        let written = lanes.filter(|lane| is_new || used.contains(&(lane.log.number, lane.log.topic, producer.name)));
+        let tone = match () {
+            () if layout.is_of_consumer(card) => Tone::Accent,
+            () if model.layers.hashing => Tone::Wire,
+            () => Tone::Faint,
+        };
+        written.map(|lane| (Some(lane), Part::arrow(arrow(layout, card, lane), tone, 1.5))).collect()
+    } else if layout.is_beside {
+        lanes.map(|lane| (Some(lane), Part::line(wire(layout, card, lane.slot(0)), Tone::Wire, 1.25))).collect()
+    } else if model.layers.whole_system {
+        // An arrow down would point at the first topic, whichever the producer writes to.
+        Vec::new()
+    } else {
+        let down = [card.at(0.5, 1.0), point(card.center().x, layout.logs.y - 2.0)];
+        Vec::from_iter(lanes.next().map(|lane| match layout.is_single {
+            true if lane.line_of(lane.log.end) == 0 => {
+                (Some(lane), Part::arrow(elbow(layout, card, lane.slot(lane.log.end)), Tone::Faint, 1.5))
+            }
+            true => (Some(lane), Part::arrow(detour(layout, card, lane.slot(lane.log.end)), Tone::Faint, 1.5)),
+            false => (None, Part::arrow(down, Tone::Faint, 1.5)),
+        }))
+    };
+    let topics = model.topics.iter().filter(|topic| layout.is_beside && producer.topics.contains(&topic.name));
+    let folded = topics.filter_map(|topic| layout.folded_row(model, topic.name));
+    let folded = Vec::from_iter(folded.map(|row| Part::line(wire(layout, card, row), Tone::Wire, 1.25)));
+    if !folded.is_empty() {
+        picture.add(Item::new(format!("folded-wires:{}", producer.name)).with_all(folded));
+    }
+    if model.input.subject.is_playground {
+        let shared = layout.consumers.shown.iter().find(|(_, other)| *other == card);
+        let owner =
+            shared.map_or(ItemId::producer(producer.name), |(place, _)| ItemId::consumer(model.consumers[*place].name));
+        for (lane, wire) in wires {
+            picture.add(links::item(model, &node, lane, wire).inside(owner.clone()));
+        }
+    } else {
+        picture.add(Item::new(format!("wires:{}", producer.name)).with_all(wires.into_iter().map(|(_, wire)| wire)));
+    }
+}
+
+/// Whether a producer only forwards what a consumer reads, and that consumer has stopped.
+fn is_idle_copier(model: &Model<'_>, producer: &str) -> bool {
+    let snapshot = model.run.snapshot;
+    let stopped = snapshot.consumers.iter().filter(|consumer| consumer.is_paused || actions::has_ended(consumer));
+    let mut copies = stopped.filter_map(|consumer| model.run.starts.consumer(&consumer.name, snapshot.moment)?.copy_to);
+    copies.any(|copy| copy.producer == producer)
+}
+
+/// The wire that the followed key would take now, if the producer has sent that key.
+fn route_of_key(model: &Model<'_>, layout: &Layout<'_>, producer: &ProducerSnapshot, card: Area) -> Option<Item> {
+    let followed =
+        model.followed.as_ref().filter(|_| layout.is_beside && model.layers.unused_routes && is_running(producer))?;
+    let (record, sent_to, decision) = model.run.past.iter().rev().find_map(|event| match &event.kind {
+        EventKind::RecordPartitioned { record, producer: sender, partition, decision, .. }
+            if *sender == producer.name && followed.includes(record) =>
+        {
+            Some((record, partition, decision))
+        }
+        _ => None,
+    })?;
+    let client = partitioner::client(&producer.client)?.with_configs(|name| producer.configs.get(name).map(|it| &**it));
+    let partition = match decision {
+        Decision::Hashed { .. } => client.partition(record.key.as_deref(), *producer.metadata.get(&sent_to.topic)?)?,
+        _ => sent_to.partition,
+    };
+    let lane = layout.lane(&sent_to.topic, partition).filter(|_| !is_idle_copier(model, &producer.name))?;
+    let line = Part::arrow(wire(layout, card, lane.slot(0)), followed.style(model.run).tone, 3.0);
+    Some(Item::new(format!("route:{}", producer.name)).with(line))
+}
+
+/// Where a card above the logs holds its waiting records: inside it if it is wide, else on its lower edge.
+pub fn tray(model: &Model<'_>, card: Area) -> Area {
+    match !model.layers.has_menus() && card.width >= if model.may_command() { 320.0 } else { 230.0 } {
+        true => Area::around(card.at(1.0, 0.5).offset(-CHIP / 2.0 - 6.0, 0.0), CHIP, (card.height - 6.0).min(26.0))
+            .inset(2.0, 0.0),
+        false => Area::around(card.at(0.5, 1.0).offset(-14.0, 4.0), 12.0, 12.0),
+    }
+}
+
+/// Draws the records that have not landed: on the wire before each lane, or in the card of each producer.
+pub fn draw_bundles(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {
+    let lane_of = |bundle: &Bundle<'_>| layout.lane(bundle.topic, bundle.partition).map(|lane| lane.slot(0));
+    let row_of = |bundle: &Bundle<'_>| lane_of(bundle).or_else(|| layout.folded_row(model, bundle.topic));
+    let mut places: Vec<(Area, Area, Vec<&Bundle<'_>>)> = Vec::new();
+    for bundle in &model.bundles {
+        let producer = model.producers.iter().position(|producer| producer.name == bundle.producer);
+        let Some((producer, card)) = producer.and_then(|place| Some((place, layout.producers.of(place)?))) else {
+            continue;
+        };
+        let place = match row_of(bundle) {
+            Some(row) if layout.is_beside || layout.hashing.is_some() => waiting_place(layout, card, row),
+            _ if !layout.is_beside && layout.producers.has(producer) => tray(model, card),
+            _ => continue,
+        };
+        match places.iter_mut().find(|(other, ..)| other.overlaps(place)) {
+            Some((.., bundles)) => bundles.push(bundle),
+            None => places.push((place, card, vec![bundle])),
+        }
+    }
+    for (index, (place, card, bundles)) in places.iter().enumerate() {
+        let count: u64 = bundles.iter().map(|bundle| bundle.count).sum();
+        let newest = bundles.iter().filter_map(|bundle| bundle.records.first()).map(|(record, _)| *record);
+        let newest = newest.max_by_key(|record| (record.timestamp, record.id));
+        // A stream often sends at the very moment at which a figure opens.
+        if model.layers.has_brief_cards()
+            && model.input.cue.is_none()
+            && count == 1
+            && newest.is_some_and(|it| it.timestamp == model.input.now)
+        {
+            continue;
+        }
+        let id = newest.map_or_else(|| format!("bundle:{index}"), |record| ids.claim(record));
+        let (label, style) = match newest.filter(|_| count == 1).map(logs::key_of) {
+            Some(key) => (logs::key_label(key).to_owned(), model.key_style(key)),
+            None => (format!("× {count}"), KeyStyle::KEYLESS),
+        };
+        let Some(latest) =
+            bundles.iter().max_by_key(|it| it.records.first().map(|(record, _)| (record.timestamp, record.id)))
+        else {
+            continue;
+        };
+        let row = row_of(latest).unwrap_or(*place);
+        lit_wire(model, layout, &id, *card, row, style.tone).into_iter().for_each(|lit| picture.add(lit));
+        let mut chip = Item::new(id).with_all(logs::record_chip(*place, &label, style, 12.0, Emphasis::Solid));
+        if let Some(corners) = trunk(layout, *card, row).filter(|_| lane_of(latest).is_none()) {
+            chip = chip.exits_along([&corners[corners.len() - 3..], &[row.center()]].concat());
+        }
+        let label = format!("{} on the way", units::count(count, "record"));
+        picture.add(chip.enters_from(outlet(layout, *card)).floating().label(label));
+    }
+}

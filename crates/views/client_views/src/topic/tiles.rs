@@ -1,0 +1,132 @@
+//! A tile for each partition of a group. It rests on its owner's card, and travels from member to member.
+
+use engine::group::{GroupEvent, GroupState};
+use engine::{Event, EventKind};
+use picture::{Area, Face, Item, ItemId, Part, Picture, Shade, Tone, font, text};
+use viewkit::{font_size, gap};
+
+use super::layout::Layout;
+use super::model::{Model, assigned, is_share};
+
+/// How far the last and the next owner of a partition are looked for.
+const EVENTS_MAX: usize = 1_000;
+/// The room for the number of the tiles that do not fit.
+const COUNT_WIDTH: f32 = 34.0;
+const HEIGHT_MAX: f32 = 22.0;
+
+type Partition<'a> = (&'a str, u32);
+
+/// A partition with its text and its place.
+struct Tile<'a> {
+    partition: Partition<'a>,
+    name: String,
+    area: Area,
+}
+
+/// Lines up the tiles that fit, and returns the rest of the row. Those of a single topic may go by their numbers.
+fn line_up<'a>(partitions: &[Partition<'a>], is_one_topic: bool, row: Area) -> (Vec<Tile<'a>>, Area) {
+    let width = |name: &str| font::width(name, font_size::SMALL, Face::Sans) + gap::LARGE;
+    let fit =
+        |names: &[String]| names.iter().map(|name| width(name) + gap::SMALL).sum::<f32>() <= row.width + gap::SMALL;
+    let mut names = Vec::from_iter(partitions.iter().map(|(topic, number)| format!("{topic}-{number}")));
+    if is_one_topic && !fit(&names) {
+        names = partitions.iter().map(|(_, number)| format!("P{number}")).collect();
+    }
+    let kept = if fit(&names) { 0.0 } else { COUNT_WIDTH + gap::SMALL };
+    let (mut tiles, mut rest) = (Vec::new(), Area::around(row.center(), row.width, row.height.min(HEIGHT_MAX)));
+    for (&partition, name) in partitions.iter().zip(names) {
+        if width(&name) + kept > rest.width + 0.1 {
+            break;
+        }
+        let area;
+        (area, rest) = rest.split_left(width(&name), gap::SMALL);
+        tiles.push(Tile { partition, name, area });
+    }
+    (tiles, rest)
+}
+
+impl Tile<'_> {
+    /// `holder` is the group, or the consumer if the partition is not the group's to hand on.
+    fn item(&self, holder: &str, is_moving: bool) -> Item {
+        let (fill, ink) =
+            if is_moving { (Tone::Ink.into(), Tone::Panel) } else { (Tone::Ink.shade(Shade::Wash), Tone::Ink) };
+        Item::new(format!("tile:{holder}:{}-{}", self.partition.0, self.partition.1))
+            .with(Part::rect(self.area, 6.0).fill(fill))
+            .with(text(self.area.center(), &self.name).size(font_size::SMALL).middle().tone(ink))
+            .floating()
+    }
+}
+
+fn note(id: String, wordings: &[String], area: Area) -> Item {
+    let fits = |words: &&String| font::width(words, font_size::SMALL, Face::Sans) <= area.width;
+    let words = wordings.iter().find(fits).map_or("", String::as_str);
+    Item::new(id).with(text(area.at(0.0, 0.5), words).size(font_size::SMALL).dim())
+}
+
+/// The member that reads a partition for its group.
+fn owner<'a>(model: &Model<'a>, reader: usize, partition: Partition<'a>) -> Option<usize> {
+    let (place, _) = model.owner_of(partition, reader)?;
+    model.consumers[place].now.is_some_and(|now| !model.is_gone(now)).then_some(place)
+}
+
+/// Draws the partitions of the consumer at a place in the model, in a row of its card.
+pub fn draw_owned(picture: &mut Picture, model: &Model<'_>, place: usize, row: Area) {
+    let consumer = &model.consumers[place];
+    let Some(now) = consumer.now.filter(|now| !model.is_gone(now)) else { return };
+    let owned = Vec::from_iter(assigned(now).map(|(topic, number, _)| (topic, number)));
+    let (reader, id) = (&model.readers[consumer.reader], ItemId::consumer(consumer.name).to_string());
+    let (tiles, rest) = line_up(&owned, reader.has_one_topic(), row);
+    for tile in &tiles {
+        let is_of_group =
+            reader.is_group && !is_share(now) && owner(model, consumer.reader, tile.partition) == Some(place);
+        picture.add(tile.item(if is_of_group { reader.name } else { &id }, false));
+    }
+    if let hidden @ 1.. = owned.len() - tiles.len() {
+        let wordings = [format!("+{}", units::count(hidden, "partition")), format!("+{hidden}")];
+        picture.add(note(format!("more-tiles:{}", consumer.name), &wordings, rest));
+    }
+}
+
+/// Draws the partitions that have no owner while their group rebalances.
+pub fn draw_in_transit<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'_>, reader: usize, row: Area) {
+    let (run, group) = (model.run, &model.readers[reader]);
+    let state = run.snapshot.groups.iter().find(|it| *it.group == *group.name).map(|it| it.state);
+    if model.is_share_group(reader) || matches!(state, None | Some(GroupState::Empty | GroupState::Dead)) {
+        return;
+    }
+    let is_read = |name: &str| {
+        model.members(reader).flat_map(|it| &it.membership).flat_map(|it| &it.topics).any(|it| **it == *name)
+    };
+    let topics = model.topics.iter().filter(|topic| is_read(topic.name));
+    let partitions = topics.flat_map(|topic| (0..topic.partition_count() as u32).map(|number| (topic.name, number)));
+    let unowned = Vec::from_iter(partitions.filter(|partition| owner(model, reader, *partition).is_none()));
+    let (tiles, rest) = line_up(&unowned, group.has_one_topic(), row);
+    let mut next = None;
+    for tile in &tiles {
+        let holder = |event: &Event| holder_in(model, reader, tile.partition, event);
+        let card = |place: usize| layout.consumers.of(place).map(Area::center);
+        next = run.future.iter().take(EVENTS_MAX).find_map(holder).filter(|_| model.input.shows_future);
+        // These matter where a card has no room for the tile.
+        let mut item = tile.item(group.name, true).exits_along(Vec::from_iter(next.and_then(card)));
+        item.motion.from = run.past.iter().rev().take(EVENTS_MAX).find_map(holder).and_then(card);
+        picture.add(item.label(format!("{} has no owner in group {}", tile.name, group.name)));
+    }
+    let wordings = match (unowned.len() - tiles.len(), next) {
+        (0, _) if tiles.is_empty() && state == Some(GroupState::Stable) => return,
+        (0, _) if tiles.is_empty() => vec!["Rebalancing".to_owned()],
+        (0, Some(next)) if tiles.len() == 1 => {
+            let name = model.input.subject.label(model.consumers[next].name);
+            vec![format!("is moving to {name}"), format!("to {name}")]
+        }
+        (0, _) => vec!["without an owner".to_owned(), "unowned".to_owned()],
+        (hidden, _) => vec![format!("+{hidden} without an owner"), format!("+{hidden}")],
+    };
+    picture.add(note(format!("transit:{}", group.name), &wordings, rest));
+}
+
+/// The member of a group that has a partition after an event.
+fn holder_in(model: &Model<'_>, reader: usize, partition: Partition<'_>, event: &Event) -> Option<usize> {
+    let EventKind::Group(GroupEvent::AssignmentChanged { consumer, owned }) = &event.kind else { return None };
+    owned.iter().find(|it| (&*it.topic, it.partition) == partition)?;
+    model.consumers.iter().position(|it| it.reader == reader && *it.name == **consumer)
+}

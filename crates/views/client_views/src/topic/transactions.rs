@@ -1,0 +1,88 @@
+//! Transactions in the logs: open records, the last stable offset, and markers that come from the coordinator.
+
+use std::rc::Rc;
+
+use engine::snapshot::{Fate, LogRecord};
+use engine::transaction::MarkerKind;
+use picture::{Area, Dash, Face, Item, ItemId, Part, Picture, Point, Shade, Tone, font, marks, point, text};
+use viewkit::font_size;
+use viewkit::labels::Space;
+use viewkit::logs::Lane;
+
+use super::lanes;
+use super::layout::Layout;
+use super::model::{Model, RECENT};
+
+/// The names of the records of open transactions, and of the lines before them.
+pub const OPEN: &str = "open";
+pub const STABLE: &str = "lso";
+
+pub fn open_chip(area: Area) -> [Part; 2] {
+    let radius = (area.height * 0.3).min(10.0);
+    let body = Part::rect(area, radius).fill(Tone::Panel).stroke(Tone::Accent, 1.0).dash(Dash::Dashed);
+    [body, Part::hatch(area, radius, Tone::Accent.shade(Shade::Vivid)).opacity(0.16)]
+}
+
+/// Stripes a record whose transaction has no marker yet.
+pub fn mark(lane: &Lane<'_>, entry: &LogRecord, mut item: Item) -> Item {
+    if entry.origin.and_then(|origin| origin.fate) != Some(Fate::Open) {
+        return item;
+    }
+    let [body, stripes] = open_chip(lane.slot(entry.offset));
+    item.parts[0] = body;
+    item.label = item.label.map(|label| format!("{label}, in an open transaction"));
+    item.with(stripes).named(OPEN, Tone::Accent)
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, space: &mut Space) {
+    for lane in &layout.lanes {
+        stable_line(model, layout, lane, space).into_iter().for_each(|line| picture.add(line));
+        for entry in lane.log.records.iter().rev().take_while(|entry| is_recent(model, entry)) {
+            let Some(origin) = coordinator(picture, model, entry) else { continue };
+            let id = format!("marker:{}@{}", lane.log.name, entry.offset);
+            if let Some(marker) = picture.items.iter_mut().find(|item| item.id == id) {
+                Rc::make_mut(marker).motion.from = Some(origin);
+            }
+        }
+    }
+    for topic in &layout.topics {
+        let Some((overflow, now)) = topic.overflow.as_ref().zip(model.topics[topic.place].now) else { continue };
+        let hidden = overflow.hidden.iter().filter_map(|number| now.partitions.get(*number as usize));
+        let recent = hidden.flat_map(|log| log.records.iter().rev().take_while(|entry| is_recent(model, entry)));
+        let markers = recent.filter_map(|entry| Some((entry, entry.origin?.marker?)));
+        if let Some((entry, kind)) = markers.max_by_key(|(entry, _)| entry.appended) {
+            let center = overflow.area.at(1.0, 0.5).offset(-2.0, 0.0);
+            let item = Item::new(format!("folded-marker:{}:{}", now.name, entry.appended.sequence));
+            let origin = coordinator(picture, model, entry).unwrap_or(center);
+            picture.add(item.with_all(marks::marker(center, 8.0, kind == MarkerKind::Commit)).enters_from(origin));
+        }
+    }
+}
+
+fn is_recent(model: &Model<'_>, entry: &LogRecord) -> bool {
+    model.input.now.0 < entry.appended.time.0 + RECENT
+}
+
+/// The place of the broker that has written a marker.
+fn coordinator(picture: &Picture, model: &Model<'_>, entry: &LogRecord) -> Option<Point> {
+    let origin = entry.origin.filter(|origin| origin.marker.is_some())?;
+    let transaction = model.run.snapshot.transactions.iter().find(|it| it.producer_id == origin.producer_id)?;
+    Some(picture.item(&ItemId::Broker(transaction.coordinator?).to_string())?.position())
+}
+
+/// The line before the first record that a `read_committed` consumer has to wait for.
+fn stable_line(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, space: &mut Space) -> Option<Item> {
+    let state =
+        lane.log.state.filter(|state| state.leader.is_some() && state.last_stable_offset < state.high_watermark)?;
+    let offset = state.last_stable_offset;
+    let foot = lanes::before_offset(lane, offset);
+    let top = point(foot.x, lane.slot(offset).y - 3.0);
+    let words = format!("Last stable offset {offset}");
+    let width = font::width(&words, font_size::SMALL, Face::Sans);
+    let below = [foot.x - width - 3.0, foot.x + 5.0].map(|x| lanes::below_topic(model, layout, lane, x, width));
+    let label = space.place(below.into_iter().flatten().filter(|area| area.y - foot.y < 12.0));
+    let line = Part::line([top, point(foot.x, label.map_or(foot.y, Area::bottom))], Tone::Ink, 2.0);
+    let caption = label.map(|area| text(area.center(), &words).size(font_size::SMALL).middle());
+    let item = Item::new(format!("{STABLE}:{}", lane.log.name)).with(line).with_all(caption);
+    Some(item.named(STABLE, Tone::Ink).label(words).inside(lane.log.id()))
+}
