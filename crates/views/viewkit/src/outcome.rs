@@ -21,7 +21,7 @@ pub trait Claim {
     fn words(&self) -> Outcome;
 
     fn outcome(&self) -> Outcome {
-        Outcome { claim: Some(self.id()), ..self.words() }
+        self.words().claiming(self.id())
     }
 }
 
@@ -85,6 +85,11 @@ impl Outcome {
     /// States a harm in the view's own words, which must include the audit's count.
     pub fn harm(harm: Harm, headline: impl Into<String>) -> Outcome {
         Outcome { claim: Some(harm.name()), harms: vec![harm], ..Outcome::new(harm::severity(harm), headline) }
+    }
+
+    #[must_use]
+    fn claiming(self, id: &'static str) -> Outcome {
+        Outcome { claim: Some(id), ..self }
     }
 
     /// Adds a shorter wording of the headline.
@@ -198,7 +203,9 @@ fn lagging_leader(run: &Run<'_>) -> Option<Outcome> {
             let own = state.logs.iter().find(|log| Some(log.broker) == state.leader && !log.is_leader)?;
             state.logs.iter().any(|other| other.log_end_offset > own.log_end_offset).then_some(own.broker)
         })?;
-    let outcome = Outcome::warning(format!("Broker {elected} is taking over as a leader")).or("A leader is changing");
+    let outcome = Outcome::warning(format!("Broker {elected} is taking over as a leader"))
+        .or("A leader is changing")
+        .claiming("leader-changing");
     Some(outcome.because("It lacks records that another replica has.").because("It lacks some records."))
 }
 
@@ -214,7 +221,7 @@ fn client_down(run: &Run<'_>, name: &str, label: &str) -> Option<Outcome> {
         ClientProcess::Running if has_failed => ("has failed", "restarts"),
         ClientProcess::Running => return None,
     };
-    let outcome = Outcome::warning(format!("{label} {state}")).or(format!("A {role} {state}"));
+    let outcome = Outcome::warning(format!("{label} {state}")).or(format!("A {role} {state}")).claiming("client-down");
     Some(outcome.because(format!("It {work} nothing until it {remedy}.")))
 }
 

@@ -13,7 +13,7 @@ pub use index::{KeyIndex, RECORDS_MAX};
 /// What the leaders' logs hold now, aborted records included. An offline partition counts with its longest replica.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SplitKeys {
-    /// The number of distinct pairs of topic and key, split or not.
+    /// The keys of the topics that have a split key, whether they are split or not.
     pub total: u64,
     /// Every key that is in more than one partition, oldest split first.
     pub keys: Vec<SplitKey>,

@@ -32,7 +32,7 @@ fn a_cause_is_named_only_if_it_alone_moves_the_key() {
     ] {
         let split = read(&KeyIndex::default(), &open(&format!("topic t partitions=3\np send t k1..40\n{change}")));
         let causes = Vec::from_iter(split.keys.into_iter().map(|key| key.cause));
-        assert_eq!((split.total, split.is_complete), (40, true), "{change}");
+        assert_eq!((split.total, split.is_complete), (if expected.is_empty() { 0 } else { 40 }, true), "{change}");
         let is_same = causes.iter().all(|it| expected.contains(it)) && expected.iter().all(|it| causes.contains(it));
         assert!(is_same, "{change}: {causes:?}");
     }

@@ -29,7 +29,8 @@ fn refused_member(input: &Input<'_>) -> Option<Outcome> {
     let is_common = input.runs.iter().all(|other| other.audit.refusals() == refusals);
     let side = if is_common { String::new() } else { format!(" ({})", title(input, index, first)) };
     let brief = format!("{who} cannot join{side}");
-    let mut outcome = Outcome::bad(format!("{brief}: {error}")).or(brief).or("A consumer cannot join");
+    let mut outcome =
+        Outcome::bad(format!("{brief}: {error}")).or(brief).or("A consumer cannot join").claiming("join-refused");
     // A narrow picture has room for the error's name only in the detail.
     if !input.size.is_narrow() {
         let message = first.error.message.trim_end_matches('.');

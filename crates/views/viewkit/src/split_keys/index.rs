@@ -196,7 +196,9 @@ impl Keys {
         split.order_by(|(at, one), (other_at, other)| {
             (at, &one.topic, &one.key).cmp(&(other_at, &other.topic, &other.key))
         });
-        let total = self.all.iter().filter(|key| !key.by_partition.is_empty()).count() as u64;
+        let topics = engine::sorting::set(split.iter().map(|(_, key)| &*key.topic));
+        let total =
+            self.all.iter().filter(|key| !key.by_partition.is_empty() && topics.contains(&*key.topic)).count() as u64;
         SplitKeys { total, keys: split.into_iter().map(|(_, key)| key).collect(), is_complete }
     }
 }

@@ -16,6 +16,7 @@ pub struct Spread {
     pub routed: BTreeSet<u32>,
 }
 
+/// All keys of the topics that have a split key.
 pub fn spreads(timeline: &Timeline<RunStats>, snapshot: &Snapshot) -> Vec<Spread> {
     let routed_id = |kind: &EventKind| match kind {
         EventKind::RecordPartitioned { record, decision, .. } if *decision != Decision::Explicit => Some(record.id),
@@ -37,6 +38,9 @@ pub fn spreads(timeline: &Timeline<RunStats>, snapshot: &Snapshot) -> Vec<Spread
             }
         }
     }
+    let affected =
+        BTreeSet::from_iter(keys.iter().filter(|(_, key)| key.stored.len() > 1).map(|((topic, _), _)| *topic));
+    keys.retain(|(topic, _), _| affected.contains(topic));
     keys.into_values().collect()
 }
 
