@@ -94,10 +94,12 @@ impl ControlBoxProps {
             ButtonVariant::Placeholder => ("picture-button dashed", None),
             ButtonVariant::Toggle(is_on) => ("picture-button", Some(aria(is_on))),
         };
+        // A menu's text may be its current value, which a screen reader has to say too.
+        let name = if is_menu && !label.contains(text) { format!("{label}, {text}") } else { label.clone() };
         let (surface, id) = (self.surface.clone(), id.clone());
         let onclick = if is_menu { Callback::from(move |_| surface.toggle_menu(&id)) } else { self.press(0) };
         html! {
-            <button type="button" {class} aria-label={(text != label).then(|| label.clone())} title={text.is_empty().then(|| label.clone())}
+            <button type="button" {class} aria-label={(text != label).then_some(name)} title={text.is_empty().then(|| label.clone())}
                 aria-pressed={is_pressed} aria-haspopup={is_menu.then_some("menu")} aria-expanded={is_menu.then(|| aria(self.is_open))}
                 aria-disabled={matches!(kind, ControlKind::Button(Action::Refuse(_), _)).then_some("true")} {onclick}>
                 { style.icon.map(|it| icon(it.path())) }{ text }
