@@ -9,6 +9,7 @@ use serde::Deserialize;
 use ui::controls::{Choice, Select};
 use ui::loading::data;
 use ui::notices::TRADEMARK;
+use views::View;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::{
@@ -64,7 +65,7 @@ pub fn Scenarios(SheetsProps { playground, state, .. }: &SheetsProps) -> Html {
             <div class="button-row">
                 { leads_to("Paste tool output or configs", Sheet::Paste) }
                 <label class="button file-button">{ "Open a file" }<input type="file" multiple=true class="hidden-visually" onchange={onfile} /></label>
-                <button type="button" class="button" onclick={open.reform(|_| Opening::empty())}>{ "Start empty" }</button>
+                <button type="button" class="button" onclick={open.reform(|_| Opening { view: Some(View::Overview), ..Opening::empty() })}>{ "Start empty" }</button>
                 <LessonScenarios playground={playground.clone()} onopen={close.clone()} />
             </div>
             <EarlierRuns playground={playground.clone()} onopen={close} />
