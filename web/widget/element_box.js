@@ -5,8 +5,8 @@ import { sandboxView } from "./element_ready.js";
 import { adoptRules } from "../sheets.js";
 
 // A picture of 400 px and the border; with the time bar; with a row of controls; with a lesson's step.
-// A sandbox has a picture of 480 px and the time bar.
-const HEIGHTS = { picture: 402, timeBar: 452, controls: 520, step: 680, sandbox: 532 };
+// A sandbox has a picture of 480 px and the time bar. The overview needs 628 px to show its groups in a narrow column.
+const HEIGHTS = { picture: 402, timeBar: 452, controls: 520, step: 680, sandbox: 532, overview: 680 };
 const HEIGHT_MIN = 200;
 const HEIGHT_MAX = 4000;
 
@@ -54,6 +54,7 @@ function defaultHeight(element) {
   const listsSteps = text("panels")?.split(/[\s,]+/).includes("steps") ?? true;
   if (hasFigure(element)) return HEIGHTS.picture;
   if (text("practice")) return HEIGHTS.step;
+  if (sandboxView(element) === "overview") return HEIGHTS.overview;
   if (sandboxView(element)) return HEIGHTS.sandbox;
   // Whether a link or a file holds a lesson is not known before it is read.
   const inline = inlineLesson(element);

@@ -24,6 +24,9 @@ pub fn poster(text: &str, index: &str, sizes: &[u32]) -> Result<String, JsValue>
     json.map(|json| json.to_string()).map_err(|error| error::to_js(&error))
 }
 
+/// How much taller the overview's widget is than the other sandboxes, as in `element_box.js`.
+const OVERVIEW_EXTRA_HEIGHT: f32 = 148.0;
+
 /// The view, the prepared scenario and the posters of each sandbox, as JSON.
 pub fn sandboxes(widget_sizes: &[u32], tab_sizes: &[u32]) -> Result<String, JsValue> {
     let describe = |sandbox: &'static Sandbox| {
@@ -31,8 +34,9 @@ pub fn sandboxes(widget_sizes: &[u32], tab_sizes: &[u32]) -> Result<String, JsVa
         let opening = sandbox.opening(scenario.clone());
         let parts = parts(&opening);
         let (runner, player) = LessonRunner::open(opening)?;
-        let (widget, prepared) =
-            (Poster::of(&runner, &player, &paired(widget_sizes)), json!(runner.scenario()).to_string());
+        let extra = if *sandbox == Sandbox::OVERVIEW { OVERVIEW_EXTRA_HEIGHT } else { 0.0 };
+        let sizes = Vec::from_iter(paired(widget_sizes).iter().map(|size| Size::new(size.width, size.height + extra)));
+        let (widget, prepared) = (Poster::of(&runner, &player, &sizes), json!(runner.scenario()).to_string());
         let (mut runner, mut player) = LessonRunner::open(home.opening(scenario))?;
         home.show(&mut runner, &mut player);
         let tab = Sandbox::TABS.contains(&sandbox).then(|| Poster::of(&runner, &player, &paired(tab_sizes)));

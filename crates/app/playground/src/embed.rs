@@ -61,6 +61,7 @@ impl Embed {
         let has_run = ["lesson", "link", "scenario"].iter().any(|name| self.get(name).is_some());
         let has_text = self.get("steps") != Some("none") && self.get("panels").is_none_or(|all| all.contains("steps"));
         match has_run {
+            false if self.get("view") == Some(Sandbox::OVERVIEW.view.id()) => 680,
             false if self.get("view").and_then(Sandbox::of_view).is_some() => 532,
             false => 402,
             true if has_text && self.get("scenario").is_none() => 680,
