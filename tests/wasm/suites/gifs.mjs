@@ -25,7 +25,7 @@ export async function run(t) {
     return { frames, gif };
   };
 
-  await t.test("the README's figures move, and end on their still pictures", () => {
+  await t.test("the example figures move, and end on their still pictures", () => {
     for (const figure of ["keys", "transaction", "rebalance"].map(example)) {
       assert.equal(film(figure, { height: 440 }).frames.at(-1), renderLesson(figure, { width: 800, height: 440 }));
     }

@@ -103,7 +103,7 @@ async function capture(address, viewport, { file, open, press = [] } = {}) {
   const errors = page.locator("[role=alert], .widget-message").filter({ hasText: /\S/ });
   await page.locator("svg [data-id]").or(errors).first().waitFor({ state: "attached" });
   for (const name of press) {
-    await page.getByRole("button", { name, exact: true }).first().click();
+    await page.getByRole("button", { name, exact: true }).or(page.getByLabel(name, { exact: true })).first().click();
     await stillScreenshot(page);
     await page.getByRole("progressbar").waitFor({ state: "hidden" });
   }
