@@ -31,18 +31,20 @@ fn example(millis: u64) -> Player {
 fn large(factor: usize) -> Scenario {
     let mut text = "name = 'large'\nduration = '9 s'\ncluster = { brokers = 3 }\n".to_owned();
     for topic in 0..6 * factor {
-        writeln!(text, "[[topic]]\nname = 'topic{topic}'\npartitions = 10\nreplication_factor = 1").unwrap();
+        writeln!(text, "[[topic]]\nname = 'topic{topic}'\npartitions = 10\nreplication_factor = 1")
+            .expect("it is text");
     }
     for producer in 0..8 * factor {
         let keys = "key_pattern = { prefix = 'k', count = 5 }, every = '1 s'";
         let topic = producer % (6 * factor);
         writeln!(text, "[[producer]]\nname = 'app{producer}'\nworkload = {{ topic = 'topic{topic}', {keys} }}")
-            .unwrap();
+            .expect("it is text");
     }
     for member in 0..8 * factor {
         let group = member / 2;
-        writeln!(text, "[[consumer]]\nname = 'member{member}'\nsubscribe = ['topic{group}']").unwrap();
-        writeln!(text, "configs = {{ 'group.id' = 'group{group}', 'auto.offset.reset' = 'earliest' }}").unwrap();
+        writeln!(text, "[[consumer]]\nname = 'member{member}'\nsubscribe = ['topic{group}']").expect("it is text");
+        writeln!(text, "configs = {{ 'group.id' = 'group{group}', 'auto.offset.reset' = 'earliest' }}")
+            .expect("it is text");
     }
     course::scenario_from_text(&text).expect("it is valid")
 }
@@ -146,7 +148,8 @@ fn a_partition_travels_from_one_member_to_another() {
 #[test]
 fn another_library_splits_keys_and_the_headline_says_why() {
     let mut player = example(20_000);
-    assert_eq!(after(&mut player, 0, LAPTOP).facts["split_keys"], "0");
+    let before = after(&mut player, 0, LAPTOP);
+    assert_eq!(["split_keys", "outcome.color"].map(|fact| &before.facts[fact]), ["0", "neutral"]);
     press(&mut player, "use-library:librdkafka@producer:mobile-app");
     after(&mut player, 3_000, LAPTOP);
     for size in SIZES {
@@ -280,4 +283,16 @@ fn a_closed_consumer_stays_with_the_topic_that_it_read() {
     assert!(after(&mut player, 1_000, LAPTOP).item("consumer:guest").is_some());
     player.perform(&Action::Focus("topic0".to_owned())).unwrap();
     assert!(after(&mut player, 0, LAPTOP).item("consumer:guest").is_none());
+}
+
+#[test]
+fn a_tap_unfolds_a_group_on_a_phone() {
+    let mut player = example(20_000);
+    let folded = after(&mut player, 0, PHONE);
+    let tapped = folded.hit(area(&folded, "more-consumers").center()).unwrap();
+    player.perform(tapped.click.as_ref().unwrap()).unwrap();
+    let unfolded = after(&mut player, 0, PHONE);
+    for id in ["consumer:A", "consumer:B", "tile:shipping:orders-2"] {
+        assert!(folded.item(id).is_none() && unfolded.item(id).is_some(), "{id}");
+    }
 }

@@ -22,7 +22,7 @@ fn settled() -> Page {
 fn split_keys(page: &Page) -> usize {
     let state = page.state();
     let mut homes = BTreeMap::<_, BTreeSet<u32>>::new();
-    for partition in &state.topics.iter().find(|topic| &*topic.name == "orders").unwrap().partitions {
+    for partition in &state.topics.iter().find(|topic| &*topic.name == "orders").expect("it exists").partitions {
         for key in partition.records.iter().filter_map(|stored| stored.record.key.clone()) {
             homes.entry(key).or_default().insert(partition.partition);
         }
@@ -33,10 +33,10 @@ fn split_keys(page: &Page) -> usize {
 /// The records that `mobile-app` has sent, the epoch that each commit raises, and the partitions that B owns.
 fn progress(player: &Player) -> [usize; 3] {
     let state = player.snapshot(0, 0);
-    let sender = state.producers.iter().find(|producer| &*producer.name == "mobile-app").unwrap();
+    let sender = state.producers.iter().find(|producer| &*producer.name == "mobile-app").expect("it runs");
     let joiner = state.consumers.iter().find(|consumer| &*consumer.name == "B");
     let owned = joiner.and_then(|consumer| consumer.membership.as_ref()).map_or(0, |member| member.owned.len());
-    [sender.sent_count as usize, state.transactions[0].epoch.unwrap().into(), owned]
+    [sender.sent_count as usize, state.transactions[0].epoch.expect("it is initialized").into(), owned]
 }
 
 #[test]

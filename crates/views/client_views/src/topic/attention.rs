@@ -74,7 +74,9 @@ impl<'a> Attention<'a> {
         let name = model.readers[reader].name;
         let ids = model.members(reader).map(|member| ItemId::consumer(&member.name)).chain([ItemId::group(name)]);
         match ids.filter_map(|id| self.rank(&id)).min() {
-            _ if model.is_focused(name) => Priority::Preferred { rank: 0 },
+            _ if model.is_focused(name) || model.members(reader).any(|it| model.is_focused(&it.name)) => {
+                Priority::Preferred { rank: 0 }
+            }
             Some(rank) => Priority::Preferred { rank },
             None => idle_if(model.layers.follows_user && model.members(reader).all(|member| model.is_gone(member))),
         }

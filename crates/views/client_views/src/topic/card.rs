@@ -222,11 +222,21 @@ pub fn draw_folded<'a>(
         }
         // Each click brings the next of them into sight.
         let next = note.places.iter().find(|place| Some(**place) > focused).or(note.places.first());
-        item.click = next
-            .filter(|_| model.layers.whole_system && item.label.is_some())
-            .map(|place| Action::Focus(client(*place).0.to_owned()));
-        picture.add(item);
+        picture.add(match next.filter(|_| model.layers.whole_system) {
+            Some(place) => unfolding(item, note, client(*place).0),
+            None => item,
+        });
     }
+}
+
+/// Makes a note bring a client into sight. A short one says so, because "+2" would look like a button that adds two.
+fn unfolding(mut item: Item, note: &Folded, client: &str) -> Item {
+    let (Some(omission), [_, caption]) = (item.omissions.first(), &mut item.parts[..]) else { return item };
+    let link = text(note.area.center(), format!("Show {} more", omission.count)).size(font_size::SMALL).middle();
+    if note.group_count == 0 && link.width() <= note.area.width {
+        *caption = link.tone(Tone::Accent).into();
+    }
+    item.on_click(Action::Focus(client.to_owned()))
 }
 
 /// The card for the clients without one: each has a name, a tone and whether it has started.

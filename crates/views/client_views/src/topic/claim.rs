@@ -4,7 +4,7 @@ use audit::{Audit, Harm};
 use engine::snapshot::ConsumerSnapshot;
 use units::{agree, count, grouped};
 use viewkit::split_keys::{Cause, SplitKey};
-use viewkit::{Outcome, harm, logs};
+use viewkit::{Outcome, Severity, harm, logs};
 
 use super::backlog;
 
@@ -34,6 +34,8 @@ pub enum Claim<'a> {
     Unreplicated { records: u64 },
     Unprocessed { reader: Option<String>, records: u64, polled: u64 },
     Waiting { records: u64, reader: String, cause: Delay<'a> },
+    // Where open transactions are drawn, waiting for one is ordinary.
+    AwaitingCommit { records: u64, reader: String },
     ReadAgain { reader: String, records: u64 },
     KeepingUp { records: u64, are_all_live: bool },
     Stored { records: u64 },
@@ -86,6 +88,7 @@ impl viewkit::Claim for Claim<'_> {
             Claim::Unreplicated { .. } => "unreplicated",
             Claim::Unprocessed { .. } => "unprocessed",
             Claim::Waiting { .. } => "waiting",
+            Claim::AwaitingCommit { .. } => "awaiting-commit",
             Claim::ReadAgain { .. } => "read-again",
             Claim::KeepingUp { .. } => "keeping-up",
             Claim::Stored { .. } => "stored",
@@ -138,6 +141,7 @@ impl viewkit::Claim for Claim<'_> {
                 .because("The leader waits for a follower."),
             Claim::Unprocessed { ref reader, records, polled } => unprocessed(reader.as_deref(), records, polled),
             Claim::Waiting { records, ref reader, cause } => waiting(records, reader, cause),
+            Claim::AwaitingCommit { records, ref reader } => awaiting_commit(records, reader),
             Claim::ReadAgain { ref reader, records } => {
                 Outcome::neutral(format!("{reader} has read {} again", some(records)))
                     .or(format!("{} read again", some(records)))
@@ -286,4 +290,10 @@ fn waiting(number: u64, reader: &str, cause: Delay<'_>) -> Outcome {
     Outcome::warning(format!("{records} {} waiting to be read", agree(number, "is", "are")))
         .or(format!("{records} unread"))
         .because(cause)
+}
+
+fn awaiting_commit(records: u64, consumer: &str) -> Outcome {
+    let mut outcome = waiting(records, consumer, Delay::OpenTransaction);
+    outcome.detail.insert(0, format!("{consumer} uses read_committed, so it waits for an open transaction."));
+    Outcome { severity: Severity::Neutral, ..outcome }
 }

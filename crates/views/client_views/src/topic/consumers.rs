@@ -44,6 +44,12 @@ fn reads_elsewhere<'a>(model: &Model<'_>, layout: &Layout<'_>, consumer: &'a Con
     layout.elsewhere(model, &Vec::from_iter(assigned(consumer).map(|(topic, ..)| topic)))
 }
 
+/// Whether the scenario has yet to start a consumer, which exists from the beginning.
+fn starts_later(model: &Model<'_>, consumer: &ConsumerSnapshot) -> bool {
+    let spec = model.run.scenario.consumers.iter().find(|spec| *spec.name == *consumer.name);
+    consumer.positions.is_empty() && spec.and_then(|spec| spec.start).is_some_and(|start| model.input.now.0 < start.0)
+}
+
 /// What the application has just done.
 fn latest_call(model: &Model<'_>, name: &str) -> Option<String> {
     let mut calls = recent_commands(&model.input).filter_map(|command| {
@@ -99,6 +105,9 @@ fn status(model: &Model<'_>, layout: &Layout<'_>, consumer: &ConsumerSnapshot, h
             Status::new(format!("Paused {}", backlog::paused_words(consumer)), Tone::Warn).or(short).or("Paused")
         }
         _ if processing > usual => hindered("Slow"),
+        _ if model.layers.whole_system && starts_later(model, consumer) => {
+            Status::new("Not started", Tone::Dim).or("Later")
+        }
         _ if is_share(consumer) => Status::new(format!("{read} read"), Tone::Dim),
         _ if consumer.positions.is_empty() => Status::new("No partitions", Tone::Dim).or("Idle"),
         _ if model.layers.has_menus() => pace(model, consumer, lag),
@@ -334,7 +343,7 @@ fn draw_card(
     let label = format!("Consumer {name}{group}: {partitions}, {}", client.status.wordings[0]);
     let id = client.id.clone();
     if model.layers.has_menus() {
-        let (title, lines) = (title(model, place), menu_card::of_consumer(consumer).lines(area));
+        let (title, lines) = (title(model, place, area), menu_card::of_consumer(consumer).lines(area));
         let client = Client { name: &title, suffix: now.is_read_committed.then_some("read_committed"), ..client };
         Card::with_menu(picture, &model.input, &client, area, lines).draw(
             picture,
@@ -355,14 +364,14 @@ fn draw_card(
 }
 
 /// A consumer's name, after its role if it is a pipeline or the name is only a letter or a number.
-fn title(model: &Model<'_>, place: usize) -> String {
+fn title(model: &Model<'_>, place: usize, card: Area) -> String {
     let own = model.consumers[place].name;
     let name = model.input.subject.label(own);
     match () {
         () if model.run.last.producers.iter().any(|it| engine::pipeline::consumer_of(it) == Some(own)) => {
             format!("Pipeline {name}")
         }
-        () if name.len() <= 2 => format!("Consumer {name}"),
+        () if name.len() <= 2 && card.width >= 220.0 => format!("Consumer {name}"),
         () => name.to_owned(),
     }
 }

@@ -14,7 +14,7 @@ use super::routes::{self, CHIP};
 
 /// The room between the producers and the logs, where they are stacked and where they are side by side.
 pub const ROW: f32 = 42.0;
-pub const COLUMN: Extent = Extent::new(172.0, 196.0);
+pub const COLUMN: Extent = Extent::new(188.0, 196.0);
 /// More records than this in one second are too many to read.
 pub const READABLE_PER_SECOND: usize = 6;
 const HEIGHT: f32 = 36.0;
@@ -34,15 +34,21 @@ struct Callout {
     lines: [Vec<String>; 2],
     tone: Tone,
     /// The place in the model of the producer that it is about.
-    producer: usize,
+    producer: Option<usize>,
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, space: &mut Space) {
     let Some(room) = layout.hashing else { return };
     if !layout.is_beside {
         let row = room.split_left(CHIP, gap::LARGE).1;
-        let area = Area { width: row.width.min(WIDTH + 40.0), ..row.inset(0.0, (ROW - HEIGHT) / 2.0) };
-        return callout(model, None).into_iter().for_each(|latest| picture.add(latest.item("hash".to_owned(), area)));
+        let area = Area { width: row.width.min(WIDTH + 110.0), ..row.inset(0.0, (ROW - HEIGHT) / 2.0) };
+        let Some(mut latest) = callout(model, None) else { return };
+        // The row is shared, so it says whose record this is.
+        if let Some(place) = latest.producer.filter(|_| model.producers.len() > 1) {
+            let titled = format!("{}: {}", model.input.subject.label(model.producers[place].name), latest.lines[0][0]);
+            latest.lines[0].insert(0, titled);
+        }
+        return picture.add(latest.item("hash".to_owned(), area));
     }
     let cards = layout.producers.shown.iter().filter(|(_, card)| !layout.is_of_consumer(*card));
     // A callout keeps off the wires of other producers, so close cards share one.
@@ -51,7 +57,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, space
         false => cards.filter_map(|(place, _)| callout(model, Some(*place))).collect(),
     };
     for callout in callouts {
-        let place = callout.producer;
+        let place = callout.producer.unwrap_or(0);
         let Some(card) = layout.producers.of(place).filter(|card| !layout.is_of_consumer(*card)) else { continue };
         let chip = routes::waiting_place(layout, card, card);
         let above = Area::around(point(chip.center().x, chip.y - 2.0 - HEIGHT / 2.0), WIDTH, HEIGHT);
@@ -80,7 +86,7 @@ fn callout(model: &Model<'_>, only: Option<usize>) -> Option<Callout> {
     }
     let Some(key) = model.selected_key() else {
         let lines = ["Select a record", "to see its hash"].map(|line| vec![line.to_owned()]);
-        return Some(Callout { lines, tone: Tone::Dim, producer: only.unwrap_or(0) });
+        return Some(Callout { lines, tone: Tone::Dim, producer: only });
     };
     sends.find(|send| logs::key_of(send.record) == Some(key)).map(|send| Callout::of(model, &send))
 }
@@ -98,7 +104,7 @@ impl Callout {
         };
         let lines = lines
             .unwrap_or_else(|| unhashed(key.map_or("No key to hash".to_owned(), |_| format!("{label} is not hashed"))));
-        let producer = model.producers.iter().position(|it| *it.name == *send.record.producer).unwrap_or(0);
+        let producer = model.producers.iter().position(|it| *it.name == *send.record.producer);
         Callout { lines, tone: model.key_style(key).tone, producer }
     }
 

@@ -11,7 +11,7 @@ use viewkit::{Input, Offers, Press, gap};
 use super::model::{Consumer, Model, Producer};
 
 /// The height of a card in a row, which has its name and one more line.
-pub const IN_ROW: Extent = Extent::new(50.0, 64.0);
+pub const IN_ROW: Extent = Extent::new(54.0, 61.0);
 const PADDING: Extent = Extent::new(1.0, 5.0);
 
 /// The heights of the lines that a card wants under its name. Those that it lacks are zero.

@@ -298,6 +298,9 @@ fn backlog<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
         None => Delay::NoConsumer { records: lag },
     };
     let reader = slowest.map_or(title, |now| model.input.subject.label(&now.name).to_owned());
+    if model.layers.transactions && matches!(cause, Delay::OpenTransaction) {
+        return Some(Claim::AwaitingCommit { records: waiting, reader });
+    }
     Some(Claim::Waiting { records: waiting, reader, cause })
 }
 

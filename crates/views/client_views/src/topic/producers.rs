@@ -143,6 +143,11 @@ fn history(model: &Model<'_>, now: &ProducerSnapshot) -> Option<Status> {
     let start = run.past.iter().rfind(|event| waits::command(event).is_some_and(is_start))?.moment;
     let before = run.starts.producer(&now.name, Moment { time: Time(start.time.0.checked_sub(1)?), ..start })?;
     let library = Some(library_name(&before.client)).filter(|library| *library != library_name(&now.client))?;
+    if !model.may_command() {
+        // There is no switch to name the present library.
+        let present = library_name(&now.client);
+        return Some(Status::new(format!("{present}, was {library}"), Tone::Dim).or(present));
+    }
     let words = format!("Switched from {library}");
     Some(
         Status::new(format!("{words} at {}", seconds(start.time.0)), Tone::Dim)

@@ -301,7 +301,7 @@ impl<'a, 'b> Band<'a, 'b> {
         let mut share = 0.3;
         for row in self.stack.sections.iter_mut().flat_map(|section| &mut section.rows) {
             match row.priority {
-                Priority::Touched { .. } | Priority::Preferred { .. } => share = 0.42,
+                Priority::Touched { .. } | Priority::Preferred { .. } => share = 0.5,
                 _ => row.priority = Priority::Folded,
             }
         }

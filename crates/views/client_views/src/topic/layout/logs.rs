@@ -25,6 +25,8 @@ const NOTE: f32 = 20.0;
 const RULER: f32 = 17.0;
 /// Under a topic, for the labels of its marks.
 const LABELS: Extent = Extent::new(0.0, 24.0);
+/// The width that a marker needs for its word.
+const MARKER_WIDTH: f32 = 43.0;
 /// The lowest lane without tracks, with its gap.
 const LANE_PITCH_MIN: f32 = 25.0;
 
@@ -85,6 +87,7 @@ impl<'a, 'b> Logs<'a, 'b> {
             topic_priorities.push(priority);
             all.extend(logs);
         }
+        let has_markers = model.layers.transactions && !model.run.last.transactions.is_empty();
         let has_one_topic = model.topics.len() == 1 && !model.layers.whole_system;
         let used = idle::unfolded(&model.input, model.topic()).filter(|_| has_one_topic);
         let rank = |(log, priority): (&Log<'a>, Priority)| {
@@ -98,7 +101,7 @@ impl<'a, 'b> Logs<'a, 'b> {
             topic_priorities,
             contents: model.layers.contents.then(|| Contents::new(model, &all)),
             slot_count: all.iter().map(|log| log.final_end).fold(0, u64::max) + 1,
-            key_width: logs::key_width(model.run, &all),
+            key_width: logs::key_width(model.run, &all).max(if has_markers { MARKER_WIDTH } else { 0.0 }),
             is_single: all.len() == 1 && !model.layers.whole_system,
             all,
         }
