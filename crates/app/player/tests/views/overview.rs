@@ -141,6 +141,7 @@ fn a_partition_travels_from_one_member_to_another() {
     let [from, to] = ["consumer:A", "consumer:B"].map(|id| area(frames.last().unwrap(), id));
     let path = path(&frames, "tile:shipping:orders-2");
     assert_eq!(path.len(), frames.len());
+    assert!(frames.iter().all(|frame| frame.facts["outcome.claim"] != "waiting"), "B resumes at the committed offset");
     assert!(from.contains(path[0]) && to.contains(path[path.len() - 1]));
     assert!(path.iter().filter(|at| from.bottom() < at.y && at.y < to.y).count() > 5);
 }

@@ -172,6 +172,9 @@ fn pace(model: &Model<'_>, consumer: &ConsumerSnapshot, lag: u64) -> Status {
         _ if consumer.is_read_committed && consumer.positions.iter().any(is_held_back) => {
             Status::new("Waits for a transaction", Tone::Dim).or("Awaits commit").or("Waits")
         }
+        _ if model.is_assigning() && consumer.positions.iter().any(|at| at.position == 0) => {
+            Status::new("Assigned", Tone::Dim)
+        }
         _ => Status::new(format!("Lag {lag}"), Tone::Dim),
     }
 }

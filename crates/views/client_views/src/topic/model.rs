@@ -7,7 +7,7 @@ use engine::event::TopicPartition;
 use engine::group::GroupType;
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, ProducerSnapshot};
 use engine::sorting::{self, Order};
-use engine::{Command, Event, Scenario, Snapshot};
+use engine::{Command, Event, EventKind, Scenario, Snapshot};
 use moves::actions;
 use picture::marks::{self, KeyStyle};
 use picture::{ItemId, Tone};
@@ -390,6 +390,11 @@ impl<'a> Model<'a> {
         (actions::has_ended(consumer) || is_concealed) && members.all(|member| Some(&member.member) != own)
     }
 
+    /// Whether the beat may be an assignment. A new owner reports position 0 until it has fetched the committed offset.
+    pub fn is_assigning(&self) -> bool {
+        self.cued().is_some_and(|event| matches!(event.kind, EventKind::Group(_)))
+    }
+
     /// The event of the beat that is being drawn.
     pub fn cued(&self) -> Option<&'a Event> {
         let cue = self.input.cue?;
@@ -464,10 +469,12 @@ impl<'a> Model<'a> {
 
     /// The one of [`Model::owners`] that counts. A frozen or crashed consumer may not know that it was replaced.
     pub fn owner(&self, log: &Log<'a>, reader: usize) -> Option<(usize, u64)> {
-        self.owner_of((log.topic, log.number), reader)
+        let (place, position) = self.owner_of((log.topic, log.number), reader)?;
+        let group = self.consumers[place].group.filter(|_| position == 0 && self.is_assigning());
+        Some((place, group.and_then(|group| self.committed(group, log)).unwrap_or(position)))
     }
 
-    /// The same by a partition's topic and number.
+    /// The same by a partition's topic and number, with the position as the consumer reports it.
     pub fn owner_of(&self, (topic, number): (&'a str, u32), reader: usize) -> Option<(usize, u64)> {
         let is_stopped =
             |place: usize| self.consumers[place].now.is_none_or(|now| now.process != ClientProcess::Running);

@@ -115,10 +115,6 @@ fn position<'a>(model: &Model<'a>, log: &Log<'a>, place: usize) -> Option<(&'a s
         return Some((reader.name, if model.layers.backlog { "Start offset" } else { reader.name }, start));
     }
     let (owner, offset) = model.owner(log, place)?;
-    // A new owner reports position 0 until it has fetched the committed offset.
-    let is_new =
-        offset == 0 && reader.is_group && model.cued().is_some_and(|event| matches!(event.kind, EventKind::Group(_)));
-    let offset = if is_new { model.committed(reader.name, log).unwrap_or(0) } else { offset };
     let name = model.consumers[owner].name;
     Some((name, model.input.subject.label(name), offset))
 }
