@@ -1,5 +1,5 @@
 //! The `topic` view: who writes and who reads what? The overview is the same picture of every topic, with more
-//! [layers](layers::Layers).
+//! layers turned on.
 //!
 //! Records fly from producers into the leaders' logs. Each group, and each consumer without one, has a track under a
 //! log that shows its position and committed offset, and a copy of what a consumer reads flies to its card.

@@ -147,6 +147,12 @@ fn body(input: &Input<'_>, has_switch: bool) -> (Picture, Outcome) {
     for (consumers, &area) in model.consumer_sets.iter().zip(&layout.consumers) {
         consumers::Card { model: &model, consumers, tracks: &tracks, area }.draw(&mut picture);
     }
+    count_hidden_consumers(&mut picture, &model, &layout);
+    model.describe(&mut picture);
+    (picture, outcome)
+}
+
+fn count_hidden_consumers(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let hidden: usize = model.consumer_sets.iter().skip(layout.consumers.len()).map(|set| set.names.len()).sum();
     if hidden > 0 {
         let words = format!("+{}", units::count(hidden, "consumer"));
@@ -155,10 +161,8 @@ fn body(input: &Input<'_>, has_switch: bool) -> (Picture, Outcome) {
             Item::new("more-consumers")
                 .floating()
                 .omitting(hidden as u64, "consumer")
-                .with_all(corner::note(&picture, &wordings, Tone::Dim))
+                .with_all(corner::note(picture, &wordings, Tone::Dim))
                 .label(&wordings[0]),
         );
     }
-    model.describe(&mut picture);
-    (picture, outcome)
 }

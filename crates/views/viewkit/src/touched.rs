@@ -66,6 +66,33 @@ impl List<'_> {
             | C::Purge { producer, .. }
             | C::Poll { producer }
             | C::Disconnect { producer } => self.producer(producer),
+            C::Freeze { client }
+            | C::Thaw { client }
+            | C::Crash { client }
+            | C::StopPoll { consumer: client }
+            | C::ResumePoll { consumer: client } => self.node(client),
+            C::CutLink { from, to } | C::HealLink { from, to } | C::SlowLink { from, to, .. } => {
+                self.node(from);
+                self.node(to);
+            }
+            C::StartBroker { broker }
+            | C::StopBroker { broker }
+            | C::KillBroker { broker }
+            | C::PauseBroker { broker }
+            | C::ResumeBroker { broker }
+            | C::SlowDisk { broker, .. }
+            | C::HoldFetches { broker }
+            | C::FetchOnce { broker }
+            | C::ReleaseFetches { broker }
+            | C::AlterConfigs { broker: Some(broker), .. } => self.add(ItemId::Broker(*broker)),
+            command => self.consumer_command(command),
+        }
+    }
+
+    /// Adds what a command for a consumer or a group names.
+    fn consumer_command(&mut self, command: &Command) {
+        use Command as C;
+        match command {
             C::Consumer(ConsumerSpec { name, subscribe, assign, .. }) => {
                 self.consumer(name);
                 subscribe.iter().chain(assign).for_each(|name| self.topic_or_partition(name));
@@ -94,25 +121,6 @@ impl List<'_> {
             | C::SetProcessing { consumer, .. }
             | C::SharePoll { consumer, .. }
             | C::SetAcknowledging { consumer, .. } => self.consumer(consumer),
-            C::Freeze { client }
-            | C::Thaw { client }
-            | C::Crash { client }
-            | C::StopPoll { consumer: client }
-            | C::ResumePoll { consumer: client } => self.node(client),
-            C::CutLink { from, to } | C::HealLink { from, to } | C::SlowLink { from, to, .. } => {
-                self.node(from);
-                self.node(to);
-            }
-            C::StartBroker { broker }
-            | C::StopBroker { broker }
-            | C::KillBroker { broker }
-            | C::PauseBroker { broker }
-            | C::ResumeBroker { broker }
-            | C::SlowDisk { broker, .. }
-            | C::HoldFetches { broker }
-            | C::FetchOnce { broker }
-            | C::ReleaseFetches { broker }
-            | C::AlterConfigs { broker: Some(broker), .. } => self.add(ItemId::Broker(*broker)),
             C::AlterConsumerGroupOffsets { group, offsets } | C::AlterShareGroupOffsets { group, offsets } => {
                 self.add(ItemId::group(group));
                 offsets.keys().for_each(|name| self.topic_or_partition(name));
@@ -121,13 +129,8 @@ impl List<'_> {
             | C::DeleteConsumerGroupOffsets { group, .. }
             | C::DeleteShareGroupOffsets { group, .. }
             | C::RemoveMembers { group, .. } => self.add(ItemId::group(group)),
-            // These name nothing that is left to draw.
-            C::DeleteTopic { .. }
-            | C::DeleteConsumerGroup { .. }
-            | C::AlterConfigs { .. }
-            | C::ElectLeaders { .. }
-            | C::SetBatchTime { .. }
-            | C::Request(_) => {}
+            // The other commands, such as deletions, name nothing that is left to draw.
+            _ => {}
         }
     }
 

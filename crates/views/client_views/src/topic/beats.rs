@@ -158,14 +158,13 @@ pub fn beats(trace: &Trace<'_>, layers: Layers) -> Vec<Beat> {
 }
 
 impl<'a> Seen<'a> {
+    /// The motion of an event that one of the overview's layers draws in its own way, or else the usual one.
     fn motion(&mut self, event: &'a Event, trace: &Trace<'_>, layers: Layers) -> Option<(Motion, Moment)> {
-        let time = event.moment.time.0;
-        let plain = |motion: Motion, happens: bool| happens.then_some((motion, None));
         match &event.kind {
             EventKind::RecordPartitioned { .. }
                 if self.sends.get(&second_of(event)).is_some_and(|count| *count <= READABLE_PER_SECOND) =>
             {
-                plain(Motion::Hash, true)
+                Some((Motion::Hash, None))
             }
             EventKind::Transaction(TransactionEvent::MarkerAppended { marker, .. }) if layers.transactions => {
                 let (word, tone) =
@@ -182,6 +181,14 @@ impl<'a> Seen<'a> {
                 (before != Some(owned)).then_some(motion)
             }
             EventKind::Group(GroupEvent::OffsetsCommitted { .. }) if !layers.tracks => None,
+            _ => self.usual_motion(event, trace, layers),
+        }
+    }
+
+    fn usual_motion(&mut self, event: &'a Event, trace: &Trace<'_>, layers: Layers) -> Option<(Motion, Moment)> {
+        let time = event.moment.time.0;
+        let plain = |motion: Motion, happens: bool| happens.then_some((motion, None));
+        match &event.kind {
             EventKind::RecordPartitioned { record, .. } => plain(Motion::Write, !self.prompt.contains(&record.id)),
             EventKind::BatchAppended { batch, .. } => {
                 self.appended.insert(&batch.partition, time);

@@ -135,15 +135,8 @@ fn draw_card(
     broker: &BrokerSnapshot,
     area: Area,
 ) {
-    let snapshot = input.run().snapshot;
     let mut replicas: Vec<_> = topics.iter().flat_map(|topic| replicas(input, topic, broker.id)).collect();
-    let trouble = match broker.state {
-        BrokerState::Stopped => Some(("Down", Icon::Bolt)),
-        BrokerState::ShuttingDown => Some(("Stopping", Icon::Clock)),
-        BrokerState::Paused => Some(("Frozen", Icon::Pause)),
-        BrokerState::Running if actions::is_cut_off(snapshot, broker.id) => Some(("Isolated", Icon::Cross)),
-        BrokerState::Running => broker.fetches_held.then_some(("Not fetching", Icon::Lock)),
-    };
+    let trouble = trouble(input, broker);
     let (tone, body) = match trouble {
         Some(_) => (Tone::Bad, marks::tinted_card(area, Tone::Bad)),
         None if replicas.iter().any(|each| each.is_selected && each.role == Role::Leader) => {
@@ -196,16 +189,32 @@ fn draw_card(
     if names_partitions(layers) {
         return picture.add(item.with(leadership(topics, broker.id, room)));
     }
+    picture.add(item.with_all(replica_marks(&replicas, topics, room)));
+}
+
+/// The word and the icon for a broker that is not simply running.
+fn trouble(input: &Input<'_>, broker: &BrokerSnapshot) -> Option<(&'static str, Icon)> {
+    let snapshot = input.run().snapshot;
+    match broker.state {
+        BrokerState::Stopped => Some(("Down", Icon::Bolt)),
+        BrokerState::ShuttingDown => Some(("Stopping", Icon::Clock)),
+        BrokerState::Paused => Some(("Frozen", Icon::Pause)),
+        BrokerState::Running if actions::is_cut_off(snapshot, broker.id) => Some(("Isolated", Icon::Cross)),
+        BrokerState::Running => broker.fetches_held.then_some(("Not fetching", Icon::Lock)),
+    }
+}
+
+/// A mark for each replica at the right end of `room`, or else the number of leaders.
+fn replica_marks(replicas: &[Replica], topics: &[Topic<'_>], room: Area) -> Vec<Part> {
     let is_short = replicas.iter().all(|each| each.partition < 100) && topics.len() == 1;
     let fits = |pitch: &f32| replicas.len() as f32 * pitch <= room.width && (is_short || *pitch == DOT);
     if let Some(pitch) = [NUMBERED, DOT].into_iter().find(fits) {
         let at = |index: usize| room.at(1.0, 0.5).offset(-pitch * ((replicas.len() - index) as f32 - 0.5), 0.0);
-        item = item.with_all(replicas.iter().enumerate().flat_map(|(index, each)| replica(at(index), pitch, *each)));
-    } else {
-        let count = text(room.at(1.0, 0.5), format!("leads {led}")).size(font_size::SMALL).dim().end();
-        item = item.with_all((count.width() <= room.width).then_some(count));
+        return replicas.iter().enumerate().flat_map(|(index, each)| replica(at(index), pitch, *each)).collect();
     }
-    picture.add(item);
+    let led = replicas.iter().filter(|each| each.role == Role::Leader).count();
+    let count = text(room.at(1.0, 0.5), format!("leads {led}")).size(font_size::SMALL).dim().end();
+    Vec::from_iter((count.width() <= room.width).then(|| count.into()))
 }
 
 /// Whether a card says in words what its broker leads, rather than with a mark for each replica.

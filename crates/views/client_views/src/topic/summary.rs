@@ -62,15 +62,7 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
         count => format!("{summary}. {count} consumers read it, with a total lag of {total_lag}."),
     };
     if model.layers.whole_system {
-        let state = model.run.snapshot;
-        let counts = [
-            (state.producers.len(), "producer"),
-            (model.choices.len(), "topic"),
-            (state.consumers.len(), "consumer"),
-            (state.brokers.len(), "broker"),
-        ];
-        let parts = units::list(counts.map(|(number, noun)| units::count(number, noun)));
-        picture.summary = format!("The system has {parts}. {}", picture.summary);
+        picture.summary = format!("The system has {}. {}", inventory(model), picture.summary);
     }
     for (fact, verb) in [("skipped", "skipped"), ("duplicates", "processed twice")] {
         if let Some(count) = picture.facts.get(fact).filter(|count| *count != "0") {
@@ -81,4 +73,16 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
         picture.fact(format!("duplicates.{topic}"), count);
         picture.summary += &format!(" Duplicates written to {topic}: {count}.");
     }
+}
+
+/// How many things of each kind there are.
+fn inventory(model: &Model<'_>) -> String {
+    let state = model.run.snapshot;
+    let counts = [
+        (state.producers.len(), "producer"),
+        (model.choices.len(), "topic"),
+        (state.consumers.len(), "consumer"),
+        (state.brokers.len(), "broker"),
+    ];
+    units::list(counts.map(|(number, noun)| units::count(number, noun)))
 }
