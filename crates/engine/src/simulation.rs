@@ -16,6 +16,7 @@ mod read;
 pub(crate) mod resolve;
 mod resolve_group;
 mod responses;
+mod script;
 mod shares;
 pub(crate) mod workloads;
 
@@ -47,6 +48,7 @@ use clients::producer::Producer;
 use clients::share_consumer::ShareConsumer;
 use drain::Drain;
 use processes::{Hosting, Process};
+use script::Positioned;
 
 /// A simulated cluster and its clients. A clone serves as a checkpoint.
 #[derive(Debug)]
@@ -69,6 +71,7 @@ pub struct Simulation {
     frozen: Vec<Entry>,
     /// The producers whose next Produce response is dropped.
     losing_response: Vec<u32>,
+    positioned: Positioned,
     admin: Admin,
     bootstrap: Bootstrap,
     pub(crate) runtime: Runtime,
@@ -93,6 +96,7 @@ impl Clone for Simulation {
             pipelines: self.pipelines.clone(),
             frozen: self.frozen.clone(),
             losing_response: self.losing_response.clone(),
+            positioned: self.positioned.clone(),
             admin: self.admin.clone(),
             bootstrap: self.bootstrap.clone(),
             runtime: self.runtime.clone(),
@@ -153,6 +157,7 @@ impl Simulation {
             pipelines: Vec::new(),
             frozen: Vec::new(),
             losing_response: Vec::new(),
+            positioned: Positioned::default(),
             admin: Admin::new(&bootstrap),
             bootstrap,
             runtime,
@@ -172,13 +177,7 @@ impl Simulation {
         for consumer in &plan.share_consumers {
             simulation.add_share_consumer(Rc::clone(consumer));
         }
-        for (index, scripted) in (0..).zip(&plan.script) {
-            simulation.runtime.queue.push(
-                Time::ZERO + scripted.at,
-                Target::Admin,
-                Body::Timer(Timer::Scripted { index }),
-            );
-        }
+        simulation.positioned = Positioned::new(&plan.script, &mut simulation.runtime.queue);
         Ok(simulation)
     }
 
@@ -229,6 +228,7 @@ impl Simulation {
         if !self.runtime.copied.is_empty() {
             self.send_copies(trace);
         }
+        self.positioned.follow(time, &mut self.runtime.queue);
         if cfg!(any(debug_assertions, feature = "invariants")) && self.moment.sequence > checked {
             // An entry for a client cannot change a log.
             if is_of_client { self.check_clients() } else { self.check() }

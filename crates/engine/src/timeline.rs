@@ -232,6 +232,11 @@ impl<O: Observer> Timeline<O> {
         self.simulation.partition_count()
     }
 
+    /// The simulation at this moment.
+    pub fn simulation(&self) -> &Simulation {
+        &self.simulation
+    }
+
     /// The observer at this moment.
     pub fn observer(&self) -> &O {
         &self.observer
@@ -240,6 +245,11 @@ impl<O: Observer> Timeline<O> {
     /// The commands of this branch.
     pub fn commands(&self) -> &[TimedCommand] {
         &self.commands
+    }
+
+    /// Those of its commands that come after this moment.
+    pub fn later_commands(&self) -> &[TimedCommand] {
+        &self.commands[self.applied..]
     }
 
     /// The outcome of a command, if it has one at this moment.

@@ -28,6 +28,7 @@ impl Simulation {
         self.apply(number, command, act, trace);
         self.run_pipelines(trace);
         self.send_copies(trace);
+        self.positioned.follow(self.moment.time, &mut self.runtime.queue);
         Ok(())
     }
 

@@ -104,6 +104,17 @@ impl<O: Observer> Timeline<O> {
         Some((placed(forked), placed(end)))
     }
 
+    /// Replaces the future by these commands, each at the end of its instant, and forgets all branches. Those that
+    /// are overdue or exceed the limit on commands are left out.
+    pub fn continue_with(&mut self, commands: &[TimedCommand]) {
+        let now = self.now();
+        self.commands.truncate(self.applied);
+        self.commands.extend(by_time(commands).into_iter().filter(|timed| timed.moment.time >= now));
+        self.commands.truncate(self.commands_max);
+        self.branches = Branches::default();
+        self.forget_future();
+    }
+
     /// Moves the future after `moment` into a branch. `moment` is just before the command that was last applied.
     pub(super) fn set_future_aside(&mut self, moment: Moment) {
         let command_count = self.commands.len() - self.applied;

@@ -263,6 +263,12 @@ impl Queue {
         self.push_caused(time, target, body, None);
     }
 
+    /// Adds an entry that precedes everything else at its time.
+    pub fn push_first(&mut self, time: Time, target: Target, body: Body) {
+        let incarnation = self.incarnation(target);
+        self.heap.push(Entry { time, order: 0, target, incarnation, cause: None, chain: 0, body });
+    }
+
     /// Adds an entry that was held back.
     pub fn push_again(&mut self, time: Time, entry: Entry) {
         self.push_caused(time, entry.target, entry.body, entry.cause);
