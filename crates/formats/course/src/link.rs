@@ -29,8 +29,10 @@ use crate::scrub::{Unknown, scrub};
 use crate::settings::{Settings, is_view_input};
 use crate::{Lesson, read, suggest, tree};
 
-/// The newest version of links, which [`encode`] writes. All versions up to it are read.
-pub const VERSION: u32 = 2;
+/// The newest version of links. All versions up to it are read.
+pub const VERSION: u32 = 3;
+/// The version of a link without a script, which earlier releases can open too.
+const VERSION_WITHOUT_SCRIPT: u32 = 2;
 /// The version of the engine's behavior. Raise it whenever the same scenario and commands give a different run; a
 /// test that pins the traces of stored links says when.
 pub const ENGINE_VERSION: u32 = 4;
@@ -83,6 +85,18 @@ pub struct Shared {
     /// Names of the secrets that were dropped when the link was written or read.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub dropped: Vec<String>,
+    /// The playground's text. The scenario and the commands remain what is replayed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub script: Option<SavedScript>,
+}
+
+/// Figure text in a link. Its secrets must have been removed.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SavedScript {
+    pub text: String,
+    /// Whether the text continues the link's scenario instead of describing it.
+    pub has_base: bool,
 }
 
 /// A command in a link.
@@ -183,6 +197,7 @@ impl Shared {
             commands: Vec::new(),
             moment: Position::default(),
             dropped: Vec::new(),
+            script: None,
         }
     }
 }
@@ -229,7 +244,8 @@ pub fn find_act(lesson: &Lesson, id: &str) -> Result<usize, InputError> {
 pub fn encode(shared: &Shared) -> String {
     let mut tree = serde_json::to_value(shared).expect("a link is made of text, numbers and lists");
     drop_secrets(&mut tree, Unknown::Replace);
-    pack(VERSION as u8, tree.to_string().as_bytes())
+    let version = if shared.script.is_some() { VERSION } else { VERSION_WITHOUT_SCRIPT };
+    pack(version as u8, tree.to_string().as_bytes())
 }
 
 /// Compresses the content of any kind of link, behind its version and a checksum.
@@ -308,7 +324,7 @@ fn drop_secrets(content: &mut Value, unknown: Unknown) {
     }
 }
 
-/// Version 2 only adds fields to version 1, so one parser handles both.
+/// Each version only adds fields, so one parser handles all of them.
 fn read_content(json: &[u8]) -> Result<Shared, LinkError> {
     let strange = || LinkError::broken("its content has an unexpected format.");
     let mut tree = std::str::from_utf8(json).ok().and_then(|json| tree::of_json(json).ok()).ok_or_else(strange)?;
