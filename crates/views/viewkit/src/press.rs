@@ -14,8 +14,7 @@ pub struct Press {
 
 impl Press {
     pub fn of(verb: Verb) -> Press {
-        let released = table::VERB_ALIASES.iter().find(|(other, _)| *other == verb);
-        Press { verb: verb.id(), alias: released.map_or(verb.id(), |(_, alias)| *alias) }
+        Press { verb: verb.id(), alias: verb.alias() }
     }
 
     pub fn id(self) -> MoveId {

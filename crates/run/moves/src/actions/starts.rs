@@ -36,6 +36,23 @@ impl Starts {
         Starts(all)
     }
 
+    /// Adds a command that has just been applied.
+    pub fn note(&mut self, moment: Moment, command: &Command) {
+        if client_of(command).is_some() {
+            let index = self.0.partition_point(|(earlier, _)| *earlier <= moment);
+            self.0.insert(index, (moment, command.clone()));
+        }
+    }
+
+    /// The group of each consumer that has been started, latest first.
+    pub fn groups(&self, now: Moment) -> impl Iterator<Item = &str> {
+        self.until(now).filter_map(|command| match command {
+            Command::Consumer(ConsumerSpec { configs, .. })
+            | Command::ShareConsumer(ShareConsumerSpec { configs, .. }) => configs.get("group.id").map(String::as_str),
+            _ => None,
+        })
+    }
+
     /// Those up to `now`, latest first.
     fn until(&self, now: Moment) -> impl Iterator<Item = &Command> {
         self.0.iter().rev().filter(move |(moment, _)| *moment <= now).map(|(_, command)| command)
@@ -111,7 +128,7 @@ impl Starts {
     }
 
     /// The member of a group that was started last.
-    pub(super) fn latest_member(&self, group: &str, now: Moment) -> Option<&str> {
+    pub fn latest_member(&self, group: &str, now: Moment) -> Option<&str> {
         self.until(now).find_map(|command| match command {
             Command::Consumer(ConsumerSpec { name, configs, .. })
             | Command::ShareConsumer(ShareConsumerSpec { name, configs, .. }) => {

@@ -1,62 +1,10 @@
-//! Every move's id and alias. Lesson files hold both, so a row never changes, even when its button is reworded.
+//! The ids and aliases of controls that are not a plain [`Verb`]. Lesson files hold both, so a row never changes.
 //!
 //! In an alias, `{}` stands for a name or a value from the run. A new move repeats its id as its alias.
 
 use moves::actions::Verb;
 
 use super::Press;
-
-pub(super) const VERB_ALIASES: &[(Verb, &str)] = &[
-    (Verb::Kill, "Kill"),
-    (Verb::Stop, "Stop"),
-    (Verb::Start, "Start"),
-    (Verb::Isolate, "Isolate"),
-    (Verb::Reconnect, "Reconnect"),
-    (Verb::PauseFetching, "Pause fetching"),
-    (Verb::FetchOnce, "Fetch once"),
-    (Verb::ResumeFetching, "Resume fetching"),
-    (Verb::FailRack, "Fail rack"),
-    (Verb::RestoreRack, "Restore rack"),
-    (Verb::AddPartition, "Add a partition"),
-    (Verb::AddProducer, "Add a producer"),
-    (Verb::AddConsumer, "Add a consumer"),
-    (Verb::KillLeader, "Kill the leader"),
-    (Verb::ElectUnclean, "Elect an unclean leader"),
-    (Verb::ElectPreferred, "Elect the preferred leader"),
-    (Verb::Roll, "Roll a segment"),
-    (Verb::Clean, "Compact the log"),
-    (Verb::DeleteRecords, "Delete its records"),
-    (Verb::Crash, "Crash"),
-    (Verb::Restart, "Restart"),
-    (Verb::Freeze, "Freeze"),
-    (Verb::Unfreeze, "Unfreeze"),
-    (Verb::Close, "Close"),
-    (Verb::Send, "Send"),
-    (Verb::Begin, "Begin"),
-    (Verb::Commit, "Commit"),
-    (Verb::Abort, "Abort"),
-    (Verb::StopSending, "Stop sending"),
-    (Verb::ResumeSending, "Resume sending"),
-    (Verb::SecondInstance, "Start a second instance"),
-    (Verb::DropResponse, "Drop the next response"),
-    (Verb::Leave, "Leave"),
-    (Verb::StopPolling, "Stop polling"),
-    (Verb::ResumePolling, "Resume polling"),
-    (Verb::SlowDown, "Slow down"),
-    (Verb::SpeedUp, "Speed up"),
-    (Verb::Rewind, "Rewind"),
-    (Verb::SeekToEnd, "Seek to the end"),
-    (Verb::CommitOffsets, "Commit offsets"),
-    (Verb::OwnId, "Restart with its own transactional.id"),
-    (Verb::Tombstone, "Send a tombstone"),
-    (Verb::RestartEager, "Restart with Range"),
-    (Verb::RestartBoth, "Restart with both assignors"),
-    (Verb::RestartCooperative, "Restart with CooperativeSticky"),
-    (Verb::RestartConsumer, "Restart with KIP-848"),
-    (Verb::GroupFromEarliest, "Start a group at earliest"),
-    (Verb::GroupFromLatest, "Start a group at latest"),
-    (Verb::Throttle, "Set the throttle"),
-];
 
 macro_rules! presses {
     ($($name:ident = $verb:expr, $alias:literal;)*) => {
@@ -157,11 +105,12 @@ presses! {
 
 #[cfg(test)]
 mod tests {
-    use super::{ALL, Press, VERB_ALIASES};
+    use super::{ALL, Press, Verb};
 
     #[test]
     fn every_released_id_keeps_its_aliases() {
-        let presses = VERB_ALIASES.iter().map(|(verb, _)| Press::of(*verb)).chain(ALL.iter().copied());
+        let verbs = Verb::ALL.iter().filter(|verb| verb.alias() != verb.id());
+        let presses = verbs.map(|verb| Press::of(*verb)).chain(ALL.iter().copied());
         let rows: Vec<String> = presses.map(|press| format!("{} = {}", press.verb, press.alias)).collect();
         let released: Vec<&str> = include_str!("released.txt").lines().collect();
         for line in &released {
