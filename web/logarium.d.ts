@@ -1220,7 +1220,7 @@ export type Command =
       partitions?: PartitionName[];
     }
   | {
-      /** Starts a broker that was stopped or killed. */
+      /** Starts a broker that was stopped or killed. A new id adds an empty broker to the cluster. */
       do: "start_broker";
       /** The broker's id. */
       broker: number;

@@ -8,6 +8,7 @@ mod configs;
 mod drain;
 #[doc(hidden)]
 pub mod evidence;
+mod joining;
 mod lookup;
 mod memory;
 mod pipelines;
@@ -369,7 +370,12 @@ impl Simulation {
         match (entry.target, &**payload) {
             (Target::Producer(number), payload)
                 if self.producers[number as usize].answer_librdkafka(payload, &mut outbox) => {}
-            (Target::Controller, payload) => self.controller.handle(view, payload, &mut outbox),
+            (Target::Controller, payload) => {
+                self.controller.handle(view, payload, &mut outbox);
+                if let Payload::BrokerRegistration { broker, .. } = payload {
+                    self.expire_if_silent(*broker, trace);
+                }
+            }
             (Target::Broker(number), Payload::ControlledShutdownResponse) => {
                 // A response to the previous process does not stop this one.
                 if self.processes[number as usize].is_stopping {

@@ -20,18 +20,22 @@ pub mod transactions;
 use std::collections::BTreeMap;
 
 use engine::rng::Stream;
-use engine::{Duration, Time, Timeline};
+use engine::{Command, Duration, Time, Timeline};
 
 use model::{Watch, Watched};
 pub use recording::Recording;
 
 /// Starts a random scenario and gives it random commands.
-fn inject_faults(seed: u64) -> (Stream, Watched, logs::HighWatermarks) {
+fn inject_faults(seed: u64, adds_brokers: bool) -> (Stream, Watched, logs::HighWatermarks) {
     let mut random = Stream::new(seed, "fuzz", "");
     let scenario = clusters::scenario(&mut random);
     let watch = Watch::new(seed, &scenario);
     let started = Timeline::new(scenario, watch);
     let mut timeline = started.unwrap_or_else(|error| panic!("seed {seed}: {error}"));
+    if adds_brokers && seed.is_multiple_of(3) {
+        // An early join leaves the new broker exposed to every later command.
+        let _ = timeline.act(Command::StartBroker { broker: 4 });
+    }
     let mut at = Time::ZERO;
     let mut watermarks = logs::HighWatermarks::new();
     let pause = if random.below(2) == 0 { 900_000 } else { 4_000_000 };
@@ -39,22 +43,26 @@ fn inject_faults(seed: u64) -> (Stream, Watched, logs::HighWatermarks) {
         at = at + Duration(random.below(pause));
         timeline.advance_to(at);
         logs::check(seed, &timeline, &mut watermarks);
-        // A refused command is not a failure.
-        let _ = timeline.act(acts::command(&mut random));
+        let command = acts::command(&mut random);
+        let is_new = |id: u32| timeline.snapshot(0).brokers.iter().all(|broker| broker.id != id);
+        if adds_brokers || !matches!(command, Command::StartBroker { broker } if is_new(broker)) {
+            // A refused command is not a failure.
+            let _ = timeline.act(command);
+        }
     }
     timeline.advance_to(at + Duration::from_secs(3));
     (random, timeline, watermarks)
 }
 
-/// The scenario and the commands of one seed.
+/// The scenario and the commands of one seed. No broker joins, because other tests rely on what these runs contain.
 pub fn record(seed: u64) -> Recording {
-    let (_, timeline, _) = inject_faults(seed);
+    let (_, timeline, _) = inject_faults(seed, false);
     Recording { scenario: timeline.scenario().clone(), commands: timeline.commands().to_vec(), end: timeline.now() }
 }
 
 /// Runs one seed; panics with the rule that it breaks.
 pub fn run(seed: u64) {
-    let (mut random, mut timeline, mut watermarks) = inject_faults(seed);
+    let (mut random, mut timeline, mut watermarks) = inject_faults(seed, true);
     logs::check(seed, &timeline, &mut watermarks);
     recovery::check(seed, &mut timeline);
     // Seeking to a time includes all events at that time.

@@ -108,6 +108,7 @@ impl Simulation {
                     self.signal_client(client, fault, trace);
                 }
             }
+            Act::AddBroker(id) => self.add_broker(id, trace),
             Act::StartBroker(number) => self.start_process(number, trace),
             Act::StopBroker(number) => self.shut_down_process(number, trace),
             Act::KillBroker(number) => self.stop_process(number, false, trace),

@@ -387,6 +387,15 @@ impl Simulation {
         self.reach(number, trace);
     }
 
+    /// Starts the session timeout of a joined broker that stopped or paused while its registration was in flight.
+    /// The scenario's own brokers are left out, because released runs must replay unchanged.
+    pub(super) fn expire_if_silent(&mut self, id: u32, trace: &mut Vec<Event>) {
+        let mut joined = self.brokers.iter().zip(&self.processes).skip(self.plan.cluster.brokers.len());
+        if joined.any(|(broker, process)| broker.id() == id && !process.reaches_controller) {
+            self.controller.contact_lost(id, self.moment.time, &mut self.runtime.open(self.moment, trace));
+        }
+    }
+
     /// The time of a broker's latest heartbeat.
     fn last_heartbeat(&self, number: u32) -> Time {
         let started = self.processes[number as usize].started;

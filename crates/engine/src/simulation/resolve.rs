@@ -40,6 +40,8 @@ pub(super) enum Act {
     Purge(u32, bool),
     Poll(u32),
     SetPolling(u32, bool),
+    /// Starts a new broker with this id.
+    AddBroker(u32),
     StartBroker(u32),
     StopBroker(u32),
     KillBroker(u32),
@@ -200,6 +202,7 @@ impl Simulation {
     fn resolve_fault(&self, command: &Command) -> Result<Act, InputError> {
         use BrokerState::{Paused, Running, ShuttingDown, Stopped};
         Ok(match command {
+            Command::StartBroker { broker } if !self.runtime.brokers.contains(broker) => self.resolve_join(*broker)?,
             Command::StartBroker { broker } => Act::StartBroker(self.broker_in(*broker, &[Stopped])?),
             Command::StopBroker { broker } => Act::StopBroker(self.broker_in(*broker, &[Running])?),
             Command::KillBroker { broker } => {

@@ -214,6 +214,11 @@ impl Admin {
         outbox.finish_partitions(command, result, partitions.to_vec());
     }
 
+    /// Adds a bootstrap server. Each Admin command stands for a newly started tool, which knows every broker.
+    pub fn add_broker(&mut self, id: u32) {
+        crate::bootstrap::add_broker(&mut self.connections.brokers, id);
+    }
+
     /// Sends the call's request to the leader that the metadata names.
     pub fn metadata_response(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) {
         let Some((command, sent)) = self.take(request) else { return };

@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use protocol::message::ClusterImage;
+
 /// A client's `bootstrap.servers`, and what their ApiVersions responses say.
 /// Simplified: a client bootstraps from every broker and knows the cluster's feature levels from the start. Kafka's
 /// clients learn them from ApiVersions.
@@ -13,4 +15,15 @@ pub struct Bootstrap {
     pub transaction_version: u16,
     /// Whether every broker serves the consumer protocol.
     pub has_consumer_protocol: bool,
+}
+
+/// Adds the brokers that a Metadata response lists to those that a client knows. Fenced brokers are not listed.
+pub(crate) fn discover(known: &mut Rc<[u32]>, image: &ClusterImage) {
+    image.brokers.iter().filter(|(_, broker)| !broker.is_fenced).for_each(|(id, _)| add_broker(known, *id));
+}
+
+pub(crate) fn add_broker(known: &mut Rc<[u32]>, id: u32) {
+    if !known.contains(&id) {
+        *known = [&known[..], &[id]].concat().into();
+    }
 }

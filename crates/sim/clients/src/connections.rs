@@ -47,7 +47,8 @@ pub fn consumer_channel(api: Api) -> Channel {
 /// The connections of one client.
 #[derive(Clone, Debug)]
 pub(crate) struct Connections {
-    bootstrap: Rc<[u32]>,
+    /// The bootstrap servers, and the brokers that the client has discovered since.
+    pub brokers: Rc<[u32]>,
     /// Brokers whose link drops every packet, so that an attempt to connect gets no response.
     unreachable: BTreeSet<u32>,
     /// Brokers that refuse connections, because their process is not listening.
@@ -84,7 +85,7 @@ struct Broken {
 impl Connections {
     pub fn new(bootstrap: &Bootstrap, backoff: Backoff, jitter: Stream) -> Connections {
         Connections {
-            bootstrap: Rc::clone(&bootstrap.brokers),
+            brokers: Rc::clone(&bootstrap.brokers),
             unreachable: BTreeSet::new(),
             refusing: BTreeSet::new(),
             current: 0,
@@ -105,7 +106,7 @@ impl Connections {
 
     /// Whether no broker can be tried now.
     pub fn all_unavailable(&self, now: Time) -> bool {
-        self.bootstrap.iter().all(|broker| !self.may_send(*broker, now))
+        self.brokers.iter().all(|broker| !self.may_send(*broker, now))
     }
 
     /// The network reports which brokers it cannot reach.
@@ -128,7 +129,7 @@ impl Connections {
     /// `socket.connection.setup.timeout.ms` has no effect.
     pub fn connect_all(&mut self, now: Time) {
         if !self.unreachable.is_empty() || !self.silent.is_empty() {
-            Rc::clone(&self.bootstrap).iter().for_each(|broker| self.connect(*broker, now));
+            Rc::clone(&self.brokers).iter().for_each(|broker| self.connect(*broker, now));
         }
     }
 
@@ -146,7 +147,7 @@ impl Connections {
 
     /// Chooses a broker: the last one chosen, or else the next id that is not backing off.
     pub fn choose(&mut self, now: Time) -> Option<u32> {
-        let usable = self.bootstrap.iter().copied().filter(|broker| self.may_send(*broker, now));
+        let usable = self.brokers.iter().copied().filter(|broker| self.may_send(*broker, now));
         let chosen = usable.min_by_key(|broker| (*broker < self.current, *broker))?;
         self.current = chosen;
         Some(chosen)
@@ -157,7 +158,7 @@ impl Connections {
     pub fn least_loaded(&mut self, load: &dyn Fn(u32) -> u32, load_max: u32, now: Time) -> Option<u32> {
         let chosen = self.choose(now)?;
         if load(chosen) > 0 || (!self.is_connected(chosen) && self.open.keys().any(|id| load(*id) > 0)) {
-            let usable = self.bootstrap.iter().copied().filter(|broker| self.may_send(*broker, now));
+            let usable = self.brokers.iter().copied().filter(|broker| self.may_send(*broker, now));
             self.current = usable.min_by_key(|id| (load(*id) >= load_max, !self.is_connected(*id), load(*id), *id))?;
         }
         Some(self.current)

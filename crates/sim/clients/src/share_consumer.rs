@@ -309,6 +309,7 @@ impl ShareConsumer {
         let Some((broker, reason)) = self.metadata.update(request, image, outbox.now()) else { return };
         self.connections.responded(broker);
         self.not_before.clear();
+        crate::bootstrap::discover(&mut self.connections.brokers, image);
         let counts = self.metadata.topics.iter().map(|(name, topic)| (Rc::clone(name), topic.leaders.len() as u32));
         let topics = counts.collect();
         outbox.emit_cause(EventKind::MetadataRefreshed { client: self.node(), reason, topics });

@@ -40,7 +40,7 @@ pub struct Controller {
     elr: bool,
     /// The broker whose process is the active controller.
     host: Option<u32>,
-    /// Ids and racks, in the order of the plan.
+    /// Ids and racks, in the order of the plan and then of joining.
     brokers: Rc<[(u32, Option<Name>)]>,
     sessions: BTreeMap<u32, Session>,
     next_broker_epoch: u64,
@@ -127,8 +127,8 @@ impl Controller {
 
     /// Bootstraps a formatted cluster: creates the scenario's topics and publishes the first image.
     pub fn start(&mut self, plan: &ClusterPlan, outbox: &mut Outbox) {
-        for (broker, _) in &*self.brokers {
-            outbox.emit(EventKind::BrokerRegistered { broker: *broker });
+        for broker in &plan.brokers {
+            outbox.emit(EventKind::BrokerRegistered { broker: broker.id });
         }
         for warning in &plan.ignored {
             outbox.warn(NodeId::Controller, WarningReason::Config, &warning.message);

@@ -250,7 +250,7 @@ pub enum Command {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         partitions: Option<Vec<PartitionName>>,
     },
-    /// Starts a broker that was stopped or killed.
+    /// Starts a broker that was stopped or killed. A new id adds an empty broker to the cluster.
     StartBroker {
         /// The broker's id.
         broker: u32,

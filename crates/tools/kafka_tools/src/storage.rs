@@ -1,10 +1,11 @@
 //! kafka-storage.sh and kafka-server-start.sh: formatting and starting a node.
 //!
 //! There are no disks. A scenario's nodes count as formatted unless nothing has happened on the timeline yet. In that
-//! case, formatting and starting a node only print the usual output.
+//! case, formatting and starting a node only print the usual output. A node that the cluster does not have is
+//! unformatted, and joins when it is started.
 
 use engine::rng::Stream;
-use engine::snapshot::{BrokerSnapshot, BrokerState, Snapshot};
+use engine::snapshot::BrokerState;
 use engine::{Command, Observer, Timeline};
 
 use crate::Printed;
@@ -89,9 +90,9 @@ fn format_directory<O: Observer>(
     if !is_standalone {
         return Err("Because controller.quorum.voters is not set on this controller, you must specify one of the following: --standalone, --initial-controllers, or --no-initial-controllers.".to_string());
     }
-    let node = node(timeline, &config)?;
+    let node = node(timeline, &config);
     let directory = log_dir(node.id);
-    if is_blank(timeline) {
+    if is_blank(timeline) || node.state.is_none() {
         printed.stdout.push_str(&format!(
             "Formatting dynamic metadata voter directory {directory} with metadata.version {METADATA_VERSION}.\n"
         ));
@@ -119,7 +120,8 @@ pub(crate) fn start_server<O: Observer>(timeline: &mut Timeline<O>, words: &[Str
     };
     // A property override may name the node.
     let named = words.iter().find_map(|word| word.strip_prefix("node.id="));
-    match node(timeline, named.unwrap_or(file)).and_then(|node| start(timeline, &node)) {
+    let node = node(timeline, named.unwrap_or(file));
+    match start(timeline, &node) {
         Ok(id) => {
             let stamp = log_stamp(timeline.now());
             printed.stdout.push_str(&format!(
@@ -134,13 +136,13 @@ pub(crate) fn start_server<O: Observer>(timeline: &mut Timeline<O>, words: &[Str
     printed
 }
 
-fn start<O: Observer>(timeline: &mut Timeline<O>, node: &BrokerSnapshot) -> Result<u32, String> {
-    if is_blank(timeline) && node.state == BrokerState::Running {
+fn start<O: Observer>(timeline: &mut Timeline<O>, node: &Node) -> Result<u32, String> {
+    if is_blank(timeline) && node.state == Some(BrokerState::Running) {
         // The run itself begins with the start of its nodes.
         timeline.advance_to(engine::Time::ZERO);
         return Ok(node.id);
     }
-    if node.state != BrokerState::Stopped {
+    if node.state.is_some_and(|state| state != BrokerState::Stopped) {
         return Err(format!(
             "Failed to acquire lock on file .lock in {}. A Kafka instance in another process or thread is using this directory.",
             log_dir(node.id)
@@ -159,16 +161,21 @@ fn is_blank<O: Observer>(timeline: &Timeline<O>) -> bool {
     timeline.commands().is_empty() && snapshot.topics.is_empty()
 }
 
+struct Node {
+    id: u32,
+    /// `None` if it is not in the cluster yet.
+    state: Option<BrokerState>,
+}
+
 /// The node that a properties file is for: the number in its name, or the first one.
-fn node<O: Observer>(timeline: &Timeline<O>, file: &str) -> Result<BrokerSnapshot, String> {
-    let Snapshot { brokers, .. } = timeline.snapshot(0);
-    let digits: String = file.chars().filter(char::is_ascii_digit).collect();
-    let known: Vec<String> = brokers.iter().map(|broker| broker.id.to_string()).collect();
-    let found = match digits.parse::<u32>() {
-        Ok(id) => brokers.into_iter().find(|broker| broker.id == id),
-        Err(_) => brokers.into_iter().next(),
-    };
-    found.ok_or_else(|| format!("{file}: this cluster has no such node; its nodes are {}.", known.join(", ")))
+fn node<O: Observer>(timeline: &Timeline<O>, path: &str) -> Node {
+    let brokers = timeline.snapshot(0).brokers;
+    let number = |text: &str| text.chars().filter(char::is_ascii_digit).collect::<String>().parse::<u32>().ok();
+    let state = |id: u32| brokers.iter().find(|broker| broker.id == id).map(|broker| broker.state);
+    // A directory may name an existing node, but a version in it must not add one.
+    let existing = number(path).filter(|id| state(*id).is_some());
+    let id = existing.or_else(|| number(path.rsplit('/').next()?)).unwrap_or(brokers[0].id);
+    Node { id, state: state(id) }
 }
 
 #[cfg(test)]
@@ -212,8 +219,8 @@ mod tests {
         check("kafka-storage.sh format -c a", "argument --cluster-id/-t is required");
         check("kafka-storage.sh format -t", "argument -t: expected one argument");
         check(
-            "kafka-server-start.sh config/server-9.properties",
-            "config/server-9.properties: this cluster has no such node; its nodes are 1.",
+            "kafka-server-start.sh config/server-3000000000.properties",
+            "A broker id must be at most 2147483647. (broker)",
         );
         check(
             "kafka-server-start.sh",

@@ -9,6 +9,7 @@ mod elections;
 mod epochs;
 mod high_watermark;
 mod in_sync;
+mod joining;
 mod moves;
 mod nearby;
 pub mod run;

@@ -119,6 +119,7 @@ impl Consumer {
         let before = self.client.metadata.topics.clone();
         let Some((broker, reason)) = self.client.update_metadata(request, image, outbox.now()) else { return };
         self.client.connections.responded(broker);
+        crate::bootstrap::discover(&mut self.client.connections.brokers, image);
         let counts =
             self.client.metadata.topics.iter().map(|(name, topic)| (Rc::clone(name), topic.leaders.len() as u32));
         let topics: Vec<(Name, u32)> = counts.collect();

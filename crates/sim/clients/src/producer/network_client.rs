@@ -135,6 +135,7 @@ impl NetworkClient {
     pub fn metadata_response(&mut self, request: u64, image: &ClusterImage, outbox: &mut Outbox) -> bool {
         let Some((broker, reason)) = self.metadata.update(request, image, outbox.now()) else { return false };
         self.connections.responded(broker);
+        crate::bootstrap::discover(&mut self.connections.brokers, image);
         let topics =
             self.metadata.topics.iter().map(|(name, topic)| (Rc::clone(name), topic.leaders.len() as u32)).collect();
         outbox.emit_cause(EventKind::MetadataRefreshed { client: self.node(), reason, topics });

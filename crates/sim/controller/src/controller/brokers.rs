@@ -59,6 +59,12 @@ impl Controller {
         self.image = Rc::new(image);
     }
 
+    /// Prepares for the first registration of a new broker, which is not in the metadata until then.
+    pub fn expect_broker(&mut self, broker: u32, rack: Option<Name>) {
+        self.brokers = self.brokers.iter().cloned().chain([(broker, rack)]).collect();
+        self.sessions.insert(broker, Session { is_heartbeating: false, ..Session::default() });
+    }
+
     /// Registered, neither fenced nor shutting down.
     pub(super) fn is_active(&self, broker: u32) -> bool {
         self.image.brokers.get(&broker).is_some_and(|broker| !broker.is_fenced && !broker.is_shutting_down)
@@ -166,10 +172,9 @@ impl Controller {
         self.fence(broker, outbox);
         let epoch = self.next_broker_epoch;
         self.next_broker_epoch += 1;
-        self.set_broker(broker, |image| {
-            image.epoch = epoch;
-            image.is_shutting_down = false;
-        });
+        let rack = self.brokers.iter().find(|(id, _)| *id == broker).and_then(|(_, rack)| rack.clone());
+        let registered = BrokerImage { rack, epoch, is_fenced: true, is_shutting_down: false };
+        Rc::make_mut(&mut self.image).brokers.insert(broker, registered);
         outbox.emit_cause(EventKind::BrokerRegistered { broker });
         if self.elr && !is_clean {
             self.remove_from_partitions(Loss::Unclean(broker), outbox);
@@ -224,11 +229,11 @@ impl Controller {
     }
 
     fn session(&mut self, broker: u32) -> &mut Session {
-        self.sessions.get_mut(&broker).expect("every broker of the plan has a session")
+        self.sessions.get_mut(&broker).expect("every broker has a session")
     }
 
     fn set_broker(&mut self, broker: u32, set: impl FnOnce(&mut BrokerImage)) {
         let image = Rc::make_mut(&mut self.image);
-        set(image.brokers.get_mut(&broker).expect("every broker of the plan is registered"));
+        set(image.brokers.get_mut(&broker).expect("the broker is registered"));
     }
 }

@@ -45,7 +45,8 @@ struct Broker {
 /// All connections of one client.
 #[derive(Clone, Debug)]
 pub(super) struct Brokers {
-    bootstrap: Rc<[u32]>,
+    /// The bootstrap servers, and the brokers that the client has discovered since.
+    pub ids: Rc<[u32]>,
     known: BTreeMap<u32, Broker>,
     /// Requests that a broker may still read although their connection has closed.
     readable: BTreeSet<u64>,
@@ -55,7 +56,7 @@ pub(super) struct Brokers {
 
 impl Brokers {
     pub fn new(bootstrap: Rc<[u32]>, backoff: Backoff, jitter: Stream) -> Brokers {
-        Brokers { bootstrap, known: BTreeMap::new(), readable: BTreeSet::new(), backoff, jitter }
+        Brokers { ids: bootstrap, known: BTreeMap::new(), readable: BTreeSet::new(), backoff, jitter }
     }
 
     fn link(&self, broker: u32) -> Link {
@@ -107,7 +108,7 @@ impl Brokers {
 
     /// `rd_kafka_connect_any` prefers a broker that it has never tried. Returns the broker if it is usable at once.
     pub fn connect_any(&mut self, now: Time) -> Option<u32> {
-        let unused = self.bootstrap.iter().copied().filter(|broker| self.link(*broker) == Link::Unused).min();
+        let unused = self.ids.iter().copied().filter(|broker| self.link(*broker) == Link::Unused).min();
         match unused {
             Some(broker) => self.sent(broker, now),
             None => self.known.values_mut().filter(|it| it.link == Link::Idle).for_each(|it| it.link = Link::Wanted),

@@ -116,6 +116,7 @@ impl Librdkafka {
         if is_first && self.eos.txn.is_none() {
             self.network.brokers.close_bootstrap(self.scan_timer.started);
         }
+        crate::bootstrap::discover(&mut self.network.brokers.ids, image);
         // The library ignores leaders with an older epoch than it knows.
         if image.version >= self.topics.version {
             self.topics.update(image, self.settings.propagation_max, &mut self.reports, outbox);
