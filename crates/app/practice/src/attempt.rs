@@ -148,14 +148,12 @@ impl Attempt {
         })
     }
 
-    /// The challenge's own button with this label, or else the first whose label starts with it.
+    /// The challenge's own button with this label.
     fn action(&self, name: &str) -> Option<&Action> {
-        let actions = &self.challenge().actions;
-        let exact = actions.iter().find(|action| action.label == name);
-        exact.or_else(|| actions.iter().find(|action| action.label.starts_with(name)))
+        self.challenge().actions.iter().find(|action| action.label == name)
     }
 
-    /// Sets a field, presses the button whose label starts with these words, runs a command line, or waits.
+    /// Sets a field, presses the button with this label, runs a command line, or waits.
     /// `terminal` gets the command lines and what they printed.
     ///
     /// # Errors

@@ -131,7 +131,10 @@ pub struct Challenge {
 pub struct Action {
     /// The text of the button.
     pub label: String,
-    /// The engine's commands.
+    /// Moves from the table of moves, each as its id and its target, such as `roll partition:orders-1`.
+    #[serde(default)]
+    pub moves: Vec<String>,
+    /// Commands that no move gives. They follow the moves.
     #[serde(default)]
     pub commands: Vec<Value>,
     /// Command lines. `{printed}` is the last line of the previous command's output.

@@ -5,6 +5,7 @@ use std::fmt;
 
 use course::{Goal, Move, Slider};
 use engine::InputError;
+use moves::actions::Verb;
 use moves::variation;
 use picture::{Action, ControlKind};
 use slices::at_once;
@@ -17,15 +18,15 @@ use crate::offered::{Offered, find_move, offered, switch_for};
 use crate::player::Player;
 
 /// Verbs, each with one that undoes it. Straight after the first, the second takes no thought.
-const UNDOING: [(&str, &str); 8] = [
-    ("crash", "restart"),
-    ("leave", "restart"),
-    ("kill", "start"),
-    ("stop", "start"),
-    ("freeze", "unfreeze"),
-    ("stop-polling", "resume-polling"),
-    ("stop-sending", "resume-sending"),
-    ("pause-fetching", "resume-fetching"),
+const UNDOING: [(Verb, Verb); 8] = [
+    (Verb::Crash, Verb::Restart),
+    (Verb::Leave, Verb::Restart),
+    (Verb::Kill, Verb::Start),
+    (Verb::Stop, Verb::Start),
+    (Verb::Freeze, Verb::Unfreeze),
+    (Verb::StopPolling, Verb::ResumePolling),
+    (Verb::StopSending, Verb::ResumeSending),
+    (Verb::PauseFetching, Verb::ResumeFetching),
 ];
 /// A count is tried from 1 to twice the solution's, if that is at most this.
 const COUNT_MAX: u32 = 64;
@@ -249,7 +250,10 @@ impl Trial {
 }
 
 fn role_of(offer: &Offered, before: Option<&Offered>) -> Role {
-    let undoes = |it: &Offered| it.id.target == offer.id.target && UNDOING.contains(&(it.id.verb, offer.id.verb));
+    let undoes = |it: &Offered| {
+        it.id.target == offer.id.target
+            && UNDOING.iter().any(|(done, undo)| done.id() == it.id.verb && undo.id() == offer.id.verb)
+    };
     match &offer.action {
         Action::Skip(_) => Role::Waiting,
         Action::Seek(..) => Role::Seeking,

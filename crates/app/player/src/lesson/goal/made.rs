@@ -1,6 +1,7 @@
 //! A move that was made toward a goal, and the words for it.
 
 use course::Move;
+use moves::actions::Verb;
 use moves::variation;
 use picture::Action;
 use serde::{Deserialize, Serialize};
@@ -14,20 +15,20 @@ use crate::offered::{Offered, offered};
 use crate::player::Player;
 
 /// The past tense and the participle of the verbs that take their target as an object.
-const VERBS: [(&str, &str, &str); 13] = [
-    ("kill", "killed", "killed"),
-    ("stop", "stopped", "stopped"),
-    ("start", "started", "started"),
-    ("isolate", "isolated", "isolated"),
-    ("reconnect", "reconnected", "reconnected"),
-    ("crash", "crashed", "crashed"),
-    ("restart", "restarted", "restarted"),
-    ("freeze", "froze", "frozen"),
-    ("unfreeze", "resumed", "resumed"),
-    ("close", "closed", "closed"),
-    ("leave", "shut down", "shut down"),
-    ("slow-down", "slowed down", "slowed down"),
-    ("rewind", "rewound", "rewound"),
+const VERBS: [(Verb, &str, &str); 13] = [
+    (Verb::Kill, "killed", "killed"),
+    (Verb::Stop, "stopped", "stopped"),
+    (Verb::Start, "started", "started"),
+    (Verb::Isolate, "isolated", "isolated"),
+    (Verb::Reconnect, "reconnected", "reconnected"),
+    (Verb::Crash, "crashed", "crashed"),
+    (Verb::Restart, "restarted", "restarted"),
+    (Verb::Freeze, "froze", "frozen"),
+    (Verb::Unfreeze, "resumed", "resumed"),
+    (Verb::Close, "closed", "closed"),
+    (Verb::Leave, "shut down", "shut down"),
+    (Verb::SlowDown, "slowed down", "slowed down"),
+    (Verb::Rewind, "rewound", "rewound"),
 ];
 /// Moves that a sentence or a label names.
 const NAMED_MAX: usize = 2;
@@ -95,7 +96,7 @@ impl MadeMove {
             ("consumer" | "producer", name) => subject.label(name).to_owned(),
             (kind, name) => format!("{kind} {name}"),
         });
-        match VERBS.iter().find(|(verb, ..)| *verb == offer.id.verb).zip(object) {
+        match VERBS.iter().find(|(verb, ..)| verb.id() == offer.id.verb).zip(object) {
             Some(((_, past, participle), object)) => {
                 MadeMove { deed: format!("{past} {object}"), state: format!("{object} is {participle}"), ..quoted }
             }
